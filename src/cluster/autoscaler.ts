@@ -1,6 +1,6 @@
 import { clusterAutoscaler } from '../add-ons/cloud/autoscaler/cluster-autoscaler'
 import { type AutoscalerSettings, defaultAutoscaler } from '../add-ons/cloud/autoscaler/options'
-import { whatIfs } from '../control-plane/scheduler/what-if'
+import { hypotheticalClusterFactory } from '../control-plane/scheduler/what-if'
 import { type ExpanderName, expanderNames } from '../lab/spec'
 import type { Configured } from './control-plane/command'
 import type { Flags } from './control-plane/flags'
@@ -25,7 +25,7 @@ export function autoscaler(server: string): Configured {
     const settings = settingsOf(flags, Object.fromEntries(bounds))
     return clusterAutoscaler({
       server,
-      trials: whatIfs,
+      trials: hypotheticalClusterFactory,
       settings: { ...settings, expander },
     })
   }

@@ -4,8 +4,8 @@ import type { ClusterInfo } from './framework'
 import { NodeInfo, type PodInfo, podInfo } from './node-info'
 import { interleaveZones, zoneOf } from './node-order'
 import { Nominations } from './nominations'
-import { type PodQuery, PodTallies, type PodTally } from './pod-tally'
-import type { SchedulingSnapshot } from './surroundings'
+import { type PodQuery, type PodTally, PodTallyCache } from './pod-tally'
+import type { SchedulerListers } from './surroundings'
 import { TermIndex } from './term-index'
 
 const noImages: ReadonlyMap<string, number> = new Map()
@@ -19,19 +19,19 @@ export class SchedulerCache implements ClusterInfo {
   readonly antiAffinity = new TermIndex()
   readonly preferences = new TermIndex()
   readonly nominations = new Nominations()
-  readonly listers: SchedulingSnapshot
+  readonly listers: SchedulerListers
   /** Placeholders, by name, for nodes that have pods but have been deleted or not observed yet. */
   readonly #missingNodes = new Map<string, NodeInfo>()
   /** The node of each placed pod, by pod UID. */
   readonly #placed = new Map<string, NodeInfo>()
   readonly #assumed = new Set<string>()
   readonly #imageNodes = new Map<string, number>()
-  readonly #tallies = new PodTallies()
+  readonly #tallies = new PodTallyCache()
   /** Caches `countLabelValues` by label key. Cleared when a node is added, removed or relabeled. */
   readonly #labelValueCountCache = new Map<string, number>()
   #nodeList: readonly NodeInfo[] | undefined
 
-  constructor(listers: SchedulingSnapshot) {
+  constructor(listers: SchedulerListers) {
     this.listers = listers
   }
 
@@ -92,7 +92,7 @@ export class SchedulerCache implements ClusterInfo {
 
   #onLabelsChanged(): void {
     this.#labelValueCountCache.clear()
-    this.#tallies.nodesChanged()
+    this.#tallies.onNodesChanged()
   }
 
   /**

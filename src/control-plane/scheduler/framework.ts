@@ -3,7 +3,7 @@ import type { Node, Pod } from '../../api/generated/core-v1'
 import type { NodeInfo, PodInfo } from './node-info'
 import type { Nominations } from './nominations'
 import type { PodQuery, PodTally } from './pod-tally'
-import type { SchedulingSnapshot } from './surroundings'
+import type { SchedulerListers } from './surroundings'
 import type { TermIndex } from './term-index'
 
 /**
@@ -53,7 +53,7 @@ export interface ClusterInfo {
   readonly preferences: TermIndex
   /** The nominated nodes of pods that are waiting for their preemption victims to terminate. */
   readonly nominations: Nominations
-  readonly listers: SchedulingSnapshot
+  readonly listers: SchedulerListers
 }
 
 /**

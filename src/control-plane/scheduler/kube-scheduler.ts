@@ -19,7 +19,7 @@ import { type PodInfo, podInfo } from './node-info'
 import { defaultPlugins } from './plugins'
 import { type Preemption, preempt } from './preemption'
 import { SchedulingQueue } from './queue'
-import { watchSurroundings } from './surroundings'
+import { createSchedulerListers } from './surroundings'
 
 export interface SchedulerOptions {
   /** The `host:port` of the API server. */
@@ -65,7 +65,7 @@ export class KubeScheduler implements Process {
       env.sharedRandom(`node/${workload}`),
     )
     this.#informers = new InformerSet(env, client)
-    const listers = watchSurroundings(this.#informers, {
+    const listers = createSchedulerListers(this.#informers, {
       namespaces: () => this.#cache.onNamespacesChanged(),
       storage: () => this.#wake({ type: 'Storage' }),
     })
@@ -211,7 +211,7 @@ export class KubeScheduler implements Process {
 
   *#scheduleForever(): Task<void> {
     for (;;) {
-      const pod = yield* wait(this.#queue.take())
+      const pod = yield* wait(this.#queue.pop())
       this.#scheduleOne(pod)
     }
   }

@@ -5,7 +5,7 @@ import { type AffinityTerms, affinityTerms } from './affinity-term'
 import type { Resources } from './resources'
 import {
   addResources,
-  noResources,
+  emptyResources,
   podRequests,
   podRequestsForScoring,
   resourcesOf,
@@ -59,12 +59,12 @@ export class NodeInfo {
   taints: readonly Taint[] | undefined
   /** Whether the node is cordoned. */
   unschedulable = false
-  allocatable: Resources = noResources()
+  allocatable: Resources = emptyResources()
   podsMax = 0
   readonly pods = new Map<string, PodInfo>()
-  readonly requested = noResources()
+  readonly requested = emptyResources()
   /** The sum of the pods' requests for scoring: upstream's `NonZeroRequested`. */
-  readonly scoring = noResources()
+  readonly scoring = emptyResources()
   readonly hostPorts = new Map<string, number>()
   /** The size in bytes of each image on the node, by image name. */
   images = new Map<string, number>()

@@ -18,7 +18,7 @@ export class PodTally {
   readonly query: PodQuery
   readonly counts = new Map<NodeInfo, number>()
   /** Caches `byLabel` by label key, for the labels requested since the last node change. */
-  readonly #byLabel = new Map<string, Map<string, number>>()
+  readonly #byLabelCache = new Map<string, Map<string, number>>()
 
   constructor(query: PodQuery) {
     this.query = query
@@ -29,22 +29,22 @@ export class PodTally {
     const count = (this.counts.get(node) ?? 0) + sign
     if (count > 0) this.counts.set(node, count)
     else this.counts.delete(node)
-    for (const [label, sums] of this.#byLabel) addTo(sums, node, label, sign)
+    for (const [label, sums] of this.#byLabelCache) addTo(sums, node, label, sign)
   }
 
   /** Returns the number of matching pods for each value of a node label. */
   byLabel(label: string): ReadonlyMap<string, number> {
-    let sums = this.#byLabel.get(label)
+    let sums = this.#byLabelCache.get(label)
     if (!sums) {
       sums = new Map()
       for (const [node, pods] of this.counts) addTo(sums, node, label, pods)
-      this.#byLabel.set(label, sums)
+      this.#byLabelCache.set(label, sums)
     }
     return sums
   }
 
-  nodesChanged(): void {
-    this.#byLabel.clear()
+  onNodesChanged(): void {
+    this.#byLabelCache.clear()
   }
 }
 
@@ -59,15 +59,15 @@ const talliesMax = 256
  * An LRU cache of up to `talliesMax` tallies, keyed by `PodQuery.key`, which saves a scan of all
  * pods in each scheduling cycle. Every added or removed pod updates all cached tallies.
  */
-export class PodTallies {
+export class PodTallyCache {
   readonly #tallies = new Map<string, PodTally>()
 
   get(query: PodQuery, nodes: Iterable<NodeInfo>): PodTally {
-    const known = this.#tallies.get(query.key)
-    if (known) {
+    const cached = this.#tallies.get(query.key)
+    if (cached) {
       this.#tallies.delete(query.key)
-      this.#tallies.set(query.key, known)
-      return known
+      this.#tallies.set(query.key, cached)
+      return cached
     }
     const tally = new PodTally(query)
     for (const node of nodes) {
@@ -85,8 +85,8 @@ export class PodTallies {
   }
 
   /** Invalidates the per-label counts after a node is added, removed or relabeled. */
-  nodesChanged(): void {
-    for (const tally of this.#tallies.values()) tally.nodesChanged()
+  onNodesChanged(): void {
+    for (const tally of this.#tallies.values()) tally.onNodesChanged()
   }
 
   /** Drops all tallies. Called when namespace labels, on which queries may depend, have changed. */

@@ -5,14 +5,14 @@ import type { SchedulerCache } from './cache'
 import { unschedulableMessage } from './diagnosis'
 import { podInfo } from './node-info'
 import { preempt } from './preemption'
-import { boundTo, cacheOf, cycleOf, lookup, nodeOf, podOf, uidsOf } from './testing/fixtures'
+import { boundTo, cacheOf, cycleOf, fakeLister, nodeOf, podOf, uidsOf } from './testing/fixtures'
 
-const one = { requests: { cpu: '1' } }
-const two = { requests: { cpu: '2' } }
-const four = { requests: { cpu: '4' } }
-const at = (time: string) => ({ startTime: `2026-01-01T${time}:00Z` })
+const oneCpu = { requests: { cpu: '1' } }
+const twoCpus = { requests: { cpu: '2' } }
+const fourCpus = { requests: { cpu: '4' } }
+const startedAt = (time: string) => ({ startTime: `2026-01-01T${time}:00Z` })
 
-function attempt(pod: Pod, cache: SchedulerCache) {
+function tryPreemption(pod: Pod, cache: SchedulerCache) {
   const info = podInfo(pod)
   const cycle = cycleOf()
   const decision = cycle.decide(info, cache)
@@ -37,21 +37,27 @@ const budget: PodDisruptionBudget = {
 describe('preemption', () => {
   it('selects as few victims as possible, least important first', () => {
     const pods = [
-      podOf('a', { ...one, priority: 3, ...at('01:00') }),
-      podOf('b', { ...one, priority: 1, ...at('01:00') }),
-      podOf('c', { ...one, priority: 1, ...at('02:00') }),
-      podOf('d', { ...one, priority: 2, ...at('01:00') }),
+      podOf('a', { ...oneCpu, priority: 3, ...startedAt('01:00') }),
+      podOf('b', { ...oneCpu, priority: 1, ...startedAt('01:00') }),
+      podOf('c', { ...oneCpu, priority: 1, ...startedAt('02:00') }),
+      podOf('d', { ...oneCpu, priority: 2, ...startedAt('01:00') }),
     ]
     const cache = cacheOf({ nodes: [nodeOf('n')], pods: { n: pods } })
-    expect(attempt(podOf('p', { ...one, priority: 9 }), cache).victims).toEqual(['c'])
-    expect(attempt(podOf('p', { ...two, priority: 9 }), cache).victims).toEqual(['b', 'c'])
-    expect(attempt(podOf('p', { ...two, priority: 2 }), cache).victims).toEqual(['b', 'c'])
+    expect(tryPreemption(podOf('p', { ...oneCpu, priority: 9 }), cache).victims).toEqual(['c'])
+    expect(tryPreemption(podOf('p', { ...twoCpus, priority: 9 }), cache).victims).toEqual([
+      'b',
+      'c',
+    ])
+    expect(tryPreemption(podOf('p', { ...twoCpus, priority: 2 }), cache).victims).toEqual([
+      'b',
+      'c',
+    ])
   })
 
   it('never preempts pods of equal or higher priority', () => {
-    const pods = { n: [podOf('a', { ...four, priority: 5 })] }
+    const pods = { n: [podOf('a', { ...fourCpus, priority: 5 })] }
     const cache = cacheOf({ nodes: [nodeOf('n')], pods })
-    expect(attempt(podOf('p', { ...one, priority: 5 }), cache)).toEqual({
+    expect(tryPreemption(podOf('p', { ...oneCpu, priority: 5 }), cache)).toEqual({
       node: undefined,
       victims: undefined,
       message:
@@ -64,39 +70,46 @@ describe('preemption', () => {
     [
       'the lowest maximum victim priority',
       {
-        m: [podOf('a', { ...four, priority: 3 })],
-        n: [podOf('b', { ...two, priority: 2 }), podOf('c', { ...two, priority: 2 })],
+        m: [podOf('a', { ...fourCpus, priority: 3 })],
+        n: [podOf('b', { ...twoCpus, priority: 2 }), podOf('c', { ...twoCpus, priority: 2 })],
       },
       'n',
     ],
     [
       'the lowest sum of victim priorities',
       {
-        m: [podOf('a', { ...two, priority: 2 }), podOf('b', { ...two, priority: 2 })],
-        n: [podOf('c', { ...two, priority: 2 }), podOf('d', { ...two, priority: 1 })],
+        m: [podOf('a', { ...twoCpus, priority: 2 }), podOf('b', { ...twoCpus, priority: 2 })],
+        n: [podOf('c', { ...twoCpus, priority: 2 }), podOf('d', { ...twoCpus, priority: 1 })],
       },
       'n',
     ],
     [
       'the most recently started victims',
       {
-        m: [podOf('a', { ...four, priority: 2, ...at('01:00') })],
-        n: [podOf('b', { ...four, priority: 2, ...at('02:00') })],
+        m: [podOf('a', { ...fourCpus, priority: 2, ...startedAt('01:00') })],
+        n: [podOf('b', { ...fourCpus, priority: 2, ...startedAt('02:00') })],
       },
       'n',
     ],
   ])('prefers the node with %s', (_, pods, node) => {
     const cache = cacheOf({ nodes: [nodeOf('m'), nodeOf('n')], pods })
-    expect(attempt(podOf('p', { ...four, priority: 9 }), cache).node).toBe(node)
+    expect(tryPreemption(podOf('p', { ...fourCpus, priority: 9 }), cache).node).toBe(node)
   })
 
   it('spares pods that a PodDisruptionBudget protects, if possible', () => {
-    const kept = podOf('a', { ...two, priority: 1, labels: { app: 'kept' } })
-    const free = podOf('b', { ...two, priority: 2 })
-    const around = { budgets: lookup({ 'default/b': budget }) }
-    const cache = cacheOf({ nodes: [nodeOf('n')], pods: { n: [kept, free] }, around })
-    expect(attempt(podOf('p', { ...two, priority: 9 }), cache).victims).toEqual(['b'])
-    expect(attempt(podOf('p', { ...four, priority: 9 }), cache).victims).toEqual(['b', 'a'])
+    const protectedPod = podOf('a', { ...twoCpus, priority: 1, labels: { app: 'kept' } })
+    const unprotectedPod = podOf('b', { ...twoCpus, priority: 2 })
+    const listers = { budgets: fakeLister({ 'default/b': budget }) }
+    const cache = cacheOf({
+      nodes: [nodeOf('n')],
+      pods: { n: [protectedPod, unprotectedPod] },
+      listers,
+    })
+    expect(tryPreemption(podOf('p', { ...twoCpus, priority: 9 }), cache).victims).toEqual(['b'])
+    expect(tryPreemption(podOf('p', { ...fourCpus, priority: 9 }), cache).victims).toEqual([
+      'b',
+      'a',
+    ])
   })
 
   it('preempts a pod that conflicts with the anti-affinity of the preemptor', () => {
@@ -105,19 +118,19 @@ describe('preemption', () => {
       topologyKey: 'kubernetes.io/hostname',
     }
     const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } }
-    const foe = podOf('a', { labels: { app: 'web' }, priority: 1 })
+    const conflicting = podOf('a', { labels: { app: 'web' }, priority: 1 })
     const other = podOf('b', { priority: 1 })
-    const cache = cacheOf({ nodes: [nodeOf('n')], pods: { n: [foe, other] } })
+    const cache = cacheOf({ nodes: [nodeOf('n')], pods: { n: [conflicting, other] } })
     const pod = podOf('p', { priority: 9, spec: { affinity } })
-    expect(attempt(pod, cache).victims).toEqual(['a'])
+    expect(tryPreemption(pod, cache).victims).toEqual(['a'])
   })
 
   it('reports for each node why preemption does not help', () => {
     const cache = cacheOf({
       nodes: [nodeOf('m', { unschedulable: true }), nodeOf('n'), nodeOf('o', { cpu: '1' })],
-      pods: { n: [podOf('a', { ...four, priority: 9 }), podOf('b', { priority: 0 })] },
+      pods: { n: [podOf('a', { ...fourCpus, priority: 9 }), podOf('b', { priority: 0 })] },
     })
-    expect(attempt(podOf('p', { ...two, priority: 5 }), cache).message).toBe(
+    expect(tryPreemption(podOf('p', { ...twoCpus, priority: 5 }), cache).message).toBe(
       '0/3 nodes are available: 1 node(s) were unschedulable, 2 Insufficient cpu. ' +
         'no new claims to deallocate, preemption: 0/3 nodes are available: ' +
         '1 Insufficient cpu, 2 Preemption is not helpful for scheduling.',
@@ -128,22 +141,22 @@ describe('preemption', () => {
     const conditions = [
       { type: 'DisruptionTarget', status: 'True', reason: 'PreemptionByScheduler' },
     ] as const
-    const victim = podOf('a', { ...four, priority: 1, terminating: true, conditions })
+    const victim = podOf('a', { ...fourCpus, priority: 1, terminating: true, conditions })
     const cache = cacheOf({ nodes: [nodeOf('n')], pods: { n: [victim] } })
-    const pod = podOf('p', { ...four, priority: 9 })
+    const pod = podOf('p', { ...fourCpus, priority: 9 })
     cache.nominations.set(podInfo(pod), 'n')
-    expect(attempt(pod, cache).message).toBe(
+    expect(tryPreemption(pod, cache).message).toBe(
       '0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate, ' +
         'preemption: not eligible due to a terminating pod on the nominated node.',
     )
-    cache.setPod(boundTo(podOf('a', { ...four, priority: 1 }), 'n'))
-    expect(attempt(pod, cache).victims).toEqual(['a'])
+    cache.setPod(boundTo(podOf('a', { ...fourCpus, priority: 1 }), 'n'))
+    expect(tryPreemption(pod, cache).victims).toEqual(['a'])
   })
 
   it('does not preempt for a pod with preemptionPolicy Never', () => {
-    const cache = cacheOf({ nodes: [nodeOf('n')], pods: { n: [podOf('a', four)] } })
-    const pod = podOf('p', { ...one, priority: 9, spec: { preemptionPolicy: 'Never' } })
-    expect(attempt(pod, cache).message).toMatch(
+    const cache = cacheOf({ nodes: [nodeOf('n')], pods: { n: [podOf('a', fourCpus)] } })
+    const pod = podOf('p', { ...oneCpu, priority: 9, spec: { preemptionPolicy: 'Never' } })
+    expect(tryPreemption(pod, cache).message).toMatch(
       /preemption: not eligible due to preemptionPolicy=Never\.$/,
     )
   })

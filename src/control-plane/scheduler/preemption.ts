@@ -17,8 +17,8 @@ export interface Victims {
 }
 
 /** The start time of a pod that has not started. It sorts after every real timestamp. */
-const notBegun = '9999'
-const startOf = (pod: Pod): string => pod.status.startTime ?? notBegun
+const notStarted = '9999'
+const startTimeOf = (pod: Pod): string => pod.status.startTime ?? notStarted
 
 /**
  * Preemption stops searching after this many candidate nodes, or `candidatesPercent` of the nodes
@@ -27,8 +27,8 @@ const startOf = (pod: Pod): string => pod.status.startTime ?? notBegun
 const candidatesMin = 100
 const candidatesPercent = 10
 
-const helpless = ['Preemption is not helpful for scheduling']
-const noVictims = ['No preemption victims found for incoming pod']
+const notHelpfulReasons = ['Preemption is not helpful for scheduling']
+const noVictimsReasons = ['No preemption victims found for incoming pod']
 
 /**
  * Orders pods by importance, like upstream's `MoreImportantPod`: higher priority first, then
@@ -37,7 +37,7 @@ const noVictims = ['No preemption victims found for incoming pod']
 function byImportance(a: PodInfo, b: PodInfo): number {
   const difference = priorityOf(b.pod) - priorityOf(a.pod)
   if (difference !== 0) return difference
-  const [first, second] = [startOf(a.pod), startOf(b.pod)]
+  const [first, second] = [startTimeOf(a.pod), startTimeOf(b.pod)]
   return first === second ? 0 : first < second ? -1 : 1
 }
 
@@ -46,9 +46,9 @@ function byImportance(a: PodInfo, b: PodInfo): number {
  * comes first.
  */
 function mostImportantFirst(pods: readonly PodInfo[]): PodInfo[] {
-  const begun = pods.filter(({ pod }) => startOf(pod) !== notBegun)
-  const others = pods.filter(({ pod }) => startOf(pod) === notBegun).reverse()
-  return [...begun, ...others].sort(byImportance)
+  const started = pods.filter(({ pod }) => startTimeOf(pod) !== notStarted)
+  const others = pods.filter(({ pod }) => startTimeOf(pod) === notStarted).reverse()
+  return [...started, ...others].sort(byImportance)
 }
 
 /**
@@ -56,14 +56,14 @@ function mostImportantFirst(pods: readonly PodInfo[]): PodInfo[] {
  * lower-priority pods, then reprieves as many as possible: first those that a budget protects, and
  * the most important first. Returns rejection reasons if preemption does not help on the node.
  */
-function victimsOn(
+function selectVictimsOnNode(
   attempt: SchedulingAttempt,
   node: NodeInfo,
   budgets: readonly Budget[],
 ): Victims | readonly string[] {
   const priority = priorityOf(attempt.pod.pod)
   const lower = [...node.pods.values()].filter(({ pod }) => priorityOf(pod) < priority)
-  if (lower.length === 0) return noVictims
+  if (lower.length === 0) return noVictimsReasons
   for (const other of lower) attempt.simulatePod(other, node, -1)
   const rejection = attempt.reject(node)
   const victims: Pod[] = []
@@ -82,7 +82,7 @@ function victimsOn(
   }
   for (const other of lower) if (!node.pods.has(other.uid)) attempt.simulatePod(other, node, 1)
   if (rejection) return rejection.reasons
-  if (victims.length === 0) return noVictims
+  if (victims.length === 0) return noVictimsReasons
   victims.sort((a, b) => priorityOf(b) - priorityOf(a))
   return { node: node.name, pods: victims, violations }
 }
@@ -90,9 +90,9 @@ function victimsOn(
 /** Returns the earliest start time among the highest-priority victims. */
 function earliestStart({ pods }: Victims): string {
   const highest = Math.max(...pods.map(priorityOf))
-  let earliest = notBegun
+  let earliest = notStarted
   for (const pod of pods) {
-    if (priorityOf(pod) === highest && startOf(pod) < earliest) earliest = startOf(pod)
+    if (priorityOf(pod) === highest && startTimeOf(pod) < earliest) earliest = startTimeOf(pod)
   }
   return earliest
 }
@@ -113,10 +113,10 @@ function cost({ pods, violations }: Victims): readonly number[] {
   ]
 }
 
-function cheaper(a: Victims, b: Victims): boolean {
+function isBetterCandidate(a: Victims, b: Victims): boolean {
   const [first, second] = [cost(a), cost(b)]
-  for (const [place, value] of first.entries()) {
-    const other = second[place] as number
+  for (const [index, value] of first.entries()) {
+    const other = second[index] as number
     if (value !== other) return value < other
   }
   return earliestStart(a) > earliestStart(b)
@@ -140,19 +140,19 @@ export function preempt(
   if (pod.pod.spec.preemptionPolicy === 'Never') {
     return notEligible('not eligible due to preemptionPolicy=Never.')
   }
-  if (waitsForVictims(pod, cluster, rejected)) {
+  if (isWaitingForVictims(pod, cluster, rejected)) {
     return notEligible('not eligible due to a terminating pod on the nominated node.')
   }
   const reasons = new Map<string, readonly string[]>()
-  const promising: NodeInfo[] = []
+  const potentialNodes: NodeInfo[] = []
   for (const [name, { unresolvable }] of rejected) {
     const node = cluster.nodes.get(name)
-    if (unresolvable || !node) reasons.set(name, helpless)
-    else promising.push(node)
+    if (unresolvable || !node) reasons.set(name, notHelpfulReasons)
+    else potentialNodes.push(node)
   }
   const attempt = new SchedulingAttempt(cycle.plugins, pod, cluster)
-  const best = cheapest(promising, cycle.randomFor(pod), (node) => {
-    const found = victimsOn(attempt, node, budgetsFor(cluster, node))
+  const best = findBestCandidate(potentialNodes, cycle.randomFor(pod), (node) => {
+    const found = selectVictimsOnNode(attempt, node, budgetsFor(cluster, node))
     if ('pods' in found) return found
     reasons.set(node.name, found)
     return undefined
@@ -169,21 +169,24 @@ function notEligible(why: string): Preemption {
  * Evaluates nodes until there are enough candidates, and returns the best candidate. Starts at a
  * random node if it may not reach them all.
  */
-function cheapest(
+function findBestCandidate(
   nodes: readonly NodeInfo[],
   random: Random,
   victimsOf: (node: NodeInfo) => Victims | undefined,
 ): Victims | undefined {
   if (nodes.length === 0) return undefined
-  const wanted = Math.max(candidatesMin, Math.floor((nodes.length * candidatesPercent) / 100))
-  const start = nodes.length > wanted ? random.below(nodes.length) : 0
+  const candidatesToFind = Math.max(
+    candidatesMin,
+    Math.floor((nodes.length * candidatesPercent) / 100),
+  )
+  const start = nodes.length > candidatesToFind ? random.below(nodes.length) : 0
   let best: Victims | undefined
   let found = 0
-  for (let looked = 0; looked < nodes.length && found < wanted; looked++) {
-    const victims = victimsOf(nodes[(start + looked) % nodes.length] as NodeInfo)
+  for (let evaluated = 0; evaluated < nodes.length && found < candidatesToFind; evaluated++) {
+    const victims = victimsOf(nodes[(start + evaluated) % nodes.length] as NodeInfo)
     if (!victims) continue
     found++
-    if (!best || cheaper(victims, best)) best = victims
+    if (!best || isBetterCandidate(victims, best)) best = victims
   }
   return best
 }
@@ -192,23 +195,25 @@ function cheapest(
  * Whether preempted pods are still terminating on a pod's nominated node, in which case the pod may
  * not preempt again.
  */
-function waitsForVictims(
+function isWaitingForVictims(
   pod: PodInfo,
   cluster: ClusterInfo,
   rejected: SchedulingDecision['rejected'],
 ): boolean {
-  const promised = cluster.nominations.nodeOf(pod.uid) ?? pod.pod.status.nominatedNodeName
-  if (!promised || rejected.get(promised)?.unresolvable) return false
-  for (const { pod: other } of cluster.nodes.get(promised)?.pods.values() ?? []) {
-    if (priorityOf(other) < priorityOf(pod.pod) && endsByPreemption(other)) return true
+  const nominatedNode = cluster.nominations.nodeOf(pod.uid) ?? pod.pod.status.nominatedNodeName
+  if (!nominatedNode || rejected.get(nominatedNode)?.unresolvable) return false
+  for (const { pod: other } of cluster.nodes.get(nominatedNode)?.pods.values() ?? []) {
+    if (priorityOf(other) < priorityOf(pod.pod) && isTerminatingByPreemption(other)) return true
   }
   return false
 }
 
-function endsByPreemption({ metadata, status }: Pod): boolean {
+function isTerminatingByPreemption({ metadata, status }: Pod): boolean {
   if (!metadata.deletionTimestamp) return false
   return !!status.conditions?.some(
-    ({ type, status: is, reason }) =>
-      type === 'DisruptionTarget' && is === 'True' && reason === 'PreemptionByScheduler',
+    ({ type, status: conditionStatus, reason }) =>
+      type === 'DisruptionTarget' &&
+      conditionStatus === 'True' &&
+      reason === 'PreemptionByScheduler',
   )
 }

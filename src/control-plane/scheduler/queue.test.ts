@@ -6,82 +6,86 @@ import { ManualClock, podOf } from './testing/fixtures'
 
 const fit = new Set(['NodeResourcesFit'])
 
-function begin(...pods: readonly Pod[]) {
+function setUp(...pods: readonly Pod[]) {
   const clock = new ManualClock()
   const queue = new SchedulingQueue(clock)
-  const served: string[] = []
+  const popped: string[] = []
   for (const pod of pods) queue.set(pod)
   /**
    * Pops the next pod when one is available, records it in `popped`, and calls `then` with its UID.
    */
-  const takeOne = (then: (uid: string) => void = () => {}) => {
-    queue.take().onDone(({ uid }) => {
-      served.push(uid)
+  const popOne = (then: (uid: string) => void = () => {}) => {
+    queue.pop().onDone(({ uid }) => {
+      popped.push(uid)
       then(uid)
     })
   }
-  return { clock, queue, served, takeOne }
+  return { clock, queue, served: popped, takeOne: popOne }
 }
 
 const gated = (name: string) => podOf(name, { spec: { schedulingGates: [{ name: 'wait' }] } })
 
 describe('SchedulingQueue', () => {
   it('pops pods by priority, then by age', () => {
-    const { served, takeOne } = begin(
+    const { served: popped, takeOne: popOne } = setUp(
       podOf('a', { priority: 1 }),
       podOf('b', { priority: 5 }),
       podOf('c', { priority: 5 }),
       podOf('d'),
     )
-    for (let i = 0; i < 5; i++) takeOne()
-    expect(served).toEqual(['b', 'c', 'a', 'd'])
+    for (let i = 0; i < 5; i++) popOne()
+    expect(popped).toEqual(['b', 'c', 'a', 'd'])
   })
 
   it('holds a gated pod until its scheduling gates are removed', () => {
-    const { queue, served, takeOne } = begin(gated('a'))
-    takeOne()
+    const { queue, served: popped, takeOne: popOne } = setUp(gated('a'))
+    popOne()
     queue.set(gated('a'))
-    expect(served).toEqual([])
+    expect(popped).toEqual([])
     expect(queue.counts()).toMatchObject({ gated: 1 })
     queue.set(podOf('a'))
-    expect(served).toEqual(['a'])
+    expect(popped).toEqual(['a'])
   })
 
   it('requeues a pod only for a change that concerns a plugin that rejected it', () => {
-    const { queue, served, takeOne } = begin(podOf('a'))
-    takeOne((uid) => queue.addUnschedulable(uid, fit))
-    takeOne()
+    const { queue, served: popped, takeOne: popOne } = setUp(podOf('a'))
+    popOne((uid) => queue.addUnschedulable(uid, fit))
+    popOne()
     queue.wake((plugin) => plugin === 'TaintToleration')
-    expect(served).toEqual(['a'])
+    expect(popped).toEqual(['a'])
     expect(queue.counts()).toMatchObject({ unschedulable: 1 })
     queue.wake((plugin) => plugin === 'NodeResourcesFit')
-    expect(served).toEqual(['a', 'a'])
+    expect(popped).toEqual(['a', 'a'])
   })
 
   it('pops the requeued pod with the highest priority first', () => {
-    const { queue, served, takeOne } = begin(podOf('low'), podOf('high', { priority: 9 }))
-    takeOne((uid) => queue.addUnschedulable(uid, fit))
-    takeOne((uid) => queue.addUnschedulable(uid, fit))
-    takeOne()
+    const {
+      queue,
+      served: popped,
+      takeOne: popOne,
+    } = setUp(podOf('low'), podOf('high', { priority: 9 }))
+    popOne((uid) => queue.addUnschedulable(uid, fit))
+    popOne((uid) => queue.addUnschedulable(uid, fit))
+    popOne()
     queue.wake(() => true)
-    expect(served).toEqual(['high', 'low', 'high'])
+    expect(popped).toEqual(['high', 'low', 'high'])
   })
 
   it('retries an unschedulable pod at the first flush after five minutes', () => {
-    const { clock, queue, served, takeOne } = begin(podOf('a'))
-    takeOne((uid) => queue.addUnschedulable(uid, fit))
-    takeOne()
+    const { clock, queue, served: popped, takeOne: popOne } = setUp(podOf('a'))
+    popOne((uid) => queue.addUnschedulable(uid, fit))
+    popOne()
     clock.advance(minutes(5))
-    expect(served).toEqual(['a'])
+    expect(popped).toEqual(['a'])
     clock.advance(seconds(30))
-    expect(served).toEqual(['a', 'a'])
+    expect(popped).toEqual(['a', 'a'])
   })
 
   it('backs off for 1 s after an error, doubling up to 10 s', () => {
-    const { clock, queue, takeOne } = begin(podOf('a'))
+    const { clock, queue, takeOne: popOne } = setUp(podOf('a'))
     const failures: number[] = []
     const failOnceMore = () =>
-      takeOne((uid) => {
+      popOne((uid) => {
         failures.push(clock.monotonic() / seconds(1))
         queue.addFailed(uid)
         failOnceMore()
@@ -92,25 +96,30 @@ describe('SchedulingQueue', () => {
   })
 
   it('drops a deleted pod from any of the queues', () => {
-    const { clock, queue, served, takeOne } = begin(podOf('a'), podOf('b'), gated('c'))
-    takeOne((uid) => queue.addUnschedulable(uid, fit))
+    const {
+      clock,
+      queue,
+      served: popped,
+      takeOne: popOne,
+    } = setUp(podOf('a'), podOf('b'), gated('c'))
+    popOne((uid) => queue.addUnschedulable(uid, fit))
     for (const uid of ['a', 'b', 'c']) queue.delete(uid)
-    takeOne()
+    popOne()
     queue.wake(() => true)
     clock.advance(minutes(10))
-    expect(served).toEqual(['a'])
+    expect(popped).toEqual(['a'])
   })
 
   it('holds a pod while its victims are evicted, and pops it immediately after the release', () => {
-    const { queue, served, takeOne } = begin(podOf('a'))
-    takeOne((uid) => {
+    const { queue, served: popped, takeOne: popOne } = setUp(podOf('a'))
+    popOne((uid) => {
       queue.addUnschedulable(uid, fit)
       queue.hold(uid)
     })
-    takeOne()
+    popOne()
     queue.wake(() => true)
-    expect(served).toEqual(['a'])
+    expect(popped).toEqual(['a'])
     queue.release('a')
-    expect(served).toEqual(['a', 'a'])
+    expect(popped).toEqual(['a', 'a'])
   })
 })

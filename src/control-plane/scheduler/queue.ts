@@ -5,7 +5,7 @@ import { type Micros, minutes, seconds } from '../../sim/time'
 import { Heap } from './heap'
 import { type PodInfo, podInfo, priorityOf, withUpdatedPod } from './node-info'
 
-const backoffFirst: Micros = seconds(1)
+const backoffInitial: Micros = seconds(1)
 const backoffMax: Micros = seconds(10)
 /** Pods whose backoff expires within the same window of this length are ordered by priority. */
 const backoffWindow: Micros = seconds(1)
@@ -16,20 +16,20 @@ const backoffWindow: Micros = seconds(1)
 const unschedulableMax: Micros = minutes(5)
 const flushPeriod: Micros = seconds(30)
 
-type Place = 'active' | 'backoff' | 'unschedulable' | 'gated' | 'in flight'
+type PodLocation = 'active' | 'backoff' | 'unschedulable' | 'gated' | 'in flight'
 
 /** A pod's state in the scheduling queue. */
-interface Entry {
+interface QueuedPodInfo {
   info: PodInfo
-  place: Place
+  location: PodLocation
   /** Incremented whenever the pod leaves a queue, which marks its existing heap items as stale. */
-  moves: number
+  version: number
   attempts: number
   failedAt: Micros
   /** The virtual time at which the pod's backoff expires. */
-  until: Micros
+  backoffExpiresAt: Micros
   /** The virtual time at which the pod entered the activeQ, which orders pods of equal priority. */
-  since: Micros
+  activatedAt: Micros
   readonly sequence: number
   rejectedBy: ReadonlySet<string>
   /**
@@ -43,9 +43,9 @@ interface Entry {
 /**
  * A reference to a queued pod in a heap. The item is stale once `version` differs from the pod's.
  */
-interface Ticket {
-  readonly entry: Entry
-  readonly move: number
+interface HeapItem {
+  readonly entry: QueuedPodInfo
+  readonly version: number
 }
 
 /**
@@ -56,17 +56,17 @@ interface Ticket {
  */
 export class SchedulingQueue {
   readonly #clock: Clock
-  readonly #entries = new Map<string, Entry>()
-  readonly #unschedulable = new Set<Entry>()
-  readonly #active = new Heap<Ticket>((a, b) => comesBefore(a.entry, b.entry))
-  readonly #backoff = new Heap<Ticket>((a, b) => endsBefore(a.entry, b.entry))
-  #waiting: Future<PodInfo> | undefined
+  readonly #entries = new Map<string, QueuedPodInfo>()
+  readonly #unschedulablePods = new Set<QueuedPodInfo>()
+  readonly #activeQ = new Heap<HeapItem>((a, b) => comesBefore(a.entry, b.entry))
+  readonly #backoffQ = new Heap<HeapItem>((a, b) => backoffExpiresBefore(a.entry, b.entry))
+  #pendingPop: Future<PodInfo> | undefined
   #sequence = 0
-  readonly #began: Micros
+  readonly #startedAt: Micros
 
   constructor(clock: Clock) {
     this.#clock = clock
-    this.#began = clock.monotonic()
+    this.#startedAt = clock.monotonic()
   }
 
   /**
@@ -80,25 +80,25 @@ export class SchedulingQueue {
       entry = newEntry(pod, this.#sequence++)
       this.#entries.set(uid, entry)
     }
-    if (entry.info.pod !== pod) entry.info = renewed(entry.info, pod)
-    if (entry.place !== 'gated' || isGated(pod)) return
+    if (entry.info.pod !== pod) entry.info = updatePodInfo(entry.info, pod)
+    if (entry.location !== 'gated' || isGated(pod)) return
     this.#activate(entry)
-    this.#serve()
+    this.#dispatch()
   }
 
   /** Removes a pod that is bound, deleted or no longer this scheduler's responsibility. */
   delete(uid: string): void {
     const entry = this.#entries.get(uid)
     if (!entry) return
-    this.#leave(entry)
+    this.#leaveLocation(entry)
     this.#entries.delete(uid)
   }
 
   /** Resolves with the next pod to schedule. Only one caller may wait at a time. */
-  take(): Future<PodInfo> {
+  pop(): Future<PodInfo> {
     const future = new Future<PodInfo>()
-    this.#waiting = future
-    this.#serve()
+    this.#pendingPop = future
+    this.#dispatch()
     return future
   }
 
@@ -112,10 +112,10 @@ export class SchedulingQueue {
     entry.rejectedBy = rejectedBy
     entry.failedAt = this.#clock.monotonic()
     this.#move(entry, 'unschedulable')
-    this.#unschedulable.add(entry)
+    this.#unschedulablePods.add(entry)
     const flush = () => {
       this.#wake(entry)
-      this.#serve()
+      this.#dispatch()
     }
     entry.timer = this.#clock.after(this.#untilFlush(), flush, 'scheduler.flush')
   }
@@ -125,10 +125,10 @@ export class SchedulingQueue {
    * unschedulable for longer than `unschedulableMax`.
    */
   #untilFlush(): Micros {
-    const looks = Math.floor(
-      (this.#clock.monotonic() + unschedulableMax - this.#began) / flushPeriod,
+    const flushes = Math.floor(
+      (this.#clock.monotonic() + unschedulableMax - this.#startedAt) / flushPeriod,
     )
-    return this.#began + (looks + 1) * flushPeriod - this.#clock.monotonic()
+    return this.#startedAt + (flushes + 1) * flushPeriod - this.#clock.monotonic()
   }
 
   /** Defers a pod's wake-ups until `release`, while its preemption victims are being evicted. */
@@ -158,109 +158,109 @@ export class SchedulingQueue {
    * `MoveAllToActiveOrBackoffQueue`. Calls `queueingHint` for each plugin that rejected a pod,
    * until a call returns true.
    */
-  wake(helps: (plugin: string, waiting: PodInfo) => boolean): void {
-    if (this.#unschedulable.size === 0) return
-    const woken: Entry[] = []
-    for (const entry of this.#unschedulable) {
+  wake(queueingHint: (plugin: string, waiting: PodInfo) => boolean): void {
+    if (this.#unschedulablePods.size === 0) return
+    const woken: QueuedPodInfo[] = []
+    for (const entry of this.#unschedulablePods) {
       const { rejectedBy, info } = entry
-      let helped = rejectedBy.size === 0
-      for (const plugin of rejectedBy) helped ||= helps(plugin, info)
-      if (helped) woken.push(entry)
+      let shouldWake = rejectedBy.size === 0
+      for (const plugin of rejectedBy) shouldWake ||= queueingHint(plugin, info)
+      if (shouldWake) woken.push(entry)
     }
     for (const entry of woken) this.#wake(entry)
-    this.#serve()
+    this.#dispatch()
   }
 
   /** Moves one pod to the activeQ or backoffQ, if it is unschedulable. */
   wakeOne(uid: string): void {
     const entry = this.#entries.get(uid)
-    if (entry?.place !== 'unschedulable') return
+    if (entry?.location !== 'unschedulable') return
     this.#wake(entry)
-    this.#serve()
+    this.#dispatch()
   }
 
   /** Returns the number of pods in each queue, for `inspect()`. */
-  counts(): { readonly [place in Place]: number } {
+  counts(): { readonly [location in PodLocation]: number } {
     const counts = { active: 0, backoff: 0, unschedulable: 0, gated: 0, 'in flight': 0 }
-    for (const { place } of this.#entries.values()) counts[place]++
+    for (const { location } of this.#entries.values()) counts[location]++
     return counts
   }
 
-  #wake(entry: Entry): void {
+  #wake(entry: QueuedPodInfo): void {
     if (entry.hold !== 'none') {
       entry.hold = 'woken'
       return
     }
     const now = this.#clock.monotonic()
-    const until = entry.failedAt + backoffOf(entry)
-    if (until <= now) {
+    const backoffExpiresAt = entry.failedAt + backoffDuration(entry)
+    if (backoffExpiresAt <= now) {
       this.#activate(entry)
       return
     }
     this.#backOff(entry)
-    this.#backoff.push({ entry, move: entry.moves })
+    this.#backoffQ.push({ entry, version: entry.version })
   }
 
-  #backOff(entry: Entry): void {
+  #backOff(entry: QueuedPodInfo): void {
     this.#move(entry, 'backoff')
-    entry.until = entry.failedAt + backoffOf(entry)
-    const left = Math.max(0, entry.until - this.#clock.monotonic())
+    entry.backoffExpiresAt = entry.failedAt + backoffDuration(entry)
+    const remaining = Math.max(0, entry.backoffExpiresAt - this.#clock.monotonic())
     const end = () => {
       this.#activate(entry)
-      this.#serve()
+      this.#dispatch()
     }
-    entry.timer = this.#clock.after(left, end, 'scheduler.backoff')
+    entry.timer = this.#clock.after(remaining, end, 'scheduler.backoff')
   }
 
-  #activate(entry: Entry): void {
+  #activate(entry: QueuedPodInfo): void {
     this.#move(entry, 'active')
-    entry.since = this.#clock.monotonic()
-    this.#active.push({ entry, move: entry.moves })
+    entry.activatedAt = this.#clock.monotonic()
+    this.#activeQ.push({ entry, version: entry.version })
   }
 
-  #move(entry: Entry, place: Place): void {
-    this.#leave(entry)
-    entry.place = place
+  #move(entry: QueuedPodInfo, location: PodLocation): void {
+    this.#leaveLocation(entry)
+    entry.location = location
   }
 
-  #leave(entry: Entry): void {
+  #leaveLocation(entry: QueuedPodInfo): void {
     entry.timer?.cancel()
     entry.timer = undefined
-    entry.moves++
-    this.#unschedulable.delete(entry)
+    entry.version++
+    this.#unschedulablePods.delete(entry)
   }
 
   /** Resolves the waiting `pop` call, if there is one and a pod is available. */
-  #serve(): void {
-    const waiting = this.#waiting
-    if (!waiting) return
-    const next = this.#pop(this.#active) ?? this.#pop(this.#backoff)
+  #dispatch(): void {
+    const pendingPop = this.#pendingPop
+    if (!pendingPop) return
+    const next = this.#popFrom(this.#activeQ) ?? this.#popFrom(this.#backoffQ)
     if (!next) return
-    this.#waiting = undefined
+    this.#pendingPop = undefined
     this.#move(next, 'in flight')
     next.attempts++
-    waiting.resolve(next.info)
+    pendingPop.resolve(next.info)
   }
 
   /** Pops a heap's next pod, and discards stale items whose pod has moved since the push. */
-  #pop(heap: Heap<Ticket>): Entry | undefined {
+  #popFrom(heap: Heap<HeapItem>): QueuedPodInfo | undefined {
     for (;;) {
       const top = heap.pop()
       if (!top) return undefined
-      if (top.move === top.entry.moves) return top.entry
+      if (top.version === top.entry.version) return top.entry
     }
   }
 }
 
-function newEntry(pod: Pod, sequence: number): Entry {
+function newEntry(pod: Pod, sequence: number): QueuedPodInfo {
   return {
     info: podInfo(pod),
-    place: 'gated',
-    moves: 0,
+    location: 'gated',
+    version: 0,
     attempts: 0,
     failedAt: 0,
-    until: 0,
-    since: 0,
+    backoffExpiresAt: 0,
+    activatedAt: 0,
     sequence,
     rejectedBy: new Set(),
     hold: 'none',
@@ -272,30 +272,30 @@ function newEntry(pod: Pod, sequence: number): Entry {
  * Updates a `PodInfo` for a newer version of its pod. The precomputed values are reused if the spec
  * and labels, on which they depend, are unchanged.
  */
-function renewed(known: PodInfo, pod: Pod): PodInfo {
-  const { spec, metadata } = known.pod
+function updatePodInfo(info: PodInfo, pod: Pod): PodInfo {
+  const { spec, metadata } = info.pod
   const same = spec === pod.spec && metadata.labels === pod.metadata.labels
-  return same ? withUpdatedPod(known, pod) : podInfo(pod)
+  return same ? withUpdatedPod(info, pod) : podInfo(pod)
 }
 
-function backoffOf({ attempts }: Entry): Micros {
+function backoffDuration({ attempts }: QueuedPodInfo): Micros {
   const doublings = Math.min(Math.max(attempts - 1, 0), 10)
-  return Math.min(backoffFirst * 2 ** doublings, backoffMax)
+  return Math.min(backoffInitial * 2 ** doublings, backoffMax)
 }
 
 function isGated(pod: Pod): boolean {
   return (pod.spec.schedulingGates?.length ?? 0) > 0
 }
 
-function comesBefore(a: Entry, b: Entry): boolean {
+function comesBefore(a: QueuedPodInfo, b: QueuedPodInfo): boolean {
   const difference = priorityOf(a.info.pod) - priorityOf(b.info.pod)
   if (difference !== 0) return difference > 0
-  if (a.since !== b.since) return a.since < b.since
+  if (a.activatedAt !== b.activatedAt) return a.activatedAt < b.activatedAt
   return a.sequence < b.sequence
 }
 
-function endsBefore(a: Entry, b: Entry): boolean {
-  const first = Math.floor(a.until / backoffWindow)
-  const second = Math.floor(b.until / backoffWindow)
+function backoffExpiresBefore(a: QueuedPodInfo, b: QueuedPodInfo): boolean {
+  const first = Math.floor(a.backoffExpiresAt / backoffWindow)
+  const second = Math.floor(b.backoffExpiresAt / backoffWindow)
   return first === second ? comesBefore(a, b) : first < second
 }

@@ -12,17 +12,17 @@ export interface Resources {
   scalars: ReadonlyMap<string, number>
 }
 
-type Amounts = { readonly [name: string]: string | number } | undefined
+type ResourceList = { readonly [name: string]: string | number } | undefined
 
 /**
  * The CPU request that scoring assumes for a container without one, as in kube-scheduler.
  * `defaultMemoryRequest` is the same for memory.
  */
-const milliCpuAssumed = 100
-const memoryBytesAssumed = 200 * 1024 * 1024
+const defaultMilliCpuRequest = 100
+const defaultMemoryRequest = 200 * 1024 * 1024
 
 /** A quantity as a number: millicores for `cpu`, otherwise the resource's base unit. */
-function amount(name: string, value: string | number): number {
+function quantityToNumber(name: string, value: string | number): number {
   const quantity = mustQuantity(value)
   return name === 'cpu' ? quantityMilliValue(quantity) : quantityValue(quantity)
 }
@@ -33,7 +33,7 @@ function amount(name: string, value: string | number): number {
  */
 const noScalars: ReadonlyMap<string, number> = new Map()
 
-export function noResources(): Resources {
+export function emptyResources(): Resources {
   return { milliCpu: 0, memoryBytes: 0, ephemeralBytes: 0, scalars: noScalars }
 }
 
@@ -42,11 +42,11 @@ function setScalar(total: Resources, name: string, value: number): void {
   ;(total.scalars as Map<string, number>).set(name, value)
 }
 
-export function resourcesOf(amounts: Amounts): Resources {
-  const total = noResources()
+export function resourcesOf(amounts: ResourceList): Resources {
+  const total = emptyResources()
   if (!amounts) return total
   for (const [name, value] of Object.entries(amounts)) {
-    const number = amount(name, value)
+    const number = quantityToNumber(name, value)
     if (name === 'cpu') total.milliCpu = number
     else if (name === 'memory') total.memoryBytes = number
     else if (name === 'ephemeral-storage') total.ephemeralBytes = number
@@ -66,7 +66,7 @@ export function addResources(total: Resources, other: Resources, sign: 1 | -1 = 
 }
 
 /** Sets each resource in `total` to the maximum of its value and `other`'s. */
-function raise(total: Resources, other: Resources): void {
+function maxResources(total: Resources, other: Resources): void {
   total.milliCpu = Math.max(total.milliCpu, other.milliCpu)
   total.memoryBytes = Math.max(total.memoryBytes, other.memoryBytes)
   total.ephemeralBytes = Math.max(total.ephemeralBytes, other.ephemeralBytes)
@@ -79,22 +79,22 @@ function raise(total: Resources, other: Resources): void {
  * Replaces the containers' summed CPU, memory and huge page requests with the pod-level requests
  * that are set.
  */
-function override(total: Resources, whole: Resources): void {
-  if (whole.milliCpu > 0) total.milliCpu = whole.milliCpu
-  if (whole.memoryBytes > 0) total.memoryBytes = whole.memoryBytes
-  for (const [name, value] of whole.scalars) {
+function applyPodLevelRequests(total: Resources, podLevel: Resources): void {
+  if (podLevel.milliCpu > 0) total.milliCpu = podLevel.milliCpu
+  if (podLevel.memoryBytes > 0) total.memoryBytes = podLevel.memoryBytes
+  for (const [name, value] of podLevel.scalars) {
     if (name.startsWith('hugepages-')) setScalar(total, name, value)
   }
 }
 
 type RequestsOf = (requirements: ResourceRequirements | undefined) => Resources
 
-const exactly: RequestsOf = (requirements) => resourcesOf(requirements?.requests)
+const declaredRequests: RequestsOf = (requirements) => resourcesOf(requirements?.requests)
 
-const atLeastAssumed: RequestsOf = (requirements) => {
+const nonZeroRequests: RequestsOf = (requirements) => {
   const requests = resourcesOf(requirements?.requests)
-  if (requirements?.requests?.cpu === undefined) requests.milliCpu = milliCpuAssumed
-  if (requirements?.requests?.memory === undefined) requests.memoryBytes = memoryBytesAssumed
+  if (requirements?.requests?.cpu === undefined) requests.milliCpu = defaultMilliCpuRequest
+  if (requirements?.requests?.memory === undefined) requests.memoryBytes = defaultMemoryRequest
   return requests
 }
 
@@ -104,28 +104,33 @@ const isSidecar = (container: Container) => container.restartPolicy === 'Always'
  * Adds init containers to a pod's requests. Sidecars add to the sum. A regular init container only
  * raises the peak, together with the sidecars that start before it.
  */
-function addInit(sum: Resources, containers: readonly Container[], requestsOf: RequestsOf): void {
-  const sidecars = noResources()
-  const peak = noResources()
+function addInitContainers(
+  sum: Resources,
+  containers: readonly Container[],
+  requestsOf: RequestsOf,
+): void {
+  const sidecars = emptyResources()
+  const peak = emptyResources()
   for (const container of containers) {
     const requests = requestsOf(container.resources)
     if (isSidecar(container)) {
       addResources(sum, requests)
       addResources(sidecars, requests)
-      raise(peak, sidecars)
+      maxResources(peak, sidecars)
     } else {
       addResources(requests, sidecars)
-      raise(peak, requests)
+      maxResources(peak, requests)
     }
   }
-  raise(sum, peak)
+  maxResources(sum, peak)
 }
 
 function total(pod: Pod, requestsOf: RequestsOf): Resources {
-  const sum = noResources()
+  const sum = emptyResources()
   for (const container of pod.spec.containers) addResources(sum, requestsOf(container.resources))
-  if (pod.spec.initContainers?.length) addInit(sum, pod.spec.initContainers, requestsOf)
-  if (pod.spec.resources?.requests) override(sum, resourcesOf(pod.spec.resources.requests))
+  if (pod.spec.initContainers?.length) addInitContainers(sum, pod.spec.initContainers, requestsOf)
+  if (pod.spec.resources?.requests)
+    applyPodLevelRequests(sum, resourcesOf(pod.spec.resources.requests))
   if (pod.spec.overhead) addResources(sum, resourcesOf(pod.spec.overhead))
   return sum
 }
@@ -135,12 +140,12 @@ function total(pod: Pod, requestsOf: RequestsOf): Resources {
  * pod-level resources and overhead.
  */
 export function podRequests(pod: Pod): Resources {
-  return total(pod, exactly)
+  return total(pod, declaredRequests)
 }
 
 /**
  * Returns a pod's requests for scoring, with defaults for containers that request no CPU or memory.
  */
 export function podRequestsForScoring(pod: Pod): Resources {
-  return total(pod, atLeastAssumed)
+  return total(pod, nonZeroRequests)
 }

@@ -23,26 +23,26 @@ import type { InformerSet } from '../../client/informer'
  * Gets cached objects by `namespace/name`, or by name if they are cluster-scoped, like a client-go
  * lister.
  */
-export interface Lookup<T> {
+export interface Lister<T> {
   get(key: string): T | undefined
 }
 
-interface NamespacedLookup<T> extends Lookup<T> {
+interface NamespacedLister<T> extends Lister<T> {
   /** Lists the objects of a namespace. `index` must be `'namespace'`. */
   byIndex(index: string, namespace: string): readonly T[]
 }
 
 /** The listers for the objects other than pods and nodes that scheduler plugins read. */
-export interface SchedulingSnapshot {
-  readonly namespaces: Lookup<Namespace>
-  readonly services: NamespacedLookup<Service>
-  readonly replicaSets: Lookup<ReplicaSet>
-  readonly replicationControllers: Lookup<ReplicationController>
-  readonly statefulSets: Lookup<StatefulSet>
-  readonly budgets: NamespacedLookup<PodDisruptionBudget>
-  readonly claims: Lookup<PersistentVolumeClaim>
-  readonly volumes: Lookup<PersistentVolume>
-  readonly storageClasses: Lookup<StorageClass>
+export interface SchedulerListers {
+  readonly namespaces: Lister<Namespace>
+  readonly services: NamespacedLister<Service>
+  readonly replicaSets: Lister<ReplicaSet>
+  readonly replicationControllers: Lister<ReplicationController>
+  readonly statefulSets: Lister<StatefulSet>
+  readonly budgets: NamespacedLister<PodDisruptionBudget>
+  readonly claims: Lister<PersistentVolumeClaim>
+  readonly volumes: Lister<PersistentVolume>
+  readonly storageClasses: Lister<StorageClass>
 }
 
 const volumes: ResourceRef<PersistentVolume> = {
@@ -69,7 +69,7 @@ const budgets: ResourceRef<PodDisruptionBudget> = {
   namespaced: true,
 }
 
-export interface SurroundingChanges {
+export interface ListerCallbacks {
   /**
    * Called when a namespace is added, deleted or relabeled, which may change what namespace
    * selectors match.
@@ -80,22 +80,22 @@ export interface SurroundingChanges {
 }
 
 /** Registers the informers that back the scheduler's listers. */
-export function watchSurroundings(
+export function createSchedulerListers(
   informers: InformerSet,
-  changes: SurroundingChanges,
-): SchedulingSnapshot {
-  const told = <T extends KubeObject>(ref: ResourceRef<T>, changed: () => void) => {
+  callbacks: ListerCallbacks,
+): SchedulerListers {
+  const watchedStore = <T extends KubeObject>(ref: ResourceRef<T>, onChange: () => void) => {
     const { store } = informers.for(ref)
-    store.addHandler({ onAdd: changed, onUpdate: changed })
+    store.addHandler({ onAdd: onChange, onUpdate: onChange })
     return store
   }
   const { store: namespaces } = informers.for(NAMESPACES)
   namespaces.addHandler({
     onUpdate(namespace, old) {
-      if (namespace.metadata.labels !== old.metadata.labels) changes.namespaces()
+      if (namespace.metadata.labels !== old.metadata.labels) callbacks.namespaces()
     },
-    onAdd: () => changes.namespaces(),
-    onDelete: () => changes.namespaces(),
+    onAdd: () => callbacks.namespaces(),
+    onDelete: () => callbacks.namespaces(),
   })
   return {
     namespaces,
@@ -104,8 +104,8 @@ export function watchSurroundings(
     replicationControllers: informers.for(REPLICATIONCONTROLLERS).store,
     statefulSets: informers.for(STATEFULSETS).store,
     budgets: informers.for(budgets).store,
-    claims: told(PERSISTENTVOLUMECLAIMS, changes.storage),
-    volumes: told(volumes, changes.storage),
-    storageClasses: told(storageClasses, changes.storage),
+    claims: watchedStore(PERSISTENTVOLUMECLAIMS, callbacks.storage),
+    volumes: watchedStore(volumes, callbacks.storage),
+    storageClasses: watchedStore(storageClasses, callbacks.storage),
   }
 }

@@ -4,17 +4,17 @@ import { SchedulingAttempt } from './attempt'
 import { SchedulerCache } from './cache'
 import { podInfo } from './node-info'
 import { defaultPlugins } from './plugins'
-import { type SchedulingSnapshot, watchSurroundings } from './surroundings'
+import { createSchedulerListers, type SchedulerListers } from './surroundings'
 
 /**
  * Runs the scheduler's filters on a hypothetical set of nodes and pods, like the cluster
  * autoscaler's `ClusterSnapshot`.
  */
-export class WhatIf {
+export class HypotheticalCluster {
   readonly #cache: SchedulerCache
 
-  constructor(surroundings: SchedulingSnapshot) {
-    this.#cache = new SchedulerCache(surroundings)
+  constructor(listers: SchedulerListers) {
+    this.#cache = new SchedulerCache(listers)
   }
 
   addNode(node: Node): void {
@@ -41,8 +41,8 @@ export class WhatIf {
     const info = podInfo(pod)
     const attempt = new SchedulingAttempt(defaultPlugins, info, this.#cache)
     if (attempt.podRejection) return { reasons: [attempt.podRejection.reason] }
-    const { nodes: worthy, others } = attempt.candidates()
-    const candidates = new Set(worthy)
+    const { nodes: candidateNodes, others } = attempt.candidates()
+    const candidates = new Set(candidateNodes)
     const rejected = others()
     let reasons: readonly string[] = []
     for (const name of nodes) {
@@ -66,10 +66,10 @@ export class WhatIf {
     const node = this.#cache.nodes.get(name)
     if (!node) return 0
     const { requested, allocatable } = node
-    const share = (asked: number, there: number) => (there > 0 ? asked / there : 0)
+    const fraction = (used: number, total: number) => (total > 0 ? used / total : 0)
     return Math.max(
-      share(requested.milliCpu, allocatable.milliCpu),
-      share(requested.memoryBytes, allocatable.memoryBytes),
+      fraction(requested.milliCpu, allocatable.milliCpu),
+      fraction(requested.memoryBytes, allocatable.memoryBytes),
     )
   }
 
@@ -79,21 +79,21 @@ export class WhatIf {
    */
   waste(names: readonly string[]): number {
     const nodes = names.flatMap((name) => this.#cache.nodes.get(name) ?? [])
-    const idle = (resource: 'milliCpu' | 'memoryBytes') => {
-      const there = nodes.reduce((sum, { allocatable }) => sum + allocatable[resource], 0)
-      const asked = nodes.reduce((sum, { requested }) => sum + requested[resource], 0)
-      return there > 0 ? (there - asked) / there : 0
+    const unusedFraction = (resource: 'milliCpu' | 'memoryBytes') => {
+      const total = nodes.reduce((sum, { allocatable }) => sum + allocatable[resource], 0)
+      const used = nodes.reduce((sum, { requested }) => sum + requested[resource], 0)
+      return total > 0 ? (total - used) / total : 0
     }
-    return idle('milliCpu') + idle('memoryBytes')
+    return unusedFraction('milliCpu') + unusedFraction('memoryBytes')
   }
 }
 
-const nothing = () => {}
+const noop = () => {}
 
 /**
  * Returns a factory for empty hypothetical clusters, which share the listers backed by `informers`.
  */
-export function whatIfs(informers: InformerSet): () => WhatIf {
-  const surroundings = watchSurroundings(informers, { namespaces: nothing, storage: nothing })
-  return () => new WhatIf(surroundings)
+export function hypotheticalClusterFactory(informers: InformerSet): () => HypotheticalCluster {
+  const listers = createSchedulerListers(informers, { namespaces: noop, storage: noop })
+  return () => new HypotheticalCluster(listers)
 }

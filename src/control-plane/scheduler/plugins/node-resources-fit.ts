@@ -14,24 +14,24 @@ interface Shortage {
  * Whether a request exceeds a node's free amount of a resource. A zero request always fits, even on
  * an overcommitted node.
  */
-function lacks(wanted: number, used: number, offered: number): boolean {
-  return wanted > 0 && wanted > offered - used
+function isInsufficient(request: number, used: number, available: number): boolean {
+  return request > 0 && request > available - used
 }
 
-function shortages({ requests }: PodInfo, { requested, allocatable }: NodeInfo): Shortage {
+function findShortages({ requests }: PodInfo, { requested, allocatable }: NodeInfo): Shortage {
   const shortage: Shortage = { reasons: [], unresolvable: false }
-  const check = (resource: string, wanted: number, used: number, offered: number) => {
-    if (!lacks(wanted, used, offered)) return
+  const check = (resource: string, request: number, used: number, available: number) => {
+    if (!isInsufficient(request, used, available)) return
     shortage.reasons.push(`Insufficient ${resource}`)
-    if (wanted > offered) shortage.unresolvable = true
+    if (request > available) shortage.unresolvable = true
   }
   check('cpu', requests.milliCpu, requested.milliCpu, allocatable.milliCpu)
   check('memory', requests.memoryBytes, requested.memoryBytes, allocatable.memoryBytes)
   const { ephemeralBytes } = requests
   check('ephemeral-storage', ephemeralBytes, requested.ephemeralBytes, allocatable.ephemeralBytes)
-  for (const [resource, wanted] of requests.scalars) {
+  for (const [resource, request] of requests.scalars) {
     const used = requested.scalars.get(resource) ?? 0
-    check(resource, wanted, used, allocatable.scalars.get(resource) ?? 0)
+    check(resource, request, used, allocatable.scalars.get(resource) ?? 0)
   }
   return shortage
 }
@@ -43,39 +43,39 @@ function shortages({ requests }: PodInfo, { requested, allocatable }: NodeInfo):
 function fits(requests: Resources, requested: Resources, allocatable: Resources): boolean {
   return (
     requests.scalars.size === 0 &&
-    !lacks(requests.milliCpu, requested.milliCpu, allocatable.milliCpu) &&
-    !lacks(requests.memoryBytes, requested.memoryBytes, allocatable.memoryBytes) &&
-    !lacks(requests.ephemeralBytes, requested.ephemeralBytes, allocatable.ephemeralBytes)
+    !isInsufficient(requests.milliCpu, requested.milliCpu, allocatable.milliCpu) &&
+    !isInsufficient(requests.memoryBytes, requested.memoryBytes, allocatable.memoryBytes) &&
+    !isInsufficient(requests.ephemeralBytes, requested.ephemeralBytes, allocatable.ephemeralBytes)
   )
 }
 
 function reject(pod: PodInfo, node: NodeInfo): Rejection | undefined {
   const full = node.pods.size + 1 > node.podsMax
   if (!full && fits(pod.requests, node.requested, node.allocatable)) return undefined
-  const { reasons, unresolvable } = shortages(pod, node)
+  const { reasons, unresolvable } = findShortages(pod, node)
   if (full) reasons.unshift('Too many pods')
   return reasons.length > 0 ? { plugin: name, reasons, unresolvable } : undefined
 }
 
-function freeShare(wanted: number, used: number, offered: number): number {
-  const taken = wanted + used
-  return taken > offered ? 0 : Math.floor(((offered - taken) * scoreMax) / offered)
+function freeFractionScore(request: number, used: number, available: number): number {
+  const total = request + used
+  return total > available ? 0 : Math.floor(((available - total) * scoreMax) / available)
 }
 
 /**
  * The LeastAllocated scoring strategy, with equal weights for CPU and memory: the less of a node is
  * requested, the higher its score.
  */
-function leastAllocated({ scoring: wanted }: PodInfo, node: NodeInfo): number {
+function leastAllocated({ scoring: request }: PodInfo, node: NodeInfo): number {
   const { scoring: used, allocatable } = node
   let sum = 0
   let resources = 0
   if (allocatable.milliCpu > 0) {
-    sum += freeShare(wanted.milliCpu, used.milliCpu, allocatable.milliCpu)
+    sum += freeFractionScore(request.milliCpu, used.milliCpu, allocatable.milliCpu)
     resources++
   }
   if (allocatable.memoryBytes > 0) {
-    sum += freeShare(wanted.memoryBytes, used.memoryBytes, allocatable.memoryBytes)
+    sum += freeFractionScore(request.memoryBytes, used.memoryBytes, allocatable.memoryBytes)
     resources++
   }
   return resources === 0 ? 0 : Math.floor(sum / resources)
@@ -83,14 +83,14 @@ function leastAllocated({ scoring: wanted }: PodInfo, node: NodeInfo): number {
 
 /** Whether a pod's requests would fit on a node if the node were empty. */
 function couldFit(requests: Resources, node: Node): boolean {
-  const offered = resourcesOf(node.status.allocatable)
-  for (const [resource, wanted] of requests.scalars) {
-    if (wanted > (offered.scalars.get(resource) ?? 0)) return false
+  const available = resourcesOf(node.status.allocatable)
+  for (const [resource, request] of requests.scalars) {
+    if (request > (available.scalars.get(resource) ?? 0)) return false
   }
   return (
-    requests.milliCpu <= offered.milliCpu &&
-    requests.memoryBytes <= offered.memoryBytes &&
-    requests.ephemeralBytes <= offered.ephemeralBytes
+    requests.milliCpu <= available.milliCpu &&
+    requests.memoryBytes <= available.memoryBytes &&
+    requests.ephemeralBytes <= available.ephemeralBytes
   )
 }
 
@@ -99,8 +99,12 @@ function couldFit(requests: Resources, node: Node): boolean {
  * positive priority and so may preempt, or is nominated. Upstream requeues the other pods too, and
  * finds them still unschedulable.
  */
-function roomCame(waiting: PodInfo, gone: Pod, cluster: ClusterInfo): boolean {
-  const node = cluster.nodes.get(gone.spec.nodeName ?? '')
+function isSchedulableAfterPodDelete(
+  waiting: PodInfo,
+  deleted: Pod,
+  cluster: ClusterInfo,
+): boolean {
+  const node = cluster.nodes.get(deleted.spec.nodeName ?? '')
   if (!node || priorityOf(waiting.pod) > 0 || reject(waiting, node) === undefined) return true
   return cluster.nominations.nodeOf(waiting.uid) !== undefined
 }
@@ -117,6 +121,6 @@ export const nodeResourcesFit: SchedulerPlugin = {
   scoreStep: (pod) => ({ score: (node) => leastAllocated(pod, node) }),
   queueingHint(waiting, change, cluster) {
     if ('node' in change) return couldFit(waiting.requests, change.node)
-    return 'pod' in change ? roomCame(waiting, change.pod, cluster) : true
+    return 'pod' in change ? isSchedulableAfterPodDelete(waiting, change.pod, cluster) : true
   },
 }

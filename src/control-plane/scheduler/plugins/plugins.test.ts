@@ -12,8 +12,16 @@ import type { SchedulerCache } from '../cache'
 import { scoredNodes } from '../decision-log'
 import type { ClusterChange } from '../framework'
 import { podInfo } from '../node-info'
-import type { SchedulingSnapshot } from '../surroundings'
-import { boundTo, cacheOf, decide, lookup, nodeOf, podOf, rejections } from '../testing/fixtures'
+import type { SchedulerListers } from '../surroundings'
+import {
+  boundTo,
+  cacheOf,
+  decide,
+  fakeLister,
+  formatRejections,
+  nodeOf,
+  podOf,
+} from '../testing/fixtures'
 import { defaultPlugins } from './'
 
 interface FilterCase {
@@ -21,36 +29,36 @@ interface FilterCase {
   readonly pod: Pod
   readonly nodes: readonly Node[]
   readonly pods?: { readonly [node: string]: readonly Pod[] }
-  readonly around?: Partial<SchedulingSnapshot>
+  readonly listers?: Partial<SchedulerListers>
   /** The expected rejection of each node, by node name. All other nodes must be feasible. */
   readonly rejected: { readonly [node: string]: string }
 }
 
 const zoned = (name: string, zone: string) => nodeOf(name, { labels: { zone } })
 const app = { app: 'web' }
-const ofApp = { matchLabels: app }
+const appSelector = { matchLabels: app }
 const dedicated = { key: 'dedicated', value: 'gpu', effect: 'NoSchedule' }
 
-const affinity = (given: PodSpec['affinity']): { spec: Partial<PodSpec> } => ({
-  spec: { affinity: given },
+const affinity = (value: PodSpec['affinity']): { spec: Partial<PodSpec> } => ({
+  spec: { affinity: value },
 })
-const near = (topologyKey: string, more: object = {}) =>
+const requiredAffinity = (topologyKey: string, more: object = {}) =>
   affinity({
     podAffinity: {
       requiredDuringSchedulingIgnoredDuringExecution: [
-        { topologyKey, labelSelector: ofApp, ...more },
+        { topologyKey, labelSelector: appSelector, ...more },
       ],
     },
   })
-const apart = (topologyKey: string, more: object = {}) =>
+const requiredAntiAffinity = (topologyKey: string, more: object = {}) =>
   affinity({
     podAntiAffinity: {
       requiredDuringSchedulingIgnoredDuringExecution: [
-        { topologyKey, labelSelector: ofApp, ...more },
+        { topologyKey, labelSelector: appSelector, ...more },
       ],
     },
   })
-const onNodes = (operator: string, ...values: string[]): { spec: Partial<PodSpec> } =>
+const requiredZones = (operator: string, ...values: string[]): { spec: Partial<PodSpec> } =>
   affinity({
     nodeAffinity: {
       requiredDuringSchedulingIgnoredDuringExecution: {
@@ -65,7 +73,7 @@ const spread = (more: object = {}): { spec: Partial<PodSpec> } => ({
         maxSkew: 1,
         topologyKey: 'zone',
         whenUnsatisfiable: 'DoNotSchedule',
-        labelSelector: ofApp,
+        labelSelector: appSelector,
         ...more,
       },
     ],
@@ -78,9 +86,10 @@ const port = (hostPort: number, hostIP?: string): { spec: Partial<PodSpec> } => 
   },
 })
 
-const noFriends = "InterPodAffinity: node(s) didn't match pod affinity rules !"
-const foes = "InterPodAffinity: node(s) didn't match pod anti-affinity rules"
-const isFoe = "InterPodAffinity: node(s) didn't satisfy existing pods anti-affinity rules"
+const affinityRejection = "InterPodAffinity: node(s) didn't match pod affinity rules !"
+const antiAffinityRejection = "InterPodAffinity: node(s) didn't match pod anti-affinity rules"
+const existingAntiAffinityRejection =
+  "InterPodAffinity: node(s) didn't satisfy existing pods anti-affinity rules"
 const skewed = "PodTopologySpread: node(s) didn't match pod topology spread constraints"
 const wrongNode = "NodeAffinity: node(s) didn't match Pod's node affinity/selector !"
 const tainted = 'TaintToleration: node(s) had untolerated taint(s) !'
@@ -113,13 +122,13 @@ const nodeCases: readonly FilterCase[] = [
   },
   {
     name: 'NotIn passes nodes with another value or without the label',
-    pod: podOf('p', onNodes('NotIn', 'a')),
+    pod: podOf('p', requiredZones('NotIn', 'a')),
     nodes: [zoned('a', 'a'), zoned('b', 'b'), nodeOf('c')],
     rejected: { a: wrongNode },
   },
   {
     name: 'Gt compares integers',
-    pod: podOf('p', onNodes('Gt', '9')),
+    pod: podOf('p', requiredZones('Gt', '9')),
     nodes: [zoned('a', '10'), zoned('b', '9'), zoned('c', 'x')],
     rejected: { b: wrongNode, c: wrongNode },
   },
@@ -177,44 +186,47 @@ const nodeCases: readonly FilterCase[] = [
 const podCases: readonly FilterCase[] = [
   {
     name: 'affinity requires a matching pod in the topology domain',
-    pod: podOf('p', near('zone')),
+    pod: podOf('p', requiredAffinity('zone')),
     nodes: [zoned('a', '1'), zoned('b', '1'), zoned('c', '2'), nodeOf('d')],
     pods: { a: [podOf('x', { labels: app })] },
-    rejected: { c: noFriends, d: noFriends },
+    rejected: { c: affinityRejection, d: affinityRejection },
   },
   {
     name: 'the first pod of a group with affinity to itself fits any node that has the topology key',
-    pod: podOf('p', { ...near('zone'), labels: app }),
+    pod: podOf('p', { ...requiredAffinity('zone'), labels: app }),
     nodes: [zoned('a', '1'), nodeOf('b')],
-    rejected: { b: noFriends },
+    rejected: { b: affinityRejection },
   },
   {
     name: 'affinity matches only pods of the same namespace by default',
-    pod: podOf('p', near('zone')),
+    pod: podOf('p', requiredAffinity('zone')),
     nodes: [zoned('a', '1')],
     pods: { a: [podOf('x', { labels: app, namespace: 'other' })] },
-    rejected: { a: noFriends },
+    rejected: { a: affinityRejection },
   },
   {
     name: 'affinity matches pods of the namespaces that namespaceSelector selects',
-    pod: podOf('p', near('zone', { namespaceSelector: { matchLabels: { team: 'a' } } })),
+    pod: podOf(
+      'p',
+      requiredAffinity('zone', { namespaceSelector: { matchLabels: { team: 'a' } } }),
+    ),
     nodes: [zoned('a', '1'), zoned('b', '2')],
     pods: {
       a: [podOf('x', { labels: app, namespace: 'one' })],
       b: [podOf('y', { labels: app, namespace: 'two' })],
     },
-    around: {
-      namespaces: lookup({
+    listers: {
+      namespaces: fakeLister({
         one: { metadata: { name: 'one', labels: { team: 'a' } }, spec: {}, status: {} },
         two: { metadata: { name: 'two', labels: { team: 'b' } }, spec: {}, status: {} },
       }),
     },
-    rejected: { b: noFriends },
+    rejected: { b: affinityRejection },
   },
   {
     name: 'anti-affinity with mismatchLabelKeys ignores pods that have the same label value',
     pod: podOf('p', {
-      ...apart('zone', { mismatchLabelKeys: ['version'] }),
+      ...requiredAntiAffinity('zone', { mismatchLabelKeys: ['version'] }),
       labels: { ...app, version: '2' },
     }),
     nodes: [zoned('a', '1'), zoned('b', '2'), nodeOf('c')],
@@ -222,14 +234,14 @@ const podCases: readonly FilterCase[] = [
       a: [podOf('x', { labels: { ...app, version: '1' } })],
       b: [podOf('y', { labels: { ...app, version: '2' } })],
     },
-    rejected: { a: foes },
+    rejected: { a: antiAffinityRejection },
   },
   {
     name: 'the anti-affinity of existing pods rejects their topology domain',
     pod: podOf('p', { labels: app }),
     nodes: [zoned('a', '1'), zoned('b', '1'), zoned('c', '2')],
-    pods: { a: [podOf('x', apart('zone'))] },
-    rejected: { a: isFoe, b: isFoe },
+    pods: { a: [podOf('x', requiredAntiAffinity('zone'))] },
+    rejected: { a: existingAntiAffinityRejection, b: existingAntiAffinityRejection },
   },
   {
     name: 'spread: no domain may exceed the minimum by more than maxSkew',
@@ -256,7 +268,7 @@ const podCases: readonly FilterCase[] = [
     name: 'spread: nodes that fail node affinity do not count by default',
     pod: podOf('p', {
       labels: app,
-      spec: { ...spread().spec, ...onNodes('NotIn', '3').spec },
+      spec: { ...spread().spec, ...requiredZones('NotIn', '3').spec },
     }),
     nodes: [zoned('a', '1'), zoned('b', '2'), zoned('c', '3')],
     pods: { a: [podOf('x', { labels: app })], b: [podOf('y', { labels: app })] },
@@ -266,7 +278,10 @@ const podCases: readonly FilterCase[] = [
     name: 'spread: nodeAffinityPolicy Ignore counts nodes that fail node affinity',
     pod: podOf('p', {
       labels: app,
-      spec: { ...spread({ nodeAffinityPolicy: 'Ignore' }).spec, ...onNodes('NotIn', '3').spec },
+      spec: {
+        ...spread({ nodeAffinityPolicy: 'Ignore' }).spec,
+        ...requiredZones('NotIn', '3').spec,
+      },
     }),
     nodes: [zoned('a', '1'), zoned('b', '2'), zoned('c', '3')],
     pods: { a: [podOf('x', { labels: app })], b: [podOf('y', { labels: app })] },
@@ -294,10 +309,10 @@ const podCases: readonly FilterCase[] = [
   },
 ]
 
-function filterCase({ pod, nodes, pods, around, rejected }: FilterCase): void {
-  const decision = decide(pod, cacheOf({ nodes, pods, around }))
+function filterCase({ pod, nodes, pods, listers, rejected }: FilterCase): void {
+  const decision = decide(pod, cacheOf({ nodes, pods, listers }))
   expect(decision.podRejection).toBeUndefined()
-  expect(rejections(decision.rejected)).toEqual(rejected)
+  expect(formatRejections(decision.rejected)).toEqual(rejected)
   const feasible = nodes.map(({ metadata }) => metadata.name).filter((name) => !(name in rejected))
   expect(decision.feasible.map(({ name }) => name).sort()).toEqual(feasible.sort())
 }
@@ -365,24 +380,27 @@ describe('VolumeBinding', () => {
       'persistentvolumeclaim "c" bound to non-existent persistentvolume "pv"',
     ],
   ])('rejects the pod when a claim is %s', (_, pod, given, podRejection) => {
-    const claims = lookup(given ? { 'default/c': given } : {})
-    const decision = decide(pod, cacheOf({ nodes: [nodeOf('a')], around: { claims } }))
+    const claims = fakeLister(given ? { 'default/c': given } : {})
+    const decision = decide(pod, cacheOf({ nodes: [nodeOf('a')], listers: { claims } }))
     expect(decision.podRejection).toEqual({ plugin: 'VolumeBinding', podRejection })
   })
 
   it('rejects nodes outside the node affinity of a bound volume', () => {
-    const around = { claims: lookup({ 'default/c': bound }), volumes: lookup({ pv: local }) }
-    const cache = cacheOf({ nodes: [zoned('a', '1'), zoned('b', '2')], around })
-    expect(rejections(decide(withClaim, cache).rejected)).toEqual({
+    const listers = {
+      claims: fakeLister({ 'default/c': bound }),
+      volumes: fakeLister({ pv: local }),
+    }
+    const cache = cacheOf({ nodes: [zoned('a', '1'), zoned('b', '2')], listers })
+    expect(formatRejections(decide(withClaim, cache).rejected)).toEqual({
       b: "VolumeBinding: node(s) didn't match PersistentVolume's node affinity !",
     })
   })
 
   it('finds no volume for a WaitForFirstConsumer claim', () => {
-    const claims = lookup({ 'default/c': claim({ storageClassName: 'late' }) })
-    const around = { claims, storageClasses: lookup({ late: delayed }) }
-    const cache = cacheOf({ nodes: [nodeOf('a')], around })
-    expect(rejections(decide(withClaim, cache).rejected)).toEqual({
+    const claims = fakeLister({ 'default/c': claim({ storageClassName: 'late' }) })
+    const listers = { claims, storageClasses: fakeLister({ late: delayed }) }
+    const cache = cacheOf({ nodes: [nodeOf('a')], listers })
+    expect(formatRejections(decide(withClaim, cache).rejected)).toEqual({
       a: "VolumeBinding: node(s) didn't find available persistent volumes to bind !",
     })
   })
@@ -394,7 +412,7 @@ interface ScoreCase {
   readonly pod: Pod
   readonly nodes: readonly Node[]
   readonly pods?: { readonly [node: string]: readonly Pod[] }
-  readonly around?: Partial<SchedulingSnapshot>
+  readonly listers?: Partial<SchedulerListers>
   /** The plugin's expected weighted score for each node. Undefined if the plugin skips the pod. */
   readonly points: { readonly [node: string]: number | undefined }
 }
@@ -403,16 +421,16 @@ const prefers = (weight: number, ...values: string[]) => ({
   weight,
   preference: { matchExpressions: [{ key: 'zone', operator: 'In', values }] },
 })
-const wish = (kind: 'podAffinity' | 'podAntiAffinity', weight: number) =>
+const preferredPodTerm = (kind: 'podAffinity' | 'podAntiAffinity', weight: number) =>
   affinity({
     [kind]: {
       preferredDuringSchedulingIgnoredDuringExecution: [
-        { weight, podAffinityTerm: { topologyKey: 'zone', labelSelector: ofApp } },
+        { weight, podAffinityTerm: { topologyKey: 'zone', labelSelector: appSelector } },
       ],
     },
   })
 const softSpread = spread({ whenUnsatisfiable: 'ScheduleAnyway' })
-const three = [zoned('a', '1'), zoned('b', '2'), zoned('c', '2')]
+const threeNodes = [zoned('a', '1'), zoned('b', '2'), zoned('c', '2')]
 const service: Service = {
   metadata: { name: 'web', namespace: 'default' },
   spec: { selector: app },
@@ -491,7 +509,7 @@ const scoreCases: readonly ScoreCase[] = [
     name: 'soft spread: the domain with the fewest matching pods scores highest',
     plugin: 'PodTopologySpread',
     pod: podOf('p', { ...softSpread, labels: app }),
-    nodes: [...three, nodeOf('d')],
+    nodes: [...threeNodes, nodeOf('d')],
     pods: { b: [podOf('x', { labels: app }), podOf('y', { labels: app })] },
     points: { a: 200, b: 0, c: 0, d: 0 },
   },
@@ -501,7 +519,7 @@ const scoreCases: readonly ScoreCase[] = [
     pod: podOf('p', { labels: app }),
     nodes: [nodeOf('a'), nodeOf('b')],
     pods: { a: [podOf('x', { labels: app }), podOf('y', { labels: app })] },
-    around: { services: lookup({ 'default/web': service }) },
+    listers: { services: fakeLister({ 'default/web': service }) },
     points: { a: 80, b: 200 },
   },
   {
@@ -515,8 +533,8 @@ const scoreCases: readonly ScoreCase[] = [
   {
     name: 'preferred affinity is normalized between the lowest and highest sum',
     plugin: 'InterPodAffinity',
-    pod: podOf('p', wish('podAffinity', 10)),
-    nodes: three,
+    pod: podOf('p', preferredPodTerm('podAffinity', 10)),
+    nodes: threeNodes,
     pods: { b: [podOf('x', { labels: app })] },
     points: { a: 0, b: 200, c: 200 },
   },
@@ -524,116 +542,127 @@ const scoreCases: readonly ScoreCase[] = [
     name: 'the preferred anti-affinity of placed pods lowers the score',
     plugin: 'InterPodAffinity',
     pod: podOf('p', { labels: app }),
-    nodes: three,
-    pods: { b: [podOf('x', wish('podAntiAffinity', 10))] },
+    nodes: threeNodes,
+    pods: { b: [podOf('x', preferredPodTerm('podAntiAffinity', 10))] },
     points: { a: 200, b: 0, c: 0 },
   },
   {
     name: 'the required affinity of placed pods raises the score',
     plugin: 'InterPodAffinity',
     pod: podOf('p', { labels: app }),
-    nodes: three,
-    pods: { c: [podOf('x', near('zone'))] },
+    nodes: threeNodes,
+    pods: { c: [podOf('x', requiredAffinity('zone'))] },
     points: { a: 0, b: 200, c: 200 },
   },
 ]
 
 describe('scores', () => {
-  it.each(scoreCases)('$plugin · $name', ({ plugin, pod, nodes, pods, around, points }) => {
-    const decision = decide(pod, cacheOf({ nodes, pods, around }))
+  it.each(scoreCases)('$plugin · $name', ({ plugin, pod, nodes, pods, listers, points }) => {
+    const decision = decide(pod, cacheOf({ nodes, pods, listers }))
     const got = scoredNodes(decision).map((scored) => [scored.node, scored.points[plugin]])
     expect(Object.fromEntries(got)).toEqual(points)
   })
 })
 
-const added = (node: Node): ClusterChange => ({ type: 'NodeAdd', node })
-const gone = (node: string): ClusterChange => ({
+const nodeAdded = (node: Node): ClusterChange => ({ type: 'NodeAdd', node })
+const podDeleted = (node: string): ClusterChange => ({
   type: 'AssignedPodDelete',
   pod: boundTo(podOf('y'), node),
 })
-const came = (labels: { [key: string]: string }): ClusterChange => ({
+const podAdded = (labels: { [key: string]: string }): ClusterChange => ({
   type: 'AssignedPodAdd',
   pod: boundTo(podOf('y', { labels }), 'n'),
 })
 
 describe('queueing hints', () => {
   const plugin = (name: string) => defaultPlugins.find((one) => one.name === name)
-  const helps = (name: string, waiting: Pod, change: ClusterChange, cache: SchedulerCache) =>
+  const shouldRequeue = (
+    name: string,
+    waiting: Pod,
+    change: ClusterChange,
+    cache: SchedulerCache,
+  ) =>
     plugin(name)?.events.includes(change.type) &&
     (plugin(name)?.queueingHint?.(podInfo(waiting), change, cache) ?? true)
   const big = podOf('p', { requests: { cpu: '3' } })
   const full = { n: [podOf('x', { requests: { cpu: '2' } })] }
 
   it.each<[string, string, Pod, ClusterChange, boolean]>([
-    ['a large enough node is added', 'NodeResourcesFit', big, added(nodeOf('m')), true],
+    ['a large enough node is added', 'NodeResourcesFit', big, nodeAdded(nodeOf('m')), true],
     [
       'a node that is too small is added',
       'NodeResourcesFit',
       big,
-      added(nodeOf('m', { cpu: '2' })),
+      nodeAdded(nodeOf('m', { cpu: '2' })),
       false,
     ],
-    ['an untainted node is added', 'TaintToleration', big, added(nodeOf('m')), true],
+    ['an untainted node is added', 'TaintToleration', big, nodeAdded(nodeOf('m')), true],
     [
       'a node with an untolerated taint is added',
       'TaintToleration',
       big,
-      added(nodeOf('m', { taints: [dedicated] })),
+      nodeAdded(nodeOf('m', { taints: [dedicated] })),
       false,
     ],
     [
       'a pod is deleted from a node that is still too full',
       'NodeResourcesFit',
       big,
-      gone('n'),
+      podDeleted('n'),
       false,
     ],
-    ['a pod is deleted from a node that then has room', 'NodeResourcesFit', big, gone('m'), true],
+    [
+      'a pod is deleted from a node that then has room',
+      'NodeResourcesFit',
+      big,
+      podDeleted('m'),
+      true,
+    ],
     [
       'a pod is deleted, and the waiting pod may preempt',
       'NodeResourcesFit',
       podOf('p', { requests: { cpu: '3' }, priority: 1 }),
-      gone('n'),
+      podDeleted('n'),
       true,
     ],
     [
       'a pod that matches the affinity is added',
       'InterPodAffinity',
-      podOf('p', near('zone')),
-      came(app),
+      podOf('p', requiredAffinity('zone')),
+      podAdded(app),
       true,
     ],
     [
       'a pod that does not match the affinity is added',
       'InterPodAffinity',
-      podOf('p', near('zone')),
-      came({}),
+      podOf('p', requiredAffinity('zone')),
+      podAdded({}),
       false,
     ],
     [
       'a pod that matches the anti-affinity is added',
       'InterPodAffinity',
-      podOf('p', apart('zone')),
-      came(app),
+      podOf('p', requiredAntiAffinity('zone')),
+      podAdded(app),
       false,
     ],
     [
       'a pod that matches the constraint is added',
       'PodTopologySpread',
       podOf('p', spread()),
-      came(app),
+      podAdded(app),
       true,
     ],
     [
       'a pod that does not match the constraint is added',
       'PodTopologySpread',
       podOf('p', spread()),
-      came({}),
+      podAdded({}),
       false,
     ],
-    ['an event that the plugin did not register', 'NodeAffinity', big, came(app), false],
+    ['an event that the plugin did not register', 'NodeAffinity', big, podAdded(app), false],
   ])('%s · %s', (_, name, waiting, change, expected) => {
     const cache = cacheOf({ nodes: [nodeOf('m'), nodeOf('n')], pods: full })
-    expect(helps(name, waiting, change, cache)).toBe(expected)
+    expect(shouldRequeue(name, waiting, change, cache)).toBe(expected)
   })
 })

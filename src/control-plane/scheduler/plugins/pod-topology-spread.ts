@@ -3,72 +3,72 @@ import { matchesLabels } from '../../../api/machinery/selectors'
 import { type ClusterInfo, type Rejection, type SchedulerPlugin, scoreMax } from '../framework'
 import type { NodeInfo, PodInfo } from '../node-info'
 import {
-  type Constraint,
   constraintsOf,
-  counts,
+  countsPod,
   defaultConstraints,
   hasEveryKey,
-  includes,
-  includesAll,
+  includesAllNodes,
+  includesNode,
+  type SpreadConstraint,
 } from './spread-constraint'
 
 const name = 'PodTopologySpread'
 const mismatch = "node(s) didn't match pod topology spread constraints"
 const hostnameLabel = 'kubernetes.io/hostname'
 
-const skewed: Rejection = { plugin: name, reasons: [mismatch], unresolvable: false }
-const unlabelled: Rejection = {
+const skewRejection: Rejection = { plugin: name, reasons: [mismatch], unresolvable: false }
+const missingLabelRejection: Rejection = {
   plugin: name,
   reasons: [`${mismatch} (missing required label)`],
   unresolvable: true,
 }
 
 /** The number of matching pods in each topology domain of one `DoNotSchedule` constraint. */
-class Domains {
-  readonly constraint: Constraint
+class DomainCounts {
+  readonly constraint: SpreadConstraint
   /**
    * 1 if the incoming pod matches the constraint's own selector, otherwise 0: upstream's
    * `selfMatchNum`.
    */
-  readonly self: 0 | 1
+  readonly selfMatch: 0 | 1
   readonly #pods = new Map<string, number>()
-  #least: number | undefined
+  #minCount: number | undefined
 
-  constructor(constraint: Constraint, self: boolean) {
+  constructor(constraint: SpreadConstraint, selfMatch: boolean) {
     this.constraint = constraint
-    this.self = self ? 1 : 0
+    this.selfMatch = selfMatch ? 1 : 0
   }
 
   add(domain: string, pods: number): void {
     this.#pods.set(domain, (this.#pods.get(domain) ?? 0) + pods)
-    this.#least = undefined
+    this.#minCount = undefined
   }
 
   /** Returns the skew that a domain would have with the incoming pod placed in it. */
   skewIn(domain: string): number {
-    this.#least ??= this.#pods.size < this.constraint.minDomains ? 0 : this.#lowest()
-    return (this.#pods.get(domain) ?? 0) + this.self - this.#least
+    this.#minCount ??= this.#pods.size < this.constraint.minDomains ? 0 : this.#computeMinCount()
+    return (this.#pods.get(domain) ?? 0) + this.selfMatch - this.#minCount
   }
 
-  #lowest(): number {
+  #computeMinCount(): number {
     let lowest = Number.MAX_SAFE_INTEGER
     for (const pods of this.#pods.values()) if (pods < lowest) lowest = pods
     return lowest
   }
 }
 
-function domainsOf(
+function countDomains(
   pod: PodInfo,
-  constraints: readonly Constraint[],
+  constraints: readonly SpreadConstraint[],
   cluster: ClusterInfo,
-): Domains[] {
-  const all: Domains[] = []
+): DomainCounts[] {
+  const all: DomainCounts[] = []
   for (const constraint of constraints) {
     const { selector, key, query } = constraint
-    const domains = new Domains(constraint, matchesLabels(selector, pod.pod.metadata.labels))
+    const domains = new DomainCounts(constraint, matchesLabels(selector, pod.pod.metadata.labels))
     const tally = cluster.tally(query)
     for (const node of cluster.nodeList) {
-      if (!hasEveryKey(node, constraints) || !includes(constraint, pod.pod, node)) continue
+      if (!hasEveryKey(node, constraints) || !includesNode(constraint, pod.pod, node)) continue
       domains.add(node.labels[key] as string, tally.counts.get(node) ?? 0)
     }
     all.push(domains)
@@ -76,7 +76,7 @@ function domainsOf(
   return all
 }
 
-function softConstraints(pod: PodInfo, cluster: ClusterInfo): readonly Constraint[] {
+function softConstraints(pod: PodInfo, cluster: ClusterInfo): readonly SpreadConstraint[] {
   if (pod.pod.spec.topologySpreadConstraints?.length)
     return constraintsOf(pod.pod, 'ScheduleAnyway')
   return defaultConstraints(pod.pod, cluster.listers)
@@ -85,7 +85,7 @@ function softConstraints(pod: PodInfo, cluster: ClusterInfo): readonly Constrain
 /** Counts the pods that match a constraint, for each topology domain that has a feasible node. */
 function countsByDomain(
   pod: PodInfo,
-  { constraint, feasible, isIgnored }: Counting,
+  { constraint, feasible, isIgnored }: ScoringContext,
   cluster: ClusterInfo,
 ): Map<string, number> {
   const { key, query } = constraint
@@ -95,33 +95,33 @@ function countsByDomain(
     const domain = node.labels[key] ?? ''
     const before = domains.get(domain)
     if (before === undefined || !node.node || isIgnored?.(node)) continue
-    if (includes(constraint, pod.pod, node)) domains.set(domain, before + pods)
+    if (includesNode(constraint, pod.pod, node)) domains.set(domain, before + pods)
   }
   return domains
 }
 
-interface Counting {
-  readonly constraint: Constraint
+interface ScoringContext {
+  readonly constraint: SpreadConstraint
   readonly feasible: readonly NodeInfo[]
-  readonly isIgnored: Ignoring
+  readonly isIgnored: IgnoredNodePredicate
 }
 
 /**
  * Returns whether scoring ignores a node because it lacks a topology key. Undefined if no node is
  * ignored.
  */
-type Ignoring = ((node: NodeInfo) => boolean) | undefined
+type IgnoredNodePredicate = ((node: NodeInfo) => boolean) | undefined
 
 /**
  * Returns the raw score function of one `ScheduleAnyway` constraint. A node's cost grows with the
  * number of matching pods in its domain.
  */
-function costOf(
+function costFunction(
   pod: PodInfo,
-  counting: Counting,
+  context: ScoringContext,
   cluster: ClusterInfo,
 ): (node: NodeInfo) => number {
-  const { constraint, feasible, isIgnored } = counting
+  const { constraint, feasible, isIgnored } = context
   const { key, maxSkew, query } = constraint
   if (key === hostnameLabel) {
     const counted = isIgnored ? feasible.filter((node) => !isIgnored(node)) : feasible
@@ -130,12 +130,12 @@ function costOf(
     return (node) =>
       node.labels[key] === undefined ? 0 : (pods.get(node) ?? 0) * weight + maxSkew - 1
   }
-  const isAll = !isIgnored && feasible.length === cluster.nodeList.length
-  const isSimple = isAll && includesAll(constraint, pod.pod)
-  const domains = isSimple
+  const allNodesFeasible = !isIgnored && feasible.length === cluster.nodeList.length
+  const canUseTally = allNodesFeasible && includesAllNodes(constraint, pod.pod)
+  const domains = canUseTally
     ? cluster.tally(query).byLabel(key)
-    : countsByDomain(pod, counting, cluster)
-  const weight = Math.log((isSimple ? cluster.countLabelValues(key) : domains.size) + 2)
+    : countsByDomain(pod, context, cluster)
+  const weight = Math.log((canUseTally ? cluster.countLabelValues(key) : domains.size) + 2)
   return (node) => {
     const domain = node.labels[key]
     return domain === undefined ? 0 : (domains.get(domain) ?? 0) * weight + maxSkew - 1
@@ -145,27 +145,31 @@ function costOf(
 /**
  * Normalizes costs to scores in place: the lowest cost scores highest, and ignored nodes score 0.
  */
-function fewestBest(points: number[], nodes: readonly NodeInfo[], isIgnored: Ignoring): void {
-  let least = Number.MAX_SAFE_INTEGER
-  let most = 0
-  for (let at = 0; at < points.length; at++) {
+function normalizeCosts(
+  scores: number[],
+  nodes: readonly NodeInfo[],
+  isIgnored: IgnoredNodePredicate,
+): void {
+  let min = Number.MAX_SAFE_INTEGER
+  let max = 0
+  for (let at = 0; at < scores.length; at++) {
     if (isIgnored?.(nodes[at] as NodeInfo)) continue
-    const point = points[at] as number
-    if (point < least) least = point
-    if (point > most) most = point
+    const cost = scores[at] as number
+    if (cost < min) min = cost
+    if (cost > max) max = cost
   }
-  for (let at = 0; at < points.length; at++) {
-    const point = points[at] as number
-    if (isIgnored?.(nodes[at] as NodeInfo)) points[at] = 0
-    else if (most === 0) points[at] = scoreMax
-    else points[at] = Math.floor((scoreMax * (most + least - point)) / most)
+  for (let at = 0; at < scores.length; at++) {
+    const cost = scores[at] as number
+    if (isIgnored?.(nodes[at] as NodeInfo)) scores[at] = 0
+    else if (max === 0) scores[at] = scoreMax
+    else scores[at] = Math.floor((scoreMax * (max + min - cost)) / max)
   }
 }
 
-function hardConstraints(pod: PodInfo): readonly Constraint[] {
-  const given: readonly TopologySpreadConstraint[] | undefined =
+function hardConstraints(pod: PodInfo): readonly SpreadConstraint[] {
+  const constraints: readonly TopologySpreadConstraint[] | undefined =
     pod.pod.spec.topologySpreadConstraints
-  return given?.length ? constraintsOf(pod.pod, 'DoNotSchedule') : []
+  return constraints?.length ? constraintsOf(pod.pod, 'DoNotSchedule') : []
 }
 
 /**
@@ -186,14 +190,14 @@ export const podTopologySpread: SchedulerPlugin = {
   filterStep(pod, cluster) {
     const constraints = hardConstraints(pod)
     if (constraints.length === 0) return undefined
-    const all = domainsOf(pod, constraints, cluster)
+    const all = countDomains(pod, constraints, cluster)
     return {
       reject({ labels }) {
         for (const domains of all) {
           const { key, maxSkew } = domains.constraint
           const domain = labels[key]
-          if (domain === undefined) return unlabelled
-          if (domains.skewIn(domain) > maxSkew) return skewed
+          if (domain === undefined) return missingLabelRejection
+          if (domains.skewIn(domain) > maxSkew) return skewRejection
         }
         return undefined
       },
@@ -201,7 +205,8 @@ export const podTopologySpread: SchedulerPlugin = {
         if (!hasEveryKey(node, constraints)) return
         for (const domains of all) {
           const { constraint } = domains
-          if (!counts(constraint, other.pod) || !includes(constraint, pod.pod, node)) continue
+          if (!countsPod(constraint, other.pod) || !includesNode(constraint, pod.pod, node))
+            continue
           domains.add(node.labels[constraint.key] as string, sign)
         }
       },
@@ -210,10 +215,12 @@ export const podTopologySpread: SchedulerPlugin = {
   scoreStep(pod, cluster, feasible) {
     const constraints = softConstraints(pod, cluster)
     if (constraints.length === 0) return undefined
-    const own = !!pod.pod.spec.topologySpreadConstraints?.length
-    const isIgnored = own ? (node: NodeInfo) => !hasEveryKey(node, constraints) : undefined
+    const hasExplicitConstraints = !!pod.pod.spec.topologySpreadConstraints?.length
+    const isIgnored = hasExplicitConstraints
+      ? (node: NodeInfo) => !hasEveryKey(node, constraints)
+      : undefined
     const costs = constraints.map((constraint) =>
-      costOf(pod, { constraint, feasible, isIgnored }, cluster),
+      costFunction(pod, { constraint, feasible, isIgnored }, cluster),
     )
     return {
       score(node) {
@@ -222,7 +229,7 @@ export const podTopologySpread: SchedulerPlugin = {
         for (const cost of costs) sum += cost(node)
         return Math.round(sum)
       },
-      normalize: (points, nodes) => fewestBest(points, nodes, isIgnored),
+      normalize: (scores, nodes) => normalizeCosts(scores, nodes, isIgnored),
     }
   },
   /**
@@ -232,6 +239,6 @@ export const podTopologySpread: SchedulerPlugin = {
   queueingHint(waiting, change) {
     if (!('pod' in change)) return true
     if (change.type === 'AssignedPodLabels') return true
-    return hardConstraints(waiting).some((constraint) => counts(constraint, change.pod))
+    return hardConstraints(waiting).some((constraint) => countsPod(constraint, change.pod))
   },
 }

@@ -13,7 +13,7 @@ import { controllerOf } from '../../../api/object'
 import { selectorFor } from '../affinity-term'
 import type { NodeInfo } from '../node-info'
 import type { PodQuery } from '../pod-tally'
-import type { SchedulingSnapshot } from '../surroundings'
+import type { SchedulerListers } from '../surroundings'
 import { hasNodeConstraints } from './node-affinity'
 import { toleratesNode } from './taint-toleration'
 
@@ -21,7 +21,7 @@ import { toleratesNode } from './taint-toleration'
  * A topology spread constraint with a parsed selector: PodTopologySpread's
  * `topologySpreadConstraint`. `key` is the topology key.
  */
-export interface Constraint {
+export interface SpreadConstraint {
   readonly key: string
   readonly maxSkew: number
   readonly minDomains: number
@@ -39,7 +39,7 @@ export interface Constraint {
   readonly honorTaints: boolean
 }
 
-const nothing: Requirements = [{ key: '', operator: 'in', values: [] }]
+const matchNothing: Requirements = [{ key: '', operator: 'in', values: [] }]
 
 /**
  * Returns the query for a namespace's pods that match a selector and are not terminating. An empty
@@ -57,39 +57,39 @@ function queryOf(namespace: string, selector: Requirements): PodQuery {
 }
 
 /** Whether a placed pod counts toward a constraint's skew. */
-export function counts({ query }: Constraint, pod: Pod): boolean {
+export function countsPod({ query }: SpreadConstraint, pod: Pod): boolean {
   return query.matches(pod)
 }
 
-function constraintOf(pod: Pod, given: TopologySpreadConstraint): Constraint {
-  const keys = { match: given.matchLabelKeys }
-  const selector = selectorFor(pod, given.labelSelector, keys) ?? nothing
+function parseConstraint(pod: Pod, constraint: TopologySpreadConstraint): SpreadConstraint {
+  const keys = { match: constraint.matchLabelKeys }
+  const selector = selectorFor(pod, constraint.labelSelector, keys) ?? matchNothing
   return {
-    key: given.topologyKey,
-    maxSkew: given.maxSkew,
-    minDomains: given.minDomains ?? 1,
+    key: constraint.topologyKey,
+    maxSkew: constraint.maxSkew,
+    minDomains: constraint.minDomains ?? 1,
     selector,
     query: queryOf(pod.metadata.namespace ?? '', selector),
-    honorAffinity: given.nodeAffinityPolicy !== 'Ignore',
-    honorTaints: given.nodeTaintsPolicy === 'Honor',
+    honorAffinity: constraint.nodeAffinityPolicy !== 'Ignore',
+    honorTaints: constraint.nodeTaintsPolicy === 'Honor',
   }
 }
 
 export function constraintsOf(
   pod: Pod,
   whenUnsatisfiable: TopologySpreadConstraint['whenUnsatisfiable'],
-): readonly Constraint[] {
-  const given = pod.spec.topologySpreadConstraints ?? []
-  return given
+): readonly SpreadConstraint[] {
+  const constraints = pod.spec.topologySpreadConstraints ?? []
+  return constraints
     .filter((constraint) => constraint.whenUnsatisfiable === whenUnsatisfiable)
-    .map((constraint) => constraintOf(pod, constraint))
+    .map((constraint) => parseConstraint(pod, constraint))
 }
 
 /**
  * The selectors of a pod's Services and controller, which upstream's `DefaultSelector` combines for
  * the default constraints.
  */
-interface Kin {
+interface PodSelectors {
   readonly namespace: string
   /** The selectors of the Services that match the pod, and of its ReplicationController. */
   readonly labels: readonly Labels[]
@@ -97,40 +97,45 @@ interface Kin {
   readonly workload: LabelSelector | undefined
 }
 
-function kinOf(pod: Pod, surroundings: SchedulingSnapshot): Kin {
+function selectorsOf(pod: Pod, listers: SchedulerListers): PodSelectors {
   const { namespace = '' } = pod.metadata
   const labels: Labels[] = []
-  for (const { spec } of surroundings.services.byIndex('namespace', namespace)) {
-    if (spec.selector && isAmong(spec.selector, pod.metadata.labels)) labels.push(spec.selector)
+  for (const { spec } of listers.services.byIndex('namespace', namespace)) {
+    if (spec.selector && serviceSelectorMatches(spec.selector, pod.metadata.labels))
+      labels.push(spec.selector)
   }
   const owner = controllerOf(pod)
   const name = `${namespace}/${owner?.name ?? ''}`
   switch (owner?.kind) {
     case 'ReplicationController': {
-      const { selector } = surroundings.replicationControllers.get(name)?.spec ?? {}
+      const { selector } = listers.replicationControllers.get(name)?.spec ?? {}
       if (selector) labels.push(selector)
       return { namespace, labels, workload: undefined }
     }
     case 'ReplicaSet':
-      return { namespace, labels, workload: surroundings.replicaSets.get(name)?.spec.selector }
+      return { namespace, labels, workload: listers.replicaSets.get(name)?.spec.selector }
     case 'StatefulSet':
-      return { namespace, labels, workload: surroundings.statefulSets.get(name)?.spec.selector }
+      return { namespace, labels, workload: listers.statefulSets.get(name)?.spec.selector }
   }
   return { namespace, labels, workload: undefined }
 }
 
 /** Whether a Service's selector matches a pod's labels. An empty selector matches no pods. */
-function isAmong(selector: Labels, labels: Labels | undefined): boolean {
+function serviceSelectorMatches(selector: Labels, labels: Labels | undefined): boolean {
   const keys = Object.keys(selector)
   return keys.length > 0 && keys.every((key) => labels?.[key] === selector[key])
 }
 
-const none: readonly Constraint[] = []
+const none: readonly SpreadConstraint[] = []
 
-function spreadOf({ namespace, labels, workload }: Kin): readonly Constraint[] {
-  const equal = new Map(labels.flatMap((selector) => Object.entries(selector)))
+function buildDefaultConstraints({
+  namespace,
+  labels,
+  workload,
+}: PodSelectors): readonly SpreadConstraint[] {
+  const mergedLabels = new Map(labels.flatMap((selector) => Object.entries(selector)))
   const selector: LabelRequirement[] = []
-  for (const [key, value] of equal) selector.push({ key, operator: '=', values: [value] })
+  for (const [key, value] of mergedLabels) selector.push({ key, operator: '=', values: [value] })
   selector.push(...(selectorRequirements(workload) ?? []))
   if (selector.length === 0) return none
   const shared = {
@@ -152,23 +157,30 @@ function spreadOf({ namespace, labels, workload }: Kin): readonly Constraint[] {
  */
 export function defaultConstraints(
   pod: Pod,
-  surroundings: SchedulingSnapshot,
-): readonly Constraint[] {
-  return spreadOf(kinOf(pod, surroundings))
+  listers: SchedulerListers,
+): readonly SpreadConstraint[] {
+  return buildDefaultConstraints(selectorsOf(pod, listers))
 }
 
-export function hasEveryKey(node: NodeInfo, constraints: readonly Constraint[]): boolean {
+export function hasEveryKey(node: NodeInfo, constraints: readonly SpreadConstraint[]): boolean {
   for (const { key } of constraints) if (node.labels[key] === undefined) return false
   return true
 }
 
 /** Whether a constraint's node inclusion policies are certain to include every node. */
-export function includesAll({ honorAffinity, honorTaints }: Constraint, pod: Pod): boolean {
+export function includesAllNodes(
+  { honorAffinity, honorTaints }: SpreadConstraint,
+  pod: Pod,
+): boolean {
   return !honorTaints && !(honorAffinity && hasNodeConstraints(pod))
 }
 
 /** Whether a constraint's node inclusion policies include a node, so that its pods are counted. */
-export function includes(constraint: Constraint, pod: Pod, { node, taints }: NodeInfo): boolean {
+export function includesNode(
+  constraint: SpreadConstraint,
+  pod: Pod,
+  { node, taints }: NodeInfo,
+): boolean {
   if (!node) return false
   if (constraint.honorAffinity && hasNodeConstraints(pod) && !matchesNodeAffinity(node, pod.spec))
     return false

@@ -6,7 +6,7 @@ import { normalizeScoresReversed, type Rejection, type SchedulerPlugin } from '.
 const hardEffects: readonly string[] = ['NoSchedule', 'NoExecute']
 const softEffects: readonly string[] = ['PreferNoSchedule']
 
-function untolerated(pod: Pod, taints: readonly Taint[], effects: readonly string[]): number {
+function countUntolerated(pod: Pod, taints: readonly Taint[], effects: readonly string[]): number {
   let count = 0
   for (const taint of taints) {
     if (!effects.includes(taint.effect)) continue
@@ -17,7 +17,7 @@ function untolerated(pod: Pod, taints: readonly Taint[], effects: readonly strin
 
 /** Whether a pod tolerates all of a node's `NoSchedule` and `NoExecute` taints. */
 export function toleratesNode(pod: Pod, taints: readonly Taint[] | undefined): boolean {
-  return !taints || untolerated(pod, taints, hardEffects) === 0
+  return !taints || countUntolerated(pod, taints, hardEffects) === 0
 }
 
 const rejection: Rejection = {
@@ -38,7 +38,7 @@ export const taintToleration: SchedulerPlugin = {
     reject: ({ taints }) => (toleratesNode(pod, taints) ? undefined : rejection),
   }),
   scoreStep: ({ pod }) => ({
-    score: ({ taints }) => (taints ? untolerated(pod, taints, softEffects) : 0),
+    score: ({ taints }) => (taints ? countUntolerated(pod, taints, softEffects) : 0),
     normalize: normalizeScoresReversed,
   }),
   queueingHint: ({ pod }, change) =>

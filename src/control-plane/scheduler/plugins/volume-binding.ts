@@ -4,16 +4,16 @@ import type { ClusterInfo, Rejection, SchedulerPlugin } from '../framework'
 
 const bindCompleted = 'pv.kubernetes.io/bind-completed'
 const betaStorageClass = 'volume.beta.kubernetes.io/storage-class'
-const reasonOfVolume = "node(s) didn't match PersistentVolume's node affinity"
-const reasonOfClaim = "node(s) didn't find available persistent volumes to bind"
+const nodeConflictReason = "node(s) didn't match PersistentVolume's node affinity"
+const bindConflictReason = "node(s) didn't find available persistent volumes to bind"
 
-interface ClaimUse {
+interface ClaimReference {
   readonly name: string
   /** Whether the claim is created for this pod from a generic ephemeral volume's template. */
   readonly ephemeral: boolean
 }
 
-function claimUse(pod: Pod, volume: Volume): ClaimUse | undefined {
+function claimReferenceOf(pod: Pod, volume: Volume): ClaimReference | undefined {
   const { persistentVolumeClaim, ephemeral, name } = volume
   if (persistentVolumeClaim) return { name: persistentVolumeClaim.claimName, ephemeral: false }
   return ephemeral ? { name: `${pod.metadata.name}-${name}`, ephemeral: true } : undefined
@@ -23,16 +23,19 @@ function claimUse(pod: Pod, volume: Volume): ClaimUse | undefined {
  * Returns the error for a claim that is missing, lost or being deleted. Undefined if the claim is
  * usable.
  */
-function flaw(use: ClaimUse, claim: PersistentVolumeClaim | undefined): string | undefined {
-  const named = `persistentvolumeclaim "${use.name}"`
+function claimError(
+  reference: ClaimReference,
+  claim: PersistentVolumeClaim | undefined,
+): string | undefined {
+  const claimLabel = `persistentvolumeclaim "${reference.name}"`
   if (!claim) {
-    if (!use.ephemeral) return `${named} not found`
-    return `waiting for ephemeral volume controller to create the ${named}`
+    if (!reference.ephemeral) return `${claimLabel} not found`
+    return `waiting for ephemeral volume controller to create the ${claimLabel}`
   }
   if (claim.status?.phase === 'Lost') {
-    return `${named} bound to non-existent persistentvolume "${claim.spec.volumeName ?? ''}"`
+    return `${claimLabel} bound to non-existent persistentvolume "${claim.spec.volumeName ?? ''}"`
   }
-  return claim.metadata.deletionTimestamp ? `${named} is being deleted` : undefined
+  return claim.metadata.deletionTimestamp ? `${claimLabel} is being deleted` : undefined
 }
 
 function isBound({ spec, metadata }: PersistentVolumeClaim): boolean {
@@ -67,11 +70,11 @@ export const volumeBinding: SchedulerPlugin = {
     let unbound = false
     let waiting = false
     for (const volume of pod.spec.volumes ?? []) {
-      const use = claimUse(pod, volume)
-      if (!use) continue
-      const claim = listers.claims.get(`${pod.metadata.namespace ?? ''}/${use.name}`)
-      const refusal = flaw(use, claim)
-      if (refusal !== undefined || !claim) return { reason: refusal ?? '' }
+      const reference = claimReferenceOf(pod, volume)
+      if (!reference) continue
+      const claim = listers.claims.get(`${pod.metadata.namespace ?? ''}/${reference.name}`)
+      const error = claimError(reference, claim)
+      if (error !== undefined || !claim) return { reason: error ?? '' }
       if (isBound(claim)) volumes.push(claim.spec.volumeName ?? '')
       else if (waitsForConsumer(claim, cluster)) waiting = true
       else unbound = true
@@ -88,8 +91,8 @@ export const volumeBinding: SchedulerPlugin = {
         )
         if (reachable && !waiting) return undefined
         return rejectionOf([
-          ...(reachable ? [] : [reasonOfVolume]),
-          ...(waiting ? [reasonOfClaim] : []),
+          ...(reachable ? [] : [nodeConflictReason]),
+          ...(waiting ? [bindConflictReason] : []),
         ])
       },
     }

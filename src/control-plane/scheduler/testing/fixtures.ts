@@ -8,7 +8,7 @@ import { SchedulingCycle, type SchedulingDecision } from '../cycle'
 import type { Rejection } from '../framework'
 import { type PodInfo, podInfo } from '../node-info'
 import { defaultPlugins } from '../plugins'
-import type { SchedulingSnapshot } from '../surroundings'
+import type { SchedulerListers } from '../surroundings'
 
 type Labels = { readonly [key: string]: string }
 
@@ -65,41 +65,41 @@ export function boundTo(pod: Pod, nodeName: string): Pod {
   return { ...pod, spec: { ...pod.spec, nodeName } }
 }
 
-const nothing = { get: () => undefined, byIndex: () => [] }
+const emptyLister = { get: () => undefined, byIndex: () => [] }
 
 /**
  * Builds a fake lister from objects keyed by `namespace/name`. `byIndex` returns all objects for
  * any namespace.
  */
-export function lookup<T>(objects: { readonly [key: string]: T }) {
+export function fakeLister<T>(objects: { readonly [key: string]: T }) {
   const all = Object.values(objects)
   return { get: (key: string) => objects[key], byIndex: () => all }
 }
 
-export function surroundings(given: Partial<SchedulingSnapshot> = {}): SchedulingSnapshot {
+export function fakeListers(overrides: Partial<SchedulerListers> = {}): SchedulerListers {
   return {
-    namespaces: nothing,
-    services: nothing,
-    replicaSets: nothing,
-    replicationControllers: nothing,
-    statefulSets: nothing,
-    budgets: nothing,
-    claims: nothing,
-    volumes: nothing,
-    storageClasses: nothing,
-    ...given,
+    namespaces: emptyLister,
+    services: emptyLister,
+    replicaSets: emptyLister,
+    replicationControllers: emptyLister,
+    statefulSets: emptyLister,
+    budgets: emptyLister,
+    claims: emptyLister,
+    volumes: emptyLister,
+    storageClasses: emptyLister,
+    ...overrides,
   }
 }
 
-interface Placed {
+interface CacheContents {
   readonly nodes: readonly Node[]
   /** The pods that are bound to each node, by node name. */
   readonly pods?: { readonly [node: string]: readonly Pod[] }
-  readonly around?: Partial<SchedulingSnapshot>
+  readonly listers?: Partial<SchedulerListers>
 }
 
-export function cacheOf({ nodes, pods = {}, around }: Placed): SchedulerCache {
-  const cache = new SchedulerCache(surroundings(around))
+export function cacheOf({ nodes, pods = {}, listers }: CacheContents): SchedulerCache {
+  const cache = new SchedulerCache(fakeListers(listers))
   for (const node of nodes) cache.setNode(node)
   for (const [name, list] of Object.entries(pods)) {
     for (const pod of list) cache.setPod(boundTo(pod, name))
@@ -117,12 +117,14 @@ export function decide(pod: Pod, cache: SchedulerCache, seed = 1): SchedulingDec
 }
 
 /** Formats each node's rejection as `plugin: reasons`, followed by `!` if it is unresolvable. */
-export function rejections(rejected: ReadonlyMap<string, Rejection>): { [node: string]: string } {
-  const texts: { [node: string]: string } = {}
+export function formatRejections(rejected: ReadonlyMap<string, Rejection>): {
+  [node: string]: string
+} {
+  const formatted: { [node: string]: string } = {}
   for (const [node, { plugin, reasons, unresolvable }] of rejected) {
-    texts[node] = `${plugin}: ${reasons.join(', ')}${unresolvable ? ' !' : ''}`
+    formatted[node] = `${plugin}: ${reasons.join(', ')}${unresolvable ? ' !' : ''}`
   }
-  return texts
+  return formatted
 }
 
 export function uidsOf(pods: Iterable<PodInfo>): string[] {
@@ -158,8 +160,8 @@ export class ManualClock implements Clock {
     return future
   }
 
-  advance(by: Micros): void {
-    const end = this.#now + by
+  advance(duration: Micros): void {
+    const end = this.#now + duration
     for (;;) {
       const next = this.#timers.filter(({ at }) => at <= end).sort((a, b) => a.at - b.at)[0]
       if (!next) break
