@@ -42,7 +42,7 @@ export class HealthHandler {
    * Serves a health path. A subpath such as `/readyz/etcd` selects one check. Undefined for any
    * other path or an unknown check.
    */
-  *answer(path: string, verbose: boolean): Task<ApiResponse | undefined> {
+  *serve(path: string, verbose: boolean): Task<ApiResponse | undefined> {
     const [, root = '', name] = path.split('/')
     if (root !== 'healthz' && root !== 'livez' && root !== 'readyz') return undefined
     const checks = yield* this.#runChecks(root)

@@ -155,7 +155,7 @@ export class RequestServer implements Service {
   *#serveNonResource(routed: RoutedRequest): Task<ApiResponse> {
     const { request, query } = routed
     const { path } = request
-    const health = yield* this.#health.answer(path, isTrue(query.verbose) || query.verbose === '')
+    const health = yield* this.#health.serve(path, isTrue(query.verbose) || query.verbose === '')
     if (health) return health
     const { address: serverAddress, gitVersion } = this.#serverInfo
     const accept = request.accept
