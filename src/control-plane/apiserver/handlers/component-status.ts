@@ -9,8 +9,8 @@ import { matchesFilter } from '../cache/watcher'
 import { listResponse, objectResponse } from '../response'
 import { storagePrefix } from '../storage/keys'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
+import { formatGetError } from './connection-errors'
 import { parseListOptions } from './list-options'
-import { formatGetError } from './unreachable'
 
 export const componentStatusesPrefix = storagePrefix('', 'componentstatuses')
 

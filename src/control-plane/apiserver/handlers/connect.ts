@@ -12,11 +12,11 @@ import type { ApiResponse } from '../../../client/request'
 import type { StreamEnd } from '../../../sim/network'
 import type { Task } from '../../../sim/task'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
+import { formatDialError } from './connection-errors'
 import { kubeletAddress } from './kubelet-address'
 import type { Parsed } from './list-options'
 import { resolveContainerName } from './pod-log'
 import { findObject } from './read'
-import { formatDialError } from './unreachable'
 
 const connectSubresources: ReadonlySet<string> = new Set(['exec', 'attach', 'portforward'])
 

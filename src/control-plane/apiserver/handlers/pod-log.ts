@@ -15,9 +15,9 @@ import type { CallFailure, CallResult, StreamEnd } from '../../../sim/network'
 import type { Task } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
+import { formatGetError } from './connection-errors'
 import { kubeletAddress } from './kubelet-address'
 import { findObject } from './read'
-import { formatGetError } from './unreachable'
 
 /** The dial timeout of the API server's kubelet client. */
 const kubeletTimeout: Micros = seconds(30)

@@ -13,11 +13,11 @@ import { type Task, wait } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import { storagePrefix } from '../storage/keys'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
+import { formatGetError } from './connection-errors'
 import { kubeletAddress } from './kubelet-address'
 import type { Parsed } from './list-options'
 import { rewriteHtmlLinks, rewriteLink } from './proxied-links'
 import { findObject } from './read'
-import { formatGetError } from './unreachable'
 
 const timeout: Micros = seconds(30)
 
