@@ -1,8 +1,8 @@
 import type { Identity } from '../../client/request'
 import { seconds } from '../../sim/time'
 import type { Backend } from './handlers/backend'
+import { verifyToken } from './jwt'
 import { storagePrefix } from './storage/keys'
-import { verifyToken } from './web-token'
 
 /**
  * The issuer and audience of service account tokens: kubeadm's default `--service-account-issuer`.
