@@ -1,6 +1,6 @@
 import { clusterAutoscaler } from '../add-ons/cloud/autoscaler/cluster-autoscaler'
 import { type AutoscalerSettings, defaultAutoscaler } from '../add-ons/cloud/autoscaler/options'
-import { hypotheticalClusterFactory } from '../control-plane/scheduler/what-if'
+import { hypotheticalClusterFactory } from '../control-plane/scheduler/hypothetical-cluster'
 import { type ExpanderName, expanderNames } from '../lab/spec'
 import type { Configured } from './control-plane/command'
 import type { Flags } from './control-plane/flags'

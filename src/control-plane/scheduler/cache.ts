@@ -1,11 +1,11 @@
 import type { Node, Pod } from '../../api/generated/core-v1'
 import { semanticEqual } from '../../api/machinery/semantic-equal'
 import type { ClusterInfo } from './framework'
+import type { SchedulerListers } from './listers'
 import { NodeInfo, type PodInfo, podInfo } from './node-info'
 import { interleaveZones, zoneOf } from './node-order'
 import { Nominations } from './nominations'
 import { type PodQuery, type PodTally, PodTallyCache } from './pod-tally'
-import type { SchedulerListers } from './surroundings'
 import { TermIndex } from './term-index'
 
 const noImages: ReadonlyMap<string, number> = new Map()

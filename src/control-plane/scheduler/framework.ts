@@ -1,9 +1,9 @@
 // The plugin interfaces: a reduced form of kube-scheduler's scheduling framework.
 import type { Node, Pod } from '../../api/generated/core-v1'
+import type { SchedulerListers } from './listers'
 import type { NodeInfo, PodInfo } from './node-info'
 import type { Nominations } from './nominations'
 import type { PodQuery, PodTally } from './pod-tally'
-import type { SchedulerListers } from './surroundings'
 import type { TermIndex } from './term-index'
 
 /**

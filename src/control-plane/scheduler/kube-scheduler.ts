@@ -15,11 +15,11 @@ import { SchedulingCycle, type SchedulingDecision } from './cycle'
 import { DecisionLog, type DecisionReport } from './decision-log'
 import { unschedulableMessage } from './diagnosis'
 import type { ClusterChange } from './framework'
+import { createSchedulerListers } from './listers'
 import { type PodInfo, podInfo } from './node-info'
 import { defaultPlugins } from './plugins'
 import { type Preemption, preempt } from './preemption'
 import { SchedulingQueue } from './queue'
-import { createSchedulerListers } from './surroundings'
 
 export interface SchedulerOptions {
   /** The `host:port` of the API server. */

@@ -11,8 +11,8 @@ import type { StorageClass } from '../../../api/generated/storage-v1'
 import type { SchedulerCache } from '../cache'
 import { scoredNodes } from '../decision-log'
 import type { ClusterChange } from '../framework'
+import type { SchedulerListers } from '../listers'
 import { podInfo } from '../node-info'
-import type { SchedulerListers } from '../surroundings'
 import {
   boundTo,
   cacheOf,

@@ -11,9 +11,9 @@ import {
 } from '../../../api/machinery/selectors'
 import { controllerOf } from '../../../api/object'
 import { selectorFor } from '../affinity-term'
+import type { SchedulerListers } from '../listers'
 import type { NodeInfo } from '../node-info'
 import type { PodQuery } from '../pod-tally'
-import type { SchedulerListers } from '../surroundings'
 import { hasNodeConstraints } from './node-affinity'
 import { toleratesNode } from './taint-toleration'
 

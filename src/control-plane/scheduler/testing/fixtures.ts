@@ -6,9 +6,9 @@ import type { Micros } from '../../../sim/time'
 import { SchedulerCache } from '../cache'
 import { SchedulingCycle, type SchedulingDecision } from '../cycle'
 import type { Rejection } from '../framework'
+import type { SchedulerListers } from '../listers'
 import { type PodInfo, podInfo } from '../node-info'
 import { defaultPlugins } from '../plugins'
-import type { SchedulerListers } from '../surroundings'
 
 type Labels = { readonly [key: string]: string }
 

@@ -2,9 +2,9 @@ import type { Node, Pod } from '../../api/generated/core-v1'
 import type { InformerSet } from '../../client/informer'
 import { SchedulingAttempt } from './attempt'
 import { SchedulerCache } from './cache'
+import { createSchedulerListers, type SchedulerListers } from './listers'
 import { podInfo } from './node-info'
 import { defaultPlugins } from './plugins'
-import { createSchedulerListers, type SchedulerListers } from './surroundings'
 
 /**
  * Runs the scheduler's filters on a hypothetical set of nodes and pods, like the cluster
