@@ -1,9 +1,9 @@
-/** What an event does when its time has come. */
+/** The work that an event performs when it fires. */
 export interface Action {
   run(): void
 }
 
-/** A plain function as an action. */
+/** Wraps a plain function as an `Action`. */
 export class Callback implements Action {
   readonly run: () => void
 

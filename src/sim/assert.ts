@@ -1,4 +1,7 @@
-/** A broken invariant: never an expected failure. The kernel adds seed, time and process. */
+/**
+ * A violated invariant, which is always a bug. The simulation kernel adds the seed, the time and
+ * the process when it reports the error.
+ */
 export class InvariantError extends Error {
   override readonly name = 'InvariantError'
 }

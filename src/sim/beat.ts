@@ -2,7 +2,7 @@ import type { Owner } from './simulation'
 import type { Station } from './station'
 import type { Micros } from './time'
 
-/** A datagram that a process sends again and again, and what it is answered: always the same words. */
+/** A periodic datagram and its response, neither of which ever changes. */
 export interface BeatWords {
   readonly every: Micros
   readonly kind: string
@@ -17,9 +17,9 @@ interface End {
 }
 
 /**
- * What two processes would say to each other again and again while nothing changes, and nothing on the
- * way could lose or delay it: then it need not be said. It breaks when that ends, and both go on to
- * speak for themselves.
+ * A periodic heartbeat between two processes that is not sent, because its content doesn't change
+ * and the link can't lose or delay it (K22). When either condition stops holding, both processes
+ * resume sending real messages. CockroachDB calls this quiescence.
  */
 export class Beat {
   readonly from: Station
@@ -40,7 +40,7 @@ export class Beat {
     return this.#isWhole
   }
 
-  /** Who is told, once, when it breaks. */
+  /** Registers a process whose `onUnquiesce` is called once, when quiescence ends. */
   addEnd(owner: Owner, onBreak: () => void): void {
     this.#ends.push({ owner, onBreak })
   }
@@ -53,6 +53,7 @@ export class Beat {
     return this.from === station || this.to === station
   }
 
+  /** Ends quiescence and notifies the participants that are still alive. Later calls do nothing. */
   break(): void {
     if (!this.#isWhole) return
     this.#isWhole = false

@@ -6,7 +6,7 @@ import type { KernelTime } from './time'
 
 const patience = 10
 
-/** Deadlines of a process on a ground where time passes from event to event. */
+/** Creates a timeout queue on a fake event loop, whose time jumps from one event to the next. */
 function setUp() {
   const events: { readonly at: number; readonly action: Action }[] = []
   const ground = {
@@ -38,7 +38,7 @@ function setUp() {
   return { ground, owner, events, given, begin, next }
 }
 
-it('gives up each at its own time, with one event at a time', () => {
+it('expires each operation at its own deadline, with only one event scheduled at a time', () => {
   const { ground, events, given, begin, next } = setUp()
   begin('a')
   ground.kernelTime = 3
@@ -53,7 +53,7 @@ it('gives up each at its own time, with one event at a time', () => {
   expect(given).toEqual(['a 10', 'c 13', 'e 13', 'd 23'])
 })
 
-it('gives up nothing more for a process that has ended', () => {
+it('expires no more operations after the process has exited', () => {
   const { owner, events, given, begin, next } = setUp()
   begin('a', () => {
     owner.alive = false

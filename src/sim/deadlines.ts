@@ -3,19 +3,19 @@ import type { Owner } from './simulation'
 import type { Ground, Station } from './station'
 import type { KernelTime, Micros } from './time'
 
-/** What is given up at its deadline unless it is done by then. */
+/** An operation that expires at its deadline unless it is done by then. */
 export interface Pending {
   readonly done: boolean
   readonly deadline: KernelTime
   giveUp(): void
 }
 
-/** So many may wait behind one that takes long before those that are done are let go. */
+/** The queue length at which finished operations are first removed from behind a slow one. */
 const untidiedMin = 256
 
 /**
- * What one process gives up after the same time, in the order it began: one event waits for the oldest,
- * where an event for each would nearly always be queued in vain.
+ * One process's operations that have the same timeout, in the order they started. Only the oldest
+ * has a timeout event, because an event for each operation would almost never fire.
  */
 export class Deadlines implements Action {
   readonly patience: Micros
@@ -23,7 +23,7 @@ export class Deadlines implements Action {
   readonly #station: Station
   readonly #owner: Owner
   #pending: Pending[] = []
-  /** Those before it are done. */
+  /** Index of the oldest operation that may still be pending. All earlier operations are done. */
   #head = 0
   #untidiedMax = untidiedMin
   #isArmed = false
@@ -44,7 +44,7 @@ export class Deadlines implements Action {
 
   run(): void {
     const { kernelTime } = this.#ground
-    // Who is told may begin anew or end the process at once.
+    // Expiring an operation may synchronously add another one or end the process.
     while (this.#owner.alive) {
       this.#skipDone()
       const oldest = this.#pending[this.#head]

@@ -15,49 +15,58 @@ type Undo =
 
 interface DiskFile {
   readonly records: unknown[]
-  /** How every append to it is taken back. */
+  /** The undo record that all appends to this file share. */
   readonly appended: Undo
 }
 
-/** Durable undo records that may wait to be dropped. */
+/**
+ * How many obsolete undo records, of writes that are already durable, may accumulate before they
+ * are dropped.
+ */
 const undoSlackMax = 256
 
-/** What a sync of a virtual machine's disk costs; a quarter more by chance. */
+/** The base latency of an fsync on a virtual machine's disk. Random jitter adds up to a quarter. */
 export const syncLatencyMicros: Micros = micros(2_000)
 
-/** A machine's disk as its processes see it. Records are frozen plain data, kept by reference. */
+/**
+ * A machine's disk, as its processes see it. A file is a list of records, which are frozen plain
+ * data stored by reference.
+ */
 export interface Disk {
-  /** Adds one record at the end of a file; makes the file when there is none. */
+  /** Appends one record to a file, and creates the file if it doesn't exist. */
   append(file: string, record: unknown): void
-  /** Keeps the first `length` records. */
+  /** Truncates a file to its first `length` records. */
   truncate(file: string, length: number): void
-  /** Removes the first `count` records. */
+  /** Removes the first `count` records of a file. */
   dropFront(file: string, count: number): void
-  /** Replaces a whole file at once, as a rename does. */
+  /** Replaces a whole file atomically, as `rename` does. */
   put(file: string, records: readonly unknown[]): void
   remove(file: string): void
-  /** The records; a missing file is `undefined`. Live view: do not keep it over a wait. */
+  /**
+   * Returns a file's records, or undefined if the file doesn't exist. The array is a live view, so
+   * don't hold it across a wait.
+   */
   read(file: string): readonly unknown[] | undefined
   list(prefix: string): string[]
-  /** Resolves when everything written before the call survives a power cut. */
+  /** Resolves when everything written before the call would survive a power cut, like `fsync`. */
   sync(): Future<void>
 }
 
 /**
- * Writes are seen at once and survive a process's death; a power cut keeps what was synced and,
- * of the rest, only a prefix chosen by chance, as a real write cache does.
+ * A disk with a write cache. Writes are visible immediately and survive the death of a process. A
+ * power cut keeps the synced writes and a random prefix of the others.
  */
 export class VirtualDisk implements Disk {
   readonly #files = new Map<string, DiskFile>()
-  /** How to take back what is not durable yet, oldest first. */
+  /** Undo records for the writes that are not yet durable, oldest first. */
   #undo: Undo[] = []
-  /** Those before it are durable already. */
+  /** Index in `#undo` of the first write that is not yet durable. */
   #undoFrom = 0
   #written = 0
   #durable = 0
   #busyUntil: Micros = 0
   #nextSync: DiskSync | undefined
-  /** Multiplies the latency of a sync; 1 is healthy. */
+  /** A multiplier for the latency of a sync. A healthy disk has 1. */
   slowness = 1
   readonly #random: Random
   readonly #after: (delay: Micros, action: Action) => void
@@ -112,7 +121,7 @@ export class VirtualDisk implements Disk {
     return [...this.#files.keys()].filter((name) => name.startsWith(prefix)).sort()
   }
 
-  /** Changes that a power cut may take back. */
+  /** The number of writes that a power cut could lose. */
   get unsynced(): number {
     return this.#undo.length - this.#undoFrom
   }
@@ -138,12 +147,12 @@ export class VirtualDisk implements Disk {
     return ticket
   }
 
-  /** Everything written so far becomes durable without a wait: an orderly power-off. */
+  /** Makes all writes durable immediately, for a graceful power-off. */
   flush(): void {
     this.markDurable(this.#written)
   }
 
-  /** The power cut: undoes all that was not synced, but for a prefix chosen by chance. */
+  /** Simulates a power cut: keeps a random prefix of the unsynced writes and undoes the rest. */
   losePower(): void {
     const keep = this.#undoFrom + this.#random.below(this.#undo.length - this.#undoFrom + 1)
     while (this.#undo.length > keep) this.#takeBack(this.#undo.pop() as Undo)
@@ -159,7 +168,7 @@ export class VirtualDisk implements Disk {
     this.#undo.push(undo)
   }
 
-  /** What was written up to the `upTo`th record survives. */
+  /** Marks the disk's first `upTo` writes as durable. */
   markDurable(upTo: number): void {
     if (upTo <= this.#durable) return
     this.#undoFrom += upTo - this.#durable
@@ -180,7 +189,9 @@ export class VirtualDisk implements Disk {
   }
 }
 
-/** A sync under way: a future whose time comes. */
+/**
+ * A sync in progress. It is both the caller's future and the action of the event that resolves it.
+ */
 class DiskSync extends Future<void> implements Action {
   readonly #disk: VirtualDisk
   upTo: number

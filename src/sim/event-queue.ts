@@ -1,20 +1,29 @@
 import type { KernelTime } from './time'
 
-/** One thing that will happen. Ordered by time, then source machine, then the source's own count. */
+/**
+ * A scheduled event. Events are ordered by time, then by source machine, then by that machine's
+ * sequence number.
+ */
 export interface QueuedEvent {
   readonly time: KernelTime
   readonly source: number
   readonly sequence: number
-  /** Place in the heap, −1 when not queued: kept by the queue. */
+  /** The event's index in the heap, or −1 if it isn't queued. Maintained by the queue. */
   position: number
 }
 
-/** Whether `a` comes before `b` at the same time. It is seldom asked: nearly always the times differ. */
+/**
+ * Whether event `a` runs before event `b` when both have the same time. Rarely called, because
+ * times almost always differ.
+ */
 function isFirst(a: QueuedEvent, b: QueuedEvent): boolean {
   return a.source === b.source ? a.sequence < b.sequence : a.source < b.source
 }
 
-/** A 4-ary heap whose events know their place, so that a cancelled one leaves at once. */
+/**
+ * The event queue, as a 4-ary min-heap. Each event stores its heap index, so that a cancelled event
+ * can be removed immediately.
+ */
 export class EventQueue<E extends QueuedEvent> {
   readonly #heap: E[] = []
 
@@ -43,12 +52,13 @@ export class EventQueue<E extends QueuedEvent> {
     event.position = -1
     const last = this.#heap.pop() as E
     if (last === event) return
-    // The top has no parent: to ask for one would read outside the array, which is slow.
+    // Skip the sift-up at the root: reading its parent would be an out-of-bounds access, which is
+    // slow.
     if (at > 0 && this.#rise(last, at) < at) return
     this.#sink(last, at)
   }
 
-  /** Gives the place that it came to. */
+  /** Moves an event towards the root until the heap order holds, and returns its new index. */
   #rise(event: E, from: number): number {
     const heap = this.#heap
     const { time } = event

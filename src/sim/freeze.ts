@@ -1,6 +1,6 @@
 /**
- * Freezes plain data all the way down, so that whoever changes what it was handed is caught. Stops
- * at what is frozen already: shared structure is walked once.
+ * Recursively freezes plain data, so that code that mutates it throws. Stops at objects that are
+ * already frozen, so shared structure is visited only once.
  */
 export function deepFreeze(value: unknown): void {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return

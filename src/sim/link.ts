@@ -1,9 +1,15 @@
 import type { LinkFault } from './network'
 import type { Micros } from './time'
 
-/** The wire from one machine to another. A whole one has the same fields as a faulty one. */
+/**
+ * The one-way network link from one machine to another. A healthy link has the same fields as a
+ * faulty one.
+ */
 export class Link {
-  /** None may overtake the last message that was sent here. */
+  /**
+   * The arrival time, in kernel time, of the last message sent on this link. No later message may
+   * arrive before it.
+   */
   lastArrival: Micros = 0
   cut = false
   lossPermille = 0

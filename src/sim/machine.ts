@@ -18,26 +18,32 @@ export interface MachineSpec {
   readonly id: string
   readonly ip: string
   readonly bootMicros: Micros
-  /** What its owner bought, as quantities; the kernel does not ration it. */
+  /**
+   * The machine's CPU and memory, as Kubernetes quantities. The simulation kernel doesn't enforce
+   * them.
+   */
   readonly size?: { readonly cpu: string; readonly memory: string }
-  /** Where its owner put it: nothing in the kernel depends on it. */
+  /** The machine's availability zone. The simulation kernel ignores it. */
   readonly zone?: string
-  /** What it is there for: nothing in the kernel depends on it. */
+  /** The machine's role, such as master or worker. The simulation kernel ignores it. */
   readonly role?: string
-  /** Whoever has the cluster bought it, and rents it from nobody: nothing in the kernel depends on it. */
+  /**
+   * True if the user owns the machine instead of renting it from the cloud provider. The simulation
+   * kernel ignores it.
+   */
   readonly isOwn?: boolean
-  /** One way, on top of the usual: it stands far from all others. */
+  /** Extra one-way latency of every message to or from this machine, for a remote site. */
   readonly remoteMicros?: Micros
-  /** Starts the first processes, each time the machine has booted. */
+  /** Starts the machine's initial processes. Called after every boot. */
   readonly boot: (host: MachineHost, machine: Machine) => void
-  /** Told when it is gone for good. */
+  /** Called when the machine is permanently removed from the simulation. */
   readonly onRemoved?: () => void
 }
 
-/** An orderly power-off waits this long for processes to end, then pulls the plug. */
+/** How long a graceful power-off waits for processes to exit before it cuts the power. */
 export const shutdownGraceMicros: Micros = seconds(15)
 
-/** What processes provide to one another, by name. */
+/** The local services that a machine's processes provide to each other, by name. */
 type Services = Map<string, { readonly owner: Owner; readonly service: object }>
 
 /** A simulated computer: power, a disk, a network card and processes. */
@@ -49,30 +55,33 @@ export class Machine implements Station {
   readonly sim: Simulation
   readonly disk: VirtualDisk
   readonly card: NetworkCard
-  /** Stands for this machine in the mirror. */
+  /** This machine's counterpart in the mirror. */
   readonly reflection: Reflection
   readonly digest = new TraceDigest()
-  /** When this machine's pings fall. */
+  /** The random stream that times this machine's keepalive pings. */
   readonly pingRandom: Random
-  /** Jitter and loss of what this machine sends. */
+  /** The random stream for the jitter and loss of the messages that this machine sends. */
   readonly wireRandom: Random
-  /** By machine index. */
+  /** The machine's outgoing links, by the index of the destination machine. */
   readonly #links: Link[] = []
   readonly remoteMicros: Micros
-  /** The wire's end at this machine: it exists without power too. */
+  /**
+   * The owner of the events that deliver messages to this machine. It stays alive while the machine
+   * is off.
+   */
   readonly wire: Owner
   nextSequence = 0
   power: MachinePower = 'off'
-  /** Virtual time of the last change of power. */
+  /** The virtual time at which the machine's power state last changed. */
   powerSince: Micros = 0
   bootCount = 0
-  /** How far this wall clock is ahead of true time. */
+  /** How far this machine's wall clock is ahead of the true time. */
   clockSkewMicros: Micros = 0
   kernelState = new Map<string, unknown>()
   readonly #processes = new Map<string, RunningProcess>()
   readonly #services: Services = new Map()
   #powerEvent: SimEvent | undefined
-  /** Counts starts and ends of processes. */
+  /** Incremented whenever a process starts or exits on this machine. */
   processVersion = 0
 
   constructor(sim: Simulation, spec: MachineSpec, index: number) {
@@ -94,7 +103,10 @@ export class Machine implements Station {
     this.reflection = new Reflection(this)
   }
 
-  /** One per boot: events of an earlier life are dropped. */
+  /**
+   * The owner of the machine's own events. Each boot has a new owner, so that events from an
+   * earlier boot are dropped.
+   */
   life: Owner = { machine: '', process: '', index: 0, alive: false }
 
   get alive(): boolean {
@@ -122,13 +134,16 @@ export class Machine implements Station {
     return link
   }
 
-  /** What runs to that machine may be broken. */
+  /**
+   * Schedules a keepalive on every stream to `machine`, in the run and in the mirror, because those
+   * streams may be broken.
+   */
   suspectStreamsTo(machine: Machine): void {
     this.card.suspectStreamsTo(machine)
     this.reflection.card.suspectStreamsTo(machine.reflection)
   }
 
-  /** `wait`: how much longer than usual it takes. */
+  /** Boots the machine. `extraDelay` is added to its normal boot time. */
   powerOn(wait: Micros = 0): void {
     if (this.power === 'on' || this.power === 'booting') return
     if (this.power === 'shutting-down') this.#cutPower()
@@ -147,7 +162,10 @@ export class Machine implements Station {
     )
   }
 
-  /** `abrupt`: the plug is pulled. `graceful`: SIGTERM, a wait, a flushed disk, then off. */
+  /**
+   * Powers the machine off. `abrupt` cuts the power immediately. `graceful` sends SIGTERM, waits
+   * for the processes, flushes the disk and then cuts the power.
+   */
   powerOff(how: 'abrupt' | 'graceful'): void {
     if (this.power === 'off') return
     if (how === 'abrupt' || this.power === 'booting') {
@@ -178,15 +196,18 @@ export class Machine implements Station {
     if (running === 0) off()
   }
 
-  /** The operating system as seen by one of the machine's processes, or by its boot. */
+  /**
+   * Returns the machine's operating system interface for `caller`, which is a process or the boot
+   * sequence.
+   */
   host(caller: Owner): MachineHost {
     return new Host(this, caller, this.#services)
   }
 
   start(name: string, factory: ProcessFactory, hear?: NoteListener): ProcessHandle {
-    assert(this.alive, `${this.id} has no power to start ${name}`)
+    assert(this.alive, `${this.id} is powered off and cannot start ${name}`)
     const old = this.#processes.get(name)
-    assert(old?.status !== 'running', `${name} runs already on ${this.id}`)
+    assert(old?.status !== 'running', `${name} is already running on ${this.id}`)
     const restarts = old ? old.restarts + 1 : 0
     const process = new RunningProcess(this, name, { factory, hear, restarts })
     this.#processes.set(name, process)
@@ -217,7 +238,7 @@ export class Machine implements Station {
   }
 }
 
-/** A machine's operating system for one of its processes. */
+/** A machine's operating system interface, bound to one of its processes. */
 class Host implements MachineHost {
   readonly #machine: Machine
   readonly #caller: Owner

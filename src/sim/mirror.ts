@@ -12,9 +12,10 @@ import type { Flight } from './wires'
 const never = toKernelTime(Number.POSITIVE_INFINITY)
 
 /**
- * Where the run is looked at from outside. Every machine has its reflection here, with the same
- * power, processes and wires, but a message takes no time. What happens in the mirror draws none of
- * the run's chance, takes none of its numbers and is in no trace; nothing in the run waits for it.
+ * A second event loop that serves read-only requests from outside without affecting the run (K21).
+ * Every machine has a counterpart here, with the same power state, processes and links, but
+ * messages have no latency. The mirror uses none of the run's random numbers or sequence numbers
+ * and appears in no trace, and the run never waits for it.
  */
 export class Mirror implements Ground {
   readonly #sim: Simulation
@@ -22,9 +23,9 @@ export class Mirror implements Ground {
   readonly #queue = new EventQueue<SimEvent>()
   readonly #ready: Resumable[] = []
   readonly wires: MirrorWires
-  /** Of the last thing done here. */
+  /** The time of the last event that the mirror handled. */
   #time = toKernelTime(0)
-  /** When the next thing is to be done. */
+  /** The time of the mirror's next event. It may be too early if that event was cancelled. */
   #due = never
   #runs = false
 
@@ -38,7 +39,10 @@ export class Mirror implements Ground {
     return toVirtualTime(this.kernelTime)
   }
 
-  /** The run's; while it goes from one event to the next, a moment in between. */
+  /**
+   * The run's time, or, while the mirror handles an event that falls between two of the run's
+   * events, the time of that event.
+   */
   get kernelTime(): KernelTime {
     return Math.max(this.#time, this.#sim.kernelTime) as KernelTime
   }
@@ -80,7 +84,10 @@ export class Mirror implements Ground {
     future.awaitBy(new Continuation(this.#ready, owner, action))
   }
 
-  /** Does all that is due up to and including `time`; only between two events of the run. */
+  /**
+   * Handles all of the mirror's events up to and including `time`. Call it only between two events
+   * of the run.
+   */
   run(time: KernelTime): void {
     if (this.#runs || !this.isDue(time)) return
     this.#runs = true
@@ -112,7 +119,10 @@ export class Mirror implements Ground {
   }
 }
 
-/** The run's wires: cut where those are cut, but never slow, and nothing is lost. */
+/**
+ * The mirror's links. They are cut when the run's links are, but have no latency and no packet
+ * loss.
+ */
 class MirrorWires {
   readonly #mirror: Mirror
   delivered = 0
@@ -133,7 +143,7 @@ class MirrorWires {
     return from.machine.sim.wires.isCut(from.machine, to.machine)
   }
 
-  /** Nobody beats here. */
+  /** Always false, so that no heartbeat is quiesced in the mirror. */
   isSteady(): boolean {
     return false
   }

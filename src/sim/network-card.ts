@@ -10,15 +10,15 @@ import { Future } from './task'
 import { addDelay, type KernelTime, type Micros, millis } from './time'
 import { Datagram, Segment } from './wires'
 
-/** Asking for a host that nobody has answers after this long. */
+/** The delay before a call or stream to an unknown host fails with `no route`. */
 const noRouteDelay: Micros = millis(1)
 
-/** A call under way: what the caller waits for. */
+/** A call in progress, and the future that its caller waits for. */
 class PendingCall extends Future<CallResult> implements Pending {
   readonly caller: PortSet
   readonly from: Station
   readonly deadline: KernelTime
-  /** Its place among the calls that its server has not answered yet; −1: none. */
+  /** The call's index in its server's list of calls in progress, or −1 if it isn't in that list. */
   place = -1
 
   constructor(caller: PortSet, deadline: KernelTime) {
@@ -114,7 +114,10 @@ class Packet extends Datagram {
 }
 
 const noDeadlines: readonly never[] = []
-/** Calls made with yet another patience wait for a deadline of their own. */
+/**
+ * How many timeout queues a process keeps. A call with any further timeout value gets a queue of
+ * its own.
+ */
 const patiencesMax = 8
 
 interface Target {
@@ -127,7 +130,7 @@ interface Listener {
   readonly service: Service
 }
 
-/** A machine's ports and the streams that end at it. */
+/** A machine's listening ports and the streams that end at that machine. */
 export class NetworkCard {
   readonly machine: Station
   readonly sim: Ground
@@ -156,13 +159,16 @@ export class NetworkCard {
     return [...this.#listeners].map(([port, { ports }]) => ({ port, process: ports.owner.process }))
   }
 
-  /** Carries a call's outcome back; the kernel goes on trying when the server is gone. */
+  /**
+   * Sends a call's result to the caller. The machine retransmits it even after the server process
+   * has exited.
+   */
   answer(call: PendingCall, result: CallResult, kind: string): void {
     this.sim.release(result)
     this.sim.wires.send(new CallAnswer(this.machine, call, result, kind))
   }
 
-  /** Hands a call to whoever listens. */
+  /** Passes a call to the service that listens on `port`, or refuses the call if there is none. */
   serve(port: number, request: unknown, call: PendingCall): void {
     const listener = this.#listeners.get(port)
     if (!listener?.service.onCall) {
@@ -172,12 +178,15 @@ export class NetworkCard {
     listener.ports.serve(listener.service, request, call)
   }
 
-  /** What runs to that machine may be broken: its streams find out by pings. */
+  /** Schedules a keepalive on every stream to `machine`, because those streams may be broken. */
   suspectStreamsTo(machine: Station): void {
     for (const stream of this.streams) if (stream.runsTo(machine)) stream.suspect()
   }
 
-  /** No process has to be told: all of them are gone. */
+  /**
+   * Drops all listeners and streams after a power cut. No local process is notified, because all of
+   * them are dead.
+   */
   losePower(): void {
     for (const beat of this.sim.wires.beats) if (beat.touches(this.machine)) beat.break()
     this.#listeners.clear()
@@ -186,17 +195,27 @@ export class NetworkCard {
   }
 }
 
-/** One process's use of its machine's network card. */
+/** One process's sockets on its machine's network card. */
 export class PortSet implements Network {
   readonly owner: Owner
   readonly card: NetworkCard
   readonly peer: Peer
   readonly #ports = new Set<number>()
   readonly streams = new Set<StreamSide>()
-  /** Calls that this process has taken and not answered; each knows its place, which is faster than a set. */
+  /**
+   * The calls that this process has received and not yet responded to. Each call stores its index,
+   * which is faster than using a `Set`.
+   */
   readonly #serving: PendingCall[] = []
+  /**
+   * Resolved addresses, keyed by `host:port`, with one entry per address that the process has used.
+   * Entries never go stale, because addresses are never reused.
+   */
   readonly #targets = new Map<string, Target>()
-  /** One for each patience that calls were made with: a process has few. */
+  /**
+   * One timeout queue for each timeout value that this process's calls have used. A process uses
+   * only a few.
+   */
   #deadlines: readonly Deadlines[] = noDeadlines
 
   constructor(card: NetworkCard, owner: Owner) {
@@ -285,7 +304,10 @@ export class PortSet implements Network {
     return isOpen ? target.machine.card.listener(target.port)?.service : undefined
   }
 
-  /** The process is gone: its machine's kernel resets what it had open. */
+  /**
+   * Closes the sockets of a process that has exited, and resets its streams and the calls it was
+   * serving, as Linux does.
+   */
   closeAll(): void {
     for (const beat of this.card.sim.wires.beats) if (beat.isOf(this.owner)) beat.break()
     for (const port of this.#ports) this.card.release(port)
@@ -298,7 +320,7 @@ export class PortSet implements Network {
     this.#serving.length = 0
   }
 
-  /** Takes a call for one of this process's ports. */
+  /** Serves a call that arrived on one of this process's ports. */
   serve(service: Service, request: unknown, call: PendingCall): void {
     call.place = this.#serving.push(call) - 1
     const reply = (response: unknown) => {
@@ -309,7 +331,7 @@ export class PortSet implements Network {
     service.onCall?.(request, reply, call.caller.peer)
   }
 
-  /** The last one takes the place of what is answered. */
+  /** Removes a finished call from `#serving` by moving the last call into its slot. */
   #served(call: PendingCall): void {
     const last = this.#serving.pop()
     if (last && last !== call) {
@@ -319,7 +341,7 @@ export class PortSet implements Network {
     call.place = -1
   }
 
-  /** Addresses never change hands, so that what was found once stays right. */
+  /** Resolves `host:port` to a machine and a port. Undefined if no machine has that name or IP. */
   #resolve(to: string): Target | undefined {
     let target = this.#targets.get(to)
     if (target) return target

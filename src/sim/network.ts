@@ -2,7 +2,7 @@ import type { Beat, BeatWords } from './beat'
 import type { Future } from './task'
 import type { Micros } from './time'
 
-/** Where a message comes from. */
+/** The machine and process at the other end of a message or stream. */
 export interface Peer {
   readonly machine: string
   readonly process: string
@@ -15,56 +15,66 @@ export type CallResult =
   | { readonly ok: true; readonly value: unknown }
   | { readonly ok: false; readonly error: CallFailure }
 
-/** One end of an ordered, reliable stream of messages. Nothing arrives after `onClose`. */
+/** One end of an ordered, reliable stream of messages. No message arrives after `onClose`. */
 export interface StreamEnd {
   readonly peer: Peer
   readonly open: boolean
   send(message: unknown): void
-  /** Says farewell to the other end; this end's `onClose` is not called. */
+  /** Closes the stream and notifies the other end. This end's `onClose` is not called. */
   close(): void
   onMessage: ((message: unknown) => void) | undefined
-  /** `closed`: the peer said farewell; `reset`: its process is gone; `timeout`: it fell silent. */
+  /**
+   * Called when the stream ends. The reason is `closed` if the peer closed it, `reset` if the
+   * peer's process died, and `timeout` if the peer stopped responding to pings.
+   */
   onClose: ((reason: 'closed' | CallFailure) => void) | undefined
 }
 
 export interface Service {
   onDatagram?(message: unknown, peer: Peer): void
-  /** `reply` may be called later, once. A server that dies before answering resets the call. */
+  /**
+   * Handles a call. The server calls `reply` once, now or later. If the server dies before it
+   * replies, the call is reset.
+   */
   onCall?(request: unknown, reply: (response: unknown) => void, peer: Peer): void
   onStream?(request: unknown, stream: StreamEnd, peer: Peer): void
   /**
-   * Whether this message would be answered as the sender says, each time, until something changes. Gives
-   * what is to be done when it breaks; no answer: the message has to be sent. It may only look.
+   * Decides whether a sender may quiesce `message`, which is the case if every copy would get the
+   * response that the sender expects. Returns the callback for the end of quiescence, or undefined
+   * if the message must really be sent. Must not process the message itself.
    */
   onBeat?(message: unknown, beat: Beat): (() => void) | undefined
 }
 
 /**
- * A machine's network card. An address is `host:port`; the host is a machine's name, its IP, or
- * `localhost`. Messages are frozen data, handed over by reference. Wires keep the order of what is
- * sent between two machines. A cut wire or a dead machine is silence, found out by time-outs only.
+ * A process's interface to the network. An address is `host:port`, where the host is a machine's
+ * name, its IP or `localhost`. Messages are frozen data, passed by reference, and a link never
+ * reorders them. A cut link or a dead machine produces no error, so only timeouts detect them.
  */
 export interface Network {
   listen(port: number, service: Service): void
   unlisten(port: number): void
-  /** Every port of the machine at which a process listens. */
+  /** Every port on this machine that a process listens on. */
   readonly listening: readonly { readonly port: number; readonly process: string }[]
-  /** Sent once; lost when the wire loses or cuts it. */
+  /** Sends a datagram once. It is lost if the link is cut or drops it. */
   send(to: string, message: unknown, kind?: string): void
   /**
-   * Leaves it to the wires to send the same datagram from now on. Undefined: they cannot, or whoever
-   * listens has something else to say.
+   * Quiesces a periodic datagram, so that both ends treat it as delivered without it being sent
+   * (K22). Undefined if the link is unhealthy or the receiver declines.
    */
   beat(to: string, words: BeatWords, onBreak: () => void): Beat | undefined
-  /** Request and answer over a reliable connection: retransmitted until `timeout`. */
+  /**
+   * Sends a request and resolves with its response. Lost messages are retransmitted until
+   * `timeout`.
+   */
   call(to: string, request: unknown, timeout: Micros, kind?: string): Future<CallResult>
   stream(to: string, request: unknown, kind?: string): StreamEnd
 }
 
-/** What is wrong with a one-way wire. */
+/** A fault that is injected into a one-way link. */
 export interface LinkFault {
   readonly cut?: boolean
-  /** Added to every message's latency. */
+  /** Latency added to every message on the link. */
   readonly extraLatencyMicros?: Micros
   readonly lossPermille?: number
 }

@@ -5,15 +5,21 @@ import type { Future, Task } from './task'
 import type { Micros } from './time'
 
 /**
- * A program on a machine. Its constructor only wires; `start` begins the work. It may touch nothing
- * but its environment. When its machine or the process dies, nothing of it runs any more: its
- * timers, tasks, ports and streams are gone without a farewell of its own.
+ * A program that runs on a machine and may use only its environment. The constructor only sets up
+ * state; `start` begins the work. When the process or its machine dies, none of its code runs
+ * again, not even cleanup: its timers, tasks, ports and streams are discarded.
  */
 export interface Process {
   start(): void
-  /** SIGTERM: finish what must be finished, then `env.exit(0)`. Without it the process ends at once. */
+  /**
+   * Handles SIGTERM: the process finishes what it must and then calls `env.exit(0)`. A process
+   * without this method is terminated immediately.
+   */
   stop?(): void
-  /** A picture of the inside for the lab channel and checkers: plain data, read-only. */
+  /**
+   * Returns the process's internal state as read-only plain data, for the lab channel and the
+   * checkers.
+   */
   inspect?(): unknown
 }
 
@@ -24,53 +30,75 @@ export interface Timer {
 }
 
 export interface Clock {
-  /** Microseconds of virtual time since the simulation began; never goes back. */
+  /** Returns the virtual time since the simulation started, in microseconds. It never decreases. */
   monotonic(): Micros
-  /** This machine's wall clock: microseconds since 1970. */
+  /** Returns this machine's wall clock, in microseconds since the Unix epoch. */
   wall(): Micros
   after(delay: Micros, action: () => void, kind?: string): Timer
   sleep(delay: Micros, kind?: string): Future<void>
 }
 
-/** All that a process may touch. */
+/**
+ * A process's only interface to the outside: its clock, random numbers, network, disk and operating
+ * system.
+ */
 export interface ProcessEnv {
   readonly self: { readonly machine: string; readonly process: string; readonly ip: string }
   readonly clock: Clock
   readonly random: Random
   /**
-   * A stream that all processes share by its name. For choices that users see and type, such as
-   * generated names: they stay the same when a later version changes the timing of a run.
+   * Returns the random stream that all processes share under `name`. Use it for values that users
+   * see and type, such as generated names, which then stay the same when a later version changes
+   * the timing of a run.
    */
   sharedRandom(name: string): Random
   readonly network: Network
   readonly disk: Disk
   readonly host: MachineHost
-  /** Runs a task until it ends or the process dies; the future has its result. */
+  /**
+   * Runs a task until it returns or the process dies. The future resolves with the task's result.
+   */
   spawn<T>(task: Task<T>): Future<T>
-  /** Runs an action once the future is there, unless the process has died: the least of tasks. */
+  /**
+   * Calls `action` when the future resolves, unless the process has died. It is a lightweight
+   * alternative to a task.
+   */
   whenDone<T>(future: Future<T>, action: (value: T) => void): void
-  /** Notes something worth telling in the trace, with the present event as its cause. */
+  /** Adds an entry to the trace, with the current event as its cause. */
   note(kind: string, detail: string): void
-  /** Ends this process: 0 is an orderly end. Nothing after the call should rely on it. */
+  /**
+   * Ends this process; code 0 is a clean exit. Unlike POSIX `exit`, the call returns, and any code
+   * after it must not rely on the process being alive.
+   */
   exit(code: number): void
   /**
-   * Handles an exception of a simulated program. Where the simulation catches those, returns the message
-   * for the user, and the caller ends the program. Elsewhere rethrows the exception.
+   * Reports an exception thrown by a simulated program. If the simulation catches program errors,
+   * returns a message for the user, and the caller must end the program. Otherwise rethrows the
+   * exception.
    */
   reportProgramError(program: string, error: unknown): string
-  /** Exceptions of this process's events and tasks go to the handler, which must end the process. */
+  /**
+   * Sets the handler for exceptions thrown by this process's events and tasks. The handler must end
+   * the process.
+   */
   onUncaught(handler: (error: unknown) => void): void
   /**
-   * For answering those who only look. What is done by it is no part of the run, which must not
-   * depend on it; made when first asked for.
+   * This process's environment in the mirror, for serving read-only requests. Nothing done through
+   * it is part of the run, and the run must not depend on it. Created lazily.
    */
   readonly aside: Aside
 }
 
-/** The same process in the mirror: a message takes no time there, and chance is its own. */
+/**
+ * A process's environment in the mirror, where messages have no latency and random numbers come
+ * from a separate stream.
+ */
 export interface Aside extends ProcessEnv {
   readonly network: Network & {
-    /** What serves a port, if a message would get there and back now. */
+    /**
+     * Returns the service that listens at the address `to`. Undefined if there is none, or if a
+     * message could not get there and back right now.
+     */
     reach(to: string): Service | undefined
   }
 }
@@ -82,9 +110,12 @@ export type ProcessStatus = 'running' | 'exited' | 'crashed'
 export interface ProcessHandle {
   readonly name: string
   readonly status: ProcessStatus
-  /** Resolves with the exit code: 137 when killed, 143 when ended by SIGTERM without its own code. */
+  /**
+   * Resolves with the process's exit code: 137 if it was killed, 143 if SIGTERM ended it without a
+   * `stop` handler.
+   */
   readonly exited: Future<number>
-  /** The running program, for those on the same machine and for inspection. */
+  /** The process's program object, for inspection and for other processes on the same machine. */
   readonly program: Process
   terminate(): void
   kill(): void
@@ -92,17 +123,23 @@ export interface ProcessHandle {
 
 /** The machine's operating system, as its processes see it. */
 export interface MachineHost {
-  /** Counts the machine's boots, from 1. */
+  /** How many times the machine has booted, including the current boot. */
   readonly bootCount: number
   /**
-   * Starts another process on the same machine; its name must not be in use by a running one. `hear`
-   * is told what it notes.
+   * Starts another process on the same machine. No running process may have the same name. `onNote`
+   * receives the entries that the new process adds to the trace.
    */
   start(name: string, factory: ProcessFactory, hear?: NoteListener): ProcessHandle
   process(name: string): ProcessHandle | undefined
-  /** Publishes a local interface (a unix socket); it vanishes with this process. */
+  /**
+   * Publishes a service to the other processes on this machine, like a Unix socket. The service is
+   * removed when this process exits.
+   */
   provide(name: string, service: object): void
   find<T extends object>(name: string): T | undefined
-  /** State of the kernel itself (packet rules, mounts): survives processes, not a power-off. */
+  /**
+   * The state of the machine's Linux kernel, such as packet rules and mounts. It outlives
+   * processes, but not a power-off.
+   */
   readonly kernelState: Map<string, unknown>
 }

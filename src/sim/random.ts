@@ -1,18 +1,20 @@
 import { xoroshiro128plusFromState } from 'pure-rand/generator/xoroshiro128plus'
 
-/** A stream of chance that depends on the seed and the stream's name alone. Integers only. */
+/**
+ * A deterministic stream of random integers that depends only on the seed and the stream's name.
+ */
 export interface Random {
-  /** Uniform in 0 … 2³²−1. */
+  /** Returns a uniform random integer from 0 to 2³²−1. */
   next32(): number
-  /** Uniform in 0 … bound−1; bound ≥ 1. */
+  /** Returns a uniform random integer from 0 to `bound` − 1. `bound` must be at least 1. */
   below(bound: number): number
-  /** Uniform in low … high, both included. */
+  /** Returns a uniform random integer from `low` to `high`, inclusive. */
   between(low: number, high: number): number
-  /** True with the given probability in thousandths. */
+  /** Returns true with a probability of `permille` / 1000. */
   chance(permille: number): boolean
 }
 
-/** FNV-1a, 32 bits: names to numbers, the same everywhere. */
+/** Hashes a string with 32-bit FNV-1a, which gives the same result on every host. */
 export function hash32(text: string, basis = 0x811c9dc5): number {
   let hash = basis
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193)
@@ -35,17 +37,23 @@ export function randomStream(seed: number, name: string): Random {
   }
 }
 
-/** Above the number of workloads that a cluster has at one time. A CronJob adds one with each Job. */
+/**
+ * The limit on shared random streams, chosen to exceed the number of workloads that a cluster has
+ * at one time. A CronJob adds a stream with each Job.
+ */
 const sharedStreamsMax = 20_000
 
 /**
- * Random streams that outlive processes. The nth number of a stream depends on the seed, its name and n
- * alone: not on which process draws it, or when.
+ * Named random streams that outlive processes. The nth number of a stream depends only on the seed,
+ * the name and n, not on which process draws it or when.
  */
 export class SharedStreams {
   readonly #seed: number
   readonly #streams = new Map<string, Random>()
-  /** Counts how often the streams were dropped, so that none repeats its numbers afterwards. */
+  /**
+   * How many times all streams have been dropped. It is part of each stream's seed, so that a
+   * recreated stream doesn't repeat its numbers.
+   */
   #generation = 0
 
   constructor(seed: number) {

@@ -5,7 +5,10 @@ import type { Random } from './random'
 import type { Owner } from './simulation'
 import type { Station } from './station'
 
-/** Stands for a machine in the mirror: it lives as long, and has a network card of its own. */
+/**
+ * A machine's counterpart in the mirror. It shares the machine's lifetime and power state, but has
+ * its own network card.
+ */
 export class Reflection implements Station {
   readonly machine: Machine
   readonly id: string

@@ -1,8 +1,9 @@
+// Runs tasks and continuations, for both the simulation and the mirror.
 import type { Action } from './action'
 import type { Owner } from './simulation'
 import { Future, type Task, type Waiter } from './task'
 
-/** Something whose wait is over. */
+/** A task or continuation in the ready queue, whose future has resolved. */
 export interface Resumable {
   resume(): void
 }
@@ -21,7 +22,7 @@ export function runAction(owner: Owner, action: Action): void {
   }
 }
 
-/** An action that waits for a future. */
+/** A callback that runs when a future resolves, unless its owner has died. */
 export class Continuation<T> implements Waiter<T>, Resumable {
   readonly #ready: Resumable[]
   readonly #owner: Owner
@@ -49,7 +50,10 @@ export class Continuation<T> implements Waiter<T>, Resumable {
   }
 }
 
-/** A task and whom it belongs to. It waits for one future at a time and is its own waiter. */
+/**
+ * Drives a task's generator on behalf of its owner. A task waits for one future at a time, so the
+ * runner itself is the waiter.
+ */
 export class TaskRunner<T> implements Waiter<unknown>, Resumable {
   readonly result = new Future<T>()
   readonly #ready: Resumable[]
@@ -95,9 +99,11 @@ export class TaskRunner<T> implements Waiter<unknown>, Resumable {
   }
 }
 
-/** Runs what is ready, and what becomes so by that, in the order it came. */
+/**
+ * Resumes everything in the ready queue in FIFO order, including whatever becomes ready meanwhile.
+ */
 export function drain(ready: Resumable[]): void {
-  // Nearly always there is one, and it makes no other ready.
+  // Fast path: the queue almost always has one item, and resuming it adds no others.
   while (ready.length === 1) (ready.pop() as Resumable).resume()
   for (let next = 0; next < ready.length; next++) (ready[next] as Resumable).resume()
   if (ready.length > 0) ready.length = 0

@@ -30,7 +30,7 @@ interface ProcessStart {
   readonly restarts: number
 }
 
-/** One run of a program: the owner of its events until it ends. */
+/** One execution of a program. It owns the program's events until the process exits. */
 export class RunningProcess implements ProcessHandle, Owner {
   readonly name: string
   readonly machine: string
@@ -40,13 +40,13 @@ export class RunningProcess implements ProcessHandle, Owner {
   readonly exited = new Future<number>()
   readonly ports: PortSet
   readonly startedAt: Micros
-  /** Runs of this name before it, in this life of the machine. */
+  /** How many earlier processes had this name since the machine booted. */
   readonly restarts: number
   alive = true
   status: ProcessStatus = 'running'
   onUncaught: Owner['onUncaught'] = undefined
   readonly #machine: Machine
-  /** Its ports in the mirror. */
+  /** The process's sockets in the mirror. Undefined until the process first uses the mirror. */
   #asidePorts: PortSet | undefined
 
   constructor(machine: Machine, name: string, start: ProcessStart) {
@@ -76,7 +76,10 @@ export class RunningProcess implements ProcessHandle, Owner {
     this.#end(exitKilled, 'crashed')
   }
 
-  /** The machine lost its power: no exit code, no reset to peers, nobody is told. */
+  /**
+   * Ends the process because its machine lost power. It gets no exit code, its connections are not
+   * reset, and nothing is notified.
+   */
   vanish(): void {
     this.alive = false
     this.status = 'crashed'
@@ -172,8 +175,8 @@ export class RunningProcess implements ProcessHandle, Owner {
 }
 
 /**
- * A class for the sake of its getter: one in a literal makes V8 keep every such object as a dictionary,
- * and processes ask their environment at every step.
+ * The `ProcessEnv` implementation. It is a class because of its getter: V8 puts an object literal
+ * with a getter into dictionary mode, and processes access their environment constantly.
  */
 class Environment<N extends Network> implements ProcessEnv {
   readonly self: ProcessEnv['self']
@@ -234,7 +237,7 @@ class ProcessTimer implements Timer, Action {
   }
 }
 
-/** A future whose time comes. */
+/** The future that `sleep` returns. It is also the action of the event that resolves it. */
 class Sleep extends Future<void> implements Action {
   run(): void {
     this.resolve(undefined)

@@ -65,7 +65,7 @@ function pair(seed = 7) {
   return { sim, server, client, log }
 }
 
-describe('the kernel', () => {
+describe('the simulation kernel', () => {
   it('K1 K2 replays the same run from the same seed', () => {
     const [a, b, c] = [pair(), pair(), pair(8)]
     for (const { sim } of [a, b, c]) sim.runUntil(seconds(60))
@@ -85,7 +85,7 @@ describe('the kernel', () => {
     for (const { time } of sim.trace(0, 100)) expect(time).toBeLessThanOrEqual(seconds(3))
   })
 
-  it('K6 a dead machine is silence, and its peers find out by time-outs', () => {
+  it('K6 a dead machine sends no errors, so its peers detect it by timeouts', () => {
     const { sim, server, log } = pair()
     sim.runUntil(seconds(3))
     server.powerOff('abrupt')
@@ -98,7 +98,7 @@ describe('the kernel', () => {
     expect(log.some((line) => line.startsWith('echo'))).toBe(true)
   })
 
-  it('K7 a cut wire delays what is reliable and keeps its order', () => {
+  it('K7 a cut link delays reliable messages and preserves their order', () => {
     const { sim, server, client, log } = pair()
     sim.runUntil(seconds(3))
     sim.wires.setFault(server, client, { cut: true })
@@ -111,7 +111,7 @@ describe('the kernel', () => {
     expect(numbers).toEqual(numbers.map((_, i) => i))
   })
 
-  it('K8 a killed process is reset at once', () => {
+  it('K8 the connections of a killed process are reset immediately', () => {
     const { sim, server, log } = pair()
     sim.runUntil(seconds(3) + millis(500))
     server.process('echo')?.kill()
@@ -160,7 +160,7 @@ describe('the kernel', () => {
     expect(ran).toEqual(expected)
   })
 
-  it('K11 K12 K13 a power cut loses what was not synced, and nothing that was', () => {
+  it('K11 K12 K13 a power cut keeps all synced writes and a prefix of the others', () => {
     const { sim, server } = pair()
     sim.runUntil(seconds(1))
     for (let i = 0; i < 5; i++) server.disk.append('log', i)
@@ -174,7 +174,7 @@ describe('the kernel', () => {
     expect(kept).toEqual(kept.map((_, i) => i))
   })
 
-  it('K4 what an event brings about carries its id as the cause', () => {
+  it("K4 an event's id is recorded as the cause of the events that it schedules", () => {
     const { sim } = pair()
     sim.runUntil(seconds(2))
     const entries = sim.trace(0, 1_000)
@@ -187,7 +187,7 @@ describe('the kernel', () => {
     )
   })
 
-  it('K15 an orderly power-off lets processes end and keeps what they wrote', () => {
+  it('K15 a graceful power-off lets processes exit and keeps their writes', () => {
     const { sim, server } = pair()
     sim.runUntil(seconds(1))
     server.disk.append('log', 'last words')
@@ -197,7 +197,7 @@ describe('the kernel', () => {
     expect(server.disk.read('log')).toEqual(['last words'])
   })
 
-  it('K16 a handler that throws names the seed, the time and the place', () => {
+  it('K16 an exception in a handler is reported with the seed, time, machine and event', () => {
     const { sim, client } = pair()
     sim.runUntil(seconds(1))
     const fail = new Callback(() => {
@@ -236,7 +236,7 @@ describe('the kernel', () => {
     expect(places).toEqual(isCaught ? ['start', 'timer', 'task', 'continuation'] : [])
   })
 
-  it('K2 K9 the queue gives events in order, whatever is cancelled', () => {
+  it('K2 K9 the queue returns events in order, whichever events are cancelled', () => {
     const queue = new EventQueue<QueuedEvent>()
     const random = randomStream(3, 'queue')
     const events = Array.from({ length: 500 }, (_, sequence) => ({
@@ -255,7 +255,7 @@ describe('the kernel', () => {
     expect(order.map(key)).toEqual(order.map(key).sort((a, b) => a - b))
   })
 
-  it('K17 what was sent cannot be changed where the simulation freezes', () => {
+  it('K17 a sent message is immutable if the simulation freezes messages', () => {
     const sim = new Simulation({ seed: 1, epochMs: 0, latencyMicros: 500, freezes: true })
     const sent = { list: [{ n: 1 }] }
     sim.release(sent)
@@ -264,47 +264,50 @@ describe('the kernel', () => {
     }).toThrow(TypeError)
   })
 
-  it.each([0, 2_000])('K10 no message is faster than the latency, from %d µs away', (far) => {
-    const sim = new Simulation({ seed: 1, epochMs: 0, latencyMicros: 500 })
-    const answering = sim.addMachine({
-      id: 'a',
-      ip: '10.0.0.1',
-      bootMicros: 0,
-      boot: (host) =>
-        void host.start('clock', ({ network, clock }) => ({
-          start: () =>
-            network.listen(80, { onCall: (_request, reply) => reply(clock.monotonic()) }),
-        })),
-    })
-    const legs: number[] = []
-    const asking = sim.addMachine({
-      id: 'b',
-      ip: '10.0.0.2',
-      bootMicros: millis(1),
-      remoteMicros: far,
-      boot: (host) =>
-        void host.start('caller', ({ network, clock, spawn }) => ({
-          start: () =>
-            void spawn(
-              (function* () {
-                for (;;) {
-                  const sent = clock.monotonic()
-                  const answer = yield* wait(network.call('10.0.0.1:80', '', seconds(5)))
-                  if (!answer.ok) return
-                  const there = Number(answer.value)
-                  legs.push(there - sent, clock.monotonic() - there)
-                }
-              })(),
-            ),
-        })),
-    })
-    for (const machine of [answering, asking]) machine.powerOn()
-    sim.runUntil(seconds(1))
-    expect(legs.length).toBeGreaterThan(300)
-    expect(Math.min(...legs)).toBeGreaterThanOrEqual(500 + far)
-  })
+  it.each([0, 2_000])(
+    'K10 no message is faster than the latency, with %d µs of extra latency',
+    (far) => {
+      const sim = new Simulation({ seed: 1, epochMs: 0, latencyMicros: 500 })
+      const answering = sim.addMachine({
+        id: 'a',
+        ip: '10.0.0.1',
+        bootMicros: 0,
+        boot: (host) =>
+          void host.start('clock', ({ network, clock }) => ({
+            start: () =>
+              network.listen(80, { onCall: (_request, reply) => reply(clock.monotonic()) }),
+          })),
+      })
+      const legs: number[] = []
+      const asking = sim.addMachine({
+        id: 'b',
+        ip: '10.0.0.2',
+        bootMicros: millis(1),
+        remoteMicros: far,
+        boot: (host) =>
+          void host.start('caller', ({ network, clock, spawn }) => ({
+            start: () =>
+              void spawn(
+                (function* () {
+                  for (;;) {
+                    const sent = clock.monotonic()
+                    const answer = yield* wait(network.call('10.0.0.1:80', '', seconds(5)))
+                    if (!answer.ok) return
+                    const there = Number(answer.value)
+                    legs.push(there - sent, clock.monotonic() - there)
+                  }
+                })(),
+              ),
+          })),
+      })
+      for (const machine of [answering, asking]) machine.powerOn()
+      sim.runUntil(seconds(1))
+      expect(legs.length).toBeGreaterThan(300)
+      expect(Math.min(...legs)).toBeGreaterThanOrEqual(500 + far)
+    },
+  )
 
-  it('K21 who looks hears at once and the same, and the run does not notice', () => {
+  it("K21 the mirror responds immediately, shows the same failures, and doesn't affect the run", () => {
     const [alone, seen] = [pair(), pair()]
     for (const { sim } of [alone, seen]) sim.runUntil(seconds(3))
     const { sim, client } = seen
@@ -343,7 +346,7 @@ describe('the kernel', () => {
     expect(sim.eventsHandled).toBe(alone.sim.eventsHandled)
   })
 
-  it('K14 a restart builds the process anew from what the disk holds', () => {
+  it('K14 a restarted process has only the state that is on disk', () => {
     const sim = new Simulation({ seed: 1, epochMs: 0, latencyMicros: 500 })
     const starts: { readonly inMemory: number; readonly onDisk: number }[] = []
     const machine = sim.addMachine({
@@ -370,7 +373,7 @@ describe('the kernel', () => {
     expect(starts).toEqual([1, 2, 3].map((onDisk) => ({ inMemory: 1, onDisk })))
   })
 
-  it('K19 a removed machine is silent, its name is taken, and its past still counts', () => {
+  it('K19 a removed machine stops responding, its name stays taken, and its events stay in the trace hash', () => {
     const { sim, server, log } = pair()
     sim.runUntil(seconds(3))
     server.powerOff('abrupt')

@@ -11,13 +11,16 @@ import { addDelay, type KernelTime, type Micros, toKernelTime, toVirtualTime } f
 import { TraceDigest, type TraceEntry, TraceLog } from './trace'
 import { Wires } from './wires'
 
-/** Who an event is for. A dead owner's events are dropped. */
+/** The process or machine that an event belongs to. The events of a dead owner are dropped. */
 export interface Owner {
   readonly machine: string
   readonly process: string
   readonly index: number
   alive: boolean
-  /** Receives the exceptions of the owner's code. Undefined: they break the run. */
+  /**
+   * Receives the exceptions that the owner's code throws. If undefined, an exception aborts the
+   * run.
+   */
   readonly onUncaught?: ((error: unknown) => void) | undefined
 }
 
@@ -30,13 +33,19 @@ export interface SimEvent extends QueuedEvent {
 
 export interface SimulationOptions {
   readonly seed: number
-  /** Wall clock of virtual time 0, milliseconds since 1970. */
+  /** The wall-clock time at virtual time 0, in milliseconds since the Unix epoch. */
   readonly epochMs: number
-  /** One-way delay between two machines; jitter adds up to a fifth. At least 1. */
+  /** The one-way latency between two machines, at least 1 µs. Jitter adds up to a fifth. */
   readonly latencyMicros: Micros
-  /** Freezes all that is sent: for tests and development, too dear for play. */
+  /**
+   * Deep-freezes every message that is sent. Meant for tests and development; too slow for
+   * production.
+   */
   readonly freezes?: boolean
-  /** An exception in a simulated program ends only that program. Off in tests, which must fail on it. */
+  /**
+   * If true, an exception in a simulated program ends only that program. Off in tests, which must
+   * fail on such an exception.
+   */
   readonly catchesProgramErrors?: boolean | undefined
 }
 
@@ -44,20 +53,26 @@ export class SimulationCrash extends Error {
   override readonly name = 'SimulationCrash'
 }
 
-/** The kernel: owns time, chance, wires and disks; hands the machines one event at a time. */
+/**
+ * The simulation kernel. It owns time, randomness, links and disks, and dispatches events to the
+ * machines one at a time.
+ */
 export class Simulation {
   readonly seed: number
   readonly epochMs: number
   readonly wires: Wires
   readonly sharedStreams: SharedStreams
-  /** Where the run is looked at from outside. */
+  /** The event loop that serves read-only requests from outside the simulation. */
   readonly mirror: Mirror
   readonly #freezes: boolean
   readonly #catchesProgramErrors: boolean
   readonly machines: Machine[] = []
-  /** By index less one, those that were removed too: their digests still count. */
+  /**
+   * Every machine ever added, at position `index` − 1. Removed machines stay, because their digests
+   * are part of the trace hash.
+   */
   readonly everyMachine: Machine[] = []
-  /** Those of removed machines too. */
+  /** The names of all machines, including removed ones. */
   readonly #names = new Set<string>()
   readonly #byHost = new Map<string, Machine>()
   readonly #queue = new EventQueue<SimEvent>()
@@ -69,7 +84,7 @@ export class Simulation {
   #eventsHandled = 0
 
   constructor(options: SimulationOptions) {
-    assert(options.latencyMicros >= 1, 'a wire needs a latency of at least 1 µs')
+    assert(options.latencyMicros >= 1, 'a link needs a latency of at least 1 µs')
     this.seed = options.seed
     this.sharedStreams = new SharedStreams(options.seed)
     this.epochMs = options.epochMs
@@ -79,7 +94,7 @@ export class Simulation {
     this.mirror = new Mirror(this, (owner, kind, error) => this.#crash(owner, kind, error))
   }
 
-  /** Virtual time: what has passed since the start. */
+  /** The virtual time since the simulation started. */
   get now(): Micros {
     return toVirtualTime(this.#kernelTime)
   }
@@ -107,7 +122,7 @@ export class Simulation {
     return machine
   }
 
-  /** Unplugs a machine for good. Its name and address are never used again. */
+  /** Powers a machine off and removes it permanently. Its name and address are never reused. */
   removeMachine(machine: Machine): void {
     machine.powerOff('abrupt')
     for (const other of this.machines) {
@@ -120,7 +135,7 @@ export class Simulation {
     machine.spec.onRemoved?.()
   }
 
-  /** By name or IP. */
+  /** Finds a machine by name or IP. */
   machine(host: string): Machine | undefined {
     return this.#byHost.get(host)
   }
@@ -129,7 +144,10 @@ export class Simulation {
     return this.#byHost.get(host)
   }
 
-  /** Queues an event of `source`'s for `owner`; the event that runs now is its cause. */
+  /**
+   * Schedules an event for `owner`, with the next sequence number of `source`. The event that is
+   * currently running becomes its cause.
+   */
   schedule(
     source: { readonly index: number; nextSequence: number },
     owner: Owner,
@@ -157,22 +175,28 @@ export class Simulation {
     this.#queue.remove(event)
   }
 
-  /** Something done from outside (a command, a request): runs now, between two events. */
+  /**
+   * Runs an external action, such as a command or a request, immediately as an event of its own.
+   * Call it only between events.
+   */
   inject(kind: string, action: () => void): void {
     assert(this.#executing === 0, 'inject is for the host, not for processes')
     this.#run(0, this.#world, this.#world.nextSequence++, kind, 0, new Callback(action))
     this.mirror.run(this.#kernelTime)
   }
 
-  /** Something that is only looked at from outside: answered beside the run, no part of it. */
+  /**
+   * Runs an action that makes read-only requests from outside, and lets the mirror serve them. The
+   * run is not affected.
+   */
   look(action: () => void): void {
     action()
     if (this.#executing === 0) this.mirror.run(this.#kernelTime)
   }
 
   /**
-   * An input that can be repeated: it is the first event of the next microsecond, for several events
-   * may share one.
+   * Injects a replayable input as the first event of the next microsecond (K20). Several events can
+   * share a microsecond, so a timestamp alone wouldn't otherwise fix the input's position.
    */
   enter(kind: string, action: () => void): void {
     this.runUntil(this.now)
@@ -180,7 +204,10 @@ export class Simulation {
     this.inject(kind, action)
   }
 
-  /** A machine fell silent: whoever holds a stream to it will find out. */
+  /**
+   * Schedules a keepalive on every stream to a machine that has stopped responding, so that its
+   * peers detect the failure.
+   */
   suspectStreamsTo(machine: Machine): void {
     for (const other of this.machines) other.suspectStreamsTo(machine)
   }
@@ -190,12 +217,15 @@ export class Simulation {
     return next && toVirtualTime(next.time)
   }
 
-  /** What leaves a process is read-only from then on: enforced where the simulation freezes. */
+  /**
+   * Marks data that leaves a process as immutable. This is enforced only if the `freezes` option is
+   * set.
+   */
   release(data: unknown): void {
     if (this.#freezes) deepFreeze(data)
   }
 
-  /** Handles the next event; false when there is none. */
+  /** Handles the next event. Returns false if the queue is empty. */
   step(): boolean {
     const { mirror } = this
     const due = this.#queue.peek()
@@ -207,7 +237,10 @@ export class Simulation {
     return true
   }
 
-  /** Handles every event up to and including `time`, at most `eventsMax`; true when all are done. */
+  /**
+   * Handles the events up to and including `time`, but at most `eventsMax` of them. Returns true if
+   * none are left.
+   */
   runUntil(time: Micros, eventsMax = Number.MAX_SAFE_INTEGER): boolean {
     const { mirror } = this
     const end = toKernelTime(time)
@@ -227,14 +260,14 @@ export class Simulation {
     }
   }
 
-  /** Starts a task for `owner`. It runs at once, up to its first wait. */
+  /** Starts a task for `owner`. The task runs synchronously until its first wait. */
   spawn<T>(owner: Owner, task: Task<T>): Future<T> {
     const runner = new TaskRunner(this.#ready, owner, task)
     runner.resume()
     return runner.result
   }
 
-  /** Runs an action for `owner` once the future is there. */
+  /** Calls `action` on behalf of `owner` when the future resolves. */
   whenDone<T>(owner: Owner, future: Future<T>, action: (value: T) => void): void {
     future.awaitBy(new Continuation(this.#ready, owner, action))
   }
@@ -243,7 +276,7 @@ export class Simulation {
     this.#log.add(this.#executing, this.now, owner, kind, detail)
   }
 
-  /** See `ProcessEnv.reportProgramError`. */
+  /** Implements `ProcessEnv.reportProgramError` for the process `owner`. */
   reportProgramError(owner: Owner, program: string, error: unknown): string {
     if (!this.#catchesProgramErrors) throw error
     this.note(owner, 'program.fault', `${program}: ${String(error)}`)
@@ -258,7 +291,10 @@ export class Simulation {
     return this.#log.get(id)
   }
 
-  /** Equal seeds, specs and commands give equal hashes, on every host. */
+  /**
+   * Returns a hash of all events so far. The same seed, spec and commands give the same hash on
+   * every host.
+   */
   traceHash(): string {
     const total = new TraceDigest()
     total.foldDigest(this.#world.digest)
@@ -268,7 +304,7 @@ export class Simulation {
 
   #handle(event: SimEvent): void {
     this.#queue.remove(event)
-    assert(event.time >= this.#kernelTime, 'time went back')
+    assert(event.time >= this.#kernelTime, 'time went backwards')
     this.#kernelTime = event.time
     const { action, owner } = event
     if (!action || !owner.alive) return
@@ -311,7 +347,9 @@ export class Simulation {
   }
 }
 
-/** The outside: the source of commands. Index 0, never dead. */
+/**
+ * The source and owner of the events that are injected from outside. It has index 0 and never dies.
+ */
 class WorldClock implements Owner {
   readonly machine = 'world'
   readonly process = ''

@@ -6,46 +6,60 @@ import type { Owner, SimEvent } from './simulation'
 import type { KernelTime, Micros } from './time'
 import type { Flight } from './wires'
 
-/** Where wires end: a machine, or its reflection. */
+/** One end of a network link: a machine, or its counterpart in the mirror. */
 export interface Station {
   readonly id: string
   readonly ip: string
   readonly index: number
-  /** What messages to and from it take longer, one way. */
+  /** Extra one-way latency of every message to or from this machine. */
   readonly remoteMicros: Micros
   nextSequence: number
   readonly sim: Ground
   readonly card: NetworkCard
-  /** One per boot: events of an earlier life are dropped. */
+  /**
+   * The owner of the machine's own events. Each boot has a new owner, so that events from an
+   * earlier boot are dropped.
+   */
   readonly life: Owner
-  /** The wire's end at this machine: it exists without power too. */
+  /**
+   * The owner of the events that deliver messages to this machine. It stays alive while the machine
+   * is off.
+   */
   readonly wire: Owner
   readonly receives: boolean
-  /** When this machine's pings fall. */
+  /** The random stream that times this machine's keepalive pings. */
   readonly pingRandom: Random
 }
 
-/** What stations stand on: the run itself, or the mirror beside it. */
+/**
+ * The clock, event queue and links that the network code runs on: either the simulation itself or
+ * its mirror.
+ */
 export interface Ground {
   readonly now: Micros
   readonly kernelTime: KernelTime
   readonly wires: {
     delivered: number
     lost: number
-    /** One way, between two machines; jitter comes on top. */
+    /** The one-way latency between two machines, without jitter. */
     readonly latency: Micros
-    /** Those that are whole. */
+    /** The heartbeats that are currently quiesced. */
     readonly beats: Set<Beat>
     send(flight: Flight): void
     isCut(from: Station, to: Station): boolean
-    /** True when messages both ways arrive, each after the usual time, for as long as nothing changes. */
+    /**
+     * Whether messages in both directions arrive with normal latency, and will until a fault or a
+     * power change.
+     */
     isSteady(from: Station, to: Station): boolean
-    /** True when a message sent now would arrive: both machines on, the wire whole. */
+    /**
+     * Whether a message sent now could arrive: both machines are running and the link is not cut.
+     */
     passes(from: Station, to: Station): boolean
   }
   schedule(source: Station, owner: Owner, delay: Micros, kind: string, action: Action): SimEvent
   cancel(event: SimEvent): void
-  /** What leaves a process is read-only from then on. */
+  /** Marks data that leaves a process as immutable. */
   release(data: unknown): void
   station(host: string): Station | undefined
 }

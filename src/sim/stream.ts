@@ -6,7 +6,10 @@ import type { Station } from './station'
 import { type Micros, seconds } from './time'
 import { Segment } from './wires'
 
-/** HTTP/2's habit: a silent peer is pinged this often, and given up after `pingTimeout`. */
+/**
+ * A stream pings an idle peer this often, and fails if `pingTimeout` passes without a response.
+ * Both values are the defaults of client-go's HTTP/2 health check.
+ */
 export const pingInterval: Micros = seconds(30)
 export const pingTimeout: Micros = seconds(15)
 
@@ -14,7 +17,7 @@ type FarewellReason = 'closed' | 'reset' | 'refused'
 
 const farewellKinds = { closed: 'net.end', reset: 'net.end', refused: 'net.refuse' }
 
-/** A message, or a farewell, on its way to one side of a stream. */
+/** A message or a close notification in flight to one side of a stream. */
 class Frame extends Segment {
   readonly receiver: StreamSide
   readonly position: number
@@ -53,7 +56,7 @@ interface FrameContent {
   readonly farewell: FarewellReason | undefined
 }
 
-/** Asks for a stream. */
+/** The segment that opens a stream, like a TCP SYN. */
 class Dial extends Segment {
   readonly #side: StreamSide
   readonly #port: number
@@ -83,24 +86,27 @@ class Dial extends Segment {
   }
 }
 
-/** One side of a stream. Both sides know each other; what passes between them uses the wires. */
+/**
+ * One side of a stream. The two sides reference each other, but all frames between them travel over
+ * the links.
+ */
 export class StreamSide implements StreamEnd {
   readonly ports: PortSet
   readonly kind: string
   #other: StreamSide | undefined
-  /** The other side, where that one dialled. */
+  /** The side that opened the stream. Undefined if this side opened it. */
   #dialler: StreamSide | undefined
   #remote: Station | undefined
   #peer: Peer = { machine: '', process: '', ip: '' }
-  /** This side can still send and hear. */
+  /** Whether this side of the stream can still send and receive. */
   open = true
   onMessage: StreamEnd['onMessage']
   onClose: StreamEnd['onClose']
-  /** Sent before the other side has accepted. */
+  /** Frames that were sent before the other side accepted the stream. */
   #early: FrameContent[] = []
   #sent = 0
   #received = 0
-  /** Frames that overtook one the wire lost. */
+  /** Frames that arrived ahead of a lost frame, by sequence number. */
   #held: Map<number, Frame> | undefined
   #probe: SimEvent | undefined
 
@@ -111,7 +117,7 @@ export class StreamSide implements StreamEnd {
     ports.card.streams.add(this)
   }
 
-  /** One object for both sides: the one that dialled. */
+  /** An object that identifies the stream from either side: the side that dialed. */
   get conversation(): object {
     return this.#dialler ?? this
   }
@@ -138,12 +144,12 @@ export class StreamSide implements StreamEnd {
     this.#finish('closed')
   }
 
-  /** The process died; its kernel tells the peer. */
+  /** Resets the stream because this side's process has died. The machine notifies the peer. */
   resetByKernel(): void {
     this.#finish('reset')
   }
 
-  /** The machine lost its power: the peer hears nothing. */
+  /** Closes this side because its machine lost power. The peer is not notified. */
   vanish(): void {
     this.open = false
   }
@@ -158,7 +164,10 @@ export class StreamSide implements StreamEnd {
     return this.#remote === machine
   }
 
-  /** The wire or the peer may be gone: find out with the next ping. */
+  /**
+   * Schedules a keepalive ping, because the link or the peer may be down. Healthy streams send no
+   * pings.
+   */
   suspect(): void {
     if (!this.open || this.#probe) return
     const { machine, sim } = this.ports.card
@@ -182,7 +191,10 @@ export class StreamSide implements StreamEnd {
     return true
   }
 
-  /** At the remote machine: hands the stream to whoever listens. */
+  /**
+   * Runs when the dial reaches the remote machine. Passes the stream to the service that listens on
+   * `port`, or refuses it if there is none.
+   */
   accept(remote: Station, port: number, request: unknown): void {
     if (!this.open) return
     const { machine, sim } = this.ports.card
@@ -211,7 +223,10 @@ export class StreamSide implements StreamEnd {
     else sim.wires.send(new Frame(machine, receiver, this.#sent++, content))
   }
 
-  /** A frame is here; those that came too early wait for it. */
+  /**
+   * Delivers an incoming frame in sequence order, and buffers it if an earlier frame is still
+   * missing.
+   */
   receive(frame: Frame): void {
     if (frame.position !== this.#received) {
       this.#held?.set(frame.position, frame)

@@ -1,20 +1,23 @@
-/** Straight-line code that waits in virtual time: yields futures, is resumed with their values. */
+/** A coroutine that waits in virtual time. It yields futures and is resumed with their values. */
 export type Task<T> = Generator<Future<unknown>, T, unknown>
 
-/** Somebody who wants a future's value. */
+/** Receives a future's value when the future resolves. */
 export interface Waiter<T> {
   settle(value: T): void
 }
 
-/** A value that will be there later, once. Waiters run in the order they came. */
+/**
+ * A value that is resolved once, at some later time. Its waiters are called synchronously, in the
+ * order they were added.
+ */
 export class Future<T> {
   done = false
   value: T | undefined = undefined
-  /** Nearly always there is one waiter: it needs no list. */
+  /** The first waiter. Most futures have only one, so this field saves allocating an array. */
   #first: Waiter<T> | undefined = undefined
   #others: Waiter<T>[] | undefined = undefined
 
-  /** The first call counts; later ones do nothing. */
+  /** Resolves the future and calls its waiters. Only the first call has an effect. */
   resolve(value: T): void {
     if (this.done) return
     this.done = true
@@ -28,7 +31,7 @@ export class Future<T> {
     if (others) for (const waiter of others) waiter.settle(value)
   }
 
-  /** Settles at once when the value is there. */
+  /** Adds a waiter, which is called immediately if the future has already resolved. */
   awaitBy(waiter: Waiter<T>): void {
     if (this.done) waiter.settle(this.value as T)
     else if (!this.#first) this.#first = waiter
@@ -36,19 +39,19 @@ export class Future<T> {
     else this.#others = [waiter]
   }
 
-  /** Runs at once when the value is there. */
+  /** Calls `settle` synchronously when the future resolves, or immediately if it already has. */
   onDone(settle: (value: T) => void): void {
     this.awaitBy({ settle })
   }
 }
 
-/** `const value = yield* wait(future)`. */
+/** Suspends the current task until the future resolves: `const value = yield* wait(future)`. */
 export function* wait<T>(future: Future<T>): Task<T> {
   if (!future.done) yield future as Future<unknown>
   return future.value as T
 }
 
-/** Resolves with the position of the future that is done first. */
+/** Resolves with the index of the first of the futures to resolve. */
 export function firstOf(...futures: readonly Future<unknown>[]): Future<number> {
   const first = new Future<number>()
   futures.forEach((future, position) => {
@@ -57,7 +60,7 @@ export function firstOf(...futures: readonly Future<unknown>[]): Future<number> 
   return first
 }
 
-/** An unbounded queue between tasks of one process. */
+/** An unbounded queue between the tasks of one process. */
 export class Channel<T> {
   readonly #items: T[] = []
   readonly #readers: Future<T>[] = []

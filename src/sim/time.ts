@@ -1,4 +1,4 @@
-/** Virtual time: an integer count of microseconds. */
+/** A virtual time or duration, as an integer number of microseconds. */
 export type Micros = number
 
 export const micros = (n: number): Micros => n
@@ -13,8 +13,9 @@ export const minutes = (n: number): Micros => n * 60_000_000
 export type KernelTime = number & { readonly brand: 'KernelTime' }
 
 /**
- * The offset is larger than V8's small integers. A clock that outgrew them in the middle of a run would
- * deoptimize all code that has seen the time, which costs 8 % of a cold replay.
+ * The offset puts kernel time beyond V8's small integers from the start. A clock that outgrew them
+ * in the middle of a run would deoptimize all code that has used the time, which costs 8 % of a
+ * cold replay.
  */
 const kernelTimeOffset: Micros = minutes(120)
 

@@ -1,7 +1,9 @@
 import { hash32 } from './random'
 import type { Micros } from './time'
 
-/** One remembered event. `cause` is the id of the event that led to it; 0 has none. */
+/**
+ * One event in the trace log. `cause` is the id of the event that led to it, or 0 if there is none.
+ */
 export interface TraceEntry {
   readonly id: number
   readonly cause: number
@@ -17,7 +19,7 @@ function mix(hash: number, word: number): number {
   return (Math.imul(hash ^ k ^ (k >>> 13), 5) + 0xe6546b64) | 0
 }
 
-/** What a machine did, folded into 64 bits: equal runs have equal digests. */
+/** A running 64-bit hash of a machine's events. Identical runs have identical digests. */
 export class TraceDigest {
   #a = 0x243f6a88
   #b = 0x85a308d3
@@ -27,7 +29,7 @@ export class TraceDigest {
     this.#b = mix(mix(this.#b, hash32(kind)), (source << 20) ^ Math.floor(time / 0x1_0000_0000))
   }
 
-  /** Takes in what another one has seen. */
+  /** Mixes another digest into this one. */
   foldDigest(other: TraceDigest): void {
     this.#foldWord(other.#a >>> 0)
     this.#foldWord(other.#b >>> 0)
@@ -57,7 +59,10 @@ const blockSize = 1 << blockBits
 const slotMask = blockSize - 1
 const blockMask = (traceEntriesMax >> blockBits) - 1
 
-/** Room for some entries, made when the first of them comes: a short run has no use for all. */
+/**
+ * A fixed-size block of trace entries. Blocks are allocated lazily, because a short run needs only
+ * a few.
+ */
 class Block {
   readonly causes = new Float64Array(blockSize)
   readonly times = new Float64Array(blockSize)
@@ -66,10 +71,13 @@ class Block {
   readonly details: string[] = new Array(blockSize).fill('')
 }
 
-/** The last `traceEntriesMax` events, in the order they happened. Ids count up from 1. */
+/**
+ * A ring buffer of the last `traceEntriesMax` events, in the order they happened. Ids count up from
+ * 1.
+ */
 export class TraceLog {
   readonly #blocks: Block[] = [new Block()]
-  /** The one that the last entry is in. */
+  /** The block that holds the newest entry. */
   #open = this.#blocks[0] as Block
   #last = 0
 
@@ -112,7 +120,7 @@ export class TraceLog {
     }
   }
 
-  /** Entries with an id above `from`, oldest first. */
+  /** Returns up to `limit` entries with an id greater than `from`, oldest first. */
   since(from: number, limit: number): TraceEntry[] {
     const found: TraceEntry[] = []
     const first = Math.max(from + 1, this.#last - traceEntriesMax + 1, 1)

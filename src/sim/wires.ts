@@ -11,29 +11,36 @@ const retransmitFirst: Micros = millis(200)
 const retransmitMax: Micros = millis(6_400)
 
 /**
- * A message on a wire: its own event, so that sending costs nothing but the message. The fields are
- * set further down: V8 looks each up by its name in a constructor that makes more than four shapes.
+ * A message in flight on a link. It is also the action of its delivery event, which saves an
+ * allocation per send. Subclasses assign the fields, because a constructor that sees more than four
+ * hidden classes becomes megamorphic in V8.
  */
 export abstract class Flight implements Action {
   abstract readonly from: Station
   abstract readonly to: Station
   abstract readonly kind: string
-  /** Chance has it that the wire loses this try. */
+  /** Whether random packet loss drops this attempt. */
   abstract lossy: boolean
 
-  /** What it carries, for who listens in. */
+  /** The data that the message carries, for the link tap. */
   get content(): unknown {
     return undefined
   }
 
-  /** The call or stream it belongs to: an answer has that of its question. */
+  /**
+   * Identifies the call or stream that the message belongs to. A response has the same value as its
+   * request.
+   */
   get conversation(): object | undefined {
     return undefined
   }
 
-  /** At the other end. */
+  /** Called when the message reaches the destination machine. */
   abstract arrive(): void
-  /** The wire or the machine at its end says no. */
+  /**
+   * Called when the message is lost, because the link dropped it or the destination machine is
+   * down.
+   */
   abstract fail(): void
 
   run(): void {
@@ -49,7 +56,7 @@ export abstract class Flight implements Action {
   }
 }
 
-/** What is sent once. */
+/** A message that is sent once and never retransmitted, like a UDP datagram. */
 export abstract class Datagram extends Flight {
   readonly from: Station
   readonly to: Station
@@ -66,13 +73,16 @@ export abstract class Datagram extends Flight {
   fail(): void {}
 }
 
-/** What is sent reliably: retransmitted while `wanted()`; `arrive` runs once, at the other end. */
+/**
+ * A reliable message, like a TCP segment. It is retransmitted while `isNeeded()` returns true, and
+ * `arrive` is called once, at the destination.
+ */
 export abstract class Segment extends Flight {
   readonly from: Station
   readonly to: Station
   readonly kind: string
   lossy = false
-  /** The sender's side: when it is dead nothing is sent again. */
+  /** The process or machine that sent the segment. Retransmission stops when it dies. */
   readonly sender: Owner
   #attempt = 0
   #waits = false
@@ -104,22 +114,25 @@ export abstract class Segment extends Flight {
   }
 }
 
-/** Hears of each try to send something to another machine, and when it would arrive. */
+/**
+ * Observes every attempt to send a message to another machine, along with the time at which it
+ * would arrive.
+ */
 export type WireTap = (flight: Flight, arrivesAt: Micros) => void
 
-/** The wires between all machines: latency, order, loss, cuts. */
+/** The network links between all machines, with their latency, ordering, packet loss and cuts. */
 export class Wires {
   readonly #sim: Simulation
-  /** One way, between two machines; jitter comes on top. */
+  /** The one-way latency between two machines, without jitter. */
   readonly latency: Micros
   readonly #jitter: Micros
   readonly #faults = new Map<number, LinkFault>()
-  /** Counts changes of faults. */
+  /** Incremented whenever a link fault is set or cleared. */
   faultsVersion = 0
   readonly beats = new Set<Beat>()
   delivered = 0
   lost = 0
-  /** It may only look. */
+  /** The observer of all network traffic, if any. It must not affect the run (K18). */
   tap: WireTap | undefined
 
   constructor(sim: Simulation, latency: Micros) {
@@ -144,7 +157,7 @@ export class Wires {
     return from.linkTo(to).fault
   }
 
-  /** Every faulty wire, by the indexes of its machines, in order. */
+  /** Returns every faulty link as the indexes of its two machines, sorted by those indexes. */
   faults(): { readonly from: number; readonly to: number; readonly fault: LinkFault }[] {
     return [...this.#faults]
       .sort(([a], [b]) => a - b)
@@ -155,18 +168,21 @@ export class Wires {
     return from.linkTo(to).cut
   }
 
-  /** True when messages both ways arrive, each after the usual time, for as long as nothing changes. */
+  /**
+   * Whether messages in both directions arrive with normal latency, and will until a fault or a
+   * power change.
+   */
   isSteady(from: Machine, to: Machine): boolean {
     if (from.power !== 'on' || to.power !== 'on') return false
     return !this.fault(from, to) && !this.fault(to, from)
   }
 
-  /** True when a message sent now would arrive: both machines on, the wire whole. */
+  /** Whether a message sent now could arrive: both machines are running and the link is not cut. */
   passes(from: Machine, to: Machine): boolean {
     return to.receives && from.receives && !this.isCut(from, to)
   }
 
-  /** One try. */
+  /** Makes one attempt to transmit a message. */
   send(flight: Flight): void {
     const { kind } = flight
     const from = flight.from as Machine
@@ -178,7 +194,10 @@ export class Wires {
     if (this.tap && from !== to) this.tap(flight, this.#sim.now + delay)
   }
 
-  /** Latency now, never overtaking what went before on the same wire. */
+  /**
+   * Returns the latency of a message sent now, extended if necessary so that it doesn't overtake
+   * earlier messages on the same link.
+   */
   #delay(from: Machine, to: Machine): Micros {
     if (from === to) return loopbackLatencyMicros
     const jitter = from.wireRandom.below(this.#jitter)

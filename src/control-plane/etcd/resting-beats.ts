@@ -3,20 +3,24 @@ import type { ProcessEnv } from '../../sim/process'
 import type { Micros } from '../../sim/time'
 import { type Message, makeMessage } from '../raft'
 
-/** Where a wire stays slow, it is not looked at again at each tick. */
+/**
+ * Ticks to wait after a failed attempt to quiesce, so that a link that stays slow isn't checked on
+ * every tick.
+ */
 const ticksBetweenTries = 5
 
 interface Place {
   readonly env: Pick<ProcessEnv, 'network'>
   readonly address: (memberId: number) => string | undefined
   readonly every: Micros
-  /** The member has to tick again. */
+  /** Called when quiescence ends and the member must tick Raft again. */
   readonly onEnd: () => void
 }
 
 /**
- * The heartbeats of an idle group, which are left to the wires: a leader's to all its followers, or those
- * that a follower hears. All rest or none.
+ * Tracks the quiesced heartbeats of an idle Raft group: on a leader those to all followers, on a
+ * follower the one it receives. They are quiesced all together or not at all. etcd itself doesn't
+ * quiesce; CockroachDB does.
  */
 export class RestingBeats {
   readonly #place: Place
@@ -32,7 +36,7 @@ export class RestingBeats {
     return this.#isResting
   }
 
-  /** A leader sent these just now, and would again. */
+  /** Tries to quiesce the heartbeats that the leader has just sent and would keep sending. */
   rest(heartbeats: readonly Message[]): void {
     if (this.#ticksToTry > 0) {
       this.#ticksToTry--
@@ -54,7 +58,7 @@ export class RestingBeats {
     }
   }
 
-  /** A follower hears nothing but this from now on; gives what to do when it breaks. */
+  /** Quiesces a follower on its leader's heartbeat. Returns the callback that ends quiescence. */
   hear(beat: Beat): () => void {
     this.end()
     this.#beats = [beat]
@@ -62,7 +66,7 @@ export class RestingBeats {
     return this.end
   }
 
-  /** Everybody speaks again. */
+  /** Ends quiescence for all heartbeats, so that they are sent as real messages again. */
   readonly end = (): void => {
     if (!this.#isResting) return
     this.#isResting = false
