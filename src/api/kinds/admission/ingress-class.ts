@@ -3,7 +3,10 @@ import type { Ingress, IngressClass } from '../../generated/networking-v1'
 export const defaultClassAnnotation = 'ingressclass.kubernetes.io/is-default-class'
 const oldAnnotation = 'kubernetes.io/ingress.class'
 
-/** DefaultIngressClass: an Ingress that names no class gets the default one, of several the newest. */
+/**
+ * The DefaultIngressClass admission plugin: an Ingress that names no class gets the default
+ * IngressClass. If several classes are marked as default, the newest wins.
+ */
 export function withDefaultClass(
   ingress: Ingress,
   defaults: () => readonly IngressClass[],

@@ -11,7 +11,7 @@ const podWith = (...resources: object[]): Pod =>
     spec: { containers: resources.map((each, i) => ({ name: `c${i}`, resources: each })) },
   }) as unknown as Pod
 
-it('fills in what containers leave out, and says so', () => {
+it('defaults missing requests and limits, and records them in an annotation', () => {
   const usual = { type: 'Container', default: { cpu: '300m' }, defaultRequest: { cpu: '70m' } }
   const pod = withLimitDefaults(podWith({}, { requests: { cpu: '1' } }), range(usual))
   expect(pod.spec.containers.map(({ resources }) => resources)).toEqual([
@@ -26,7 +26,7 @@ it('fills in what containers leave out, and says so', () => {
   expect(withLimitDefaults(whole, range(usual))).toBe(whole)
 })
 
-it('refuses containers and pods out of bounds', () => {
+it('rejects containers and pods outside the limit range', () => {
   const bounds = range(
     { type: 'Container', min: { cpu: '100m' }, max: { cpu: '1' } },
     { type: 'Pod', max: { memory: '1Gi' }, maxLimitRequestRatio: { cpu: 2 } },
@@ -47,7 +47,7 @@ it('refuses containers and pods out of bounds', () => {
   )
 })
 
-it('refuses claims that ask for too much or too little', () => {
+it('rejects claims that request too much or too little storage', () => {
   const bounds = range({
     type: 'PersistentVolumeClaim',
     min: { storage: '1Gi' },

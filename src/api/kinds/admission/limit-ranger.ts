@@ -1,3 +1,4 @@
+// The LimitRanger admission plugin (`plugin/pkg/admission/limitranger`).
 import type {
   Container,
   LimitRange,
@@ -21,10 +22,12 @@ function itemsOf(ranges: Ranges, type: string): readonly LimitRangeItem[] {
   return ranges.flatMap((range) => range.spec?.limits?.filter((item) => item.type === type) ?? [])
 }
 
-/** The annotation that tells what came from a LimitRange. */
+/** The pod annotation that lists the requests and limits that were defaulted from a LimitRange. */
 const limitRanger = 'kubernetes.io/limit-ranger'
 
-/** Gives containers the requests and limits that they leave out and their namespace has for them. */
+/**
+ * Fills in each container's missing requests and limits from the namespace's LimitRange defaults.
+ */
 export function withLimitDefaults(pod: Pod, ranges: Ranges): Pod {
   let next = pod
   for (const item of itemsOf(ranges, 'Container')) {
@@ -65,7 +68,10 @@ function filled(
   return next === resources ? container : { ...container, resources: next }
 }
 
-/** Why a namespace's LimitRanges do not let a pod in, as the end of a sentence. */
+/**
+ * Returns how a pod violates the namespace's LimitRanges, as the reason of a Forbidden error.
+ * Undefined if the pod is within all limits.
+ */
 export function podBeyondLimits(pod: Pod, ranges: Ranges): string | undefined {
   const { containers, initContainers = [] } = pod.spec
   const faults = ranges.flatMap((range) => [
@@ -81,7 +87,10 @@ export function podBeyondLimits(pod: Pod, ranges: Ranges): string | undefined {
   return together(faults)
 }
 
-/** The same of a claim, which only requests. */
+/**
+ * Returns how a PersistentVolumeClaim's requests violate the namespace's LimitRanges. Undefined if
+ * the claim is within all limits.
+ */
 export function claimBeyondLimits(
   claim: PersistentVolumeClaim,
   ranges: Ranges,
@@ -97,7 +106,10 @@ function together(faults: readonly string[]): string | undefined {
   return faults.length > 1 ? `[${faults.join(', ')}]` : faults[0]
 }
 
-/** `limits` is undefined for what knows none. */
+/**
+ * Checks requests and limits against one LimitRange item. `limits` is undefined for a
+ * PersistentVolumeClaim, where only requests are checked.
+ */
 function faultsOf(
   { type, min = {}, max = {}, maxLimitRequestRatio = {} }: LimitRangeItem,
   requests: Amounts,

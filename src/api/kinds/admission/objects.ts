@@ -3,7 +3,10 @@ import type { KubeObject } from '../../object'
 
 const NOT_READY_TAINT = { key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' }
 
-/** The TaintNodesByCondition plugin: a node takes no pods before it has said that it is ready. */
+/**
+ * The TaintNodesByCondition admission plugin: a new Node gets the not-ready taint, so that no pods
+ * are scheduled to it before it reports Ready.
+ */
 export function withNotReadyTaint(node: Node): Node {
   const taints = node.spec?.taints ?? []
   const { key, effect } = NOT_READY_TAINT
@@ -11,7 +14,10 @@ export function withNotReadyTaint(node: Node): Node {
   return { ...node, spec: { ...node.spec, taints: [...taints, NOT_READY_TAINT] } }
 }
 
-/** The StorageObjectInUseProtection plugin: a finalizer that keeps what is in use. */
+/**
+ * The StorageObjectInUseProtection admission plugin: adds the finalizer that delays the deletion of
+ * a storage object while it is in use.
+ */
 export function withProtection(object: KubeObject, finalizer: string): KubeObject {
   const finalizers = object.metadata?.finalizers ?? []
   if (finalizers.includes(finalizer)) return object

@@ -1,3 +1,7 @@
+// A cache of admitted pod specs. A controller sends the same spec object for every pod of a
+// template (a DaemonSet's pods differ only in node affinity), and the admitted specs differ only in
+// that affinity and in the name of the token volume. Only the first pod's spec therefore goes
+// through defaulting, admission and validation. Kubernetes has no counterpart.
 import type {
   Affinity,
   Container,
@@ -11,15 +15,11 @@ import type { KubeObject, ResourceRef } from '../../object'
 import { MIRROR_POD_ANNOTATION } from '../pod/annotations'
 import { each, within } from '../sharing'
 
-/**
- * What became of a spec when a pod with it was admitted. A controller sends the same spec for every
- * pod of a template, a DaemonSet's apart from the node that each pod is for. What the server makes of
- * it differs in nothing but that and the name of the token's volume: only the first pod's goes through
- * defaults, admission and validation.
- */
+/** The result of admitting a pod spec, with the ServiceAccount and PriorityClass it depends on. */
 export interface AdmittedTemplate {
+  /** The pod spec as the client sent it. */
   readonly sent: PodSpec
-  /** As it was stored, but for the token's volume and its mounts. */
+  /** The admitted spec, without the service account token volume and its mounts. */
   readonly spec: PodSpec
   readonly status: PodStatus
   readonly account: ServiceAccount | undefined
@@ -42,7 +42,10 @@ interface Context {
  */
 const admittedTemplateCache = new WeakMap<object, AdmittedTemplate>()
 
-/** What a body's spec became before, if what was looked up for it then is still the same. */
+/**
+ * Returns the cached admission result for a request body. Undefined on a cache miss, for a mirror
+ * pod, and if the ServiceAccount or PriorityClass has changed.
+ */
 export function admittedTemplate(body: unknown, context: Context): AdmittedTemplate | undefined {
   if (!isForPods(context)) return undefined
   const { spec: sent, metadata } = (body ?? {}) as Partial<Pod>
@@ -55,8 +58,8 @@ export function admittedTemplate(body: unknown, context: Context): AdmittedTempl
 }
 
 /**
- * Keeps what became of a pod's spec, unless that depends on its metadata or its runtime class, or has
- * no token volume.
+ * Caches the admitted spec of a pod. Skips a spec that depends on the pod's metadata or on a
+ * RuntimeClass, and a spec to which admission added no token volume.
  */
 export function rememberTemplate(
   decoded: KubeObject,
@@ -84,7 +87,7 @@ export function rememberTemplate(
   })
 }
 
-/** The very same parts, but for the nodes that the pods may run on. */
+/** Whether two pod specs have identical fields (by reference), except for node affinity. */
 function isAlike(sent: PodSpec, other: PodSpec): boolean {
   if (sent === other) return true
   const keys = Object.keys(sent) as (keyof PodSpec)[]
@@ -94,7 +97,7 @@ function isAlike(sent: PodSpec, other: PodSpec): boolean {
   )
 }
 
-/** Affinity to pods may take values from the pod's own labels. */
+/** Whether an affinity has no inter-pod terms, which can take values from the pod's own labels. */
 function isOfNodes(affinity: Affinity | null | undefined): boolean {
   return affinity?.podAffinity === undefined && affinity?.podAntiAffinity === undefined
 }

@@ -6,7 +6,10 @@ const tolerationSeconds = 300
 const NOT_READY = 'node.kubernetes.io/not-ready'
 const UNREACHABLE = 'node.kubernetes.io/unreachable'
 
-/** The DefaultTolerationSeconds plugin: pods stay five minutes on a node that went away. */
+/**
+ * The DefaultTolerationSeconds admission plugin: by default, a pod tolerates a not-ready or
+ * unreachable node for five minutes.
+ */
 export function withDefaultTolerations(pod: Pod): Pod {
   const tolerations = pod.spec?.tolerations ?? []
   const missing = [NOT_READY, UNREACHABLE].filter(
@@ -24,7 +27,10 @@ function tolerates(toleration: Toleration, key: string): boolean {
   return !toleration.effect || toleration.effect === 'NoExecute'
 }
 
-/** The AlwaysPullImages plugin: whoever runs an image must be allowed to pull it. */
+/**
+ * The AlwaysPullImages admission plugin: forces `imagePullPolicy: Always`, so that a pod can run an
+ * image only with the credentials to pull it.
+ */
 export function withImagesPulled(pod: Pod): Pod {
   const pulled = <T extends Container>(container: T): T =>
     put(container, 'imagePullPolicy', 'Always')
@@ -36,7 +42,10 @@ export function withImagesPulled(pod: Pod): Pod {
   )
 }
 
-/** The Priority plugin on update: what a client leaves out stays as it was given at birth. */
+/**
+ * The Priority admission plugin on update: an omitted `priority` or `preemptionPolicy` keeps its
+ * stored value.
+ */
 export function withPriorityOf(pod: Pod, old: Pod): Pod {
   let { spec } = pod
   if (spec.priority === undefined) spec = put(spec, 'priority', old.spec.priority)
@@ -46,14 +55,15 @@ export function withPriorityOf(pod: Pod, old: Pod): Pod {
   return put(pod, 'spec', spec)
 }
 
-/** A pod with its priority, or why there is none. */
+/** The pod with its priority resolved, or the reason why the Priority plugin rejects it. */
 type Prioritized =
   | { readonly ok: true; readonly pod: Pod }
   | { readonly ok: false; readonly why: string }
 
 /**
- * The Priority plugin: the number behind the class. `classes` finds a class by name; with no name
- * it gives the global default, if there is one.
+ * The Priority admission plugin: sets a pod's priority and preemption policy from its
+ * PriorityClass. `findClass` looks a class up by name, or returns the global default when called
+ * without a name.
  */
 export function withPriority(
   pod: Pod,

@@ -1,12 +1,15 @@
 import type { CertificateSigningRequest } from '../../generated/certificates-v1'
 
-/** Who sends a request, as its connection proves. */
+/** The authenticated user of a request. */
 export interface Requester {
   readonly user: string
   readonly groups: readonly string[]
 }
 
-/** Who asks for a certificate is for the server to say. */
+/**
+ * Overwrites the user fields of a CertificateSigningRequest with the authenticated user, as
+ * `PrepareForCreate` does in upstream's CSR strategy.
+ */
 export function withRequester(
   request: CertificateSigningRequest,
   { user: username, groups }: Requester,

@@ -3,14 +3,17 @@ import type { RuntimeClass } from '../../generated/node-v1'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { put } from '../sharing'
 
-/** A pod with what its class adds to it, or why it is refused. */
+/** The pod with its RuntimeClass applied, or the reason why the pod is rejected. */
 type Classed =
   | { readonly ok: true; readonly pod: Pod }
   | { readonly ok: false; readonly why: string }
 
 const refused = (why: string): Classed => ({ ok: false, why })
 
-/** The RuntimeClass plugin: a pod gets its class's overhead, node selector and tolerations. */
+/**
+ * The RuntimeClass admission plugin: a pod gets the overhead, node selector and tolerations of its
+ * RuntimeClass.
+ */
 export function withRuntimeClass(
   pod: Pod,
   classes: (name: string) => RuntimeClass | undefined,
@@ -48,7 +51,10 @@ export function withRuntimeClass(
   return { ok: true, pod: put(pod, 'spec', spec) }
 }
 
-/** Without those that another one covers; of equal ones, the first stays. */
+/**
+ * Drops every toleration that another toleration covers, and keeps the first of any duplicates
+ * (upstream's `MergeTolerations`).
+ */
 function mergedTolerations(all: readonly Toleration[]): readonly Toleration[] {
   const merged: Toleration[] = []
   for (const [i, one] of all.entries()) {

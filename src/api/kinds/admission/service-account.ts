@@ -14,15 +14,18 @@ const VOLUME_PREFIX = 'kube-api-access-'
 const tokenExpirationSeconds = 3607
 const fileMode = 0o644
 
-/** The account that a pod will run as; static pods' mirrors have none. */
+/**
+ * The name of the ServiceAccount that a pod runs as. Undefined for a mirror pod, which has none.
+ */
 export function accountName(pod: Pod): string | undefined {
   if (pod.metadata?.annotations?.[MIRROR_POD_ANNOTATION] !== undefined) return undefined
   return pod.spec?.serviceAccountName || 'default'
 }
 
 /**
- * The ServiceAccount plugin: names the account, mounts its token into every container and takes
- * over its pull secrets. `volumeSuffix` is the random end of the token volume's name.
+ * The ServiceAccount admission plugin: sets the account name, mounts the account's token into every
+ * container, and copies its image pull secrets to a pod that has none. `volumeSuffix` returns the
+ * random suffix of the token volume's name.
  */
 export function withServiceAccount(
   pod: Pod,
@@ -40,7 +43,7 @@ export function withServiceAccount(
   return { ...pod, spec }
 }
 
-/** Mounts a token's volume into every container that has none. */
+/** Mounts the service account token volume into every container that has no mount at its path. */
 export function withToken(given: PodSpec, volumeSuffix: () => string): PodSpec {
   const existing = given.volumes?.find(isTokenVolume)
   const name = existing?.name ?? unusedName(given, volumeSuffix)

@@ -1,3 +1,5 @@
+// Allocates cluster IPs and node ports to Services (upstream's `Allocators` in
+// `pkg/registry/core/service/storage`).
 import type { Service, ServicePort, ServiceSpec } from '../../generated/core-v1'
 import type { Family } from '../../machinery/address-range'
 import { type FieldError, invalid, Path } from '../../machinery/field'
@@ -7,18 +9,19 @@ import { validateAddresses } from '../service/validate-addresses'
 import { put } from '../sharing'
 import { withFamilies } from './service-families'
 
-/** A value, or why there is none, in the allocator's words. */
+/** An allocated value, or the allocator's error message. */
 export type Allocation<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly detail: string }
 
 /**
- * The API server's pools. Without a request the next free one is given. Refusals:
- * `provided IP is already allocated`, `provided port is already allocated`, `provided port is not in
- * the valid range. The range of valid ports is 30000-32767`.
+ * The API server's pools of cluster IPs and node ports. If `requested` is undefined, the allocator
+ * picks a free value. Its errors include `provided IP is already allocated`, `provided port is
+ * already allocated` and `provided port is not in the valid range. The range of valid ports is
+ * 30000-32767`.
  */
 export interface ServiceAllocator {
-  /** Of which the cluster has a range for Services; who asks for none gets the first. */
+  /** The IP families for which the cluster has a Service CIDR. The first is the default. */
   readonly families: readonly Family[]
   clusterIP(family: Family, requested: string | undefined): Allocation<string>
   nodePort(requested: number | undefined): Allocation<number>
@@ -33,8 +36,8 @@ const PORTS = Path.of('spec', 'ports')
 const HEALTH_CHECK = Path.of('spec', 'healthCheckNodePort')
 
 /**
- * Gives a service its families, cluster IPs, node ports and health-check port, as far as it needs
- * them and `old` does not have them already. Runs before validation, as in the real server.
+ * Assigns the IP families, cluster IPs, node ports and health check node port that a Service needs
+ * and that `old` doesn't already hold. Runs before validation, as in kube-apiserver.
  */
 export function allocateService(
   service: Service,

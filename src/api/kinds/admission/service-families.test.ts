@@ -8,7 +8,7 @@ const single: readonly Family[] = ['IPv4']
 const dual: readonly Family[] = ['IPv4', 'IPv6']
 const selector = { app: 'web' }
 
-/** The families and policy, or what is wrong. */
+/** Returns the resulting policy and IP families as one string, or the validation errors. */
 function familiesFor(
   spec: Partial<ServiceSpec>,
   configured: readonly Family[],
@@ -27,11 +27,16 @@ const v6 = 'fd00:10:96::9'
 
 describe('a new Service', () => {
   it.each<[string, Partial<ServiceSpec>, readonly Family[], string]>([
-    ['that says nothing', {}, dual, 'SingleStack IPv4'],
+    ['without family fields', {}, dual, 'SingleStack IPv4'],
     ['in an IPv6 cluster', {}, ['IPv6'], 'SingleStack IPv6'],
-    ['that prefers both', { ipFamilyPolicy: 'PreferDualStack' }, dual, 'PreferDualStack IPv4 IPv6'],
     [
-      'that cannot have both',
+      'with PreferDualStack',
+      { ipFamilyPolicy: 'PreferDualStack' },
+      dual,
+      'PreferDualStack IPv4 IPv6',
+    ],
+    [
+      'with PreferDualStack in a single-stack cluster',
       { ipFamilyPolicy: 'PreferDualStack' },
       single,
       'PreferDualStack IPv4',
@@ -42,10 +47,10 @@ describe('a new Service', () => {
       dual,
       'RequireDualStack IPv6 IPv4',
     ],
-    ['with an address of IPv6', { clusterIP: v6, clusterIPs: [v6] }, dual, 'SingleStack IPv6'],
-    ['without cluster IP', { clusterIP: 'None', clusterIPs: ['None'] }, dual, 'SingleStack IPv4'],
+    ['with an IPv6 cluster IP', { clusterIP: v6, clusterIPs: [v6] }, dual, 'SingleStack IPv6'],
+    ['that is headless', { clusterIP: 'None', clusterIPs: ['None'] }, dual, 'SingleStack IPv4'],
     [
-      'without cluster IP and selector',
+      'that is headless and has no selector',
       { clusterIP: 'None', clusterIPs: ['None'], selector: {} },
       single,
       'RequireDualStack IPv4 IPv6',
@@ -75,12 +80,12 @@ describe('a new Service', () => {
       dual,
       `spec.ipFamilyPolicy: Invalid value: "SingleStack": must be 'RequireDualStack' or 'PreferDualStack' when multiple IP families are specified`,
     ],
-  ])('is refused with %j', (spec, configured, expected) => {
+  ])('is rejected with %j', (spec, configured, expected) => {
     expect(familiesFor(spec, configured)).toBe(expected)
   })
 })
 
-describe('a change of a Service', () => {
+describe('a Service update', () => {
   const both = {
     ipFamilyPolicy: 'PreferDualStack',
     ipFamilies: dual,
@@ -94,22 +99,22 @@ describe('a change of a Service', () => {
     clusterIPs: [v4],
   }
 
-  it('to one family keeps the first', () => {
+  it('to SingleStack keeps the primary family', () => {
     const wanted = { ...both, ipFamilyPolicy: 'SingleStack' }
     expect(familiesFor(wanted, dual, both)).toBe('SingleStack IPv4')
   })
 
-  it('to both adds the other', () => {
+  it('to PreferDualStack adds the second family', () => {
     const wanted = { ...one, ipFamilyPolicy: 'PreferDualStack' }
     expect(familiesFor(wanted, dual, one)).toBe('PreferDualStack IPv4 IPv6')
   })
 
-  it('of something else leaves alone who preferred both when there was one', () => {
+  it('of other fields does not upgrade a PreferDualStack Service that has one family', () => {
     const preferring = { ...one, ipFamilyPolicy: 'PreferDualStack' }
     expect(familiesFor(preferring, dual, preferring)).toBe('PreferDualStack IPv4')
   })
 
-  it('that drops an address must say so', () => {
+  it('that drops the secondary cluster IP must set SingleStack', () => {
     const wanted = { ...both, clusterIPs: [v4] }
     expect(familiesFor(wanted, dual, both)).toBe(
       `spec.ipFamilyPolicy: Invalid value: "PreferDualStack": must be 'SingleStack' to release the secondary cluster IP`,

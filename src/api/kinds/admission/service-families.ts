@@ -1,3 +1,5 @@
+// Defaults and checks the IP families of a Service, as upstream does in
+// `pkg/registry/core/service/storage/alloc.go`.
 import type { ServiceSpec } from '../../generated/core-v1'
 import type { Family } from '../../machinery/address-range'
 import { type FieldError, invalid, Path } from '../../machinery/field'
@@ -11,9 +13,9 @@ const FAMILIES = Path.of('spec', 'ipFamilies')
 const otherThan = (family: string | undefined): Family => (family === 'IPv4' ? 'IPv6' : 'IPv4')
 
 /**
- * The families of a Service and their policy, by what its writer said, what it had before and what the
- * cluster has. Whoever prefers dual stack gets it or not when the Service is made: a cluster that changes
- * changes no Service by itself.
+ * Sets `ipFamilies` and `ipFamilyPolicy` from the request, the stored Service and the families
+ * configured on the cluster. A PreferDualStack Service keeps the families it got at creation, even
+ * if the cluster's families change later.
  */
 export function withFamilies(
   given: ServiceSpec,
@@ -33,13 +35,13 @@ export function withFamilies(
   if (isSingle) refuseSecond(spec, errors)
   if (!isHeadless) spec = put(spec, 'ipFamilies', familiesOf(spec, configured, errors))
   if (errors.length > 0) return spec
-  // Endpoints by hand may have a family that the cluster has not.
+  // A headless Service without a selector may use a family that the cluster doesn't have.
   if (!isByHand) refuseUnknown(spec, configured, errors)
   if (errors.length > 0) return spec
   return completed(spec, configured, !isSingle && (isByHand || configured.length === 2))
 }
 
-/** With the families that nobody named. */
+/** Fills in the IP families that the client didn't specify. */
 function completed(spec: ServiceSpec, configured: readonly Family[], isDual: boolean): ServiceSpec {
   const given = spec.ipFamilies ?? []
   if (given.length >= (isDual ? 2 : 1)) return spec
@@ -47,7 +49,7 @@ function completed(spec: ServiceSpec, configured: readonly Family[], isDual: boo
   return put(spec, 'ipFamilies', isDual ? [first, otherThan(first)] : [first])
 }
 
-/** What was said, and what the wanted addresses imply. */
+/** Returns the specified IP families, followed by those implied by the requested cluster IPs. */
 function familiesOf(
   { ipFamilies, clusterIPs: ips = [] }: ServiceSpec,
   configured: readonly Family[],
@@ -74,7 +76,10 @@ function isSamePreference(next: ServiceSpec, old: ServiceSpec): boolean {
   )
 }
 
-/** Whoever turns to a single stack, and says nothing else, keeps the first address. */
+/**
+ * Drops the secondary cluster IP and IP family of a Service that switches to SingleStack without
+ * changing those lists.
+ */
 function released(given: ServiceSpec, old: ServiceSpec): ServiceSpec {
   let spec = given
   for (const field of ['clusterIPs', 'ipFamilies'] as const) {

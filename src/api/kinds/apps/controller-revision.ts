@@ -6,7 +6,9 @@ import { type KindStrategy, strategyOf } from '../strategy'
 
 const DATA = Path.of('data')
 
-/** Rules of `controllerrevisions`: what they hold never changes. */
+/**
+ * The ControllerRevision strategy (`pkg/registry/apps/controllerrevision`). `data` is immutable.
+ */
 export const controllerRevisionStrategy: KindStrategy<ControllerRevision> =
   strategyOf<ControllerRevision>({
     validate(object, errors) {

@@ -29,7 +29,10 @@ const NO_STATUS = {
   numberReady: 0,
 }
 
-/** Rules of `daemonsets`. */
+/**
+ * The DaemonSet strategy (`pkg/registry/apps/daemonset`), with `SetDefaults_DaemonSet` and
+ * `ValidateDaemonSet`.
+ */
 export const daemonSetStrategy: KindStrategy<DaemonSet> = strategyOf<DaemonSet>({
   hasStatus: true,
   hasGeneration: true,
@@ -64,7 +67,7 @@ export const daemonSetStrategy: KindStrategy<DaemonSet> = strategyOf<DaemonSet>(
   },
 })
 
-/** The template's own counter, which apps/v1 shows as an annotation. */
+/** Sets the generation of a DaemonSet's pod template, which apps/v1 exposes as an annotation. */
 function withTemplateGeneration(object: DaemonSet, generation: number): DaemonSet {
   const { annotations } = object.metadata
   const value = String(generation)

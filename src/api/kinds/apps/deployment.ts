@@ -30,7 +30,10 @@ const ROLLING = { maxUnavailable: '25%', maxSurge: '25%' }
 const DEPLOYMENT = { replicas: 1, revisionHistoryLimit: 10, progressDeadlineSeconds: 600 }
 const STRATEGY = SPEC.child('strategy')
 
-/** Rules of `deployments`. */
+/**
+ * The Deployment strategy (`pkg/registry/apps/deployment`), with `SetDefaults_Deployment` and
+ * `ValidateDeployment`.
+ */
 export const deploymentStrategy: KindStrategy<Deployment> = strategyOf<Deployment>({
   hasStatus: true,
   hasGeneration: true,
@@ -123,7 +126,7 @@ function validateStrategy(strategy: DeploymentStrategy, errors: FieldError[]): v
   }
 }
 
-/** Rules of `replicasets`. */
+/** The ReplicaSet strategy (`pkg/registry/apps/replicaset`), with `ValidateReplicaSet`. */
 export const replicaSetStrategy: KindStrategy<ReplicaSet> = strategyOf<ReplicaSet>({
   hasStatus: true,
   hasGeneration: true,

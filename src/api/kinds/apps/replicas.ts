@@ -1,3 +1,4 @@
+// Defaulting and validation shared by the workload kinds (`pkg/apis/apps/validation`).
 import type { PodTemplateSpec } from '../../generated/core-v1'
 import type { LabelSelector } from '../../generated/meta-v1'
 import { type FieldError, invalid, Path } from '../../machinery/field'
@@ -14,12 +15,14 @@ export const SELECTOR = SPEC.child('selector')
 
 const EMPTY_TEMPLATE = { metadata: {}, spec: { containers: [] } } as unknown as PodTemplateSpec
 
-/** The template of a workload with defaults, also when there is none. */
+/** Returns a workload's pod template with defaults applied. A missing template counts as empty. */
 export function templateOf(template: PodTemplateSpec | undefined): PodTemplateSpec {
   return podTemplateDefaults(template ?? EMPTY_TEMPLATE)
 }
 
-/** A count or a share, not negative. */
+/**
+ * Checks that a value is a non-negative integer or a percentage (`ValidatePositiveIntOrPercent`).
+ */
 export function checkIntOrPercent(
   value: number | string | undefined,
   path: Path,
@@ -30,7 +33,6 @@ export function checkIntOrPercent(
   else checkNonNegative(value, path, field, errors)
 }
 
-/** At most `100%`. */
 export function checkAtMostAll(
   value: number | string | undefined,
   path: Path,
@@ -40,12 +42,11 @@ export function checkAtMostAll(
   errors.push(invalid(path, value, 'must not be greater than 100%'))
 }
 
-/** Zero, as a number or as a share. */
+/** Whether an int-or-percent value is 0, `0%` or unset. */
 export function isZero(value: number | string | undefined): boolean {
   return value === undefined || value === 0 || (typeof value === 'string' && /^0+%$/.test(value))
 }
 
-/** The selector of a workload never changes. */
 export function checkSelectorFixed(
   next: LabelSelector | undefined,
   old: LabelSelector | undefined,
@@ -55,7 +56,9 @@ export function checkSelectorFixed(
   errors.push(invalid(SELECTOR, next ?? null, FIELD_IMMUTABLE))
 }
 
-/** Whether the server could make a selector of it at all. */
+/**
+ * Whether a label selector can be converted for matching. Only `matchLabels` values are checked.
+ */
 export function isUsable(selector: LabelSelector | undefined): boolean {
   const values = Object.values(selector?.matchLabels ?? {})
   return values.every((value) => isValidLabelValue(value).length === 0)
@@ -74,7 +77,10 @@ interface ReplicaCounts {
   readonly collisionCount?: number
 }
 
-/** Counts in a status: none negative, none above `replicas`, no more available than ready. */
+/**
+ * Validates the replica counts of a workload's status: no count is negative, none exceeds
+ * `replicas`, and `availableReplicas` doesn't exceed `readyReplicas`.
+ */
 export function validateCounts(
   status: ReplicaCounts | undefined,
   fields: readonly (keyof ReplicaCounts)[],
@@ -100,7 +106,7 @@ export function validateCounts(
   }
 }
 
-/** The number of hash collisions only grows. */
+/** Checks that `status.collisionCount` never decreases. */
 export function checkCollisions(
   next: ReplicaCounts | undefined,
   old: ReplicaCounts | undefined,
@@ -112,7 +118,10 @@ export function checkCollisions(
   errors.push(invalid(STATUS.child('collisionCount'), now ?? 0, 'cannot be decremented'))
 }
 
-/** How Kubernetes prints a strategy of a type it does not know: the internal form has no tags. */
+/**
+ * Returns an update strategy of unknown type as Kubernetes prints it in an error: with Go field
+ * names, because the internal type has no JSON tags.
+ */
 export function unknownStrategy(strategy: {
   readonly type?: string
   readonly rollingUpdate?: {

@@ -1,3 +1,4 @@
+// The baseline level of the Pod Security Standards (`k8s.io/pod-security-admission/policy`).
 import type { Container, LifecycleHandler, Probe, SELinuxOptions } from '../../../generated/core-v1'
 import { goQuote } from '../../../machinery/go-text'
 import {
@@ -19,7 +20,7 @@ const usualCapabilities = new Set(
   ),
 )
 
-/** Kernel settings that a pod may have, each since a version. */
+/** The sysctls that a pod may set, each with the first Kubernetes minor version that allows it. */
 const sysctls: { readonly [name: string]: number } = {
   'kernel.shm_rmid_forced': 0,
   'net.ipv4.ip_local_port_range': 0,
@@ -35,7 +36,7 @@ const sysctls: { readonly [name: string]: number } = {
   'net.ipv4.tcp_wmem': 32,
 }
 
-/** What a baseline namespace forbids, in the order in which it is told. */
+/** The checks of the baseline level, in the order in which violations are reported. */
 export const baselineRules: readonly SecurityRule[] = [
   { name: 'appArmorProfile', since: 0, check: checkAppArmor },
   {
@@ -147,7 +148,7 @@ export function checkProcMount({ spec }: PodParts): SecurityFault | undefined {
 export const isSafeSeccomp = (type: string | undefined) =>
   type === 'RuntimeDefault' || type === 'Localhost'
 
-/** A profile that somebody names must be one that filters. */
+/** Checks that every seccomp profile that the pod sets is RuntimeDefault or Localhost. */
 export function checkSeccomp({ spec }: PodParts): SecurityFault | undefined {
   const own = spec.securityContext?.seccompProfile
   const isPod = own !== undefined && !isSafeSeccomp(own.type)
@@ -212,6 +213,7 @@ function checkHosts({ spec }: PodParts): SecurityFault | undefined {
   }
 }
 
+/** The SELinux types that a pod may set, each with the first minor version that allows it. */
 const seLinuxTypes: { readonly [type: string]: number } = {
   '': 0,
   container_t: 0,

@@ -1,23 +1,29 @@
+// Types and message formatting shared by the Pod Security checks.
 import type { Container, Pod, PodSpec } from '../../../generated/core-v1'
 
-/** What a rule finds wrong with a pod: `hostPort`, and in brackets who does what. */
+/**
+ * A failed Pod Security check, like upstream's `CheckResult`. The reason is a short label such as
+ * `hostPort`; the detail names the offending containers and values.
+ */
 export interface SecurityFault {
   readonly reason: string
   readonly detail: string
 }
 
-/** The part of an object that says how its pods are. */
+/** The metadata and spec of a pod or pod template. */
 export type PodParts = Pick<Pod, 'metadata' | 'spec'>
 
 export interface SecurityRule {
   readonly name: string
-  /** The first minor version of Kubernetes whose policy has it. */
+  /** The first Kubernetes minor version whose policy includes this rule. */
   readonly since: number
-  /** `minor` is that of the policy which a namespace asks for. */
+  /**
+   * Returns undefined if the pod passes. `minor` is the policy version that the namespace selects.
+   */
   readonly check: (pod: PodParts, minor: number) => SecurityFault | undefined
 }
 
-/** In the order in which they are named. */
+/** All containers of a pod, in the order in which violation messages list them. */
 export function containersOf({
   initContainers = [],
   containers,
@@ -28,7 +34,7 @@ export function containersOf({
 
 export const namesOf = (containers: readonly Container[]) => containers.map(({ name }) => name)
 
-/** `container "a"`, `containers "a", "b"`. */
+/** Formats a noun with quoted names: `container "a"` or `containers "a", "b"`. */
 export const counted = (word: string, names: readonly string[]) =>
   `${plural(word, names.length)} ${quoted(names)}`
 
@@ -39,7 +45,7 @@ export const quoted = (texts: readonly string[]) => `"${texts.join('", "')}"`
 export const sorted = (texts: Iterable<string | number | undefined>): readonly string[] =>
   [...new Set([...texts].map(String))].sort()
 
-/** `pod and containers "a", "b"`: who says something that is not allowed. */
+/** Formats the parts of a pod that set a forbidden value, such as `pod and containers "a", "b"`. */
 export function settersText(isPod: boolean, containers: readonly Container[]): string {
   const named = containers.length > 0 ? [counted('container', namesOf(containers))] : []
   return [...(isPod ? ['pod'] : []), ...named].join(' and ')

@@ -27,7 +27,7 @@ const careful = {
   seccompProfile: { type: 'RuntimeDefault' },
 }
 
-it('lists all that a restricted namespace has against a plain pod', () => {
+it('lists every violation of the restricted level by a pod without a security context', () => {
   expect(refusalOf(podWith({}), labels('enforce', 'restricted'))).toBe(
     'violates PodSecurity "restricted:latest": allowPrivilegeEscalation != false (container "c" must set securityContext.allowPrivilegeEscalation=false), unrestricted capabilities (container "c" must set securityContext.capabilities.drop=["ALL"]), runAsNonRoot != true (pod or container "c" must set securityContext.runAsNonRoot=true), seccompProfile (pod or container "c" must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost")',
   )
@@ -60,13 +60,13 @@ it.each<[Partial<PodSpec>, string]>([
     { securityContext: { sysctls: [{ name: 'kernel.msgmax', value: '1' }] } },
     'forbidden sysctls (kernel.msgmax)',
   ],
-])('tells what the baseline forbids: %j', (spec, expected) => {
+])('reports the baseline violation of %j', (spec, expected) => {
   expect(refusalOf(podWith(spec), labels('enforce', 'baseline'))).toBe(
     `violates PodSecurity "baseline:latest": ${expected}`,
   )
 })
 
-it('only warns of what makes pods, and keeps to the version that is named', () => {
+it('only warns about workload templates, using the pinned policy version', () => {
   const policy = securityPolicyOf(labels('enforce', 'restricted', 'v1.7'))!
   const { spec, metadata } = podWith({})
   const deployment = { kind: 'Deployment', metadata, spec: { template: { spec } } }
@@ -77,7 +77,7 @@ it('only warns of what makes pods, and keeps to the version that is named', () =
   })
 })
 
-it('tells of the pods that a stricter policy would not have let in', () => {
+it('warns about existing pods that violate a stricter enforce level', () => {
   const old = { metadata: { name: 'shop' } } as Namespace
   const strict = { metadata: { name: 'shop', labels: labels('enforce', 'baseline') } } as Namespace
   const pods = ['b', 'a'].map((name) => ({ ...podWith({ hostPID: true }), metadata: { name } }))

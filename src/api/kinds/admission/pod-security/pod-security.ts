@@ -1,3 +1,4 @@
+// The PodSecurity admission plugin (`k8s.io/pod-security-admission/admission`).
 import type { Container, Namespace, Pod, PodTemplateSpec } from '../../../generated/core-v1'
 import type { KubeObject, ResourceRef } from '../../../object'
 import type { PodParts } from './faults'
@@ -11,14 +12,14 @@ import {
   securityPolicyOf,
 } from './policy'
 
-/** What Pod Security looks up. */
+/** The cluster state that the PodSecurity plugin reads. */
 export interface SecurityLookups {
   namespaceLabels(name: string): { readonly [name: string]: string } | undefined
   podsIn(namespace: string): readonly Pod[]
 }
 
 export interface SecurityVerdict {
-  /** Why the object is not let in, as the end of a sentence. */
+  /** The reason of the Forbidden error. Undefined if the object is admitted. */
   readonly refusal?: string
   readonly warnings: readonly string[]
 }
@@ -31,7 +32,10 @@ const withTemplate = new Set(
   ),
 )
 
-/** The policy that a new or changed object is held to; undefined where there is none. */
+/**
+ * The Pod Security policy that applies to a write. Undefined if the namespace restricts nothing, or
+ * if the resource is neither a pod nor an object with a pod template.
+ */
 export function securityFor(
   { resource }: ResourceRef,
   namespace: string | undefined,
@@ -43,7 +47,10 @@ export function securityFor(
   return securityPolicyOf(lookups.namespaceLabels(namespace))
 }
 
-/** Pods are refused; what makes pods is only warned of. */
+/**
+ * Evaluates an object against a Pod Security policy. Only pods can be rejected; objects with a pod
+ * template get at most a warning.
+ */
 export function judgeSecurity(
   { enforce, warn }: SecurityPolicy,
   object: KubeObject,
@@ -75,7 +82,10 @@ function podIn(object: KubeObject): PodParts | undefined {
   return found?.spec ? (found as PodParts) : undefined
 }
 
-/** Of a pod that is there already, only images and guests can make a difference. */
+/**
+ * Whether a pod update must be evaluated again: only a changed image or an added ephemeral
+ * container matters (upstream's `isSignificantPodUpdate`).
+ */
 export function isSignificantUpdate(pod: Pod, old: Pod): boolean {
   const images = ({ spec }: Pod) => {
     const all: readonly Container[] = [
@@ -90,7 +100,10 @@ export function isSignificantUpdate(pod: Pod, old: Pod): boolean {
 
 const unlimited: SecurityLevel = { level: 'privileged', version: 'latest' }
 
-/** What is told of the pods in a namespace that becomes stricter. */
+/**
+ * Returns warnings about the existing pods that violate a namespace's new enforce level (upstream's
+ * `EvaluatePodsInNamespace`).
+ */
 export function warningsOfPolicy(
   namespace: Namespace,
   old: Namespace,

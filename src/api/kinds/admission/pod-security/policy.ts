@@ -1,3 +1,5 @@
+// Parses a namespace's Pod Security labels (upstream's `PolicyToEvaluate`) and runs the checks of a
+// level.
 import { baselineRules } from './baseline-rules'
 import type { PodParts, SecurityFault } from './faults'
 import { restrictedRules } from './restricted-rules'
@@ -7,14 +9,14 @@ type Labels = { readonly [name: string]: string } | undefined
 const levels = ['privileged', 'baseline', 'restricted'] as const
 type Level = (typeof levels)[number]
 
-/** How strict a namespace is, by the rules of which version. */
+/** A Pod Security level and the policy version it is pinned to (upstream's `LevelVersion`). */
 export interface SecurityLevel {
   readonly level: Level
-  /** `latest`, `v1.30`. */
+  /** The policy version: `latest`, or a Kubernetes version such as `v1.30`. */
   readonly version: string
 }
 
-/** What a namespace's labels say of its pods. */
+/** The enforce and warn levels that a namespace's `pod-security.kubernetes.io` labels select. */
 export interface SecurityPolicy {
   readonly enforce: SecurityLevel
   readonly warn: SecurityLevel
@@ -22,7 +24,7 @@ export interface SecurityPolicy {
 
 const start = 'pod-security.kubernetes.io/'
 
-/** Undefined where everything is allowed, and nothing told of. */
+/** Parses a namespace's labels into a policy. Undefined if both enforce and warn are privileged. */
 export function securityPolicyOf(labels: Labels): SecurityPolicy | undefined {
   if (!labels?.[`${start}enforce`] && !labels?.[`${start}warn`]) return undefined
   const said = (mode: string) => labels[start + mode]
@@ -30,7 +32,7 @@ export function securityPolicyOf(labels: Labels): SecurityPolicy | undefined {
   const isVersion = (text = '') => /^(latest|v1\.(\d|[1-9]\d+))$/.test(text)
   const versionOf = (text: string | undefined) => (text && isVersion(text) ? text : 'latest')
   const named = said('enforce')
-  // What cannot be read is taken strictly, and not warned of.
+  // An invalid level counts as restricted for enforce, and as privileged for warn.
   const enforced = named === undefined ? 'privileged' : isLevel(named) ? named : 'restricted'
   const enforce = { level: enforced, version: versionOf(said('enforce-version')) }
   const warned = said('warn')
@@ -50,10 +52,10 @@ export function securityPolicyOf(labels: Labels): SecurityPolicy | undefined {
 export const isStricter = (a: SecurityLevel, b: SecurityLevel) =>
   levels.indexOf(a.level) > levels.indexOf(b.level)
 
-/** `restricted:latest`. */
+/** Formats a level with its version, such as `restricted:latest`. */
 export const levelText = ({ level, version }: SecurityLevel) => `${level}:${version}`
 
-/** All that a level has against a pod. */
+/** Returns all of a pod's violations of a Pod Security level. */
 export function securityFaults(
   { level, version }: SecurityLevel,
   pod: PodParts,
@@ -67,6 +69,6 @@ export function securityFaults(
     .flatMap(({ check }) => check(pod, minor) ?? [])
 }
 
-/** `hostPort (container "a" uses hostPort 80), privileged (…)`. */
+/** Formats violations as one list: `hostPort (container "a" uses hostPort 80), privileged (…)`. */
 export const faultsText = (faults: readonly SecurityFault[]) =>
   faults.map(({ reason, detail }) => (detail ? `${reason} (${detail})` : reason)).join(', ')

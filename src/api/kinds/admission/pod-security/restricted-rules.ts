@@ -1,3 +1,4 @@
+// The restricted level of the Pod Security Standards (`k8s.io/pod-security-admission/policy`).
 import type { Container, Volume } from '../../../generated/core-v1'
 import { checkProcMount, checkSeccomp, isSafeSeccomp } from './baseline-rules'
 import {
@@ -14,12 +15,15 @@ import {
 } from './faults'
 
 interface StricterRule extends SecurityRule {
-  /** The weaker rule that it stands for. */
+  /** The name of the baseline rule that this rule replaces. */
   readonly instead?: string
 }
 
 const isForWindows = ({ spec }: PodParts) => spec.os?.name === 'windows'
-/** In a user namespace of its own, root is nobody outside. */
+/**
+ * Whether the pod runs in its own user namespace, where root is unprivileged on the host. Policies
+ * from v1.35 on allow such a pod to run as root.
+ */
 const isRemapped = ({ spec }: PodParts, minor: number) => minor >= 35 && spec.hostUsers === false
 
 const safeVolumes = new Set(
@@ -28,7 +32,7 @@ const safeVolumes = new Set(
   ),
 )
 
-/** What a restricted namespace forbids beyond the baseline, in the order in which it is told. */
+/** The checks that the restricted level adds to the baseline, in the order of reporting. */
 export const restrictedRules: readonly StricterRule[] = [
   {
     name: 'allowPrivilegeEscalation',
