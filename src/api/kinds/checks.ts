@@ -1,3 +1,5 @@
+// Field checks shared by all kinds, mostly from apimachinery's `validation` packages. Each check
+// appends to `errors`.
 import type { LabelSelector } from '../generated/meta-v1'
 import {
   type FieldError,
@@ -19,23 +21,26 @@ import {
   isValidPortNum,
 } from '../machinery/names'
 
-/** What is wrong with a name; `prefix`: it is a generateName, to which something will be added. */
+/**
+ * Returns the error messages for an object name, like upstream's `ValidateNameFunc`. `prefix` is
+ * true for a `generateName`, which will get a suffix.
+ */
 export type NameRule = (name: string, prefix: boolean) => readonly string[]
 
-/** A prefix may end in dashes: something will follow. */
+/** Masks the trailing dash of a `generateName` prefix, which is valid because a suffix follows. */
 function maskTrailingDash(name: string): string {
   return name.length > 1 && name.endsWith('-') ? `${name.slice(0, -2)}a` : name
 }
 
-/** The rule of most kinds. */
+/** The name rule of most kinds: an RFC 1123 subdomain. */
 export const nameIsDNSSubdomain: NameRule = (name, prefix) =>
   isDNS1123Subdomain(prefix ? maskTrailingDash(name) : name)
 
-/** The rule of namespaces, services and stateful sets. */
+/** The name rule of Namespaces, Services and StatefulSets: an RFC 1123 label. */
 export const nameIsDNSLabel: NameRule = (name, prefix) =>
   isDNS1123Label(prefix ? maskTrailingDash(name) : name)
 
-/** The rule of RBAC objects: anything that can stand in a path. */
+/** The name rule of RBAC objects: any valid URL path segment. */
 export const nameIsPathSegment: NameRule = (name, prefix) => {
   const messages: string[] = []
   if (!prefix) {
@@ -46,7 +51,7 @@ export const nameIsPathSegment: NameRule = (name, prefix) => {
   return messages
 }
 
-/** One `Invalid value` per message. */
+/** Appends one `Invalid value` error per message. */
 export function checkAll(
   messages: readonly string[],
   value: unknown,
@@ -68,12 +73,12 @@ export function checkQualifiedName(value: string, path: Path, errors: FieldError
   checkAll(isQualifiedName(value), value, path, errors)
 }
 
-/** The key of a label. */
+/** Checks that a label key is a qualified name. */
 export function checkLabelName(key: string, path: Path, errors: FieldError[]): void {
   checkAll(isQualifiedName(key), key, path, errors)
 }
 
-/** Keys and values of labels. */
+/** Checks the keys and values of a label map (`ValidateLabels`). */
 export function checkLabels(
   labels: Readonly<Record<string, string>> | undefined,
   path: Path,
@@ -87,7 +92,7 @@ export function checkLabels(
   }
 }
 
-/** A label selector; a missing one is fine. */
+/** Checks a label selector (`ValidateLabelSelector`). An undefined selector is valid. */
 export function checkLabelSelector(
   selector: LabelSelector | undefined,
   path: Path,
@@ -125,6 +130,7 @@ export function checkLabelSelector(
   })
 }
 
+/** Checks an IP address and returns whether it is valid. */
 export function checkIP(value: string, path: Path, errors: FieldError[]): boolean {
   const messages = isValidIP(value)
   checkAll(messages, value, path, errors)
@@ -135,7 +141,7 @@ export function checkCIDR(value: string, path: Path, errors: FieldError[]): void
   checkAll(isValidCIDR(value), value, path, errors)
 }
 
-/** One of `allowed`; an absent or empty value is a required error. */
+/** Checks that a value is in `allowed`. An unset or empty value is a `Required value` error. */
 export function checkOneOf(
   value: string | undefined,
   allowed: readonly string[],
@@ -146,7 +152,7 @@ export function checkOneOf(
   errors.push(value ? notSupported(path, value, allowed) : required(path))
 }
 
-/** `field` below `path` is not negative; absent counts as zero. */
+/** Checks that the number at `path.field` is not negative. An unset value is valid. */
 export function checkNonNegative(
   value: number | undefined,
   path: Path,
@@ -167,13 +173,13 @@ export function checkRange(
   checkAll(isInRange(value, min, max), value, path, errors)
 }
 
-/** 1 to 65535; absent counts as zero. */
+/** Checks that a port is between 1 and 65535. An unset port counts as 0, which is invalid. */
 export function checkPort(port: number | undefined, path: Path, errors: FieldError[]): void {
   const value = port ?? 0
   if (value < 1 || value > 65535) checkAll(isValidPortNum(value), value, path, errors)
 }
 
-/** A port number or the name of one. */
+/** Checks a port that is either a number or an IANA service name. */
 export function checkPortNumberOrName(
   port: number | string | undefined,
   path: Path,
@@ -183,23 +189,23 @@ export function checkPortNumberOrName(
   else checkPort(port, path, errors)
 }
 
-/** File modes: 0 to 0777. */
+/** Checks that a file mode is between 0 and 0777. An unset mode is valid. */
 export function checkMode(mode: number | undefined, path: Path, errors: FieldError[]): void {
   if (mode === undefined || (mode >= 0 && mode <= 0o777)) return
   const detail = 'must be a number between 0 and 0777 (octal), both inclusive'
   errors.push(invalid(path, mode, detail))
 }
 
-/** Below zero, for a quantity that was decoded. */
+/** Whether a quantity is below zero. The quantity must already have passed decoding. */
 export function isNegativeQuantity(value: string | number): boolean {
   return typeof value === 'number' ? value < 0 : value.startsWith('-') && /[1-9]/.test(value)
 }
 
-/** Above zero, for a quantity that was decoded. */
+/** Whether a quantity is above zero. The quantity must already have passed decoding. */
 export function isPositiveQuantity(value: string | number): boolean {
   if (typeof value === 'number') return value > 0
   return !value.startsWith('-') && /[1-9]/.test(value)
 }
 
-/** What an update may not touch. */
+/** The error detail for an update that changes an immutable field. */
 export const FIELD_IMMUTABLE = 'field is immutable'

@@ -37,7 +37,10 @@ const CHANGEABLE = [
 const FIXED =
   "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden"
 
-/** Rules of `statefulsets`. */
+/**
+ * The StatefulSet strategy (`pkg/registry/apps/statefulset`), with `SetDefaults_StatefulSet` and
+ * `ValidateStatefulSet`.
+ */
 export const statefulSetStrategy: KindStrategy<StatefulSet> = strategyOf<StatefulSet>({
   hasStatus: true,
   hasGeneration: true,
@@ -118,7 +121,7 @@ function validateStatefulSet(spec: StatefulSetSpec, errors: FieldError[]): void 
   })
 }
 
-/** The template as its pods will see it: with a volume for each claim. */
+/** Adds a volume for each volume claim template, so that the pod template's mounts validate. */
 function withClaims(
   template: PodTemplateSpec,
   claims: readonly PersistentVolumeClaim[],

@@ -26,7 +26,7 @@ const COUNTS = [
   'ttlSecondsAfterFinished',
 ] as const
 
-/** Rules of `jobs`. */
+/** The Job strategy (`pkg/registry/batch/job`), with `SetDefaults_Job` and `ValidateJob`. */
 export const jobStrategy: KindStrategy<Job> = strategyOf<Job>({
   hasStatus: true,
   hasGeneration: true,
@@ -67,7 +67,10 @@ function jobDefaults(given: JobSpec): JobSpec {
   return put(spec, 'template', templateOf(spec.template))
 }
 
-/** The selector of a job is its uid, unless somebody insists on one. */
+/**
+ * Generates a Job's selector and pod labels from its UID and name, unless `manualSelector` is set
+ * (upstream's `generateSelector`).
+ */
 function withSelector(job: Job): Job {
   if (job.spec.manualSelector) return job
   const uid = job.metadata.uid ?? ''
@@ -90,7 +93,10 @@ function generatedLabels({ metadata: { uid = '', name = '' } }: Job): { [key: st
   return { 'controller-uid': uid, 'job-name': name, [CONTROLLER_UID]: uid, [JOB_NAME]: name }
 }
 
-/** Kubernetes' `validateGeneratedSelector`: refuses the selector and labels of an exported Job. */
+/**
+ * Kubernetes' `validateGeneratedSelector`: rejects a selector or labels that weren't generated for
+ * this Job, such as those in an exported manifest.
+ */
 function validateGeneratedSelector(job: Job, errors: FieldError[]): void {
   const { manualSelector, selector, template } = job.spec
   if (manualSelector) return
@@ -145,7 +151,7 @@ function checkFixed(next: Job, old: Job, errors: FieldError[]): void {
   }
 }
 
-/** Rules of `cronjobs`. */
+/** The CronJob strategy (`pkg/registry/batch/cronjob`), with `SetDefaults_CronJob`. */
 export const cronJobStrategy: KindStrategy<CronJob> = strategyOf<CronJob>({
   hasStatus: true,
   hasGeneration: true,
@@ -192,7 +198,10 @@ function validateCronJob(
   }
 }
 
-/** A zone before the schedule is tolerated where there was one already. */
+/**
+ * Validates a cron schedule. A `TZ` or `CRON_TZ` prefix is allowed only if the stored schedule
+ * already has one and `timeZone` is unset.
+ */
 function checkSchedule(
   { schedule, timeZone: zone }: CronJobSpec,
   old: CronJobSpec | undefined,

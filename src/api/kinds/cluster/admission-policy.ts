@@ -19,7 +19,10 @@ import { oneOf, validateRule } from './webhooks'
 const SPEC = Path.of('spec')
 const ACTIONS = ['Audit', 'Deny', 'Warn']
 
-/** Rules of `validatingadmissionpolicies`; expressions are not compiled. */
+/**
+ * The ValidatingAdmissionPolicy strategy, with upstream's `ValidateValidatingAdmissionPolicy`. CEL
+ * expressions are not compiled.
+ */
 export const admissionPolicyStrategy: KindStrategy<ValidatingAdmissionPolicy> =
   strategyOf<ValidatingAdmissionPolicy>({
     namespaced: false,
@@ -51,7 +54,7 @@ export const admissionPolicyStrategy: KindStrategy<ValidatingAdmissionPolicy> =
     },
   })
 
-/** Rules of `validatingadmissionpolicybindings`. */
+/** The ValidatingAdmissionPolicyBinding strategy. */
 export const admissionPolicyBindingStrategy: KindStrategy<ValidatingAdmissionPolicyBinding> =
   strategyOf<ValidatingAdmissionPolicyBinding>({
     namespaced: false,

@@ -9,7 +9,7 @@ const intOrString = {
   'x-kubernetes-int-or-string': true,
 }
 
-/** What is wrong with a definition whose versions have these schemas. */
+/** Returns the validation errors of a CRD whose versions have these schemas. */
 function faults(...schemas: readonly object[]): readonly string[] {
   const definition = {
     apiVersion: 'apiextensions.k8s.io/v1',
@@ -35,7 +35,7 @@ function root(spec: object): object {
   return { type: 'object', properties: { spec } }
 }
 
-describe('schemas of definitions', () => {
+describe('CRD schema validation', () => {
   it.each([
     ['fields', { type: 'object', properties: { a: text, port: intOrString } }],
     ['maps', { type: 'object', additionalProperties: text }],
@@ -80,18 +80,18 @@ describe('schemas of definitions', () => {
       { type: 'object', properties: { a: text }, anyOf: [{ properties: { a: text } }] },
       '.anyOf[0].properties[a].type: Forbidden: must be empty to be structural',
     ],
-  ])('refuses %j', (spec, fault) => {
+  ])('rejects %j', (spec, fault) => {
     expect(faults(root(spec))).toEqual([`spec.validation.openAPIV3Schema.properties[spec]${fault}`])
   })
 
-  it('refuses value rules of the root that speak of unknown fields', () => {
+  it("rejects a field in the root's anyOf that is missing from properties", () => {
     const at = 'spec.validation.openAPIV3Schema'
     expect(faults({ type: 'object', anyOf: [{ properties: { b: {} } }] })).toEqual([
       `${at}.properties[b]: Required value: because it is defined in ${at}.anyOf[0].properties[b]`,
     ])
   })
 
-  it('names the version unless all versions have the same schema', () => {
+  it('reports errors per version unless all versions have the same schema', () => {
     const detail = 'type: Required value: must not be empty for specified object fields'
     expect(faults(root({}), root({}))).toEqual([
       `spec.validation.openAPIV3Schema.properties[spec].${detail}`,

@@ -20,7 +20,11 @@ const VERSIONS = SPEC.child('versions')
 const SCOPES = ['Cluster', 'Namespaced']
 const COLUMN_TYPES = ['boolean', 'date', 'integer', 'number', 'string']
 
-/** Rules of `customresourcedefinitions`; expressions and defaults in schemas are not looked at. */
+/**
+ * The CustomResourceDefinition strategy, with apiextensions-apiserver's
+ * `ValidateCustomResourceDefinition`. CEL expressions and default values in schemas are not
+ * validated.
+ */
 export const definitionStrategy: KindStrategy<CustomResourceDefinition> =
   strategyOf<CustomResourceDefinition>({
     namespaced: false,
@@ -140,7 +144,10 @@ function validateNames(names: Partial<CustomResourceDefinitionNames>, errors: Fi
   })
 }
 
-/** What all versions agree on is reported where the internal form keeps it: once, in the spec. */
+/**
+ * Validates a schema or printer columns that all versions share. Errors are reported once, under
+ * `spec`, because upstream's internal type stores shared values there.
+ */
 function validateShared(
   versions: readonly CustomResourceDefinitionVersion[],
   errors: FieldError[],

@@ -34,7 +34,7 @@ const USAGES = [
   'timestamping',
 ]
 
-/** An APIService, as far as its rules look at it. */
+/** The fields of an APIService that defaulting and validation read. */
 interface ApiService extends KubeObject {
   readonly spec?: {
     readonly group?: string
@@ -53,7 +53,7 @@ interface ApiService extends KubeObject {
 
 const anyName: NameRule = () => []
 
-/** Rules of `apiservices`. */
+/** The APIService strategy, with kube-aggregator's `ValidateAPIService`. */
 export const apiServiceStrategy: KindStrategy<ApiService> = strategyOf<ApiService>({
   namespaced: false,
   hasStatus: true,
@@ -121,7 +121,10 @@ function validateServing(spec: NonNullable<ApiService['spec']>, errors: FieldErr
   errors.push(invalid(insecureAt, true, 'may not be true if caBundle is present'))
 }
 
-/** Rules of `certificatesigningrequests`; the request itself is not parsed. */
+/**
+ * The CertificateSigningRequest strategy (`pkg/registry/certificates/certificates`). The PEM
+ * request in `spec.request` is not parsed.
+ */
 export const signingRequestStrategy: KindStrategy<CertificateSigningRequest> =
   strategyOf<CertificateSigningRequest>({
     namespaced: false,

@@ -1,3 +1,4 @@
+// The kinds of API Priority and Fairness (`pkg/apis/flowcontrol/validation`).
 import type {
   FlowSchema,
   LimitedPriorityLevelConfiguration,
@@ -20,9 +21,9 @@ const SPEC = Path.of('spec')
 const PRECEDENCE = SPEC.child('matchingPrecedence')
 const precedenceMax = 10_000
 const queuesMax = 10_000_000
+/** The field of a FlowSchema subject that must be set for each subject kind. */
 const SUBJECTS = { Group: 'group', ServiceAccount: 'serviceAccount', User: 'user' } as const
 
-/** Rules of `flowschemas`. */
 export const flowSchemaStrategy: KindStrategy<FlowSchema> = strategyOf<FlowSchema>({
   namespaced: false,
   hasStatus: true,
@@ -86,7 +87,6 @@ function validateRule(rule: PolicyRulesWithSubjects, path: Path, errors: FieldEr
   errors.push(required(path, detail))
 }
 
-/** Rules of `prioritylevelconfigurations`. */
 export const priorityLevelStrategy: KindStrategy<PriorityLevelConfiguration> =
   strategyOf<PriorityLevelConfiguration>({
     namespaced: false,

@@ -1,3 +1,5 @@
+// Validates a CRD's OpenAPI schema: apiextensions-apiserver's
+// `ValidateCustomResourceDefinitionOpenAPISchema`.
 import type { JSONSchemaProps } from '../../generated/apiextensions-v1'
 import {
   type FieldError,
@@ -21,14 +23,17 @@ const UNSUPPORTED = [
   '$ref',
 ] as const
 
-/** What keeps a schema from being read as a structure at all. */
+/**
+ * Whether these errors prevent converting the schema to a structural schema, in which case the
+ * structural checks are skipped.
+ */
 export function isUnreadable(errors: readonly FieldError[]): boolean {
   return errors.some(
     ({ type, field }) => type === 'FieldValueForbidden' && !/\.(type|uniqueItems)$/.test(field),
   )
 }
 
-/** The rules of one schema and of those below it, except for their expressions. */
+/** Validates a schema and its nested schemas. CEL expressions are not compiled. */
 export function validateSchema(schema: JSONSchemaProps, path: Path, errors: FieldError[]): void {
   checkSupported(schema, path, errors)
   if (schema.uniqueItems) {
@@ -144,7 +149,9 @@ function checkMapKeys(
   checkKeysGiven(items, keys, path, errors)
 }
 
-/** Keys must be required or have a default: an item without them would have no identity. */
+/**
+ * Checks that every list map key is required or has a default, so that every item has an identity.
+ */
 function checkKeysGiven(
   items: JSONSchemaProps,
   keys: readonly string[],

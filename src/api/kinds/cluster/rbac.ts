@@ -1,3 +1,4 @@
+// The strategies of the RBAC kinds (`pkg/registry/rbac`, `pkg/apis/rbac/validation`).
 import type {
   ClusterRole,
   ClusterRoleBinding,
@@ -18,20 +19,17 @@ const ROLE_REF = Path.of('roleRef')
 const RULES = Path.of('rules')
 const COMMON = { nameRule: nameIsPathSegment, allowCreateOnUpdate: true, metadataAgain: true }
 
-/** Rules of `roles`. */
 export const roleStrategy: KindStrategy<Role> = strategyOf<Role>({
   ...COMMON,
   validate: (role, errors) => validateRules(role.rules, true, errors),
 })
 
-/** Rules of `clusterroles`. */
 export const clusterRoleStrategy: KindStrategy<ClusterRole> = strategyOf<ClusterRole>({
   ...COMMON,
   namespaced: false,
   validate: (role, errors) => validateRules(role.rules, false, errors),
 })
 
-/** Rules of `rolebindings`. */
 export const roleBindingStrategy: KindStrategy<RoleBinding> = strategyOf<RoleBinding>({
   ...COMMON,
   defaults: bindingDefaults,
@@ -42,7 +40,6 @@ export const roleBindingStrategy: KindStrategy<RoleBinding> = strategyOf<RoleBin
   },
 })
 
-/** Rules of `clusterrolebindings`. */
 export const clusterRoleBindingStrategy: KindStrategy<ClusterRoleBinding> =
   strategyOf<ClusterRoleBinding>({
     ...COMMON,

@@ -8,7 +8,7 @@ import { type KindStrategy, strategyOf } from '../strategy'
 const HANDLER = Path.of('handler')
 const SCHEDULING = Path.of('scheduling')
 
-/** Rules of `runtimeclasses`. */
+/** The RuntimeClass strategy (`pkg/registry/node/runtimeclass`), with `ValidateRuntimeClass`. */
 export const runtimeClassStrategy: KindStrategy<RuntimeClass> = strategyOf<RuntimeClass>({
   namespaced: false,
   allowCreateOnUpdate: true,

@@ -1,6 +1,9 @@
+// Accessors for the nested schemas of a CRD's `JSONSchemaProps`.
 import type { JSONSchemaProps } from '../../generated/apiextensions-v1'
 
-/** The schema where a schema, a boolean or a list may stand. */
+/**
+ * Narrows a field that may hold a schema, a boolean or an array. Undefined unless it is a schema.
+ */
 export function schemaOf(value: unknown): JSONSchemaProps | undefined {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return undefined
   return value as JSONSchemaProps

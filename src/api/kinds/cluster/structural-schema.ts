@@ -1,3 +1,4 @@
+// Checks that a CRD's schema is structural: apiextensions-apiserver's `ValidateStructural`.
 import type { JSONSchemaProps } from '../../generated/apiextensions-v1'
 import {
   type FieldError,
@@ -17,7 +18,7 @@ const EMPTY_TYPE: { readonly [level in Level]: string } = {
   field: 'must not be empty for specified object fields',
 }
 
-/** What a schema below `allOf`, `anyOf`, `oneOf` or `not` must leave to the schema proper. */
+/** The fields that a schema nested in `allOf`, `anyOf`, `oneOf` or `not` must not set. */
 const NESTED: readonly (readonly [field: keyof JSONSchemaProps, detail: string])[] = [
   ['type', 'must be empty to be structural'],
   ['additionalProperties', 'must be undefined to be structural'],
@@ -32,7 +33,10 @@ const NESTED: readonly (readonly [field: keyof JSONSchemaProps, detail: string])
   ['x-kubernetes-list-type', 'must be undefined to be structural'],
 ]
 
-/** Whether a schema has its structure outside of its value rules; sorted as Kubernetes sorts. */
+/**
+ * Checks that a schema declares its types and fields outside `allOf`, `anyOf`, `oneOf` and `not`.
+ * Errors are sorted by message, as in Kubernetes.
+ */
 export function validateStructure(schema: JSONSchemaProps, path: Path): readonly FieldError[] {
   const errors: FieldError[] = []
   checkInvariants(schema, 'root', path, errors)
@@ -103,7 +107,10 @@ function checkType(schema: JSONSchemaProps, level: Level, path: Path, errors: Fi
   }
 }
 
-/** The fields that every object has: their schemas may say little. */
+/**
+ * Checks the schemas of `kind`, `apiVersion` and `metadata`, at the root or in an embedded
+ * resource. The root's `metadata` may constrain only `name` and `generateName`.
+ */
 function checkObjectFields(
   schema: JSONSchemaProps,
   level: Level,
@@ -142,7 +149,10 @@ function saysMoreThanNames(metadata: JSONSchemaProps): boolean {
   return false
 }
 
-/** The schemas that a schema combines, without the `integer or string` pattern. */
+/**
+ * Returns the schemas nested in `anyOf`, `allOf`, `oneOf` and `not`, except for the int-or-string
+ * pattern.
+ */
 function junctors(
   schema: JSONSchemaProps,
   path: Path,
@@ -189,7 +199,10 @@ function isSaid(value: unknown): boolean {
   return value !== undefined && value !== '' && value !== false
 }
 
-/** What value rules of the root speak of must be in the schema proper as well. */
+/**
+ * Checks that every field mentioned in the root's `allOf`, `anyOf`, `oneOf` or `not` is also
+ * declared outside them.
+ */
 function checkComplete(
   schema: JSONSchemaProps | undefined,
   path: Path,

@@ -1,3 +1,4 @@
+// The strategies of admission webhook configurations (`pkg/apis/admissionregistration/validation`).
 import type {
   MutatingWebhook,
   MutatingWebhookConfiguration,
@@ -23,7 +24,6 @@ const WEBHOOKS = Path.of('webhooks')
 const OPERATIONS = ['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE']
 const REVIEW_VERSIONS = ['v1', 'v1beta1']
 
-/** Rules of `validatingwebhookconfigurations`. */
 export const validatingWebhookStrategy: KindStrategy<ValidatingWebhookConfiguration> =
   strategyOf<ValidatingWebhookConfiguration>({
     namespaced: false,
@@ -33,7 +33,6 @@ export const validatingWebhookStrategy: KindStrategy<ValidatingWebhookConfigurat
     validate: (object, errors) => validateWebhooks(object.webhooks, errors),
   })
 
-/** Rules of `mutatingwebhookconfigurations`. */
 export const mutatingWebhookStrategy: KindStrategy<MutatingWebhookConfiguration> =
   strategyOf<MutatingWebhookConfiguration>({
     namespaced: false,
@@ -135,7 +134,7 @@ function validateReviewVersions(
   errors.push(invalid(path, versions, `must include at least one of ${known}`))
 }
 
-/** A value, if there is one, out of a list. */
+/** Checks that a value is in `allowed`. An unset value is valid. */
 export function oneOf(
   value: string | undefined,
   allowed: readonly string[],
@@ -147,7 +146,7 @@ export function oneOf(
   }
 }
 
-/** What requests an admission rule is for. */
+/** Validates a rule that selects the requests for a webhook or an admission policy. */
 export function validateRule(rule: RuleWithOperations, path: Path, errors: FieldError[]): void {
   const operations = rule.operations ?? []
   if (operations.length === 0) errors.push(required(path.child('operations')))
@@ -176,7 +175,7 @@ export function validateRule(rule: RuleWithOperations, path: Path, errors: Field
   oneOf(rule.scope, ['*', 'Cluster', 'Namespaced'], path.child('scope'), errors)
 }
 
-/** Resources of a rule: what a wildcard covers need not be said again. */
+/** Validates a rule's `resources`, which must not list an entry that a wildcard already covers. */
 function validateResources(resources: readonly string[], path: Path, errors: FieldError[]): void {
   if (resources.length === 0) errors.push(required(path))
   const allBelow = new Set<string>()
