@@ -1,17 +1,20 @@
-/** Kubernetes' alphabet for random names: no vowels (no words), nothing easily confused. */
+/**
+ * The alphabet of Kubernetes' `rand.String`: no vowels, to avoid forming words, and no easily
+ * confused digits.
+ */
 const ALPHABET = 'bcdfghjklmnpqrstvwxz2456789'
 const suffixLength = 5
 const nameLengthMax = 63
 
 /**
- * `base` with five random characters, cut so that the whole has at most 63.
- * `randomInt(n)` gives an integer in [0, n).
+ * Appends five random characters to `base`, which is truncated so that the name has at most 63
+ * (upstream's `SimpleNameGenerator`). `randomInt(n)` returns an integer in [0, n).
  */
 export function generateName(base: string, randomInt: (below: number) => number): string {
   return base.slice(0, nameLengthMax - suffixLength) + randomSuffix(randomInt)
 }
 
-/** Five random characters. */
+/** Returns the five random characters that end a generated name. */
 export function randomSuffix(randomInt: (below: number) => number): string {
   let text = ''
   for (let i = 0; i < suffixLength; i++) text += ALPHABET[randomInt(ALPHABET.length)]!

@@ -1,11 +1,12 @@
 /**
- * What Go's struct definitions know and OpenAPI does not: which optional fields are pointers, so
- * that their zero is a value of its own, and which are written even when empty.
+ * Properties of Kubernetes' Go structs that the OpenAPI schema omits: which optional fields are
+ * pointers, so that zero differs from unset, and which are serialized even when empty.
  * Source: the field declarations in k8s.io/api v0.36 (Apache-2.0).
  */
 
 type Table = { readonly [type: string]: ReadonlySet<string> }
 
+/** Parses lines of the form `type type…: field field…` into a set of fields per type. */
 function table(lines: string): Table {
   const out: { [type: string]: Set<string> } = {}
   for (const line of lines.trim().split('\n')) {
@@ -18,7 +19,7 @@ function table(lines: string): Table {
   return out
 }
 
-/** Optional fields behind a pointer: `0`, `false` and `""` stay. Those of all others vanish. */
+/** Optional pointer fields, which keep `0`, `false` and `""`. Other optional fields omit them. */
 export const POINTERS: Table = table(`
 admissionregistration.v1.MutatingWebhook admissionregistration.v1.ValidatingWebhook: timeoutSeconds failurePolicy matchPolicy reinvocationPolicy
 admissionregistration.v1.ServiceReference apiextensions.v1.ServiceReference apiregistration.v1.ServiceReference: port path
@@ -129,7 +130,7 @@ meta.v1.ObjectMeta: deletionGracePeriodSeconds
 meta.v1.OwnerReference: controller blockOwnerDeletion
 `)
 
-/** Optional fields whose struct is a value: written as `{}` when nothing is set. */
+/** Optional non-pointer struct fields, which are serialized as `{}` when empty. */
 export const VALUE_STRUCTS: Table = table(`
 admissionregistration.v1.MutatingAdmissionPolicy admissionregistration.v1.MutatingAdmissionPolicyBinding admissionregistration.v1.ValidatingAdmissionPolicy admissionregistration.v1.ValidatingAdmissionPolicyBinding: spec status
 apps.v1.DaemonSet apps.v1.Deployment apps.v1.ReplicaSet apps.v1.StatefulSet: spec status
@@ -169,7 +170,7 @@ apiextensions.v1.CustomResourceDefinition apiregistration.v1.APIService: spec st
 apiextensions.v1.CustomResourceDefinitionStatus: acceptedNames
 `)
 
-/** Required fields behind a pointer: not written when absent (validation asks for them). */
+/** Required pointer fields, which are omitted when unset so that validation can report them. */
 export const NULLABLE: Table = table(`
 apps.v1.DaemonSetSpec apps.v1.DeploymentSpec apps.v1.ReplicaSetSpec apps.v1.StatefulSetSpec: selector
 core.v1.ScaleIOPersistentVolumeSource core.v1.ScaleIOVolumeSource: secretRef
@@ -177,7 +178,7 @@ networking.v1.HTTPIngressPath: pathType
 networking.v1.IPAddressSpec: parentRef
 `)
 
-/** Optional times that are values: written as `null` when not set. */
+/** Optional non-pointer time fields, which are serialized as `null` when unset. */
 export const VALUE_TIMES: Table = table(`
 apps.v1.DaemonSetCondition apps.v1.ReplicaSetCondition apps.v1.StatefulSetCondition: lastTransitionTime
 apps.v1.DeploymentCondition: lastUpdateTime lastTransitionTime
@@ -194,7 +195,7 @@ core.v1.NamespaceCondition core.v1.ReplicationControllerCondition: lastTransitio
 storage.v1.VolumeError: time
 `)
 
-/** Optional fields without `omitempty`, and what they hold when nobody set them. */
+/** Optional fields without `omitempty`, each with the value that is serialized when it is unset. */
 export const WRITTEN_AS: { readonly [field: string]: unknown } = {
   'apps.v1.StatefulSetOrdinals.start': 0,
   'apps.v1.StatefulSetSpec.serviceName': '',

@@ -3,21 +3,24 @@ import { setOwn } from '../machinery/json'
 import { type FieldNode, type StructType, structOfKind, type TypeNode } from '../machinery/schema'
 import { NULLABLE, POINTERS, VALUE_STRUCTS, VALUE_TIMES, WRITTEN_AS } from './go-shape-facts'
 
-/** Gives the form to write; `undefined` leaves the field out. `shaped` is an earlier form. */
+/**
+ * Returns a value as Go would serialize it, or undefined to omit the field. `previous` is an
+ * earlier result for the same field; parts shared with it are skipped.
+ */
 type Write = (value: unknown, shaped?: unknown) => unknown
 
 interface FieldRule {
   readonly name: string
-  /** `undefined`: the value stands as it is. */
+  /** Converts the field's value. Undefined if the value is always kept as is. */
   readonly write: Write | undefined
-  /** What stands there when the field is absent; missing: nothing. */
+  /** Returns the value to serialize when the field is unset. Undefined if the field is omitted. */
   readonly absent: (() => unknown) | undefined
 }
 
 interface StructRules {
-  /** Fields that are null when they are absent. */
+  /** The fields that are serialized as `null` when unset. */
   readonly nulls: ReadonlySet<string>
-  /** Of the fields that do not stand as they are. */
+  /** The writers of the fields that need conversion, by field name. */
   readonly writers: ReadonlyMap<string, Write>
   readonly whenAbsent: readonly FieldRule[]
 }
@@ -31,10 +34,10 @@ type Plain = Readonly<Record<string, unknown>>
 const structRulesCache = new Map<string, StructRules>()
 
 /**
- * The object as the Go server would write it: fields with Go's zero value and `omitempty` are left
- * out, struct values and required fields are there even when nobody set them. Shares everything
- * that is already so, down to giving back `object` itself. Unknown kinds come back unchanged.
- * Parts that are the very same in `shaped`, an earlier result, are not looked at.
+ * Returns an object as it would be after a round trip through kube-apiserver's Go types: zero
+ * values of `omitempty` fields are dropped, and required fields and non-pointer structs are always
+ * present. Unchanged parts are shared, so the result may be `object` itself. Unknown kinds are
+ * returned unchanged. Parts shared with `previous`, an earlier result, are skipped.
  */
 export function goShape<T extends object>(
   group: string,
@@ -48,7 +51,7 @@ export function goShape<T extends object>(
   return writeStruct(object, rulesOf(type), shaped) as T
 }
 
-/** Custom resources are kept as they were sent: Go has no type for them. */
+/** Whether a group holds custom resources, which have no Go type and are stored as sent. */
 const isCustom = (group: string) => group === gatewayGroup
 
 function rulesOf(type: StructType): StructRules {
@@ -103,7 +106,10 @@ function writeStruct(value: unknown, rules: StructRules, shaped: unknown): unkno
   return out ?? value
 }
 
-/** The fields before `end`. A copy from which fields are deleted would be slow to read for ever. */
+/**
+ * Copies the fields that precede `end`. Copying all fields and then using `delete` would make every
+ * later read of the object slow.
+ */
 function copyUpTo(source: Plain, end: string): Record<string, unknown> {
   const out: Record<string, unknown> = {}
   for (const name in source) {
@@ -198,7 +204,7 @@ function writer(type: TypeNode, always: boolean, keepZero: boolean): Write {
   }
 }
 
-/** `undefined`: the items need no work. */
+/** Returns the writer for list items or map values. Undefined if they need no conversion. */
 function itemWriter(type: TypeNode): Write | undefined {
   if (type.kind !== 'struct' && type.kind !== 'list' && type.kind !== 'map') return undefined
   return writer(type, true, true)

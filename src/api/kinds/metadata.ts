@@ -1,3 +1,4 @@
+// Validates `ObjectMeta` (apimachinery's `pkg/api/validation/objectmeta.go`).
 import type { ObjectMeta, OwnerReference } from '../generated/meta-v1'
 import { type FieldError, forbidden, invalid, Path, required, tooLong } from '../machinery/field'
 import { byteLength, isQualifiedName } from '../machinery/names'
@@ -21,7 +22,7 @@ const STANDARD_FINALIZERS: ReadonlySet<string> = new Set([
   'foregroundDeletion',
 ])
 
-/** The rules for metadata on create; names must have been generated already. */
+/** Validates metadata on create. A name from `generateName` must already have been generated. */
 export function validateObjectMeta(
   meta: ObjectMeta,
   kind: { readonly namespaced: boolean; readonly nameRule: NameRule },
@@ -44,7 +45,7 @@ export function validateObjectMeta(
   if (meta.finalizers) validateFinalizers(meta.finalizers, errors)
 }
 
-/** The rules for metadata on update: what may not change, and what must stay well formed. */
+/** Validates metadata on update: immutable fields are unchanged, and changed fields are valid. */
 export function validateObjectMetaUpdate(
   next: ObjectMeta,
   old: ObjectMeta,
@@ -79,8 +80,9 @@ export function validateObjectMetaUpdate(
 }
 
 /**
- * What an update may leave out is taken over: uid, creationTimestamp and, once set, the deletion
- * marks. Structural sharing.
+ * Carries server-managed metadata over from the stored object, as `rest.BeforeUpdate` does:
+ * `creationTimestamp`, the deletion fields, and an omitted UID, namespace or `managedFields`.
+ * Returns `next` itself if nothing changes.
  */
 export function keepSystemMetadata(next: ObjectMeta, old: ObjectMeta): ObjectMeta {
   let out: { -readonly [K in keyof ObjectMeta]: ObjectMeta[K] } | undefined
@@ -108,7 +110,9 @@ export function keepSystemMetadata(next: ObjectMeta, old: ObjectMeta): ObjectMet
   return out ?? next
 }
 
-/** Annotations: keys are qualified names in lower case; all together at most 256 KiB. */
+/**
+ * Validates annotations: each lowercased key is a qualified name, and the total is at most 256 KiB.
+ */
 export function validateAnnotations(
   annotations: Readonly<Record<string, string>> | undefined,
   path: Path,
@@ -123,7 +127,7 @@ export function validateAnnotations(
   if (size > annotationsBytesMax) errors.push(tooLong(path, annotationsBytesMax))
 }
 
-/** A finalizer without a slash must be one of the standard ones. */
+/** Checks that a finalizer name without a slash is one of Kubernetes' standard finalizers. */
 export function checkKubeFinalizer(name: string, path: Path, errors: FieldError[]): void {
   if (name.includes('/') || STANDARD_FINALIZERS.has(name)) return
   const detail = 'name is neither a standard finalizer name nor is it fully qualified'

@@ -25,7 +25,7 @@ const TAINTS = Path.of('metadata', 'taints')
 const POD_SECURITY = ['enforce', 'audit', 'warn']
 const POD_SECURITY_LEVELS = ['privileged', 'baseline', 'restricted']
 
-/** Rules of `namespaces`. */
+/** The Namespace strategy (`pkg/registry/core/namespace`), with `ValidateNamespace`. */
 export const namespaceStrategy: KindStrategy<Namespace> = strategyOf<Namespace>({
   namespaced: false,
   hasStatus: true,
@@ -78,7 +78,10 @@ function checkPodSecurity(namespace: Namespace, errors: FieldError[]): void {
   }
 }
 
-/** Rules of `nodes`. A node's status may come with its creation: the kubelet brings it. */
+/**
+ * The Node strategy (`pkg/registry/core/node`). `hasStatus` is false so that a create keeps the
+ * status that the kubelet registers with; `prepareForUpdate` protects the status afterwards.
+ */
 export const nodeStrategy: KindStrategy<Node> = strategyOf<Node>({
   namespaced: false,
   hasStatus: false,
@@ -104,7 +107,7 @@ export const nodeStrategy: KindStrategy<Node> = strategyOf<Node>({
   validateStatusUpdate: validateNodeUpdate,
 })
 
-/** What a node shares with `old`, the one that is stored, was looked at before. */
+/** Validates a Node, skipping the parts that it shares with the stored Node `old`. */
 function validateNode({ spec, status }: Node, errors: FieldError[], old?: Node): void {
   if (spec?.taints !== old?.spec?.taints) validateTaints(spec?.taints, errors)
   if (status !== old?.status) validateNodeResources(status, errors)
@@ -175,7 +178,7 @@ function validateTaints(taints: readonly Taint[] | undefined, errors: FieldError
   })
 }
 
-/** Rules of `leases`. */
+/** The Lease strategy (`pkg/registry/coordination/lease`), with `ValidateLease`. */
 export const leaseStrategy: KindStrategy<Lease> = strategyOf<Lease>({
   allowUnconditionalUpdate: false,
   allowCreateOnUpdate: true,
@@ -192,7 +195,7 @@ export const leaseStrategy: KindStrategy<Lease> = strategyOf<Lease>({
   },
 })
 
-/** Rules of `replicationcontrollers`. */
+/** The ReplicationController strategy (`pkg/registry/core/replicationcontroller`). */
 export const replicationControllerStrategy: KindStrategy<ReplicationController> =
   strategyOf<ReplicationController>({
     hasStatus: true,

@@ -59,7 +59,7 @@ function validateConfigMap(map: ConfigMap, errors: FieldError[]): void {
   if (size > sizeBytesMax) errors.push(tooLong(wholeObject, sizeBytesMax))
 }
 
-/** Rules of `configmaps`. */
+/** The ConfigMap strategy (`pkg/registry/core/configmap`), with `ValidateConfigMap`. */
 export const configMapStrategy: KindStrategy<ConfigMap> = strategyOf<ConfigMap>({
   metadataAgain: true,
   validate: validateConfigMap,
@@ -69,7 +69,7 @@ export const configMapStrategy: KindStrategy<ConfigMap> = strategyOf<ConfigMap>(
   },
 })
 
-/** Writes `stringData` into `data`; clients never read it back. */
+/** Merges a Secret's write-only `stringData` into `data`, and defaults `type` to Opaque. */
 function secretDefaults(secret: Secret): Secret {
   let next = secret
   if (next.stringData) {
@@ -81,7 +81,7 @@ function secretDefaults(secret: Secret): Secret {
   return next.type ? next : { ...next, type: 'Opaque' }
 }
 
-/** Keys that a secret of a type must have. */
+/** The `data` keys that each Secret type requires. */
 const REQUIRED_KEYS: { readonly [type: string]: readonly string[] } = {
   'kubernetes.io/tls': ['tls.crt', 'tls.key'],
   'kubernetes.io/dockercfg': ['.dockercfg'],
@@ -126,7 +126,7 @@ function checkJson(base64: string, path: Path, errors: FieldError[]): void {
   }
 }
 
-/** Rules of `secrets`. */
+/** The Secret strategy (`pkg/registry/core/secret`), with `ValidateSecret`. */
 export const secretStrategy: KindStrategy<Secret> = strategyOf<Secret>({
   metadataAgain: true,
   defaults: secretDefaults,
@@ -139,7 +139,7 @@ export const secretStrategy: KindStrategy<Secret> = strategyOf<Secret>({
   },
 })
 
-/** Rules of `serviceaccounts`. */
+/** The ServiceAccount strategy (`pkg/registry/core/serviceaccount`). Only metadata is validated. */
 export const serviceAccountStrategy: KindStrategy<ServiceAccount> = strategyOf<ServiceAccount>({
   metadataAgain: true,
 })

@@ -38,7 +38,7 @@ const portsMax = 20_000
 const PORT: Partial<EndpointPort> = { protocol: 'TCP' }
 const SLICE_PORT = { name: '', protocol: 'TCP' } as const
 
-/** Rules of `endpoints`. */
+/** The Endpoints strategy (`pkg/registry/core/endpoint`), with `SetDefaults_Endpoints`. */
 export const endpointsStrategy: KindStrategy<Endpoints> = strategyOf<Endpoints>({
   allowCreateOnUpdate: true,
   metadataAgain: true,
@@ -93,7 +93,10 @@ function validatePort(
   }
 }
 
-/** Rules of `endpointslices`. */
+/**
+ * The EndpointSlice strategy (`pkg/registry/discovery/endpointslice`), with
+ * `ValidateEndpointSlice`.
+ */
 export const endpointSliceStrategy: KindStrategy<EndpointSlice> = strategyOf<EndpointSlice>({
   hasGeneration: true,
   defaults: (slice) =>

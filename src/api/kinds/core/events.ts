@@ -1,3 +1,4 @@
+// The Event strategies (`pkg/registry/core/event`, `pkg/apis/core/validation/events.go`).
 import type { Event } from '../../generated/core-v1'
 import type { Event as NewEvent } from '../../generated/events-v1'
 import { type FieldError, invalid, Path, required } from '../../machinery/field'
@@ -6,10 +7,13 @@ import { semanticEqual } from '../../machinery/semantic-equal'
 import { checkAll, FIELD_IMMUTABLE } from '../checks'
 import { type KindStrategy, strategyOf } from '../strategy'
 
-/** What both groups call by different names; errors name the fields as the core group does. */
+/**
+ * The validated fields of an Event, from either the core group or `events.k8s.io`, which name them
+ * differently. Errors use the core group's field names, except for `controllerField`.
+ */
 interface Told {
   readonly namespace: string
-  /** Namespace of what the event is about. */
+  /** The namespace of the involved object. */
   readonly about: string
   readonly eventTime: unknown
   readonly controller: string
@@ -23,7 +27,10 @@ interface Told {
 const textMax = 128
 const messageMax = 1024
 
-/** Events with an `eventTime` must be complete; older clients send none. */
+/**
+ * Validates an Event. The reporting fields are required only with an `eventTime`, which legacy
+ * clients don't send.
+ */
 function validateEvent(told: Told, errors: FieldError[]): void {
   const { namespace, about, eventTime, controller, controllerField } = told
   const isOwn = about === '' ? namespace === 'default' : about === namespace
@@ -47,7 +54,7 @@ function checkText(text: string, max: number, field: string, errors: FieldError[
   if (text.length > max) errors.push(invalid(field, '', `can have at most ${max} characters`))
 }
 
-/** Rules of the core group's `events`. */
+/** The strategy for Events in the core group. */
 export const eventStrategy: KindStrategy<Event> = strategyOf<Event>({
   allowCreateOnUpdate: true,
   validate(event, errors) {
@@ -66,7 +73,7 @@ export const eventStrategy: KindStrategy<Event> = strategyOf<Event>({
   },
 })
 
-/** Rules of `events` in `events.k8s.io`: the same objects, looked at more closely. */
+/** The strategy for Events in `events.k8s.io`: the same objects, with stricter validation. */
 export const newEventStrategy: KindStrategy<NewEvent> = strategyOf<NewEvent>({
   allowCreateOnUpdate: true,
   validate(event, errors) {
@@ -90,6 +97,7 @@ export const newEventStrategy: KindStrategy<NewEvent> = strategyOf<NewEvent>({
   },
 })
 
+/** The fields that a new Event must leave unset, each with its name in the core group. */
 const oldFields = [
   ['deprecatedFirstTimestamp', 'firstTimestamp'],
   ['deprecatedLastTimestamp', 'lastTimestamp'],
@@ -97,6 +105,7 @@ const oldFields = [
   ['deprecatedSource', 'source'],
 ] as const
 
+/** The fields that an Event update must not change, each with its name in the core group. */
 const fixedFields = [
   ['regarding', 'involvedObject'],
   ['reason', 'reason'],

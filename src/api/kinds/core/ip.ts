@@ -2,8 +2,8 @@ import { type FieldError, invalid, type Path } from '../../machinery/field'
 import { ipFamily } from '../../machinery/names'
 
 /**
- * An address that may stand in Endpoints, EndpointSlices and externalIPs: not unspecified,
- * loopback or link-local.
+ * Checks that an address in Endpoints, an EndpointSlice or `externalIPs` is not unspecified,
+ * loopback or link-local (upstream's `ValidateEndpointIP`).
  */
 export function checkNonSpecialIP(ip: string, path: Path, errors: FieldError[]): void {
   const family = ipFamily(ip)

@@ -3,7 +3,7 @@ import { type FieldError, invalid, Path } from '../../machinery/field'
 
 const plain = ['HTTP', 'TCP', 'UDP']
 
-/** Each with what is said where it does not hold for every listener. */
+/** The rules that every listener must satisfy, each as an error message and a predicate. */
 const listenerRules: readonly (readonly [string, (one: Listener) => boolean])[] = [
   [
     "tls must not be specified for protocols ['HTTP', 'TCP', 'UDP']",
@@ -25,7 +25,7 @@ const listenerRules: readonly (readonly [string, (one: Listener) => boolean])[] 
 
 const placeOf = ({ port, protocol, hostname }: Listener) => `${port} ${protocol} ${hostname ?? ''}`
 
-/** What the schema of a Gateway leaves to expressions. */
+/** Applies the CEL rules (`x-kubernetes-validations`) of the Gateway API's Gateway CRD. */
 export function checkGateway({ spec }: Gateway, errors: FieldError[]): void {
   const path = Path.of('spec', 'listeners')
   const listeners = spec.listeners ?? []

@@ -11,7 +11,7 @@ import { type FieldError, invalid, Path } from '../../machinery/field'
 
 type Expect = (path: Path, type: string, message: string, holds: boolean) => void
 
-/** What the schemas of HTTPRoute and GRPCRoute leave to expressions. */
+/** Applies the CEL rules (`x-kubernetes-validations`) of the HTTPRoute and GRPCRoute CRDs. */
 export function checkRoute({ spec }: HTTPRoute | GRPCRoute, errors: FieldError[]): void {
   const expect: Expect = (path, type, message, holds) => {
     if (!holds) errors.push(invalid(path, type, message))
@@ -49,7 +49,7 @@ function checkRule(rule: HTTPRouteRule, path: Path, expect: Expect): void {
   }
   matches.forEach((match, i) => {
     const at = path.child('matches').index(i).child('path')
-    // A GRPCRoute has methods in place of paths.
+    // A GRPCRoute matches on methods and has no `path`.
     if (match.path) checkPath(match.path, at, expect)
   })
   checkFilters(filters, path.child('filters'), expect)
@@ -88,7 +88,7 @@ function checkPath({ type, value = '' }: HTTPPathMatch, path: Path, expect: Expe
   expect(path, 'object', valid, charactersPattern.test(value))
 }
 
-/** By the type that each field belongs to. */
+/** The filter field that must be set for each filter type. */
 const filterFields = {
   RequestHeaderModifier: 'requestHeaderModifier',
   ResponseHeaderModifier: 'responseHeaderModifier',

@@ -19,12 +19,15 @@ interface Rules<T> {
   readonly kind: string
   readonly namespaced?: boolean
   readonly hasStatus?: boolean
-  /** What its schema can't say. */
+  /** The CRD's CEL rules, for constraints that the OpenAPI schema can't express. */
   check?(object: T, errors: FieldError[]): void
   checkUpdate?(next: T, old: T, errors: FieldError[]): void
 }
 
-/** A kind of the Gateway API. Real clusters have it as a custom resource, with the rules of those. */
+/**
+ * Builds the strategy of a Gateway API kind. Real clusters install these kinds as CRDs, so defaults
+ * and validation come from the schema, as in apiextensions-apiserver's `customResourceStrategy`.
+ */
 function gatewayKind<T extends KubeObject>(rules: Rules<T>): KindStrategy<T> {
   const schema = { $ref: `#/definitions/io.k8s.networking.gateway.v1.${rules.kind}` }
   const validate = (object: T, errors: FieldError[]) => {
@@ -40,7 +43,7 @@ function gatewayKind<T extends KubeObject>(rules: Rules<T>): KindStrategy<T> {
     hasGeneration: true,
     allowUnconditionalUpdate: false,
     defaults: (object) => withSchemaDefaults(schema, object),
-    // The status that says that no controller has come yet is a default.
+    // The initial status, "Waiting for controller", is a schema default.
     prepareForCreate: (object) => withSchemaDefaults(schema, object),
     validate,
     validateUpdate(next, old, errors) {

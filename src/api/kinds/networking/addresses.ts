@@ -14,14 +14,14 @@ import { type KindStrategy, strategyOf } from '../strategy'
 const PARENT = Path.of('spec', 'parentRef')
 const CIDRS = Path.of('spec', 'cidrs')
 
-/** An address in the one form that everybody writes it in. */
+/** The name rule of IPAddress objects: an IP address in canonical form. */
 const nameIsIP: NameRule = (name) => {
   const messages = isValidIP(name)
   if (messages.length > 0 || canonicalIP(name) === name) return messages
   return [`must be in canonical form ("${canonicalIP(name)}")`]
 }
 
-/** Rules of `ipaddresses`. */
+/** The IPAddress strategy (`pkg/registry/networking/ipaddress`), with `ValidateIPAddress`. */
 export const ipAddressStrategy: KindStrategy<IPAddress> = strategyOf<IPAddress>({
   namespaced: false,
   nameRule: nameIsIP,
@@ -49,7 +49,7 @@ function checkSegment(value: string, path: Path, errors: FieldError[]): void {
   checkAll(nameIsPathSegment(value, false), value, path, errors)
 }
 
-/** Rules of `servicecidrs`. */
+/** The ServiceCIDR strategy (`pkg/registry/networking/servicecidr`), with `ValidateServiceCIDR`. */
 export const serviceCidrStrategy: KindStrategy<ServiceCIDR> = strategyOf<ServiceCIDR>({
   namespaced: false,
   hasStatus: true,

@@ -49,7 +49,7 @@ const CLASS_ANNOTATION = 'kubernetes.io/ingress.class'
 const TCP = { protocol: 'TCP' }
 const controllerLengthMax = 250
 
-/** Rules of `ingresses`. */
+/** The Ingress strategy (`pkg/registry/networking/ingress`), with `ValidateIngressCreate`. */
 export const ingressStrategy: KindStrategy<Ingress> = strategyOf<Ingress>({
   metadataAgain: true,
   hasStatus: true,
@@ -183,7 +183,7 @@ function checkSegment(
   else checkAll(nameIsPathSegment(value, false), value, path.child(field), errors)
 }
 
-/** Rules of `ingressclasses`. */
+/** The IngressClass strategy (`pkg/registry/networking/ingressclass`). */
 export const ingressClassStrategy: KindStrategy<IngressClass> = strategyOf<IngressClass>({
   metadataAgain: true,
   namespaced: false,
@@ -249,7 +249,10 @@ function validateParameters(
   } else errors.push(notSupported(path.child('scope'), scope, ['Cluster', 'Namespace']))
 }
 
-/** Rules of `networkpolicies`. */
+/**
+ * The NetworkPolicy strategy (`pkg/registry/networking/networkpolicy`), with
+ * `SetDefaults_NetworkPolicy` and `ValidateNetworkPolicy`.
+ */
 export const networkPolicyStrategy: KindStrategy<NetworkPolicy> = strategyOf<NetworkPolicy>({
   hasGeneration: true,
   defaults(policy) {
