@@ -164,7 +164,7 @@ const SAMPLES: readonly (readonly [ResourceRef, object])[] = [
 ]
 
 describe('create', () => {
-  it('runs defaults and the mutating plugins on a pod', () => {
+  it('applies defaults and the mutating admission plugins to a pod', () => {
     const pod = create(PODS, podBody)
     expect(pod.spec).toMatchObject({
       serviceAccountName: 'default',
@@ -191,7 +191,7 @@ describe('create', () => {
 
   it.each([
     [
-      'a missing account',
+      'a missing service account',
       { serviceAccountName: 'ghost' },
       /^403 .*serviceaccount "ghost" not found$/,
     ],
@@ -200,32 +200,32 @@ describe('create', () => {
       { priorityClassName: 'low' },
       /^403 .*no PriorityClass with name low/,
     ],
-    ['a priority of its own', { priority: 5 }, /^403 .*must not be provided in pod spec/],
+    ['an explicit priority', { priority: 5 }, /^403 .*must not be provided in pod spec/],
     [
       'a missing runtime class',
       { runtimeClassName: 'gvisor' },
       /^403 .*pod rejected: RuntimeClass "gvisor" not found$/,
     ],
     [
-      'overhead that no class has',
+      'overhead that its class does not define',
       { runtimeClassName: 'plain', overhead: { cpu: '1' } },
       /^403 .*Pod Overhead set without corresponding RuntimeClass defined Overhead$/,
     ],
     [
-      'other overhead than its class has',
+      'overhead that differs from its class',
       { runtimeClassName: 'sandboxed', overhead: { memory: '1Mi' } },
       /^403 .*Pod's Overhead doesn't match RuntimeClass's defined Overhead$/,
     ],
     [
-      'another place than its class has',
+      'a node selector that conflicts with its class',
       { runtimeClassName: 'sandboxed', nodeSelector: { sandbox: 'no' } },
       /^403 .*conflict: runtimeClass.scheduling.nodeSelector\[sandbox\] = yes; pod.spec.nodeSelector\[sandbox\] = no$/,
     ],
-  ])('refuses a pod with %s', (_what, spec, message) => {
+  ])('rejects a pod with %s', (_what, spec, message) => {
     expect(refusal(PODS, { ...podBody, spec: { ...podBody.spec, ...spec } })).toMatch(message)
   })
 
-  it('names the whole object where no field is at fault', () => {
+  it('reports an error on the whole object when no single field causes it', () => {
     const data = { a: 'x'.repeat(1_048_577) }
     const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'large' }, data }
     expect(refusal(CONFIGMAPS, body)).toMatch(
@@ -233,7 +233,7 @@ describe('create', () => {
     )
   })
 
-  it('gives a pod the overhead, the place and the tolerations of its runtime class', () => {
+  it('gives a pod the overhead, node selector and tolerations of its RuntimeClass', () => {
     const spec = { ...podBody.spec, runtimeClassName: 'sandboxed', nodeSelector: { disk: 'ssd' } }
     const admitted = create(PODS, { ...podBody, spec }) as Pod
     expect(admitted.spec.overhead).toEqual({ memory: '64Mi' })
@@ -245,7 +245,7 @@ describe('create', () => {
     ])
   })
 
-  it('makes the same of every pod of a template', () => {
+  it('admits later pods of a template from the cache, with the same result', () => {
     const account = { metadata: { name: 'default', namespace: 'default' } }
     const lookups = { ...contextOf(PODS).lookups, serviceAccount: () => account }
     const { spec } = podBody
@@ -271,7 +271,7 @@ describe('create', () => {
     })
   })
 
-  it('makes of a daemon pod what it would make of the first of its template', () => {
+  it('admits a DaemonSet pod the same way with and without the template cache', () => {
     const account = { metadata: { name: 'default', namespace: 'default' } }
     const lookups = { ...contextOf(PODS).lookups, serviceAccount: () => account }
     const admit = (body: object) => {
@@ -295,7 +295,7 @@ describe('create', () => {
     expect(admit(onNode('a', 'b'))).toMatch('must be only one value when `operator` is')
   })
 
-  it('refuses what goes to the wrong or to no namespace', () => {
+  it('rejects a mismatched or nonexistent namespace', () => {
     const elsewhere = { ...podBody, metadata: { name: 'web', namespace: 'other' } }
     expect(refusal(PODS, elsewhere)).toBe(
       '400 the namespace of the provided object does not match the namespace sent on the request',
@@ -303,7 +303,7 @@ describe('create', () => {
     expect(refusal(PODS, podBody, { namespace: 'gone' })).toBe('404 namespaces "gone" not found')
   })
 
-  it('gives a service its addresses and says why it cannot', () => {
+  it('allocates a cluster IP and node ports to a Service, and reports allocation errors', () => {
     const service = create(SERVICES, serviceBody)
     expect(service.spec).toMatchObject({
       clusterIP: '10.96.0.10',
@@ -321,7 +321,7 @@ describe('create', () => {
     )
   })
 
-  it('generates names, keeps secrets as bytes and marks new nodes', () => {
+  it('generates names, encodes stringData and taints new nodes', () => {
     const { name: _, ...metadata } = podBody.metadata
     const pod = create(PODS, { ...podBody, metadata: { ...metadata, generateName: 'web-' } })
     expect(pod.metadata.name).toMatch(/^web-[bcdf-hj-np-tv-z2456789]{5}$/)
@@ -340,13 +340,13 @@ describe('create', () => {
     ['UPPER/case', 'latest'],
     ['upper/CASE', ''],
     [' ', ''],
-  ])('reads the tag of %j', (image, tag) => {
+  ])('parses the image tag of %j', (image, tag) => {
     expect(imageTag(image)).toBe(tag)
   })
 })
 
 describe('update', () => {
-  it('counts changes of the spec, and only those (A8)', () => {
+  it('increments the generation only when the spec changes (A8)', () => {
     const old = create(DEPLOYMENTS, deploymentBody)
     const scaled = change(DEPLOYMENTS, old, { ...old, spec: { ...old.spec, replicas: 3 } })
     expect((scaled as Deployment).metadata.generation).toBe(2)
@@ -359,7 +359,7 @@ describe('update', () => {
     expect([reported.spec, reported.status]).toEqual([old.spec, { replicas: 2 }])
   })
 
-  it('lets a pod change little', () => {
+  it('allows only the permitted pod updates', () => {
     const old = create(PODS, podBody)
     const [container] = old.spec.containers
     const image = { ...old.spec, containers: [{ ...container, image: 'nginx:2' }] }
@@ -386,7 +386,7 @@ describe('update', () => {
     })
   })
 
-  it('keeps what a service was given, unless its type needs it no more', () => {
+  it('keeps the allocated values of a Service unless its new type does not need them', () => {
     const old = create(SERVICES, serviceBody)
     const bare = { ...serviceBody, spec: { ...serviceBody.spec, selector: { app: 'b' } } }
     expect((change(SERVICES, old, bare) as Service).spec).toEqual({
@@ -435,14 +435,14 @@ describe('update', () => {
       { finalizers: ['x'] },
       /name is neither a standard finalizer name nor is it fully qualified/,
     ],
-  ])('refuses %s', (_what, metadata, message) => {
+  ])('rejects %s', (_what, metadata, message) => {
     const old = create(SECRETS, secretBody)
     expect(change(SECRETS, old, { ...old, metadata: { ...old.metadata, ...metadata } })).toMatch(
       message,
     )
   })
 
-  it('never takes back a deletion (A9)', () => {
+  it('never clears a deletion timestamp (A9)', () => {
     const old = create(SECRETS, secretBody)
     const going = freeze({
       ...old,
@@ -456,7 +456,10 @@ describe('update', () => {
 
 type Json = null | boolean | number | string | Json[] | { [key: string]: Json }
 
-/** Puts `value` (or nothing) at the `at`-th place of the object, counted through the tree. */
+/**
+ * Returns a copy of `body` with its `at`-th field (depth first) set to `value`, or deleted if
+ * `value` is undefined.
+ */
 function replaced(body: object, at: number, value: Json | undefined): object {
   const copy = JSON.parse(JSON.stringify(body)) as { [key: string]: Json }
   const places: [{ [key: string]: Json }, string][] = []
@@ -475,7 +478,7 @@ function replaced(body: object, at: number, value: Json | undefined): object {
   return copy
 }
 
-describe('any body', () => {
+describe('a randomly edited body', () => {
   const value = fc.constantFrom<Json | undefined>(
     undefined,
     null,
@@ -492,7 +495,7 @@ describe('any body', () => {
   )
   const edits = fc.array(fc.tuple(fc.nat(500), value), { maxLength: 4 })
 
-  it('is answered, and what is stored stays as it is when written again (A14, A16)', () => {
+  it('never throws, and writing the stored object back changes nothing (A14, A16)', () => {
     fc.assert(
       fc.property(
         fc.constantFrom(...SAMPLES),

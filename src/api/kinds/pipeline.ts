@@ -1,3 +1,5 @@
+// The steps of a write between the request body and storage: kube-apiserver's admission chain with
+// `rest.BeforeCreate` and `rest.BeforeUpdate`.
 import type { CertificateSigningRequest } from '../generated/certificates-v1'
 import type {
   LimitRange,
@@ -58,51 +60,51 @@ import type { KindWarnings } from './warnings/kind-warnings'
 import { withOwnersOnce } from './warnings/owners'
 import { warningsFor } from './warnings/registry'
 
-/** What admission asks of the cluster; answered from the API server's own storage. */
+/** The cluster state that admission plugins read, served from the API server's own storage. */
 export interface AdmissionLookups extends SecurityLookups {
-  /** The phase of a namespace, or undefined when there is none. */
+  /** The phase of a namespace. Undefined if the namespace doesn't exist. */
   namespacePhase(name: string): 'Active' | 'Terminating' | undefined
   serviceAccount(namespace: string, name: string): ServiceAccount | undefined
-  /** The class of that name; without a name the global default. */
+  /** The PriorityClass with this name, or the global default class if `name` is undefined. */
   priorityClass(name: string | undefined): PriorityClass | undefined
   runtimeClass(name: string): RuntimeClass | undefined
-  /** All that are marked as the default. */
+  /** All IngressClasses that are annotated as the default. */
   defaultIngressClasses(): readonly IngressClass[]
   limitRanges(namespace: string): readonly LimitRange[]
 }
 
-/** Admission plugins that a server was told to switch, by their names. */
+/** The plugin names in `--enable-admission-plugins` and `--disable-admission-plugins`. */
 export interface SwitchedPlugins {
   readonly on: ReadonlySet<string>
   readonly off: ReadonlySet<string>
 }
 
-/** What the server brings to a write. */
+/** The request attributes and the API server's dependencies that admitting a write needs. */
 export interface AdmissionContext {
   readonly resource: ResourceRef
-  /** What of the object an update is for; missing: the object itself. */
+  /** The subresource that an update targets. Empty or undefined for the main resource. */
   readonly subresource?: string
-  /** Of the path; undefined for cluster-scoped resources. */
+  /** The namespace in the request path. Undefined for cluster-scoped resources. */
   readonly namespace: string | undefined
   readonly lookups: AdmissionLookups
-  /** Missing: the usual plugins run. */
+  /** The plugins that flags enable or disable. Undefined if the default plugins run. */
   readonly plugins?: SwitchedPlugins
-  /** Missing: nobody that the server would have to name. */
+  /** The authenticated user, which a CertificateSigningRequest records. Undefined if unknown. */
   readonly user?: Requester
-  /** For services. */
+  /** Allocates cluster IPs and node ports. Undefined unless the resource is a Service. */
   readonly allocator: ServiceAllocator | undefined
-  /** An integer in [0, below). */
+  /** Returns a random integer in [0, below). */
   randomInt(below: number): number
-  /** Returns the source of random integers for the names that are generated from a prefix. */
+  /** Returns the random integer source for the names generated from a `generateName` prefix. */
   nameSource(prefix: string): (below: number) => number
 }
 
 interface CreateRequest {
   readonly body: unknown
   readonly fieldValidation?: FieldValidation
-  /** Nothing will be stored. */
+  /** True for a dry run, in which the object is not stored. */
   readonly dryRun?: boolean
-  /** RFC 3339, in seconds. */
+  /** The creation timestamp, in RFC 3339 format with whole seconds. */
   readonly now: string
   readonly uid: string
 }
@@ -110,14 +112,14 @@ interface CreateRequest {
 interface UpdateRequest {
   readonly body: unknown
   readonly fieldValidation?: FieldValidation
-  /** Of the path. */
+  /** The object's name in the request path. */
   readonly name: string
   readonly old: KubeObject
-  /** The body is what a patch made of `old`: it was read into the kind's type already. */
+  /** True if the body is the result of patching `old` and has already been decoded. */
   readonly isRead?: boolean
 }
 
-/** The object to store, or the answer to give. */
+/** The object to store and its warnings, or the error Status to respond with. */
 export type Admitted =
   | { readonly ok: true; readonly object: KubeObject; readonly warnings: readonly string[] }
   | { readonly ok: false; readonly status: Status }
@@ -135,9 +137,8 @@ function refuse(status: Status): Refused {
 }
 
 /**
- * Everything that happens to a POSTed body before it is stored: decoding, defaults, admission,
- * names and system metadata, allocation, validation, and the form in which the server keeps it.
- * The resourceVersion is left to the store.
+ * Prepares a POSTed body for storage: decoding, defaults, admission, name and system metadata,
+ * allocation, validation and conversion to the stored form. The store sets the resourceVersion.
  */
 export function admitCreate(request: CreateRequest, context: AdmissionContext): Admitted {
   const { group, version, kind, resource, namespaced } = context.resource
@@ -182,8 +183,8 @@ export function admitCreate(request: CreateRequest, context: AdmissionContext): 
 }
 
 /**
- * A PUT, or what a patch made of the old object. An update that changes nothing gives back `old`
- * itself: nothing is to be written.
+ * Prepares the body of a PUT, or the result of a patch, for storage. If the update changes nothing,
+ * the result holds `old` itself and the caller skips the write.
  */
 export function admitUpdate(request: UpdateRequest, context: AdmissionContext): Admitted {
   const { resource } = context
@@ -202,7 +203,7 @@ export function admitUpdate(request: UpdateRequest, context: AdmissionContext): 
   return judged(told, old, context)
 }
 
-/** A PUT or patch of the status, or of another part that is written apart. */
+/** Prepares a PUT or patch of the `status`, `resize` or `ephemeralcontainers` subresource. */
 export function admitStatusUpdate(request: UpdateRequest, context: AdmissionContext): Admitted {
   const { resource, subresource = 'status' } = context
   const strategy =
@@ -220,7 +221,7 @@ export function admitStatusUpdate(request: UpdateRequest, context: AdmissionCont
   return subresource === 'ephemeralcontainers' ? judged(told, old, context) : told
 }
 
-/** What Pod Security says of an accepted update. */
+/** Runs the PodSecurity plugin on a valid update, which may reject it or add warnings. */
 function judged(admitted: Admitted, old: KubeObject, context: AdmissionContext): Admitted {
   if (!admitted.ok || admitted.object === old) return admitted
   const { object } = admitted
@@ -249,7 +250,7 @@ const unsafe = (
   { resource }: AdmissionContext,
 ) => forbiddenStatus(groupResource(resource), metadata.name, refusal)
 
-/** Adds what the kind warns of to an accepted update. */
+/** Adds the kind's warnings to an accepted update (upstream's `WarningsOnUpdate`). */
 function warned(
   admitted: Admitted,
   { resource }: AdmissionContext,
@@ -316,7 +317,7 @@ function ownedOnce(read: Extract<DecodeResult, { ok: true }>): Extract<DecodeRes
     : { ok: true, object, warnings: [...read.warnings, ...repeated] }
 }
 
-/** Decodes a body; parts of plain data that are the old object's own need no second look. */
+/** Decodes the body of an update, skipping the subtrees that it shares with the stored object. */
 function decodeChanges(request: UpdateRequest, resource: ResourceRef): DecodeResult {
   const { body, old, fieldValidation } = request
   if (request.isRead && isOfKind(body, old)) return { ok: true, object: body, warnings: noWarnings }
@@ -331,7 +332,7 @@ function isOfKind(body: unknown, old: KubeObject): body is KubeObject {
   return kind === old.kind && apiVersion === old.apiVersion
 }
 
-/** Parts that mean the same as before are the same as before, so that later steps skip them. */
+/** Replaces top-level fields that equal `old`'s by `old`'s own, so that later steps skip them. */
 function sameParts(next: KubeObject, old: KubeObject): KubeObject {
   const before = old as unknown as Plain
   const source = next as unknown as Plain
@@ -381,7 +382,7 @@ function groupResource(resource: ResourceRef): GroupName {
   return { group: resource.group, name: resource.resource }
 }
 
-/** The mutating plugins, in the server's order. */
+/** Runs NamespaceLifecycle and the mutating admission plugins on a new object. */
 function mutateForCreate(
   object: KubeObject,
   context: AdmissionContext,
@@ -423,7 +424,7 @@ function mutateForCreate(
   }
 }
 
-/** The mutating plugins that act on updates too. */
+/** Runs the mutating plugins that also apply to pod updates. */
 function mutateForUpdate(
   object: KubeObject,
   old: KubeObject,
@@ -445,14 +446,14 @@ function terminating(name: string, namespace: string, resource: ResourceRef): St
   return { ...status, details: { ...status.details, causes: [cause] } }
 }
 
-/** All that admission has to do when it knows the spec. */
+/** Builds an admitted pod from a cached template, adding its affinity and a new token volume. */
 function podOf({ spec, status }: AdmittedTemplate, pod: Pod, context: AdmissionContext): Pod {
   const placed = put(spec, 'affinity', pod.spec.affinity)
   const named = withToken(placed, () => randomSuffix(context.randomInt))
   return extended(pod, { spec: named, status })
 }
 
-/** The LimitRanges that a new pod or claim is held to. */
+/** The LimitRanges that apply to a new pod or PersistentVolumeClaim. */
 function limitRangesFor(context: AdmissionContext): readonly LimitRange[] {
   const { resource, namespace, lookups, plugins } = context
   if (plugins?.off.has('LimitRanger')) return noRanges
@@ -500,7 +501,7 @@ function mutatePod(given: Pod, context: AdmissionContext): Step {
 
 type Writable<T> = { -readonly [K in keyof T]: T[K] }
 
-/** System metadata, a generated name, and the kind's own preparation. */
+/** Sets a new object's system metadata and generated name, then calls `prepareForCreate`. */
 function asNew(
   object: KubeObject,
   request: CreateRequest,
@@ -517,7 +518,9 @@ function asNew(
   return strategy.prepareForCreate(put(object, 'metadata', metadata))
 }
 
-/** Without what only the server may say about an object: hardly anybody sends it. */
+/**
+ * Drops server-managed metadata fields. Clients rarely send them, so this usually copies nothing.
+ */
 function withoutSystemFields(given: ObjectMeta): ObjectMeta {
   const isPlain =
     given.deletionTimestamp === undefined &&

@@ -4,14 +4,17 @@ import { checkLocalDescendingPath } from './paths'
 
 type Annotations = Readonly<Record<string, string>>
 
-/** On the API object that stands for a static pod. */
+/** The annotation that marks a mirror pod, the API object that represents a static pod. */
 export const MIRROR_POD_ANNOTATION = 'kubernetes.io/config.mirror'
 const DELETION_COST = 'controller.kubernetes.io/pod-deletion-cost'
 const SECCOMP_POD = 'seccomp.security.alpha.kubernetes.io/pod'
 const SECCOMP_CONTAINER = 'container.seccomp.security.alpha.kubernetes.io/'
 const APP_ARMOR = 'container.apparmor.security.beta.kubernetes.io/'
 
-/** Annotations with a meaning of their own on pods. */
+/**
+ * Validates the mirror pod, deletion cost, seccomp and AppArmor annotations of a pod or template
+ * (upstream's `ValidatePodSpecificAnnotations`).
+ */
 export function validatePodAnnotations(
   annotations: Annotations | undefined,
   spec: PodSpec,
@@ -36,7 +39,7 @@ export function validatePodAnnotations(
   }
 }
 
-/** Marks that neither come nor go nor change after creation. */
+/** Checks that an update doesn't add, remove or change a mirror pod or AppArmor annotation. */
 export function validateAnnotationUpdate(
   next: Annotations | undefined,
   old: Annotations | undefined,
@@ -56,6 +59,7 @@ export function validateAnnotationUpdate(
   }
 }
 
+/** Describes an immutable annotation for an error message. Undefined if it may change. */
 function fixedMark(key: string): string | undefined {
   if (key.startsWith(APP_ARMOR)) return 'AppArmor annotations'
   return key === MIRROR_POD_ANNOTATION ? 'mirror pod annotation' : undefined

@@ -23,7 +23,10 @@ const PORT: Partial<ContainerPort> = { protocol: 'TCP' }
 const HTTP_GET: Partial<HTTPGetAction> = { path: '/', scheme: 'HTTP' }
 const FIELD_REF: Partial<ObjectFieldSelector> = { apiVersion: 'v1' }
 
-/** What every container gets, in a pod as in a template. */
+/**
+ * Applies the defaults of a container in a pod or a template (`SetDefaults_Container` and the
+ * defaults of its nested types).
+ */
 export function containerDefaults(container: Container): Container {
   let next = fill(container, CONTAINER)
   if (!next.imagePullPolicy) {
@@ -39,7 +42,7 @@ export function containerDefaults(container: Container): Container {
   return next
 }
 
-/** In a pod, a container's limits stand in for the requests that it does not name. */
+/** Defaults each missing request of a container to its limit. Applies to pods, not to templates. */
 export function requestsFromLimits(container: Container): Container {
   const { limits, requests } = container.resources ?? {}
   if (!limits || Object.keys(limits).every((name) => requests && Object.hasOwn(requests, name))) {
@@ -51,14 +54,14 @@ export function requestsFromLimits(container: Container): Container {
   }
 }
 
-/** With the host's network a container's port is the host's port. */
+/** Defaults each `hostPort` to its `containerPort`, for a container in a host network pod. */
 export function hostPorts(container: Container): Container {
   return within(container, 'ports', (ports) =>
     each(ports, (port) => (port.hostPort ? port : { ...port, hostPort: port.containerPort })),
   )
 }
 
-/** `apiVersion: v1` for a downward-API field. */
+/** Defaults the `apiVersion` of a downward API `fieldRef` to `v1`. */
 export function fieldRefDefaults<T extends { readonly fieldRef?: ObjectFieldSelector }>(
   item: T,
 ): T {
@@ -66,7 +69,7 @@ export function fieldRefDefaults<T extends { readonly fieldRef?: ObjectFieldSele
   return { ...item, fieldRef: fill(item.fieldRef, FIELD_REF) }
 }
 
-/** Quantities finer than a thousandth are rounded up. */
+/** Rounds each quantity up to a whole number of millis (`SetDefaults_ResourceList`). */
 export function resourceListDefaults(list: ResourceList): ResourceList {
   let out: Record<string, string | number> | undefined
   for (const name of Object.keys(list)) {
@@ -85,7 +88,7 @@ export function resourceListDefaults(list: ResourceList): ResourceList {
   return out ?? list
 }
 
-/** Rounds both lists of a container's resources. */
+/** Rounds the limits and requests of a container or pod up to whole millis. */
 export function resourcesDefaults(resources: ResourceRequirements): ResourceRequirements {
   let next = resources
   if (next.limits) next = within(next, 'limits', resourceListDefaults)

@@ -32,7 +32,9 @@ const INIT_CONTAINER_ANNOTATIONS = [
 
 type ResourceList = Readonly<Record<string, string | number>>
 
-/** Defaults of a Pod: those of its spec and what only a real pod gets. */
+/**
+ * Applies the pod spec defaults and those that pods get but templates don't (`SetDefaults_Pod`).
+ */
 export function podDefaults(pod: Pod, old?: Pod): Pod {
   if (old && pod.spec === old.spec) return podMetadataDefaults(pod)
   const given = pod.spec ?? ({} as PodSpec)
@@ -51,19 +53,19 @@ export function podDefaults(pod: Pod, old?: Pod): Pod {
   return podMetadataDefaults(spec === pod.spec ? pod : { ...pod, spec })
 }
 
-/** What the defaults of a Pod change in its metadata. */
+/** Drops the obsolete alpha and beta init container annotations from a pod's metadata. */
 export function podMetadataDefaults(pod: Pod): Pod {
   return within(pod, 'metadata', withoutInitContainerAnnotations)
 }
 
-/** Defaults of the template of a workload. */
+/** Applies the defaults of a workload's pod template. */
 export function podTemplateDefaults(template: PodTemplateSpec): PodTemplateSpec {
   const spec = podSpecDefaults(template.spec ?? ({} as PodSpec))
   const next = spec === template.spec ? template : { ...template, spec }
   return within(next, 'metadata', withoutInitContainerAnnotations)
 }
 
-/** Defaults of every pod spec. */
+/** Applies the spec defaults that pods and templates share (`SetDefaults_PodSpec`). */
 function podSpecDefaults(given: PodSpec): PodSpec {
   let spec = fill(given, SPEC)
   if (spec.securityContext === undefined) {
@@ -100,8 +102,8 @@ function withoutInitContainerAnnotations<
 }
 
 /**
- * Pod-level resources: requests that are missing come from the containers' sum or from the pod's
- * limits (KEP-2837).
+ * Defaults the missing pod-level requests of a pod that has pod-level limits: to the containers'
+ * total, or else to the limit (KEP-2837, upstream's `defaultPodRequests`).
  */
 function podLevelResources(spec: PodSpec): PodSpec {
   const { limits, requests } = spec.resources!
@@ -118,14 +120,14 @@ function podLevelResources(spec: PodSpec): PodSpec {
   return { ...spec, resources: { ...spec.resources, requests: out } }
 }
 
-/** Resources that a pod may name for itself. */
+/** Whether a resource may appear in the pod-level `spec.resources`. */
 export function isPodLevelResource(name: string): boolean {
   return name === 'cpu' || name === 'memory' || name.startsWith('hugepages-')
 }
 
 /**
- * What the containers of a pod ask for together: the sum of containers and sidecars, or what the
- * largest init container needs beside the sidecars started before it.
+ * The total requests of a pod's containers (`AggregateContainerRequests`): the sum of containers
+ * and sidecars or, if larger, an init container plus the sidecars that start before it.
  */
 export function containerRequests(spec: PodSpec): ResourceList {
   const sum: Record<string, string> = {}

@@ -1,3 +1,5 @@
+// Validates downward API references (upstream's `validateObjectFieldSelector` and
+// `validateContainerResourceFieldSelector`).
 import type { ObjectFieldSelector, ResourceFieldSelector } from '../../generated/core-v1'
 import { type FieldError, invalid, notSupported, type Path, required } from '../../machinery/field'
 import { canonicalQuantity } from '../../machinery/quantity'
@@ -41,7 +43,7 @@ const DIVISORS = /^1([kMGTPE]|[KMGTPE]i)?$/
 const DIVISOR_TEXT = '1, 1k, 1M, 1G, 1T, 1P, 1E, 1Ki, 1Mi, 1Gi, 1Ti, 1Pi, 1Ei'
 const SUBSCRIPT = /^([^[]+)\['(.*)'\]$/s
 
-/** The downward API's fields in a volume. */
+/** Validates a `fieldRef` in a downward API volume. */
 export function checkVolumeFieldRef(
   ref: ObjectFieldSelector,
   path: Path,
@@ -50,7 +52,7 @@ export function checkVolumeFieldRef(
   checkFieldRef(ref, VOLUME_FIELDS, path, errors)
 }
 
-/** The downward API's fields in an environment variable. */
+/** Validates a `fieldRef` in an environment variable. */
 export function checkEnvFieldRef(ref: ObjectFieldSelector, path: Path, errors: FieldError[]): void {
   checkFieldRef(ref, ENV_FIELDS, path, errors)
 }
@@ -99,7 +101,10 @@ function conversionProblem(ref: ObjectFieldSelector): string | undefined {
   return `field label not supported: ${ref.fieldPath}`
 }
 
-/** A container's limit or request as a value; in a volume the container must be named. */
+/**
+ * Validates a `resourceFieldRef`, which exposes a container's limit or request. In a volume,
+ * `containerName` is required.
+ */
 export function checkResourceFieldRef(
   ref: ResourceFieldSelector,
   inVolume: boolean,

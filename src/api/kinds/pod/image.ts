@@ -7,8 +7,9 @@ const nameLengthMax = 255
 const IDENTIFIER = /^[a-f0-9]{64}$/
 
 /**
- * The tag that an image reference asks for: `latest` when it names neither tag nor digest, empty
- * for a digest alone and for text that is no reference (distribution/reference's grammar).
+ * Returns the tag of an image reference, using the grammar of distribution/reference. The tag is
+ * `latest` if the reference has neither tag nor digest, and empty if it has only a digest or is
+ * invalid.
  */
 export function imageTag(image: string): string {
   let rest = image

@@ -10,8 +10,9 @@ import { each, put, within } from '../sharing'
 type Labels = Readonly<Record<string, string>>
 
 /**
- * Writes the pod's own values of `matchLabelKeys` and `mismatchLabelKeys` into the selectors beside
- * them, once, when the pod is made.
+ * Merges the pod's values for `matchLabelKeys` and `mismatchLabelKeys` into the label selectors of
+ * its affinity terms and spread constraints. Runs once, on create, like upstream's
+ * `mutatePodAffinity` and `mutateTopologySpreadConstraints`.
  */
 export function withMatchLabelKeys(given: PodSpec, labels: Labels | undefined): PodSpec {
   let spec = given

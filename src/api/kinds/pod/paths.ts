@@ -1,19 +1,24 @@
 import { type FieldError, invalid, type Path } from '../../machinery/field'
 
-/** No `..` between slashes. */
+/**
+ * Checks that a file path has no `..` segment (`validatePathNoBacksteps`). Returns true if valid.
+ */
 export function checkNoBacksteps(target: string, path: Path, errors: FieldError[]): boolean {
   if (!target.includes('..') || !target.split('/').includes('..')) return true
   errors.push(invalid(path, target, "must not contain '..'"))
   return false
 }
 
-/** Relative, and no `..`. */
+/** Checks that a file path is relative and has no `..` segment (`validateLocalDescendingPath`). */
 export function checkLocalDescendingPath(target: string, path: Path, errors: FieldError[]): void {
   if (target.startsWith('/')) errors.push(invalid(path, target, 'must be a relative path'))
   checkNoBacksteps(target, path, errors)
 }
 
-/** Relative, no `..`, and not beginning with two dots either. */
+/**
+ * Checks that a file path is relative, has no `..` segment and doesn't start with `..`, a prefix
+ * that the kubelet reserves in volumes (`validateLocalNonReservedPath`).
+ */
 export function checkLocalNonReservedPath(target: string, path: Path, errors: FieldError[]): void {
   checkLocalDescendingPath(target, path, errors)
   if (target.startsWith('..') && !target.startsWith('../')) {

@@ -7,8 +7,9 @@ type ResourceList = Readonly<Record<string, string | number>>
 const COMPUTE = ['cpu', 'memory'] as const
 
 /**
- * The class by which a node evicts: Guaranteed when every container has equal limits and requests
- * for cpu and memory, BestEffort when none has any, else Burstable.
+ * Computes a pod's QoS class (`ComputePodQOS`): Guaranteed if every container has CPU and memory
+ * limits equal to its requests, BestEffort if none has any, otherwise Burstable. Pod-level
+ * resources take precedence over the containers'.
  */
 export function qosClass(spec: Pod['spec']): 'Guaranteed' | 'Burstable' | 'BestEffort' {
   const requests: Totals = new Map()
@@ -36,7 +37,9 @@ export function qosClass(spec: Pod['spec']): 'Guaranteed' | 'Burstable' | 'BestE
   return 'Guaranteed'
 }
 
-/** Adds what is above zero; gives how many compute resources there were. */
+/**
+ * Adds the positive CPU and memory quantities of `list` to `totals`, and returns how many it added.
+ */
 function collect(list: ResourceList | undefined, totals: Totals): number {
   let count = 0
   if (!list) return count

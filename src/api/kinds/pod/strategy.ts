@@ -13,7 +13,7 @@ import {
   validatePodUpdate,
 } from './validate-update'
 
-/** Rules of `pods`. */
+/** The Pod strategy (`pkg/registry/core/pod`). */
 export const podStrategy: KindStrategy<Pod> = strategyOf<Pod>({
   hasStatus: true,
   hasGeneration: true,
@@ -34,7 +34,10 @@ export const podStrategy: KindStrategy<Pod> = strategyOf<Pod>({
 
 const AFFINITY = Path.of('spec').child('affinity')
 
-/** Rules for creating a pod whose spec, but for its affinity, and status come from an admitted template. */
+/**
+ * The create strategy for a pod whose spec and status come from the admitted template cache. Only
+ * the pod's metadata and affinity still need validation.
+ */
 export const templatePodStrategy: KindStrategy<Pod> = strategyOf<Pod>({
   hasGeneration: true,
   defaults: podMetadataDefaults,
@@ -61,7 +64,10 @@ function newPod(pod: Pod): Pod {
   return { ...pod, spec, status: { ...status, conditions: [GATED] } }
 }
 
-/** Pods that run nowhere or have ended go at once; others get the time that their spec names. */
+/**
+ * The default deletion grace period of a pod (`CheckGracefulDelete`): zero if the pod is
+ * unscheduled or has terminated, otherwise its `terminationGracePeriodSeconds`.
+ */
 function gracePeriodSeconds(pod: Pod): number {
   const phase = pod.status?.phase
   if (!pod.spec?.nodeName || phase === 'Failed' || phase === 'Succeeded') return 0

@@ -11,7 +11,7 @@ import { validatePod } from './validate-update'
 const SPEC = Path.of('spec')
 const lists = ['initContainers', 'containers'] as const
 
-/** The old pod with another spec: what a subresource may write. */
+/** Returns the stored pod with a new spec, and increments the generation if the spec changed. */
 function withSpec(old: Pod, next: Pod, spec: PodSpec): Pod {
   const { resourceVersion } = next.metadata
   const changes = semanticEqual(spec, old.spec) ? 0 : 1
@@ -21,7 +21,10 @@ function withSpec(old: Pod, next: Pod, spec: PodSpec): Pod {
 
 const isStatic = ({ metadata }: Pod) => metadata.annotations?.[MIRROR_POD_ANNOTATION] !== undefined
 
-/** `pods/ephemeralcontainers`: containers for debugging are added, never changed or removed. */
+/**
+ * The strategy of `pods/ephemeralcontainers`: ephemeral containers may be added, but never changed
+ * or removed (`ValidatePodEphemeralContainersUpdate`).
+ */
 export const ephemeralContainersStrategy: KindStrategy<Pod> = {
   ...podStrategy,
   prepareForStatusUpdate: (next, old) =>
@@ -44,7 +47,7 @@ export const ephemeralContainersStrategy: KindStrategy<Pod> = {
   },
 }
 
-/** `pods/resize`: cpu and memory of the containers that a running pod has. */
+/** The strategy of `pods/resize`, which changes a pod's CPU and memory (`ValidatePodResize`). */
 export const resizeStrategy: KindStrategy<Pod> = {
   ...podStrategy,
   prepareForStatusUpdate(next, old) {
@@ -85,7 +88,10 @@ function sameNames(
   return semanticEqual(names(next), names(old))
 }
 
-/** A kubelet that can resize tells what its containers have; before they run nobody knows. */
+/**
+ * Whether the pod's kubelet supports in-place resize, which it shows by reporting `resources` for
+ * running containers. A pod with no running container is assumed to be resizable.
+ */
 function isResizable({ status }: Pod): boolean {
   const running = status?.containerStatuses?.find(({ state }) => state?.running)
   return !running || running.resources !== undefined

@@ -16,7 +16,7 @@ import { validatePodSpec } from './validate-spec'
 
 const TEMPLATE = { podName: '', isPod: false }
 
-/** The template of a workload. */
+/** Validates a workload's pod template (`ValidatePodTemplateSpec`). */
 export function validateTemplate(
   template: PodTemplateSpec,
   path: Path,
@@ -35,7 +35,10 @@ export function validateTemplate(
   }
 }
 
-/** The template of a controller: its labels match the selector, and its pods restart always. */
+/**
+ * Validates the pod template of a Deployment, ReplicaSet, DaemonSet or StatefulSet: its labels must
+ * match the selector, and its restart policy must be Always.
+ */
 export function validateControllerTemplate(
   template: PodTemplateSpec,
   selector: LabelSelector | undefined,
@@ -52,7 +55,7 @@ export function validateControllerTemplate(
   requireRestartAlways(template, kind, path, errors)
 }
 
-/** Pods of controllers restart always and have no deadline. */
+/** Checks that a pod template has `restartPolicy: Always` and no `activeDeadlineSeconds`. */
 export function requireRestartAlways(
   template: PodTemplateSpec,
   kind: string,
@@ -69,7 +72,7 @@ export function requireRestartAlways(
   }
 }
 
-/** `spec.selector`: there, well formed, and not empty. */
+/** Checks that a workload's `spec.selector` is present, valid and not empty. */
 export function validateWorkloadSelector(
   selector: LabelSelector | undefined,
   kind: string,
@@ -86,7 +89,7 @@ export function validateWorkloadSelector(
   }
 }
 
-/** Selects everything. */
+/** Whether a label selector has no requirements and therefore matches everything. */
 export function isEmptySelector(selector: LabelSelector): boolean {
   return Object.keys(selector.matchLabels ?? {}).length === 0 && !selector.matchExpressions?.length
 }
