@@ -1,3 +1,4 @@
+// Validates a pod's scheduling constraints: affinity, tolerations and topology spread.
 import type {
   Affinity,
   NodeSelector,
@@ -31,7 +32,7 @@ const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution'
 const TAINT_EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute']
 const OPERATORS = ['Equal', 'Exists']
 
-/** `spec.affinity`. */
+/** Validates a pod's `spec.affinity` (upstream's `validateAffinity`). */
 export function validateAffinity(affinity: Affinity, path: Path, errors: FieldError[]): void {
   const node = affinity.nodeAffinity
   if (node) {
@@ -51,7 +52,9 @@ export function validateAffinity(affinity: Affinity, path: Path, errors: FieldEr
   }
 }
 
-/** A required node selector: at least one term. */
+/**
+ * Validates a required node selector, which must have at least one term (`ValidateNodeSelector`).
+ */
 export function validateNodeSelector(
   selector: NodeSelector,
   path: Path,
@@ -195,12 +198,12 @@ function checkMatchKeys(term: Partial<PodAffinityTerm>, path: Path, errors: Fiel
   })
 }
 
-/** The effects that a taint or a toleration may have. */
+/** Checks that the effect of a taint or toleration is supported. */
 export function checkTaintEffect(effect: string, path: Path, errors: FieldError[]): void {
   if (!TAINT_EFFECTS.includes(effect)) errors.push(notSupported(path, effect, TAINT_EFFECTS))
 }
 
-/** `spec.tolerations`. */
+/** Validates the tolerations of a pod or RuntimeClass (`ValidateTolerations`). */
 export function validateTolerations(
   tolerations: readonly Toleration[],
   path: Path,
@@ -248,7 +251,7 @@ function checkTolerationValue(
   }
 }
 
-/** `spec.topologySpreadConstraints`. */
+/** Validates a pod's `spec.topologySpreadConstraints` (`validateTopologySpreadConstraints`). */
 export function validateSpread(
   constraints: readonly TopologySpreadConstraint[],
   path: Path,

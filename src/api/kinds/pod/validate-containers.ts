@@ -26,7 +26,7 @@ import { validateContainerResources } from './validate-resources'
 import { validateContainerSecurity } from './validate-security'
 import type { Volumes } from './validate-volumes'
 
-/** What the checks of one container need to know of its pod. */
+/** The parts of a pod that the validation of its containers depends on. */
 export interface PodContext {
   readonly volumes: Volumes
   readonly claims: ReadonlySet<string>
@@ -46,7 +46,10 @@ const EPHEMERAL_FORBIDDEN = [
   'lifecycle',
 ] as const
 
-/** `spec.containers`: at least one, names unique, ports of the host not taken twice. */
+/**
+ * Validates `spec.containers` (upstream's `validateContainers`): at least one container, unique
+ * names and no duplicate host ports.
+ */
 export function validateContainers(
   containers: readonly Container[] | undefined,
   pod: PodContext,
@@ -75,7 +78,7 @@ export function validateContainers(
   checkHostPorts(containers, path, errors)
 }
 
-/** `spec.initContainers`; sidecars may have probes and hooks, others not. */
+/** Validates `spec.initContainers`. Only sidecars may have probes and lifecycle hooks. */
 export function validateInitContainers(
   containers: readonly Container[] | undefined,
   regular: readonly Container[],
@@ -113,7 +116,10 @@ export function validateInitContainers(
   })
 }
 
-/** `spec.ephemeralContainers`: a name of their own, and little else. */
+/**
+ * Validates `spec.ephemeralContainers`: unique names, and no ports, probes, lifecycle hooks,
+ * resources or subpath mounts.
+ */
 export function validateEphemeralContainers(
   ephemeral: readonly EphemeralContainer[] | undefined,
   others: readonly Container[],
@@ -150,7 +156,10 @@ export function validateEphemeralContainers(
   })
 }
 
-/** A pod's image names carry no space at their ends (templates may, for compatibility). */
+/**
+ * Checks that an image name has no leading or trailing whitespace. Applies only to pods; templates
+ * are exempt for backward compatibility.
+ */
 export function checkImageSpace(image: string | undefined, path: Path, errors: FieldError[]): void {
   if (!image || image.trim().length === image.length) return
   const detail = 'must not have leading or trailing whitespace'

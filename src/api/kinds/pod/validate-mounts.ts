@@ -14,7 +14,10 @@ import type { Volumes } from './validate-volumes'
 const PROPAGATIONS = ['Bidirectional', 'HostToContainer', 'None']
 const RECURSIVE = ['Disabled', 'Enabled', 'IfPossible']
 
-/** `volumeMounts`: of volumes that exist, each path once. */
+/**
+ * Validates a container's `volumeMounts` (`ValidateVolumeMounts`): each volume must exist, and each
+ * mount path must be unique.
+ */
 export function validateMounts(
   container: Container,
   volumes: Volumes,
@@ -104,7 +107,10 @@ function checkRecursive(mount: VolumeMount, path: Path, errors: FieldError[]): v
   }
 }
 
-/** `volumeDevices`: raw devices of claims. */
+/**
+ * Validates a container's `volumeDevices` (`ValidateVolumeDevices`), the raw block devices that
+ * come from PersistentVolumeClaims.
+ */
 export function validateDevices(
   container: Container,
   volumes: Volumes,

@@ -17,7 +17,10 @@ const PROBE_HANDLERS: readonly HandlerKey[] = ['exec', 'httpGet', 'tcpSocket', '
 const LIFECYCLE_HANDLERS: readonly HandlerKey[] = ['exec', 'httpGet', 'tcpSocket', 'sleep']
 const SCHEMES = ['HTTP', 'HTTPS']
 
-/** The three probes of a container or sidecar. */
+/**
+ * Validates the liveness, readiness and startup probes of a container or sidecar (upstream's
+ * `validateProbe`).
+ */
 export function validateProbes(
   container: {
     readonly livenessProbe?: Probe
@@ -49,7 +52,10 @@ export function validateProbes(
   }
 }
 
-/** Hooks; `gracePeriodSeconds` is the pod's. */
+/**
+ * Validates a container's lifecycle hooks. `gracePeriodSeconds` is the pod's termination grace
+ * period, which limits a `sleep` action.
+ */
 export function validateLifecycle(
   lifecycle: Lifecycle,
   gracePeriodSeconds: number | undefined,

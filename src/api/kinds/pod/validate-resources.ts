@@ -1,3 +1,4 @@
+// Validates resource names, requests and limits (upstream's `validateResourceRequirements`).
 import type { ResourceClaim, ResourceRequirements } from '../../generated/core-v1'
 import {
   duplicate,
@@ -51,7 +52,7 @@ const HUGE_PAGES = 'hugepages-'
 type ResourceList = Readonly<Record<string, string | number>>
 type NameCheck = (name: string, path: Path, errors: FieldError[]) => void
 
-/** `resources` of a container; `claims` are the names in the pod's resourceClaims. */
+/** Validates a container's `resources`. `claims` holds the names in the pod's `resourceClaims`. */
 export function validateContainerResources(
   resources: ResourceRequirements | undefined,
   claims: ReadonlySet<string>,
@@ -63,7 +64,7 @@ export function validateContainerResources(
   if (resources.claims) validateClaims(resources.claims, claims, path.child('claims'), errors)
 }
 
-/** `resources` of a pod as a whole. */
+/** Validates the pod-level `spec.resources`. */
 export function validatePodResources(
   resources: ResourceRequirements,
   path: Path,
@@ -76,7 +77,7 @@ export function validatePodResources(
   validateRequirements(resources, checkPodResourceName, path, errors)
 }
 
-/** A list of limits without requests: the overhead. */
+/** Validates a resource list as if it were a container's limits. Used for a pod's `overhead`. */
 export function validateLimits(limits: ResourceList, path: Path, errors: FieldError[]): void {
   validateRequirements({ limits }, checkContainerResourceName, path, errors)
 }
@@ -149,7 +150,10 @@ function checkAgainstLimit(
   else if (order > 0) errors.push(invalid(at, text, `must be less than or equal to ${bound}`))
 }
 
-/** Not negative, and whole where the resource is counted. */
+/**
+ * Checks that a quantity is not negative, and is an integer for object counts and extended
+ * resources (`ValidateResourceQuantityValue`).
+ */
 export function checkResourceQuantity(
   name: string,
   value: string | number,
@@ -166,7 +170,10 @@ export function checkResourceQuantity(
   errors.push(invalid(path, canonicalQuantity(value), 'must be an integer'))
 }
 
-/** A qualified name, or one of Kubernetes' own. */
+/**
+ * Checks that a resource name is standard or has a domain prefix. Returns false if the name is not
+ * even a qualified name.
+ */
 export function checkResourceName(name: string, path: Path, errors: FieldError[]): boolean {
   const messages = isQualifiedName(name)
   checkAll(messages, name, path, errors)
@@ -177,7 +184,7 @@ export function checkResourceName(name: string, path: Path, errors: FieldError[]
   return true
 }
 
-/** What a container may ask for. */
+/** Checks that a resource name is valid in a container's requests or limits. */
 export function checkContainerResourceName(name: string, path: Path, errors: FieldError[]): void {
   checkResourceName(name, path, errors)
   if (!name.includes('/')) {
@@ -204,13 +211,16 @@ function isNative(name: string): boolean {
   return !name.includes('/') || name.includes('kubernetes.io/')
 }
 
-/** A resource of some other domain: counted, and never overcommitted. */
+/**
+ * Whether a name is an extended resource, one with a domain prefix outside `kubernetes.io`.
+ * Extended resources are integers and can't be overcommitted.
+ */
 function isExtendedResource(name: string): boolean {
   if (isNative(name) || name.startsWith('requests.')) return false
   return isQualifiedName(`requests.${name}`).length === 0
 }
 
-/** Native resources but huge pages: requests may be below limits. */
+/** Whether a request may be lower than its limit: true for native resources except huge pages. */
 function isOvercommitAllowed(name: string): boolean {
   return isNative(name) && !name.startsWith(HUGE_PAGES)
 }

@@ -23,7 +23,7 @@ const idMax = 2 ** 31 - 1
 const PROFILES = ['Localhost', 'RuntimeDefault', 'Unconfined']
 const SYSCTL = /^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$/
 
-/** `securityContext` of a container. */
+/** Validates a container's `securityContext` (`ValidateSecurityContext`). */
 export function validateContainerSecurity(
   context: SecurityContext,
   hostUsers: boolean,
@@ -47,7 +47,7 @@ export function validateContainerSecurity(
   checkAppArmor(context.appArmorProfile, path.child('appArmorProfile'), errors)
 }
 
-/** `securityContext` of a pod. */
+/** Validates a pod's `spec.securityContext`. */
 export function validatePodSecurity(
   context: PodSecurityContext,
   spec: PodSpec,
@@ -108,7 +108,10 @@ function checkEscalation(context: SecurityContext, path: Path, errors: FieldErro
   }
 }
 
-/** The context as the server's internal type prints: Go names, absent pointers as null. */
+/**
+ * Returns a security context as kube-apiserver prints its internal type in an error: with Go field
+ * names, and `null` for unset pointers.
+ */
 function goSecurityContext(context: SecurityContext): object {
   const { capabilities, seLinuxOptions: se, windowsOptions: win } = context
   const profile = (p: SeccompProfile | AppArmorProfile | undefined) =>
@@ -232,7 +235,9 @@ function validateSysctls(
   })
 }
 
-/** A pod with its own user namespace shares none of the host's others. */
+/**
+ * Checks that a pod with `hostUsers: false` doesn't use the host's network, PID or IPC namespace.
+ */
 export function validateHostUsers(spec: PodSpec, path: Path, errors: FieldError[]): void {
   if (spec.hostUsers !== false) return
   const detail = 'when `pod.Spec.HostUsers` is false'

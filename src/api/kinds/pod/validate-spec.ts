@@ -42,14 +42,14 @@ const UNDERSCORE_SUBDOMAIN =
   '[a-z0-9_]([-_a-z0-9]*[a-z0-9_])?(\\.[a-z0-9_]([-_a-z0-9]*[a-z0-9_])?)*'
 const UNDERSCORE_PATTERN = new RegExp(`^${UNDERSCORE_SUBDOMAIN}$`)
 
-/** What differs between a pod and the template of one. */
+/** The options that distinguish the validation of a pod from that of a pod template. */
 interface SpecOptions {
-  /** Empty in a template. */
+  /** The pod's name. Empty for a template. */
   readonly podName: string
   readonly isPod: boolean
 }
 
-/** A pod's spec. */
+/** Validates the spec of a pod or pod template (`ValidatePodSpec`). */
 export function validatePodSpec(
   spec: PodSpec,
   path: Path,
@@ -104,7 +104,7 @@ export function validatePodSpec(
   validateRest(spec, path, errors)
 }
 
-/** What holds for pods but, for compatibility, not for templates. */
+/** Applies the checks that hold for pods but, for backward compatibility, not for templates. */
 export function validatePodOnly(spec: PodSpec, path: Path, errors: FieldError[]): void {
   if (!spec.serviceAccountName) {
     spec.volumes?.forEach((volume, i) => {

@@ -29,7 +29,7 @@ const METADATA = Path.of('metadata')
 const ANNOTATIONS = METADATA.child('annotations')
 const CONDITIONS = METADATA.child('conditions')
 
-/** Kubernetes' own conditions: well-formed names. */
+/** The built-in pod condition types, whose names need no validation. */
 const OWN_CONDITIONS: ReadonlySet<string> = new Set([
   'PodScheduled',
   'PodReadyToStartContainers',
@@ -46,12 +46,14 @@ const UPDATABLE = [
 ].join(',')
 const int32Max = 2 ** 31 - 1
 
-/** What the annotations of a pod say of its spec. */
+/**
+ * Validates a pod's mirror pod, deletion cost, seccomp and AppArmor annotations against its spec.
+ */
 export function validateOwnAnnotations(pod: Pod, errors: FieldError[]): void {
   validatePodAnnotations(pod.metadata.annotations, pod.spec, ANNOTATIONS, errors)
 }
 
-/** Rules for a pod's spec on create and after an update. */
+/** Validates a pod's annotations and spec, on both create and update. */
 export function validatePod(pod: Pod, errors: FieldError[]): void {
   validateOwnAnnotations(pod, errors)
   const options = { podName: pod.metadata.name ?? '', isPod: true }
@@ -59,7 +61,7 @@ export function validatePod(pod: Pod, errors: FieldError[]): void {
   validatePodOnly(pod.spec, SPEC, errors)
 }
 
-/** What holds only at birth. */
+/** Validates a new pod, including the checks that apply only on create (`ValidatePodCreate`). */
 export function validatePodCreate(pod: Pod, errors: FieldError[]): void {
   validatePod(pod, errors)
   if (pod.spec.ephemeralContainers?.length) {
@@ -71,7 +73,10 @@ export function validatePodCreate(pod: Pod, errors: FieldError[]): void {
   }
 }
 
-/** Almost all of a pod's spec is fixed; what may change is listed in the message. */
+/**
+ * Validates a pod update (`ValidatePodUpdate`). Almost all of the spec is immutable; `UPDATABLE`
+ * lists the main exceptions.
+ */
 export function validatePodUpdate(next: Pod, old: Pod, errors: FieldError[]): void {
   if (next.spec !== old.spec || next.metadata.annotations !== old.metadata.annotations) {
     validatePod(next, errors)
@@ -96,7 +101,10 @@ export function validatePodUpdate(next: Pod, old: Pod, errors: FieldError[]): vo
   errors.push(forbidden(SPEC, detail))
 }
 
-/** Names of the spec's fields that differ; the real server prints a diff of its Go types here. */
+/**
+ * Returns the names of the spec fields that differ. kube-apiserver prints a diff of its Go types in
+ * this error instead.
+ */
 function changedFields(next: PodSpec, old: PodSpec): string[] {
   const keys = new Set([...Object.keys(next), ...Object.keys(old)]) as Set<keyof PodSpec>
   return [...keys].filter((key) => !semanticEqual(next[key], old[key])).sort()
@@ -160,7 +168,10 @@ function checkGates(next: PodSpec, old: PodSpec, errors: FieldError[]): void {
   })
 }
 
-/** The new spec with everything that may change put back as it was. */
+/**
+ * Returns the new pod spec with its mutable fields reverted, so that any remaining difference is
+ * forbidden (upstream's `mungedPodSpec`).
+ */
 function munged(next: PodSpec, old: PodSpec, errors: FieldError[]): PodSpec {
   const images = (
     now: readonly Container[] | undefined,
@@ -183,7 +194,10 @@ function munged(next: PodSpec, old: PodSpec, errors: FieldError[]): PodSpec {
   return old.schedulingGates?.length ? mungedGated(spec, old, errors) : spec
 }
 
-/** A pod that waits for its gates may still be given a narrower choice of nodes. */
+/**
+ * Also reverts the fields that a pod with scheduling gates may change: it may add to its node
+ * selector, and gain a node affinity.
+ */
 function mungedGated(next: PodSpec, old: PodSpec, errors: FieldError[]): PodSpec {
   const before = old.nodeSelector ?? {}
   for (const key of Object.keys(before)) {
@@ -201,7 +215,10 @@ function mungedGated(next: PodSpec, old: PodSpec, errors: FieldError[]): PodSpec
   return spec
 }
 
-/** Conditions, identity and the one-way street of containers that have ended. */
+/**
+ * Validates a pod status update (`ValidatePodStatusUpdate`): condition types, IPs, the immutable
+ * QoS class, and that a terminated container stays terminated unless it may restart.
+ */
 export function validatePodStatusUpdate(next: Pod, old: Pod, errors: FieldError[]): void {
   validateAnnotationUpdate(next.metadata.annotations, old.metadata.annotations, ANNOTATIONS, errors)
   const status = next.status ?? ({} as PodStatus)

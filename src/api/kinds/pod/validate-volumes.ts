@@ -20,12 +20,12 @@ import { checkResourceFieldRef, checkVolumeFieldRef } from './field-refs'
 import { checkLocalNonReservedPath } from './paths'
 import { SOURCE_CHECKS } from './volume-sources'
 
-/** The volumes of a pod by name, without those that are wrong. */
+/** A pod's valid volumes, by name. Volumes that failed validation are left out. */
 export type Volumes = ReadonlyMap<string, Volume>
 
 const MORE_THAN_ONE = 'may not specify more than 1 volume type'
 
-/** Source keys in the order in which the server looks at them. */
+/** The volume source fields, in the order in which kube-apiserver validates them. */
 const SOURCES: readonly (keyof Volume)[] = [
   'emptyDir',
   'hostPath',
@@ -61,7 +61,7 @@ const SOURCES: readonly (keyof Volume)[] = [
 
 const SOURCE_SET: ReadonlySet<string> = new Set(SOURCES)
 
-/** Checks `volumes`; `podName` is empty in templates. */
+/** Validates a pod's `volumes` (`ValidateVolumes`). `podName` is empty for a template. */
 export function validateVolumes(
   volumes: readonly Volume[] | undefined,
   podName: string,
@@ -117,7 +117,10 @@ function validateSource(volume: Volume, podName: string, path: Path, errors: Fie
   }
 }
 
-/** The server's own spelling in the one message where it differs from the field. */
+/**
+ * Returns a volume source's name as upstream spells it in the "more than 1 volume type" error, typo
+ * included.
+ */
 function misspelt(key: string): string {
   if (key === 'cephfs') return 'cephFS'
   return key === 'downwardAPI' ? 'downwarAPI' : key
@@ -220,6 +223,7 @@ function validateProjected(source: ProjectedVolumeSource, path: Path, errors: Fi
   })
 }
 
+/** Validates one entry of a projected volume, and returns how many sources it sets. */
 function validateProjection(
   projection: VolumeProjection,
   path: Path,

@@ -10,7 +10,10 @@ const ISCSI = { iscsiInterface: 'default' }
 const AZURE_DISK = { cachingMode: 'ReadWrite', kind: 'Shared', fsType: 'ext4', readOnly: false }
 const tokenExpirationSeconds = 3600
 
-/** A volume without a source is an emptyDir; each source gets the fields it leaves out. */
+/**
+ * Applies the defaults of a volume's source. A volume without a source becomes an emptyDir
+ * (`SetDefaults_Volume`).
+ */
 export function volumeDefaults(volume: Volume): Volume {
   let next = volume
   let hasSource = false
