@@ -12,7 +12,7 @@ function rule(...resources: readonly string[]): object {
 }
 
 describe('strategyFor', () => {
-  it('completes admission policies', () => {
+  it('defaults and validates admission policies', () => {
     const rules = { apiGroups: ['apps'], apiVersions: ['v1'], operations: ['CREATE'] }
     const strategy = strategyFor('admissionregistration.k8s.io', 'validatingadmissionpolicies')
     const policy = strategy.defaults(
@@ -68,7 +68,7 @@ describe('strategyFor', () => {
       'admissionReviewVersions[1]: Invalid value: "v2": duplicate version',
       'admissionReviewVersions: Invalid value: ["v2","v2"]: must include at least one of v1, v1beta1',
     ],
-  ])('checks webhooks: %j', (change, ...faults) => {
+  ])('validates webhooks: %j', (change, ...faults) => {
     const good = {
       name: 'a.b.c',
       clientConfig: { url: 'https://host/path' },
@@ -85,7 +85,7 @@ describe('strategyFor', () => {
     expect(errors.map(fieldErrorText)).toEqual(faults.map((fault) => `webhooks[0].${fault}`))
   })
 
-  it('says what an API service lacks', () => {
+  it('validates the backend of an APIService', () => {
     const strategy = strategyFor('apiregistration.k8s.io', 'apiservices')
     const spec = { group: 'g.io', version: 'v1', groupPriorityMinimum: 1, versionPriority: 1 }
     const service = (more: object) =>
@@ -104,7 +104,7 @@ describe('strategyFor', () => {
     ])
   })
 
-  it('keeps controller revisions as they were made', () => {
+  it('keeps the data of a ControllerRevision immutable', () => {
     const strategy = strategyFor('apps', 'controllerrevisions')
     const metadata = { name: 'x', namespace: 'default', resourceVersion: '1' }
     const old = sample({ metadata, data: { a: 1 }, revision: 1 })
@@ -117,7 +117,7 @@ describe('strategyFor', () => {
     ])
   })
 
-  it('counts changes of kinds it knows nothing about', () => {
+  it('tracks the generation of a kind that has no strategy of its own', () => {
     const strategy = strategyFor('example.com', 'things')
     const old = strategy.prepareForCreate(sample({ spec: { a: 1 }, status: { b: 1 } }))
     expect(old).toEqual(sample({ metadata: { name: 'x', generation: 1 }, spec: { a: 1 } }))

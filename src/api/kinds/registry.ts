@@ -1,3 +1,4 @@
+// Maps each resource to its strategy. Upstream has one package per resource under `pkg/registry`.
 import type { KubeObject } from '../object'
 import { controllerRevisionStrategy } from './apps/controller-revision'
 import { daemonSetStrategy } from './apps/daemon-set'
@@ -63,13 +64,15 @@ import {
 } from './storage/strategies'
 import { type KindStrategy, strategyMap, strategyOf } from './strategy'
 
-/** The common rules for kinds whose changes are not counted. */
+/**
+ * Generic strategies for ResourceClaims and their templates, which have no `metadata.generation`.
+ */
 const countless = {
   claims: strategyOf<KubeObject>({ hasStatus: true }),
   templates: strategyOf<KubeObject>({}),
 }
 
-/** The strategy of each resource that has rules of its own, by `group/resource`. */
+/** The strategy of each resource that has its own, by `group/resource`. */
 const STRATEGIES = strategyMap({
   '/pods': podStrategy,
   '/namespaces': namespaceStrategy,
@@ -139,21 +142,21 @@ const generic = {
 }
 
 /**
- * The rules of a resource. Kinds without rules of their own get the common ones: metadata is
- * checked, a status cannot be written through the spec, the generation counts changes.
+ * Returns a resource's strategy. A resource without its own gets the generic strategy, which
+ * validates metadata, ignores status in writes to the main resource, and tracks the generation.
  */
 export function strategyFor(group: string, resource: string, namespaced = true): KindStrategy {
   const own = STRATEGIES.get(`${group}/${resource}`)
   return own ?? (namespaced ? generic.namespaced : generic.cluster)
 }
 
-/** Subresources, besides the status, that write a part of the object. */
+/** The strategies of the subresources, other than `status`, that update part of an object. */
 const PARTS = strategyMap({
   'pods/ephemeralcontainers': ephemeralContainersStrategy,
   'pods/resize': resizeStrategy,
 })
 
-/** The rules of a `resource/subresource` with rules of its own. */
+/** Returns the strategy of a `resource/subresource`. Undefined if it has none of its own. */
 export function partStrategy(part: string): KindStrategy | undefined {
   return PARTS.get(part)
 }

@@ -1,6 +1,6 @@
-/** Small copy-on-write steps: each gives back what it was given when nothing changes. */
+/** Copy-on-write helpers for immutable objects. A helper returns its input if nothing changes. */
 
-/** `object` with the missing fields taken from `defaults`; an empty text counts as missing. */
+/** Fills in each field of `defaults` that is unset or an empty string in `object`. */
 export function fill<T extends object>(object: T, defaults: Partial<T>): T {
   let out: T | undefined
   for (const key in defaults) {
@@ -12,7 +12,10 @@ export function fill<T extends object>(object: T, defaults: Partial<T>): T {
   return out ?? object
 }
 
-/** As `fill`, but an empty text counts as given: for fields that are pointers in Go. */
+/**
+ * Fills in each field of `defaults` that is unset in `object`. An empty string is kept, as for a
+ * pointer field in Go.
+ */
 export function missing<T extends object>(object: T, defaults: Partial<T>): T {
   let out: T | undefined
   for (const key in defaults) {
@@ -24,15 +27,15 @@ export function missing<T extends object>(object: T, defaults: Partial<T>): T {
 }
 
 /**
- * A copy with fields that the object does not have yet. `{ ...object, added }` does the same, but
- * gives every copy a hidden class of its own in V8 before 12 (Node 20): it costs ten times as much,
- * and whoever reads the copy later pays again.
+ * Returns a copy of `object` with new fields added. `{ ...object, added }` is equivalent, but V8
+ * before 12 (Node 20) gives every such copy its own hidden class, which costs ten times as much and
+ * also slows down later reads.
  */
 export function extended<T extends object, More extends object>(object: T, more: More): T & More {
   return Object.assign({}, object, more)
 }
 
-/** `object` with one field replaced; `undefined` removes it. */
+/** Returns `object` with one field replaced. A value of `undefined` removes the field. */
 export function put<T extends object, K extends keyof T>(object: T, key: K, value: T[K]): T {
   if (object[key] === value) return object
   if (value !== undefined) return changed(object, key, value)
@@ -40,14 +43,14 @@ export function put<T extends object, K extends keyof T>(object: T, key: K, valu
   return rest as T
 }
 
-/** The key is assigned, not computed in the literal: engines are slow at that. */
+/** Copies `object` and assigns one field. A computed key in the literal would be slower. */
 function changed<T extends object, K extends keyof T>(object: T, key: K, value: T[K]): T {
   const out = { ...object }
   out[key] = value
   return out
 }
 
-/** One field run through `change`, if it is there. */
+/** Returns `object` with `change` applied to one field, unless that field is undefined or null. */
 export function within<T extends object, K extends keyof T>(
   object: T,
   key: K,
@@ -59,7 +62,7 @@ export function within<T extends object, K extends keyof T>(
   return next === value ? object : changed(object, key, next)
 }
 
-/** Every item run through `change`. */
+/** Maps `change` over a list, and returns the same list if no item changes. */
 export function each<T>(list: readonly T[], change: (item: T) => T): readonly T[] {
   let out: T[] | undefined
   for (let i = 0; i < list.length; i++) {

@@ -20,7 +20,9 @@ import { checkAll, checkDNSLabel, checkRange, nameIsDNSSubdomain } from '../chec
 import { validateClaimTemplate } from '../storage/validate-claim'
 import { checkLocalDescendingPath, checkNoBacksteps } from './paths'
 
-/** `path` is the volume's; each check knows its own field. */
+/**
+ * Validates one type of volume source. `path` is the volume's; the check appends its field name.
+ */
 type SourceCheck<K extends keyof Volume> = (
   source: NonNullable<Volume[K]>,
   path: Path,
@@ -47,7 +49,10 @@ const IQN = /^iqn\.\d{4}-\d{2}\.([A-Za-z0-9-.]+)(:[^,;*&$|\s]+)$/
 const EUI = /^eui.[A-Za-z0-9]{16}$/
 const NAA = /^naa.[A-Za-z0-9]{32}$/
 
-/** Checks of the volume sources that hold nothing but their own fields. */
+/**
+ * The checks for the volume sources that need no context from the pod, as in upstream's
+ * `validateVolumeSource`. PersistentVolumes use them too.
+ */
 export const SOURCE_CHECKS: { readonly [K in keyof Volume]?: SourceCheck<K> } = {
   hostPath: (source, path, errors) => checkHostPath(source, path.child('hostPath'), errors),
   gitRepo(source, path, errors) {
@@ -138,7 +143,9 @@ export const SOURCE_CHECKS: { readonly [K in keyof Volume]?: SourceCheck<K> } = 
   },
 }
 
-/** A required error for each field that is missing, empty or an empty list. */
+/**
+ * Appends a `Required value` error for each field that is unset, an empty string or an empty list.
+ */
 function needAll<T extends object>(
   source: T,
   fields: readonly (keyof T & string)[],
@@ -151,7 +158,7 @@ function needAll<T extends object>(
   }
 }
 
-/** Also for persistent volumes. */
+/** Validates the `hostPath` source of a pod volume or PersistentVolume. */
 function checkHostPath(source: HostPathVolumeSource, path: Path, errors: FieldError[]): void {
   if (!source.path) {
     errors.push(required(path.child('path')))
@@ -163,7 +170,7 @@ function checkHostPath(source: HostPathVolumeSource, path: Path, errors: FieldEr
   }
 }
 
-/** Driver names: at most 63 bytes, a subdomain but for case. */
+/** Checks that a CSI driver name is a DNS subdomain, ignoring case, of at most 63 characters. */
 function checkCsiDriverName(name: string | undefined, path: Path, errors: FieldError[]): void {
   const driver = name ?? ''
   if (driver === '') errors.push(required(path))

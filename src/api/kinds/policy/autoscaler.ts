@@ -49,7 +49,10 @@ const CPU: MetricSpec = {
   resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 80 } },
 }
 
-/** Rules of `horizontalpodautoscalers` (autoscaling/v2). */
+/**
+ * The HorizontalPodAutoscaler strategy for autoscaling/v2, with upstream's
+ * `SetDefaults_HorizontalPodAutoscaler` and `ValidateHorizontalPodAutoscaler`.
+ */
 export const autoscalerStrategy: KindStrategy<HorizontalPodAutoscaler> =
   strategyOf<HorizontalPodAutoscaler>({
     hasStatus: true,
@@ -117,7 +120,10 @@ function validateSpec(
   }
 }
 
-/** Only what scales names a group: the described object of a metric may be of the core group. */
+/**
+ * Validates `scaleTargetRef`. Unlike a metric's described object, a new or changed scale target
+ * must have an API group, unless it is a ReplicationController.
+ */
 function validateTargetRef(
   ref: Partial<CrossVersionObjectReference>,
   old: CrossVersionObjectReference | undefined,

@@ -1,3 +1,4 @@
+// The ResourceQuota admission plugin: `CheckRequest` in apiserver's `resourcequota` package.
 import type { Container, Pod, ResourceQuota } from '../../generated/core-v1'
 import type { Amounts } from '../../machinery/pod-resources'
 import {
@@ -13,23 +14,23 @@ import type { KubeObject, ResourceRef } from '../../object'
 import { isCounted, isInScope, usageOf } from './quota-usage'
 
 export type Charge =
-  /** The quotas that count the object, with what it uses added. */
+  /** The write is allowed. `charged` holds the affected quotas, with the new usage added. */
   | { readonly ok: true; readonly charged: readonly ResourceQuota[] }
-  /** Why the object may not be, as the end of a sentence. */
+  /** The write is rejected, with the reason for the Forbidden error. */
   | { readonly ok: false; readonly why: string }
 
 export interface Change {
   readonly ref: ResourceRef
   readonly object: KubeObject
-  /** The object as it was; undefined for a new one. */
+  /** The stored object. Undefined on create. */
   readonly old: KubeObject | undefined
-  /** Microseconds since 1970. */
+  /** The current time, in microseconds since the Unix epoch. */
   readonly now: number
 }
 
 const zero = quantityOf(0)
 
-/** Takes what an object uses, or uses more than before, from the quotas of its namespace. */
+/** Charges a new object's usage, or an update's increase in usage, to the namespace's quotas. */
 export function chargeQuotas(quotas: readonly ResourceQuota[], change: Change): Charge {
   const { ref, object } = change
   const concerned: { readonly quota: ResourceQuota; readonly names: readonly string[] }[] = []
@@ -56,7 +57,10 @@ export function chargeQuotas(quotas: readonly ResourceQuota[], change: Change): 
   return { ok: true, charged }
 }
 
-/** What the change takes of the quota, without what it does not. */
+/**
+ * Returns the additional usage that a write requests from a quota, omitting resources that don't
+ * increase.
+ */
 function requestedOf(quota: ResourceQuota, names: readonly string[], change: Change): Amounts {
   const { ref, object, old, now } = change
   const usage = usageOf(ref, object, now)
@@ -69,6 +73,7 @@ function requestedOf(quota: ResourceQuota, names: readonly string[], change: Cha
   return requested
 }
 
+/** Returns the "exceeded quota" message. Undefined if the requested usage fits. */
 function excessOf({ metadata, status }: ResourceQuota, requested: Amounts): string | undefined {
   const hard = (name: string) => mustQuantity(status?.hard?.[name] ?? 0)
   const used = (name: string) => mustQuantity(status?.used?.[name] ?? 0)
@@ -100,7 +105,10 @@ const mustBeSaid = [
   'requests.memory',
 ]
 
-/** A quota for processors or memory wants every container to say how much it needs. */
+/**
+ * Lists the containers that omit a CPU or memory request or limit that the quota tracks. Undefined
+ * if there are none, or if the pod has pod-level resources.
+ */
 function unspecified({ spec }: Pod, names: readonly string[]): string | undefined {
   if (spec.resources?.requests || spec.resources?.limits) return undefined
   const containers = [...spec.containers, ...(spec.initContainers ?? [])]

@@ -15,8 +15,8 @@ const used = (ref: ResourceRef, more: object) =>
     [...usageOf(ref, object(more), 0)].map(([name, amount]) => [name, formatQuantity(amount)]),
   )
 
-describe('what an object uses of a quota', () => {
-  it('a pod: its containers, or its hungriest init container', () => {
+describe('quota usage', () => {
+  it('charges a pod the sum of its containers, or its largest init container', () => {
     const spec = {
       containers: [
         { name: 'a', resources: resources('100m', '64Mi') },
@@ -36,7 +36,7 @@ describe('what an object uses of a quota', () => {
     expect(used(PODS, { spec, status: { phase: 'Succeeded' } })).toEqual({ 'count/pods': '1' })
   })
 
-  it('a Service and a claim', () => {
+  it('charges the node ports of a Service and the storage of a claim', () => {
     const ports = [{ port: 80 }, { port: 81 }]
     expect(used(SERVICES, { spec: { type: 'NodePort', ports } })).toMatchObject({
       services: '1',
@@ -57,9 +57,9 @@ describe('what an object uses of a quota', () => {
     [DEPLOYMENTS, 'count/deployments.apps', true],
     [DEPLOYMENTS, 'deployments', false],
     [PERSISTENTVOLUMECLAIMS, 'fast.storageclass.storage.k8s.io/persistentvolumeclaims', true],
-  ])('%o counts for %s: %s', (ref, name, isIt) => expect(isCounted(ref, name)).toBe(isIt))
+  ])('%o is counted under %s: %s', (ref, name, isIt) => expect(isCounted(ref, name)).toBe(isIt))
 
-  it('only in the scopes of the quota', () => {
+  it('counts a pod only if it matches the scopes of the quota', () => {
     const inScope = (spec: object, pod: object) =>
       isInScope({ spec } as ResourceQuota, PODS, object({ spec: { containers: [], ...pod } }))
     expect(inScope({ scopes: ['Terminating'] }, { activeDeadlineSeconds: 5 })).toBe(true)
@@ -70,7 +70,7 @@ describe('what an object uses of a quota', () => {
     expect(inScope({ scopeSelector }, {})).toBe(false)
   })
 
-  it('adds up in the format of the first', () => {
+  it('sums usage in the format of the first quantity', () => {
     const spec = { containers: [{ name: 'a', resources: resources('100m', '64Mi') }] }
     const usage = usageOf(PODS, object({ spec }), 0)
     expect(totalUsage(['requests.memory', 'pods', 'secrets'], [usage, usage])).toEqual({

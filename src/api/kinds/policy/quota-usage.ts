@@ -1,3 +1,4 @@
+// Computes how much quota an object uses, like the evaluators in `pkg/quota/v1/evaluator/core`.
 import type {
   PersistentVolumeClaim,
   Pod,
@@ -13,7 +14,7 @@ import { parseTime } from '../../machinery/time'
 import type { KubeObject, ResourceRef } from '../../object'
 import { qosClass } from '../pod/qos'
 
-/** Kinds whose number has a name of its own beside `count/…`. */
+/** The core resources whose object count a quota can also limit without the `count/` prefix. */
 const shortNames = new Set([
   'pods',
   'services',
@@ -29,7 +30,7 @@ const one = quantityOf(1)
 const countName = ({ group, resource }: ResourceRef): string =>
   group === '' ? `count/${resource}` : `count/${resource}.${group}`
 
-/** Whether an object of this kind can use a resource that a quota names. */
+/** Whether objects of the resource `ref` can count against the quota resource `name`. */
 export function isCounted(ref: ResourceRef, name: string): boolean {
   if (name === countName(ref)) return true
   if (ref.group !== '') return false
@@ -49,7 +50,9 @@ function isOfPods(name: string): boolean {
   return prefix === 'requests.' && resource.includes('/') && !name.includes(ofStorageClass)
 }
 
-/** What one object uses, by the names that quotas have for it. `now` is in microseconds since 1970. */
+/**
+ * Returns an object's usage by quota resource name. `now` is in microseconds since the Unix epoch.
+ */
 export function usageOf(ref: ResourceRef, object: KubeObject, now: number): Amounts {
   const used = new Map([[countName(ref), one]])
   if (ref.group !== '') return used
@@ -63,7 +66,10 @@ export function usageOf(ref: ResourceRef, object: KubeObject, now: number): Amou
 
 type Used = Map<string, ReturnType<typeof quantityOf>>
 
-/** Pods that have ended, or that should have by now, count as objects alone. */
+/**
+ * Adds a pod's usage. A pod that has terminated, or is past its deletion grace period, counts only
+ * against `count/pods` (upstream's `QuotaV1Pod`).
+ */
 function addPod(used: Used, { metadata, spec, status }: Pod, now: number): Amounts {
   const { deletionTimestamp, deletionGracePeriodSeconds } = metadata
   const deleted = parseTime(deletionTimestamp ?? '')
@@ -104,7 +110,7 @@ function addClaim(used: Used, { spec }: PersistentVolumeClaim): Amounts {
   return used
 }
 
-/** Whether a quota's scopes let the object count. */
+/** Whether an object matches all scopes of a quota. */
 export function isInScope({ spec }: ResourceQuota, ref: ResourceRef, object: KubeObject): boolean {
   const scopes: readonly ScopedResourceSelectorRequirement[] = [
     ...(spec.scopes ?? []).map((scopeName) => ({ scopeName, operator: 'Exists' })),
@@ -175,7 +181,7 @@ function looksElsewhere({ affinity }: Pod['spec']): boolean {
   return terms.some(({ namespaces, namespaceSelector }) => namespaces?.length || namespaceSelector)
 }
 
-/** Adds the usage of objects up for the names that a quota limits, as its status tells it. */
+/** Sums the usage of objects for a quota's resource names, in the form of `status.used`. */
 export function totalUsage(
   names: readonly string[],
   usages: Iterable<Amounts>,

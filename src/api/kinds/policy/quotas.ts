@@ -43,7 +43,7 @@ const LIMIT_TYPES = ['Pod', 'Container', 'PersistentVolumeClaim']
 const NOT_IN_QUOTA: ReadonlySet<string> = new Set(['storage'])
 const userPriorityMax = 1_000_000_000
 
-/** Rules of `poddisruptionbudgets`. */
+/** The PodDisruptionBudget strategy (`pkg/registry/policy/poddisruptionbudget`). */
 export const disruptionBudgetStrategy: KindStrategy<PodDisruptionBudget> =
   strategyOf<PodDisruptionBudget>({
     hasStatus: true,
@@ -84,7 +84,7 @@ export const disruptionBudgetStrategy: KindStrategy<PodDisruptionBudget> =
     },
   })
 
-/** Rules of `resourcequotas`. */
+/** The ResourceQuota strategy (`pkg/registry/core/resourcequota`), with `ValidateResourceQuota`. */
 export const resourceQuotaStrategy: KindStrategy<ResourceQuota> = strategyOf<ResourceQuota>({
   hasStatus: true,
   validate: (quota, errors) => checkQuotaList(quota.spec?.hard, SPEC.child('hard'), errors),
@@ -107,7 +107,9 @@ function checkQuotaList(list: ResourceList | undefined, path: Path, errors: Fiel
   }
 }
 
-/** Rules of `limitranges`. */
+/**
+ * The LimitRange strategy, with upstream's `SetDefaults_LimitRangeItem` and `ValidateLimitRange`.
+ */
 export const limitRangeStrategy: KindStrategy<LimitRange> = strategyOf<LimitRange>({
   allowCreateOnUpdate: true,
   defaults: (range) =>
@@ -199,7 +201,7 @@ function validateLimit(limit: LimitRangeItem, path: Path, errors: FieldError[]):
   }
 }
 
-/** Rules of `podtemplates`. */
+/** The PodTemplate strategy (`pkg/registry/core/podtemplate`). */
 export const podTemplateStrategy: KindStrategy<PodTemplate> = strategyOf<PodTemplate>({
   hasGeneration: true,
   defaults: (object) => put(object, 'template', podTemplateDefaults(object.template ?? {})),
@@ -207,7 +209,7 @@ export const podTemplateStrategy: KindStrategy<PodTemplate> = strategyOf<PodTemp
     validateTemplate(object.template ?? {}, Path.of('template'), errors),
 })
 
-/** Rules of `priorityclasses`. */
+/** The PriorityClass strategy (`pkg/registry/scheduling/priorityclass`). */
 export const priorityClassStrategy: KindStrategy<PriorityClass> = strategyOf<PriorityClass>({
   namespaced: false,
   hasGeneration: true,

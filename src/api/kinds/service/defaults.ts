@@ -5,23 +5,29 @@ const PORT: Partial<ServicePort> = { protocol: 'TCP' }
 const SPEC: Partial<ServiceSpec> = { sessionAffinity: 'None', type: 'ClusterIP' }
 const clientIPTimeoutSeconds = 10_800
 
-/** Reachable from outside the cluster. */
+/** Whether a Service is reachable from outside the cluster (upstream's `ExternallyAccessible`). */
 export function isExternallyAccessible(spec: ServiceSpec): boolean {
   if (spec.type === 'LoadBalancer' || spec.type === 'NodePort') return true
   return spec.type === 'ClusterIP' && (spec.externalIPs?.length ?? 0) > 0
 }
 
-/** Load balancers that must find out which nodes have an endpoint. */
+/**
+ * Whether a Service needs a health check node port, which its load balancer probes to find the
+ * nodes with local endpoints.
+ */
 export function needsHealthCheck(spec: ServiceSpec): boolean {
   return spec.type === 'LoadBalancer' && spec.externalTrafficPolicy === 'Local'
 }
 
-/** No cluster IP: DNS gives the pods' own addresses. */
+/** Whether a Service is headless: it has no cluster IP, and DNS returns the pods' addresses. */
 export function isHeadless(spec: ServiceSpec): boolean {
   return spec.clusterIPs?.length === 1 && spec.clusterIPs[0] === 'None'
 }
 
-/** Defaults of a Service; addresses come later. */
+/**
+ * Applies the defaults of a Service (`SetDefaults_Service`). IPs and node ports are allocated
+ * later.
+ */
 export function serviceDefaults(service: Service): Service {
   const given = service.spec ?? ({} as ServiceSpec)
   let spec = fill(given, SPEC)

@@ -7,7 +7,7 @@ import { type KindStrategy, strategyOf } from '../strategy'
 import { isExternallyAccessible, needsHealthCheck, serviceDefaults } from './defaults'
 import { validateLoadBalancerStatus, validateService, validateServiceUpdate } from './validate'
 
-/** Rules of `services`. */
+/** The Service strategy (`pkg/registry/core/service`). */
 export const serviceStrategy: KindStrategy<Service> = strategyOf<Service>({
   hasStatus: true,
   allowCreateOnUpdate: true,
@@ -24,18 +24,21 @@ export const serviceStrategy: KindStrategy<Service> = strategyOf<Service>({
   },
 })
 
-/** Gives a service a cluster IP (ExternalName ones have none). */
+/** Whether a Service's type uses a cluster IP, which is true of all types except ExternalName. */
 export function needsClusterIP(spec: ServiceSpec): boolean {
   return spec.type === 'ClusterIP' || spec.type === 'NodePort' || spec.type === 'LoadBalancer'
 }
 
-/** Opens a port on every node. */
+/** Whether node ports are allocated for a Service. */
 export function needsNodePorts(spec: ServiceSpec): boolean {
   if (spec.type === 'NodePort') return true
   return spec.type === 'LoadBalancer' && spec.allocateLoadBalancerNodePorts !== false
 }
 
-/** `clusterIP` and `clusterIPs[0]` are the same thing; the writer may name either. */
+/**
+ * Keeps `clusterIP` and `clusterIPs[0]` in sync, because a client may set either (upstream's
+ * `normalizeClusterIPs`).
+ */
 export function syncClusterIPs(spec: ServiceSpec, old?: ServiceSpec): ServiceSpec {
   if (!old) {
     return spec.clusterIP && !spec.clusterIPs?.length
@@ -53,7 +56,10 @@ export function syncClusterIPs(spec: ServiceSpec, old?: ServiceSpec): ServiceSpe
   return spec
 }
 
-/** What the allocator gave to the old version stays unless the writer says otherwise. */
+/**
+ * Carries a Service's allocated IPs, families and ports over into an update that omits them
+ * (upstream's `patchAllocatedValues`).
+ */
 function carryOver(given: ServiceSpec, old: ServiceSpec): ServiceSpec {
   let spec = given
   if (needsClusterIP(old) && needsClusterIP(spec)) {
@@ -87,7 +93,10 @@ function carryNodePorts(
   })
 }
 
-/** Fields that the old type needed, the new one does not, and nobody changed, go. */
+/**
+ * Clears the fields that only the old Service type needed, unless the update changes them
+ * (upstream's `dropTypeDependentFields`).
+ */
 function dropUnneeded(given: ServiceSpec, old: ServiceSpec): ServiceSpec {
   let spec = given
   if (needsClusterIP(old) && !needsClusterIP(spec) && spec.clusterIP === old.clusterIP) {

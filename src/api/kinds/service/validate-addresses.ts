@@ -17,7 +17,10 @@ const POLICY = Path.of('spec', 'ipFamilyPolicy')
 const FAMILIES = ['IPv4', 'IPv6']
 const POLICIES = ['PreferDualStack', 'RequireDualStack', 'SingleStack']
 
-/** Cluster IPs, families and their policy; also checked before addresses are given out. */
+/**
+ * Validates a Service's cluster IPs, IP families and family policy, both before and after
+ * allocation (`ValidateServiceClusterIPsRelatedFields`).
+ */
 export function validateAddresses(spec: ServiceSpec, errors: FieldError[]): void {
   if (spec.type === 'ExternalName') return
   const ips = spec.clusterIPs ?? []

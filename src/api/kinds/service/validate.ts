@@ -36,7 +36,7 @@ const SOURCE_RANGES = 'service.beta.kubernetes.io/load-balancer-source-ranges'
 const ONLY_LOAD_BALANCER = "may only be used when `type` is 'LoadBalancer'"
 const affinitySecondsMax = 86_400
 
-/** Everything but the metadata of a Service. */
+/** Validates a Service, except for its generic metadata (upstream's `ValidateServiceCreate`). */
 export function validateService(service: Service, errors: FieldError[]): void {
   const { spec } = service
   const headless = isHeadless(spec)
@@ -144,7 +144,10 @@ function checkPortNumbers(
   })
 }
 
-/** The key of the server's duplicate check, printed as its internal type. */
+/**
+ * Returns a port as kube-apiserver prints it in the duplicate port error: the internal Go type,
+ * with only the port and protocol set.
+ */
 function goPort(port: ServicePort): object {
   return {
     Name: '',
@@ -220,7 +223,10 @@ function validateTraffic(spec: ServiceSpec, errors: FieldError[]): void {
   }
 }
 
-/** What an update may not change: addresses, families, class and health-check port. */
+/**
+ * Validates a Service update, which must not change the primary cluster IP or IP family, the load
+ * balancer class or the health check node port.
+ */
 export function validateServiceUpdate(next: Service, old: Service, errors: FieldError[]): void {
   validateChanges(next.spec, old.spec, errors)
   validateService(next, errors)
@@ -276,7 +282,7 @@ function checkPrimary(
   }
 }
 
-/** What a balancer reports, for Services and Ingresses alike. */
+/** Validates a Service's `status.loadBalancer` (`ValidateLoadBalancerStatus`). */
 export function validateLoadBalancerStatus(
   status: LoadBalancerStatus | undefined,
   isBalancer: boolean,
