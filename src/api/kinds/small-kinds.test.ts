@@ -28,7 +28,7 @@ function changed(resource: string, old: object, next: object): string[] {
 const parentRef = { resource: 'services', name: 'a' }
 const named = (name: string) => ({ metadata: { ...metadata, name }, spec: { parentRef } })
 
-it('names an IPAddress after the address', () => {
+it('requires the name of an IPAddress to be a canonical IP address', () => {
   const kind = 'networking.k8s.io/ipaddresses'
   for (const name of ['10.96.0.7', 'fe80::42:1dff:fe84:f9e2']) {
     const { object, faults } = created(kind, named(name))
@@ -102,7 +102,7 @@ it.each<[string, object, string[]]>([
     },
     ['spec.limited.limitResponse.queuing.handSize: should not be greater than queues (4)'],
   ],
-])('checks %s (%#)', (resource, parts, faults) => {
+])('validates %s (%#)', (resource, parts, faults) => {
   expect(created(resource, parts).faults).toEqual(faults)
 })
 
@@ -120,7 +120,7 @@ it.each([
     { spec: { cidrs: ['10.2.0.0/16'] } },
     'spec.cidrs[0]',
   ],
-])('lets nobody change what identifies %s', (resource, old, next, field) => {
+])('rejects an update to the identifying field of %s', (resource, old, next, field) => {
   expect(changed(resource, old, old)).toEqual([])
   expect(changed(resource, old, next)).toEqual([`${field}: field is immutable`])
 })
@@ -136,11 +136,11 @@ const event = {
   type: 'Normal',
 }
 
-it('looks closely at events of events.k8s.io, and counts no changes of theirs', () => {
+it('validates events.k8s.io Events strictly, and gives them no generation', () => {
   const kind = 'events.k8s.io/events'
   const { object, faults } = created(kind, event)
   expect([object.metadata.generation, faults]).toEqual([undefined, []])
-  // As programs in Go send it: a struct that is there and empty.
+  // Go clients send `deprecatedSource` as an empty struct, which counts as unset.
   expect(created(kind, { ...event, deprecatedSource: {} }).faults).toEqual([])
   expect(created(kind, { ...event, action: '', type: 'Odd', deprecatedCount: 1 }).faults).toEqual([
     'action: ',

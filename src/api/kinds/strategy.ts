@@ -6,39 +6,44 @@ import { validateObjectMeta, validateObjectMetaUpdate } from './metadata'
 import { put } from './sharing'
 
 /**
- * The rules of one resource, all pure. Order on create: `defaults`, `prepareForCreate`, admission,
- * `validate`; on update: `defaults`, `prepareForUpdate`, admission, `validateUpdate`.
- * Objects are plain decoded data; nothing given is changed, unchanged parts are shared.
+ * The defaulting, preparation and validation of one resource, like upstream's `RESTCreateStrategy`
+ * and `RESTUpdateStrategy`. A create runs `defaults`, mutating admission, `prepareForCreate` and
+ * `validate`; an update runs `defaults`, mutating admission, `prepareForUpdate` and
+ * `validateUpdate`. All methods are pure: they never mutate their arguments, and results share
+ * unchanged parts.
  */
 export interface KindStrategy<T extends KubeObject = KubeObject> {
   readonly namespaced: boolean
-  /** Has a `status` that only the status subresource may write. */
+  /** Whether the kind has a `status` that only the status subresource may write. */
   readonly hasStatus: boolean
-  /** `metadata.generation` counts changes of the spec. */
+  /** Whether `metadata.generation` counts changes to the spec. */
   readonly hasGeneration: boolean
-  /** An update without a resourceVersion overwrites what is there. */
+  /** Whether an update without a resourceVersion overwrites the stored object. */
   readonly allowUnconditionalUpdate: boolean
-  /** A PUT to a name that does not exist creates it. */
+  /** Whether a PUT to a name that doesn't exist creates the object. */
   readonly allowCreateOnUpdate: boolean
   /**
-   * Fills in defaults; idempotent; gives back the same object when nothing is missing. What the
-   * object shares with `old`, the one that is stored, has them already.
+   * Applies the kind's defaults. Idempotent: returns the same object if nothing is missing. Parts
+   * shared with the stored object `old` already have their defaults and may be skipped.
    */
   defaults(object: T, old?: T): T
-  /** Clears what clients may not set on create; sets the first generation. */
+  /** Clears the fields that clients may not set on create, and sets the first generation. */
   prepareForCreate(object: T): T
-  /** Keeps the old status; raises `metadata.generation` iff the spec changed. */
+  /** Keeps the stored status, and increments `metadata.generation` only if the spec changed. */
   prepareForUpdate(next: T, old: T): T
-  /** Keeps the old spec and, of the metadata, what a status update may not touch. */
+  /** Keeps the stored spec, and the metadata fields that a status update may not change. */
   prepareForStatusUpdate(next: T, old: T): T
   validate(object: T): readonly FieldError[]
   validateUpdate(next: T, old: T): readonly FieldError[]
   validateStatusUpdate(next: T, old: T): readonly FieldError[]
-  /** Seconds to wait before a deleted object goes, unless the client says otherwise; missing: none. */
+  /**
+   * Returns the deletion grace period to use if the client specifies none. Undefined for kinds that
+   * have no graceful deletion.
+   */
   gracePeriodSeconds?(object: T): number
 }
 
-/** What a kind adds to the common rules; everything else is generic. */
+/** The kind-specific options and hooks from which `strategyOf` builds a strategy. */
 interface KindRules<T extends KubeObject> {
   readonly namespaced?: boolean
   readonly hasStatus?: boolean
@@ -46,19 +51,30 @@ interface KindRules<T extends KubeObject> {
   readonly allowUnconditionalUpdate?: boolean
   readonly allowCreateOnUpdate?: boolean
   readonly nameRule?: NameRule
-  /** Checks the whole metadata again on update, not only what changed; shows in the causes. */
+  /**
+   * Whether an update that changes metadata also repeats the create-time metadata validation, as
+   * upstream does for some kinds. The repeated errors appear in the Status causes.
+   */
   readonly metadataAgain?: boolean
   defaults?(object: T, old?: T): T
-  /** Runs after the status is cleared and the generation set. */
+  /**
+   * The kind's own preparation on create. Runs after the status is cleared and the generation is
+   * set.
+   */
   prepareForCreate?(object: T): T
-  /** Runs before the generation is decided. */
+  /** The kind's own preparation on update. Runs before the generation is computed. */
   prepareForUpdate?(next: T, old: T): T
   prepareForStatusUpdate?(next: T, old: T): T
-  /** What counts for the generation; by default everything but metadata and status. */
+  /**
+   * Whether an update increments the generation. By default, any change outside metadata and status
+   * does.
+   */
   generationChanged?(next: T, old: T): boolean
-  /** Everything but the metadata. */
+  /** Validates everything except the generic metadata. */
   validate?(object: T, errors: FieldError[]): void
-  /** Everything but the metadata; replaces `validate` on update. */
+  /**
+   * Validates an update, except for the generic metadata. If undefined, `validate` runs instead.
+   */
   validateUpdate?(next: T, old: T, errors: FieldError[]): void
   validateStatusUpdate?(next: T, old: T, errors: FieldError[]): void
   gracePeriodSeconds?(object: T): number
@@ -66,13 +82,16 @@ interface KindRules<T extends KubeObject> {
 
 type WithParts = KubeObject & { readonly status?: unknown }
 
-/** Strategies by the resource that each is for. What kind of object they take is known to their callers. */
+/**
+ * Builds a map of strategies by resource. The object types are erased, so a caller must pass each
+ * strategy only objects of its kind.
+ */
 export const strategyMap = (strategies: {
   readonly [resource: string]: unknown
 }): ReadonlyMap<string, KindStrategy> =>
   new Map(Object.entries(strategies) as [string, KindStrategy][])
 
-/** A strategy of the common rules and what the kind adds. */
+/** Builds a strategy from the generic behavior and a kind's own rules. */
 export function strategyOf<T extends KubeObject>(rules: KindRules<T>): KindStrategy<T> {
   const namespaced = rules.namespaced ?? true
   const hasStatus = rules.hasStatus ?? false
@@ -128,7 +147,10 @@ export function strategyOf<T extends KubeObject>(rules: KindRules<T>): KindStrat
   return strategy
 }
 
-/** The server checks an update's metadata in general and again for the kind: causes come twice. */
+/**
+ * Validates the metadata of an update. Each error is listed twice, because kube-apiserver validates
+ * metadata once generically and again for the kind.
+ */
 function metadataErrors(next: KubeObject, old: KubeObject): FieldError[] {
   const errors: FieldError[] = []
   validateObjectMetaUpdate(next.metadata, old.metadata, errors)
@@ -147,7 +169,10 @@ function withStatusOf<T extends KubeObject>(next: T, old: T): T {
   return status === undefined ? withoutStatus(next) : { ...next, status }
 }
 
-/** Everything old but the status, and of the metadata what a status writer may change. */
+/**
+ * Returns the stored object with the new status and metadata, except that `deletionTimestamp` and
+ * `generation` keep their stored values.
+ */
 function withOnlyStatusOf<T extends KubeObject>(next: T, old: T): T {
   const { status } = next as WithParts
   let metadata = put(next.metadata, 'deletionTimestamp', old.metadata.deletionTimestamp)
@@ -162,7 +187,7 @@ function withGeneration<T extends KubeObject>(object: T, generation: number | un
   return { ...object, metadata }
 }
 
-/** Whether anything but apiVersion, kind, metadata and status differs. */
+/** Whether two objects differ in any field other than apiVersion, kind, metadata and status. */
 export function contentChanged(next: KubeObject, old: KubeObject): boolean {
   const a = next as unknown as Readonly<Record<string, unknown>>
   const b = old as unknown as Readonly<Record<string, unknown>>

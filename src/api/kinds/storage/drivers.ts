@@ -1,3 +1,4 @@
+// The strategies of the CSI kinds other than CSIDriver (`pkg/apis/storage/validation`).
 import type {
   CSINode,
   CSINodeDriver,
@@ -31,7 +32,7 @@ const DRIVERS = SPEC.child('drivers')
 const driverNameMax = 63
 const nodeIdMax = 256
 
-/** The name of a CSI driver: a domain, in capitals too. */
+/** Checks that a CSI driver name is a DNS subdomain, ignoring case, of at most 63 characters. */
 function checkDriverName(name: string | undefined, path: Path, errors: FieldError[]): void {
   if (!name) {
     errors.push(required(path))
@@ -41,7 +42,6 @@ function checkDriverName(name: string | undefined, path: Path, errors: FieldErro
   checkAll(isDNS1123Subdomain(name.toLowerCase()), name, path, errors)
 }
 
-/** Rules of `volumeattachments`. */
 export const volumeAttachmentStrategy: KindStrategy<VolumeAttachment> =
   strategyOf<VolumeAttachment>({
     namespaced: false,
@@ -70,7 +70,6 @@ function validateAttachment({ spec }: VolumeAttachment, errors: FieldError[]): v
   if (name !== undefined) checkDNSSubdomain(name, source.child('persistentVolumeName'), errors)
 }
 
-/** Rules of `volumeattributesclasses`. */
 export const volumeAttributesClassStrategy: KindStrategy<VolumeAttributesClass> =
   strategyOf<VolumeAttributesClass>({
     namespaced: false,
@@ -95,7 +94,6 @@ function validateAttributes(attributes: VolumeAttributesClass, errors: FieldErro
   errors.push(required('parameters', 'must contain at least one key/value pair'))
 }
 
-/** Rules of `csinodes`. */
 export const csiNodeStrategy: KindStrategy<CSINode> = strategyOf<CSINode>({
   namespaced: false,
   allowUnconditionalUpdate: false,
@@ -130,7 +128,6 @@ function checkDrivers(drivers: readonly CSINodeDriver[], errors: FieldError[]): 
   })
 }
 
-/** Rules of `csistoragecapacities`. */
 export const storageCapacityStrategy: KindStrategy<CSIStorageCapacity> =
   strategyOf<CSIStorageCapacity>({
     allowUnconditionalUpdate: false,

@@ -33,7 +33,7 @@ const GROUP_POLICIES = ['File', 'None', 'ReadWriteOnceWithFSType']
 const LIFECYCLES = ['Ephemeral', 'Persistent']
 const FILESYSTEM = { volumeMode: 'Filesystem' }
 
-/** Rules of `persistentvolumeclaims`. */
+/** The PersistentVolumeClaim strategy (`pkg/registry/core/persistentvolumeclaim`). */
 export const claimStrategy: KindStrategy<PersistentVolumeClaim> = strategyOf<PersistentVolumeClaim>(
   {
     metadataAgain: true,
@@ -56,7 +56,10 @@ export const claimStrategy: KindStrategy<PersistentVolumeClaim> = strategyOf<Per
   },
 )
 
-/** `dataSource` and `dataSourceRef` say the same when only one is given. */
+/**
+ * Copies `dataSource` to `dataSourceRef`, or the reverse, if a claim sets only one of them
+ * (upstream's `NormalizeDataSources`).
+ */
 function syncSources(spec: PersistentVolumeClaimSpec): PersistentVolumeClaimSpec {
   if (spec.dataSource && !spec.dataSourceRef) return { ...spec, dataSourceRef: spec.dataSource }
   const ref = spec.dataSourceRef
@@ -92,7 +95,7 @@ function checkClaimFixed(
   errors.push(forbidden(at, 'field can not be less than status.capacity'))
 }
 
-/** Rules of `persistentvolumes`. */
+/** The PersistentVolume strategy (`pkg/registry/core/persistentvolume`). */
 export const volumeStrategy: KindStrategy<PersistentVolume> = strategyOf<PersistentVolume>({
   namespaced: false,
   hasStatus: true,
@@ -205,7 +208,7 @@ function validateSources(spec: PersistentVolumeSpec, errors: FieldError[]): void
   })
 }
 
-/** Rules of `storageclasses`. */
+/** The StorageClass strategy (`pkg/registry/storage/storageclass`), with `ValidateStorageClass`. */
 export const storageClassStrategy: KindStrategy<StorageClass> = strategyOf<StorageClass>({
   namespaced: false,
   defaults: (object) =>
@@ -239,7 +242,7 @@ function checkReclaim(policy: string, errors: FieldError[]): void {
   errors.push(notSupported(Path.of('reclaimPolicy'), policy, allowed))
 }
 
-/** Rules of `csidrivers`. */
+/** The CSIDriver strategy (`pkg/registry/storage/csidriver`), with `SetDefaults_CSIDriver`. */
 export const csiDriverStrategy: KindStrategy<CSIDriver> = strategyOf<CSIDriver>({
   namespaced: false,
   allowUnconditionalUpdate: false,

@@ -27,7 +27,10 @@ import { validateAnnotations } from '../metadata'
 export const ACCESS_MODES = ['ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOnce', 'ReadWriteOncePod']
 export const VOLUME_MODES = ['Block', 'Filesystem']
 
-/** The template of an ephemeral volume's claim: labels, annotations and a spec. */
+/**
+ * Validates an ephemeral volume's claim template, whose metadata may have only labels and
+ * annotations.
+ */
 export function validateClaimTemplate(
   template: PersistentVolumeClaimTemplate,
   path: Path,
@@ -44,7 +47,7 @@ export function validateClaimTemplate(
   validateClaimSpec(template.spec ?? {}, path.child('spec'), errors)
 }
 
-/** Modes, size, class and source of a claim. */
+/** Validates the spec of a PersistentVolumeClaim (`ValidatePersistentVolumeClaimSpec`). */
 export function validateClaimSpec(
   spec: PersistentVolumeClaimSpec,
   path: Path,
@@ -71,7 +74,10 @@ export function validateClaimSpec(
   checkClass(spec.volumeAttributesClassName, path.child('volumeAttributesClassName'), errors)
 }
 
-/** Known modes; ReadWriteOncePod stands alone. */
+/**
+ * Checks that the access modes are supported, and that ReadWriteOncePod is not combined with
+ * others.
+ */
 export function checkAccessModes(
   modes: readonly string[] | undefined,
   path: Path,
@@ -87,7 +93,7 @@ export function checkAccessModes(
   }
 }
 
-/** The name of a class, if there is one. */
+/** Checks the name of a StorageClass or VolumeAttributesClass. An unset or empty name is valid. */
 export function checkClass(name: string | undefined, path: Path, errors: FieldError[]): void {
   if (name) checkAll(nameIsDNSSubdomain(name, false), name, path, errors)
 }

@@ -1,7 +1,7 @@
 import type { Path } from '../../machinery/field'
 import { canonicalCIDR, canonicalIP, isValidCIDR, isValidIP } from '../../machinery/names'
 
-/** IPv6 addresses that are valid, but not written as RFC 5952 has it. */
+/** Warns about a valid IPv6 address that is not in RFC 5952 canonical form (`GetWarningsForIP`). */
 export function warnOfIP(value: string, path: Path, warnings: string[]): void {
   if (!value.includes(':') || isValidIP(value).length > 0) return
   const canonical = canonicalIP(value)
@@ -10,7 +10,7 @@ export function warnOfIP(value: string, path: Path, warnings: string[]): void {
   warnings.push(`${path}: IPv6 address "${value}" ${form}`)
 }
 
-/** The same for networks. */
+/** Warns about a valid IPv6 CIDR that is not in RFC 5952 canonical form (`GetWarningsForCIDR`). */
 export function warnOfCIDR(value: string, path: Path, warnings: string[]): void {
   if (!value.includes(':') || isValidCIDR(value).length > 0) return
   const canonical = canonicalCIDR(value)

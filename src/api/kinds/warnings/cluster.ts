@@ -1,3 +1,5 @@
+// Warnings for Nodes, ResourceQuotas, ServiceAccounts, RuntimeClasses, ResourceSlices and admission
+// configuration, from `WarningsOnCreate` and `WarningsOnUpdate` of their upstream strategies.
 import type { Node, ResourceQuota, ServiceAccount } from '../../generated/core-v1'
 import type { RuntimeClass } from '../../generated/node-v1'
 import type { ResourceSlice } from '../../generated/resource-v1'
@@ -68,7 +70,10 @@ const slices = warningsAlways<ResourceSlice>(({ spec }, warnings) => {
 
 const STATIC = '.static.k8s.io'
 
-/** Webhooks and admission policies share their names with those that come from files. */
+/**
+ * Warns about a webhook configuration or admission policy whose name has the suffix reserved for
+ * those loaded from static manifests.
+ */
 const admission = warningsAlways<KubeObject>(({ metadata }, warnings) => {
   if (!metadata.name.endsWith(STATIC)) return
   const reserved = 'are reserved for static manifest-based configurations'

@@ -1,18 +1,21 @@
 import type { KubeObject } from '../../object'
 
-/** What is told to a client whose write was accepted; messages gather in the last parameter. */
+/**
+ * The warnings that a kind returns to the client for an accepted write, like upstream's
+ * `WarningsOnCreate` and `WarningsOnUpdate`. Each hook appends to `warnings`.
+ */
 export interface KindWarnings<T extends KubeObject = KubeObject> {
   create?(object: T, warnings: string[]): void
   update?(next: T, old: T, warnings: string[]): void
   status?(next: T, warnings: string[]): void
 }
 
-/** The registry hands the functions only objects of their kind. */
+/** Erases the object type of a kind's hooks, which only ever receive objects of that kind. */
 export function warningsOf<T extends KubeObject>(warnings: KindWarnings<T>): KindWarnings {
   return warnings as unknown as KindWarnings
 }
 
-/** For rules that hold for new and changed objects alike. */
+/** Builds warning hooks that run the same check on create and on update. */
 export function warningsAlways<T extends KubeObject>(
   check: (object: T, warnings: string[]) => void,
 ): KindWarnings {

@@ -1,3 +1,5 @@
+// Warnings for Services (upstream's `GetWarningsForService`), Endpoints, EndpointSlices, Ingresses
+// and NetworkPolicies.
 import type { Endpoints, Service } from '../../generated/core-v1'
 import type { EndpointSlice } from '../../generated/discovery-v1'
 import type { Ingress, NetworkPolicy, NetworkPolicyPeer } from '../../generated/networking-v1'
@@ -56,7 +58,7 @@ function warnOfIPs(ips: readonly string[] | undefined, path: Path, warnings: str
   })
 }
 
-/** Services and Ingresses: the addresses of their load balancer. */
+/** Warns about non-canonical IPs in the load balancer status of a Service or Ingress. */
 function warnOfBalancer({ status }: Service | Ingress, warnings: string[]): void {
   status?.loadBalancer?.ingress?.forEach(({ ip }, i) => {
     const at = Path.of('status', 'loadBalancer', 'ingress').index(i)
@@ -118,7 +120,7 @@ const endpoints = warningsAlways<Endpoints>(({ metadata, subsets }, warnings) =>
   })
 })
 
-/** These put right what they are given. */
+/** The controllers whose EndpointSlices need no warnings, because they write canonical IPs. */
 const sliceControllers: ReadonlySet<string | undefined> = new Set([
   'endpointslice-controller.k8s.io',
   'endpointslicemirroring-controller.k8s.io',

@@ -3,7 +3,9 @@ import type { LabelSelector } from '../../generated/meta-v1'
 import type { Path } from '../../machinery/field'
 import { isValidLabelValue } from '../../machinery/names'
 
-/** Labels of nodes that are out of use, and what to say about them. */
+/**
+ * The deprecated node labels, each with its warning (upstream's `GetNodeLabelDeprecatedMessage`).
+ */
 const DEPRECATED: ReadonlyMap<string, string> = new Map([
   ['beta.kubernetes.io/arch', 'deprecated since v1.14; use "kubernetes.io/arch" instead'],
   ['beta.kubernetes.io/os', 'deprecated since v1.14; use "kubernetes.io/os" instead'],
@@ -27,7 +29,7 @@ const DEPRECATED: ReadonlyMap<string, string> = new Map([
   ['node-role.kubernetes.io/master', 'use "node-role.kubernetes.io/control-plane" instead'],
 ])
 
-/** One label; `named`: the message repeats which one it is about. */
+/** Warns if a node label is deprecated. With `includeLabel`, the message also names the label. */
 export function warnOfNodeLabel(
   label: string | undefined,
   path: Path,
@@ -38,7 +40,10 @@ export function warnOfNodeLabel(
   if (message !== undefined) warnings.push(`${path}: ${named ? `${label} is ` : ''}${message}`)
 }
 
-/** The expressions of a node selector's term; `checksValues` where validation does not. */
+/**
+ * Warns about deprecated labels in a node selector term. With `checksValues`, also warns about
+ * invalid values, for terms whose values validation doesn't check.
+ */
 export function warnOfNodeTerm(
   term: NodeSelectorTerm | undefined,
   path: Path,

@@ -2,7 +2,10 @@ import type { OwnerReference } from '../../generated/meta-v1'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import type { KubeObject } from '../../object'
 
-/** Names each owner once; what was repeated is told. */
+/**
+ * Removes duplicate owner references and adds a warning that lists their UIDs (kube-apiserver's
+ * `dedupOwnerReferencesAndAddWarning`).
+ */
 export function withOwnersOnce(object: KubeObject, warnings: string[]): KubeObject {
   const references = object.metadata?.ownerReferences ?? []
   if (references.length < 2) return object

@@ -1,7 +1,7 @@
 import type { Container, ContainerPort } from '../../generated/core-v1'
 import type { Path } from '../../machinery/field'
 
-/** A container and its place in the object. */
+/** A container and its field path. */
 export interface PlacedContainer {
   readonly container: Container
   readonly path: Path
@@ -12,7 +12,10 @@ interface PlacedPort {
   readonly path: Path
 }
 
-/** Ports of a pod's containers that are declared twice, or hide one another. */
+/**
+ * Warns about container ports that are duplicated or overlap within a pod, as in upstream's
+ * `pkg/api/pod/warnings.go`.
+ */
 export function warnOfPorts(containers: readonly PlacedContainer[], warnings: string[]): void {
   const ports = containers.flatMap(({ container, path }) =>
     (container.ports ?? []).map((port, i) => ({ port, path: path.child('ports').index(i) })),
@@ -39,7 +42,10 @@ function warnOfNumbers(ports: readonly PlacedPort[], warnings: string[]): void {
   }
 }
 
-/** How two declarations of one port and protocol get in each other's way. */
+/**
+ * Describes the conflict between two declarations of the same port and protocol. Undefined if they
+ * don't conflict.
+ */
 function conflictOf(a: ContainerPort, b: ContainerPort): string | undefined {
   const [port, otherPort] = [a.hostPort ?? 0, b.hostPort ?? 0]
   const [ip, otherIp] = [a.hostIP ?? '', b.hostIP ?? '']
@@ -61,7 +67,7 @@ function warnOfNames(ports: readonly PlacedPort[], warnings: string[]): void {
   }
 }
 
-/** As Go prints the struct. */
+/** Formats a container port as Go's `%+v` prints the struct. */
 function goStruct({ name = '', hostPort = 0, containerPort, protocol, hostIP }: ContainerPort) {
   const numbers = `HostPort:${hostPort} ContainerPort:${containerPort}`
   return `{Name:${name} ${numbers} Protocol:${protocol} HostIP:${hostIP}}`

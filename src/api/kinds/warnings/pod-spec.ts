@@ -14,13 +14,16 @@ import { type PlacedContainer, warnOfPorts } from './pod-ports'
 import { warnOfVolumes } from './pod-volumes'
 import { warnOfOverhead, warnOfResources } from './quantities'
 
-/** A pod, or the template of one. */
+/** A pod or a pod template. */
 interface PodLike {
   readonly metadata?: Pick<ObjectMeta, 'annotations'>
   readonly spec?: PodSpec
 }
 
-/** What is accepted in a pod and yet surely not meant; `path`: of the template, if it is one. */
+/**
+ * Warns about pod fields that are valid but deprecated or probably mistakes (upstream's
+ * `warningsForPodSpecAndMeta`). `path` is the template's field path, or the root for a pod.
+ */
 export function warnOfPod(pod: PodLike | undefined, path: Path, warnings: string[]): void {
   const { spec } = pod ?? {}
   if (!spec) return
@@ -105,7 +108,10 @@ function warnOfAnnotations(annotations: Annotations, path: Path, warnings: strin
   }
 }
 
-/** Aliases and secrets that are listed twice: one of them is lost on apply. */
+/**
+ * Warns about duplicate host aliases and image pull secrets, which apply would merge into one
+ * entry, and about empty secret names.
+ */
 function warnOfRepetitions(spec: PodSpec, path: Path, warnings: string[]): void {
   const aliases = (spec.hostAliases ?? []).map(({ ip }) => ip)
   const secrets = (spec.imagePullSecrets ?? []).map(({ name }) => name ?? '')
@@ -126,7 +132,7 @@ function warnOfRepetitions(spec: PodSpec, path: Path, warnings: string[]): void 
 const seccompPod = 'seccomp.security.alpha.kubernetes.io/pod'
 const seccompContainer = 'container.seccomp.security.alpha.kubernetes.io/'
 
-/** The seccomp annotation of a pod or container that has no such field. */
+/** Warns about a seccomp annotation for a pod or container that has no `seccompProfile` field. */
 function warnOfProfile(
   { securityContext }: Pick<PodSpec | Container, 'securityContext'>,
   annotations: Annotations,
@@ -162,7 +168,10 @@ function profileOf(annotation: string): AppArmorProfile | undefined {
   return localhostProfile ? { type: 'Localhost', localhostProfile } : undefined
 }
 
-/** A variable that is set twice, unless the second value builds upon the first. */
+/**
+ * Warns about an environment variable that is defined twice, unless the later value extends the
+ * earlier one through `$(NAME)`.
+ */
 function warnOfEnvironment(variables: readonly EnvVar[], path: Path, warnings: string[]): void {
   if (variables.length < 2) return
   const known = new Set<string>()

@@ -2,7 +2,7 @@ import type { Volume, VolumeProjection } from '../../generated/core-v1'
 import type { Path } from '../../machinery/field'
 import { warnOfClaimSpec } from './quantities'
 
-/** Volume plugins that are on their way out, or gone. */
+/** The deprecated or removed volume plugins, each with its warning. */
 const DEPRECATED: readonly (readonly [field: keyof Volume, message: string])[] = [
   ['photonPersistentDisk', 'deprecated in v1.11, non-functional in v1.16+'],
   ['gitRepo', 'deprecated in v1.11, and disabled by default in v1.33+'],
@@ -19,7 +19,7 @@ export function warnOfVolumes(volumes: readonly Volume[], path: Path, warnings: 
   volumes.forEach((volume, i) => {
     const at = path.index(i)
     for (const [field, message] of DEPRECATED) {
-      // Go's field is called StorageOS, and the path takes that over.
+      // Upstream spells this field path `storageOS`, after the Go field name.
       const name = field === 'storageos' ? 'storageOS' : field
       if (volume[field] !== undefined) warnings.push(`${at.child(name)}: ${message}`)
     }
@@ -34,11 +34,14 @@ export function warnOfVolumes(volumes: readonly Volume[], path: Path, warnings: 
 
 interface PlacedFile {
   readonly path: string
-  /** What brings the file, where several sources share a volume. */
+  /** The projection that provides the file. Empty unless the volume is a projected volume. */
   readonly source: string
 }
 
-/** Files of one volume that take the same path, or one that another needs as a folder. */
+/**
+ * Warns about files in one volume that have the same path, or where one file's path is a parent
+ * directory of another's (upstream's `warningsForOverlappingVirtualPaths`).
+ */
 function warnOfOverlaps(volume: Volume, warnings: string[]): void {
   const { name, configMap, secret, downwardAPI, projected } = volume
   const warn = (kind: string, files: readonly PlacedFile[]) => {

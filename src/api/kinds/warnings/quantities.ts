@@ -4,7 +4,7 @@ import { mustQuantity } from '../../machinery/quantity'
 
 type Amounts = { readonly [resource: string]: string | number } | undefined
 
-/** Bytes come whole: `100m` of memory was meant to be `100M`. */
+/** Warns about a fractional number of bytes, such as `100m` of memory where `100M` was meant. */
 export function warnOfFractions(
   amounts: Amounts,
   resources: readonly string[],
@@ -14,7 +14,7 @@ export function warnOfFractions(
   if (!amounts) return
   for (const resource of resources) {
     const amount = amounts[resource]
-    // Only these suffixes leave a fraction in the canonical text.
+    // In a canonical quantity, only the suffixes n, u and m can denote a fraction.
     if (amount === undefined || !/[num]$/.test(String(amount))) continue
     if (mustQuantity(amount).exponent10 >= 0) continue
     const problem = `fractional byte value "${amount}" is invalid, must be an integer`
@@ -39,7 +39,7 @@ export function warnOfOverhead(overhead: Amounts, path: Path, warnings: string[]
   warnOfFractions(overhead, bytes, path, warnings)
 }
 
-/** The storage that a claim asks for. */
+/** Warns about fractional storage sizes in a claim (`GetWarningsForPersistentVolumeClaimSpec`). */
 export function warnOfClaimSpec(
   spec: PersistentVolumeClaimSpec | undefined,
   path: Path,

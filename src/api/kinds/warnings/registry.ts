@@ -13,7 +13,7 @@ const WARNINGS: ReadonlyMap<string, KindWarnings> = new Map(
   }),
 )
 
-/** What a client is warned of when it writes a resource; undefined: of nothing. */
+/** Returns the warning hooks of a resource. Undefined if writes to it never produce warnings. */
 export function warningsFor(group: string, resource: string): KindWarnings | undefined {
   return WARNINGS.get(`${group}/${resource}`)
 }

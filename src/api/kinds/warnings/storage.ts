@@ -1,3 +1,4 @@
+// Warnings for the storage kinds, such as upstream's `GetWarningsForPersistentVolume`.
 import type { PersistentVolume, PersistentVolumeClaim } from '../../generated/core-v1'
 import type { CSIDriver, CSIStorageCapacity, StorageClass } from '../../generated/storage-v1'
 import { Path } from '../../machinery/field'

@@ -24,7 +24,7 @@ const first = 'spec.containers[0].ports[0]'
 
 it.each<[string, object, readonly string[]]>([
   [
-    'fractions of bytes',
+    'fractional byte values',
     pod(
       { overhead: { memory: '1500m' } },
       { resources: { limits: { memory: '100m', cpu: '100m' }, requests: { memory: '1Gi' } } },
@@ -35,7 +35,7 @@ it.each<[string, object, readonly string[]]>([
     ],
   ],
   [
-    'variables that hide others',
+    'duplicate environment variables',
     pod(
       {},
       {
@@ -64,14 +64,14 @@ it.each<[string, object, readonly string[]]>([
     [`spec.containers[0].ports[1]: dangerously ambiguous port definition with ${first}`],
   ],
   [
-    'an address without a port',
+    'a hostIP without a hostPort',
     pod({}, { ports: [{ containerPort: 80, protocol: 'TCP', hostIP: '10.0.0.1' }] }),
     [
       `${first}: hostIP set without hostPort: {Name: HostPort:0 ContainerPort:80 Protocol:TCP HostIP:10.0.0.1}`,
     ],
   ],
   [
-    'old node labels and missing selectors',
+    'deprecated node labels and missing selectors',
     pod({
       nodeSelector: { 'beta.kubernetes.io/os': 'linux' },
       topologySpreadConstraints: [{ topologyKey: 'failure-domain.beta.kubernetes.io/zone' }],
@@ -118,7 +118,7 @@ it.each<[string, object, readonly string[]]>([
     ],
   ],
   ['nothing', pod({}, { ports: [{ containerPort: 80, protocol: 'TCP' }] }), []],
-])('warns of %s in a pod', (_, object, expected) => {
+])('warns about %s in a pod', (_, object, expected) => {
   expect(told('/pods', object)).toEqual(expected)
 })
 
@@ -137,11 +137,14 @@ it.each<[string, object, string]>([
     { spec: { schedule: '* * * * *', jobTemplate: { spec: { template } } } },
     'spec.jobTemplate.spec.template.',
   ],
-])('warns of the template of %s', (resource, object, path) => {
-  const at = `${path}spec.containers[0].resources.requests[memory]`
-  expect(told(resource, object)).toEqual([`${at}: ${fraction}`])
-  expect(told(resource, object, object)).toEqual([])
-})
+])(
+  'warns about the pod template of %s on create, but not on an unchanged update',
+  (resource, object, path) => {
+    const at = `${path}spec.containers[0].resources.requests[memory]`
+    expect(told(resource, object)).toEqual([`${at}: ${fraction}`])
+    expect(told(resource, object, object)).toEqual([])
+  },
+)
 
 const tls = { spec: { type: 'ClusterIP', clusterIP: 'None', sessionAffinity: 'ClientIP' } }
 
@@ -187,11 +190,11 @@ it.each<[string, object, string]>([
     { addressType: 'FQDN', endpoints: [{ addresses: ['a.example'] }] },
     'spec.addressType: FQDN endpoints are deprecated',
   ],
-])('warns of what is odd in %s (%#)', (resource, object, expected) => {
+])('warns about deprecated or suspicious fields of %s (%#)', (resource, object, expected) => {
   expect(told(resource, object)).toEqual([expected])
 })
 
-it('names an owner once', () => {
+it('removes duplicate owner references and warns about them', () => {
   const owner = (uid: string) => ({ apiVersion: 'v1', kind: 'Pod', name: 'p', uid })
   const metadata = { name: 'it', ownerReferences: [owner('1'), owner('2'), owner('1')] }
   const warnings: string[] = []

@@ -1,3 +1,5 @@
+// Warnings for pods and workloads, from `WarningsOnCreate` and `WarningsOnUpdate` of their upstream
+// strategies.
 import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '../../generated/apps-v1'
 import type { CronJob, Job, JobSpec } from '../../generated/batch-v1'
 import type { Pod, PodTemplate, ReplicationController } from '../../generated/core-v1'
@@ -12,7 +14,7 @@ import { warnOfClaimSpec } from './quantities'
 
 const TEMPLATE = Path.of('spec', 'template')
 
-/** Names that are no DNS labels make odd host names. */
+/** Warns if an object's name is not a DNS label, because the name ends up in pod hostnames. */
 function warnOfName({ metadata }: KubeObject, use: string, warnings: string[]): void {
   const messages = isDNS1123Label(metadata.name)
   if (messages.length === 0) return
@@ -22,7 +24,7 @@ function warnOfName({ metadata }: KubeObject, use: string, warnings: string[]): 
 
 const inPodNames = 'Pod names and hostnames'
 
-/** Updates are looked at when they change the spec. */
+/** Whether an update changed the spec. Most workload warnings are repeated only in that case. */
 function isChanged(next: KubeObject, old: KubeObject): boolean {
   return next.metadata.generation !== old.metadata.generation
 }
@@ -73,7 +75,7 @@ const statefulSets = warningsOf<StatefulSet>({
   },
   update(next, old, warnings) {
     if (isChanged(next, old)) warnOfPod(next.spec?.template, TEMPLATE, warnings)
-    // The real server's path has this part in capitals.
+    // On update, kube-apiserver adds a capitalized `Spec` to the field path of these warnings.
     warnOfClaims(next, ['Spec'], warnings)
   },
 })
