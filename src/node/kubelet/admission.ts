@@ -47,7 +47,10 @@ function demandOf(requests: Amounts | undefined): Demand {
   }
 }
 
-/** What a pod may use at most at one time: sidecars add up, init containers run alone. */
+/**
+ * Returns the pod's effective requests, including its overhead. Sidecars add to everything that
+ * starts after them; other init containers run one at a time.
+ */
 function podDemand(pod: Pod): Demand {
   let sidecars = zero
   let inits = zero
@@ -64,10 +67,10 @@ function podDemand(pod: Pod): Demand {
   return plus(most(mains, inits), demandOf(pod.spec?.overhead))
 }
 
-/** What admission has to know of a pod, computed once. */
+/** The resources and host ports that a pod needs from its node, computed once for admission. */
 export interface Footprint {
   readonly demand: Demand
-  /** `TCP/0.0.0.0/8080`. */
+  /** The pod's host ports, each as `TCP/0.0.0.0/8080`. */
   readonly hostPorts: readonly string[]
 }
 
@@ -75,7 +78,7 @@ export function footprintOf(pod: Pod): Footprint {
   return { demand: podDemand(pod), hostPorts: pod.spec ? hostPortsOf(pod.spec) : [] }
 }
 
-/** Another pod of the node. */
+/** Another pod on the same node, as admission sees it. */
 export interface Neighbour {
   readonly isActive: boolean
   readonly footprint: Footprint
@@ -91,7 +94,10 @@ function roomOf(allocatable: Amounts): Room {
   return { pods, demand: demandOf(allocatable) }
 }
 
-/** Why this node cannot run a pod that was bound to it, or undefined: the kubelet's canAdmitPod. */
+/**
+ * The kubelet's `canAdmitPod`: returns why this node cannot run a pod that is bound to it.
+ * Undefined if the pod is admitted.
+ */
 export function admitPod(
   node: Node,
   pod: Pod,
@@ -126,7 +132,10 @@ export function admitPod(
   )
 }
 
-/** What the scheduler would have seen, had it been asked. */
+/**
+ * Repeats the scheduler's checks of node affinity, host ports and NoExecute taints, because a pod
+ * can be bound without the scheduler.
+ */
 function misplaced(
   node: Node,
   pod: Pod,

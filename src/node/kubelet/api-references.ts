@@ -1,8 +1,9 @@
 import type { Container, PodSpec, Volume } from '../../api/generated/core-v1'
 
 /**
- * What a pod needs from the API server, by the name of the resource. A static pod may need nothing of
- * it: it runs before there is one.
+ * Returns the first resource in the API server that a pod spec refers to, such as `secrets`, or
+ * undefined. A static pod may refer to none, because it runs before there is an API server.
+ * Kubernetes' `HasAPIObjectReference`.
  */
 export function referencedKind(spec: PodSpec): string | undefined {
   if (spec.serviceAccountName) return 'serviceaccounts'

@@ -5,13 +5,15 @@ import { type Micros, minutes, seconds } from '../../sim/time'
 export const backoffInitial: Micros = seconds(10)
 export const backoffMax: Micros = seconds(300)
 
-/** Defaults of the kubelet: after a failed sync, and between syncs of a pod that is well. */
+/** The kubelet's default delay before it retries a failed pod sync. */
 const retryPeriod: Micros = seconds(10)
+/** The kubelet's default `syncFrequency`: the period between syncs of a healthy pod. */
 const resyncPeriod: Micros = minutes(1)
 
 /**
- * When a pod is looked at again whose sync has failed: when the first crash back-off is over, or else
- * after ten seconds; up to half as long again, so that pods do not come all at once.
+ * Returns the delay until a failed pod sync is retried: the shortest remaining crash back-off (at
+ * most a minute), or else ten seconds. Jitter adds up to 50 %, so that pods don't all retry at
+ * once.
  */
 export function nextSync(backOffs: readonly Micros[], random: Random): Micros {
   const delay = backOffs.length > 0 ? Math.min(resyncPeriod, ...backOffs) : retryPeriod
@@ -27,29 +29,41 @@ interface Entry {
   readonly updated: Micros
 }
 
-/** client-go's flowcontrol.Backoff: 10 s doubling to 5 min, forgotten after 10 min without use. */
+/**
+ * client-go's `flowcontrol.Backoff`: the delay doubles from 10 s to 5 min, and is reset after 10
+ * min without a failure.
+ */
 export class Backoff {
   readonly #entries = new Map<string, Entry>()
 
-  /** How long from `now` until the work that failed at `failedAt` may be tried again; 0: now. */
+  /**
+   * Returns how long after `now` the work that failed at `failedAt` may be retried; 0 if it may be
+   * retried now.
+   */
   remaining(key: string, failedAt: Micros, now: Micros): Micros {
     const entry = this.#entries.get(key)
     if (!entry || failedAt - entry.updated > backoffMax * 2) return 0
     return Math.max(0, failedAt + entry.delay - now)
   }
 
-  /** Another try has begun since this failure. */
+  /** Whether a retry has started since the failure at `failedAt`. */
   triedSince(key: string, failedAt: Micros): boolean {
     const entry = this.#entries.get(key)
     return entry !== undefined && entry.updated >= failedAt
   }
 
-  /** The delay that counts for the next failure. */
+  /**
+   * Returns the key's current back-off delay, which applies to its next failure; 0 for an unknown
+   * key.
+   */
   delay(key: string): Micros {
     return this.#entries.get(key)?.delay ?? 0
   }
 
-  /** Another try begins, for a failure at `failedAt`. */
+  /**
+   * Records a retry of the failure at `failedAt`, and doubles the delay, or resets it if it has
+   * expired.
+   */
   next(key: string, failedAt: Micros, now: Micros): void {
     const entry = this.#entries.get(key)
     const expired = !entry || failedAt - entry.updated > backoffMax * 2
@@ -64,12 +78,15 @@ export class Backoff {
   }
 }
 
-/** `10s`, `1m20s`, `5m0s`: Go's way to print a duration of whole seconds. */
+/** Formats a duration as Go does, rounded to seconds: `10s`, `1m20s`, `5m0s`. */
 export function goSeconds(delay: Micros): string {
   return formatGoDuration(Math.round(delay / 1e6) * 1e9)
 }
 
-/** `1.234s`, `432ms`: how long a pull took, as the kubelet prints it (whole milliseconds). */
+/**
+ * Formats a duration as Go does, rounded to milliseconds: `1.234s`, `432ms`. The kubelet reports
+ * image pull times this way.
+ */
 export function goMillis(took: Micros): string {
   return formatGoDuration(Math.round(took / 1e3) * 1e6)
 }

@@ -6,10 +6,10 @@ import type { ProcessEnv } from '../../sim/process'
 import { Future, type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 
-/** So long a mount waits for the first list. */
+/** How long a volume mount waits for the initial list of a ConfigMap or Secret. */
 const syncPatience: Micros = seconds(1)
 
-/** A ConfigMap or Secret. */
+/** Identifies a ConfigMap or Secret. */
 export interface ConfigSource {
   readonly ref: ResourceRef<ConfigMap | Secret>
   readonly namespace: string
@@ -24,7 +24,10 @@ interface Watched {
 const keyOfSource = ({ ref, namespace, name }: ConfigSource) =>
   `${ref.resource}/${namespace}/${name}`
 
-/** Watches what pods have mounted: one watch for each object, as long as a pod here has it. */
+/**
+ * Watches the ConfigMaps and Secrets that pods mount: one watch per object, for as long as a pod on
+ * this node uses it. The kubelet's watch-based manager (`pkg/kubelet/util/manager`).
+ */
 export class ConfigWatch {
   readonly #env: ProcessEnv
   readonly #client: ApiClient
@@ -35,7 +38,10 @@ export class ConfigWatch {
     this.#client = client
   }
 
-  /** `changed` is called from the next change on. Returns the way to stop. */
+  /**
+   * Calls `onChange` whenever the object changes after the initial list. Returns a function that
+   * unsubscribes.
+   */
   follow(source: ConfigSource, changed: () => void): () => void {
     const key = keyOfSource(source)
     const watched = this.#watched.get(key) ?? this.#begin(source)
@@ -49,7 +55,10 @@ export class ConfigWatch {
     }
   }
 
-  /** What is followed, as last seen; undefined: there is none. A text says why nobody knows. */
+  /**
+   * Returns the cached copy of a watched object. Undefined if the object doesn't exist; an error
+   * message if the cache did not sync in time.
+   */
   *read<T extends ConfigMap | Secret>(source: ConfigSource): Task<T | string | undefined> {
     const { ref, namespace, name } = source
     const informer = this.#watched.get(keyOfSource(source))?.informer

@@ -10,7 +10,10 @@ import type { LogSource } from './log-server'
 import { OutputBatches } from './output-batches'
 import { PortForward } from './port-forward'
 
-/** Lets a client speak with a program: `/exec/…`, `/attach/…` and `/portForward/…`. */
+/**
+ * Serves the kubelet's streaming endpoints: `/exec/…`, `/attach/…` and `/portForward/…`. Upstream,
+ * the kubelet proxies these to the runtime's CRI streaming server.
+ */
 export function serveConnection(
   env: ProcessEnv,
   source: LogSource,
@@ -60,7 +63,7 @@ export function serveConnection(
   converse(session.value, request.query, { client, outputs })
   env.whenDone(session.value.exited, (code) => {
     outputs.flush()
-    // How the container itself ended is in the pod's status.
+    // // x
     finish(isExec ? endOf(code) : success)
   })
 }
@@ -93,7 +96,10 @@ function converse(
   client.onClose = () => session.kill()
 }
 
-/** The runtime speaks with the client itself: what it says against a command came by no call. */
+/**
+ * Matches the prefix of a gRPC error. The runtime's streaming server writes its errors directly to
+ * the client, so they lack this prefix.
+ */
 const byCall = /^rpc error: code = \w+ desc = /
 
 function notStarted(result: CriResult<unknown> & { readonly ok: false }, isExec: boolean): Status {

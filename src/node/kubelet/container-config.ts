@@ -9,16 +9,19 @@ import { limitsOf } from './resize'
 import { rightsOf } from './rights'
 import type { Environment } from './service-environment'
 
-/** ConfigMaps and Secrets that a container's environment refers to, by name; absent when missing. */
+/**
+ * The ConfigMaps and Secrets that a container's environment refers to, by name. Objects that were
+ * not found have no entry.
+ */
 export interface ConfigSources {
   readonly configMaps: ReadonlyMap<string, ConfigMap>
   readonly secrets: ReadonlyMap<string, Secret>
 }
 
-/** What a container's environment is made of besides its own words. */
+/** The values that a container's environment needs from outside the pod spec. */
 export interface EnvironmentPlace extends PodPlace {
   readonly podIps: readonly string[]
-  /** Variables of Services: the pod's own come before them. */
+  /** The Service environment variables. The container's own variables override them. */
   readonly services: Environment
 }
 
@@ -26,10 +29,13 @@ export type EnvResult =
   | { readonly ok: true; readonly env: Environment }
   | { readonly ok: false; readonly error: string }
 
-/** Where a kubelet that lost the pod's manifest finds its grace period, in seconds. */
+/**
+ * The container annotation that holds the pod's termination grace period in seconds, for a kubelet
+ * that no longer has the pod's spec.
+ */
 export const graceAnnotation = 'io.kubernetes.pod.terminationGracePeriod'
 
-/** Names of the objects that the container's environment needs. */
+/** Returns the names of the ConfigMaps and Secrets that the container's environment refers to. */
 export function configRefs(container: Container): { configMaps: string[]; secrets: string[] } {
   const configMaps = new Set<string>()
   const secrets = new Set<string>()
@@ -44,7 +50,10 @@ export function configRefs(container: Container): { configMaps: string[]; secret
   return { configMaps: [...configMaps], secrets: [...secrets] }
 }
 
-/** The environment of a container, or the message of a CreateContainerConfigError. */
+/**
+ * Returns a container's environment, or the message of a CreateContainerConfigError. The kubelet's
+ * `makeEnvironmentVariables`.
+ */
 export function containerEnv(
   pod: Pod,
   container: Container,
@@ -107,7 +116,10 @@ function variableValue(
   return { error: `couldn't find key ${ref.key} in ${title} ${pod.metadata.namespace}/${name}` }
 }
 
-/** `$(NAME)` becomes the first such variable's value; `$$(NAME)` is an escape; unknown names stay. */
+/**
+ * Replaces each `$(NAME)` with its value in the first environment that defines it. `$$(NAME)` is an
+ * escape, and undefined names are left as they are.
+ */
 export function expand(text: string, ...environments: readonly Environment[]): string {
   if (!text.includes('$')) return text
   return text.replace(/\$\$|\$\(([^)]*)\)/g, (whole, name: string | undefined) => {
@@ -116,6 +128,7 @@ export function expand(text: string, ...environments: readonly Environment[]): s
   })
 }
 
+/** Returns the CRI config of a container. The kubelet's `generateContainerConfig`. */
 export function containerConfig(
   pod: Pod,
   container: Container,
@@ -125,7 +138,8 @@ export function containerConfig(
 ): ContainerConfig {
   const { command, args } = container
   const expandAll = (words: readonly string[]) => words.map((word) => expand(word, env))
-  // Every container keeps this: one literal with what nearly all say.
+  // Every container retains its config, so the common fields go into one object literal and rare
+  // fields are added only when they are set.
   const usual: ContainerConfig = {
     name: container.name,
     image: container.image ?? '',
@@ -145,7 +159,10 @@ export function containerConfig(
   return usual
 }
 
-/** What few containers say. */
+/**
+ * Returns the config fields that few containers set: resources, stdin, tty, working directory and
+ * stop signal. Undefined if none is set.
+ */
 function unusualOf(container: Container): Partial<ContainerConfig> | undefined {
   const { stdin, stdinOnce, tty, workingDir, lifecycle, resources } = container
   const stopSignal = lifecycle?.stopSignal
@@ -166,6 +183,10 @@ function graceAnnotations(seconds: number): ContainerConfig['annotations'] {
   return seconds === usualGrace ? usualAnnotations : { [graceAnnotation]: String(seconds) }
 }
 
+/**
+ * Whether the container is expected to exit: a regular init container, an ephemeral container, or
+ * one whose restart policy is not Always.
+ */
 function isTask(pod: Pod, container: Container): boolean {
   if (initContainersOf(pod).includes(container)) return !isSidecar(container)
   if (ephemeralContainersOf(pod).includes(container)) return true
@@ -174,7 +195,10 @@ function isTask(pod: Pod, container: Container): boolean {
 
 const noPorts: ContainerConfig['ports'] = []
 
-/** Declared ports, and those that probes ask at: a program surely listens there. */
+/**
+ * Returns the container's declared ports and the ports of its probes, on which its program is
+ * assumed to listen too.
+ */
 function portsOf({
   ports: declared,
   startupProbe,

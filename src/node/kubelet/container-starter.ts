@@ -38,23 +38,32 @@ export type StartOutcome =
   | {
       readonly ok: false
       readonly waiting: WaitingReason | undefined
-      /** What is left of the back-off after a crash, if that is why. */
+      /** The remaining crash back-off, if that is why the container was not started. */
       readonly backOff?: Micros
     }
 
-/** Waits for a pull unless the pod's work is interrupted; then undefined. Short calls run through. */
+/**
+ * Waits for an image pull, and returns undefined if the pod worker is interrupted first. Short CRI
+ * calls are not interruptible.
+ */
 export type Interruptible = <T>(future: Future<T>) => Task<T | undefined>
 
 const servicesUnknown = 'services have not yet been read at least once, cannot construct envvars'
 const interrupted: StartOutcome = { ok: false, waiting: undefined }
 
-/** No Kubernetes event: how this laboratory marks a program that it does not know. */
+/**
+ * Returns the message of the `Simulated` event, which real Kubernetes doesn't have. The event marks
+ * a container whose program Kubarium doesn't implement.
+ */
 function simulatedText({ image, isTask }: ContainerConfig): string {
   const what = isTask ? 'work of a few seconds' : 'a generic server'
   return `No program of image "${image}" is known here: ${what} runs in its place`
 }
 
-/** Images whose files the container wants to see, in the shape that the puller takes. */
+/**
+ * Returns the image volumes that a container mounts, each in the shape of a `Container`, as the
+ * image puller expects.
+ */
 function volumeImages({ spec }: Pod, { volumeMounts }: Container): readonly Container[] {
   const images: Container[] = []
   for (const { name, image } of spec.volumes ?? []) {
@@ -64,7 +73,11 @@ function volumeImages({ spec }: Pod, { volumeMounts }: Container): readonly Cont
   return images
 }
 
-/** Starts one container: back-off, image, configuration, create, start, postStart. */
+/**
+ * Starts one container: checks the crash back-off, pulls the image, builds the config, creates and
+ * starts the container, and runs its postStart hook. The kubelet's `doBackOff` and
+ * `startContainer`.
+ */
 export class ContainerStarter {
   readonly #context: PodContext
 
@@ -186,7 +199,9 @@ export class ContainerStarter {
     return found
   }
 
-  /** The newest exited container of a name is kept for its last state; older ones go. */
+  /**
+   * Removes old instances of a container, except the newest exited one, which provides `lastState`.
+   */
   #prune(cri: Cri, pod: Pod, container: Container): void {
     const { containers } = cri.pod(pod.metadata.uid ?? '')
     if (containers.length <= 2) return

@@ -6,7 +6,10 @@ import { minutes, seconds } from '../../sim/time'
 import type { ApiFixture } from '../../testing/api-fixture'
 import { cluster, events, eventsOf, logOf, pod, run, state } from '../../testing/node-fixture'
 
-/** Runs one container and gives its status after a while. */
+/**
+ * Runs a pod with one container for the time `after`, and returns the container's status and log
+ * and the pod's phase.
+ */
 function runOne(container: Partial<Container>, more: object = {}, after = seconds(20)) {
   const { api, runtime } = cluster()
   run(api, 'it', { ...more, containers: [{ name: 'c', image: 'busybox:1.36', ...container }] })
@@ -22,35 +25,31 @@ function runOne(container: Partial<Container>, more: object = {}, after = second
 
 const never = { restartPolicy: 'Never' }
 
-describe('the command of a container', () => {
+describe("a container's command", () => {
   it.each<[string, Partial<Container>, string]>([
-    ['args take the place of the CMD', { args: ['sleep', '3600'] }, 'running'],
+    ['args replace CMD', { args: ['sleep', '3600'] }, 'running'],
     [
-      'a command takes the place of both',
+      'command replaces ENTRYPOINT and CMD',
       { image: 'nginx', command: ['sleep', '9999'] },
       'running',
     ],
+    ['args follow ENTRYPOINT', { image: 'hashicorp/http-echo', args: ['-text=hi'] }, 'running'],
     [
-      'an ENTRYPOINT stays before args',
-      { image: 'hashicorp/http-echo', args: ['-text=hi'] },
-      'running',
-    ],
-    [
-      'a script adds its program to flags',
+      'an entrypoint script prepends its program to flags',
       { image: 'redis:7', args: ['--port', '7000'] },
       'running',
     ],
-    ['a shell with nothing to read ends', {}, 'exit 0'],
-    ['so does a debian', { image: 'debian:12' }, 'exit 0'],
-    ['and a prompt', { image: 'python:3.12-slim' }, 'exit 0'],
-    ['but not with a terminal', { tty: true }, 'running'],
-    ['or with its input open', { image: 'node:22', stdin: true }, 'running'],
+    ['a shell without stdin exits', {}, 'exit 0'],
+    ['debian without stdin exits', { image: 'debian:12' }, 'exit 0'],
+    ['a REPL without stdin exits', { image: 'python:3.12-slim' }, 'exit 0'],
+    ['a shell with a tty keeps running', { tty: true }, 'running'],
+    ['a REPL with stdin keeps running', { image: 'node:22', stdin: true }, 'running'],
+    ['the container exits when nginx daemonizes', { image: 'nginx', command: ['nginx'] }, 'exit 0'],
     [
-      'nginx in the background is no first process',
-      { image: 'nginx', command: ['nginx'] },
-      'exit 0',
+      'an entrypoint script fails on an unknown command',
+      { image: 'nginx', args: ['frobnicate'] },
+      'exit 127',
     ],
-    ['a script cannot run what is not there', { image: 'nginx', args: ['frobnicate'] }, 'exit 127'],
   ])('%s', (_, container, expected) => {
     const { state } = runOne(container, never).status ?? {}
     const { exitCode } = state?.terminated ?? {}
@@ -76,15 +75,15 @@ describe('the command of a container', () => {
     ).toBe(true)
   })
 
-  it('is tried again after a start that failed', () => {
+  it('is retried with back-off after a failed start', () => {
     const { status } = runOne({ command: ['nothing'] }, {}, seconds(60))
     expect(status?.state?.waiting?.reason).toBe('CrashLoopBackOff')
     expect(status?.lastState?.terminated?.reason).toBe('StartError')
   })
 })
 
-describe('a container for debugging', () => {
-  it('runs once beside the others, and the pod does not depend on it', () => {
+describe('an ephemeral container', () => {
+  it("runs once next to the other containers and does not affect the pod's readiness", () => {
     const { api, runtime } = cluster()
     run(api, 'it', { containers: [{ name: 'c', image: 'nginx:1.27' }] })
     api.until(() => state(api, 'it')?.ready === true)
@@ -111,11 +110,11 @@ it.each([
   [{ hostname: 'web' }, 'web'],
   [{ hostname: 'web', hostnameOverride: 'shop.example.com' }, 'shop.example.com'],
   [{ hostNetwork: true }, 'worker-1'],
-])('calls itself by its pod: %j', (spec, name) => {
+])('derives the hostname from the pod spec: %j', (spec, name) => {
   expect(runOne({ command: ['hostname'] }, { ...never, ...spec }).log).toBe(name)
 })
 
-it('finds the containers of its pod at localhost, and whom its hosts file names', () => {
+it('reaches other containers of the pod at localhost, and resolves hostAliases', () => {
   const { api, runtime } = cluster()
   run(api, 'web', { containers: [{ name: 'c', image: 'nginx' }] })
   api.until(() => isReady(pod(api, 'web')))
@@ -137,7 +136,7 @@ it('finds the containers of its pod at localhost, and whom its hosts file names'
   expect(log).toContain('wget: server returned error: HTTP/1.1 404')
 })
 
-it('tells what a container was given', () => {
+it("reports a container's resources and volume mounts in its status", () => {
   const mounts = { volumeMounts: [{ name: 'v', mountPath: '/v', readOnly: true }] }
   const spec = { volumes: [{ name: 'v', emptyDir: {} }] }
   const { status } = runOne({ command: ['sleep', '9'], ...mounts }, spec)
@@ -150,10 +149,10 @@ it('tells what a container was given', () => {
   })
 })
 
-describe('programs that nobody described', () => {
+describe('images with an unknown program', () => {
   const image = 'example-corp/thing:1.0'
 
-  it('serve where they are always restarted, and end where their end is waited for', () => {
+  it('run as servers under restartPolicy Always or with a port, and otherwise exit', () => {
     expect(runOne({ image }).status?.state?.running).toBeDefined()
     expect(runOne({ image }, never).phase).toBe('Succeeded')
     expect(runOne({ image, ports: [{ containerPort: 80 }] }, never).phase).toBe('Running')
@@ -168,17 +167,17 @@ describe('programs that nobody described', () => {
       { command: ['perl', '-Mbignum=bpi', '-wle', 'print bpi(30)'] },
       '3.14159265358979323846264338328',
     ],
-  ])('%s does its one thing and ends', (image, more, printed) => {
+  ])('%s prints its output and exits', (image, more, printed) => {
     const { phase, log } = runOne({ image, ...more }, never)
     expect([phase, log]).toEqual(['Succeeded', printed])
   })
 })
 
-describe('the end of a container', () => {
+describe('container termination', () => {
   const fails = (script: string, more: Partial<Container> = {}) =>
     runOne({ command: ['sh', '-c', script], ...more }, never).status?.state?.terminated
 
-  it('has the message that the container left', () => {
+  it('reports the message in the termination log', () => {
     expect(fails('echo out of paper > /dev/termination-log; exit 2')?.message).toBe(
       'out of paper\n',
     )
@@ -186,7 +185,7 @@ describe('the end of a container', () => {
     expect(fails('echo lost; exit 1')?.message).toBeUndefined()
   })
 
-  it('has the end of the log where the policy says so, after a failure', () => {
+  it('reports the tail of the log after a failure under FallbackToLogsOnError', () => {
     const terminationMessagePolicy = 'FallbackToLogsOnError'
     expect(fails('echo one; echo two; exit 1', { terminationMessagePolicy })?.message).toBe(
       'one\ntwo\n',
@@ -199,17 +198,20 @@ describe('the end of a container', () => {
     [{ operator: 'In', values: [42] }, 7, false],
     [{ operator: 'NotIn', values: [42] }, 7, true],
     [{ operator: 'NotIn', values: [42] }, 42, false],
-  ])('is looked at by rules before policies: %j, exit %d', (exitCodes, code, again) => {
-    const restartPolicyRules = [{ action: 'Restart', exitCodes }]
-    const command = ['sh', '-c', `sleep 1; exit ${code}`]
-    const ruled = runOne({ command, restartPolicy: 'Never', restartPolicyRules }, never)
-    expect([(ruled.status?.restartCount ?? 0) > 0, ruled.phase]).toEqual([
-      again,
-      again ? 'Running' : 'Failed',
-    ])
-  })
+  ])(
+    'applies restartPolicyRules before the restart policy: %j, exit %d',
+    (exitCodes, code, again) => {
+      const restartPolicyRules = [{ action: 'Restart', exitCodes }]
+      const command = ['sh', '-c', `sleep 1; exit ${code}`]
+      const ruled = runOne({ command, restartPolicy: 'Never', restartPolicyRules }, never)
+      expect([(ruled.status?.restartCount ?? 0) > 0, ruled.phase]).toEqual([
+        again,
+        again ? 'Running' : 'Failed',
+      ])
+    },
+  )
 
-  it('is followed by a back-off like any other', () => {
+  it('backs off when a restart rule restarts the container', () => {
     const exitCodes = { operator: 'In', values: [42] }
     const restartPolicyRules = [{ action: 'Restart', exitCodes }]
     const command = ['sh', '-c', 'exit 42']
@@ -222,7 +224,7 @@ describe('the end of a container', () => {
     expect(phase).toBe('Running')
   })
 
-  it('makes the whole pod begin anew where a rule says so', () => {
+  it('restarts every container of the pod under a RestartAllContainers rule', () => {
     const { api } = cluster()
     const image = 'busybox:1.36'
     const action = 'RestartAllContainers'
@@ -246,7 +248,7 @@ describe('the end of a container', () => {
     expect(pod(api, 'learner')?.status?.containerStatuses?.[1]?.restartCount).toBeGreaterThan(1)
   })
 
-  it('calls for a restart by the own policy of a container', () => {
+  it("prefers the container's restart policy to the pod's", () => {
     const command = ['sh', '-c', 'exit 1']
     expect(
       runOne({ command, restartPolicy: 'OnFailure' }, never).status?.restartCount,
@@ -255,8 +257,8 @@ describe('the end of a container', () => {
   })
 })
 
-describe('the memory of a container', () => {
-  it.each([{ limits: { memory: '32Mi' } }, {}])('ends it when it is full: %j', (resources) => {
+describe('a container that runs out of memory', () => {
+  it.each([{ limits: { memory: '32Mi' } }, {}])('is OOM-killed: %j', (resources) => {
     const { status } = runOne(
       { command: ['sh', '-c', 'tail /dev/zero; sleep 9'], resources },
       never,
@@ -265,7 +267,7 @@ describe('the memory of a container', () => {
   })
 })
 
-describe('what a container may do', () => {
+describe('container permissions', () => {
   const nonRoot = { securityContext: { runAsNonRoot: true } }
 
   it.each([
@@ -282,7 +284,7 @@ describe('what a container may do', () => {
     else expect(waiting).toBeUndefined()
   })
 
-  it('cannot write to a read-only root, only to what is mounted', () => {
+  it('allow writes only to writable mounts under readOnlyRootFilesystem', () => {
     const securityContext = { readOnlyRootFilesystem: true }
     const bare = runOne({ image: 'nginx', securityContext }, never)
     expect(bare.status?.state?.terminated?.exitCode).toBe(1)
@@ -303,7 +305,7 @@ describe('what a container may do', () => {
     expect(written.log).toContain("sh: can't create /x: Read-only file system")
   })
 
-  it('cannot have a port that another container of its pod has', () => {
+  it('do not allow binding a port that another container of the pod has bound', () => {
     const { api, runtime } = cluster()
     const twin = (name: string) => ({ name, image: 'nginx:1.27' })
     run(api, 'twins', { containers: [twin('one'), twin('two')] })
@@ -316,7 +318,7 @@ describe('what a container may do', () => {
   })
 })
 
-describe('ports of the machine', () => {
+describe('host ports', () => {
   const taking = (hostIP?: string, protocol = 'TCP') => ({
     containers: [
       {
@@ -327,7 +329,7 @@ describe('ports of the machine', () => {
     ],
   })
 
-  it('are free at every address at which nobody took them', () => {
+  it('conflict only for the same protocol and an overlapping address', () => {
     const { api } = cluster()
     run(api, 'one', taking('127.0.0.1'))
     run(api, 'other-address', taking('10.0.2.1'))
@@ -342,7 +344,7 @@ describe('ports of the machine', () => {
   })
 })
 
-describe('the environment of a container', () => {
+describe("a container's environment", () => {
   const print = { command: ['env'] }
 
   function service(
@@ -358,7 +360,7 @@ describe('the environment of a container', () => {
     return made.value.spec?.clusterIP ?? ''
   }
 
-  it('has PATH, HOSTNAME and the Services of its namespace', () => {
+  it('has PATH, HOSTNAME and the variables of the Services in its namespace', () => {
     const { api, runtime } = cluster()
     const ports = [
       { name: 'web-ui', port: 8080 },
@@ -390,7 +392,7 @@ describe('the environment of a container', () => {
     expect(log('off').some((line) => line.startsWith('MY_SHOP'))).toBe(false)
   })
 
-  it('takes the node for the limit of a container that has none', () => {
+  it("uses the node's allocatable for resourceFieldRef when the container has no limit", () => {
     const of = (name: string, resource: string, divisor?: string) => ({
       name,
       valueFrom: { resourceFieldRef: { resource, ...(divisor ? { divisor } : {}) } },

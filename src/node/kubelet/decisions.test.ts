@@ -26,7 +26,9 @@ const sandbox: SandboxStatus = {
   createdAt: 0,
 }
 
-/** `main=running`, `main=exit:1`, in order of creation. */
+/**
+ * Parses container statuses from a string such as `main=running main=exit:1`, in order of creation.
+ */
 function containers(text: string): ContainerStatus[] {
   return text
     .split(' ')
@@ -111,7 +113,7 @@ const table: readonly [
   ['Never', 'side a', 'side=exit:0 a=exit:0', 'Succeeded', 'end'],
 ]
 
-describe('what a kubelet decides', () => {
+describe('kubelet decisions', () => {
   it.each(table)('%s [%s] with [%s]: %s, %s', (policy, names, runtime, phase, next) => {
     const seen = view(policy, names, runtime)
     const context = {
@@ -127,7 +129,7 @@ describe('what a kubelet decides', () => {
     expect(actions.killPod ? 'end' : start ? `start ${start}` : '').toBe(next)
   })
 
-  it('knows that a container ran whose record went with the power: never back to Pending', () => {
+  it('does not return a pod to Pending when a power loss erased the record of its container', () => {
     const context = {
       runtime: 'containerd',
       hostIps: ['10.0.0.1'],
@@ -151,13 +153,13 @@ describe('what a kubelet decides', () => {
     expect(nextAttempt(undefined, podStatus(lost, context).containerStatuses?.[0])).toBe(0)
   })
 
-  it('makes a new sandbox for what must go on, and none for what is over', () => {
+  it('creates a new sandbox only if a container has to run again', () => {
     expect(podActions(view('Always', 'a', 'a=exit:255', false)).createSandbox).toBe(1)
     expect(podActions(view('Never', 'a', 'a=exit:255', false)).killPod).toBe(true)
     expect(podActions(view('OnFailure', 'a', 'a=exit:0', false)).killPod).toBe(true)
   })
 
-  it('backs off from 10 s to 5 min, and forgets after 10 min', () => {
+  it('backs off from 10 s to 5 min, and resets after 10 min', () => {
     const backoff = new Backoff()
     const delays: string[] = []
     let now = 0
@@ -178,7 +180,7 @@ describe('what a kubelet decides', () => {
     ])
   })
 
-  it('patches what changed, and takes out what went', () => {
+  it('patches changed status fields and deletes removed ones', () => {
     const before = { phase: 'Running', podIP: '1', podIPs: [{ ip: '1' }], reason: 'x' }
     expect(statusPatch(before, before)).toBeUndefined()
     expect(statusPatch(before, { phase: 'Running', podIP: '2', podIPs: [{ ip: '2' }] })).toEqual({

@@ -1,3 +1,5 @@
+// The downward API. Follows the kubelet's `podFieldSelectorRuntimeValue` and
+// `pkg/volume/downwardapi`.
 import type {
   Container,
   DownwardAPIVolumeFile,
@@ -9,13 +11,15 @@ import { containerNamed, containersOf } from './pod-view'
 
 type Amounts = { readonly [name: string]: string | number }
 
-/** Where a pod runs: what it can be told of that. */
+/** The values that the downward API exposes about the pod's node and addresses. */
 export interface PodPlace {
-  /** Not known before there is a sandbox. */
+  /** The pod's IP addresses. Undefined until the pod has a sandbox. */
   readonly podIps?: readonly string[]
   readonly hostIps: readonly string[]
   readonly nodeName: string
-  /** What counts for a container without a limit. */
+  /**
+   * The node's allocatable resources, which stand in for the limits of a container that has none.
+   */
   readonly allocatable: Amounts
 }
 
@@ -33,7 +37,7 @@ const fields: ReadonlyMap<string, Field> = new Map<string, Field>([
   ['status.podIPs', (_, { podIps }) => podIps?.join()],
 ])
 
-/** A field of the pod as text; empty when it has none. */
+/** Returns the value of a `fieldRef` path as a string; empty if the pod has no such field. */
 export function podField(pod: Pod, path: string, place: PodPlace): string {
   const field = fields.get(path)
   if (field) return field(pod, place) ?? ''
@@ -41,7 +45,10 @@ export function podField(pod: Pod, path: string, place: PodPlace): string {
   return pod.metadata[map as 'labels' | 'annotations']?.[key] ?? ''
 }
 
-/** What a container of the pod has or may have; undefined when the pod has no such container. */
+/**
+ * Returns the request or limit that a `resourceFieldRef` selects, in units of its divisor.
+ * Undefined if the pod has no such container.
+ */
 export function containerAmount(
   pod: Pod,
   own: Container | undefined,
@@ -62,7 +69,7 @@ export function containerAmount(
   return String(Math.ceil(quantityValue(quantity) / Math.max(1, quantityValue(by))))
 }
 
-/** The files of a downwardAPI volume, by their paths in it. */
+/** Returns the contents of a downwardAPI volume's files, by relative path. */
 export function downwardFiles(
   items: readonly DownwardAPIVolumeFile[],
   pod: Pod,
@@ -80,7 +87,7 @@ export function downwardFiles(
   return files
 }
 
-/** `app="web"`, a line each, in the order of their names. */
+/** Formats labels or annotations as `app="web"`, one per line, sorted by key. */
 function lines(map: { readonly [name: string]: string } = {}): string {
   const names = Object.keys(map).sort()
   return names.map((name) => `${name}=${JSON.stringify(map[name])}`).join('\n')

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { Pod } from '../../api/generated/core-v1'
 import { configSources } from './given-files'
 
-it('follows each ConfigMap and Secret that a pod has files of, but not what every namespace has', () => {
+it('lists each ConfigMap and Secret that a pod mounts, except kube-root-ca.crt', () => {
   const volumes = [
     { name: 'a', configMap: { name: 'kube-proxy' } },
     { name: 'b', secret: { secretName: 'key' } },

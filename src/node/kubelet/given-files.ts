@@ -1,11 +1,18 @@
+// Finds the sources of a pod's config volumes: configMap, secret, downwardAPI and projected.
 import type { Pod } from '../../api/generated/core-v1'
 import { CONFIGMAPS, SECRETS } from '../../api/resources'
 import type { ConfigSource } from './config-watch'
 
-/** Every namespace has this ConfigMap, and every pod a mount of it: kubelets know what it says. */
+/**
+ * The ConfigMap with the cluster's CA certificate, which nearly every pod mounts. The kubelet has
+ * the certificate in its options, so it doesn't watch this ConfigMap.
+ */
 export const rootCa = 'kube-root-ca.crt'
 
-/** The ConfigMaps and Secrets whose files a pod has, as far as they may change under it. */
+/**
+ * Returns the ConfigMaps and Secrets that the pod mounts and that the kubelet must watch for
+ * changes.
+ */
 export function configSources({ metadata, spec }: Pod): readonly ConfigSource[] {
   const { namespace = 'default' } = metadata
   const sources: ConfigSource[] = []
@@ -24,7 +31,9 @@ export function configSources({ metadata, spec }: Pod): readonly ConfigSource[] 
   return sources
 }
 
-/** Whether a volume has files with what may change of the pod itself. */
+/**
+ * Whether a volume exposes the pod's labels or annotations, which can change while the pod runs.
+ */
 export function tellsOfPod({ spec }: Pod): boolean {
   return (spec?.volumes ?? []).some(({ downwardAPI, projected }) => {
     const sources = projected?.sources?.map((source) => source.downwardAPI) ?? []

@@ -7,20 +7,20 @@ import { cluster, events, eventsOf, pod, run, state } from '../../testing/node-f
 const image = 'busybox:1.36'
 const sleeper = { name: 'c', image, command: ['sleep', '3600'] }
 
-describe('a handler after the start', () => {
-  /** A pod whose container has this handler, ten seconds after it was made. */
+describe('a postStart hook', () => {
+  /** Runs a pod with this postStart hook until two seconds after its container has started. */
   function begun(postStart: NonNullable<Container['lifecycle']>['postStart']) {
     const { api } = cluster()
     const lifecycle = { postStart, preStop: { exec: { command: ['true'] } } }
     const server = { name: 'c', image: 'nginx:1.27', lifecycle }
     run(api, 'it', { terminationGracePeriodSeconds: 1, containers: [server] })
     api.until(() => eventsOf(api, 'Started').length > 0)
-    // Its entrypoint does not care for a signal yet.
+    // The entrypoint ignores SIGTERM this early, so wait for the SIGKILL after the grace period.
     api.advance(seconds(2))
     return { status: state(api, 'it'), uid: pod(api, 'it')?.metadata.uid, said: events(api, 'it') }
   }
 
-  it('fails without an answer, in the words of the real one', () => {
+  it("fails with the real kubelet's message when the HTTP connection is refused", () => {
     const { status, uid, said } = begun({ httpGet: { port: 81, path: '/' } })
     expect(status?.state?.waiting?.reason).toBe('PostStartHookError')
     expect(status?.state?.waiting?.message).toMatch(
@@ -30,34 +30,37 @@ describe('a handler after the start', () => {
     expect(said).toContain('Killing: FailedPostStartHook')
   })
 
-  it('fails with its command', () => {
+  it('fails when its command fails', () => {
     const { status, uid } = begun({ exec: { command: ['sh', '-c', 'exit 3'] } })
     expect(status?.state?.waiting?.message).toBe(
       `Exec lifecycle hook ([sh -c exit 3]) for Container "c" in Pod "it_default(${uid})" failed - error: command 'sh -c exit 3' exited with 3: , message: ""`,
     )
   })
 
-  it('never was one that opens a socket', () => {
+  it('always fails as a tcpSocket handler', () => {
     const { status } = begun({ tcpSocket: { port: 80 } })
     expect(status?.state?.waiting?.reason).toBe('PostStartHookError')
   })
 })
 
-describe('the end of a pod', () => {
+describe('pod termination', () => {
   it.each([
     ['/not-there', 80, 0],
     ['/', 81, 1],
-  ])('asks %s at port %d first, and any answer will do', (path, port, failures) => {
-    const { api } = cluster()
-    const lifecycle = { preStop: { httpGet: { path, port } } }
-    run(api, 'it', { containers: [{ name: 'c', image: 'nginx:1.27', lifecycle }] })
-    api.advance(seconds(5))
-    api.runTask(api.client.delete(PODS, { namespace: 'default', name: 'it' }))
-    api.advance(seconds(5))
-    expect(eventsOf(api, 'FailedPreStopHook')).toHaveLength(failures)
-  })
+  ])(
+    'sends the preStop request for %s to port %d, and accepts any HTTP status',
+    (path, port, failures) => {
+      const { api } = cluster()
+      const lifecycle = { preStop: { httpGet: { path, port } } }
+      run(api, 'it', { containers: [{ name: 'c', image: 'nginx:1.27', lifecycle }] })
+      api.advance(seconds(5))
+      api.runTask(api.client.delete(PODS, { namespace: 'default', name: 'it' }))
+      api.advance(seconds(5))
+      expect(eventsOf(api, 'FailedPreStopHook')).toHaveLength(failures)
+    },
+  )
 
-  it('runs the handlers of sidecars at once, and ends them last', () => {
+  it('runs the preStop hooks of sidecars immediately, and stops the sidecars last', () => {
     const { api, runtime } = cluster()
     const slow = 'trap "sleep 2; exit 0" TERM; while true; do sleep 1; done'
     const container = (name: string, more: object = {}) => ({
@@ -97,7 +100,7 @@ describe('the end of a pod', () => {
   })
 })
 
-describe('a probe that cannot be made', () => {
+describe('a probe that cannot run', () => {
   it.each([
     [
       { exec: { command: ['healthcheck'] } },
@@ -107,7 +110,7 @@ describe('a probe that cannot be made', () => {
       { httpGet: { port: 'web', path: '/' } },
       /^Liveness probe errored and resulted in unknown state: strconv.Atoi: parsing "web": invalid syntax$/,
     ],
-  ])('tells so, and ends nothing: %j', (probe, message) => {
+  ])('records an event and does not restart the container: %j', (probe, message) => {
     const { api } = cluster()
     const livenessProbe = { ...probe, periodSeconds: 5, failureThreshold: 1 }
     run(api, 'it', { containers: [{ ...sleeper, livenessProbe }] })

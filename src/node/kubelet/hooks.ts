@@ -8,7 +8,10 @@ const httpTimeout: Micros = minutes(1)
 const execTimeout: Micros = minutes(60)
 const userAgent = 'kube-lifecycle/1.36'
 
-/** Runs a postStart or preStop handler to its end; the message of its failure, if it fails. */
+/**
+ * Runs a postStart or preStop hook to completion, like the kubelet's `HandlerRunner`. Returns the
+ * error message, or undefined on success.
+ */
 export function* runHook(
   env: ProcessEnv,
   pod: Pod,
@@ -26,7 +29,7 @@ export function* runHook(
     return `Exec lifecycle hook ([${command.join(' ')}]) ${where} - error: ${why}, message: ${JSON.stringify(output)}`
   }
   if (hook.httpGet) {
-    // Any answer will do, whatever its status.
+    // An HTTP hook succeeds on any response, whatever its status code.
     const outcome = yield* wait(httpGet(hook.httpGet, target, userAgent, httpTimeout))
     if (outcome.type === 'answer') return undefined
     return `HTTP lifecycle hook (${hook.httpGet.path ?? ''}) ${where} - error: ${outcome.error}`
@@ -35,6 +38,6 @@ export function* runHook(
     yield* wait(env.clock.sleep(seconds(hook.sleep.seconds), 'kubelet.hook'))
     return undefined
   }
-  // A tcpSocket can be written, and was never a handler that runs.
+  // The API accepts a tcpSocket hook, but the kubelet has never supported running one.
   return 'Cannot run handler: invalid handler'
 }

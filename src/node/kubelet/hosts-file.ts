@@ -12,7 +12,10 @@ fe00::2\tip6-allrouters
 `
 const machineHead = '# Kubernetes-managed hosts file (host network).\n'
 
-/** The `/etc/hosts` that a kubelet writes for a pod's containers; `machine` has its node's. */
+/**
+ * Returns the `/etc/hosts` of a pod's containers, like the kubelet's `makeHostsMount`.
+ * `readNodeHosts` returns the node's own file, for hostNetwork pods.
+ */
 export function hostsFile(
   pod: Pod,
   { ips, hostname }: { readonly ips: readonly string[]; readonly hostname: string },
@@ -23,7 +26,8 @@ export function hostsFile(
   const isWhole = domain !== undefined && hostname.endsWith(`.${domain}`)
   const short = isWhole ? hostname.slice(0, -domain.length - 1) : hostname
   const names = domain ? `${short}.${domain}\t${short}` : hostname
-  // Every pod keeps its own: what all begin with is there once.
+  // Every pod retains this string. Appending to a constant lets all pods share the header in
+  // memory.
   let text = hostNetwork ? machineHead + machine() : podHead
   if (!hostNetwork) for (const ip of ips) text += `${ip}\t${names}\n`
   if (hostAliases.length > 0) text += `\n${aliasesBegin}\n`

@@ -7,23 +7,31 @@ type HttpRequest = Parameters<NonNullable<PortService['http']>>[0]
 type HttpAnswer = Awaited<ReturnType<NonNullable<PortService['http']>>>
 type Answer = Extract<HttpAnswer, { readonly status: number }>
 
-/** Where the answers go; `close` is called once. */
+/**
+ * The client end of a forwarded connection, which receives the responses. `close` is called once.
+ */
 export interface Caller {
   send(bytes: string): void
   close(): void
 }
 
-/** A server closes on who sends a longer head, or a longer body. */
+/**
+ * The maximum size of a request's headers, in bytes. Longer headers, or a body over `bodyMax`, get
+ * a 400 and close the connection.
+ */
 const headMax = 65_536
 const bodyMax = 16 * 1024 * 1024
 
-/** The bytes of a TCP connection to a server, understood as HTTP/1.1. */
+/**
+ * Parses the bytes of a forwarded TCP connection as HTTP/1.1 requests, passes them to the server,
+ * and sends back its responses.
+ */
 export class HttpConnection {
   readonly #env: ProcessEnv
   readonly #service: PortService
   readonly #caller: Caller
   #bytes = ''
-  /** A request is being answered; the next one waits. */
+  /** Whether a request is being handled. The next request waits for its response. */
   #isBusy = false
   #hasEnded = false
 
@@ -38,7 +46,10 @@ export class HttpConnection {
     this.#next()
   }
 
-  /** The client says no more, and still hears what it asked for. */
+  /**
+   * Handles the client's half-close: the client sends nothing more, but still receives the pending
+   * responses.
+   */
   finish(): void {
     this.#hasEnded = true
     this.#next()
@@ -72,12 +83,15 @@ export class HttpConnection {
 
 interface Read {
   readonly request: HttpRequest
-  /** Of the bytes that it took. */
+  /** The number of bytes that the request took up in the input. */
   readonly length: number
   readonly staysOpen: boolean
 }
 
-/** The first request in these bytes; `more` when a part is missing. */
+/**
+ * Parses the first HTTP request in the bytes. Returns `more` if it is incomplete, and `bad` if it
+ * is malformed or too large.
+ */
 function readRequest(bytes: string): Read | 'more' | 'bad' {
   const end = bytes.indexOf('\r\n\r\n')
   if (end < 0) return bytes.length > headMax || /^[^A-Z\r]/.test(bytes) ? 'bad' : 'more'

@@ -3,7 +3,7 @@ import { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { ContainerStatus, Cri, PodHttpResult } from '../runtime/cri'
 
-/** Where probes and hooks go: the container and the pod's address. */
+/** The container that a probe or lifecycle hook runs against, with its pod's IP address. */
 export interface ContainerTarget {
   readonly cri: Cri
   readonly container: Container
@@ -11,12 +11,18 @@ export interface ContainerTarget {
   readonly podIp: string
 }
 
-/** `invalid`: there was nothing to send the request to. */
+/**
+ * The result of an httpGet action. `invalid` means that the named port doesn't exist, so no request
+ * was sent.
+ */
 export type HttpOutcome =
   | { readonly type: 'answer'; readonly status: number; readonly body: string }
   | { readonly type: 'failure' | 'invalid'; readonly error: string }
 
-/** The request of an httpGet action, as the kubelet's probes and hooks send it. */
+/**
+ * Sends the request of an httpGet action for a probe or lifecycle hook. Follows Kubernetes'
+ * `pkg/probe/http`.
+ */
 export function httpGet(
   action: HTTPGetAction,
   target: ContainerTarget,
@@ -51,16 +57,22 @@ export function httpGet(
   return result
 }
 
-/** The kubelet's own loopback leads to pods of the machine's network: to this one, if it is asked. */
+/**
+ * Whether a host is the kubelet's loopback, which reaches hostNetwork pods. Such a request is sent
+ * to the probed pod's sandbox.
+ */
 const isLocal = (host: string) => host === '' || host === 'localhost' || host.startsWith('127.')
 
-/** A port by number or by the name the container gave it; 0 when there is none. */
+/**
+ * Resolves a port number or the name of a container port; 0 if the container has no port of that
+ * name.
+ */
 export function portNumber(port: number | string, container: Container): number {
   if (typeof port === 'number') return port
   const named = container.ports?.find((declared) => declared.name === port)?.containerPort
   return named ?? (/^\d+$/.test(port) ? Number(port) : 0)
 }
 
-/** What the kubelet says of a port whose name the container does not have. */
+/** Returns the kubelet's error message for a port name that the container doesn't declare. */
 export const portError = (port: number | string): string =>
   `strconv.Atoi: parsing ${JSON.stringify(String(port))}: invalid syntax`

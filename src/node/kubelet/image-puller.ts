@@ -18,7 +18,10 @@ const cancelled: PullOutcome = {
   },
 }
 
-/** Pulls one image at a time (serializeImagePulls), with the image manager's events. */
+/**
+ * The kubelet's image manager: pulls one image at a time (`serializeImagePulls`), records events,
+ * and backs off after failures.
+ */
 export class ImagePuller {
   readonly #env: ProcessEnv
   readonly #recorder: EventRecorder
@@ -31,7 +34,10 @@ export class ImagePuller {
     this.#recorder = recorder
   }
 
-  /** Sees to it that the image is here; when it cannot, says why and when to come back. */
+  /**
+   * Pulls the container's image if its pull policy requires it, like `EnsureImageExists`. On
+   * failure, returns the container's waiting reason.
+   */
   *ensure(
     cri: Cri,
     pod: Pod,
@@ -68,14 +74,20 @@ export class ImagePuller {
     return yield* this.#pull(cri, image, { policy, key, tell, until })
   }
 
-  /** How long until this pod's image may be pulled again after a failure; 0: now. */
+  /**
+   * Returns the remaining back-off after a pod's failed pull of an image; 0 if the pull may be
+   * retried now.
+   */
   remaining(podUid: string, image: string): number {
     const key = `${podUid}_${image}`
     const failure = this.#failures.get(key)
     return failure ? this.#backoff.remaining(key, failure.at, this.#now()) : 0
   }
 
-  /** The runtime went away in the middle of a pull. */
+  /**
+   * Abandons the pull in progress after the runtime has died, so that queued pulls don't wait for
+   * it forever.
+   */
   reset(): void {
     const busy = this.#busy
     this.#busy = undefined
@@ -147,7 +159,10 @@ export class ImagePuller {
   }
 }
 
-/** The API server fills it in; for manifests from elsewhere the same rule. */
+/**
+ * Returns the container's `imagePullPolicy`, or the API server's default for a pod that was not
+ * defaulted.
+ */
 function pullPolicy(container: Container): string {
   if (container.imagePullPolicy) return container.imagePullPolicy
   const image = container.image ?? ''
