@@ -74,8 +74,8 @@ function setUp(seed = 1) {
 function cut(api: ApiFixture, machineA: string, machineB: string, isCut: boolean): void {
   const [a, b] = [api.sim.machine(machineA), api.sim.machine(machineB)] as [Machine, Machine]
   const fault = isCut ? { cut: true } : undefined
-  api.sim.wires.setFault(a, b, fault)
-  api.sim.wires.setFault(b, a, fault)
+  api.sim.links.setFault(a, b, fault)
+  api.sim.links.setFault(b, a, fault)
 }
 
 function leaseOf(api: ApiFixture): Lease {
@@ -158,11 +158,11 @@ describe('leader election', () => {
     const { api, stand: startCandidate } = setUp()
     const [client, server] = [api.sim.machine('client'), api.sim.machine('master-1')]
     const [from, to] = [server as Machine, client as Machine]
-    api.sim.wires.setFault(from, to, { extraLatencyMicros: seconds(6) })
+    api.sim.links.setFault(from, to, { extraLatencyMicros: seconds(6) })
     const slow = startCandidate('a', 'client')
     api.advance(seconds(30))
     expect(slow.transitions).toEqual([])
-    api.sim.wires.setFault(from, to, undefined)
+    api.sim.links.setFault(from, to, undefined)
     api.until(() => slow.leading)
   })
 
@@ -178,7 +178,7 @@ describe('leader election', () => {
         const [from, to] = random.chance(500) ? [machine, 'master-1'] : ['master-1', machine]
         const kinds = [{ cut: true }, { extraLatencyMicros: seconds(random.below(8)) }, undefined]
         const fault = kinds[random.below(3)]
-        api.sim.wires.setFault(
+        api.sim.links.setFault(
           api.sim.machine(from) as Machine,
           api.sim.machine(to) as Machine,
           fault,

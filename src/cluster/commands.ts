@@ -24,11 +24,11 @@ function changeLinks(
   direction: Direction,
   change: (fault: LinkFault | undefined) => LinkFault | undefined,
 ): void {
-  const { wires } = machine.sim
+  const { links } = machine.sim
   for (const other of others) {
     if (other === machine) continue
-    if (direction !== 'in') wires.setFault(machine, other, change(wires.fault(machine, other)))
-    if (direction !== 'out') wires.setFault(other, machine, change(wires.fault(other, machine)))
+    if (direction !== 'in') links.setFault(machine, other, change(links.fault(machine, other)))
+    if (direction !== 'out') links.setFault(other, machine, change(links.fault(other, machine)))
   }
 }
 
@@ -168,8 +168,8 @@ export function perform(lab: Lab, command: LabCommand): string | undefined {
     case 'healLink': {
       const [from, to] = [machine(command.from), machine(command.to)]
       if (from === to) return `there is no wire from "${from.id}" to itself`
-      const fault = command.type === 'cutLink' ? cut(sim.wires.fault(from, to)) : undefined
-      sim.wires.setFault(from, to, fault)
+      const fault = command.type === 'cutLink' ? cut(sim.links.fault(from, to)) : undefined
+      sim.links.setFault(from, to, fault)
       return undefined
     }
     case 'crashContainer':

@@ -43,7 +43,7 @@ function withHealth(port: number, program: ProcessFactory): ProcessFactory {
   return (env) => {
     const service: Service = { onCall: (_, reply) => reply(healthy) }
     env.network.listen(port, service)
-    env.aside.network.listen(port, service)
+    env.mirror.network.listen(port, service)
     return program(env)
   }
 }

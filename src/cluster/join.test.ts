@@ -7,9 +7,9 @@ import { scenario } from '../testing/scenario/scenario'
 it('workers join when there is a control plane, and nothing is made twice', () => {
   const c = scenario({ masters: 1, workers: 2 })
   const asked = new Map<string, number>()
-  c.sim.wires.tap = ({ from, kind, content }) => {
+  c.sim.links.tap = ({ from, kind, payload }) => {
     if (!kind.startsWith('api.') || from.id === 'lb-1') return
-    const { request } = content as Partial<WireRequest>
+    const { request } = payload as Partial<WireRequest>
     if (!request) return
     const { metadata } = (request.body ?? {}) as { readonly metadata?: { readonly name?: string } }
     const what = `${from.id} ${request.method} ${request.path} ${metadata?.name ?? ''}`

@@ -142,12 +142,12 @@ export class Laptop {
 
   /** What Tab offers in one of them. */
   complete(shell: string, line: string): Future<CompletionInspection> | undefined {
-    const { aside } = this.#env
+    const { mirror } = this.#env
     const completed = this.#terminals.get(shell)?.complete(line, {
-      dial: kubectlDial(aside),
-      sleep: (delay) => aside.clock.sleep(delay),
+      dial: kubectlDial(mirror),
+      sleep: (delay) => mirror.clock.sleep(delay),
     })
-    return completed && aside.spawn(asInspection(completed))
+    return completed && mirror.spawn(asInspection(completed))
   }
 
   /** One program, for somebody who wants to know what it says and how it ends. */

@@ -86,7 +86,7 @@ export class MachinePictures {
 
   /** All faulty wires by the machine they begin at, read again only after a change. */
   #readLinks(): void {
-    const { wires, everyMachine } = this.#sim
+    const { links: wires, everyMachine } = this.#sim
     if (wires.faultsVersion === this.#linksVersion) return
     this.#linksVersion = wires.faultsVersion
     const links = new Map<number, LinkState[]>()

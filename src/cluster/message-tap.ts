@@ -1,7 +1,7 @@
 import type { MessageKind, WireMessage } from '../lab/inspection'
 import type { Simulation } from '../sim/simulation'
 import type { Micros } from '../sim/time'
-import type { Flight } from '../sim/wires'
+import type { Transmission } from '../sim/wires'
 import { answerLabel, frameLabel, questionTopic, type Topic } from './message-labels'
 
 /** Kept until they are taken; of more the lab tells nothing. */
@@ -26,13 +26,13 @@ export class MessageTap {
   }
 
   get open(): boolean {
-    return this.#sim.wires.tap !== undefined
+    return this.#sim.links.tap !== undefined
   }
 
   set open(isOpen: boolean) {
     if (isOpen === this.open) return
-    const hear = (flight: Flight, arrivesAt: Micros) => this.#hear(flight, arrivesAt)
-    this.#sim.wires.tap = isOpen ? hear : undefined
+    const hear = (flight: Transmission, arrivesAt: Micros) => this.#hear(flight, arrivesAt)
+    this.#sim.links.tap = isOpen ? hear : undefined
     this.#beatsUntil = this.#sim.now
   }
 
@@ -46,16 +46,16 @@ export class MessageTap {
 
   /** What is left to the wires is on its way all the same. */
   #addBeats(): void {
-    const { now, wires } = this.#sim
+    const { now, links } = this.#sim
     const from = this.#beatsUntil
     this.#beatsUntil = now
-    if (wires.beats.size === 0) return
-    for (const beat of wires.beats) {
-      const { kind, message, answerKind, answer, every } = beat.words
+    if (links.quiesced.size === 0) return
+    for (const beat of links.quiesced) {
+      const { kind, message, responseKind, response, interval } = beat.exchange
       const there = { ...questionTopic(kind, message), from: beat.from.id, to: beat.to.id }
-      const back = { ...questionTopic(answerKind, answer), from: beat.to.id, to: beat.from.id }
-      this.#addEach(there, beat.since + every, every, from)
-      this.#addEach(back, beat.since + every + wires.latency, every, from)
+      const back = { ...questionTopic(responseKind, response), from: beat.to.id, to: beat.from.id }
+      this.#addEach(there, beat.since + interval, interval, from)
+      this.#addEach(back, beat.since + interval + links.latency, interval, from)
     }
     this.#taken.sort((a, b) => a.sentAt - b.sentAt)
   }
@@ -67,18 +67,18 @@ export class MessageTap {
     every: Micros,
     from: Micros,
   ): void {
-    const { now, wires } = this.#sim
+    const { now, links } = this.#sim
     const passed = Math.max(0, Math.floor((from - first) / every) + 1)
     for (let sentAt = first + passed * every; sentAt <= now; sentAt += every) {
       if (this.#taken.length >= messagesMax) return
-      const arrivesAt = sentAt + wires.latency
+      const arrivesAt = sentAt + links.latency
       this.#taken.push({ id: ++this.#lastId, ...route, sentAt, arrivesAt, lost: false })
     }
   }
 
-  #hear(flight: Flight, arrivesAt: Micros): void {
+  #hear(flight: Transmission, arrivesAt: Micros): void {
     if (this.#taken.length >= messagesMax) return
-    const { from, to, lossy } = flight
+    const { from, to, isDropped } = flight
     this.#taken.push({
       id: ++this.#lastId,
       ...this.#topicOf(flight),
@@ -86,21 +86,21 @@ export class MessageTap {
       to: to.id,
       sentAt: this.#sim.now,
       arrivesAt,
-      lost: lossy || !from.sim.wires.passes(from, to),
+      lost: isDropped || !from.sim.links.canDeliver(from, to),
     })
   }
 
-  #topicOf({ kind: sent, content, conversation }: Flight): Topic {
-    const known = conversation && this.#topics.get(conversation)
+  #topicOf({ kind: sent, payload, connection }: Transmission): Topic {
+    const known = connection && this.#topics.get(connection)
     const kind: MessageKind = known?.kind ?? (sent.endsWith('.watch') ? 'watch' : 'other')
     if (answers.has(sent)) {
-      if (content === undefined) return { kind, label: `connection refused${about(known)}` }
-      return { kind, label: answerLabel(known, sent, content) }
+      if (payload === undefined) return { kind, label: `connection refused${about(known)}` }
+      return { kind, label: answerLabel(known, sent, payload) }
     }
     if (sent === 'net.end') return { kind, label: `end${about(known)}` }
-    if (isFrame(sent, content)) return { kind, label: frameLabel(sent, known, content) }
-    const topic = questionTopic(sent, content)
-    if (conversation) this.#topics.set(conversation, topic)
+    if (isFrame(sent, payload)) return { kind, label: frameLabel(sent, known, payload) }
+    const topic = questionTopic(sent, payload)
+    if (connection) this.#topics.set(connection, topic)
     return topic
   }
 }

@@ -30,7 +30,7 @@ export class Outside implements Process {
     const identity = administrator
     const options = { server, identity, userAgent: 'kubarium', timeout: requestTimeout }
     this.#inputs = new ApiClient(env, options)
-    this.#looks = new ApiClient(env.aside, options)
+    this.#looks = new ApiClient(env.mirror, options)
   }
 
   start(): void {
@@ -38,7 +38,7 @@ export class Outside implements Process {
   }
 
   send<T>(request: ApiRequest): Future<ApiResponse<T>> {
-    if (isLook(request)) return this.env.aside.spawn(this.#looks.send<T>(request))
+    if (isLook(request)) return this.env.mirror.spawn(this.#looks.send<T>(request))
     return this.env.spawn(this.#inputs.send<T>(request))
   }
 

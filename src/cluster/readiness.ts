@@ -107,7 +107,7 @@ export class Readiness {
     const reaches = (one: Machine, other: Machine) =>
       other === one
         ? one.power === 'on'
-        : sim.wires.passes(one, other) && sim.wires.passes(other, one)
+        : sim.links.canDeliver(one, other) && sim.links.canDeliver(other, one)
     return hosts.some((host) => {
       const reached = hosts.filter((other) => reaches(host, other))
       const isUsed = masters.some((master) => reaches(master, host))
@@ -146,8 +146,8 @@ export class Readiness {
     for (const node of this.#store.nodes.values()) {
       const { name } = node.metadata
       const machine = this.#sim.machine(name)
-      const reaches = !machine || !balancer || this.#sim.wires.passes(machine, balancer)
-      const answers = !machine || !balancer || this.#sim.wires.passes(balancer, machine)
+      const reaches = !machine || !balancer || this.#sim.links.canDeliver(machine, balancer)
+      const answers = !machine || !balancer || this.#sim.links.canDeliver(balancer, machine)
       const kubelet = machine?.process('kubelet')?.status === 'running'
       const alive = machine ? machine.power === 'on' && kubelet && reaches && answers : undefined
       const ready = isReady(node)

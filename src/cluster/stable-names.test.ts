@@ -12,7 +12,7 @@ function choicesOf(changes: Partial<ClusterSpec>, before = 'true') {
   const line = `${before}; kubectl create deployment web --image=nginx --replicas=2
     kubectl expose deployment web --port=80 --type=NodePort`
   sim.runUntil(sim.now + seconds(20))
-  sim.enter('test', () => cluster.type({ session: 'a', line }))
+  sim.injectInput('test', () => cluster.type({ session: 'a', line }))
   sim.runUntil(sim.now + seconds(20))
   const web = cluster.objects().filter(({ metadata }) => metadata.labels?.app === 'web')
   const pods = web.filter(({ kind }) => kind === 'Pod') as Pod[]

@@ -108,7 +108,7 @@ describe('who asks from the internet', () => {
     }
     lab.cluster.sim.inject('test', () => {
       const machine = lab.cluster.machine('worker-1')
-      machine?.host(machine.life).start('balancer', (env) => {
+      machine?.host(machine.bootOwner).start('balancer', (env) => {
         env.host.provide(balancerServiceName, balancer)
         return balancer
       })

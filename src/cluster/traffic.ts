@@ -29,7 +29,7 @@ function unanswered(error: string): Future<TrafficResponse> {
 const internetName = 'internet'
 
 function datapathOf(machine: Machine): Datapath | undefined {
-  return machine.host(machine.life).find<Datapath>(datapathServiceName)
+  return machine.host(machine.bootOwner).find<Datapath>(datapathServiceName)
 }
 
 interface PodPlace {
@@ -43,7 +43,7 @@ interface PodPlace {
 function placeOf(sim: Simulation, namespace: string, name: string): PodPlace | undefined {
   for (const machine of sim.machines) {
     if (!machine.alive) continue
-    const { pods, hostPods } = kernelNetwork(machine.host(machine.life))
+    const { pods, hostPods } = kernelNetwork(machine.host(machine.bootOwner))
     for (const [ip, pod] of pods) {
       if (pod.namespace === namespace && pod.name === name) return { machine, names: pod.names, ip }
     }

@@ -1,19 +1,19 @@
 import type { Owner } from './simulation'
-import type { Station } from './station'
+import type { LinkEndpoint } from './station'
 import type { Micros } from './time'
 
 /** A periodic datagram and its response, neither of which ever changes. */
-export interface BeatWords {
-  readonly every: Micros
+export interface HeartbeatExchange {
+  readonly interval: Micros
   readonly kind: string
   readonly message: unknown
-  readonly answerKind: string
-  readonly answer: unknown
+  readonly responseKind: string
+  readonly response: unknown
 }
 
-interface End {
+interface Participant {
   readonly owner: Owner
-  readonly onBreak: () => void
+  readonly onUnquiesce: () => void
 }
 
 /**
@@ -21,43 +21,43 @@ interface End {
  * and the link can't lose or delay it (K22). When either condition stops holding, both processes
  * resume sending real messages. CockroachDB calls this quiescence.
  */
-export class Beat {
-  readonly from: Station
-  readonly to: Station
-  readonly words: BeatWords
+export class QuiescedHeartbeat {
+  readonly from: LinkEndpoint
+  readonly to: LinkEndpoint
+  readonly exchange: HeartbeatExchange
   readonly since: Micros
-  readonly #ends: End[] = []
-  #isWhole = true
+  readonly #participants: Participant[] = []
+  #isQuiesced = true
 
-  constructor(from: Station, to: Station, words: BeatWords, since: Micros) {
+  constructor(from: LinkEndpoint, to: LinkEndpoint, exchange: HeartbeatExchange, since: Micros) {
     this.from = from
     this.to = to
-    this.words = words
+    this.exchange = exchange
     this.since = since
   }
 
-  get isWhole(): boolean {
-    return this.#isWhole
+  get isQuiesced(): boolean {
+    return this.#isQuiesced
   }
 
   /** Registers a process whose `onUnquiesce` is called once, when quiescence ends. */
-  addEnd(owner: Owner, onBreak: () => void): void {
-    this.#ends.push({ owner, onBreak })
+  addParticipant(owner: Owner, onUnquiesce: () => void): void {
+    this.#participants.push({ owner, onUnquiesce })
   }
 
-  isOf(owner: Owner): boolean {
-    return this.#ends.some((end) => end.owner === owner)
+  hasParticipant(owner: Owner): boolean {
+    return this.#participants.some((participant) => participant.owner === owner)
   }
 
-  touches(station: Station): boolean {
-    return this.from === station || this.to === station
+  hasEndpoint(endpoint: LinkEndpoint): boolean {
+    return this.from === endpoint || this.to === endpoint
   }
 
   /** Ends quiescence and notifies the participants that are still alive. Later calls do nothing. */
-  break(): void {
-    if (!this.#isWhole) return
-    this.#isWhole = false
-    this.from.sim.wires.beats.delete(this)
-    for (const { owner, onBreak } of this.#ends) if (owner.alive) onBreak()
+  unquiesce(): void {
+    if (!this.#isQuiesced) return
+    this.#isQuiesced = false
+    this.from.sim.links.quiesced.delete(this)
+    for (const { owner, onUnquiesce } of this.#participants) if (owner.alive) onUnquiesce()
   }
 }

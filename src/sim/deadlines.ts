@@ -1,49 +1,49 @@
 import type { Action } from './action'
 import type { Owner } from './simulation'
-import type { Ground, Station } from './station'
+import type { EventLoop, LinkEndpoint } from './station'
 import type { KernelTime, Micros } from './time'
 
 /** An operation that expires at its deadline unless it is done by then. */
-export interface Pending {
+export interface PendingOperation {
   readonly done: boolean
   readonly deadline: KernelTime
-  giveUp(): void
+  expire(): void
 }
 
 /** The queue length at which finished operations are first removed from behind a slow one. */
-const untidiedMin = 256
+const compactThresholdMin = 256
 
 /**
  * One process's operations that have the same timeout, in the order they started. Only the oldest
  * has a timeout event, because an event for each operation would almost never fire.
  */
-export class Deadlines implements Action {
-  readonly patience: Micros
-  readonly #ground: Ground
-  readonly #station: Station
+export class TimeoutQueue implements Action {
+  readonly timeout: Micros
+  readonly #loop: EventLoop
+  readonly #endpoint: LinkEndpoint
   readonly #owner: Owner
-  #pending: Pending[] = []
+  #pending: PendingOperation[] = []
   /** Index of the oldest operation that may still be pending. All earlier operations are done. */
   #head = 0
-  #untidiedMax = untidiedMin
+  #compactThreshold = compactThresholdMin
   #isArmed = false
 
-  constructor(ground: Ground, station: Station, owner: Owner, patience: Micros) {
-    this.#ground = ground
-    this.#station = station
+  constructor(loop: EventLoop, endpoint: LinkEndpoint, owner: Owner, timeout: Micros) {
+    this.#loop = loop
+    this.#endpoint = endpoint
     this.#owner = owner
-    this.patience = patience
+    this.timeout = timeout
   }
 
-  add(pending: Pending): void {
+  add(pending: PendingOperation): void {
     this.#skipDone()
-    if (this.#pending.length - this.#head >= this.#untidiedMax) this.#tidy()
+    if (this.#pending.length - this.#head >= this.#compactThreshold) this.#compact()
     this.#pending.push(pending)
-    if (!this.#isArmed) this.#arm(this.patience)
+    if (!this.#isArmed) this.#arm(this.timeout)
   }
 
   run(): void {
-    const { kernelTime } = this.#ground
+    const { kernelTime } = this.#loop
     // Expiring an operation may synchronously add another one or end the process.
     while (this.#owner.alive) {
       this.#skipDone()
@@ -53,14 +53,14 @@ export class Deadlines implements Action {
         this.#arm(oldest.deadline - kernelTime)
         return
       }
-      oldest.giveUp()
+      oldest.expire()
     }
     this.#isArmed = false
   }
 
   #arm(delay: Micros): void {
     this.#isArmed = true
-    this.#ground.schedule(this.#station, this.#owner, delay, 'net.timeout', this)
+    this.#loop.schedule(this.#endpoint, this.#owner, delay, 'net.timeout', this)
   }
 
   #skipDone(): void {
@@ -69,15 +69,15 @@ export class Deadlines implements Action {
     if (this.#head === pending.length) {
       if (this.#head > 0) this.#pending = []
       this.#head = 0
-    } else if (this.#head >= untidiedMin) {
+    } else if (this.#head >= compactThresholdMin) {
       this.#pending = pending.slice(this.#head)
       this.#head = 0
     }
   }
 
-  #tidy(): void {
+  #compact(): void {
     this.#pending = this.#pending.filter(({ done }) => !done)
     this.#head = 0
-    this.#untidiedMax = Math.max(untidiedMin, 2 * this.#pending.length)
+    this.#compactThreshold = Math.max(compactThresholdMin, 2 * this.#pending.length)
   }
 }

@@ -16,7 +16,7 @@ type Undo =
 interface DiskFile {
   readonly records: unknown[]
   /** The undo record that all appends to this file share. */
-  readonly appended: Undo
+  readonly appendUndo: Undo
 }
 
 /**
@@ -86,31 +86,31 @@ export class VirtualDisk implements Disk {
     const found = this.#files.get(file)
     if (found) {
       found.records.push(record)
-      this.#remember(found.appended)
+      this.#logUndo(found.appendUndo)
     } else this.put(file, [record])
   }
 
   truncate(file: string, length: number): void {
     const tail = this.#files.get(file)?.records.splice(length)
-    if (tail && tail.length > 0) this.#remember({ type: 'truncate', file, tail })
+    if (tail && tail.length > 0) this.#logUndo({ type: 'truncate', file, tail })
   }
 
   dropFront(file: string, count: number): void {
     const head = this.#files.get(file)?.records.splice(0, count)
-    if (head && head.length > 0) this.#remember({ type: 'drop', file, head })
+    if (head && head.length > 0) this.#logUndo({ type: 'drop', file, head })
   }
 
   put(file: string, records: readonly unknown[]): void {
     const previous = this.#files.get(file)
-    this.#files.set(file, { records: [...records], appended: { type: 'append', file } })
-    this.#remember({ type: 'put', file, previous })
+    this.#files.set(file, { records: [...records], appendUndo: { type: 'append', file } })
+    this.#logUndo({ type: 'put', file, previous })
   }
 
   remove(file: string): void {
     const previous = this.#files.get(file)
     if (!previous) return
     this.#files.delete(file)
-    this.#remember({ type: 'put', file, previous })
+    this.#logUndo({ type: 'put', file, previous })
   }
 
   read(file: string): readonly unknown[] | undefined {
@@ -131,20 +131,20 @@ export class VirtualDisk implements Disk {
       this.#nextSync.upTo = this.#written
       return this.#nextSync
     }
-    const ticket = new DiskSync(this, this.#written)
+    const diskSync = new DiskSync(this, this.#written)
     const base = syncLatencyMicros * this.slowness
     const latency = base + this.#random.below(Math.max(1, Math.floor(base / 4)))
     const start = Math.max(this.#now(), this.#busyUntil)
     this.#busyUntil = start + latency
     if (start > this.#now()) {
-      this.#nextSync = ticket
-      const begin = new Callback(() => {
-        if (this.#nextSync === ticket) this.#nextSync = undefined
+      this.#nextSync = diskSync
+      const onStart = new Callback(() => {
+        if (this.#nextSync === diskSync) this.#nextSync = undefined
       })
-      this.#after(start - this.#now(), begin)
+      this.#after(start - this.#now(), onStart)
     }
-    this.#after(start + latency - this.#now(), ticket)
-    return ticket
+    this.#after(start + latency - this.#now(), diskSync)
+    return diskSync
   }
 
   /** Makes all writes durable immediately, for a graceful power-off. */
@@ -155,7 +155,7 @@ export class VirtualDisk implements Disk {
   /** Simulates a power cut: keeps a random prefix of the unsynced writes and undoes the rest. */
   losePower(): void {
     const keep = this.#undoFrom + this.#random.below(this.#undo.length - this.#undoFrom + 1)
-    while (this.#undo.length > keep) this.#takeBack(this.#undo.pop() as Undo)
+    while (this.#undo.length > keep) this.#revert(this.#undo.pop() as Undo)
     this.#undo = []
     this.#undoFrom = 0
     this.#durable = this.#written
@@ -163,7 +163,7 @@ export class VirtualDisk implements Disk {
     this.#nextSync = undefined
   }
 
-  #remember(undo: Undo): void {
+  #logUndo(undo: Undo): void {
     this.#written++
     this.#undo.push(undo)
   }
@@ -179,7 +179,7 @@ export class VirtualDisk implements Disk {
     this.#undoFrom = 0
   }
 
-  #takeBack(undo: Undo): void {
+  #revert(undo: Undo): void {
     const records = this.#files.get(undo.file)?.records
     if (undo.type === 'append') records?.pop()
     else if (undo.type === 'truncate') records?.push(...undo.tail)

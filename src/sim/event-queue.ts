@@ -16,7 +16,7 @@ export interface QueuedEvent {
  * Whether event `a` runs before event `b` when both have the same time. Rarely called, because
  * times almost always differ.
  */
-function isFirst(a: QueuedEvent, b: QueuedEvent): boolean {
+function winsTie(a: QueuedEvent, b: QueuedEvent): boolean {
   return a.source === b.source ? a.sequence < b.sequence : a.source < b.source
 }
 
@@ -37,7 +37,7 @@ export class EventQueue<E extends QueuedEvent> {
 
   push(event: E): void {
     this.#heap.push(event)
-    this.#rise(event, this.#heap.length - 1)
+    this.#siftUp(event, this.#heap.length - 1)
   }
 
   pop(): E | undefined {
@@ -54,29 +54,29 @@ export class EventQueue<E extends QueuedEvent> {
     if (last === event) return
     // Skip the sift-up at the root: reading its parent would be an out-of-bounds access, which is
     // slow.
-    if (at > 0 && this.#rise(last, at) < at) return
-    this.#sink(last, at)
+    if (at > 0 && this.#siftUp(last, at) < at) return
+    this.#siftDown(last, at)
   }
 
   /** Moves an event towards the root until the heap order holds, and returns its new index. */
-  #rise(event: E, from: number): number {
+  #siftUp(event: E, from: number): number {
     const heap = this.#heap
     const { time } = event
     let at = from
     while (at > 0) {
-      const up = (at - 1) >> 2
-      const parent = heap[up] as E
-      if (parent.time < time || (parent.time === time && isFirst(parent, event))) break
+      const parentIndex = (at - 1) >> 2
+      const parent = heap[parentIndex] as E
+      if (parent.time < time || (parent.time === time && winsTie(parent, event))) break
       heap[at] = parent
       parent.position = at
-      at = up
+      at = parentIndex
     }
     heap[at] = event
     event.position = at
     return at
   }
 
-  #sink(event: E, from: number): void {
+  #siftDown(event: E, from: number): void {
     const heap = this.#heap
     const size = heap.length
     const { time } = event
@@ -84,18 +84,18 @@ export class EventQueue<E extends QueuedEvent> {
     for (let next = at * 4 + 1; next < size; next = at * 4 + 1) {
       const end = Math.min(next + 4, size)
       let least = heap[next] as E
-      let place = next
+      let leastIndex = next
       while (++next < end) {
         const other = heap[next] as E
         if (other.time > least.time) continue
-        if (other.time === least.time && isFirst(least, other)) continue
+        if (other.time === least.time && winsTie(least, other)) continue
         least = other
-        place = next
+        leastIndex = next
       }
-      if (time < least.time || (time === least.time && isFirst(event, least))) break
+      if (time < least.time || (time === least.time && winsTie(event, least))) break
       heap[at] = least
       least.position = at
-      at = place
+      at = leastIndex
     }
     heap[at] = event
     event.position = at

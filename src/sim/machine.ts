@@ -5,10 +5,10 @@ import { Link } from './link'
 import { NetworkCard } from './network-card'
 import type { MachineHost, NoteListener, ProcessFactory, ProcessHandle } from './process'
 import type { Random } from './random'
-import { Reflection } from './reflection'
+import { MirrorMachine } from './reflection'
 import { RunningProcess } from './running-process'
 import type { Owner, SimEvent, Simulation } from './simulation'
-import type { Station } from './station'
+import type { LinkEndpoint } from './station'
 import { type Micros, seconds } from './time'
 import { TraceDigest } from './trace'
 
@@ -47,7 +47,7 @@ export const shutdownGraceMicros: Micros = seconds(15)
 type Services = Map<string, { readonly owner: Owner; readonly service: object }>
 
 /** A simulated computer: power, a disk, a network card and processes. */
-export class Machine implements Station {
+export class Machine implements LinkEndpoint {
   readonly id: string
   readonly ip: string
   readonly index: number
@@ -56,12 +56,12 @@ export class Machine implements Station {
   readonly disk: VirtualDisk
   readonly card: NetworkCard
   /** This machine's counterpart in the mirror. */
-  readonly reflection: Reflection
+  readonly mirrorMachine: MirrorMachine
   readonly digest = new TraceDigest()
   /** The random stream that times this machine's keepalive pings. */
   readonly pingRandom: Random
   /** The random stream for the jitter and loss of the messages that this machine sends. */
-  readonly wireRandom: Random
+  readonly linkRandom: Random
   /** The machine's outgoing links, by the index of the destination machine. */
   readonly #links: Link[] = []
   readonly remoteMicros: Micros
@@ -69,7 +69,7 @@ export class Machine implements Station {
    * The owner of the events that deliver messages to this machine. It stays alive while the machine
    * is off.
    */
-  readonly wire: Owner
+  readonly linkOwner: Owner
   nextSequence = 0
   power: MachinePower = 'off'
   /** The virtual time at which the machine's power state last changed. */
@@ -91,29 +91,29 @@ export class Machine implements Station {
     this.ip = spec.ip
     this.index = index
     this.remoteMicros = spec.remoteMicros ?? 0
-    this.wire = { machine: spec.id, process: '', index, alive: true }
+    this.linkOwner = { machine: spec.id, process: '', index, alive: true }
     this.pingRandom = sim.random(`${spec.id}/ping`)
-    this.wireRandom = sim.random(`${spec.id}/wires`)
+    this.linkRandom = sim.random(`${spec.id}/wires`)
     this.disk = new VirtualDisk({
       random: sim.random(`${spec.id}/disk`),
       now: () => sim.kernelTime,
-      after: (delay, action) => void sim.schedule(this, this.life, delay, 'disk.io', action),
+      after: (delay, action) => void sim.schedule(this, this.bootOwner, delay, 'disk.io', action),
     })
     this.card = new NetworkCard(sim, this)
-    this.reflection = new Reflection(this)
+    this.mirrorMachine = new MirrorMachine(this)
   }
 
   /**
    * The owner of the machine's own events. Each boot has a new owner, so that events from an
    * earlier boot are dropped.
    */
-  life: Owner = { machine: '', process: '', index: 0, alive: false }
+  bootOwner: Owner = { machine: '', process: '', index: 0, alive: false }
 
   get alive(): boolean {
-    return this.life.alive
+    return this.bootOwner.alive
   }
 
-  get receives(): boolean {
+  get canReceive(): boolean {
     return this.power === 'on' || this.power === 'shutting-down'
   }
 
@@ -138,26 +138,26 @@ export class Machine implements Station {
    * Schedules a keepalive on every stream to `machine`, in the run and in the mirror, because those
    * streams may be broken.
    */
-  suspectStreamsTo(machine: Machine): void {
-    this.card.suspectStreamsTo(machine)
-    this.reflection.card.suspectStreamsTo(machine.reflection)
+  probeStreamsTo(machine: Machine): void {
+    this.card.probeStreamsTo(machine)
+    this.mirrorMachine.card.probeStreamsTo(machine.mirrorMachine)
   }
 
   /** Boots the machine. `extraDelay` is added to its normal boot time. */
-  powerOn(wait: Micros = 0): void {
+  powerOn(extraDelay: Micros = 0): void {
     if (this.power === 'on' || this.power === 'booting') return
     if (this.power === 'shutting-down') this.#cutPower()
     this.#setPower('booting')
-    this.life = { machine: this.id, process: '', index: this.index, alive: true }
+    this.bootOwner = { machine: this.id, process: '', index: this.index, alive: true }
     this.#powerEvent = this.sim.schedule(
       this,
-      this.life,
-      wait + this.spec.bootMicros,
+      this.bootOwner,
+      extraDelay + this.spec.bootMicros,
       'machine.boot',
       new Callback(() => {
         this.bootCount++
         this.#setPower('on')
-        this.spec.boot(this.host(this.life), this)
+        this.spec.boot(this.host(this.bootOwner), this)
       }),
     )
   }
@@ -180,7 +180,7 @@ export class Machine implements Station {
     }
     this.#powerEvent = this.sim.schedule(
       this,
-      this.life,
+      this.bootOwner,
       shutdownGraceMicros,
       'machine.shutdown',
       new Callback(off),
@@ -204,28 +204,28 @@ export class Machine implements Station {
     return new Host(this, caller, this.#services)
   }
 
-  start(name: string, factory: ProcessFactory, hear?: NoteListener): ProcessHandle {
+  start(name: string, factory: ProcessFactory, onNote?: NoteListener): ProcessHandle {
     assert(this.alive, `${this.id} is powered off and cannot start ${name}`)
     const old = this.#processes.get(name)
     assert(old?.status !== 'running', `${name} is already running on ${this.id}`)
     const restarts = old ? old.restarts + 1 : 0
-    const process = new RunningProcess(this, name, { factory, hear, restarts })
+    const process = new RunningProcess(this, name, { factory, onNote, restarts })
     this.#processes.set(name, process)
     this.processVersion++
-    process.begin()
+    process.start()
     return process
   }
 
   #cutPower(): void {
     if (this.#powerEvent) this.sim.cancel(this.#powerEvent)
-    this.life.alive = false
-    for (const process of this.#processes.values()) process.vanish()
+    this.bootOwner.alive = false
+    for (const process of this.#processes.values()) process.losePower()
     this.#processes.clear()
     this.processVersion++
     this.#services.clear()
     this.kernelState = new Map()
     this.card.losePower()
-    this.reflection.card.losePower()
+    this.mirrorMachine.card.losePower()
     this.disk.losePower()
     this.#setPower('off')
   }
@@ -233,8 +233,8 @@ export class Machine implements Station {
   #setPower(power: MachinePower): void {
     this.power = power
     this.powerSince = this.sim.now
-    this.sim.note(this.wire, `machine.${power}`, '')
-    if (power === 'off') this.sim.suspectStreamsTo(this)
+    this.sim.note(this.linkOwner, `machine.${power}`, '')
+    if (power === 'off') this.sim.probeStreamsTo(this)
   }
 }
 
@@ -258,8 +258,8 @@ class Host implements MachineHost {
     return this.#machine.kernelState
   }
 
-  start(name: string, factory: ProcessFactory, hear?: NoteListener): ProcessHandle {
-    return this.#machine.start(name, factory, hear)
+  start(name: string, factory: ProcessFactory, onNote?: NoteListener): ProcessHandle {
+    return this.#machine.start(name, factory, onNote)
   }
 
   process(name: string): ProcessHandle | undefined {

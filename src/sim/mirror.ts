@@ -1,13 +1,13 @@
 import type { Action } from './action'
-import type { Beat } from './beat'
+import type { QuiescedHeartbeat } from './beat'
 import { EventQueue } from './event-queue'
-import type { Reflection } from './reflection'
+import type { MirrorMachine } from './reflection'
 import { Continuation, drain, type Resumable, runAction, TaskRunner } from './runners'
 import type { Owner, SimEvent, Simulation } from './simulation'
-import type { Ground, Station } from './station'
+import type { EventLoop, LinkEndpoint } from './station'
 import type { Future, Task } from './task'
 import { addDelay, type KernelTime, type Micros, toKernelTime, toVirtualTime } from './time'
-import type { Flight } from './wires'
+import type { Transmission } from './wires'
 
 const never = toKernelTime(Number.POSITIVE_INFINITY)
 
@@ -17,22 +17,22 @@ const never = toKernelTime(Number.POSITIVE_INFINITY)
  * messages have no latency. The mirror uses none of the run's random numbers or sequence numbers
  * and appears in no trace, and the run never waits for it.
  */
-export class Mirror implements Ground {
+export class Mirror implements EventLoop {
   readonly #sim: Simulation
   readonly #crash: (owner: Owner, kind: string, error: unknown) => Error
   readonly #queue = new EventQueue<SimEvent>()
   readonly #ready: Resumable[] = []
-  readonly wires: MirrorWires
+  readonly links: MirrorLinks
   /** The time of the last event that the mirror handled. */
   #time = toKernelTime(0)
   /** The time of the mirror's next event. It may be too early if that event was cancelled. */
-  #due = never
-  #runs = false
+  #nextEventTime = never
+  #isRunning = false
 
   constructor(sim: Simulation, crash: (owner: Owner, kind: string, error: unknown) => Error) {
     this.#sim = sim
     this.#crash = crash
-    this.wires = new MirrorWires(this)
+    this.links = new MirrorLinks(this)
   }
 
   get now(): Micros {
@@ -48,24 +48,30 @@ export class Mirror implements Ground {
   }
 
   isDue(time: KernelTime): boolean {
-    return this.#due <= time || this.#ready.length > 0
+    return this.#nextEventTime <= time || this.#ready.length > 0
   }
 
-  station(host: string): Reflection | undefined {
-    return this.#sim.machine(host)?.reflection
+  linkEndpoint(host: string): MirrorMachine | undefined {
+    return this.#sim.machine(host)?.mirrorMachine
   }
 
-  release(data: unknown): void {
-    this.#sim.release(data)
+  markImmutable(data: unknown): void {
+    this.#sim.markImmutable(data)
   }
 
-  schedule(source: Station, owner: Owner, delay: Micros, kind: string, action: Action): SimEvent {
+  schedule(
+    source: LinkEndpoint,
+    owner: Owner,
+    delay: Micros,
+    kind: string,
+    action: Action,
+  ): SimEvent {
     const time = addDelay(this.kernelTime, delay)
     const { index } = source
     const sequence = source.nextSequence++
     const event = { time, source: index, sequence, position: -1, owner, kind, cause: 0, action }
     this.#queue.push(event)
-    if (time < this.#due) this.#due = time
+    if (time < this.#nextEventTime) this.#nextEventTime = time
     return event
   }
 
@@ -81,7 +87,7 @@ export class Mirror implements Ground {
   }
 
   whenDone<T>(owner: Owner, future: Future<T>, action: (value: T) => void): void {
-    future.awaitBy(new Continuation(this.#ready, owner, action))
+    future.addWaiter(new Continuation(this.#ready, owner, action))
   }
 
   /**
@@ -89,8 +95,8 @@ export class Mirror implements Ground {
    * of the run.
    */
   run(time: KernelTime): void {
-    if (this.#runs || !this.isDue(time)) return
-    this.#runs = true
+    if (this.#isRunning || !this.isDue(time)) return
+    this.#isRunning = true
     try {
       drain(this.#ready)
       let event = this.#queue.peek()
@@ -98,9 +104,9 @@ export class Mirror implements Ground {
         this.#handle(event)
         event = this.#queue.peek()
       }
-      this.#due = event ? event.time : never
+      this.#nextEventTime = event ? event.time : never
     } finally {
-      this.#runs = false
+      this.#isRunning = false
     }
   }
 
@@ -123,32 +129,32 @@ export class Mirror implements Ground {
  * The mirror's links. They are cut when the run's links are, but have no latency and no packet
  * loss.
  */
-class MirrorWires {
+class MirrorLinks {
   readonly #mirror: Mirror
   delivered = 0
   lost = 0
   readonly latency = 0
-  readonly beats = new Set<Beat>()
+  readonly quiesced = new Set<QuiescedHeartbeat>()
 
   constructor(mirror: Mirror) {
     this.#mirror = mirror
   }
 
-  send(flight: Flight): void {
-    const { from, to, kind } = flight
-    this.#mirror.schedule(from, to.wire, 0, kind, flight)
+  send(transmission: Transmission): void {
+    const { from, to, kind } = transmission
+    this.#mirror.schedule(from, to.linkOwner, 0, kind, transmission)
   }
 
-  isCut(from: Reflection, to: Reflection): boolean {
-    return from.machine.sim.wires.isCut(from.machine, to.machine)
+  isCut(from: MirrorMachine, to: MirrorMachine): boolean {
+    return from.machine.sim.links.isCut(from.machine, to.machine)
   }
 
   /** Always false, so that no heartbeat is quiesced in the mirror. */
-  isSteady(): boolean {
+  isHealthy(): boolean {
     return false
   }
 
-  passes(from: Reflection, to: Reflection): boolean {
-    return to.receives && from.receives && !this.isCut(from, to)
+  canDeliver(from: MirrorMachine, to: MirrorMachine): boolean {
+    return to.canReceive && from.canReceive && !this.isCut(from, to)
   }
 }

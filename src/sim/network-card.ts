@@ -1,10 +1,10 @@
 import { Callback } from './action'
 import { assert } from './assert'
-import { Beat, type BeatWords } from './beat'
-import { Deadlines, type Pending } from './deadlines'
+import { type HeartbeatExchange, QuiescedHeartbeat } from './beat'
+import { type PendingOperation, TimeoutQueue } from './deadlines'
 import type { CallResult, Network, Peer, Service, StreamEnd } from './network'
 import type { Owner } from './simulation'
-import type { Ground, Station } from './station'
+import type { EventLoop, LinkEndpoint } from './station'
 import { StreamSide } from './stream'
 import { Future } from './task'
 import { addDelay, type KernelTime, type Micros, millis } from './time'
@@ -14,12 +14,12 @@ import { Datagram, Segment } from './wires'
 const noRouteDelay: Micros = millis(1)
 
 /** A call in progress, and the future that its caller waits for. */
-class PendingCall extends Future<CallResult> implements Pending {
+class PendingCall extends Future<CallResult> implements PendingOperation {
   readonly caller: PortSet
-  readonly from: Station
+  readonly from: LinkEndpoint
   readonly deadline: KernelTime
   /** The call's index in its server's list of calls in progress, or −1 if it isn't in that list. */
-  place = -1
+  servingIndex = -1
 
   constructor(caller: PortSet, deadline: KernelTime) {
     super()
@@ -28,7 +28,7 @@ class PendingCall extends Future<CallResult> implements Pending {
     this.deadline = deadline
   }
 
-  giveUp(): void {
+  expire(): void {
     this.resolve({ ok: false, error: 'timeout' })
   }
 }
@@ -45,15 +45,15 @@ class CallRequest extends Segment {
     this.#request = request
   }
 
-  override get content(): unknown {
+  override get payload(): unknown {
     return this.#request
   }
 
-  override get conversation(): object {
+  override get connection(): object {
     return this.#call
   }
 
-  wanted(): boolean {
+  isNeeded(): boolean {
     return !this.#call.done
   }
 
@@ -62,25 +62,25 @@ class CallRequest extends Segment {
   }
 }
 
-class CallAnswer extends Segment {
+class CallResponse extends Segment {
   readonly #call: PendingCall
   readonly #result: CallResult
 
-  constructor(machine: Station, call: PendingCall, result: CallResult, kind: string) {
-    super(machine, call.from, kind, machine.life)
+  constructor(machine: LinkEndpoint, call: PendingCall, result: CallResult, kind: string) {
+    super(machine, call.from, kind, machine.bootOwner)
     this.#call = call
     this.#result = result
   }
 
-  override get content(): unknown {
+  override get payload(): unknown {
     return this.#result
   }
 
-  override get conversation(): object {
+  override get connection(): object {
     return this.#call
   }
 
-  wanted(): boolean {
+  isNeeded(): boolean {
     return !this.#call.done
   }
 
@@ -103,7 +103,7 @@ class Packet extends Datagram {
     this.#peer = from.peer
   }
 
-  override get content(): unknown {
+  override get payload(): unknown {
     return this.#message
   }
 
@@ -113,15 +113,15 @@ class Packet extends Datagram {
   }
 }
 
-const noDeadlines: readonly never[] = []
+const noTimeoutQueues: readonly never[] = []
 /**
  * How many timeout queues a process keeps. A call with any further timeout value gets a queue of
  * its own.
  */
-const patiencesMax = 8
+const timeoutQueuesMax = 8
 
 interface Target {
-  readonly machine: Station
+  readonly machine: LinkEndpoint
   readonly port: number
 }
 
@@ -132,12 +132,12 @@ interface Listener {
 
 /** A machine's listening ports and the streams that end at that machine. */
 export class NetworkCard {
-  readonly machine: Station
-  readonly sim: Ground
+  readonly machine: LinkEndpoint
+  readonly sim: EventLoop
   readonly #listeners = new Map<number, Listener>()
   readonly streams = new Set<StreamSide>()
 
-  constructor(sim: Ground, machine: Station) {
+  constructor(sim: EventLoop, machine: LinkEndpoint) {
     this.sim = sim
     this.machine = machine
   }
@@ -147,7 +147,7 @@ export class NetworkCard {
     this.#listeners.set(port, listener)
   }
 
-  release(port: number): void {
+  unbind(port: number): void {
     this.#listeners.delete(port)
   }
 
@@ -163,24 +163,24 @@ export class NetworkCard {
    * Sends a call's result to the caller. The machine retransmits it even after the server process
    * has exited.
    */
-  answer(call: PendingCall, result: CallResult, kind: string): void {
-    this.sim.release(result)
-    this.sim.wires.send(new CallAnswer(this.machine, call, result, kind))
+  respond(call: PendingCall, result: CallResult, kind: string): void {
+    this.sim.markImmutable(result)
+    this.sim.links.send(new CallResponse(this.machine, call, result, kind))
   }
 
   /** Passes a call to the service that listens on `port`, or refuses the call if there is none. */
   serve(port: number, request: unknown, call: PendingCall): void {
     const listener = this.#listeners.get(port)
     if (!listener?.service.onCall) {
-      this.answer(call, { ok: false, error: 'refused' }, 'net.refuse')
+      this.respond(call, { ok: false, error: 'refused' }, 'net.refuse')
       return
     }
     listener.ports.serve(listener.service, request, call)
   }
 
   /** Schedules a keepalive on every stream to `machine`, because those streams may be broken. */
-  suspectStreamsTo(machine: Station): void {
-    for (const stream of this.streams) if (stream.runsTo(machine)) stream.suspect()
+  probeStreamsTo(machine: LinkEndpoint): void {
+    for (const stream of this.streams) if (stream.isConnectedTo(machine)) stream.scheduleKeepalive()
   }
 
   /**
@@ -188,9 +188,10 @@ export class NetworkCard {
    * them are dead.
    */
   losePower(): void {
-    for (const beat of this.sim.wires.beats) if (beat.touches(this.machine)) beat.break()
+    for (const heartbeat of this.sim.links.quiesced)
+      if (heartbeat.hasEndpoint(this.machine)) heartbeat.unquiesce()
     this.#listeners.clear()
-    for (const stream of this.streams) stream.vanish()
+    for (const stream of this.streams) stream.losePower()
     this.streams.clear()
   }
 }
@@ -211,12 +212,12 @@ export class PortSet implements Network {
    * Resolved addresses, keyed by `host:port`, with one entry per address that the process has used.
    * Entries never go stale, because addresses are never reused.
    */
-  readonly #targets = new Map<string, Target>()
+  readonly #targetCache = new Map<string, Target>()
   /**
    * One timeout queue for each timeout value that this process's calls have used. A process uses
    * only a few.
    */
-  #deadlines: readonly Deadlines[] = noDeadlines
+  #timeoutQueues: readonly TimeoutQueue[] = noTimeoutQueues
 
   constructor(card: NetworkCard, owner: Owner) {
     this.card = card
@@ -234,38 +235,42 @@ export class PortSet implements Network {
   }
 
   unlisten(port: number): void {
-    if (this.#ports.delete(port)) this.card.release(port)
+    if (this.#ports.delete(port)) this.card.unbind(port)
   }
 
   send(to: string, message: unknown, kind = 'net.datagram'): void {
     const target = this.#resolve(to)
     if (!target) return
-    this.card.sim.release(message)
-    this.card.sim.wires.send(new Packet(this, target, message, kind))
+    this.card.sim.markImmutable(message)
+    this.card.sim.links.send(new Packet(this, target, message, kind))
   }
 
-  beat(to: string, words: BeatWords, onBreak: () => void): Beat | undefined {
+  quiesce(
+    to: string,
+    exchange: HeartbeatExchange,
+    onUnquiesce: () => void,
+  ): QuiescedHeartbeat | undefined {
     const { machine, sim } = this.card
     const target = this.#resolve(to)
-    if (!target || !sim.wires.isSteady(machine, target.machine)) return undefined
+    if (!target || !sim.links.isHealthy(machine, target.machine)) return undefined
     const listener = target.machine.card.listener(target.port)
-    const beat = new Beat(machine, target.machine, words, sim.now)
-    const onOtherBreak = listener?.service.onBeat?.(words.message, beat)
-    if (!listener || !onOtherBreak) return undefined
-    beat.addEnd(this.owner, onBreak)
-    beat.addEnd(listener.ports.owner, onOtherBreak)
-    sim.wires.beats.add(beat)
-    return beat
+    const heartbeat = new QuiescedHeartbeat(machine, target.machine, exchange, sim.now)
+    const onPeerUnquiesce = listener?.service.onQuiesce?.(exchange.message, heartbeat)
+    if (!listener || !onPeerUnquiesce) return undefined
+    heartbeat.addParticipant(this.owner, onUnquiesce)
+    heartbeat.addParticipant(listener.ports.owner, onPeerUnquiesce)
+    sim.links.quiesced.add(heartbeat)
+    return heartbeat
   }
 
   call(to: string, request: unknown, timeout: Micros, kind = 'net.call'): Future<CallResult> {
     const { sim, machine } = this.card
-    sim.release(request)
+    sim.markImmutable(request)
     const target = this.#resolve(to)
     const call = new PendingCall(this, addDelay(sim.kernelTime, timeout))
     if (target) {
-      this.#deadlinesAfter(timeout).add(call)
-      sim.wires.send(new CallRequest(call, target, request, kind))
+      this.#timeoutQueueFor(timeout).add(call)
+      sim.links.send(new CallRequest(call, target, request, kind))
     } else {
       const fail = new Callback(() => call.resolve({ ok: false, error: 'no route' }))
       sim.schedule(machine, this.owner, noRouteDelay, 'net.timeout', fail)
@@ -273,17 +278,18 @@ export class PortSet implements Network {
     return call
   }
 
-  #deadlinesAfter(patience: Micros): Deadlines {
-    for (const known of this.#deadlines) if (known.patience === patience) return known
+  #timeoutQueueFor(timeout: Micros): TimeoutQueue {
+    for (const existing of this.#timeoutQueues) if (existing.timeout === timeout) return existing
     const { sim, machine } = this.card
-    const fresh = new Deadlines(sim, machine, this.owner, patience)
-    if (this.#deadlines.length < patiencesMax) this.#deadlines = this.#deadlines.concat(fresh)
-    return fresh
+    const queue = new TimeoutQueue(sim, machine, this.owner, timeout)
+    if (this.#timeoutQueues.length < timeoutQueuesMax)
+      this.#timeoutQueues = this.#timeoutQueues.concat(queue)
+    return queue
   }
 
   stream(to: string, request: unknown, kind = 'net.stream'): StreamEnd {
     const { sim, machine } = this.card
-    sim.release(request)
+    sim.markImmutable(request)
     const target = this.#resolve(to)
     const side = new StreamSide(this, kind)
     if (!target) {
@@ -295,13 +301,13 @@ export class PortSet implements Network {
     return side
   }
 
-  reach(to: string): Service | undefined {
+  findReachable(to: string): Service | undefined {
     const target = this.#resolve(to)
     if (!target) return undefined
     const { sim, machine } = this.card
-    const isOpen =
-      sim.wires.passes(machine, target.machine) && sim.wires.passes(target.machine, machine)
-    return isOpen ? target.machine.card.listener(target.port)?.service : undefined
+    const isReachable =
+      sim.links.canDeliver(machine, target.machine) && sim.links.canDeliver(target.machine, machine)
+    return isReachable ? target.machine.card.listener(target.port)?.service : undefined
   }
 
   /**
@@ -309,49 +315,50 @@ export class PortSet implements Network {
    * serving, as Linux does.
    */
   closeAll(): void {
-    for (const beat of this.card.sim.wires.beats) if (beat.isOf(this.owner)) beat.break()
-    for (const port of this.#ports) this.card.release(port)
+    for (const heartbeat of this.card.sim.links.quiesced)
+      if (heartbeat.hasParticipant(this.owner)) heartbeat.unquiesce()
+    for (const port of this.#ports) this.card.unbind(port)
     this.#ports.clear()
     for (const stream of [...this.streams]) stream.resetByKernel()
     for (const pending of this.#serving) {
-      pending.place = -1
-      this.card.answer(pending, { ok: false, error: 'reset' }, 'net.reset')
+      pending.servingIndex = -1
+      this.card.respond(pending, { ok: false, error: 'reset' }, 'net.reset')
     }
     this.#serving.length = 0
   }
 
   /** Serves a call that arrived on one of this process's ports. */
   serve(service: Service, request: unknown, call: PendingCall): void {
-    call.place = this.#serving.push(call) - 1
+    call.servingIndex = this.#serving.push(call) - 1
     const reply = (response: unknown) => {
-      if (call.place < 0) return
-      this.#served(call)
-      this.card.answer(call, { ok: true, value: response }, 'net.reply')
+      if (call.servingIndex < 0) return
+      this.#removeServing(call)
+      this.card.respond(call, { ok: true, value: response }, 'net.reply')
     }
     service.onCall?.(request, reply, call.caller.peer)
   }
 
   /** Removes a finished call from `#serving` by moving the last call into its slot. */
-  #served(call: PendingCall): void {
+  #removeServing(call: PendingCall): void {
     const last = this.#serving.pop()
     if (last && last !== call) {
-      this.#serving[call.place] = last
-      last.place = call.place
+      this.#serving[call.servingIndex] = last
+      last.servingIndex = call.servingIndex
     }
-    call.place = -1
+    call.servingIndex = -1
   }
 
   /** Resolves `host:port` to a machine and a port. Undefined if no machine has that name or IP. */
   #resolve(to: string): Target | undefined {
-    let target = this.#targets.get(to)
+    let target = this.#targetCache.get(to)
     if (target) return target
     const colon = to.lastIndexOf(':')
     const host = to.slice(0, colon)
     const local = host === 'localhost' || host === '127.0.0.1'
-    const machine = local ? this.card.machine : this.card.sim.station(host)
+    const machine = local ? this.card.machine : this.card.sim.linkEndpoint(host)
     if (!machine) return undefined
     target = { machine, port: Number(to.slice(colon + 1)) }
-    this.#targets.set(to, target)
+    this.#targetCache.set(to, target)
     return target
   }
 }

@@ -1,4 +1,4 @@
-import type { Beat, BeatWords } from './beat'
+import type { HeartbeatExchange, QuiescedHeartbeat } from './beat'
 import type { Future } from './task'
 import type { Micros } from './time'
 
@@ -43,7 +43,7 @@ export interface Service {
    * response that the sender expects. Returns the callback for the end of quiescence, or undefined
    * if the message must really be sent. Must not process the message itself.
    */
-  onBeat?(message: unknown, beat: Beat): (() => void) | undefined
+  onQuiesce?(message: unknown, heartbeat: QuiescedHeartbeat): (() => void) | undefined
 }
 
 /**
@@ -62,7 +62,11 @@ export interface Network {
    * Quiesces a periodic datagram, so that both ends treat it as delivered without it being sent
    * (K22). Undefined if the link is unhealthy or the receiver declines.
    */
-  beat(to: string, words: BeatWords, onBreak: () => void): Beat | undefined
+  quiesce(
+    to: string,
+    exchange: HeartbeatExchange,
+    onUnquiesce: () => void,
+  ): QuiescedHeartbeat | undefined
   /**
    * Sends a request and resolves with its response. Lost messages are retransmitted until
    * `timeout`.

@@ -86,20 +86,20 @@ export interface ProcessEnv {
    * This process's environment in the mirror, for serving read-only requests. Nothing done through
    * it is part of the run, and the run must not depend on it. Created lazily.
    */
-  readonly aside: Aside
+  readonly mirror: MirrorEnv
 }
 
 /**
  * A process's environment in the mirror, where messages have no latency and random numbers come
  * from a separate stream.
  */
-export interface Aside extends ProcessEnv {
+export interface MirrorEnv extends ProcessEnv {
   readonly network: Network & {
     /**
      * Returns the service that listens at the address `to`. Undefined if there is none, or if a
      * message could not get there and back right now.
      */
-    reach(to: string): Service | undefined
+    findReachable(to: string): Service | undefined
   }
 }
 
@@ -129,7 +129,7 @@ export interface MachineHost {
    * Starts another process on the same machine. No running process may have the same name. `onNote`
    * receives the entries that the new process adds to the trace.
    */
-  start(name: string, factory: ProcessFactory, hear?: NoteListener): ProcessHandle
+  start(name: string, factory: ProcessFactory, onNote?: NoteListener): ProcessHandle
   process(name: string): ProcessHandle | undefined
   /**
    * Publishes a service to the other processes on this machine, like a Unix socket. The service is

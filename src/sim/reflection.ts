@@ -3,13 +3,13 @@ import type { Mirror } from './mirror'
 import { NetworkCard } from './network-card'
 import type { Random } from './random'
 import type { Owner } from './simulation'
-import type { Station } from './station'
+import type { LinkEndpoint } from './station'
 
 /**
  * A machine's counterpart in the mirror. It shares the machine's lifetime and power state, but has
  * its own network card.
  */
-export class Reflection implements Station {
+export class MirrorMachine implements LinkEndpoint {
   readonly machine: Machine
   readonly id: string
   readonly ip: string
@@ -17,7 +17,7 @@ export class Reflection implements Station {
   readonly remoteMicros = 0
   readonly sim: Mirror
   readonly card: NetworkCard
-  readonly wire: Owner
+  readonly linkOwner: Owner
   readonly pingRandom: Random
   nextSequence = 0
 
@@ -26,17 +26,17 @@ export class Reflection implements Station {
     this.id = machine.id
     this.ip = machine.ip
     this.index = machine.index
-    this.wire = machine.wire
+    this.linkOwner = machine.linkOwner
     this.sim = machine.sim.mirror
     this.card = new NetworkCard(this.sim, this)
     this.pingRandom = machine.sim.random(`${machine.id}/mirror/ping`)
   }
 
-  get life(): Owner {
-    return this.machine.life
+  get bootOwner(): Owner {
+    return this.machine.bootOwner
   }
 
-  get receives(): boolean {
-    return this.machine.receives
+  get canReceive(): boolean {
+    return this.machine.canReceive
   }
 }

@@ -91,7 +91,7 @@ export class TaskRunner<T> implements Waiter<unknown>, Resumable {
         return
       }
       if (!next.done) {
-        next.awaitBy(this)
+        next.addWaiter(this)
         return
       }
       sent = next.value

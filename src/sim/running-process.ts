@@ -4,8 +4,8 @@ import type { Mirror } from './mirror'
 import type { Network } from './network'
 import { PortSet } from './network-card'
 import type {
-  Aside,
   Clock,
+  MirrorEnv,
   NoteListener,
   Process,
   ProcessEnv,
@@ -17,16 +17,16 @@ import type {
 import type { Random } from './random'
 import { runAction } from './runners'
 import type { Owner, SimEvent, Simulation } from './simulation'
-import type { Ground, Station } from './station'
+import type { EventLoop, LinkEndpoint } from './station'
 import { Future } from './task'
 import type { Micros } from './time'
 
 export const exitKilled = 137
 export const exitTerminated = 143
 
-interface ProcessStart {
+interface ProcessOptions {
   readonly factory: ProcessFactory
-  readonly hear: NoteListener | undefined
+  readonly onNote: NoteListener | undefined
   readonly restarts: number
 }
 
@@ -47,21 +47,21 @@ export class RunningProcess implements ProcessHandle, Owner {
   onUncaught: Owner['onUncaught'] = undefined
   readonly #machine: Machine
   /** The process's sockets in the mirror. Undefined until the process first uses the mirror. */
-  #asidePorts: PortSet | undefined
+  #mirrorPorts: PortSet | undefined
 
-  constructor(machine: Machine, name: string, start: ProcessStart) {
+  constructor(machine: Machine, name: string, options: ProcessOptions) {
     this.#machine = machine
     this.name = name
     this.machine = machine.id
     this.process = name
     this.index = machine.index
     this.startedAt = machine.sim.now
-    this.restarts = start.restarts
+    this.restarts = options.restarts
     this.ports = new PortSet(machine.card, this)
-    this.program = start.factory(this.#environment(start.hear))
+    this.program = options.factory(this.#createEnv(options.onNote))
   }
 
-  begin(): void {
+  start(): void {
     this.#machine.sim.note(this, 'process.start', '')
     runAction(this, { run: () => this.program.start() })
   }
@@ -69,45 +69,45 @@ export class RunningProcess implements ProcessHandle, Owner {
   terminate(): void {
     if (!this.alive) return
     if (this.program.stop) runAction(this, { run: () => this.program.stop?.() })
-    else this.#end(exitTerminated, 'exited')
+    else this.#exit(exitTerminated, 'exited')
   }
 
   kill(): void {
-    this.#end(exitKilled, 'crashed')
+    this.#exit(exitKilled, 'crashed')
   }
 
   /**
    * Ends the process because its machine lost power. It gets no exit code, its connections are not
    * reset, and nothing is notified.
    */
-  vanish(): void {
+  losePower(): void {
     this.alive = false
     this.status = 'crashed'
   }
 
-  #end(code: number, status: ProcessStatus): void {
+  #exit(code: number, status: ProcessStatus): void {
     if (!this.alive) return
     this.alive = false
     this.status = status
     this.#machine.processVersion++
     this.#machine.sim.note(this, 'process.exit', String(code))
     this.ports.closeAll()
-    this.#asidePorts?.closeAll()
+    this.#mirrorPorts?.closeAll()
     this.exited.resolve(code)
   }
 
-  #environment(hear: NoteListener | undefined): ProcessEnv {
+  #createEnv(onNote: NoteListener | undefined): ProcessEnv {
     const machine = this.#machine
     const { sim } = machine
     const note = (kind: string, detail: string) => sim.note(this, kind, detail)
-    const noteAloud = (kind: string, detail: string) => {
+    const noteAndNotify = (kind: string, detail: string) => {
       note(kind, detail)
-      hear?.(kind, detail)
+      onNote?.(kind, detail)
     }
     const env: ProcessEnv = new Environment(
       {
         self: { machine: machine.id, process: this.name, ip: machine.ip },
-        clock: this.#clock(sim, machine),
+        clock: this.#createClock(sim, machine),
         random: sim.random(`${machine.id}/${this.name}/${machine.bootCount}/${sim.now}`),
         sharedRandom: (name) => sim.sharedStreams.get(name),
         network: this.ports,
@@ -115,29 +115,29 @@ export class RunningProcess implements ProcessHandle, Owner {
         host: machine.host(this),
         spawn: (task) => sim.spawn(this, task),
         whenDone: (future, action) => sim.whenDone(this, future, action),
-        note: hear ? noteAloud : note,
-        exit: (code) => this.#end(code, code === 0 ? 'exited' : 'crashed'),
+        note: onNote ? noteAndNotify : note,
+        exit: (code) => this.#exit(code, code === 0 ? 'exited' : 'crashed'),
         reportProgramError: (program, error) => sim.reportProgramError(this, program, error),
         onUncaught: (handler) => {
           this.onUncaught = handler
         },
       },
-      () => this.#aside(env),
+      () => this.#createMirrorEnv(env),
     )
     return env
   }
 
-  #aside(env: ProcessEnv): Aside {
-    const { id, bootCount, sim, reflection } = this.#machine
+  #createMirrorEnv(env: ProcessEnv): MirrorEnv {
+    const { id, bootCount, sim, mirrorMachine } = this.#machine
     const { mirror } = sim
-    const network = new PortSet(reflection.card, this)
-    this.#asidePorts = network
-    const aside: Aside = new Environment(
+    const network = new PortSet(mirrorMachine.card, this)
+    this.#mirrorPorts = network
+    const mirrorEnv: MirrorEnv = new Environment(
       {
         self: env.self,
-        clock: this.#clock(mirror, reflection),
+        clock: this.#createClock(mirror, mirrorMachine),
         random: sim.random(`${id}/${this.name}/${bootCount}/${sim.now}/aside`),
-        sharedRandom: () => aside.random,
+        sharedRandom: () => mirrorEnv.random,
         network,
         disk: env.disk,
         host: env.host,
@@ -148,17 +148,17 @@ export class RunningProcess implements ProcessHandle, Owner {
         reportProgramError: env.reportProgramError,
         onUncaught: env.onUncaught,
       },
-      () => aside,
+      () => mirrorEnv,
     )
-    return aside
+    return mirrorEnv
   }
 
-  #clock(sim: Simulation | Mirror, station: Station): Clock {
+  #createClock(sim: Simulation | Mirror, endpoint: LinkEndpoint): Clock {
     const machine = this.#machine
     const epochMicros = machine.sim.epochMs * 1000
     const after = (delay: number, action: () => void, kind = 'timer'): Timer => {
       const timer = new ProcessTimer(sim, action)
-      timer.event = sim.schedule(station, this, delay, kind, timer)
+      timer.event = sim.schedule(endpoint, this, delay, kind, timer)
       return timer
     }
     return {
@@ -167,7 +167,7 @@ export class RunningProcess implements ProcessHandle, Owner {
       after,
       sleep: (delay, kind = 'sleep') => {
         const sleep = new Sleep()
-        sim.schedule(station, this, delay, kind, sleep)
+        sim.schedule(endpoint, this, delay, kind, sleep)
         return sleep
       },
     }
@@ -192,38 +192,41 @@ class Environment<N extends Network> implements ProcessEnv {
   readonly exit: ProcessEnv['exit']
   readonly reportProgramError: ProcessEnv['reportProgramError']
   readonly onUncaught: ProcessEnv['onUncaught']
-  readonly #makeAside: () => Aside
-  #aside: Aside | undefined
+  readonly #createMirror: () => MirrorEnv
+  #mirror: MirrorEnv | undefined
 
-  constructor(parts: Omit<ProcessEnv, 'aside'> & { readonly network: N }, makeAside: () => Aside) {
-    this.self = parts.self
-    this.clock = parts.clock
-    this.random = parts.random
-    this.sharedRandom = parts.sharedRandom
-    this.network = parts.network
-    this.disk = parts.disk
-    this.host = parts.host
-    this.spawn = parts.spawn
-    this.whenDone = parts.whenDone
-    this.note = parts.note
-    this.exit = parts.exit
-    this.reportProgramError = parts.reportProgramError
-    this.onUncaught = parts.onUncaught
-    this.#makeAside = makeAside
+  constructor(
+    env: Omit<ProcessEnv, 'mirror'> & { readonly network: N },
+    createMirror: () => MirrorEnv,
+  ) {
+    this.self = env.self
+    this.clock = env.clock
+    this.random = env.random
+    this.sharedRandom = env.sharedRandom
+    this.network = env.network
+    this.disk = env.disk
+    this.host = env.host
+    this.spawn = env.spawn
+    this.whenDone = env.whenDone
+    this.note = env.note
+    this.exit = env.exit
+    this.reportProgramError = env.reportProgramError
+    this.onUncaught = env.onUncaught
+    this.#createMirror = createMirror
   }
 
-  get aside(): Aside {
-    this.#aside ??= this.#makeAside()
-    return this.#aside
+  get mirror(): MirrorEnv {
+    this.#mirror ??= this.#createMirror()
+    return this.#mirror
   }
 }
 
 class ProcessTimer implements Timer, Action {
-  readonly #sim: Ground
+  readonly #sim: EventLoop
   readonly #action: () => void
   event: SimEvent | undefined
 
-  constructor(sim: Ground, action: () => void) {
+  constructor(sim: EventLoop, action: () => void) {
     this.#sim = sim
     this.#action = action
   }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { Callback } from './action'
 import { EventQueue, type QueuedEvent } from './event-queue'
-import type { Aside, MachineHost, Process, ProcessEnv, ProcessFactory } from './process'
+import type { MachineHost, MirrorEnv, Process, ProcessEnv, ProcessFactory } from './process'
 import { randomStream } from './random'
 import { Simulation } from './simulation'
 import { type Task, wait } from './task'
@@ -14,7 +14,7 @@ class Echo implements Process {
   }
   start() {
     this.#serve(this.env)
-    this.#serve(this.env.aside)
+    this.#serve(this.env.mirror)
   }
   #serve({ network, clock }: ProcessEnv) {
     network.listen(80, {
@@ -31,7 +31,7 @@ class Echo implements Process {
   }
 }
 
-function pair(seed = 7) {
+function createClientAndServer(seed = 7) {
   const sim = new Simulation({ seed, epochMs: 0, latencyMicros: 500 })
   const log: string[] = []
   const server = sim.addMachine({
@@ -50,8 +50,8 @@ function pair(seed = 7) {
     env.spawn(
       (function* () {
         for (let i = 0; ; i++) {
-          const answer = yield* wait(env.network.call('10.0.0.1:80', i, seconds(5)))
-          log.push(answer.ok ? String(answer.value) : answer.error)
+          const response = yield* wait(env.network.call('10.0.0.1:80', i, seconds(5)))
+          log.push(response.ok ? String(response.value) : response.error)
           yield* wait(env.clock.sleep(seconds(1)))
         }
       })(),
@@ -67,7 +67,7 @@ function pair(seed = 7) {
 
 describe('the simulation kernel', () => {
   it('K1 K2 replays the same run from the same seed', () => {
-    const [a, b, c] = [pair(), pair(), pair(8)]
+    const [a, b, c] = [createClientAndServer(), createClientAndServer(), createClientAndServer(8)]
     for (const { sim } of [a, b, c]) sim.runUntil(seconds(60))
     expect(a.sim.traceHash()).toBe(b.sim.traceHash())
     expect(a.log).toEqual(b.log)
@@ -76,7 +76,7 @@ describe('the simulation kernel', () => {
   })
 
   it('K25 keeps kernel time outside the range of small integers, and reports only virtual time', () => {
-    const { sim } = pair()
+    const { sim } = createClientAndServer()
     expect(sim.kernelTime).toBeGreaterThan(2 ** 32)
     expect(sim.nextEventTime).toBeLessThan(seconds(1))
     sim.runUntil(seconds(3))
@@ -86,7 +86,7 @@ describe('the simulation kernel', () => {
   })
 
   it('K6 a dead machine sends no errors, so its peers detect it by timeouts', () => {
-    const { sim, server, log } = pair()
+    const { sim, server, log } = createClientAndServer()
     sim.runUntil(seconds(3))
     server.powerOff('abrupt')
     log.length = 0
@@ -99,12 +99,12 @@ describe('the simulation kernel', () => {
   })
 
   it('K7 a cut link delays reliable messages and preserves their order', () => {
-    const { sim, server, client, log } = pair()
+    const { sim, server, client, log } = createClientAndServer()
     sim.runUntil(seconds(3))
-    sim.wires.setFault(server, client, { cut: true })
+    sim.links.setFault(server, client, { cut: true })
     sim.runUntil(seconds(6))
     const before = log.filter((line) => line.startsWith('s')).length
-    sim.wires.setFault(server, client, undefined)
+    sim.links.setFault(server, client, undefined)
     sim.runUntil(seconds(20))
     const numbers = log.filter((line) => line.startsWith('s')).map((line) => Number(line.slice(1)))
     expect(numbers.length).toBeGreaterThan(before + 10)
@@ -112,7 +112,7 @@ describe('the simulation kernel', () => {
   })
 
   it('K8 the connections of a killed process are reset immediately', () => {
-    const { sim, server, log } = pair()
+    const { sim, server, log } = createClientAndServer()
     sim.runUntil(seconds(3) + millis(500))
     server.process('echo')?.kill()
     log.length = 0
@@ -125,12 +125,12 @@ describe('the simulation kernel', () => {
       const random = sim.random(name)
       return [random.next32(), random.next32()]
     }
-    const expected = draw(pair().sim, 'server/disk')
-    const { sim } = pair()
+    const expected = draw(createClientAndServer().sim, 'server/disk')
+    const { sim } = createClientAndServer()
     sim.runUntil(seconds(5))
     expect(draw(sim, 'client/disk')).not.toEqual(expected)
     expect(draw(sim, 'server/disk')).toEqual(expected)
-    expect(draw(pair(8).sim, 'server/disk')).not.toEqual(expected)
+    expect(draw(createClientAndServer(8).sim, 'server/disk')).not.toEqual(expected)
   })
 
   it.each([
@@ -161,7 +161,7 @@ describe('the simulation kernel', () => {
   })
 
   it('K11 K12 K13 a power cut keeps all synced writes and a prefix of the others', () => {
-    const { sim, server } = pair()
+    const { sim, server } = createClientAndServer()
     sim.runUntil(seconds(1))
     for (let i = 0; i < 5; i++) server.disk.append('log', i)
     const synced = server.disk.sync()
@@ -169,13 +169,13 @@ describe('the simulation kernel', () => {
     expect(synced.done).toBe(true)
     for (let i = 5; i < 50; i++) server.disk.append('log', i)
     server.powerOff('abrupt')
-    const kept = server.disk.read('log') ?? []
-    expect(kept.slice(0, 5)).toEqual([0, 1, 2, 3, 4])
-    expect(kept).toEqual(kept.map((_, i) => i))
+    const recovered = server.disk.read('log') ?? []
+    expect(recovered.slice(0, 5)).toEqual([0, 1, 2, 3, 4])
+    expect(recovered).toEqual(recovered.map((_, i) => i))
   })
 
   it("K4 an event's id is recorded as the cause of the events that it schedules", () => {
-    const { sim } = pair()
+    const { sim } = createClientAndServer()
     sim.runUntil(seconds(2))
     const entries = sim.trace(0, 1_000)
     const ids = new Set(entries.map(({ id }) => id))
@@ -188,7 +188,7 @@ describe('the simulation kernel', () => {
   })
 
   it('K15 a graceful power-off lets processes exit and keeps their writes', () => {
-    const { sim, server } = pair()
+    const { sim, server } = createClientAndServer()
     sim.runUntil(seconds(1))
     server.disk.append('log', 'last words')
     server.powerOff('graceful')
@@ -198,12 +198,12 @@ describe('the simulation kernel', () => {
   })
 
   it('K16 an exception in a handler is reported with the seed, time, machine and event', () => {
-    const { sim, client } = pair()
+    const { sim, client } = createClientAndServer()
     sim.runUntil(seconds(1))
     const fail = new Callback(() => {
       throw new Error('boom')
     })
-    sim.inject('test', () => sim.schedule(client, client.life, millis(1), 'bad', fail))
+    sim.inject('test', () => sim.schedule(client, client.bootOwner, millis(1), 'bad', fail))
     expect(() => sim.runUntil(seconds(2))).toThrow(
       /boom \(seed 7, t=1001000 µs, client, event bad\)/,
     )
@@ -232,8 +232,8 @@ describe('the simulation kernel', () => {
     const run = () => sim.runUntil(seconds(1))
     if (isCaught) run()
     else expect(run).toThrow(/^start \(seed 1/)
-    const places = messages.map((message) => message.split(' ').at(-1))
-    expect(places).toEqual(isCaught ? ['start', 'timer', 'task', 'continuation'] : [])
+    const origins = messages.map((message) => message.split(' ').at(-1))
+    expect(origins).toEqual(isCaught ? ['start', 'timer', 'task', 'continuation'] : [])
   })
 
   it('K2 K9 the queue returns events in order, whichever events are cancelled', () => {
@@ -258,7 +258,7 @@ describe('the simulation kernel', () => {
   it('K17 a sent message is immutable if the simulation freezes messages', () => {
     const sim = new Simulation({ seed: 1, epochMs: 0, latencyMicros: 500, freezes: true })
     const sent = { list: [{ n: 1 }] }
-    sim.release(sent)
+    sim.markImmutable(sent)
     expect(() => {
       ;(sent.list[0] as { n: number }).n = 2
     }).toThrow(TypeError)
@@ -266,9 +266,9 @@ describe('the simulation kernel', () => {
 
   it.each([0, 2_000])(
     'K10 no message is faster than the latency, with %d µs of extra latency',
-    (far) => {
+    (remoteMicros) => {
       const sim = new Simulation({ seed: 1, epochMs: 0, latencyMicros: 500 })
-      const answering = sim.addMachine({
+      const server = sim.addMachine({
         id: 'a',
         ip: '10.0.0.1',
         bootMicros: 0,
@@ -278,12 +278,12 @@ describe('the simulation kernel', () => {
               network.listen(80, { onCall: (_request, reply) => reply(clock.monotonic()) }),
           })),
       })
-      const legs: number[] = []
-      const asking = sim.addMachine({
+      const oneWayTimes: number[] = []
+      const client = sim.addMachine({
         id: 'b',
         ip: '10.0.0.2',
         bootMicros: millis(1),
-        remoteMicros: far,
+        remoteMicros,
         boot: (host) =>
           void host.start('caller', ({ network, clock, spawn }) => ({
             start: () =>
@@ -291,59 +291,59 @@ describe('the simulation kernel', () => {
                 (function* () {
                   for (;;) {
                     const sent = clock.monotonic()
-                    const answer = yield* wait(network.call('10.0.0.1:80', '', seconds(5)))
-                    if (!answer.ok) return
-                    const there = Number(answer.value)
-                    legs.push(there - sent, clock.monotonic() - there)
+                    const response = yield* wait(network.call('10.0.0.1:80', '', seconds(5)))
+                    if (!response.ok) return
+                    const serverTime = Number(response.value)
+                    oneWayTimes.push(serverTime - sent, clock.monotonic() - serverTime)
                   }
                 })(),
               ),
           })),
       })
-      for (const machine of [answering, asking]) machine.powerOn()
+      for (const machine of [server, client]) machine.powerOn()
       sim.runUntil(seconds(1))
-      expect(legs.length).toBeGreaterThan(300)
-      expect(Math.min(...legs)).toBeGreaterThanOrEqual(500 + far)
+      expect(oneWayTimes.length).toBeGreaterThan(300)
+      expect(Math.min(...oneWayTimes)).toBeGreaterThanOrEqual(500 + remoteMicros)
     },
   )
 
   it("K21 the mirror responds immediately, shows the same failures, and doesn't affect the run", () => {
-    const [alone, seen] = [pair(), pair()]
-    for (const { sim } of [alone, seen]) sim.runUntil(seconds(3))
-    const { sim, client } = seen
-    let aside: Aside | undefined
-    sim.look(() => {
+    const [unobserved, observed] = [createClientAndServer(), createClientAndServer()]
+    for (const { sim } of [unobserved, observed]) sim.runUntil(seconds(3))
+    const { sim, client } = observed
+    let mirror: MirrorEnv | undefined
+    sim.runReadOnly(() => {
       const program = client.process('caller')?.program as unknown as { env: ProcessEnv }
-      ;({ aside } = program.env)
+      ;({ mirror } = program.env)
     })
-    const { network, clock } = aside as unknown as Aside
-    const heard: string[] = []
-    const ask = () =>
-      sim.look(() => {
-        network.call('server:80', 'look', seconds(5)).onDone((answer) => {
+    const { network, clock } = mirror as unknown as MirrorEnv
+    const received: string[] = []
+    const sendRequest = () =>
+      sim.runReadOnly(() => {
+        network.call('server:80', 'look', seconds(5)).onDone((response) => {
           const at = clock.monotonic() / seconds(1)
-          heard.push(`${at} s: ${answer.ok ? answer.value : answer.error}`)
+          received.push(`${at} s: ${response.ok ? response.value : response.error}`)
         })
       })
-    ask()
-    expect(heard).toEqual(['3 s: echo look'])
-    expect(network.reach('server:80')).toBeDefined()
-    sim.look(() => {
+    sendRequest()
+    expect(received).toEqual(['3 s: echo look'])
+    expect(network.findReachable('server:80')).toBeDefined()
+    sim.runReadOnly(() => {
       const stream = network.stream('server:80', 'look')
-      stream.onMessage = (message) => heard.push(`s${String(message)}`)
-      stream.onClose = (reason) => heard.push(reason)
+      stream.onMessage = (message) => received.push(`s${String(message)}`)
+      stream.onClose = (reason) => received.push(reason)
     })
-    for (const each of [alone, seen]) each.sim.runUntil(seconds(5))
-    for (const each of [alone, seen]) each.server.process('echo')?.kill()
-    for (const each of [alone, seen]) each.sim.runUntil(seconds(6))
-    ask()
-    for (const each of [alone, seen]) each.server.powerOff('abrupt')
-    ask()
-    for (const each of [alone, seen]) each.sim.runUntil(seconds(90))
-    expect(heard.slice(1)).toEqual(['s0', 's1', 's2', 'reset', '6 s: refused', '11 s: timeout'])
-    expect(network.reach('server:80')).toBeUndefined()
-    expect(sim.traceHash()).toBe(alone.sim.traceHash())
-    expect(sim.eventsHandled).toBe(alone.sim.eventsHandled)
+    for (const each of [unobserved, observed]) each.sim.runUntil(seconds(5))
+    for (const each of [unobserved, observed]) each.server.process('echo')?.kill()
+    for (const each of [unobserved, observed]) each.sim.runUntil(seconds(6))
+    sendRequest()
+    for (const each of [unobserved, observed]) each.server.powerOff('abrupt')
+    sendRequest()
+    for (const each of [unobserved, observed]) each.sim.runUntil(seconds(90))
+    expect(received.slice(1)).toEqual(['s0', 's1', 's2', 'reset', '6 s: refused', '11 s: timeout'])
+    expect(network.findReachable('server:80')).toBeUndefined()
+    expect(sim.traceHash()).toBe(unobserved.sim.traceHash())
+    expect(sim.eventsHandled).toBe(unobserved.sim.eventsHandled)
   })
 
   it('K14 a restarted process has only the state that is on disk', () => {
@@ -365,16 +365,16 @@ describe('the simulation kernel', () => {
           }
         }),
     })
-    for (let life = 1; life <= 3; life++) {
+    for (let boot = 1; boot <= 3; boot++) {
       machine.powerOn()
-      sim.runUntil(seconds(life))
+      sim.runUntil(seconds(boot))
       machine.powerOff('abrupt')
     }
     expect(starts).toEqual([1, 2, 3].map((onDisk) => ({ inMemory: 1, onDisk })))
   })
 
   it('K19 a removed machine stops responding, its name stays taken, and its events stay in the trace hash', () => {
-    const { sim, server, log } = pair()
+    const { sim, server, log } = createClientAndServer()
     sim.runUntil(seconds(3))
     server.powerOff('abrupt')
     const hash = sim.traceHash()

@@ -9,7 +9,7 @@ import { Continuation, drain, type Resumable, runAction, TaskRunner } from './ru
 import type { Future, Task } from './task'
 import { addDelay, type KernelTime, type Micros, toKernelTime, toVirtualTime } from './time'
 import { TraceDigest, type TraceEntry, TraceLog } from './trace'
-import { Wires } from './wires'
+import { LinkLayer } from './wires'
 
 /** The process or machine that an event belongs to. The events of a dead owner are dropped. */
 export interface Owner {
@@ -60,7 +60,7 @@ export class SimulationCrash extends Error {
 export class Simulation {
   readonly seed: number
   readonly epochMs: number
-  readonly wires: Wires
+  readonly links: LinkLayer
   readonly sharedStreams: SharedStreams
   /** The event loop that serves read-only requests from outside the simulation. */
   readonly mirror: Mirror
@@ -79,8 +79,8 @@ export class Simulation {
   readonly #log = new TraceLog()
   readonly #ready: Resumable[] = []
   #kernelTime = toKernelTime(0)
-  #executing = 0
-  #world = new WorldClock()
+  #currentEventId = 0
+  #external = new ExternalSource()
   #eventsHandled = 0
 
   constructor(options: SimulationOptions) {
@@ -90,7 +90,7 @@ export class Simulation {
     this.epochMs = options.epochMs
     this.#freezes = options.freezes ?? false
     this.#catchesProgramErrors = options.catchesProgramErrors ?? false
-    this.wires = new Wires(this, options.latencyMicros)
+    this.links = new LinkLayer(this, options.latencyMicros)
     this.mirror = new Mirror(this, (owner, kind, error) => this.#crash(owner, kind, error))
   }
 
@@ -126,8 +126,8 @@ export class Simulation {
   removeMachine(machine: Machine): void {
     machine.powerOff('abrupt')
     for (const other of this.machines) {
-      this.wires.setFault(machine, other, undefined)
-      this.wires.setFault(other, machine, undefined)
+      this.links.setFault(machine, other, undefined)
+      this.links.setFault(other, machine, undefined)
     }
     this.machines.splice(this.machines.indexOf(machine), 1)
     this.#byHost.delete(machine.id)
@@ -140,7 +140,7 @@ export class Simulation {
     return this.#byHost.get(host)
   }
 
-  station(host: string): Machine | undefined {
+  linkEndpoint(host: string): Machine | undefined {
     return this.#byHost.get(host)
   }
 
@@ -163,7 +163,7 @@ export class Simulation {
       position: -1,
       owner,
       kind,
-      cause: this.#executing,
+      cause: this.#currentEventId,
       action,
     }
     this.#queue.push(event)
@@ -180,8 +180,8 @@ export class Simulation {
    * Call it only between events.
    */
   inject(kind: string, action: () => void): void {
-    assert(this.#executing === 0, 'inject is for the host, not for processes')
-    this.#run(0, this.#world, this.#world.nextSequence++, kind, 0, new Callback(action))
+    assert(this.#currentEventId === 0, 'inject is for the host, not for processes')
+    this.#run(0, this.#external, this.#external.nextSequence++, kind, 0, new Callback(action))
     this.mirror.run(this.#kernelTime)
   }
 
@@ -189,16 +189,16 @@ export class Simulation {
    * Runs an action that makes read-only requests from outside, and lets the mirror serve them. The
    * run is not affected.
    */
-  look(action: () => void): void {
+  runReadOnly(action: () => void): void {
     action()
-    if (this.#executing === 0) this.mirror.run(this.#kernelTime)
+    if (this.#currentEventId === 0) this.mirror.run(this.#kernelTime)
   }
 
   /**
    * Injects a replayable input as the first event of the next microsecond (K20). Several events can
    * share a microsecond, so a timestamp alone wouldn't otherwise fix the input's position.
    */
-  enter(kind: string, action: () => void): void {
+  injectInput(kind: string, action: () => void): void {
     this.runUntil(this.now)
     this.#kernelTime = addDelay(this.#kernelTime, 1)
     this.inject(kind, action)
@@ -208,8 +208,8 @@ export class Simulation {
    * Schedules a keepalive on every stream to a machine that has stopped responding, so that its
    * peers detect the failure.
    */
-  suspectStreamsTo(machine: Machine): void {
-    for (const other of this.machines) other.suspectStreamsTo(machine)
+  probeStreamsTo(machine: Machine): void {
+    for (const other of this.machines) other.probeStreamsTo(machine)
   }
 
   get nextEventTime(): Micros | undefined {
@@ -221,7 +221,7 @@ export class Simulation {
    * Marks data that leaves a process as immutable. This is enforced only if the `freezes` option is
    * set.
    */
-  release(data: unknown): void {
+  markImmutable(data: unknown): void {
     if (this.#freezes) deepFreeze(data)
   }
 
@@ -269,11 +269,11 @@ export class Simulation {
 
   /** Calls `action` on behalf of `owner` when the future resolves. */
   whenDone<T>(owner: Owner, future: Future<T>, action: (value: T) => void): void {
-    future.awaitBy(new Continuation(this.#ready, owner, action))
+    future.addWaiter(new Continuation(this.#ready, owner, action))
   }
 
   note(owner: Owner, kind: string, detail: string): void {
-    this.#log.add(this.#executing, this.now, owner, kind, detail)
+    this.#log.add(this.#currentEventId, this.now, owner, kind, detail)
   }
 
   /** Implements `ProcessEnv.reportProgramError` for the process `owner`. */
@@ -297,7 +297,7 @@ export class Simulation {
    */
   traceHash(): string {
     const total = new TraceDigest()
-    total.foldDigest(this.#world.digest)
+    total.foldDigest(this.#external.digest)
     for (const { digest } of this.everyMachine) total.foldDigest(digest)
     return total.hex()
   }
@@ -322,8 +322,8 @@ export class Simulation {
   ): void {
     this.#eventsHandled++
     const { now } = this
-    this.#executing = this.#log.add(cause, now, owner, kind, '')
-    const machine = owner.index === 0 ? this.#world : this.everyMachine[owner.index - 1]
+    this.#currentEventId = this.#log.add(cause, now, owner, kind, '')
+    const machine = owner.index === 0 ? this.#external : this.everyMachine[owner.index - 1]
     machine?.digest.fold(now, source, sequence, kind)
     try {
       runAction(owner, action)
@@ -331,7 +331,7 @@ export class Simulation {
     } catch (error) {
       throw this.#crash(owner, kind, error)
     } finally {
-      this.#executing = 0
+      this.#currentEventId = 0
     }
   }
 
@@ -350,7 +350,7 @@ export class Simulation {
 /**
  * The source and owner of the events that are injected from outside. It has index 0 and never dies.
  */
-class WorldClock implements Owner {
+class ExternalSource implements Owner {
   readonly machine = 'world'
   readonly process = ''
   readonly index = 0

@@ -2,7 +2,7 @@ import { Callback } from './action'
 import type { CallFailure, Peer, StreamEnd } from './network'
 import type { PortSet } from './network-card'
 import type { SimEvent } from './simulation'
-import type { Station } from './station'
+import type { LinkEndpoint } from './station'
 import { type Micros, seconds } from './time'
 import { Segment } from './wires'
 
@@ -13,36 +13,36 @@ import { Segment } from './wires'
 export const pingInterval: Micros = seconds(30)
 export const pingTimeout: Micros = seconds(15)
 
-type FarewellReason = 'closed' | 'reset' | 'refused'
+type CloseReason = 'closed' | 'reset' | 'refused'
 
-const farewellKinds = { closed: 'net.end', reset: 'net.end', refused: 'net.refuse' }
+const closeEventKinds = { closed: 'net.end', reset: 'net.end', refused: 'net.refuse' }
 
 /** A message or a close notification in flight to one side of a stream. */
 class Frame extends Segment {
   readonly receiver: StreamSide
-  readonly position: number
+  readonly sequence: number
   readonly message: unknown
-  readonly farewell: FarewellReason | undefined
+  readonly closeReason: CloseReason | undefined
 
-  constructor(from: Station, receiver: StreamSide, position: number, content: FrameContent) {
-    const { message, farewell } = content
-    const kind = farewell ? farewellKinds[farewell] : receiver.kind
-    super(from, receiver.ports.card.machine, kind, from.life)
+  constructor(from: LinkEndpoint, receiver: StreamSide, sequence: number, content: FrameContent) {
+    const { message, closeReason } = content
+    const kind = closeReason ? closeEventKinds[closeReason] : receiver.kind
+    super(from, receiver.ports.card.machine, kind, from.bootOwner)
     this.receiver = receiver
-    this.position = position
+    this.sequence = sequence
     this.message = message
-    this.farewell = farewell
+    this.closeReason = closeReason
   }
 
-  override get content(): unknown {
+  override get payload(): unknown {
     return this.message
   }
 
-  override get conversation(): object {
+  override get connection(): object {
     return this.receiver.conversation
   }
 
-  wanted(): boolean {
+  isNeeded(): boolean {
     return this.receiver.open
   }
 
@@ -53,7 +53,7 @@ class Frame extends Segment {
 
 interface FrameContent {
   readonly message: unknown
-  readonly farewell: FarewellReason | undefined
+  readonly closeReason: CloseReason | undefined
 }
 
 /** The segment that opens a stream, like a TCP SYN. */
@@ -62,22 +62,22 @@ class Dial extends Segment {
   readonly #port: number
   readonly #request: unknown
 
-  constructor(side: StreamSide, remote: Station, port: number, request: unknown) {
+  constructor(side: StreamSide, remote: LinkEndpoint, port: number, request: unknown) {
     super(side.ports.card.machine, remote, side.kind, side.ports.owner)
     this.#side = side
     this.#port = port
     this.#request = request
   }
 
-  override get content(): unknown {
+  override get payload(): unknown {
     return this.#request
   }
 
-  override get conversation(): object {
+  override get connection(): object {
     return this.#side.conversation
   }
 
-  wanted(): boolean {
+  isNeeded(): boolean {
     return this.#side.open
   }
 
@@ -95,19 +95,19 @@ export class StreamSide implements StreamEnd {
   readonly kind: string
   #other: StreamSide | undefined
   /** The side that opened the stream. Undefined if this side opened it. */
-  #dialler: StreamSide | undefined
-  #remote: Station | undefined
+  #dialer: StreamSide | undefined
+  #remote: LinkEndpoint | undefined
   #peer: Peer = { machine: '', process: '', ip: '' }
   /** Whether this side of the stream can still send and receive. */
   open = true
   onMessage: StreamEnd['onMessage']
   onClose: StreamEnd['onClose']
   /** Frames that were sent before the other side accepted the stream. */
-  #early: FrameContent[] = []
+  #sendBuffer: FrameContent[] = []
   #sent = 0
   #received = 0
   /** Frames that arrived ahead of a lost frame, by sequence number. */
-  #held: Map<number, Frame> | undefined
+  #outOfOrder: Map<number, Frame> | undefined
   #probe: SimEvent | undefined
 
   constructor(ports: PortSet, kind: string) {
@@ -119,48 +119,48 @@ export class StreamSide implements StreamEnd {
 
   /** An object that identifies the stream from either side: the side that dialed. */
   get conversation(): object {
-    return this.#dialler ?? this
+    return this.#dialer ?? this
   }
 
   get peer(): Peer {
     return this.#peer
   }
 
-  dial(remote: Station, port: number, request: unknown): void {
+  dial(remote: LinkEndpoint, port: number, request: unknown): void {
     this.#remote = remote
     this.#peer = { machine: remote.id, process: '', ip: remote.ip }
     const { machine, sim } = this.ports.card
-    sim.wires.send(new Dial(this, remote, port, request))
-    if (!sim.wires.passes(machine, remote)) this.suspect()
+    sim.links.send(new Dial(this, remote, port, request))
+    if (!sim.links.canDeliver(machine, remote)) this.scheduleKeepalive()
   }
 
   send(message: unknown): void {
     if (!this.open) return
-    this.ports.card.sim.release(message)
-    this.#transmit({ message, farewell: undefined })
+    this.ports.card.sim.markImmutable(message)
+    this.#transmit({ message, closeReason: undefined })
   }
 
   close(): void {
-    this.#finish('closed')
+    this.#sendClose('closed')
   }
 
   /** Resets the stream because this side's process has died. The machine notifies the peer. */
   resetByKernel(): void {
-    this.#finish('reset')
+    this.#sendClose('reset')
   }
 
   /** Closes this side because its machine lost power. The peer is not notified. */
-  vanish(): void {
+  losePower(): void {
     this.open = false
   }
 
   fail(reason: CallFailure | 'closed'): void {
     if (!this.open) return
-    this.#leave()
+    this.#unregister()
     if (this.ports.owner.alive) this.onClose?.(reason)
   }
 
-  runsTo(machine: Station): boolean {
+  isConnectedTo(machine: LinkEndpoint): boolean {
     return this.#remote === machine
   }
 
@@ -168,24 +168,25 @@ export class StreamSide implements StreamEnd {
    * Schedules a keepalive ping, because the link or the peer may be down. Healthy streams send no
    * pings.
    */
-  suspect(): void {
+  scheduleKeepalive(): void {
     if (!this.open || this.#probe) return
     const { machine, sim } = this.ports.card
     const delay = machine.pingRandom.below(pingInterval)
     const pongMissing = new Callback(() => {
-      if (!this.#pingPasses()) this.fail('timeout')
+      if (!this.#tryPing()) this.fail('timeout')
     })
     const ping = new Callback(() => {
-      if (this.#pingPasses()) return
+      if (this.#tryPing()) return
       this.#probe = sim.schedule(machine, this.ports.owner, pingTimeout, 'net.ping', pongMissing)
     })
     this.#probe = sim.schedule(machine, this.ports.owner, delay, 'net.ping', ping)
   }
 
-  #pingPasses(): boolean {
+  #tryPing(): boolean {
     const { machine, sim } = this.ports.card
-    const remote = this.#remote as Station
-    if (!sim.wires.passes(machine, remote) || !sim.wires.passes(remote, machine)) return false
+    const remote = this.#remote as LinkEndpoint
+    if (!sim.links.canDeliver(machine, remote) || !sim.links.canDeliver(remote, machine))
+      return false
     this.#probe = undefined
     if (this.#other && !this.#other.open) this.fail('reset')
     return true
@@ -195,32 +196,32 @@ export class StreamSide implements StreamEnd {
    * Runs when the dial reaches the remote machine. Passes the stream to the service that listens on
    * `port`, or refuses it if there is none.
    */
-  accept(remote: Station, port: number, request: unknown): void {
+  accept(remote: LinkEndpoint, port: number, request: unknown): void {
     if (!this.open) return
     const { machine, sim } = this.ports.card
     const listener = remote.card.listener(port)
     if (!listener?.service.onStream) {
-      sim.wires.send(new Frame(remote, this, 0, { message: undefined, farewell: 'refused' }))
+      sim.links.send(new Frame(remote, this, 0, { message: undefined, closeReason: 'refused' }))
       return
     }
     const side = new StreamSide(listener.ports, this.kind)
     side.#remote = machine
     side.#peer = this.ports.peer
     side.#other = this
-    side.#dialler = this
+    side.#dialer = this
     this.#other = side
     this.#peer = listener.ports.peer
     listener.service.onStream(request, side, this.ports.peer)
-    const early = this.#early
-    this.#early = []
-    for (const content of early) this.#transmit(content)
+    const buffered = this.#sendBuffer
+    this.#sendBuffer = []
+    for (const content of buffered) this.#transmit(content)
   }
 
   #transmit(content: FrameContent): void {
     const { machine, sim } = this.ports.card
     const receiver = this.#other
-    if (!receiver) this.#early.push(content)
-    else sim.wires.send(new Frame(machine, receiver, this.#sent++, content))
+    if (!receiver) this.#sendBuffer.push(content)
+    else sim.links.send(new Frame(machine, receiver, this.#sent++, content))
   }
 
   /**
@@ -228,29 +229,29 @@ export class StreamSide implements StreamEnd {
    * missing.
    */
   receive(frame: Frame): void {
-    if (frame.position !== this.#received) {
-      this.#held?.set(frame.position, frame)
-      this.#held ??= new Map([[frame.position, frame]])
+    if (frame.sequence !== this.#received) {
+      this.#outOfOrder?.set(frame.sequence, frame)
+      this.#outOfOrder ??= new Map([[frame.sequence, frame]])
       return
     }
     let next: Frame | undefined = frame
     while (next && this.open) {
       this.#received++
-      if (next.farewell) this.fail(next.farewell)
+      if (next.closeReason) this.fail(next.closeReason)
       else if (this.ports.owner.alive) this.onMessage?.(next.message)
-      if (!this.#held) return
-      next = this.#held.get(this.#received)
-      this.#held.delete(this.#received)
+      if (!this.#outOfOrder) return
+      next = this.#outOfOrder.get(this.#received)
+      this.#outOfOrder.delete(this.#received)
     }
   }
 
-  #finish(farewell: FarewellReason): void {
+  #sendClose(closeReason: CloseReason): void {
     if (!this.open) return
-    this.#transmit({ message: undefined, farewell })
-    this.#leave()
+    this.#transmit({ message: undefined, closeReason })
+    this.#unregister()
   }
 
-  #leave(): void {
+  #unregister(): void {
     this.open = false
     if (this.#probe) this.ports.card.sim.cancel(this.#probe)
     this.#probe = undefined

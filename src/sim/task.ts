@@ -32,7 +32,7 @@ export class Future<T> {
   }
 
   /** Adds a waiter, which is called immediately if the future has already resolved. */
-  awaitBy(waiter: Waiter<T>): void {
+  addWaiter(waiter: Waiter<T>): void {
     if (this.done) waiter.settle(this.value as T)
     else if (!this.#first) this.#first = waiter
     else if (this.#others) this.#others.push(waiter)
@@ -41,7 +41,7 @@ export class Future<T> {
 
   /** Calls `settle` synchronously when the future resolves, or immediately if it already has. */
   onDone(settle: (value: T) => void): void {
-    this.awaitBy({ settle })
+    this.addWaiter({ settle })
   }
 }
 

@@ -46,12 +46,12 @@ export class TraceDigest {
   }
 }
 
-interface TracePlace {
+interface TraceSource {
   readonly machine: string
   readonly process: string
 }
 
-const nowhere: TracePlace = { machine: '', process: '' }
+const noSource: TraceSource = { machine: '', process: '' }
 
 export const traceEntriesMax = 1 << 16
 const blockBits = 12
@@ -66,7 +66,7 @@ const blockMask = (traceEntriesMax >> blockBits) - 1
 class Block {
   readonly causes = new Float64Array(blockSize)
   readonly times = new Float64Array(blockSize)
-  readonly places: TracePlace[] = new Array(blockSize).fill(nowhere)
+  readonly sources: TraceSource[] = new Array(blockSize).fill(noSource)
   readonly kinds: string[] = new Array(blockSize).fill('')
   readonly details: string[] = new Array(blockSize).fill('')
 }
@@ -78,37 +78,37 @@ class Block {
 export class TraceLog {
   readonly #blocks: Block[] = [new Block()]
   /** The block that holds the newest entry. */
-  #open = this.#blocks[0] as Block
-  #last = 0
+  #currentBlock = this.#blocks[0] as Block
+  #lastId = 0
 
   get lastId(): number {
-    return this.#last
+    return this.#lastId
   }
 
-  add(cause: number, time: Micros, where: TracePlace, kind: string, detail: string): number {
-    const id = ++this.#last
+  add(cause: number, time: Micros, source: TraceSource, kind: string, detail: string): number {
+    const id = ++this.#lastId
     const slot = id & slotMask
-    if (slot === 0) this.#open = this.#next(id)
-    const block = this.#open
+    if (slot === 0) this.#currentBlock = this.#blockFor(id)
+    const block = this.#currentBlock
     block.causes[slot] = cause
     block.times[slot] = time
-    block.places[slot] = where
+    block.sources[slot] = source
     block.kinds[slot] = kind
     block.details[slot] = detail
     return id
   }
 
-  #next(id: number): Block {
+  #blockFor(id: number): Block {
     const at = (id >>> blockBits) & blockMask
     this.#blocks[at] ??= new Block()
     return this.#blocks[at]
   }
 
   get(id: number): TraceEntry | undefined {
-    if (id < 1 || id > this.#last || id <= this.#last - traceEntriesMax) return undefined
+    if (id < 1 || id > this.#lastId || id <= this.#lastId - traceEntriesMax) return undefined
     const block = this.#blocks[(id >>> blockBits) & blockMask] as Block
     const slot = id & slotMask
-    const { machine, process } = block.places[slot] as TracePlace
+    const { machine, process } = block.sources[slot] as TraceSource
     return {
       id,
       cause: block.causes[slot] as number,
@@ -123,8 +123,8 @@ export class TraceLog {
   /** Returns up to `limit` entries with an id greater than `from`, oldest first. */
   since(from: number, limit: number): TraceEntry[] {
     const found: TraceEntry[] = []
-    const first = Math.max(from + 1, this.#last - traceEntriesMax + 1, 1)
-    for (let id = first; id <= this.#last && found.length < limit; id++) {
+    const first = Math.max(from + 1, this.#lastId - traceEntriesMax + 1, 1)
+    for (let id = first; id <= this.#lastId && found.length < limit; id++) {
       const entry = this.get(id)
       if (entry) found.push(entry)
     }

@@ -1,29 +1,29 @@
 import type { Action } from './action'
-import type { Beat } from './beat'
+import type { QuiescedHeartbeat } from './beat'
 import type { Machine } from './machine'
 import type { LinkFault } from './network'
 import type { Owner, Simulation } from './simulation'
-import type { Station } from './station'
+import type { LinkEndpoint } from './station'
 import { type Micros, micros, millis } from './time'
 
 export const loopbackLatencyMicros: Micros = micros(30)
-const retransmitFirst: Micros = millis(200)
-const retransmitMax: Micros = millis(6_400)
+const retransmitDelayInitial: Micros = millis(200)
+const retransmitDelayMax: Micros = millis(6_400)
 
 /**
  * A message in flight on a link. It is also the action of its delivery event, which saves an
  * allocation per send. Subclasses assign the fields, because a constructor that sees more than four
  * hidden classes becomes megamorphic in V8.
  */
-export abstract class Flight implements Action {
-  abstract readonly from: Station
-  abstract readonly to: Station
+export abstract class Transmission implements Action {
+  abstract readonly from: LinkEndpoint
+  abstract readonly to: LinkEndpoint
   abstract readonly kind: string
   /** Whether random packet loss drops this attempt. */
-  abstract lossy: boolean
+  abstract isDropped: boolean
 
   /** The data that the message carries, for the link tap. */
-  get content(): unknown {
+  get payload(): unknown {
     return undefined
   }
 
@@ -31,7 +31,7 @@ export abstract class Flight implements Action {
    * Identifies the call or stream that the message belongs to. A response has the same value as its
    * request.
    */
-  get conversation(): object | undefined {
+  get connection(): object | undefined {
     return undefined
   }
 
@@ -41,53 +41,53 @@ export abstract class Flight implements Action {
    * Called when the message is lost, because the link dropped it or the destination machine is
    * down.
    */
-  abstract fail(): void
+  abstract onLost(): void
 
   run(): void {
     const { to, from } = this
-    const { wires } = to.sim
-    if (!this.lossy && to.receives && !wires.isCut(from, to)) {
-      wires.delivered++
+    const { links } = to.sim
+    if (!this.isDropped && to.canReceive && !links.isCut(from, to)) {
+      links.delivered++
       this.arrive()
       return
     }
-    wires.lost++
-    this.fail()
+    links.lost++
+    this.onLost()
   }
 }
 
 /** A message that is sent once and never retransmitted, like a UDP datagram. */
-export abstract class Datagram extends Flight {
-  readonly from: Station
-  readonly to: Station
+export abstract class Datagram extends Transmission {
+  readonly from: LinkEndpoint
+  readonly to: LinkEndpoint
   readonly kind: string
-  lossy = false
+  isDropped = false
 
-  constructor(from: Station, to: Station, kind: string) {
+  constructor(from: LinkEndpoint, to: LinkEndpoint, kind: string) {
     super()
     this.from = from
     this.to = to
     this.kind = kind
   }
 
-  fail(): void {}
+  onLost(): void {}
 }
 
 /**
  * A reliable message, like a TCP segment. It is retransmitted while `isNeeded()` returns true, and
  * `arrive` is called once, at the destination.
  */
-export abstract class Segment extends Flight {
-  readonly from: Station
-  readonly to: Station
+export abstract class Segment extends Transmission {
+  readonly from: LinkEndpoint
+  readonly to: LinkEndpoint
   readonly kind: string
-  lossy = false
+  isDropped = false
   /** The process or machine that sent the segment. Retransmission stops when it dies. */
   readonly sender: Owner
   #attempt = 0
-  #waits = false
+  #isBackingOff = false
 
-  constructor(from: Station, to: Station, kind: string, sender: Owner) {
+  constructor(from: LinkEndpoint, to: LinkEndpoint, kind: string, sender: Owner) {
     super()
     this.from = from
     this.to = to
@@ -95,21 +95,21 @@ export abstract class Segment extends Flight {
     this.sender = sender
   }
 
-  abstract wanted(): boolean
+  abstract isNeeded(): boolean
 
   override run(): void {
-    if (!this.#waits) {
+    if (!this.#isBackingOff) {
       super.run()
       return
     }
-    this.#waits = false
-    if (this.wanted()) this.from.sim.wires.send(this)
+    this.#isBackingOff = false
+    if (this.isNeeded()) this.from.sim.links.send(this)
   }
 
-  fail(): void {
-    if (!this.sender.alive || !this.wanted()) return
-    const backoff = Math.min(retransmitFirst * 2 ** this.#attempt++, retransmitMax)
-    this.#waits = true
+  onLost(): void {
+    if (!this.sender.alive || !this.isNeeded()) return
+    const backoff = Math.min(retransmitDelayInitial * 2 ** this.#attempt++, retransmitDelayMax)
+    this.#isBackingOff = true
     this.from.sim.schedule(this.from, this.sender, backoff, 'net.retransmit', this)
   }
 }
@@ -118,10 +118,10 @@ export abstract class Segment extends Flight {
  * Observes every attempt to send a message to another machine, along with the time at which it
  * would arrive.
  */
-export type WireTap = (flight: Flight, arrivesAt: Micros) => void
+export type LinkTap = (transmission: Transmission, arrivesAt: Micros) => void
 
 /** The network links between all machines, with their latency, ordering, packet loss and cuts. */
-export class Wires {
+export class LinkLayer {
   readonly #sim: Simulation
   /** The one-way latency between two machines, without jitter. */
   readonly latency: Micros
@@ -129,11 +129,11 @@ export class Wires {
   readonly #faults = new Map<number, LinkFault>()
   /** Incremented whenever a link fault is set or cleared. */
   faultsVersion = 0
-  readonly beats = new Set<Beat>()
+  readonly quiesced = new Set<QuiescedHeartbeat>()
   delivered = 0
   lost = 0
   /** The observer of all network traffic, if any. It must not affect the run (K18). */
-  tap: WireTap | undefined
+  tap: LinkTap | undefined
 
   constructor(sim: Simulation, latency: Micros) {
     this.#sim = sim
@@ -147,10 +147,11 @@ export class Wires {
     else if (!this.#faults.delete(key)) return
     from.linkTo(to).fault = fault
     this.faultsVersion++
-    for (const beat of this.beats) if (beat.touches(from) && beat.touches(to)) beat.break()
+    for (const heartbeat of this.quiesced)
+      if (heartbeat.hasEndpoint(from) && heartbeat.hasEndpoint(to)) heartbeat.unquiesce()
     if (!fault?.cut) return
-    from.suspectStreamsTo(to)
-    to.suspectStreamsTo(from)
+    from.probeStreamsTo(to)
+    to.probeStreamsTo(from)
   }
 
   fault(from: Machine, to: Machine): LinkFault | undefined {
@@ -172,26 +173,26 @@ export class Wires {
    * Whether messages in both directions arrive with normal latency, and will until a fault or a
    * power change.
    */
-  isSteady(from: Machine, to: Machine): boolean {
+  isHealthy(from: Machine, to: Machine): boolean {
     if (from.power !== 'on' || to.power !== 'on') return false
     return !this.fault(from, to) && !this.fault(to, from)
   }
 
   /** Whether a message sent now could arrive: both machines are running and the link is not cut. */
-  passes(from: Machine, to: Machine): boolean {
-    return to.receives && from.receives && !this.isCut(from, to)
+  canDeliver(from: Machine, to: Machine): boolean {
+    return to.canReceive && from.canReceive && !this.isCut(from, to)
   }
 
   /** Makes one attempt to transmit a message. */
-  send(flight: Flight): void {
-    const { kind } = flight
-    const from = flight.from as Machine
-    const to = flight.to as Machine
+  send(transmission: Transmission): void {
+    const { kind } = transmission
+    const from = transmission.from as Machine
+    const to = transmission.to as Machine
     const { lossPermille } = from.linkTo(to)
-    flight.lossy = lossPermille > 0 && from.wireRandom.chance(lossPermille)
+    transmission.isDropped = lossPermille > 0 && from.linkRandom.chance(lossPermille)
     const delay = this.#delay(from, to)
-    this.#sim.schedule(from, to.wire, delay, kind, flight)
-    if (this.tap && from !== to) this.tap(flight, this.#sim.now + delay)
+    this.#sim.schedule(from, to.linkOwner, delay, kind, transmission)
+    if (this.tap && from !== to) this.tap(transmission, this.#sim.now + delay)
   }
 
   /**
@@ -200,11 +201,11 @@ export class Wires {
    */
   #delay(from: Machine, to: Machine): Micros {
     if (from === to) return loopbackLatencyMicros
-    const jitter = from.wireRandom.below(this.#jitter)
+    const jitter = from.linkRandom.below(this.#jitter)
     const link = from.linkTo(to)
     const now = this.#sim.kernelTime
-    const usual = this.latency + from.remoteMicros + to.remoteMicros
-    const earliest = now + usual + jitter + link.extraLatencyMicros
+    const baseLatency = this.latency + from.remoteMicros + to.remoteMicros
+    const earliest = now + baseLatency + jitter + link.extraLatencyMicros
     link.lastArrival = Math.max(earliest, link.lastArrival)
     return link.lastArrival - now
   }

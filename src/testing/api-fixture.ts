@@ -99,7 +99,7 @@ export function apiFixture(options: ApiFixtureOptions = {}): ApiFixture {
     start(name, factory, machine) {
       const target = machine ? sim.machine(machine) : clientMachine
       if (!target) throw new Error(`no machine ${machine}`)
-      sim.inject('test.start', () => void target.host(target.life).start(name, factory))
+      sim.inject('test.start', () => void target.host(target.bootOwner).start(name, factory))
     },
   }
 }

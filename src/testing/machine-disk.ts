@@ -14,7 +14,7 @@ export function onDisk<T>(sim: Simulation, machine: Machine, act: (files: UserFi
       env.exit(0)
     },
   })
-  sim.inject('test.disk', () => void machine.host(machine.life).start('editor', program))
+  sim.inject('test.disk', () => void machine.host(machine.bootOwner).start('editor', program))
   if (!result) throw new Error(`${machine.id} has no power`)
   return result.value
 }

@@ -16,7 +16,7 @@ function typed(line: string) {
 /** The words that fit, joined with what stands before them. */
 function offered(line: string): readonly string[] {
   let found: ReturnType<typeof lab.cluster.complete>
-  sim.look(() => {
+  sim.runReadOnly(() => {
     found = lab.cluster.complete({ kind: 'completion', shell: 'a', line })
   })
   const { from, words } = found?.value ?? { from: 0, words: ['nobody answered'] }

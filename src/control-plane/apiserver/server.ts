@@ -106,12 +106,12 @@ class ApiServer implements Process {
     this.#cache = cache
     this.#backend = createBackend(env, etcd, cache, { ...options, history: this.#history })
     this.#requests = this.#createRequestServer(this.#backend)
-    const { aside } = env
-    const readOnlyEtcd = new EtcdClient(aside, options.etcdEndpoints)
-    const readOnlyCache = new ReadOnlyCacheView(cache, { clock: aside.clock, etcd: readOnlyEtcd })
+    const { mirror } = env
+    const readOnlyEtcd = new EtcdClient(mirror, options.etcdEndpoints)
+    const readOnlyCache = new ReadOnlyCacheView(cache, { clock: mirror.clock, etcd: readOnlyEtcd })
     const readOnlyOptions = { ...options, history: this.#history }
     this.#readOnlyRequests = this.#createRequestServer(
-      createBackend(aside, readOnlyEtcd, readOnlyCache, readOnlyOptions),
+      createBackend(mirror, readOnlyEtcd, readOnlyCache, readOnlyOptions),
     )
     this.#identityLease = new IdentityLease(
       this.#backend,
@@ -129,15 +129,15 @@ class ApiServer implements Process {
   }
 
   start(): void {
-    const { network, spawn, aside } = this.#env
+    const { network, spawn, mirror } = this.#env
     this.#cache.onInternalChange = (key) => this.#masterEndpoints.onKeyChanged(key)
     this.#cache.start()
     network.listen(this.#port, this.#requests)
-    aside.network.listen(this.#port, this.#readOnlyRequests)
+    mirror.network.listen(this.#port, this.#readOnlyRequests)
     spawn(this.#runPostStartHooks())
     spawn(runCompactor(this.#env, this.#backend.etcd, this.#history))
     this.#scheduleBookmarks(this.#env, () => this.#cache.allWatchers())
-    this.#scheduleBookmarks(aside, () => this.#cache.allReadOnlyWatchers())
+    this.#scheduleBookmarks(mirror, () => this.#cache.allReadOnlyWatchers())
   }
 
   /**
@@ -162,9 +162,9 @@ class ApiServer implements Process {
   }
 
   *#shutDown(): Task<void> {
-    const { clock, network, spawn, aside } = this.#env
+    const { clock, network, spawn, mirror } = this.#env
     network.unlisten(this.#port)
-    aside.network.unlisten(this.#port)
+    mirror.network.unlisten(this.#port)
     const deadline = clock.monotonic() + shutdownGrace
     const cleanups = [this.#masterEndpoints.stop(), this.#identityLease.stop()].map(spawn)
     for (const cleanup of cleanups) {

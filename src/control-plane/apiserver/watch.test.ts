@@ -385,14 +385,14 @@ type Machine = ApiFixture['masters'][number]
 
 function cut(api: ApiFixture, a: Machine, b: Machine): void {
   if (a === b) return
-  api.sim.wires.setFault(a, b, { cut: true })
-  api.sim.wires.setFault(b, a, { cut: true })
+  api.sim.links.setFault(a, b, { cut: true })
+  api.sim.links.setFault(b, a, { cut: true })
 }
 
 function heal(api: ApiFixture, a: Machine, b: Machine): void {
   if (a === b) return
-  api.sim.wires.setFault(a, b, undefined)
-  api.sim.wires.setFault(b, a, undefined)
+  api.sim.links.setFault(a, b, undefined)
+  api.sim.links.setFault(b, a, undefined)
 }
 
 function etcdSnapshot(api: ApiFixture): string {

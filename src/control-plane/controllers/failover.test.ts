@@ -82,8 +82,8 @@ describe('leader election of the controller manager', () => {
     const handle = first.process(process)
     for (const other of api.sim.machines) {
       if (other === first) continue
-      api.sim.wires.setFault(first, other, { cut: true })
-      api.sim.wires.setFault(other, first, { cut: true })
+      api.sim.links.setFault(first, other, { cut: true })
+      api.sim.links.setFault(other, first, { cut: true })
     }
     api.until(() => handle?.status === 'crashed', seconds(30))
     expect(handle?.exited.value).toBe(1)

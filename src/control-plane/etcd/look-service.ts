@@ -1,5 +1,5 @@
 import type { Service } from '../../sim/network'
-import type { Aside } from '../../sim/process'
+import type { MirrorEnv } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, millis } from '../../sim/time'
 import { type ClientService, needsBarrier, type ReadRequest } from './client-service'
@@ -55,11 +55,11 @@ class MemberLook {
  * members are compared as they are: what a quorum agrees on is what a round would have found out.
  */
 export class LookService implements Service {
-  readonly #env: Aside
+  readonly #env: MirrorEnv
   readonly #parts: Parts
   readonly member: MemberLook
 
-  constructor(env: Aside, parts: Parts) {
+  constructor(env: MirrorEnv, parts: Parts) {
     this.#env = env
     this.#parts = parts
     this.member = new MemberLook(parts)
@@ -92,7 +92,9 @@ export class LookService implements Service {
     const { peers, memberId } = this.#parts
     const members = peers.flatMap(({ id, host }) => {
       if (id === memberId) return this.member
-      const other = this.#env.network.reach(`${host}:${clientPort}`) as LookService | undefined
+      const other = this.#env.network.findReachable(`${host}:${clientPort}`) as
+        | LookService
+        | undefined
       return other?.member ?? []
     })
     const leader = members.find((member) => member.memberId === this.member.leader)

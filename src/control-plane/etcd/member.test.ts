@@ -18,8 +18,8 @@ function followersOf(c: EtcdCluster, leader: EtcdSeat) {
 function isolate(c: EtcdCluster, seat: EtcdSeat, cut: boolean) {
   for (const other of c.seats) {
     if (other === seat) continue
-    c.sim.wires.setFault(seat.machine, other.machine, cut ? { cut } : undefined)
-    c.sim.wires.setFault(other.machine, seat.machine, cut ? { cut } : undefined)
+    c.sim.links.setFault(seat.machine, other.machine, cut ? { cut } : undefined)
+    c.sim.links.setFault(other.machine, seat.machine, cut ? { cut } : undefined)
   }
 }
 

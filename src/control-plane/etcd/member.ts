@@ -129,7 +129,7 @@ export class EtcdMember implements Process, StateMachine {
   start(): void {
     this.#env.network.listen(peerPort, {
       onDatagram: (message) => this.#driver.receive(message as Message),
-      onBeat: (message, beat) => this.#driver.hear(message as Message, beat),
+      onQuiesce: (message, beat) => this.#driver.hear(message as Message, beat),
       onCall: (message, reply) => {
         this.#driver.receive(message as Message)
         reply(undefined)
@@ -138,7 +138,7 @@ export class EtcdMember implements Process, StateMachine {
     this.#env.network.listen(clientPort, this.#service)
     const { memberId, peers } = this.#options
     const parts = { service: this.#service, driver: this.#driver, memberId, peers }
-    new LookService(this.#env.aside, { ...parts, requestTimeout: this.#requestTimeout }).start()
+    new LookService(this.#env.mirror, { ...parts, requestTimeout: this.#requestTimeout }).start()
     this.#tickAfter(this.#tickMicros)
     this.#driver.start()
   }

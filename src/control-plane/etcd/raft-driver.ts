@@ -1,4 +1,4 @@
-import type { Beat } from '../../sim/beat'
+import type { QuiescedHeartbeat } from '../../sim/beat'
 import type { ProcessEnv } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
@@ -17,7 +17,7 @@ import {
   type SoftState,
   type Status,
 } from '../raft'
-import { RestingBeats } from './resting-beats'
+import { Quiescer } from './resting-beats'
 import { type Recovered, Wal } from './wal'
 
 const entriesPerMessageMax = 1_024
@@ -64,7 +64,7 @@ export class RaftDriver {
   readonly #wal: Wal
   readonly #storage: MemoryStorage
   readonly #node: RawNode
-  readonly #beats: RestingBeats
+  readonly #beats: Quiescer
   readonly #kind = new Map<string, string>()
   #confState: ConfState
   #appliedIndex: number
@@ -82,11 +82,11 @@ export class RaftDriver {
     this.#env = env
     this.#options = options
     this.#wal = new Wal(env.disk, options.directory)
-    this.#beats = new RestingBeats({
+    this.#beats = new Quiescer({
       env,
       address: options.address,
-      every: options.tickMicros,
-      onEnd: () => {
+      interval: options.tickMicros,
+      onUnquiesce: () => {
         this.#node.trustLease(false)
         options.machine.onTicksNeeded()
       },
@@ -138,23 +138,23 @@ export class RaftDriver {
   }
 
   tick(): void {
-    if (!this.#beats.isResting) this.#node.tick()
+    if (!this.#beats.isQuiesced) this.#node.tick()
     this.work()
-    if (this.#beats.isResting || !this.isLeader) return
+    if (this.#beats.isQuiesced || !this.isLeader) return
     const heartbeats = this.#node.steadyBeats()
     if (!heartbeats) return
-    this.#beats.rest(heartbeats)
-    this.#node.trustLease(this.#beats.isResting)
+    this.#beats.quiesceLeader(heartbeats)
+    this.#node.trustLease(this.#beats.isQuiesced)
   }
 
   /** Raft needs no ticks: whatever they would lead to is known to happen. */
   get isResting(): boolean {
-    return this.#beats.isResting
+    return this.#beats.isQuiesced
   }
 
   /** The leader leaves its heartbeats to the wires, if there is nothing else to say. */
-  hear(heartbeat: Message, beat: Beat): (() => void) | undefined {
-    return this.#node.isHeldBy(heartbeat) ? this.#beats.hear(beat) : undefined
+  hear(heartbeat: Message, beat: QuiescedHeartbeat): (() => void) | undefined {
+    return this.#node.isHeldBy(heartbeat) ? this.#beats.quiesceFollower(beat) : undefined
   }
 
   receive(message: Message): void {
@@ -176,7 +176,7 @@ export class RaftDriver {
   }
 
   transferLeadership(to: number): void {
-    this.#beats.end()
+    this.#beats.unquiesce()
     this.#node.transferLeader(to)
     this.work()
   }
@@ -217,7 +217,7 @@ export class RaftDriver {
     const { machine } = this.#options
     if (ready.hardState) this.term = ready.hardState.term
     if (ready.softState) {
-      this.#beats.end()
+      this.#beats.unquiesce()
       this.role = ready.softState
       machine.onRole(ready.softState)
     }

@@ -22,12 +22,12 @@ describe('heartbeats that are left to the wires', () => {
   it('K22 make no events, and come back with the first fault', () => {
     const { c, leader, followers } = idle()
     expect(count(c, 'raft.MsgHeartbeat')).toBe(0)
-    expect(c.sim.wires.beats.size).toBe(2)
+    expect(c.sim.links.quiesced.size).toBe(2)
     const [one] = followers as [EtcdSeat]
-    c.sim.wires.setFault(leader.machine, one.machine, { extraLatencyMicros: 1_000 })
-    expect(c.sim.wires.beats.size).toBe(0)
+    c.sim.links.setFault(leader.machine, one.machine, { extraLatencyMicros: 1_000 })
+    expect(c.sim.links.quiesced.size).toBe(0)
     expect(count(c, 'raft.MsgHeartbeat')).toBeGreaterThan(190)
-    c.sim.wires.setFault(leader.machine, one.machine, undefined)
+    c.sim.links.setFault(leader.machine, one.machine, undefined)
     c.advance(seconds(1))
     expect(count(c, 'raft.MsgHeartbeat')).toBe(0)
   })
@@ -47,13 +47,13 @@ describe('heartbeats that are left to the wires', () => {
     c.sim.inject('test', () => end(leader))
     c.until(() => c.leader !== undefined && c.leader !== leader, seconds(4))
     expect(c.sim.now - before).toBeLessThan(seconds(3))
-    expect(c.sim.wires.beats.size).toBeLessThan(2)
+    expect(c.sim.links.quiesced.size).toBeLessThan(2)
   })
 
   it('K22 end for a leader that hears no follower', () => {
     const { c, leader, followers } = idle()
     for (const { machine } of followers)
-      c.sim.wires.setFault(machine, leader.machine, { cut: true })
+      c.sim.links.setFault(machine, leader.machine, { cut: true })
     c.until(() => c.leader !== leader, seconds(4))
   })
 })

@@ -1,4 +1,4 @@
-import type { Beat } from '../../sim/beat'
+import type { QuiescedHeartbeat } from '../../sim/beat'
 import type { ProcessEnv } from '../../sim/process'
 import type { Micros } from '../../sim/time'
 import { type Message, makeMessage } from '../raft'
@@ -7,14 +7,14 @@ import { type Message, makeMessage } from '../raft'
  * Ticks to wait after a failed attempt to quiesce, so that a link that stays slow isn't checked on
  * every tick.
  */
-const ticksBetweenTries = 5
+const retryTicks = 5
 
-interface Place {
+interface QuiescerOptions {
   readonly env: Pick<ProcessEnv, 'network'>
   readonly address: (memberId: number) => string | undefined
-  readonly every: Micros
+  readonly interval: Micros
   /** Called when quiescence ends and the member must tick Raft again. */
-  readonly onEnd: () => void
+  readonly onUnquiesce: () => void
 }
 
 /**
@@ -22,61 +22,62 @@ interface Place {
  * follower the one it receives. They are quiesced all together or not at all. etcd itself doesn't
  * quiesce; CockroachDB does.
  */
-export class RestingBeats {
-  readonly #place: Place
-  #beats: Beat[] = []
-  #isResting = false
-  #ticksToTry = 0
+export class Quiescer {
+  readonly #options: QuiescerOptions
+  #heartbeats: QuiescedHeartbeat[] = []
+  #isQuiesced = false
+  #ticksUntilRetry = 0
 
-  constructor(place: Place) {
-    this.#place = place
+  constructor(options: QuiescerOptions) {
+    this.#options = options
   }
 
-  get isResting(): boolean {
-    return this.#isResting
+  get isQuiesced(): boolean {
+    return this.#isQuiesced
   }
 
   /** Tries to quiesce the heartbeats that the leader has just sent and would keep sending. */
-  rest(heartbeats: readonly Message[]): void {
-    if (this.#ticksToTry > 0) {
-      this.#ticksToTry--
+  quiesceLeader(heartbeats: readonly Message[]): void {
+    if (this.#ticksUntilRetry > 0) {
+      this.#ticksUntilRetry--
       return
     }
-    const { env, address, every } = this.#place
-    this.#isResting = true
+    const { env, address, interval } = this.#options
+    this.#isQuiesced = true
     for (const message of heartbeats) {
       const to = address(message.to)
-      const kinds = { kind: 'raft.MsgHeartbeat', answerKind: 'raft.MsgHeartbeatResp' }
-      const words = { ...kinds, every, message, answer: answerTo(message) }
-      const beat = to === undefined ? undefined : env.network.beat(to, words, this.end)
-      if (!beat) {
-        this.#ticksToTry = ticksBetweenTries
-        this.end()
+      const kinds = { kind: 'raft.MsgHeartbeat', responseKind: 'raft.MsgHeartbeatResp' }
+      const exchange = { ...kinds, interval, message, response: heartbeatResponseTo(message) }
+      const heartbeat =
+        to === undefined ? undefined : env.network.quiesce(to, exchange, this.unquiesce)
+      if (!heartbeat) {
+        this.#ticksUntilRetry = retryTicks
+        this.unquiesce()
         return
       }
-      this.#beats.push(beat)
+      this.#heartbeats.push(heartbeat)
     }
   }
 
   /** Quiesces a follower on its leader's heartbeat. Returns the callback that ends quiescence. */
-  hear(beat: Beat): () => void {
-    this.end()
-    this.#beats = [beat]
-    this.#isResting = true
-    return this.end
+  quiesceFollower(heartbeat: QuiescedHeartbeat): () => void {
+    this.unquiesce()
+    this.#heartbeats = [heartbeat]
+    this.#isQuiesced = true
+    return this.unquiesce
   }
 
   /** Ends quiescence for all heartbeats, so that they are sent as real messages again. */
-  readonly end = (): void => {
-    if (!this.#isResting) return
-    this.#isResting = false
-    const beats = this.#beats
-    this.#beats = []
-    for (const beat of beats) beat.break()
-    this.#place.onEnd()
+  readonly unquiesce = (): void => {
+    if (!this.#isQuiesced) return
+    this.#isQuiesced = false
+    const heartbeats = this.#heartbeats
+    this.#heartbeats = []
+    for (const heartbeat of heartbeats) heartbeat.unquiesce()
+    this.#options.onUnquiesce()
   }
 }
 
-function answerTo({ from, to, term, context }: Message): Message {
+function heartbeatResponseTo({ from, to, term, context }: Message): Message {
   return makeMessage({ type: 'MsgHeartbeatResp', from: to, to: from, term, context })
 }

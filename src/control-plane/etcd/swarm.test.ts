@@ -68,7 +68,7 @@ const quietAt = seconds(faultySeconds + 10)
 function breakSomething(cluster: EtcdCluster, chance: Random): void {
   const one = cluster.seat(1 + chance.below(cluster.seats.length))
   const other = cluster.seat(1 + chance.below(cluster.seats.length))
-  const { wires } = cluster.sim
+  const { links } = cluster.sim
   const act = [
     () => one.machine.powerOff('abrupt'),
     () => one.machine.powerOff('graceful'),
@@ -81,9 +81,9 @@ function breakSomething(cluster: EtcdCluster, chance: Random): void {
       for (const seat of cluster.seats) if (seat !== one) cut(cluster, one, seat)
     },
     () => cut(cluster, one, other),
-    () => wires.setFault(one.machine, other.machine, { cut: true }),
-    () => wires.setFault(one.machine, other.machine, { lossPermille: 300 }),
-    () => wires.setFault(one.machine, other.machine, { extraLatencyMicros: millis(400) }),
+    () => links.setFault(one.machine, other.machine, { cut: true }),
+    () => links.setFault(one.machine, other.machine, { lossPermille: 300 }),
+    () => links.setFault(one.machine, other.machine, { extraLatencyMicros: millis(400) }),
     () => {
       one.machine.disk.slowness = 100
     },
@@ -110,14 +110,14 @@ function memberIsDown({ machine }: EtcdSeat): boolean {
 function heal(cluster: EtcdCluster, seat: EtcdSeat): void {
   seat.machine.disk.slowness = 1
   for (const other of cluster.seats) {
-    cluster.sim.wires.setFault(seat.machine, other.machine, undefined)
-    cluster.sim.wires.setFault(other.machine, seat.machine, undefined)
+    cluster.sim.links.setFault(seat.machine, other.machine, undefined)
+    cluster.sim.links.setFault(other.machine, seat.machine, undefined)
   }
 }
 
 function cut(cluster: EtcdCluster, a: EtcdSeat, b: EtcdSeat): void {
-  cluster.sim.wires.setFault(a.machine, b.machine, { cut: true })
-  cluster.sim.wires.setFault(b.machine, a.machine, { cut: true })
+  cluster.sim.links.setFault(a.machine, b.machine, { cut: true })
+  cluster.sim.links.setFault(b.machine, a.machine, { cut: true })
 }
 
 describe('a swarm of faulty runs', () => {

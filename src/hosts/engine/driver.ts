@@ -140,7 +140,7 @@ export class Driver {
     let result: T | undefined
     this.guard(() => {
       this.journal.record(input)
-      this.cluster.sim.enter('command' in input ? 'lab.command' : 'client.request', () => {
+      this.cluster.sim.injectInput('command' in input ? 'lab.command' : 'client.request', () => {
         result = action()
       })
     })
@@ -152,7 +152,7 @@ export class Driver {
   read<T>(action: () => T): T | undefined {
     let result: T | undefined
     this.guard(() =>
-      this.cluster.sim.look(() => {
+      this.cluster.sim.runReadOnly(() => {
         result = action()
       }),
     )

@@ -251,7 +251,7 @@ describe('a kubelet', () => {
     const options = { gracePeriodSeconds: 0 }
     api.runTask(api.client.delete(PODS, { namespace: 'default', name: 'gone' }, options))
     expect(runtime().podUids()).toHaveLength(2)
-    api.sim.inject('test', () => startKubelet(machine.host(machine.life), {}))
+    api.sim.inject('test', () => startKubelet(machine.host(machine.bootOwner), {}))
     api.advance(seconds(40))
     expect(state(api, 'web')).toEqual(before)
     expect(runtime().podUids()).toEqual([pod(api, 'web')?.metadata.uid])
@@ -418,7 +418,7 @@ describe('a kubelet', () => {
         network: (env) => new PodNetwork(env),
         userland: () => userland,
       })
-      machine.host(machine.life).start('containerd', factory)
+      machine.host(machine.bootOwner).start('containerd', factory)
     })
     api.until(() => isReady(get<Node>(api, NODES, nodeName)))
     api.until(() => pod(api, 'brief')?.status?.phase === 'Failed')

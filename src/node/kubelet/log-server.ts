@@ -52,7 +52,7 @@ export class LogServer {
       },
     }
     this.#env.network.listen(kubeletPort, service)
-    this.#env.aside.network.listen(kubeletPort, service)
+    this.#env.mirror.network.listen(kubeletPort, service)
   }
 
   #answer({ path, query }: KubeletRequest): KubeletResponse {

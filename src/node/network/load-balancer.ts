@@ -63,7 +63,7 @@ export class LoadBalancer implements Process {
       choose: (peer, not) => this.#choose(peer, not),
       leave: (peer, backend) => this.#leave(peer, backend),
     })
-    this.#looks = new Forwarder(env.aside, listen, {
+    this.#looks = new Forwarder(env.mirror, listen, {
       choose: (peer, not) => this.#best(peer, not),
       leave: () => {},
     })
@@ -72,7 +72,7 @@ export class LoadBalancer implements Process {
   start(): void {
     const { listen = apiServerPort } = this.#options
     this.#env.network.listen(listen, this.#requests)
-    this.#env.aside.network.listen(listen, this.#looks)
+    this.#env.mirror.network.listen(listen, this.#looks)
     for (const backend of this.#backends) this.#check(backend)
   }
 

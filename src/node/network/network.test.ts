@@ -115,7 +115,7 @@ function expose(api: ApiFixture, pods: readonly Pod[], more: object = {}): Servi
 function ask(api: ApiFixture, machine: Machine, from: 'node' | { ip: string }, url: string) {
   let answer: HttpOutcome | undefined
   api.sim.inject('test.http', () => {
-    const path = machine.host(machine.life).find<Datapath>(datapathServiceName)
+    const path = machine.host(machine.bootOwner).find<Datapath>(datapathServiceName)
     path?.request(from, url).onDone((outcome) => {
       answer = outcome
     })

@@ -30,13 +30,14 @@ export function lessonReplay(): Promise<Measurement[]> {
       const { sim } = cluster
       sim.runUntil(seconds(30))
       for (const body of fleet(PODS)) {
-        sim.enter('client.request', () => {
+        sim.injectInput('client.request', () => {
           cluster.outside.send({ method: 'POST', path, body })
         })
       }
       for (const [index, commands] of faults.entries()) {
         sim.runUntil(minutes(5 * (index + 1)))
-        for (const command of commands) sim.enter('lab.command', () => cluster.perform(command))
+        for (const command of commands)
+          sim.injectInput('lab.command', () => cluster.perform(command))
       }
       sim.runUntil(minutes(60))
     }),

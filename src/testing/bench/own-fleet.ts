@@ -47,7 +47,7 @@ export function ownFleet(pods: number, workers: number): Promise<Measurement[]> 
 /** Names of the pods that a client has seen Ready so far. */
 function watchReadyPods(cluster: Cluster): ReadonlySet<string> {
   const ready = new Set<string>()
-  cluster.sim.look(() => {
+  cluster.sim.runReadOnly(() => {
     const path = resourcePath(PODS, { namespace: 'default' })
     const query = { watch: 'true' }
     cluster.outside.watch(

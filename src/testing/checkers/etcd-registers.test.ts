@@ -83,8 +83,8 @@ function cut(cluster: EtcdCluster, one: EtcdSeat | undefined, isCut: boolean): v
   const fault = isCut ? { cut: true } : undefined
   for (const other of cluster.seats) {
     if (!one || other === one) continue
-    cluster.sim.wires.setFault(one.machine, other.machine, fault)
-    cluster.sim.wires.setFault(other.machine, one.machine, fault)
+    cluster.sim.links.setFault(one.machine, other.machine, fault)
+    cluster.sim.links.setFault(other.machine, one.machine, fault)
   }
 }
 

@@ -127,7 +127,7 @@ export class RaftRules {
     const reached = member.members.filter(({ host }) => {
       const peer = this.#sim.machine(host)
       if (!peer || !self || peer === self) return true
-      return this.#sim.wires.passes(self, peer) && this.#sim.wires.passes(peer, self)
+      return this.#sim.links.canDeliver(self, peer) && this.#sim.links.canDeliver(peer, self)
     })
     const lonely = reached.length * 2 <= member.members.length
     if (lonely && seen.lonelySince === undefined) this.#ledger.sometimes('etcd lost its quorum')

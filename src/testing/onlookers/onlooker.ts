@@ -52,7 +52,7 @@ export class Onlooker {
 
   #ask(request: ApiRequest, take: (response: ApiResponse) => void): void {
     const { seen } = this
-    this.#cluster.sim.look(() => {
+    this.#cluster.sim.runReadOnly(() => {
       this.#cluster.outside.send(request).onDone((response) => {
         seen.answers++
         if (response.status >= 200 && response.status < 300) seen.successes++
@@ -67,7 +67,7 @@ export class Onlooker {
     const { seen } = this
     if (this.#watches.length >= watchesMax) this.#leave()
     const request = randomWatch(this.#random, this.#known)
-    this.#cluster.sim.look(() => {
+    this.#cluster.sim.runReadOnly(() => {
       const handle = this.#cluster.outside.watch(request, {
         onEvent: () => seen.events++,
         onText: (text) => {
@@ -82,6 +82,6 @@ export class Onlooker {
   #leave(): void {
     if (this.#watches.length === 0) return
     const [handle] = this.#watches.splice(this.#random.below(this.#watches.length), 1)
-    if (handle) this.#cluster.sim.look(() => handle.close())
+    if (handle) this.#cluster.sim.runReadOnly(() => handle.close())
   }
 }

@@ -260,7 +260,7 @@ export class Scenario {
   /** Something only looked at from outside: no part of the run. */
   look<T>(action: () => T): T {
     let result: { value: T } | undefined
-    this.sim.look(() => {
+    this.sim.runReadOnly(() => {
       result = { value: action() }
     })
     return (result as { value: T }).value

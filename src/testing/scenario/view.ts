@@ -49,7 +49,7 @@ export class View<T extends KubeObject> {
   }
 
   #later(): void {
-    this.#outside().env.aside.clock.after(retryMicros, () => this.#next(), 'view.retry')
+    this.#outside().env.mirror.clock.after(retryMicros, () => this.#next(), 'view.retry')
   }
 
   #list(): void {

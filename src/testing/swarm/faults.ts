@@ -127,9 +127,9 @@ function disturb(
   const others = c.sim.machines.filter(({ id }) => id !== observerName && id !== victim?.id)
   const set = (wrong: typeof fault | undefined) => {
     for (const other of others) {
-      if (!victim || c.sim.wires.fault(victim, other)?.cut) continue
-      c.sim.wires.setFault(victim, other, wrong)
-      c.sim.wires.setFault(other, victim, wrong)
+      if (!victim || c.sim.links.fault(victim, other)?.cut) continue
+      c.sim.links.setFault(victim, other, wrong)
+      c.sim.links.setFault(other, victim, wrong)
     }
   }
   set(fault)

@@ -200,7 +200,7 @@ export class RunningProcess implements Process, Waiter<unknown> {
     if (this.#pendingExitCode !== undefined) return
     const wake = new Future<void>()
     this.#wake = wake
-    future.awaitBy(this)
+    future.addWaiter(this)
     yield wake as Future<unknown>
     this.#wake = undefined
   }

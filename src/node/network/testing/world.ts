@@ -46,7 +46,7 @@ export class World {
       const [name, ip] = [`n${i + 1}`, `192.168.1.${i + 1}`]
       const ip6 = ipv6OfMachine(ip)
       const machine = this.#add(name, ip, () => datapath({ publicAddresses, routes, ip6 }))
-      return { name, ip, ip6, zone, kernel: kernelNetwork(machine.host(machine.life)) }
+      return { name, ip, ip6, zone, kernel: kernelNetwork(machine.host(machine.bootOwner)) }
     })
     for (const [i, { kernel, name, ip, zone }] of this.nodes.entries()) {
       kernel.place = { node: name, zone }
@@ -115,7 +115,7 @@ export class World {
 
   datapathOf({ name }: { readonly name: string }): Datapath {
     const machine = this.#machines.get(name) as Machine
-    return machine.host(machine.life).find<Datapath>(datapathServiceName) as Datapath
+    return machine.host(machine.bootOwner).find<Datapath>(datapathServiceName) as Datapath
   }
 
   removePods(): void {
