@@ -27,27 +27,39 @@ import {
   unknownErrorStatus,
 } from '../machinery/status'
 import type { KubeObject, ResourceRef } from '../object'
-import { withDefaultClass } from './admission/ingress-class'
-import { claimBeyondLimits, podBeyondLimits, withLimitDefaults } from './admission/limit-ranger'
-import { withNotReadyTaint, withProtection } from './admission/objects'
+import { withDefaultIngressClass } from './admission/ingress-class'
 import {
+  claimLimitViolations,
+  podLimitViolations,
+  withLimitDefaults,
+} from './admission/limit-ranger'
+import { withNotReadyTaint, withProtectionFinalizer } from './admission/objects'
+import {
+  withAlwaysPullImages,
   withDefaultTolerations,
-  withImagesPulled,
   withPriority,
-  withPriorityOf,
+  withStoredPriority,
 } from './admission/pod'
 import {
+  applicableSecurityPolicy,
+  evaluatePodSecurity,
+  existingPodWarnings,
   isSignificantUpdate,
-  judgeSecurity,
   type SecurityLookups,
   type SecurityVerdict,
-  securityFor,
-  warningsOfPolicy,
 } from './admission/pod-security/pod-security'
-import { type AdmittedTemplate, admittedTemplate, rememberTemplate } from './admission/pod-template'
+import {
+  type AdmittedTemplate,
+  cacheAdmittedTemplate,
+  findAdmittedTemplate,
+} from './admission/pod-template'
 import { type Requester, withRequester } from './admission/requester'
 import { withRuntimeClass } from './admission/runtime-class'
-import { accountName, withServiceAccount, withToken } from './admission/service-account'
+import {
+  serviceAccountNameOf,
+  withServiceAccount,
+  withTokenVolume,
+} from './admission/service-account'
 import { allocateService, type ServiceAllocator } from './admission/service-allocation'
 import { generateName, randomSuffix } from './generate-name'
 import { goShape } from './go-shape'
@@ -146,7 +158,7 @@ export function admitCreate(request: CreateRequest, context: AdmissionContext): 
   const ranges = limitRangesFor(context)
   const security = policyFor(context)
   const isUsual = ranges.length === 0 && !context.plugins && !security
-  const template = isUsual ? admittedTemplate(body, context) : undefined
+  const template = isUsual ? findAdmittedTemplate(body, context) : undefined
   const baseline = template && { spec: template.sent }
   const read = decodeBody({ body, group, version, kind, fieldValidation, baseline })
   if (!read.ok) return read
@@ -169,13 +181,13 @@ export function admitCreate(request: CreateRequest, context: AdmissionContext): 
     const { name } = allocated.object.metadata
     return refuse(forbiddenStatus(groupResource(context.resource), name, beyond))
   }
-  const verdict = security && judgeSecurity(security, allocated.object)
-  if (verdict?.refusal !== undefined) return refuse(unsafe(allocated.object, verdict, context))
+  const verdict = security && evaluatePodSecurity(security, allocated.object)
+  if (verdict?.rejection !== undefined) return refuse(unsafe(allocated.object, verdict, context))
   const { spec, status } = allocated.object as Pod
   const earlier = template && { spec: { ...spec, affinity: undefined }, status }
   const object = shaped(allocated.object, earlier, context)
   if (template) return { ok: true, object, warnings: decoded.warnings }
-  if (isUsual) rememberTemplate(decoded.object, object, context)
+  if (isUsual) cacheAdmittedTemplate(decoded.object, object, context)
   const warnings = [...decoded.warnings]
   warningsFor(group, resource)?.create?.(object, warnings)
   if (verdict) warnings.push(...verdict.warnings)
@@ -228,13 +240,13 @@ function judged(admitted: Admitted, old: KubeObject, context: AdmissionContext):
   const { resource, lookups } = context
   let warnings: readonly string[] = []
   if (resource.resource === 'namespaces' && !context.plugins?.off.has('PodSecurity')) {
-    warnings = warningsOfPolicy(object as Namespace, old as Namespace, lookups)
+    warnings = existingPodWarnings(object as Namespace, old as Namespace, lookups)
   } else {
     const security = policyFor(context)
     const isPod = resource.resource === 'pods'
     if (!security || (isPod && !isSignificantUpdate(object as Pod, old as Pod))) return admitted
-    const verdict = judgeSecurity(security, object)
-    if (verdict.refusal !== undefined) return refuse(unsafe(object, verdict, context))
+    const verdict = evaluatePodSecurity(security, object)
+    if (verdict.rejection !== undefined) return refuse(unsafe(object, verdict, context))
     warnings = verdict.warnings
   }
   if (warnings.length === 0) return admitted
@@ -242,13 +254,15 @@ function judged(admitted: Admitted, old: KubeObject, context: AdmissionContext):
 }
 
 const policyFor = ({ resource, namespace, lookups, plugins }: AdmissionContext) =>
-  plugins?.off.has('PodSecurity') ? undefined : securityFor(resource, namespace, lookups)
+  plugins?.off.has('PodSecurity')
+    ? undefined
+    : applicableSecurityPolicy(resource, namespace, lookups)
 
 const unsafe = (
   { metadata }: KubeObject,
-  { refusal = '' }: SecurityVerdict,
+  { rejection = '' }: SecurityVerdict,
   { resource }: AdmissionContext,
-) => forbiddenStatus(groupResource(resource), metadata.name, refusal)
+) => forbiddenStatus(groupResource(resource), metadata.name, rejection)
 
 /** Adds the kind's warnings to an accepted update (upstream's `WarningsOnUpdate`). */
 function warned(
@@ -398,14 +412,17 @@ function mutateForCreate(
     if (phase === 'Terminating') return refuse(terminating(name, namespace, resource))
   }
   if (resource.resource === 'volumeattributesclasses') {
-    return { ok: true, object: withProtection(object, 'kubernetes.io/vac-protection') }
+    return { ok: true, object: withProtectionFinalizer(object, 'kubernetes.io/vac-protection') }
   }
   if (resource.resource === 'certificatesigningrequests' && context.user) {
     const asked = object as CertificateSigningRequest
     return { ok: true, object: asked.spec ? withRequester(asked, context.user) : asked }
   }
   if (resource.resource === 'ingresses' && !context.plugins?.off.has('DefaultIngressClass')) {
-    return { ok: true, object: withDefaultClass(object as Ingress, lookups.defaultIngressClasses) }
+    return {
+      ok: true,
+      object: withDefaultIngressClass(object as Ingress, lookups.defaultIngressClasses),
+    }
   }
   if (resource.group !== '') return { ok: true, object }
   switch (resource.resource) {
@@ -416,9 +433,9 @@ function mutateForCreate(
     case 'nodes':
       return { ok: true, object: withNotReadyTaint(object as Node) }
     case 'persistentvolumeclaims':
-      return { ok: true, object: withProtection(object, 'kubernetes.io/pvc-protection') }
+      return { ok: true, object: withProtectionFinalizer(object, 'kubernetes.io/pvc-protection') }
     case 'persistentvolumes':
-      return { ok: true, object: withProtection(object, 'kubernetes.io/pv-protection') }
+      return { ok: true, object: withProtectionFinalizer(object, 'kubernetes.io/pv-protection') }
     default:
       return { ok: true, object }
   }
@@ -432,7 +449,7 @@ function mutateForUpdate(
 ): KubeObject {
   if (resource.group !== '' || resource.resource !== 'pods') return object
   const [pod, before] = [object as Pod, old as Pod]
-  return pod.spec === before.spec ? object : withDefaultTolerations(withPriorityOf(pod, before))
+  return pod.spec === before.spec ? object : withDefaultTolerations(withStoredPriority(pod, before))
 }
 
 function terminating(name: string, namespace: string, resource: ResourceRef): Status {
@@ -449,7 +466,7 @@ function terminating(name: string, namespace: string, resource: ResourceRef): St
 /** Builds an admitted pod from a cached template, adding its affinity and a new token volume. */
 function podOf({ spec, status }: AdmittedTemplate, pod: Pod, context: AdmissionContext): Pod {
   const placed = put(spec, 'affinity', pod.spec.affinity)
-  const named = withToken(placed, () => randomSuffix(context.randomInt))
+  const named = withTokenVolume(placed, () => randomSuffix(context.randomInt))
   return extended(pod, { spec: named, status })
 }
 
@@ -467,8 +484,8 @@ const noRanges: readonly LimitRange[] = []
 function beyondLimits(object: KubeObject, ranges: readonly LimitRange[]): string | undefined {
   if (ranges.length === 0) return undefined
   return object.kind === 'Pod'
-    ? podBeyondLimits(object as Pod, ranges)
-    : claimBeyondLimits(object as PersistentVolumeClaim, ranges)
+    ? podLimitViolations(object as Pod, ranges)
+    : claimLimitViolations(object as PersistentVolumeClaim, ranges)
 }
 
 function mutatePod(given: Pod, context: AdmissionContext): Step {
@@ -478,7 +495,7 @@ function mutatePod(given: Pod, context: AdmissionContext): Step {
   const forbid = (why: string) =>
     refuse(forbiddenStatus(groupResource(resource), given.metadata.name ?? '', why))
   let pod = withLimitDefaults(given, limitRangesFor(context))
-  const account = runs('ServiceAccount') ? accountName(pod) : undefined
+  const account = runs('ServiceAccount') ? serviceAccountNameOf(pod) : undefined
   if (account !== undefined) {
     const found = lookups.serviceAccount(namespace, account)
     if (!found) {
@@ -491,12 +508,14 @@ function mutatePod(given: Pod, context: AdmissionContext): Step {
   const prioritized = runs('Priority')
     ? withPriority(pod, (name) => lookups.priorityClass(name))
     : { ok: true as const, pod }
-  if (!prioritized.ok) return forbid(prioritized.why)
-  pod = plugins?.on.has('AlwaysPullImages') ? withImagesPulled(prioritized.pod) : prioritized.pod
+  if (!prioritized.ok) return forbid(prioritized.reason)
+  pod = plugins?.on.has('AlwaysPullImages')
+    ? withAlwaysPullImages(prioritized.pod)
+    : prioritized.pod
   const tolerant = runs('DefaultTolerationSeconds') ? withDefaultTolerations(pod) : pod
   if (!runs('RuntimeClass')) return { ok: true, object: tolerant }
   const classed = withRuntimeClass(tolerant, (name) => lookups.runtimeClass(name))
-  return classed.ok ? { ok: true, object: classed.pod } : forbid(classed.why)
+  return classed.ok ? { ok: true, object: classed.pod } : forbid(classed.reason)
 }
 
 type Writable<T> = { -readonly [K in keyof T]: T[K] }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { LimitRange, LimitRangeItem, Pod } from '../../generated/core-v1'
-import { claimBeyondLimits, podBeyondLimits, withLimitDefaults } from './limit-ranger'
+import { claimLimitViolations, podLimitViolations, withLimitDefaults } from './limit-ranger'
 
 const range = (...limits: LimitRangeItem[]): LimitRange[] => [
   { metadata: { name: 'usual' }, spec: { limits } },
@@ -12,8 +12,8 @@ const podWith = (...resources: object[]): Pod =>
   }) as unknown as Pod
 
 it('defaults missing requests and limits, and records them in an annotation', () => {
-  const usual = { type: 'Container', default: { cpu: '300m' }, defaultRequest: { cpu: '70m' } }
-  const pod = withLimitDefaults(podWith({}, { requests: { cpu: '1' } }), range(usual))
+  const defaults = { type: 'Container', default: { cpu: '300m' }, defaultRequest: { cpu: '70m' } }
+  const pod = withLimitDefaults(podWith({}, { requests: { cpu: '1' } }), range(defaults))
   expect(pod.spec.containers.map(({ resources }) => resources)).toEqual([
     { requests: { cpu: '70m' }, limits: { cpu: '300m' } },
     { requests: { cpu: '1' }, limits: { cpu: '300m' } },
@@ -22,8 +22,8 @@ it('defaults missing requests and limits, and records them in an annotation', ()
     'kubernetes.io/limit-ranger':
       'LimitRanger plugin set: cpu request for container c0; cpu limit for container c0; cpu limit for container c1',
   })
-  const whole = podWith({ requests: { cpu: '1' }, limits: { cpu: '1' } })
-  expect(withLimitDefaults(whole, range(usual))).toBe(whole)
+  const complete = podWith({ requests: { cpu: '1' }, limits: { cpu: '1' } })
+  expect(withLimitDefaults(complete, range(defaults))).toBe(complete)
 })
 
 it('rejects containers and pods outside the limit range', () => {
@@ -32,17 +32,17 @@ it('rejects containers and pods outside the limit range', () => {
     { type: 'Pod', max: { memory: '1Gi' }, maxLimitRequestRatio: { cpu: 2 } },
   )
   const one = { requests: { cpu: '1', memory: '1Gi' }, limits: { cpu: '1', memory: '1Gi' } }
-  expect(podBeyondLimits(podWith(one), bounds)).toBeUndefined()
-  expect(podBeyondLimits(podWith(one, one), bounds)).toBe(
+  expect(podLimitViolations(podWith(one), bounds)).toBeUndefined()
+  expect(podLimitViolations(podWith(one, one), bounds)).toBe(
     'maximum memory usage per Pod is 1Gi, but limit is 2Gi',
   )
   const uneven = { requests: { cpu: '50m' }, limits: { cpu: '2', memory: '1Gi' } }
-  expect(podBeyondLimits(podWith(uneven), bounds)).toBe(
+  expect(podLimitViolations(podWith(uneven), bounds)).toBe(
     '[minimum cpu usage per Container is 100m, but request is 50m, ' +
       'maximum cpu usage per Container is 1, but limit is 2, ' +
       'cpu max limit to request ratio per Pod is 2, but provided ratio is 40.000000]',
   )
-  expect(podBeyondLimits(podWith({}), bounds)).toContain(
+  expect(podLimitViolations(podWith({}), bounds)).toContain(
     'minimum cpu usage per Container is 100m.  No request is specified',
   )
 })
@@ -58,11 +58,11 @@ it('rejects claims that request too much or too little storage', () => {
     spec: { resources: { requests: { storage } } },
     status: {},
   })
-  expect(claimBeyondLimits(claim('2Gi'), bounds)).toBeUndefined()
-  expect(claimBeyondLimits(claim('3Gi'), bounds)).toBe(
+  expect(claimLimitViolations(claim('2Gi'), bounds)).toBeUndefined()
+  expect(claimLimitViolations(claim('3Gi'), bounds)).toBe(
     'maximum storage usage per PersistentVolumeClaim is 2Gi, but request is 3Gi',
   )
-  expect(claimBeyondLimits(claim('1Mi'), bounds)).toBe(
+  expect(claimLimitViolations(claim('1Mi'), bounds)).toBe(
     'minimum storage usage per PersistentVolumeClaim is 1Gi, but request is 1Mi',
   )
 })

@@ -23,7 +23,7 @@ function itemsOf(ranges: Ranges, type: string): readonly LimitRangeItem[] {
 }
 
 /** The pod annotation that lists the requests and limits that were defaulted from a LimitRange. */
-const limitRanger = 'kubernetes.io/limit-ranger'
+const limitRangerAnnotation = 'kubernetes.io/limit-ranger'
 
 /**
  * Fills in each container's missing requests and limits from the namespace's LimitRange defaults.
@@ -31,37 +31,38 @@ const limitRanger = 'kubernetes.io/limit-ranger'
 export function withLimitDefaults(pod: Pod, ranges: Ranges): Pod {
   let next = pod
   for (const item of itemsOf(ranges, 'Container')) {
-    const told: string[] = []
-    const fill = (what: string) => (container: Container) => filled(container, item, what, told)
+    const applied: string[] = []
+    const fill = (containerKind: string) => (container: Container) =>
+      withContainerDefaults(container, item, containerKind, applied)
     const { containers, initContainers } = next.spec
     const spec = {
       ...next.spec,
       ...(initContainers && { initContainers: initContainers.map(fill('init container')) }),
       containers: containers.map(fill('container')),
     }
-    if (told.length === 0) continue
-    const said = `LimitRanger plugin set: ${told.join('; ')}`
-    const annotations = { ...next.metadata.annotations, [limitRanger]: said }
+    if (applied.length === 0) continue
+    const summary = `LimitRanger plugin set: ${applied.join('; ')}`
+    const annotations = { ...next.metadata.annotations, [limitRangerAnnotation]: summary }
     next = { ...next, metadata: { ...next.metadata, annotations }, spec }
   }
   return next
 }
 
-function filled(
+function withContainerDefaults(
   container: Container,
   item: LimitRangeItem,
-  what: string,
-  told: string[],
+  containerKind: string,
+  applied: string[],
 ): Container {
   const { resources = {}, name } = container
   let next: ResourceRequirements = resources
-  const fill = (field: 'requests' | 'limits', usual: Amount = {}) => {
-    const missing = Object.keys(usual).filter((each) => resources[field]?.[each] === undefined)
+  const fill = (field: 'requests' | 'limits', defaults: Amount = {}) => {
+    const missing = Object.keys(defaults).filter((each) => resources[field]?.[each] === undefined)
     if (missing.length === 0) return
-    const given = Object.fromEntries(missing.map((each) => [each, usual[each]]))
-    next = { ...next, [field]: { ...resources[field], ...given } }
-    const of = field === 'requests' ? 'request' : 'limit'
-    told.push(`${missing.sort().join(', ')} ${of} for ${what} ${name}`)
+    const added = Object.fromEntries(missing.map((each) => [each, defaults[each]]))
+    next = { ...next, [field]: { ...resources[field], ...added } }
+    const noun = field === 'requests' ? 'request' : 'limit'
+    applied.push(`${missing.sort().join(', ')} ${noun} for ${containerKind} ${name}`)
   }
   fill('requests', item.defaultRequest)
   fill('limits', item.default)
@@ -72,86 +73,92 @@ function filled(
  * Returns how a pod violates the namespace's LimitRanges, as the reason of a Forbidden error.
  * Undefined if the pod is within all limits.
  */
-export function podBeyondLimits(pod: Pod, ranges: Ranges): string | undefined {
+export function podLimitViolations(pod: Pod, ranges: Ranges): string | undefined {
   const { containers, initContainers = [] } = pod.spec
-  const faults = ranges.flatMap((range) => [
+  const violations = ranges.flatMap((range) => [
     ...itemsOf([range], 'Container').flatMap((item) =>
       [...containers, ...initContainers].flatMap(({ resources }) =>
-        faultsOf(item, amountsOf(resources?.requests), amountsOf(resources?.limits)),
+        violationsOf(item, amountsOf(resources?.requests), amountsOf(resources?.limits)),
       ),
     ),
     ...itemsOf([range], 'Pod').flatMap((item) =>
-      faultsOf(item, podAmounts(pod.spec, 'requests'), podAmounts(pod.spec, 'limits')),
+      violationsOf(item, podAmounts(pod.spec, 'requests'), podAmounts(pod.spec, 'limits')),
     ),
   ])
-  return together(faults)
+  return joinViolations(violations)
 }
 
 /**
  * Returns how a PersistentVolumeClaim's requests violate the namespace's LimitRanges. Undefined if
  * the claim is within all limits.
  */
-export function claimBeyondLimits(
+export function claimLimitViolations(
   claim: PersistentVolumeClaim,
   ranges: Ranges,
 ): string | undefined {
   const requests = amountsOf(claim.spec?.resources?.requests)
-  const faults = itemsOf(ranges, 'PersistentVolumeClaim').flatMap((item) =>
-    faultsOf({ ...item, maxLimitRequestRatio: {} }, requests, undefined),
+  const violations = itemsOf(ranges, 'PersistentVolumeClaim').flatMap((item) =>
+    violationsOf({ ...item, maxLimitRequestRatio: {} }, requests, undefined),
   )
-  return together(faults)
+  return joinViolations(violations)
 }
 
-function together(faults: readonly string[]): string | undefined {
-  return faults.length > 1 ? `[${faults.join(', ')}]` : faults[0]
+function joinViolations(violations: readonly string[]): string | undefined {
+  return violations.length > 1 ? `[${violations.join(', ')}]` : violations[0]
 }
 
 /**
  * Checks requests and limits against one LimitRange item. `limits` is undefined for a
  * PersistentVolumeClaim, where only requests are checked.
  */
-function faultsOf(
+function violationsOf(
   { type, min = {}, max = {}, maxLimitRequestRatio = {} }: LimitRangeItem,
   requests: Amounts,
   limits: Amounts | undefined,
 ): string[] {
-  const faults: string[] = []
+  const violations: string[] = []
   const [request, limit] = [
     { amounts: requests, word: 'request' },
     { amounts: limits ?? requests, word: limits ? 'limit' : 'request' },
   ]
-  const bound = (which: 'minimum' | 'maximum', name: string, value: string | number) => {
+  const checkBound = (which: 'minimum' | 'maximum', name: string, value: string | number) => {
     const sign = which === 'minimum' ? -1 : 1
     const usage = `${which} ${name} usage per ${type} is ${formatQuantity(mustQuantity(value))}`
     const order = which === 'minimum' ? [request, limit] : [limit, request]
     const [first] = order
     if (!first?.amounts.has(name)) {
       const word = first?.word === 'limit' ? 'limit' : 'request'
-      faults.push(`${usage}.  No ${word} is specified`)
+      violations.push(`${usage}.  No ${word} is specified`)
       return
     }
     for (const { amounts, word } of order) {
       const found = amounts.get(name)
       if (!found || compareQuantity(found, mustQuantity(value)) * sign <= 0) continue
-      faults.push(`${usage}, but ${word} is ${formatQuantity(found)}`)
+      violations.push(`${usage}, but ${word} is ${formatQuantity(found)}`)
       return
     }
   }
-  for (const name of Object.keys(min).sort()) bound('minimum', name, min[name]!)
-  for (const name of Object.keys(max).sort()) bound('maximum', name, max[name]!)
+  for (const name of Object.keys(min).sort()) checkBound('minimum', name, min[name]!)
+  for (const name of Object.keys(max).sort()) checkBound('maximum', name, max[name]!)
   for (const name of Object.keys(maxLimitRequestRatio).sort()) {
-    const fault = ratioFault(maxLimitRequestRatio[name]!, requests.get(name), limits?.get(name))
-    if (!fault) continue
-    const most = formatQuantity(mustQuantity(maxLimitRequestRatio[name]!))
-    faults.push(`${name} max limit to request ratio per ${type} is ${most}, but ${fault}`)
+    const violation = ratioViolation(
+      maxLimitRequestRatio[name]!,
+      requests.get(name),
+      limits?.get(name),
+    )
+    if (!violation) continue
+    const maxRatio = formatQuantity(mustQuantity(maxLimitRequestRatio[name]!))
+    violations.push(
+      `${name} max limit to request ratio per ${type} is ${maxRatio}, but ${violation}`,
+    )
   }
-  return faults
+  return violations
 }
 
 type Quantity = ReturnType<typeof mustQuantity>
 
-function ratioFault(
-  most: string | number,
+function ratioViolation(
+  maxRatio: string | number,
   request: Quantity | undefined,
   limit: Quantity | undefined,
 ): string | undefined {
@@ -159,6 +166,6 @@ function ratioFault(
   if (!requested) return 'no request is specified or request is 0'
   if (!limited) return 'no limit is specified or limit is 0'
   const ratio = limited / requested
-  if (ratio * 1000 <= quantityMilliValue(mustQuantity(most))) return undefined
+  if (ratio * 1000 <= quantityMilliValue(mustQuantity(maxRatio))) return undefined
   return `provided ratio is ${ratio.toFixed(6)}`
 }

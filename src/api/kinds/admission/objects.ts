@@ -18,7 +18,7 @@ export function withNotReadyTaint(node: Node): Node {
  * The StorageObjectInUseProtection admission plugin: adds the finalizer that delays the deletion of
  * a storage object while it is in use.
  */
-export function withProtection(object: KubeObject, finalizer: string): KubeObject {
+export function withProtectionFinalizer(object: KubeObject, finalizer: string): KubeObject {
   const finalizers = object.metadata?.finalizers ?? []
   if (finalizers.includes(finalizer)) return object
   return { ...object, metadata: { ...object.metadata, finalizers: [...finalizers, finalizer] } }

@@ -26,7 +26,7 @@ export interface AdmittedTemplate {
   readonly priorityClass: PriorityClass | undefined
 }
 
-interface Context {
+interface TemplateContext {
   readonly resource: ResourceRef
   readonly namespace: string | undefined
   readonly lookups: {
@@ -46,13 +46,16 @@ const admittedTemplateCache = new WeakMap<object, AdmittedTemplate>()
  * Returns the cached admission result for a request body. Undefined on a cache miss, for a mirror
  * pod, and if the ServiceAccount or PriorityClass has changed.
  */
-export function admittedTemplate(body: unknown, context: Context): AdmittedTemplate | undefined {
-  if (!isForPods(context)) return undefined
+export function findAdmittedTemplate(
+  body: unknown,
+  context: TemplateContext,
+): AdmittedTemplate | undefined {
+  if (!isPodRequest(context)) return undefined
   const { spec: sent, metadata } = (body ?? {}) as Partial<Pod>
   const template = sent?.containers && admittedTemplateCache.get(sent.containers)
-  if (!template || !isAlike(sent, template.sent)) return undefined
+  if (!template || !isSameExceptNodeAffinity(sent, template.sent)) return undefined
   if (metadata?.annotations?.[MIRROR_POD_ANNOTATION] !== undefined) return undefined
-  const { account, priorityClass } = lookUp(sent, template.spec, context)
+  const { account, priorityClass } = lookUpDependencies(sent, template.spec, context)
   const isSame = account === template.account && priorityClass === template.priorityClass
   return isSame ? template : undefined
 }
@@ -61,18 +64,19 @@ export function admittedTemplate(body: unknown, context: Context): AdmittedTempl
  * Caches the admitted spec of a pod. Skips a spec that depends on the pod's metadata or on a
  * RuntimeClass, and a spec to which admission added no token volume.
  */
-export function rememberTemplate(
+export function cacheAdmittedTemplate(
   decoded: KubeObject,
   admitted: KubeObject,
-  context: Context,
+  context: TemplateContext,
 ): void {
-  if (!isForPods(context)) return
+  if (!isPodRequest(context)) return
   const { spec: sent } = decoded as Pod
   const { spec, status } = admitted as Pod
   const volumes = spec.volumes ?? []
   const token = volumes.at(-1)
   if (!status || !token || volumes.length === (sent.volumes?.length ?? 0)) return
-  if (!isOfNodes(spec.affinity) || spec.topologySpreadConstraints || spec.runtimeClassName) return
+  if (!hasNoPodAffinity(spec.affinity) || spec.topologySpreadConstraints || spec.runtimeClassName)
+    return
   if (volumes.some((volume) => volume.ephemeral)) return
   const withoutMount = (container: Container): Container =>
     within(container, 'volumeMounts', (list) => list.filter(({ name }) => name !== token.name))
@@ -83,30 +87,34 @@ export function rememberTemplate(
     sent,
     spec: bare,
     status,
-    ...lookUp(sent, spec, context),
+    ...lookUpDependencies(sent, spec, context),
   })
 }
 
 /** Whether two pod specs have identical fields (by reference), except for node affinity. */
-function isAlike(sent: PodSpec, other: PodSpec): boolean {
+function isSameExceptNodeAffinity(sent: PodSpec, other: PodSpec): boolean {
   if (sent === other) return true
   const keys = Object.keys(sent) as (keyof PodSpec)[]
-  if (keys.length !== Object.keys(other).length || !isOfNodes(sent.affinity)) return false
+  if (keys.length !== Object.keys(other).length || !hasNoPodAffinity(sent.affinity)) return false
   return keys.every((key) =>
     key === 'affinity' ? Object.hasOwn(other, key) : sent[key] === other[key],
   )
 }
 
 /** Whether an affinity has no inter-pod terms, which can take values from the pod's own labels. */
-function isOfNodes(affinity: Affinity | null | undefined): boolean {
+function hasNoPodAffinity(affinity: Affinity | null | undefined): boolean {
   return affinity?.podAffinity === undefined && affinity?.podAntiAffinity === undefined
 }
 
-function isForPods({ resource }: Context): boolean {
+function isPodRequest({ resource }: TemplateContext): boolean {
   return resource.resource === 'pods' && resource.group === ''
 }
 
-function lookUp(sent: PodSpec, spec: PodSpec, { namespace = '', lookups }: Context) {
+function lookUpDependencies(
+  sent: PodSpec,
+  spec: PodSpec,
+  { namespace = '', lookups }: TemplateContext,
+) {
   return {
     account: lookups.serviceAccount(namespace, spec.serviceAccountName ?? ''),
     priorityClass: lookups.priorityClass(sent.priorityClassName || undefined),

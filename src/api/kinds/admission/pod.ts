@@ -12,11 +12,11 @@ const UNREACHABLE = 'node.kubernetes.io/unreachable'
  */
 export function withDefaultTolerations(pod: Pod): Pod {
   const tolerations = pod.spec?.tolerations ?? []
-  const missing = [NOT_READY, UNREACHABLE].filter(
+  const untolerated = [NOT_READY, UNREACHABLE].filter(
     (key) => !tolerations.some((toleration) => tolerates(toleration, key)),
   )
-  if (missing.length === 0) return pod
-  const added = missing.map(
+  if (untolerated.length === 0) return pod
+  const added = untolerated.map(
     (key): Toleration => ({ key, operator: 'Exists', effect: 'NoExecute', tolerationSeconds }),
   )
   return { ...pod, spec: { ...pod.spec, tolerations: [...tolerations, ...added] } }
@@ -31,14 +31,14 @@ function tolerates(toleration: Toleration, key: string): boolean {
  * The AlwaysPullImages admission plugin: forces `imagePullPolicy: Always`, so that a pod can run an
  * image only with the credentials to pull it.
  */
-export function withImagesPulled(pod: Pod): Pod {
-  const pulled = <T extends Container>(container: T): T =>
+export function withAlwaysPullImages(pod: Pod): Pod {
+  const withPullAlways = <T extends Container>(container: T): T =>
     put(container, 'imagePullPolicy', 'Always')
-  const spec = within(pod.spec, 'containers', (list) => each(list, pulled))
+  const spec = within(pod.spec, 'containers', (list) => each(list, withPullAlways))
   return put(
     pod,
     'spec',
-    within(spec, 'initContainers', (list) => each(list, pulled)),
+    within(spec, 'initContainers', (list) => each(list, withPullAlways)),
   )
 }
 
@@ -46,7 +46,7 @@ export function withImagesPulled(pod: Pod): Pod {
  * The Priority admission plugin on update: an omitted `priority` or `preemptionPolicy` keeps its
  * stored value.
  */
-export function withPriorityOf(pod: Pod, old: Pod): Pod {
+export function withStoredPriority(pod: Pod, old: Pod): Pod {
   let { spec } = pod
   if (spec.priority === undefined) spec = put(spec, 'priority', old.spec.priority)
   if (spec.preemptionPolicy === undefined) {
@@ -56,9 +56,9 @@ export function withPriorityOf(pod: Pod, old: Pod): Pod {
 }
 
 /** The pod with its priority resolved, or the reason why the Priority plugin rejects it. */
-type Prioritized =
+type PriorityResult =
   | { readonly ok: true; readonly pod: Pod }
-  | { readonly ok: false; readonly why: string }
+  | { readonly ok: false; readonly reason: string }
 
 /**
  * The Priority admission plugin: sets a pod's priority and preemption policy from its
@@ -67,22 +67,22 @@ type Prioritized =
  */
 export function withPriority(
   pod: Pod,
-  classes: (name: string | undefined) => PriorityClass | undefined,
-): Prioritized {
+  findClass: (name: string | undefined) => PriorityClass | undefined,
+): PriorityResult {
   const name = pod.spec?.priorityClassName
-  const found = classes(name || undefined)
-  if (name && !found) return { ok: false, why: `no PriorityClass with name ${name} was found` }
+  const found = findClass(name || undefined)
+  if (name && !found) return { ok: false, reason: `no PriorityClass with name ${name} was found` }
   const priority = found?.value ?? 0
   const preemptionPolicy = found?.preemptionPolicy ?? 'PreemptLowerPriority'
-  const given = pod.spec?.priority
-  if (given !== undefined && given !== priority) {
-    const why = `the integer value of priority (${given}) must not be provided in pod spec; priority admission controller computed ${priority} from the given PriorityClass name`
-    return { ok: false, why }
+  const requested = pod.spec?.priority
+  if (requested !== undefined && requested !== priority) {
+    const reason = `the integer value of priority (${requested}) must not be provided in pod spec; priority admission controller computed ${priority} from the given PriorityClass name`
+    return { ok: false, reason }
   }
   const policy = pod.spec?.preemptionPolicy
   if (policy !== undefined && policy !== preemptionPolicy) {
-    const why = `the string value of PreemptionPolicy (${policy}) must not be provided in pod spec; priority admission controller computed ${preemptionPolicy} from the given PriorityClass name`
-    return { ok: false, why }
+    const reason = `the string value of PreemptionPolicy (${policy}) must not be provided in pod spec; priority admission controller computed ${preemptionPolicy} from the given PriorityClass name`
+    return { ok: false, reason }
   }
   const spec = { ...pod.spec, priority, preemptionPolicy }
   const className = name || found?.metadata.name

@@ -4,11 +4,11 @@ import { semanticEqual } from '../../machinery/semantic-equal'
 import { put } from '../sharing'
 
 /** The pod with its RuntimeClass applied, or the reason why the pod is rejected. */
-type Classed =
+type RuntimeClassResult =
   | { readonly ok: true; readonly pod: Pod }
-  | { readonly ok: false; readonly why: string }
+  | { readonly ok: false; readonly reason: string }
 
-const refused = (why: string): Classed => ({ ok: false, why })
+const reject = (reason: string): RuntimeClassResult => ({ ok: false, reason })
 
 /**
  * The RuntimeClass admission plugin: a pod gets the overhead, node selector and tolerations of its
@@ -16,36 +16,36 @@ const refused = (why: string): Classed => ({ ok: false, why })
  */
 export function withRuntimeClass(
   pod: Pod,
-  classes: (name: string) => RuntimeClass | undefined,
-): Classed {
+  findClass: (name: string) => RuntimeClass | undefined,
+): RuntimeClassResult {
   const name = pod.spec?.runtimeClassName
-  const found = name === undefined ? undefined : classes(name)
+  const found = name === undefined ? undefined : findClass(name)
   if (name !== undefined && !found) {
-    return refused(`pod rejected: RuntimeClass "${name}" not found`)
+    return reject(`pod rejected: RuntimeClass "${name}" not found`)
   }
-  const given = pod.spec?.overhead
-  const isGiven = given !== undefined && Object.keys(given).length > 0
+  const podOverhead = pod.spec?.overhead
+  const hasOverhead = podOverhead !== undefined && Object.keys(podOverhead).length > 0
   const { overhead, scheduling } = found ?? {}
-  if (isGiven && !overhead) {
-    return refused(
+  if (hasOverhead && !overhead) {
+    return reject(
       'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead',
     )
   }
-  if (isGiven && !semanticEqual(overhead?.podFixed, given)) {
-    return refused("pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead")
+  if (hasOverhead && !semanticEqual(overhead?.podFixed, podOverhead)) {
+    return reject("pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead")
   }
   let { spec } = pod
   if (overhead) spec = put(spec, 'overhead', overhead.podFixed)
   if (scheduling) {
     const { nodeSelector = {}, tolerations = [] } = scheduling
     for (const [key, value] of Object.entries(nodeSelector)) {
-      const own = spec.nodeSelector?.[key]
-      if (own === undefined || own === value) continue
-      return refused(
-        `conflict: runtimeClass.scheduling.nodeSelector[${key}] = ${value}; pod.spec.nodeSelector[${key}] = ${own}`,
+      const podValue = spec.nodeSelector?.[key]
+      if (podValue === undefined || podValue === value) continue
+      return reject(
+        `conflict: runtimeClass.scheduling.nodeSelector[${key}] = ${value}; pod.spec.nodeSelector[${key}] = ${podValue}`,
       )
     }
-    const merged = mergedTolerations([...(spec.tolerations ?? []), ...tolerations])
+    const merged = mergeTolerations([...(spec.tolerations ?? []), ...tolerations])
     spec = { ...spec, nodeSelector: { ...spec.nodeSelector, ...nodeSelector }, tolerations: merged }
   }
   return { ok: true, pod: put(pod, 'spec', spec) }
@@ -55,12 +55,14 @@ export function withRuntimeClass(
  * Drops every toleration that another toleration covers, and keeps the first of any duplicates
  * (upstream's `MergeTolerations`).
  */
-function mergedTolerations(all: readonly Toleration[]): readonly Toleration[] {
+function mergeTolerations(all: readonly Toleration[]): readonly Toleration[] {
   const merged: Toleration[] = []
-  for (const [i, one] of all.entries()) {
-    const isKept = merged.some((other) => covers(other, one))
-    const later = all.slice(i + 1).some((other) => !semanticEqual(other, one) && covers(other, one))
-    if (!isKept && !later) merged.push(one)
+  for (const [i, toleration] of all.entries()) {
+    const isCoveredByEarlier = merged.some((other) => covers(other, toleration))
+    const isCoveredByLater = all
+      .slice(i + 1)
+      .some((other) => !semanticEqual(other, toleration) && covers(other, toleration))
+    if (!isCoveredByEarlier && !isCoveredByLater) merged.push(toleration)
   }
   return merged
 }

@@ -17,7 +17,7 @@ const fileMode = 0o644
 /**
  * The name of the ServiceAccount that a pod runs as. Undefined for a mirror pod, which has none.
  */
-export function accountName(pod: Pod): string | undefined {
+export function serviceAccountNameOf(pod: Pod): string | undefined {
   if (pod.metadata?.annotations?.[MIRROR_POD_ANNOTATION] !== undefined) return undefined
   return pod.spec?.serviceAccountName || 'default'
 }
@@ -36,7 +36,7 @@ export function withServiceAccount(
   let spec: PodSpec = { ...pod.spec, serviceAccountName: name, serviceAccount: name }
   const automount =
     spec.automountServiceAccountToken ?? account.automountServiceAccountToken ?? true
-  if (automount) spec = withToken(spec, volumeSuffix)
+  if (automount) spec = withTokenVolume(spec, volumeSuffix)
   if (!spec.imagePullSecrets?.length && account.imagePullSecrets?.length) {
     spec = put(spec, 'imagePullSecrets', account.imagePullSecrets)
   }
@@ -44,21 +44,21 @@ export function withServiceAccount(
 }
 
 /** Mounts the service account token volume into every container that has no mount at its path. */
-export function withToken(given: PodSpec, volumeSuffix: () => string): PodSpec {
-  const existing = given.volumes?.find(isTokenVolume)
-  const name = existing?.name ?? unusedName(given, volumeSuffix)
+export function withTokenVolume(input: PodSpec, volumeSuffix: () => string): PodSpec {
+  const existing = input.volumes?.find(isTokenVolume)
+  const name = existing?.name ?? unusedName(input, volumeSuffix)
   const mount: VolumeMount = { name, readOnly: true, mountPath: TOKEN_PATH }
   let needed = false
-  const mounted = (containers: readonly Container[] | undefined) =>
+  const addMounts = (containers: readonly Container[] | undefined) =>
     containers?.map((container) => {
       const mounts = container.volumeMounts ?? []
       if (mounts.some((item) => item.mountPath === TOKEN_PATH)) return container
       needed = true
       return { ...container, volumeMounts: [...mounts, mount] }
     })
-  let spec = given
-  if (spec.initContainers) spec = put(spec, 'initContainers', mounted(spec.initContainers))
-  if (spec.containers) spec = { ...spec, containers: mounted(spec.containers) ?? [] }
+  let spec = input
+  if (spec.initContainers) spec = put(spec, 'initContainers', addMounts(spec.initContainers))
+  if (spec.containers) spec = { ...spec, containers: addMounts(spec.containers) ?? [] }
   if (!needed || existing) return spec
   return { ...spec, volumes: [...(spec.volumes ?? []), { name, projected: TOKEN_SOURCE }] }
 }

@@ -7,7 +7,7 @@ import { needsHealthCheck } from '../service/defaults'
 import { needsClusterIP, needsNodePorts, syncClusterIPs } from '../service/strategy'
 import { validateAddresses } from '../service/validate-addresses'
 import { put } from '../sharing'
-import { withFamilies } from './service-families'
+import { withIPFamilies } from './service-families'
 
 /** An allocated value, or the allocator's error message. */
 export type Allocation<T> =
@@ -46,45 +46,47 @@ export function allocateService(
 ): AllocatedService {
   let spec = syncClusterIPs(service.spec, old?.spec)
   if (needsClusterIP(spec)) {
-    const problems: FieldError[] = []
-    validateAddresses(spec, problems)
-    if (problems.length === 0) spec = withFamilies(spec, old?.spec, allocator.families, problems)
-    if (problems.length > 0) return { ok: false, errors: problems }
+    const familyErrors: FieldError[] = []
+    validateAddresses(spec, familyErrors)
+    if (familyErrors.length === 0)
+      spec = withIPFamilies(spec, old?.spec, allocator.families, familyErrors)
+    if (familyErrors.length > 0) return { ok: false, errors: familyErrors }
   }
   const errors: FieldError[] = []
-  if (needsClusterIP(spec)) spec = clusterIPs(spec, old?.spec, allocator, errors)
-  if (needsNodePorts(spec)) spec = nodePorts(spec, old?.spec, allocator, errors)
-  if (needsHealthCheck(spec)) spec = healthCheck(spec, old?.spec, allocator, errors)
+  if (needsClusterIP(spec)) spec = allocateClusterIPs(spec, old?.spec, allocator, errors)
+  if (needsNodePorts(spec)) spec = allocateNodePorts(spec, old?.spec, allocator, errors)
+  if (needsHealthCheck(spec)) spec = allocateHealthCheckPort(spec, old?.spec, allocator, errors)
   if (errors.length > 0) return { ok: false, errors }
   return { ok: true, service: put(service, 'spec', spec) }
 }
 
-function clusterIPs(
+function allocateClusterIPs(
   spec: ServiceSpec,
   old: ServiceSpec | undefined,
   allocator: ServiceAllocator,
   errors: FieldError[],
 ): ServiceSpec {
   if (spec.clusterIPs?.[0] === 'None') return spec
-  const given = spec.clusterIPs ?? []
-  const found = (spec.ipFamilies ?? []).map((family, i) => {
-    const wanted = given[i]
-    if (wanted !== undefined && old?.clusterIPs?.[i] === wanted) return wanted
-    const got = allocator.clusterIP(family as Family, wanted)
-    if (got.ok) return got.value
+  const requestedIPs = spec.clusterIPs ?? []
+  const assigned = (spec.ipFamilies ?? []).map((family, i) => {
+    const requested = requestedIPs[i]
+    if (requested !== undefined && old?.clusterIPs?.[i] === requested) return requested
+    const allocation = allocator.clusterIP(family as Family, requested)
+    if (allocation.ok) return allocation.value
     const detail =
-      wanted === undefined
-        ? `failed to allocate a serviceIP: ${got.detail}`
-        : `failed to allocate IP ${wanted}: ${got.detail}`
+      requested === undefined
+        ? `failed to allocate a serviceIP: ${allocation.detail}`
+        : `failed to allocate IP ${requested}: ${allocation.detail}`
     errors.push(invalid(CLUSTER_IPS, spec.clusterIPs ?? null, detail))
     return ''
   })
-  const isSame = found.length === given.length && found.every((ip, i) => ip === given[i])
+  const isSame =
+    assigned.length === requestedIPs.length && assigned.every((ip, i) => ip === requestedIPs[i])
   if (errors.length > 0 || isSame) return spec
-  return { ...spec, clusterIP: found[0] as string, clusterIPs: found }
+  return { ...spec, clusterIP: assigned[0] as string, clusterIPs: assigned }
 }
 
-function nodePorts(
+function allocateNodePorts(
   spec: ServiceSpec,
   old: ServiceSpec | undefined,
   allocator: ServiceAllocator,
@@ -97,13 +99,13 @@ function nodePorts(
     const shared = byPort.get(port.port)
     let nodePort = port.nodePort || shared
     if (!nodePort || (nodePort !== shared && !held.has(nodePort))) {
-      const got = allocator.nodePort(nodePort)
-      if (!got.ok) {
+      const allocation = allocator.nodePort(nodePort)
+      if (!allocation.ok) {
         const at = PORTS.index(i).child('nodePort')
-        errors.push(invalid(at, port.nodePort ?? 0, got.detail))
+        errors.push(invalid(at, port.nodePort ?? 0, allocation.detail))
         return port
       }
-      nodePort = got.value
+      nodePort = allocation.value
     }
     byPort.set(port.port, nodePort)
     if (nodePort === port.nodePort) return port
@@ -113,19 +115,19 @@ function nodePorts(
   return changed ? { ...spec, ports } : spec
 }
 
-function healthCheck(
+function allocateHealthCheckPort(
   spec: ServiceSpec,
   old: ServiceSpec | undefined,
   allocator: ServiceAllocator,
   errors: FieldError[],
 ): ServiceSpec {
-  const wanted = spec.healthCheckNodePort
-  if (wanted && old?.healthCheckNodePort === wanted) return spec
-  const got = allocator.nodePort(wanted)
-  if (got.ok) return put(spec, 'healthCheckNodePort', got.value)
-  const text = wanted
-    ? `failed to allocate requested HealthCheck NodePort ${wanted}`
+  const requested = spec.healthCheckNodePort
+  if (requested && old?.healthCheckNodePort === requested) return spec
+  const allocation = allocator.nodePort(requested)
+  if (allocation.ok) return put(spec, 'healthCheckNodePort', allocation.value)
+  const text = requested
+    ? `failed to allocate requested HealthCheck NodePort ${requested}`
     : 'failed to allocate a HealthCheck NodePort'
-  errors.push(invalid(HEALTH_CHECK, wanted ?? 0, `${text}: ${got.detail}`))
+  errors.push(invalid(HEALTH_CHECK, requested ?? 0, `${text}: ${allocation.detail}`))
   return spec
 }

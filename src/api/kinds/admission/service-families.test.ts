@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { ServiceSpec } from '../../generated/core-v1'
 import type { Family } from '../../machinery/address-range'
 import { type FieldError, fieldErrorText } from '../../machinery/field'
-import { withFamilies } from './service-families'
+import { withIPFamilies } from './service-families'
 
 const single: readonly Family[] = ['IPv4']
 const dual: readonly Family[] = ['IPv4', 'IPv6']
@@ -14,10 +14,10 @@ function familiesFor(
   configured: readonly Family[],
   old?: Partial<ServiceSpec>,
 ): string {
-  const usual = { type: 'ClusterIP', selector }
+  const base = { type: 'ClusterIP', selector }
   const errors: FieldError[] = []
-  const before = old && { ...usual, ...old }
-  const found = withFamilies({ ...usual, ...spec }, before, configured, errors)
+  const before = old && { ...base, ...old }
+  const found = withIPFamilies({ ...base, ...spec }, before, configured, errors)
   if (errors.length > 0) return errors.map(fieldErrorText).join('; ')
   return [found.ipFamilyPolicy, ...(found.ipFamilies ?? [])].join(' ')
 }
@@ -86,13 +86,13 @@ describe('a new Service', () => {
 })
 
 describe('a Service update', () => {
-  const both = {
+  const dualStackSpec = {
     ipFamilyPolicy: 'PreferDualStack',
     ipFamilies: dual,
     clusterIP: v4,
     clusterIPs: [v4, v6],
   }
-  const one = {
+  const singleStackSpec = {
     ipFamilyPolicy: 'SingleStack',
     ipFamilies: single,
     clusterIP: v4,
@@ -100,23 +100,23 @@ describe('a Service update', () => {
   }
 
   it('to SingleStack keeps the primary family', () => {
-    const wanted = { ...both, ipFamilyPolicy: 'SingleStack' }
-    expect(familiesFor(wanted, dual, both)).toBe('SingleStack IPv4')
+    const update = { ...dualStackSpec, ipFamilyPolicy: 'SingleStack' }
+    expect(familiesFor(update, dual, dualStackSpec)).toBe('SingleStack IPv4')
   })
 
   it('to PreferDualStack adds the second family', () => {
-    const wanted = { ...one, ipFamilyPolicy: 'PreferDualStack' }
-    expect(familiesFor(wanted, dual, one)).toBe('PreferDualStack IPv4 IPv6')
+    const update = { ...singleStackSpec, ipFamilyPolicy: 'PreferDualStack' }
+    expect(familiesFor(update, dual, singleStackSpec)).toBe('PreferDualStack IPv4 IPv6')
   })
 
   it('of other fields does not upgrade a PreferDualStack Service that has one family', () => {
-    const preferring = { ...one, ipFamilyPolicy: 'PreferDualStack' }
+    const preferring = { ...singleStackSpec, ipFamilyPolicy: 'PreferDualStack' }
     expect(familiesFor(preferring, dual, preferring)).toBe('PreferDualStack IPv4')
   })
 
   it('that drops the secondary cluster IP must set SingleStack', () => {
-    const wanted = { ...both, clusterIPs: [v4] }
-    expect(familiesFor(wanted, dual, both)).toBe(
+    const update = { ...dualStackSpec, clusterIPs: [v4] }
+    expect(familiesFor(update, dual, dualStackSpec)).toBe(
       `spec.ipFamilyPolicy: Invalid value: "PreferDualStack": must be 'SingleStack' to release the secondary cluster IP`,
     )
   })

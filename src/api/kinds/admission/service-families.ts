@@ -10,63 +10,73 @@ import { put } from '../sharing'
 const POLICY = Path.of('spec', 'ipFamilyPolicy')
 const FAMILIES = Path.of('spec', 'ipFamilies')
 
-const otherThan = (family: string | undefined): Family => (family === 'IPv4' ? 'IPv6' : 'IPv4')
+const otherFamily = (family: string | undefined): Family => (family === 'IPv4' ? 'IPv6' : 'IPv4')
 
 /**
  * Sets `ipFamilies` and `ipFamilyPolicy` from the request, the stored Service and the families
  * configured on the cluster. A PreferDualStack Service keeps the families it got at creation, even
  * if the cluster's families change later.
  */
-export function withFamilies(
-  given: ServiceSpec,
+export function withIPFamilies(
+  input: ServiceSpec,
   old: ServiceSpec | undefined,
   configured: readonly Family[],
   errors: FieldError[],
 ): ServiceSpec {
-  if (old && isSamePreference(given, old)) return given
-  const isHeadless = given.clusterIPs?.[0] === 'None'
-  const isByHand = isHeadless && Object.keys(given.selector ?? {}).length === 0
+  if (old && isUnchangedPreferDualStack(input, old)) return input
+  const isHeadless = input.clusterIPs?.[0] === 'None'
+  const isHeadlessWithoutSelector = isHeadless && Object.keys(input.selector ?? {}).length === 0
   const policy =
-    given.ipFamilyPolicy ?? old?.ipFamilyPolicy ?? (isByHand ? 'RequireDualStack' : 'SingleStack')
+    input.ipFamilyPolicy ??
+    old?.ipFamilyPolicy ??
+    (isHeadlessWithoutSelector ? 'RequireDualStack' : 'SingleStack')
   const isSingle = policy === 'SingleStack'
-  let spec = put(given, 'ipFamilyPolicy', policy)
-  if (old) spec = isSingle ? released(spec, old) : spec
-  if (old && !isSingle) refuseRelease(spec, old, errors)
-  if (isSingle) refuseSecond(spec, errors)
-  if (!isHeadless) spec = put(spec, 'ipFamilies', familiesOf(spec, configured, errors))
+  let spec = put(input, 'ipFamilyPolicy', policy)
+  if (old) spec = isSingle ? releaseSecondary(spec, old) : spec
+  if (old && !isSingle) checkSecondaryKept(spec, old, errors)
+  if (isSingle) checkSingleStack(spec, errors)
+  if (!isHeadless) spec = put(spec, 'ipFamilies', inferFamilies(spec, configured, errors))
   if (errors.length > 0) return spec
   // A headless Service without a selector may use a family that the cluster doesn't have.
-  if (!isByHand) refuseUnknown(spec, configured, errors)
+  if (!isHeadlessWithoutSelector) checkFamiliesConfigured(spec, configured, errors)
   if (errors.length > 0) return spec
-  return completed(spec, configured, !isSingle && (isByHand || configured.length === 2))
+  return withDefaultFamilies(
+    spec,
+    configured,
+    !isSingle && (isHeadlessWithoutSelector || configured.length === 2),
+  )
 }
 
 /** Fills in the IP families that the client didn't specify. */
-function completed(spec: ServiceSpec, configured: readonly Family[], isDual: boolean): ServiceSpec {
-  const given = spec.ipFamilies ?? []
-  if (given.length >= (isDual ? 2 : 1)) return spec
-  const first = given[0] ?? configured[0] ?? 'IPv4'
-  return put(spec, 'ipFamilies', isDual ? [first, otherThan(first)] : [first])
+function withDefaultFamilies(
+  spec: ServiceSpec,
+  configured: readonly Family[],
+  isDual: boolean,
+): ServiceSpec {
+  const specified = spec.ipFamilies ?? []
+  if (specified.length >= (isDual ? 2 : 1)) return spec
+  const first = specified[0] ?? configured[0] ?? 'IPv4'
+  return put(spec, 'ipFamilies', isDual ? [first, otherFamily(first)] : [first])
 }
 
 /** Returns the specified IP families, followed by those implied by the requested cluster IPs. */
-function familiesOf(
+function inferFamilies(
   { ipFamilies, clusterIPs: ips = [] }: ServiceSpec,
   configured: readonly Family[],
   errors: FieldError[],
 ): readonly string[] | undefined {
-  const said = ipFamilies ?? []
-  if (ips.length <= said.length) return ipFamilies
+  const specified = ipFamilies ?? []
+  if (ips.length <= specified.length) return ipFamilies
   const implied = ips.map((ip): Family => (ipFamily(ip) === 6 ? 'IPv6' : 'IPv4'))
   implied.forEach((family, i) => {
-    if (i < said.length || configured.includes(family)) return
+    if (i < specified.length || configured.includes(family)) return
     const detail = `${family} is not configured on this cluster`
     errors.push(invalid(Path.of('spec', 'clusterIPs').index(i), ips, detail))
   })
-  return [...said, ...implied.slice(said.length)]
+  return [...specified, ...implied.slice(specified.length)]
 }
 
-function isSamePreference(next: ServiceSpec, old: ServiceSpec): boolean {
+function isUnchangedPreferDualStack(next: ServiceSpec, old: ServiceSpec): boolean {
   return (
     next.type === old.type &&
     next.ipFamilyPolicy === 'PreferDualStack' &&
@@ -80,8 +90,8 @@ function isSamePreference(next: ServiceSpec, old: ServiceSpec): boolean {
  * Drops the secondary cluster IP and IP family of a Service that switches to SingleStack without
  * changing those lists.
  */
-function released(given: ServiceSpec, old: ServiceSpec): ServiceSpec {
-  let spec = given
+function releaseSecondary(input: ServiceSpec, old: ServiceSpec): ServiceSpec {
+  let spec = input
   for (const field of ['clusterIPs', 'ipFamilies'] as const) {
     const list = spec[field]
     if (list && list.length > 1 && semanticEqual(list, old[field])) {
@@ -91,29 +101,29 @@ function released(given: ServiceSpec, old: ServiceSpec): ServiceSpec {
   return spec
 }
 
-function refuseRelease(spec: ServiceSpec, old: ServiceSpec, errors: FieldError[]): void {
+function checkSecondaryKept(spec: ServiceSpec, old: ServiceSpec, errors: FieldError[]): void {
   const isReduced = (field: 'clusterIPs' | 'ipFamilies') => {
     const count = spec[field]?.length ?? 0
     return count > 0 && count < (old[field]?.length ?? 0)
   }
-  const refuse = (what: string) => {
-    const detail = `must be 'SingleStack' to release the secondary ${what}`
+  const reject = (noun: string) => {
+    const detail = `must be 'SingleStack' to release the secondary ${noun}`
     errors.push(invalid(POLICY, spec.ipFamilyPolicy ?? null, detail))
   }
-  if (isReduced('clusterIPs')) refuse('cluster IP')
-  if (isReduced('ipFamilies')) refuse('IP family')
+  if (isReduced('clusterIPs')) reject('cluster IP')
+  if (isReduced('ipFamilies')) reject('IP family')
 }
 
-function refuseSecond(spec: ServiceSpec, errors: FieldError[]): void {
-  const named = { clusterIPs: 'cluster IPs', ipFamilies: 'IP families' } as const
+function checkSingleStack(spec: ServiceSpec, errors: FieldError[]): void {
+  const nouns = { clusterIPs: 'cluster IPs', ipFamilies: 'IP families' } as const
   for (const field of ['clusterIPs', 'ipFamilies'] as const) {
     if (spec[field]?.length !== 2) continue
-    const detail = `must be 'RequireDualStack' or 'PreferDualStack' when multiple ${named[field]} are specified`
+    const detail = `must be 'RequireDualStack' or 'PreferDualStack' when multiple ${nouns[field]} are specified`
     errors.push(invalid(POLICY, spec.ipFamilyPolicy ?? null, detail))
   }
 }
 
-function refuseUnknown(
+function checkFamiliesConfigured(
   spec: ServiceSpec,
   configured: readonly Family[],
   errors: FieldError[],

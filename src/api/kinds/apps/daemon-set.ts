@@ -6,23 +6,23 @@ import { isEmptySelector, validateControllerTemplate } from '../pod/template'
 import { fill, missing, put } from '../sharing'
 import { contentChanged, type KindStrategy, strategyOf } from '../strategy'
 import {
-  checkAtMostAll,
-  checkCollisions,
+  checkAtMost100Percent,
+  checkCollisionCount,
   checkIntOrPercent,
-  checkSelectorFixed,
+  checkSelectorImmutable,
+  goUpdateStrategy,
   isZero,
   SELECTOR,
   SPEC,
   STATUS,
   TEMPLATE,
-  templateOf,
-  unknownStrategy,
+  templateWithDefaults,
 } from './replicas'
 
-const ROLLING = { maxUnavailable: 1, maxSurge: 0 }
+const ROLLING_UPDATE_DEFAULTS = { maxUnavailable: 1, maxSurge: 0 }
 const UPDATE = SPEC.child('updateStrategy')
 const TEMPLATE_GENERATION = 'deprecated.daemonset.template.generation'
-const NO_STATUS = {
+const EMPTY_STATUS = {
   currentNumberScheduled: 0,
   numberMisscheduled: 0,
   desiredNumberScheduled: 0,
@@ -37,7 +37,7 @@ export const daemonSetStrategy: KindStrategy<DaemonSet> = strategyOf<DaemonSet>(
   hasStatus: true,
   hasGeneration: true,
   defaults: daemonSetDefaults,
-  prepareForCreate: (object) => ({ ...withTemplateGeneration(object, 1), status: NO_STATUS }),
+  prepareForCreate: (object) => ({ ...withTemplateGeneration(object, 1), status: EMPTY_STATUS }),
   prepareForUpdate(next, old) {
     const before = Number(old.metadata.annotations?.[TEMPLATE_GENERATION] ?? 1)
     const same = semanticEqual(next.spec.template, old.spec.template)
@@ -47,7 +47,7 @@ export const daemonSetStrategy: KindStrategy<DaemonSet> = strategyOf<DaemonSet>(
   validate: (object, errors) => validateDaemonSet(object.spec, errors),
   validateUpdate(next, old, errors) {
     if (next.spec !== old.spec) validateDaemonSet(next.spec, errors)
-    checkSelectorFixed(next.spec.selector, old.spec.selector, errors)
+    checkSelectorImmutable(next.spec.selector, old.spec.selector, errors)
   },
   validateStatusUpdate(next, old, errors) {
     for (const field of [
@@ -63,7 +63,7 @@ export const daemonSetStrategy: KindStrategy<DaemonSet> = strategyOf<DaemonSet>(
     ] as const) {
       checkNonNegative(next.status?.[field], STATUS, field, errors)
     }
-    checkCollisions(next.status, old.status, errors)
+    checkCollisionCount(next.status, old.status, errors)
   },
 })
 
@@ -81,15 +81,19 @@ function withTemplateGeneration(object: DaemonSet, generation: number): DaemonSe
 
 function daemonSetDefaults(object: DaemonSet): DaemonSet {
   let spec = missing(object.spec ?? ({} as DaemonSetSpec), { revisionHistoryLimit: 10 })
-  spec = put(spec, 'updateStrategy', updateDefaults(spec.updateStrategy ?? {}))
-  spec = put(spec, 'template', templateOf(spec.template))
+  spec = put(spec, 'updateStrategy', updateStrategyDefaults(spec.updateStrategy ?? {}))
+  spec = put(spec, 'template', templateWithDefaults(spec.template))
   return put(object, 'spec', spec)
 }
 
-function updateDefaults(given: DaemonSetUpdateStrategy): DaemonSetUpdateStrategy {
-  const strategy = fill(given, { type: 'RollingUpdate' })
+function updateStrategyDefaults(input: DaemonSetUpdateStrategy): DaemonSetUpdateStrategy {
+  const strategy = fill(input, { type: 'RollingUpdate' })
   if (strategy.type !== 'RollingUpdate') return strategy
-  return put(strategy, 'rollingUpdate', missing(strategy.rollingUpdate ?? {}, ROLLING))
+  return put(
+    strategy,
+    'rollingUpdate',
+    missing(strategy.rollingUpdate ?? {}, ROLLING_UPDATE_DEFAULTS),
+  )
 }
 
 function validateDaemonSet(spec: DaemonSetSpec, errors: FieldError[]): void {
@@ -106,7 +110,7 @@ function validateDaemonSet(spec: DaemonSetSpec, errors: FieldError[]): void {
 function validateUpdateStrategy(strategy: DaemonSetUpdateStrategy, errors: FieldError[]): void {
   if (strategy.type === 'OnDelete') return
   if (strategy.type !== 'RollingUpdate') {
-    errors.push(notSupported(UPDATE, unknownStrategy(strategy), ['RollingUpdate', 'OnDelete']))
+    errors.push(notSupported(UPDATE, goUpdateStrategy(strategy), ['RollingUpdate', 'OnDelete']))
     return
   }
   const at = UPDATE.child('rollingUpdate')
@@ -117,7 +121,7 @@ function validateUpdateStrategy(strategy: DaemonSetUpdateStrategy, errors: Field
   }
   for (const field of ['maxUnavailable', 'maxSurge'] as const) {
     checkIntOrPercent(rolling[field], at, field, errors)
-    checkAtMostAll(rolling[field], at.child(field), errors)
+    checkAtMost100Percent(rolling[field], at.child(field), errors)
   }
   const unavailable = !isZero(rolling.maxUnavailable)
   const surge = !isZero(rolling.maxSurge)

@@ -12,22 +12,22 @@ import { validateControllerTemplate, validateWorkloadSelector } from '../pod/tem
 import { fill, missing, put } from '../sharing'
 import { contentChanged, type KindStrategy, strategyOf } from '../strategy'
 import {
-  checkAtMostAll,
-  checkCollisions,
+  checkAtMost100Percent,
+  checkCollisionCount,
   checkIntOrPercent,
-  checkSelectorFixed,
-  isUsable,
+  checkSelectorImmutable,
+  goUpdateStrategy,
+  isConvertibleSelector,
   isZero,
   SELECTOR,
   SPEC,
   TEMPLATE,
-  templateOf,
-  unknownStrategy,
-  validateCounts,
+  templateWithDefaults,
+  validateReplicaCounts,
 } from './replicas'
 
-const ROLLING = { maxUnavailable: '25%', maxSurge: '25%' }
-const DEPLOYMENT = { replicas: 1, revisionHistoryLimit: 10, progressDeadlineSeconds: 600 }
+const ROLLING_UPDATE_DEFAULTS = { maxUnavailable: '25%', maxSurge: '25%' }
+const SPEC_DEFAULTS = { replicas: 1, revisionHistoryLimit: 10, progressDeadlineSeconds: 600 }
 const STRATEGY = SPEC.child('strategy')
 
 /**
@@ -45,12 +45,12 @@ export const deploymentStrategy: KindStrategy<Deployment> = strategyOf<Deploymen
   validate: (object, errors) => validateDeployment(object.spec, errors),
   validateUpdate(next, old, errors) {
     if (next.spec !== old.spec) validateDeployment(next.spec, errors)
-    checkSelectorFixed(next.spec.selector, old.spec.selector, errors)
+    checkSelectorImmutable(next.spec.selector, old.spec.selector, errors)
   },
   prepareForStatusUpdate: (next, old) =>
     put(next, 'metadata', put(next.metadata, 'labels', old.metadata.labels)),
   validateStatusUpdate(next, old, errors) {
-    validateCounts(
+    validateReplicaCounts(
       next.status,
       [
         'observedGeneration',
@@ -63,28 +63,32 @@ export const deploymentStrategy: KindStrategy<Deployment> = strategyOf<Deploymen
       ],
       errors,
     )
-    checkCollisions(next.status, old.status, errors)
+    checkCollisionCount(next.status, old.status, errors)
   },
 })
 
 function deploymentDefaults(object: Deployment): Deployment {
-  const given = object.spec ?? ({} as DeploymentSpec)
-  let spec = missing(given, DEPLOYMENT)
+  const input = object.spec ?? ({} as DeploymentSpec)
+  let spec = missing(input, SPEC_DEFAULTS)
   spec = put(spec, 'strategy', strategyDefaults(spec.strategy ?? {}))
-  spec = put(spec, 'template', templateOf(spec.template))
+  spec = put(spec, 'template', templateWithDefaults(spec.template))
   return put(object, 'spec', spec)
 }
 
-function strategyDefaults(given: DeploymentStrategy): DeploymentStrategy {
-  const strategy = fill(given, { type: 'RollingUpdate' })
+function strategyDefaults(input: DeploymentStrategy): DeploymentStrategy {
+  const strategy = fill(input, { type: 'RollingUpdate' })
   if (strategy.type !== 'RollingUpdate') return strategy
-  return put(strategy, 'rollingUpdate', missing(strategy.rollingUpdate ?? {}, ROLLING))
+  return put(
+    strategy,
+    'rollingUpdate',
+    missing(strategy.rollingUpdate ?? {}, ROLLING_UPDATE_DEFAULTS),
+  )
 }
 
 function validateDeployment(spec: DeploymentSpec, errors: FieldError[]): void {
   checkNonNegative(spec.replicas, SPEC, 'replicas', errors)
   validateWorkloadSelector(spec.selector, 'deployment', SELECTOR, errors)
-  if (isUsable(spec.selector)) {
+  if (isConvertibleSelector(spec.selector)) {
     validateControllerTemplate(spec.template, spec.selector, 'ReplicaSet', TEMPLATE, errors)
   } else errors.push(invalid(SELECTOR, spec.selector, 'invalid label selector'))
   validateStrategy(spec.strategy ?? {}, errors)
@@ -119,10 +123,10 @@ function validateStrategy(strategy: DeploymentStrategy, errors: FieldError[]): v
         const detail = 'may not be 0 when `maxSurge` is 0'
         errors.push(invalid(at.child('maxUnavailable'), rolling.maxUnavailable ?? 0, detail))
       }
-      checkAtMostAll(rolling.maxUnavailable, at.child('maxUnavailable'), errors)
+      checkAtMost100Percent(rolling.maxUnavailable, at.child('maxUnavailable'), errors)
       return
     default:
-      errors.push(notSupported(STRATEGY, unknownStrategy(strategy), ['Recreate', 'RollingUpdate']))
+      errors.push(notSupported(STRATEGY, goUpdateStrategy(strategy), ['Recreate', 'RollingUpdate']))
   }
 }
 
@@ -132,17 +136,17 @@ export const replicaSetStrategy: KindStrategy<ReplicaSet> = strategyOf<ReplicaSe
   hasGeneration: true,
   defaults(object) {
     let spec = missing(object.spec ?? ({} as ReplicaSetSpec), { replicas: 1 })
-    spec = put(spec, 'template', templateOf(spec.template))
+    spec = put(spec, 'template', templateWithDefaults(spec.template))
     return put(object, 'spec', spec)
   },
   prepareForCreate: (object) => ({ ...object, status: { replicas: 0 } }),
   validate: (object, errors) => validateReplicaSet(object.spec, errors),
   validateUpdate(next, old, errors) {
     if (next.spec !== old.spec) validateReplicaSet(next.spec, errors)
-    checkSelectorFixed(next.spec.selector, old.spec.selector, errors)
+    checkSelectorImmutable(next.spec.selector, old.spec.selector, errors)
   },
   validateStatusUpdate(next, _old, errors) {
-    validateCounts(
+    validateReplicaCounts(
       next.status,
       [
         'replicas',
@@ -160,7 +164,7 @@ function validateReplicaSet(spec: ReplicaSetSpec, errors: FieldError[]): void {
   checkNonNegative(spec.replicas, SPEC, 'replicas', errors)
   checkNonNegative(spec.minReadySeconds, SPEC, 'minReadySeconds', errors)
   validateWorkloadSelector(spec.selector, 'deployment', SELECTOR, errors)
-  if (isUsable(spec.selector)) {
+  if (isConvertibleSelector(spec.selector)) {
     validateControllerTemplate(spec.template!, spec.selector, 'ReplicaSet', TEMPLATE, errors)
   } else errors.push(invalid(SELECTOR, spec.selector, 'invalid label selector'))
 }

@@ -16,7 +16,7 @@ export const SELECTOR = SPEC.child('selector')
 const EMPTY_TEMPLATE = { metadata: {}, spec: { containers: [] } } as unknown as PodTemplateSpec
 
 /** Returns a workload's pod template with defaults applied. A missing template counts as empty. */
-export function templateOf(template: PodTemplateSpec | undefined): PodTemplateSpec {
+export function templateWithDefaults(template: PodTemplateSpec | undefined): PodTemplateSpec {
   return podTemplateDefaults(template ?? EMPTY_TEMPLATE)
 }
 
@@ -33,7 +33,7 @@ export function checkIntOrPercent(
   else checkNonNegative(value, path, field, errors)
 }
 
-export function checkAtMostAll(
+export function checkAtMost100Percent(
   value: number | string | undefined,
   path: Path,
   errors: FieldError[],
@@ -47,7 +47,7 @@ export function isZero(value: number | string | undefined): boolean {
   return value === undefined || value === 0 || (typeof value === 'string' && /^0+%$/.test(value))
 }
 
-export function checkSelectorFixed(
+export function checkSelectorImmutable(
   next: LabelSelector | undefined,
   old: LabelSelector | undefined,
   errors: FieldError[],
@@ -59,7 +59,7 @@ export function checkSelectorFixed(
 /**
  * Whether a label selector can be converted for matching. Only `matchLabels` values are checked.
  */
-export function isUsable(selector: LabelSelector | undefined): boolean {
+export function isConvertibleSelector(selector: LabelSelector | undefined): boolean {
   const values = Object.values(selector?.matchLabels ?? {})
   return values.every((value) => isValidLabelValue(value).length === 0)
 }
@@ -81,7 +81,7 @@ interface ReplicaCounts {
  * Validates the replica counts of a workload's status: no count is negative, none exceeds
  * `replicas`, and `availableReplicas` doesn't exceed `readyReplicas`.
  */
-export function validateCounts(
+export function validateReplicaCounts(
   status: ReplicaCounts | undefined,
   fields: readonly (keyof ReplicaCounts)[],
   errors: FieldError[],
@@ -107,22 +107,22 @@ export function validateCounts(
 }
 
 /** Checks that `status.collisionCount` never decreases. */
-export function checkCollisions(
+export function checkCollisionCount(
   next: ReplicaCounts | undefined,
   old: ReplicaCounts | undefined,
   errors: FieldError[],
 ): void {
   const before = old?.collisionCount
-  const now = next?.collisionCount
-  if (before === undefined || (now !== undefined && now >= before)) return
-  errors.push(invalid(STATUS.child('collisionCount'), now ?? 0, 'cannot be decremented'))
+  const after = next?.collisionCount
+  if (before === undefined || (after !== undefined && after >= before)) return
+  errors.push(invalid(STATUS.child('collisionCount'), after ?? 0, 'cannot be decremented'))
 }
 
 /**
  * Returns an update strategy of unknown type as Kubernetes prints it in an error: with Go field
  * names, because the internal type has no JSON tags.
  */
-export function unknownStrategy(strategy: {
+export function goUpdateStrategy(strategy: {
   readonly type?: string
   readonly rollingUpdate?: {
     readonly maxUnavailable?: number | string

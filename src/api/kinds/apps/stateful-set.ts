@@ -8,16 +8,16 @@ import { each, fill, missing, put, within } from '../sharing'
 import { validateClaimSpec } from '../storage/validate-claim'
 import { type KindStrategy, strategyOf } from '../strategy'
 import {
-  checkAtMostAll,
-  checkCollisions,
+  checkAtMost100Percent,
+  checkCollisionCount,
   checkIntOrPercent,
-  isUsable,
+  isConvertibleSelector,
   isZero,
   SELECTOR,
   SPEC,
   TEMPLATE,
-  templateOf,
-  validateCounts,
+  templateWithDefaults,
+  validateReplicaCounts,
 } from './replicas'
 
 const UPDATE = SPEC.child('updateStrategy')
@@ -56,7 +56,7 @@ export const statefulSetStrategy: KindStrategy<StatefulSet> = strategyOf<Statefu
     if (!semanticEqual(same, old.spec)) errors.push(forbidden(SPEC, FIXED))
   },
   validateStatusUpdate(next, old, errors) {
-    validateCounts(
+    validateReplicaCounts(
       next.status,
       [
         'replicas',
@@ -69,7 +69,7 @@ export const statefulSetStrategy: KindStrategy<StatefulSet> = strategyOf<Statefu
       ],
       errors,
     )
-    checkCollisions(next.status, old.status, errors)
+    checkCollisionCount(next.status, old.status, errors)
   },
 })
 
@@ -85,7 +85,7 @@ function statefulSetDefaults(object: StatefulSet): StatefulSet {
   spec = put(spec, 'updateStrategy', update)
   const retention = fill(spec.persistentVolumeClaimRetentionPolicy ?? {}, KEEP)
   spec = put(spec, 'persistentVolumeClaimRetentionPolicy', retention)
-  spec = put(spec, 'template', templateOf(spec.template))
+  spec = put(spec, 'template', templateWithDefaults(spec.template))
   spec = within(spec, 'volumeClaimTemplates', (claims) => each(claims, claimDefaults))
   return put(object, 'spec', spec)
 }
@@ -112,7 +112,7 @@ function validateStatefulSet(spec: StatefulSetSpec, errors: FieldError[]): void 
   checkNonNegative(spec.ordinals?.start, SPEC.child('ordinals'), 'start', errors)
   checkNonNegative(spec.revisionHistoryLimit, SPEC, 'revisionHistoryLimit', errors)
   validateWorkloadSelector(spec.selector, 'statefulset', SELECTOR, errors)
-  if (isUsable(spec.selector)) {
+  if (isConvertibleSelector(spec.selector)) {
     const template = withClaims(spec.template, spec.volumeClaimTemplates ?? [])
     validateControllerTemplate(template, spec.selector, 'StatefulSet', TEMPLATE, errors)
   } else errors.push(invalid(SELECTOR, spec.selector, ''))
@@ -159,7 +159,7 @@ function validateUpdateStrategy(spec: StatefulSetSpec, errors: FieldError[]): vo
       if (isZero(rolling.maxUnavailable)) {
         errors.push(invalid(at.child('maxUnavailable'), rolling.maxUnavailable, 'cannot be 0'))
       }
-      checkAtMostAll(rolling.maxUnavailable, at.child('maxUnavailable'), errors)
+      checkAtMost100Percent(rolling.maxUnavailable, at.child('maxUnavailable'), errors)
       return
     default: {
       const bad = { Type: strategy.type, RollingUpdate: null }

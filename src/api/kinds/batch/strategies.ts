@@ -4,7 +4,7 @@ import { selectorMatches } from '../../machinery/selectors'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { timeZone } from '../../machinery/time-zones'
 import { parseZonedSchedule } from '../../machinery/zoned-schedule'
-import { templateOf } from '../apps/replicas'
+import { templateWithDefaults } from '../apps/replicas'
 import { checkLabelSelector, checkNonNegative, checkOneOf, FIELD_IMMUTABLE } from '../checks'
 import { podTemplateDefaults } from '../pod/defaults'
 import { validateTemplate } from '../pod/template'
@@ -64,7 +64,7 @@ function jobDefaults(given: JobSpec): JobSpec {
     manualSelector: false,
     podReplacementPolicy: spec.podFailurePolicy ? 'Failed' : 'TerminatingOrFailed',
   })
-  return put(spec, 'template', templateOf(spec.template))
+  return put(spec, 'template', templateWithDefaults(spec.template))
 }
 
 /**

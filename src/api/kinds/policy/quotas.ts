@@ -17,7 +17,7 @@ import {
 } from '../../machinery/field'
 import { isQualifiedName } from '../../machinery/names'
 import { compareQuantity, mustQuantity } from '../../machinery/quantity'
-import { checkAtMostAll, checkIntOrPercent } from '../apps/replicas'
+import { checkAtMost100Percent, checkIntOrPercent } from '../apps/replicas'
 import {
   checkAll,
   checkLabelSelector,
@@ -63,7 +63,7 @@ export const disruptionBudgetStrategy: KindStrategy<PodDisruptionBudget> =
       }
       for (const field of ['minAvailable', 'maxUnavailable'] as const) {
         checkIntOrPercent(spec[field], SPEC, field, errors)
-        checkAtMostAll(spec[field], SPEC.child(field), errors)
+        checkAtMost100Percent(spec[field], SPEC.child(field), errors)
       }
       checkLabelSelector(spec.selector, SPEC.child('selector'), errors)
       const policies = ['AlwaysAllow', 'IfHealthyBudget']

@@ -3,25 +3,25 @@ import type { Container, LifecycleHandler, Probe, SELinuxOptions } from '../../.
 import { goQuote } from '../../../machinery/go-text'
 import {
   containersOf,
-  counted,
+  formatNames,
+  formatSetters,
+  joinQuoted,
   namesOf,
   type PodParts,
-  plural,
-  quoted,
-  type SecurityFault,
+  pluralize,
   type SecurityRule,
-  settersText,
-  sorted,
+  type SecurityViolation,
+  sortedUnique,
 } from './faults'
 
-const usualCapabilities = new Set(
+const defaultCapabilities = new Set(
   'AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL MKNOD NET_BIND_SERVICE SETFCAP SETGID SETPCAP SETUID SYS_CHROOT'.split(
     ' ',
   ),
 )
 
 /** The sysctls that a pod may set, each with the first Kubernetes minor version that allows it. */
-const sysctls: { readonly [name: string]: number } = {
+const allowedSysctls: { readonly [name: string]: number } = {
   'kernel.shm_rmid_forced': 0,
   'net.ipv4.ip_local_port_range': 0,
   'net.ipv4.tcp_syncookies': 0,
@@ -43,14 +43,14 @@ export const baselineRules: readonly SecurityRule[] = [
     name: 'capabilities_baseline',
     since: 0,
     check({ spec }) {
-      const isWrong = (name: string) => !usualCapabilities.has(name)
+      const isForbidden = (name: string) => !defaultCapabilities.has(name)
       const addedBy = (one: Container) => one.securityContext?.capabilities?.add ?? []
-      const bad = containersOf(spec).filter((one) => addedBy(one).some(isWrong))
+      const bad = containersOf(spec).filter((one) => addedBy(one).some(isForbidden))
       if (bad.length === 0) return undefined
-      const names = quoted(sorted(bad.flatMap(addedBy).filter(isWrong)))
+      const names = joinQuoted(sortedUnique(bad.flatMap(addedBy).filter(isForbidden)))
       return {
         reason: 'non-default capabilities',
-        detail: `${counted('container', namesOf(bad))} must not include ${names} in securityContext.capabilities.add`,
+        detail: `${formatNames('container', namesOf(bad))} must not include ${names} in securityContext.capabilities.add`,
       }
     },
   },
@@ -69,7 +69,7 @@ export const baselineRules: readonly SecurityRule[] = [
     check({ spec }) {
       const bad = (spec.volumes ?? []).filter(({ hostPath }) => hostPath).map(({ name }) => name)
       if (bad.length === 0) return undefined
-      return { reason: 'hostPath volumes', detail: counted('volume', bad) }
+      return { reason: 'hostPath volumes', detail: formatNames('volume', bad) }
     },
   },
   {
@@ -80,23 +80,26 @@ export const baselineRules: readonly SecurityRule[] = [
         ports.flatMap(({ hostPort }) => (hostPort ? [hostPort] : []))
       const bad = containersOf(spec).filter((one) => portsOf(one).length > 0)
       if (bad.length === 0) return undefined
-      const ports = sorted(bad.flatMap(portsOf))
-      const use = bad.length === 1 ? 'uses' : 'use'
+      const ports = sortedUnique(bad.flatMap(portsOf))
+      const verb = bad.length === 1 ? 'uses' : 'use'
       return {
         reason: 'hostPort',
-        detail: `${counted('container', namesOf(bad))} ${use} ${plural('hostPort', ports.length)} ${ports.join(', ')}`,
+        detail: `${formatNames('container', namesOf(bad))} ${verb} ${pluralize('hostPort', ports.length)} ${ports.join(', ')}`,
       }
     },
   },
-  { name: 'hostProbesAndHostLifecycle', since: 34, check: checkHosts },
+  { name: 'hostProbesAndHostLifecycle', since: 34, check: checkProbeHosts },
   {
     name: 'privileged',
     since: 0,
     check({ spec }) {
       const bad = containersOf(spec).filter((one) => one.securityContext?.privileged)
       if (bad.length === 0) return undefined
-      const who = counted('container', namesOf(bad))
-      return { reason: 'privileged', detail: `${who} must not set securityContext.privileged=true` }
+      const subject = formatNames('container', namesOf(bad))
+      return {
+        reason: 'privileged',
+        detail: `${subject} must not set securityContext.privileged=true`,
+      }
     },
   },
   {
@@ -113,7 +116,10 @@ export const baselineRules: readonly SecurityRule[] = [
     check({ spec }, minor) {
       const bad = (spec.securityContext?.sysctls ?? [])
         .map(({ name }) => name)
-        .filter((name) => !Object.hasOwn(sysctls, name) || (sysctls[name] as number) > minor)
+        .filter(
+          (name) =>
+            !Object.hasOwn(allowedSysctls, name) || (allowedSysctls[name] as number) > minor,
+        )
       return bad.length > 0 ? { reason: 'forbidden sysctls', detail: bad.join(', ') } : undefined
     },
   },
@@ -121,59 +127,59 @@ export const baselineRules: readonly SecurityRule[] = [
     name: 'windowsHostProcess',
     since: 0,
     check({ spec }) {
-      const isPod = spec.securityContext?.windowsOptions?.hostProcess === true
+      const isSetOnPod = spec.securityContext?.windowsOptions?.hostProcess === true
       const bad = containersOf(spec).filter(
         (one) => one.securityContext?.windowsOptions?.hostProcess,
       )
-      if (!isPod && bad.length === 0) return undefined
-      const who = settersText(isPod, bad)
-      const detail = `${who} must not set securityContext.windowsOptions.hostProcess=true`
+      if (!isSetOnPod && bad.length === 0) return undefined
+      const subject = formatSetters(isSetOnPod, bad)
+      const detail = `${subject} must not set securityContext.windowsOptions.hostProcess=true`
       return { reason: 'hostProcess', detail }
     },
   },
 ]
 
-export function checkProcMount({ spec }: PodParts): SecurityFault | undefined {
+export function checkProcMount({ spec }: PodParts): SecurityViolation | undefined {
   const mountOf = (one: Container) => one.securityContext?.procMount ?? 'Default'
   const bad = containersOf(spec).filter((one) => mountOf(one) !== 'Default')
   if (bad.length === 0) return undefined
-  const types = quoted(sorted(bad.map(mountOf)))
-  const who = counted('container', namesOf(bad))
+  const types = joinQuoted(sortedUnique(bad.map(mountOf)))
+  const subject = formatNames('container', namesOf(bad))
   return {
     reason: 'procMount',
-    detail: `${who} must not set securityContext.procMount to ${types}`,
+    detail: `${subject} must not set securityContext.procMount to ${types}`,
   }
 }
 
-export const isSafeSeccomp = (type: string | undefined) =>
+export const isConfinedProfile = (type: string | undefined) =>
   type === 'RuntimeDefault' || type === 'Localhost'
 
 /** Checks that every seccomp profile that the pod sets is RuntimeDefault or Localhost. */
-export function checkSeccomp({ spec }: PodParts): SecurityFault | undefined {
-  const own = spec.securityContext?.seccompProfile
-  const isPod = own !== undefined && !isSafeSeccomp(own.type)
+export function checkSeccomp({ spec }: PodParts): SecurityViolation | undefined {
+  const podLevel = spec.securityContext?.seccompProfile
+  const isSetOnPod = podLevel !== undefined && !isConfinedProfile(podLevel.type)
   const profileOf = (one: Container) => one.securityContext?.seccompProfile
   const bad = containersOf(spec).filter((one) => {
     const profile = profileOf(one)
-    return profile !== undefined && !isSafeSeccomp(profile.type)
+    return profile !== undefined && !isConfinedProfile(profile.type)
   })
-  if (!isPod && bad.length === 0) return undefined
-  const types = quoted(
-    sorted([...(isPod ? [own.type] : []), ...bad.map((o) => profileOf(o)?.type)]),
+  if (!isSetOnPod && bad.length === 0) return undefined
+  const types = joinQuoted(
+    sortedUnique([...(isSetOnPod ? [podLevel.type] : []), ...bad.map((o) => profileOf(o)?.type)]),
   )
-  const detail = `${settersText(isPod, bad)} must not set securityContext.seccompProfile.type to ${types}`
+  const detail = `${formatSetters(isSetOnPod, bad)} must not set securityContext.seccompProfile.type to ${types}`
   return { reason: 'seccompProfile', detail }
 }
 
 const appArmorAnnotation = 'container.apparmor.security.beta.kubernetes.io/'
 
-function checkAppArmor({ metadata, spec }: PodParts): SecurityFault | undefined {
-  const own = spec.securityContext?.appArmorProfile
-  const isPod = own !== undefined && !isSafeSeccomp(own.type)
+function checkAppArmor({ metadata, spec }: PodParts): SecurityViolation | undefined {
+  const podLevel = spec.securityContext?.appArmorProfile
+  const isSetOnPod = podLevel !== undefined && !isConfinedProfile(podLevel.type)
   const profileOf = (one: Container) => one.securityContext?.appArmorProfile
   const bad = containersOf(spec).filter((one) => {
     const profile = profileOf(one)
-    return profile !== undefined && !isSafeSeccomp(profile.type)
+    return profile !== undefined && !isConfinedProfile(profile.type)
   })
   const annotations = Object.entries(metadata?.annotations ?? {})
     .filter(([key, value]) => {
@@ -184,19 +190,22 @@ function checkAppArmor({ metadata, spec }: PodParts): SecurityFault | undefined 
     .map(([key, value]) => `${key}=${goQuote(value)}`)
     .sort()
   const setters = [
-    ...(isPod || bad.length > 0 ? [settersText(isPod, bad)] : []),
-    ...(annotations.length > 0 ? [plural('annotation', annotations.length)] : []),
+    ...(isSetOnPod || bad.length > 0 ? [formatSetters(isSetOnPod, bad)] : []),
+    ...(annotations.length > 0 ? [pluralize('annotation', annotations.length)] : []),
   ]
   if (setters.length === 0) return undefined
-  const types = sorted([...(isPod ? [own.type] : []), ...bad.map((one) => profileOf(one)?.type)])
+  const types = sortedUnique([
+    ...(isSetOnPod ? [podLevel.type] : []),
+    ...bad.map((one) => profileOf(one)?.type),
+  ])
   const values = [...types, ...annotations]
   return {
-    reason: plural('forbidden AppArmor profile', values.length),
-    detail: `${setters.join(' and ')} must not set AppArmor profile type to ${quoted(values)}`,
+    reason: pluralize('forbidden AppArmor profile', values.length),
+    detail: `${setters.join(' and ')} must not set AppArmor profile type to ${joinQuoted(values)}`,
   }
 }
 
-function checkHosts({ spec }: PodParts): SecurityFault | undefined {
+function checkProbeHosts({ spec }: PodParts): SecurityViolation | undefined {
   const hostOf = (handler: Probe | LifecycleHandler | undefined) =>
     [handler?.httpGet?.host, handler?.tcpSocket?.host].flatMap((host) => host || [])
   const hostsOf = ({ lifecycle, livenessProbe, readinessProbe, startupProbe }: Container) =>
@@ -205,16 +214,16 @@ function checkHosts({ spec }: PodParts): SecurityFault | undefined {
     )
   const bad = containersOf(spec).filter((one) => hostsOf(one).length > 0)
   if (bad.length === 0) return undefined
-  const hosts = sorted(bad.flatMap(hostsOf))
-  const use = bad.length === 1 ? 'uses' : 'use'
+  const hosts = sortedUnique(bad.flatMap(hostsOf))
+  const verb = bad.length === 1 ? 'uses' : 'use'
   return {
     reason: 'probe or lifecycle host',
-    detail: `${counted('container', sorted(namesOf(bad)))} ${use} ${counted('probe or lifecycle host', hosts)}`,
+    detail: `${formatNames('container', sortedUnique(namesOf(bad)))} ${verb} ${formatNames('probe or lifecycle host', hosts)}`,
   }
 }
 
 /** The SELinux types that a pod may set, each with the first minor version that allows it. */
-const seLinuxTypes: { readonly [type: string]: number } = {
+const allowedSeLinuxTypes: { readonly [type: string]: number } = {
   '': 0,
   container_t: 0,
   container_init_t: 0,
@@ -222,24 +231,25 @@ const seLinuxTypes: { readonly [type: string]: number } = {
   container_engine_t: 31,
 }
 
-function checkSeLinux({ spec }: PodParts, minor: number): SecurityFault | undefined {
-  const isWrongType = ({ type = '' }: SELinuxOptions) =>
-    !Object.hasOwn(seLinuxTypes, type) || (seLinuxTypes[type] as number) > minor
-  const isWrong = (options: SELinuxOptions | undefined) =>
-    options !== undefined && (isWrongType(options) || !!options.user || !!options.role)
-  const own = spec.securityContext?.seLinuxOptions
-  const bad = containersOf(spec).filter((one) => isWrong(one.securityContext?.seLinuxOptions))
-  if (!isWrong(own) && bad.length === 0) return undefined
-  const wrong = [own, ...bad.map((one) => one.securityContext?.seLinuxOptions)].filter(
-    (options): options is SELinuxOptions => isWrong(options),
-  )
-  const types = sorted(wrong.filter(isWrongType).map(({ type }) => type))
+function checkSeLinux({ spec }: PodParts, minor: number): SecurityViolation | undefined {
+  const isForbiddenType = ({ type = '' }: SELinuxOptions) =>
+    !Object.hasOwn(allowedSeLinuxTypes, type) || (allowedSeLinuxTypes[type] as number) > minor
+  const isForbidden = (options: SELinuxOptions | undefined) =>
+    options !== undefined && (isForbiddenType(options) || !!options.user || !!options.role)
+  const podLevel = spec.securityContext?.seLinuxOptions
+  const bad = containersOf(spec).filter((one) => isForbidden(one.securityContext?.seLinuxOptions))
+  if (!isForbidden(podLevel) && bad.length === 0) return undefined
+  const forbiddenOptions = [
+    podLevel,
+    ...bad.map((one) => one.securityContext?.seLinuxOptions),
+  ].filter((options): options is SELinuxOptions => isForbidden(options))
+  const types = sortedUnique(forbiddenOptions.filter(isForbiddenType).map(({ type }) => type))
   const found = [
-    ...(types.length > 0 ? [counted('type', types)] : []),
-    ...(wrong.some(({ user }) => user) ? ['user may not be set'] : []),
-    ...(wrong.some(({ role }) => role) ? ['role may not be set'] : []),
+    ...(types.length > 0 ? [formatNames('type', types)] : []),
+    ...(forbiddenOptions.some(({ user }) => user) ? ['user may not be set'] : []),
+    ...(forbiddenOptions.some(({ role }) => role) ? ['role may not be set'] : []),
   ]
-  const who = settersText(isWrong(own), bad)
-  const detail = `${who} set forbidden securityContext.seLinuxOptions: ${found.join('; ')}`
+  const subject = formatSetters(isForbidden(podLevel), bad)
+  const detail = `${subject} set forbidden securityContext.seLinuxOptions: ${found.join('; ')}`
   return { reason: 'seLinuxOptions', detail }
 }

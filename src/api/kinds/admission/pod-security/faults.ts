@@ -5,7 +5,7 @@ import type { Container, Pod, PodSpec } from '../../../generated/core-v1'
  * A failed Pod Security check, like upstream's `CheckResult`. The reason is a short label such as
  * `hostPort`; the detail names the offending containers and values.
  */
-export interface SecurityFault {
+export interface SecurityViolation {
   readonly reason: string
   readonly detail: string
 }
@@ -20,7 +20,7 @@ export interface SecurityRule {
   /**
    * Returns undefined if the pod passes. `minor` is the policy version that the namespace selects.
    */
-  readonly check: (pod: PodParts, minor: number) => SecurityFault | undefined
+  readonly check: (pod: PodParts, minor: number) => SecurityViolation | undefined
 }
 
 /** All containers of a pod, in the order in which violation messages list them. */
@@ -35,18 +35,18 @@ export function containersOf({
 export const namesOf = (containers: readonly Container[]) => containers.map(({ name }) => name)
 
 /** Formats a noun with quoted names: `container "a"` or `containers "a", "b"`. */
-export const counted = (word: string, names: readonly string[]) =>
-  `${plural(word, names.length)} ${quoted(names)}`
+export const formatNames = (noun: string, names: readonly string[]) =>
+  `${pluralize(noun, names.length)} ${joinQuoted(names)}`
 
-export const plural = (word: string, count: number) => (count === 1 ? word : `${word}s`)
+export const pluralize = (noun: string, count: number) => (count === 1 ? noun : `${noun}s`)
 
-export const quoted = (texts: readonly string[]) => `"${texts.join('", "')}"`
+export const joinQuoted = (values: readonly string[]) => `"${values.join('", "')}"`
 
-export const sorted = (texts: Iterable<string | number | undefined>): readonly string[] =>
-  [...new Set([...texts].map(String))].sort()
+export const sortedUnique = (values: Iterable<string | number | undefined>): readonly string[] =>
+  [...new Set([...values].map(String))].sort()
 
 /** Formats the parts of a pod that set a forbidden value, such as `pod and containers "a", "b"`. */
-export function settersText(isPod: boolean, containers: readonly Container[]): string {
-  const named = containers.length > 0 ? [counted('container', namesOf(containers))] : []
-  return [...(isPod ? ['pod'] : []), ...named].join(' and ')
+export function formatSetters(isSetOnPod: boolean, containers: readonly Container[]): string {
+  const named = containers.length > 0 ? [formatNames('container', namesOf(containers))] : []
+  return [...(isSetOnPod ? ['pod'] : []), ...named].join(' and ')
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Namespace, Pod, PodSpec } from '../../../generated/core-v1'
 import type { KubeObject } from '../../../object'
-import { judgeSecurity, warningsOfPolicy } from './pod-security'
+import { evaluatePodSecurity, existingPodWarnings } from './pod-security'
 import { securityPolicyOf } from './policy'
 
 const labels = (mode: string, level: string, version?: string) => ({
@@ -17,10 +17,10 @@ const podWith = (spec: Partial<PodSpec>): Pod => ({
   status: {},
 })
 
-const refusalOf = (pod: Pod, policy: { readonly [label: string]: string }) =>
-  judgeSecurity(securityPolicyOf(policy)!, pod).refusal
+const rejectionOf = (pod: Pod, policy: { readonly [label: string]: string }) =>
+  evaluatePodSecurity(securityPolicyOf(policy)!, pod).rejection
 
-const careful = {
+const hardened = {
   runAsNonRoot: true,
   allowPrivilegeEscalation: false,
   capabilities: { drop: ['ALL'] },
@@ -28,11 +28,11 @@ const careful = {
 }
 
 it('lists every violation of the restricted level by a pod without a security context', () => {
-  expect(refusalOf(podWith({}), labels('enforce', 'restricted'))).toBe(
+  expect(rejectionOf(podWith({}), labels('enforce', 'restricted'))).toBe(
     'violates PodSecurity "restricted:latest": allowPrivilegeEscalation != false (container "c" must set securityContext.allowPrivilegeEscalation=false), unrestricted capabilities (container "c" must set securityContext.capabilities.drop=["ALL"]), runAsNonRoot != true (pod or container "c" must set securityContext.runAsNonRoot=true), seccompProfile (pod or container "c" must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost")',
   )
-  const safe = podWith({ containers: [{ name: 'c', image: 'nginx', securityContext: careful }] })
-  expect(refusalOf(safe, labels('enforce', 'restricted'))).toBeUndefined()
+  const safe = podWith({ containers: [{ name: 'c', image: 'nginx', securityContext: hardened }] })
+  expect(rejectionOf(safe, labels('enforce', 'restricted'))).toBeUndefined()
 })
 
 it.each<[Partial<PodSpec>, string]>([
@@ -61,7 +61,7 @@ it.each<[Partial<PodSpec>, string]>([
     'forbidden sysctls (kernel.msgmax)',
   ],
 ])('reports the baseline violation of %j', (spec, expected) => {
-  expect(refusalOf(podWith(spec), labels('enforce', 'baseline'))).toBe(
+  expect(rejectionOf(podWith(spec), labels('enforce', 'baseline'))).toBe(
     `violates PodSecurity "baseline:latest": ${expected}`,
   )
 })
@@ -70,7 +70,7 @@ it('only warns about workload templates, using the pinned policy version', () =>
   const policy = securityPolicyOf(labels('enforce', 'restricted', 'v1.7'))!
   const { spec, metadata } = podWith({})
   const deployment = { kind: 'Deployment', metadata, spec: { template: { spec } } }
-  expect(judgeSecurity(policy, deployment as unknown as KubeObject)).toEqual({
+  expect(evaluatePodSecurity(policy, deployment as unknown as KubeObject)).toEqual({
     warnings: [
       'would violate PodSecurity "restricted:v1.7": runAsNonRoot != true (pod or container "c" must set securityContext.runAsNonRoot=true)',
     ],
@@ -82,9 +82,9 @@ it('warns about existing pods that violate a stricter enforce level', () => {
   const strict = { metadata: { name: 'shop', labels: labels('enforce', 'baseline') } } as Namespace
   const pods = ['b', 'a'].map((name) => ({ ...podWith({ hostPID: true }), metadata: { name } }))
   const lookups = { namespaceLabels: () => undefined, podsIn: () => pods }
-  expect(warningsOfPolicy(strict, old, lookups)).toEqual([
+  expect(existingPodWarnings(strict, old, lookups)).toEqual([
     'existing pods in namespace "shop" violate the new PodSecurity enforce level "baseline:latest"',
     'a (and 1 other pod): host namespaces',
   ])
-  expect(warningsOfPolicy(old, strict, lookups)).toEqual([])
+  expect(existingPodWarnings(old, strict, lookups)).toEqual([])
 })

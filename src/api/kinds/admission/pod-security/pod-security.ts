@@ -3,13 +3,13 @@ import type { Container, Namespace, Pod, PodTemplateSpec } from '../../../genera
 import type { KubeObject, ResourceRef } from '../../../object'
 import type { PodParts } from './faults'
 import {
-  faultsText,
+  formatLevel,
+  formatViolations,
   isStricter,
-  levelText,
   type SecurityLevel,
   type SecurityPolicy,
-  securityFaults,
   securityPolicyOf,
+  securityViolations,
 } from './policy'
 
 /** The cluster state that the PodSecurity plugin reads. */
@@ -20,13 +20,13 @@ export interface SecurityLookups {
 
 export interface SecurityVerdict {
   /** The reason of the Forbidden error. Undefined if the object is admitted. */
-  readonly refusal?: string
+  readonly rejection?: string
   readonly warnings: readonly string[]
 }
 
-const fine: SecurityVerdict = { warnings: [] }
+const allowed: SecurityVerdict = { warnings: [] }
 
-const withTemplate = new Set(
+const podTemplateResources = new Set(
   'replicationcontrollers podtemplates replicasets deployments statefulsets daemonsets jobs cronjobs'.split(
     ' ',
   ),
@@ -36,12 +36,12 @@ const withTemplate = new Set(
  * The Pod Security policy that applies to a write. Undefined if the namespace restricts nothing, or
  * if the resource is neither a pod nor an object with a pod template.
  */
-export function securityFor(
+export function applicableSecurityPolicy(
   { resource }: ResourceRef,
   namespace: string | undefined,
   lookups: SecurityLookups,
 ): SecurityPolicy | undefined {
-  if (namespace === undefined || !(resource === 'pods' || withTemplate.has(resource))) {
+  if (namespace === undefined || !(resource === 'pods' || podTemplateResources.has(resource))) {
     return undefined
   }
   return securityPolicyOf(lookups.namespaceLabels(namespace))
@@ -51,23 +51,27 @@ export function securityFor(
  * Evaluates an object against a Pod Security policy. Only pods can be rejected; objects with a pod
  * template get at most a warning.
  */
-export function judgeSecurity(
+export function evaluatePodSecurity(
   { enforce, warn }: SecurityPolicy,
   object: KubeObject,
 ): SecurityVerdict {
-  const pod = podIn(object)
-  if (!pod) return fine
-  const refused = object.kind === 'Pod' ? securityFaults(enforce, pod) : []
-  if (refused.length > 0) {
-    const refusal = `violates PodSecurity "${levelText(enforce)}": ${faultsText(refused)}`
-    return { refusal, warnings: [] }
+  const pod = extractPod(object)
+  if (!pod) return allowed
+  const enforceViolations = object.kind === 'Pod' ? securityViolations(enforce, pod) : []
+  if (enforceViolations.length > 0) {
+    const rejection = `violates PodSecurity "${formatLevel(enforce)}": ${formatViolations(enforceViolations)}`
+    return { rejection, warnings: [] }
   }
-  const warned = securityFaults(warn, pod)
-  if (warned.length === 0) return fine
-  return { warnings: [`would violate PodSecurity "${levelText(warn)}": ${faultsText(warned)}`] }
+  const warnViolations = securityViolations(warn, pod)
+  if (warnViolations.length === 0) return allowed
+  return {
+    warnings: [
+      `would violate PodSecurity "${formatLevel(warn)}": ${formatViolations(warnViolations)}`,
+    ],
+  }
 }
 
-interface Templated {
+interface PodTemplateHolder {
   readonly template?: PodTemplateSpec
   readonly spec?: {
     readonly template?: PodTemplateSpec
@@ -75,9 +79,9 @@ interface Templated {
   }
 }
 
-function podIn(object: KubeObject): PodParts | undefined {
+function extractPod(object: KubeObject): PodParts | undefined {
   if (object.kind === 'Pod') return object as Pod
-  const { template, spec } = object as Templated
+  const { template, spec } = object as PodTemplateHolder
   const found = template ?? spec?.template ?? spec?.jobTemplate?.spec?.template
   return found?.spec ? (found as PodParts) : undefined
 }
@@ -98,37 +102,37 @@ export function isSignificantUpdate(pod: Pod, old: Pod): boolean {
   return pod.spec !== old.spec && images(pod) !== images(old)
 }
 
-const unlimited: SecurityLevel = { level: 'privileged', version: 'latest' }
+const privilegedLevel: SecurityLevel = { level: 'privileged', version: 'latest' }
 
 /**
  * Returns warnings about the existing pods that violate a namespace's new enforce level (upstream's
  * `EvaluatePodsInNamespace`).
  */
-export function warningsOfPolicy(
+export function existingPodWarnings(
   namespace: Namespace,
   old: Namespace,
   lookups: SecurityLookups,
 ): readonly string[] {
   const next = securityPolicyOf(namespace.metadata.labels)?.enforce
-  const before = securityPolicyOf(old.metadata.labels)?.enforce ?? unlimited
-  if (!next || next.level === 'privileged' || levelText(next) === levelText(before)) return []
+  const before = securityPolicyOf(old.metadata.labels)?.enforce ?? privilegedLevel
+  if (!next || next.level === 'privileged' || formatLevel(next) === formatLevel(before)) return []
   if (next.version === before.version && !isStricter(next, before)) return []
   const { name } = namespace.metadata
-  const podsByFault = new Map<string, string[]>()
+  const podsByReasons = new Map<string, string[]>()
   for (const pod of lookups.podsIn(name)) {
-    const reasons = securityFaults(next, pod).map(({ reason }) => reason)
+    const reasons = securityViolations(next, pod).map(({ reason }) => reason)
     if (reasons.length === 0) continue
     const text = reasons.join(', ')
-    podsByFault.set(text, [...(podsByFault.get(text) ?? []), pod.metadata.name])
+    podsByReasons.set(text, [...(podsByReasons.get(text) ?? []), pod.metadata.name])
   }
-  if (podsByFault.size === 0) return []
-  const told = [...podsByFault].map(([reasons, names]) => {
+  if (podsByReasons.size === 0) return []
+  const podWarnings = [...podsByReasons].map(([reasons, names]) => {
     const [first] = names.sort()
     const more = names.length - 1
     const others = more > 0 ? ` (and ${more} other pod${more === 1 ? '' : 's'})` : ''
     return `${first}${others}: ${reasons}`
   })
-  const level = levelText(next)
-  const head = `existing pods in namespace "${name}" violate the new PodSecurity enforce level "${level}"`
-  return [head, ...told.sort()]
+  const level = formatLevel(next)
+  const summary = `existing pods in namespace "${name}" violate the new PodSecurity enforce level "${level}"`
+  return [summary, ...podWarnings.sort()]
 }

@@ -1,7 +1,7 @@
 // Parses a namespace's Pod Security labels (upstream's `PolicyToEvaluate`) and runs the checks of a
 // level.
 import { baselineRules } from './baseline-rules'
-import type { PodParts, SecurityFault } from './faults'
+import type { PodParts, SecurityViolation } from './faults'
 import { restrictedRules } from './restricted-rules'
 
 type Labels = { readonly [name: string]: string } | undefined
@@ -22,27 +22,28 @@ export interface SecurityPolicy {
   readonly warn: SecurityLevel
 }
 
-const start = 'pod-security.kubernetes.io/'
+const labelPrefix = 'pod-security.kubernetes.io/'
 
 /** Parses a namespace's labels into a policy. Undefined if both enforce and warn are privileged. */
 export function securityPolicyOf(labels: Labels): SecurityPolicy | undefined {
-  if (!labels?.[`${start}enforce`] && !labels?.[`${start}warn`]) return undefined
-  const said = (mode: string) => labels[start + mode]
+  if (!labels?.[`${labelPrefix}enforce`] && !labels?.[`${labelPrefix}warn`]) return undefined
+  const labelOf = (mode: string) => labels[labelPrefix + mode]
   const isLevel = (text = ''): text is Level => (levels as readonly string[]).includes(text)
   const isVersion = (text = '') => /^(latest|v1\.(\d|[1-9]\d+))$/.test(text)
   const versionOf = (text: string | undefined) => (text && isVersion(text) ? text : 'latest')
-  const named = said('enforce')
+  const enforceLabel = labelOf('enforce')
   // An invalid level counts as restricted for enforce, and as privileged for warn.
-  const enforced = named === undefined ? 'privileged' : isLevel(named) ? named : 'restricted'
-  const enforce = { level: enforced, version: versionOf(said('enforce-version')) }
-  const warned = said('warn')
-  const follows = warned === undefined && isLevel(named)
+  const enforceLevel =
+    enforceLabel === undefined ? 'privileged' : isLevel(enforceLabel) ? enforceLabel : 'restricted'
+  const enforce = { level: enforceLevel, version: versionOf(labelOf('enforce-version')) }
+  const warnLabel = labelOf('warn')
+  const warnFollowsEnforce = warnLabel === undefined && isLevel(enforceLabel)
   const warn: SecurityLevel = {
-    level: follows ? enforced : isLevel(warned) ? warned : 'privileged',
+    level: warnFollowsEnforce ? enforceLevel : isLevel(warnLabel) ? warnLabel : 'privileged',
     version:
-      follows && said('warn-version') === undefined
+      warnFollowsEnforce && labelOf('warn-version') === undefined
         ? enforce.version
-        : versionOf(said('warn-version')),
+        : versionOf(labelOf('warn-version')),
   }
   return enforce.level === 'privileged' && warn.level === 'privileged'
     ? undefined
@@ -53,22 +54,22 @@ export const isStricter = (a: SecurityLevel, b: SecurityLevel) =>
   levels.indexOf(a.level) > levels.indexOf(b.level)
 
 /** Formats a level with its version, such as `restricted:latest`. */
-export const levelText = ({ level, version }: SecurityLevel) => `${level}:${version}`
+export const formatLevel = ({ level, version }: SecurityLevel) => `${level}:${version}`
 
 /** Returns all of a pod's violations of a Pod Security level. */
-export function securityFaults(
+export function securityViolations(
   { level, version }: SecurityLevel,
   pod: PodParts,
-): readonly SecurityFault[] {
+): readonly SecurityViolation[] {
   if (level === 'privileged') return []
   const minor = version === 'latest' ? Number.POSITIVE_INFINITY : Number(version.slice(3))
   const stricter = level === 'restricted' ? restrictedRules.filter((r) => r.since <= minor) : []
-  const replaced = new Set(stricter.map(({ instead }) => instead))
+  const overridden = new Set(stricter.map(({ overrides }) => overrides))
   return [...baselineRules, ...stricter]
-    .filter(({ name, since }) => since <= minor && !replaced.has(name))
+    .filter(({ name, since }) => since <= minor && !overridden.has(name))
     .flatMap(({ check }) => check(pod, minor) ?? [])
 }
 
 /** Formats violations as one list: `hostPort (container "a" uses hostPort 80), privileged (…)`. */
-export const faultsText = (faults: readonly SecurityFault[]) =>
-  faults.map(({ reason, detail }) => (detail ? `${reason} (${detail})` : reason)).join(', ')
+export const formatViolations = (violations: readonly SecurityViolation[]) =>
+  violations.map(({ reason, detail }) => (detail ? `${reason} (${detail})` : reason)).join(', ')

@@ -1,22 +1,22 @@
 // The restricted level of the Pod Security Standards (`k8s.io/pod-security-admission/policy`).
 import type { Container, Volume } from '../../../generated/core-v1'
-import { checkProcMount, checkSeccomp, isSafeSeccomp } from './baseline-rules'
+import { checkProcMount, checkSeccomp, isConfinedProfile } from './baseline-rules'
 import {
   containersOf,
-  counted,
+  formatNames,
+  formatSetters,
+  joinQuoted,
   namesOf,
   type PodParts,
-  plural,
-  quoted,
-  type SecurityFault,
+  pluralize,
   type SecurityRule,
-  settersText,
-  sorted,
+  type SecurityViolation,
+  sortedUnique,
 } from './faults'
 
-interface StricterRule extends SecurityRule {
+interface RestrictedRule extends SecurityRule {
   /** The name of the baseline rule that this rule replaces. */
-  readonly instead?: string
+  readonly overrides?: string
 }
 
 const isForWindows = ({ spec }: PodParts) => spec.os?.name === 'windows'
@@ -24,16 +24,17 @@ const isForWindows = ({ spec }: PodParts) => spec.os?.name === 'windows'
  * Whether the pod runs in its own user namespace, where root is unprivileged on the host. Policies
  * from v1.35 on allow such a pod to run as root.
  */
-const isRemapped = ({ spec }: PodParts, minor: number) => minor >= 35 && spec.hostUsers === false
+const usesUserNamespace = ({ spec }: PodParts, minor: number) =>
+  minor >= 35 && spec.hostUsers === false
 
-const safeVolumes = new Set(
+const allowedVolumeTypes = new Set(
   'configMap csi downwardAPI emptyDir ephemeral image persistentVolumeClaim projected secret'.split(
     ' ',
   ),
 )
 
 /** The checks that the restricted level adds to the baseline, in the order of reporting. */
-export const restrictedRules: readonly StricterRule[] = [
+export const restrictedRules: readonly RestrictedRule[] = [
   {
     name: 'allowPrivilegeEscalation',
     since: 8,
@@ -44,62 +45,62 @@ export const restrictedRules: readonly StricterRule[] = [
       if (isForWindows(pod) || bad.length === 0) return undefined
       return {
         reason: 'allowPrivilegeEscalation != false',
-        detail: `${counted('container', namesOf(bad))} must set securityContext.allowPrivilegeEscalation=false`,
+        detail: `${formatNames('container', namesOf(bad))} must set securityContext.allowPrivilegeEscalation=false`,
       }
     },
   },
   {
     name: 'capabilities_restricted',
     since: 22,
-    instead: 'capabilities_baseline',
+    overrides: 'capabilities_baseline',
     check: (pod) => (isForWindows(pod) ? undefined : checkCapabilities(pod)),
   },
-  { name: 'procMount_restricted', since: 35, instead: 'procMount', check: checkProcMount },
-  { name: 'restrictedVolumes', since: 0, instead: 'hostPathVolumes', check: checkVolumes },
+  { name: 'procMount_restricted', since: 35, overrides: 'procMount', check: checkProcMount },
+  { name: 'restrictedVolumes', since: 0, overrides: 'hostPathVolumes', check: checkVolumes },
   {
     name: 'runAsNonRoot',
     since: 0,
-    check: (pod, minor) => (isRemapped(pod, minor) ? undefined : checkNonRoot(pod)),
+    check: (pod, minor) => (usesUserNamespace(pod, minor) ? undefined : checkNonRoot(pod)),
   },
   {
     name: 'runAsUser',
     since: 23,
     check(pod, minor) {
-      const isPod = pod.spec.securityContext?.runAsUser === 0
+      const isSetOnPod = pod.spec.securityContext?.runAsUser === 0
       const bad = containersOf(pod.spec).filter((one) => one.securityContext?.runAsUser === 0)
-      if (isRemapped(pod, minor) || (!isPod && bad.length === 0)) return undefined
+      if (usesUserNamespace(pod, minor) || (!isSetOnPod && bad.length === 0)) return undefined
       return {
         reason: 'runAsUser=0',
-        detail: `${settersText(isPod, bad)} must not set runAsUser=0`,
+        detail: `${formatSetters(isSetOnPod, bad)} must not set runAsUser=0`,
       }
     },
   },
   {
     name: 'seccompProfile_restricted',
     since: 19,
-    instead: 'seccompProfile_baseline',
+    overrides: 'seccompProfile_baseline',
     check: (pod) => (isForWindows(pod) ? undefined : (checkSeccomp(pod) ?? checkHasSeccomp(pod))),
   },
 ]
 
-function checkCapabilities({ spec }: PodParts): SecurityFault | undefined {
-  const isWrong = (name: string) => name !== 'NET_BIND_SERVICE'
+function checkCapabilities({ spec }: PodParts): SecurityViolation | undefined {
+  const isForbidden = (name: string) => name !== 'NET_BIND_SERVICE'
   const addedBy = (one: Container) => one.securityContext?.capabilities?.add ?? []
   const all = containersOf(spec)
-  const keeping = all.filter(
+  const notDroppingAll = all.filter(
     (one) => one.securityContext?.capabilities?.drop?.includes('ALL') !== true,
   )
-  const adding = all.filter((one) => addedBy(one).some(isWrong))
-  const names = quoted(sorted(adding.flatMap(addedBy).filter(isWrong)))
+  const adding = all.filter((one) => addedBy(one).some(isForbidden))
+  const names = joinQuoted(sortedUnique(adding.flatMap(addedBy).filter(isForbidden)))
   const details = [
-    ...(keeping.length > 0
+    ...(notDroppingAll.length > 0
       ? [
-          `${counted('container', namesOf(keeping))} must set securityContext.capabilities.drop=["ALL"]`,
+          `${formatNames('container', namesOf(notDroppingAll))} must set securityContext.capabilities.drop=["ALL"]`,
         ]
       : []),
     ...(adding.length > 0
       ? [
-          `${counted('container', namesOf(adding))} must not include ${names} in securityContext.capabilities.add`,
+          `${formatNames('container', namesOf(adding))} must not include ${names} in securityContext.capabilities.add`,
         ]
       : []),
   ]
@@ -107,44 +108,46 @@ function checkCapabilities({ spec }: PodParts): SecurityFault | undefined {
   return { reason: 'unrestricted capabilities', detail: details.join('; ') }
 }
 
-function checkVolumes({ spec }: PodParts): SecurityFault | undefined {
+function checkVolumes({ spec }: PodParts): SecurityViolation | undefined {
   const typeOf = ({ name: _, ...source }: Volume) => Object.keys(source)[0] ?? 'unknown'
-  const bad = (spec.volumes ?? []).filter((volume) => !safeVolumes.has(typeOf(volume)))
+  const bad = (spec.volumes ?? []).filter((volume) => !allowedVolumeTypes.has(typeOf(volume)))
   if (bad.length === 0) return undefined
-  const types = sorted(bad.map(typeOf))
-  const who = counted(
+  const types = sortedUnique(bad.map(typeOf))
+  const subject = formatNames(
     'volume',
     bad.map(({ name }) => name),
   )
-  const use = bad.length === 1 ? 'uses' : 'use'
+  const verb = bad.length === 1 ? 'uses' : 'use'
   return {
     reason: 'restricted volume types',
-    detail: `${who} ${use} ${plural('restricted volume type', types.length)} ${quoted(types)}`,
+    detail: `${subject} ${verb} ${pluralize('restricted volume type', types.length)} ${joinQuoted(types)}`,
   }
 }
 
-function checkNonRoot({ spec }: PodParts): SecurityFault | undefined {
+function checkNonRoot({ spec }: PodParts): SecurityViolation | undefined {
   const reason = 'runAsNonRoot != true'
-  const own = spec.securityContext?.runAsNonRoot
-  const saidBy = (one: Container) => one.securityContext?.runAsNonRoot
-  const bad = containersOf(spec).filter((one) => saidBy(one) === false)
-  if (own === false || bad.length > 0) {
-    const who = settersText(own === false, bad)
-    return { reason, detail: `${who} must not set securityContext.runAsNonRoot=false` }
+  const podLevel = spec.securityContext?.runAsNonRoot
+  const runAsNonRootOf = (one: Container) => one.securityContext?.runAsNonRoot
+  const bad = containersOf(spec).filter((one) => runAsNonRootOf(one) === false)
+  if (podLevel === false || bad.length > 0) {
+    const subject = formatSetters(podLevel === false, bad)
+    return { reason, detail: `${subject} must not set securityContext.runAsNonRoot=false` }
   }
-  const silent = own ? [] : containersOf(spec).filter((one) => saidBy(one) === undefined)
-  if (silent.length === 0) return undefined
-  const who = counted('container', namesOf(silent))
-  return { reason, detail: `pod or ${who} must set securityContext.runAsNonRoot=true` }
+  const unset = podLevel
+    ? []
+    : containersOf(spec).filter((one) => runAsNonRootOf(one) === undefined)
+  if (unset.length === 0) return undefined
+  const subject = formatNames('container', namesOf(unset))
+  return { reason, detail: `pod or ${subject} must set securityContext.runAsNonRoot=true` }
 }
 
-function checkHasSeccomp({ spec }: PodParts): SecurityFault | undefined {
-  if (isSafeSeccomp(spec.securityContext?.seccompProfile?.type)) return undefined
-  const silent = containersOf(spec).filter((one) => !one.securityContext?.seccompProfile)
-  if (silent.length === 0) return undefined
-  const who = counted('container', namesOf(silent))
+function checkHasSeccomp({ spec }: PodParts): SecurityViolation | undefined {
+  if (isConfinedProfile(spec.securityContext?.seccompProfile?.type)) return undefined
+  const unset = containersOf(spec).filter((one) => !one.securityContext?.seccompProfile)
+  if (unset.length === 0) return undefined
+  const subject = formatNames('container', namesOf(unset))
   return {
     reason: 'seccompProfile',
-    detail: `pod or ${who} must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"`,
+    detail: `pod or ${subject} must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"`,
   }
 }
