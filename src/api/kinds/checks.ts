@@ -52,7 +52,7 @@ export const nameIsPathSegment: NameRule = (name, prefix) => {
 }
 
 /** Appends one `Invalid value` error per message. */
-export function checkAll(
+export function reportInvalid(
   messages: readonly string[],
   value: unknown,
   path: Path,
@@ -62,20 +62,20 @@ export function checkAll(
 }
 
 export function checkDNSLabel(value: string, path: Path, errors: FieldError[]): void {
-  checkAll(isDNS1123Label(value), value, path, errors)
+  reportInvalid(isDNS1123Label(value), value, path, errors)
 }
 
 export function checkDNSSubdomain(value: string, path: Path, errors: FieldError[]): void {
-  checkAll(isDNS1123Subdomain(value), value, path, errors)
+  reportInvalid(isDNS1123Subdomain(value), value, path, errors)
 }
 
 export function checkQualifiedName(value: string, path: Path, errors: FieldError[]): void {
-  checkAll(isQualifiedName(value), value, path, errors)
+  reportInvalid(isQualifiedName(value), value, path, errors)
 }
 
 /** Checks that a label key is a qualified name. */
 export function checkLabelName(key: string, path: Path, errors: FieldError[]): void {
-  checkAll(isQualifiedName(key), key, path, errors)
+  reportInvalid(isQualifiedName(key), key, path, errors)
 }
 
 /** Checks the keys and values of a label map (`ValidateLabels`). */
@@ -88,7 +88,7 @@ export function checkLabels(
   for (const key of Object.keys(labels)) {
     checkLabelName(key, path, errors)
     const value = labels[key]!
-    if (value !== '') checkAll(isValidLabelValue(value), value, path, errors)
+    if (value !== '') reportInvalid(isValidLabelValue(value), value, path, errors)
   }
 }
 
@@ -125,7 +125,7 @@ export function checkLabelSelector(
     }
     checkLabelName(item.key ?? '', at.child('key'), errors)
     values.forEach((value, j) => {
-      checkAll(isValidLabelValue(value), value, field.index(j), errors)
+      reportInvalid(isValidLabelValue(value), value, field.index(j), errors)
     })
   })
 }
@@ -133,12 +133,12 @@ export function checkLabelSelector(
 /** Checks an IP address and returns whether it is valid. */
 export function checkIP(value: string, path: Path, errors: FieldError[]): boolean {
   const messages = isValidIP(value)
-  checkAll(messages, value, path, errors)
+  reportInvalid(messages, value, path, errors)
   return messages.length === 0
 }
 
 export function checkCIDR(value: string, path: Path, errors: FieldError[]): void {
-  checkAll(isValidCIDR(value), value, path, errors)
+  reportInvalid(isValidCIDR(value), value, path, errors)
 }
 
 /** Checks that a value is in `allowed`. An unset or empty value is a `Required value` error. */
@@ -170,13 +170,13 @@ export function checkRange(
   path: Path,
   errors: FieldError[],
 ): void {
-  checkAll(isInRange(value, min, max), value, path, errors)
+  reportInvalid(isInRange(value, min, max), value, path, errors)
 }
 
 /** Checks that a port is between 1 and 65535. An unset port counts as 0, which is invalid. */
 export function checkPort(port: number | undefined, path: Path, errors: FieldError[]): void {
   const value = port ?? 0
-  if (value < 1 || value > 65535) checkAll(isValidPortNum(value), value, path, errors)
+  if (value < 1 || value > 65535) reportInvalid(isValidPortNum(value), value, path, errors)
 }
 
 /** Checks a port that is either a number or an IANA service name. */
@@ -185,12 +185,12 @@ export function checkPortNumberOrName(
   path: Path,
   errors: FieldError[],
 ): void {
-  if (typeof port === 'string') checkAll(isValidPortName(port), port, path, errors)
+  if (typeof port === 'string') reportInvalid(isValidPortName(port), port, path, errors)
   else checkPort(port, path, errors)
 }
 
 /** Checks that a file mode is between 0 and 0777. An unset mode is valid. */
-export function checkMode(mode: number | undefined, path: Path, errors: FieldError[]): void {
+export function checkFileMode(mode: number | undefined, path: Path, errors: FieldError[]): void {
   if (mode === undefined || (mode >= 0 && mode <= 0o777)) return
   const detail = 'must be a number between 0 and 0777 (octal), both inclusive'
   errors.push(invalid(path, mode, detail))

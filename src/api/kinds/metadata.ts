@@ -3,7 +3,7 @@ import type { ObjectMeta, OwnerReference } from '../generated/meta-v1'
 import { type FieldError, forbidden, invalid, Path, required, tooLong } from '../machinery/field'
 import { byteLength, isQualifiedName } from '../machinery/names'
 import { semanticEqual } from '../machinery/semantic-equal'
-import { checkAll, checkLabels, type NameRule, nameIsDNSLabel } from './checks'
+import { checkLabels, type NameRule, nameIsDNSLabel, reportInvalid } from './checks'
 
 const METADATA = Path.of('metadata')
 const NAME = METADATA.child('name')
@@ -29,14 +29,14 @@ export function validateObjectMeta(
   errors: FieldError[],
 ): void {
   if (meta.generateName) {
-    checkAll(kind.nameRule(meta.generateName, true), meta.generateName, GENERATE_NAME, errors)
+    reportInvalid(kind.nameRule(meta.generateName, true), meta.generateName, GENERATE_NAME, errors)
   }
   if (!meta.name) errors.push(required(NAME, 'name or generateName is required'))
-  else checkAll(kind.nameRule(meta.name, false), meta.name, NAME, errors)
+  else reportInvalid(kind.nameRule(meta.name, false), meta.name, NAME, errors)
   if (!kind.namespaced) {
     if (meta.namespace) errors.push(forbidden(NAMESPACE, 'not allowed on this type'))
   } else if (!meta.namespace) errors.push(required(NAMESPACE))
-  else checkAll(nameIsDNSLabel(meta.namespace, false), meta.namespace, NAMESPACE, errors)
+  else reportInvalid(nameIsDNSLabel(meta.namespace, false), meta.namespace, NAMESPACE, errors)
   if ((meta.generation ?? 0) < 0) {
     const path = METADATA.child('generation')
     errors.push(invalid(path, meta.generation, 'must be greater than or equal to 0'))
@@ -121,7 +121,7 @@ export function validateAnnotations(
   if (!annotations) return
   let size = 0
   for (const key of Object.keys(annotations)) {
-    checkAll(isQualifiedName(key.toLowerCase()), key, path, errors)
+    reportInvalid(isQualifiedName(key.toLowerCase()), key, path, errors)
     size += byteLength(key) + byteLength(annotations[key]!)
   }
   if (size > annotationsBytesMax) errors.push(tooLong(path, annotationsBytesMax))
@@ -145,7 +145,7 @@ function validateFinalizers(finalizers: readonly string[], errors: FieldError[])
     const detail = 'finalizer orphan and foregroundDeletion cannot be both set'
     errors.push(invalid(FINALIZERS, finalizers, detail))
   }
-  for (const name of finalizers) checkAll(isQualifiedName(name), name, FINALIZERS, errors)
+  for (const name of finalizers) reportInvalid(isQualifiedName(name), name, FINALIZERS, errors)
   finalizers.forEach((name, i) => {
     checkKubeFinalizer(name, FINALIZERS.index(i), errors)
   })

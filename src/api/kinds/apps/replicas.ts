@@ -5,7 +5,7 @@ import { type FieldError, invalid, Path } from '../../machinery/field'
 import { isPercent } from '../../machinery/int-or-string'
 import { isValidLabelValue, isValidPercent } from '../../machinery/names'
 import { semanticEqual } from '../../machinery/semantic-equal'
-import { checkAll, checkNonNegative, FIELD_IMMUTABLE } from '../checks'
+import { checkNonNegative, FIELD_IMMUTABLE, reportInvalid } from '../checks'
 import { podTemplateDefaults } from '../pod/defaults'
 
 export const SPEC = Path.of('spec')
@@ -29,7 +29,8 @@ export function checkIntOrPercent(
   field: string,
   errors: FieldError[],
 ): void {
-  if (typeof value === 'string') checkAll(isValidPercent(value), value, path.child(field), errors)
+  if (typeof value === 'string')
+    reportInvalid(isValidPercent(value), value, path.child(field), errors)
   else checkNonNegative(value, path, field, errors)
 }
 

@@ -23,9 +23,9 @@ import {
 const UPDATE = SPEC.child('updateStrategy')
 const RETENTION = SPEC.child('persistentVolumeClaimRetentionPolicy')
 const CLAIMS = SPEC.child('volumeClaimTemplates')
-const KEEP = { whenDeleted: 'Retain', whenScaled: 'Retain' }
-const RETENTIONS = ['Delete', 'Retain']
-const CHANGEABLE = [
+const RETENTION_DEFAULTS = { whenDeleted: 'Retain', whenScaled: 'Retain' }
+const RETENTION_POLICIES = ['Delete', 'Retain']
+const MUTABLE_FIELDS = [
   'replicas',
   'ordinals',
   'template',
@@ -34,7 +34,7 @@ const CHANGEABLE = [
   'persistentVolumeClaimRetentionPolicy',
   'minReadySeconds',
 ] as const
-const FIXED =
+const IMMUTABLE_SPEC_MESSAGE =
   "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden"
 
 /**
@@ -51,9 +51,9 @@ export const statefulSetStrategy: KindStrategy<StatefulSet> = strategyOf<Statefu
   validateUpdate(next, old, errors) {
     if (next.spec === old.spec) return
     validateStatefulSet(next.spec, errors)
-    let same: StatefulSetSpec = next.spec
-    for (const field of CHANGEABLE) same = put(same, field, old.spec[field])
-    if (!semanticEqual(same, old.spec)) errors.push(forbidden(SPEC, FIXED))
+    let reverted: StatefulSetSpec = next.spec
+    for (const field of MUTABLE_FIELDS) reverted = put(reverted, field, old.spec[field])
+    if (!semanticEqual(reverted, old.spec)) errors.push(forbidden(SPEC, IMMUTABLE_SPEC_MESSAGE))
   },
   validateStatusUpdate(next, old, errors) {
     validateReplicaCounts(
@@ -74,8 +74,8 @@ export const statefulSetStrategy: KindStrategy<StatefulSet> = strategyOf<Statefu
 })
 
 function statefulSetDefaults(object: StatefulSet): StatefulSet {
-  const given = object.spec ?? ({} as StatefulSetSpec)
-  let spec = fill(given, { podManagementPolicy: 'OrderedReady' })
+  const input = object.spec ?? ({} as StatefulSetSpec)
+  let spec = fill(input, { podManagementPolicy: 'OrderedReady' })
   spec = missing(spec, { replicas: 1, revisionHistoryLimit: 10 })
   let update = spec.updateStrategy ?? {}
   if (!update.type) update = { rollingUpdate: {}, ...update, type: 'RollingUpdate' }
@@ -83,7 +83,7 @@ function statefulSetDefaults(object: StatefulSet): StatefulSet {
     update = put(update, 'rollingUpdate', missing(update.rollingUpdate, { partition: 0 }))
   }
   spec = put(spec, 'updateStrategy', update)
-  const retention = fill(spec.persistentVolumeClaimRetentionPolicy ?? {}, KEEP)
+  const retention = fill(spec.persistentVolumeClaimRetentionPolicy ?? {}, RETENTION_DEFAULTS)
   spec = put(spec, 'persistentVolumeClaimRetentionPolicy', retention)
   spec = put(spec, 'template', templateWithDefaults(spec.template))
   spec = within(spec, 'volumeClaimTemplates', (claims) => each(claims, claimDefaults))
@@ -105,15 +105,15 @@ function validateStatefulSet(spec: StatefulSetSpec, errors: FieldError[]): void 
   }
   validateUpdateStrategy(spec, errors)
   const retention = spec.persistentVolumeClaimRetentionPolicy
-  checkOneOf(retention?.whenDeleted, RETENTIONS, RETENTION.child('whenDeleted'), errors)
-  checkOneOf(retention?.whenScaled, RETENTIONS, RETENTION.child('whenScaled'), errors)
+  checkOneOf(retention?.whenDeleted, RETENTION_POLICIES, RETENTION.child('whenDeleted'), errors)
+  checkOneOf(retention?.whenScaled, RETENTION_POLICIES, RETENTION.child('whenScaled'), errors)
   checkNonNegative(spec.replicas, SPEC, 'replicas', errors)
   checkNonNegative(spec.minReadySeconds, SPEC, 'minReadySeconds', errors)
   checkNonNegative(spec.ordinals?.start, SPEC.child('ordinals'), 'start', errors)
   checkNonNegative(spec.revisionHistoryLimit, SPEC, 'revisionHistoryLimit', errors)
   validateWorkloadSelector(spec.selector, 'statefulset', SELECTOR, errors)
   if (isConvertibleSelector(spec.selector)) {
-    const template = withClaims(spec.template, spec.volumeClaimTemplates ?? [])
+    const template = withClaimVolumes(spec.template, spec.volumeClaimTemplates ?? [])
     validateControllerTemplate(template, spec.selector, 'StatefulSet', TEMPLATE, errors)
   } else errors.push(invalid(SELECTOR, spec.selector, ''))
   spec.volumeClaimTemplates?.forEach((claim, i) => {
@@ -122,19 +122,19 @@ function validateStatefulSet(spec: StatefulSetSpec, errors: FieldError[]): void 
 }
 
 /** Adds a volume for each volume claim template, so that the pod template's mounts validate. */
-function withClaims(
+function withClaimVolumes(
   template: PodTemplateSpec,
   claims: readonly PersistentVolumeClaim[],
 ): PodTemplateSpec {
-  const own = template.spec?.volumes ?? []
-  const names = new Set(own.map((volume) => volume.name))
+  const declared = template.spec?.volumes ?? []
+  const names = new Set(declared.map((volume) => volume.name))
   const added = claims
     .map((claim) => claim.metadata?.name ?? '')
     .filter((name) => name !== '' && !names.has(name))
     .map((name) => ({ name, persistentVolumeClaim: { claimName: name } }))
   if (added.length === 0) return template
   const spec = template.spec ?? { containers: [] }
-  return { ...template, spec: { ...spec, volumes: [...own, ...added] } }
+  return { ...template, spec: { ...spec, volumes: [...declared, ...added] } }
 }
 
 function validateUpdateStrategy(spec: StatefulSetSpec, errors: FieldError[]): void {
@@ -162,8 +162,8 @@ function validateUpdateStrategy(spec: StatefulSetSpec, errors: FieldError[]): vo
       checkAtMost100Percent(rolling.maxUnavailable, at.child('maxUnavailable'), errors)
       return
     default: {
-      const bad = { Type: strategy.type, RollingUpdate: null }
-      errors.push(invalid(UPDATE, bad, "must be 'RollingUpdate' or 'OnDelete'"))
+      const badValue = { Type: strategy.type, RollingUpdate: null }
+      errors.push(invalid(UPDATE, badValue, "must be 'RollingUpdate' or 'OnDelete'"))
     }
   }
 }

@@ -16,7 +16,7 @@ const CONTROLLER_UID = 'batch.kubernetes.io/controller-uid'
 const JOB_NAME = 'batch.kubernetes.io/job-name'
 const int32Max = 2 ** 31 - 1
 const cronJobNameMax = 52
-const COUNTS = [
+const NON_NEGATIVE_FIELDS = [
   'parallelism',
   'completions',
   'activeDeadlineSeconds',
@@ -31,7 +31,7 @@ export const jobStrategy: KindStrategy<Job> = strategyOf<Job>({
   hasStatus: true,
   hasGeneration: true,
   defaults: (job) => put(job, 'spec', jobDefaults(job.spec ?? ({} as JobSpec))),
-  prepareForCreate: (job) => ({ ...withSelector(job), status: {} }),
+  prepareForCreate: (job) => ({ ...withGeneratedSelector(job), status: {} }),
   validate(job, errors) {
     validateGeneratedSelector(job, errors)
     validateJobSpec(job.spec, SPEC, errors)
@@ -41,7 +41,7 @@ export const jobStrategy: KindStrategy<Job> = strategyOf<Job>({
     if (next.spec === old.spec) return
     validateJobSpec(next.spec, SPEC, errors)
     validateSelector(next.spec, errors)
-    checkFixed(next, old, errors)
+    checkImmutableFields(next, old, errors)
   },
   validateStatusUpdate(next, _old, errors) {
     for (const field of ['active', 'succeeded', 'failed', 'ready', 'terminating'] as const) {
@@ -50,8 +50,8 @@ export const jobStrategy: KindStrategy<Job> = strategyOf<Job>({
   },
 })
 
-function jobDefaults(given: JobSpec): JobSpec {
-  let spec = given
+function jobDefaults(input: JobSpec): JobSpec {
+  let spec = input
   if (spec.completions === undefined && spec.parallelism === undefined) {
     spec = { ...spec, completions: 1, parallelism: 1 }
   }
@@ -71,16 +71,16 @@ function jobDefaults(given: JobSpec): JobSpec {
  * Generates a Job's selector and pod labels from its UID and name, unless `manualSelector` is set
  * (upstream's `generateSelector`).
  */
-function withSelector(job: Job): Job {
+function withGeneratedSelector(job: Job): Job {
   if (job.spec.manualSelector) return job
   const uid = job.metadata.uid ?? ''
   const template = job.spec.template
   const labels = { ...generatedLabels(job), ...template.metadata?.labels }
   const selector = job.spec.selector ?? {}
-  const empty = Object.keys(job.metadata.labels ?? {}).length === 0
+  const hasNoLabels = Object.keys(job.metadata.labels ?? {}).length === 0
   return {
     ...job,
-    metadata: empty ? { ...job.metadata, labels } : job.metadata,
+    metadata: hasNoLabels ? { ...job.metadata, labels } : job.metadata,
     spec: {
       ...job.spec,
       selector: { ...selector, matchLabels: { [CONTROLLER_UID]: uid, ...selector.matchLabels } },
@@ -112,7 +112,7 @@ function validateGeneratedSelector(job: Job, errors: FieldError[]): void {
 }
 
 function validateJobSpec(spec: JobSpec, path: Path, errors: FieldError[]): void {
-  for (const field of COUNTS) checkNonNegative(spec[field], path, field, errors)
+  for (const field of NON_NEGATIVE_FIELDS) checkNonNegative(spec[field], path, field, errors)
   const modes = ['Indexed', 'NonIndexed']
   if (spec.completionMode !== undefined && !modes.includes(spec.completionMode)) {
     errors.push(notSupported(path.child('completionMode'), spec.completionMode, modes))
@@ -140,7 +140,7 @@ function validateSelector(spec: JobSpec, errors: FieldError[]): void {
   errors.push(invalid(SPEC.child('template', 'metadata', 'labels'), labels ?? null, detail))
 }
 
-function checkFixed(next: Job, old: Job, errors: FieldError[]): void {
+function checkImmutableFields(next: Job, old: Job, errors: FieldError[]): void {
   const elastic =
     next.spec.completionMode === 'Indexed' && next.spec.completions === next.spec.parallelism
   const suspended = old.spec.suspend === true && !old.status?.startTime

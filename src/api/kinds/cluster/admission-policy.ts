@@ -14,7 +14,7 @@ import {
 import { checkLabelSelector } from '../checks'
 import { each, missing, within } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
-import { oneOf, validateRule } from './webhooks'
+import { checkOptionalOneOf, validateRule } from './webhooks'
 
 const SPEC = Path.of('spec')
 const ACTIONS = ['Audit', 'Deny', 'Warn']
@@ -34,7 +34,12 @@ export const admissionPolicyStrategy: KindStrategy<ValidatingAdmissionPolicy> =
         within(missing(spec, { failurePolicy: 'Fail' }), 'matchConstraints', matchDefaults),
       ),
     validate({ spec }, errors) {
-      oneOf(spec?.failurePolicy, ['Fail', 'Ignore'], SPEC.child('failurePolicy'), errors)
+      checkOptionalOneOf(
+        spec?.failurePolicy,
+        ['Fail', 'Ignore'],
+        SPEC.child('failurePolicy'),
+        errors,
+      )
       const at = SPEC.child('matchConstraints')
       if (spec?.matchConstraints) validateMatch(spec.matchConstraints, at, errors)
       else errors.push(required(at))
@@ -96,7 +101,7 @@ function matchDefaults(match: MatchResources): MatchResources {
 }
 
 function validateMatch(match: MatchResources, path: Path, errors: FieldError[]): void {
-  oneOf(match.matchPolicy, ['Equivalent', 'Exact'], path.child('matchPolicy'), errors)
+  checkOptionalOneOf(match.matchPolicy, ['Equivalent', 'Exact'], path.child('matchPolicy'), errors)
   checkLabelSelector(match.namespaceSelector, path.child('namespaceSelector'), errors)
   checkLabelSelector(match.objectSelector, path.child('objectSelector'), errors)
   for (const field of ['resourceRules', 'excludeResourceRules'] as const) {

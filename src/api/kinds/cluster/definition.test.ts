@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import type { CustomResourceDefinition } from '../../generated/apiextensions-v1'
 import { fieldErrorText } from '../../machinery/field'
-import { definitionStrategy } from './definition'
+import { crdStrategy } from './definition'
 
-const text = { type: 'string' }
+const stringSchema = { type: 'string' }
 const intOrString = {
   anyOf: [{ type: 'integer' }, { type: 'string' }],
   'x-kubernetes-int-or-string': true,
 }
 
 /** Returns the validation errors of a CRD whose versions have these schemas. */
-function faults(...schemas: readonly object[]): readonly string[] {
+function errorsOf(...schemas: readonly object[]): readonly string[] {
   const definition = {
     apiVersion: 'apiextensions.k8s.io/v1',
     kind: 'CustomResourceDefinition',
@@ -27,7 +27,7 @@ function faults(...schemas: readonly object[]): readonly string[] {
       })),
     },
   } as unknown as CustomResourceDefinition
-  const { defaults, validate } = definitionStrategy
+  const { defaults, validate } = crdStrategy
   return validate(defaults(definition)).map(fieldErrorText)
 }
 
@@ -37,8 +37,8 @@ function root(spec: object): object {
 
 describe('CRD schema validation', () => {
   it.each([
-    ['fields', { type: 'object', properties: { a: text, port: intOrString } }],
-    ['maps', { type: 'object', additionalProperties: text }],
+    ['fields', { type: 'object', properties: { a: stringSchema, port: intOrString } }],
+    ['maps', { type: 'object', additionalProperties: stringSchema }],
     ['free form', { 'x-kubernetes-preserve-unknown-fields': true }],
     [
       'keyed lists',
@@ -46,19 +46,19 @@ describe('CRD schema validation', () => {
         type: 'array',
         'x-kubernetes-list-type': 'map',
         'x-kubernetes-list-map-keys': ['name'],
-        items: { type: 'object', required: ['name'], properties: { name: text } },
+        items: { type: 'object', required: ['name'], properties: { name: stringSchema } },
       },
     ],
     [
       'alternatives',
       {
         type: 'object',
-        properties: { a: text },
+        properties: { a: stringSchema },
         oneOf: [{ required: ['a'] }, { required: ['b'] }],
       },
     ],
   ])('accepts %s', (_, spec) => {
-    expect(faults(root(spec))).toEqual([])
+    expect(errorsOf(root(spec))).toEqual([])
   })
 
   it.each([
@@ -73,30 +73,36 @@ describe('CRD schema validation', () => {
       '.type: Unsupported value: "text": supported values: "array", "boolean", "integer", "number", "object", "string"',
     ],
     [
-      { type: 'object', properties: { a: text }, additionalProperties: text },
+      { type: 'object', properties: { a: stringSchema }, additionalProperties: stringSchema },
       '.additionalProperties: Forbidden: additionalProperties and properties are mutual exclusive',
     ],
     [
-      { type: 'object', properties: { a: text }, anyOf: [{ properties: { a: text } }] },
+      {
+        type: 'object',
+        properties: { a: stringSchema },
+        anyOf: [{ properties: { a: stringSchema } }],
+      },
       '.anyOf[0].properties[a].type: Forbidden: must be empty to be structural',
     ],
-  ])('rejects %j', (spec, fault) => {
-    expect(faults(root(spec))).toEqual([`spec.validation.openAPIV3Schema.properties[spec]${fault}`])
+  ])('rejects %j', (spec, message) => {
+    expect(errorsOf(root(spec))).toEqual([
+      `spec.validation.openAPIV3Schema.properties[spec]${message}`,
+    ])
   })
 
   it("rejects a field in the root's anyOf that is missing from properties", () => {
     const at = 'spec.validation.openAPIV3Schema'
-    expect(faults({ type: 'object', anyOf: [{ properties: { b: {} } }] })).toEqual([
+    expect(errorsOf({ type: 'object', anyOf: [{ properties: { b: {} } }] })).toEqual([
       `${at}.properties[b]: Required value: because it is defined in ${at}.anyOf[0].properties[b]`,
     ])
   })
 
   it('reports errors per version unless all versions have the same schema', () => {
     const detail = 'type: Required value: must not be empty for specified object fields'
-    expect(faults(root({}), root({}))).toEqual([
+    expect(errorsOf(root({}), root({}))).toEqual([
       `spec.validation.openAPIV3Schema.properties[spec].${detail}`,
     ])
-    expect(faults(root(text), root({}))).toEqual([
+    expect(errorsOf(root(stringSchema), root({}))).toEqual([
       `spec.versions[1].schema.openAPIV3Schema.properties[spec].${detail}`,
     ])
   })

@@ -11,7 +11,7 @@ import { isDNS1035Label, isDNS1123Subdomain } from '../../machinery/names'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { fill, put } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
-import { isUnreadable, validateSchema } from './openapi-schema'
+import { blocksStructuralChecks, validateSchema } from './openapi-schema'
 import { validateStructure } from './structural-schema'
 
 const SPEC = Path.of('spec')
@@ -25,13 +25,13 @@ const COLUMN_TYPES = ['boolean', 'date', 'integer', 'number', 'string']
  * `ValidateCustomResourceDefinition`. CEL expressions and default values in schemas are not
  * validated.
  */
-export const definitionStrategy: KindStrategy<CustomResourceDefinition> =
+export const crdStrategy: KindStrategy<CustomResourceDefinition> =
   strategyOf<CustomResourceDefinition>({
     namespaced: false,
     hasStatus: true,
     hasGeneration: true,
     allowUnconditionalUpdate: false,
-    defaults: definitionDefaults,
+    defaults: crdDefaults,
     prepareForCreate: (object) => ({
       ...object,
       status: {
@@ -55,11 +55,11 @@ export const definitionStrategy: KindStrategy<CustomResourceDefinition> =
       }
       validateVersions(spec.versions ?? [], errors)
       validateNames(spec.names ?? {}, errors)
-      validateShared(spec.versions ?? [], errors)
+      validateSharedFields(spec.versions ?? [], errors)
     },
   })
 
-function definitionDefaults(object: CustomResourceDefinition): CustomResourceDefinition {
+function crdDefaults(object: CustomResourceDefinition): CustomResourceDefinition {
   let spec = object.spec ?? ({} as CustomResourceDefinitionSpec)
   const names = spec.names ?? ({} as CustomResourceDefinitionNames)
   const kind = names.kind ?? ''
@@ -89,18 +89,18 @@ function validateVersions(
   errors: FieldError[],
 ): void {
   const names = new Set<string>()
-  let stored = 0
+  let storageVersions = 0
   const shared = hasSharedSchema(versions)
   const sharedColumns = hasSharedColumns(versions)
   versions.forEach((version, i) => {
     const at = VERSIONS.index(i)
     names.add(version.name ?? '')
-    if (version.storage) stored++
+    if (version.storage) storageVersions++
     const messages = isDNS1035Label(version.name ?? '')
     if (messages.length > 0) {
       errors.push(invalid(at.child('name'), version.name ?? '', messages.join(',')))
     }
-    if (!shared) validateValidation(version.schema, at.child('schema'), errors)
+    if (!shared) validateVersionSchema(version.schema, at.child('schema'), errors)
     if (!sharedColumns) {
       validateColumns(version.additionalPrinterColumns, at, errors)
     }
@@ -112,15 +112,15 @@ function validateVersions(
   if (names.size < versions.length) {
     errors.push(invalid(VERSIONS, versions, 'must contain unique version names'))
   }
-  if (stored === 1) return
+  if (storageVersions === 1) return
   const detail = 'must have exactly one version marked as storage version'
   errors.push(invalid(VERSIONS, versions, detail))
 }
 
 function validateNames(names: Partial<CustomResourceDefinitionNames>, errors: FieldError[]): void {
   const { plural = '', singular = '', kind = '', listKind = '' } = names
-  const given = { plural, singular, kind, listKind }
-  for (const [field, value] of Object.entries(given)) {
+  const requiredNames = { plural, singular, kind, listKind }
+  for (const [field, value] of Object.entries(requiredNames)) {
     if (value === '') errors.push(required(NAMES.child(field)))
   }
   const check = (value: string, path: Path, label = value): void => {
@@ -148,7 +148,7 @@ function validateNames(names: Partial<CustomResourceDefinitionNames>, errors: Fi
  * Validates a schema or printer columns that all versions share. Errors are reported once, under
  * `spec`, because upstream's internal type stores shared values there.
  */
-function validateShared(
+function validateSharedFields(
   versions: readonly CustomResourceDefinitionVersion[],
   errors: FieldError[],
 ): void {
@@ -156,7 +156,7 @@ function validateShared(
   if (!first) return
   if (hasSharedColumns(versions)) validateColumns(first.additionalPrinterColumns, SPEC, errors)
   if (!hasSharedSchema(versions)) return
-  validateValidation(first.schema, SPEC.child('validation'), errors)
+  validateVersionSchema(first.schema, SPEC.child('validation'), errors)
 }
 
 function hasSharedSchema(versions: readonly CustomResourceDefinitionVersion[]): boolean {
@@ -168,7 +168,7 @@ function hasSharedColumns(versions: readonly CustomResourceDefinitionVersion[]):
   return versions.every((version) => semanticEqual(version.additionalPrinterColumns, columns))
 }
 
-function validateValidation(
+function validateVersionSchema(
   validation: CustomResourceValidation | undefined,
   path: Path,
   errors: FieldError[],
@@ -176,10 +176,10 @@ function validateValidation(
   const schema = validation?.openAPIV3Schema
   if (!schema) return
   const at = path.child('openAPIV3Schema')
-  const own: FieldError[] = []
-  validateSchema(schema, at, own)
-  if (!isUnreadable(own)) errors.push(...validateStructure(schema, at))
-  errors.push(...own)
+  const schemaErrors: FieldError[] = []
+  validateSchema(schema, at, schemaErrors)
+  if (!blocksStructuralChecks(schemaErrors)) errors.push(...validateStructure(schema, at))
+  errors.push(...schemaErrors)
 }
 
 function validateColumns(

@@ -3,7 +3,7 @@ import { decodedLength } from '../../machinery/base64'
 import { type FieldError, invalid, notSupported, Path, required } from '../../machinery/field'
 import { isDNS1035Label, isDNS1123Subdomain } from '../../machinery/names'
 import type { KubeObject } from '../../object'
-import { checkAll, type NameRule } from '../checks'
+import { type NameRule, reportInvalid } from '../checks'
 import { missing, put, within } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
 
@@ -80,8 +80,8 @@ export const apiServiceStrategy: KindStrategy<ApiService> = strategyOf<ApiServic
       const detail = 'only v1 may have an empty group and it better be legacy kube'
       errors.push(required(SPEC.child('group'), detail))
     }
-    if (group !== '') checkAll(isDNS1123Subdomain(group), group, SPEC.child('group'), errors)
-    checkAll(isDNS1035Label(version), version, SPEC.child('version'), errors)
+    if (group !== '') reportInvalid(isDNS1123Subdomain(group), group, SPEC.child('group'), errors)
+    reportInvalid(isDNS1035Label(version), version, SPEC.child('version'), errors)
     if (groupPriorityMinimum <= 0 || groupPriorityMinimum > 20_000) {
       const at = SPEC.child('groupPriorityMinimum')
       errors.push(invalid(at, groupPriorityMinimum, 'must be positive and less than 20000'))
@@ -90,11 +90,11 @@ export const apiServiceStrategy: KindStrategy<ApiService> = strategyOf<ApiServic
       const at = SPEC.child('versionPriority')
       errors.push(invalid(at, versionPriority, 'must be positive and less than 1000'))
     }
-    validateServing(object.spec ?? {}, errors)
+    validateServiceBackend(object.spec ?? {}, errors)
   },
 })
 
-function validateServing(spec: NonNullable<ApiService['spec']>, errors: FieldError[]): void {
+function validateServiceBackend(spec: NonNullable<ApiService['spec']>, errors: FieldError[]): void {
   const { caBundle = '', insecureSkipTLSVerify = false, service } = spec
   const insecureAt = SPEC.child('insecureSkipTLSVerify')
   if (!service) {

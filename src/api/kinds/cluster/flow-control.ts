@@ -22,7 +22,7 @@ const PRECEDENCE = SPEC.child('matchingPrecedence')
 const precedenceMax = 10_000
 const queuesMax = 10_000_000
 /** The field of a FlowSchema subject that must be set for each subject kind. */
-const SUBJECTS = { Group: 'group', ServiceAccount: 'serviceAccount', User: 'user' } as const
+const SUBJECT_FIELDS = { Group: 'group', ServiceAccount: 'serviceAccount', User: 'user' } as const
 
 export const flowSchemaStrategy: KindStrategy<FlowSchema> = strategyOf<FlowSchema>({
   namespaced: false,
@@ -63,14 +63,14 @@ function validateRule(rule: PolicyRulesWithSubjects, path: Path, errors: FieldEr
     errors.push(required(subjects, 'subjects must contain at least one value'))
   }
   rule.subjects?.forEach((subject, i) => {
-    const own = SUBJECTS[subject.kind as keyof typeof SUBJECTS]
+    const expectedField = SUBJECT_FIELDS[subject.kind as keyof typeof SUBJECT_FIELDS]
     const at = subjects.index(i)
-    if (!own) {
-      errors.push(notSupported(at.child('kind'), subject.kind, Object.keys(SUBJECTS)))
+    if (!expectedField) {
+      errors.push(notSupported(at.child('kind'), subject.kind, Object.keys(SUBJECT_FIELDS)))
       return
     }
-    for (const [kind, field] of Object.entries(SUBJECTS)) {
-      if (field === own) {
+    for (const [kind, field] of Object.entries(SUBJECT_FIELDS)) {
+      if (field === expectedField) {
         if (!subject[field]) {
           errors.push(
             required(at.child(field), `${field} is required when subject kind is '${kind}'`),

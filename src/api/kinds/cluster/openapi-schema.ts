@@ -27,7 +27,7 @@ const UNSUPPORTED = [
  * Whether these errors prevent converting the schema to a structural schema, in which case the
  * structural checks are skipped.
  */
-export function isUnreadable(errors: readonly FieldError[]): boolean {
+export function blocksStructuralChecks(errors: readonly FieldError[]): boolean {
   return errors.some(
     ({ type, field }) => type === 'FieldValueForbidden' && !/\.(type|uniqueItems)$/.test(field),
   )
@@ -43,8 +43,8 @@ export function validateSchema(schema: JSONSchemaProps, path: Path, errors: Fiel
   }
   const properties = propertiesOf(schema)
   const additional = schemaOf(schema.additionalProperties)
-  const closed = schema.additionalProperties as unknown
-  if (properties.length > 0 && (additional || closed === false)) {
+  const rawAdditional = schema.additionalProperties as unknown
+  if (properties.length > 0 && (additional || rawAdditional === false)) {
     const detail = 'additionalProperties and properties are mutual exclusive'
     errors.push(forbidden(path.child('additionalProperties'), detail))
   }
@@ -66,7 +66,7 @@ export function validateSchema(schema: JSONSchemaProps, path: Path, errors: Fiel
   }
   checkListType(schema, path, errors)
   checkMapType(schema, path, errors)
-  checkRules(schema, path, errors)
+  checkValidationRules(schema, path, errors)
 }
 
 function checkSupported(schema: JSONSchemaProps, path: Path, errors: FieldError[]): void {
@@ -146,13 +146,13 @@ function checkMapKeys(
     }
     if (keys.indexOf(key) < i) errors.push(invalid(at, keys, 'must not contain duplicate entries'))
   })
-  checkKeysGiven(items, keys, path, errors)
+  checkKeysRequiredOrDefaulted(items, keys, path, errors)
 }
 
 /**
  * Checks that every list map key is required or has a default, so that every item has an identity.
  */
-function checkKeysGiven(
+function checkKeysRequiredOrDefaulted(
   items: JSONSchemaProps,
   keys: readonly string[],
   path: Path,
@@ -177,7 +177,7 @@ function checkMapType(schema: JSONSchemaProps, path: Path, errors: FieldError[])
   errors.push(notSupported(path.child('x-kubernetes-map-type'), mapType, MAP_TYPES))
 }
 
-function checkRules(schema: JSONSchemaProps, path: Path, errors: FieldError[]): void {
+function checkValidationRules(schema: JSONSchemaProps, path: Path, errors: FieldError[]): void {
   schema['x-kubernetes-validations']?.forEach((rule, i) => {
     const at = path.child('x-kubernetes-validations').index(i)
     const message = rule.message ?? ''

@@ -10,7 +10,7 @@ import type {
 } from '../../generated/rbac-v1'
 import { type FieldError, invalid, notSupported, Path, required } from '../../machinery/field'
 import { semanticEqual } from '../../machinery/semantic-equal'
-import { checkAll, nameIsDNSSubdomain, nameIsPathSegment } from '../checks'
+import { nameIsDNSSubdomain, nameIsPathSegment, reportInvalid } from '../checks'
 import { each, fill, put, within } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
 
@@ -36,7 +36,7 @@ export const roleBindingStrategy: KindStrategy<RoleBinding> = strategyOf<RoleBin
   validate: (binding, errors) => validateBinding(binding, true, errors),
   validateUpdate(next, old, errors) {
     validateBinding(next, true, errors)
-    checkRefFixed(next.roleRef, old.roleRef, errors)
+    checkRoleRefImmutable(next.roleRef, old.roleRef, errors)
   },
 })
 
@@ -48,7 +48,7 @@ export const clusterRoleBindingStrategy: KindStrategy<ClusterRoleBinding> =
     validate: (binding, errors) => validateBinding(binding, false, errors),
     validateUpdate(next, old, errors) {
       validateBinding(next, false, errors)
-      checkRefFixed(next.roleRef, old.roleRef, errors)
+      checkRoleRefImmutable(next.roleRef, old.roleRef, errors)
     },
   })
 
@@ -120,7 +120,7 @@ function validateBinding(binding: Binding, namespaced: boolean, errors: FieldErr
   }
   const at = ROLE_REF.child('name')
   if (!ref.name) errors.push(required(at))
-  else checkAll(nameIsPathSegment(ref.name, false), ref.name, at, errors)
+  else reportInvalid(nameIsPathSegment(ref.name, false), ref.name, at, errors)
   binding.subjects?.forEach((subject, i) => {
     validateSubject(subject, namespaced, Path.of('subjects').index(i), errors)
   })
@@ -138,7 +138,7 @@ function validateSubject(
   switch (subject.kind ?? '') {
     case 'ServiceAccount':
       if (subject.name)
-        checkAll(nameIsDNSSubdomain(subject.name, false), subject.name, name, errors)
+        reportInvalid(nameIsDNSSubdomain(subject.name, false), subject.name, name, errors)
       if (subject.apiGroup) errors.push(notSupported(group, subject.apiGroup, ['']))
       if (!namespaced && !subject.namespace) errors.push(required(path.child('namespace')))
       return
@@ -159,8 +159,8 @@ function validateSubject(
   }
 }
 
-function checkRefFixed(next: RoleRef, old: RoleRef, errors: FieldError[]): void {
+function checkRoleRefImmutable(next: RoleRef, old: RoleRef, errors: FieldError[]): void {
   if (semanticEqual(next, old)) return
-  const bad = { APIGroup: next.apiGroup ?? '', Kind: next.kind ?? '', Name: next.name ?? '' }
-  errors.push(invalid(ROLE_REF, bad, 'cannot change roleRef'))
+  const badValue = { APIGroup: next.apiGroup ?? '', Kind: next.kind ?? '', Name: next.name ?? '' }
+  errors.push(invalid(ROLE_REF, badValue, 'cannot change roleRef'))
 }

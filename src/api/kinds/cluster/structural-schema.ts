@@ -12,26 +12,27 @@ import { itemsOf, propertiesOf, schemaOf } from './schema-parts'
 
 type Level = 'root' | 'item' | 'field'
 
-const EMPTY_TYPE: { readonly [level in Level]: string } = {
+const EMPTY_TYPE_MESSAGES: { readonly [level in Level]: string } = {
   root: 'must not be empty at the root',
   item: 'must not be empty for specified array items',
   field: 'must not be empty for specified object fields',
 }
 
 /** The fields that a schema nested in `allOf`, `anyOf`, `oneOf` or `not` must not set. */
-const NESTED: readonly (readonly [field: keyof JSONSchemaProps, detail: string])[] = [
-  ['type', 'must be empty to be structural'],
-  ['additionalProperties', 'must be undefined to be structural'],
-  ['default', 'must be undefined to be structural'],
-  ['title', 'must be empty to be structural'],
-  ['description', 'must be empty to be structural'],
-  ['nullable', 'must be false to be structural'],
-  ['x-kubernetes-preserve-unknown-fields', 'must be false to be structural'],
-  ['x-kubernetes-embedded-resource', 'must be false to be structural'],
-  ['x-kubernetes-int-or-string', 'must be false to be structural'],
-  ['x-kubernetes-list-map-keys', 'must be empty to be structural'],
-  ['x-kubernetes-list-type', 'must be undefined to be structural'],
-]
+const FORBIDDEN_WHEN_NESTED: readonly (readonly [field: keyof JSONSchemaProps, detail: string])[] =
+  [
+    ['type', 'must be empty to be structural'],
+    ['additionalProperties', 'must be undefined to be structural'],
+    ['default', 'must be undefined to be structural'],
+    ['title', 'must be empty to be structural'],
+    ['description', 'must be empty to be structural'],
+    ['nullable', 'must be false to be structural'],
+    ['x-kubernetes-preserve-unknown-fields', 'must be false to be structural'],
+    ['x-kubernetes-embedded-resource', 'must be false to be structural'],
+    ['x-kubernetes-int-or-string', 'must be false to be structural'],
+    ['x-kubernetes-list-map-keys', 'must be empty to be structural'],
+    ['x-kubernetes-list-type', 'must be undefined to be structural'],
+  ]
 
 /**
  * Checks that a schema declares its types and fields outside `allOf`, `anyOf`, `oneOf` and `not`.
@@ -96,7 +97,7 @@ function checkType(schema: JSONSchemaProps, level: Level, path: Path, errors: Fi
     !schema['x-kubernetes-int-or-string'] &&
     !schema['x-kubernetes-preserve-unknown-fields']
   ) {
-    errors.push(required(at, EMPTY_TYPE[level]))
+    errors.push(required(at, EMPTY_TYPE_MESSAGES[level]))
   }
   if (embedded && schema.additionalProperties !== undefined) {
     const detail = 'must not be used if x-kubernetes-embedded-resource is set'
@@ -128,7 +129,7 @@ function checkObjectFields(
     errors.push(invalid(at, property.type ?? '', `must be ${type}`))
   }
   const metadata = properties.get('metadata')
-  if (metadata && level === 'root' && saysMoreThanNames(metadata)) {
+  if (metadata && level === 'root' && specifiesMoreThanNames(metadata)) {
     const detail =
       'must not specify anything other than name and generateName, but metadata is implicitly specified'
     errors.push(forbidden(path.child('properties').key('metadata'), detail))
@@ -139,7 +140,7 @@ function checkObjectFields(
   errors.push(required(path.child('properties'), detail))
 }
 
-function saysMoreThanNames(metadata: JSONSchemaProps): boolean {
+function specifiesMoreThanNames(metadata: JSONSchemaProps): boolean {
   for (const [field, value] of Object.entries(metadata)) {
     if (value === undefined || field === 'type' || field === 'default') continue
     if (field !== 'properties') return true
@@ -189,12 +190,12 @@ function checkNested(schema: JSONSchemaProps, path: Path, errors: FieldError[]):
     if (name !== 'metadata') continue
     errors.push(forbidden(at, 'must not be specified in a nested context'))
   }
-  for (const [field, detail] of NESTED) {
-    if (isSaid(schema[field])) errors.push(forbidden(path.child(field), detail))
+  for (const [field, detail] of FORBIDDEN_WHEN_NESTED) {
+    if (isSpecified(schema[field])) errors.push(forbidden(path.child(field), detail))
   }
 }
 
-function isSaid(value: unknown): boolean {
+function isSpecified(value: unknown): boolean {
   if (Array.isArray(value)) return value.length > 0
   return value !== undefined && value !== '' && value !== false
 }
@@ -224,8 +225,8 @@ function checkComplete(
   const properties = new Map(propertiesOf(schema))
   for (const [name, property] of propertiesOf(nested)) {
     const at = nestedPath.child('properties').key(name)
-    const own = path.child('properties').key(name)
-    const below = properties.get(name) ?? schemaOf(schema.additionalProperties)
-    checkComplete(below, own, property, at, errors)
+    const propertyPath = path.child('properties').key(name)
+    const declared = properties.get(name) ?? schemaOf(schema.additionalProperties)
+    checkComplete(declared, propertyPath, property, at, errors)
   }
 }

@@ -16,7 +16,7 @@ import {
   required,
 } from '../../machinery/field'
 import { isDNS1035Label, isDNS1123Subdomain } from '../../machinery/names'
-import { checkAll, checkLabelSelector } from '../checks'
+import { checkLabelSelector, reportInvalid } from '../checks'
 import { each, missing, within } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
 
@@ -75,13 +75,18 @@ function validateWebhooks(
     webhook.rules?.forEach((rule, j) => {
       validateRule(rule, at.child('rules').index(j), errors)
     })
-    oneOf(webhook.failurePolicy, ['Fail', 'Ignore'], at.child('failurePolicy'), errors)
-    oneOf(webhook.matchPolicy, ['Equivalent', 'Exact'], at.child('matchPolicy'), errors)
+    checkOptionalOneOf(webhook.failurePolicy, ['Fail', 'Ignore'], at.child('failurePolicy'), errors)
+    checkOptionalOneOf(
+      webhook.matchPolicy,
+      ['Equivalent', 'Exact'],
+      at.child('matchPolicy'),
+      errors,
+    )
     const effects = ['None', 'NoneOnDryRun']
     if (webhook.sideEffects === undefined) {
       const detail = 'must specify one of None, NoneOnDryRun'
       errors.push(required(at.child('sideEffects'), detail))
-    } else oneOf(webhook.sideEffects, effects, at.child('sideEffects'), errors)
+    } else checkOptionalOneOf(webhook.sideEffects, effects, at.child('sideEffects'), errors)
     const seconds = webhook.timeoutSeconds
     if (seconds !== undefined && (seconds < 1 || seconds > 30)) {
       const detail = 'the timeout value must be between 1 and 30 seconds'
@@ -91,9 +96,14 @@ function validateWebhooks(
     checkLabelSelector(webhook.objectSelector, at.child('objectSelector'), errors)
     if ('reinvocationPolicy' in webhook) {
       const policies = ['IfNeeded', 'Never']
-      oneOf(webhook.reinvocationPolicy, policies, at.child('reinvocationPolicy'), errors)
+      checkOptionalOneOf(
+        webhook.reinvocationPolicy,
+        policies,
+        at.child('reinvocationPolicy'),
+        errors,
+      )
     }
-    validateClient(webhook.clientConfig ?? {}, at.child('clientConfig'), errors)
+    validateClientConfig(webhook.clientConfig ?? {}, at.child('clientConfig'), errors)
     const versions = webhook.admissionReviewVersions ?? []
     validateReviewVersions(versions, at.child('admissionReviewVersions'), errors)
     if (webhook.name && webhooks.findIndex(({ name }) => name === webhook.name) < i) {
@@ -120,22 +130,22 @@ function validateReviewVersions(
   path: Path,
   errors: FieldError[],
 ): void {
-  const known = REVIEW_VERSIONS.join(', ')
+  const supported = REVIEW_VERSIONS.join(', ')
   if (versions.length === 0) {
-    errors.push(required(path, `must specify one of ${known}`))
+    errors.push(required(path, `must specify one of ${supported}`))
     return
   }
   versions.forEach((version, i) => {
     if (versions.indexOf(version) < i) {
       errors.push(invalid(path.index(i), version, 'duplicate version'))
-    } else checkAll(isDNS1035Label(version), version, path.index(i), errors)
+    } else reportInvalid(isDNS1035Label(version), version, path.index(i), errors)
   })
   if (versions.some((version) => REVIEW_VERSIONS.includes(version))) return
-  errors.push(invalid(path, versions, `must include at least one of ${known}`))
+  errors.push(invalid(path, versions, `must include at least one of ${supported}`))
 }
 
 /** Checks that a value is in `allowed`. An unset value is valid. */
-export function oneOf(
+export function checkOptionalOneOf(
   value: string | undefined,
   allowed: readonly string[],
   path: Path,
@@ -163,8 +173,8 @@ export function validateRule(rule: RuleWithOperations, path: Path, errors: Field
     const at = path.child(field)
     if (values.length === 0) errors.push(required(at))
     if (values.length > 1 && values.includes('*')) {
-      const what = { apiGroups: 'API groups', apiVersions: 'API versions' }
-      const detail = `if '*' is present, must not specify other ${what[field]}`
+      const nouns = { apiGroups: 'API groups', apiVersions: 'API versions' }
+      const detail = `if '*' is present, must not specify other ${nouns[field]}`
       errors.push(invalid(at, values, detail))
     }
     values.forEach((value, i) => {
@@ -172,15 +182,15 @@ export function validateRule(rule: RuleWithOperations, path: Path, errors: Field
     })
   }
   validateResources(rule.resources ?? [], path.child('resources'), errors)
-  oneOf(rule.scope, ['*', 'Cluster', 'Namespaced'], path.child('scope'), errors)
+  checkOptionalOneOf(rule.scope, ['*', 'Cluster', 'Namespaced'], path.child('scope'), errors)
 }
 
 /** Validates a rule's `resources`, which must not list an entry that a wildcard already covers. */
 function validateResources(resources: readonly string[], path: Path, errors: FieldError[]): void {
   if (resources.length === 0) errors.push(required(path))
-  const allBelow = new Set<string>()
-  const belowAll = new Set<string>()
-  let plain = false
+  const resourcesWithWildcard = new Set<string>()
+  const subresourcesWithWildcard = new Set<string>()
+  let hasPlainResource = false
   resources.forEach((resource, i) => {
     const at = path.index(i)
     if (resource === '') {
@@ -189,32 +199,32 @@ function validateResources(resources: readonly string[], path: Path, errors: Fie
     }
     const slash = resource.indexOf('/')
     if (slash < 0) {
-      plain = resource !== '*'
+      hasPlainResource = resource !== '*'
       return
     }
     const name = resource.slice(0, slash)
-    const below = resource.slice(slash + 1)
-    if (allBelow.has(name)) {
+    const subresource = resource.slice(slash + 1)
+    if (resourcesWithWildcard.has(name)) {
       const detail = `if '${name}/*' is present, must not specify ${resource}`
       errors.push(invalid(at, resource, detail))
     }
-    if (belowAll.has(below)) {
-      const detail = `if '*/${below}' is present, must not specify ${resource}`
+    if (subresourcesWithWildcard.has(subresource)) {
+      const detail = `if '*/${subresource}' is present, must not specify ${resource}`
       errors.push(invalid(at, resource, detail))
     }
-    if (below === '*') allBelow.add(name)
-    if (name === '*') belowAll.add(below)
+    if (subresource === '*') resourcesWithWildcard.add(name)
+    if (name === '*') subresourcesWithWildcard.add(subresource)
   })
   if (resources.length > 1 && resources.includes('*/*')) {
     const detail = "if '*/*' is present, must not specify other resources"
     errors.push(invalid(path, resources, detail))
   }
-  if (!plain || !resources.includes('*')) return
+  if (!hasPlainResource || !resources.includes('*')) return
   const detail = "if '*' is present, must not specify other resources without subresources"
   errors.push(invalid(path, resources, detail))
 }
 
-function validateClient(config: WebhookClientConfig, path: Path, errors: FieldError[]): void {
+function validateClientConfig(config: WebhookClientConfig, path: Path, errors: FieldError[]): void {
   const { service, url } = config
   if ((service === undefined) === (url === undefined)) {
     errors.push(required(path, 'exactly one of url or service is required'))
@@ -260,11 +270,11 @@ function validateServicePath(text: string, path: Path, errors: FieldError[]): vo
     return
   }
   if (!text.startsWith('/')) errors.push(invalid(path, text, "must start with a '/'"))
-  const steps = text.slice(1).replace(/\/$/, '').split('/')
-  steps.forEach((step, i) => {
-    if (step === '') errors.push(invalid(path, text, `segment[${i}] may not be empty`))
+  const segments = text.slice(1).replace(/\/$/, '').split('/')
+  segments.forEach((segment, i) => {
+    if (segment === '') errors.push(invalid(path, text, `segment[${i}] may not be empty`))
     else {
-      for (const message of isDNS1123Subdomain(step)) {
+      for (const message of isDNS1123Subdomain(segment)) {
         errors.push(invalid(path, text, `segment[${i}]: ${message}`))
       }
     }

@@ -9,7 +9,7 @@ import {
   required,
 } from '../../machinery/field'
 import { isQualifiedName, isValidLabelValue } from '../../machinery/names'
-import { checkAll, checkCIDR, checkLabelName, nameIsDNSLabel } from '../checks'
+import { checkCIDR, checkLabelName, nameIsDNSLabel, reportInvalid } from '../checks'
 import { checkKubeFinalizer } from '../metadata'
 import { podTemplateDefaults } from '../pod/defaults'
 import { requireRestartAlways, validateTemplate } from '../pod/template'
@@ -50,7 +50,7 @@ export const namespaceStrategy: KindStrategy<Namespace> = strategyOf<Namespace>(
   validate(namespace, errors) {
     const at = SPEC.child('finalizers')
     for (const name of namespace.spec?.finalizers ?? []) {
-      checkAll(isQualifiedName(name), name, at, errors)
+      reportInvalid(isQualifiedName(name), name, at, errors)
       checkKubeFinalizer(name, at, errors)
     }
     checkPodSecurity(namespace, errors)

@@ -13,7 +13,7 @@ import {
 import { parseJson } from '../../machinery/json'
 import { byteLength, isConfigMapKey } from '../../machinery/names'
 import { semanticEqual } from '../../machinery/semantic-equal'
-import { checkAll, FIELD_IMMUTABLE } from '../checks'
+import { FIELD_IMMUTABLE, reportInvalid } from '../checks'
 import { type KindStrategy, strategyOf } from '../strategy'
 
 const sizeBytesMax = 1024 * 1024
@@ -26,7 +26,7 @@ type Bag = Readonly<Record<string, string>>
 function checkKeys(bag: Bag | undefined, path: Path, errors: FieldError[]): void {
   for (const key in bag) {
     const messages = isConfigMapKey(key)
-    if (messages.length > 0) checkAll(messages, key, path.key(key), errors)
+    if (messages.length > 0) reportInvalid(messages, key, path.key(key), errors)
   }
 }
 

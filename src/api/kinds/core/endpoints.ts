@@ -12,7 +12,6 @@ import {
 import { ipFamily } from '../../machinery/names'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import {
-  checkAll,
   checkDNSLabel,
   checkDNSSubdomain,
   checkIP,
@@ -22,6 +21,7 @@ import {
   checkQualifiedName,
   FIELD_IMMUTABLE,
   nameIsDNSSubdomain,
+  reportInvalid,
 } from '../checks'
 import { each, fill, missing, within } from '../sharing'
 import { contentChanged, type KindStrategy, strategyOf } from '../strategy'
@@ -73,7 +73,7 @@ function validateAddress(address: EndpointAddress, path: Path, errors: FieldErro
   if (address.hostname) checkDNSLabel(address.hostname, path.child('hostname'), errors)
   if (address.nodeName !== undefined) {
     const name = address.nodeName
-    checkAll(nameIsDNSSubdomain(name, false), name, path.child('nodeName'), errors)
+    reportInvalid(nameIsDNSSubdomain(name, false), name, path.child('nodeName'), errors)
   }
   checkNonSpecialIP(ip, path.child('ip'), errors)
 }
@@ -157,7 +157,7 @@ function validateEndpoint(item: Endpoint, type: string, path: Path, errors: Fiel
   })
   if (item.nodeName !== undefined) {
     const name = item.nodeName
-    checkAll(nameIsDNSSubdomain(name, false), name, path.child('nodeName'), errors)
+    reportInvalid(nameIsDNSSubdomain(name, false), name, path.child('nodeName'), errors)
   }
   for (const key of Object.keys(item.deprecatedTopology ?? {})) {
     checkLabelName(key, path.child('deprecatedTopology').key(key), errors)

@@ -4,7 +4,7 @@ import type { Event as NewEvent } from '../../generated/events-v1'
 import { type FieldError, invalid, Path, required } from '../../machinery/field'
 import { isQualifiedName } from '../../machinery/names'
 import { semanticEqual } from '../../machinery/semantic-equal'
-import { checkAll, FIELD_IMMUTABLE } from '../checks'
+import { FIELD_IMMUTABLE, reportInvalid } from '../checks'
 import { type KindStrategy, strategyOf } from '../strategy'
 
 /**
@@ -42,7 +42,7 @@ function validateEvent(told: Told, errors: FieldError[]): void {
   if (!eventTime) return
   const at = Path.of(controllerField)
   if (!controller) errors.push(required(at))
-  checkAll(isQualifiedName(controller), controller, at, errors)
+  reportInvalid(isQualifiedName(controller), controller, at, errors)
   checkText(told.instance, textMax, 'reportingInstance', errors)
   checkText(told.action, textMax, 'action', errors)
   checkText(told.reason, textMax, 'reason', errors)

@@ -3,11 +3,11 @@ import { type FieldError, invalid, Path, required } from '../../machinery/field'
 import { canonicalCIDR, canonicalIP, isValidCIDR, isValidIP } from '../../machinery/names'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import {
-  checkAll,
   checkDNSSubdomain,
   FIELD_IMMUTABLE,
   type NameRule,
   nameIsPathSegment,
+  reportInvalid,
 } from '../checks'
 import { type KindStrategy, strategyOf } from '../strategy'
 
@@ -46,7 +46,7 @@ export const ipAddressStrategy: KindStrategy<IPAddress> = strategyOf<IPAddress>(
 })
 
 function checkSegment(value: string, path: Path, errors: FieldError[]): void {
-  checkAll(nameIsPathSegment(value, false), value, path, errors)
+  reportInvalid(nameIsPathSegment(value, false), value, path, errors)
 }
 
 /** The ServiceCIDR strategy (`pkg/registry/networking/servicecidr`), with `ValidateServiceCIDR`. */
@@ -80,7 +80,7 @@ function checkCidrs(cidrs: readonly string[], errors: FieldError[]): void {
   cidrs.forEach((cidr, i) => {
     const messages = isValidCIDR(cidr)
     const canonical = canonicalCIDR(cidr)
-    checkAll(messages, cidr, CIDRS.index(i), errors)
+    reportInvalid(messages, cidr, CIDRS.index(i), errors)
     if (messages.length > 0 || canonical === cidr) return
     errors.push(invalid(CIDRS.index(i), cidr, `must be in canonical form ("${canonical}")`))
   })

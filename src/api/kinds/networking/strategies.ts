@@ -26,7 +26,6 @@ import {
   isWildcardDNS1123Subdomain,
 } from '../../machinery/names'
 import {
-  checkAll,
   checkCIDR,
   checkDNSSubdomain,
   checkIP,
@@ -37,6 +36,7 @@ import {
   nameIsDNSLabel,
   nameIsDNSSubdomain,
   nameIsPathSegment,
+  reportInvalid,
 } from '../checks'
 import { each, missing, put, within } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
@@ -100,7 +100,7 @@ function validateIngress(spec: IngressSpec, errors: FieldError[]): void {
       checkHost(host, at.child('hosts').index(j), false, errors)
     })
     if (!tls.secretName) return
-    checkAll(
+    reportInvalid(
       nameIsDNSSubdomain(tls.secretName, false),
       tls.secretName,
       at.child('secretName'),
@@ -109,7 +109,7 @@ function validateIngress(spec: IngressSpec, errors: FieldError[]): void {
   })
   const name = spec.ingressClassName
   if (name === undefined) return
-  checkAll(nameIsDNSSubdomain(name, false), name, SPEC.child('ingressClassName'), errors)
+  reportInvalid(nameIsDNSSubdomain(name, false), name, SPEC.child('ingressClassName'), errors)
 }
 
 function checkHost(host: string, path: Path, noAddress: boolean, errors: FieldError[]): void {
@@ -117,7 +117,7 @@ function checkHost(host: string, path: Path, noAddress: boolean, errors: FieldEr
     errors.push(invalid(path, host, 'must be a DNS name, not an IP address'))
   }
   const messages = host.includes('*') ? isWildcardDNS1123Subdomain(host) : isDNS1123Subdomain(host)
-  checkAll(messages, host, path, errors)
+  reportInvalid(messages, host, path, errors)
 }
 
 function validatePath(item: HTTPIngressPath, path: Path, errors: FieldError[]): void {
@@ -165,10 +165,10 @@ function validateBackend(backend: IngressBackend, path: Path, errors: FieldError
   }
   const at = path.child('service')
   if (!service.name) errors.push(required(at.child('name')))
-  else checkAll(nameIsDNSLabel(service.name, false), service.name, at.child('name'), errors)
+  else reportInvalid(nameIsDNSLabel(service.name, false), service.name, at.child('name'), errors)
   const { name, number } = service.port ?? {}
   if (name && number) errors.push(invalid(path, '', 'cannot set both port name & port number'))
-  else if (name) checkAll(isValidPortName(name), name, at.child('port', 'name'), errors)
+  else if (name) reportInvalid(isValidPortName(name), name, at.child('port', 'name'), errors)
   else if (number) checkPort(number, at.child('port', 'number'), errors)
   else errors.push(required(path, 'port name or number is required'))
 }
@@ -180,7 +180,7 @@ function checkSegment(
   errors: FieldError[],
 ): void {
   if (!value) errors.push(required(path.child(field)))
-  else checkAll(nameIsPathSegment(value, false), value, path.child(field), errors)
+  else reportInvalid(nameIsPathSegment(value, false), value, path.child(field), errors)
 }
 
 /** The IngressClass strategy (`pkg/registry/networking/ingressclass`). */
@@ -213,7 +213,7 @@ function validateClass(object: IngressClass, errors: FieldError[]): void {
       const detail = 'must be a domain-prefixed path (such as "acme.io/foo")'
       errors.push(invalid(at, controller, detail))
     } else {
-      checkAll(
+      reportInvalid(
         isDNS1123Subdomain(controller.slice(0, slash)),
         controller.slice(0, slash),
         at,
@@ -241,7 +241,7 @@ function validateParameters(
   else if (scope === 'Namespace') {
     if (namespace === undefined) {
       errors.push(required(at, "`parameters.scope` is set to 'Namespace'"))
-    } else checkAll(nameIsDNSLabel(namespace, false), namespace, at, errors)
+    } else reportInvalid(nameIsDNSLabel(namespace, false), namespace, at, errors)
   } else if (scope === 'Cluster') {
     if (namespace !== undefined) {
       errors.push(forbidden(at, "`parameters.scope` is set to 'Cluster'"))

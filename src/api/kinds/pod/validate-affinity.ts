@@ -20,11 +20,11 @@ import {
 } from '../../machinery/field'
 import { isValidLabelValue } from '../../machinery/names'
 import {
-  checkAll,
   checkLabelName,
   checkLabelSelector,
   nameIsDNSLabel,
   nameIsDNSSubdomain,
+  reportInvalid,
 } from '../checks'
 
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution'
@@ -125,7 +125,7 @@ function validateRequirement(
   checkLabelName(item.key ?? '', path.child('key'), errors)
   if (!checkValues) return
   values.forEach((value, i) => {
-    checkAll(isValidLabelValue(value), value, at.index(i), errors)
+    reportInvalid(isValidLabelValue(value), value, at.index(i), errors)
   })
 }
 
@@ -150,7 +150,7 @@ function validateFieldRequirement(
     return
   }
   values.forEach((value, i) => {
-    checkAll(nameIsDNSSubdomain(value, false), value, path.child('values').index(i), errors)
+    reportInvalid(nameIsDNSSubdomain(value, false), value, path.child('values').index(i), errors)
   })
 }
 
@@ -169,7 +169,7 @@ function validatePodTerm(term: Partial<PodAffinityTerm>, path: Path, errors: Fie
   checkLabelSelector(term.labelSelector, path.child('labelSelector'), errors)
   checkLabelSelector(term.namespaceSelector, path.child('namespaceSelector'), errors)
   for (const name of term.namespaces ?? []) {
-    checkAll(nameIsDNSLabel(name, false), name, path.child('namespace'), errors)
+    reportInvalid(nameIsDNSLabel(name, false), name, path.child('namespace'), errors)
   }
   checkMatchKeys(term, path, errors)
   const key = term.topologyKey ?? ''

@@ -17,7 +17,7 @@ import {
   required,
 } from '../../machinery/field'
 import { isConfigMapKey, isRelaxedEnvVarName, isValidPortName } from '../../machinery/names'
-import { checkAll, checkDNSLabel, checkPort, nameIsDNSSubdomain } from '../checks'
+import { checkDNSLabel, checkPort, nameIsDNSSubdomain, reportInvalid } from '../checks'
 import { checkEnvFieldRef, checkResourceFieldRef } from './field-refs'
 import { checkLocalNonReservedPath } from './paths'
 import { validateDevices, validateMounts } from './validate-mounts'
@@ -216,7 +216,7 @@ function validatePorts(ports: readonly ContainerPort[], path: Path, errors: Fiel
     const at = path.index(i)
     if (port.name) {
       const messages = isValidPortName(port.name)
-      if (messages.length > 0) checkAll(messages, port.name, at.child('name'), errors)
+      if (messages.length > 0) reportInvalid(messages, port.name, at.child('name'), errors)
       else if (names.has(port.name)) errors.push(duplicate(at.child('name'), port.name))
       else names.add(port.name)
     }
@@ -251,7 +251,7 @@ function validateEnv(env: readonly EnvVar[], path: Path, errors: FieldError[]): 
     const variable = env[i]!
     const at = path.index(i)
     if (!variable.name) errors.push(required(at.child('name')))
-    else checkAll(isRelaxedEnvVarName(variable.name), variable.name, at.child('name'), errors)
+    else reportInvalid(isRelaxedEnvVarName(variable.name), variable.name, at.child('name'), errors)
     if (variable.valueFrom) validateValueFrom(variable, at.child('valueFrom'), errors)
   }
 }
@@ -298,9 +298,9 @@ function checkKeyRef(
   errors: FieldError[],
 ): void {
   const name = ref.name ?? ''
-  checkAll(nameIsDNSSubdomain(name, false), name, path.child('name'), errors)
+  reportInvalid(nameIsDNSSubdomain(name, false), name, path.child('name'), errors)
   if (!ref.key) errors.push(required(path.child('key')))
-  else checkAll(isConfigMapKey(ref.key), ref.key, path.child('key'), errors)
+  else reportInvalid(isConfigMapKey(ref.key), ref.key, path.child('key'), errors)
 }
 
 function validateEnvFrom(
@@ -311,7 +311,7 @@ function validateEnvFrom(
   sources.forEach((source, i) => {
     const at = path.index(i)
     const { prefix } = source
-    if (prefix) checkAll(isRelaxedEnvVarName(prefix), prefix, at.child('prefix'), errors)
+    if (prefix) reportInvalid(isRelaxedEnvVarName(prefix), prefix, at.child('prefix'), errors)
     let count = 0
     for (const key of ['configMapRef', 'secretRef'] as const) {
       const ref = source[key]
@@ -319,7 +319,7 @@ function validateEnvFrom(
       count++
       const name = at.child(key, 'name')
       if (!ref.name) errors.push(required(name))
-      else checkAll(nameIsDNSSubdomain(ref.name, true), ref.name, name, errors)
+      else reportInvalid(nameIsDNSSubdomain(ref.name, true), ref.name, name, errors)
     }
     if (count === 0) {
       errors.push(invalid(path, '', 'must specify one of: `configMapRef` or `secretRef`'))

@@ -8,7 +8,7 @@ import {
   required,
 } from '../../machinery/field'
 import { isHTTPHeaderName } from '../../machinery/names'
-import { checkAll, checkNonNegative, checkPort, checkPortNumberOrName } from '../checks'
+import { checkNonNegative, checkPort, checkPortNumberOrName, reportInvalid } from '../checks'
 
 type Handler = LifecycleHandler & Probe
 type HandlerKey = 'exec' | 'httpGet' | 'tcpSocket' | 'grpc' | 'sleep'
@@ -145,6 +145,6 @@ function validateHttpGet(action: HTTPGetAction, path: Path, errors: FieldError[]
   }
   for (const header of action.httpHeaders ?? []) {
     const name = header.name ?? ''
-    checkAll(isHTTPHeaderName(name), name, path.child('httpHeaders'), errors)
+    reportInvalid(isHTTPHeaderName(name), name, path.child('httpHeaders'), errors)
   }
 }

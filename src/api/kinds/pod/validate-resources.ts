@@ -11,7 +11,7 @@ import {
 } from '../../machinery/field'
 import { isQualifiedName } from '../../machinery/names'
 import { canonicalQuantity, compareQuantity, mustQuantity } from '../../machinery/quantity'
-import { checkAll, checkDNSLabel, isNegativeQuantity } from '../checks'
+import { checkDNSLabel, isNegativeQuantity, reportInvalid } from '../checks'
 import { isPodLevelResource } from './defaults'
 
 const STANDARD: ReadonlySet<string> = new Set([
@@ -176,7 +176,7 @@ export function checkResourceQuantity(
  */
 export function checkResourceName(name: string, path: Path, errors: FieldError[]): boolean {
   const messages = isQualifiedName(name)
-  checkAll(messages, name, path, errors)
+  reportInvalid(messages, name, path, errors)
   if (messages.length > 0) return false
   if (!name.includes('/') && !STANDARD.has(name) && !name.startsWith(HUGE_PAGES)) {
     errors.push(invalid(path, name, 'must be a standard resource type or fully qualified'))

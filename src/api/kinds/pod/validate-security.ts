@@ -16,7 +16,7 @@ import {
   required,
   tooLong,
 } from '../../machinery/field'
-import { checkAll, checkRange, nameIsDNSSubdomain } from '../checks'
+import { checkRange, nameIsDNSSubdomain, reportInvalid } from '../checks'
 import { checkLocalDescendingPath } from './paths'
 
 const idMax = 2 ** 31 - 1
@@ -199,7 +199,12 @@ function checkWindows(
   const { gmsaCredentialSpecName, gmsaCredentialSpec, runAsUserName } = options
   if (gmsaCredentialSpecName !== undefined) {
     const at = path.child('gmsaCredentialSpecName')
-    checkAll(nameIsDNSSubdomain(gmsaCredentialSpecName, false), gmsaCredentialSpecName, at, errors)
+    reportInvalid(
+      nameIsDNSSubdomain(gmsaCredentialSpecName, false),
+      gmsaCredentialSpecName,
+      at,
+      errors,
+    )
   }
   if (gmsaCredentialSpec === '') {
     const detail = 'gmsaCredentialSpec cannot be an empty string'

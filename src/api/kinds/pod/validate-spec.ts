@@ -11,7 +11,6 @@ import {
 import { regexMessage } from '../../machinery/names'
 import { canonicalQuantity, compareQuantity, mustQuantity } from '../../machinery/quantity'
 import {
-  checkAll,
   checkDNSLabel,
   checkDNSSubdomain,
   checkIP,
@@ -20,6 +19,7 @@ import {
   checkQualifiedName,
   checkRange,
   nameIsDNSSubdomain,
+  reportInvalid,
 } from '../checks'
 import { containerRequests } from './defaults'
 import { validateAffinity, validateSpread, validateTolerations } from './validate-affinity'
@@ -153,7 +153,7 @@ function validateResourceClaims(
     for (const field of ['resourceClaimName', 'resourceClaimTemplateName'] as const) {
       const name = claim[field]
       if (name === undefined) continue
-      checkAll(nameIsDNSSubdomain(name, false), name, at.child(field), errors)
+      reportInvalid(nameIsDNSSubdomain(name, false), name, at.child(field), errors)
     }
   })
   return names
@@ -261,10 +261,10 @@ function validateSchedulingGates(spec: PodSpec, path: Path, errors: FieldError[]
 function validateNames(spec: PodSpec, path: Path, errors: FieldError[]): void {
   if (spec.serviceAccountName) {
     const name = spec.serviceAccountName
-    checkAll(nameIsDNSSubdomain(name, false), name, path.child('serviceAccountName'), errors)
+    reportInvalid(nameIsDNSSubdomain(name, false), name, path.child('serviceAccountName'), errors)
   }
   if (spec.nodeName) {
-    checkAll(
+    reportInvalid(
       nameIsDNSSubdomain(spec.nodeName, false),
       spec.nodeName,
       path.child('nodeName'),
@@ -287,7 +287,7 @@ function validateRest(spec: PodSpec, path: Path, errors: FieldError[]): void {
   for (const field of ['priorityClassName', 'runtimeClassName'] as const) {
     const name = spec[field]
     if (name === undefined || (name === '' && field === 'priorityClassName')) continue
-    checkAll(nameIsDNSSubdomain(name, false), name, path.child(field), errors)
+    reportInvalid(nameIsDNSSubdomain(name, false), name, path.child(field), errors)
   }
   if (spec.preemptionPolicy !== undefined) {
     const at = path.child('preemptionPolicy')

@@ -11,11 +11,11 @@ import {
 import { ipFamily } from '../../machinery/names'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import {
-  checkAll,
   checkIP,
   checkQualifiedName,
   FIELD_IMMUTABLE,
   nameIsDNSSubdomain,
+  reportInvalid,
 } from '../checks'
 import { put } from '../sharing'
 import { validateAnnotationUpdate, validatePodAnnotations } from './annotations'
@@ -231,7 +231,7 @@ export function validatePodStatusUpdate(next: Pod, old: Pod, errors: FieldError[
   const nominated = status.nominatedNodeName
   if (nominated && nominated !== before.nominatedNodeName) {
     const at = STATUS.child('nominatedNodeName')
-    checkAll(nameIsDNSSubdomain(nominated, false), nominated, at, errors)
+    reportInvalid(nameIsDNSSubdomain(nominated, false), nominated, at, errors)
   }
   if (status.qosClass !== before.qosClass) {
     errors.push(invalid(STATUS.child('qosClass'), status.qosClass ?? '', FIELD_IMMUTABLE))

@@ -15,7 +15,7 @@ import {
   type Path,
   required,
 } from '../../machinery/field'
-import { checkDNSLabel, checkMode, isNegativeQuantity, nameIsDNSSubdomain } from '../checks'
+import { checkDNSLabel, checkFileMode, isNegativeQuantity, nameIsDNSSubdomain } from '../checks'
 import { checkResourceFieldRef, checkVolumeFieldRef } from './field-refs'
 import { checkLocalNonReservedPath } from './paths'
 import { SOURCE_CHECKS } from './volume-sources'
@@ -146,21 +146,21 @@ function checkSource(
       return
     case 'downwardAPI': {
       const at = path.child('downwardAPI')
-      checkMode(volume.downwardAPI!.defaultMode, at.child('defaultMode'), errors)
+      checkFileMode(volume.downwardAPI!.defaultMode, at.child('defaultMode'), errors)
       for (const file of volume.downwardAPI!.items ?? []) validateDownwardFile(file, at, errors)
       return
     }
     case 'configMap': {
       const at = path.child('configMap')
       if (!volume.configMap!.name) errors.push(required(at.child('name')))
-      checkMode(volume.configMap!.defaultMode, at.child('defaultMode'), errors)
+      checkFileMode(volume.configMap!.defaultMode, at.child('defaultMode'), errors)
       validateItems(volume.configMap!.items, at, errors)
       return
     }
     case 'secret': {
       const at = path.child('secret')
       if (!volume.secret!.secretName) errors.push(required(at.child('secretName')))
-      checkMode(volume.secret!.defaultMode, at.child('defaultMode'), errors)
+      checkFileMode(volume.secret!.defaultMode, at.child('defaultMode'), errors)
       validateItems(volume.secret!.items, at, errors)
       return
     }
@@ -193,7 +193,7 @@ function validateKeyToPath(item: KeyToPath, path: Path, errors: FieldError[]): v
   if (!item.key) errors.push(required(path.child('key')))
   if (!item.path) errors.push(required(path.child('path')))
   checkLocalNonReservedPath(item.path ?? '', path.child('path'), errors)
-  checkMode(item.mode, path.child('mode'), errors)
+  checkFileMode(item.mode, path.child('mode'), errors)
 }
 
 function validateDownwardFile(file: DownwardAPIVolumeFile, path: Path, errors: FieldError[]): void {
@@ -208,11 +208,11 @@ function validateDownwardFile(file: DownwardAPIVolumeFile, path: Path, errors: F
   } else if (file.resourceFieldRef) {
     checkResourceFieldRef(file.resourceFieldRef, true, path.child('resourceFieldRef'), errors)
   } else errors.push(required(path, 'one of fieldRef and resourceFieldRef is required'))
-  checkMode(file.mode, path.child('mode'), errors)
+  checkFileMode(file.mode, path.child('mode'), errors)
 }
 
 function validateProjected(source: ProjectedVolumeSource, path: Path, errors: FieldError[]): void {
-  checkMode(source.defaultMode, path.child('defaultMode'), errors)
+  checkFileMode(source.defaultMode, path.child('defaultMode'), errors)
   const paths = new Set<string>()
   source.sources?.forEach((projection, i) => {
     const at = path.child('sources').index(i)

@@ -16,7 +16,7 @@ import {
   required,
   tooLong,
 } from '../../machinery/field'
-import { checkAll, checkDNSLabel, checkRange, nameIsDNSSubdomain } from '../checks'
+import { checkDNSLabel, checkRange, nameIsDNSSubdomain, reportInvalid } from '../checks'
 import { validateClaimTemplate } from '../storage/validate-claim'
 import { checkLocalDescendingPath, checkNoBacksteps } from './paths'
 
@@ -175,7 +175,7 @@ function checkCsiDriverName(name: string | undefined, path: Path, errors: FieldE
   const driver = name ?? ''
   if (driver === '') errors.push(required(path))
   if (driver.length > 63) errors.push(tooLong(path, 63))
-  checkAll(nameIsDNSSubdomain(driver.toLowerCase(), false), driver, path, errors)
+  reportInvalid(nameIsDNSSubdomain(driver.toLowerCase(), false), driver, path, errors)
 }
 
 function checkPartition(partition: number | undefined, path: Path, errors: FieldError[]): void {
@@ -281,5 +281,6 @@ function checkCsi(source: CSIVolumeSource, path: Path, errors: FieldError[]): vo
   const secret = source.nodePublishSecretRef
   if (!secret) return
   if (!secret.name) errors.push(required(path.child('nodePublishSecretRef', 'name')))
-  else checkAll(nameIsDNSSubdomain(secret.name, false), secret.name, path.child('name'), errors)
+  else
+    reportInvalid(nameIsDNSSubdomain(secret.name, false), secret.name, path.child('name'), errors)
 }

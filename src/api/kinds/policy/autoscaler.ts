@@ -16,12 +16,12 @@ import {
 } from '../../machinery/field'
 import { canonicalQuantity } from '../../machinery/quantity'
 import {
-  checkAll,
   checkNonNegative,
   isNegativeQuantity,
   isPositiveQuantity,
   nameIsDNSLabel,
   nameIsPathSegment,
+  reportInvalid,
 } from '../checks'
 import { checkContainerResourceName } from '../pod/validate-resources'
 import { fill, missing, put } from '../sharing'
@@ -164,7 +164,7 @@ function validateNames(
 
 function checkName(value: string | undefined, path: Path, errors: FieldError[], why = ''): void {
   if (!value) errors.push(required(path, why))
-  else checkAll(nameIsPathSegment(value, false), value, path, errors)
+  else reportInvalid(nameIsPathSegment(value, false), value, path, errors)
 }
 
 function validateMetric(metric: MetricSpec, path: Path, errors: FieldError[]): void {
@@ -242,7 +242,7 @@ function validateResource(
   if (name) checkContainerResourceName(name, path.child('name'), errors)
   const at = path.child('container')
   if (!container) errors.push(required(at, 'must specify a container'))
-  else checkAll(nameIsDNSLabel(container, false), container, at, errors)
+  else reportInvalid(nameIsDNSLabel(container, false), container, at, errors)
 }
 
 function checkResourceTarget(

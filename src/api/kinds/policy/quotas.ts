@@ -19,11 +19,11 @@ import { isQualifiedName } from '../../machinery/names'
 import { compareQuantity, mustQuantity } from '../../machinery/quantity'
 import { checkAtMost100Percent, checkIntOrPercent } from '../apps/replicas'
 import {
-  checkAll,
   checkLabelSelector,
   checkNonNegative,
   FIELD_IMMUTABLE,
   nameIsPathSegment,
+  reportInvalid,
 } from '../checks'
 import { podTemplateDefaults } from '../pod/defaults'
 import { validateTemplate } from '../pod/template'
@@ -143,7 +143,7 @@ function limitDefaults(limit: LimitRangeItem): LimitRangeItem {
 
 function checkLimitType(type: string, path: Path, errors: FieldError[]): void {
   const messages = isQualifiedName(type)
-  checkAll(messages, type, path, errors)
+  reportInvalid(messages, type, path, errors)
   if (messages.length > 0 || type.includes('/') || LIMIT_TYPES.includes(type)) return
   errors.push(invalid(path, type, 'must be a standard limit type or fully qualified'))
 }

@@ -18,11 +18,11 @@ import {
 import { isDNS1123Subdomain, isQualifiedName } from '../../machinery/names'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import {
-  checkAll,
   checkDNSSubdomain,
   checkLabelSelector,
   FIELD_IMMUTABLE,
   isNegativeQuantity,
+  reportInvalid,
 } from '../checks'
 import { put } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
@@ -39,7 +39,7 @@ function checkDriverName(name: string | undefined, path: Path, errors: FieldErro
     return
   }
   if (name.length > driverNameMax) errors.push(tooLong(path, driverNameMax))
-  checkAll(isDNS1123Subdomain(name.toLowerCase()), name, path, errors)
+  reportInvalid(isDNS1123Subdomain(name.toLowerCase()), name, path, errors)
 }
 
 export const volumeAttachmentStrategy: KindStrategy<VolumeAttachment> =
@@ -87,7 +87,7 @@ function validateAttributes(attributes: VolumeAttributesClass, errors: FieldErro
   const { driverName, parameters = {} } = attributes
   const at = Path.of('driverName')
   if (!driverName) errors.push(required(at))
-  else checkAll(isQualifiedName(driverName.toLowerCase()), driverName, at, errors)
+  else reportInvalid(isQualifiedName(driverName.toLowerCase()), driverName, at, errors)
   const names = Object.keys(parameters)
   if (names.includes('')) errors.push(invalid('parameters', '', 'field can not be empty.'))
   if (names.length > 0) return
@@ -123,7 +123,7 @@ function checkDrivers(drivers: readonly CSINodeDriver[], errors: FieldError[]): 
     topologyKeys.forEach((key, j) => {
       if (key === '') errors.push(required(at))
       if (topologyKeys.indexOf(key) < j) errors.push(duplicate(at, key))
-      checkAll(isQualifiedName(key), key, at, errors)
+      reportInvalid(isQualifiedName(key), key, at, errors)
     })
   })
 }

@@ -18,7 +18,7 @@ import {
 import { isQualifiedName } from '../../machinery/names'
 import { canonicalQuantity, compareQuantity, mustQuantity } from '../../machinery/quantity'
 import { semanticEqual } from '../../machinery/semantic-equal'
-import { checkAll, checkOneOf, FIELD_IMMUTABLE, isPositiveQuantity } from '../checks'
+import { checkOneOf, FIELD_IMMUTABLE, isPositiveQuantity, reportInvalid } from '../checks'
 import { validateNodeSelector } from '../pod/validate-affinity'
 import { volumeDefaults } from '../pod/volume-defaults'
 import { SOURCE_CHECKS } from '../pod/volume-sources'
@@ -217,7 +217,7 @@ export const storageClassStrategy: KindStrategy<StorageClass> = strategyOf<Stora
     const { provisioner } = object
     const at = Path.of('provisioner')
     if (!provisioner) errors.push(required(at))
-    else checkAll(isQualifiedName(provisioner.toLowerCase()), provisioner, at, errors)
+    else reportInvalid(isQualifiedName(provisioner.toLowerCase()), provisioner, at, errors)
     for (const key of Object.keys(object.parameters ?? {})) {
       if (key !== '') continue
       errors.push(invalid(Path.of('parameters'), key, 'field can not be empty.'))

@@ -14,13 +14,13 @@ import {
 import { canonicalQuantity } from '../../machinery/quantity'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import {
-  checkAll,
   checkDNSSubdomain,
   checkLabelSelector,
   checkLabels,
   isPositiveQuantity,
   nameIsDNSLabel,
   nameIsDNSSubdomain,
+  reportInvalid,
 } from '../checks'
 import { validateAnnotations } from '../metadata'
 
@@ -95,7 +95,7 @@ export function checkAccessModes(
 
 /** Checks the name of a StorageClass or VolumeAttributesClass. An unset or empty name is valid. */
 export function checkClass(name: string | undefined, path: Path, errors: FieldError[]): void {
-  if (name) checkAll(nameIsDNSSubdomain(name, false), name, path, errors)
+  if (name) reportInvalid(nameIsDNSSubdomain(name, false), name, path, errors)
 }
 
 function checkSize(spec: PersistentVolumeClaimSpec, path: Path, errors: FieldError[]): void {
@@ -115,7 +115,7 @@ function checkSource(source: TypedObjectReference, path: Path, errors: FieldErro
   }
   if (source.apiGroup) checkDNSSubdomain(source.apiGroup, path.child('apiGroup'), errors)
   if (source.namespace) {
-    checkAll(
+    reportInvalid(
       nameIsDNSLabel(source.namespace, false),
       source.namespace,
       path.child('namespace'),
