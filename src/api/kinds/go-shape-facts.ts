@@ -7,7 +7,7 @@
 type Table = { readonly [type: string]: ReadonlySet<string> }
 
 /** Parses lines of the form `type type…: field field…` into a set of fields per type. */
-function table(lines: string): Table {
+function parseTable(lines: string): Table {
   const out: { [type: string]: Set<string> } = {}
   for (const line of lines.trim().split('\n')) {
     const [types = '', fields = ''] = line.trim().split(': ')
@@ -20,7 +20,7 @@ function table(lines: string): Table {
 }
 
 /** Optional pointer fields, which keep `0`, `false` and `""`. Other optional fields omit them. */
-export const POINTERS: Table = table(`
+export const POINTERS: Table = parseTable(`
 admissionregistration.v1.MutatingWebhook admissionregistration.v1.ValidatingWebhook: timeoutSeconds failurePolicy matchPolicy reinvocationPolicy
 admissionregistration.v1.ServiceReference apiextensions.v1.ServiceReference apiregistration.v1.ServiceReference: port path
 admissionregistration.v1.MatchResources: matchPolicy
@@ -131,7 +131,7 @@ meta.v1.OwnerReference: controller blockOwnerDeletion
 `)
 
 /** Optional non-pointer struct fields, which are serialized as `{}` when empty. */
-export const VALUE_STRUCTS: Table = table(`
+export const VALUE_STRUCTS: Table = parseTable(`
 admissionregistration.v1.MutatingAdmissionPolicy admissionregistration.v1.MutatingAdmissionPolicyBinding admissionregistration.v1.ValidatingAdmissionPolicy admissionregistration.v1.ValidatingAdmissionPolicyBinding: spec status
 apps.v1.DaemonSet apps.v1.Deployment apps.v1.ReplicaSet apps.v1.StatefulSet: spec status
 apps.v1.DaemonSetSpec apps.v1.StatefulSetSpec: updateStrategy
@@ -171,7 +171,7 @@ apiextensions.v1.CustomResourceDefinitionStatus: acceptedNames
 `)
 
 /** Required pointer fields, which are omitted when unset so that validation can report them. */
-export const NULLABLE: Table = table(`
+export const NULLABLE: Table = parseTable(`
 apps.v1.DaemonSetSpec apps.v1.DeploymentSpec apps.v1.ReplicaSetSpec apps.v1.StatefulSetSpec: selector
 core.v1.ScaleIOPersistentVolumeSource core.v1.ScaleIOVolumeSource: secretRef
 networking.v1.HTTPIngressPath: pathType
@@ -179,7 +179,7 @@ networking.v1.IPAddressSpec: parentRef
 `)
 
 /** Optional non-pointer time fields, which are serialized as `null` when unset. */
-export const VALUE_TIMES: Table = table(`
+export const VALUE_TIMES: Table = parseTable(`
 apps.v1.DaemonSetCondition apps.v1.ReplicaSetCondition apps.v1.StatefulSetCondition: lastTransitionTime
 apps.v1.DeploymentCondition: lastUpdateTime lastTransitionTime
 autoscaling.v2.HorizontalPodAutoscalerCondition: lastTransitionTime
@@ -196,7 +196,7 @@ storage.v1.VolumeError: time
 `)
 
 /** Optional fields without `omitempty`, each with the value that is serialized when it is unset. */
-export const WRITTEN_AS: { readonly [field: string]: unknown } = {
+export const UNSET_VALUES: { readonly [field: string]: unknown } = {
   'apps.v1.StatefulSetOrdinals.start': 0,
   'apps.v1.StatefulSetSpec.serviceName': '',
   'apps.v1.StatefulSetStatus.availableReplicas': 0,

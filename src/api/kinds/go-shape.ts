@@ -1,13 +1,13 @@
 import { gatewayGroup } from '../gateway-group'
 import { setOwn } from '../machinery/json'
 import { type FieldNode, type StructType, structOfKind, type TypeNode } from '../machinery/schema'
-import { NULLABLE, POINTERS, VALUE_STRUCTS, VALUE_TIMES, WRITTEN_AS } from './go-shape-facts'
+import { NULLABLE, POINTERS, UNSET_VALUES, VALUE_STRUCTS, VALUE_TIMES } from './go-shape-facts'
 
 /**
  * Returns a value as Go would serialize it, or undefined to omit the field. `previous` is an
  * earlier result for the same field; parts shared with it are skipped.
  */
-type Write = (value: unknown, shaped?: unknown) => unknown
+type Write = (value: unknown, previous?: unknown) => unknown
 
 interface FieldRule {
   readonly name: string
@@ -25,7 +25,7 @@ interface StructRules {
   readonly whenAbsent: readonly FieldRule[]
 }
 
-type Plain = Readonly<Record<string, unknown>>
+type PlainObject = Readonly<Record<string, unknown>>
 
 /**
  * Caches each struct's serialization rules by type name, so the schema bounds its size. Without
@@ -44,52 +44,52 @@ export function goShape<T extends object>(
   version: string,
   kind: string,
   object: T,
-  shaped?: object,
+  previous?: object,
 ): T {
   const type = isCustom(group) ? undefined : structOfKind(group, version, kind)
   if (type === undefined) return object
-  return writeStruct(object, rulesOf(type), shaped) as T
+  return writeStruct(object, rulesOf(type), previous) as T
 }
 
 /** Whether a group holds custom resources, which have no Go type and are stored as sent. */
 const isCustom = (group: string) => group === gatewayGroup
 
 function rulesOf(type: StructType): StructRules {
-  let known = structRulesCache.get(type.name)
-  if (known === undefined) {
+  let cached = structRulesCache.get(type.name)
+  if (cached === undefined) {
     const rules = [...type.fields.values()].map((field) => fieldRule(type.name, field))
-    known = {
+    cached = {
       nulls: new Set(rules.filter((rule) => rule.absent?.() === null).map(({ name }) => name)),
       writers: new Map(rules.flatMap(({ name, write }) => (write ? [[name, write]] : []))),
       whenAbsent: rules.filter((rule) => rule.absent),
     }
-    structRulesCache.set(type.name, known)
+    structRulesCache.set(type.name, cached)
   }
-  return known
+  return cached
 }
 
 function structWriter(type: StructType): Write {
   let rules: StructRules | undefined
-  return (value, shaped) => {
+  return (value, previous) => {
     rules ??= rulesOf(type)
-    return writeStruct(value, rules, shaped)
+    return writeStruct(value, rules, previous)
   }
 }
 
-function writeStruct(value: unknown, rules: StructRules, shaped: unknown): unknown {
-  if (typeof value !== 'object' || value === null || value === shaped) return value
-  const source = value as Plain
-  const earlier = typeof shaped === 'object' ? (shaped as Plain | null) : undefined
+function writeStruct(value: unknown, rules: StructRules, previous: unknown): unknown {
+  if (typeof value !== 'object' || value === null || value === previous) return value
+  const source = value as PlainObject
+  const earlier = typeof previous === 'object' ? (previous as PlainObject | null) : undefined
   let out: Record<string, unknown> | undefined
   for (const name in source) {
     const before = source[name]
-    const known = earlier?.[name]
+    const previousValue = earlier?.[name]
     let after = before
     if (before === undefined || before === null) {
       if (before === undefined || !rules.nulls.has(name)) after = undefined
-    } else if (before !== known) {
+    } else if (before !== previousValue) {
       const write = rules.writers.get(name)
-      if (write !== undefined) after = write(before, known)
+      if (write !== undefined) after = write(before, previousValue)
     }
     if (out === undefined) {
       if (after === before && after !== undefined) continue
@@ -110,7 +110,7 @@ function writeStruct(value: unknown, rules: StructRules, shaped: unknown): unkno
  * Copies the fields that precede `end`. Copying all fields and then using `delete` would make every
  * later read of the object slow.
  */
-function copyUpTo(source: Plain, end: string): Record<string, unknown> {
+function copyUpTo(source: PlainObject, end: string): Record<string, unknown> {
   const out: Record<string, unknown> = {}
   for (const name in source) {
     if (name === end) break
@@ -122,12 +122,12 @@ function copyUpTo(source: Plain, end: string): Record<string, unknown> {
 function fieldRule(struct: string, field: FieldNode): FieldRule {
   const { name, type } = field
   const key = `${struct}.${name}`
-  const listed = (table: { readonly [type: string]: ReadonlySet<string> }) =>
+  const isListedIn = (table: { readonly [type: string]: ReadonlySet<string> }) =>
     table[struct]?.has(name) === true
-  const kept = Object.hasOwn(WRITTEN_AS, key)
-  const always = field.required || kept
-  const absent = kept ? () => WRITTEN_AS[key] : absentValue(field, always, listed)
-  const keepZero = always || listed(POINTERS)
+  const hasUnsetValue = Object.hasOwn(UNSET_VALUES, key)
+  const always = field.required || hasUnsetValue
+  const absent = hasUnsetValue ? () => UNSET_VALUES[key] : absentValue(field, always, isListedIn)
+  const keepZero = always || isListedIn(POINTERS)
   const write = writer(type, always, keepZero)
   return { name, write: write === keep ? undefined : write, absent }
 }
@@ -135,18 +135,19 @@ function fieldRule(struct: string, field: FieldNode): FieldRule {
 function absentValue(
   field: FieldNode,
   always: boolean,
-  listed: (table: { readonly [type: string]: ReadonlySet<string> }) => boolean,
+  isListedIn: (table: { readonly [type: string]: ReadonlySet<string> }) => boolean,
 ): (() => unknown) | undefined {
   const { type } = field
   if (type.kind === 'time' || type.kind === 'microTime') {
-    return listed(VALUE_TIMES) ? () => null : undefined
+    return isListedIn(VALUE_TIMES) ? () => null : undefined
   }
   if (type.kind === 'struct') {
-    const byValue = field.required || listed(VALUE_STRUCTS) || type.name === 'meta.v1.ObjectMeta'
-    if (!byValue || listed(NULLABLE)) return undefined
+    const byValue =
+      field.required || isListedIn(VALUE_STRUCTS) || type.name === 'meta.v1.ObjectMeta'
+    if (!byValue || isListedIn(NULLABLE)) return undefined
     return zeroStruct(type)
   }
-  if (!always || listed(NULLABLE)) return undefined
+  if (!always || isListedIn(NULLABLE)) return undefined
   const zero = zeroOf(type)
   return () => zero
 }
@@ -180,7 +181,7 @@ function zeroOf(type: TypeNode): unknown {
 const keep: Write = (value) => value
 const keepUnlessZero: Write = (value) => (value === 0 ? undefined : value)
 const keepUnlessFalse: Write = (value) => (value === false ? undefined : value)
-const keepUnlessEmptyText: Write = (value) => (value === '' ? undefined : value)
+const keepUnlessEmptyString: Write = (value) => (value === '' ? undefined : value)
 
 function writer(type: TypeNode, always: boolean, keepZero: boolean): Write {
   switch (type.kind) {
@@ -198,7 +199,7 @@ function writer(type: TypeNode, always: boolean, keepZero: boolean): Write {
       return keepZero ? keep : keepUnlessFalse
     case 'string':
     case 'bytes':
-      return keepZero ? keep : keepUnlessEmptyText
+      return keepZero ? keep : keepUnlessEmptyString
     default:
       return keep
   }
@@ -211,11 +212,11 @@ function itemWriter(type: TypeNode): Write | undefined {
 }
 
 function listWriter(writeItem: Write | undefined, keepEmpty: boolean): Write {
-  return (value, shaped) => {
+  return (value, previous) => {
     if (!Array.isArray(value)) return value
     if (value.length === 0) return keepEmpty ? value : undefined
     if (writeItem === undefined) return value
-    const earlier: readonly unknown[] | undefined = Array.isArray(shaped) ? shaped : undefined
+    const earlier: readonly unknown[] | undefined = Array.isArray(previous) ? previous : undefined
     let out: unknown[] | undefined
     for (let i = 0; i < value.length; i++) {
       const before: unknown = value[i]
@@ -236,7 +237,7 @@ function mapWriter(writeItem: Write | undefined, keepEmpty: boolean): Write {
     for (const key in value) {
       empty = false
       if (writeItem === undefined) return value
-      const before = (value as Plain)[key]
+      const before = (value as PlainObject)[key]
       const after = writeItem(before)
       if (after === before) continue
       out ??= { ...value }

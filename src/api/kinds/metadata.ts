@@ -60,12 +60,12 @@ export function validateObjectMetaUpdate(
     const path = METADATA.child('generation')
     errors.push(invalid(path, next.generation ?? 0, 'must not be decremented'))
   }
-  immutable(next.name, old.name, 'name', errors)
-  immutable(next.namespace, old.namespace, 'namespace', errors)
-  immutable(next.uid, old.uid, 'uid', errors)
-  immutable(next.creationTimestamp, old.creationTimestamp, 'creationTimestamp', errors)
-  immutable(next.deletionTimestamp, old.deletionTimestamp, 'deletionTimestamp', errors)
-  immutable(
+  checkImmutable(next.name, old.name, 'name', errors)
+  checkImmutable(next.namespace, old.namespace, 'namespace', errors)
+  checkImmutable(next.uid, old.uid, 'uid', errors)
+  checkImmutable(next.creationTimestamp, old.creationTimestamp, 'creationTimestamp', errors)
+  checkImmutable(next.deletionTimestamp, old.deletionTimestamp, 'deletionTimestamp', errors)
+  checkImmutable(
     next.deletionGracePeriodSeconds,
     old.deletionGracePeriodSeconds,
     'deletionGracePeriodSeconds',
@@ -86,18 +86,18 @@ export function validateObjectMetaUpdate(
  */
 export function keepSystemMetadata(next: ObjectMeta, old: ObjectMeta): ObjectMeta {
   let out: { -readonly [K in keyof ObjectMeta]: ObjectMeta[K] } | undefined
-  const take = <K extends keyof ObjectMeta>(key: K) => {
+  const carryOver = <K extends keyof ObjectMeta>(key: K) => {
     if (semanticEqual(next[key], old[key]) || old[key] === undefined) return
     out ??= { ...next }
     out[key] = old[key]
   }
-  if (!next.uid) take('uid')
-  if (!next.namespace) take('namespace')
-  if (!next.managedFields?.length) take('managedFields')
-  take('creationTimestamp')
+  if (!next.uid) carryOver('uid')
+  if (!next.namespace) carryOver('namespace')
+  if (!next.managedFields?.length) carryOver('managedFields')
+  carryOver('creationTimestamp')
   if (old.deletionTimestamp !== undefined) {
-    take('deletionTimestamp')
-    if (next.deletionGracePeriodSeconds === undefined) take('deletionGracePeriodSeconds')
+    carryOver('deletionTimestamp')
+    if (next.deletionGracePeriodSeconds === undefined) carryOver('deletionGracePeriodSeconds')
   } else if (next.deletionTimestamp !== undefined) {
     out ??= { ...next }
     delete out.deletionTimestamp
@@ -189,7 +189,7 @@ function validateOwner(owner: OwnerReference, errors: FieldError[]): void {
   }
 }
 
-function immutable(next: unknown, old: unknown, name: string, errors: FieldError[]): void {
+function checkImmutable(next: unknown, old: unknown, name: string, errors: FieldError[]): void {
   if (next === old || (!next && !old)) return
   errors.push(invalid(METADATA.child(name), next, IMMUTABLE))
 }

@@ -22,7 +22,7 @@ const SPEC = Path.of('spec')
 const STATUS = Path.of('status')
 const NAME_LABEL = 'kubernetes.io/metadata.name'
 const TAINTS = Path.of('metadata', 'taints')
-const POD_SECURITY = ['enforce', 'audit', 'warn']
+const POD_SECURITY_MODES = ['enforce', 'audit', 'warn']
 const POD_SECURITY_LEVELS = ['privileged', 'baseline', 'restricted']
 
 /** The Namespace strategy (`pkg/registry/core/namespace`), with `ValidateNamespace`. */
@@ -53,9 +53,9 @@ export const namespaceStrategy: KindStrategy<Namespace> = strategyOf<Namespace>(
       reportInvalid(isQualifiedName(name), name, at, errors)
       checkKubeFinalizer(name, at, errors)
     }
-    checkPodSecurity(namespace, errors)
+    checkPodSecurityLabels(namespace, errors)
   },
-  validateUpdate: (namespace, _old, errors) => checkPodSecurity(namespace, errors),
+  validateUpdate: (namespace, _old, errors) => checkPodSecurityLabels(namespace, errors),
   validateStatusUpdate(namespace, _old, errors) {
     const phase = namespace.status?.phase ?? ''
     const deleting = namespace.metadata.deletionTimestamp !== undefined
@@ -66,10 +66,10 @@ export const namespaceStrategy: KindStrategy<Namespace> = strategyOf<Namespace>(
   },
 })
 
-function checkPodSecurity(namespace: Namespace, errors: FieldError[]): void {
+function checkPodSecurityLabels(namespace: Namespace, errors: FieldError[]): void {
   const labels = namespace.metadata.labels
   if (!labels) return
-  for (const mode of POD_SECURITY) {
+  for (const mode of POD_SECURITY_MODES) {
     const key = `pod-security.kubernetes.io/${mode}`
     const level = labels[key]
     if (level === undefined || POD_SECURITY_LEVELS.includes(level)) continue
@@ -137,8 +137,11 @@ function validateNodeUpdate(next: Node, old: Node, errors: FieldError[]): void {
   }
   if (next.spec === old.spec) return
   const before = old.spec?.podCIDRs ?? []
-  const now = next.spec?.podCIDRs ?? []
-  if (before.length > 0 && (before.length !== now.length || before.some((c, i) => c !== now[i]))) {
+  const after = next.spec?.podCIDRs ?? []
+  if (
+    before.length > 0 &&
+    (before.length !== after.length || before.some((c, i) => c !== after[i]))
+  ) {
     const detail = 'node updates may not change podCIDR except from "" to valid'
     errors.push(forbidden(SPEC.child('podCIDRs'), detail))
   }
@@ -171,8 +174,8 @@ function validateTaints(taints: readonly Taint[] | undefined, errors: FieldError
     const key = `${taint.key}/${taint.effect}`
     if (seen.has(key)) {
       const detail = 'taints must be unique by key and effect pair'
-      const bad = { Key: taint.key, Value: value, Effect: taint.effect, TimeAdded: null }
-      errors.push({ ...duplicate(at, bad), detail })
+      const badValue = { Key: taint.key, Value: value, Effect: taint.effect, TimeAdded: null }
+      errors.push({ ...duplicate(at, badValue), detail })
     }
     seen.add(key)
   })
@@ -211,8 +214,8 @@ export const replicationControllerStrategy: KindStrategy<ReplicationController> 
   })
 
 function replicationControllerDefaults(object: ReplicationController): ReplicationController {
-  const given = object.spec ?? {}
-  let spec = given
+  const input = object.spec ?? {}
+  let spec = input
   const labels = spec.template?.metadata?.labels
   if (spec.template) spec = put(spec, 'template', podTemplateDefaults(spec.template))
   if (spec.replicas === undefined) spec = { ...spec, replicas: 1 }

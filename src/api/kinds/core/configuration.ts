@@ -21,26 +21,26 @@ const DATA = Path.of('data')
 const BINARY_DATA = Path.of('binaryData')
 const IMMUTABLE_SET = 'field is immutable when `immutable` is set'
 
-type Bag = Readonly<Record<string, string>>
+type DataMap = Readonly<Record<string, string>>
 
-function checkKeys(bag: Bag | undefined, path: Path, errors: FieldError[]): void {
-  for (const key in bag) {
+function checkKeys(data: DataMap | undefined, path: Path, errors: FieldError[]): void {
+  for (const key in data) {
     const messages = isConfigMapKey(key)
     if (messages.length > 0) reportInvalid(messages, key, path.key(key), errors)
   }
 }
 
-function checkFrozen<T extends { readonly immutable?: boolean }>(
+function checkImmutableData<T extends { readonly immutable?: boolean }>(
   next: T,
   old: T,
-  bags: readonly (keyof T & string)[],
+  fields: readonly (keyof T & string)[],
   errors: FieldError[],
 ): void {
   if (old.immutable !== true) return
   if (next.immutable !== true) errors.push(forbidden(Path.of('immutable'), IMMUTABLE_SET))
-  for (const bag of bags) {
-    if (!semanticEqual(next[bag] ?? {}, old[bag] ?? {})) {
-      errors.push(forbidden(Path.of(bag), IMMUTABLE_SET))
+  for (const field of fields) {
+    if (!semanticEqual(next[field] ?? {}, old[field] ?? {})) {
+      errors.push(forbidden(Path.of(field), IMMUTABLE_SET))
     }
   }
 }
@@ -64,7 +64,7 @@ export const configMapStrategy: KindStrategy<ConfigMap> = strategyOf<ConfigMap>(
   metadataAgain: true,
   validate: validateConfigMap,
   validateUpdate(next, old, errors) {
-    checkFrozen(next, old, ['data', 'binaryData'], errors)
+    checkImmutableData(next, old, ['data', 'binaryData'], errors)
     validateConfigMap(next, errors)
   },
 })
@@ -120,8 +120,12 @@ function checkJson(base64: string, path: Path, errors: FieldError[]): void {
   const value = parsed.ok ? parsed.value : undefined
   if (!parsed.ok) errors.push(invalid(path, '<secret contents redacted>', parsed.error))
   else if (typeof value !== 'object' || Array.isArray(value)) {
-    const what = Array.isArray(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value
-    const detail = `json: cannot unmarshal ${what} into Go value of type map[string]interface {}`
+    const jsonType = Array.isArray(value)
+      ? 'array'
+      : typeof value === 'boolean'
+        ? 'bool'
+        : typeof value
+    const detail = `json: cannot unmarshal ${jsonType} into Go value of type map[string]interface {}`
     errors.push(invalid(path, '<secret contents redacted>', detail))
   }
 }
@@ -134,7 +138,7 @@ export const secretStrategy: KindStrategy<Secret> = strategyOf<Secret>({
   prepareForUpdate: (next, old) => (next.type ? next : { ...next, type: old.type }),
   validateUpdate(next, old, errors) {
     if (next.type !== old.type) errors.push(invalid(Path.of('type'), next.type, FIELD_IMMUTABLE))
-    checkFrozen(next, old, ['data'], errors)
+    checkImmutableData(next, old, ['data'], errors)
     validateSecret(next, errors)
   },
 })

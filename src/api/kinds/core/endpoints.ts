@@ -35,8 +35,8 @@ const ADDRESS_TYPES = ['FQDN', 'IPv4', 'IPv6']
 const endpointsMax = 1000
 const addressesMax = 100
 const portsMax = 20_000
-const PORT: Partial<EndpointPort> = { protocol: 'TCP' }
-const SLICE_PORT = { name: '', protocol: 'TCP' } as const
+const PORT_DEFAULTS: Partial<EndpointPort> = { protocol: 'TCP' }
+const SLICE_PORT_DEFAULTS = { name: '', protocol: 'TCP' } as const
 
 /** The Endpoints strategy (`pkg/registry/core/endpoint`), with `SetDefaults_Endpoints`. */
 export const endpointsStrategy: KindStrategy<Endpoints> = strategyOf<Endpoints>({
@@ -45,7 +45,7 @@ export const endpointsStrategy: KindStrategy<Endpoints> = strategyOf<Endpoints>(
   defaults: (object) =>
     within(object, 'subsets', (subsets) =>
       each(subsets, (subset) =>
-        within(subset, 'ports', (ports) => each(ports, (port) => fill(port, PORT))),
+        within(subset, 'ports', (ports) => each(ports, (port) => fill(port, PORT_DEFAULTS))),
       ),
     ),
   validate(object, errors) {
@@ -100,7 +100,7 @@ function validatePort(
 export const endpointSliceStrategy: KindStrategy<EndpointSlice> = strategyOf<EndpointSlice>({
   hasGeneration: true,
   defaults: (slice) =>
-    within(slice, 'ports', (ports) => each(ports, (port) => missing(port, SLICE_PORT))),
+    within(slice, 'ports', (ports) => each(ports, (port) => missing(port, SLICE_PORT_DEFAULTS))),
   generationChanged: (next, old) =>
     contentChanged(next, old) || !semanticEqual(next.metadata.labels, old.metadata.labels),
   validate: validateSlice,

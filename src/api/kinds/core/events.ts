@@ -11,7 +11,7 @@ import { type KindStrategy, strategyOf } from '../strategy'
  * The validated fields of an Event, from either the core group or `events.k8s.io`, which name them
  * differently. Errors use the core group's field names, except for `controllerField`.
  */
-interface Told {
+interface EventFields {
   readonly namespace: string
   /** The namespace of the involved object. */
   readonly about: string
@@ -24,18 +24,18 @@ interface Told {
   readonly message: string
 }
 
-const textMax = 128
+const fieldLengthMax = 128
 const messageMax = 1024
 
 /**
  * Validates an Event. The reporting fields are required only with an `eventTime`, which legacy
  * clients don't send.
  */
-function validateEvent(told: Told, errors: FieldError[]): void {
-  const { namespace, about, eventTime, controller, controllerField } = told
-  const isOwn = about === '' ? namespace === 'default' : about === namespace
-  const isSystem = about !== '' || namespace === 'default' || namespace === 'kube-system'
-  if (!(eventTime ? isSystem : isOwn)) {
+function validateEvent(fields: EventFields, errors: FieldError[]): void {
+  const { namespace, about, eventTime, controller, controllerField } = fields
+  const matchesLegacyRule = about === '' ? namespace === 'default' : about === namespace
+  const matchesNewRule = about !== '' || namespace === 'default' || namespace === 'kube-system'
+  if (!(eventTime ? matchesNewRule : matchesLegacyRule)) {
     const at = Path.of('involvedObject', 'namespace')
     errors.push(invalid(at, about, 'does not match event.namespace'))
   }
@@ -43,13 +43,14 @@ function validateEvent(told: Told, errors: FieldError[]): void {
   const at = Path.of(controllerField)
   if (!controller) errors.push(required(at))
   reportInvalid(isQualifiedName(controller), controller, at, errors)
-  checkText(told.instance, textMax, 'reportingInstance', errors)
-  checkText(told.action, textMax, 'action', errors)
-  checkText(told.reason, textMax, 'reason', errors)
-  if (told.message.length > messageMax) checkText(told.message, messageMax, 'message', errors)
+  checkRequiredString(fields.instance, fieldLengthMax, 'reportingInstance', errors)
+  checkRequiredString(fields.action, fieldLengthMax, 'action', errors)
+  checkRequiredString(fields.reason, fieldLengthMax, 'reason', errors)
+  if (fields.message.length > messageMax)
+    checkRequiredString(fields.message, messageMax, 'message', errors)
 }
 
-function checkText(text: string, max: number, field: string, errors: FieldError[]): void {
+function checkRequiredString(text: string, max: number, field: string, errors: FieldError[]): void {
   if (text === '') errors.push(required(field))
   if (text.length > max) errors.push(invalid(field, '', `can have at most ${max} characters`))
 }
@@ -58,7 +59,7 @@ function checkText(text: string, max: number, field: string, errors: FieldError[
 export const eventStrategy: KindStrategy<Event> = strategyOf<Event>({
   allowCreateOnUpdate: true,
   validate(event, errors) {
-    const told = {
+    const fields = {
       namespace: event.metadata.namespace ?? '',
       about: event.involvedObject?.namespace ?? '',
       eventTime: event.eventTime,
@@ -69,7 +70,7 @@ export const eventStrategy: KindStrategy<Event> = strategyOf<Event>({
       reason: event.reason ?? '',
       message: event.message ?? '',
     }
-    validateEvent(told, errors)
+    validateEvent(fields, errors)
   },
 })
 
@@ -77,20 +78,20 @@ export const eventStrategy: KindStrategy<Event> = strategyOf<Event>({
 export const newEventStrategy: KindStrategy<NewEvent> = strategyOf<NewEvent>({
   allowCreateOnUpdate: true,
   validate(event, errors) {
-    validateTold(event, errors)
+    validateNewEventFields(event, errors)
     if (!event.eventTime) errors.push(required('eventTime'))
     if (event.type !== 'Normal' && event.type !== 'Warning') {
       errors.push(invalid('type', '', `has invalid value: ${event.type ?? ''}`))
     }
-    for (const [field, name] of oldFields) {
+    for (const [field, name] of deprecatedFields) {
       const value: unknown = event[field]
       const isSet = typeof value === 'object' ? Object.values(value ?? {}).some(Boolean) : value
       if (isSet) errors.push(invalid(name, '', 'needs to be unset'))
     }
   },
   validateUpdate(next, old, errors) {
-    validateTold(next, errors)
-    for (const [field, name] of fixedFields) {
+    validateNewEventFields(next, errors)
+    for (const [field, name] of immutableFields) {
       if (semanticEqual(next[field], old[field])) continue
       errors.push(invalid(name, next[field] ?? null, FIELD_IMMUTABLE))
     }
@@ -98,7 +99,7 @@ export const newEventStrategy: KindStrategy<NewEvent> = strategyOf<NewEvent>({
 })
 
 /** The fields that a new Event must leave unset, each with its name in the core group. */
-const oldFields = [
+const deprecatedFields = [
   ['deprecatedFirstTimestamp', 'firstTimestamp'],
   ['deprecatedLastTimestamp', 'lastTimestamp'],
   ['deprecatedCount', 'count'],
@@ -106,7 +107,7 @@ const oldFields = [
 ] as const
 
 /** The fields that an Event update must not change, each with its name in the core group. */
-const fixedFields = [
+const immutableFields = [
   ['regarding', 'involvedObject'],
   ['reason', 'reason'],
   ['note', 'message'],
@@ -122,8 +123,8 @@ const fixedFields = [
   ['reportingInstance', 'reportingInstance'],
 ] as const
 
-function validateTold(event: NewEvent, errors: FieldError[]): void {
-  const told = {
+function validateNewEventFields(event: NewEvent, errors: FieldError[]): void {
+  const fields = {
     namespace: event.metadata.namespace ?? '',
     about: event.regarding?.namespace ?? '',
     eventTime: event.eventTime,
@@ -134,5 +135,5 @@ function validateTold(event: NewEvent, errors: FieldError[]): void {
     reason: event.reason ?? '',
     message: event.note ?? '',
   }
-  validateEvent(told, errors)
+  validateEvent(fields, errors)
 }

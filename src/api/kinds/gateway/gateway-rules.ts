@@ -1,13 +1,13 @@
 import type { Gateway, Listener } from '../../generated/gateway-v1'
 import { type FieldError, invalid, Path } from '../../machinery/field'
 
-const plain = ['HTTP', 'TCP', 'UDP']
+const plaintextProtocols = ['HTTP', 'TCP', 'UDP']
 
 /** The rules that every listener must satisfy, each as an error message and a predicate. */
 const listenerRules: readonly (readonly [string, (one: Listener) => boolean])[] = [
   [
     "tls must not be specified for protocols ['HTTP', 'TCP', 'UDP']",
-    ({ protocol, tls }) => !plain.includes(protocol) || tls === undefined,
+    ({ protocol, tls }) => !plaintextProtocols.includes(protocol) || tls === undefined,
   ],
   [
     'tls mode must be Terminate for protocol HTTPS',
@@ -23,7 +23,8 @@ const listenerRules: readonly (readonly [string, (one: Listener) => boolean])[] 
   ],
 ]
 
-const placeOf = ({ port, protocol, hostname }: Listener) => `${port} ${protocol} ${hostname ?? ''}`
+const listenerKey = ({ port, protocol, hostname }: Listener) =>
+  `${port} ${protocol} ${hostname ?? ''}`
 
 /** Applies the CEL rules (`x-kubernetes-validations`) of the Gateway API's Gateway CRD. */
 export function checkGateway({ spec }: Gateway, errors: FieldError[]): void {
@@ -33,14 +34,15 @@ export function checkGateway({ spec }: Gateway, errors: FieldError[]): void {
     if (!holds) errors.push(invalid(path, 'array', message))
   }
   for (const [message, holds] of listenerRules) expect(message, listeners.every(holds))
-  const areUnique = (of: (one: Listener) => string) =>
-    new Set(listeners.map(of)).size === listeners.length
+  const areUnique = (keyOf: (one: Listener) => string) =>
+    new Set(listeners.map(keyOf)).size === listeners.length
   expect(
     'Listener name must be unique within the Gateway',
     areUnique(({ name }) => name),
   )
-  const together = 'Combination of port, protocol and hostname must be unique for each listener'
-  expect(together, areUnique(placeOf))
+  const duplicateMessage =
+    'Combination of port, protocol and hostname must be unique for each listener'
+  expect(duplicateMessage, areUnique(listenerKey))
   listeners.forEach(({ tls }, i) => {
     const { mode, certificateRefs = [], options = {} } = tls ?? {}
     if (mode !== 'Terminate' || certificateRefs.length + Object.keys(options).length > 0) return

@@ -30,20 +30,20 @@ function checkParents(parents: readonly ParentReference[], expect: Expect): void
   const pairs = parents.flatMap((a) => parents.filter((b) => same(a, b)).map((b) => [a, b]))
   const sections = pairs.map(([a, b]) => [a?.sectionName ?? '', b?.sectionName ?? ''])
   const when = 'when parentRefs includes 2 or more references to the same parent'
-  const areBoth = sections.every(([a, b]) => (a === '') === (b === ''))
-  expect(path, 'array', `sectionName must be specified ${when}`, areBoth)
-  const areApart = sections.every(([a, b]) => a !== b)
-  expect(path, 'array', `sectionName must be unique ${when}`, areApart)
+  const areSectionsSpecified = sections.every(([a, b]) => (a === '') === (b === ''))
+  expect(path, 'array', `sectionName must be specified ${when}`, areSectionsSpecified)
+  const areSectionsUnique = sections.every(([a, b]) => a !== b)
+  expect(path, 'array', `sectionName must be unique ${when}`, areSectionsUnique)
 }
 
 function checkRule(rule: HTTPRouteRule, path: Path, expect: Expect): void {
   const { matches = [], filters = [], backendRefs = [] } = rule
   const redirects = filters.some(({ requestRedirect }) => requestRedirect)
-  const apart = 'RequestRedirect filter must not be used together with backendRefs'
-  expect(path, 'object', apart, !redirects || backendRefs.length === 0)
+  const redirectMessage = 'RequestRedirect filter must not be used together with backendRefs'
+  expect(path, 'object', redirectMessage, !redirects || backendRefs.length === 0)
   const isOnePrefix = matches.length === 1 && matches[0]?.path?.type === 'PathPrefix'
-  for (const [name, of] of prefixFilters) {
-    const isUsed = filters.some((filter) => of(filter)?.type === 'ReplacePrefixMatch')
+  for (const [name, pathModifierOf] of prefixFilters) {
+    const isUsed = filters.some((filter) => pathModifierOf(filter)?.type === 'ReplacePrefixMatch')
     const message = `When using ${name} filter with path.replacePrefixMatch, exactly one PathPrefix match must be specified`
     expect(path, 'object', message, !isUsed || isOnePrefix)
   }
@@ -70,22 +70,22 @@ const prefixFilters: readonly (readonly [
   ['URLRewrite', ({ urlRewrite }) => urlRewrite?.path],
 ]
 
-const types = "when type one of ['Exact', 'PathPrefix']"
+const whenExactOrPrefix = "when type one of ['Exact', 'PathPrefix']"
 const characters = "^(?:[-A-Za-z0-9/._~!$&'()*+,;=:@]|[%][0-9a-fA-F]{2})+$"
 const charactersPattern = new RegExp(characters)
 
 function checkPath({ type, value = '' }: HTTPPathMatch, path: Path, expect: Expect): void {
   if (type === 'RegularExpression') return
-  const start = `value must be an absolute path and start with '/' ${types}`
-  expect(path, 'object', start, value.startsWith('/'))
+  const absoluteMessage = `value must be an absolute path and start with '/' ${whenExactOrPrefix}`
+  expect(path, 'object', absoluteMessage, value.startsWith('/'))
   for (const part of ['//', '/./', '/../', '%2f', '%2F', '#']) {
-    expect(path, 'object', `must not contain '${part}' ${types}`, !value.includes(part))
+    expect(path, 'object', `must not contain '${part}' ${whenExactOrPrefix}`, !value.includes(part))
   }
   for (const end of ['/..', '/.']) {
-    expect(path, 'object', `must not end with '${end}' ${types}`, !value.endsWith(end))
+    expect(path, 'object', `must not end with '${end}' ${whenExactOrPrefix}`, !value.endsWith(end))
   }
-  const valid = `must only contain valid characters (matching ${characters}) for types ['Exact', 'PathPrefix']`
-  expect(path, 'object', valid, charactersPattern.test(value))
+  const charactersMessage = `must only contain valid characters (matching ${characters}) for types ['Exact', 'PathPrefix']`
+  expect(path, 'object', charactersMessage, charactersPattern.test(value))
 }
 
 /** The filter field that must be set for each filter type. */
@@ -99,27 +99,27 @@ const filterFields = {
   ExtensionRef: 'extensionRef',
 } as const
 
-const mayRepeat = ['RequestMirror', 'ExtensionRef']
+const repeatableFilters = ['RequestMirror', 'ExtensionRef']
 
 function checkFilters(filters: readonly HTTPRouteFilter[], path: Path, expect: Expect): void {
   const has = (type: string) => filters.some((filter) => filter.type === type)
-  const both =
+  const conflictMessage =
     'May specify either httpRouteFilterRequestRedirect or httpRouteFilterRequestRewrite, but not both'
-  expect(path, 'array', both, !(has('RequestRedirect') && has('URLRewrite')))
+  expect(path, 'array', conflictMessage, !(has('RequestRedirect') && has('URLRewrite')))
   for (const type of Object.keys(filterFields)) {
-    if (mayRepeat.includes(type)) continue
+    if (repeatableFilters.includes(type)) continue
     const count = filters.filter((filter) => filter.type === type).length
     expect(path, 'array', `${type} filter cannot be repeated`, count <= 1)
   }
   filters.forEach((filter, i) => {
     for (const [type, field] of Object.entries(filterFields)) {
-      const isThere = filter[field] !== undefined
-      const isMeant = filter.type === type
+      const isSet = filter[field] !== undefined
+      const matchesType = filter.type === type
       const at = path.index(i)
-      const nil = `filter.${field} must be nil if the filter.type is not ${type}`
-      expect(at, 'object', nil, isMeant || !isThere)
-      const needed = `filter.${field} must be specified for ${type} filter.type`
-      expect(at, 'object', needed, !isMeant || isThere)
+      const mustBeNilMessage = `filter.${field} must be nil if the filter.type is not ${type}`
+      expect(at, 'object', mustBeNilMessage, matchesType || !isSet)
+      const requiredMessage = `filter.${field} must be specified for ${type} filter.type`
+      expect(at, 'object', requiredMessage, !matchesType || isSet)
     }
   })
 }

@@ -12,10 +12,10 @@ import { type KindStrategy, strategyOf } from '../strategy'
 import { checkGateway } from './gateway-rules'
 import { checkRoute } from './route-rules'
 
-const unchecked =
+const uncheckedRulesMessage =
   'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation'
 
-interface Rules<T> {
+interface GatewayKindRules<T> {
   readonly kind: string
   readonly namespaced?: boolean
   readonly hasStatus?: boolean
@@ -28,14 +28,14 @@ interface Rules<T> {
  * Builds the strategy of a Gateway API kind. Real clusters install these kinds as CRDs, so defaults
  * and validation come from the schema, as in apiextensions-apiserver's `customResourceStrategy`.
  */
-function gatewayKind<T extends KubeObject>(rules: Rules<T>): KindStrategy<T> {
+function gatewayKind<T extends KubeObject>(rules: GatewayKindRules<T>): KindStrategy<T> {
   const schema = { $ref: `#/definitions/io.k8s.networking.gateway.v1.${rules.kind}` }
   const validate = (object: T, errors: FieldError[]) => {
     const { metadata: _, ...rest } = object
     const before = errors.length
     validateAgainstSchema(schema, rest, Path.root, errors)
     if (errors.length === before) rules.check?.(object, errors)
-    else if (rules.check) errors.push(invalid('<nil>', 'null', unchecked))
+    else if (rules.check) errors.push(invalid('<nil>', 'null', uncheckedRulesMessage))
   }
   return strategyOf<T>({
     namespaced: rules.namespaced ?? true,

@@ -55,16 +55,16 @@ export const serviceCidrStrategy: KindStrategy<ServiceCIDR> = strategyOf<Service
   hasStatus: true,
   validate: ({ spec }, errors) => checkCidrs(spec?.cidrs ?? [], errors),
   validateUpdate(next, old, errors) {
-    const [now, before] = [next.spec?.cidrs ?? [], old.spec?.cidrs ?? []]
-    const becomesDual = before.length === 1 && now.length === 2
-    if (now.length !== before.length && !becomesDual) {
-      errors.push(invalid(CIDRS, now, FIELD_IMMUTABLE))
+    const [after, before] = [next.spec?.cidrs ?? [], old.spec?.cidrs ?? []]
+    const becomesDual = before.length === 1 && after.length === 2
+    if (after.length !== before.length && !becomesDual) {
+      errors.push(invalid(CIDRS, after, FIELD_IMMUTABLE))
       return
     }
     before.forEach((cidr, i) => {
-      if (now[i] !== cidr) errors.push(invalid(CIDRS.index(i), now[i], FIELD_IMMUTABLE))
+      if (after[i] !== cidr) errors.push(invalid(CIDRS.index(i), after[i], FIELD_IMMUTABLE))
     })
-    if (becomesDual) checkCidrs(now, errors)
+    if (becomesDual) checkCidrs(after, errors)
   },
 })
 

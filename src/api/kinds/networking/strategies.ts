@@ -46,7 +46,7 @@ const PATH_TYPES = ['Exact', 'ImplementationSpecific', 'Prefix']
 const BAD_SEQUENCES = ['//', '/./', '/../', '%2f', '%2F']
 const BAD_SUFFIXES = ['/..', '/.']
 const CLASS_ANNOTATION = 'kubernetes.io/ingress.class'
-const TCP = { protocol: 'TCP' }
+const PORT_DEFAULTS = { protocol: 'TCP' }
 const controllerLengthMax = 250
 
 /** The Ingress strategy (`pkg/registry/networking/ingress`), with `ValidateIngressCreate`. */
@@ -112,8 +112,8 @@ function validateIngress(spec: IngressSpec, errors: FieldError[]): void {
   reportInvalid(nameIsDNSSubdomain(name, false), name, SPEC.child('ingressClassName'), errors)
 }
 
-function checkHost(host: string, path: Path, noAddress: boolean, errors: FieldError[]): void {
-  if (noAddress && ipFamily(host) !== undefined) {
+function checkHost(host: string, path: Path, forbidIP: boolean, errors: FieldError[]): void {
+  if (forbidIP && ipFamily(host) !== undefined) {
     errors.push(invalid(path, host, 'must be a DNS name, not an IP address'))
   }
   const messages = host.includes('*') ? isWildcardDNS1123Subdomain(host) : isDNS1123Subdomain(host)
@@ -270,7 +270,7 @@ export const networkPolicyStrategy: KindStrategy<NetworkPolicy> = strategyOf<Net
 
 function portDefaults<T extends { readonly ports?: readonly NetworkPolicyPort[] }>(rule: T): T {
   if (!rule.ports) return rule
-  const ports = each(rule.ports, (port) => missing(port, TCP))
+  const ports = each(rule.ports, (port) => missing(port, PORT_DEFAULTS))
   return ports === rule.ports ? rule : { ...rule, ports }
 }
 
@@ -330,7 +330,7 @@ function validatePeer(peer: NetworkPolicyPeer, path: Path, errors: FieldError[])
   const { podSelector, namespaceSelector, ipBlock } = peer
   checkLabelSelector(podSelector, path.child('podSelector'), errors)
   checkLabelSelector(namespaceSelector, path.child('namespaceSelector'), errors)
-  if (ipBlock) validateBlock(ipBlock, path.child('ipBlock'), errors)
+  if (ipBlock) validateIPBlock(ipBlock, path.child('ipBlock'), errors)
   if (!podSelector && !namespaceSelector && !ipBlock) {
     errors.push(required(path, 'must specify a peer'))
   } else if (ipBlock && (podSelector || namespaceSelector)) {
@@ -338,7 +338,7 @@ function validatePeer(peer: NetworkPolicyPeer, path: Path, errors: FieldError[])
   }
 }
 
-function validateBlock(block: IPBlock, path: Path, errors: FieldError[]): void {
+function validateIPBlock(block: IPBlock, path: Path, errors: FieldError[]): void {
   if (!block.cidr) {
     errors.push(required(path.child('cidr')))
     return
