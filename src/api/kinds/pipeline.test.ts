@@ -35,7 +35,7 @@ const runtimeClasses: { readonly [name: string]: RuntimeClass } = {
   },
 }
 
-function contextOf(resource: ResourceRef, more: Partial<AdmissionContext> = {}): AdmissionContext {
+function contextOf(resource: ResourceRef, extra: Partial<AdmissionContext> = {}): AdmissionContext {
   let draws = 0
   let port = 30_000
   return {
@@ -65,7 +65,7 @@ function contextOf(resource: ResourceRef, more: Partial<AdmissionContext> = {}):
           ? { ok: false, detail: 'provided port is not in the valid range' }
           : { ok: true, value: requested ?? port++ },
     },
-    ...more,
+    ...extra,
   }
 }
 
@@ -78,25 +78,25 @@ function freeze<T>(value: T): T {
 }
 
 function create<T extends KubeObject>(resource: ResourceRef<T>, body: unknown): T {
-  const made = admitCreate({ body, now: NOW, uid: 'uid-1' }, contextOf(resource))
-  if (!made.ok) throw new Error(made.status.message)
-  const metadata = { ...made.object.metadata, resourceVersion: '7' }
-  return freeze({ ...made.object, metadata }) as T
+  const result = admitCreate({ body, now: NOW, uid: 'uid-1' }, contextOf(resource))
+  if (!result.ok) throw new Error(result.status.message)
+  const metadata = { ...result.object.metadata, resourceVersion: '7' }
+  return freeze({ ...result.object, metadata }) as T
 }
 
-function refusal(resource: ResourceRef, body: unknown, more: Partial<AdmissionContext> = {}) {
-  const made = admitCreate({ body, now: NOW, uid: 'uid-1' }, contextOf(resource, more))
-  return made.ok ? 'accepted' : `${made.status.code} ${made.status.message}`
+function rejectionOf(resource: ResourceRef, body: unknown, extra: Partial<AdmissionContext> = {}) {
+  const result = admitCreate({ body, now: NOW, uid: 'uid-1' }, contextOf(resource, extra))
+  return result.ok ? 'accepted' : `${result.status.code} ${result.status.message}`
 }
 
-function change<T extends KubeObject>(resource: ResourceRef<T>, old: T, body: unknown): T | string {
-  const made = admitUpdate({ body, name: old.metadata.name, old }, contextOf(resource))
-  return made.ok ? (made.object as T) : (made.status.message ?? '')
+function update<T extends KubeObject>(resource: ResourceRef<T>, old: T, body: unknown): T | string {
+  const result = admitUpdate({ body, name: old.metadata.name, old }, contextOf(resource))
+  return result.ok ? (result.object as T) : (result.status.message ?? '')
 }
 
-function changeStatus<T extends KubeObject>(resource: ResourceRef<T>, old: T, body: unknown) {
-  const made = admitStatusUpdate({ body, name: old.metadata.name, old }, contextOf(resource))
-  return made.ok ? (made.object as T) : (made.status.message ?? '')
+function updateStatus<T extends KubeObject>(resource: ResourceRef<T>, old: T, body: unknown) {
+  const result = admitStatusUpdate({ body, name: old.metadata.name, old }, contextOf(resource))
+  return result.ok ? (result.object as T) : (result.status.message ?? '')
 }
 
 const podBody = {
@@ -222,13 +222,13 @@ describe('create', () => {
       /^403 .*conflict: runtimeClass.scheduling.nodeSelector\[sandbox\] = yes; pod.spec.nodeSelector\[sandbox\] = no$/,
     ],
   ])('rejects a pod with %s', (_what, spec, message) => {
-    expect(refusal(PODS, { ...podBody, spec: { ...podBody.spec, ...spec } })).toMatch(message)
+    expect(rejectionOf(PODS, { ...podBody, spec: { ...podBody.spec, ...spec } })).toMatch(message)
   })
 
   it('reports an error on the whole object when no single field causes it', () => {
     const data = { a: 'x'.repeat(1_048_577) }
     const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'large' }, data }
-    expect(refusal(CONFIGMAPS, body)).toMatch(
+    expect(rejectionOf(CONFIGMAPS, body)).toMatch(
       /^422 .*is invalid: \[\]: Too long: may not be more than 1048576 bytes$/,
     )
   })
@@ -249,10 +249,10 @@ describe('create', () => {
     const account = { metadata: { name: 'default', namespace: 'default' } }
     const lookups = { ...contextOf(PODS).lookups, serviceAccount: () => account }
     const { spec } = podBody
-    const admit = (body: object, more: Partial<AdmissionContext> = {}) => {
-      const context = contextOf(PODS, { lookups, ...more })
-      const made = admitCreate({ body, now: NOW, uid: 'uid-1' }, context)
-      return made.ok ? (made.object as Pod) : made.status.message
+    const admit = (body: object, extra: Partial<AdmissionContext> = {}) => {
+      const context = contextOf(PODS, { lookups, ...extra })
+      const result = admitCreate({ body, now: NOW, uid: 'uid-1' }, context)
+      return result.ok ? (result.object as Pod) : result.status.message
     }
     const metadata = { generateName: 'web-', labels: { app: 'web' } }
     const first = admit(freeze({ kind: 'Pod', metadata, spec }))
@@ -264,8 +264,8 @@ describe('create', () => {
       /^Pod "web" is invalid: metadata.labels: Invalid value: "\?"/,
     )
     expect(admit({ metadata, spec }, { namespace: 'gone' })).toBe('namespaces "gone" not found')
-    const pulling = { ...account, imagePullSecrets: [{ name: 'registry' }] }
-    const changed = { ...lookups, serviceAccount: () => pulling }
+    const withPullSecrets = { ...account, imagePullSecrets: [{ name: 'registry' }] }
+    const changed = { ...lookups, serviceAccount: () => withPullSecrets }
     expect(admit({ metadata, spec }, { lookups: changed })).toMatchObject({
       spec: { imagePullSecrets: [{ name: 'registry' }] },
     })
@@ -275,32 +275,43 @@ describe('create', () => {
     const account = { metadata: { name: 'default', namespace: 'default' } }
     const lookups = { ...contextOf(PODS).lookups, serviceAccount: () => account }
     const admit = (body: object) => {
-      const made = admitCreate({ body, now: NOW, uid: 'uid-1' }, contextOf(PODS, { lookups }))
-      return made.ok ? JSON.stringify(made.object) : made.status.message
+      const result = admitCreate({ body, now: NOW, uid: 'uid-1' }, contextOf(PODS, { lookups }))
+      return result.ok ? JSON.stringify(result.object) : result.status.message
     }
-    const on = (affinity: unknown) => ({
+    const withAffinity = (affinity: unknown) => ({
       metadata: { generateName: 'agent-', labels: { app: 'agent' } },
       spec: { ...podBody.spec, affinity },
     })
     const onNode = (...values: string[]) => {
       const matchFields = [{ key: 'metadata.name', operator: 'In', values }]
       const terms = { nodeSelectorTerms: [{ matchFields }] }
-      return on({ nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: terms } })
+      return withAffinity({
+        nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: terms },
+      })
     }
     const labelSelector = { matchLabels: { app: 'agent' } }
-    const near = { topologyKey: 'zone', labelSelector, matchLabelKeys: ['app'] }
-    const podAffinity = { requiredDuringSchedulingIgnoredDuringExecution: [near] }
-    const bodies = [onNode('a'), onNode('b'), onNode('a', 'b'), on({ podAffinity }), on({}), on(1)]
+    const affinityTerm = { topologyKey: 'zone', labelSelector, matchLabelKeys: ['app'] }
+    const podAffinity = { requiredDuringSchedulingIgnoredDuringExecution: [affinityTerm] }
+    const bodies = [
+      onNode('a'),
+      onNode('b'),
+      onNode('a', 'b'),
+      withAffinity({ podAffinity }),
+      withAffinity({}),
+      withAffinity(1),
+    ]
     for (const body of bodies) expect(admit(body)).toBe(admit(structuredClone(body)))
     expect(admit(onNode('a', 'b'))).toMatch('must be only one value when `operator` is')
   })
 
   it('rejects a mismatched or nonexistent namespace', () => {
     const elsewhere = { ...podBody, metadata: { name: 'web', namespace: 'other' } }
-    expect(refusal(PODS, elsewhere)).toBe(
+    expect(rejectionOf(PODS, elsewhere)).toBe(
       '400 the namespace of the provided object does not match the namespace sent on the request',
     )
-    expect(refusal(PODS, podBody, { namespace: 'gone' })).toBe('404 namespaces "gone" not found')
+    expect(rejectionOf(PODS, podBody, { namespace: 'gone' })).toBe(
+      '404 namespaces "gone" not found',
+    )
   })
 
   it('allocates a cluster IP and node ports to a Service, and reports allocation errors', () => {
@@ -312,11 +323,11 @@ describe('create', () => {
       ipFamilyPolicy: 'SingleStack',
     })
     expect(service.spec.ports?.[0]).toMatchObject({ targetPort: 80, nodePort: 30_000 })
-    const taken = {
+    const outOfRange = {
       ...serviceBody,
       spec: { ...serviceBody.spec, ports: [{ port: 1, nodePort: 80 }] },
     }
-    expect(refusal(SERVICES, taken)).toContain(
+    expect(rejectionOf(SERVICES, outOfRange)).toContain(
       'spec.ports[0].nodePort: Invalid value: 80: provided',
     )
   })
@@ -348,14 +359,14 @@ describe('create', () => {
 describe('update', () => {
   it('increments the generation only when the spec changes (A8)', () => {
     const old = create(DEPLOYMENTS, deploymentBody)
-    const scaled = change(DEPLOYMENTS, old, { ...old, spec: { ...old.spec, replicas: 3 } })
+    const scaled = update(DEPLOYMENTS, old, { ...old, spec: { ...old.spec, replicas: 3 } })
     expect((scaled as Deployment).metadata.generation).toBe(2)
     const labels = { ...old, metadata: { ...old.metadata, labels: { a: 'b' } } }
-    expect((change(DEPLOYMENTS, old, labels) as Deployment).metadata.generation).toBe(1)
+    expect((update(DEPLOYMENTS, old, labels) as Deployment).metadata.generation).toBe(1)
     const status = { ...old, status: { replicas: 9 } }
-    expect(change(DEPLOYMENTS, old, status)).toBe(old)
+    expect(update(DEPLOYMENTS, old, status)).toBe(old)
     const spec = { ...old, spec: { ...old.spec, replicas: 7 }, status: { replicas: 2 } }
-    const reported = changeStatus(DEPLOYMENTS, old, spec) as Deployment
+    const reported = updateStatus(DEPLOYMENTS, old, spec) as Deployment
     expect([reported.spec, reported.status]).toEqual([old.spec, { replicas: 2 }])
   })
 
@@ -363,24 +374,24 @@ describe('update', () => {
     const old = create(PODS, podBody)
     const [container] = old.spec.containers
     const image = { ...old.spec, containers: [{ ...container, image: 'nginx:2' }] }
-    expect((change(PODS, old, { ...old, spec: image }) as Pod).spec.containers[0]?.image).toBe(
+    expect((update(PODS, old, { ...old, spec: image }) as Pod).spec.containers[0]?.image).toBe(
       'nginx:2',
     )
-    const moved = change(PODS, old, { ...old, spec: { ...old.spec, hostname: 'h' } })
+    const moved = update(PODS, old, { ...old, spec: { ...old.spec, hostname: 'h' } })
     expect(moved).toContain('spec: Forbidden: pod updates may not change fields other than')
     const tolerating = (body: object, ...keys: string[]) => {
       const tolerations = keys.map((key) => ({ key, operator: 'Exists', effect: 'NoSchedule' }))
       return { ...body, spec: { ...old.spec, tolerations } }
     }
     const tolerant = create(PODS, tolerating({ ...podBody, metadata: { name: 'web' } }, 'a'))
-    const fewer = change(PODS, tolerant, tolerating(tolerant))
+    const fewer = update(PODS, tolerant, tolerating(tolerant))
     expect(fewer).toContain('existing toleration can not be modified except its tolerationSeconds')
     const { priority: _, ...spec } = tolerating(tolerant, 'a', 'b').spec
-    const more = change(PODS, tolerant, { ...tolerant, spec }) as Pod
-    const keys = more.spec.tolerations?.map(({ key = '' }) => key.replace(/.*\//, ''))
-    expect([keys, more.spec.priority]).toEqual([['a', 'b', 'not-ready', 'unreachable'], 0])
-    const ended = { ...old, status: { ...old.status, phase: 'Running', qosClass: 'Guaranteed' } }
-    expect((changeStatus(PODS, old, ended) as Pod).status).toEqual({
+    const extra = update(PODS, tolerant, { ...tolerant, spec }) as Pod
+    const keys = extra.spec.tolerations?.map(({ key = '' }) => key.replace(/.*\//, ''))
+    expect([keys, extra.spec.priority]).toEqual([['a', 'b', 'not-ready', 'unreachable'], 0])
+    const running = { ...old, status: { ...old.status, phase: 'Running', qosClass: 'Guaranteed' } }
+    expect((updateStatus(PODS, old, running) as Pod).status).toEqual({
       phase: 'Running',
       qosClass: 'Burstable',
     })
@@ -389,20 +400,20 @@ describe('update', () => {
   it('keeps the allocated values of a Service unless its new type does not need them', () => {
     const old = create(SERVICES, serviceBody)
     const bare = { ...serviceBody, spec: { ...serviceBody.spec, selector: { app: 'b' } } }
-    expect((change(SERVICES, old, bare) as Service).spec).toEqual({
+    expect((update(SERVICES, old, bare) as Service).spec).toEqual({
       ...old.spec,
       selector: { app: 'b' },
     })
-    const inner = change(SERVICES, old, {
+    const clusterIPService = update(SERVICES, old, {
       ...old,
       spec: { ...old.spec, type: 'ClusterIP' },
     }) as Service
-    expect([inner.spec.clusterIP, inner.spec.ports?.[0]?.nodePort]).toEqual([
+    expect([clusterIPService.spec.clusterIP, clusterIPService.spec.ports?.[0]?.nodePort]).toEqual([
       '10.96.0.10',
       undefined,
     ])
     const other = { ...old.spec, clusterIP: '10.96.0.9', clusterIPs: ['10.96.0.9'] }
-    expect(change(SERVICES, old, { ...old, spec: other })).toContain('may not change once set')
+    expect(update(SERVICES, old, { ...old, spec: other })).toContain('may not change once set')
   })
 
   it.each([
@@ -437,20 +448,20 @@ describe('update', () => {
     ],
   ])('rejects %s', (_what, metadata, message) => {
     const old = create(SECRETS, secretBody)
-    expect(change(SECRETS, old, { ...old, metadata: { ...old.metadata, ...metadata } })).toMatch(
+    expect(update(SECRETS, old, { ...old, metadata: { ...old.metadata, ...metadata } })).toMatch(
       message,
     )
   })
 
   it('never clears a deletion timestamp (A9)', () => {
     const old = create(SECRETS, secretBody)
-    const going = freeze({
+    const deleting = freeze({
       ...old,
       metadata: { ...old.metadata, deletionTimestamp: NOW, finalizers: ['a/b'] },
     }) as Secret
-    expect((change(SECRETS, going, old) as Secret).metadata.deletionTimestamp).toBe(NOW)
-    const more = { ...going, metadata: { ...going.metadata, finalizers: ['a/b', 'c/d'] } }
-    expect(change(SECRETS, going, more)).toContain('no new finalizers can be added')
+    expect((update(SECRETS, deleting, old) as Secret).metadata.deletionTimestamp).toBe(NOW)
+    const extra = { ...deleting, metadata: { ...deleting.metadata, finalizers: ['a/b', 'c/d'] } }
+    expect(update(SECRETS, deleting, extra)).toContain('no new finalizers can be added')
   })
 })
 
@@ -460,18 +471,18 @@ type Json = null | boolean | number | string | Json[] | { [key: string]: Json }
  * Returns a copy of `body` with its `at`-th field (depth first) set to `value`, or deleted if
  * `value` is undefined.
  */
-function replaced(body: object, at: number, value: Json | undefined): object {
+function withFieldReplaced(body: object, at: number, value: Json | undefined): object {
   const copy = JSON.parse(JSON.stringify(body)) as { [key: string]: Json }
-  const places: [{ [key: string]: Json }, string][] = []
+  const fields: [{ [key: string]: Json }, string][] = []
   const visit = (node: Json) => {
     if (node === null || typeof node !== 'object') return
     for (const key of Object.keys(node)) {
-      places.push([node as { [key: string]: Json }, key])
+      fields.push([node as { [key: string]: Json }, key])
       visit((node as { [key: string]: Json })[key]!)
     }
   }
   visit(copy)
-  const [parent, key] = places[at % places.length]!
+  const [parent, key] = fields[at % fields.length]!
   if (value !== undefined) parent[key] = value
   else if (Array.isArray(parent)) parent.splice(Number(key), 1)
   else delete parent[key]
@@ -503,13 +514,13 @@ describe('a randomly edited body', () => {
         edits,
         ([resource, sample], first, second) => {
           const edit = (body: object, list: typeof first) =>
-            list.reduce((now, [at, part]) => replaced(now, at, part), body)
+            list.reduce((current, [at, part]) => withFieldReplaced(current, at, part), body)
           const body = freeze(edit(sample, first))
-          const made = admitCreate({ body, now: NOW, uid: 'u' }, contextOf(resource))
-          if (!made.ok) return
+          const result = admitCreate({ body, now: NOW, uid: 'u' }, contextOf(resource))
+          if (!result.ok) return
           const old = freeze({
-            ...made.object,
-            metadata: { ...made.object.metadata, resourceVersion: '7' },
+            ...result.object,
+            metadata: { ...result.object.metadata, resourceVersion: '7' },
           })
           const { name } = old.metadata
           const copy = JSON.parse(JSON.stringify(old)) as unknown

@@ -86,7 +86,7 @@ export interface AdmissionLookups extends SecurityLookups {
 }
 
 /** The plugin names in `--enable-admission-plugins` and `--disable-admission-plugins`. */
-export interface SwitchedPlugins {
+export interface PluginOverrides {
   readonly on: ReadonlySet<string>
   readonly off: ReadonlySet<string>
 }
@@ -100,7 +100,7 @@ export interface AdmissionContext {
   readonly namespace: string | undefined
   readonly lookups: AdmissionLookups
   /** The plugins that flags enable or disable. Undefined if the default plugins run. */
-  readonly plugins?: SwitchedPlugins
+  readonly plugins?: PluginOverrides
   /** The authenticated user, which a CertificateSigningRequest records. Undefined if unknown. */
   readonly user?: Requester
   /** Allocates cluster IPs and node ports. Undefined unless the resource is a Service. */
@@ -132,19 +132,19 @@ interface UpdateRequest {
 }
 
 /** The object to store and its warnings, or the error Status to respond with. */
-export type Admitted =
+export type AdmissionResult =
   | { readonly ok: true; readonly object: KubeObject; readonly warnings: readonly string[] }
   | { readonly ok: false; readonly status: Status }
 
-type Step = { readonly ok: true; readonly object: KubeObject } | Refused
-interface Refused {
+type StepResult = { readonly ok: true; readonly object: KubeObject } | Rejection
+interface Rejection {
   readonly ok: false
   readonly status: Status
 }
 
 type Plain = Readonly<Record<string, unknown>>
 
-function refuse(status: Status): Refused {
+function reject(status: Status): Rejection {
   return { ok: false, status }
 }
 
@@ -152,42 +152,46 @@ function refuse(status: Status): Refused {
  * Prepares a POSTed body for storage: decoding, defaults, admission, name and system metadata,
  * allocation, validation and conversion to the stored form. The store sets the resourceVersion.
  */
-export function admitCreate(request: CreateRequest, context: AdmissionContext): Admitted {
+export function admitCreate(request: CreateRequest, context: AdmissionContext): AdmissionResult {
   const { group, version, kind, resource, namespaced } = context.resource
   const { body, fieldValidation } = request
   const ranges = limitRangesFor(context)
   const security = policyFor(context)
-  const isUsual = ranges.length === 0 && !context.plugins && !security
-  const template = isUsual ? findAdmittedTemplate(body, context) : undefined
+  const isCacheable = ranges.length === 0 && !context.plugins && !security
+  const template = isCacheable ? findAdmittedTemplate(body, context) : undefined
   const baseline = template && { spec: template.sent }
-  const read = decodeBody({ body, group, version, kind, fieldValidation, baseline })
-  if (!read.ok) return read
-  const decoded = ownedOnce(read)
+  const parsed = decodeBody({ body, group, version, kind, fieldValidation, baseline })
+  if (!parsed.ok) return parsed
+  const decoded = dedupOwners(parsed)
   const strategy = template ? templatePodStrategy : strategyFor(group, resource, namespaced)
-  const placed = inNamespace(withMetadata(strategy.defaults(withMetadata(decoded.object))), context)
-  if (!placed.ok) return placed
-  const mutated = mutateForCreate(placed.object, context, template)
+  const scoped = ensureNamespace(
+    withMetadata(strategy.defaults(withMetadata(decoded.object))),
+    context,
+  )
+  if (!scoped.ok) return scoped
+  const mutated = mutateForCreate(scoped.object, context, template)
   if (!mutated.ok) return mutated
-  const born = asNew(mutated.object, request, context, strategy)
-  const allocated = allocate(born, undefined, context)
+  const prepared = prepareNewObject(mutated.object, request, context, strategy)
+  const allocated = allocate(prepared, undefined, context)
   if (!allocated.ok) return allocated
   const errors = strategy.validate(allocated.object)
-  if (errors.length > 0) return refuse(invalidFor(allocated.object, errors, context))
+  if (errors.length > 0) return reject(invalidFor(allocated.object, errors, context))
   if (decoded.object.metadata?.resourceVersion && !request.dryRun) {
-    return refuse(unknownErrorStatus('resourceVersion should not be set on objects to be created'))
+    return reject(unknownErrorStatus('resourceVersion should not be set on objects to be created'))
   }
-  const beyond = beyondLimits(allocated.object, ranges)
-  if (beyond !== undefined) {
+  const violations = limitViolations(allocated.object, ranges)
+  if (violations !== undefined) {
     const { name } = allocated.object.metadata
-    return refuse(forbiddenStatus(groupResource(context.resource), name, beyond))
+    return reject(forbiddenStatus(groupResource(context.resource), name, violations))
   }
   const verdict = security && evaluatePodSecurity(security, allocated.object)
-  if (verdict?.rejection !== undefined) return refuse(unsafe(allocated.object, verdict, context))
+  if (verdict?.rejection !== undefined)
+    return reject(podSecurityError(allocated.object, verdict, context))
   const { spec, status } = allocated.object as Pod
-  const earlier = template && { spec: { ...spec, affinity: undefined }, status }
-  const object = shaped(allocated.object, earlier, context)
+  const previous = template && { spec: { ...spec, affinity: undefined }, status }
+  const object = toStoredForm(allocated.object, previous, context)
   if (template) return { ok: true, object, warnings: decoded.warnings }
-  if (isUsual) cacheAdmittedTemplate(decoded.object, object, context)
+  if (isCacheable) cacheAdmittedTemplate(decoded.object, object, context)
   const warnings = [...decoded.warnings]
   warningsFor(group, resource)?.create?.(object, warnings)
   if (verdict) warnings.push(...verdict.warnings)
@@ -198,7 +202,7 @@ export function admitCreate(request: CreateRequest, context: AdmissionContext): 
  * Prepares the body of a PUT, or the result of a patch, for storage. If the update changes nothing,
  * the result holds `old` itself and the caller skips the write.
  */
-export function admitUpdate(request: UpdateRequest, context: AdmissionContext): Admitted {
+export function admitUpdate(request: UpdateRequest, context: AdmissionContext): AdmissionResult {
   const { resource } = context
   const strategy = strategyFor(resource.group, resource.resource, resource.namespaced)
   const decoded = decodeUpdate(request, context, strategy)
@@ -209,14 +213,17 @@ export function admitUpdate(request: UpdateRequest, context: AdmissionContext): 
   if (!allocated.ok) return allocated
   const errors = strategy.validateUpdate(allocated.object, old)
   const finished = finishUpdate(allocated.object, old, errors, decoded.warnings, context)
-  const told = warned(finished, context, (rules, object, warnings) =>
+  const withWarnings = addWarnings(finished, context, (rules, object, warnings) =>
     rules.update?.(object, old, warnings),
   )
-  return judged(told, old, context)
+  return applyPodSecurity(withWarnings, old, context)
 }
 
 /** Prepares a PUT or patch of the `status`, `resize` or `ephemeralcontainers` subresource. */
-export function admitStatusUpdate(request: UpdateRequest, context: AdmissionContext): Admitted {
+export function admitStatusUpdate(
+  request: UpdateRequest,
+  context: AdmissionContext,
+): AdmissionResult {
   const { resource, subresource = 'status' } = context
   const strategy =
     partStrategy(`${resource.resource}/${subresource}`) ??
@@ -227,14 +234,20 @@ export function admitStatusUpdate(request: UpdateRequest, context: AdmissionCont
   const next = strategy.prepareForStatusUpdate(decoded.object, old)
   const errors = strategy.validateStatusUpdate(next, old)
   const finished = finishUpdate(next, old, errors, decoded.warnings, context)
-  const told = warned(finished, context, (rules, object, warnings) =>
+  const withWarnings = addWarnings(finished, context, (rules, object, warnings) =>
     rules.status?.(object, warnings),
   )
-  return subresource === 'ephemeralcontainers' ? judged(told, old, context) : told
+  return subresource === 'ephemeralcontainers'
+    ? applyPodSecurity(withWarnings, old, context)
+    : withWarnings
 }
 
 /** Runs the PodSecurity plugin on a valid update, which may reject it or add warnings. */
-function judged(admitted: Admitted, old: KubeObject, context: AdmissionContext): Admitted {
+function applyPodSecurity(
+  admitted: AdmissionResult,
+  old: KubeObject,
+  context: AdmissionContext,
+): AdmissionResult {
   if (!admitted.ok || admitted.object === old) return admitted
   const { object } = admitted
   const { resource, lookups } = context
@@ -246,7 +259,7 @@ function judged(admitted: Admitted, old: KubeObject, context: AdmissionContext):
     const isPod = resource.resource === 'pods'
     if (!security || (isPod && !isSignificantUpdate(object as Pod, old as Pod))) return admitted
     const verdict = evaluatePodSecurity(security, object)
-    if (verdict.rejection !== undefined) return refuse(unsafe(object, verdict, context))
+    if (verdict.rejection !== undefined) return reject(podSecurityError(object, verdict, context))
     warnings = verdict.warnings
   }
   if (warnings.length === 0) return admitted
@@ -258,18 +271,18 @@ const policyFor = ({ resource, namespace, lookups, plugins }: AdmissionContext) 
     ? undefined
     : applicableSecurityPolicy(resource, namespace, lookups)
 
-const unsafe = (
+const podSecurityError = (
   { metadata }: KubeObject,
   { rejection = '' }: SecurityVerdict,
   { resource }: AdmissionContext,
 ) => forbiddenStatus(groupResource(resource), metadata.name, rejection)
 
 /** Adds the kind's warnings to an accepted update (upstream's `WarningsOnUpdate`). */
-function warned(
-  admitted: Admitted,
+function addWarnings(
+  admitted: AdmissionResult,
   { resource }: AdmissionContext,
   warn: (rules: KindWarnings, object: KubeObject, warnings: string[]) => void,
-): Admitted {
+): AdmissionResult {
   const rules = admitted.ok ? warningsFor(resource.group, resource.resource) : undefined
   if (!admitted.ok || !rules) return admitted
   const warnings: string[] = []
@@ -284,9 +297,9 @@ function finishUpdate(
   errors: readonly FieldError[],
   warnings: readonly string[],
   context: AdmissionContext,
-): Admitted {
-  if (errors.length > 0) return refuse(invalidFor(next, errors, context))
-  const object = shaped(next, old, context)
+): AdmissionResult {
+  if (errors.length > 0) return reject(invalidFor(next, errors, context))
+  const object = toStoredForm(next, old, context)
   return { ok: true, object: semanticEqual(object, old) ? old : object, warnings }
 }
 
@@ -294,41 +307,43 @@ function decodeUpdate(
   request: UpdateRequest,
   context: AdmissionContext,
   strategy: KindStrategy,
-): Admitted {
+): AdmissionResult {
   const { resource } = context
-  const read = decodeChanges(request, resource)
-  if (!read.ok) return read
-  const decoded = ownedOnce(read)
+  const parsed = decodeChanges(request, resource)
+  if (!parsed.ok) return parsed
+  const decoded = dedupOwners(parsed)
   const { old } = request
-  const complete = strategy.defaults(withMetadata(decoded.object), old)
-  const placed = inNamespace(withMetadata(complete), context)
-  if (!placed.ok) return placed
-  const mismatch = nameMismatch(placed.object.metadata.name, request.name)
-  if (mismatch) return refuse(badRequestStatus(mismatch))
-  const version = placed.object.metadata.resourceVersion
+  const defaulted = strategy.defaults(withMetadata(decoded.object), old)
+  const scoped = ensureNamespace(withMetadata(defaulted), context)
+  if (!scoped.ok) return scoped
+  const mismatch = nameMismatch(scoped.object.metadata.name, request.name)
+  if (mismatch) return reject(badRequestStatus(mismatch))
+  const version = scoped.object.metadata.resourceVersion
   const current = old.metadata.resourceVersion
   if (version && version !== current) {
-    return refuse(conflictStatus(groupResource(resource), request.name, MODIFIED_MESSAGE))
+    return reject(conflictStatus(groupResource(resource), request.name, MODIFIED_MESSAGE))
   }
-  const uid = placed.object.metadata.uid
+  const uid = scoped.object.metadata.uid
   if (uid && uid !== old.metadata.uid) {
-    const why = `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${old.metadata.uid ?? ''}`
-    return refuse(conflictStatus(groupResource(resource), request.name, why))
+    const reason = `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${old.metadata.uid ?? ''}`
+    return reject(conflictStatus(groupResource(resource), request.name, reason))
   }
-  let metadata: ObjectMeta = keepSystemMetadata(placed.object.metadata, old.metadata)
+  let metadata: ObjectMeta = keepSystemMetadata(scoped.object.metadata, old.metadata)
   if (!version && strategy.allowUnconditionalUpdate && current) {
     metadata = { ...metadata, resourceVersion: current }
   }
-  const object = sameParts(withMetadataOf(placed.object, metadata), old)
+  const object = shareUnchangedFields(withMetadataOf(scoped.object, metadata), old)
   return { ok: true, object, warnings: decoded.warnings }
 }
 
-function ownedOnce(read: Extract<DecodeResult, { ok: true }>): Extract<DecodeResult, { ok: true }> {
-  const repeated: string[] = []
-  const object = withOwnersOnce(read.object, repeated)
-  return object === read.object
-    ? read
-    : { ok: true, object, warnings: [...read.warnings, ...repeated] }
+function dedupOwners(
+  parsed: Extract<DecodeResult, { ok: true }>,
+): Extract<DecodeResult, { ok: true }> {
+  const dedupWarnings: string[] = []
+  const object = withOwnersOnce(parsed.object, dedupWarnings)
+  return object === parsed.object
+    ? parsed
+    : { ok: true, object, warnings: [...parsed.warnings, ...dedupWarnings] }
 }
 
 /** Decodes the body of an update, skipping the subtrees that it shares with the stored object. */
@@ -347,7 +362,7 @@ function isOfKind(body: unknown, old: KubeObject): body is KubeObject {
 }
 
 /** Replaces top-level fields that equal `old`'s by `old`'s own, so that later steps skip them. */
-function sameParts(next: KubeObject, old: KubeObject): KubeObject {
+function shareUnchangedFields(next: KubeObject, old: KubeObject): KubeObject {
   const before = old as unknown as Plain
   const source = next as unknown as Plain
   let out: Record<string, unknown> | undefined
@@ -360,11 +375,11 @@ function sameParts(next: KubeObject, old: KubeObject): KubeObject {
   return (out as KubeObject | undefined) ?? next
 }
 
-function nameMismatch(given: string | undefined, name: string): string | undefined {
-  if (given === name) return undefined
-  if (!given)
+function nameMismatch(bodyName: string | undefined, name: string): string | undefined {
+  if (bodyName === name) return undefined
+  if (!bodyName)
     return `the name of the object (${name} based on URL) was undeterminable: name must be provided`
-  return `the name of the object (${given}) does not match the name on the URL (${name})`
+  return `the name of the object (${bodyName}) does not match the name on the URL (${name})`
 }
 
 function withMetadata(object: KubeObject): KubeObject {
@@ -375,21 +390,21 @@ function withMetadataOf(object: KubeObject, metadata: ObjectMeta): KubeObject {
   return object.metadata === metadata ? object : { ...object, metadata }
 }
 
-function inNamespace(object: KubeObject, context: AdmissionContext): Step {
+function ensureNamespace(object: KubeObject, context: AdmissionContext): StepResult {
   const { namespace, resource } = context
-  const given = object.metadata.namespace
+  const requested = object.metadata.namespace
   if (!resource.namespaced) {
-    if (!given) return { ok: true, object }
+    if (!requested) return { ok: true, object }
     const { namespace: _, ...metadata } = object.metadata
     return { ok: true, object: { ...object, metadata } }
   }
-  if (given === namespace) return { ok: true, object }
-  if (!given) {
+  if (requested === namespace) return { ok: true, object }
+  if (!requested) {
     return { ok: true, object: { ...object, metadata: { ...object.metadata, namespace } } }
   }
   const message =
     'the namespace of the provided object does not match the namespace sent on the request'
-  return refuse(badRequestStatus(message))
+  return reject(badRequestStatus(message))
 }
 
 function groupResource(resource: ResourceRef): GroupName {
@@ -401,22 +416,22 @@ function mutateForCreate(
   object: KubeObject,
   context: AdmissionContext,
   template: AdmittedTemplate | undefined,
-): Step {
+): StepResult {
   const { resource, lookups, namespace } = context
   const name = object.metadata.name ?? ''
   if (resource.namespaced && namespace !== undefined) {
     const phase = lookups.namespacePhase(namespace)
     if (phase === undefined) {
-      return refuse(notFoundStatus({ group: '', name: 'namespaces' }, namespace))
+      return reject(notFoundStatus({ group: '', name: 'namespaces' }, namespace))
     }
-    if (phase === 'Terminating') return refuse(terminating(name, namespace, resource))
+    if (phase === 'Terminating') return reject(terminatingError(name, namespace, resource))
   }
   if (resource.resource === 'volumeattributesclasses') {
     return { ok: true, object: withProtectionFinalizer(object, 'kubernetes.io/vac-protection') }
   }
   if (resource.resource === 'certificatesigningrequests' && context.user) {
-    const asked = object as CertificateSigningRequest
-    return { ok: true, object: asked.spec ? withRequester(asked, context.user) : asked }
+    const csr = object as CertificateSigningRequest
+    return { ok: true, object: csr.spec ? withRequester(csr, context.user) : csr }
   }
   if (resource.resource === 'ingresses' && !context.plugins?.off.has('DefaultIngressClass')) {
     return {
@@ -428,7 +443,7 @@ function mutateForCreate(
   switch (resource.resource) {
     case 'pods':
       return template
-        ? { ok: true, object: podOf(template, object as Pod, context) }
+        ? { ok: true, object: podFromTemplate(template, object as Pod, context) }
         : mutatePod(object as Pod, context)
     case 'nodes':
       return { ok: true, object: withNotReadyTaint(object as Node) }
@@ -452,9 +467,9 @@ function mutateForUpdate(
   return pod.spec === before.spec ? object : withDefaultTolerations(withStoredPriority(pod, before))
 }
 
-function terminating(name: string, namespace: string, resource: ResourceRef): Status {
-  const why = `unable to create new content in namespace ${namespace} because it is being terminated`
-  const status = forbiddenStatus(groupResource(resource), name, why)
+function terminatingError(name: string, namespace: string, resource: ResourceRef): Status {
+  const reason = `unable to create new content in namespace ${namespace} because it is being terminated`
+  const status = forbiddenStatus(groupResource(resource), name, reason)
   const cause = {
     reason: 'NamespaceTerminating',
     message: `namespace ${namespace} is being terminated`,
@@ -464,38 +479,42 @@ function terminating(name: string, namespace: string, resource: ResourceRef): St
 }
 
 /** Builds an admitted pod from a cached template, adding its affinity and a new token volume. */
-function podOf({ spec, status }: AdmittedTemplate, pod: Pod, context: AdmissionContext): Pod {
-  const placed = put(spec, 'affinity', pod.spec.affinity)
-  const named = withTokenVolume(placed, () => randomSuffix(context.randomInt))
-  return extended(pod, { spec: named, status })
+function podFromTemplate(
+  { spec, status }: AdmittedTemplate,
+  pod: Pod,
+  context: AdmissionContext,
+): Pod {
+  const withAffinity = put(spec, 'affinity', pod.spec.affinity)
+  const podSpec = withTokenVolume(withAffinity, () => randomSuffix(context.randomInt))
+  return extended(pod, { spec: podSpec, status })
 }
 
 /** The LimitRanges that apply to a new pod or PersistentVolumeClaim. */
 function limitRangesFor(context: AdmissionContext): readonly LimitRange[] {
   const { resource, namespace, lookups, plugins } = context
   if (plugins?.off.has('LimitRanger')) return noRanges
-  const isHeld = resource.resource === 'pods' || resource.resource === 'persistentvolumeclaims'
-  if (!isHeld || resource.group !== '' || namespace === undefined) return noRanges
+  const isLimited = resource.resource === 'pods' || resource.resource === 'persistentvolumeclaims'
+  if (!isLimited || resource.group !== '' || namespace === undefined) return noRanges
   return lookups.limitRanges(namespace)
 }
 
 const noRanges: readonly LimitRange[] = []
 
-function beyondLimits(object: KubeObject, ranges: readonly LimitRange[]): string | undefined {
+function limitViolations(object: KubeObject, ranges: readonly LimitRange[]): string | undefined {
   if (ranges.length === 0) return undefined
   return object.kind === 'Pod'
     ? podLimitViolations(object as Pod, ranges)
     : claimLimitViolations(object as PersistentVolumeClaim, ranges)
 }
 
-function mutatePod(given: Pod, context: AdmissionContext): Step {
+function mutatePod(input: Pod, context: AdmissionContext): StepResult {
   const { lookups, resource, plugins } = context
   const namespace = context.namespace ?? ''
-  const runs = (plugin: string) => !plugins?.off.has(plugin)
-  const forbid = (why: string) =>
-    refuse(forbiddenStatus(groupResource(resource), given.metadata.name ?? '', why))
-  let pod = withLimitDefaults(given, limitRangesFor(context))
-  const account = runs('ServiceAccount') ? serviceAccountNameOf(pod) : undefined
+  const isEnabled = (plugin: string) => !plugins?.off.has(plugin)
+  const forbid = (reason: string) =>
+    reject(forbiddenStatus(groupResource(resource), input.metadata.name ?? '', reason))
+  let pod = withLimitDefaults(input, limitRangesFor(context))
+  const account = isEnabled('ServiceAccount') ? serviceAccountNameOf(pod) : undefined
   if (account !== undefined) {
     const found = lookups.serviceAccount(namespace, account)
     if (!found) {
@@ -505,23 +524,21 @@ function mutatePod(given: Pod, context: AdmissionContext): Step {
     }
     pod = withServiceAccount(pod, found, () => randomSuffix(context.randomInt))
   }
-  const prioritized = runs('Priority')
+  const priority = isEnabled('Priority')
     ? withPriority(pod, (name) => lookups.priorityClass(name))
     : { ok: true as const, pod }
-  if (!prioritized.ok) return forbid(prioritized.reason)
-  pod = plugins?.on.has('AlwaysPullImages')
-    ? withAlwaysPullImages(prioritized.pod)
-    : prioritized.pod
-  const tolerant = runs('DefaultTolerationSeconds') ? withDefaultTolerations(pod) : pod
-  if (!runs('RuntimeClass')) return { ok: true, object: tolerant }
-  const classed = withRuntimeClass(tolerant, (name) => lookups.runtimeClass(name))
-  return classed.ok ? { ok: true, object: classed.pod } : forbid(classed.reason)
+  if (!priority.ok) return forbid(priority.reason)
+  pod = plugins?.on.has('AlwaysPullImages') ? withAlwaysPullImages(priority.pod) : priority.pod
+  const tolerating = isEnabled('DefaultTolerationSeconds') ? withDefaultTolerations(pod) : pod
+  if (!isEnabled('RuntimeClass')) return { ok: true, object: tolerating }
+  const result = withRuntimeClass(tolerating, (name) => lookups.runtimeClass(name))
+  return result.ok ? { ok: true, object: result.pod } : forbid(result.reason)
 }
 
 type Writable<T> = { -readonly [K in keyof T]: T[K] }
 
 /** Sets a new object's system metadata and generated name, then calls `prepareForCreate`. */
-function asNew(
+function prepareNewObject(
   object: KubeObject,
   request: CreateRequest,
   context: AdmissionContext,
@@ -540,14 +557,14 @@ function asNew(
 /**
  * Drops server-managed metadata fields. Clients rarely send them, so this usually copies nothing.
  */
-function withoutSystemFields(given: ObjectMeta): ObjectMeta {
-  const isPlain =
-    given.deletionTimestamp === undefined &&
-    given.deletionGracePeriodSeconds === undefined &&
-    given.managedFields === undefined &&
-    given.selfLink === undefined &&
-    given.resourceVersion === undefined
-  if (isPlain) return given
+function withoutSystemFields(input: ObjectMeta): ObjectMeta {
+  const hasNone =
+    input.deletionTimestamp === undefined &&
+    input.deletionGracePeriodSeconds === undefined &&
+    input.managedFields === undefined &&
+    input.selfLink === undefined &&
+    input.resourceVersion === undefined
+  if (hasNone) return input
   const {
     deletionTimestamp: _deletion,
     deletionGracePeriodSeconds: _grace,
@@ -555,7 +572,7 @@ function withoutSystemFields(given: ObjectMeta): ObjectMeta {
     selfLink: _link,
     resourceVersion: _version,
     ...metadata
-  } = given
+  } = input
   return metadata
 }
 
@@ -563,14 +580,14 @@ function allocate(
   object: KubeObject,
   old: KubeObject | undefined,
   context: AdmissionContext,
-): Step {
+): StepResult {
   const { resource, allocator } = context
   if (!allocator || resource.group !== '' || resource.resource !== 'services') {
     return { ok: true, object }
   }
   const result = allocateService(object as Service, old as Service | undefined, allocator)
   if (result.ok) return { ok: true, object: result.service }
-  return refuse(invalidFor(object, result.errors, context))
+  return reject(invalidFor(object, result.errors, context))
 }
 
 function invalidFor(
@@ -582,7 +599,7 @@ function invalidFor(
   return invalidStatus({ group, kind }, object.metadata.name ?? '', errors)
 }
 
-function shaped(
+function toStoredForm(
   object: KubeObject,
   old: object | undefined,
   context: AdmissionContext,

@@ -1,4 +1,4 @@
-import type { SwitchedPlugins } from '../../api/kinds/pipeline'
+import type { PluginOverrides } from '../../api/kinds/pipeline'
 import { goQuote } from '../../api/machinery/go-text'
 import type { Flags } from './flags'
 
@@ -25,7 +25,7 @@ export function admissionFault(flags: Flags): string | undefined {
 }
 
 /** Those that change what a server does here; undefined when all is as usual. */
-export function switchedPlugins(flags: Flags): SwitchedPlugins | undefined {
+export function switchedPlugins(flags: Flags): PluginOverrides | undefined {
   const on = new Set(flags.list('enable-admission-plugins'))
   const off = new Set(flags.list('disable-admission-plugins'))
   return off.size > 0 || on.has('AlwaysPullImages') ? { on, off } : undefined

@@ -1,4 +1,4 @@
-import type { SwitchedPlugins } from '../../api/kinds/pipeline'
+import type { PluginOverrides } from '../../api/kinds/pipeline'
 import { apiServerPort } from '../../client/wire'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
@@ -55,7 +55,7 @@ export interface ApiServerOptions {
    * `--enable-admission-plugins` and `--disable-admission-plugins`. Undefined means the default
    * plugins.
    */
-  readonly plugins?: SwitchedPlugins
+  readonly plugins?: PluginOverrides
   /**
    * The most pods that the cluster may have; this limit is Kubarium's, not Kubernetes'. Undefined
    * means `defaultPodsMax`.

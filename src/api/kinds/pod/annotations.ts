@@ -49,18 +49,19 @@ export function validateAnnotationUpdate(
   if (next === old) return
   for (const key in old) {
     if (next?.[key] === old[key]) continue
-    const what = fixedMark(key)
-    if (what) errors.push(forbidden(path.key(key), `may not remove or update ${what}`))
+    const description = describeImmutableAnnotation(key)
+    if (description)
+      errors.push(forbidden(path.key(key), `may not remove or update ${description}`))
   }
   for (const key in next) {
     if (old && Object.hasOwn(old, key)) continue
-    const what = fixedMark(key)
-    if (what) errors.push(forbidden(path.key(key), `may not add ${what}`))
+    const description = describeImmutableAnnotation(key)
+    if (description) errors.push(forbidden(path.key(key), `may not add ${description}`))
   }
 }
 
 /** Describes an immutable annotation for an error message. Undefined if it may change. */
-function fixedMark(key: string): string | undefined {
+function describeImmutableAnnotation(key: string): string | undefined {
   if (key.startsWith(APP_ARMOR)) return 'AppArmor annotations'
   return key === MIRROR_POD_ANNOTATION ? 'mirror pod annotation' : undefined
 }

@@ -15,20 +15,20 @@ import { defaultPullPolicy } from './image'
 
 type ResourceList = Readonly<Record<string, string | number>>
 
-const CONTAINER: Partial<Container> = {
+const CONTAINER_DEFAULTS: Partial<Container> = {
   terminationMessagePath: '/dev/termination-log',
   terminationMessagePolicy: 'File',
 }
-const PORT: Partial<ContainerPort> = { protocol: 'TCP' }
-const HTTP_GET: Partial<HTTPGetAction> = { path: '/', scheme: 'HTTP' }
-const FIELD_REF: Partial<ObjectFieldSelector> = { apiVersion: 'v1' }
+const PORT_DEFAULTS: Partial<ContainerPort> = { protocol: 'TCP' }
+const HTTP_GET_DEFAULTS: Partial<HTTPGetAction> = { path: '/', scheme: 'HTTP' }
+const FIELD_REF_DEFAULTS: Partial<ObjectFieldSelector> = { apiVersion: 'v1' }
 
 /**
  * Applies the defaults of a container in a pod or a template (`SetDefaults_Container` and the
  * defaults of its nested types).
  */
 export function containerDefaults(container: Container): Container {
-  let next = fill(container, CONTAINER)
+  let next = fill(container, CONTAINER_DEFAULTS)
   if (!next.imagePullPolicy) {
     next = { ...next, imagePullPolicy: defaultPullPolicy(next.image ?? '') }
   }
@@ -55,7 +55,7 @@ export function requestsFromLimits(container: Container): Container {
 }
 
 /** Defaults each `hostPort` to its `containerPort`, for a container in a host network pod. */
-export function hostPorts(container: Container): Container {
+export function hostNetworkPortDefaults(container: Container): Container {
   return within(container, 'ports', (ports) =>
     each(ports, (port) => (port.hostPort ? port : { ...port, hostPort: port.containerPort })),
   )
@@ -66,7 +66,7 @@ export function fieldRefDefaults<T extends { readonly fieldRef?: ObjectFieldSele
   item: T,
 ): T {
   if (!item.fieldRef || item.fieldRef.apiVersion) return item
-  return { ...item, fieldRef: fill(item.fieldRef, FIELD_REF) }
+  return { ...item, fieldRef: fill(item.fieldRef, FIELD_REF_DEFAULTS) }
 }
 
 /** Rounds each quantity up to a whole number of millis (`SetDefaults_ResourceList`). */
@@ -77,9 +77,9 @@ export function resourceListDefaults(list: ResourceList): ResourceList {
     if (!/[nu.]|e-/i.test(String(value))) continue
     const quantity = mustQuantity(value)
     if (quantity.exponent10 >= -3) continue
-    const by = 10n ** BigInt(-3 - quantity.exponent10)
-    const down = quantity.mantissa / by
-    const mantissa = down * by < quantity.mantissa ? down + 1n : down
+    const divisor = 10n ** BigInt(-3 - quantity.exponent10)
+    const truncated = quantity.mantissa / divisor
+    const mantissa = truncated * divisor < quantity.mantissa ? truncated + 1n : truncated
     const rounded = { mantissa, exponent10: -3, format: quantity.format }
     if (compareQuantity(rounded, quantity) === 0) continue
     out ??= { ...list }
@@ -97,7 +97,7 @@ export function resourcesDefaults(resources: ResourceRequirements): ResourceRequ
 }
 
 function portsDefaults(ports: readonly ContainerPort[]): readonly ContainerPort[] {
-  return each(ports, (port) => fill(port, PORT))
+  return each(ports, (port) => fill(port, PORT_DEFAULTS))
 }
 
 function envDefaults(env: readonly EnvVar[]): readonly EnvVar[] {
@@ -128,7 +128,7 @@ function probeDefaults(probe: Probe): Probe {
 }
 
 function httpGetDefaults(action: HTTPGetAction): HTTPGetAction {
-  return fill(action, HTTP_GET)
+  return fill(action, HTTP_GET_DEFAULTS)
 }
 
 function lifecycleDefaults(lifecycle: Lifecycle): Lifecycle {

@@ -8,20 +8,20 @@ import {
 import { each, fill, put, within } from '../sharing'
 import {
   containerDefaults,
-  hostPorts,
+  hostNetworkPortDefaults,
   requestsFromLimits,
   resourceListDefaults,
   resourcesDefaults,
 } from './container-defaults'
 import { volumeDefaults } from './volume-defaults'
 
-const SPEC: Partial<PodSpec> = {
+const SPEC_DEFAULTS: Partial<PodSpec> = {
   dnsPolicy: 'ClusterFirst',
   restartPolicy: 'Always',
   terminationGracePeriodSeconds: 30,
   schedulerName: 'default-scheduler',
 }
-const NO_SECURITY_CONTEXT = Object.freeze({})
+const EMPTY_SECURITY_CONTEXT = Object.freeze({})
 
 const INIT_CONTAINER_ANNOTATIONS = [
   'pod.beta.kubernetes.io/init-containers',
@@ -37,17 +37,17 @@ type ResourceList = Readonly<Record<string, string | number>>
  */
 export function podDefaults(pod: Pod, old?: Pod): Pod {
   if (old && pod.spec === old.spec) return podMetadataDefaults(pod)
-  const given = pod.spec ?? ({} as PodSpec)
-  let spec = given
+  const input = pod.spec ?? ({} as PodSpec)
+  let spec = input
   if (spec.containers) spec = within(spec, 'containers', (list) => each(list, requestsFromLimits))
   if (spec.initContainers) {
     spec = within(spec, 'initContainers', (list) => each(list, requestsFromLimits))
   }
-  if (spec.resources) spec = podLevelResources(spec)
+  if (spec.resources) spec = podLevelRequestDefaults(spec)
   if (spec.enableServiceLinks === undefined) spec = { ...spec, enableServiceLinks: true }
   if (spec.hostNetwork) {
-    spec = within(spec, 'containers', (list) => each(list, hostPorts))
-    spec = within(spec, 'initContainers', (list) => each(list, hostPorts))
+    spec = within(spec, 'containers', (list) => each(list, hostNetworkPortDefaults))
+    spec = within(spec, 'initContainers', (list) => each(list, hostNetworkPortDefaults))
   }
   spec = podSpecDefaults(spec)
   return podMetadataDefaults(spec === pod.spec ? pod : { ...pod, spec })
@@ -66,10 +66,10 @@ export function podTemplateDefaults(template: PodTemplateSpec): PodTemplateSpec 
 }
 
 /** Applies the spec defaults that pods and templates share (`SetDefaults_PodSpec`). */
-function podSpecDefaults(given: PodSpec): PodSpec {
-  let spec = fill(given, SPEC)
+function podSpecDefaults(input: PodSpec): PodSpec {
+  let spec = fill(input, SPEC_DEFAULTS)
   if (spec.securityContext === undefined) {
-    spec = put(spec, 'securityContext', NO_SECURITY_CONTEXT)
+    spec = put(spec, 'securityContext', EMPTY_SECURITY_CONTEXT)
   }
   if (spec.serviceAccountName) spec = put(spec, 'serviceAccount', spec.serviceAccountName)
   else if (spec.serviceAccount) spec = put(spec, 'serviceAccountName', spec.serviceAccount)
@@ -105,7 +105,7 @@ function withoutInitContainerAnnotations<
  * Defaults the missing pod-level requests of a pod that has pod-level limits: to the containers'
  * total, or else to the limit (KEP-2837, upstream's `defaultPodRequests`).
  */
-function podLevelResources(spec: PodSpec): PodSpec {
+function podLevelRequestDefaults(spec: PodSpec): PodSpec {
   const { limits, requests } = spec.resources!
   if (!limits || Object.keys(limits).length === 0) return spec
   const out: Record<string, string | number> = { ...requests }
@@ -131,25 +131,25 @@ export function isPodLevelResource(name: string): boolean {
  */
 export function containerRequests(spec: PodSpec): ResourceList {
   const sum: Record<string, string> = {}
-  for (const container of spec.containers ?? []) add(sum, container.resources?.requests)
+  for (const container of spec.containers ?? []) addResources(sum, container.resources?.requests)
   const sidecars: Record<string, string> = {}
   const init: Record<string, string> = {}
   for (const container of spec.initContainers ?? []) {
     if (container.restartPolicy === 'Always') {
-      add(sum, container.resources?.requests)
-      add(sidecars, container.resources?.requests)
-      raise(init, sidecars)
+      addResources(sum, container.resources?.requests)
+      addResources(sidecars, container.resources?.requests)
+      maxResources(init, sidecars)
       continue
     }
     const needed = { ...sidecars }
-    add(needed, container.resources?.requests)
-    raise(init, needed)
+    addResources(needed, container.resources?.requests)
+    maxResources(init, needed)
   }
-  raise(sum, init)
+  maxResources(sum, init)
   return sum
 }
 
-function add(total: Record<string, string>, more: ResourceList | undefined): void {
+function addResources(total: Record<string, string>, more: ResourceList | undefined): void {
   for (const name of Object.keys(more ?? {})) {
     const value = mustQuantity(more![name]!)
     const before = total[name]
@@ -159,7 +159,7 @@ function add(total: Record<string, string>, more: ResourceList | undefined): voi
   }
 }
 
-function raise(total: Record<string, string>, floor: ResourceList): void {
+function maxResources(total: Record<string, string>, floor: ResourceList): void {
   for (const name of Object.keys(floor)) {
     const before = total[name]
     const value = String(floor[name])

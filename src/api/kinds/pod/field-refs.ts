@@ -71,7 +71,7 @@ function checkFieldRef(
     errors.push(required(path.child('fieldPath')))
     return
   }
-  const problem = conversionProblem(ref)
+  const problem = conversionError(ref)
   if (problem !== undefined) {
     const detail = `error converting fieldPath: ${problem}`
     errors.push(invalid(path.child('fieldPath'), ref.fieldPath, detail))
@@ -89,7 +89,7 @@ function checkFieldRef(
   }
 }
 
-function conversionProblem(ref: ObjectFieldSelector): string | undefined {
+function conversionError(ref: ObjectFieldSelector): string | undefined {
   if (ref.apiVersion !== 'v1') return `unsupported pod version: ${ref.apiVersion}`
   const subscript = SUBSCRIPT.exec(ref.fieldPath)
   if (subscript) {
@@ -133,9 +133,9 @@ function checkDivisor(ref: ResourceFieldSelector, path: Path, errors: FieldError
       detail = "only divisor's values 1m and 1 are supported with the cpu resource"
     }
   } else if (!DIVISORS.test(divisor)) {
-    const what = divisorSubject(resource)
-    if (what)
-      detail = `only divisor's values ${DIVISOR_TEXT} are supported with the ${what} resource`
+    const subject = divisorSubject(resource)
+    if (subject)
+      detail = `only divisor's values ${DIVISOR_TEXT} are supported with the ${subject} resource`
   }
   if (detail) errors.push(invalid(path.child('divisor'), resource, detail))
 }

@@ -14,24 +14,24 @@ type Labels = Readonly<Record<string, string>>
  * its affinity terms and spread constraints. Runs once, on create, like upstream's
  * `mutatePodAffinity` and `mutateTopologySpreadConstraints`.
  */
-export function withMatchLabelKeys(given: PodSpec, labels: Labels | undefined): PodSpec {
-  let spec = given
+export function withMatchLabelKeys(input: PodSpec, labels: Labels | undefined): PodSpec {
+  let spec = input
   if (!labels || (!spec.affinity && !spec.topologySpreadConstraints)) return spec
   spec = within(spec, 'topologySpreadConstraints', (list) =>
-    each(list, (constraint) => spread(constraint, labels)),
+    each(list, (constraint) => mutateSpreadConstraint(constraint, labels)),
   )
   return within(spec, 'affinity', (affinity) => {
     let next = affinity
     for (const side of ['podAffinity', 'podAntiAffinity'] as const) {
       next = within(next, side, (terms) => {
         const required = within(terms, 'requiredDuringSchedulingIgnoredDuringExecution', (list) =>
-          each(list, (term) => affinityTerm(term, labels)),
+          each(list, (term) => mutateAffinityTerm(term, labels)),
         )
         return within(required, 'preferredDuringSchedulingIgnoredDuringExecution', (list) =>
           each(
             list,
             (term): WeightedPodAffinityTerm =>
-              within(term, 'podAffinityTerm', (inner) => affinityTerm(inner, labels)),
+              within(term, 'podAffinityTerm', (inner) => mutateAffinityTerm(inner, labels)),
           ),
         )
       })
@@ -40,18 +40,26 @@ export function withMatchLabelKeys(given: PodSpec, labels: Labels | undefined): 
   })
 }
 
-function spread(constraint: TopologySpreadConstraint, labels: Labels): TopologySpreadConstraint {
-  const selector = extended(constraint.labelSelector, constraint.matchLabelKeys, 'In', labels)
+function mutateSpreadConstraint(
+  constraint: TopologySpreadConstraint,
+  labels: Labels,
+): TopologySpreadConstraint {
+  const selector = addLabelRequirements(
+    constraint.labelSelector,
+    constraint.matchLabelKeys,
+    'In',
+    labels,
+  )
   return put(constraint, 'labelSelector', selector)
 }
 
-function affinityTerm(term: PodAffinityTerm, labels: Labels): PodAffinityTerm {
-  let selector = extended(term.labelSelector, term.matchLabelKeys, 'In', labels)
-  selector = extended(selector, term.mismatchLabelKeys, 'NotIn', labels)
+function mutateAffinityTerm(term: PodAffinityTerm, labels: Labels): PodAffinityTerm {
+  let selector = addLabelRequirements(term.labelSelector, term.matchLabelKeys, 'In', labels)
+  selector = addLabelRequirements(selector, term.mismatchLabelKeys, 'NotIn', labels)
   return put(term, 'labelSelector', selector)
 }
 
-function extended(
+function addLabelRequirements(
   selector: LabelSelector | undefined,
   keys: readonly string[] | undefined,
   operator: 'In' | 'NotIn',

@@ -4,7 +4,7 @@ import { addQuantity, compareQuantity, mustQuantity, type Quantity } from '../..
 type Totals = Map<string, Quantity>
 type ResourceList = Readonly<Record<string, string | number>>
 
-const COMPUTE = ['cpu', 'memory'] as const
+const COMPUTE_RESOURCES = ['cpu', 'memory'] as const
 
 /**
  * Computes a pod's QoS class (`ComputePodQOS`): Guaranteed if every container has CPU and memory
@@ -17,16 +17,17 @@ export function qosClass(spec: Pod['spec']): 'Guaranteed' | 'Burstable' | 'BestE
   let guaranteed = true
   if (spec.resources) {
     collect(spec.resources.requests, requests)
-    guaranteed = collect(spec.resources.limits, limits) === COMPUTE.length
+    guaranteed = collect(spec.resources.limits, limits) === COMPUTE_RESOURCES.length
   } else {
-    const each = (containers: readonly Container[] | undefined) => {
+    const collectAll = (containers: readonly Container[] | undefined) => {
       for (const container of containers ?? []) {
         collect(container.resources?.requests, requests)
-        if (collect(container.resources?.limits, limits) !== COMPUTE.length) guaranteed = false
+        if (collect(container.resources?.limits, limits) !== COMPUTE_RESOURCES.length)
+          guaranteed = false
       }
     }
-    each(spec.containers)
-    each(spec.initContainers)
+    collectAll(spec.containers)
+    collectAll(spec.initContainers)
   }
   if (requests.size === 0 && limits.size === 0) return 'BestEffort'
   if (!guaranteed || limits.size !== requests.size) return 'Burstable'
@@ -43,7 +44,7 @@ export function qosClass(spec: Pod['spec']): 'Guaranteed' | 'Burstable' | 'BestE
 function collect(list: ResourceList | undefined, totals: Totals): number {
   let count = 0
   if (!list) return count
-  for (const name of COMPUTE) {
+  for (const name of COMPUTE_RESOURCES) {
     const value = list[name]
     if (value === undefined) continue
     const quantity = mustQuantity(value)

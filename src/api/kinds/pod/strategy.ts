@@ -19,7 +19,7 @@ export const podStrategy: KindStrategy<Pod> = strategyOf<Pod>({
   hasGeneration: true,
   metadataAgain: true,
   defaults: podDefaults,
-  prepareForCreate: newPod,
+  prepareForCreate: preparePodForCreate,
   validate: validatePodCreate,
   validateUpdate: validatePodUpdate,
   validateStatusUpdate: validatePodStatusUpdate,
@@ -47,21 +47,21 @@ export const templatePodStrategy: KindStrategy<Pod> = strategyOf<Pod>({
   },
 })
 
-const GATED: PodCondition = {
+const SCHEDULING_GATED: PodCondition = {
   type: 'PodScheduled',
   status: 'False',
   reason: 'SchedulingGated',
   message: 'Scheduling is blocked due to non-empty scheduling gates',
 }
 
-function newPod(pod: Pod): Pod {
+function preparePodForCreate(pod: Pod): Pod {
   let spec = withMatchLabelKeys(pod.spec, pod.metadata.labels)
   if ((spec.terminationGracePeriodSeconds ?? 0) < 0) {
     spec = { ...spec, terminationGracePeriodSeconds: 1 }
   }
   const status: PodStatus = { phase: 'Pending', qosClass: qosClass(spec) }
   if (!spec.schedulingGates?.length) return { ...pod, spec, status }
-  return { ...pod, spec, status: { ...status, conditions: [GATED] } }
+  return { ...pod, spec, status: { ...status, conditions: [SCHEDULING_GATED] } }
 }
 
 /**

@@ -9,17 +9,18 @@ import { podStrategy } from './strategy'
 import { validatePod } from './validate-update'
 
 const SPEC = Path.of('spec')
-const lists = ['initContainers', 'containers'] as const
+const containerLists = ['initContainers', 'containers'] as const
 
 /** Returns the stored pod with a new spec, and increments the generation if the spec changed. */
 function withSpec(old: Pod, next: Pod, spec: PodSpec): Pod {
   const { resourceVersion } = next.metadata
-  const changes = semanticEqual(spec, old.spec) ? 0 : 1
-  const generation = (old.metadata.generation ?? 0) + changes
+  const increment = semanticEqual(spec, old.spec) ? 0 : 1
+  const generation = (old.metadata.generation ?? 0) + increment
   return { ...old, metadata: { ...old.metadata, resourceVersion, generation }, spec }
 }
 
-const isStatic = ({ metadata }: Pod) => metadata.annotations?.[MIRROR_POD_ANNOTATION] !== undefined
+const isMirrorPod = ({ metadata }: Pod) =>
+  metadata.annotations?.[MIRROR_POD_ANNOTATION] !== undefined
 
 /**
  * The strategy of `pods/ephemeralcontainers`: ephemeral containers may be added, but never changed
@@ -30,14 +31,14 @@ export const ephemeralContainersStrategy: KindStrategy<Pod> = {
   prepareForStatusUpdate: (next, old) =>
     withSpec(old, next, put(old.spec, 'ephemeralContainers', next.spec.ephemeralContainers)),
   validateStatusUpdate(next, old) {
-    if (isStatic(old)) {
+    if (isMirrorPod(old)) {
       return [forbidden(wholeObject, 'static pods do not support ephemeral containers')]
     }
     const errors: FieldError[] = []
     validatePod(next, errors)
-    const now = new Map(next.spec.ephemeralContainers?.map((each) => [each.name, each]))
+    const updated = new Map(next.spec.ephemeralContainers?.map((each) => [each.name, each]))
     for (const before of old.spec.ephemeralContainers ?? []) {
-      const after = now.get(before.name)
+      const after = updated.get(before.name)
       if (after && semanticEqual(after, before)) continue
       const problem = after ? 'changed' : 'removed'
       const detail = `existing ephemeral containers "${before.name}" may not be ${problem}\n`
@@ -51,9 +52,9 @@ export const ephemeralContainersStrategy: KindStrategy<Pod> = {
 export const resizeStrategy: KindStrategy<Pod> = {
   ...podStrategy,
   prepareForStatusUpdate(next, old) {
-    if (lists.some((list) => !sameNames(next.spec[list], old.spec[list]))) return next
+    if (containerLists.some((list) => !sameNames(next.spec[list], old.spec[list]))) return next
     let spec = put(old.spec, 'resources', next.spec.resources)
-    for (const list of lists) {
+    for (const list of containerLists) {
       const resized = old.spec[list]?.map((container, i) => {
         const { resources, resizePolicy } = next.spec[list]?.[i] ?? container
         return put(put(container, 'resources', resources), 'resizePolicy', resizePolicy)
@@ -63,7 +64,7 @@ export const resizeStrategy: KindStrategy<Pod> = {
     return withSpec(old, next, spec)
   },
   validateStatusUpdate(next, old) {
-    if (isStatic(old)) return [forbidden(wholeObject, 'static pods cannot be resized')]
+    if (isMirrorPod(old)) return [forbidden(wholeObject, 'static pods cannot be resized')]
     const errors: FieldError[] = []
     validatePod(next, errors)
     if (qosClass(next.spec) !== (old.status?.qosClass ?? qosClass(old.spec))) {
@@ -73,12 +74,12 @@ export const resizeStrategy: KindStrategy<Pod> = {
     if (!isResizable(old)) {
       errors.push(forbidden(SPEC, 'Pod running on node without support for resize'))
     }
-    for (const list of lists) checkList(next.spec, old.spec, list, errors)
+    for (const list of containerLists) checkResizedContainers(next.spec, old.spec, list, errors)
     return errors
   },
 }
 
-type ContainerList = (typeof lists)[number]
+type ContainerList = (typeof containerLists)[number]
 
 function sameNames(
   next: readonly Container[] | undefined,
@@ -97,32 +98,42 @@ function isResizable({ status }: Pod): boolean {
   return !running || running.resources !== undefined
 }
 
-function checkList(next: PodSpec, old: PodSpec, list: ContainerList, errors: FieldError[]): void {
-  const [now, before] = [next[list] ?? [], old[list] ?? []]
+function checkResizedContainers(
+  next: PodSpec,
+  old: PodSpec,
+  list: ContainerList,
+  errors: FieldError[],
+): void {
+  const [updated, before] = [next[list] ?? [], old[list] ?? []]
   const at = SPEC.child(list)
-  if (now.length !== before.length) {
+  if (updated.length !== before.length) {
     errors.push(forbidden(at, `${list} may not be added or removed on resize`))
     return
   }
   before.forEach((container, i) => {
-    const after = now[i] as Container
+    const after = updated[i] as Container
     if (after.name !== container.name) {
       const detail = `${list} may not be renamed or reordered on resize`
       errors.push(forbidden(at.index(i).child('name'), detail))
-    } else checkResources(after, container, at.index(i), errors)
+    } else checkResizedResources(after, container, at.index(i), errors)
   })
 }
 
-function checkResources(next: Container, old: Container, path: Path, errors: FieldError[]): void {
+function checkResizedResources(
+  next: Container,
+  old: Container,
+  path: Path,
+  errors: FieldError[],
+): void {
   for (const kind of ['requests', 'limits'] as const) {
-    const [now, before] = [next.resources?.[kind] ?? {}, old.resources?.[kind] ?? {}]
-    if (Object.keys(before).some((resource) => now[resource] === undefined)) {
+    const [updated, before] = [next.resources?.[kind] ?? {}, old.resources?.[kind] ?? {}]
+    if (Object.keys(before).some((resource) => updated[resource] === undefined)) {
       errors.push(forbidden(path.child('resources', kind), `resource ${kind} cannot be removed`))
     }
-    const names = new Set([...Object.keys(now), ...Object.keys(before)])
+    const names = new Set([...Object.keys(updated), ...Object.keys(before)])
     names.delete('cpu')
     names.delete('memory')
-    if ([...names].every((resource) => semanticEqual(now[resource], before[resource]))) continue
+    if ([...names].every((resource) => semanticEqual(updated[resource], before[resource]))) continue
     errors.push(forbidden(SPEC, 'only cpu and memory resources are mutable'))
   }
 }

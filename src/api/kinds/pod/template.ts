@@ -14,7 +14,7 @@ import { validateAnnotations } from '../metadata'
 import { validatePodAnnotations } from './annotations'
 import { validatePodSpec } from './validate-spec'
 
-const TEMPLATE = { podName: '', isPod: false }
+const TEMPLATE_OPTIONS = { podName: '', isPod: false }
 
 /** Validates a workload's pod template (`ValidatePodTemplateSpec`). */
 export function validateTemplate(
@@ -28,7 +28,7 @@ export function validateTemplate(
   const annotations = path.child('annotations')
   validateAnnotations(metadata?.annotations, annotations, errors)
   validatePodAnnotations(metadata?.annotations, spec, annotations, errors)
-  validatePodSpec(spec, path.child('spec'), TEMPLATE, errors)
+  validatePodSpec(spec, path.child('spec'), TEMPLATE_OPTIONS, errors)
   if (spec.ephemeralContainers?.length) {
     const detail = 'ephemeral containers not allowed in pod template'
     errors.push(forbidden(path.child('spec', 'ephemeralContainers'), detail))

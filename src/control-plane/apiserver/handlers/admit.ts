@@ -7,7 +7,7 @@ import { defaultClassAnnotation } from '../../../api/kinds/admission/ingress-cla
 import {
   type AdmissionContext,
   type AdmissionLookups,
-  type Admitted,
+  type AdmissionResult,
   admitCreate,
   admitStatusUpdate,
   admitUpdate,
@@ -77,7 +77,7 @@ export function admitNew(
   backend: Backend,
   request: ResourceRequest,
   create: { readonly body: unknown; readonly uid: string; readonly seen: SeenKeys },
-): Admitted {
+): AdmissionResult {
   const { env } = backend
   return admitCreate(
     {
@@ -103,7 +103,7 @@ export function admitChange(
     readonly seen: SeenKeys
     readonly isRead?: boolean
   },
-): Admitted {
+): AdmissionResult {
   const update = {
     body: change.body,
     isRead: change.isRead,

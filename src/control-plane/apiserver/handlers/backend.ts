@@ -1,6 +1,6 @@
 import type { Managers } from '../../../api/apply/managers'
 import type { Status } from '../../../api/generated/meta-v1'
-import type { AdmissionLookups, SwitchedPlugins } from '../../../api/kinds/pipeline'
+import type { AdmissionLookups, PluginOverrides } from '../../../api/kinds/pipeline'
 import type { RequestInfo } from '../../../api/machinery/request-info'
 import { timeoutStatus, tooManyRequestsStatus } from '../../../api/machinery/status'
 import type { ApiRequest, ApiResponse, Identity } from '../../../client/request'
@@ -23,7 +23,7 @@ export interface Backend {
   readonly eventLeases: LeasePool
   readonly pools: ServicePools
   readonly lookups: AdmissionLookups
-  readonly plugins?: SwitchedPlugins | undefined
+  readonly plugins?: PluginOverrides | undefined
   /** The most pods that the cluster may have. This limit is Kubarium's, not Kubernetes'. */
   readonly podsMax: number
   readonly history: Readonly<CompactionState>

@@ -1,5 +1,5 @@
 import type { Status } from '../../../api/generated/meta-v1'
-import type { Admitted } from '../../../api/kinds/pipeline'
+import type { AdmissionResult } from '../../../api/kinds/pipeline'
 import { parseJson } from '../../../api/machinery/json'
 import {
   alreadyExistsStatus,
@@ -92,7 +92,7 @@ function* admitWithFreshCache(
   backend: Backend,
   request: ResourceRequest,
   create: { readonly body: unknown; readonly uid: string; readonly seen: SeenKeys },
-): Task<Admitted> {
+): Task<AdmissionResult> {
   if (!(yield* backend.cache.waitUntilReady(freshnessTimeout))) {
     return { ok: false, status: stalenessStatus({ ok: false, initializing: true }) }
   }
