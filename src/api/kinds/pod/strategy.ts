@@ -7,7 +7,7 @@ import { withMatchLabelKeys } from './match-label-keys'
 import { qosClass } from './qos'
 import { validateAffinity } from './validate-affinity'
 import {
-  validateOwnAnnotations,
+  validateAnnotationsOfPod,
   validatePodCreate,
   validatePodStatusUpdate,
   validatePodUpdate,
@@ -42,7 +42,7 @@ export const templatePodStrategy: KindStrategy<Pod> = strategyOf<Pod>({
   hasGeneration: true,
   defaults: podMetadataDefaults,
   validate(pod, errors) {
-    validateOwnAnnotations(pod, errors)
+    validateAnnotationsOfPod(pod, errors)
     if (pod.spec.affinity) validateAffinity(pod.spec.affinity, AFFINITY, errors)
   },
 })

@@ -41,7 +41,7 @@ export function validateAffinity(affinity: Affinity, path: Path, errors: FieldEr
     node[PREFERRED]?.forEach((term, i) => {
       const item = at.child(PREFERRED).index(i)
       checkWeight(term.weight, item, errors)
-      validateTerm(term.preference ?? {}, false, item.child('preference'), errors)
+      validateNodeSelectorTerm(term.preference ?? {}, false, item.child('preference'), errors)
     })
   }
   if (affinity.podAffinity) {
@@ -64,7 +64,7 @@ export function validateNodeSelector(
   const terms = selector.nodeSelectorTerms ?? []
   if (terms.length === 0) errors.push(required(at, 'must have at least one node selector term'))
   terms.forEach((term, i) => {
-    validateTerm(term, true, at.index(i), errors)
+    validateNodeSelectorTerm(term, true, at.index(i), errors)
   })
 }
 
@@ -74,7 +74,7 @@ function checkWeight(weight: number | undefined, path: Path, errors: FieldError[
   errors.push(invalid(path.child('weight'), value, 'must be in the range 1-100'))
 }
 
-function validateTerm(
+function validateNodeSelectorTerm(
   term: NodeSelectorTerm,
   checkValues: boolean,
   path: Path,
@@ -252,7 +252,7 @@ function checkTolerationValue(
 }
 
 /** Validates a pod's `spec.topologySpreadConstraints` (`validateTopologySpreadConstraints`). */
-export function validateSpread(
+export function validateTopologySpread(
   constraints: readonly TopologySpreadConstraint[],
   path: Path,
   errors: FieldError[],
@@ -267,10 +267,10 @@ export function validateSpread(
     if (!actions.includes(action)) {
       errors.push(notSupported(at.child('whenUnsatisfiable'), action, actions))
     }
-    const repeats = constraints
+    const isDuplicate = constraints
       .slice(i + 1)
       .some((other) => other.topologyKey === item.topologyKey && other.whenUnsatisfiable === action)
-    if (repeats) {
+    if (isDuplicate) {
       const value = `{${item.topologyKey ?? ''}, ${action}}`
       errors.push(duplicate(at.child('{topologyKey, whenUnsatisfiable}'), value))
     }
@@ -300,13 +300,13 @@ function checkSpreadKeys(item: TopologySpreadConstraint, path: Path, errors: Fie
   if (keys.length === 0) return
   const selector = item.labelSelector
   if (!selector) errors.push(forbidden(path, 'must not be specified when labelSelector is not set'))
-  const taken = new Set([
+  const selectorKeys = new Set([
     ...Object.keys(selector?.matchLabels ?? {}),
     ...(selector?.matchExpressions ?? []).map((expression) => expression.key),
   ])
   keys.forEach((key, i) => {
     checkLabelName(key, path.index(i), errors)
-    if (!taken.has(key)) return
+    if (!selectorKeys.has(key)) return
     errors.push(invalid(path.index(i), key, 'exists in both matchLabelKeys and labelSelector'))
   })
 }

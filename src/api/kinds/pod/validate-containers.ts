@@ -23,7 +23,7 @@ import { checkLocalNonReservedPath } from './paths'
 import { validateDevices, validateMounts } from './validate-mounts'
 import { validateLifecycle, validateProbes } from './validate-probes'
 import { validateContainerResources } from './validate-resources'
-import { validateContainerSecurity } from './validate-security'
+import { validateSecurityContext } from './validate-security'
 import type { Volumes } from './validate-volumes'
 
 /** The parts of a pod that the validation of its containers depends on. */
@@ -64,7 +64,7 @@ export function validateContainers(
   for (let i = 0; i < containers.length; i++) {
     const container = containers[i]!
     const at = path.index(i)
-    validateCommon(container, pod, at, errors)
+    validateContainerCommon(container, pod, at, errors)
     const name = container.name ?? ''
     if (names.has(name)) errors.push(duplicate(at.child('name'), name))
     names.add(name)
@@ -90,7 +90,7 @@ export function validateInitContainers(
   const names = new Set(regular.map((container) => container.name ?? ''))
   containers.forEach((container, i) => {
     const at = path.index(i)
-    validateCommon(container, pod, at, errors)
+    validateContainerCommon(container, pod, at, errors)
     const sidecar = container.restartPolicy === 'Always'
     if (container.restartPolicy !== undefined) validateRestartPolicy(container, at, errors)
     if (names.has(container.name ?? '')) errors.push(duplicate(at.child('name'), container.name))
@@ -132,8 +132,8 @@ export function validateEphemeralContainers(
   const names = new Set(targets)
   ephemeral.forEach((container, i) => {
     const at = path.index(i)
-    validateCommon(container as Container, pod, at, errors)
-    checkImageSpace(container.image, at, errors)
+    validateContainerCommon(container as Container, pod, at, errors)
+    checkImageWhitespace(container.image, at, errors)
     if (names.has(container.name)) errors.push(duplicate(at.child('name'), container.name))
     names.add(container.name)
     const target = container.targetContainerName
@@ -160,13 +160,17 @@ export function validateEphemeralContainers(
  * Checks that an image name has no leading or trailing whitespace. Applies only to pods; templates
  * are exempt for backward compatibility.
  */
-export function checkImageSpace(image: string | undefined, path: Path, errors: FieldError[]): void {
+export function checkImageWhitespace(
+  image: string | undefined,
+  path: Path,
+  errors: FieldError[],
+): void {
   if (!image || image.trim().length === image.length) return
   const detail = 'must not have leading or trailing whitespace'
   errors.push(invalid(path.child('image'), image, detail))
 }
 
-function validateCommon(
+function validateContainerCommon(
   container: Container,
   pod: PodContext,
   path: Path,
@@ -175,10 +179,12 @@ function validateCommon(
   if (!container.name) errors.push(required(path.child('name')))
   else checkDNSLabel(container.name, path.child('name'), errors)
   if (!container.image) errors.push(required(path.child('image')))
-  const messages = container.terminationMessagePolicy ?? ''
-  if (!MESSAGE_POLICIES.includes(messages)) {
+  const messagePolicy = container.terminationMessagePolicy ?? ''
+  if (!MESSAGE_POLICIES.includes(messagePolicy)) {
     const at = path.child('terminationMessagePolicy')
-    errors.push(messages === '' ? required(at) : notSupported(at, messages, MESSAGE_POLICIES))
+    errors.push(
+      messagePolicy === '' ? required(at) : notSupported(at, messagePolicy, MESSAGE_POLICIES),
+    )
   }
   if (container.ports) validatePorts(container.ports, path.child('ports'), errors)
   if (container.env) validateEnv(container.env, path.child('env'), errors)
@@ -194,11 +200,11 @@ function validateCommon(
     validateContainerResources(container.resources, pod.claims, path.child('resources'), errors)
   }
   if (container.resizePolicy) {
-    validateResize(container.resizePolicy, pod, path.child('resizePolicy'), errors)
+    validateResizePolicy(container.resizePolicy, pod, path.child('resizePolicy'), errors)
   }
   if (container.securityContext) {
     const at = path.child('securityContext')
-    validateContainerSecurity(container.securityContext, pod.hostUsers, at, errors)
+    validateSecurityContext(container.securityContext, pod.hostUsers, at, errors)
   }
 }
 
@@ -329,7 +335,7 @@ function validateEnvFrom(
   })
 }
 
-function validateResize(
+function validateResizePolicy(
   policies: readonly ContainerResizePolicy[],
   pod: PodContext,
   path: Path,

@@ -12,7 +12,7 @@ import { checkLocalDescendingPath } from './paths'
 import type { Volumes } from './validate-volumes'
 
 const PROPAGATIONS = ['Bidirectional', 'HostToContainer', 'None']
-const RECURSIVE = ['Disabled', 'Enabled', 'IfPossible']
+const RECURSIVE_READ_ONLY_MODES = ['Disabled', 'Enabled', 'IfPossible']
 
 /**
  * Validates a container's `volumeMounts` (`ValidateVolumeMounts`): each volume must exist, and each
@@ -46,7 +46,7 @@ export function validateMounts(
       checkPropagation(mount, container, path.child('mountPropagation'), errors)
     }
     if (mount.recursiveReadOnly !== undefined) {
-      checkRecursive(mount, path.child('recursiveReadOnly'), errors)
+      checkRecursiveReadOnly(mount, path.child('recursiveReadOnly'), errors)
     }
   }
 }
@@ -91,10 +91,10 @@ function checkPropagation(
   }
 }
 
-function checkRecursive(mount: VolumeMount, path: Path, errors: FieldError[]): void {
+function checkRecursiveReadOnly(mount: VolumeMount, path: Path, errors: FieldError[]): void {
   const mode = mount.recursiveReadOnly!
-  if (!RECURSIVE.includes(mode)) {
-    errors.push(notSupported(path, mode, RECURSIVE))
+  if (!RECURSIVE_READ_ONLY_MODES.includes(mode)) {
+    errors.push(notSupported(path, mode, RECURSIVE_READ_ONLY_MODES))
     return
   }
   if (mode === 'Disabled') return

@@ -34,7 +34,7 @@ export function validateProbes(
   if (livenessProbe) {
     const at = path.child('livenessProbe')
     validateProbe(livenessProbe, at, errors)
-    needOneSuccess(livenessProbe, at, errors)
+    checkSuccessThresholdIsOne(livenessProbe, at, errors)
   }
   if (readinessProbe) {
     const at = path.child('readinessProbe')
@@ -48,7 +48,7 @@ export function validateProbes(
   if (startupProbe) {
     const at = path.child('startupProbe')
     validateProbe(startupProbe, at, errors)
-    needOneSuccess(startupProbe, at, errors)
+    checkSuccessThresholdIsOne(startupProbe, at, errors)
   }
 }
 
@@ -84,7 +84,7 @@ function validateProbe(probe: Probe, path: Path, errors: FieldError[]): void {
   }
 }
 
-function needOneSuccess(probe: Probe, path: Path, errors: FieldError[]): void {
+function checkSuccessThresholdIsOne(probe: Probe, path: Path, errors: FieldError[]): void {
   if (probe.successThreshold === 1) return
   errors.push(invalid(path.child('successThreshold'), probe.successThreshold ?? 0, 'must be 1'))
 }

@@ -14,7 +14,7 @@ import { canonicalQuantity, compareQuantity, mustQuantity } from '../../machiner
 import { checkDNSLabel, isNegativeQuantity, reportInvalid } from '../checks'
 import { isPodLevelResource } from './defaults'
 
-const STANDARD: ReadonlySet<string> = new Set([
+const STANDARD_RESOURCES: ReadonlySet<string> = new Set([
   'cpu',
   'memory',
   'ephemeral-storage',
@@ -36,7 +36,7 @@ const STANDARD: ReadonlySet<string> = new Set([
   'services.nodeports',
   'services.loadbalancers',
 ])
-const INTEGERS: ReadonlySet<string> = new Set([
+const INTEGER_RESOURCES: ReadonlySet<string> = new Set([
   'pods',
   'resourcequotas',
   'services',
@@ -89,20 +89,21 @@ function validateRequirements(
   errors: FieldError[],
 ): void {
   const { limits, requests } = resources
-  let computes = false
-  let hugePages = false
+  let hasCpuOrMemory = false
+  let hasHugePages = false
   for (const name in limits) {
-    computes ||= name === 'cpu' || name === 'memory'
-    hugePages ||= name.startsWith(HUGE_PAGES)
+    hasCpuOrMemory ||= name === 'cpu' || name === 'memory'
+    hasHugePages ||= name.startsWith(HUGE_PAGES)
     checkEntry(name, limits[name]!, checkName, path.child('limits').key(name), errors)
   }
   for (const name in requests) {
-    computes ||= name === 'cpu' || name === 'memory'
-    hugePages ||= name.startsWith(HUGE_PAGES)
+    hasCpuOrMemory ||= name === 'cpu' || name === 'memory'
+    hasHugePages ||= name.startsWith(HUGE_PAGES)
     checkEntry(name, requests[name]!, checkName, path.child('requests').key(name), errors)
     checkAgainstLimit(name, requests[name]!, limits, path, errors)
   }
-  if (hugePages && !computes) errors.push(forbidden(path, 'HugePages require cpu or memory'))
+  if (hasHugePages && !hasCpuOrMemory)
+    errors.push(forbidden(path, 'HugePages require cpu or memory'))
 }
 
 function checkEntry(
@@ -165,7 +166,7 @@ export function checkResourceQuantity(
     errors.push(invalid(path, canonicalQuantity(value), detail))
   }
   if (name === 'cpu' || name === 'memory') return
-  if (!INTEGERS.has(name) && !isExtendedResource(name)) return
+  if (!INTEGER_RESOURCES.has(name) && !isExtendedResource(name)) return
   if (mustQuantity(value).exponent10 === 0) return
   errors.push(invalid(path, canonicalQuantity(value), 'must be an integer'))
 }
@@ -178,7 +179,7 @@ export function checkResourceName(name: string, path: Path, errors: FieldError[]
   const messages = isQualifiedName(name)
   reportInvalid(messages, name, path, errors)
   if (messages.length > 0) return false
-  if (!name.includes('/') && !STANDARD.has(name) && !name.startsWith(HUGE_PAGES)) {
+  if (!name.includes('/') && !STANDARD_RESOURCES.has(name) && !name.startsWith(HUGE_PAGES)) {
     errors.push(invalid(path, name, 'must be a standard resource type or fully qualified'))
   }
   return true
@@ -245,8 +246,9 @@ function validateClaims(
     if (seen.has(name) || seen.has(key) || overlaps) errors.push(duplicate(at, key))
     seen.add(key)
     if (podClaims.has(name)) return
-    const known = podClaims.size === 0 ? ' which is empty' : `: ${[...podClaims].sort().join(', ')}`
-    const detail = `must be one of the names in pod.spec.resourceClaims${known}`
+    const available =
+      podClaims.size === 0 ? ' which is empty' : `: ${[...podClaims].sort().join(', ')}`
+    const detail = `must be one of the names in pod.spec.resourceClaims${available}`
     errors.push({ type: 'FieldValueNotFound', field: at.toString(), badValue: name, detail })
   })
 }

@@ -24,7 +24,7 @@ const PROFILES = ['Localhost', 'RuntimeDefault', 'Unconfined']
 const SYSCTL = /^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$/
 
 /** Validates a container's `securityContext` (`ValidateSecurityContext`). */
-export function validateContainerSecurity(
+export function validateSecurityContext(
   context: SecurityContext,
   hostUsers: boolean,
   path: Path,
@@ -48,7 +48,7 @@ export function validateContainerSecurity(
 }
 
 /** Validates a pod's `spec.securityContext`. */
-export function validatePodSecurity(
+export function validatePodSecurityContext(
   context: PodSecurityContext,
   spec: PodSpec,
   path: Path,
@@ -65,7 +65,7 @@ export function validatePodSecurity(
     errors.push(invalid(path.child('shareProcessNamespace'), true, detail))
   }
   if (context.sysctls) validateSysctls(context, spec, path.child('sysctls'), errors)
-  oneOf(
+  checkOptionalOneOf(
     context.fsGroupChangePolicy,
     ['Always', 'OnRootMismatch'],
     path,
@@ -76,12 +76,18 @@ export function validatePodSecurity(
   checkWindows(context.windowsOptions, path.child('windowsOptions'), errors)
   checkAppArmor(context.appArmorProfile, path.child('appArmorProfile'), errors)
   const groups = ['Merge', 'Strict']
-  oneOf(context.supplementalGroupsPolicy, groups, path, 'supplementalGroupsPolicy', errors)
+  checkOptionalOneOf(
+    context.supplementalGroupsPolicy,
+    groups,
+    path,
+    'supplementalGroupsPolicy',
+    errors,
+  )
   const changes = ['MountOption', 'Recursive']
-  oneOf(context.seLinuxChangePolicy, changes, path, 'seLinuxChangePolicy', errors)
+  checkOptionalOneOf(context.seLinuxChangePolicy, changes, path, 'seLinuxChangePolicy', errors)
 }
 
-function oneOf(
+function checkOptionalOneOf(
   value: string | undefined,
   allowed: readonly string[],
   path: Path,
@@ -154,8 +160,8 @@ function checkSeccomp(profile: SeccompProfile | undefined, path: Path, errors: F
       errors.push(required(file, 'must be set when seccomp type is Localhost'))
     } else checkLocalDescendingPath(profile.localhostProfile, file, errors)
   } else if (profile.localhostProfile !== undefined) {
-    const bad = { Type: profile.type ?? '', LocalhostProfile: profile.localhostProfile }
-    errors.push(invalid(file, bad, 'can only be set when seccomp type is Localhost'))
+    const badValue = { Type: profile.type ?? '', LocalhostProfile: profile.localhostProfile }
+    errors.push(invalid(file, badValue, 'can only be set when seccomp type is Localhost'))
   }
 }
 

@@ -22,16 +22,16 @@ import {
   reportInvalid,
 } from '../checks'
 import { containerRequests } from './defaults'
-import { validateAffinity, validateSpread, validateTolerations } from './validate-affinity'
+import { validateAffinity, validateTolerations, validateTopologySpread } from './validate-affinity'
 import {
-  checkImageSpace,
+  checkImageWhitespace,
   type PodContext,
   validateContainers,
   validateEphemeralContainers,
   validateInitContainers,
 } from './validate-containers'
 import { validateLimits, validatePodResources } from './validate-resources'
-import { validateHostUsers, validatePodSecurity } from './validate-security'
+import { validateHostUsers, validatePodSecurityContext } from './validate-security'
 import { validateVolumes } from './validate-volumes'
 
 const RESTART_POLICIES = ['Always', 'OnFailure', 'Never']
@@ -86,7 +86,7 @@ export function validatePodSpec(
   checkOneOf(spec.dnsPolicy, DNS_POLICIES, path.child('dnsPolicy'), errors)
   checkLabels(spec.nodeSelector, path.child('nodeSelector'), errors)
   if (spec.securityContext) {
-    validatePodSecurity(spec.securityContext, spec, path.child('securityContext'), errors)
+    validatePodSecurityContext(spec.securityContext, spec, path.child('securityContext'), errors)
   }
   if (spec.affinity) validateAffinity(spec.affinity, path.child('affinity'), errors)
   validateDns(spec, path.child('dnsConfig'), errors)
@@ -97,11 +97,11 @@ export function validatePodSpec(
   validateSchedulingGates(spec, path.child('schedulingGates'), errors)
   if (spec.topologySpreadConstraints) {
     const at = path.child('topologySpreadConstraints')
-    validateSpread(spec.topologySpreadConstraints, at, errors)
+    validateTopologySpread(spec.topologySpreadConstraints, at, errors)
   }
   validateHostUsers(spec, path, errors)
   validateNames(spec, path, errors)
-  validateRest(spec, path, errors)
+  validateRemainingFields(spec, path, errors)
 }
 
 /** Applies the checks that hold for pods but, for backward compatibility, not for templates. */
@@ -118,7 +118,7 @@ export function validatePodOnly(spec: PodSpec, path: Path, errors: FieldError[])
   }
   for (const field of ['containers', 'initContainers'] as const) {
     spec[field]?.forEach((container, i) => {
-      checkImageSpace(container.image, path.child(field).index(i), errors)
+      checkImageWhitespace(container.image, path.child(field).index(i), errors)
     })
   }
 }
@@ -136,7 +136,7 @@ function validateResourceClaims(
     else checkDNSLabel(claim.name, at.child('name'), errors)
     if (claim.name) names.add(claim.name)
     const { resourceClaimName: direct, resourceClaimTemplateName: template } = claim
-    const bad = {
+    const badValue = {
       Name: claim.name ?? '',
       ResourceClaimName: direct ?? null,
       ResourceClaimTemplateName: template ?? null,
@@ -144,11 +144,11 @@ function validateResourceClaims(
     if (direct !== undefined && template !== undefined) {
       const detail =
         'at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified'
-      errors.push(invalid(at, bad, detail))
+      errors.push(invalid(at, badValue, detail))
     }
     if (direct === undefined && template === undefined) {
       const detail = 'must specify one of: `resourceClaimName`, `resourceClaimTemplateName`'
-      errors.push(invalid(at, bad, detail))
+      errors.push(invalid(at, badValue, detail))
     }
     for (const field of ['resourceClaimName', 'resourceClaimTemplateName'] as const) {
       const name = claim[field]
@@ -169,14 +169,14 @@ function checkPodTotals(spec: PodSpec, path: Path, errors: FieldError[]): void {
     errors.push(invalid(path.child('requests').key(name), canonicalQuantity(allowed), detail))
   }
   spec.containers?.forEach((container, i) => {
-    const own = container.resources?.limits ?? {}
-    for (const name of Object.keys(own)) {
+    const containerLimits = container.resources?.limits ?? {}
+    for (const name of Object.keys(containerLimits)) {
       const bound = limits?.[name]
       if (bound === undefined) continue
-      if (compareQuantity(mustQuantity(own[name]!), mustQuantity(bound)) <= 0) continue
+      if (compareQuantity(mustQuantity(containerLimits[name]!), mustQuantity(bound)) <= 0) continue
       const at = path.child('containers').index(i).key(name).child('limits')
       const detail = `must be less than or equal to pod limits of ${canonicalQuantity(bound)}`
-      errors.push(invalid(at, canonicalQuantity(own[name]!), detail))
+      errors.push(invalid(at, canonicalQuantity(containerLimits[name]!), detail))
     }
   })
 }
@@ -279,7 +279,7 @@ function validateNames(spec: PodSpec, path: Path, errors: FieldError[]): void {
   if (spec.subdomain) checkDNSLabel(spec.subdomain, path.child('subdomain'), errors)
 }
 
-function validateRest(spec: PodSpec, path: Path, errors: FieldError[]): void {
+function validateRemainingFields(spec: PodSpec, path: Path, errors: FieldError[]): void {
   if (spec.tolerations) validateTolerations(spec.tolerations, path.child('tolerations'), errors)
   spec.hostAliases?.forEach((alias, i) => {
     validateHostAlias(alias, path.child('hostAliases').index(i), errors)

@@ -20,7 +20,7 @@ import {
 import { put } from '../sharing'
 import { validateAnnotationUpdate, validatePodAnnotations } from './annotations'
 import { validateTolerations } from './validate-affinity'
-import { checkImageSpace } from './validate-containers'
+import { checkImageWhitespace } from './validate-containers'
 import { validatePodOnly, validatePodSpec } from './validate-spec'
 
 const SPEC = Path.of('spec')
@@ -30,7 +30,7 @@ const ANNOTATIONS = METADATA.child('annotations')
 const CONDITIONS = METADATA.child('conditions')
 
 /** The built-in pod condition types, whose names need no validation. */
-const OWN_CONDITIONS: ReadonlySet<string> = new Set([
+const BUILT_IN_CONDITIONS: ReadonlySet<string> = new Set([
   'PodScheduled',
   'PodReadyToStartContainers',
   'Initialized',
@@ -49,13 +49,13 @@ const int32Max = 2 ** 31 - 1
 /**
  * Validates a pod's mirror pod, deletion cost, seccomp and AppArmor annotations against its spec.
  */
-export function validateOwnAnnotations(pod: Pod, errors: FieldError[]): void {
+export function validateAnnotationsOfPod(pod: Pod, errors: FieldError[]): void {
   validatePodAnnotations(pod.metadata.annotations, pod.spec, ANNOTATIONS, errors)
 }
 
 /** Validates a pod's annotations and spec, on both create and update. */
 export function validatePod(pod: Pod, errors: FieldError[]): void {
-  validateOwnAnnotations(pod, errors)
+  validateAnnotationsOfPod(pod, errors)
   const options = { podName: pod.metadata.name ?? '', isPod: true }
   validatePodSpec(pod.spec, SPEC, options, errors)
   validatePodOnly(pod.spec, SPEC, errors)
@@ -94,7 +94,7 @@ export function validatePodUpdate(next: Pod, old: Pod, errors: FieldError[]): vo
   checkTolerations(next.spec, old.spec, errors)
   checkGates(next.spec, old.spec, errors)
   if (semanticEqual(next.spec, old.spec)) return
-  const changed = changedFields(munged(next.spec, old.spec, errors), old.spec)
+  const changed = changedFields(revertMutableFields(next.spec, old.spec, errors), old.spec)
   if (changed.length === 0) return
   const fields = changed.map((field) => `  spec.${field}`).join('\n')
   const detail = `pod updates may not change fields other than ${UPDATABLE}\n${fields}`
@@ -122,7 +122,7 @@ function checkContainers(
   }
   next.forEach((container, i) => {
     if (!container.image) errors.push(required(path.index(i).child('image')))
-    checkImageSpace(container.image, path.index(i), errors)
+    checkImageWhitespace(container.image, path.index(i), errors)
   })
   return true
 }
@@ -150,13 +150,15 @@ function checkTolerations(next: PodSpec, old: PodSpec, errors: FieldError[]): vo
   const path = SPEC.child('tolerations')
   const same = (a: Toleration, b: Toleration) =>
     semanticEqual(put(a, 'tolerationSeconds', undefined), put(b, 'tolerationSeconds', undefined))
-  const now = next.tolerations ?? []
-  if (!(old.tolerations ?? []).every((toleration) => now.some((item) => same(item, toleration)))) {
+  const after = next.tolerations ?? []
+  if (
+    !(old.tolerations ?? []).every((toleration) => after.some((item) => same(item, toleration)))
+  ) {
     const detail = 'existing toleration can not be modified except its tolerationSeconds'
     errors.push(forbidden(path, detail))
     return
   }
-  validateTolerations(now, path, errors)
+  validateTolerations(after, path, errors)
 }
 
 function checkGates(next: PodSpec, old: PodSpec, errors: FieldError[]): void {
@@ -172,33 +174,33 @@ function checkGates(next: PodSpec, old: PodSpec, errors: FieldError[]): void {
  * Returns the new pod spec with its mutable fields reverted, so that any remaining difference is
  * forbidden (upstream's `mungedPodSpec`).
  */
-function munged(next: PodSpec, old: PodSpec, errors: FieldError[]): PodSpec {
-  const images = (
-    now: readonly Container[] | undefined,
+function revertMutableFields(next: PodSpec, old: PodSpec, errors: FieldError[]): PodSpec {
+  const revertImages = (
+    after: readonly Container[] | undefined,
     before: readonly Container[] | undefined,
-  ) => now?.map((container, i) => put(container, 'image', before?.[i]?.image))
+  ) => after?.map((container, i) => put(container, 'image', before?.[i]?.image))
   let spec: PodSpec = {
     ...next,
-    containers: images(next.containers, old.containers) ?? [],
+    containers: revertImages(next.containers, old.containers) ?? [],
     activeDeadlineSeconds: old.activeDeadlineSeconds,
     schedulingGates: old.schedulingGates,
     tolerations: old.tolerations,
   }
   if (next.initContainers) {
-    spec = put(spec, 'initContainers', images(next.initContainers, old.initContainers))
+    spec = put(spec, 'initContainers', revertImages(next.initContainers, old.initContainers))
   }
   const grace = old.terminationGracePeriodSeconds
   if (grace !== undefined && grace < 0 && next.terminationGracePeriodSeconds === 1) {
     spec = put(spec, 'terminationGracePeriodSeconds', grace)
   }
-  return old.schedulingGates?.length ? mungedGated(spec, old, errors) : spec
+  return old.schedulingGates?.length ? revertGatedFields(spec, old, errors) : spec
 }
 
 /**
  * Also reverts the fields that a pod with scheduling gates may change: it may add to its node
  * selector, and gain a node affinity.
  */
-function mungedGated(next: PodSpec, old: PodSpec, errors: FieldError[]): PodSpec {
+function revertGatedFields(next: PodSpec, old: PodSpec, errors: FieldError[]): PodSpec {
   const before = old.nodeSelector ?? {}
   for (const key of Object.keys(before)) {
     if (next.nodeSelector?.[key] === before[key]) continue
@@ -225,7 +227,7 @@ export function validatePodStatusUpdate(next: Pod, old: Pod, errors: FieldError[
   const before = old.status ?? ({} as PodStatus)
   if (status === before) return
   status.conditions?.forEach((condition, i) => {
-    if (OWN_CONDITIONS.has(condition.type)) return
+    if (BUILT_IN_CONDITIONS.has(condition.type)) return
     checkQualifiedName(condition.type ?? '', CONDITIONS.index(i).child('Type'), errors)
   })
   const nominated = status.nominatedNodeName
@@ -236,33 +238,34 @@ export function validatePodStatusUpdate(next: Pod, old: Pod, errors: FieldError[
   if (status.qosClass !== before.qosClass) {
     errors.push(invalid(STATUS.child('qosClass'), status.qosClass ?? '', FIELD_IMMUTABLE))
   }
-  checkTransitions(status, before, old.spec, errors)
+  checkStateTransitions(status, before, old.spec, errors)
   if (status.podIPs !== before.podIPs) checkPodIPs(status, errors)
   checkHostIPs(status, errors)
 }
 
-function checkTransitions(
+function checkStateTransitions(
   next: PodStatus,
   old: PodStatus,
   spec: PodSpec,
   errors: FieldError[],
 ): void {
   if (spec.restartPolicy === 'Always' && !old.ephemeralContainerStatuses) {
-    const hasOwn = (container: Container) => container.restartPolicy !== undefined
-    if (!spec.containers.some(hasOwn) && !spec.initContainers?.some(hasOwn)) return
+    const hasRestartPolicy = (container: Container) => container.restartPolicy !== undefined
+    if (!spec.containers.some(hasRestartPolicy) && !spec.initContainers?.some(hasRestartPolicy))
+      return
   }
   const check = (
     field: 'containerStatuses' | 'initContainerStatuses' | 'ephemeralContainerStatuses',
     containers: readonly Container[],
   ) => {
-    const now = next[field]
+    const after = next[field]
     const before = old[field]
-    if (now === before) return
+    if (after === before) return
     before?.forEach(({ name, state }, i) => {
       if (!state?.terminated) return
       const container = containers.find((item) => item.name === name)
       if (container && containerShouldRestart(spec, container, state.terminated.exitCode)) return
-      if (!now?.some((item) => item.name === name && !item.state?.terminated)) return
+      if (!after?.some((item) => item.name === name && !item.state?.terminated)) return
       const detail = 'may not be transitioned to non-terminated state'
       errors.push(forbidden(STATUS.child(field).index(i).child('state'), detail))
     })

@@ -68,28 +68,29 @@ export function validateVolumes(
   path: Path,
   errors: FieldError[],
 ): Volumes {
-  const good = new Map<string, Volume>()
-  if (!volumes) return good
-  const created = new Set<string>()
+  const valid = new Map<string, Volume>()
+  if (!volumes) return valid
+  const ephemeralClaims = new Set<string>()
   if (podName !== '') {
-    for (const volume of volumes) if (volume.ephemeral) created.add(`${podName}-${volume.name}`)
+    for (const volume of volumes)
+      if (volume.ephemeral) ephemeralClaims.add(`${podName}-${volume.name}`)
   }
   for (let i = 0; i < volumes.length; i++) {
     const volume = volumes[i]!
     const at = path.index(i)
-    const found = errors.length
+    const errorCount = errors.length
     validateSource(volume, podName, at, errors)
     if (!volume.name) errors.push(required(at.child('name')))
     else checkDNSLabel(volume.name, at.child('name'), errors)
-    if (good.has(volume.name)) errors.push(duplicate(at.child('name'), volume.name))
-    if (errors.length === found) good.set(volume.name, volume)
+    if (valid.has(volume.name)) errors.push(duplicate(at.child('name'), volume.name))
+    if (errors.length === errorCount) valid.set(volume.name, volume)
     const claim = volume.persistentVolumeClaim?.claimName
-    if (claim !== undefined && created.has(claim)) {
+    if (claim !== undefined && ephemeralClaims.has(claim)) {
       const detail = 'must not reference a PVC that gets created for an ephemeral volume'
       errors.push(invalid(at.child('persistentVolumeClaim', 'claimName'), claim, detail))
     }
   }
-  return good
+  return valid
 }
 
 function validateSource(volume: Volume, podName: string, path: Path, errors: FieldError[]): void {
@@ -111,7 +112,7 @@ function validateSource(volume: Volume, podName: string, path: Path, errors: Fie
   let seen = false
   for (const key of SOURCES) {
     if (volume[key] === undefined) continue
-    if (seen) errors.push(forbidden(path.child(misspelt(key)), MORE_THAN_ONE))
+    if (seen) errors.push(forbidden(path.child(upstreamSpelling(key)), MORE_THAN_ONE))
     else checkSource(key, volume, podName, path, errors)
     seen = true
   }
@@ -121,7 +122,7 @@ function validateSource(volume: Volume, podName: string, path: Path, errors: Fie
  * Returns a volume source's name as upstream spells it in the "more than 1 volume type" error, typo
  * included.
  */
-function misspelt(key: string): string {
+function upstreamSpelling(key: string): string {
   if (key === 'cephfs') return 'cephFS'
   return key === 'downwardAPI' ? 'downwarAPI' : key
 }
@@ -244,7 +245,7 @@ function validateProjection(
     count++
     for (const file of projection.downwardAPI.items ?? []) {
       validateDownwardFile(file, path.child('downwardAPI'), errors)
-      if (file.path) conflict(file.path, file.path, volumePath, paths, errors)
+      if (file.path) checkPathConflict(file.path, file.path, volumePath, paths, errors)
     }
   }
   if (projection.serviceAccountToken) {
@@ -266,11 +267,11 @@ function validateKeys(
   if (!source.name) errors.push(required(path.child('name')))
   source.items?.forEach((item, i) => {
     validateKeyToPath(item, path.child('items').index(i), errors)
-    if (item.path) conflict(item.path, source.name ?? '', volumePath, paths, errors)
+    if (item.path) checkPathConflict(item.path, source.name ?? '', volumePath, paths, errors)
   })
 }
 
-function conflict(
+function checkPathConflict(
   itemPath: string,
   badValue: string,
   path: Path,

@@ -3,11 +3,16 @@ import { each, fill, missing, put, within } from '../sharing'
 import { fieldRefDefaults } from './container-defaults'
 import { imageTag } from './image'
 
-const MODE = { defaultMode: 0o644 }
-const RBD = { pool: 'rbd', user: 'admin', keyring: '/etc/ceph/keyring' }
-const SCALE_IO = { storageMode: 'ThinProvisioned', fsType: 'xfs' }
-const ISCSI = { iscsiInterface: 'default' }
-const AZURE_DISK = { cachingMode: 'ReadWrite', kind: 'Shared', fsType: 'ext4', readOnly: false }
+const MODE_DEFAULTS = { defaultMode: 0o644 }
+const RBD_DEFAULTS = { pool: 'rbd', user: 'admin', keyring: '/etc/ceph/keyring' }
+const SCALE_IO_DEFAULTS = { storageMode: 'ThinProvisioned', fsType: 'xfs' }
+const ISCSI_DEFAULTS = { iscsiInterface: 'default' }
+const AZURE_DISK_DEFAULTS = {
+  cachingMode: 'ReadWrite',
+  kind: 'Shared',
+  fsType: 'ext4',
+  readOnly: false,
+}
 const tokenExpirationSeconds = 3600
 
 /**
@@ -28,26 +33,26 @@ export function volumeDefaults(volume: Volume): Volume {
 function sourceDefaults(volume: Volume, key: keyof Volume): Volume {
   switch (key) {
     case 'configMap':
-      return within(volume, 'configMap', (source) => missing(source, MODE))
+      return within(volume, 'configMap', (source) => missing(source, MODE_DEFAULTS))
     case 'secret':
-      return within(volume, 'secret', (source) => missing(source, MODE))
+      return within(volume, 'secret', (source) => missing(source, MODE_DEFAULTS))
     case 'hostPath':
       return within(volume, 'hostPath', (source) => missing(source, { type: '' }))
     case 'projected':
       return within(volume, 'projected', projectedDefaults)
     case 'downwardAPI':
       return within(volume, 'downwardAPI', (source) => {
-        const next = missing(source, MODE)
+        const next = missing(source, MODE_DEFAULTS)
         return within(next, 'items', (items) => each(items, fieldRefDefaults))
       })
     case 'rbd':
-      return within(volume, 'rbd', (source) => fill(source, RBD))
+      return within(volume, 'rbd', (source) => fill(source, RBD_DEFAULTS))
     case 'iscsi':
-      return within(volume, 'iscsi', (source) => fill(source, ISCSI))
+      return within(volume, 'iscsi', (source) => fill(source, ISCSI_DEFAULTS))
     case 'scaleIO':
-      return within(volume, 'scaleIO', (source) => fill(source, SCALE_IO))
+      return within(volume, 'scaleIO', (source) => fill(source, SCALE_IO_DEFAULTS))
     case 'azureDisk':
-      return within(volume, 'azureDisk', (source) => missing(source, AZURE_DISK))
+      return within(volume, 'azureDisk', (source) => missing(source, AZURE_DISK_DEFAULTS))
     case 'image':
       return within(volume, 'image', (source) => {
         if (source.pullPolicy) return source
@@ -66,7 +71,7 @@ function sourceDefaults(volume: Volume, key: keyof Volume): Volume {
 }
 
 function projectedDefaults(source: ProjectedVolumeSource): ProjectedVolumeSource {
-  const next = missing(source, MODE)
+  const next = missing(source, MODE_DEFAULTS)
   return within(next, 'sources', (sources) => each(sources, projectionDefaults))
 }
 
