@@ -65,8 +65,8 @@ import { generateName, randomSuffix } from './generate-name'
 import { goShape } from './go-shape'
 import { keepSystemMetadata } from './metadata'
 import { templatePodStrategy } from './pod/strategy'
-import { partStrategy, strategyFor } from './registry'
-import { extended, put } from './sharing'
+import { strategyFor, subresourceStrategy } from './registry'
+import { addFields, put } from './sharing'
 import type { KindStrategy } from './strategy'
 import type { KindWarnings } from './warnings/kind-warnings'
 import { withOwnersOnce } from './warnings/owners'
@@ -226,7 +226,7 @@ export function admitStatusUpdate(
 ): AdmissionResult {
   const { resource, subresource = 'status' } = context
   const strategy =
-    partStrategy(`${resource.resource}/${subresource}`) ??
+    subresourceStrategy(`${resource.resource}/${subresource}`) ??
     strategyFor(resource.group, resource.resource, resource.namespaced)
   const decoded = decodeUpdate(request, context, strategy)
   if (!decoded.ok) return decoded
@@ -486,7 +486,7 @@ function podFromTemplate(
 ): Pod {
   const withAffinity = put(spec, 'affinity', pod.spec.affinity)
   const podSpec = withTokenVolume(withAffinity, () => randomSuffix(context.randomInt))
-  return extended(pod, { spec: podSpec, status })
+  return addFields(pod, { spec: podSpec, status })
 }
 
 /** The LimitRanges that apply to a new pod or PersistentVolumeClaim. */

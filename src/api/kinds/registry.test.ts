@@ -68,7 +68,7 @@ describe('strategyFor', () => {
       'admissionReviewVersions[1]: Invalid value: "v2": duplicate version',
       'admissionReviewVersions: Invalid value: ["v2","v2"]: must include at least one of v1, v1beta1',
     ],
-  ])('validates webhooks: %j', (change, ...faults) => {
+  ])('validates webhooks: %j', (change, ...messages) => {
     const good = {
       name: 'a.b.c',
       clientConfig: { url: 'https://host/path' },
@@ -82,15 +82,15 @@ describe('strategyFor', () => {
     )
     expect(validate(sample({ webhooks: [good] }))).toEqual([])
     const errors = validate(sample({ webhooks: [{ ...good, ...change }] }))
-    expect(errors.map(fieldErrorText)).toEqual(faults.map((fault) => `webhooks[0].${fault}`))
+    expect(errors.map(fieldErrorText)).toEqual(messages.map((message) => `webhooks[0].${message}`))
   })
 
   it('validates the backend of an APIService', () => {
     const strategy = strategyFor('apiregistration.k8s.io', 'apiservices')
     const spec = { group: 'g.io', version: 'v1', groupPriorityMinimum: 1, versionPriority: 1 }
-    const service = (more: object) =>
+    const service = (fields: object) =>
       strategy
-        .validate(sample({ metadata: { name: 'v1.g.io' }, spec: { ...spec, ...more } }))
+        .validate(sample({ metadata: { name: 'v1.g.io' }, spec: { ...spec, ...fields } }))
         .map(fieldErrorText)
     expect(service({})).toEqual([])
     expect(service({ insecureSkipTLSVerify: true, caBundle: 'AAAA' })).toEqual([

@@ -67,7 +67,7 @@ import { type KindStrategy, strategyMap, strategyOf } from './strategy'
 /**
  * Generic strategies for ResourceClaims and their templates, which have no `metadata.generation`.
  */
-const countless = {
+const withoutGeneration = {
   claims: strategyOf<KubeObject>({ hasStatus: true }),
   templates: strategyOf<KubeObject>({}),
 }
@@ -125,8 +125,8 @@ const STRATEGIES = strategyMap({
   'rbac.authorization.k8s.io/clusterroles': clusterRoleStrategy,
   'rbac.authorization.k8s.io/rolebindings': roleBindingStrategy,
   'rbac.authorization.k8s.io/clusterrolebindings': clusterRoleBindingStrategy,
-  'resource.k8s.io/resourceclaims': countless.claims,
-  'resource.k8s.io/resourceclaimtemplates': countless.templates,
+  'resource.k8s.io/resourceclaims': withoutGeneration.claims,
+  'resource.k8s.io/resourceclaimtemplates': withoutGeneration.templates,
   'scheduling.k8s.io/priorityclasses': priorityClassStrategy,
   'storage.k8s.io/storageclasses': storageClassStrategy,
   'storage.k8s.io/csidrivers': csiDriverStrategy,
@@ -146,17 +146,17 @@ const generic = {
  * validates metadata, ignores status in writes to the main resource, and tracks the generation.
  */
 export function strategyFor(group: string, resource: string, namespaced = true): KindStrategy {
-  const own = STRATEGIES.get(`${group}/${resource}`)
-  return own ?? (namespaced ? generic.namespaced : generic.cluster)
+  const specific = STRATEGIES.get(`${group}/${resource}`)
+  return specific ?? (namespaced ? generic.namespaced : generic.cluster)
 }
 
 /** The strategies of the subresources, other than `status`, that update part of an object. */
-const PARTS = strategyMap({
+const SUBRESOURCE_STRATEGIES = strategyMap({
   'pods/ephemeralcontainers': ephemeralContainersStrategy,
   'pods/resize': resizeStrategy,
 })
 
 /** Returns the strategy of a `resource/subresource`. Undefined if it has none of its own. */
-export function partStrategy(part: string): KindStrategy | undefined {
-  return PARTS.get(part)
+export function subresourceStrategy(key: string): KindStrategy | undefined {
+  return SUBRESOURCE_STRATEGIES.get(key)
 }

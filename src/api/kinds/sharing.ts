@@ -1,7 +1,7 @@
 /** Copy-on-write helpers for immutable objects. A helper returns its input if nothing changes. */
 
 /** Fills in each field of `defaults` that is unset or an empty string in `object`. */
-export function fill<T extends object>(object: T, defaults: Partial<T>): T {
+export function fillEmpty<T extends object>(object: T, defaults: Partial<T>): T {
   let out: T | undefined
   for (const key in defaults) {
     const value = object[key]
@@ -16,7 +16,7 @@ export function fill<T extends object>(object: T, defaults: Partial<T>): T {
  * Fills in each field of `defaults` that is unset in `object`. An empty string is kept, as for a
  * pointer field in Go.
  */
-export function missing<T extends object>(object: T, defaults: Partial<T>): T {
+export function fillUnset<T extends object>(object: T, defaults: Partial<T>): T {
   let out: T | undefined
   for (const key in defaults) {
     if (object[key] !== undefined) continue
@@ -31,27 +31,27 @@ export function missing<T extends object>(object: T, defaults: Partial<T>): T {
  * before 12 (Node 20) gives every such copy its own hidden class, which costs ten times as much and
  * also slows down later reads.
  */
-export function extended<T extends object, More extends object>(object: T, more: More): T & More {
+export function addFields<T extends object, More extends object>(object: T, more: More): T & More {
   return Object.assign({}, object, more)
 }
 
 /** Returns `object` with one field replaced. A value of `undefined` removes the field. */
 export function put<T extends object, K extends keyof T>(object: T, key: K, value: T[K]): T {
   if (object[key] === value) return object
-  if (value !== undefined) return changed(object, key, value)
+  if (value !== undefined) return copyWith(object, key, value)
   const { [key]: _, ...rest } = object
   return rest as T
 }
 
 /** Copies `object` and assigns one field. A computed key in the literal would be slower. */
-function changed<T extends object, K extends keyof T>(object: T, key: K, value: T[K]): T {
+function copyWith<T extends object, K extends keyof T>(object: T, key: K, value: T[K]): T {
   const out = { ...object }
   out[key] = value
   return out
 }
 
 /** Returns `object` with `change` applied to one field, unless that field is undefined or null. */
-export function within<T extends object, K extends keyof T>(
+export function mapField<T extends object, K extends keyof T>(
   object: T,
   key: K,
   change: (value: NonNullable<T[K]>) => NonNullable<T[K]>,
@@ -59,11 +59,11 @@ export function within<T extends object, K extends keyof T>(
   const value = object[key]
   if (value === undefined || value === null) return object
   const next = change(value)
-  return next === value ? object : changed(object, key, next)
+  return next === value ? object : copyWith(object, key, next)
 }
 
 /** Maps `change` over a list, and returns the same list if no item changes. */
-export function each<T>(list: readonly T[], change: (item: T) => T): readonly T[] {
+export function mapItems<T>(list: readonly T[], change: (item: T) => T): readonly T[] {
   let out: T[] | undefined
   for (let i = 0; i < list.length; i++) {
     const before = list[i]!

@@ -1,5 +1,5 @@
 import type { ConfigMap, Container, EnvVar, Pod, Secret } from '../../api/generated/core-v1'
-import { extended } from '../../api/kinds/sharing'
+import { addFields } from '../../api/kinds/sharing'
 import { decodeBase64 } from '../../api/machinery/base64'
 import { textOf } from '../../userland/files/bytes'
 import type { ContainerConfig } from '../runtime/cri'
@@ -155,7 +155,7 @@ export function containerConfig(
     annotations: graceAnnotations(pod.spec.terminationGracePeriodSeconds ?? usualGrace),
   }
   const more = { ...unusualOf(container), ...rightsOf(pod, container), ...(target && { target }) }
-  for (const _ in more) return extended(usual, more)
+  for (const _ in more) return addFields(usual, more)
   return usual
 }
 

@@ -9,7 +9,7 @@ import type {
   VolumeMount,
   VolumeMountStatus,
 } from '../../api/generated/core-v1'
-import { extended } from '../../api/kinds/sharing'
+import { addFields } from '../../api/kinds/sharing'
 import { containerShouldRestart, mayRestartAll } from '../../api/machinery/container-restart'
 import { formatTime } from '../../api/machinery/time'
 import type { Micros } from '../../sim/time'
@@ -147,7 +147,7 @@ function containerStatus(
     ...resourcesOf(container),
   }
   const { volumeMounts } = container
-  return volumeMounts ? extended(told, { volumeMounts: volumeMounts.map(mountStatus) }) : told
+  return volumeMounts ? addFields(told, { volumeMounts: volumeMounts.map(mountStatus) }) : told
 }
 
 const nothingGiven = { resources: {} }

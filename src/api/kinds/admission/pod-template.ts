@@ -13,7 +13,7 @@ import type {
 import type { PriorityClass } from '../../generated/scheduling-v1'
 import type { KubeObject, ResourceRef } from '../../object'
 import { MIRROR_POD_ANNOTATION } from '../pod/annotations'
-import { each, within } from '../sharing'
+import { mapField, mapItems } from '../sharing'
 
 /** The result of admitting a pod spec, with the ServiceAccount and PriorityClass it depends on. */
 export interface AdmittedTemplate {
@@ -79,10 +79,10 @@ export function cacheAdmittedTemplate(
     return
   if (volumes.some((volume) => volume.ephemeral)) return
   const withoutMount = (container: Container): Container =>
-    within(container, 'volumeMounts', (list) => list.filter(({ name }) => name !== token.name))
+    mapField(container, 'volumeMounts', (list) => list.filter(({ name }) => name !== token.name))
   let bare: PodSpec = { ...spec, volumes: volumes.slice(0, -1) }
-  bare = within(bare, 'containers', (list) => each(list, withoutMount))
-  bare = within(bare, 'initContainers', (list) => each(list, withoutMount))
+  bare = mapField(bare, 'containers', (list) => mapItems(list, withoutMount))
+  bare = mapField(bare, 'initContainers', (list) => mapItems(list, withoutMount))
   admittedTemplateCache.set(sent.containers, {
     sent,
     spec: bare,

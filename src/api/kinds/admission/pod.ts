@@ -1,6 +1,6 @@
 import type { Container, Pod, Toleration } from '../../generated/core-v1'
 import type { PriorityClass } from '../../generated/scheduling-v1'
-import { each, put, within } from '../sharing'
+import { mapField, mapItems, put } from '../sharing'
 
 const tolerationSeconds = 300
 const NOT_READY = 'node.kubernetes.io/not-ready'
@@ -34,11 +34,11 @@ function tolerates(toleration: Toleration, key: string): boolean {
 export function withAlwaysPullImages(pod: Pod): Pod {
   const withPullAlways = <T extends Container>(container: T): T =>
     put(container, 'imagePullPolicy', 'Always')
-  const spec = within(pod.spec, 'containers', (list) => each(list, withPullAlways))
+  const spec = mapField(pod.spec, 'containers', (list) => mapItems(list, withPullAlways))
   return put(
     pod,
     'spec',
-    within(spec, 'initContainers', (list) => each(list, withPullAlways)),
+    mapField(spec, 'initContainers', (list) => mapItems(list, withPullAlways)),
   )
 }
 

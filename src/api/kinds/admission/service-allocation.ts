@@ -5,7 +5,7 @@ import type { Family } from '../../machinery/address-range'
 import { type FieldError, invalid, Path } from '../../machinery/field'
 import { needsHealthCheck } from '../service/defaults'
 import { needsClusterIP, needsNodePorts, syncClusterIPs } from '../service/strategy'
-import { validateAddresses } from '../service/validate-addresses'
+import { validateClusterIPFields } from '../service/validate-addresses'
 import { put } from '../sharing'
 import { withIPFamilies } from './service-families'
 
@@ -47,7 +47,7 @@ export function allocateService(
   let spec = syncClusterIPs(service.spec, old?.spec)
   if (needsClusterIP(spec)) {
     const familyErrors: FieldError[] = []
-    validateAddresses(spec, familyErrors)
+    validateClusterIPFields(spec, familyErrors)
     if (familyErrors.length === 0)
       spec = withIPFamilies(spec, old?.spec, allocator.families, familyErrors)
     if (familyErrors.length > 0) return { ok: false, errors: familyErrors }

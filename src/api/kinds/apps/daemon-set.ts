@@ -3,7 +3,7 @@ import { type FieldError, invalid, notSupported, required } from '../../machiner
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { checkLabelSelector, checkNonNegative } from '../checks'
 import { isEmptySelector, validateControllerTemplate } from '../pod/template'
-import { fill, missing, put } from '../sharing'
+import { fillEmpty, fillUnset, put } from '../sharing'
 import { contentChanged, type KindStrategy, strategyOf } from '../strategy'
 import {
   checkAtMost100Percent,
@@ -80,19 +80,19 @@ function withTemplateGeneration(object: DaemonSet, generation: number): DaemonSe
 }
 
 function daemonSetDefaults(object: DaemonSet): DaemonSet {
-  let spec = missing(object.spec ?? ({} as DaemonSetSpec), { revisionHistoryLimit: 10 })
+  let spec = fillUnset(object.spec ?? ({} as DaemonSetSpec), { revisionHistoryLimit: 10 })
   spec = put(spec, 'updateStrategy', updateStrategyDefaults(spec.updateStrategy ?? {}))
   spec = put(spec, 'template', templateWithDefaults(spec.template))
   return put(object, 'spec', spec)
 }
 
 function updateStrategyDefaults(input: DaemonSetUpdateStrategy): DaemonSetUpdateStrategy {
-  const strategy = fill(input, { type: 'RollingUpdate' })
+  const strategy = fillEmpty(input, { type: 'RollingUpdate' })
   if (strategy.type !== 'RollingUpdate') return strategy
   return put(
     strategy,
     'rollingUpdate',
-    missing(strategy.rollingUpdate ?? {}, ROLLING_UPDATE_DEFAULTS),
+    fillUnset(strategy.rollingUpdate ?? {}, ROLLING_UPDATE_DEFAULTS),
   )
 }
 

@@ -9,7 +9,7 @@ import { type FieldError, forbidden, invalid, notSupported, required } from '../
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { checkNonNegative } from '../checks'
 import { validateControllerTemplate, validateWorkloadSelector } from '../pod/template'
-import { fill, missing, put } from '../sharing'
+import { fillEmpty, fillUnset, put } from '../sharing'
 import { contentChanged, type KindStrategy, strategyOf } from '../strategy'
 import {
   checkAtMost100Percent,
@@ -69,19 +69,19 @@ export const deploymentStrategy: KindStrategy<Deployment> = strategyOf<Deploymen
 
 function deploymentDefaults(object: Deployment): Deployment {
   const input = object.spec ?? ({} as DeploymentSpec)
-  let spec = missing(input, SPEC_DEFAULTS)
+  let spec = fillUnset(input, SPEC_DEFAULTS)
   spec = put(spec, 'strategy', strategyDefaults(spec.strategy ?? {}))
   spec = put(spec, 'template', templateWithDefaults(spec.template))
   return put(object, 'spec', spec)
 }
 
 function strategyDefaults(input: DeploymentStrategy): DeploymentStrategy {
-  const strategy = fill(input, { type: 'RollingUpdate' })
+  const strategy = fillEmpty(input, { type: 'RollingUpdate' })
   if (strategy.type !== 'RollingUpdate') return strategy
   return put(
     strategy,
     'rollingUpdate',
-    missing(strategy.rollingUpdate ?? {}, ROLLING_UPDATE_DEFAULTS),
+    fillUnset(strategy.rollingUpdate ?? {}, ROLLING_UPDATE_DEFAULTS),
   )
 }
 
@@ -135,7 +135,7 @@ export const replicaSetStrategy: KindStrategy<ReplicaSet> = strategyOf<ReplicaSe
   hasStatus: true,
   hasGeneration: true,
   defaults(object) {
-    let spec = missing(object.spec ?? ({} as ReplicaSetSpec), { replicas: 1 })
+    let spec = fillUnset(object.spec ?? ({} as ReplicaSetSpec), { replicas: 1 })
     spec = put(spec, 'template', templateWithDefaults(spec.template))
     return put(object, 'spec', spec)
   },

@@ -4,7 +4,7 @@ import { type FieldError, forbidden, invalid, required } from '../../machinery/f
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { checkNonNegative, checkOneOf, nameIsDNSLabel } from '../checks'
 import { validateControllerTemplate, validateWorkloadSelector } from '../pod/template'
-import { each, fill, missing, put, within } from '../sharing'
+import { fillEmpty, fillUnset, mapField, mapItems, put } from '../sharing'
 import { validateClaimSpec } from '../storage/validate-claim'
 import { type KindStrategy, strategyOf } from '../strategy'
 import {
@@ -75,25 +75,25 @@ export const statefulSetStrategy: KindStrategy<StatefulSet> = strategyOf<Statefu
 
 function statefulSetDefaults(object: StatefulSet): StatefulSet {
   const input = object.spec ?? ({} as StatefulSetSpec)
-  let spec = fill(input, { podManagementPolicy: 'OrderedReady' })
-  spec = missing(spec, { replicas: 1, revisionHistoryLimit: 10 })
+  let spec = fillEmpty(input, { podManagementPolicy: 'OrderedReady' })
+  spec = fillUnset(spec, { replicas: 1, revisionHistoryLimit: 10 })
   let update = spec.updateStrategy ?? {}
   if (!update.type) update = { rollingUpdate: {}, ...update, type: 'RollingUpdate' }
   if (update.type === 'RollingUpdate' && update.rollingUpdate) {
-    update = put(update, 'rollingUpdate', missing(update.rollingUpdate, { partition: 0 }))
+    update = put(update, 'rollingUpdate', fillUnset(update.rollingUpdate, { partition: 0 }))
   }
   spec = put(spec, 'updateStrategy', update)
-  const retention = fill(spec.persistentVolumeClaimRetentionPolicy ?? {}, RETENTION_DEFAULTS)
+  const retention = fillEmpty(spec.persistentVolumeClaimRetentionPolicy ?? {}, RETENTION_DEFAULTS)
   spec = put(spec, 'persistentVolumeClaimRetentionPolicy', retention)
   spec = put(spec, 'template', templateWithDefaults(spec.template))
-  spec = within(spec, 'volumeClaimTemplates', (claims) => each(claims, claimDefaults))
+  spec = mapField(spec, 'volumeClaimTemplates', (claims) => mapItems(claims, claimDefaults))
   return put(object, 'spec', spec)
 }
 
 function claimDefaults(claim: PersistentVolumeClaim): PersistentVolumeClaim {
-  let next = fill(claim, { apiVersion: 'v1', kind: 'PersistentVolumeClaim' })
-  next = put(next, 'spec', missing(next.spec ?? {}, { volumeMode: 'Filesystem' }))
-  return put(next, 'status', fill(next.status ?? {}, { phase: 'Pending' }))
+  let next = fillEmpty(claim, { apiVersion: 'v1', kind: 'PersistentVolumeClaim' })
+  next = put(next, 'spec', fillUnset(next.spec ?? {}, { volumeMode: 'Filesystem' }))
+  return put(next, 'status', fillEmpty(next.status ?? {}, { phase: 'Pending' }))
 }
 
 function validateStatefulSet(spec: StatefulSetSpec, errors: FieldError[]): void {

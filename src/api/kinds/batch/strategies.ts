@@ -8,7 +8,7 @@ import { templateWithDefaults } from '../apps/replicas'
 import { checkLabelSelector, checkNonNegative, checkOneOf, FIELD_IMMUTABLE } from '../checks'
 import { podTemplateDefaults } from '../pod/defaults'
 import { validateTemplate } from '../pod/template'
-import { fill, missing, put } from '../sharing'
+import { fillEmpty, fillUnset, put } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
 
 const SPEC = Path.of('spec')
@@ -56,7 +56,7 @@ function jobDefaults(input: JobSpec): JobSpec {
     spec = { ...spec, completions: 1, parallelism: 1 }
   }
   const perIndex = spec.backoffLimitPerIndex !== undefined
-  spec = missing(spec, {
+  spec = fillUnset(spec, {
     parallelism: 1,
     backoffLimit: perIndex ? int32Max : 6,
     completionMode: 'NonIndexed',
@@ -156,8 +156,8 @@ export const cronJobStrategy: KindStrategy<CronJob> = strategyOf<CronJob>({
   hasStatus: true,
   hasGeneration: true,
   defaults(cron) {
-    let spec = fill(cron.spec ?? ({} as CronJobSpec), { concurrencyPolicy: 'Allow' })
-    spec = missing(spec, {
+    let spec = fillEmpty(cron.spec ?? ({} as CronJobSpec), { concurrencyPolicy: 'Allow' })
+    spec = fillUnset(spec, {
       suspend: false,
       successfulJobsHistoryLimit: 3,
       failedJobsHistoryLimit: 1,

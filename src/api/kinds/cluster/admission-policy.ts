@@ -12,7 +12,7 @@ import {
   required,
 } from '../../machinery/field'
 import { checkLabelSelector } from '../checks'
-import { each, missing, within } from '../sharing'
+import { fillUnset, mapField, mapItems } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
 import { checkOptionalOneOf, validateRule } from './webhooks'
 
@@ -30,8 +30,8 @@ export const admissionPolicyStrategy: KindStrategy<ValidatingAdmissionPolicy> =
     hasGeneration: true,
     allowUnconditionalUpdate: false,
     defaults: (object) =>
-      within(object, 'spec', (spec) =>
-        within(missing(spec, { failurePolicy: 'Fail' }), 'matchConstraints', matchDefaults),
+      mapField(object, 'spec', (spec) =>
+        mapField(fillUnset(spec, { failurePolicy: 'Fail' }), 'matchConstraints', matchDefaults),
       ),
     validate({ spec }, errors) {
       checkOptionalOneOf(
@@ -66,7 +66,7 @@ export const admissionPolicyBindingStrategy: KindStrategy<ValidatingAdmissionPol
     hasGeneration: true,
     allowUnconditionalUpdate: false,
     defaults: (object) =>
-      within(object, 'spec', (spec) => within(spec, 'matchResources', matchDefaults)),
+      mapField(object, 'spec', (spec) => mapField(spec, 'matchResources', matchDefaults)),
     validate({ spec }, errors) {
       if (!spec?.policyName) errors.push(required(SPEC.child('policyName')))
       const match = spec?.matchResources
@@ -89,13 +89,15 @@ export const admissionPolicyBindingStrategy: KindStrategy<ValidatingAdmissionPol
   })
 
 function matchDefaults(match: MatchResources): MatchResources {
-  let next = missing(match, {
+  let next = fillUnset(match, {
     matchPolicy: 'Equivalent',
     namespaceSelector: {},
     objectSelector: {},
   })
   for (const field of ['resourceRules', 'excludeResourceRules'] as const) {
-    next = within(next, field, (rules) => each(rules, (rule) => missing(rule, { scope: '*' })))
+    next = mapField(next, field, (rules) =>
+      mapItems(rules, (rule) => fillUnset(rule, { scope: '*' })),
+    )
   }
   return next
 }

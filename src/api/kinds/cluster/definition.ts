@@ -9,7 +9,7 @@ import type {
 import { type FieldError, invalid, notSupported, Path, required } from '../../machinery/field'
 import { isDNS1035Label, isDNS1123Subdomain } from '../../machinery/names'
 import { semanticEqual } from '../../machinery/semantic-equal'
-import { fill, put } from '../sharing'
+import { fillEmpty, put } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
 import { blocksStructuralChecks, validateSchema } from './openapi-schema'
 import { validateStructure } from './structural-schema'
@@ -64,8 +64,8 @@ function crdDefaults(object: CustomResourceDefinition): CustomResourceDefinition
   const names = spec.names ?? ({} as CustomResourceDefinitionNames)
   const kind = names.kind ?? ''
   let next = names
-  if (!names.singular && kind) next = fill(next, { singular: kind.toLowerCase() })
-  if (!names.listKind && kind) next = fill(next, { listKind: `${kind}List` })
+  if (!names.singular && kind) next = fillEmpty(next, { singular: kind.toLowerCase() })
+  if (!names.listKind && kind) next = fillEmpty(next, { listKind: `${kind}List` })
   spec = put(spec, 'names', next)
   spec = put(spec, 'conversion', spec.conversion ?? { strategy: 'None' })
   return put(object, 'spec', spec)

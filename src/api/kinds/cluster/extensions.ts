@@ -4,7 +4,7 @@ import { type FieldError, invalid, notSupported, Path, required } from '../../ma
 import { isDNS1035Label, isDNS1123Subdomain } from '../../machinery/names'
 import type { KubeObject } from '../../object'
 import { type NameRule, reportInvalid } from '../checks'
-import { missing, put, within } from '../sharing'
+import { fillUnset, mapField, put } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
 
 const SPEC = Path.of('spec')
@@ -59,8 +59,8 @@ export const apiServiceStrategy: KindStrategy<ApiService> = strategyOf<ApiServic
   hasStatus: true,
   nameRule: anyName,
   defaults: (object) =>
-    within(object, 'spec', (spec) =>
-      within(spec, 'service', (service) => missing(service, { port: 443 })),
+    mapField(object, 'spec', (spec) =>
+      mapField(spec, 'service', (service) => fillUnset(service, { port: 443 })),
     ),
   prepareForCreate: (object) => ({ ...object, status: {} }),
   validate(object, errors) {

@@ -14,7 +14,7 @@ import {
   Path,
   required,
 } from '../../machinery/field'
-import { missing, put, within } from '../sharing'
+import { fillUnset, mapField, put } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
 
 const SPEC = Path.of('spec')
@@ -29,7 +29,7 @@ export const flowSchemaStrategy: KindStrategy<FlowSchema> = strategyOf<FlowSchem
   hasStatus: true,
   hasGeneration: true,
   defaults: (schema) =>
-    within(schema, 'spec', (spec) =>
+    mapField(schema, 'spec', (spec) =>
       put(spec, 'matchingPrecedence', spec.matchingPrecedence || 1000),
     ),
   validate({ metadata, spec }, errors) {
@@ -93,9 +93,9 @@ export const priorityLevelStrategy: KindStrategy<PriorityLevelConfiguration> =
     hasStatus: true,
     hasGeneration: true,
     defaults: (level) =>
-      within(level, 'spec', (spec) =>
-        within(within(spec, 'limited', limitedDefaults), 'exempt', (exempt) =>
-          missing(exempt, { nominalConcurrencyShares: 0, lendablePercent: 0 }),
+      mapField(level, 'spec', (spec) =>
+        mapField(mapField(spec, 'limited', limitedDefaults), 'exempt', (exempt) =>
+          fillUnset(exempt, { nominalConcurrencyShares: 0, lendablePercent: 0 }),
         ),
       ),
     validate({ metadata, spec }, errors) {
@@ -120,9 +120,9 @@ export const priorityLevelStrategy: KindStrategy<PriorityLevelConfiguration> =
 function limitedDefaults(
   limited: LimitedPriorityLevelConfiguration,
 ): LimitedPriorityLevelConfiguration {
-  const next = missing(limited, { nominalConcurrencyShares: 30, lendablePercent: 0 })
-  return within(next, 'limitResponse', (response) =>
-    within(response, 'queuing', ({ handSize, queues, queueLengthLimit }) => ({
+  const next = fillUnset(limited, { nominalConcurrencyShares: 30, lendablePercent: 0 })
+  return mapField(next, 'limitResponse', (response) =>
+    mapField(response, 'queuing', ({ handSize, queues, queueLengthLimit }) => ({
       handSize: handSize || 8,
       queues: queues || 64,
       queueLengthLimit: queueLengthLimit || 50,

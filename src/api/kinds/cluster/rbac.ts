@@ -11,7 +11,7 @@ import type {
 import { type FieldError, invalid, notSupported, Path, required } from '../../machinery/field'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { nameIsDNSSubdomain, nameIsPathSegment, reportInvalid } from '../checks'
-import { each, fill, put, within } from '../sharing'
+import { fillEmpty, mapField, mapItems, put } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
 
 const GROUP = 'rbac.authorization.k8s.io'
@@ -58,11 +58,11 @@ interface Binding {
 }
 
 function bindingDefaults<T extends Binding>(binding: T): T {
-  const roleRef = fill(binding.roleRef ?? ({} as RoleRef), { apiGroup: GROUP })
-  return within(put(binding, 'roleRef', roleRef), 'subjects', (subjects) =>
-    each(subjects, (subject) =>
+  const roleRef = fillEmpty(binding.roleRef ?? ({} as RoleRef), { apiGroup: GROUP })
+  return mapField(put(binding, 'roleRef', roleRef), 'subjects', (subjects) =>
+    mapItems(subjects, (subject) =>
       subject.kind === 'User' || subject.kind === 'Group'
-        ? fill(subject, { apiGroup: GROUP })
+        ? fillEmpty(subject, { apiGroup: GROUP })
         : subject,
     ),
   )

@@ -17,7 +17,7 @@ import {
 } from '../../machinery/field'
 import { isDNS1035Label, isDNS1123Subdomain } from '../../machinery/names'
 import { checkLabelSelector, reportInvalid } from '../checks'
-import { each, missing, within } from '../sharing'
+import { fillUnset, mapField, mapItems } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
 
 const WEBHOOKS = Path.of('webhooks')
@@ -29,7 +29,8 @@ export const validatingWebhookStrategy: KindStrategy<ValidatingWebhookConfigurat
     namespaced: false,
     hasGeneration: true,
     allowUnconditionalUpdate: false,
-    defaults: (object) => within(object, 'webhooks', (webhooks) => each(webhooks, webhookDefaults)),
+    defaults: (object) =>
+      mapField(object, 'webhooks', (webhooks) => mapItems(webhooks, webhookDefaults)),
     validate: (object, errors) => validateWebhooks(object.webhooks, errors),
   })
 
@@ -39,23 +40,23 @@ export const mutatingWebhookStrategy: KindStrategy<MutatingWebhookConfiguration>
     hasGeneration: true,
     allowUnconditionalUpdate: false,
     defaults: (object) =>
-      within(object, 'webhooks', (webhooks) =>
-        each(webhooks, (webhook) =>
-          missing(webhookDefaults(webhook), { reinvocationPolicy: 'Never' }),
+      mapField(object, 'webhooks', (webhooks) =>
+        mapItems(webhooks, (webhook) =>
+          fillUnset(webhookDefaults(webhook), { reinvocationPolicy: 'Never' }),
         ),
       ),
     validate: (object, errors) => validateWebhooks(object.webhooks, errors),
   })
 
 function webhookDefaults<T extends ValidatingWebhook | MutatingWebhook>(webhook: T): T {
-  let next = missing(webhook, {
+  let next = fillUnset(webhook, {
     failurePolicy: 'Fail',
     matchPolicy: 'Equivalent',
     namespaceSelector: {},
     objectSelector: {},
     timeoutSeconds: 10,
   } as Partial<T>)
-  const rules = next.rules && each(next.rules, (rule) => missing(rule, { scope: '*' }))
+  const rules = next.rules && mapItems(next.rules, (rule) => fillUnset(rule, { scope: '*' }))
   if (rules !== next.rules) next = { ...next, rules }
   const service = next.clientConfig?.service
   if (service && service.port === undefined) {

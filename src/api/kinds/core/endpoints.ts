@@ -23,7 +23,7 @@ import {
   nameIsDNSSubdomain,
   reportInvalid,
 } from '../checks'
-import { each, fill, missing, within } from '../sharing'
+import { fillEmpty, fillUnset, mapField, mapItems } from '../sharing'
 import { contentChanged, type KindStrategy, strategyOf } from '../strategy'
 import { checkNonSpecialIP } from './ip'
 
@@ -43,9 +43,11 @@ export const endpointsStrategy: KindStrategy<Endpoints> = strategyOf<Endpoints>(
   allowCreateOnUpdate: true,
   metadataAgain: true,
   defaults: (object) =>
-    within(object, 'subsets', (subsets) =>
-      each(subsets, (subset) =>
-        within(subset, 'ports', (ports) => each(ports, (port) => fill(port, PORT_DEFAULTS))),
+    mapField(object, 'subsets', (subsets) =>
+      mapItems(subsets, (subset) =>
+        mapField(subset, 'ports', (ports) =>
+          mapItems(ports, (port) => fillEmpty(port, PORT_DEFAULTS)),
+        ),
       ),
     ),
   validate(object, errors) {
@@ -100,7 +102,9 @@ function validatePort(
 export const endpointSliceStrategy: KindStrategy<EndpointSlice> = strategyOf<EndpointSlice>({
   hasGeneration: true,
   defaults: (slice) =>
-    within(slice, 'ports', (ports) => each(ports, (port) => missing(port, SLICE_PORT_DEFAULTS))),
+    mapField(slice, 'ports', (ports) =>
+      mapItems(ports, (port) => fillUnset(port, SLICE_PORT_DEFAULTS)),
+    ),
   generationChanged: (next, old) =>
     contentChanged(next, old) || !semanticEqual(next.metadata.labels, old.metadata.labels),
   validate: validateSlice,

@@ -38,7 +38,7 @@ import {
   nameIsPathSegment,
   reportInvalid,
 } from '../checks'
-import { each, missing, put, within } from '../sharing'
+import { fillUnset, mapField, mapItems, put } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
 
 const SPEC = Path.of('spec')
@@ -189,8 +189,8 @@ export const ingressClassStrategy: KindStrategy<IngressClass> = strategyOf<Ingre
   namespaced: false,
   hasGeneration: true,
   defaults: (object) =>
-    within(object, 'spec', (spec) =>
-      within(spec, 'parameters', (parameters) => missing(parameters, { scope: 'Cluster' })),
+    mapField(object, 'spec', (spec) =>
+      mapField(spec, 'parameters', (parameters) => fillUnset(parameters, { scope: 'Cluster' })),
     ),
   validate: validateClass,
   validateUpdate(next, old, errors) {
@@ -257,8 +257,8 @@ export const networkPolicyStrategy: KindStrategy<NetworkPolicy> = strategyOf<Net
   hasGeneration: true,
   defaults(policy) {
     let spec = policy.spec ?? {}
-    spec = within(spec, 'ingress', (rules) => each(rules, portDefaults))
-    spec = within(spec, 'egress', (rules) => each(rules, portDefaults))
+    spec = mapField(spec, 'ingress', (rules) => mapItems(rules, portDefaults))
+    spec = mapField(spec, 'egress', (rules) => mapItems(rules, portDefaults))
     if (!spec.policyTypes?.length) {
       const types = spec.egress?.length ? ['Ingress', 'Egress'] : ['Ingress']
       spec = put(spec, 'policyTypes', types)
@@ -270,7 +270,7 @@ export const networkPolicyStrategy: KindStrategy<NetworkPolicy> = strategyOf<Net
 
 function portDefaults<T extends { readonly ports?: readonly NetworkPolicyPort[] }>(rule: T): T {
   if (!rule.ports) return rule
-  const ports = each(rule.ports, (port) => missing(port, PORT_DEFAULTS))
+  const ports = mapItems(rule.ports, (port) => fillUnset(port, PORT_DEFAULTS))
   return ports === rule.ports ? rule : { ...rule, ports }
 }
 

@@ -10,7 +10,7 @@ import type {
   ResourceRequirements,
 } from '../../generated/core-v1'
 import { compareQuantity, formatQuantity, mustQuantity } from '../../machinery/quantity'
-import { each, fill, put, within } from '../sharing'
+import { fillEmpty, mapField, mapItems, put } from '../sharing'
 import { defaultPullPolicy } from './image'
 
 type ResourceList = Readonly<Record<string, string | number>>
@@ -28,17 +28,17 @@ const FIELD_REF_DEFAULTS: Partial<ObjectFieldSelector> = { apiVersion: 'v1' }
  * defaults of its nested types).
  */
 export function containerDefaults(container: Container): Container {
-  let next = fill(container, CONTAINER_DEFAULTS)
+  let next = fillEmpty(container, CONTAINER_DEFAULTS)
   if (!next.imagePullPolicy) {
     next = { ...next, imagePullPolicy: defaultPullPolicy(next.image ?? '') }
   }
-  if (next.ports) next = within(next, 'ports', portsDefaults)
-  if (next.env) next = within(next, 'env', envDefaults)
-  if (next.resources) next = within(next, 'resources', resourcesDefaults)
-  if (next.livenessProbe) next = within(next, 'livenessProbe', probeDefaults)
-  if (next.readinessProbe) next = within(next, 'readinessProbe', probeDefaults)
-  if (next.startupProbe) next = within(next, 'startupProbe', probeDefaults)
-  if (next.lifecycle) next = within(next, 'lifecycle', lifecycleDefaults)
+  if (next.ports) next = mapField(next, 'ports', portsDefaults)
+  if (next.env) next = mapField(next, 'env', envDefaults)
+  if (next.resources) next = mapField(next, 'resources', resourcesDefaults)
+  if (next.livenessProbe) next = mapField(next, 'livenessProbe', probeDefaults)
+  if (next.readinessProbe) next = mapField(next, 'readinessProbe', probeDefaults)
+  if (next.startupProbe) next = mapField(next, 'startupProbe', probeDefaults)
+  if (next.lifecycle) next = mapField(next, 'lifecycle', lifecycleDefaults)
   return next
 }
 
@@ -56,8 +56,8 @@ export function requestsFromLimits(container: Container): Container {
 
 /** Defaults each `hostPort` to its `containerPort`, for a container in a host network pod. */
 export function hostNetworkPortDefaults(container: Container): Container {
-  return within(container, 'ports', (ports) =>
-    each(ports, (port) => (port.hostPort ? port : { ...port, hostPort: port.containerPort })),
+  return mapField(container, 'ports', (ports) =>
+    mapItems(ports, (port) => (port.hostPort ? port : { ...port, hostPort: port.containerPort })),
   )
 }
 
@@ -66,7 +66,7 @@ export function fieldRefDefaults<T extends { readonly fieldRef?: ObjectFieldSele
   item: T,
 ): T {
   if (!item.fieldRef || item.fieldRef.apiVersion) return item
-  return { ...item, fieldRef: fill(item.fieldRef, FIELD_REF_DEFAULTS) }
+  return { ...item, fieldRef: fillEmpty(item.fieldRef, FIELD_REF_DEFAULTS) }
 }
 
 /** Rounds each quantity up to a whole number of millis (`SetDefaults_ResourceList`). */
@@ -91,17 +91,17 @@ export function resourceListDefaults(list: ResourceList): ResourceList {
 /** Rounds the limits and requests of a container or pod up to whole millis. */
 export function resourcesDefaults(resources: ResourceRequirements): ResourceRequirements {
   let next = resources
-  if (next.limits) next = within(next, 'limits', resourceListDefaults)
-  if (next.requests) next = within(next, 'requests', resourceListDefaults)
+  if (next.limits) next = mapField(next, 'limits', resourceListDefaults)
+  if (next.requests) next = mapField(next, 'requests', resourceListDefaults)
   return next
 }
 
 function portsDefaults(ports: readonly ContainerPort[]): readonly ContainerPort[] {
-  return each(ports, (port) => fill(port, PORT_DEFAULTS))
+  return mapItems(ports, (port) => fillEmpty(port, PORT_DEFAULTS))
 }
 
 function envDefaults(env: readonly EnvVar[]): readonly EnvVar[] {
-  return each(env, envVarDefaults)
+  return mapItems(env, envVarDefaults)
 }
 
 function envVarDefaults(variable: EnvVar): EnvVar {
@@ -120,7 +120,7 @@ function probeDefaults(probe: Probe): Probe {
   if (!next.periodSeconds) next = put(next, 'periodSeconds', 10)
   if (!next.successThreshold) next = put(next, 'successThreshold', 1)
   if (!next.failureThreshold) next = put(next, 'failureThreshold', 3)
-  if (next.httpGet) next = within(next, 'httpGet', httpGetDefaults)
+  if (next.httpGet) next = mapField(next, 'httpGet', httpGetDefaults)
   if (next.grpc && next.grpc.service === undefined) {
     next = { ...next, grpc: { ...next.grpc, service: '' } }
   }
@@ -128,15 +128,15 @@ function probeDefaults(probe: Probe): Probe {
 }
 
 function httpGetDefaults(action: HTTPGetAction): HTTPGetAction {
-  return fill(action, HTTP_GET_DEFAULTS)
+  return fillEmpty(action, HTTP_GET_DEFAULTS)
 }
 
 function lifecycleDefaults(lifecycle: Lifecycle): Lifecycle {
-  let next = within(lifecycle, 'postStart', handlerDefaults)
-  next = within(next, 'preStop', handlerDefaults)
+  let next = mapField(lifecycle, 'postStart', handlerDefaults)
+  next = mapField(next, 'preStop', handlerDefaults)
   return next
 }
 
 function handlerDefaults(handler: LifecycleHandler): LifecycleHandler {
-  return handler.httpGet ? within(handler, 'httpGet', httpGetDefaults) : handler
+  return handler.httpGet ? mapField(handler, 'httpGet', httpGetDefaults) : handler
 }

@@ -5,7 +5,7 @@ import {
   formatQuantity,
   mustQuantity,
 } from '../../machinery/quantity'
-import { each, fill, put, within } from '../sharing'
+import { fillEmpty, mapField, mapItems, put } from '../sharing'
 import {
   containerDefaults,
   hostNetworkPortDefaults,
@@ -39,15 +39,16 @@ export function podDefaults(pod: Pod, old?: Pod): Pod {
   if (old && pod.spec === old.spec) return podMetadataDefaults(pod)
   const input = pod.spec ?? ({} as PodSpec)
   let spec = input
-  if (spec.containers) spec = within(spec, 'containers', (list) => each(list, requestsFromLimits))
+  if (spec.containers)
+    spec = mapField(spec, 'containers', (list) => mapItems(list, requestsFromLimits))
   if (spec.initContainers) {
-    spec = within(spec, 'initContainers', (list) => each(list, requestsFromLimits))
+    spec = mapField(spec, 'initContainers', (list) => mapItems(list, requestsFromLimits))
   }
   if (spec.resources) spec = podLevelRequestDefaults(spec)
   if (spec.enableServiceLinks === undefined) spec = { ...spec, enableServiceLinks: true }
   if (spec.hostNetwork) {
-    spec = within(spec, 'containers', (list) => each(list, hostNetworkPortDefaults))
-    spec = within(spec, 'initContainers', (list) => each(list, hostNetworkPortDefaults))
+    spec = mapField(spec, 'containers', (list) => mapItems(list, hostNetworkPortDefaults))
+    spec = mapField(spec, 'initContainers', (list) => mapItems(list, hostNetworkPortDefaults))
   }
   spec = podSpecDefaults(spec)
   return podMetadataDefaults(spec === pod.spec ? pod : { ...pod, spec })
@@ -55,36 +56,37 @@ export function podDefaults(pod: Pod, old?: Pod): Pod {
 
 /** Drops the obsolete alpha and beta init container annotations from a pod's metadata. */
 export function podMetadataDefaults(pod: Pod): Pod {
-  return within(pod, 'metadata', withoutInitContainerAnnotations)
+  return mapField(pod, 'metadata', withoutInitContainerAnnotations)
 }
 
 /** Applies the defaults of a workload's pod template. */
 export function podTemplateDefaults(template: PodTemplateSpec): PodTemplateSpec {
   const spec = podSpecDefaults(template.spec ?? ({} as PodSpec))
   const next = spec === template.spec ? template : { ...template, spec }
-  return within(next, 'metadata', withoutInitContainerAnnotations)
+  return mapField(next, 'metadata', withoutInitContainerAnnotations)
 }
 
 /** Applies the spec defaults that pods and templates share (`SetDefaults_PodSpec`). */
 function podSpecDefaults(input: PodSpec): PodSpec {
-  let spec = fill(input, SPEC_DEFAULTS)
+  let spec = fillEmpty(input, SPEC_DEFAULTS)
   if (spec.securityContext === undefined) {
     spec = put(spec, 'securityContext', EMPTY_SECURITY_CONTEXT)
   }
   if (spec.serviceAccountName) spec = put(spec, 'serviceAccount', spec.serviceAccountName)
   else if (spec.serviceAccount) spec = put(spec, 'serviceAccountName', spec.serviceAccount)
-  if (spec.volumes) spec = within(spec, 'volumes', (list) => each(list, volumeDefaults))
-  if (spec.containers) spec = within(spec, 'containers', (list) => each(list, containerDefaults))
+  if (spec.volumes) spec = mapField(spec, 'volumes', (list) => mapItems(list, volumeDefaults))
+  if (spec.containers)
+    spec = mapField(spec, 'containers', (list) => mapItems(list, containerDefaults))
   if (spec.initContainers) {
-    spec = within(spec, 'initContainers', (list) => each(list, containerDefaults))
+    spec = mapField(spec, 'initContainers', (list) => mapItems(list, containerDefaults))
   }
   if (spec.ephemeralContainers) {
-    spec = within(spec, 'ephemeralContainers', (list) =>
-      each(list, (container) => containerDefaults(container as Container)),
+    spec = mapField(spec, 'ephemeralContainers', (list) =>
+      mapItems(list, (container) => containerDefaults(container as Container)),
     )
   }
-  if (spec.overhead) spec = within(spec, 'overhead', resourceListDefaults)
-  if (spec.resources) spec = within(spec, 'resources', resourcesDefaults)
+  if (spec.overhead) spec = mapField(spec, 'overhead', resourceListDefaults)
+  if (spec.resources) spec = mapField(spec, 'resources', resourcesDefaults)
   return spec
 }
 

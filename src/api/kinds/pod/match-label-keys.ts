@@ -5,7 +5,7 @@ import type {
   WeightedPodAffinityTerm,
 } from '../../generated/core-v1'
 import type { LabelSelector, LabelSelectorRequirement } from '../../generated/meta-v1'
-import { each, put, within } from '../sharing'
+import { mapField, mapItems, put } from '../sharing'
 
 type Labels = Readonly<Record<string, string>>
 
@@ -17,21 +17,21 @@ type Labels = Readonly<Record<string, string>>
 export function withMatchLabelKeys(input: PodSpec, labels: Labels | undefined): PodSpec {
   let spec = input
   if (!labels || (!spec.affinity && !spec.topologySpreadConstraints)) return spec
-  spec = within(spec, 'topologySpreadConstraints', (list) =>
-    each(list, (constraint) => mutateSpreadConstraint(constraint, labels)),
+  spec = mapField(spec, 'topologySpreadConstraints', (list) =>
+    mapItems(list, (constraint) => mutateSpreadConstraint(constraint, labels)),
   )
-  return within(spec, 'affinity', (affinity) => {
+  return mapField(spec, 'affinity', (affinity) => {
     let next = affinity
     for (const side of ['podAffinity', 'podAntiAffinity'] as const) {
-      next = within(next, side, (terms) => {
-        const required = within(terms, 'requiredDuringSchedulingIgnoredDuringExecution', (list) =>
-          each(list, (term) => mutateAffinityTerm(term, labels)),
+      next = mapField(next, side, (terms) => {
+        const required = mapField(terms, 'requiredDuringSchedulingIgnoredDuringExecution', (list) =>
+          mapItems(list, (term) => mutateAffinityTerm(term, labels)),
         )
-        return within(required, 'preferredDuringSchedulingIgnoredDuringExecution', (list) =>
-          each(
+        return mapField(required, 'preferredDuringSchedulingIgnoredDuringExecution', (list) =>
+          mapItems(
             list,
             (term): WeightedPodAffinityTerm =>
-              within(term, 'podAffinityTerm', (inner) => mutateAffinityTerm(inner, labels)),
+              mapField(term, 'podAffinityTerm', (inner) => mutateAffinityTerm(inner, labels)),
           ),
         )
       })

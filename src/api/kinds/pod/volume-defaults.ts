@@ -1,5 +1,5 @@
 import type { ProjectedVolumeSource, Volume, VolumeProjection } from '../../generated/core-v1'
-import { each, fill, missing, put, within } from '../sharing'
+import { fillEmpty, fillUnset, mapField, mapItems, put } from '../sharing'
 import { fieldRefDefaults } from './container-defaults'
 import { imageTag } from './image'
 
@@ -33,36 +33,36 @@ export function volumeDefaults(volume: Volume): Volume {
 function sourceDefaults(volume: Volume, key: keyof Volume): Volume {
   switch (key) {
     case 'configMap':
-      return within(volume, 'configMap', (source) => missing(source, MODE_DEFAULTS))
+      return mapField(volume, 'configMap', (source) => fillUnset(source, MODE_DEFAULTS))
     case 'secret':
-      return within(volume, 'secret', (source) => missing(source, MODE_DEFAULTS))
+      return mapField(volume, 'secret', (source) => fillUnset(source, MODE_DEFAULTS))
     case 'hostPath':
-      return within(volume, 'hostPath', (source) => missing(source, { type: '' }))
+      return mapField(volume, 'hostPath', (source) => fillUnset(source, { type: '' }))
     case 'projected':
-      return within(volume, 'projected', projectedDefaults)
+      return mapField(volume, 'projected', projectedDefaults)
     case 'downwardAPI':
-      return within(volume, 'downwardAPI', (source) => {
-        const next = missing(source, MODE_DEFAULTS)
-        return within(next, 'items', (items) => each(items, fieldRefDefaults))
+      return mapField(volume, 'downwardAPI', (source) => {
+        const next = fillUnset(source, MODE_DEFAULTS)
+        return mapField(next, 'items', (items) => mapItems(items, fieldRefDefaults))
       })
     case 'rbd':
-      return within(volume, 'rbd', (source) => fill(source, RBD_DEFAULTS))
+      return mapField(volume, 'rbd', (source) => fillEmpty(source, RBD_DEFAULTS))
     case 'iscsi':
-      return within(volume, 'iscsi', (source) => fill(source, ISCSI_DEFAULTS))
+      return mapField(volume, 'iscsi', (source) => fillEmpty(source, ISCSI_DEFAULTS))
     case 'scaleIO':
-      return within(volume, 'scaleIO', (source) => fill(source, SCALE_IO_DEFAULTS))
+      return mapField(volume, 'scaleIO', (source) => fillEmpty(source, SCALE_IO_DEFAULTS))
     case 'azureDisk':
-      return within(volume, 'azureDisk', (source) => missing(source, AZURE_DISK_DEFAULTS))
+      return mapField(volume, 'azureDisk', (source) => fillUnset(source, AZURE_DISK_DEFAULTS))
     case 'image':
-      return within(volume, 'image', (source) => {
+      return mapField(volume, 'image', (source) => {
         if (source.pullPolicy) return source
         const latest = imageTag(source.reference ?? '') === 'latest'
         return put(source, 'pullPolicy', latest ? 'Always' : 'IfNotPresent')
       })
     case 'ephemeral':
-      return within(volume, 'ephemeral', (source) =>
-        within(source, 'volumeClaimTemplate', (template) =>
-          within(template, 'spec', (spec) => missing(spec, { volumeMode: 'Filesystem' })),
+      return mapField(volume, 'ephemeral', (source) =>
+        mapField(source, 'volumeClaimTemplate', (template) =>
+          mapField(template, 'spec', (spec) => fillUnset(spec, { volumeMode: 'Filesystem' })),
         ),
       )
     default:
@@ -71,16 +71,16 @@ function sourceDefaults(volume: Volume, key: keyof Volume): Volume {
 }
 
 function projectedDefaults(source: ProjectedVolumeSource): ProjectedVolumeSource {
-  const next = missing(source, MODE_DEFAULTS)
-  return within(next, 'sources', (sources) => each(sources, projectionDefaults))
+  const next = fillUnset(source, MODE_DEFAULTS)
+  return mapField(next, 'sources', (sources) => mapItems(sources, projectionDefaults))
 }
 
 function projectionDefaults(projection: VolumeProjection): VolumeProjection {
-  let next = within(projection, 'downwardAPI', (api) =>
-    within(api, 'items', (items) => each(items, fieldRefDefaults)),
+  let next = mapField(projection, 'downwardAPI', (api) =>
+    mapField(api, 'items', (items) => mapItems(items, fieldRefDefaults)),
   )
-  next = within(next, 'serviceAccountToken', (token) =>
-    missing(token, { expirationSeconds: tokenExpirationSeconds }),
+  next = mapField(next, 'serviceAccountToken', (token) =>
+    fillUnset(token, { expirationSeconds: tokenExpirationSeconds }),
   )
   return next
 }

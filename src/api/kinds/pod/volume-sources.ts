@@ -40,11 +40,11 @@ const HOST_PATH_TYPES = [
   'FileOrCreate',
   'Socket',
 ]
-const PARTITION = 'must be between 1 and 255, inclusive'
+const PARTITION_MESSAGE = 'must be between 1 and 255, inclusive'
 const MANAGED_DISK =
   '/subscriptions/{sub-id}/resourcegroups/{group-name}/providers/microsoft.compute/disks/{disk-id}'
 const BLOB_DISK = 'https://{account-name}.blob.core.windows.net/{container-name}/{disk-name}.vhd'
-const HOST_PORT = 'must be a host:port pair or multiple pairs separated by commas'
+const HOST_PORT_MESSAGE = 'must be a host:port pair or multiple pairs separated by commas'
 const IQN = /^iqn\.\d{4}-\d{2}\.([A-Za-z0-9-.]+)(:[^,;*&$|\s]+)$/
 const EUI = /^eui.[A-Za-z0-9]{16}$/
 const NAA = /^naa.[A-Za-z0-9]{32}$/
@@ -57,29 +57,29 @@ export const SOURCE_CHECKS: { readonly [K in keyof Volume]?: SourceCheck<K> } = 
   hostPath: (source, path, errors) => checkHostPath(source, path.child('hostPath'), errors),
   gitRepo(source, path, errors) {
     const at = path.child('gitRepo')
-    needAll(source, ['repository'], at, errors)
+    checkRequiredFields(source, ['repository'], at, errors)
     checkLocalDescendingPath(source.directory ?? '', at.child('directory'), errors)
   },
   gcePersistentDisk(source, path, errors) {
     const at = path.child('persistentDisk')
-    needAll(source, ['pdName'], at, errors)
+    checkRequiredFields(source, ['pdName'], at, errors)
     checkPartition(source.partition, at, errors)
   },
   awsElasticBlockStore(source, path, errors) {
     const at = path.child('awsElasticBlockStore')
-    needAll(source, ['volumeID'], at, errors)
+    checkRequiredFields(source, ['volumeID'], at, errors)
     checkPartition(source.partition, at, errors)
   },
   nfs(source, path, errors) {
     const at = path.child('nfs')
-    needAll(source, ['server', 'path'], at, errors)
+    checkRequiredFields(source, ['server', 'path'], at, errors)
     if (!source.path?.startsWith('/')) {
       errors.push(invalid(at.child('path'), source.path ?? '', 'must be an absolute path'))
     }
   },
   iscsi: checkIscsi,
   glusterfs: (source, path, errors) =>
-    needAll(source, ['endpoints', 'path'], path.child('glusterfs'), errors),
+    checkRequiredFields(source, ['endpoints', 'path'], path.child('glusterfs'), errors),
   flocker(source, path, errors) {
     const at = path.child('flocker')
     const { datasetName, datasetUUID } = source
@@ -95,28 +95,31 @@ export const SOURCE_CHECKS: { readonly [K in keyof Volume]?: SourceCheck<K> } = 
     }
   },
   persistentVolumeClaim: (source, path, errors) =>
-    needAll(source, ['claimName'], path.child('persistentVolumeClaim'), errors),
-  rbd: (source, path, errors) => needAll(source, ['monitors', 'image'], path.child('rbd'), errors),
+    checkRequiredFields(source, ['claimName'], path.child('persistentVolumeClaim'), errors),
+  rbd: (source, path, errors) =>
+    checkRequiredFields(source, ['monitors', 'image'], path.child('rbd'), errors),
   cinder(source, path, errors) {
     const at = path.child('cinder')
-    needAll(source, ['volumeID'], at, errors)
-    if (source.secretRef) needAll(source.secretRef, ['name'], at.child('secretRef'), errors)
+    checkRequiredFields(source, ['volumeID'], at, errors)
+    if (source.secretRef)
+      checkRequiredFields(source.secretRef, ['name'], at.child('secretRef'), errors)
   },
-  cephfs: (source, path, errors) => needAll(source, ['monitors'], path.child('cephfs'), errors),
+  cephfs: (source, path, errors) =>
+    checkRequiredFields(source, ['monitors'], path.child('cephfs'), errors),
   quobyte: (source, path, errors) => checkQuobyte(source, path.child('quobyte'), errors),
   fc: (source, path, errors) => checkFibreChannel(source, path.child('fc'), errors),
   flexVolume: (source, path, errors) => checkFlex(source, path.child('flexVolume'), errors),
   azureFile: (source, path, errors) =>
-    needAll(source, ['secretName', 'shareName'], path.child('azureFile'), errors),
+    checkRequiredFields(source, ['secretName', 'shareName'], path.child('azureFile'), errors),
   vsphereVolume: (source, path, errors) =>
-    needAll(source, ['volumePath'], path.child('vsphereVolume'), errors),
+    checkRequiredFields(source, ['volumePath'], path.child('vsphereVolume'), errors),
   photonPersistentDisk: (source, path, errors) =>
-    needAll(source, ['pdID'], path.child('photonPersistentDisk'), errors),
+    checkRequiredFields(source, ['pdID'], path.child('photonPersistentDisk'), errors),
   portworxVolume: (source, path, errors) =>
-    needAll(source, ['volumeID'], path.child('portworxVolume'), errors),
+    checkRequiredFields(source, ['volumeID'], path.child('portworxVolume'), errors),
   azureDisk: (source, path, errors) => checkAzureDisk(source, path.child('azureDisk'), errors),
   scaleIO: (source, path, errors) =>
-    needAll(source, ['gateway', 'system', 'volumeName'], path.child('scaleIO'), errors),
+    checkRequiredFields(source, ['gateway', 'system', 'volumeName'], path.child('scaleIO'), errors),
   storageos(source, path, errors) {
     const at = path.child('storageos')
     if (!source.volumeName) errors.push(required(at.child('volumeName')))
@@ -124,7 +127,8 @@ export const SOURCE_CHECKS: { readonly [K in keyof Volume]?: SourceCheck<K> } = 
     if (source.volumeNamespace) {
       checkDNSLabel(source.volumeNamespace, at.child('volumeNamespace'), errors)
     }
-    if (source.secretRef) needAll(source.secretRef, ['name'], at.child('secretRef'), errors)
+    if (source.secretRef)
+      checkRequiredFields(source.secretRef, ['name'], at.child('secretRef'), errors)
   },
   csi: (source, path, errors) => checkCsi(source, path.child('csi'), errors),
   ephemeral(source, path, errors) {
@@ -146,7 +150,7 @@ export const SOURCE_CHECKS: { readonly [K in keyof Volume]?: SourceCheck<K> } = 
 /**
  * Appends a `Required value` error for each field that is unset, an empty string or an empty list.
  */
-function needAll<T extends object>(
+function checkRequiredFields<T extends object>(
   source: T,
   fields: readonly (keyof T & string)[],
   path: Path,
@@ -180,7 +184,7 @@ function checkCsiDriverName(name: string | undefined, path: Path, errors: FieldE
 
 function checkPartition(partition: number | undefined, path: Path, errors: FieldError[]): void {
   if (partition === undefined || (partition >= 0 && partition <= 255)) return
-  errors.push(invalid(path.child('partition'), partition, PARTITION))
+  errors.push(invalid(path.child('partition'), partition, PARTITION_MESSAGE))
 }
 
 function checkIscsi(
@@ -190,7 +194,7 @@ function checkIscsi(
   volumeName: string,
 ): void {
   const path = volumePath.child('iscsi')
-  needAll(source, ['targetPortal'], path, errors)
+  checkRequiredFields(source, ['targetPortal'], path, errors)
   if (!source.iqn) errors.push(required(path.child('iqn')))
   else checkIqn(source.iqn, path.child('iqn'), errors)
   checkRange(source.lun ?? 0, 0, 255, path.child('lun'), errors)
@@ -220,17 +224,17 @@ function checkIqn(iqn: string, path: Path, errors: FieldError[]): void {
 }
 
 function checkQuobyte(source: QuobyteVolumeSource, path: Path, errors: FieldError[]): void {
-  if (!source.registry) errors.push(required(path.child('registry'), HOST_PORT))
+  if (!source.registry) errors.push(required(path.child('registry'), HOST_PORT_MESSAGE))
   else if ((source.tenant ?? '').length >= 65) {
     const detail = 'must be a UUID and may not exceed a length of 64 characters'
     errors.push(required(path.child('tenant'), detail))
   } else {
     for (const pair of source.registry.split(',')) {
       if (/^(\[[^\]]*\]|[^:[\]]*):[^:]*$/.test(pair)) continue
-      errors.push(invalid(path.child('registry'), source.registry, HOST_PORT))
+      errors.push(invalid(path.child('registry'), source.registry, HOST_PORT_MESSAGE))
     }
   }
-  needAll(source, ['volume'], path, errors)
+  checkRequiredFields(source, ['volume'], path, errors)
 }
 
 function checkFibreChannel(source: FCVolumeSource, path: Path, errors: FieldError[]): void {
@@ -250,7 +254,7 @@ function checkFibreChannel(source: FCVolumeSource, path: Path, errors: FieldErro
 }
 
 function checkFlex(source: FlexVolumeSource, path: Path, errors: FieldError[]): void {
-  needAll(source, ['driver'], path, errors)
+  checkRequiredFields(source, ['driver'], path, errors)
   for (const key of Object.keys(source.options ?? {})) {
     const owner = `.${key.split('/')[0]!.toLowerCase()}`
     if (!owner.endsWith('.kubernetes.io') && !owner.endsWith('.k8s.io')) continue
@@ -260,7 +264,7 @@ function checkFlex(source: FlexVolumeSource, path: Path, errors: FieldError[]): 
 }
 
 function checkAzureDisk(source: AzureDiskVolumeSource, path: Path, errors: FieldError[]): void {
-  needAll(source, ['diskName', 'diskURI'], path, errors)
+  checkRequiredFields(source, ['diskName', 'diskURI'], path, errors)
   const { cachingMode, kind } = source
   const modes = ['None', 'ReadOnly', 'ReadWrite']
   const kinds = ['Dedicated', 'Managed', 'Shared']

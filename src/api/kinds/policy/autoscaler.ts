@@ -24,7 +24,7 @@ import {
   reportInvalid,
 } from '../checks'
 import { checkContainerResourceName } from '../pod/validate-resources'
-import { fill, missing, put } from '../sharing'
+import { fillEmpty, fillUnset, put } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
 
 const SPEC = Path.of('spec')
@@ -32,7 +32,7 @@ const SOURCES = ['object', 'external', 'pods', 'resource', 'containerResource'] 
 const TYPES = ['ContainerResource', 'External', 'Object', 'Pods', 'Resource']
 const periodSecondsMax = 1800
 const windowSecondsMax = 3600
-const UP: HPAScalingRules = {
+const SCALE_UP_DEFAULTS: HPAScalingRules = {
   stabilizationWindowSeconds: 0,
   selectPolicy: 'Max',
   policies: [
@@ -40,11 +40,11 @@ const UP: HPAScalingRules = {
     { type: 'Percent', value: 100, periodSeconds: 15 },
   ],
 }
-const DOWN: HPAScalingRules = {
+const SCALE_DOWN_DEFAULTS: HPAScalingRules = {
   selectPolicy: 'Max',
   policies: [{ type: 'Percent', value: 100, periodSeconds: 15 }],
 }
-const CPU: MetricSpec = {
+const DEFAULT_CPU_METRIC: MetricSpec = {
   type: 'Resource',
   resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 80 } },
 }
@@ -67,23 +67,23 @@ export const autoscalerStrategy: KindStrategy<HorizontalPodAutoscaler> =
   })
 
 function autoscalerDefaults(object: HorizontalPodAutoscaler): HorizontalPodAutoscaler {
-  let spec = missing(object.spec ?? ({} as HorizontalPodAutoscalerSpec), { minReplicas: 1 })
+  let spec = fillUnset(object.spec ?? ({} as HorizontalPodAutoscalerSpec), { minReplicas: 1 })
   if (object.apiVersion === 'autoscaling/v1') return put(object, 'spec', spec)
-  if (!spec.metrics?.length) spec = put(spec, 'metrics', [CPU])
+  if (!spec.metrics?.length) spec = put(spec, 'metrics', [DEFAULT_CPU_METRIC])
   const behavior = spec.behavior
   if (behavior) {
-    let next = put(behavior, 'scaleUp', rulesDefaults(behavior.scaleUp, UP))
-    next = put(next, 'scaleDown', rulesDefaults(behavior.scaleDown, DOWN))
+    let next = put(behavior, 'scaleUp', rulesDefaults(behavior.scaleUp, SCALE_UP_DEFAULTS))
+    next = put(next, 'scaleDown', rulesDefaults(behavior.scaleDown, SCALE_DOWN_DEFAULTS))
     spec = put(spec, 'behavior', next)
   }
   return put(object, 'spec', spec)
 }
 
 function rulesDefaults(
-  given: HPAScalingRules | undefined,
+  input: HPAScalingRules | undefined,
   rules: HPAScalingRules,
 ): HPAScalingRules {
-  const next = fill(given ?? {}, rules)
+  const next = fillEmpty(input ?? {}, rules)
   return next.policies === undefined ? put(next, 'policies', rules.policies) : next
 }
 
@@ -95,9 +95,9 @@ function validateSpec(
   const min = spec.minReplicas
   const max = spec.maxReplicas ?? 0
   const at = SPEC.child('maxReplicas')
-  const least = old?.minReplicas === 0 ? 0 : 1
-  if (min !== undefined && min < least) {
-    const detail = `must be greater than or equal to ${least}`
+  const lowerBound = old?.minReplicas === 0 ? 0 : 1
+  if (min !== undefined && min < lowerBound) {
+    const detail = `must be greater than or equal to ${lowerBound}`
     errors.push(invalid(SPEC.child('minReplicas'), min, detail))
   }
   if (max === 0) errors.push(required(at, 'must be set and greater than 0'))
@@ -162,8 +162,8 @@ function validateNames(
   for (const field of ['kind', 'name'] as const) checkName(ref[field], path.child(field), errors)
 }
 
-function checkName(value: string | undefined, path: Path, errors: FieldError[], why = ''): void {
-  if (!value) errors.push(required(path, why))
+function checkName(value: string | undefined, path: Path, errors: FieldError[], detail = ''): void {
+  if (!value) errors.push(required(path, detail))
   else reportInvalid(nameIsPathSegment(value, false), value, path, errors)
 }
 
@@ -231,12 +231,12 @@ function validateSource(
 }
 
 function validateResource(
-  given: { readonly name?: string; readonly container?: string },
+  input: { readonly name?: string; readonly container?: string },
   source: 'resource' | 'containerResource',
   path: Path,
   errors: FieldError[],
 ): void {
-  const { name, container } = given
+  const { name, container } = input
   if (!name) errors.push(required(path.child('name'), 'must specify a resource name'))
   if (source === 'resource') return
   if (name) checkContainerResourceName(name, path.child('name'), errors)
@@ -273,9 +273,9 @@ function validateTarget(target: MetricTarget | undefined, path: Path, errors: Fi
     if (value === undefined || isPositiveQuantity(value)) continue
     errors.push(invalid(path.child(field), canonicalQuantity(value), 'must be positive'))
   }
-  const share = target?.averageUtilization
-  if (share !== undefined && share < 1) {
-    errors.push(invalid(path.child('averageUtilization'), share, 'must be greater than 0'))
+  const utilization = target?.averageUtilization
+  if (utilization !== undefined && utilization < 1) {
+    errors.push(invalid(path.child('averageUtilization'), utilization, 'must be greater than 0'))
   }
 }
 

@@ -9,10 +9,10 @@ const resources = (cpu: string, memory: string) => ({
   requests: { cpu, memory },
   limits: { memory },
 })
-const object = (more: object) => ({ metadata: { name: 'x' }, ...more }) as KubeObject
-const used = (ref: ResourceRef, more: object) =>
+const object = (fields: object) => ({ metadata: { name: 'x' }, ...fields }) as KubeObject
+const used = (ref: ResourceRef, fields: object) =>
   Object.fromEntries(
-    [...usageOf(ref, object(more), 0)].map(([name, amount]) => [name, formatQuantity(amount)]),
+    [...usageOf(ref, object(fields), 0)].map(([name, amount]) => [name, formatQuantity(amount)]),
   )
 
 describe('quota usage', () => {
@@ -57,7 +57,9 @@ describe('quota usage', () => {
     [DEPLOYMENTS, 'count/deployments.apps', true],
     [DEPLOYMENTS, 'deployments', false],
     [PERSISTENTVOLUMECLAIMS, 'fast.storageclass.storage.k8s.io/persistentvolumeclaims', true],
-  ])('%o is counted under %s: %s', (ref, name, isIt) => expect(isCounted(ref, name)).toBe(isIt))
+  ])('%o is counted under %s: %s', (ref, name, expected) =>
+    expect(isCounted(ref, name)).toBe(expected),
+  )
 
   it('counts a pod only if it matches the scopes of the quota', () => {
     const inScope = (spec: object, pod: object) =>

@@ -15,7 +15,7 @@ import type { KubeObject, ResourceRef } from '../../object'
 import { qosClass } from '../pod/qos'
 
 /** The core resources whose object count a quota can also limit without the `count/` prefix. */
-const shortNames = new Set([
+const legacyCountNames = new Set([
   'pods',
   'services',
   'persistentvolumeclaims',
@@ -24,7 +24,7 @@ const shortNames = new Set([
   'resourcequotas',
   'replicationcontrollers',
 ])
-const ofStorageClass = '.storageclass.storage.k8s.io/'
+const storageClassInfix = '.storageclass.storage.k8s.io/'
 const one = quantityOf(1)
 
 const countName = ({ group, resource }: ResourceRef): string =>
@@ -34,20 +34,20 @@ const countName = ({ group, resource }: ResourceRef): string =>
 export function isCounted(ref: ResourceRef, name: string): boolean {
   if (name === countName(ref)) return true
   if (ref.group !== '') return false
-  if (name === ref.resource) return shortNames.has(name)
-  if (ref.resource === 'pods') return isOfPods(name)
+  if (name === ref.resource) return legacyCountNames.has(name)
+  if (ref.resource === 'pods') return isPodQuotaResource(name)
   if (ref.resource === 'services') return name.startsWith('services.')
   return (
     ref.resource === 'persistentvolumeclaims' &&
-    (name === 'requests.storage' || name.includes(ofStorageClass))
+    (name === 'requests.storage' || name.includes(storageClassInfix))
   )
 }
 
-function isOfPods(name: string): boolean {
+function isPodQuotaResource(name: string): boolean {
   const [, prefix = '', resource = ''] = /^(requests\.|limits\.)?(.*)$/.exec(name) ?? []
   if (['cpu', 'memory', 'ephemeral-storage'].includes(resource)) return true
   if (resource.startsWith('hugepages-')) return prefix !== 'limits.'
-  return prefix === 'requests.' && resource.includes('/') && !name.includes(ofStorageClass)
+  return prefix === 'requests.' && resource.includes('/') && !name.includes(storageClassInfix)
 }
 
 /**
@@ -57,7 +57,7 @@ export function usageOf(ref: ResourceRef, object: KubeObject, now: number): Amou
   const used = new Map([[countName(ref), one]])
   if (ref.group !== '') return used
   if (ref.resource === 'pods') return addPod(used, object as Pod, now)
-  if (shortNames.has(ref.resource)) used.set(ref.resource, one)
+  if (legacyCountNames.has(ref.resource)) used.set(ref.resource, one)
   if (ref.resource === 'services') return addService(used, object as Service)
   if (ref.resource === 'persistentvolumeclaims')
     return addClaim(used, object as PersistentVolumeClaim)
@@ -89,11 +89,11 @@ function addPod(used: Used, { metadata, spec, status }: Pod, now: number): Amoun
 
 function addService(used: Used, { spec }: Service): Amounts {
   const { type, ports = [], allocateLoadBalancerNodePorts } = spec
-  const isBalanced = type === 'LoadBalancer'
-  const given = isBalanced && allocateLoadBalancerNodePorts === false
-  const nodePorts = given ? ports.filter(({ nodePort }) => nodePort) : ports
-  const hasNodePorts = isBalanced || type === 'NodePort'
-  used.set('services.loadbalancers', quantityOf(isBalanced ? 1 : 0))
+  const isLoadBalancer = type === 'LoadBalancer'
+  const countsOnlyExplicitPorts = isLoadBalancer && allocateLoadBalancerNodePorts === false
+  const nodePorts = countsOnlyExplicitPorts ? ports.filter(({ nodePort }) => nodePort) : ports
+  const hasNodePorts = isLoadBalancer || type === 'NodePort'
+  used.set('services.loadbalancers', quantityOf(isLoadBalancer ? 1 : 0))
   used.set('services.nodeports', quantityOf(hasNodePorts ? nodePorts.length : 0))
   return used
 }
@@ -105,7 +105,7 @@ function addClaim(used: Used, { spec }: PersistentVolumeClaim): Amounts {
   if (!storageClassName) return used
   for (const name of ['persistentvolumeclaims', 'requests.storage']) {
     const amount = used.get(name)
-    if (amount) used.set(`${storageClassName}${ofStorageClass}${name}`, amount)
+    if (amount) used.set(`${storageClassName}${storageClassInfix}${name}`, amount)
   }
   return used
 }
@@ -136,9 +136,9 @@ function podIsInScope({ spec }: Pod, scope: ScopedResourceSelectorRequirement): 
     case 'NotBestEffort':
       return qosClass(spec) !== 'BestEffort'
     case 'PriorityClass':
-      return isChosen(scope, spec.priorityClassName ? [spec.priorityClassName] : [])
+      return matchesScopeSelector(scope, spec.priorityClassName ? [spec.priorityClassName] : [])
     case 'CrossNamespacePodAffinity':
-      return looksElsewhere(spec)
+      return usesCrossNamespaceAffinity(spec)
     default:
       return false
   }
@@ -154,13 +154,13 @@ function claimIsInScope(
     status?.currentVolumeAttributesClassName,
     status?.modifyVolumeStatus?.targetVolumeAttributesClassName,
   ]
-  return isChosen(
+  return matchesScopeSelector(
     scope,
     names.filter((name): name is string => Boolean(name)),
   )
 }
 
-function isChosen(
+function matchesScopeSelector(
   { scopeName, operator, values }: ScopedResourceSelectorRequirement,
   names: readonly string[],
 ): boolean {
@@ -169,7 +169,7 @@ function isChosen(
   return names.some((name) => selectorMatches(selector, { [scopeName]: name }))
 }
 
-function looksElsewhere({ affinity }: Pod['spec']): boolean {
+function usesCrossNamespaceAffinity({ affinity }: Pod['spec']): boolean {
   const terms: PodAffinityTerm[] = []
   for (const rules of [affinity?.podAffinity, affinity?.podAntiAffinity]) {
     terms.push(...(rules?.requiredDuringSchedulingIgnoredDuringExecution ?? []))

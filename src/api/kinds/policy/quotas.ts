@@ -32,7 +32,7 @@ import {
   checkResourceName,
   checkResourceQuantity,
 } from '../pod/validate-resources'
-import { each, missing, put, within } from '../sharing'
+import { fillUnset, mapField, mapItems, put } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
 
 type ResourceList = Readonly<Record<string, string | number>>
@@ -53,13 +53,13 @@ export const disruptionBudgetStrategy: KindStrategy<PodDisruptionBudget> =
     validate({ spec = {} }, errors) {
       const { minAvailable, maxUnavailable } = spec
       if (minAvailable !== undefined && maxUnavailable !== undefined) {
-        const bad = {
+        const badValue = {
           MinAvailable: minAvailable,
           Selector: spec.selector ?? null,
           MaxUnavailable: maxUnavailable,
           UnhealthyPodEvictionPolicy: spec.unhealthyPodEvictionPolicy ?? null,
         }
-        errors.push(invalid(SPEC, bad, 'minAvailable and maxUnavailable cannot be both set'))
+        errors.push(invalid(SPEC, badValue, 'minAvailable and maxUnavailable cannot be both set'))
       }
       for (const field of ['minAvailable', 'maxUnavailable'] as const) {
         checkIntOrPercent(spec[field], SPEC, field, errors)
@@ -97,10 +97,10 @@ export const resourceQuotaStrategy: KindStrategy<ResourceQuota> = strategyOf<Res
 function checkQuotaList(list: ResourceList | undefined, path: Path, errors: FieldError[]): void {
   for (const name of Object.keys(list ?? {})) {
     const at = path.key(name)
-    const found = errors.length
-    const isName = checkResourceName(name, at, errors)
-    const known = errors.length === found && !NOT_IN_QUOTA.has(name)
-    if (isName && !name.includes('/') && !known) {
+    const errorCount = errors.length
+    const isQualified = checkResourceName(name, at, errors)
+    const isStandard = errors.length === errorCount && !NOT_IN_QUOTA.has(name)
+    if (isQualified && !name.includes('/') && !isStandard) {
       errors.push(invalid(at, name, 'must be a standard resource for quota'))
     }
     checkResourceQuantity(name, list![name]!, at, errors)
@@ -113,8 +113,8 @@ function checkQuotaList(list: ResourceList | undefined, path: Path, errors: Fiel
 export const limitRangeStrategy: KindStrategy<LimitRange> = strategyOf<LimitRange>({
   allowCreateOnUpdate: true,
   defaults: (range) =>
-    within(range, 'spec', (spec) =>
-      within(spec, 'limits', (limits) => each(limits, limitDefaults)),
+    mapField(range, 'spec', (spec) =>
+      mapField(spec, 'limits', (limits) => mapItems(limits, limitDefaults)),
     ),
   validate(range, errors) {
     const path = SPEC.child('limits')
@@ -131,13 +131,14 @@ export const limitRangeStrategy: KindStrategy<LimitRange> = strategyOf<LimitRang
 
 function limitDefaults(limit: LimitRangeItem): LimitRangeItem {
   if (limit.type !== 'Container') return limit
-  const byDefault = { ...limit.max, ...limit.default }
-  const request = { ...limit.min, ...byDefault, ...limit.defaultRequest }
-  const same = (a: object, b: object | undefined) =>
+  const defaultLimits = { ...limit.max, ...limit.default }
+  const defaultRequests = { ...limit.min, ...defaultLimits, ...limit.defaultRequest }
+  const hasSameSize = (a: object, b: object | undefined) =>
     Object.keys(a).length === Object.keys(b ?? {}).length
   let next = limit
-  if (!same(byDefault, limit.default)) next = put(next, 'default', byDefault)
-  if (!same(request, limit.defaultRequest)) next = put(next, 'defaultRequest', request)
+  if (!hasSameSize(defaultLimits, limit.default)) next = put(next, 'default', defaultLimits)
+  if (!hasSameSize(defaultRequests, limit.defaultRequest))
+    next = put(next, 'defaultRequest', defaultRequests)
   return next
 }
 
@@ -213,7 +214,7 @@ export const podTemplateStrategy: KindStrategy<PodTemplate> = strategyOf<PodTemp
 export const priorityClassStrategy: KindStrategy<PriorityClass> = strategyOf<PriorityClass>({
   namespaced: false,
   hasGeneration: true,
-  defaults: (object) => missing(object, { preemptionPolicy: 'PreemptLowerPriority' }),
+  defaults: (object) => fillUnset(object, { preemptionPolicy: 'PreemptLowerPriority' }),
   validate(object, errors) {
     const { name } = object.metadata
     const value = object.value ?? 0

@@ -1,8 +1,8 @@
 import type { Service, ServicePort, ServiceSpec } from '../../generated/core-v1'
-import { each, fill, put, within } from '../sharing'
+import { fillEmpty, mapField, mapItems, put } from '../sharing'
 
-const PORT: Partial<ServicePort> = { protocol: 'TCP' }
-const SPEC: Partial<ServiceSpec> = { sessionAffinity: 'None', type: 'ClusterIP' }
+const PORT_DEFAULTS: Partial<ServicePort> = { protocol: 'TCP' }
+const SPEC_DEFAULTS: Partial<ServiceSpec> = { sessionAffinity: 'None', type: 'ClusterIP' }
 const clientIPTimeoutSeconds = 10_800
 
 /** Whether a Service is reachable from outside the cluster (upstream's `ExternallyAccessible`). */
@@ -29,23 +29,23 @@ export function isHeadless(spec: ServiceSpec): boolean {
  * later.
  */
 export function serviceDefaults(service: Service): Service {
-  const given = service.spec ?? ({} as ServiceSpec)
-  let spec = fill(given, SPEC)
+  const input = service.spec ?? ({} as ServiceSpec)
+  let spec = fillEmpty(input, SPEC_DEFAULTS)
   spec = sessionDefaults(spec)
-  if (spec.ports) spec = within(spec, 'ports', (ports) => each(ports, portDefaults))
+  if (spec.ports) spec = mapField(spec, 'ports', (ports) => mapItems(ports, portDefaults))
   if (isExternallyAccessible(spec) && !spec.externalTrafficPolicy) {
     spec = put(spec, 'externalTrafficPolicy', 'Cluster')
   }
-  const routed =
+  const isProxied =
     spec.type === 'ClusterIP' || spec.type === 'NodePort' || spec.type === 'LoadBalancer'
-  if (spec.internalTrafficPolicy === undefined && routed) {
+  if (spec.internalTrafficPolicy === undefined && isProxied) {
     spec = put(spec, 'internalTrafficPolicy', 'Cluster')
   }
   if (spec.type === 'LoadBalancer' && spec.allocateLoadBalancerNodePorts === undefined) {
     spec = put(spec, 'allocateLoadBalancerNodePorts', true)
   }
   const next = spec === service.spec ? service : { ...service, spec }
-  return spec.type === 'LoadBalancer' ? ingressDefaults(next) : next
+  return spec.type === 'LoadBalancer' ? loadBalancerStatusDefaults(next) : next
 }
 
 function sessionDefaults(spec: ServiceSpec): ServiceSpec {
@@ -58,14 +58,14 @@ function sessionDefaults(spec: ServiceSpec): ServiceSpec {
 }
 
 function portDefaults(port: ServicePort): ServicePort {
-  const next = fill(port, PORT)
+  const next = fillEmpty(port, PORT_DEFAULTS)
   return next.targetPort ? next : put(next, 'targetPort', next.port ?? 0)
 }
 
-function ingressDefaults(service: Service): Service {
+function loadBalancerStatusDefaults(service: Service): Service {
   const balancer = service.status?.loadBalancer
   if (!balancer?.ingress) return service
-  const ingress = each(balancer.ingress, (item) =>
+  const ingress = mapItems(balancer.ingress, (item) =>
     item.ip && item.ipMode === undefined ? { ...item, ipMode: 'VIP' } : item,
   )
   if (ingress === balancer.ingress) return service

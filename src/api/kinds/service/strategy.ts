@@ -15,12 +15,12 @@ export const serviceStrategy: KindStrategy<Service> = strategyOf<Service>({
   nameRule: nameIsDNSLabel,
   defaults: serviceDefaults,
   prepareForCreate: (service) => ({ ...service, status: { loadBalancer: {} } }),
-  prepareForUpdate: (next, old) => put(next, 'spec', carryOver(next.spec, old.spec)),
+  prepareForUpdate: (next, old) => put(next, 'spec', keepAllocatedValues(next.spec, old.spec)),
   validate: validateService,
   validateUpdate: validateServiceUpdate,
   validateStatusUpdate(next: Service, _old: Service, errors: FieldError[]) {
-    const isBalancer = next.spec.type === 'LoadBalancer'
-    validateLoadBalancerStatus(next.status?.loadBalancer, isBalancer, errors)
+    const isLoadBalancer = next.spec.type === 'LoadBalancer'
+    validateLoadBalancerStatus(next.status?.loadBalancer, isLoadBalancer, errors)
   },
 })
 
@@ -60,8 +60,8 @@ export function syncClusterIPs(spec: ServiceSpec, old?: ServiceSpec): ServiceSpe
  * Carries a Service's allocated IPs, families and ports over into an update that omits them
  * (upstream's `patchAllocatedValues`).
  */
-function carryOver(given: ServiceSpec, old: ServiceSpec): ServiceSpec {
-  let spec = given
+function keepAllocatedValues(input: ServiceSpec, old: ServiceSpec): ServiceSpec {
+  let spec = input
   if (needsClusterIP(old) && needsClusterIP(spec)) {
     if (!spec.clusterIP && !spec.clusterIPs?.length) spec = put(spec, 'clusterIP', old.clusterIP)
     if (!spec.clusterIPs?.length && spec.clusterIP === old.clusterIP) {
@@ -72,15 +72,15 @@ function carryOver(given: ServiceSpec, old: ServiceSpec): ServiceSpec {
     if (spec.ipFamilyPolicy === undefined) spec = put(spec, 'ipFamilyPolicy', old.ipFamilyPolicy)
   }
   if (needsNodePorts(old) && needsNodePorts(spec)) {
-    spec = put(spec, 'ports', carryNodePorts(spec.ports ?? [], old.ports ?? []))
+    spec = put(spec, 'ports', keepNodePorts(spec.ports ?? [], old.ports ?? []))
   }
   if (needsHealthCheck(old) && needsHealthCheck(spec) && !spec.healthCheckNodePort) {
     spec = put(spec, 'healthCheckNodePort', old.healthCheckNodePort)
   }
-  return dropUnneeded(spec, old)
+  return dropTypeDependentFields(spec, old)
 }
 
-function carryNodePorts(
+function keepNodePorts(
   next: readonly ServicePort[],
   old: readonly ServicePort[],
 ): readonly ServicePort[] {
@@ -97,8 +97,8 @@ function carryNodePorts(
  * Clears the fields that only the old Service type needed, unless the update changes them
  * (upstream's `dropTypeDependentFields`).
  */
-function dropUnneeded(given: ServiceSpec, old: ServiceSpec): ServiceSpec {
-  let spec = given
+function dropTypeDependentFields(input: ServiceSpec, old: ServiceSpec): ServiceSpec {
+  let spec = input
   if (needsClusterIP(old) && !needsClusterIP(spec) && spec.clusterIP === old.clusterIP) {
     for (const field of ['clusterIP', 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy'] as const) {
       spec = put(spec, field, undefined)

@@ -21,7 +21,7 @@ const POLICIES = ['PreferDualStack', 'RequireDualStack', 'SingleStack']
  * Validates a Service's cluster IPs, IP families and family policy, both before and after
  * allocation (`ValidateServiceClusterIPsRelatedFields`).
  */
-export function validateAddresses(spec: ServiceSpec, errors: FieldError[]): void {
+export function validateClusterIPFields(spec: ServiceSpec, errors: FieldError[]): void {
   if (spec.type === 'ExternalName') return
   const ips = spec.clusterIPs ?? []
   if (spec.clusterIP) {
@@ -42,26 +42,30 @@ export function validateAddresses(spec: ServiceSpec, errors: FieldError[]): void
   if (spec.ipFamilyPolicy !== undefined && !POLICIES.includes(spec.ipFamilyPolicy)) {
     errors.push(notSupported(POLICY, spec.ipFamilyPolicy, POLICIES))
   }
-  if (checkEachIP(ips, errors)) checkStacks(spec, ips, errors)
+  if (checkEachIP(ips, errors)) checkIPsMatchFamilies(spec, ips, errors)
 }
 
 function checkEachIP(ips: readonly string[], errors: FieldError[]): boolean {
-  let good = true
+  let isValid = true
   ips.forEach((ip, i) => {
     if (i === 0 && ip === 'None') {
       if (ips.length === 1) return
       errors.push(invalid(CLUSTER_IPS, ips, "'None' must be the first and only value"))
-      good = false
+      isValid = false
     } else if (isValidIP(ip).length > 0) {
       checkIP(ip, CLUSTER_IPS.index(i), errors)
-      good = false
+      isValid = false
     }
   })
   if (ips.length > 2) errors.push(invalid(CLUSTER_IPS, ips, 'may only hold up to 2 values'))
-  return good
+  return isValid
 }
 
-function checkStacks(spec: ServiceSpec, ips: readonly string[], errors: FieldError[]): void {
+function checkIPsMatchFamilies(
+  spec: ServiceSpec,
+  ips: readonly string[],
+  errors: FieldError[],
+): void {
   if (ips.length > 1 && new Set(ips.map(ipFamily)).size < 2) {
     const detail = 'may specify no more than one IP for each IP family'
     errors.push(invalid(CLUSTER_IPS, ips, detail))

@@ -23,7 +23,7 @@ import {
 } from '../checks'
 import { checkNonSpecialIP } from '../core/ip'
 import { isExternallyAccessible, isHeadless, needsHealthCheck } from './defaults'
-import { validateAddresses } from './validate-addresses'
+import { validateClusterIPFields } from './validate-addresses'
 
 const SPEC = Path.of('spec')
 const PORTS = SPEC.child('ports')
@@ -48,8 +48,8 @@ export function validateService(service: Service, errors: FieldError[]): void {
     validatePort(port, ports.length > 1, names, PORTS.index(i), errors)
   })
   checkLabels(spec.selector, SPEC.child('selector'), errors)
-  validateAffinity(spec, errors)
-  validateAddresses(spec, errors)
+  validateSessionAffinity(spec, errors)
+  validateClusterIPFields(spec, errors)
   spec.externalIPs?.forEach((ip, i) => {
     const at = SPEC.child('externalIPs').index(i)
     if (checkIP(ip, at, errors)) checkNonSpecialIP(ip, at, errors)
@@ -99,7 +99,7 @@ function validatePort(
   }
 }
 
-function validateAffinity(spec: ServiceSpec, errors: FieldError[]): void {
+function validateSessionAffinity(spec: ServiceSpec, errors: FieldError[]): void {
   checkOneOf(spec.sessionAffinity, AFFINITIES, SPEC.child('sessionAffinity'), errors)
   const at = SPEC.child('sessionAffinityConfig')
   if (spec.sessionAffinity === 'None' && spec.sessionAffinityConfig !== undefined) {
@@ -179,16 +179,16 @@ function validateSourceRanges(service: Service, errors: FieldError[]): void {
 }
 
 function validateLoadBalancer(spec: ServiceSpec, errors: FieldError[]): void {
-  const isBalancer = spec.type === 'LoadBalancer'
-  if (spec.allocateLoadBalancerNodePorts !== undefined && !isBalancer) {
+  const isLoadBalancer = spec.type === 'LoadBalancer'
+  if (spec.allocateLoadBalancerNodePorts !== undefined && !isLoadBalancer) {
     errors.push(forbidden(SPEC.child('allocateLoadBalancerNodePorts'), ONLY_LOAD_BALANCER))
   }
-  if (spec.allocateLoadBalancerNodePorts === undefined && isBalancer) {
+  if (spec.allocateLoadBalancerNodePorts === undefined && isLoadBalancer) {
     errors.push(required(Path.of('allocateLoadBalancerNodePorts')))
   }
   if (spec.loadBalancerClass === undefined) return
   const at = SPEC.child('loadBalancerClass')
-  if (isBalancer) checkQualifiedName(spec.loadBalancerClass, at, errors)
+  if (isLoadBalancer) checkQualifiedName(spec.loadBalancerClass, at, errors)
   else errors.push(forbidden(at, ONLY_LOAD_BALANCER))
 }
 
@@ -228,11 +228,11 @@ function validateTraffic(spec: ServiceSpec, errors: FieldError[]): void {
  * balancer class or the health check node port.
  */
 export function validateServiceUpdate(next: Service, old: Service, errors: FieldError[]): void {
-  validateChanges(next.spec, old.spec, errors)
+  checkImmutableFields(next.spec, old.spec, errors)
   validateService(next, errors)
 }
 
-function validateChanges(next: ServiceSpec, old: ServiceSpec, errors: FieldError[]): void {
+function checkImmutableFields(next: ServiceSpec, old: ServiceSpec, errors: FieldError[]): void {
   if (next.type !== 'ExternalName' && old.type !== 'ExternalName') {
     const headless = isHeadless(next)
     if (!(headless && isHeadless(old))) {
@@ -259,25 +259,25 @@ function checkPrimary(
   next: readonly string[] | undefined,
   old: readonly string[] | undefined,
   field: string,
-  what: string,
+  noun: string,
   spec: ServiceSpec,
   errors: FieldError[],
 ): void {
-  const now = next ?? []
+  const after = next ?? []
   const before = old ?? []
-  if (semanticEqual(now, before)) return
+  if (semanticEqual(after, before)) return
   const at = SPEC.child(field).index(0)
-  if (before.length > 0 && now.length === 0) {
-    errors.push(invalid(at, now, `primary ${what} can not be unset`))
+  if (before.length > 0 && after.length === 0) {
+    errors.push(invalid(at, after, `primary ${noun} can not be unset`))
   } else {
-    const last = now.length === before.length ? before.length : Math.min(before.length, 1)
+    const last = after.length === before.length ? before.length : Math.min(before.length, 1)
     for (let i = 0; i < last; i++) {
-      if (now[i] === before[i]) continue
-      errors.push(invalid(SPEC.child(field).index(i), now, 'may not change once set'))
+      if (after[i] === before[i]) continue
+      errors.push(invalid(SPEC.child(field).index(i), after, 'may not change once set'))
     }
   }
-  if (before.length > now.length && now.length === 1 && spec.ipFamilyPolicy !== 'SingleStack') {
-    const detail = `must be set to 'SingleStack' when releasing the secondary ${what}`
+  if (before.length > after.length && after.length === 1 && spec.ipFamilyPolicy !== 'SingleStack') {
+    const detail = `must be set to 'SingleStack' when releasing the secondary ${noun}`
     errors.push(invalid(SPEC.child('ipFamilyPolicy'), spec.ipFamilyPolicy ?? null, detail))
   }
 }
@@ -285,11 +285,11 @@ function checkPrimary(
 /** Validates a Service's `status.loadBalancer` (`ValidateLoadBalancerStatus`). */
 export function validateLoadBalancerStatus(
   status: LoadBalancerStatus | undefined,
-  isBalancer: boolean,
+  isLoadBalancer: boolean,
   errors: FieldError[],
 ): void {
   const path = Path.of('status', 'loadBalancer', 'ingress')
-  if (!isBalancer && status?.ingress?.length) {
+  if (!isLoadBalancer && status?.ingress?.length) {
     errors.push(forbidden(path, "may only be used when `spec.type` is 'LoadBalancer'"))
     return
   }

@@ -22,7 +22,7 @@ import { checkOneOf, FIELD_IMMUTABLE, isPositiveQuantity, reportInvalid } from '
 import { validateNodeSelector } from '../pod/validate-affinity'
 import { volumeDefaults } from '../pod/volume-defaults'
 import { SOURCE_CHECKS } from '../pod/volume-sources'
-import { fill, missing, put } from '../sharing'
+import { fillEmpty, fillUnset, put } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
 import { checkAccessModes, checkClass, VOLUME_MODES, validateClaimSpec } from './validate-claim'
 
@@ -39,8 +39,8 @@ export const claimStrategy: KindStrategy<PersistentVolumeClaim> = strategyOf<Per
     metadataAgain: true,
     hasStatus: true,
     defaults(claim) {
-      const next = put(claim, 'spec', missing(claim.spec ?? {}, FILESYSTEM))
-      return put(next, 'status', fill(next.status ?? {}, { phase: 'Pending' }))
+      const next = put(claim, 'spec', fillUnset(claim.spec ?? {}, FILESYSTEM))
+      return put(next, 'status', fillEmpty(next.status ?? {}, { phase: 'Pending' }))
     },
     prepareForCreate: (claim) => ({
       ...claim,
@@ -100,11 +100,11 @@ export const volumeStrategy: KindStrategy<PersistentVolume> = strategyOf<Persist
   namespaced: false,
   hasStatus: true,
   defaults(volume) {
-    let spec = fill(volume.spec ?? {}, { persistentVolumeReclaimPolicy: 'Retain' })
-    spec = missing(spec, FILESYSTEM)
+    let spec = fillEmpty(volume.spec ?? {}, { persistentVolumeReclaimPolicy: 'Retain' })
+    spec = fillUnset(spec, FILESYSTEM)
     spec = sourceDefaults(spec)
     const next = put(volume, 'spec', spec)
-    return put(next, 'status', fill(next.status ?? {}, { phase: 'Pending' }))
+    return put(next, 'status', fillEmpty(next.status ?? {}, { phase: 'Pending' }))
   },
   prepareForCreate: (volume) => ({ ...volume, status: pending(volume) }),
   validate: (volume, errors) => validateVolume(volume.spec, errors),
@@ -212,7 +212,7 @@ function validateSources(spec: PersistentVolumeSpec, errors: FieldError[]): void
 export const storageClassStrategy: KindStrategy<StorageClass> = strategyOf<StorageClass>({
   namespaced: false,
   defaults: (object) =>
-    missing(object, { reclaimPolicy: 'Delete', volumeBindingMode: 'Immediate' }),
+    fillUnset(object, { reclaimPolicy: 'Delete', volumeBindingMode: 'Immediate' }),
   validate(object, errors) {
     const { provisioner } = object
     const at = Path.of('provisioner')
@@ -248,7 +248,7 @@ export const csiDriverStrategy: KindStrategy<CSIDriver> = strategyOf<CSIDriver>(
   allowUnconditionalUpdate: false,
   defaults(driver) {
     const given = driver.spec ?? {}
-    const spec = missing(given, {
+    const spec = fillUnset(given, {
       attachRequired: true,
       podInfoOnMount: false,
       storageCapacity: false,

@@ -1,4 +1,4 @@
-import { extended, put } from '../../../api/kinds/sharing'
+import { addFields, put } from '../../../api/kinds/sharing'
 import type { KubeObject } from '../../../api/object'
 import type { WatchEvent } from '../../../client/request'
 import type { Micros } from '../../../sim/time'
@@ -71,7 +71,7 @@ export function withRevision(value: KubeObject, revision: number): KubeObject {
   const recent = recentObjects[slot]
   if (recent && recentValues[slot] === value && recentRevisions[slot] === revision) return recent
   const resourceVersion = String(revision)
-  const object = put(value, 'metadata', extended(value.metadata, { resourceVersion }))
+  const object = put(value, 'metadata', addFields(value.metadata, { resourceVersion }))
   recentValues[slot] = value
   recentObjects[slot] = object
   recentRevisions[slot] = revision

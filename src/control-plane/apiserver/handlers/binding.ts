@@ -1,5 +1,5 @@
 import type { Binding, Pod, PodCondition } from '../../../api/generated/core-v1'
-import { extended } from '../../../api/kinds/sharing'
+import { addFields } from '../../../api/kinds/sharing'
 import { invalidStatus, notSupported, required } from '../../../api/machinery/field'
 import type { Labels } from '../../../api/machinery/selectors'
 import { conflictStatus, notFoundStatus, preconditionStatus } from '../../../api/machinery/status'
@@ -100,6 +100,6 @@ function withNode(pod: Pod, binding: Binding, topology: Labels | undefined, now:
   if (labels ?? topology) {
     metadata = { ...metadata, labels: { ...metadata.labels, ...labels, ...topology } }
   }
-  const spec = extended(pod.spec, { nodeName: binding.target.name })
-  return extended(pod, { metadata, spec, status: extended(pod.status ?? {}, { conditions }) })
+  const spec = addFields(pod.spec, { nodeName: binding.target.name })
+  return addFields(pod, { metadata, spec, status: addFields(pod.status ?? {}, { conditions }) })
 }

@@ -47,7 +47,7 @@ export function chargeNamespaceQuotas(
   const { object, old } = change
   const charge = chargeQuotas(quotas, { ref: resource, object, old, now: request.now })
   if (!charge.ok) {
-    const status = forbiddenStatus(resource.groupResource, object.metadata.name, charge.why)
+    const status = forbiddenStatus(resource.groupResource, object.metadata.name, charge.reason)
     return { ok: false, status }
   }
   if (charge.charged.length === 0) return { ok: true, companions: undefined }
