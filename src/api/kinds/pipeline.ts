@@ -69,7 +69,7 @@ import { strategyFor, subresourceStrategy } from './registry'
 import { addFields, put } from './sharing'
 import type { KindStrategy } from './strategy'
 import type { KindWarnings } from './warnings/kind-warnings'
-import { withOwnersOnce } from './warnings/owners'
+import { dedupOwnerReferences } from './warnings/owners'
 import { warningsFor } from './warnings/registry'
 
 /** The cluster state that admission plugins read, served from the API server's own storage. */
@@ -340,7 +340,7 @@ function dedupOwners(
   parsed: Extract<DecodeResult, { ok: true }>,
 ): Extract<DecodeResult, { ok: true }> {
   const dedupWarnings: string[] = []
-  const object = withOwnersOnce(parsed.object, dedupWarnings)
+  const object = dedupOwnerReferences(parsed.object, dedupWarnings)
   return object === parsed.object
     ? parsed
     : { ok: true, object, warnings: [...parsed.warnings, ...dedupWarnings] }

@@ -9,19 +9,19 @@ const metadata = {
   resourceVersion: '1',
 }
 
-function created(resource: string, parts: object): { object: KubeObject; faults: string[] } {
+function create(resource: string, fields: object): { object: KubeObject; messages: string[] } {
   const [group = '', name = ''] = resource.split('/')
   const strategy = strategyFor(group, name, false)
-  const given = { metadata, ...parts } as unknown as KubeObject
-  const object = strategy.prepareForCreate(strategy.defaults(given))
-  const faults = strategy.validate(object).map(({ field, detail }) => `${field}: ${detail}`)
-  return { object, faults }
+  const input = { metadata, ...fields } as unknown as KubeObject
+  const object = strategy.prepareForCreate(strategy.defaults(input))
+  const messages = strategy.validate(object).map(({ field, detail }) => `${field}: ${detail}`)
+  return { object, messages }
 }
 
-function changed(resource: string, old: object, next: object): string[] {
+function updateErrors(resource: string, old: object, next: object): string[] {
   const [group = '', name = ''] = resource.split('/')
-  const whole = (parts: object) => ({ metadata, ...parts }) as unknown as KubeObject
-  const errors = strategyFor(group, name, false).validateUpdate(whole(next), whole(old))
+  const toObject = (fields: object) => ({ metadata, ...fields }) as unknown as KubeObject
+  const errors = strategyFor(group, name, false).validateUpdate(toObject(next), toObject(old))
   return errors.map(({ field, detail }) => `${field}: ${detail}`)
 }
 
@@ -31,15 +31,15 @@ const named = (name: string) => ({ metadata: { ...metadata, name }, spec: { pare
 it('requires the name of an IPAddress to be a canonical IP address', () => {
   const kind = 'networking.k8s.io/ipaddresses'
   for (const name of ['10.96.0.7', 'fe80::42:1dff:fe84:f9e2']) {
-    const { object, faults } = created(kind, named(name))
-    expect([object.metadata.generation, faults]).toEqual([undefined, []])
+    const { object, messages } = create(kind, named(name))
+    expect([object.metadata.generation, messages]).toEqual([undefined, []])
   }
-  const refused = (name: string) => created(kind, named(name)).faults[0]
-  expect(refused('web')).toContain('must be a valid IP address')
-  expect(refused('010.1.1.1')).toContain('must not have leading 0s')
-  expect(refused('FE80::1')).toContain('must be in canonical form ("fe80::1")')
-  expect(refused('::ffff:10.0.0.1')).toContain('must not be an IPv4-mapped IPv6 address')
-  expect(created(kind, { ...named('10.0.0.1'), spec: {} }).faults).toEqual(['spec.parentRef: '])
+  const firstError = (name: string) => create(kind, named(name)).messages[0]
+  expect(firstError('web')).toContain('must be a valid IP address')
+  expect(firstError('010.1.1.1')).toContain('must not have leading 0s')
+  expect(firstError('FE80::1')).toContain('must be in canonical form ("fe80::1")')
+  expect(firstError('::ffff:10.0.0.1')).toContain('must not be an IPv4-mapped IPv6 address')
+  expect(create(kind, { ...named('10.0.0.1'), spec: {} }).messages).toEqual(['spec.parentRef: '])
 })
 
 it.each<[string, object, string[]]>([
@@ -102,8 +102,8 @@ it.each<[string, object, string[]]>([
     },
     ['spec.limited.limitResponse.queuing.handSize: should not be greater than queues (4)'],
   ],
-])('validates %s (%#)', (resource, parts, faults) => {
-  expect(created(resource, parts).faults).toEqual(faults)
+])('validates %s (%#)', (resource, fields, messages) => {
+  expect(create(resource, fields).messages).toEqual(messages)
 })
 
 it.each([
@@ -121,8 +121,8 @@ it.each([
     'spec.cidrs[0]',
   ],
 ])('rejects an update to the identifying field of %s', (resource, old, next, field) => {
-  expect(changed(resource, old, old)).toEqual([])
-  expect(changed(resource, old, next)).toEqual([`${field}: field is immutable`])
+  expect(updateErrors(resource, old, old)).toEqual([])
+  expect(updateErrors(resource, old, next)).toEqual([`${field}: field is immutable`])
 })
 
 const event = {
@@ -138,14 +138,16 @@ const event = {
 
 it('validates events.k8s.io Events strictly, and gives them no generation', () => {
   const kind = 'events.k8s.io/events'
-  const { object, faults } = created(kind, event)
-  expect([object.metadata.generation, faults]).toEqual([undefined, []])
+  const { object, messages } = create(kind, event)
+  expect([object.metadata.generation, messages]).toEqual([undefined, []])
   // Go clients send `deprecatedSource` as an empty struct, which counts as unset.
-  expect(created(kind, { ...event, deprecatedSource: {} }).faults).toEqual([])
-  expect(created(kind, { ...event, action: '', type: 'Odd', deprecatedCount: 1 }).faults).toEqual([
+  expect(create(kind, { ...event, deprecatedSource: {} }).messages).toEqual([])
+  expect(create(kind, { ...event, action: '', type: 'Odd', deprecatedCount: 1 }).messages).toEqual([
     'action: ',
     'type: has invalid value: Odd',
     'count: needs to be unset',
   ])
-  expect(changed(kind, event, { ...event, note: 'x' })).toEqual(['message: field is immutable'])
+  expect(updateErrors(kind, event, { ...event, note: 'x' })).toEqual([
+    'message: field is immutable',
+  ])
 })

@@ -55,7 +55,7 @@ interface KindRules<T extends KubeObject> {
    * Whether an update that changes metadata also repeats the create-time metadata validation, as
    * upstream does for some kinds. The repeated errors appear in the Status causes.
    */
-  readonly metadataAgain?: boolean
+  readonly revalidateMetadata?: boolean
   defaults?(object: T, old?: T): T
   /**
    * The kind's own preparation on create. Runs after the status is cleared and the generation is
@@ -80,7 +80,7 @@ interface KindRules<T extends KubeObject> {
   gracePeriodSeconds?(object: T): number
 }
 
-type WithParts = KubeObject & { readonly status?: unknown }
+type WithStatus = KubeObject & { readonly status?: unknown }
 
 /**
  * Builds a map of strategies by resource. The object types are erased, so a caller must pass each
@@ -110,16 +110,16 @@ export function strategyOf<T extends KubeObject>(rules: KindRules<T>): KindStrat
       next = withGeneration(next, hasGeneration ? 1 : undefined)
       return rules.prepareForCreate?.(next) ?? next
     },
-    prepareForUpdate(given, old) {
-      let next = hasStatus ? withStatusOf(given, old) : given
+    prepareForUpdate(input, old) {
+      let next = hasStatus ? withStatusOf(input, old) : input
       next = rules.prepareForUpdate?.(next, old) ?? next
       if (!hasGeneration) return next
       const changed = (rules.generationChanged ?? contentChanged)(next, old)
       const generation = old.metadata.generation ?? 0
       return withGeneration(next, changed ? generation + 1 : old.metadata.generation)
     },
-    prepareForStatusUpdate(given, old) {
-      const next = withOnlyStatusOf(given, old)
+    prepareForStatusUpdate(input, old) {
+      const next = withOnlyStatusOf(input, old)
       return rules.prepareForStatusUpdate?.(next, old) ?? next
     },
     validate(object) {
@@ -130,7 +130,7 @@ export function strategyOf<T extends KubeObject>(rules: KindRules<T>): KindStrat
     },
     validateUpdate(next, old) {
       const errors = metadataErrors(next, old)
-      if (rules.metadataAgain && next.metadata !== old.metadata) {
+      if (rules.revalidateMetadata && next.metadata !== old.metadata) {
         validateObjectMeta(next.metadata, meta, errors)
       }
       if (rules.validateUpdate) rules.validateUpdate(next, old, errors)
@@ -158,14 +158,14 @@ function metadataErrors(next: KubeObject, old: KubeObject): FieldError[] {
 }
 
 function withoutStatus<T extends KubeObject>(object: T): T {
-  if ((object as WithParts).status === undefined) return object
-  const { status: _, ...rest } = object as T & WithParts
+  if ((object as WithStatus).status === undefined) return object
+  const { status: _, ...rest } = object as T & WithStatus
   return rest as unknown as T
 }
 
 function withStatusOf<T extends KubeObject>(next: T, old: T): T {
-  const status = (old as WithParts).status
-  if ((next as WithParts).status === status) return next
+  const status = (old as WithStatus).status
+  if ((next as WithStatus).status === status) return next
   return status === undefined ? withoutStatus(next) : { ...next, status }
 }
 
@@ -174,7 +174,7 @@ function withStatusOf<T extends KubeObject>(next: T, old: T): T {
  * `generation` keep their stored values.
  */
 function withOnlyStatusOf<T extends KubeObject>(next: T, old: T): T {
-  const { status } = next as WithParts
+  const { status } = next as WithStatus
   let metadata = put(next.metadata, 'deletionTimestamp', old.metadata.deletionTimestamp)
   metadata = put(metadata, 'generation', old.metadata.generation)
   return { ...old, metadata, status }

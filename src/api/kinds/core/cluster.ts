@@ -98,7 +98,7 @@ export const nodeStrategy: KindStrategy<Node> = strategyOf<Node>({
   },
   prepareForUpdate: (next, old) => put(next, 'status', old.status),
   prepareForStatusUpdate: (next, old) => put(next, 'spec', old.spec),
-  metadataAgain: true,
+  revalidateMetadata: true,
   validate: validateNode,
   validateUpdate(next, old, errors) {
     if (next.spec !== old.spec) validateNode(next, errors, old)

@@ -61,7 +61,7 @@ function validateConfigMap(map: ConfigMap, errors: FieldError[]): void {
 
 /** The ConfigMap strategy (`pkg/registry/core/configmap`), with `ValidateConfigMap`. */
 export const configMapStrategy: KindStrategy<ConfigMap> = strategyOf<ConfigMap>({
-  metadataAgain: true,
+  revalidateMetadata: true,
   validate: validateConfigMap,
   validateUpdate(next, old, errors) {
     checkImmutableData(next, old, ['data', 'binaryData'], errors)
@@ -132,7 +132,7 @@ function checkJson(base64: string, path: Path, errors: FieldError[]): void {
 
 /** The Secret strategy (`pkg/registry/core/secret`), with `ValidateSecret`. */
 export const secretStrategy: KindStrategy<Secret> = strategyOf<Secret>({
-  metadataAgain: true,
+  revalidateMetadata: true,
   defaults: secretDefaults,
   validate: validateSecret,
   prepareForUpdate: (next, old) => (next.type ? next : { ...next, type: old.type }),
@@ -145,5 +145,5 @@ export const secretStrategy: KindStrategy<Secret> = strategyOf<Secret>({
 
 /** The ServiceAccount strategy (`pkg/registry/core/serviceaccount`). Only metadata is validated. */
 export const serviceAccountStrategy: KindStrategy<ServiceAccount> = strategyOf<ServiceAccount>({
-  metadataAgain: true,
+  revalidateMetadata: true,
 })

@@ -41,7 +41,7 @@ const SLICE_PORT_DEFAULTS = { name: '', protocol: 'TCP' } as const
 /** The Endpoints strategy (`pkg/registry/core/endpoint`), with `SetDefaults_Endpoints`. */
 export const endpointsStrategy: KindStrategy<Endpoints> = strategyOf<Endpoints>({
   allowCreateOnUpdate: true,
-  metadataAgain: true,
+  revalidateMetadata: true,
   defaults: (object) =>
     mapField(object, 'subsets', (subsets) =>
       mapItems(subsets, (subset) =>

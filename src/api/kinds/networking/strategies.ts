@@ -51,7 +51,7 @@ const controllerLengthMax = 250
 
 /** The Ingress strategy (`pkg/registry/networking/ingress`), with `ValidateIngressCreate`. */
 export const ingressStrategy: KindStrategy<Ingress> = strategyOf<Ingress>({
-  metadataAgain: true,
+  revalidateMetadata: true,
   hasStatus: true,
   hasGeneration: true,
   validate(ingress, errors) {
@@ -185,7 +185,7 @@ function checkSegment(
 
 /** The IngressClass strategy (`pkg/registry/networking/ingressclass`). */
 export const ingressClassStrategy: KindStrategy<IngressClass> = strategyOf<IngressClass>({
-  metadataAgain: true,
+  revalidateMetadata: true,
   namespaced: false,
   hasGeneration: true,
   defaults: (object) =>

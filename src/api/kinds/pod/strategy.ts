@@ -17,7 +17,7 @@ import {
 export const podStrategy: KindStrategy<Pod> = strategyOf<Pod>({
   hasStatus: true,
   hasGeneration: true,
-  metadataAgain: true,
+  revalidateMetadata: true,
   defaults: podDefaults,
   prepareForCreate: preparePodForCreate,
   validate: validatePodCreate,

@@ -59,9 +59,10 @@ function validateAttachment({ spec }: VolumeAttachment, errors: FieldError[]): v
   checkDriverName(spec?.attacher, SPEC.child('attacher'), errors)
   const { inlineVolumeSpec: inline, persistentVolumeName: name } = spec?.source ?? {}
   const source = SPEC.child('source')
-  const either = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName'
-  if (inline === undefined && name === undefined) errors.push(required(source, either))
-  else if (inline !== undefined && name !== undefined) errors.push(forbidden(source, either))
+  const exactlyOneMessage = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName'
+  if (inline === undefined && name === undefined) errors.push(required(source, exactlyOneMessage))
+  else if (inline !== undefined && name !== undefined)
+    errors.push(forbidden(source, exactlyOneMessage))
   else if (name === '') {
     const detail = 'must specify non empty persistentVolumeName'
     errors.push(required(source.child('persistentVolumeName'), detail))
@@ -101,10 +102,10 @@ export const csiNodeStrategy: KindStrategy<CSINode> = strategyOf<CSINode>({
   validateUpdate(next, old, errors) {
     checkDrivers(next.spec?.drivers ?? [], errors)
     for (const before of old.spec?.drivers ?? []) {
-      const now = next.spec?.drivers?.find(({ name }) => name === before.name)
-      const fixed = (driver: CSINodeDriver) => put(driver, 'allocatable', undefined)
-      if (!now || semanticEqual(fixed(now), fixed(before))) continue
-      errors.push(invalid(DRIVERS, fixed(now), FIELD_IMMUTABLE))
+      const updated = next.spec?.drivers?.find(({ name }) => name === before.name)
+      const immutablePart = (driver: CSINodeDriver) => put(driver, 'allocatable', undefined)
+      if (!updated || semanticEqual(immutablePart(updated), immutablePart(before))) continue
+      errors.push(invalid(DRIVERS, immutablePart(updated), FIELD_IMMUTABLE))
     }
   },
 })

@@ -24,34 +24,34 @@ import { volumeDefaults } from '../pod/volume-defaults'
 import { SOURCE_CHECKS } from '../pod/volume-sources'
 import { fillEmpty, fillUnset, put } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
-import { checkAccessModes, checkClass, VOLUME_MODES, validateClaimSpec } from './validate-claim'
+import { checkAccessModes, checkClassName, VOLUME_MODES, validateClaimSpec } from './validate-claim'
 
 const SPEC = Path.of('spec')
-const RECLAIM = ['Delete', 'Recycle', 'Retain']
+const RECLAIM_POLICIES = ['Delete', 'Recycle', 'Retain']
 const BINDING_MODES = ['Immediate', 'WaitForFirstConsumer']
-const GROUP_POLICIES = ['File', 'None', 'ReadWriteOnceWithFSType']
+const FS_GROUP_POLICIES = ['File', 'None', 'ReadWriteOnceWithFSType']
 const LIFECYCLES = ['Ephemeral', 'Persistent']
-const FILESYSTEM = { volumeMode: 'Filesystem' }
+const VOLUME_MODE_DEFAULTS = { volumeMode: 'Filesystem' }
 
 /** The PersistentVolumeClaim strategy (`pkg/registry/core/persistentvolumeclaim`). */
 export const claimStrategy: KindStrategy<PersistentVolumeClaim> = strategyOf<PersistentVolumeClaim>(
   {
-    metadataAgain: true,
+    revalidateMetadata: true,
     hasStatus: true,
     defaults(claim) {
-      const next = put(claim, 'spec', fillUnset(claim.spec ?? {}, FILESYSTEM))
+      const next = put(claim, 'spec', fillUnset(claim.spec ?? {}, VOLUME_MODE_DEFAULTS))
       return put(next, 'status', fillEmpty(next.status ?? {}, { phase: 'Pending' }))
     },
     prepareForCreate: (claim) => ({
       ...claim,
-      spec: syncSources(claim.spec),
+      spec: normalizeDataSources(claim.spec),
       status: { phase: 'Pending' },
     }),
     validate: (claim, errors) => validateClaimSpec(claim.spec, SPEC, errors),
     validateUpdate(next, old, errors) {
       if (next.spec === old.spec) return
       validateClaimSpec(next.spec, SPEC, errors)
-      checkClaimFixed(next, old, errors)
+      checkClaimImmutable(next, old, errors)
     },
   },
 )
@@ -60,27 +60,28 @@ export const claimStrategy: KindStrategy<PersistentVolumeClaim> = strategyOf<Per
  * Copies `dataSource` to `dataSourceRef`, or the reverse, if a claim sets only one of them
  * (upstream's `NormalizeDataSources`).
  */
-function syncSources(spec: PersistentVolumeClaimSpec): PersistentVolumeClaimSpec {
+function normalizeDataSources(spec: PersistentVolumeClaimSpec): PersistentVolumeClaimSpec {
   if (spec.dataSource && !spec.dataSourceRef) return { ...spec, dataSourceRef: spec.dataSource }
   const ref = spec.dataSourceRef
   if (!ref || spec.dataSource || ref.namespace) return spec
-  const known = ref.kind === 'PersistentVolumeClaim' || ref.kind === 'VolumeSnapshot'
-  return known ? { ...spec, dataSource: ref } : spec
+  const isSupportedKind = ref.kind === 'PersistentVolumeClaim' || ref.kind === 'VolumeSnapshot'
+  return isSupportedKind ? { ...spec, dataSource: ref } : spec
 }
 
-function checkClaimFixed(
+function checkClaimImmutable(
   next: PersistentVolumeClaim,
   old: PersistentVolumeClaim,
   errors: FieldError[],
 ): void {
-  let same = next.spec
-  if (!old.spec.volumeName) same = put(same, 'volumeName', undefined)
-  if (old.spec.storageClassName === undefined) same = put(same, 'storageClassName', undefined)
+  let reverted = next.spec
+  if (!old.spec.volumeName) reverted = put(reverted, 'volumeName', undefined)
+  if (old.spec.storageClassName === undefined)
+    reverted = put(reverted, 'storageClassName', undefined)
   if (old.status?.phase === 'Bound') {
-    same = put(same, 'resources', old.spec.resources)
-    same = put(same, 'volumeAttributesClassName', old.spec.volumeAttributesClassName)
+    reverted = put(reverted, 'resources', old.spec.resources)
+    reverted = put(reverted, 'volumeAttributesClassName', old.spec.volumeAttributesClassName)
   }
-  if (!semanticEqual(same, old.spec)) {
+  if (!semanticEqual(reverted, old.spec)) {
     const detail =
       'spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims\n'
     errors.push(forbidden(SPEC, detail))
@@ -101,12 +102,12 @@ export const volumeStrategy: KindStrategy<PersistentVolume> = strategyOf<Persist
   hasStatus: true,
   defaults(volume) {
     let spec = fillEmpty(volume.spec ?? {}, { persistentVolumeReclaimPolicy: 'Retain' })
-    spec = fillUnset(spec, FILESYSTEM)
+    spec = fillUnset(spec, VOLUME_MODE_DEFAULTS)
     spec = sourceDefaults(spec)
     const next = put(volume, 'spec', spec)
     return put(next, 'status', fillEmpty(next.status ?? {}, { phase: 'Pending' }))
   },
-  prepareForCreate: (volume) => ({ ...volume, status: pending(volume) }),
+  prepareForCreate: (volume) => ({ ...volume, status: pendingStatus(volume) }),
   validate: (volume, errors) => validateVolume(volume.spec, errors),
   validateUpdate(next, old, errors) {
     if (next.spec === old.spec) return
@@ -121,7 +122,7 @@ export const volumeStrategy: KindStrategy<PersistentVolume> = strategyOf<Persist
   },
 })
 
-function pending(volume: PersistentVolume): PersistentVolumeStatus {
+function pendingStatus(volume: PersistentVolume): PersistentVolumeStatus {
   return { phase: 'Pending', lastPhaseTransitionTime: volume.metadata.creationTimestamp }
 }
 
@@ -153,8 +154,8 @@ function validateVolume(spec: PersistentVolumeSpec, errors: FieldError[]): void 
   checkAccessModes(spec.accessModes, modes, errors)
   checkCapacity(spec, errors)
   const policy = spec.persistentVolumeReclaimPolicy
-  if (policy && !RECLAIM.includes(policy)) {
-    errors.push(notSupported(SPEC.child('persistentVolumeReclaimPolicy'), policy, RECLAIM))
+  if (policy && !RECLAIM_POLICIES.includes(policy)) {
+    errors.push(notSupported(SPEC.child('persistentVolumeReclaimPolicy'), policy, RECLAIM_POLICIES))
   }
   const affinity = spec.nodeAffinity
   if (affinity?.required) {
@@ -168,7 +169,7 @@ function validateVolume(spec: PersistentVolumeSpec, errors: FieldError[]): void 
     const detail = "may not be 'recycle' for a hostPath mount of '/'"
     errors.push(forbidden(SPEC.child('persistentVolumeReclaimPolicy'), detail))
   }
-  checkClass(spec.storageClassName, SPEC.child('storageClassName'), errors)
+  checkClassName(spec.storageClassName, SPEC.child('storageClassName'), errors)
   if (spec.volumeMode !== undefined && !VOLUME_MODES.includes(spec.volumeMode)) {
     errors.push(notSupported(SPEC.child('volumeMode'), spec.volumeMode, VOLUME_MODES))
   }
@@ -247,8 +248,8 @@ export const csiDriverStrategy: KindStrategy<CSIDriver> = strategyOf<CSIDriver>(
   namespaced: false,
   allowUnconditionalUpdate: false,
   defaults(driver) {
-    const given = driver.spec ?? {}
-    const spec = fillUnset(given, {
+    const input = driver.spec ?? {}
+    const spec = fillUnset(input, {
       attachRequired: true,
       podInfoOnMount: false,
       storageCapacity: false,
@@ -261,8 +262,8 @@ export const csiDriverStrategy: KindStrategy<CSIDriver> = strategyOf<CSIDriver>(
   },
   validate({ spec }, errors) {
     const policy = spec?.fsGroupPolicy
-    if (policy !== undefined && !GROUP_POLICIES.includes(policy)) {
-      errors.push(notSupported(SPEC.child('fsGroupPolicy'), policy, GROUP_POLICIES))
+    if (policy !== undefined && !FS_GROUP_POLICIES.includes(policy)) {
+      errors.push(notSupported(SPEC.child('fsGroupPolicy'), policy, FS_GROUP_POLICIES))
     }
     spec?.volumeLifecycleModes?.forEach((mode) => {
       if (LIFECYCLES.includes(mode)) return

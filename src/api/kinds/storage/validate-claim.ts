@@ -59,19 +59,19 @@ export function validateClaimSpec(
   checkLabelSelector(spec.selector, path.child('selector'), errors)
   checkAccessModes(spec.accessModes, path.child('accessModes'), errors)
   checkSize(spec, path.child('resources').key('storage'), errors)
-  checkClass(spec.storageClassName, path.child('storageClassName'), errors)
+  checkClassName(spec.storageClassName, path.child('storageClassName'), errors)
   if (spec.volumeMode !== undefined && !VOLUME_MODES.includes(spec.volumeMode)) {
     errors.push(notSupported(path.child('volumeMode'), spec.volumeMode, VOLUME_MODES))
   }
-  if (spec.dataSource) checkSource(spec.dataSource, path.child('dataSource'), errors)
-  if (spec.dataSourceRef) checkSource(spec.dataSourceRef, path.child('dataSourceRef'), errors)
+  if (spec.dataSource) checkDataSource(spec.dataSource, path.child('dataSource'), errors)
+  if (spec.dataSourceRef) checkDataSource(spec.dataSourceRef, path.child('dataSourceRef'), errors)
   if (spec.dataSource && spec.dataSourceRef && !spec.dataSourceRef.namespace) {
     const { apiGroup, kind, name } = spec.dataSourceRef
     if (!semanticEqual(spec.dataSource, { apiGroup, kind, name })) {
       errors.push(invalid(path, path.child('dataSource').toString(), 'must match dataSourceRef'))
     }
   }
-  checkClass(spec.volumeAttributesClassName, path.child('volumeAttributesClassName'), errors)
+  checkClassName(spec.volumeAttributesClassName, path.child('volumeAttributesClassName'), errors)
 }
 
 /**
@@ -94,7 +94,7 @@ export function checkAccessModes(
 }
 
 /** Checks the name of a StorageClass or VolumeAttributesClass. An unset or empty name is valid. */
-export function checkClass(name: string | undefined, path: Path, errors: FieldError[]): void {
+export function checkClassName(name: string | undefined, path: Path, errors: FieldError[]): void {
   if (name) reportInvalid(nameIsDNSSubdomain(name, false), name, path, errors)
 }
 
@@ -106,7 +106,7 @@ function checkSize(spec: PersistentVolumeClaimSpec, path: Path, errors: FieldErr
   }
 }
 
-function checkSource(source: TypedObjectReference, path: Path, errors: FieldError[]): void {
+function checkDataSource(source: TypedObjectReference, path: Path, errors: FieldError[]): void {
   if (!source.name) errors.push(required(path.child('name')))
   if (!source.kind) errors.push(required(path.child('kind')))
   if (!source.apiGroup && source.kind !== 'PersistentVolumeClaim') {

@@ -7,28 +7,28 @@ import { Path } from '../../machinery/field'
 import { compareQuantity, mustQuantity } from '../../machinery/quantity'
 import type { KubeObject } from '../../object'
 import { warnOfCIDR } from './addresses'
-import { type KindWarnings, warningsAlways, warningsOf } from './kind-warnings'
+import { defineWarnings, type KindWarnings, warnOnEveryWrite } from './kind-warnings'
 import { warnOfNodeLabel } from './node-labels'
 
-const nodes = warningsAlways<Node>(({ spec }, warnings) => {
+const nodes = warnOnEveryWrite<Node>(({ spec }, warnings) => {
   if (spec?.configSource !== undefined) {
     warnings.push('spec.configSource: the feature is removed')
   }
   if (spec?.externalID) {
-    const news = 'this field is deprecated, and is unused by Kubernetes'
-    warnings.push(`spec.externalID: ${news}`)
+    const notice = 'this field is deprecated, and is unused by Kubernetes'
+    warnings.push(`spec.externalID: ${notice}`)
   }
   spec?.podCIDRs?.forEach((range, i) => {
     warnOfCIDR(range, Path.of('spec', 'podCIDRs').index(i), warnings)
   })
 })
 
-const quotas = warningsOf<ResourceQuota>({
+const quotas = defineWarnings<ResourceQuota>({
   create({ spec }, warnings) {
     const hard = spec?.hard ?? {}
     for (const resource of ['cpu', 'memory', 'storage', 'ephemeral-storage']) {
-      const isShort = resource === 'cpu' || resource === 'memory'
-      const names = [`requests.${resource}`, ...(isShort ? [resource] : [])]
+      const hasShortName = resource === 'cpu' || resource === 'memory'
+      const names = [`requests.${resource}`, ...(hasShortName ? [resource] : [])]
       const request = names.find((name) => hard[name] !== undefined) ?? ''
       const limit = `limits.${resource}`
       const [requested, limited] = [hard[request], hard[limit]]
@@ -40,44 +40,47 @@ const quotas = warningsOf<ResourceQuota>({
   },
 })
 
-const MOUNTABLE = 'kubernetes.io/enforce-mountable-secrets'
+const MOUNTABLE_SECRETS_ANNOTATION = 'kubernetes.io/enforce-mountable-secrets'
 
 function warnOfMountable({ metadata }: ServiceAccount, warnings: string[]): void {
-  if (metadata.annotations?.[MOUNTABLE] === undefined) return
+  if (metadata.annotations?.[MOUNTABLE_SECRETS_ANNOTATION] === undefined) return
   const advice = 'prefer separate namespaces to isolate access to mounted secrets'
-  warnings.push(`metadata.annotations[${MOUNTABLE}]: deprecated in v1.32+; ${advice}`)
+  warnings.push(
+    `metadata.annotations[${MOUNTABLE_SECRETS_ANNOTATION}]: deprecated in v1.32+; ${advice}`,
+  )
 }
 
-const accounts = warningsOf<ServiceAccount>({
+const accounts = defineWarnings<ServiceAccount>({
   create: warnOfMountable,
   update(next, old, warnings) {
-    if (old.metadata.annotations?.[MOUNTABLE] === undefined) warnOfMountable(next, warnings)
+    if (old.metadata.annotations?.[MOUNTABLE_SECRETS_ANNOTATION] === undefined)
+      warnOfMountable(next, warnings)
   },
 })
 
-const runtimeClasses = warningsAlways<RuntimeClass>(({ scheduling }, warnings) => {
+const runtimeClasses = warnOnEveryWrite<RuntimeClass>(({ scheduling }, warnings) => {
   for (const label of Object.keys(scheduling?.nodeSelector ?? {})) {
     warnOfNodeLabel(label, Path.of('scheduling', 'nodeSelector'), warnings)
   }
 })
 
-const slices = warningsAlways<ResourceSlice>(({ spec }, warnings) => {
+const slices = warnOnEveryWrite<ResourceSlice>(({ spec }, warnings) => {
   const { driver } = spec
   if (driver === driver.toLowerCase()) return
   const problem = `driver names should be lowercase; "${driver}" contains uppercase characters`
   warnings.push(`spec.driver: ${problem}`)
 })
 
-const STATIC = '.static.k8s.io'
+const STATIC_SUFFIX = '.static.k8s.io'
 
 /**
  * Warns about a webhook configuration or admission policy whose name has the suffix reserved for
  * those loaded from static manifests.
  */
-const admission = warningsAlways<KubeObject>(({ metadata }, warnings) => {
-  if (!metadata.name.endsWith(STATIC)) return
+const admission = warnOnEveryWrite<KubeObject>(({ metadata }, warnings) => {
+  if (!metadata.name.endsWith(STATIC_SUFFIX)) return
   const reserved = 'are reserved for static manifest-based configurations'
-  const problem = `names ending with "${STATIC}" ${reserved} and cannot be managed via the API`
+  const problem = `names ending with "${STATIC_SUFFIX}" ${reserved} and cannot be managed via the API`
   warnings.push(`metadata.name: ${problem}`)
 })
 

@@ -11,13 +11,13 @@ export interface KindWarnings<T extends KubeObject = KubeObject> {
 }
 
 /** Erases the object type of a kind's hooks, which only ever receive objects of that kind. */
-export function warningsOf<T extends KubeObject>(warnings: KindWarnings<T>): KindWarnings {
+export function defineWarnings<T extends KubeObject>(warnings: KindWarnings<T>): KindWarnings {
   return warnings as unknown as KindWarnings
 }
 
 /** Builds warning hooks that run the same check on create and on update. */
-export function warningsAlways<T extends KubeObject>(
+export function warnOnEveryWrite<T extends KubeObject>(
   check: (object: T, warnings: string[]) => void,
 ): KindWarnings {
-  return warningsOf<T>({ create: check, update: (next, _, warnings) => check(next, warnings) })
+  return defineWarnings<T>({ create: check, update: (next, _, warnings) => check(next, warnings) })
 }

@@ -5,18 +5,18 @@ import type { EndpointSlice } from '../../generated/discovery-v1'
 import type { Ingress, NetworkPolicy, NetworkPolicyPeer } from '../../generated/networking-v1'
 import { Path } from '../../machinery/field'
 import { warnOfCIDR, warnOfIP } from './addresses'
-import { type KindWarnings, warningsAlways, warningsOf } from './kind-warnings'
+import { defineWarnings, type KindWarnings, warnOnEveryWrite } from './kind-warnings'
 
 const SPEC = Path.of('spec')
-const HINTS = 'service.kubernetes.io/topology-aware-hints'
+const TOPOLOGY_HINTS_ANNOTATION = 'service.kubernetes.io/topology-aware-hints'
 
 function warnOfService({ metadata, spec }: Service, warnings: string[]): void {
   if (!spec) return
-  if (metadata.annotations?.[HINTS] !== undefined) {
+  if (metadata.annotations?.[TOPOLOGY_HINTS_ANNOTATION] !== undefined) {
     const advice = 'please use service.kubernetes.io/topology-mode instead'
-    warnings.push(`annotation ${HINTS} is deprecated, ${advice}`)
+    warnings.push(`annotation ${TOPOLOGY_HINTS_ANNOTATION} is deprecated, ${advice}`)
   }
-  const isExternal = spec.type === 'ExternalName'
+  const isExternalName = spec.type === 'ExternalName'
   const isHeadless = spec.type === 'ClusterIP' && spec.clusterIP === 'None'
   const externalIPs = spec.externalIPs ?? []
   if (spec.clusterIP && spec.clusterIP !== 'None') {
@@ -24,9 +24,9 @@ function warnOfService({ metadata, spec }: Service, warnings: string[]): void {
   }
   if (isHeadless) warnOfHeadless(spec, warnings)
   warnOfIPs(externalIPs, SPEC.child('externalIPs'), warnings)
-  if (externalIPs.length > 0 && !isHeadless && !isExternal) {
-    const news = 'is deprecated and may no longer be implemented in some clusters'
-    warnings.push(`spec.externalIPs ${news}`)
+  if (externalIPs.length > 0 && !isHeadless && !isExternalName) {
+    const notice = 'is deprecated and may no longer be implemented in some clusters'
+    warnings.push(`spec.externalIPs ${notice}`)
   }
   if (spec.loadBalancerIP) {
     warnOfIP(spec.loadBalancerIP, SPEC.child('loadBalancerIP'), warnings)
@@ -34,10 +34,10 @@ function warnOfService({ metadata, spec }: Service, warnings: string[]): void {
   spec.loadBalancerSourceRanges?.forEach((range, i) => {
     warnOfCIDR(range, SPEC.child('loadBalancerSourceRanges').index(i), warnings)
   })
-  if (isExternal && externalIPs.length > 0) {
+  if (isExternalName && externalIPs.length > 0) {
     warnings.push('spec.externalIPs is ignored when spec.type is "ExternalName"')
   }
-  if (!isExternal && spec.externalName) {
+  if (!isExternalName && spec.externalName) {
     warnings.push('spec.externalName is ignored when spec.type is not "ExternalName"')
   }
   if (spec.trafficDistribution === 'PreferClose') {
@@ -59,32 +59,32 @@ function warnOfIPs(ips: readonly string[] | undefined, path: Path, warnings: str
 }
 
 /** Warns about non-canonical IPs in the load balancer status of a Service or Ingress. */
-function warnOfBalancer({ status }: Service | Ingress, warnings: string[]): void {
+function warnOfLoadBalancerStatus({ status }: Service | Ingress, warnings: string[]): void {
   status?.loadBalancer?.ingress?.forEach(({ ip }, i) => {
     const at = Path.of('status', 'loadBalancer', 'ingress').index(i)
     if (ip) warnOfIP(ip, at, warnings)
   })
 }
 
-const services = warningsOf<Service>({
+const services = defineWarnings<Service>({
   create: warnOfService,
   update: (next, _, warnings) => warnOfService(next, warnings),
-  status: warnOfBalancer,
+  status: warnOfLoadBalancerStatus,
 })
 
 const INGRESS_CLASS = 'kubernetes.io/ingress.class'
 
-const ingresses = warningsOf<Ingress>({
+const ingresses = defineWarnings<Ingress>({
   create({ metadata, spec }, warnings) {
-    const isOld = metadata.annotations?.[INGRESS_CLASS] !== undefined
-    if (!isOld || spec?.ingressClassName !== undefined) return
+    const hasLegacyAnnotation = metadata.annotations?.[INGRESS_CLASS] !== undefined
+    if (!hasLegacyAnnotation || spec?.ingressClassName !== undefined) return
     const advice = "please use 'spec.ingressClassName' instead"
     warnings.push(`annotation "${INGRESS_CLASS}" is deprecated, ${advice}`)
   },
-  status: warnOfBalancer,
+  status: warnOfLoadBalancerStatus,
 })
 
-const networkPolicies = warningsAlways<NetworkPolicy>(({ spec }, warnings) => {
+const networkPolicies = warnOnEveryWrite<NetworkPolicy>(({ spec }, warnings) => {
   spec?.ingress?.forEach(({ from }, i) => {
     warnOfPeers(from, SPEC.child('ingress').index(i).child('from'), warnings)
   })
@@ -108,7 +108,7 @@ function warnOfPeers(
   })
 }
 
-const endpoints = warningsAlways<Endpoints>(({ metadata, subsets }, warnings) => {
+const endpoints = warnOnEveryWrite<Endpoints>(({ metadata, subsets }, warnings) => {
   if (metadata.labels?.['endpoints.kubernetes.io/managed-by'] === 'endpoint-controller') return
   subsets?.forEach((subset, i) => {
     for (const list of ['addresses', 'notReadyAddresses'] as const) {
@@ -133,7 +133,7 @@ function warnOfSlice({ metadata, endpoints: list }: EndpointSlice, warnings: str
   })
 }
 
-const endpointSlices = warningsOf<EndpointSlice>({
+const endpointSlices = defineWarnings<EndpointSlice>({
   create(slice, warnings) {
     if (slice.addressType === 'FQDN') {
       warnings.push('spec.addressType: FQDN endpoints are deprecated')

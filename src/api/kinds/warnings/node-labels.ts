@@ -34,10 +34,11 @@ export function warnOfNodeLabel(
   label: string | undefined,
   path: Path,
   warnings: string[],
-  named = false,
+  includeLabel = false,
 ): void {
   const message = DEPRECATED.get(label ?? '')
-  if (message !== undefined) warnings.push(`${path}: ${named ? `${label} is ` : ''}${message}`)
+  if (message !== undefined)
+    warnings.push(`${path}: ${includeLabel ? `${label} is ` : ''}${message}`)
 }
 
 /**

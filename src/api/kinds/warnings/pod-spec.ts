@@ -10,7 +10,7 @@ import type { Path } from '../../machinery/field'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { warnOfIP } from './addresses'
 import { warnOfNodeLabel, warnOfNodeTerm } from './node-labels'
-import { type PlacedContainer, warnOfPorts } from './pod-ports'
+import { type ContainerWithPath, warnOfPorts } from './pod-ports'
 import { warnOfVolumes } from './pod-volumes'
 import { warnOfOverhead, warnOfResources } from './quantities'
 
@@ -30,17 +30,23 @@ export function warnOfPod(pod: PodLike | undefined, path: Path, warnings: string
   const at = path.child('spec')
   const annotations = pod?.metadata?.annotations ?? {}
   const containers = containersOf(spec, at)
-  warnOfPlacement(spec, at, warnings)
+  warnOfScheduling(spec, at, warnings)
   warnOfAnnotations(annotations, path, warnings)
   warnOfVolumes(spec.volumes ?? [], at.child('volumes'), warnings)
-  warnOfRepetitions(spec, at, warnings)
+  warnOfDuplicates(spec, at, warnings)
   warnOfOverhead(spec.overhead, at.child('overhead'), warnings)
-  warnOfProfile(spec, annotations, seccompPod, path, warnings)
-  for (const { container, path: place } of containers) {
-    warnOfProfile(container, annotations, seccompContainer + container.name, path, warnings)
+  warnOfSeccompAnnotation(spec, annotations, seccompPod, path, warnings)
+  for (const { container, path: containerPath } of containers) {
+    warnOfSeccompAnnotation(
+      container,
+      annotations,
+      seccompContainer + container.name,
+      path,
+      warnings,
+    )
     warnOfAppArmor(container, { spec, annotations, path }, warnings)
-    warnOfResources(container.resources ?? {}, place.child('resources'), warnings)
-    warnOfEnvironment(container.env ?? [], place.child('env'), warnings)
+    warnOfResources(container.resources ?? {}, containerPath.child('resources'), warnings)
+    warnOfEnvironment(container.env ?? [], containerPath.child('env'), warnings)
   }
   warnOfPorts(containers, warnings)
   if ((spec.terminationGracePeriodSeconds ?? 0) < 0) {
@@ -56,18 +62,22 @@ export function warnOfPod(pod: PodLike | undefined, path: Path, warnings: string
   })
 }
 
-function containersOf(spec: PodSpec, path: Path): PlacedContainer[] {
-  const placed = (field: 'initContainers' | 'containers' | 'ephemeralContainers') =>
+function containersOf(spec: PodSpec, path: Path): ContainerWithPath[] {
+  const withPaths = (field: 'initContainers' | 'containers' | 'ephemeralContainers') =>
     (spec[field] ?? []).map((container, i) => ({
       container: container as Container,
       path: path.child(field).index(i),
     }))
-  return [...placed('initContainers'), ...placed('containers'), ...placed('ephemeralContainers')]
+  return [
+    ...withPaths('initContainers'),
+    ...withPaths('containers'),
+    ...withPaths('ephemeralContainers'),
+  ]
 }
 
 const NO_SELECTOR = 'a null labelSelector results in matching no pod'
 
-function warnOfPlacement(spec: PodSpec, path: Path, warnings: string[]): void {
+function warnOfScheduling(spec: PodSpec, path: Path, warnings: string[]): void {
   for (const label of Object.keys(spec.nodeSelector ?? {})) {
     warnOfNodeLabel(label, path.child('nodeSelector').key(label), warnings)
   }
@@ -79,20 +89,20 @@ function warnOfPlacement(spec: PodSpec, path: Path, warnings: string[]): void {
     warnOfNodeTerm(term, at.child(required, 'nodeSelectorTerms').index(i), warnings)
   })
   affinity?.[preferred]?.forEach(({ preference }, i) => {
-    const place = at.child(preferred).index(i).child('preference')
-    warnOfNodeTerm(preference, place, warnings, true)
+    const itemPath = at.child(preferred).index(i).child('preference')
+    warnOfNodeTerm(preference, itemPath, warnings, true)
   })
   spec.topologySpreadConstraints?.forEach(({ topologyKey, labelSelector }, i) => {
-    const place = path.child('topologySpreadConstraints').index(i)
-    warnOfNodeLabel(topologyKey, place.child('topologyKey'), warnings, true)
-    if (!labelSelector) warnings.push(`${place.child('labelSelector')}: ${NO_SELECTOR}`)
+    const itemPath = path.child('topologySpreadConstraints').index(i)
+    warnOfNodeLabel(topologyKey, itemPath.child('topologyKey'), warnings, true)
+    if (!labelSelector) warnings.push(`${itemPath.child('labelSelector')}: ${NO_SELECTOR}`)
   })
 }
 
 type Annotations = { readonly [name: string]: string }
 
 const SYSCTLS = 'non-functional in v1.11+; use the "sysctls" field instead'
-const ANNOTATIONS: ReadonlyMap<string, string> = new Map([
+const DEPRECATED_ANNOTATIONS: ReadonlyMap<string, string> = new Map([
   [
     'scheduler.alpha.kubernetes.io/critical-pod',
     'non-functional in v1.16+; use the "priorityClassName" field instead',
@@ -102,7 +112,7 @@ const ANNOTATIONS: ReadonlyMap<string, string> = new Map([
 ])
 
 function warnOfAnnotations(annotations: Annotations, path: Path, warnings: string[]): void {
-  for (const [name, message] of ANNOTATIONS) {
+  for (const [name, message] of DEPRECATED_ANNOTATIONS) {
     if (annotations[name] === undefined) continue
     warnings.push(`${path.child('metadata', 'annotations').key(name)}: ${message}`)
   }
@@ -112,7 +122,7 @@ function warnOfAnnotations(annotations: Annotations, path: Path, warnings: strin
  * Warns about duplicate host aliases and image pull secrets, which apply would merge into one
  * entry, and about empty secret names.
  */
-function warnOfRepetitions(spec: PodSpec, path: Path, warnings: string[]): void {
+function warnOfDuplicates(spec: PodSpec, path: Path, warnings: string[]): void {
   const aliases = (spec.hostAliases ?? []).map(({ ip }) => ip)
   const secrets = (spec.imagePullSecrets ?? []).map(({ name }) => name ?? '')
   const report = (values: readonly string[], list: string, field: string) => {
@@ -133,7 +143,7 @@ const seccompPod = 'seccomp.security.alpha.kubernetes.io/pod'
 const seccompContainer = 'container.seccomp.security.alpha.kubernetes.io/'
 
 /** Warns about a seccomp annotation for a pod or container that has no `seccompProfile` field. */
-function warnOfProfile(
+function warnOfSeccompAnnotation(
   { securityContext }: Pick<PodSpec | Container, 'securityContext'>,
   annotations: Annotations,
   name: string,
@@ -174,15 +184,15 @@ function profileOf(annotation: string): AppArmorProfile | undefined {
  */
 function warnOfEnvironment(variables: readonly EnvVar[], path: Path, warnings: string[]): void {
   if (variables.length < 2) return
-  const known = new Set<string>()
+  const seen = new Set<string>()
   variables.forEach(({ name, value = '', valueFrom }, i) => {
     const reference = `$(${name})`
-    const extendsFormer = !valueFrom && value !== reference && value.includes(reference)
-    if (known.has(name) && !extendsFormer) {
+    const extendsPrevious = !valueFrom && value !== reference && value.includes(reference)
+    if (seen.has(name) && !extendsPrevious) {
       const problem = `hides previous definition of "${name}", which may be dropped when using apply`
       warnings.push(`${path.index(i)}: ${problem}`)
     }
-    known.add(name)
+    seen.add(name)
   })
 }
 

@@ -32,7 +32,7 @@ export function warnOfVolumes(volumes: readonly Volume[], path: Path, warnings: 
   for (const volume of volumes) warnOfOverlaps(volume, warnings)
 }
 
-interface PlacedFile {
+interface VolumeFile {
   readonly path: string
   /** The projection that provides the file. Empty unless the volume is a projected volume. */
   readonly source: string
@@ -44,7 +44,7 @@ interface PlacedFile {
  */
 function warnOfOverlaps(volume: Volume, warnings: string[]): void {
   const { name, configMap, secret, downwardAPI, projected } = volume
-  const warn = (kind: string, files: readonly PlacedFile[]) => {
+  const warn = (kind: string, files: readonly VolumeFile[]) => {
     for (const overlap of overlapsOf(files)) {
       warnings.push(`volume "${name}" (${kind}): overlapping paths: ${overlap}`)
     }
@@ -55,7 +55,7 @@ function warnOfOverlaps(volume: Volume, warnings: string[]): void {
   if (secret) warn(`Secret "${secret.secretName ?? ''}"`, files(secret.items))
   if (downwardAPI) warn('DownwardAPI', files(downwardAPI.items))
   if (!projected) return
-  const all: PlacedFile[] = []
+  const all: VolumeFile[] = []
   for (const source of projected.sources ?? []) {
     if (Object.keys(source).length === 0) {
       warnings.push(`volume "${name}" (Projected) has no sources provided`)
@@ -65,7 +65,7 @@ function warnOfOverlaps(volume: Volume, warnings: string[]): void {
   warn('Projected', all)
 }
 
-function projectedFiles(projection: VolumeProjection): PlacedFile[] {
+function projectedFiles(projection: VolumeProjection): VolumeFile[] {
   const { configMap, secret, downwardAPI, serviceAccountToken, clusterTrustBundle } = projection
   const files = (items: readonly { readonly path: string }[] | undefined, source: string) =>
     (items ?? []).map(({ path }) => ({ path, source }))
@@ -85,25 +85,25 @@ function projectedFiles(projection: VolumeProjection): PlacedFile[] {
   ].filter(({ path }) => path !== '')
 }
 
-function overlapsOf(files: readonly PlacedFile[]): string[] {
+function overlapsOf(files: readonly VolumeFile[]): string[] {
   const overlaps: string[] = []
-  const before: PlacedFile[] = []
+  const earlier: VolumeFile[] = []
   for (const { path, source } of files) {
     const file = { path: path.replace(/\/+$/, ''), source }
-    for (const other of before) {
+    for (const other of earlier) {
       if (isWithin(file.path, other.path) || isWithin(other.path, file.path)) {
-        overlaps.push(`${fileText(file)} with ${fileText(other)}`)
+        overlaps.push(`${formatFile(file)} with ${formatFile(other)}`)
       }
     }
-    if (file.path !== '') before.push(file)
+    if (file.path !== '') earlier.push(file)
   }
   return overlaps
 }
 
-function isWithin(path: string, folder: string): boolean {
-  return path !== '' && `${path}/`.startsWith(`${folder}/`)
+function isWithin(path: string, directory: string): boolean {
+  return path !== '' && `${path}/`.startsWith(`${directory}/`)
 }
 
-function fileText({ path, source }: PlacedFile): string {
+function formatFile({ path, source }: VolumeFile): string {
   return source === '' ? `"${path}"` : `"${path}" (${source})`
 }

@@ -22,21 +22,21 @@ export function warnOfFractions(
   }
 }
 
-const bytes = ['memory', 'ephemeral-storage']
+const byteResources = ['memory', 'ephemeral-storage']
 
 export function warnOfResources(
   { limits, requests }: ResourceRequirements,
   path: Path,
   warnings: string[],
 ): void {
-  for (const resource of bytes) {
+  for (const resource of byteResources) {
     warnOfFractions(limits, [resource], path.child('limits'), warnings)
     warnOfFractions(requests, [resource], path.child('requests'), warnings)
   }
 }
 
 export function warnOfOverhead(overhead: Amounts, path: Path, warnings: string[]): void {
-  warnOfFractions(overhead, bytes, path, warnings)
+  warnOfFractions(overhead, byteResources, path, warnings)
 }
 
 /** Warns about fractional storage sizes in a claim (`GetWarningsForPersistentVolumeClaimSpec`). */

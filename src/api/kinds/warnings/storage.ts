@@ -3,14 +3,14 @@ import type { PersistentVolume, PersistentVolumeClaim } from '../../generated/co
 import type { CSIDriver, CSIStorageCapacity, StorageClass } from '../../generated/storage-v1'
 import { Path } from '../../machinery/field'
 import { semanticEqual } from '../../machinery/semantic-equal'
-import { type KindWarnings, warningsAlways, warningsOf } from './kind-warnings'
+import { defineWarnings, type KindWarnings, warnOnEveryWrite } from './kind-warnings'
 import { warnOfNodeLabel, warnOfNodeSelector, warnOfNodeTerm } from './node-labels'
 import { warnOfClaimSpec } from './quantities'
 
 const SPEC = Path.of('spec')
 const ANNOTATIONS = Path.of('metadata', 'annotations')
-const CLASS = 'volume.beta.kubernetes.io/storage-class'
-const OPTIONS = 'volume.beta.kubernetes.io/mount-options'
+const CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class'
+const MOUNT_OPTIONS_ANNOTATION = 'volume.beta.kubernetes.io/mount-options'
 const useClassField = 'deprecated since v1.8; use "storageClassName" attribute instead'
 
 const DEPRECATED: readonly (readonly [field: string, path: string, message: string])[] = [
@@ -22,19 +22,19 @@ const DEPRECATED: readonly (readonly [field: string, path: string, message: stri
   ['rbd', 'rbd', 'deprecated in v1.28, non-functional in v1.31+'],
 ]
 
-const volumes = warningsAlways<PersistentVolume>(({ metadata, spec }, warnings) => {
+const volumes = warnOnEveryWrite<PersistentVolume>(({ metadata, spec }, warnings) => {
   const { annotations } = metadata
-  if (annotations?.[CLASS] !== undefined) {
-    warnings.push(`${ANNOTATIONS.key(CLASS)}: ${useClassField}`)
+  if (annotations?.[CLASS_ANNOTATION] !== undefined) {
+    warnings.push(`${ANNOTATIONS.key(CLASS_ANNOTATION)}: ${useClassField}`)
   }
-  if (annotations?.[OPTIONS] !== undefined) {
+  if (annotations?.[MOUNT_OPTIONS_ANNOTATION] !== undefined) {
     const advice = 'deprecated since v1.31; use "mountOptions" attribute instead'
-    warnings.push(`${ANNOTATIONS.key(OPTIONS)}: ${advice}`)
+    warnings.push(`${ANNOTATIONS.key(MOUNT_OPTIONS_ANNOTATION)}: ${advice}`)
   }
   if (spec?.persistentVolumeReclaimPolicy === 'Recycle') {
-    const news = 'The Recycle reclaim policy is deprecated.'
+    const notice = 'The Recycle reclaim policy is deprecated.'
     const advice = 'Instead, the recommended approach is to use dynamic provisioning.'
-    warnings.push(`spec.persistentVolumeReclaimPolicy: ${news} ${advice}`)
+    warnings.push(`spec.persistentVolumeReclaimPolicy: ${notice} ${advice}`)
   }
   const terms = SPEC.child('nodeAffinity', 'required', 'nodeSelectorTerms')
   spec?.nodeAffinity?.required?.nodeSelectorTerms.forEach((term, i) => {
@@ -45,14 +45,14 @@ const volumes = warningsAlways<PersistentVolume>(({ metadata, spec }, warnings) 
   }
 })
 
-const claims = warningsAlways<PersistentVolumeClaim>(({ metadata, spec }, warnings) => {
-  if (metadata.annotations?.[CLASS] !== undefined) {
-    warnings.push(`${ANNOTATIONS.key(CLASS)}: ${useClassField}`)
+const claims = warnOnEveryWrite<PersistentVolumeClaim>(({ metadata, spec }, warnings) => {
+  if (metadata.annotations?.[CLASS_ANNOTATION] !== undefined) {
+    warnings.push(`${ANNOTATIONS.key(CLASS_ANNOTATION)}: ${useClassField}`)
   }
   warnOfClaimSpec(spec, SPEC, warnings)
 })
 
-const storageClasses = warningsAlways<StorageClass>(({ allowedTopologies }, warnings) => {
+const storageClasses = warnOnEveryWrite<StorageClass>(({ allowedTopologies }, warnings) => {
   allowedTopologies?.forEach(({ matchLabelExpressions }, i) => {
     matchLabelExpressions?.forEach(({ key }, j) => {
       const at = Path.of('allowedTopologies').index(i).child('matchLabelExpressions').index(j)
@@ -61,7 +61,7 @@ const storageClasses = warningsAlways<StorageClass>(({ allowedTopologies }, warn
   })
 })
 
-const capacities = warningsAlways<CSIStorageCapacity>(({ nodeTopology }, warnings) => {
+const capacities = warnOnEveryWrite<CSIStorageCapacity>(({ nodeTopology }, warnings) => {
   warnOfNodeSelector(nodeTopology, Path.of('nodeTopology'), warnings)
 })
 
@@ -72,7 +72,7 @@ function warnOfTokens({ spec }: CSIDriver, warnings: string[]): void {
   warnings.push(`spec.serviceAccountTokenInSecrets is unset; ${advice}`)
 }
 
-const drivers = warningsOf<CSIDriver>({
+const drivers = defineWarnings<CSIDriver>({
   create: warnOfTokens,
   update(next, old, warnings) {
     if (semanticEqual(next.spec.tokenRequests, old.spec.tokenRequests)) return

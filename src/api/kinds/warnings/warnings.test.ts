@@ -1,13 +1,14 @@
 import { expect, it } from 'vitest'
 import type { KubeObject } from '../../object'
-import { withOwnersOnce } from './owners'
+import { dedupOwnerReferences } from './owners'
 import { warningsFor } from './registry'
 
-function told(resource: string, object: object, old?: object): readonly string[] {
+function collectWarnings(resource: string, object: object, old?: object): readonly string[] {
   const [group = '', name = ''] = resource.split('/')
   const rules = warningsFor(group, name)
   const warnings: string[] = []
-  const named = (parts: object) => ({ metadata: { name: 'it' }, ...parts }) as unknown as KubeObject
+  const named = (fields: object) =>
+    ({ metadata: { name: 'it' }, ...fields }) as unknown as KubeObject
   if (old) rules?.update?.(named(object), named(old), warnings)
   else rules?.create?.(named(object), warnings)
   return warnings
@@ -16,7 +17,7 @@ function told(resource: string, object: object, old?: object): readonly string[]
 const pod = (spec: object, container: object = {}) => ({
   spec: { containers: [{ name: 'c', ...container }], ...spec },
 })
-const twice = (first: object, second: object) => [
+const duplicatePorts = (first: object, second: object) => [
   { containerPort: 80, protocol: 'TCP', ...first },
   { containerPort: 80, protocol: 'TCP', ...second },
 ]
@@ -52,7 +53,7 @@ it.each<[string, object, readonly string[]]>([
   ],
   [
     'ports declared twice',
-    pod({}, { ports: twice({ name: 'web' }, { name: 'web' }) }),
+    pod({}, { ports: duplicatePorts({ name: 'web' }, { name: 'web' }) }),
     [
       `spec.containers[0].ports[1]: duplicate port definition with ${first}`,
       `spec.containers[0].ports[1]: duplicate port name "web" with ${first}, services and probes that select ports by name will use ${first}`,
@@ -60,7 +61,7 @@ it.each<[string, object, readonly string[]]>([
   ],
   [
     'ports that overlap',
-    pod({}, { ports: twice({ hostPort: 80 }, { hostPort: 80, hostIP: '10.0.0.1' }) }),
+    pod({}, { ports: duplicatePorts({ hostPort: 80 }, { hostPort: 80, hostIP: '10.0.0.1' }) }),
     [`spec.containers[0].ports[1]: dangerously ambiguous port definition with ${first}`],
   ],
   [
@@ -119,7 +120,7 @@ it.each<[string, object, readonly string[]]>([
   ],
   ['nothing', pod({}, { ports: [{ containerPort: 80, protocol: 'TCP' }] }), []],
 ])('warns about %s in a pod', (_, object, expected) => {
-  expect(told('/pods', object)).toEqual(expected)
+  expect(collectWarnings('/pods', object)).toEqual(expected)
 })
 
 const template = pod({}, { resources: { requests: { memory: '1m' } } })
@@ -141,12 +142,12 @@ it.each<[string, object, string]>([
   'warns about the pod template of %s on create, but not on an unchanged update',
   (resource, object, path) => {
     const at = `${path}spec.containers[0].resources.requests[memory]`
-    expect(told(resource, object)).toEqual([`${at}: ${fraction}`])
-    expect(told(resource, object, object)).toEqual([])
+    expect(collectWarnings(resource, object)).toEqual([`${at}: ${fraction}`])
+    expect(collectWarnings(resource, object, object)).toEqual([])
   },
 )
 
-const tls = { spec: { type: 'ClusterIP', clusterIP: 'None', sessionAffinity: 'ClientIP' } }
+const headless = { spec: { type: 'ClusterIP', clusterIP: 'None', sessionAffinity: 'ClientIP' } }
 
 it.each<[string, object, string]>([
   [
@@ -154,7 +155,7 @@ it.each<[string, object, string]>([
     { metadata: { name: 'a.b' }, spec: {} },
     "metadata.name: this is used in Pod names and hostnames, which can result in surprising behavior; a DNS label is recommended: [a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')]",
   ],
-  ['/services', tls, 'spec.SessionAffinity is ignored for headless services'],
+  ['/services', headless, 'spec.SessionAffinity is ignored for headless services'],
   [
     '/services',
     { spec: { type: 'ClusterIP', externalIPs: ['10.0.0.1'] } },
@@ -191,14 +192,14 @@ it.each<[string, object, string]>([
     'spec.addressType: FQDN endpoints are deprecated',
   ],
 ])('warns about deprecated or suspicious fields of %s (%#)', (resource, object, expected) => {
-  expect(told(resource, object)).toEqual([expected])
+  expect(collectWarnings(resource, object)).toEqual([expected])
 })
 
 it('removes duplicate owner references and warns about them', () => {
   const owner = (uid: string) => ({ apiVersion: 'v1', kind: 'Pod', name: 'p', uid })
   const metadata = { name: 'it', ownerReferences: [owner('1'), owner('2'), owner('1')] }
   const warnings: string[] = []
-  const object = withOwnersOnce({ metadata } as KubeObject, warnings)
+  const object = dedupOwnerReferences({ metadata } as KubeObject, warnings)
   expect(object.metadata.ownerReferences?.map(({ uid }) => uid)).toEqual(['1', '2'])
   expect(warnings).toEqual([expect.stringMatching(/duplicate entries; .* observed: 1$/)])
 })

@@ -8,28 +8,28 @@ import { isDNS1123Label } from '../../machinery/names'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import type { KubeObject } from '../../object'
 import { warnOfIP } from './addresses'
-import { type KindWarnings, warningsOf } from './kind-warnings'
+import { defineWarnings, type KindWarnings } from './kind-warnings'
 import { warnOfPod } from './pod-spec'
 import { warnOfClaimSpec } from './quantities'
 
 const TEMPLATE = Path.of('spec', 'template')
 
 /** Warns if an object's name is not a DNS label, because the name ends up in pod hostnames. */
-function warnOfName({ metadata }: KubeObject, use: string, warnings: string[]): void {
+function warnOfName({ metadata }: KubeObject, usedIn: string, warnings: string[]): void {
   const messages = isDNS1123Label(metadata.name)
   if (messages.length === 0) return
   const advice = 'which can result in surprising behavior; a DNS label is recommended'
-  warnings.push(`metadata.name: this is used in ${use}, ${advice}: [${messages.join(' ')}]`)
+  warnings.push(`metadata.name: this is used in ${usedIn}, ${advice}: [${messages.join(' ')}]`)
 }
 
 const inPodNames = 'Pod names and hostnames'
 
 /** Whether an update changed the spec. Most workload warnings are repeated only in that case. */
-function isChanged(next: KubeObject, old: KubeObject): boolean {
+function isSpecChanged(next: KubeObject, old: KubeObject): boolean {
   return next.metadata.generation !== old.metadata.generation
 }
 
-const pods = warningsOf<Pod>({
+const pods = defineWarnings<Pod>({
   create(pod, warnings) {
     warnOfName(pod, "the Pod's hostname", warnings)
     warnOfPod(pod, Path.root, warnings)
@@ -43,24 +43,24 @@ const pods = warningsOf<Pod>({
   },
 })
 
-const podTemplates = warningsOf<PodTemplate>({
+const podTemplates = defineWarnings<PodTemplate>({
   create: ({ template }, warnings) => warnOfPod(template, Path.of('template'), warnings),
   update(next, old, warnings) {
-    if (isChanged(next, old)) warnOfPod(next.template, Path.of('template'), warnings)
+    if (isSpecChanged(next, old)) warnOfPod(next.template, Path.of('template'), warnings)
   },
 })
 
-const replicated = warningsOf<Deployment | ReplicaSet | ReplicationController>({
+const replicated = defineWarnings<Deployment | ReplicaSet | ReplicationController>({
   create(object, warnings) {
     warnOfName(object, inPodNames, warnings)
     warnOfPod(object.spec?.template, TEMPLATE, warnings)
   },
   update(next, old, warnings) {
-    if (isChanged(next, old)) warnOfPod(next.spec?.template, TEMPLATE, warnings)
+    if (isSpecChanged(next, old)) warnOfPod(next.spec?.template, TEMPLATE, warnings)
   },
 })
 
-const daemonSets = warningsOf<DaemonSet>({
+const daemonSets = defineWarnings<DaemonSet>({
   create: ({ spec }, warnings) => warnOfPod(spec?.template, TEMPLATE, warnings),
   update(next, old, warnings) {
     if (semanticEqual(next.spec?.template, old.spec?.template)) return
@@ -68,23 +68,27 @@ const daemonSets = warningsOf<DaemonSet>({
   },
 })
 
-const statefulSets = warningsOf<StatefulSet>({
+const statefulSets = defineWarnings<StatefulSet>({
   create(set, warnings) {
     warnOfPod(set.spec?.template, TEMPLATE, warnings)
-    warnOfClaims(set, [], warnings)
+    warnOfStatefulSet(set, [], warnings)
   },
   update(next, old, warnings) {
-    if (isChanged(next, old)) warnOfPod(next.spec?.template, TEMPLATE, warnings)
+    if (isSpecChanged(next, old)) warnOfPod(next.spec?.template, TEMPLATE, warnings)
     // On update, kube-apiserver adds a capitalized `Spec` to the field path of these warnings.
-    warnOfClaims(next, ['Spec'], warnings)
+    warnOfStatefulSet(next, ['Spec'], warnings)
   },
 })
 
-function warnOfClaims({ spec }: StatefulSet, below: readonly string[], warnings: string[]): void {
+function warnOfStatefulSet(
+  { spec }: StatefulSet,
+  pathSuffix: readonly string[],
+  warnings: string[],
+): void {
   spec?.volumeClaimTemplates?.forEach((claim, i) => {
     const at = Path.of('spec', 'volumeClaimTemplates')
       .index(i)
-      .child(...below)
+      .child(...pathSuffix)
     warnOfClaimSpec(claim.spec, at, warnings)
   })
   if ((spec?.revisionHistoryLimit ?? 0) >= 0) return
@@ -92,25 +96,25 @@ function warnOfClaims({ spec }: StatefulSet, below: readonly string[], warnings:
   warnings.push(`spec.revisionHistoryLimit: ${advice}`)
 }
 
-const jobs = warningsOf<Job>({
+const jobs = defineWarnings<Job>({
   create(job, warnings) {
     warnOfName(job, inPodNames, warnings)
     warnOfJobSpec(job.spec, Path.of('spec'), warnings)
   },
   update(next, old, warnings) {
-    if (isChanged(next, old)) warnOfJobSpec(next.spec, Path.of('spec'), warnings)
+    if (isSpecChanged(next, old)) warnOfJobSpec(next.spec, Path.of('spec'), warnings)
   },
 })
 
 const JOB_TEMPLATE = Path.of('spec', 'jobTemplate', 'spec')
 
-const cronJobs = warningsOf<CronJob>({
+const cronJobs = defineWarnings<CronJob>({
   create(cronJob, warnings) {
     warnOfName(cronJob, inPodNames, warnings)
     warnOfJobSpec(cronJob.spec?.jobTemplate.spec, JOB_TEMPLATE, warnings)
   },
   update(next, old, warnings) {
-    if (isChanged(next, old)) {
+    if (isSpecChanged(next, old)) {
       warnOfJobSpec(next.spec?.jobTemplate.spec, JOB_TEMPLATE, warnings)
     }
     if (!next.spec?.schedule.includes('TZ')) return
