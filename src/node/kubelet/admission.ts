@@ -11,15 +11,15 @@ export interface Rejection {
   readonly message: string
 }
 
-interface Demand {
+interface Requests {
   readonly milliCpu: number
   readonly memory: number
   readonly storage: number
 }
 
-const zero: Demand = { milliCpu: 0, memory: 0, storage: 0 }
+const zero: Requests = { milliCpu: 0, memory: 0, storage: 0 }
 
-function plus(a: Demand, b: Demand): Demand {
+function add(a: Requests, b: Requests): Requests {
   return {
     milliCpu: a.milliCpu + b.milliCpu,
     memory: a.memory + b.memory,
@@ -27,7 +27,7 @@ function plus(a: Demand, b: Demand): Demand {
   }
 }
 
-function most(a: Demand, b: Demand): Demand {
+function max(a: Requests, b: Requests): Requests {
   return {
     milliCpu: Math.max(a.milliCpu, b.milliCpu),
     memory: Math.max(a.memory, b.memory),
@@ -35,9 +35,9 @@ function most(a: Demand, b: Demand): Demand {
   }
 }
 
-type Amounts = { readonly [name: string]: string | number }
+type ResourceList = { readonly [name: string]: string | number }
 
-function demandOf(requests: Amounts | undefined): Demand {
+function requestsOf(requests: ResourceList | undefined): Requests {
   if (!requests) return zero
   const value = (name: string) => mustQuantity(requests?.[name] ?? '0')
   return {
@@ -51,47 +51,47 @@ function demandOf(requests: Amounts | undefined): Demand {
  * Returns the pod's effective requests, including its overhead. Sidecars add to everything that
  * starts after them; other init containers run one at a time.
  */
-function podDemand(pod: Pod): Demand {
+function podRequests(pod: Pod): Requests {
   let sidecars = zero
   let inits = zero
   for (const container of initContainersOf(pod)) {
-    const own = demandOf(container.resources?.requests)
-    if (isSidecar(container)) sidecars = plus(sidecars, own)
-    inits = most(inits, isSidecar(container) ? sidecars : plus(own, sidecars))
+    const requests = requestsOf(container.resources?.requests)
+    if (isSidecar(container)) sidecars = add(sidecars, requests)
+    inits = max(inits, isSidecar(container) ? sidecars : add(requests, sidecars))
   }
   let mains = sidecars
   for (const { resources } of containersOf(pod)) {
-    if (resources?.requests) mains = plus(mains, demandOf(resources.requests))
+    if (resources?.requests) mains = add(mains, requestsOf(resources.requests))
   }
   if (mains === zero && inits === zero && !pod.spec?.overhead) return zero
-  return plus(most(mains, inits), demandOf(pod.spec?.overhead))
+  return add(max(mains, inits), requestsOf(pod.spec?.overhead))
 }
 
 /** The resources and host ports that a pod needs from its node, computed once for admission. */
 export interface Footprint {
-  readonly demand: Demand
+  readonly requests: Requests
   /** The pod's host ports, each as `TCP/0.0.0.0/8080`. */
   readonly hostPorts: readonly string[]
 }
 
 export function footprintOf(pod: Pod): Footprint {
-  return { demand: podDemand(pod), hostPorts: pod.spec ? hostPortsOf(pod.spec) : [] }
+  return { requests: podRequests(pod), hostPorts: pod.spec ? hostPortsOf(pod.spec) : [] }
 }
 
 /** Another pod on the same node, as admission sees it. */
-export interface Neighbour {
+export interface OtherPod {
   readonly isActive: boolean
   readonly footprint: Footprint
 }
 
-interface Room {
+interface Allocatable {
   readonly pods: number
-  readonly demand: Demand
+  readonly requests: Requests
 }
 
-function roomOf(allocatable: Amounts): Room {
+function parseAllocatable(allocatable: ResourceList): Allocatable {
   const pods = quantityValue(mustQuantity(allocatable.pods ?? '110'))
-  return { pods, demand: demandOf(allocatable) }
+  return { pods, requests: requestsOf(allocatable) }
 }
 
 /**
@@ -101,8 +101,8 @@ function roomOf(allocatable: Amounts): Room {
 export function admitPod(
   node: Node,
   pod: Pod,
-  own: Footprint,
-  neighbours: readonly Neighbour[],
+  footprint: Footprint,
+  otherPods: readonly OtherPod[],
 ): Rejection | undefined {
   if (pod.spec?.os && pod.spec.os.name !== 'linux') {
     const message = "Failed to admit pod as the OS field doesn't match node OS"
@@ -110,23 +110,24 @@ export function admitPod(
   }
   const sysctl = forbiddenSysctl(pod)
   if (sysctl !== undefined) return { reason: 'SysctlForbidden', message: sysctl }
-  const { pods, demand: room } = roomOf(node.status?.allocatable ?? {})
-  const asksNothing = own.demand === zero && own.hostPorts.length === 0
-  if (asksNothing && neighbours.length < pods) return misplaced(node, pod)
-  const others = neighbours.filter((other) => other.isActive).map((other) => other.footprint)
-  if (others.length + 1 > pods) return shortage('pods', 1, others.length, pods)
-  const wanted = own.demand
-  const used = others.reduce((sum, other) => plus(sum, other.demand), zero)
+  const { pods, requests: available } = parseAllocatable(node.status?.allocatable ?? {})
+  const requestsNothing = footprint.requests === zero && footprint.hostPorts.length === 0
+  if (requestsNothing && otherPods.length < pods) return checkPredicates(node, pod)
+  const others = otherPods.filter((other) => other.isActive).map((other) => other.footprint)
+  if (others.length + 1 > pods) return insufficientResource('pods', 1, others.length, pods)
+  const requested = footprint.requests
+  const used = others.reduce((sum, other) => add(sum, other.requests), zero)
   const checks = [
-    ['cpu', wanted.milliCpu, used.milliCpu, room.milliCpu],
-    ['memory', wanted.memory, used.memory, room.memory],
-    ['ephemeral-storage', wanted.storage, used.storage, room.storage],
+    ['cpu', requested.milliCpu, used.milliCpu, available.milliCpu],
+    ['memory', requested.memory, used.memory, available.memory],
+    ['ephemeral-storage', requested.storage, used.storage, available.storage],
   ] as const
-  for (const [name, want, use, capacity] of checks) {
-    if (want > 0 && want + use > capacity) return shortage(name, want, use, capacity)
+  for (const [name, request, inUse, capacity] of checks) {
+    if (request > 0 && request + inUse > capacity)
+      return insufficientResource(name, request, inUse, capacity)
   }
-  return misplaced(node, pod, () =>
-    own.hostPorts.every((port) =>
+  return checkPredicates(node, pod, () =>
+    footprint.hostPorts.every((port) =>
       others.every((other) => other.hostPorts.every((used) => !hostPortsConflict(port, used))),
     ),
   )
@@ -136,29 +137,37 @@ export function admitPod(
  * Repeats the scheduler's checks of node affinity, host ports and NoExecute taints, because a pod
  * can be bound without the scheduler.
  */
-function misplaced(
+function checkPredicates(
   node: Node,
   pod: Pod,
   portsAreFree: () => boolean = () => true,
 ): Rejection | undefined {
   if (!matchesNodeAffinity(node, pod.spec)) {
-    return failed('NodeAffinity', "node(s) didn't match Pod's node affinity/selector")
+    return predicateFailure('NodeAffinity', "node(s) didn't match Pod's node affinity/selector")
   }
   if (!portsAreFree()) {
-    return failed('NodePorts', "node(s) didn't have free ports for the requested pod ports")
+    return predicateFailure(
+      'NodePorts',
+      "node(s) didn't have free ports for the requested pod ports",
+    )
   }
-  const isBorne = (taint: Taint) =>
+  const isTolerated = (taint: Taint) =>
     taint.effect !== 'NoExecute' || pod.spec?.tolerations?.some((one) => tolerates(one, taint))
-  if (node.spec?.taints?.every(isBorne) ?? true) return undefined
-  return failed('TaintToleration', "node(s) had taints that the pod didn't tolerate")
+  if (node.spec?.taints?.every(isTolerated) ?? true) return undefined
+  return predicateFailure('TaintToleration', "node(s) had taints that the pod didn't tolerate")
 }
 
-const failed = (predicate: string, why: string): Rejection => ({
+const predicateFailure = (predicate: string, why: string): Rejection => ({
   reason: predicate,
   message: `Predicate ${predicate} failed: ${why}`,
 })
 
-function shortage(name: string, requested: number, used: number, capacity: number): Rejection {
+function insufficientResource(
+  name: string,
+  requested: number,
+  used: number,
+  capacity: number,
+): Rejection {
   const numbers = `requested: ${requested}, used: ${used}, capacity: ${capacity}`
   return {
     reason: `OutOf${name}`,

@@ -5,22 +5,22 @@ import type { Container, PodSpec, Volume } from '../../api/generated/core-v1'
  * undefined. A static pod may refer to none, because it runs before there is an API server.
  * Kubernetes' `HasAPIObjectReference`.
  */
-export function referencedKind(spec: PodSpec): string | undefined {
+export function referencedResource(spec: PodSpec): string | undefined {
   if (spec.serviceAccountName) return 'serviceaccounts'
   if (spec.imagePullSecrets?.length) return 'secrets'
   if (spec.resourceClaims?.length) return 'resourceclaims'
   for (const volume of spec.volumes ?? []) {
-    const kind = volumeKind(volume)
-    if (kind) return kind
+    const resource = volumeResource(volume)
+    if (resource) return resource
   }
   for (const container of [...(spec.initContainers ?? []), ...spec.containers]) {
-    const kind = variableKind(container)
-    if (kind) return kind
+    const resource = envResource(container)
+    if (resource) return resource
   }
   return undefined
 }
 
-function volumeKind(volume: Volume): string | undefined {
+function volumeResource(volume: Volume): string | undefined {
   const sources = [volume, ...(volume.projected?.sources ?? [])]
   if (sources.some(({ secret }) => secret)) return 'secrets'
   if (sources.some(({ configMap }) => configMap)) return 'configmaps'
@@ -29,7 +29,7 @@ function volumeKind(volume: Volume): string | undefined {
   return undefined
 }
 
-function variableKind({ env = [], envFrom = [] }: Container): string | undefined {
+function envResource({ env = [], envFrom = [] }: Container): string | undefined {
   if (envFrom.some(({ secretRef }) => secretRef)) return 'secrets'
   if (envFrom.some(({ configMapRef }) => configMapRef)) return 'configmaps'
   if (env.some(({ valueFrom }) => valueFrom?.secretKeyRef)) return 'secrets'

@@ -15,12 +15,12 @@ const resyncPeriod: Micros = minutes(1)
  * most a minute), or else ten seconds. Jitter adds up to 50 %, so that pods don't all retry at
  * once.
  */
-export function nextSync(backOffs: readonly Micros[], random: Random): Micros {
+export function syncRetryDelay(backOffs: readonly Micros[], random: Random): Micros {
   const delay = backOffs.length > 0 ? Math.min(resyncPeriod, ...backOffs) : retryPeriod
-  return jittered(delay, random)
+  return addJitter(delay, random)
 }
 
-export function jittered(delay: Micros, random: Random): Micros {
+export function addJitter(delay: Micros, random: Random): Micros {
   return delay + random.below(Math.floor(delay / 2) + 1)
 }
 
@@ -79,7 +79,7 @@ export class Backoff {
 }
 
 /** Formats a duration as Go does, rounded to seconds: `10s`, `1m20s`, `5m0s`. */
-export function goSeconds(delay: Micros): string {
+export function formatGoSeconds(delay: Micros): string {
   return formatGoDuration(Math.round(delay / 1e6) * 1e9)
 }
 
@@ -87,6 +87,6 @@ export function goSeconds(delay: Micros): string {
  * Formats a duration as Go does, rounded to milliseconds: `1.234s`, `432ms`. The kubelet reports
  * image pull times this way.
  */
-export function goMillis(took: Micros): string {
-  return formatGoDuration(Math.round(took / 1e3) * 1e6)
+export function formatGoMillis(duration: Micros): string {
+  return formatGoDuration(Math.round(duration / 1e3) * 1e6)
 }

@@ -7,7 +7,7 @@ import { Future, type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 
 /** How long a volume mount waits for the initial list of a ConfigMap or Secret. */
-const syncPatience: Micros = seconds(1)
+const syncTimeout: Micros = seconds(1)
 
 /** Identifies a ConfigMap or Secret. */
 export interface ConfigSource {
@@ -42,13 +42,13 @@ export class ConfigWatch {
    * Calls `onChange` whenever the object changes after the initial list. Returns a function that
    * unsubscribes.
    */
-  follow(source: ConfigSource, changed: () => void): () => void {
+  subscribe(source: ConfigSource, onChange: () => void): () => void {
     const key = keyOfSource(source)
-    const watched = this.#watched.get(key) ?? this.#begin(source)
+    const watched = this.#watched.get(key) ?? this.#startWatch(source)
     this.#watched.set(key, watched)
-    watched.listeners.add(changed)
+    watched.listeners.add(onChange)
     return () => {
-      watched.listeners.delete(changed)
+      watched.listeners.delete(onChange)
       if (watched.listeners.size > 0 || this.#watched.get(key) !== watched) return
       this.#watched.delete(key)
       watched.informer.stop()
@@ -62,28 +62,28 @@ export class ConfigWatch {
   *read<T extends ConfigMap | Secret>(source: ConfigSource): Task<T | string | undefined> {
     const { ref, namespace, name } = source
     const informer = this.#watched.get(keyOfSource(source))?.informer
-    if (!informer?.hasSynced.done) yield* this.#firstList(informer)
+    if (!informer?.hasSynced.done) yield* this.#waitForSync(informer)
     if (informer?.hasSynced.done) return informer.store.get(`${namespace}/${name}`) as T | undefined
     const kind = ref.resource.slice(0, -1)
     return `failed to sync ${kind} cache: timed out waiting for the condition`
   }
 
-  *#firstList(informer: Watched['informer'] | undefined): Task<void> {
-    const over = new Future<void>()
-    const timer = this.#env.clock.after(syncPatience, () => over.resolve(), 'kubelet.sync')
-    informer?.hasSynced.onDone(() => over.resolve())
-    yield* wait(over)
+  *#waitForSync(informer: Watched['informer'] | undefined): Task<void> {
+    const done = new Future<void>()
+    const timer = this.#env.clock.after(syncTimeout, () => done.resolve(), 'kubelet.sync')
+    informer?.hasSynced.onDone(() => done.resolve())
+    yield* wait(done)
     timer.cancel()
   }
 
-  #begin({ ref, namespace, name }: ConfigSource): Watched {
+  #startWatch({ ref, namespace, name }: ConfigSource): Watched {
     const options = { namespace, fieldSelector: `metadata.name=${name}` }
     const informer = new Informer(this.#env, this.#client, ref, options)
     const listeners = new Set<() => void>()
-    const tell = () => {
+    const notify = () => {
       if (informer.hasSynced.done) for (const listener of listeners) listener()
     }
-    informer.store.addHandler({ onAdd: tell, onUpdate: tell, onDelete: tell })
+    informer.store.addHandler({ onAdd: notify, onUpdate: notify, onDelete: notify })
     informer.start()
     return { informer, listeners }
   }

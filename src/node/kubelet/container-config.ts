@@ -3,7 +3,7 @@ import { addFields } from '../../api/kinds/sharing'
 import { decodeBase64 } from '../../api/machinery/base64'
 import { textOf } from '../../userland/files/bytes'
 import type { ContainerConfig } from '../runtime/cri'
-import { containerAmount, type PodPlace, podField } from './downward-api'
+import { type DownwardContext, podField, resourceFieldValue } from './downward-api'
 import { ephemeralContainersOf, initContainersOf, isSidecar, restartPolicyOf } from './pod-view'
 import { limitsOf } from './resize'
 import { rightsOf } from './rights'
@@ -19,7 +19,7 @@ export interface ConfigSources {
 }
 
 /** The values that a container's environment needs from outside the pod spec. */
-export interface EnvironmentPlace extends PodPlace {
+export interface EnvironmentContext extends DownwardContext {
   readonly podIps: readonly string[]
   /** The Service environment variables. The container's own variables override them. */
   readonly services: Environment
@@ -58,14 +58,14 @@ export function containerEnv(
   pod: Pod,
   container: Container,
   sources: ConfigSources,
-  place: EnvironmentPlace,
+  context: EnvironmentContext,
 ): EnvResult {
   const env: { [name: string]: string } = Object.create(null)
   for (const { configMapRef, secretRef, prefix = '' } of container.envFrom ?? []) {
     const ref = configMapRef ?? secretRef
     const found = configMapRef
       ? sources.configMaps.get(configMapRef.name ?? '')?.data
-      : decoded(sources.secrets.get(secretRef?.name ?? ''))
+      : decodeSecretData(sources.secrets.get(secretRef?.name ?? ''))
     const kind = configMapRef ? 'configmap' : 'secret'
     const missing = configMapRef
       ? !sources.configMaps.has(configMapRef.name ?? '')
@@ -74,31 +74,31 @@ export function containerEnv(
     for (const [key, value] of Object.entries(found ?? {})) env[prefix + key] = value
   }
   for (const variable of container.env ?? []) {
-    const value = variableValue({ pod, container, sources, place }, variable, env)
+    const value = variableValue({ pod, container, sources, context }, variable, env)
     if (typeof value === 'object') return { ok: false, error: value.error }
     if (value !== undefined) env[variable.name] = value
   }
-  return { ok: true, env: { ...place.services, ...env } }
+  return { ok: true, env: { ...context.services, ...env } }
 }
 
 interface Scope {
   readonly pod: Pod
   readonly container: Container
   readonly sources: ConfigSources
-  readonly place: EnvironmentPlace
+  readonly context: EnvironmentContext
 }
 
 function variableValue(
-  { pod, container, sources, place }: Scope,
+  { pod, container, sources, context }: Scope,
   variable: EnvVar,
   env: Environment,
 ): string | undefined | { readonly error: string } {
   const { valueFrom } = variable
-  if (!valueFrom) return expand(variable.value ?? '', env, place.services)
+  if (!valueFrom) return expandEnvReferences(variable.value ?? '', env, context.services)
   const { fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef } = valueFrom
-  if (fieldRef) return podField(pod, fieldRef.fieldPath, place)
+  if (fieldRef) return podField(pod, fieldRef.fieldPath, context)
   if (resourceFieldRef) {
-    const amount = containerAmount(pod, container, resourceFieldRef, place)
+    const amount = resourceFieldValue(pod, container, resourceFieldRef, context)
     return amount ?? { error: `container ${resourceFieldRef.containerName} not found` }
   }
   const ref = configMapKeyRef ?? secretKeyRef
@@ -108,7 +108,7 @@ function variableValue(
   const exists = configMapKeyRef ? sources.configMaps.has(name) : sources.secrets.has(name)
   const data = configMapKeyRef
     ? sources.configMaps.get(name)?.data
-    : decoded(sources.secrets.get(name))
+    : decodeSecretData(sources.secrets.get(name))
   if (!exists) return ref.optional ? undefined : { error: `${kind} "${name}" not found` }
   const value = data && Object.hasOwn(data, ref.key) ? data[ref.key] : undefined
   if (value !== undefined || ref.optional) return value
@@ -120,11 +120,11 @@ function variableValue(
  * Replaces each `$(NAME)` with its value in the first environment that defines it. `$$(NAME)` is an
  * escape, and undefined names are left as they are.
  */
-export function expand(text: string, ...environments: readonly Environment[]): string {
+export function expandEnvReferences(text: string, ...environments: readonly Environment[]): string {
   if (!text.includes('$')) return text
-  return text.replace(/\$\$|\$\(([^)]*)\)/g, (whole, name: string | undefined) => {
+  return text.replace(/\$\$|\$\(([^)]*)\)/g, (match, name: string | undefined) => {
     if (name === undefined) return '$'
-    return environments.find((env) => Object.hasOwn(env, name))?.[name] ?? whole
+    return environments.find((env) => Object.hasOwn(env, name))?.[name] ?? match
   })
 }
 
@@ -137,10 +137,10 @@ export function containerConfig(
   { hosts, mounts, target }: Pick<ContainerConfig, 'hosts' | 'mounts' | 'target'>,
 ): ContainerConfig {
   const { command, args } = container
-  const expandAll = (words: readonly string[]) => words.map((word) => expand(word, env))
+  const expandAll = (args: readonly string[]) => args.map((arg) => expandEnvReferences(arg, env))
   // Every container retains its config, so the common fields go into one object literal and rare
   // fields are added only when they are set.
-  const usual: ContainerConfig = {
+  const common: ContainerConfig = {
     name: container.name,
     image: container.image ?? '',
     attempt,
@@ -152,35 +152,41 @@ export function containerConfig(
     mounts,
     isTask: isTask(pod, container),
     terminationLog: container.terminationMessagePath,
-    annotations: graceAnnotations(pod.spec.terminationGracePeriodSeconds ?? usualGrace),
+    annotations: graceAnnotations(pod.spec.terminationGracePeriodSeconds ?? defaultGraceSeconds),
   }
-  const more = { ...unusualOf(container), ...rightsOf(pod, container), ...(target && { target }) }
-  for (const _ in more) return addFields(usual, more)
-  return usual
+  const extra = {
+    ...rareFieldsOf(container),
+    ...rightsOf(pod, container),
+    ...(target && { target }),
+  }
+  for (const _ in extra) return addFields(common, extra)
+  return common
 }
 
 /**
  * Returns the config fields that few containers set: resources, stdin, tty, working directory and
  * stop signal. Undefined if none is set.
  */
-function unusualOf(container: Container): Partial<ContainerConfig> | undefined {
+function rareFieldsOf(container: Container): Partial<ContainerConfig> | undefined {
   const { stdin, stdinOnce, tty, workingDir, lifecycle, resources } = container
   const stopSignal = lifecycle?.stopSignal
-  const isLimited = resources?.limits ?? resources?.requests
-  if (!isLimited && !stdin && !tty && !workingDir && !stopSignal) return undefined
+  const hasResources = resources?.limits ?? resources?.requests
+  if (!hasResources && !stdin && !tty && !workingDir && !stopSignal) return undefined
   return {
-    ...(isLimited ? limitsOf(container) : {}),
+    ...(hasResources ? limitsOf(container) : {}),
     ...(stdin || tty ? { stdin, stdinOnce, tty } : {}),
     ...(workingDir ? { workingDir } : {}),
     ...(stopSignal ? { stopSignal } : {}),
   }
 }
 
-const usualGrace = 30
-const usualAnnotations = { [graceAnnotation]: String(usualGrace) }
+const defaultGraceSeconds = 30
+const defaultAnnotations = { [graceAnnotation]: String(defaultGraceSeconds) }
 
 function graceAnnotations(seconds: number): ContainerConfig['annotations'] {
-  return seconds === usualGrace ? usualAnnotations : { [graceAnnotation]: String(seconds) }
+  return seconds === defaultGraceSeconds
+    ? defaultAnnotations
+    : { [graceAnnotation]: String(seconds) }
 }
 
 /**
@@ -215,7 +221,9 @@ function portsOf({
   return ports
 }
 
-function decoded(secret: Secret | undefined): { readonly [key: string]: string } | undefined {
+function decodeSecretData(
+  secret: Secret | undefined,
+): { readonly [key: string]: string } | undefined {
   if (!secret) return undefined
   const values: { [key: string]: string } = Object.create(null)
   for (const [key, value] of Object.entries(secret.data ?? {}))

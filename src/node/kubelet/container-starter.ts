@@ -17,7 +17,7 @@ import type {
   CriResult,
   SandboxStatus,
 } from '../runtime/cri'
-import { goSeconds } from './backoff'
+import { formatGoSeconds } from './backoff'
 import { configRefs, containerConfig, containerEnv, type EnvResult } from './container-config'
 import { runHook } from './hooks'
 import { hostsFile } from './hosts-file'
@@ -48,16 +48,17 @@ export type StartOutcome =
  */
 export type Interruptible = <T>(future: Future<T>) => Task<T | undefined>
 
-const servicesUnknown = 'services have not yet been read at least once, cannot construct envvars'
+const servicesNotSyncedMessage =
+  'services have not yet been read at least once, cannot construct envvars'
 const interrupted: StartOutcome = { ok: false, waiting: undefined }
 
 /**
  * Returns the message of the `Simulated` event, which real Kubernetes doesn't have. The event marks
  * a container whose program Kubarium doesn't implement.
  */
-function simulatedText({ image, isTask }: ContainerConfig): string {
-  const what = isTask ? 'work of a few seconds' : 'a generic server'
-  return `No program of image "${image}" is known here: ${what} runs in its place`
+function simulatedMessage({ image, isTask }: ContainerConfig): string {
+  const substitute = isTask ? 'work of a few seconds' : 'a generic server'
+  return `No program of image "${image}" is known here: ${substitute} runs in its place`
 }
 
 /**
@@ -90,18 +91,18 @@ export class ContainerStarter {
     pod: Pod,
     container: Container,
     sandbox: SandboxStatus,
-    given: GivenVolumes,
-    until: Interruptible,
+    configVolumes: GivenVolumes,
+    interruptible: Interruptible,
   ): Task<StartOutcome> {
     const { recorder, puller, runtime, statuses } = this.#context
     const path = fieldPathOf(pod, container)
     const last = latestContainer(cri.pod(pod.metadata.uid ?? ''), container.name)
-    const held = last && this.#backOff(pod, container, last, path)
-    if (held) return held
-    const pulled = yield* puller.ensure(cri, pod, container, path, until)
+    const backedOff = last && this.#checkBackOff(pod, container, last, path)
+    if (backedOff) return backedOff
+    const pulled = yield* puller.ensure(cri, pod, container, path, interruptible)
     if (!pulled.ok) return pulled
     for (const image of volumeImages(pod, container)) {
-      const mountable = yield* puller.ensure(cri, pod, image, '', until)
+      const mountable = yield* puller.ensure(cri, pod, image, '', interruptible)
       if (!mountable.ok) return mountable
     }
     const fail = (reason: string, message: string): StartOutcome => {
@@ -111,13 +112,13 @@ export class ContainerStarter {
     const env = yield* this.#environment(pod, container, sandbox)
     if (!env.ok) return fail('CreateContainerConfigError', env.error)
     const { user } = cri.image(container.image ?? '') ?? {}
-    const asRoot = nonRootProblem(pod, container, user)
-    if (asRoot !== undefined) return fail('CreateContainerConfigError', asRoot)
+    const nonRootError = nonRootProblem(pod, container, user)
+    if (nonRootError !== undefined) return fail('CreateContainerConfigError', nonRootError)
     const reported = reportedContainer(statuses.status(pod.metadata.uid ?? ''), container.name)
     const attempt = nextAttempt(last, reported)
-    const placed = withSubPaths(container, env.env)
-    if (typeof placed === 'string') return fail('CreateContainerConfigError', placed)
-    const mounts = mountsOf(pod, placed, given, () => machineFiles(this.#context.env))
+    const withSubPath = withSubPaths(container, env.env)
+    if (typeof withSubPath === 'string') return fail('CreateContainerConfigError', withSubPath)
+    const mounts = mountsOf(pod, withSubPath, configVolumes, () => machineFiles(this.#context.env))
     const { hostname } = sandbox.config
     const machineHosts = () => readInstalledFile(this.#context.env, '/etc/hosts')
     const hosts = hostsFile(pod, { ips: addressesOf(sandbox), hostname }, machineHosts)
@@ -132,7 +133,7 @@ export class ContainerStarter {
     this.#prune(cri, pod, container)
     recorder.event(pod, 'Normal', 'Created', 'Container created', path)
     if (created.value.generic && attempt === 0) {
-      recorder.event(pod, 'Normal', 'Simulated', simulatedText(config), path)
+      recorder.event(pod, 'Normal', 'Simulated', simulatedMessage(config), path)
     }
     const started: CriResult<undefined> | undefined = yield* runtime.guard(
       cri.startContainer(created.value.id),
@@ -143,7 +144,7 @@ export class ContainerStarter {
     return yield* this.#postStart(pod, { cri, container, status: created.value, podIp: sandbox.ip })
   }
 
-  #backOff(
+  #checkBackOff(
     pod: Pod,
     container: Container,
     last: ContainerStatus,
@@ -162,18 +163,19 @@ export class ContainerStarter {
     const where = `container=${container.name} pod=${name}_${namespace}(${uid})`
     const text = `Back-off restarting failed container ${container.name} in pod ${name}_${namespace}(${uid})`
     recorder.event(pod, 'Warning', 'BackOff', text, path)
-    const message = `back-off ${goSeconds(crashes.delay(key))} restarting failed ${where}`
+    const message = `back-off ${formatGoSeconds(crashes.delay(key))} restarting failed ${where}`
     return { ok: false, waiting: { reason: 'CrashLoopBackOff', message }, backOff: remaining }
   }
 
   *#environment(pod: Pod, container: Container, sandbox: SandboxStatus): Task<EnvResult> {
     const { options, environments, allocatable } = this.#context
-    if (!environments.areKnown && !isStatic(pod)) return { ok: false, error: servicesUnknown }
+    if (!environments.areKnown && !isStatic(pod))
+      return { ok: false, error: servicesNotSyncedMessage }
     const links = pod.spec?.enableServiceLinks ?? true
     const services = environments.of(pod.metadata.namespace ?? '', links)
     if (!container.env && !container.envFrom) return { ok: true, env: services }
     const refs = configRefs(container)
-    const place = {
+    const context = {
       podIps: addressesOf(sandbox),
       hostIps: nodeAddresses(options),
       nodeName: options.nodeName,
@@ -182,7 +184,7 @@ export class ContainerStarter {
     }
     const configMaps = yield* this.#fetch<ConfigMap>(CONFIGMAPS, pod, refs.configMaps)
     const secrets = yield* this.#fetch<Secret>(SECRETS, pod, refs.secrets)
-    return containerEnv(pod, container, { configMaps, secrets }, place)
+    return containerEnv(pod, container, { configMaps, secrets }, context)
   }
 
   *#fetch<T extends ConfigMap | Secret>(
@@ -205,8 +207,8 @@ export class ContainerStarter {
   #prune(cri: Cri, pod: Pod, container: Container): void {
     const { containers } = cri.pod(pod.metadata.uid ?? '')
     if (containers.length <= 2) return
-    const own = containers.filter((status) => status.config.name === container.name)
-    for (const old of own.slice(0, -2)) cri.removeContainer(old.id)
+    const instances = containers.filter((status) => status.config.name === container.name)
+    for (const old of instances.slice(0, -2)) cri.removeContainer(old.id)
   }
 
   *#postStart(pod: Pod, target: ContainerTarget): Task<StartOutcome> {

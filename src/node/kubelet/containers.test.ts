@@ -93,13 +93,16 @@ describe('an ephemeral container', () => {
     const contentType = 'application/strategic-merge-patch+json'
     api.runTask(api.client.send({ method: 'PATCH', path, contentType, body }))
     api.advance(seconds(5))
-    const told = () => pod(api, 'it')?.status?.ephemeralContainerStatuses
-    expect(told()?.[0]).toMatchObject({ name: 'debug', ready: false, state: { running: {} } })
-    expect(told()?.[1]?.state?.waiting?.reason).toMatch(/^(ErrImagePull|ImagePullBackOff)$/)
+    const statuses = () => pod(api, 'it')?.status?.ephemeralContainerStatuses
+    expect(statuses()?.[0]).toMatchObject({ name: 'debug', ready: false, state: { running: {} } })
+    expect(statuses()?.[1]?.state?.waiting?.reason).toMatch(/^(ErrImagePull|ImagePullBackOff)$/)
     const started = eventsOf(api, 'Started').map(({ involvedObject }) => involvedObject.fieldPath)
     expect(started).toEqual(['spec.containers{c}', 'spec.ephemeralContainers{debug}'])
     api.advance(seconds(60))
-    expect(told()?.[0]).toMatchObject({ restartCount: 0, state: { terminated: { exitCode: 0 } } })
+    expect(statuses()?.[0]).toMatchObject({
+      restartCount: 0,
+      state: { terminated: { exitCode: 0 } },
+    })
     expect(isReady(pod(api, 'it'))).toBe(true)
     expect(logOf(runtime(), pod(api, 'it')?.metadata.uid ?? '')).toContain('hi')
   })
@@ -200,13 +203,13 @@ describe('container termination', () => {
     [{ operator: 'NotIn', values: [42] }, 42, false],
   ])(
     'applies restartPolicyRules before the restart policy: %j, exit %d',
-    (exitCodes, code, again) => {
+    (exitCodes, code, restarts) => {
       const restartPolicyRules = [{ action: 'Restart', exitCodes }]
       const command = ['sh', '-c', `sleep 1; exit ${code}`]
-      const ruled = runOne({ command, restartPolicy: 'Never', restartPolicyRules }, never)
-      expect([(ruled.status?.restartCount ?? 0) > 0, ruled.phase]).toEqual([
-        again,
-        again ? 'Running' : 'Failed',
+      const result = runOne({ command, restartPolicy: 'Never', restartPolicyRules }, never)
+      expect([(result.status?.restartCount ?? 0) > 0, result.phase]).toEqual([
+        restarts,
+        restarts ? 'Running' : 'Failed',
       ])
     },
   )
@@ -295,10 +298,13 @@ describe('container permissions', () => {
     const volumes = [{ name: 'v', emptyDir: {} }]
     const mounted = runOne({ image: 'nginx', securityContext, volumeMounts }, { volumes })
     expect(mounted.status?.state?.running).toBeDefined()
-    const guarded = [{ name: 'v', mountPath: '/v', readOnly: true }]
+    const readOnlyMounts = [{ name: 'v', mountPath: '/v', readOnly: true }]
     const onMount = ['sh', '-c', 'echo x > /x && echo x > /v/x || exit 6']
-    const kept = runOne({ command: onMount, volumeMounts: guarded }, { ...never, volumes })
-    expect(kept.status?.state?.terminated?.exitCode).toBe(6)
+    const readOnlyMount = runOne(
+      { command: onMount, volumeMounts: readOnlyMounts },
+      { ...never, volumes },
+    )
+    expect(readOnlyMount.status?.state?.terminated?.exitCode).toBe(6)
     const command = ['sh', '-c', 'echo x > /x || exit 5']
     const written = runOne({ command, securityContext }, never)
     expect(written.status?.state?.terminated?.exitCode).toBe(5)
@@ -319,7 +325,7 @@ describe('container permissions', () => {
 })
 
 describe('host ports', () => {
-  const taking = (hostIP?: string, protocol = 'TCP') => ({
+  const withHostPort = (hostIP?: string, protocol = 'TCP') => ({
     containers: [
       {
         name: 'c',
@@ -331,10 +337,10 @@ describe('host ports', () => {
 
   it('conflict only for the same protocol and an overlapping address', () => {
     const { api } = cluster()
-    run(api, 'one', taking('127.0.0.1'))
-    run(api, 'other-address', taking('10.0.2.1'))
-    run(api, 'other-protocol', taking(undefined, 'UDP'))
-    run(api, 'everywhere', taking())
+    run(api, 'one', withHostPort('127.0.0.1'))
+    run(api, 'other-address', withHostPort('10.0.2.1'))
+    run(api, 'other-protocol', withHostPort(undefined, 'UDP'))
+    run(api, 'everywhere', withHostPort())
     api.advance(seconds(10))
     const phases = ['one', 'other-address', 'other-protocol', 'everywhere'].map(
       (name) => pod(api, name)?.status?.phase,
@@ -354,10 +360,10 @@ describe("a container's environment", () => {
     spec: Service['spec'],
   ): string {
     const body = { apiVersion: 'v1', kind: 'Service', metadata: { name, namespace }, spec }
-    const made = api.runTask(api.client.create<Service>(SERVICES, body))
-    if (!made.ok) throw new Error(made.error.message)
+    const created = api.runTask(api.client.create<Service>(SERVICES, body))
+    if (!created.ok) throw new Error(created.error.message)
     api.advance(seconds(1))
-    return made.value.spec?.clusterIP ?? ''
+    return created.value.spec?.clusterIP ?? ''
   }
 
   it('has PATH, HOSTNAME and the variables of the Services in its namespace', () => {

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import type { Container, Pod } from '../../api/generated/core-v1'
 import { seconds } from '../../sim/time'
 import type { ContainerStatus, PodRuntimeStatus, SandboxStatus } from '../runtime/cri'
-import { Backoff, goMillis, goSeconds } from './backoff'
-import { containerEnv, expand } from './container-config'
+import { Backoff, formatGoMillis, formatGoSeconds } from './backoff'
+import { containerEnv, expandEnvReferences } from './container-config'
 import { nextAttempt } from './lost-container'
 import { podActions } from './pod-actions'
 import { podStatus } from './pod-status'
@@ -115,7 +115,7 @@ const table: readonly [
 
 describe('kubelet decisions', () => {
   it.each(table)('%s [%s] with [%s]: %s, %s', (policy, names, runtime, phase, next) => {
-    const seen = view(policy, names, runtime)
+    const podView = view(policy, names, runtime)
     const context = {
       runtime: 'containerd',
       hostIps: ['10.0.0.1'],
@@ -123,8 +123,8 @@ describe('kubelet decisions', () => {
       previous: undefined,
       terminal: false,
     }
-    expect(podStatus(seen, context).phase).toBe(phase)
-    const actions = podActions(seen)
+    expect(podStatus(podView, context).phase).toBe(phase)
+    const actions = podActions(podView)
     const start = actions.start.map((c) => c.name).join(' ')
     expect(actions.killPod ? 'end' : start ? `start ${start}` : '').toBe(next)
   })
@@ -166,18 +166,18 @@ describe('kubelet decisions', () => {
     for (let i = 0; i < 8; i++) {
       now += backoff.remaining('k', now, now)
       backoff.next('k', now, now)
-      delays.push(goSeconds(backoff.delay('k')))
+      delays.push(formatGoSeconds(backoff.delay('k')))
     }
     expect(delays).toEqual(['10s', '20s', '40s', '1m20s', '2m40s', '5m0s', '5m0s', '5m0s'])
     now += seconds(601)
     expect(backoff.remaining('k', now, now)).toBe(0)
     backoff.next('k', now, now)
-    expect(goSeconds(backoff.delay('k'))).toBe('10s')
-    expect([goMillis(432_100), goMillis(1_250_000), goMillis(61_000_000)]).toEqual([
-      '432ms',
-      '1.25s',
-      '1m1s',
-    ])
+    expect(formatGoSeconds(backoff.delay('k'))).toBe('10s')
+    expect([
+      formatGoMillis(432_100),
+      formatGoMillis(1_250_000),
+      formatGoMillis(61_000_000),
+    ]).toEqual(['432ms', '1.25s', '1m1s'])
   })
 
   it('patches changed status fields and deletes removed ones', () => {
@@ -221,6 +221,6 @@ describe('kubelet decisions', () => {
       ok: false,
       error: 'secret "s" not found',
     })
-    expect(expand('$(A)', {})).toBe('$(A)')
+    expect(expandEnvReferences('$(A)', {})).toBe('$(A)')
   })
 })

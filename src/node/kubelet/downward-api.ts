@@ -9,10 +9,10 @@ import type {
 import { mustQuantity, quantityMilliValue, quantityValue } from '../../api/machinery/quantity'
 import { containerNamed, containersOf } from './pod-view'
 
-type Amounts = { readonly [name: string]: string | number }
+type ResourceList = { readonly [name: string]: string | number }
 
 /** The values that the downward API exposes about the pod's node and addresses. */
-export interface PodPlace {
+export interface DownwardContext {
   /** The pod's IP addresses. Undefined until the pod has a sandbox. */
   readonly podIps?: readonly string[]
   readonly hostIps: readonly string[]
@@ -20,10 +20,10 @@ export interface PodPlace {
   /**
    * The node's allocatable resources, which stand in for the limits of a container that has none.
    */
-  readonly allocatable: Amounts
+  readonly allocatable: ResourceList
 }
 
-type Field = (pod: Pod, place: PodPlace) => string | undefined
+type Field = (pod: Pod, context: DownwardContext) => string | undefined
 
 const fields: ReadonlyMap<string, Field> = new Map<string, Field>([
   ['metadata.name', ({ metadata }) => metadata.name],
@@ -38,9 +38,9 @@ const fields: ReadonlyMap<string, Field> = new Map<string, Field>([
 ])
 
 /** Returns the value of a `fieldRef` path as a string; empty if the pod has no such field. */
-export function podField(pod: Pod, path: string, place: PodPlace): string {
+export function podField(pod: Pod, path: string, context: DownwardContext): string {
   const field = fields.get(path)
-  if (field) return field(pod, place) ?? ''
+  if (field) return field(pod, context) ?? ''
   const [, map, key = ''] = /^metadata\.(labels|annotations)\['(.+)'\]$/.exec(path) ?? []
   return pod.metadata[map as 'labels' | 'annotations']?.[key] ?? ''
 }
@@ -49,46 +49,46 @@ export function podField(pod: Pod, path: string, place: PodPlace): string {
  * Returns the request or limit that a `resourceFieldRef` selects, in units of its divisor.
  * Undefined if the pod has no such container.
  */
-export function containerAmount(
+export function resourceFieldValue(
   pod: Pod,
-  own: Container | undefined,
+  defaultContainer: Container | undefined,
   ref: ResourceFieldSelector,
-  { allocatable }: PodPlace,
+  { allocatable }: DownwardContext,
 ): string | undefined {
-  const container = ref.containerName ? containerNamed(pod, ref.containerName) : own
+  const container = ref.containerName ? containerNamed(pod, ref.containerName) : defaultContainer
   if (!container) return undefined
-  const [sort = '', name = ''] = [ref.resource.split('.')[0], ref.resource.replace(/^\w+\./, '')]
+  const [section = '', name = ''] = [ref.resource.split('.')[0], ref.resource.replace(/^\w+\./, '')]
   const { limits, requests } = container.resources ?? {}
-  const asked = (sort === 'limits' ? limits : requests)?.[name] ?? '0'
-  const isOpen = sort === 'limits' && quantityMilliValue(mustQuantity(asked)) === 0
+  const declared = (section === 'limits' ? limits : requests)?.[name] ?? '0'
+  const isUnlimited = section === 'limits' && quantityMilliValue(mustQuantity(declared)) === 0
   const ceiling = pod.spec?.resources?.limits?.[name] ?? allocatable[name]
-  const quantity = mustQuantity(isOpen ? (ceiling ?? asked) : asked)
-  const by = mustQuantity(ref.divisor === undefined || ref.divisor === '0' ? '1' : ref.divisor)
+  const quantity = mustQuantity(isUnlimited ? (ceiling ?? declared) : declared)
+  const divisor = mustQuantity(ref.divisor === undefined || ref.divisor === '0' ? '1' : ref.divisor)
   if (name === 'cpu')
-    return String(Math.ceil(quantityMilliValue(quantity) / quantityMilliValue(by)))
-  return String(Math.ceil(quantityValue(quantity) / Math.max(1, quantityValue(by))))
+    return String(Math.ceil(quantityMilliValue(quantity) / quantityMilliValue(divisor)))
+  return String(Math.ceil(quantityValue(quantity) / Math.max(1, quantityValue(divisor))))
 }
 
 /** Returns the contents of a downwardAPI volume's files, by relative path. */
 export function downwardFiles(
   items: readonly DownwardAPIVolumeFile[],
   pod: Pod,
-  place: PodPlace,
+  context: DownwardContext,
 ): { readonly [path: string]: string } {
   const files: { [path: string]: string } = Object.create(null)
   for (const { path, fieldRef, resourceFieldRef } of items) {
-    const whole = /^metadata\.(labels|annotations)$/.exec(fieldRef?.fieldPath ?? '')?.[1]
-    if (whole) files[path] = lines(pod.metadata[whole as 'labels' | 'annotations'])
-    else if (fieldRef) files[path] = podField(pod, fieldRef.fieldPath, place)
+    const mapName = /^metadata\.(labels|annotations)$/.exec(fieldRef?.fieldPath ?? '')?.[1]
+    if (mapName) files[path] = formatMap(pod.metadata[mapName as 'labels' | 'annotations'])
+    else if (fieldRef) files[path] = podField(pod, fieldRef.fieldPath, context)
     else if (resourceFieldRef) {
-      files[path] = containerAmount(pod, containersOf(pod)[0], resourceFieldRef, place) ?? ''
+      files[path] = resourceFieldValue(pod, containersOf(pod)[0], resourceFieldRef, context) ?? ''
     }
   }
   return files
 }
 
 /** Formats labels or annotations as `app="web"`, one per line, sorted by key. */
-function lines(map: { readonly [name: string]: string } = {}): string {
+function formatMap(map: { readonly [name: string]: string } = {}): string {
   const names = Object.keys(map).sort()
   return names.map((name) => `${name}=${JSON.stringify(map[name])}`).join('\n')
 }

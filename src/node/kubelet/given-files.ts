@@ -7,7 +7,7 @@ import type { ConfigSource } from './config-watch'
  * The ConfigMap with the cluster's CA certificate, which nearly every pod mounts. The kubelet has
  * the certificate in its options, so it doesn't watch this ConfigMap.
  */
-export const rootCa = 'kube-root-ca.crt'
+export const rootCaConfigMap = 'kube-root-ca.crt'
 
 /**
  * Returns the ConfigMaps and Secrets that the pod mounts and that the kubelet must watch for
@@ -17,7 +17,7 @@ export function configSources({ metadata, spec }: Pod): readonly ConfigSource[] 
   const { namespace = 'default' } = metadata
   const sources: ConfigSource[] = []
   const add = (ref: ConfigSource['ref'], name: string | undefined) => {
-    if (name === undefined || name === rootCa) return
+    if (name === undefined || name === rootCaConfigMap) return
     sources.push({ ref, namespace, name })
   }
   for (const { configMap, secret, projected } of spec?.volumes ?? []) {
@@ -34,7 +34,7 @@ export function configSources({ metadata, spec }: Pod): readonly ConfigSource[] 
 /**
  * Whether a volume exposes the pod's labels or annotations, which can change while the pod runs.
  */
-export function tellsOfPod({ spec }: Pod): boolean {
+export function mountsPodMetadata({ spec }: Pod): boolean {
   return (spec?.volumes ?? []).some(({ downwardAPI, projected }) => {
     const sources = projected?.sources?.map((source) => source.downwardAPI) ?? []
     const items = [downwardAPI, ...sources].flatMap((source) => source?.items ?? [])

@@ -9,7 +9,7 @@ const sleeper = { name: 'c', image, command: ['sleep', '3600'] }
 
 describe('a postStart hook', () => {
   /** Runs a pod with this postStart hook until two seconds after its container has started. */
-  function begun(postStart: NonNullable<Container['lifecycle']>['postStart']) {
+  function runWithPostStart(postStart: NonNullable<Container['lifecycle']>['postStart']) {
     const { api } = cluster()
     const lifecycle = { postStart, preStop: { exec: { command: ['true'] } } }
     const server = { name: 'c', image: 'nginx:1.27', lifecycle }
@@ -21,24 +21,24 @@ describe('a postStart hook', () => {
   }
 
   it("fails with the real kubelet's message when the HTTP connection is refused", () => {
-    const { status, uid, said } = begun({ httpGet: { port: 81, path: '/' } })
+    const { status, uid, said: recorded } = runWithPostStart({ httpGet: { port: 81, path: '/' } })
     expect(status?.state?.waiting?.reason).toBe('PostStartHookError')
     expect(status?.state?.waiting?.message).toMatch(
       `HTTP lifecycle hook (/) for Container "c" in Pod "it_default(${uid})" failed - error: Get "http://10.244.1.2:81/": dial tcp 10.244.1.2:81: connect: connection refused`,
     )
-    expect(said).toContain('FailedPostStartHook: PostStartHook failed')
-    expect(said).toContain('Killing: FailedPostStartHook')
+    expect(recorded).toContain('FailedPostStartHook: PostStartHook failed')
+    expect(recorded).toContain('Killing: FailedPostStartHook')
   })
 
   it('fails when its command fails', () => {
-    const { status, uid } = begun({ exec: { command: ['sh', '-c', 'exit 3'] } })
+    const { status, uid } = runWithPostStart({ exec: { command: ['sh', '-c', 'exit 3'] } })
     expect(status?.state?.waiting?.message).toBe(
       `Exec lifecycle hook ([sh -c exit 3]) for Container "c" in Pod "it_default(${uid})" failed - error: command 'sh -c exit 3' exited with 3: , message: ""`,
     )
   })
 
   it('always fails as a tcpSocket handler', () => {
-    const { status } = begun({ tcpSocket: { port: 80 } })
+    const { status } = runWithPostStart({ tcpSocket: { port: 80 } })
     expect(status?.state?.waiting?.reason).toBe('PostStartHookError')
   })
 })
@@ -75,7 +75,7 @@ describe('pod termination', () => {
     )
     run(api, 'it', { initContainers, containers: [container('main')] })
     api.until(() => eventsOf(api, 'Started').length === 3)
-    const began = api.sim.now
+    const startedAt = api.sim.now
     const { uid = '' } = pod(api, 'it')?.metadata ?? {}
     api.runTask(api.client.delete(PODS, { namespace: 'default', name: 'it' }))
     api.advance(seconds(1))
@@ -86,17 +86,17 @@ describe('pod termination', () => {
     ).toEqual(['Stopping container first', 'Stopping container main', 'Stopping container second'])
     const ended: string[] = []
     api.until(() => {
-      const left = runtime()
+      const running = runtime()
         .pod(uid)
         .containers.filter(({ state }) => state === 'running')
-      const gone = ['first', 'second', 'main'].filter((name) => {
-        return !ended.includes(name) && left.every(({ config }) => config.name !== name)
+      const stopped = ['first', 'second', 'main'].filter((name) => {
+        return !ended.includes(name) && running.every(({ config }) => config.name !== name)
       })
-      ended.push(...gone)
-      return left.length === 0
+      ended.push(...stopped)
+      return running.length === 0
     })
     expect(ended).toEqual(['main', 'second', 'first'])
-    expect(api.sim.now - began).toBeLessThan(seconds(16))
+    expect(api.sim.now - startedAt).toBeLessThan(seconds(16))
   })
 })
 

@@ -2,7 +2,7 @@ import type { Pod } from '../../api/generated/core-v1'
 import { aliasesBegin } from '../runtime/cri'
 import { domainOf } from './sandbox-config'
 
-const podHead = `# Kubernetes-managed hosts file.
+const podHeader = `# Kubernetes-managed hosts file.
 127.0.0.1\tlocalhost
 ::1\tlocalhost ip6-localhost ip6-loopback
 fe00::0\tip6-localnet
@@ -10,7 +10,7 @@ fe00::0\tip6-mcastprefix
 fe00::1\tip6-allnodes
 fe00::2\tip6-allrouters
 `
-const machineHead = '# Kubernetes-managed hosts file (host network).\n'
+const hostNetworkHeader = '# Kubernetes-managed hosts file (host network).\n'
 
 /**
  * Returns the `/etc/hosts` of a pod's containers, like the kubelet's `makeHostsMount`.
@@ -19,16 +19,16 @@ const machineHead = '# Kubernetes-managed hosts file (host network).\n'
 export function hostsFile(
   pod: Pod,
   { ips, hostname }: { readonly ips: readonly string[]; readonly hostname: string },
-  machine: () => string,
+  readNodeHosts: () => string,
 ): string {
   const { hostAliases = [], hostNetwork } = pod.spec
   const domain = domainOf(pod)
-  const isWhole = domain !== undefined && hostname.endsWith(`.${domain}`)
-  const short = isWhole ? hostname.slice(0, -domain.length - 1) : hostname
+  const isFqdn = domain !== undefined && hostname.endsWith(`.${domain}`)
+  const short = isFqdn ? hostname.slice(0, -domain.length - 1) : hostname
   const names = domain ? `${short}.${domain}\t${short}` : hostname
   // Every pod retains this string. Appending to a constant lets all pods share the header in
   // memory.
-  let text = hostNetwork ? machineHead + machine() : podHead
+  let text = hostNetwork ? hostNetworkHeader + readNodeHosts() : podHeader
   if (!hostNetwork) for (const ip of ips) text += `${ip}\t${names}\n`
   if (hostAliases.length > 0) text += `\n${aliasesBegin}\n`
   for (const alias of hostAliases) text += `${[alias.ip, ...(alias.hostnames ?? [])].join('\t')}\n`

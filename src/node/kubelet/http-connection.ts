@@ -4,13 +4,13 @@ import type { Cri } from '../runtime/cri'
 
 type PortService = NonNullable<ReturnType<Cri['connectPort']>>
 type HttpRequest = Parameters<NonNullable<PortService['http']>>[0]
-type HttpAnswer = Awaited<ReturnType<NonNullable<PortService['http']>>>
-type Answer = Extract<HttpAnswer, { readonly status: number }>
+type HandlerResult = Awaited<ReturnType<NonNullable<PortService['http']>>>
+type HttpReply = Extract<HandlerResult, { readonly status: number }>
 
 /**
  * The client end of a forwarded connection, which receives the responses. `close` is called once.
  */
-export interface Caller {
+export interface ConnectionClient {
   send(bytes: string): void
   close(): void
 }
@@ -19,7 +19,7 @@ export interface Caller {
  * The maximum size of a request's headers, in bytes. Longer headers, or a body over `bodyMax`, get
  * a 400 and close the connection.
  */
-const headMax = 65_536
+const headerBytesMax = 65_536
 const bodyMax = 16 * 1024 * 1024
 
 /**
@@ -29,16 +29,16 @@ const bodyMax = 16 * 1024 * 1024
 export class HttpConnection {
   readonly #env: ProcessEnv
   readonly #service: PortService
-  readonly #caller: Caller
+  readonly #client: ConnectionClient
   #bytes = ''
   /** Whether a request is being handled. The next request waits for its response. */
   #isBusy = false
   #hasEnded = false
 
-  constructor(env: ProcessEnv, service: PortService, caller: Caller) {
+  constructor(env: ProcessEnv, service: PortService, client: ConnectionClient) {
     this.#env = env
     this.#service = service
-    this.#caller = caller
+    this.#client = client
   }
 
   receive(bytes: string): void {
@@ -57,44 +57,44 @@ export class HttpConnection {
 
   #next(): void {
     if (this.#isBusy) return
-    const read = readRequest(this.#bytes)
-    if (read === 'more' && !this.#hasEnded) return
+    const parsed = parseRequest(this.#bytes)
+    if (parsed === 'more' && !this.#hasEnded) return
     const { http } = this.#service
-    if (typeof read === 'string' || !http) {
-      if (read === 'bad') this.#caller.send(written(badRequest, 'GET', false))
-      this.#caller.close()
+    if (typeof parsed === 'string' || !http) {
+      if (parsed === 'bad') this.#client.send(formatResponse(badRequest, 'GET', false))
+      this.#client.close()
       return
     }
-    this.#bytes = this.#bytes.slice(read.length)
+    this.#bytes = this.#bytes.slice(parsed.length)
     this.#isBusy = true
-    const answer = http.call(this.#service, read.request, '127.0.0.1')
-    const reply = (value: Answer) => this.#reply(value, read)
-    if (answer instanceof Future) this.#env.whenDone(answer, reply)
-    else reply(answer)
+    const response = http.call(this.#service, parsed.request, '127.0.0.1')
+    const reply = (value: HttpReply) => this.#reply(value, parsed)
+    if (response instanceof Future) this.#env.whenDone(response, reply)
+    else reply(response)
   }
 
-  #reply(answer: Answer, { request, staysOpen }: Read): void {
+  #reply(response: HttpReply, { request, keepAlive }: ParsedRequest): void {
     this.#isBusy = false
-    this.#caller.send(written(answer, request.method, staysOpen))
-    if (staysOpen) this.#next()
-    else this.#caller.close()
+    this.#client.send(formatResponse(response, request.method, keepAlive))
+    if (keepAlive) this.#next()
+    else this.#client.close()
   }
 }
 
-interface Read {
+interface ParsedRequest {
   readonly request: HttpRequest
   /** The number of bytes that the request took up in the input. */
   readonly length: number
-  readonly staysOpen: boolean
+  readonly keepAlive: boolean
 }
 
 /**
  * Parses the first HTTP request in the bytes. Returns `more` if it is incomplete, and `bad` if it
  * is malformed or too large.
  */
-function readRequest(bytes: string): Read | 'more' | 'bad' {
+function parseRequest(bytes: string): ParsedRequest | 'more' | 'bad' {
   const end = bytes.indexOf('\r\n\r\n')
-  if (end < 0) return bytes.length > headMax || /^[^A-Z\r]/.test(bytes) ? 'bad' : 'more'
+  if (end < 0) return bytes.length > headerBytesMax || /^[^A-Z\r]/.test(bytes) ? 'bad' : 'more'
   const [first = '', ...lines] = bytes.slice(0, end).split('\r\n')
   const [, method, path, minor] = /^([A-Z]+) (\S+) HTTP\/1\.([01])$/.exec(first) ?? []
   if (method === undefined || path === undefined) return 'bad'
@@ -105,23 +105,23 @@ function readRequest(bytes: string): Read | 'more' | 'bad' {
     headers[line.slice(0, colon).toLowerCase()] = line.slice(colon + 1).trim()
   }
   const body = /\bchunked\b/i.test(headers['transfer-encoding'] ?? '')
-    ? readChunks(bytes, end + 4)
-    : readBody(bytes, end + 4, headers['content-length'] ?? '0')
+    ? parseChunks(bytes, end + 4)
+    : parseBody(bytes, end + 4, headers['content-length'] ?? '0')
   if (typeof body === 'string') return body
-  const asked = headers.connection?.toLowerCase()
-  const staysOpen = minor === '1' ? asked !== 'close' : asked === 'keep-alive'
-  return { request: { method, path, headers, body: body.text }, length: body.end, staysOpen }
+  const connection = headers.connection?.toLowerCase()
+  const keepAlive = minor === '1' ? connection !== 'close' : connection === 'keep-alive'
+  return { request: { method, path, headers, body: body.text }, length: body.end, keepAlive }
 }
 
 type Body = { readonly text: string; readonly end: number } | 'more' | 'bad'
 
-function readBody(bytes: string, from: number, size: string): Body {
+function parseBody(bytes: string, from: number, size: string): Body {
   if (!/^\d+$/.test(size) || Number(size) > bodyMax) return 'bad'
   const end = from + Number(size)
   return bytes.length < end ? 'more' : { text: bytes.slice(from, end), end }
 }
 
-function readChunks(bytes: string, from: number): Body {
+function parseChunks(bytes: string, from: number): Body {
   let text = ''
   for (let at = from; ; ) {
     const line = bytes.indexOf('\r\n', at)
@@ -136,9 +136,9 @@ function readChunks(bytes: string, from: number): Body {
   }
 }
 
-const badRequest: Answer = { status: 400, body: '' }
+const badRequest: HttpReply = { status: 400, body: '' }
 
-const phrases: { readonly [status: number]: string } = {
+const reasonPhrases: { readonly [status: number]: string } = {
   200: 'OK',
   201: 'Created',
   204: 'No Content',
@@ -156,18 +156,24 @@ const phrases: { readonly [status: number]: string } = {
   504: 'Gateway Timeout',
 }
 
-function written({ status, headers = {}, body }: Answer, method: string, staysOpen: boolean) {
-  const own = new Set(['connection', 'content-length', 'transfer-encoding'])
-  const given = Object.entries(headers).filter(([name]) => !own.has(name.toLowerCase()))
-  if (!given.some(([name]) => name.toLowerCase() === 'content-type') && body !== '') {
-    const isPage = body.trimStart().startsWith('<')
-    given.unshift(['Content-Type', isPage ? 'text/html' : 'text/plain'])
+function formatResponse(
+  { status, headers = {}, body }: HttpReply,
+  method: string,
+  keepAlive: boolean,
+) {
+  const framingHeaders = new Set(['connection', 'content-length', 'transfer-encoding'])
+  const otherHeaders = Object.entries(headers).filter(
+    ([name]) => !framingHeaders.has(name.toLowerCase()),
+  )
+  if (!otherHeaders.some(([name]) => name.toLowerCase() === 'content-type') && body !== '') {
+    const isHtml = body.trimStart().startsWith('<')
+    otherHeaders.unshift(['Content-Type', isHtml ? 'text/html' : 'text/plain'])
   }
   const lines = [
-    `HTTP/1.1 ${status} ${phrases[status] ?? 'Unknown'}`,
-    ...given.map(([name, value]) => `${name}: ${value}`),
+    `HTTP/1.1 ${status} ${reasonPhrases[status] ?? 'Unknown'}`,
+    ...otherHeaders.map(([name, value]) => `${name}: ${value}`),
     ...(status === 204 || status === 304 ? [] : [`Content-Length: ${body.length}`]),
-    `Connection: ${staysOpen ? 'keep-alive' : 'close'}`,
+    `Connection: ${keepAlive ? 'keep-alive' : 'close'}`,
   ]
   return `${lines.join('\r\n')}\r\n\r\n${method === 'HEAD' ? '' : body}`
 }

@@ -15,7 +15,7 @@ export interface ContainerTarget {
  * The result of an httpGet action. `invalid` means that the named port doesn't exist, so no request
  * was sent.
  */
-export type HttpOutcome =
+export type HttpGetOutcome =
   | { readonly type: 'answer'; readonly status: number; readonly body: string }
   | { readonly type: 'failure' | 'invalid'; readonly error: string }
 
@@ -28,8 +28,8 @@ export function httpGet(
   target: ContainerTarget,
   userAgent: string,
   timeout: Micros,
-): Future<HttpOutcome> {
-  const result = new Future<HttpOutcome>()
+): Future<HttpGetOutcome> {
+  const result = new Future<HttpGetOutcome>()
   const port = portNumber(action.port, target.container)
   if (port === 0) {
     result.resolve({ type: 'invalid', error: portError(action.port) })
@@ -42,14 +42,14 @@ export function httpGet(
   const address = action.host === undefined || isLocal(action.host) ? undefined : action.host
   const request = { method: 'GET', path, headers, address }
   const { cri, status } = target
-  cri.http(status.sandboxId, port, request, timeout).onDone((answer: PodHttpResult) => {
-    if (answer.ok) {
-      result.resolve({ type: 'answer', status: answer.status, body: answer.body })
+  cri.http(status.sandboxId, port, request, timeout).onDone((response: PodHttpResult) => {
+    if (response.ok) {
+      result.resolve({ type: 'answer', status: response.status, body: response.body })
       return
     }
     const url = `${(action.scheme ?? 'HTTP').toLowerCase()}://${host}:${port}${path}`
     const why =
-      answer.error === 'refused'
+      response.error === 'refused'
         ? `dial tcp ${host}:${port}: connect: connection refused`
         : 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
     result.resolve({ type: 'failure', error: `Get "${url}": ${why}` })

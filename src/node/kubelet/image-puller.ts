@@ -3,7 +3,7 @@ import type { EventRecorder } from '../../client/event-recorder'
 import type { ProcessEnv } from '../../sim/process'
 import { Future, type Task } from '../../sim/task'
 import type { Cri, CriResult, ImageStatus } from '../runtime/cri'
-import { Backoff, goMillis } from './backoff'
+import { Backoff, formatGoMillis } from './backoff'
 import type { WaitingReason } from './pod-view'
 
 export type PullOutcome =
@@ -43,42 +43,42 @@ export class ImagePuller {
     pod: Pod,
     container: Container,
     fieldPath: string,
-    until: <T>(future: Future<T>) => Task<T | undefined>,
+    interruptible: <T>(future: Future<T>) => Task<T | undefined>,
   ): Task<PullOutcome> {
     const image = container.image ?? ''
     const policy = pullPolicy(container)
     const present = cri.image(image) !== undefined
     if (!present && (image === '' || /[A-Z]/.test(image.split(/[:@]/)[0] ?? ''))) {
-      return this.#invalid(pod, image, fieldPath)
+      return this.#rejectInvalidName(pod, image, fieldPath)
     }
-    const tell = (type: 'Normal' | 'Warning', reason: string, message: string) =>
+    const recordEvent = (type: 'Normal' | 'Warning', reason: string, message: string) =>
       this.#recorder.event(pod, type, reason, message, fieldPath)
     if (policy !== 'Always' && present) {
-      tell('Normal', 'Pulled', presentMessage(image))
+      recordEvent('Normal', 'Pulled', presentMessage(image))
       return { ok: true }
     }
     if (policy === 'Never') {
       const message = `Container image "${image}" is not present with pull policy of Never`
-      tell('Warning', 'ErrImageNeverPull', message)
-      tell('Warning', 'Failed', 'Error: ErrImageNeverPull')
+      recordEvent('Warning', 'ErrImageNeverPull', message)
+      recordEvent('Warning', 'Failed', 'Error: ErrImageNeverPull')
       return { ok: false, waiting: { reason: 'ErrImageNeverPull', message } }
     }
     const key = `${pod.metadata.uid}_${image}`
     const failure = this.#failures.get(key)
-    if (failure && this.remaining(pod.metadata.uid ?? '', image) > 0) {
-      tell('Normal', 'BackOff', `Back-off pulling image "${image}"`)
-      tell('Warning', 'Failed', 'Error: ImagePullBackOff')
+    if (failure && this.remainingBackOff(pod.metadata.uid ?? '', image) > 0) {
+      recordEvent('Normal', 'BackOff', `Back-off pulling image "${image}"`)
+      recordEvent('Warning', 'Failed', 'Error: ImagePullBackOff')
       const message = `Back-off pulling image "${image}": ErrImagePull: ${failure.message}`
       return { ok: false, waiting: { reason: 'ImagePullBackOff', message } }
     }
-    return yield* this.#pull(cri, image, { policy, key, tell, until })
+    return yield* this.#pull(cri, image, { policy, key, recordEvent, interruptible })
   }
 
   /**
    * Returns the remaining back-off after a pod's failed pull of an image; 0 if the pull may be
    * retried now.
    */
-  remaining(podUid: string, image: string): number {
+  remainingBackOff(podUid: string, image: string): number {
     const key = `${podUid}_${image}`
     const failure = this.#failures.get(key)
     return failure ? this.#backoff.remaining(key, failure.at, this.#now()) : 0
@@ -107,46 +107,47 @@ export class ImagePuller {
     pull: {
       readonly policy: string
       readonly key: string
-      readonly tell: (type: 'Normal' | 'Warning', reason: string, message: string) => void
-      readonly until: <T>(future: Future<T>) => Task<T | undefined>
+      readonly recordEvent: (type: 'Normal' | 'Warning', reason: string, message: string) => void
+      readonly interruptible: <T>(future: Future<T>) => Task<T | undefined>
     },
   ): Task<PullOutcome> {
-    const { policy, key, tell, until } = pull
-    const asked = this.#now()
-    tell('Normal', 'Pulling', `Pulling image "${image}"`)
+    const { policy, key, recordEvent, interruptible } = pull
+    const requestedAt = this.#now()
+    recordEvent('Normal', 'Pulling', `Pulling image "${image}"`)
     while (this.#busy) {
-      if (!(yield* until(this.#busy))) return cancelled
+      if (!(yield* interruptible(this.#busy))) return cancelled
     }
     const turn = new Future<true>()
     this.#busy = turn
-    const began = this.#now()
-    const waited = policy !== 'Always' && began > asked ? cri.image(image) : undefined
+    const startedAt = this.#now()
+    const pulledMeanwhile =
+      policy !== 'Always' && startedAt > requestedAt ? cri.image(image) : undefined
     const pulling = new Future<CriResult<ImageStatus>>()
-    if (waited) pulling.resolve({ ok: true, value: waited })
+    if (pulledMeanwhile) pulling.resolve({ ok: true, value: pulledMeanwhile })
     else cri.pullImage(image).onDone((result) => pulling.resolve(result))
     pulling.onDone(() => {
       if (this.#busy === turn) this.#busy = undefined
       turn.resolve(true)
     })
-    const pulled = yield* until(pulling)
+    const pulled = yield* interruptible(pulling)
     if (!pulled) return cancelled
     const now = this.#now()
     if (pulled.ok) {
       this.#failures.delete(key)
-      const times = `${goMillis(now - began)} (${goMillis(now - asked)} including waiting)`
+      const times = `${formatGoMillis(now - startedAt)} (${formatGoMillis(now - requestedAt)} including waiting)`
       const size = `Image size: ${pulled.value.sizeBytes} bytes.`
-      tell('Normal', 'Pulled', `Successfully pulled image "${image}" in ${times}. ${size}`)
+      recordEvent('Normal', 'Pulled', `Successfully pulled image "${image}" in ${times}. ${size}`)
       return { ok: true }
     }
     const message = pulled.error
-    tell('Warning', 'Failed', `Failed to pull image "${image}": ${message}`)
-    tell('Warning', 'Failed', 'Error: ErrImagePull')
+    recordEvent('Warning', 'Failed', `Failed to pull image "${image}": ${message}`)
+    recordEvent('Warning', 'Failed', 'Error: ErrImagePull')
     this.#backoff.next(key, this.#failures.get(key)?.at ?? now, now)
     this.#failures.set(key, { at: now, message })
     return { ok: false, waiting: { reason: 'ErrImagePull', message } }
   }
 
-  #invalid(pod: Pod, image: string, fieldPath: string): PullOutcome {
+  #rejectInvalidName(pod: Pod, image: string, fieldPath: string): PullOutcome {
     const why = `couldn't parse image name "${image}": invalid reference format`
     const message = `Failed to apply default image tag "${image}": ${why}`
     this.#recorder.event(pod, 'Warning', 'InspectFailed', message, fieldPath)

@@ -9,7 +9,7 @@ import {
 import type { Service, StreamEnd } from '../../sim/network'
 import type { ProcessEnv } from '../../sim/process'
 import type { Cri } from '../runtime/cri'
-import { serveConnection } from './connection-server'
+import { serveStreamingRequest } from './connection-server'
 import { LogText, type LogWish, parseLogOptions } from './log-selection'
 
 /** What the server asks of its kubelet. */
@@ -48,7 +48,7 @@ export class LogServer {
       onStream: (request, stream) => {
         const asked = request as KubeletRequest
         if (asked.method === 'GET') this.#follow(asked, stream)
-        else serveConnection(this.#env, this.#source, asked, stream)
+        else serveStreamingRequest(this.#env, this.#source, asked, stream)
       },
     }
     this.#env.network.listen(kubeletPort, service)

@@ -11,7 +11,7 @@ import type { UserFiles } from '../../userland/files/file-system'
 import { machineFilesIfUsed, nextChange } from '../../userland/files/machine-files'
 import type { Directory } from '../../userland/files/node'
 import { root } from '../../userland/files/user'
-import { referencedKind } from './api-references'
+import { referencedResource } from './api-references'
 import { staticPod } from './static-pods'
 
 const usualFolder = '/etc/kubernetes/manifests'
@@ -143,6 +143,6 @@ function readManifest(path: string, text: string, nodeName: string): Pod | strin
   const pod = strategy.defaults(staticPod(described, nodeName)) as Pod
   const errors = strategy.validate(pod)
   if (errors.length > 0) return `invalid pod: [${errors.map(fieldErrorText).join(' ')}]`
-  const referenced = referencedKind(pod.spec)
+  const referenced = referencedResource(pod.spec)
   return referenced ? `static pods may not reference ${referenced}` : pod
 }

@@ -3,7 +3,7 @@ import type { Timer } from '../../sim/process'
 import type { Task } from '../../sim/task'
 import { type Micros, millis, seconds } from '../../sim/time'
 import { machineFiles } from '../../userland/files/machine-files'
-import { configSources, tellsOfPod } from './given-files'
+import { configSources, mountsPodMetadata } from './given-files'
 import { nodeAddresses } from './options'
 import type { PodContext } from './pod-context'
 import { prepareFolders, removeFolders } from './pod-folders'
@@ -48,7 +48,7 @@ export class PodVolumes {
     const place = { hostIps: nodeAddresses(options), nodeName, allocatable: allocatable() }
     const sources = { configs, tokens: this.#tokens, place, rootCertificate: options.rootCa }
     this.#watches ??= configSources(pod).map((source) =>
-      configs.follow(source, () => this.#changed()),
+      configs.subscribe(source, () => this.#changed()),
     )
     const mounted = yield* mountVolumes(sources, pod)
     const hasFolders = pod.spec.volumes?.some(({ emptyDir, hostPath }) => emptyDir ?? hostPath)
@@ -72,7 +72,7 @@ export class PodVolumes {
     const isSame = (field: 'labels' | 'annotations') =>
       sameData(now.metadata[field], before.metadata[field])
     if (isSame('labels') && isSame('annotations')) return
-    if (tellsOfPod(now)) this.#changed()
+    if (mountsPodMetadata(now)) this.#changed()
   }
 
   /** The pod is gone from this node, and its folders with it. */

@@ -5,7 +5,7 @@ import { Future, firstOf, type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 import type { ContainerStatus, Cri } from '../runtime/cri'
 import { type Footprint, footprintOf } from './admission'
-import { jittered, nextSync } from './backoff'
+import { addJitter, syncRetryDelay } from './backoff'
 import { ContainerStarter } from './container-starter'
 import { nodeAddresses } from './options'
 import { type PodActions, podActions } from './pod-actions'
@@ -111,7 +111,7 @@ export class PodWorker {
     const ended = own?.state === 'exited' ? own.finishedAt : undefined
     const held = ended !== undefined && !crashes.triedSince(key, ended)
     const crash = held ? crashes.remaining(key, ended, env.clock.wall()) : 0
-    const pull = puller.remaining(this.uid, container.image ?? '')
+    const pull = puller.remainingBackOff(this.uid, container.image ?? '')
     // Until the back-off was seen by a sync, nobody knows when the next one is.
     if (!this.#waiting.has(container.name) || this.#timer === undefined) return 0
     return Math.max(0, crash, pull, this.#timerAt - env.clock.monotonic())
@@ -294,7 +294,7 @@ export class PodWorker {
       const why = `NetworkReady=false reason:${networkReason} message:${networkMessage}`
       const message = `network is not ready: container runtime network not ready: ${why}`
       recorder.event(this.#pod, 'Warning', 'NetworkNotReady', message)
-      this.#wakeAfter(jittered(retryNetwork, this.#context.env.random))
+      this.#wakeAfter(addJitter(retryNetwork, this.#context.env.random))
       return false
     }
     if (!(yield* this.#mount())) return false
@@ -319,7 +319,7 @@ export class PodWorker {
       const text = `Failed to create pod sandbox: ${made.error}`
       recorder.event(this.#pod, 'Warning', 'FailedCreatePodSandBox', text)
     }
-    this.#wakeAfter(nextSync([], this.#context.env.random))
+    this.#wakeAfter(syncRetryDelay([], this.#context.env.random))
     return false
   }
 
@@ -356,7 +356,7 @@ export class PodWorker {
       }
       if (outcome.waiting) this.#setWaiting(container.name, outcome.waiting)
       if (outcome.backOff !== undefined) backOffs.push(outcome.backOff)
-      this.#wakeAfter(nextSync(backOffs, this.#context.env.random))
+      this.#wakeAfter(syncRetryDelay(backOffs, this.#context.env.random))
       this.#report(cri, false)
       if (initContainersOf(this.#pod).includes(container)) return any
     }

@@ -2,7 +2,13 @@ import type { GRPCAction, Probe } from '../../api/generated/core-v1'
 import { Future } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 import type { ExecResult } from '../runtime/cri'
-import { type ContainerTarget, type HttpOutcome, httpGet, portError, portNumber } from './http-get'
+import {
+  type ContainerTarget,
+  type HttpGetOutcome,
+  httpGet,
+  portError,
+  portNumber,
+} from './http-get'
 
 /** `unknown`: the probe itself went wrong, which tells nothing of the container. */
 export interface ProbeOutcome {
@@ -62,7 +68,7 @@ function execProbe(
   return mapped(cri.exec(status.id, command, timeout), judge)
 }
 
-function httpOutcome(outcome: HttpOutcome): ProbeOutcome {
+function httpOutcome(outcome: HttpGetOutcome): ProbeOutcome {
   if (outcome.type !== 'answer') {
     return { result: outcome.type === 'invalid' ? 'unknown' : 'failure', message: outcome.error }
   }

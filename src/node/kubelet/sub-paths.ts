@@ -1,5 +1,5 @@
 import type { Container, VolumeMount } from '../../api/generated/core-v1'
-import { expand } from './container-config'
+import { expandEnvReferences } from './container-config'
 import type { Environment } from './service-environment'
 
 /** The container with each `subPathExpr` as a `subPath`, or what is wrong with one. */
@@ -13,7 +13,7 @@ export function withSubPaths(container: Container, env: Environment): Container 
     for (const [whole, name] of subPathExpr.matchAll(/\$\$|\$\(([^)]*)\)/g)) {
       if (whole !== '$$' && !Object.hasOwn(env, name ?? '')) return `missing value for "${name}"`
     }
-    const subPath = subPathExpr === '' ? mount.subPath : expand(subPathExpr, env)
+    const subPath = subPathExpr === '' ? mount.subPath : expandEnvReferences(subPathExpr, env)
     if (subPath?.startsWith('/')) return `error SubPath \`${subPath}\` must not be an absolute path`
     if (subPath?.split('/').includes('..')) {
       return `unable to provision SubPath \`${subPath}\`: must not contain '..'`

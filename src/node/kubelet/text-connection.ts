@@ -1,7 +1,7 @@
 import type { ProcessEnv } from '../../sim/process'
 import type { Future } from '../../sim/task'
 import type { Cri } from '../runtime/cri'
-import type { Caller } from './http-connection'
+import type { ConnectionClient } from './http-connection'
 
 type PortService = NonNullable<ReturnType<Cri['connectPort']>>
 
@@ -12,14 +12,14 @@ const lineMax = 1024 * 1024
 export class TextConnection {
   readonly #env: ProcessEnv
   readonly #service: PortService
-  readonly #caller: Caller
+  readonly #caller: ConnectionClient
   readonly #session: string
   #bytes = ''
   /** A line is being answered; the next one waits. */
   #isBusy = false
   #hasEnded = false
 
-  constructor(env: ProcessEnv, service: PortService, caller: Caller) {
+  constructor(env: ProcessEnv, service: PortService, caller: ConnectionClient) {
     this.#env = env
     this.#service = service
     this.#caller = caller

@@ -13,8 +13,8 @@ import type { Task } from '../../sim/task'
 import { type Bytes, bytesOf } from '../../userland/files/bytes'
 import type { GivenFiles } from '../runtime/cri'
 import type { ConfigWatch } from './config-watch'
-import { downwardFiles, type PodPlace } from './downward-api'
-import { rootCa } from './given-files'
+import { type DownwardContext, downwardFiles } from './downward-api'
+import { rootCaConfigMap } from './given-files'
 import type { PodTokens } from './pod-tokens'
 
 interface GivenVolume extends GivenFiles {
@@ -41,7 +41,7 @@ export interface VolumeSources {
   /** Follows all that the pod mounts. */
   readonly configs: ConfigWatch
   readonly tokens: PodTokens
-  readonly place: PodPlace
+  readonly place: DownwardContext
   /** The certificate of the cluster's authority, which each namespace has in a ConfigMap. */
   readonly rootCertificate?: string
 }
@@ -100,7 +100,7 @@ function* sourceFiles(
   const { namespace = 'default' } = pod.metadata
   if (configMap) {
     const { name = '' } = configMap
-    if (name !== rootCa) return yield* configMapFiles(configs, namespace, configMap)
+    if (name !== rootCaConfigMap) return yield* configMapFiles(configs, namespace, configMap)
     const files: { readonly [key: string]: Bytes } = rootCertificate
       ? { 'ca.crt': rootCertificate }
       : {}
