@@ -1,7 +1,7 @@
 import type { MessageKind, WireMessage } from '../lab/inspection'
+import type { Transmission } from '../sim/link-layer'
 import type { Simulation } from '../sim/simulation'
 import type { Micros } from '../sim/time'
-import type { Transmission } from '../sim/wires'
 import { answerLabel, frameLabel, questionTopic, type Topic } from './message-labels'
 
 /** Kept until they are taken; of more the lab tells nothing. */

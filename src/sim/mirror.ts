@@ -1,13 +1,13 @@
 import type { Action } from './action'
-import type { QuiescedHeartbeat } from './beat'
 import { EventQueue } from './event-queue'
-import type { MirrorMachine } from './reflection'
+import type { EventLoop, LinkEndpoint } from './link-endpoint'
+import type { Transmission } from './link-layer'
+import type { MirrorMachine } from './mirror-machine'
+import type { QuiescedHeartbeat } from './quiescence'
 import { Continuation, drain, type Resumable, runAction, TaskRunner } from './runners'
 import type { Owner, SimEvent, Simulation } from './simulation'
-import type { EventLoop, LinkEndpoint } from './station'
 import type { Future, Task } from './task'
 import { addDelay, type KernelTime, type Micros, toKernelTime, toVirtualTime } from './time'
-import type { Transmission } from './wires'
 
 const never = toKernelTime(Number.POSITIVE_INFINITY)
 

@@ -1,14 +1,14 @@
 import { Callback } from './action'
 import { assert } from './assert'
-import { type HeartbeatExchange, QuiescedHeartbeat } from './beat'
-import { type PendingOperation, TimeoutQueue } from './deadlines'
+import type { EventLoop, LinkEndpoint } from './link-endpoint'
+import { Datagram, Segment } from './link-layer'
 import type { CallResult, Network, Peer, Service, StreamEnd } from './network'
+import { type HeartbeatExchange, QuiescedHeartbeat } from './quiescence'
 import type { Owner } from './simulation'
-import type { EventLoop, LinkEndpoint } from './station'
 import { StreamSide } from './stream'
 import { Future } from './task'
 import { addDelay, type KernelTime, type Micros, millis } from './time'
-import { Datagram, Segment } from './wires'
+import { type PendingOperation, TimeoutQueue } from './timeout-queue'
 
 /** The delay before a call or stream to an unknown host fails with `no route`. */
 const noRouteDelay: Micros = millis(1)

@@ -1,4 +1,4 @@
-import type { HeartbeatExchange, QuiescedHeartbeat } from './beat'
+import type { HeartbeatExchange, QuiescedHeartbeat } from './quiescence'
 import type { Future } from './task'
 import type { Micros } from './time'
 

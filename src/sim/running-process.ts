@@ -1,4 +1,5 @@
 import type { Action } from './action'
+import type { EventLoop, LinkEndpoint } from './link-endpoint'
 import type { Machine } from './machine'
 import type { Mirror } from './mirror'
 import type { Network } from './network'
@@ -17,7 +18,6 @@ import type {
 import type { Random } from './random'
 import { runAction } from './runners'
 import type { Owner, SimEvent, Simulation } from './simulation'
-import type { EventLoop, LinkEndpoint } from './station'
 import { Future } from './task'
 import type { Micros } from './time'
 

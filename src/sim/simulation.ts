@@ -2,6 +2,7 @@ import { type Action, Callback } from './action'
 import { assert } from './assert'
 import { EventQueue, type QueuedEvent } from './event-queue'
 import { deepFreeze } from './freeze'
+import { LinkLayer } from './link-layer'
 import { Machine, type MachineSpec } from './machine'
 import { Mirror } from './mirror'
 import { type Random, randomStream, SharedStreams } from './random'
@@ -9,7 +10,6 @@ import { Continuation, drain, type Resumable, runAction, TaskRunner } from './ru
 import type { Future, Task } from './task'
 import { addDelay, type KernelTime, type Micros, toKernelTime, toVirtualTime } from './time'
 import { TraceDigest, type TraceEntry, TraceLog } from './trace'
-import { LinkLayer } from './wires'
 
 /** The process or machine that an event belongs to. The events of a dead owner are dropped. */
 export interface Owner {

@@ -1,10 +1,10 @@
 import { Callback } from './action'
+import type { LinkEndpoint } from './link-endpoint'
+import { Segment } from './link-layer'
 import type { CallFailure, Peer, StreamEnd } from './network'
 import type { PortSet } from './network-card'
 import type { SimEvent } from './simulation'
-import type { LinkEndpoint } from './station'
 import { type Micros, seconds } from './time'
-import { Segment } from './wires'
 
 /**
  * A stream pings an idle peer this often, and fails if `pingTimeout` passes without a response.

@@ -1,5 +1,5 @@
-import type { QuiescedHeartbeat } from '../../sim/beat'
 import type { ProcessEnv } from '../../sim/process'
+import type { QuiescedHeartbeat } from '../../sim/quiescence'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 import {
@@ -17,7 +17,7 @@ import {
   type SoftState,
   type Status,
 } from '../raft'
-import { Quiescer } from './resting-beats'
+import { Quiescer } from './quiescer'
 import { type Recovered, Wal } from './wal'
 
 const entriesPerMessageMax = 1_024

@@ -1,5 +1,5 @@
-import type { QuiescedHeartbeat } from '../../sim/beat'
 import type { ProcessEnv } from '../../sim/process'
+import type { QuiescedHeartbeat } from '../../sim/quiescence'
 import type { Micros } from '../../sim/time'
 import { type Message, makeMessage } from '../raft'
 

@@ -1,9 +1,9 @@
+import type { LinkEndpoint } from './link-endpoint'
 import type { Machine } from './machine'
 import type { Mirror } from './mirror'
 import { NetworkCard } from './network-card'
 import type { Random } from './random'
 import type { Owner } from './simulation'
-import type { LinkEndpoint } from './station'
 
 /**
  * A machine's counterpart in the mirror. It shares the machine's lifetime and power state, but has

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import type { Action } from './action'
-import { type PendingOperation, TimeoutQueue } from './deadlines'
-import type { EventLoop, LinkEndpoint } from './station'
+import type { EventLoop, LinkEndpoint } from './link-endpoint'
 import type { KernelTime } from './time'
+import { type PendingOperation, TimeoutQueue } from './timeout-queue'
 
 const timeout = 10
 

@@ -1,9 +1,9 @@
 import type { Action } from './action'
-import type { QuiescedHeartbeat } from './beat'
+import type { LinkEndpoint } from './link-endpoint'
 import type { Machine } from './machine'
 import type { LinkFault } from './network'
+import type { QuiescedHeartbeat } from './quiescence'
 import type { Owner, Simulation } from './simulation'
-import type { LinkEndpoint } from './station'
 import { type Micros, micros, millis } from './time'
 
 export const loopbackLatencyMicros: Micros = micros(30)

@@ -1,5 +1,5 @@
+import type { LinkEndpoint } from './link-endpoint'
 import type { Owner } from './simulation'
-import type { LinkEndpoint } from './station'
 import type { Micros } from './time'
 
 /** A periodic datagram and its response, neither of which ever changes. */

@@ -1,6 +1,6 @@
 import type { Action } from './action'
+import type { EventLoop, LinkEndpoint } from './link-endpoint'
 import type { Owner } from './simulation'
-import type { EventLoop, LinkEndpoint } from './station'
 import type { KernelTime, Micros } from './time'
 
 /** An operation that expires at its deadline unless it is done by then. */

@@ -1,10 +1,10 @@
 import type { Action } from './action'
-import type { QuiescedHeartbeat } from './beat'
+import type { Transmission } from './link-layer'
 import type { NetworkCard } from './network-card'
+import type { QuiescedHeartbeat } from './quiescence'
 import type { Random } from './random'
 import type { Owner, SimEvent } from './simulation'
 import type { KernelTime, Micros } from './time'
-import type { Transmission } from './wires'
 
 /** One end of a network link: a machine, or its counterpart in the mirror. */
 export interface LinkEndpoint {
