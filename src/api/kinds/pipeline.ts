@@ -52,7 +52,7 @@ import {
   type AdmittedTemplate,
   cacheAdmittedTemplate,
   findAdmittedTemplate,
-} from './admission/pod-template'
+} from './admission/pod-template-cache'
 import { type Requester, withRequester } from './admission/requester'
 import { withRuntimeClass } from './admission/runtime-class'
 import {

@@ -12,7 +12,7 @@ import {
   type SecurityRule,
   type SecurityViolation,
   sortedUnique,
-} from './faults'
+} from './violations'
 
 const defaultCapabilities = new Set(
   'AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL MKNOD NET_BIND_SERVICE SETFCAP SETGID SETPCAP SETUID SYS_CHROOT'.split(

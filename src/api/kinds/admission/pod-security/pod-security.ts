@@ -1,7 +1,6 @@
 // The PodSecurity admission plugin (`k8s.io/pod-security-admission/admission`).
 import type { Container, Namespace, Pod, PodTemplateSpec } from '../../../generated/core-v1'
 import type { KubeObject, ResourceRef } from '../../../object'
-import type { PodParts } from './faults'
 import {
   formatLevel,
   formatViolations,
@@ -11,6 +10,7 @@ import {
   securityPolicyOf,
   securityViolations,
 } from './policy'
+import type { PodParts } from './violations'
 
 /** The cluster state that the PodSecurity plugin reads. */
 export interface SecurityLookups {

@@ -1,8 +1,8 @@
 // Parses a namespace's Pod Security labels (upstream's `PolicyToEvaluate`) and runs the checks of a
 // level.
 import { baselineRules } from './baseline-rules'
-import type { PodParts, SecurityViolation } from './faults'
 import { restrictedRules } from './restricted-rules'
+import type { PodParts, SecurityViolation } from './violations'
 
 type Labels = { readonly [name: string]: string } | undefined
 

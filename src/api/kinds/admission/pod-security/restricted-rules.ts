@@ -12,7 +12,7 @@ import {
   type SecurityRule,
   type SecurityViolation,
   sortedUnique,
-} from './faults'
+} from './violations'
 
 interface RestrictedRule extends SecurityRule {
   /** The name of the baseline rule that this rule replaces. */
