@@ -6,7 +6,7 @@ import { deploymentStrategy, replicaSetStrategy } from './apps/deployment'
 import { statefulSetStrategy } from './apps/stateful-set'
 import { cronJobStrategy, jobStrategy } from './batch/strategies'
 import { admissionPolicyBindingStrategy, admissionPolicyStrategy } from './cluster/admission-policy'
-import { crdStrategy } from './cluster/definition'
+import { crdStrategy } from './cluster/custom-resource-definition'
 import { apiServiceStrategy, signingRequestStrategy } from './cluster/extensions'
 import { flowSchemaStrategy, priorityLevelStrategy } from './cluster/flow-control'
 import {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { CustomResourceDefinition } from '../../generated/apiextensions-v1'
 import { fieldErrorText } from '../../machinery/field'
-import { crdStrategy } from './definition'
+import { crdStrategy } from './custom-resource-definition'
 
 const stringSchema = { type: 'string' }
 const intOrString = {
