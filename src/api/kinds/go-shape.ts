@@ -1,7 +1,7 @@
 import { gatewayGroup } from '../gateway-group'
 import { setOwn } from '../machinery/json'
 import { type FieldNode, type StructType, structOfKind, type TypeNode } from '../machinery/schema'
-import { NULLABLE, POINTERS, UNSET_VALUES, VALUE_STRUCTS, VALUE_TIMES } from './go-shape-facts'
+import { NULLABLE, POINTERS, UNSET_VALUES, VALUE_STRUCTS, VALUE_TIMES } from './go-shape-tables'
 
 /**
  * Returns a value as Go would serialize it, or undefined to omit the field. `previous` is an
