@@ -61,12 +61,12 @@ import {
   withTokenVolume,
 } from './admission/service-account'
 import { allocateService, type ServiceAllocator } from './admission/service-allocation'
+import { addFields, put } from './copy-on-write'
 import { generateName, randomSuffix } from './generate-name'
 import { goShape } from './go-shape'
 import { keepSystemMetadata } from './metadata'
 import { templatePodStrategy } from './pod/strategy'
 import { strategyFor, subresourceStrategy } from './registry'
-import { addFields, put } from './sharing'
 import type { KindStrategy } from './strategy'
 import type { KindWarnings } from './warnings/kind-warnings'
 import { dedupOwnerReferences } from './warnings/owners'

@@ -2,8 +2,8 @@ import type { FieldError } from '../machinery/field'
 import { semanticEqual } from '../machinery/semantic-equal'
 import type { KubeObject } from '../object'
 import { type NameRule, nameIsDNSSubdomain } from './checks'
+import { put } from './copy-on-write'
 import { validateObjectMeta, validateObjectMetaUpdate } from './metadata'
-import { put } from './sharing'
 
 /**
  * The defaulting, preparation and validation of one resource, like upstream's `RESTCreateStrategy`

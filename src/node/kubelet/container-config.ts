@@ -1,5 +1,5 @@
 import type { ConfigMap, Container, EnvVar, Pod, Secret } from '../../api/generated/core-v1'
-import { addFields } from '../../api/kinds/sharing'
+import { addFields } from '../../api/kinds/copy-on-write'
 import { decodeBase64 } from '../../api/machinery/base64'
 import { textOf } from '../../userland/files/bytes'
 import type { ContainerConfig } from '../runtime/cri'

@@ -9,7 +9,7 @@ import type {
   VolumeMount,
   VolumeMountStatus,
 } from '../../api/generated/core-v1'
-import { addFields } from '../../api/kinds/sharing'
+import { addFields } from '../../api/kinds/copy-on-write'
 import { containerShouldRestart, mayRestartAll } from '../../api/machinery/container-restart'
 import { formatTime } from '../../api/machinery/time'
 import type { Micros } from '../../sim/time'

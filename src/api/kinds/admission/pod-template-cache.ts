@@ -12,8 +12,8 @@ import type {
 } from '../../generated/core-v1'
 import type { PriorityClass } from '../../generated/scheduling-v1'
 import type { KubeObject, ResourceRef } from '../../object'
+import { mapField, mapItems } from '../copy-on-write'
 import { MIRROR_POD_ANNOTATION } from '../pod/annotations'
-import { mapField, mapItems } from '../sharing'
 
 /** The result of admitting a pod spec, with the ServiceAccount and PriorityClass it depends on. */
 export interface AdmittedTemplate {

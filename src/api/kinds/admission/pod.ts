@@ -1,6 +1,6 @@
 import type { Container, Pod, Toleration } from '../../generated/core-v1'
 import type { PriorityClass } from '../../generated/scheduling-v1'
-import { mapField, mapItems, put } from '../sharing'
+import { mapField, mapItems, put } from '../copy-on-write'
 
 const tolerationSeconds = 300
 const NOT_READY = 'node.kubernetes.io/not-ready'

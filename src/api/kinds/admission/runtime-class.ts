@@ -1,7 +1,7 @@
 import type { Pod, Toleration } from '../../generated/core-v1'
 import type { RuntimeClass } from '../../generated/node-v1'
 import { semanticEqual } from '../../machinery/semantic-equal'
-import { put } from '../sharing'
+import { put } from '../copy-on-write'
 
 /** The pod with its RuntimeClass applied, or the reason why the pod is rejected. */
 type RuntimeClassResult =

@@ -6,8 +6,8 @@ import type {
   Volume,
   VolumeMount,
 } from '../../generated/core-v1'
+import { put } from '../copy-on-write'
 import { MIRROR_POD_ANNOTATION } from '../pod/annotations'
-import { put } from '../sharing'
 
 const TOKEN_PATH = '/var/run/secrets/kubernetes.io/serviceaccount'
 const VOLUME_PREFIX = 'kube-api-access-'

@@ -3,10 +3,10 @@
 import type { Service, ServicePort, ServiceSpec } from '../../generated/core-v1'
 import type { Family } from '../../machinery/address-range'
 import { type FieldError, invalid, Path } from '../../machinery/field'
+import { put } from '../copy-on-write'
 import { needsHealthCheck } from '../service/defaults'
 import { needsClusterIP, needsNodePorts, syncClusterIPs } from '../service/strategy'
 import { validateClusterIPFields } from '../service/validate-addresses'
-import { put } from '../sharing'
 import { withIPFamilies } from './service-families'
 
 /** An allocated value, or the allocator's error message. */

@@ -5,7 +5,7 @@ import type { Family } from '../../machinery/address-range'
 import { type FieldError, invalid, Path } from '../../machinery/field'
 import { ipFamily } from '../../machinery/names'
 import { semanticEqual } from '../../machinery/semantic-equal'
-import { put } from '../sharing'
+import { put } from '../copy-on-write'
 
 const POLICY = Path.of('spec', 'ipFamilyPolicy')
 const FAMILIES = Path.of('spec', 'ipFamilies')

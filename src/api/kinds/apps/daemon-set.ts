@@ -2,8 +2,8 @@ import type { DaemonSet, DaemonSetSpec, DaemonSetUpdateStrategy } from '../../ge
 import { type FieldError, invalid, notSupported, required } from '../../machinery/field'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { checkLabelSelector, checkNonNegative } from '../checks'
+import { fillEmpty, fillUnset, put } from '../copy-on-write'
 import { isEmptySelector, validateControllerTemplate } from '../pod/template'
-import { fillEmpty, fillUnset, put } from '../sharing'
 import { contentChanged, type KindStrategy, strategyOf } from '../strategy'
 import {
   checkAtMost100Percent,

@@ -8,8 +8,8 @@ import type {
 import { type FieldError, forbidden, invalid, notSupported, required } from '../../machinery/field'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { checkNonNegative } from '../checks'
+import { fillEmpty, fillUnset, put } from '../copy-on-write'
 import { validateControllerTemplate, validateWorkloadSelector } from '../pod/template'
-import { fillEmpty, fillUnset, put } from '../sharing'
 import { contentChanged, type KindStrategy, strategyOf } from '../strategy'
 import {
   checkAtMost100Percent,

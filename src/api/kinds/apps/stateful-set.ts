@@ -3,8 +3,8 @@ import type { PersistentVolumeClaim, PodTemplateSpec } from '../../generated/cor
 import { type FieldError, forbidden, invalid, required } from '../../machinery/field'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { checkNonNegative, checkOneOf, nameIsDNSLabel } from '../checks'
+import { fillEmpty, fillUnset, mapField, mapItems, put } from '../copy-on-write'
 import { validateControllerTemplate, validateWorkloadSelector } from '../pod/template'
-import { fillEmpty, fillUnset, mapField, mapItems, put } from '../sharing'
 import { validateClaimSpec } from '../storage/validate-claim'
 import { type KindStrategy, strategyOf } from '../strategy'
 import {

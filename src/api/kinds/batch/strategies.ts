@@ -6,9 +6,9 @@ import { timeZone } from '../../machinery/time-zones'
 import { parseZonedSchedule } from '../../machinery/zoned-schedule'
 import { templateWithDefaults } from '../apps/replicas'
 import { checkLabelSelector, checkNonNegative, checkOneOf, FIELD_IMMUTABLE } from '../checks'
+import { fillEmpty, fillUnset, put } from '../copy-on-write'
 import { podTemplateDefaults } from '../pod/defaults'
 import { validateTemplate } from '../pod/template'
-import { fillEmpty, fillUnset, put } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
 
 const SPEC = Path.of('spec')

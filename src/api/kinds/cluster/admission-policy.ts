@@ -12,7 +12,7 @@ import {
   required,
 } from '../../machinery/field'
 import { checkLabelSelector } from '../checks'
-import { fillUnset, mapField, mapItems } from '../sharing'
+import { fillUnset, mapField, mapItems } from '../copy-on-write'
 import { type KindStrategy, strategyOf } from '../strategy'
 import { checkOptionalOneOf, validateRule } from './webhooks'
 

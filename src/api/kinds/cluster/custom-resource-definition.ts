@@ -9,7 +9,7 @@ import type {
 import { type FieldError, invalid, notSupported, Path, required } from '../../machinery/field'
 import { isDNS1035Label, isDNS1123Subdomain } from '../../machinery/names'
 import { semanticEqual } from '../../machinery/semantic-equal'
-import { fillEmpty, put } from '../sharing'
+import { fillEmpty, put } from '../copy-on-write'
 import { type KindStrategy, strategyOf } from '../strategy'
 import { blocksStructuralChecks, validateSchema } from './openapi-schema'
 import { validateStructure } from './structural-schema'

@@ -4,7 +4,7 @@ import { type FieldError, invalid, notSupported, Path, required } from '../../ma
 import { isDNS1035Label, isDNS1123Subdomain } from '../../machinery/names'
 import type { KubeObject } from '../../object'
 import { type NameRule, reportInvalid } from '../checks'
-import { fillUnset, mapField, put } from '../sharing'
+import { fillUnset, mapField, put } from '../copy-on-write'
 import { type KindStrategy, strategyOf } from '../strategy'
 
 const SPEC = Path.of('spec')

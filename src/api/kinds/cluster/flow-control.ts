@@ -14,7 +14,7 @@ import {
   Path,
   required,
 } from '../../machinery/field'
-import { fillUnset, mapField, put } from '../sharing'
+import { fillUnset, mapField, put } from '../copy-on-write'
 import { type KindStrategy, strategyOf } from '../strategy'
 
 const SPEC = Path.of('spec')

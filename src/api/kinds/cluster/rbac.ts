@@ -11,7 +11,7 @@ import type {
 import { type FieldError, invalid, notSupported, Path, required } from '../../machinery/field'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { nameIsDNSSubdomain, nameIsPathSegment, reportInvalid } from '../checks'
-import { fillEmpty, mapField, mapItems, put } from '../sharing'
+import { fillEmpty, mapField, mapItems, put } from '../copy-on-write'
 import { type KindStrategy, strategyOf } from '../strategy'
 
 const GROUP = 'rbac.authorization.k8s.io'

@@ -17,7 +17,7 @@ import {
 } from '../../machinery/field'
 import { isDNS1035Label, isDNS1123Subdomain } from '../../machinery/names'
 import { checkLabelSelector, reportInvalid } from '../checks'
-import { fillUnset, mapField, mapItems } from '../sharing'
+import { fillUnset, mapField, mapItems } from '../copy-on-write'
 import { type KindStrategy, strategyOf } from '../strategy'
 
 const WEBHOOKS = Path.of('webhooks')

@@ -10,12 +10,12 @@ import {
 } from '../../machinery/field'
 import { isQualifiedName, isValidLabelValue } from '../../machinery/names'
 import { checkCIDR, checkLabelName, nameIsDNSLabel, reportInvalid } from '../checks'
+import { put } from '../copy-on-write'
 import { checkKubeFinalizer } from '../metadata'
 import { podTemplateDefaults } from '../pod/defaults'
 import { requireRestartAlways, validateTemplate } from '../pod/template'
 import { checkTaintEffect } from '../pod/validate-affinity'
 import { checkResourceQuantity } from '../pod/validate-resources'
-import { put } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
 
 const SPEC = Path.of('spec')

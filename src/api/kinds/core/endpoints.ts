@@ -23,7 +23,7 @@ import {
   nameIsDNSSubdomain,
   reportInvalid,
 } from '../checks'
-import { fillEmpty, fillUnset, mapField, mapItems } from '../sharing'
+import { fillEmpty, fillUnset, mapField, mapItems } from '../copy-on-write'
 import { contentChanged, type KindStrategy, strategyOf } from '../strategy'
 import { checkNonSpecialIP } from './ip'
 

@@ -38,7 +38,7 @@ import {
   nameIsPathSegment,
   reportInvalid,
 } from '../checks'
-import { fillUnset, mapField, mapItems, put } from '../sharing'
+import { fillUnset, mapField, mapItems, put } from '../copy-on-write'
 import { type KindStrategy, strategyOf } from '../strategy'
 
 const SPEC = Path.of('spec')

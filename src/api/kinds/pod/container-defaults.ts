@@ -10,7 +10,7 @@ import type {
   ResourceRequirements,
 } from '../../generated/core-v1'
 import { compareQuantity, formatQuantity, mustQuantity } from '../../machinery/quantity'
-import { fillEmpty, mapField, mapItems, put } from '../sharing'
+import { fillEmpty, mapField, mapItems, put } from '../copy-on-write'
 import { defaultPullPolicy } from './image'
 
 type ResourceList = Readonly<Record<string, string | number>>

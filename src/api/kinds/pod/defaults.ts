@@ -5,7 +5,7 @@ import {
   formatQuantity,
   mustQuantity,
 } from '../../machinery/quantity'
-import { fillEmpty, mapField, mapItems, put } from '../sharing'
+import { fillEmpty, mapField, mapItems, put } from '../copy-on-write'
 import {
   containerDefaults,
   hostNetworkPortDefaults,

@@ -5,7 +5,7 @@ import type {
   WeightedPodAffinityTerm,
 } from '../../generated/core-v1'
 import type { LabelSelector, LabelSelectorRequirement } from '../../generated/meta-v1'
-import { mapField, mapItems, put } from '../sharing'
+import { mapField, mapItems, put } from '../copy-on-write'
 
 type Labels = Readonly<Record<string, string>>
 

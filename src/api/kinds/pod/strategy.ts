@@ -1,6 +1,6 @@
 import type { Pod, PodCondition, PodStatus } from '../../generated/core-v1'
 import { Path } from '../../machinery/field'
-import { put } from '../sharing'
+import { put } from '../copy-on-write'
 import { type KindStrategy, strategyOf } from '../strategy'
 import { podDefaults, podMetadataDefaults } from './defaults'
 import { withMatchLabelKeys } from './match-label-keys'

@@ -1,7 +1,7 @@
 import type { Container, Pod, PodSpec } from '../../generated/core-v1'
 import { type FieldError, forbidden, invalid, Path, wholeObject } from '../../machinery/field'
 import { semanticEqual } from '../../machinery/semantic-equal'
-import { put } from '../sharing'
+import { put } from '../copy-on-write'
 import type { KindStrategy } from '../strategy'
 import { MIRROR_POD_ANNOTATION } from './annotations'
 import { qosClass } from './qos'

@@ -17,7 +17,7 @@ import {
   nameIsDNSSubdomain,
   reportInvalid,
 } from '../checks'
-import { put } from '../sharing'
+import { put } from '../copy-on-write'
 import { validateAnnotationUpdate, validatePodAnnotations } from './annotations'
 import { validateTolerations } from './validate-affinity'
 import { checkImageWhitespace } from './validate-containers'

@@ -1,5 +1,5 @@
 import type { ProjectedVolumeSource, Volume, VolumeProjection } from '../../generated/core-v1'
-import { fillEmpty, fillUnset, mapField, mapItems, put } from '../sharing'
+import { fillEmpty, fillUnset, mapField, mapItems, put } from '../copy-on-write'
 import { fieldRefDefaults } from './container-defaults'
 import { imageTag } from './image'
 

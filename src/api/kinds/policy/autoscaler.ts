@@ -23,8 +23,8 @@ import {
   nameIsPathSegment,
   reportInvalid,
 } from '../checks'
+import { fillEmpty, fillUnset, put } from '../copy-on-write'
 import { checkContainerResourceName } from '../pod/validate-resources'
-import { fillEmpty, fillUnset, put } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
 
 const SPEC = Path.of('spec')

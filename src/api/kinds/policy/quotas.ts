@@ -25,6 +25,7 @@ import {
   nameIsPathSegment,
   reportInvalid,
 } from '../checks'
+import { fillUnset, mapField, mapItems, put } from '../copy-on-write'
 import { podTemplateDefaults } from '../pod/defaults'
 import { validateTemplate } from '../pod/template'
 import {
@@ -32,7 +33,6 @@ import {
   checkResourceName,
   checkResourceQuantity,
 } from '../pod/validate-resources'
-import { fillUnset, mapField, mapItems, put } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
 
 type ResourceList = Readonly<Record<string, string | number>>

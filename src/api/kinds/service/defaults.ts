@@ -1,5 +1,5 @@
 import type { Service, ServicePort, ServiceSpec } from '../../generated/core-v1'
-import { fillEmpty, mapField, mapItems, put } from '../sharing'
+import { fillEmpty, mapField, mapItems, put } from '../copy-on-write'
 
 const PORT_DEFAULTS: Partial<ServicePort> = { protocol: 'TCP' }
 const SPEC_DEFAULTS: Partial<ServiceSpec> = { sessionAffinity: 'None', type: 'ClusterIP' }

@@ -24,7 +24,7 @@ import {
   isNegativeQuantity,
   reportInvalid,
 } from '../checks'
-import { put } from '../sharing'
+import { put } from '../copy-on-write'
 import { type KindStrategy, strategyOf } from '../strategy'
 
 const SPEC = Path.of('spec')

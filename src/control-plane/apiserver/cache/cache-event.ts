@@ -1,4 +1,4 @@
-import { addFields, put } from '../../../api/kinds/sharing'
+import { addFields, put } from '../../../api/kinds/copy-on-write'
 import type { KubeObject } from '../../../api/object'
 import type { WatchEvent } from '../../../client/request'
 import type { Micros } from '../../../sim/time'

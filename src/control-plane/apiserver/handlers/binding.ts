@@ -1,5 +1,5 @@
 import type { Binding, Pod, PodCondition } from '../../../api/generated/core-v1'
-import { addFields } from '../../../api/kinds/sharing'
+import { addFields } from '../../../api/kinds/copy-on-write'
 import { invalidStatus, notSupported, required } from '../../../api/machinery/field'
 import type { Labels } from '../../../api/machinery/selectors'
 import { conflictStatus, notFoundStatus, preconditionStatus } from '../../../api/machinery/status'

@@ -1,5 +1,5 @@
 import type { Status } from '../../../api/generated/meta-v1'
-import { put } from '../../../api/kinds/sharing'
+import { put } from '../../../api/kinds/copy-on-write'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { requestTimeoutStatus, unknownErrorStatus } from '../../../api/machinery/status'
 import type { KubeObject } from '../../../api/object'
