@@ -9,8 +9,8 @@ import {
 import type { Service, StreamEnd } from '../../sim/network'
 import type { ProcessEnv } from '../../sim/process'
 import type { Cri } from '../runtime/cri'
-import { serveStreamingRequest } from './connection-server'
 import { LogText, type LogWish, parseLogOptions } from './log-selection'
+import { serveStreamingRequest } from './streaming-server'
 
 /** What the server asks of its kubelet. */
 export interface LogSource {

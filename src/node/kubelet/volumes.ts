@@ -12,9 +12,9 @@ import { CONFIGMAPS, SECRETS } from '../../api/resources'
 import type { Task } from '../../sim/task'
 import { type Bytes, bytesOf } from '../../userland/files/bytes'
 import type { GivenFiles } from '../runtime/cri'
+import { rootCaConfigMap } from './config-volumes'
 import type { ConfigWatch } from './config-watch'
 import { type DownwardContext, downwardFiles } from './downward-api'
-import { rootCaConfigMap } from './given-files'
 import type { PodTokens } from './pod-tokens'
 
 interface GivenVolume extends GivenFiles {

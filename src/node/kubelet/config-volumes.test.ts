@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Pod } from '../../api/generated/core-v1'
-import { configSources } from './given-files'
+import { configSources } from './config-volumes'
 
 it('lists each ConfigMap and Secret that a pod mounts, except kube-root-ca.crt', () => {
   const volumes = [
