@@ -26,8 +26,8 @@ metadata: { name: web }
 spec: { type: LoadBalancer, selector: { app: web }, ports: [{ port: 80 }] }
 `
 
-describe.each([false, true])('a cluster at a provider, hosted: %s', (hosted) => {
-  it('has nodes that their provider has told of', () => {
+describe.each([false, true])('a cluster in a cloud, hosted: %s', (hosted) => {
+  it('has Nodes that the cloud node controller has initialized', () => {
     const c = scenario({ ...cloud, hosted })
     c.boot()
     const node = c.get<Node>(NODES, 'worker-2')
@@ -48,13 +48,13 @@ describe.each([false, true])('a cluster at a provider, hosted: %s', (hosted) => 
 })
 
 describe('a Service of type LoadBalancer', () => {
-  it('gets a balancer, an address that answers, and loses both again', () => {
+  it('gets a load balancer with a reachable address, which is deleted with the Service', () => {
     const c = scenario({ ...cloud, hosted: true })
     c.boot()
     c.apply(web)
     const service = () => c.get<Service>(SERVICES, 'default/web')
     const address = () => service()?.status?.loadBalancer?.ingress?.[0]?.ip
-    c.until('it has an address', () => address() !== undefined, seconds(30))
+    c.until('the Service has an address', () => address() !== undefined, seconds(30))
     c.until(
       'a target is healthy',
       () => c.state.provider?.balancers[0]?.targets.every(({ isHealthy }) => isHealthy) === true,
@@ -77,7 +77,7 @@ describe('a Service of type LoadBalancer', () => {
     ])
   })
 
-  it('lets only its source ranges in', () => {
+  it('accepts traffic only from its loadBalancerSourceRanges', () => {
     const c = scenario({ ...cloud, hosted: true })
     c.boot()
     const ranged = (range: string) =>
@@ -98,7 +98,7 @@ describe('a Service of type LoadBalancer', () => {
     expect(ask()).toBe(200)
   })
 
-  it('stays without an address on bare metal, or when its class is not ours', () => {
+  it('gets no address on bare metal, or with another loadBalancerClass', () => {
     for (const provider of ['none', 'cloud'] as const) {
       const c = scenario({ ...cloud, provider })
       c.boot()
@@ -112,18 +112,18 @@ describe('a Service of type LoadBalancer', () => {
   })
 })
 
-it('MetalLB gives addresses from a pool, and another node answers when one is lost', () => {
+it('MetalLB assigns an address from its pool, and fails over when the announcing node is lost', () => {
   const c = scenario({ masters: 1, workers: 3, provider: 'metallb' })
   c.boot()
   c.apply(web)
   c.apply(web.replaceAll('name: web', 'name: twin').split('---')[0] ?? '')
   const address = () =>
     c.get<Service>(SERVICES, 'default/web')?.status?.loadBalancer?.ingress?.[0]?.ip
-  c.until('it has an address', () => address() !== undefined)
+  c.until('the Service has an address', () => address() !== undefined)
   expect(address()).toBe('192.168.254.1')
   const route = () => c.cluster.publicAddresses.routeOf('192.168.254.1')?.machine ?? ''
-  c.until('a node answers', () => route() !== '')
-  // kube-proxy writes its rules once a second.
+  c.until('a node announces the address', () => route() !== '')
+  // Wait for kube-proxy, which syncs its rules at most once a second.
   c.advance(seconds(2))
   const ask = () => c.request('internet', 'http://192.168.254.1').status
   expect(ask()).toBe(200)
@@ -132,14 +132,14 @@ it('MetalLB gives addresses from a pool, and another node answers when one is lo
   )
   const first = route()
   c.machine(first).powerOff('abrupt')
-  c.until('another answers', () => ![first, ''].includes(route()), minutes(2))
+  c.until('another node announces the address', () => ![first, ''].includes(route()), minutes(2))
   expect(ask()).toBe(200)
   c.delete(SERVICES, 'default/web')
-  c.until('nobody answers any more', () => route() === '')
+  c.until('no node announces the address', () => route() === '')
 })
 
 describe('an instance', () => {
-  it('takes its Node with it when it is deleted at the provider', () => {
+  it('has its Node deleted after it is deleted at the provider', () => {
     const c = scenario({ ...cloud, hosted: true })
     c.boot()
     c.perform({ type: 'deleteInstance', machine: 'worker-2' })
@@ -150,7 +150,7 @@ describe('an instance', () => {
     )
   })
 
-  it('has a taint while it is stopped', () => {
+  it('has its Node tainted while it is stopped', () => {
     const c = scenario({ ...cloud, hosted: true })
     c.boot()
     const shutdown = 'node.cloudprovider.kubernetes.io/shutdown'
@@ -162,7 +162,7 @@ describe('an instance', () => {
   })
 })
 
-it('waits while the API is throttled or fails, and then catches up', () => {
+it("the cloud controllers retry while the provider's API fails, and catch up when it recovers", () => {
   const c = scenario({ ...cloud, hosted: true })
   c.boot()
   c.perform({ type: 'setCloudApi', state: 'failing' })
@@ -182,7 +182,7 @@ it('waits while the API is throttled or fails, and then catches up', () => {
   c.until('the node is ready for pods', () => taintsOf(c.get<Node>(NODES, 'worker-3')).length === 0)
 })
 
-it('runs the same again, whether somebody looks or not', () => {
+it("reading the provider's state doesn't change the trace hash", () => {
   const hashes = [true, false].map((isLookedAt) => {
     const c = scenario({ ...cloud, hosted: true })
     c.boot()
@@ -196,39 +196,39 @@ it('runs the same again, whether somebody looks or not', () => {
   expect(hashes[0]).toBe(hashes[1])
 })
 
-it('a balancer has an address of each family that its Service has', () => {
+it('a load balancer has an address for each IP family of its Service', () => {
   const c = scenario({ ...cloud, hosted: true, dualStack: true })
   c.boot()
   const both = 'type: LoadBalancer, ipFamilyPolicy: RequireDualStack'
   c.apply(web.replace('type: LoadBalancer', both))
   const addresses = () =>
     c.get<Service>(SERVICES, 'default/web')?.status?.loadBalancer?.ingress?.map(({ ip }) => ip)
-  c.until('it has both', () => addresses()?.length === 2, seconds(30))
+  c.until('the Service has two addresses', () => addresses()?.length === 2, seconds(30))
   expect(addresses()).toEqual(['203.0.113.1', '2001:db8:203:113::1'])
   const reached = (host: string, from = 'internet') => c.request(from, `http://${host}/`)
-  c.until('it answers', () => reached('203.0.113.1').status === 200, minutes(1))
+  c.until('the address responds', () => reached('203.0.113.1').status === 200, minutes(1))
   expect(reached('[2001:db8:203:113::1]')).toMatchObject({ status: 200, pod: 'default/web' })
   expect(reached('[2001:db8:203:113::1]', 'pod/default/web').status).toBe(200)
   expect(reached('[2001:db8:203:113::2]').error).toBe('Connection timed out')
   c.patch(SERVICES, 'default/web', {
     spec: { ipFamilyPolicy: 'SingleStack', ipFamilies: ['IPv4'], clusterIPs: null },
   })
-  c.until('it has one', () => addresses()?.length === 1, minutes(1))
+  c.until('the Service has one address', () => addresses()?.length === 1, minutes(1))
   expect(reached('[2001:db8:203:113::1]').error).toBe('Connection timed out')
   expect(reached('203.0.113.1').status).toBe(200)
 })
 
-it('MetalLB gives an address of each family, as far as its pool has them', () => {
+it('MetalLB assigns an address for each IP family of a Service', () => {
   const c = scenario({ masters: 1, workers: 2, provider: 'metallb', dualStack: true })
   c.boot()
   c.apply(web)
   const addresses = () =>
     c.get<Service>(SERVICES, 'default/web')?.status?.loadBalancer?.ingress?.map(({ ip }) => ip)
-  c.until('it has one', () => addresses()?.length === 1)
+  c.until('the Service has one address', () => addresses()?.length === 1)
   c.patch(SERVICES, 'default/web', { spec: { ipFamilyPolicy: 'RequireDualStack' } })
-  c.until('it has both', () => addresses()?.length === 2)
+  c.until('the Service has two addresses', () => addresses()?.length === 2)
   expect(addresses()).toEqual(['192.168.254.1', 'fd00:192:168:254::1'])
   const reached = (host: string) => c.request('internet', `http://${host}/`).status
-  c.until('it answers', () => reached('192.168.254.1') === 200, minutes(1))
+  c.until('the address responds', () => reached('192.168.254.1') === 200, minutes(1))
   expect(reached('[fd00:192:168:254::1]')).toBe(200)
 })

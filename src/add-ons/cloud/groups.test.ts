@@ -28,27 +28,30 @@ function told(c: Scenario, reason: string): string[] {
 const running = (c: Scenario) =>
   c.list<Pod>(PODS, 'default').filter(({ status }) => status.phase === 'Running').length
 
-describe('several groups', () => {
-  it.each([false, true])('grow where the pods fit, from nothing on, hosted: %s', (hosted) => {
-    const c = scenario({ ...cloud, hosted, nodeGroups: [big] })
-    c.boot()
-    c.apply(web(2, '10'))
-    c.until('the pods run', () => running(c) === 2, minutes(3))
-    expect(told(c, 'TriggeredScaleUp')).toEqual(['pod triggered scale-up: [{big 0->2 (max: 3)}]'])
-    const [node] = c.list<Node>(NODES).filter(({ status }) => status.capacity?.cpu === '16')
-    expect(node?.metadata.labels?.['node.kubernetes.io/instance-type']).toBe('standard-16')
-    expect(c.state.provider?.groups.map(({ name, size }) => `${name} ${size}`)).toEqual([
-      'workers 1',
-      'big 2',
-    ])
-    c.apply(web(1, '20'))
-    c.advance(seconds(30))
-    expect(told(c, 'NotTriggerScaleUp')).toEqual([
-      "pod didn't trigger scale-up: 2 Insufficient cpu",
-    ])
-  })
+describe('several node groups', () => {
+  it.each([false, true])(
+    'scale up from zero in the group that fits the pods, hosted: %s',
+    (hosted) => {
+      const c = scenario({ ...cloud, hosted, nodeGroups: [big] })
+      c.boot()
+      c.apply(web(2, '10'))
+      c.until('the pods run', () => running(c) === 2, minutes(3))
+      expect(told(c, 'TriggeredScaleUp')).toEqual(['pod triggered scale-up: [{big 0->2 (max: 3)}]'])
+      const [node] = c.list<Node>(NODES).filter(({ status }) => status.capacity?.cpu === '16')
+      expect(node?.metadata.labels?.['node.kubernetes.io/instance-type']).toBe('standard-16')
+      expect(c.state.provider?.groups.map(({ name, size }) => `${name} ${size}`)).toEqual([
+        'workers 1',
+        'big 2',
+      ])
+      c.apply(web(1, '20'))
+      c.advance(seconds(30))
+      expect(told(c, 'NotTriggerScaleUp')).toEqual([
+        "pod didn't trigger scale-up: 2 Insufficient cpu",
+      ])
+    },
+  )
 
-  it('shrink though another one has lost some of its least', () => {
+  it('scale down even if another group is below its minimum size', () => {
     const c = scenario({ ...cloud, workers: 2, nodeGroups: [big] })
     c.boot()
     c.perform({ type: 'deleteInstance', machine: 'worker-2' })
@@ -58,10 +61,10 @@ describe('several groups', () => {
     const sizes = () => c.state.provider?.groups.map(({ size }) => size)
     expect(sizes()).toEqual([1, 1])
     c.apply(web(0, '10'))
-    c.until('its machine is given back', () => sizes()?.[1] === 0, minutes(30))
+    c.until('the new node is removed', () => sizes()?.[1] === 0, minutes(30))
   })
 
-  it('share the room that is left, so that none is given back too many', () => {
+  it('share the free capacity during scale-down, so that no needed node is removed', () => {
     const size = { cpu: '6', memory: '12Gi' }
     const nodeGroups = [
       { ...size, name: 'a', max: 1 },
@@ -80,21 +83,21 @@ describe('several groups', () => {
     pods('filler-a', '4200m', 1, 'a')
     pods('filler-b', '4200m', 1, 'b')
     pods('big', '4600m', 1, 'b')
-    c.until('three are bought', () => running(c) === 5, minutes(5))
+    c.until('three nodes are added', () => running(c) === 5, minutes(5))
     pods('small', '1500m', 2)
     c.until('one small pod is in each group', () => running(c) === 7)
     for (const name of ['plug', 'filler-a', 'filler-b']) pods(name, '1', 0)
     const sizes = () => c.state.provider?.groups.map(({ size }) => size)
     expect(sizes()).toEqual([1, 1, 2])
     const bought = told(c, 'ScaledUpGroup')
-    c.until('one is given back', () => sizes()?.join() !== '1,1,2', minutes(30))
+    c.until('a node is removed', () => sizes()?.join() !== '1,1,2', minutes(30))
     c.advance(minutes(15))
     expect(sizes()).toEqual([1, 0, 2])
     expect(running(c)).toBe(4)
     expect(told(c, 'ScaledUpGroup')).toEqual(bought)
   })
 
-  it('are chosen among by the expander', () => {
+  it('are ranked by the expander', () => {
     const option = (name: string, cpu: number, waste: number, count: number) =>
       ({
         group: { name, millsPerHour: cpu * 38 },
@@ -117,21 +120,21 @@ describe('several groups', () => {
   })
 })
 
-describe('a quota that is used up', () => {
+describe('an exhausted quota', () => {
   const spec: Partial<ClusterSpec> = { ...cloud, managed: 'aks', region: 'westeurope' }
 
-  it('stops the autoscaler, which tells why and tries again', () => {
+  it('fails a scale-up, which the autoscaler reports and retries', () => {
     const c = scenario(spec)
     c.boot()
     c.perform({ type: 'setCloudQuota', quota: 'cpus', max: 6 })
     c.apply(web(8, '1'))
-    c.until('it has failed', () => told(c, 'FailedToScaleUpGroup').length > 0, minutes(1))
+    c.until('the scale-up has failed', () => told(c, 'FailedToScaleUpGroup').length > 0, minutes(1))
     expect(told(c, 'FailedToScaleUpGroup')).toEqual([
       'Scale-up failed for group nodepool1: Code="OperationNotAllowed" Message="Operation could ' +
         'not be completed as it results in exceeding approved Total Regional Cores quota. ' +
         'Maximum allowed: 6, Current in use: 4, Additional requested: 8."',
     ])
-    c.until('pods hear of it', () => told(c, 'NotTriggerScaleUp').length > 0, minutes(1))
+    c.until('the pods have events', () => told(c, 'NotTriggerScaleUp').length > 0, minutes(1))
     expect(told(c, 'NotTriggerScaleUp')).toEqual([
       "pod didn't trigger scale-up: 1 in backoff after failed scale-up",
     ])
@@ -142,28 +145,32 @@ describe('a quota that is used up', () => {
   it.each([
     ['gke', /due to OutOfResource.QUOTA_EXCEEDED; source errors: .*Quota 'CPUS' exceeded/],
     ['eks', /due to OutOfResource.placeholder-cannot-be-fulfilled; source errors: AWS cannot/],
-  ] as const)('is used to its end by %s, which tells what is missing', (managed, why) => {
+  ] as const)('causes a partial scale-up on %s, and the shortfall is reported', (managed, why) => {
     const c = scenario({
       ...cloud,
       managed,
       region: managed === 'gke' ? 'us-central1' : 'us-east-1',
     })
     c.boot()
-    // The autoscaler sees all pods at once only when it is not just about to look.
+    // Create the pods well before the autoscaler's next scan, so that the scan sees all of them.
     c.advance(seconds(7))
     const [, cpus] = c.state.provider?.quotas ?? []
     c.perform({ type: 'setCloudQuota', quota: 'cpus', max: (cpus?.used ?? 0) + 5 })
     c.apply(web(8, '1'))
-    c.until('the rest is used', () => c.state.provider?.groups[0]?.size === 2, minutes(1))
-    c.until('it has told', () => told(c, 'ScaleUpFailed').length > 0, minutes(1))
+    c.until(
+      'the remaining quota is used',
+      () => c.state.provider?.groups[0]?.size === 2,
+      minutes(1),
+    )
+    c.until('the shortfall is reported', () => told(c, 'ScaleUpFailed').length > 0, minutes(1))
     expect(told(c, 'ScaleUpFailed')).toEqual([expect.stringMatching(why)])
     expect(told(c, 'ScaleUpFailed')[0]).toMatch(/^Failed adding 1 nodes to group /)
-    c.until('the new one is used', () => running(c) > 5, minutes(3))
+    c.until('the new node runs pods', () => running(c) > 5, minutes(3))
     c.perform({ type: 'setCloudQuota', quota: 'cpus', max: 100 })
     c.until('all pods run', () => running(c) === 8, minutes(10))
   })
 
-  it('leaves a Service without an address until it is raised', () => {
+  it('leaves a Service without an address until the quota is raised', () => {
     const c = scenario(spec)
     c.boot()
     c.perform({ type: 'setCloudQuota', quota: 'loadBalancers', max: 0 })
@@ -185,10 +192,10 @@ spec: { type: LoadBalancer, selector: { app: web }, ports: [{ port: 80 }] }
   })
 })
 
-describe('machines of your own beside those of the provider', () => {
+describe('on-premises workers in a cloud cluster', () => {
   const mixed = { ...cloud, masters: 1, workers: 3, ownWorkers: 1 }
 
-  it("are Nodes that the provider doesn't know, and that nobody deletes for it", () => {
+  it('have no provider ID, and the cloud controllers neither taint nor delete their Nodes', () => {
     const c = scenario(mixed)
     c.boot()
     const node = () => c.get<Node>(NODES, 'worker-3')
@@ -210,7 +217,7 @@ describe('machines of your own beside those of the provider', () => {
     expect(node()).toBeDefined()
   })
 
-  it('get no traffic from its load balancers, but run what they send to', () => {
+  it("aren't load balancer targets, but their pods receive the traffic", () => {
     const c = scenario(mixed)
     c.boot()
     c.apply(`apiVersion: v1
@@ -238,7 +245,7 @@ spec: { type: LoadBalancer, selector: { app: web }, ports: [{ port: 80 }] }
     })
   })
 
-  it('can be added and removed by hand', () => {
+  it('can be added and removed manually', () => {
     const c = scenario(mixed)
     c.boot()
     c.perform({ type: 'addWorker', own: true })
@@ -246,7 +253,7 @@ spec: { type: LoadBalancer, selector: { app: web }, ports: [{ port: 80 }] }
     expect(c.get<Node>(NODES, 'worker-4')?.spec.providerID).toBeUndefined()
     c.perform({ type: 'removeWorker', machine: 'worker-4' })
     c.advance(minutes(2))
-    // As on bare metal, its Node stays until somebody deletes it.
+    // As on bare metal, the Node of a removed machine stays until the user deletes it.
     expect(c.get(NODES, 'worker-4')).toBeDefined()
   })
 })

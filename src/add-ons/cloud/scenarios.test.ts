@@ -27,7 +27,7 @@ spec:
 const addressOf = (c: Scenario) =>
   c.get<Service>(SERVICES, 'default/web')?.status?.loadBalancer?.ingress?.[0]?.ip
 
-/** The machines that a balancer sends to, in order. */
+/** The sorted names of the first load balancer's healthy targets. */
 function healthy(c: Scenario): string[] {
   const [balancer] = c.state.provider?.balancers ?? []
   const targets = balancer?.targets.filter(({ isHealthy }) => isHealthy) ?? []
@@ -41,34 +41,34 @@ const placesOf = (c: Scenario) =>
     .map(({ spec }) => spec.nodeName ?? '')
     .sort()
 
-it("a balancer's health check moves traffic away from a lost worker", () => {
+it("a load balancer's health check moves traffic away from a lost worker", () => {
   const c = scenario({ masters: 1, workers: 3, provider: 'cloud', hosted: true })
   c.boot()
   c.apply(web(2, 'Local'))
-  c.until('it has an address', () => addressOf(c) !== undefined)
+  c.until('the Service has an address', () => addressOf(c) !== undefined)
   c.until('the nodes with a pod are healthy', () => healthy(c).join() === placesOf(c).join())
   const places = placesOf(c)
   expect(places.length).toBe(2)
   const url = `http://${addressOf(c)}`
   expect(c.answerers(url, 20, 'internet').size).toBe(2)
   c.machine(places[0] as string).powerOff('abrupt')
-  c.until('the lost one is left out', () => healthy(c).join() === places[1], seconds(40))
+  c.until('the lost node is unhealthy', () => healthy(c).join() === places[1], seconds(40))
   expect(c.answerers(url, 10, 'internet').size).toBe(1)
 })
 
-it('leaves nothing behind that nobody owns', () => {
+it('no load balancer leaks when the cloud-controller-manager crashes while creating it', () => {
   const c = scenario({ masters: 3, workers: 2, provider: 'cloud' })
   c.boot()
   const controller = 'cloud-controller-manager'
   c.apply(web(1))
-  c.until('a balancer is being made', () => c.state.provider?.balancers.length === 1)
+  c.until('a load balancer is being created', () => c.state.provider?.balancers.length === 1)
   expect(addressOf(c)).toBeUndefined()
   const leader = c.leaseHolder(controller) ?? ''
   c.perform({ type: 'crashProcess', machine: leader, process: controller })
   c.delete(SERVICES, 'default/web')
   c.perform({ type: 'setCloudApi', state: 'failing' })
   c.advance(minutes(1))
-  // The finalizer holds the Service for as long as its balancer is there.
+  // The finalizer keeps the Service until its load balancer is deleted.
   expect(c.get(SERVICES, 'default/web')).toBeDefined()
   expect(c.state.provider?.balancers.length).toBe(1)
   c.perform({ type: 'setCloudApi', state: 'ok' })
@@ -77,16 +77,16 @@ it('leaves nothing behind that nobody owns', () => {
   expect(c.state.provider?.balancers).toEqual([])
 })
 
-it('gets there in the end while the API is throttled', () => {
+it("a Service eventually gets an address while the provider's API is throttled", () => {
   const c = scenario({ masters: 1, workers: 1, provider: 'cloud', hosted: true })
   c.boot()
   c.advance(minutes(1))
   c.perform({ type: 'setCloudApi', state: 'throttled' })
   c.apply(web(1))
-  c.until('it has an address', () => addressOf(c) !== undefined, minutes(10))
+  c.until('the Service has an address', () => addressOf(c) !== undefined, minutes(10))
 })
 
-it('tells a balancer of a node that went while the API failed', () => {
+it("a node that was deleted during an outage of the provider's API is later removed from the targets", () => {
   const c = scenario({ masters: 1, workers: 3, provider: 'cloud', hosted: true })
   c.boot()
   c.apply(web(1))
@@ -96,10 +96,10 @@ it('tells a balancer of a node that went while the API failed', () => {
   c.advance(seconds(30))
   expect(healthy(c)).toContain('worker-3')
   c.perform({ type: 'setCloudApi', state: 'ok' })
-  c.until('it is no target any more', () => !healthy(c).includes('worker-3'), minutes(5))
+  c.until('the node is no longer a target', () => !healthy(c).includes('worker-3'), minutes(5))
 })
 
-it('lets pods come again to a node that could not be given back', () => {
+it('a node becomes schedulable again after its scale-down fails', () => {
   const c = scenario({ masters: 1, workers: 1, provider: 'cloud', hosted: true })
   c.boot()
   const hungry = (replicas: number) =>
@@ -111,10 +111,10 @@ it('lets pods come again to a node that could not be given back', () => {
     c
       .list<Node>(NODES)
       .some(({ spec }) => spec.taints?.some(({ key }) => key === 'ToBeDeletedByClusterAutoscaler'))
-  c.until('a node is to be given back', isLeaving, minutes(30))
+  c.until('a node is tainted for deletion', isLeaving, minutes(30))
   c.perform({ type: 'setCloudApi', state: 'failing' })
   const hasFailed = () => c.list(EVENTS).some(({ reason }) => reason === 'ScaleDownFailed')
-  c.until('that fails', hasFailed, minutes(3))
+  c.until('the scale-down fails', hasFailed, minutes(3))
   c.perform({ type: 'setCloudApi', state: 'ok' })
-  c.until('pods may come again', () => !isLeaving(), seconds(30))
+  c.until('the taint is removed', () => !isLeaving(), seconds(30))
 })

@@ -29,8 +29,8 @@ function told(c: Scenario, reason: string): string[] {
   return [...new Set(events.map(({ message = '' }) => message))]
 }
 
-describe.each([false, true])('a group of workers, hosted: %s', (hosted) => {
-  it('grows for pods that fit nowhere, and shrinks when they are gone', () => {
+describe.each([false, true])('a node group, hosted: %s', (hosted) => {
+  it('scales up for unschedulable pods, and scales down after they are deleted', () => {
     const c = scenario({ masters: 1, workers: 1, provider: 'cloud', hosted })
     c.boot()
     c.apply(web(10))
@@ -44,14 +44,14 @@ describe.each([false, true])('a group of workers, hosted: %s', (hosted) => {
     c.patch(DEPLOYMENTS, 'default/web', { spec: { replicas: 1 } })
     c.advance(minutes(9))
     expect(nodes(c).length).toBe(3)
-    c.until('the new workers are given back', () => nodes(c).length === 1, minutes(6))
+    c.until('the new workers are removed', () => nodes(c).length === 1, minutes(6))
     expect(c.state.provider?.instances.length).toBe(hosted ? 1 : 2)
     c.until('the pod runs', () => running(c) === 1)
     expect(told(c, 'ScaleDown')).toContain('node removed by cluster autoscaler')
   })
 })
 
-it('says why no node can help a pod', () => {
+it('reports why a pod triggers no scale-up', () => {
   const c = scenario({ masters: 1, workers: 1, provider: 'cloud', hosted: true })
   c.boot()
   c.apply(web(1, 'nodeSelector: { disk: ssd }'))
@@ -62,7 +62,7 @@ it('says why no node can help a pod', () => {
   expect(nodes(c).length).toBe(1)
 })
 
-describe('what keeps a node', () => {
+describe('pods that block the removal of their node', () => {
   const owner = { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'a', uid: 'b', controller: true }
   const pod = (metadata: object, spec: object = {}) =>
     ({ metadata: { name: 'p', namespace: 'default', ...metadata }, spec, status: {} }) as Pod
@@ -73,17 +73,17 @@ describe('what keeps a node', () => {
   const scratch = { volumes: [{ name: 'tmp', emptyDir: {} }] }
   it.each([
     ['a pod of a ReplicaSet', pod(owned), undefined],
-    ['one that nobody makes again', pod({}), 'NotReplicated'],
+    ['a pod without a controller', pod({}), 'NotReplicated'],
     ['the same, marked as safe', pod(note('true')), undefined],
-    ['one marked as not safe', pod({ ...owned, ...note('false') }), 'NotSafeToEvictAnnotation'],
-    ['files on the node', pod(owned, scratch), 'LocalStorageRequested'],
+    ['a pod marked as not safe', pod({ ...owned, ...note('false') }), 'NotSafeToEvictAnnotation'],
+    ['a pod with local storage', pod(owned, scratch), 'LocalStorageRequested'],
     ['the same, marked as safe', pod({ ...owned, ...note('true') }, scratch), undefined],
-    ['the cluster itself', pod({ ...owned, namespace: 'kube-system' }), 'UnmovableKubeSystemPod'],
+    ['a pod in kube-system', pod({ ...owned, namespace: 'kube-system' }), 'UnmovableKubeSystemPod'],
   ])('%s', (_, one, blocker) => {
     expect(blockerOf(one, [], defaultAutoscaler)).toBe(blocker)
   })
 
-  it('a budget that lets nobody go', () => {
+  it('a pod whose PodDisruptionBudget allows no disruptions', () => {
     const labels = { app: 'web' }
     const budget = {
       metadata: { name: 'b', namespace: 'default' },

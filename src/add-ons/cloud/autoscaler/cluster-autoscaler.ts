@@ -25,21 +25,22 @@ import { templateNode } from './template'
 import type { Trial, Trials } from './trial'
 
 export interface AutoscalerOptions {
-  /** `host:port` of the API server or the balancer before it. */
+  /** The `host:port` of the API server, or of the load balancer in front of it. */
   readonly server: string
   readonly trials: Trials
   readonly settings?: Partial<AutoscalerSettings>
 }
 
 const name = 'cluster-autoscaler'
-/** Of pods below, nobody expects a node for them. */
+/** --expendable-pods-priority-cutoff: pods with a lower priority trigger no scale-up. */
 const expendableBelow = -10
 const backoffFirst: Micros = minutes(5)
 const backoffMax: Micros = minutes(30)
 
 /**
- * cluster-autoscaler: buys nodes for pods that fit nowhere, and gives back those that are not needed
- * for long. Asks nothing while there is nothing to do.
+ * The cluster autoscaler, whose scan is upstream's `StaticAutoscaler.RunOnce`. It adds nodes for
+ * unschedulable pods and removes nodes that stay unneeded. While it has nothing to do, it doesn't
+ * call the provider.
  */
 export function clusterAutoscaler(options: AutoscalerOptions): ProcessFactory {
   return (env) => new ClusterAutoscaler(env, options)
@@ -58,15 +59,19 @@ class ClusterAutoscaler implements Process {
   readonly #removal: NodeRemoval
   readonly #status: StatusMap
   readonly #election: LeaderElection
-  /** Since when nodes are not needed, by name. */
+  /** The time at which each node became unneeded, by node name. */
   readonly #unneeded = new Map<string, Micros>()
   readonly #removing = new Set<string>()
-  /** The one of them that had pods to move. */
+  /** The node that is being drained. Undefined if no node under removal had pods to evict. */
   #draining: string | undefined
+  /** No node is removed before this time, which follows a scale-up or a failed removal. */
   #quietUntil: Micros = 0
-  /** Groups that failed to grow, by name. */
+  /** The backoff of each node group whose scale-up failed, by group name. */
   readonly #backoffs = new Map<string, Backoff>()
-  /** As last told by the provider: with no more nodes than this, no group has any to give back. */
+  /**
+   * The node count at which every group is at its minimum size, as of the last `listGroups` call.
+   * At or below this count no scale-down is possible.
+   */
   #smallest = 0
 
   constructor(env: ProcessEnv, { server, trials, settings }: AutoscalerOptions) {
@@ -120,7 +125,8 @@ class ClusterAutoscaler implements Process {
     const groups = listed.value.map((told) => ({ ...told, ...this.#settings.bounds[told.name] }))
     const hasGrown = pending.length > 0 && (yield* this.#grow(groups, pending))
     if (!hasGrown && this.#settings.scaleDownEnabled) yield* this.#shrink(groups)
-    // A group that has lost some of its least takes nothing from the others.
+    // A group below its minimum size counts as zero, so that it doesn't cancel out the spare nodes
+    // of other groups.
     const spareIn = ({ members, min }: InstanceGroup) => Math.max(0, members.length - min)
     const spare = groups.reduce((sum, group) => sum + spareIn(group), 0)
     this.#smallest = this.#nodes.size - spare
@@ -148,7 +154,10 @@ class ClusterAutoscaler implements Process {
     this.#backoffs.set(group, { until, next: Math.min(next * 2, backoffMax) })
   }
 
-  /** The cluster as it is, and with nodes of all groups that are on their way. */
+  /**
+   * Builds a snapshot of the Ready nodes and their pods, plus a template node for each instance
+   * that was requested but isn't Ready yet.
+   */
   #trialOf(groups: readonly InstanceGroup[]): Tried {
     const trial = this.#newTrial()
     const present: string[] = []
@@ -159,7 +168,7 @@ class ClusterAutoscaler implements Process {
     }
     const readyOf = ({ members }: InstanceGroup) =>
       members.flatMap((member) => this.#nodes.get(member) ?? []).filter(isReady)
-    // A group without nodes gets the same DaemonSets as the others.
+    // The template node of an empty group copies its DaemonSet pods from a node of another group.
     const someWorker = groups.flatMap(readyOf)[0]?.metadata.name
     let count = 0
     const addNode = (group: InstanceGroup) => {
@@ -188,7 +197,10 @@ class ClusterAutoscaler implements Process {
     return { trial, present, addNode }
   }
 
-  /** What a group could do for the pods; none of them is helped while it backs off. */
+  /**
+   * Computes what scaling up one group would do for the pending pods. A group in backoff helps no
+   * pod.
+   */
   #optionOf(
     groups: readonly InstanceGroup[],
     group: InstanceGroup,
@@ -204,7 +216,9 @@ class ClusterAutoscaler implements Process {
     return { group, plan: { count: 0, added: [], helped: [], refused }, waste }
   }
 
-  /** True when more nodes were asked for. */
+  /**
+   * Scales up the group that the expander picks. Returns true if the provider accepted the resize.
+   */
   *#grow(groups: readonly InstanceGroup[], pods: readonly Pod[]): Task<boolean> {
     const { clock, random } = this.#env
     const all = groups.map((group) => this.#optionOf(groups, group, pods))
@@ -249,7 +263,10 @@ class ClusterAutoscaler implements Process {
     return true
   }
 
-  /** Each reason of each group; with none the pod has a place already. */
+  /**
+   * Records a NotTriggerScaleUp event with the reasons of all groups. A pod with no reasons fits on
+   * an existing or upcoming node, and gets no event.
+   */
   #refuse(pod: Pod, reasons: readonly string[]): void {
     if (reasons.length === 0) return
     const counts = new Map<string, number>()
@@ -265,7 +282,10 @@ class ClusterAutoscaler implements Process {
     this.#recorder.event(statusMap, type, reason, message)
   }
 
-  /** One plan for all groups: they share the room that pods of a node to be given back move to. */
+  /**
+   * Marks unneeded nodes and removes those that are due. One plan covers all groups, because their
+   * evicted pods compete for the same free capacity.
+   */
   *#shrink(groups: readonly InstanceGroup[]): Task<void> {
     const now = this.#env.clock.monotonic()
     const removable = this.#removable(groups)
@@ -287,7 +307,7 @@ class ClusterAutoscaler implements Process {
     for (const one of nextRemovals(due, spareOf, this.#draining !== undefined)) this.#remove(one)
   }
 
-  /** So many nodes may still be taken from a group. */
+  /** The number of nodes that a group can still lose before it reaches its minimum size. */
   #spareOf({ members, min }: InstanceGroup): number {
     return members.filter((member) => !this.#removing.has(member)).length - min
   }
@@ -312,7 +332,10 @@ class ClusterAutoscaler implements Process {
     })
   }
 
-  /** Members that are little used, and whose pods have room elsewhere, all of them together. */
+  /**
+   * Finds underutilized nodes that can all be removed together, because their pods fit on the
+   * remaining nodes.
+   */
   #removable(groups: readonly InstanceGroup[]): Removable[] {
     const shrinking = groups.filter((group) => group.members.length > group.min)
     if (shrinking.length === 0) return []
@@ -323,7 +346,7 @@ class ClusterAutoscaler implements Process {
     const others = () => present.filter((other) => !gone.has(other))
     const movableOn = (name: string) =>
       [...this.#pods.values()].filter((pod) => pod.spec.nodeName === name && !staysBehind(pod))
-    // Pods of nodes that are on their way out need their room before any others.
+    // Reserve capacity first for the pods of nodes that are already being removed.
     for (const name of this.#removing) {
       for (const pod of movableOn(name)) movesAll(trial, [pod], name, others())
     }
@@ -353,21 +376,24 @@ interface Backoff {
 interface Tried {
   readonly trial: Trial
   readonly present: readonly string[]
-  /** Another node of that group: its name. */
+  /** Adds a template node of the group to the snapshot, and returns the node's name. */
   addNode(group: InstanceGroup): string
 }
 
 interface Removable {
   readonly node: Node
   readonly group: InstanceGroup
-  /** Those that have to go elsewhere. */
+  /** The pods that must be rescheduled if the node is removed. */
   readonly pods: readonly Pod[]
   readonly utilization: number
 }
 
 const inBackoff = 'in backoff after failed scale-up'
 
-/** Leaves the trial as it was when not all of them find a place. */
+/**
+ * Moves all the pods from one node to others in the snapshot. If any pod doesn't fit, restores the
+ * snapshot and returns false.
+ */
 function movesAll(
   trial: Trial,
   pods: readonly Pod[],
@@ -377,7 +403,7 @@ function movesAll(
   const moved: Pod[] = []
   for (const pod of pods) {
     trial.take(pod)
-    // As its controller would make it again: bound to no node.
+    // Clear `nodeName`, as in the replacement pod that the controller would create.
     const { nodeName: _, ...spec } = pod.spec
     moved.push(pod)
     if ('node' in trial.place({ ...pod, spec }, to)) continue

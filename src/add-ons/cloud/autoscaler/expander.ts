@@ -1,16 +1,17 @@
+// The cluster autoscaler's `expander` package, which chooses the node group to scale up.
 import type { ExpanderName } from '../../../lab/spec'
 import type { InstanceGroup } from '../provider/api'
 import type { ScaleUpPlan } from './scale-up'
 
-/** A group that could grow for pending pods. */
+/** A node group that could be scaled up for the pending pods. */
 export interface ScaleUpOption {
   readonly group: InstanceGroup
   readonly plan: ScaleUpPlan
-  /** Idle parts of the processors and of the memory that its new nodes would have, added up. */
+  /** The unrequested fraction of CPU plus the unrequested fraction of memory on the new nodes. */
   readonly waste: number
 }
 
-/** The lower, the better. */
+/** The scoring function of each expander. The option with the lowest score wins. */
 const scores: { readonly [name in ExpanderName]: (option: ScaleUpOption) => number } = {
   'least-waste': ({ waste }) => waste,
   'most-pods': ({ plan }) => -plan.helped.length,
@@ -19,7 +20,10 @@ const scores: { readonly [name in ExpanderName]: (option: ScaleUpOption) => numb
   random: () => 0,
 }
 
-/** Those that the expander finds best; of several, one is taken at random. */
+/**
+ * Returns the scale-up options that tie for the expander's best score. The caller picks one at
+ * random.
+ */
 export function bestOptions(
   expander: ExpanderName,
   options: readonly ScaleUpOption[],

@@ -1,3 +1,4 @@
+// The cluster autoscaler's drainability rules: which pods block the removal of their node.
 import type { Pod } from '../../../api/generated/core-v1'
 import type { PodDisruptionBudget } from '../../../api/generated/policy-v1'
 import { selectorMatches } from '../../../api/machinery/selectors'
@@ -10,7 +11,9 @@ const mirror = 'kubernetes.io/config.mirror'
 
 type Skips = Pick<AutoscalerSettings, 'skipNodesWithLocalStorage' | 'skipNodesWithSystemPods'>
 
-/** Pods that end with their node and are missed by nobody. */
+/**
+ * Whether a drain skips the pod: it is terminated, being deleted, a DaemonSet pod or a mirror pod.
+ */
 export function staysBehind(pod: Pod): boolean {
   const { phase } = pod.status
   const isOver = phase === 'Succeeded' || phase === 'Failed'
@@ -19,7 +22,10 @@ export function staysBehind(pod: Pod): boolean {
   return isOver || isOwn || deletionTimestamp !== undefined
 }
 
-/** Why a pod keeps its node from being given back, in the autoscaler's own word. */
+/**
+ * Returns why a pod blocks the removal of its node, as upstream's `BlockingPodReason`. Undefined if
+ * the pod can be evicted.
+ */
 export function blockerOf(
   pod: Pod,
   budgets: readonly PodDisruptionBudget[],

@@ -1,11 +1,11 @@
 import type { ExpanderName } from '../../../lab/spec'
 import { type Micros, minutes, seconds } from '../../../sim/time'
 
-/** Flags of the cluster autoscaler, with their defaults. */
+/** The cluster autoscaler's flags, as in upstream's `AutoscalingOptions`. */
 export interface AutoscalerSettings {
-  /** --nodes: bounds of a group, where they are not the provider's own. */
+  /** --nodes: the minimum and maximum size of each group, overriding the provider's values. */
   readonly bounds: { readonly [group: string]: { readonly min: number; readonly max: number } }
-  /** --expander: by what one of several groups is chosen. */
+  /** --expander: the strategy for choosing which group to scale up. */
   readonly expander: ExpanderName
   readonly scanInterval: Micros
   readonly scaleDownEnabled: boolean

@@ -1,18 +1,22 @@
+// The cluster autoscaler's scale-down budgets: how many nodes are removed at a time.
 import type { InstanceGroup } from '../provider/api'
 
-/** --max-scale-down-parallelism. Of nodes that have to be drained, --max-drain-parallelism is one. */
+/**
+ * --max-scale-down-parallelism, which limits the removal of empty nodes. Nodes with pods are
+ * drained one at a time (--max-drain-parallelism).
+ */
 const emptyAtOnceMax = 10
 
 interface Candidate {
   readonly group: InstanceGroup
-  /** Those that have to go elsewhere. */
+  /** The pods that must be rescheduled if the node is removed. */
   readonly pods: readonly unknown[]
 }
 
 /**
- * Which nodes are given back now, of those that were not needed for long: empty ones before any whose
- * pods would have to move. `spareOf` tells how many a group can do without, `isDraining` whether pods of
- * another node are on their way.
+ * Chooses which of the nodes that are due for removal to remove now, empty nodes first. `spareOf`
+ * returns how many nodes a group can lose, and `isDraining` is true while another node is being
+ * drained.
  */
 export function nextRemovals<T extends Candidate>(
   due: readonly T[],
@@ -27,6 +31,7 @@ export function nextRemovals<T extends Candidate>(
   return isDraining ? [] : spared(due, spareOf).slice(0, 1)
 }
 
+/** Keeps only as many nodes of each group as the group can lose. */
 function spared<T extends Candidate>(
   nodes: readonly T[],
   spareOf: (group: InstanceGroup) => number,

@@ -16,7 +16,10 @@ import { staysBehind } from './movable'
 const toBeDeleted = 'ToBeDeletedByClusterAutoscaler'
 const candidate = 'DeletionCandidateOfClusterAutoscaler'
 
-/** --node-delete-delay-after-taint, --max-pod-eviction-time and --max-graceful-termination-sec. */
+/**
+ * The defaults of --node-delete-delay-after-taint (`deleteDelay`), --max-pod-eviction-time
+ * (`evictionMax`) and --max-graceful-termination-sec (`terminationMax`).
+ */
 const deleteDelay: Micros = seconds(5)
 const evictionMax: Micros = minutes(2)
 const evictionRetry: Micros = seconds(10)
@@ -34,7 +37,10 @@ interface Means {
   readonly pods: Reflector<Pod>
 }
 
-/** Empties nodes and gives them back. */
+/**
+ * Taints and drains nodes, then deletes their instances: the cluster autoscaler's scale-down
+ * `Actuator`.
+ */
 export class NodeRemoval {
   readonly #means: Means
 
@@ -43,8 +49,9 @@ export class NodeRemoval {
   }
 
   /**
-   * Of a node that is not being removed: the scheduler prefers others while it may be. A removal that
-   * failed, or whose autoscaler has ended, has left a mark that keeps all pods away.
+   * Updates the taints of a node that isn't being removed. A deletion candidate gets a
+   * PreferNoSchedule taint. The NoSchedule taint left by a failed or interrupted removal is
+   * cleared.
    */
   *mark(node: Node, isCandidate: boolean): Task<void> {
     const isMarked = node.spec.taints?.some(({ key }) => key === candidate) ?? false
@@ -57,7 +64,10 @@ export class NodeRemoval {
     if (add.length + remove.length > 0) yield* swapTaints(this.#means.client, node, add, remove)
   }
 
-  /** True when the instance is gone. */
+  /**
+   * Taints and drains the node, then deletes its instance. Returns true if the instance was
+   * deleted.
+   */
   *remove(node: Node): Task<boolean> {
     const { env, client, provider, recorder } = this.#means
     const taint = this.#taint(toBeDeleted, 'NoSchedule')
@@ -107,7 +117,10 @@ export class NodeRemoval {
     return undefined
   }
 
-  /** Asks again and again while a budget forbids it. */
+  /**
+   * Evicts a pod, retrying while a PodDisruptionBudget or another error prevents it. Returns false
+   * on timeout.
+   */
   *#evict(pod: Pod): Task<boolean> {
     const { env, client, recorder } = this.#means
     const { name, namespace = '' } = pod.metadata

@@ -4,18 +4,19 @@ import type { Trial } from './trial'
 export const maxSizeReached = 'max node group size reached'
 
 export interface ScaleUpPlan {
-  /** So many more nodes are needed. */
+  /** The number of nodes to add to the group. */
   readonly count: number
-  /** Their names in the trial. */
+  /** The names of the template nodes that were added to the snapshot. */
   readonly added: readonly string[]
-  /** Pods that will run on them. */
+  /** The pending pods that fit on the new nodes. */
   readonly helped: readonly Pod[]
+  /** The pods that a scale-up of this group wouldn't help, each with the reasons. */
   readonly refused: ReadonlyMap<Pod, readonly string[]>
 }
 
 /**
- * How many new nodes pods need that fit on none of `present`. `addNode` puts another new one into the
- * trial and gives its name; there is `room` for so many.
+ * Estimates how many new nodes the pending pods need, like the cluster autoscaler's
+ * `BinpackingNodeEstimator`. `addNode` adds a template node to the snapshot and returns its name.
  */
 export function planScaleUp(
   trial: Trial,
@@ -48,7 +49,8 @@ export function planScaleUp(
 
 interface Asked {
   readonly pods: readonly Pod[]
-  /** Nodes that are there, or already on their way. */
+  /** The names of existing and upcoming nodes, which are tried before any new node. */
   readonly present: readonly string[]
+  /** The number of nodes that the group can add before it reaches its maximum size. */
   readonly room: number
 }

@@ -6,7 +6,10 @@ import { isAlreadyExists } from '../../../client/result'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 
-/** Where the autoscaler tells how things stand, and what events about the whole are about. */
+/**
+ * The ConfigMap that holds the autoscaler's status. Events about node groups are recorded on it
+ * too.
+ */
 export const statusMap = {
   apiVersion: 'v1',
   kind: 'ConfigMap',
@@ -19,12 +22,15 @@ export interface GroupStatus {
   readonly max: number
   readonly size: number
   readonly ready: number
-  /** Members that are not needed now. */
+  /** The number of the group's nodes that are currently unneeded. */
   readonly candidates: number
   readonly isBackingOff: boolean
 }
 
-/** Writes only what is new: the time is that of the last change. */
+/**
+ * Writes the autoscaler's status ConfigMap, like upstream's `WriteStatusConfigMap`. An unchanged
+ * status isn't written, so its timestamp is the time of the last change.
+ */
 export class StatusMap {
   readonly #env: ProcessEnv
   readonly #client: ApiClient

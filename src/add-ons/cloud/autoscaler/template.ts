@@ -1,11 +1,14 @@
 import type { Node, Taint } from '../../../api/generated/core-v1'
 import type { InstanceGroup } from '../provider/api'
 
-/** Taints that say something of one node's moment, not of its group. */
+/** Matches taints that describe one node's current state. A template node doesn't inherit them. */
 const passing =
   /^(node\.kubernetes\.io\/|node\.cloudprovider\.kubernetes\.io\/|.*ClusterAutoscaler$)/
 
-/** What the next node of a group will be like: as one that is there, or as its size says. */
+/**
+ * Predicts a group's next node, from an existing node or else from the group's instance type. The
+ * cluster autoscaler's `TemplateNodeInfo`.
+ */
 export function templateNode(group: InstanceGroup, sample: Node | undefined, name: string): Node {
   const hostname = { 'kubernetes.io/hostname': name }
   if (sample) {

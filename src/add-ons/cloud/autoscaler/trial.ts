@@ -1,22 +1,36 @@
 import type { Node, Pod } from '../../../api/generated/core-v1'
 import type { InformerSet } from '../../../client/informer'
 
-/** A cluster to try things out on, with the scheduler's own rules. */
+/**
+ * A scratch copy of the cluster for simulating scheduling with the scheduler's filters. The cluster
+ * autoscaler's `ClusterSnapshot`.
+ */
 export interface Trial {
   addNode(node: Node): void
   removeNode(name: string): void
+  /** Assigns the pod to the node without checking that it fits. */
   put(pod: Pod, node: string): void
+  /** Removes the pod from its node. */
   take(pod: Pod): void
-  /** Puts the pod on the first of these nodes that takes it, or says why the last one does not. */
+  /**
+   * Assigns the pod to the first of the given nodes that it fits on. If it fits on none, returns
+   * the reasons of the last node.
+   */
   place(
     pod: Pod,
     nodes: readonly string[],
   ): { readonly node: string } | { readonly reasons: readonly string[] }
-  /** Of processors or memory, whichever is more: 0 to 1. */
+  /** The requested fraction of a node's CPU or memory, whichever is higher, from 0 to 1. */
   utilization(node: string): number
-  /** What of these nodes' processors and of their memory nobody asks for: two parts, added up. */
+  /**
+   * The unrequested fraction of CPU plus the unrequested fraction of memory, over all the given
+   * nodes.
+   */
   waste(nodes: readonly string[]): number
 }
 
-/** Registers what trials need to know; gives an empty one each time. */
+/**
+ * Registers the informers that snapshots need, and returns a function that creates an empty
+ * snapshot.
+ */
 export type Trials = (informers: InformerSet) => () => Trial

@@ -6,33 +6,44 @@ import type { BalancerWish } from '../provider/api'
 
 export const cleanupFinalizer = 'service.kubernetes.io/load-balancer-cleanup'
 const excludeLabel = 'node.kubernetes.io/exclude-from-external-load-balancers'
-/** Where kube-proxy says whether its node takes traffic. */
+/** The port of kube-proxy's /healthz, which load balancers use as a node's health check. */
 const proxyHealthPort = 10_256
 const nameMax = 32
 
-/** One of another class is somebody else's work. */
+/**
+ * Whether the Service needs a default load balancer. A Service with a `loadBalancerClass` belongs
+ * to another controller.
+ */
 export const wantsBalancer = ({ spec }: Service): boolean =>
   spec?.type === 'LoadBalancer' && spec.loadBalancerClass === undefined
 
-/** Those that its balancer's addresses are of. */
+/** The IP families for which the Service's load balancer needs an address. */
 export const familiesOf = ({ spec }: Service): readonly Family[] =>
   spec?.ipFamilies?.map((one) => (one === 'IPv6' ? 'IPv6' : 'IPv4')) ?? ['IPv4']
 
 export const addressesOf = ({ status }: Service): readonly string[] =>
   status?.loadBalancer?.ingress?.flatMap(({ ip }) => ip ?? []) ?? []
 
-/** It had a balancer, and shall have none any more. */
+/**
+ * Whether the Service still has the cleanup finalizer, but is being deleted or is no longer of type
+ * LoadBalancer.
+ */
 export function needsCleanup({ metadata, spec }: Service): boolean {
   if (!metadata.finalizers?.includes(cleanupFinalizer)) return false
   return metadata.deletionTimestamp !== undefined || spec?.type !== 'LoadBalancer'
 }
 
-/** As cloud providers name them: by the uid, which no other Service ever has. */
+/**
+ * The load balancer's name, derived from the Service's UID as in upstream's
+ * `DefaultLoadBalancerName`.
+ */
 export function balancerName({ metadata }: Service): string {
   return `a${(metadata.uid ?? '').replaceAll('-', '')}`.slice(0, nameMax)
 }
 
-/** Nodes that balancers send traffic to; their health checks decide about the rest. */
+/**
+ * Whether load balancers have the node as a target. Node readiness is left to their health checks.
+ */
 export function isTarget({ metadata, spec }: Node): boolean {
   const isThere = metadata.deletionTimestamp === undefined && spec?.providerID !== undefined
   return isThere && metadata.labels?.[excludeLabel] === undefined
@@ -68,8 +79,8 @@ export interface ServiceChange {
 const goList = (list: readonly string[] = []) => `[${list.join(' ')}]`
 
 /**
- * Whether the balancer has to be looked at because of a change: false, true, or an event that tells
- * of it.
+ * Whether a Service update requires a sync of its load balancer: the service controller's
+ * `needsUpdate`. A `ServiceChange` means yes, and is the event to record.
  */
 export function balancerChange(old: Service, next: Service): boolean | ServiceChange {
   const wants = wantsBalancer(next)

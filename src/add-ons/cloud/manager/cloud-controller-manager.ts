@@ -16,13 +16,13 @@ import { routeController } from './route-controller'
 import { serviceController } from './service-controller'
 
 export interface CloudManagerOptions {
-  /** `host:port` of the API server or the balancer before it. */
+  /** The `host:port` of the API server, or of the load balancer in front of it. */
   readonly server: string
-  /** --controllers: which do not run; absent: all do. */
+  /** Whether --controllers disables a controller. If undefined, all controllers run. */
   readonly isOff?: (controller: string) => boolean
 }
 
-/** By the names that --controllers takes. */
+/** The cloud controllers, by the names that --controllers accepts. */
 const controllers: { readonly [name: string]: CloudController } = {
   'cloud-node-controller': nodeController,
   'cloud-node-lifecycle-controller': nodeLifecycleController,
@@ -39,8 +39,8 @@ const managerIdentity: Identity = {
 const limit = { qps: 20, burst: 30 }
 
 /**
- * cloud-controller-manager: stands for the lease of its name in kube-system; the holder keeps what the
- * cluster has at its provider in line with the API, and ends with exit code 1 when it loses the lease.
+ * The cloud-controller-manager (k8s.io/cloud-provider). Its replicas compete for a Lease in
+ * kube-system. The leader runs the cloud controllers, and exits with code 1 if it loses the Lease.
  */
 export function cloudControllerManager(options: CloudManagerOptions): ProcessFactory {
   return (env) => new CloudControllerManager(env, options)

@@ -5,16 +5,19 @@ import type { Reflector } from '../../../client/reflector'
 import type { ProcessEnv } from '../../../sim/process'
 import type { ProviderClient } from '../provider/client'
 
-/** What one controller of the cloud-controller-manager gets to work with. */
+/** The dependencies that the cloud-controller-manager passes to each of its controllers. */
 export interface CloudContext {
   readonly env: ProcessEnv
   readonly provider: ProviderClient
   readonly nodes: Reflector<Node>
   readonly services: Reflector<Service>
-  /** As a service account in kube-system, with a rate limit of its own. */
+  /** Creates an API client for a service account in kube-system, with its own rate limit. */
   client(account: string): ApiClient
   recorder(client: ApiClient, component: string): EventRecorder
 }
 
-/** Registers its handlers at once; what it returns starts the work, when all caches are filled. */
+/**
+ * A cloud controller registers its event handlers when it is called. The function that it returns
+ * starts its workers, and is called once the informer caches have synced.
+ */
 export type CloudController = (context: CloudContext) => () => void

@@ -11,14 +11,17 @@ import type { Instance } from '../provider/api'
 import { faultText, isMissing } from '../provider/client'
 import type { CloudContext, CloudController } from './context'
 
-/** What a kubelet with `--cloud-provider=external` registers its node with. */
+/** The taint with which a kubelet registers its Node under `--cloud-provider=external`. */
 export const uninitializedTaint = 'node.cloudprovider.kubernetes.io/uninitialized'
 
-/** --concurrent-node-syncs and --node-status-update-frequency. */
+/** The defaults of --concurrent-node-syncs and --node-status-update-frequency. */
 const workers = 1
 const statusPeriod: Micros = minutes(5)
 
-/** Tells new nodes what their provider knows of them, and only then lets pods come. */
+/**
+ * Upstream's `CloudNodeController`. It sets a new Node's provider ID, labels and addresses from its
+ * instance, and removes the uninitialized taint.
+ */
 export const nodeController: CloudController = (context) => {
   const nodes = new CloudNodes(context)
   return () => nodes.run()
@@ -71,7 +74,7 @@ class CloudNodes {
     this.#context.env.note('program.output', `I node_controller.go:429] ${text}`)
   }
 
-  /** The provider is asked for all instances at once. */
+  /** Periodically refreshes the addresses of all Nodes, with a single `listInstances` call. */
   *#keepAddresses(): Task<void> {
     const { env, nodes, provider } = this.#context
     for (;;) {
@@ -86,7 +89,7 @@ class CloudNodes {
   }
 
   *#setAddresses(node: Node, { ip, name }: Instance): Task<void> {
-    // The provider knows of no other family: that address is the kubelet's own word.
+    // The provider reports only an IPv4 address, so keep the IPv6 address that the kubelet set.
     const six = (node.status?.addresses ?? []).filter(({ address }) => address.includes(':'))
     const addresses: NodeAddress[] = [
       { type: 'InternalIP', address: ip },
@@ -95,20 +98,23 @@ class CloudNodes {
     ]
     if (semanticEqual(node.status?.addresses, addresses)) return
     const where = { name, subresource: 'status' }
-    // Addresses merge by their type, of which there may be two.
+    // A strategic merge patch merges addresses by type, but a dual-stack node has two of type
+    // InternalIP. Replace the list instead.
     const whole = six.length > 0 ? [...addresses, { $patch: 'replace' }] : addresses
     yield* this.#client.patch(NODES, where, 'strategic-merge', { status: { addresses: whole } })
   }
 }
 
-/** A machine of the user's own: its kubelet knows of no provider, and the provider not of it. */
+/**
+ * Whether the Node is an on-premises machine, which has no provider ID and no uninitialized taint.
+ */
 export const isForeign = (node: Node): boolean =>
   node.spec?.providerID === undefined && !isUninitialized(node)
 
 const isUninitialized = ({ spec }: Node): boolean =>
   spec?.taints?.some(({ key }) => key === uninitializedTaint) ?? false
 
-/** What changes of a node, once its provider has told of it. */
+/** Builds the patch that initializes a Node from its instance's metadata. */
 function initialised(node: Node, instance: Instance): object {
   const { type, zone, region, providerId } = instance
   const taints: readonly Taint[] = (node.spec.taints ?? []).filter(

@@ -16,11 +16,14 @@ const shutdownTaint: Taint = {
   key: 'node.cloudprovider.kubernetes.io/shutdown',
   effect: 'NoSchedule',
 }
-/** --node-monitor-period */
+/** The default of --node-monitor-period: how often the controller checks the Nodes. */
 const monitorPeriod: Micros = seconds(5)
 const uninitializedDelay: Micros = minutes(1)
 
-/** Takes away the Nodes of instances that are gone, and taints those of instances that are stopped. */
+/**
+ * Upstream's `CloudNodeLifecycleController`. It deletes the Nodes of deleted instances, and taints
+ * the Nodes of stopped instances.
+ */
 export const nodeLifecycleController: CloudController = (context) => {
   const lifecycle = new CloudNodeLifecycle(context)
   return () => void context.env.spawn(lifecycle.run())
@@ -52,7 +55,9 @@ class CloudNodeLifecycle {
     }
   }
 
-  /** Its provider may not know it yet. */
+  /**
+   * Whether the Node is uninitialized and so new that the provider may not list its instance yet.
+   */
   #isNew({ metadata, spec }: Node): boolean {
     if (spec?.providerID || !spec?.taints?.some(({ key }) => key === uninitializedTaint)) {
       return false

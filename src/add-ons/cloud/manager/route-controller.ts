@@ -12,11 +12,11 @@ import { faultText, isMissing } from '../provider/client'
 import type { CloudContext, CloudController } from './context'
 import { isForeign } from './node-controller'
 
-/** At most one pass over all routes in this time. */
+/** The minimum interval between two reconciliations of the routes. */
 const resyncMin: Micros = seconds(10)
 const everything = 'routes'
 
-/** Keeps a route at the provider for each node's range of pod addresses. */
+/** Upstream's `RouteController`. It maintains a route at the provider for each Node's pod CIDR. */
 export const routeController: CloudController = (context) => {
   const routes = new CloudRoutes(context)
   return () => routes.run()
@@ -62,13 +62,14 @@ class CloudRoutes {
       const deleted = yield* provider.ask('deleteRoute', { cidr })
       if (!deleted.ok && !isMissing(deleted.fault)) isWhole = false
     }
-    // Each takes a while at the provider, and none waits for another.
+    // Create the routes concurrently, because each call to the provider is slow.
     const puts = add.flatMap((route) => {
       const node = nodes.get(route.target)
       return node ? [env.spawn(this.#put(node, route))] : []
     })
     for (const put of puts) isWhole = (yield* wait(put)) && isWhole
-    // The answer may have been lost of a route that was made all the same.
+    // Clear NetworkUnavailable on Nodes whose route exists: a create call can succeed even though
+    // its response was lost.
     const missing = new Set(add.map(({ target }) => target))
     for (const node of [...nodes.values()]) {
       if (missing.has(node.metadata.name) || !isCutOff(node)) continue
@@ -90,7 +91,10 @@ class CloudRoutes {
     return (yield* this.#tell(node, put.ok)) && put.ok
   }
 
-  /** Without a route no pod may come: the node lifecycle controller taints by this condition. */
+  /**
+   * Sets the Node's NetworkUnavailable condition. While it is true, the node lifecycle controller
+   * taints the Node so that no pods are scheduled there.
+   */
   *#tell(node: Node, hasRoute: boolean): Task<boolean> {
     const { name } = node.metadata
     const status = hasRoute ? 'False' : 'True'
@@ -120,7 +124,7 @@ const failed = (message: string): SyncResult => ({
   error: { code: 0, reason: '', message },
 })
 
-/** Which routes are missing, and which lead to nodes that are gone or have another range. */
+/** Computes the routes to create, and the stale routes to delete because no Node has their CIDR. */
 export function planRoutes(
   nodes: readonly Node[],
   present: readonly Route[],

@@ -21,12 +21,17 @@ import {
 import type { CloudContext, CloudController } from './context'
 
 const retries = { first: seconds(5), max: seconds(300) }
-/** --concurrent-service-syncs */
+/** The default of --concurrent-service-syncs. */
 const workers = 1
-/** A change of the set of nodes is work of its own. */
+/**
+ * The only key of the node queue: any change to the set of target nodes syncs all load balancers.
+ */
 const nodesKey = 'nodes'
 
-/** Gives Services of type LoadBalancer a balancer at the provider, and takes it back. */
+/**
+ * The cloud-controller-manager's service controller (upstream's `syncLoadBalancerIfNeeded`). It
+ * creates, updates and deletes the provider's load balancer for each Service of type LoadBalancer.
+ */
 export const serviceController: CloudController = (context) => {
   const services = new BalancedServices(context)
   return () => services.run()
@@ -38,7 +43,7 @@ class BalancedServices {
   readonly #recorder: EventRecorder
   readonly #queue: WorkQueue
   readonly #nodeQueue: WorkQueue
-  /** Services that have a balancer, as they were last seen. */
+  /** The last synced version of each Service that has a load balancer, by `namespace/name`. */
   readonly #balanced = new Map<string, Service>()
   #targets = ''
 
@@ -99,7 +104,8 @@ class BalancedServices {
   *#sync(key: string): Task<SyncResult> {
     const service = this.#context.services.get(key)
     const before = this.#balanced.get(key)
-    // Somebody took the finalizer off by hand: the balancer has to go all the same.
+    // The Service was deleted without cleanup, because the user removed its finalizer. Its load
+    // balancer must still be deleted.
     if (before && before.metadata.uid !== service?.metadata.uid) {
       const fault = yield* this.#remove(before)
       if (fault) {
@@ -128,7 +134,8 @@ class BalancedServices {
     if (targets.length === 0) this.#tellNoNodes(service)
     const { provider } = this.#context
     let put = yield* provider.ask('putBalancer', balancerWish(service, targets))
-    // Making one takes a while: nodes may have come or gone meanwhile.
+    // Creating a load balancer is slow, so repeat the call if the set of nodes changed in the
+    // meantime.
     while (put.ok && targets.join() !== this.#targetNames().join()) {
       targets = this.#targetNames()
       put = yield* provider.ask('putBalancer', balancerWish(service, targets))
@@ -160,7 +167,10 @@ class BalancedServices {
     return yield* this.#writeIngress(service, undefined)
   }
 
-  /** Of a Service that is gone from the API. */
+  /**
+   * Deletes the load balancer of a Service that no longer exists. Returns an error message on
+   * failure.
+   */
   *#remove(service: Service): Task<string | undefined> {
     this.#tell(service, 'DeletingLoadBalancer', 'Deleting load balancer')
     const name = balancerName(service)
@@ -192,7 +202,7 @@ class BalancedServices {
     return `failed to update load balancer status: ${patched.error.message}`
   }
 
-  /** Balancers learn of nodes that came and went. */
+  /** Updates the targets of all load balancers after nodes were added or removed. */
   *#syncNodes(): Task<SyncResult> {
     const targets = this.#targetNames()
     if (targets.join() === this.#targets) return synced
@@ -200,7 +210,7 @@ class BalancedServices {
     for (const service of [...this.#balanced.values()]) {
       const wish = { name: balancerName(service), targets }
       const put = yield* this.#context.provider.ask('setTargets', wish)
-      // One that is still to be made gets the present nodes by itself.
+      // Skip a load balancer that doesn't exist yet: it gets the current nodes when it is created.
       if (!put.ok && isMissing(put.fault)) continue
       if (!put.ok) {
         const hosts = `map[${targets.map((target) => `${target}:{}`).join(' ')}]`

@@ -1,7 +1,7 @@
 import type { Identity } from '../../../client/request'
 import { poolMap } from './pool'
 
-/** Who MetalLB's programs are. */
+/** The identity of a service account in MetalLB's namespace. */
 export const metallbAccount = (name: string): Identity => ({
   user: `system:serviceaccount:${poolMap.namespace}:${name}`,
   groups: [

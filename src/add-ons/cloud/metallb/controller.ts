@@ -14,7 +14,10 @@ import { addressesOf, familiesOf, wantsBalancer } from '../manager/balancer-wish
 import { metallbAccount } from './account'
 import { poolAddresses, poolMap } from './pool'
 
-/** Gives Services of type LoadBalancer an address from a pool, where there is no provider. */
+/**
+ * MetalLB's controller. It assigns addresses from a pool to Services of type LoadBalancer, in
+ * clusters without a cloud provider.
+ */
 export function metallbController(server: string): ProcessFactory {
   return (env) => new MetallbController(env, server)
 }
@@ -27,7 +30,10 @@ class MetallbController implements Process {
   readonly #services: Reflector<Service>
   readonly #config: Reflector<ConfigMap>
   readonly #queue: WorkQueue
-  /** Addresses by the Service that has them, also before the cache shows it. */
+  /**
+   * The addresses assigned to each Service, by `namespace/name`. Includes assignments that the
+   * informer cache doesn't show yet.
+   */
   readonly #given = new Map<string, readonly string[]>()
 
   constructor(env: ProcessEnv, server: string) {
@@ -74,7 +80,7 @@ class MetallbController implements Process {
     const service = this.#services.get(key)
     if (!service) return synced
     if (!wantsBalancer(service)) {
-      // One of another class has its address from somebody else.
+      // A Service with a `loadBalancerClass` gets its address from another controller.
       if (service.spec?.type === 'LoadBalancer') return synced
       this.#given.delete(key)
       return yield* this.#write(service, [])
@@ -95,7 +101,10 @@ class MetallbController implements Process {
     return written
   }
 
-  /** What it has stays; undefined where the pool has too little. */
+  /**
+   * Picks an address for each IP family of the Service, keeping those it already has. Undefined if
+   * the pool has too few free addresses.
+   */
   #choose(service: Service): readonly string[] | undefined {
     const { ipFamilyPolicy, loadBalancerIP = '' } = service.spec ?? {}
     const own = this.#given.get(keyOf(service)) ?? []

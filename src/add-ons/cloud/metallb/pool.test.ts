@@ -14,11 +14,11 @@ it.each([
   ['192.0.2.1-fd00::b', []],
   ['192.0.2.9-192.0.2.1', []],
   ['nothing', []],
-])('a pool of %s', (line, addresses) => {
+])('parses the pool entry %s', (line, addresses) => {
   expect(poolOf(line)).toEqual(addresses)
 })
 
-it('takes a part of a range without end, and all others as well', () => {
+it('truncates a huge range, and still includes the ranges after it', () => {
   const all = poolOf('fd00::/64', '192.0.2.7/32')
   expect(all.length).toBeGreaterThan(1_000)
   expect(all.at(-1)).toBe('192.0.2.7')

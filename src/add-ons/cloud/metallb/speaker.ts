@@ -19,7 +19,10 @@ import { metallbAccount } from './account'
 const serviceIndex = 'service'
 const excludeLabel = 'node.kubernetes.io/exclude-from-external-load-balancers'
 
-/** Answers for the addresses of Services, one node for each, as MetalLB does in layer 2 mode. */
+/**
+ * MetalLB's speaker in layer 2 mode. For each Service of type LoadBalancer, one node announces the
+ * Service's addresses.
+ */
 export function metallbSpeaker(server: string, network: PublicRoutes): ProcessFactory {
   return (env) => new MetallbSpeaker(env, server, network)
 }
@@ -32,7 +35,7 @@ class MetallbSpeaker implements Process {
   readonly #services: Reflector<Service>
   readonly #nodes: Reflector<Node>
   readonly #slices: Reflector<EndpointSlice>
-  /** Addresses that this node answers for, by Service. */
+  /** The addresses that this node announces, by the Service's `namespace/name`. */
   readonly #announced = new Map<string, readonly string[]>()
   #isReady = false
 
@@ -86,7 +89,8 @@ class MetallbSpeaker implements Process {
     const own = this.#env.self.machine
     const speaker = service && addresses[0] ? this.#speakerOf(service, addresses[0]) : undefined
     const before = this.#announced.get(key) ?? []
-    // Another node may speak for it already, for this Service or for the next one that got it.
+    // Withdraw an address only if no node should announce it for this Service. Another node may
+    // have taken it over already, for this Service or for the next one that was assigned it.
     const isSilent = speaker === undefined
     for (const address of before) {
       if (isSilent || !addresses.includes(address)) this.#network.withdraw(address, own)
@@ -103,7 +107,11 @@ class MetallbSpeaker implements Process {
     this.#recorder.event(service, 'Normal', 'nodeAssigned', message)
   }
 
-  /** The same on every node: the first by a hash of those that could. */
+  /**
+   * Elects the node that announces an address: the eligible node with the lowest hash, so that all
+   * speakers agree. MetalLB's `ShouldAnnounce`. Undefined if the Service has no ready endpoints or
+   * no node is eligible.
+   */
   #speakerOf(service: Service, address: string): string | undefined {
     const serving = new Set<string>()
     for (const { endpoints = [] } of this.#slices.byIndex(serviceIndex, keyOf(service))) {

@@ -28,23 +28,29 @@ import {
   type Size,
 } from './prices'
 
-/** What the provider rents out: the machines of the simulation. */
+/** The simulated machines that the provider offers as instances. */
 export interface Datacenter {
-  /** The cluster's machines that stand here. */
+  /** The cluster's machines that are instances of this provider. */
   machines(): readonly Machine[]
   machine(name: string): Machine | undefined
-  /** Puts up one more worker and gives it power; nothing where there is no place for it. */
+  /**
+   * Creates and powers on a worker for the group. Undefined if the cluster can't take another
+   * machine.
+   */
   add(group: GroupSize): Machine | undefined
 }
 
-/** The internet's routes. */
+/** The simulated internet's routes to public addresses. */
 export interface PublicRoutes {
   publish(address: string, route: { readonly machine: string }): void
-  /** With a machine: only if the route still leads there. */
+  /**
+   * Removes the route to an address. If `machine` is given, does so only if the route still leads
+   * to that machine.
+   */
   withdraw(address: string, machine?: string): void
 }
 
-/** What each instance of a group is. */
+/** A node group's name and the size of each of its instances. */
 export interface GroupSize extends Size {
   readonly name: string
 }
@@ -52,7 +58,7 @@ export interface GroupSize extends Size {
 export interface GroupOptions extends GroupSize {
   readonly min: number
   readonly max: number
-  /** Instances that are there from the beginning. */
+  /** The names of the instances that the group starts with. */
   readonly members: readonly string[]
 }
 
@@ -62,10 +68,13 @@ export interface AccountOptions {
   readonly manner: Manner
   readonly region: string
   readonly groups: readonly GroupOptions[]
-  /** Whether the provider runs the masters, too. */
+  /**
+   * Whether the provider hosts the control plane, so that the masters aren't instances of the
+   * account.
+   */
   readonly isHosted: boolean
   readonly podsPerNode: number
-  /** A machine's address of IPv6; missing: there is none. */
+  /** Maps a machine's IPv4 address to its IPv6 address. Undefined in a single-stack cluster. */
   readonly ipv6Of?: ((ip: string) => string) | undefined
 }
 
@@ -73,25 +82,33 @@ interface Group extends GroupSize {
   readonly min: number
   readonly max: number
   readonly members: Set<string>
-  /** As asked for last. */
+  /** The group's current target size. */
   size: number
 }
 
 export interface Balancer {
   readonly wish: BalancerWish
-  /** Kept for it, whether it wants one of IPv4 or not. */
+  /** The IPv4 address reserved for the load balancer, even if it serves only IPv6. */
   readonly ip: string
-  /** One of each family that it wants. */
+  /** The load balancer's public addresses, one for each requested IP family. */
   readonly ips: readonly string[]
-  /** Before, it is known but takes no traffic. */
+  /** The time at which provisioning ends. Until then the load balancer exists but drops traffic. */
   readonly readyAt: Micros
 }
 
-/** Where public addresses come from: the first is the network's own. */
+/**
+ * The range from which load balancers get their public IPv4 addresses. The network address isn't
+ * assigned.
+ */
 const publicRange = '203.0.113.0/24'
-/** A balancer's address of IPv6 ends as the one of IPv4 does. */
+/**
+ * The prefix of a load balancer's IPv6 address, which ends in the last byte of its IPv4 address.
+ */
 const publicPrefix6 = '2001:db8:203:113::'
-/** So many instances the account may have beside full groups, and so many cores each on average. */
+/**
+ * The default instance quota is the sum of the groups' maximum sizes plus `spareInstances`. The
+ * default CPU quota allows `coresPerInstance` cores for each of those instances.
+ */
 const quotaBeside = 20
 const coresPerInstance = 16
 const balancersMax = 50
@@ -108,7 +125,10 @@ const noCapacity = {
   fault: { code: 'LimitExceeded', message: 'There is no capacity left in this region.' },
 } as const
 
-/** All that the cluster's owner has at the provider. It outlives every process. */
+/**
+ * The user's account at the provider: instances, groups, load balancers, routes and quotas. It
+ * survives process restarts.
+ */
 export class CloudAccount {
   readonly #balancers = new Map<string, Balancer>()
   readonly #internet: PublicRoutes
@@ -124,7 +144,10 @@ export class CloudAccount {
   #lastAddress = 0
   #api: ProviderApiState = 'ok'
   readonly #ipv6Of: AccountOptions['ipv6Of']
-  /** Counts changes that no machine shows. */
+  /**
+   * Incremented on each change to the account that the machines' states don't reflect, to
+   * invalidate cached state.
+   */
   version = 0
 
   constructor(options: AccountOptions) {
@@ -168,7 +191,7 @@ export class CloudAccount {
     return machine && this.#instance(machine)
   }
 
-  /** What of a quota is used up. */
+  /** The current usage of a quota. */
   #used(quota: QuotaName): number {
     if (quota === 'loadBalancers') return this.#balancers.size
     const machines = this.#datacenter.machines()
@@ -181,7 +204,10 @@ export class CloudAccount {
     this.version++
   }
 
-  /** Why so much more cannot be had. */
+  /**
+   * Returns the error for a request that would exceed the quota. Undefined if the request is within
+   * it.
+   */
   #quotaFault(quota: QuotaName, wanted: number): ProviderFault | undefined {
     const max = this.#quotas[quota]
     const used = this.#used(quota)
@@ -190,7 +216,10 @@ export class CloudAccount {
     return { code: 'LimitExceeded', message: text, text }
   }
 
-  /** Why no further instances of so many cores each can be had. */
+  /**
+   * Returns the quota error for `count` more instances with `cpu` cores each. Undefined if the
+   * quotas allow them.
+   */
   instanceFault(cpu: string, count = 1): ProviderFault | undefined {
     return this.#quotaFault('instances', count) ?? this.#quotaFault('cpus', coresOf(cpu) * count)
   }
@@ -225,8 +254,8 @@ export class CloudAccount {
   }
 
   /**
-   * Only up: to get smaller, a group is told which instance to give back. Where a quota has less left
-   * than is asked for, most providers give that.
+   * Scales a group up. To scale down, the caller deletes a specific instance. If a quota allows
+   * only some of the new instances, most providers create those and report the shortfall.
    */
   resize(name: string, size: number): ProviderAnswer<{ readonly unmet?: Unmet }> {
     const group = this.#groups.find((one) => one.name === name)
@@ -253,7 +282,7 @@ export class CloudAccount {
     return { ok: true, value: { unmet: { count: more - given, code, message } } }
   }
 
-  /** As many of so many cores each as all quotas allow. */
+  /** The number of additional instances with `cpu` cores each that the quotas allow. */
   #instancesLeft(cpu: string): number {
     const left = (quota: QuotaName) => Math.max(0, this.#quotas[quota] - this.#used(quota))
     return Math.min(left('instances'), Math.floor(left('cpus') / coresOf(cpu)))
@@ -270,13 +299,18 @@ export class CloudAccount {
     return undefined
   }
 
-  /** By which address of an instance a balancer sends on what came to its own. */
+  /**
+   * The instance address to which a load balancer forwards traffic, in the same IP family as its
+   * public `address`.
+   */
   targetIp(name: string, address: string): string | undefined {
     const ip = this.machine(name)?.ip
     return ip !== undefined && address.includes(':') ? this.#ipv6Of?.(ip) : ip
   }
 
-  /** Makes a balancer or changes the one with that name, which keeps its address. */
+  /**
+   * Creates a load balancer, or updates the existing one with that name, which keeps its address.
+   */
   put(wish: BalancerWish, readyAt: Micros): ProviderAnswer<Balancer> {
     const old = this.balancers.get(wish.name)
     const ip = old?.ip ?? this.#address(wish.ip)
@@ -300,7 +334,7 @@ export class CloudAccount {
     return { ok: true, value: balancer }
   }
 
-  /** False: there was none. */
+  /** Deletes a load balancer and withdraws its addresses. Returns false if it doesn't exist. */
   deleteBalancer(name: string): boolean {
     const balancer = this.#balancers.get(name)
     if (!balancer) return false
@@ -310,7 +344,7 @@ export class CloudAccount {
     return true
   }
 
-  /** For the console. */
+  /** A snapshot of the account, for the provider's console on the page. */
   picture(isHealthy: (balancer: Balancer, target: string) => boolean): ProviderState {
     const instances = this.#datacenter.machines().map((machine) => {
       const { id, name, type, zone, state } = this.#instance(machine)
@@ -376,7 +410,10 @@ export class CloudAccount {
     }
   }
 
-  /** The wanted one, or the next after the last given. */
+  /**
+   * Picks the requested address, or else the next free one in round-robin order. Undefined if the
+   * requested address is unavailable or the range is exhausted.
+   */
   #address(wanted: string | undefined): string | undefined {
     const range = parseCidr(publicRange) as { first: number; size: number }
     const taken = new Set([...this.balancers.values()].map(({ ip }) => ip))

@@ -1,74 +1,80 @@
+// The API of the simulated cloud provider, which the cloud-controller-manager and the cluster
+// autoscaler call.
 import type { Family } from '../../../api/machinery/address-range'
 import type { Micros } from '../../../sim/time'
 
-/** The machine that stands for the provider, and the port of its API. */
+/** The name of the machine that represents the cloud provider. */
 export const providerName = 'cloud'
 export const providerPort = 443
 
-/** A rented machine, as the API tells of it. */
+/** A virtual machine, as the provider's API reports it. */
 export interface Instance {
   readonly id: string
-  /** Its host name, which its Node has too. */
+  /** The instance's host name, which is also the name of its Node. */
   readonly name: string
   readonly type: string
   readonly zone: string
   readonly region: string
-  /** What its Node is known by. */
+  /** The `spec.providerID` of the instance's Node. */
   readonly providerId: string
   readonly state: 'pending' | 'running' | 'stopping' | 'stopped'
   readonly ip: string
 }
 
-/** Equal instances of which more or fewer can be asked for. */
+/** A resizable group of identical instances, like an AWS Auto Scaling group. */
 export interface InstanceGroup {
   readonly name: string
   readonly type: string
   readonly cpu: string
   readonly memory: string
-  /** How many pods one of its Nodes takes. */
+  /** The pod capacity of each Node in the group. */
   readonly pods: number
   readonly min: number
   readonly max: number
-  /** As asked for last. */
+  /** The group's current target size. */
   readonly size: number
   readonly members: readonly string[]
-  /** What each of them costs an hour, in thousandths of a dollar. */
+  /** The hourly price of one instance, in thousandths of a dollar. */
   readonly millsPerHour: number
-  /** Those that its Nodes come with, for one that has none yet. */
+  /** The labels of the group's Nodes. The autoscaler needs them to scale up an empty group. */
   readonly labels: { readonly [label: string]: string }
 }
 
 export interface BalancerPort {
   readonly protocol: string
   readonly port: number
-  /** Where nodes take what comes for it. */
+  /** The node port to which the load balancer forwards this port's traffic. */
   readonly nodePort: number
 }
 
-/** What a balancer is asked to be. */
+/** The desired configuration of a load balancer. */
 export interface BalancerWish {
   readonly name: string
-  /** `namespace/name`: its tag in the console. */
+  /**
+   * The Service, as `namespace/name`. The provider's console shows it as the load balancer's tag.
+   */
   readonly service: string
-  /** Wanted, if free. */
+  /**
+   * The requested public address (`spec.loadBalancerIP`). Creation fails if the address isn't free.
+   */
   readonly ip?: string
-  /** It gets an address of each. */
+  /** The IP families for which the load balancer gets an address. */
   readonly families: readonly Family[]
   readonly ports: readonly BalancerPort[]
   readonly sourceRanges: readonly string[]
-  /** A client always gets the same node. */
+  /** Whether a client's connections always go to the same node (`sessionAffinity: ClientIP`). */
   readonly keepsClients: boolean
-  /** Servers see the client's own address. */
+  /** Whether backends see the client's address as the source (`externalTrafficPolicy: Local`). */
   readonly keepsSource: boolean
-  /** Where a target tells whether it takes traffic. */
+  /** The port and path of the HTTP health check that is sent to each target. */
   readonly health: { readonly port: number; readonly path: string }
-  /** Names of instances. */
+  /** The names of the instances that receive the traffic. */
   readonly targets: readonly string[]
 }
 
 export interface Route {
   readonly cidr: string
-  /** The instance behind which these addresses are. */
+  /** The name of the instance that the CIDR is routed to. */
   readonly target: string
 }
 
@@ -76,14 +82,17 @@ interface Addresses {
   readonly ips: readonly string[]
 }
 
-/** Instances of a group that was made larger which could not be had, as autoscalers tell of it. */
+/**
+ * The instances that a resize failed to create, with the error that the autoscaler reports for
+ * them.
+ */
 export interface Unmet {
   readonly count: number
   readonly code: string
   readonly message: string
 }
 
-/** What the API can be asked, and what it answers. */
+/** The operations of the provider's API, each with the types of its parameters and its result. */
 export interface Operations {
   readonly getInstance: { readonly ask: { readonly name: string }; readonly answer: Instance }
   readonly listInstances: { readonly ask: object; readonly answer: readonly Instance[] }
@@ -97,9 +106,9 @@ export interface Operations {
     readonly ask: { readonly name: string }
     readonly answer: Addresses
   }
-  /** Makes it, or changes what is different. */
+  /** Creates the load balancer, or updates it if it exists. */
   readonly putBalancer: { readonly ask: BalancerWish; readonly answer: Addresses }
-  /** Of a balancer that is there: none is made. */
+  /** Replaces the targets of an existing load balancer. Never creates a load balancer. */
   readonly setTargets: {
     readonly ask: { readonly name: string; readonly targets: readonly string[] }
     readonly answer: Addresses
@@ -123,13 +132,16 @@ export type FaultCode =
   | 'InvalidParameter'
   | 'RequestLimitExceeded'
   | 'InternalError'
-  /** Of the client: no answer came. */
+  /** Set by the client when no response arrives. */
   | 'Unreachable'
 
 export interface ProviderFault {
   readonly code: FaultCode
   readonly message: string
-  /** Where the provider words it in a way of its own, with its own code. */
+  /**
+   * The complete error string in the provider's own format, with its own error code. If set, logs
+   * and events use it instead of `code` and `message`.
+   */
   readonly text?: string
 }
 
@@ -137,5 +149,5 @@ export type ProviderAnswer<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly fault: ProviderFault }
 
-/** Longer than the longest operation takes. */
+/** The client's request timeout, which is longer than the slowest operation. */
 export const providerTimeout: Micros = 60_000_000

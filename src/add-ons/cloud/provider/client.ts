@@ -10,7 +10,7 @@ import {
   providerTimeout,
 } from './api'
 
-/** The provider's API, for processes of the simulation. Failures are values. */
+/** A client of the provider's API for simulated processes. Errors are returned, not thrown. */
 export class ProviderClient {
   readonly #env: ProcessEnv
 
@@ -34,6 +34,6 @@ export class ProviderClient {
 
 export const isMissing = ({ code }: ProviderFault): boolean => code === 'NotFound'
 
-/** As it stands in events and logs. */
+/** Formats a provider error for events and logs. */
 export const faultText = ({ code, message, text }: ProviderFault): string =>
   text ?? (code === 'Unreachable' ? message : `${code}: ${message}`)

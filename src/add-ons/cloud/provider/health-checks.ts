@@ -20,7 +20,10 @@ interface Check extends Checked {
 
 const keyOf = ({ host, port, path }: Checked) => `${host}:${port}${path}`
 
-/** Asks targets again and again whether they take traffic; balancers that ask the same share it. */
+/**
+ * Runs the load balancers' periodic HTTP health checks. Load balancers that check the same host,
+ * port and path share one check.
+ */
 export class HealthChecks {
   readonly #env: ProcessEnv
   readonly #onChange: (host: string, isHealthy: boolean) => void
@@ -31,7 +34,7 @@ export class HealthChecks {
     this.#onChange = onChange
   }
 
-  /** Checks these from now on, and no others. */
+  /** Replaces the set of checked targets: starts checks for new targets and stops all others. */
   watch(all: readonly Checked[]): void {
     const wanted = new Map(all.map((one) => [keyOf(one), one]))
     for (const [key, check] of this.#checks) {

@@ -1,11 +1,11 @@
 import { mustQuantity, quantityMilliValue, quantityValue } from '../../../api/machinery/quantity'
 import type { Manner } from './manners/manner'
 
-/** Thousandths of a dollar an hour. */
+/** The hourly price of one core. All prices here are in mills: thousandths of a dollar. */
 const millsPerCore = 30
 const millsPerGib = 4
 export const millsPerBalancer = 25
-/** For masters that the provider runs. */
+/** The hourly price of a hosted control plane. */
 export const millsPerControlPlane = 100
 
 const gib = 2 ** 30
@@ -23,7 +23,10 @@ export interface InstanceType {
   readonly millsPerHour: number
 }
 
-/** The type of a machine of this size; one that its provider doesn't know has a name from its size. */
+/**
+ * Returns the instance type for a machine size. A size that the provider doesn't offer is named
+ * `custom-CPU-MEMORY`.
+ */
 export function instanceType({ instanceType: nameOf }: Manner, size: Size): InstanceType {
   const { cpu, memory } = size
   const cores = coresOf(cpu)

@@ -16,7 +16,7 @@ import {
 import { type Checked, HealthChecks } from './health-checks'
 import { BalancerTraffic } from './traffic'
 
-/** What every account may ask for, and what is left of it while the API is throttled. */
+/** The rate limits of the provider's API, normally and while it is throttled. */
 const usualRate = { qps: 100, burst: 1_000 }
 const throttledRate = { qps: 0.1, burst: 1 }
 
@@ -34,7 +34,7 @@ const throttled: ProviderFault = {
   message: 'Request limit exceeded.',
 }
 
-/** An answer at once, or some work first. */
+/** A handler's return value: either an immediate result, or a task that produces the result. */
 type Outcome<T> = ProviderAnswer<T> | Task<ProviderAnswer<T>>
 
 type Handlers = {
@@ -46,8 +46,8 @@ const missing = (what: string) =>
   ({ ok: false, fault: { code: 'NotFound', message: `There is no ${what}.` } }) as const
 
 /**
- * The provider's API and its balancers. `balancerService` is the name under which a machine's kernel
- * looks for who takes what comes to public addresses.
+ * The process that serves the provider's API and runs its load balancers. `balancerService` is the
+ * name under which the machine's datapath finds the handler for traffic to public addresses.
  */
 export function providerServer(account: CloudAccount, balancerService: string): ProcessFactory {
   return (env) => new ProviderServer(env, account, balancerService)
@@ -163,7 +163,7 @@ export class ProviderServer implements Process {
     if (!put.ok) return put
     this.#watchTargets()
     yield* this.#pause(Math.max(0, put.value.readyAt - clock.monotonic()))
-    // Whoever wanted it may have given it up meanwhile.
+    // The load balancer may have been deleted while it was being provisioned.
     return balancers.has(wish.name) ? put : missing(`load balancer "${wish.name}"`)
   }
 

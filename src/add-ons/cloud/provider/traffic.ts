@@ -4,7 +4,7 @@ import { hash32 } from '../../../sim/random'
 import type { Balancer, CloudAccount } from './account'
 import type { BalancerWish } from './api'
 
-/** What comes to a public address. */
+/** A connection that arrives at a public address. */
 interface Arrival {
   readonly source: string
   readonly address: string
@@ -12,14 +12,14 @@ interface Arrival {
   readonly protocol: 'tcp' | 'udp' | 'sctp'
 }
 
-/** A port of a node. */
+/** The node address and port to which a load balancer forwards a connection. */
 interface Onward {
   readonly ip: string
   readonly port: number
   readonly keepsSource: boolean
 }
 
-/** Sends each connection that comes to a balancer on to one of its healthy nodes. */
+/** Forwards each connection that arrives at a load balancer to one of its healthy targets. */
 export class BalancerTraffic {
   readonly #env: ProcessEnv
   readonly #account: CloudAccount
@@ -35,7 +35,9 @@ export class BalancerTraffic {
     this.#isHealthy = isHealthy
   }
 
-  /** Undefined: no balancer has the address. */
+  /**
+   * Picks the target for a connection. Undefined if no provisioned load balancer has the address.
+   */
   choose({ source, address, port, protocol }: Arrival): Onward | 'dropped' | undefined {
     const balancer = this.#account.balancerAt(address)
     if (!balancer || balancer.readyAt > this.#env.clock.monotonic()) return undefined
@@ -45,7 +47,7 @@ export class BalancerTraffic {
     )
     if (!found || !isAdmitted(wish, source)) return 'dropped'
     const healthy = wish.targets.filter((target) => this.#isHealthy(balancer, target))
-    // With no healthy target at all the checks may be what is wrong: then every one is tried.
+    // Fail open: if no target is healthy, the health check itself may be wrong, so use all targets.
     const targets = healthy.length > 0 ? healthy : wish.targets
     const place = wish.keepsClients
       ? hash32(source) % Math.max(1, targets.length)

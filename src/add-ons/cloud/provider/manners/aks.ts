@@ -7,7 +7,9 @@ const families: { readonly [gibsPerCore: number]: readonly [string, string] } = 
   8: ['E', 's_v5'],
 }
 const subscription = '00000000-0000-0000-0000-000000000000'
-/** Digits of a scale set's name, and of a machine's number in it, which is in base 36. */
+/**
+ * The number of digits in a scale set's name, and in the base-36 machine number that follows it.
+ */
 const setDigits = 8
 const machineDigits = 6
 
@@ -18,7 +20,7 @@ const resourceGroup = (region: string) => `MC_kubarium_kubarium_${region}`
 
 const units = { instances: 'Total Regional VMs', cpus: 'Total Regional Cores' }
 
-/** Azure Kubernetes Service. */
+/** The names, labels and quota errors of Azure Kubernetes Service. */
 export const aks: Manner = {
   firstGroup: 'nodepool1',
   system: { osImage: 'Ubuntu 24.04.3 LTS', release: '' },

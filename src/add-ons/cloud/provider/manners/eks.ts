@@ -1,7 +1,10 @@
 import { hash32 } from '../../../../sim/random'
 import type { Manner } from './manner'
 
-/** Sizes by their cores, and families by their memory. */
+/**
+ * The size part of an EC2 instance type, by core count. The family part depends on the memory per
+ * core.
+ */
 const sizes: { readonly [cores: number]: string } = {
   2: 'large',
   4: 'xlarge',
@@ -13,11 +16,14 @@ const sizes: { readonly [cores: number]: string } = {
 const families: { readonly [gibsPerCore: number]: string } = { 2: 'c5', 4: 'm5', 8: 'r5' }
 const account = '123456789012'
 
-/** The region that came first has names without it. */
+/**
+ * The domain of EC2's private DNS names. Only us-east-1, the oldest region, omits the region's
+ * name.
+ */
 const domainOf = (region: string) =>
   region === 'us-east-1' ? 'ec2.internal' : `${region}.compute.internal`
 
-/** Amazon Elastic Kubernetes Service. */
+/** The names, labels and quota errors of Amazon Elastic Kubernetes Service. */
 export const eks: Manner = {
   firstGroup: 'ng-1',
   system: { osImage: 'Amazon Linux 2023', release: '-eks-1000abc' },

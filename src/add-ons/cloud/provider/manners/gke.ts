@@ -1,10 +1,16 @@
 import { hash32 } from '../../../../sim/random'
 import type { Manner } from './manner'
 
-/** Letters and digits of a name's end: every number has one of its own. */
+/**
+ * The alphabet of the random-looking suffix of a node name. Each worker number maps to a different
+ * suffix.
+ */
 const letters = '0123456789bcdfghjklmnpqrstvwxz'
 const suffixLength = 4
-/** Has no factor in common with the number of letters. */
+/**
+ * A multiplier that scatters consecutive worker numbers. It is coprime to the alphabet's size, so
+ * suffixes don't collide.
+ */
 const stride = 104_729
 
 function suffix(number: number): string {
@@ -24,7 +30,7 @@ const families: { readonly [gibsPerCore: number]: string } = {
   8: 'highmem',
 }
 
-/** Google Kubernetes Engine. */
+/** The names, labels and quota errors of Google Kubernetes Engine. */
 export const gke: Manner = {
   firstGroup: 'default-pool',
   system: { osImage: 'Container-Optimized OS from Google', release: '-gke.1000' },

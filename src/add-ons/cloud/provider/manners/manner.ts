@@ -1,8 +1,8 @@
 import type { QuotaName } from '../../../../lab/state'
 
-/** An instance that is to get names and labels. */
+/** The facts from which an instance's Node name and labels are derived. */
 export interface InstancePlace {
-  /** From 1: none is given twice. */
+  /** The worker's number, starting at 1. Numbers are never reused. */
   readonly number: number
   readonly ip: string
   readonly group: string
@@ -16,32 +16,37 @@ export interface NamedInstance {
   readonly region: string
 }
 
-/** A limit of the account that was reached. */
+/** Describes a request that would exceed one of the account's quotas. */
 export interface QuotaReached {
   readonly quota: QuotaName
   readonly max: number
   readonly used: number
-  /** So much more was asked for. */
+  /** The additional amount that was requested. */
   readonly wanted: number
   readonly region: string
 }
 
-/** How a provider calls what it rents out, and what it says: all else is the same everywhere. */
+/**
+ * The names, labels and error messages of one cloud provider. All other behavior is the same for
+ * every provider.
+ */
 export interface Manner {
-  /** The group that a cluster's first workers are in. */
+  /** The name of the node group that holds a cluster's initial workers. */
   readonly firstGroup: string
-  /** What its machines run, as their Nodes tell it. */
+  /** The OS image that the provider's Nodes report, and the suffix of their Kubernetes version. */
   readonly system?: { readonly osImage: string; readonly release: string }
   nodeName(place: InstancePlace): string
-  /** Those that come with the machine, before any controller looks at it. */
+  /** The labels that a Node registers with, before any controller has seen it. */
   nodeLabels(place: InstancePlace): { readonly [label: string]: string }
+  /** The provider's name for an instance of this size. Undefined if it offers no such type. */
   instanceType(cores: number, gibs: number): string | undefined
   providerId(instance: NamedInstance): string
-  /** As it stands in the errors of controllers. */
+  /** Formats the provider's quota error, as it appears in controllers' events and logs. */
   quotaText(reached: QuotaReached): string
   /**
-   * Instances of a growing group that a quota has no room for, as the autoscaler tells of them; the
-   * message is the quota's, unless given. Missing: the group gets all that it asked for, or none.
+   * The error that the autoscaler reports for instances that a resize couldn't create within the
+   * quota. The message defaults to the quota error's. If undefined, a resize creates all instances
+   * or none.
    */
   readonly outOfQuota?: { readonly code: string; readonly message?: string }
 }

@@ -2,7 +2,7 @@ import type { Manner } from './manner'
 
 const units = { instances: 'instances', cpus: 'CPUs', loadBalancers: 'load balancers' }
 
-/** A provider without a name: as much as every one has. */
+/** A generic cloud provider that imitates no vendor. */
 export const plain: Manner = {
   firstGroup: 'workers',
   nodeName: ({ number }) => `worker-${number}`,
