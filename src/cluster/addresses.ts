@@ -1,4 +1,4 @@
-import { mannerOf } from '../add-ons/cloud/provider/manners'
+import { flavorOf } from '../add-ons/cloud/provider/manners'
 import { formatIpv4, parseCidr } from '../api/machinery/ipv4'
 import type { ClusterSpec } from '../lab/spec'
 
@@ -31,7 +31,7 @@ export const isOwnWorker = ({ workers, ownWorkers }: ClusterSpec, number: number
 
 /** As its provider names it, by its group; your own machines are called what they are. */
 export function workerName(spec: ClusterSpec, number: number, group?: string): string {
-  const manner = mannerOf(spec)
+  const manner = flavorOf(spec)
   const { region } = spec
   const place = { number, ip: workerIp(number), group: group ?? manner.firstGroup, region }
   return manner.nodeName(place)

@@ -25,7 +25,7 @@ export function autoscaler(server: string): Configured {
     const settings = settingsOf(flags, Object.fromEntries(bounds))
     return clusterAutoscaler({
       server,
-      trials: hypotheticalClusterFactory,
+      snapshots: hypotheticalClusterFactory,
       settings: { ...settings, expander },
     })
   }

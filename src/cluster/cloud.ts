@@ -1,6 +1,6 @@
 import { CloudAccount } from '../add-ons/cloud/provider/account'
 import { providerName } from '../add-ons/cloud/provider/api'
-import { mannerOf } from '../add-ons/cloud/provider/manners'
+import { flavorOf } from '../add-ons/cloud/provider/manners'
 import { type ProviderServer, providerServer } from '../add-ons/cloud/provider/server'
 import type { LabCommand } from '../lab/commands'
 import { managedOf } from '../lab/spec'
@@ -56,7 +56,7 @@ export class Cloud {
         add: ({ name, cpu, memory }) => this.#deliver({ cpu, memory, group: name }),
       },
       internet: publicAddresses,
-      manner: mannerOf(spec),
+      flavor: flavorOf(spec),
       region: spec.region,
       groups: groupsOf(spec),
       isHosted: spec.hosted,
@@ -101,7 +101,7 @@ export class Cloud {
 
   /** Why the worker cannot be had, if so. */
   buy(wish: WorkerWish): string | undefined {
-    const fault = this.#account.instanceFault(wish.cpu ?? this.#blueprint.spec.workerCpu)
+    const fault = this.#account.checkInstanceQuota(wish.cpu ?? this.#blueprint.spec.workerCpu)
     if (fault !== undefined) return fault.message
     const ordered = this.#order(wish)
     return typeof ordered === 'string' ? ordered : undefined

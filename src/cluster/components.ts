@@ -83,8 +83,11 @@ export function masterComponents(
 const cloudManager: Configured = (flags) => {
   const fault = cloudControllerFault(flags)
   if (fault !== undefined) return commandFailed(fault)
-  const isOff = cloudControllerIsOff(flags)
-  return withHealth(cloudManagerPort, cloudControllerManager({ server: localApiServer, isOff }))
+  const isDisabled = cloudControllerIsOff(flags)
+  return withHealth(
+    cloudManagerPort,
+    cloudControllerManager({ server: localApiServer, isDisabled }),
+  )
 }
 
 /** The member with this id, from 1. */

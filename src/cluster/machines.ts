@@ -1,4 +1,4 @@
-import { mannerOf } from '../add-ons/cloud/provider/manners'
+import { flavorOf } from '../add-ons/cloud/provider/manners'
 import { parseRange } from '../api/machinery/address-range'
 import { journalText } from '../cli/login/journal-text'
 import { sshd } from '../cli/login/sshd'
@@ -187,7 +187,7 @@ export const podProgramsOf = (
 
 /** What a kubelet is told on a machine of the provider. */
 function rentedNode(spec: ClusterSpec, { ip, master, group }: NodeSpec): Partial<KubeletOptions> {
-  const { system, firstGroup, nodeLabels } = mannerOf(spec)
+  const { system, firstGroup, nodeLabels } = flavorOf(spec)
   const place = { number: 0, ip, group: group ?? firstGroup, region: spec.region }
   const labels = master === undefined ? nodeLabels(place) : {}
   return { cloudProvider: 'external', labels, ...system }
@@ -270,7 +270,7 @@ function nodeUnits(blueprint: Blueprint, node: NodeSpec): Unit[] {
 
 /** What API servers say that they are where a provider releases them; else they say it themselves. */
 function managedVersion(spec: ClusterSpec, isNewer: boolean): string | undefined {
-  const { system } = mannerOf(spec)
+  const { system } = flavorOf(spec)
   return system && `${isNewer ? nextVersion : kubernetesVersion}${system.release}`
 }
 

@@ -1,5 +1,5 @@
 import type { GroupOptions } from '../add-ons/cloud/provider/account'
-import { mannerOf } from '../add-ons/cloud/provider/manners'
+import { flavorOf } from '../add-ons/cloud/provider/manners'
 import type { ClusterSpec } from '../lab/spec'
 import { workerName } from './addresses'
 
@@ -12,7 +12,7 @@ export function groupsOf(spec: ClusterSpec): readonly GroupOptions[] {
   const members = Array.from({ length: count }, (_, index) => workerName(spec, index + 1))
   const size = { cpu: spec.workerCpu, memory: spec.workerMemory }
   return [
-    { name: mannerOf(spec).firstGroup, ...size, min: count, max: count + growthMax, members },
+    { name: flavorOf(spec).firstGroup, ...size, min: count, max: count + growthMax, members },
     ...spec.nodeGroups.map((group) => ({ ...group, min: 0, members: [] })),
   ]
 }

@@ -80,30 +80,30 @@ describe('a Service of type LoadBalancer', () => {
   it('accepts traffic only from its loadBalancerSourceRanges', () => {
     const c = scenario({ ...cloud, hosted: true })
     c.boot()
-    const ranged = (range: string) =>
+    const withSourceRanges = (range: string) =>
       web.replace(
         'type: LoadBalancer, ',
         `type: LoadBalancer, loadBalancerSourceRanges: [${range}], `,
       )
-    const ask = () => {
+    const requestStatus = () => {
       const service = c.get<Service>(SERVICES, 'default/web')
       const url = `http://${service?.status?.loadBalancer?.ingress?.[0]?.ip}/`
       return c.request('internet', url).status
     }
-    c.apply(ranged('192.0.2.0/24'))
+    c.apply(withSourceRanges('192.0.2.0/24'))
     c.advance(seconds(30))
-    expect(ask()).toBe(0)
-    c.apply(ranged('192.0.2.0/24, 198.51.100.0/24'))
+    expect(requestStatus()).toBe(0)
+    c.apply(withSourceRanges('192.0.2.0/24, 198.51.100.0/24'))
     c.advance(seconds(5))
-    expect(ask()).toBe(200)
+    expect(requestStatus()).toBe(200)
   })
 
   it('gets no address on bare metal, or with another loadBalancerClass', () => {
     for (const provider of ['none', 'cloud'] as const) {
       const c = scenario({ ...cloud, provider })
       c.boot()
-      const ours = provider === 'cloud' ? 'loadBalancerClass: example.com/other, ' : ''
-      c.apply(web.replace('type: LoadBalancer, ', `type: LoadBalancer, ${ours}`))
+      const classField = provider === 'cloud' ? 'loadBalancerClass: example.com/other, ' : ''
+      c.apply(web.replace('type: LoadBalancer, ', `type: LoadBalancer, ${classField}`))
       c.advance(minutes(1))
       const service = c.get<Service>(SERVICES, 'default/web')
       expect(service?.status?.loadBalancer?.ingress).toBeUndefined()
@@ -125,15 +125,15 @@ it('MetalLB assigns an address from its pool, and fails over when the announcing
   c.until('a node announces the address', () => route() !== '')
   // Wait for kube-proxy, which syncs its rules at most once a second.
   c.advance(seconds(2))
-  const ask = () => c.request('internet', 'http://192.168.254.1').status
-  expect(ask()).toBe(200)
+  const requestStatus = () => c.request('internet', 'http://192.168.254.1').status
+  expect(requestStatus()).toBe(200)
   expect(eventsOf(c, 'web').join('\n')).toContain(
     'Normal IPAllocated Assigned IP ["192.168.254.1"]',
   )
   const first = route()
   c.machine(first).powerOff('abrupt')
   c.until('another node announces the address', () => ![first, ''].includes(route()), minutes(2))
-  expect(ask()).toBe(200)
+  expect(requestStatus()).toBe(200)
   c.delete(SERVICES, 'default/web')
   c.until('no node announces the address', () => route() === '')
 })
@@ -183,12 +183,12 @@ it("the cloud controllers retry while the provider's API fails, and catch up whe
 })
 
 it("reading the provider's state doesn't change the trace hash", () => {
-  const hashes = [true, false].map((isLookedAt) => {
+  const hashes = [true, false].map((isObserved) => {
     const c = scenario({ ...cloud, hosted: true })
     c.boot()
     c.apply(web)
     for (let step = 0; step < 20; step++) {
-      if (isLookedAt) expect(c.state.provider?.api).toBe('ok')
+      if (isObserved) expect(c.state.provider?.api).toBe('ok')
       c.advance(seconds(2))
     }
     return c.sim.traceHash()
@@ -205,17 +205,17 @@ it('a load balancer has an address for each IP family of its Service', () => {
     c.get<Service>(SERVICES, 'default/web')?.status?.loadBalancer?.ingress?.map(({ ip }) => ip)
   c.until('the Service has two addresses', () => addresses()?.length === 2, seconds(30))
   expect(addresses()).toEqual(['203.0.113.1', '2001:db8:203:113::1'])
-  const reached = (host: string, from = 'internet') => c.request(from, `http://${host}/`)
-  c.until('the address responds', () => reached('203.0.113.1').status === 200, minutes(1))
-  expect(reached('[2001:db8:203:113::1]')).toMatchObject({ status: 200, pod: 'default/web' })
-  expect(reached('[2001:db8:203:113::1]', 'pod/default/web').status).toBe(200)
-  expect(reached('[2001:db8:203:113::2]').error).toBe('Connection timed out')
+  const requestTo = (host: string, from = 'internet') => c.request(from, `http://${host}/`)
+  c.until('the address responds', () => requestTo('203.0.113.1').status === 200, minutes(1))
+  expect(requestTo('[2001:db8:203:113::1]')).toMatchObject({ status: 200, pod: 'default/web' })
+  expect(requestTo('[2001:db8:203:113::1]', 'pod/default/web').status).toBe(200)
+  expect(requestTo('[2001:db8:203:113::2]').error).toBe('Connection timed out')
   c.patch(SERVICES, 'default/web', {
     spec: { ipFamilyPolicy: 'SingleStack', ipFamilies: ['IPv4'], clusterIPs: null },
   })
   c.until('the Service has one address', () => addresses()?.length === 1, minutes(1))
-  expect(reached('[2001:db8:203:113::1]').error).toBe('Connection timed out')
-  expect(reached('203.0.113.1').status).toBe(200)
+  expect(requestTo('[2001:db8:203:113::1]').error).toBe('Connection timed out')
+  expect(requestTo('203.0.113.1').status).toBe(200)
 })
 
 it('MetalLB assigns an address for each IP family of a Service', () => {
@@ -228,7 +228,7 @@ it('MetalLB assigns an address for each IP family of a Service', () => {
   c.patch(SERVICES, 'default/web', { spec: { ipFamilyPolicy: 'RequireDualStack' } })
   c.until('the Service has two addresses', () => addresses()?.length === 2)
   expect(addresses()).toEqual(['192.168.254.1', 'fd00:192:168:254::1'])
-  const reached = (host: string) => c.request('internet', `http://${host}/`).status
-  c.until('the address responds', () => reached('192.168.254.1') === 200, minutes(1))
-  expect(reached('[fd00:192:168:254::1]')).toBe(200)
+  const requestTo = (host: string) => c.request('internet', `http://${host}/`).status
+  c.until('the address responds', () => requestTo('192.168.254.1') === 200, minutes(1))
+  expect(requestTo('[fd00:192:168:254::1]')).toBe(200)
 })

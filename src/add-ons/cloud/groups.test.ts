@@ -20,7 +20,7 @@ spec:
     spec: { containers: [{ name: c, image: "nginx:1.27", resources: { requests: { cpu: "${cpu}" } } }] }
 `
 
-function told(c: Scenario, reason: string): string[] {
+function eventMessages(c: Scenario, reason: string): string[] {
   const events = c.list<Event>(EVENTS).filter((event) => event.reason === reason)
   return [...new Set(events.map(({ message = '' }) => message))]
 }
@@ -36,7 +36,9 @@ describe('several node groups', () => {
       c.boot()
       c.apply(web(2, '10'))
       c.until('the pods run', () => running(c) === 2, minutes(3))
-      expect(told(c, 'TriggeredScaleUp')).toEqual(['pod triggered scale-up: [{big 0->2 (max: 3)}]'])
+      expect(eventMessages(c, 'TriggeredScaleUp')).toEqual([
+        'pod triggered scale-up: [{big 0->2 (max: 3)}]',
+      ])
       const [node] = c.list<Node>(NODES).filter(({ status }) => status.capacity?.cpu === '16')
       expect(node?.metadata.labels?.['node.kubernetes.io/instance-type']).toBe('standard-16')
       expect(c.state.provider?.groups.map(({ name, size }) => `${name} ${size}`)).toEqual([
@@ -45,7 +47,7 @@ describe('several node groups', () => {
       ])
       c.apply(web(1, '20'))
       c.advance(seconds(30))
-      expect(told(c, 'NotTriggerScaleUp')).toEqual([
+      expect(eventMessages(c, 'NotTriggerScaleUp')).toEqual([
         "pod didn't trigger scale-up: 2 Insufficient cpu",
       ])
     },
@@ -73,9 +75,9 @@ describe('several node groups', () => {
     const c = scenario({ ...cloud, managed: 'gke', nodeGroups })
     c.boot()
     const pods = (name: string, cpu: string, replicas: number, pool = '') => {
-      const place = pool && `nodeSelector: { cloud.google.com/gke-nodepool: ${pool} }, `
+      const nodeSelector = pool && `nodeSelector: { cloud.google.com/gke-nodepool: ${pool} }, `
       const all = web(replicas, cpu).replaceAll('web', name)
-      c.apply(all.replace('{ containers:', `{ ${place}containers:`))
+      c.apply(all.replace('{ containers:', `{ ${nodeSelector}containers:`))
     }
     pods('kept', '1900m', 1)
     pods('plug', '1500m', 1)
@@ -89,12 +91,12 @@ describe('several node groups', () => {
     for (const name of ['plug', 'filler-a', 'filler-b']) pods(name, '1', 0)
     const sizes = () => c.state.provider?.groups.map(({ size }) => size)
     expect(sizes()).toEqual([1, 1, 2])
-    const bought = told(c, 'ScaledUpGroup')
+    const scaleUps = eventMessages(c, 'ScaledUpGroup')
     c.until('a node is removed', () => sizes()?.join() !== '1,1,2', minutes(30))
     c.advance(minutes(15))
     expect(sizes()).toEqual([1, 0, 2])
     expect(running(c)).toBe(4)
-    expect(told(c, 'ScaledUpGroup')).toEqual(bought)
+    expect(eventMessages(c, 'ScaledUpGroup')).toEqual(scaleUps)
   })
 
   it('are ranked by the expander', () => {
@@ -128,14 +130,22 @@ describe('an exhausted quota', () => {
     c.boot()
     c.perform({ type: 'setCloudQuota', quota: 'cpus', max: 6 })
     c.apply(web(8, '1'))
-    c.until('the scale-up has failed', () => told(c, 'FailedToScaleUpGroup').length > 0, minutes(1))
-    expect(told(c, 'FailedToScaleUpGroup')).toEqual([
+    c.until(
+      'the scale-up has failed',
+      () => eventMessages(c, 'FailedToScaleUpGroup').length > 0,
+      minutes(1),
+    )
+    expect(eventMessages(c, 'FailedToScaleUpGroup')).toEqual([
       'Scale-up failed for group nodepool1: Code="OperationNotAllowed" Message="Operation could ' +
         'not be completed as it results in exceeding approved Total Regional Cores quota. ' +
         'Maximum allowed: 6, Current in use: 4, Additional requested: 8."',
     ])
-    c.until('the pods have events', () => told(c, 'NotTriggerScaleUp').length > 0, minutes(1))
-    expect(told(c, 'NotTriggerScaleUp')).toEqual([
+    c.until(
+      'the pods have events',
+      () => eventMessages(c, 'NotTriggerScaleUp').length > 0,
+      minutes(1),
+    )
+    expect(eventMessages(c, 'NotTriggerScaleUp')).toEqual([
       "pod didn't trigger scale-up: 1 in backoff after failed scale-up",
     ])
     c.perform({ type: 'setCloudQuota', quota: 'cpus', max: 100 })
@@ -162,9 +172,13 @@ describe('an exhausted quota', () => {
       () => c.state.provider?.groups[0]?.size === 2,
       minutes(1),
     )
-    c.until('the shortfall is reported', () => told(c, 'ScaleUpFailed').length > 0, minutes(1))
-    expect(told(c, 'ScaleUpFailed')).toEqual([expect.stringMatching(why)])
-    expect(told(c, 'ScaleUpFailed')[0]).toMatch(/^Failed adding 1 nodes to group /)
+    c.until(
+      'the shortfall is reported',
+      () => eventMessages(c, 'ScaleUpFailed').length > 0,
+      minutes(1),
+    )
+    expect(eventMessages(c, 'ScaleUpFailed')).toEqual([expect.stringMatching(why)])
+    expect(eventMessages(c, 'ScaleUpFailed')[0]).toMatch(/^Failed adding 1 nodes to group /)
     c.until('the new node runs pods', () => running(c) > 5, minutes(3))
     c.perform({ type: 'setCloudQuota', quota: 'cpus', max: 100 })
     c.until('all pods run', () => running(c) === 8, minutes(10))
@@ -180,14 +194,15 @@ metadata: { name: web, namespace: default }
 spec: { type: LoadBalancer, selector: { app: web }, ports: [{ port: 80 }] }
 `)
     c.advance(seconds(30))
-    expect(told(c, 'SyncLoadBalancerFailed')).toEqual([
+    expect(eventMessages(c, 'SyncLoadBalancerFailed')).toEqual([
       'Error syncing load balancer: failed to ensure load balancer: ' +
         'Code="PublicIPCountLimitReached" Message="Cannot create more than 0 public IP addresses ' +
         'for this subscription in this region."',
     ])
     c.perform({ type: 'setCloudQuota', quota: 'loadBalancers', max: 5 })
-    const isThere = () => !!c.get<Service>(SERVICES, 'default/web')?.status?.loadBalancer?.ingress
-    c.until('it has an address', isThere)
+    const hasAddress = () =>
+      !!c.get<Service>(SERVICES, 'default/web')?.status?.loadBalancer?.ingress
+    c.until('it has an address', hasAddress)
     expect(c.state.provider?.quotas.at(-1)).toEqual({ name: 'loadBalancers', used: 1, max: 5 })
   })
 })

@@ -34,7 +34,7 @@ function healthy(c: Scenario): string[] {
   return targets.map(({ machine }) => machine).sort()
 }
 
-const placesOf = (c: Scenario) =>
+const nodesOfPods = (c: Scenario) =>
   c
     .list<Pod>(PODS, 'default')
     .filter(({ status }) => status.phase === 'Running')
@@ -46,13 +46,13 @@ it("a load balancer's health check moves traffic away from a lost worker", () =>
   c.boot()
   c.apply(web(2, 'Local'))
   c.until('the Service has an address', () => addressOf(c) !== undefined)
-  c.until('the nodes with a pod are healthy', () => healthy(c).join() === placesOf(c).join())
-  const places = placesOf(c)
-  expect(places.length).toBe(2)
+  c.until('the nodes with a pod are healthy', () => healthy(c).join() === nodesOfPods(c).join())
+  const podNodes = nodesOfPods(c)
+  expect(podNodes.length).toBe(2)
   const url = `http://${addressOf(c)}`
   expect(c.answerers(url, 20, 'internet').size).toBe(2)
-  c.machine(places[0] as string).powerOff('abrupt')
-  c.until('the lost node is unhealthy', () => healthy(c).join() === places[1], seconds(40))
+  c.machine(podNodes[0] as string).powerOff('abrupt')
+  c.until('the lost node is unhealthy', () => healthy(c).join() === podNodes[1], seconds(40))
   expect(c.answerers(url, 10, 'internet').size).toBe(1)
 })
 
@@ -102,19 +102,19 @@ it("a node that was deleted during an outage of the provider's API is later remo
 it('a node becomes schedulable again after its scale-down fails', () => {
   const c = scenario({ masters: 1, workers: 1, provider: 'cloud', hosted: true })
   c.boot()
-  const hungry = (replicas: number) =>
+  const withCpuRequest = (replicas: number) =>
     web(replicas).replace('1.27" }', '1.27", resources: { requests: { cpu: "1500m" } } }')
-  c.apply(hungry(4))
-  c.until('all run', () => placesOf(c).length === 4, minutes(5))
-  c.apply(hungry(1))
-  const isLeaving = () =>
+  c.apply(withCpuRequest(4))
+  c.until('all run', () => nodesOfPods(c).length === 4, minutes(5))
+  c.apply(withCpuRequest(1))
+  const hasToBeDeletedTaint = () =>
     c
       .list<Node>(NODES)
       .some(({ spec }) => spec.taints?.some(({ key }) => key === 'ToBeDeletedByClusterAutoscaler'))
-  c.until('a node is tainted for deletion', isLeaving, minutes(30))
+  c.until('a node is tainted for deletion', hasToBeDeletedTaint, minutes(30))
   c.perform({ type: 'setCloudApi', state: 'failing' })
   const hasFailed = () => c.list(EVENTS).some(({ reason }) => reason === 'ScaleDownFailed')
   c.until('the scale-down fails', hasFailed, minutes(3))
   c.perform({ type: 'setCloudApi', state: 'ok' })
-  c.until('the taint is removed', () => !isLeaving(), seconds(30))
+  c.until('the taint is removed', () => !hasToBeDeletedTaint(), seconds(30))
 })

@@ -1,4 +1,4 @@
-import { poolMap } from '../../add-ons/cloud/metallb/pool'
+import { poolConfigMap } from '../../add-ons/cloud/metallb/pool'
 import {
   CONFIGMAPS,
   DAEMONSETS,
@@ -9,7 +9,7 @@ import {
 import type { ClusterSpec } from '../../lab/spec'
 import { gatePod, type Manifests } from './gate-pod'
 
-const { namespace } = poolMap
+const { namespace } = poolConfigMap
 const version = 'v0.15.2'
 const labelsOf = (component: string) => ({ app: 'metallb', component })
 
@@ -49,7 +49,7 @@ export function metallbAddOn(spec: ClusterSpec): Manifests {
     [NAMESPACES, { metadata: { name: namespace } }],
     account('controller'),
     account('speaker'),
-    [CONFIGMAPS, { metadata: poolMap, data: { config: configOf(spec) } }],
+    [CONFIGMAPS, { metadata: poolConfigMap, data: { config: configOf(spec) } }],
     [DEPLOYMENTS, workload('controller', gatePod('controller', spec.hosted))],
     [DAEMONSETS, workload('speaker', speaker)],
   ]

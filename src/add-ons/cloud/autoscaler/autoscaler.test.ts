@@ -24,7 +24,7 @@ const nodes = (c: Scenario) =>
 const isRunning = ({ status }: Pod) => status.phase === 'Running'
 const running = (c: Scenario) => c.list<Pod>(PODS, 'default').filter(isRunning).length
 
-function told(c: Scenario, reason: string): string[] {
+function eventMessages(c: Scenario, reason: string): string[] {
   const events = c.list<Event>(EVENTS).filter((event) => event.reason === reason)
   return [...new Set(events.map(({ message = '' }) => message))]
 }
@@ -36,7 +36,7 @@ describe.each([false, true])('a node group, hosted: %s', (hosted) => {
     c.apply(web(10))
     c.until('all pods run', () => running(c) === 10, minutes(3))
     expect(nodes(c).length).toBe(3)
-    expect(told(c, 'TriggeredScaleUp')).toEqual([
+    expect(eventMessages(c, 'TriggeredScaleUp')).toEqual([
       'pod triggered scale-up: [{workers 1->3 (max: 11)}]',
     ])
     const status = c.get<ConfigMap>(CONFIGMAPS, 'kube-system/cluster-autoscaler-status')
@@ -47,7 +47,7 @@ describe.each([false, true])('a node group, hosted: %s', (hosted) => {
     c.until('the new workers are removed', () => nodes(c).length === 1, minutes(6))
     expect(c.state.provider?.instances.length).toBe(hosted ? 1 : 2)
     c.until('the pod runs', () => running(c) === 1)
-    expect(told(c, 'ScaleDown')).toContain('node removed by cluster autoscaler')
+    expect(eventMessages(c, 'ScaleDown')).toContain('node removed by cluster autoscaler')
   })
 })
 
@@ -56,7 +56,7 @@ it('reports why a pod triggers no scale-up', () => {
   c.boot()
   c.apply(web(1, 'nodeSelector: { disk: ssd }'))
   c.advance(seconds(30))
-  expect(told(c, 'NotTriggerScaleUp')).toEqual([
+  expect(eventMessages(c, 'NotTriggerScaleUp')).toEqual([
     "pod didn't trigger scale-up: 1 node(s) didn't match Pod's node affinity/selector",
   ])
   expect(nodes(c).length).toBe(1)
@@ -67,17 +67,21 @@ describe('pods that block the removal of their node', () => {
   const pod = (metadata: object, spec: object = {}) =>
     ({ metadata: { name: 'p', namespace: 'default', ...metadata }, spec, status: {} }) as Pod
   const owned = { ownerReferences: [owner] }
-  const note = (value: string) => ({
+  const safeToEvict = (value: string) => ({
     annotations: { 'cluster-autoscaler.kubernetes.io/safe-to-evict': value },
   })
   const scratch = { volumes: [{ name: 'tmp', emptyDir: {} }] }
   it.each([
     ['a pod of a ReplicaSet', pod(owned), undefined],
     ['a pod without a controller', pod({}), 'NotReplicated'],
-    ['the same, marked as safe', pod(note('true')), undefined],
-    ['a pod marked as not safe', pod({ ...owned, ...note('false') }), 'NotSafeToEvictAnnotation'],
+    ['the same, marked as safe', pod(safeToEvict('true')), undefined],
+    [
+      'a pod marked as not safe',
+      pod({ ...owned, ...safeToEvict('false') }),
+      'NotSafeToEvictAnnotation',
+    ],
     ['a pod with local storage', pod(owned, scratch), 'LocalStorageRequested'],
-    ['the same, marked as safe', pod({ ...owned, ...note('true') }, scratch), undefined],
+    ['the same, marked as safe', pod({ ...owned, ...safeToEvict('true') }, scratch), undefined],
     ['a pod in kube-system', pod({ ...owned, namespace: 'kube-system' }), 'UnmovableKubeSystemPod'],
   ])('%s', (_, one, blocker) => {
     expect(blockerOf(one, [], defaultAutoscaler)).toBe(blocker)

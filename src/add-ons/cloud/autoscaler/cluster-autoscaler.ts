@@ -13,27 +13,27 @@ import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, minutes } from '../../../sim/time'
 import type { InstanceGroup } from '../provider/api'
-import { faultText, ProviderClient } from '../provider/client'
+import { formatProviderError, ProviderClient } from '../provider/client'
 import { bestOptions, type ScaleUpOption } from './expander'
-import { blockerOf, staysBehind } from './movable'
+import { blockerOf, isSkippedByDrain } from './movable'
 import { type AutoscalerSettings, defaultAutoscaler } from './options'
 import { nextRemovals } from './removals'
 import { isBeingDeleted, NodeRemoval } from './scale-down'
 import { planScaleUp } from './scale-up'
-import { type GroupStatus, StatusMap, statusMap } from './status-map'
+import { type GroupStatus, StatusWriter, statusConfigMap } from './status-map'
 import { templateNode } from './template'
-import type { Trial, Trials } from './trial'
+import type { ClusterSnapshot, ClusterSnapshotFactory } from './trial'
 
 export interface AutoscalerOptions {
   /** The `host:port` of the API server, or of the load balancer in front of it. */
   readonly server: string
-  readonly trials: Trials
+  readonly snapshots: ClusterSnapshotFactory
   readonly settings?: Partial<AutoscalerSettings>
 }
 
 const name = 'cluster-autoscaler'
 /** --expendable-pods-priority-cutoff: pods with a lower priority trigger no scale-up. */
-const expendableBelow = -10
+const expendablePriorityCutoff = -10
 const backoffFirst: Micros = minutes(5)
 const backoffMax: Micros = minutes(30)
 
@@ -55,9 +55,9 @@ class ClusterAutoscaler implements Process {
   readonly #pods: Reflector<Pod>
   readonly #nodes: Reflector<Node>
   readonly #budgets: Reflector<PodDisruptionBudget>
-  readonly #newTrial: () => Trial
+  readonly #newSnapshot: () => ClusterSnapshot
   readonly #removal: NodeRemoval
-  readonly #status: StatusMap
+  readonly #status: StatusWriter
   readonly #election: LeaderElection
   /** The time at which each node became unneeded, by node name. */
   readonly #unneeded = new Map<string, Micros>()
@@ -65,16 +65,16 @@ class ClusterAutoscaler implements Process {
   /** The node that is being drained. Undefined if no node under removal had pods to evict. */
   #draining: string | undefined
   /** No node is removed before this time, which follows a scale-up or a failed removal. */
-  #quietUntil: Micros = 0
+  #cooldownUntil: Micros = 0
   /** The backoff of each node group whose scale-up failed, by group name. */
   readonly #backoffs = new Map<string, Backoff>()
   /**
    * The node count at which every group is at its minimum size, as of the last `listGroups` call.
    * At or below this count no scale-down is possible.
    */
-  #smallest = 0
+  #minNodeCount = 0
 
-  constructor(env: ProcessEnv, { server, trials, settings }: AutoscalerOptions) {
+  constructor(env: ProcessEnv, { server, snapshots, settings }: AutoscalerOptions) {
     this.#env = env
     this.#settings = { ...defaultAutoscaler, ...settings }
     this.#provider = new ProviderClient(env)
@@ -85,8 +85,8 @@ class ClusterAutoscaler implements Process {
     this.#pods = this.#informers.for<Pod>(PODS).store
     this.#nodes = this.#informers.for<Node>(NODES).store
     this.#budgets = this.#informers.for<PodDisruptionBudget>(PODDISRUPTIONBUDGETS).store
-    this.#newTrial = trials(this.#informers)
-    this.#status = new StatusMap(env, client)
+    this.#newSnapshot = snapshots(this.#informers)
+    this.#status = new StatusWriter(env, client)
     this.#removal = new NodeRemoval({
       env,
       client,
@@ -118,27 +118,27 @@ class ClusterAutoscaler implements Process {
 
   *#scan(): Task<void> {
     const pending = [...this.#pods.values()].filter(isUnschedulable)
-    const mayShrink = this.#settings.scaleDownEnabled && this.#nodes.size > this.#smallest
+    const mayShrink = this.#settings.scaleDownEnabled && this.#nodes.size > this.#minNodeCount
     if (pending.length === 0 && !mayShrink) return
-    const listed = yield* this.#provider.ask('listGroups', {})
+    const listed = yield* this.#provider.call('listGroups', {})
     if (!listed.ok) return
-    const groups = listed.value.map((told) => ({ ...told, ...this.#settings.bounds[told.name] }))
-    const hasGrown = pending.length > 0 && (yield* this.#grow(groups, pending))
-    if (!hasGrown && this.#settings.scaleDownEnabled) yield* this.#shrink(groups)
+    const groups = listed.value.map((group) => ({ ...group, ...this.#settings.bounds[group.name] }))
+    const hasScaledUp = pending.length > 0 && (yield* this.#scaleUp(groups, pending))
+    if (!hasScaledUp && this.#settings.scaleDownEnabled) yield* this.#scaleDown(groups)
     // A group below its minimum size counts as zero, so that it doesn't cancel out the spare nodes
     // of other groups.
     const spareIn = ({ members, min }: InstanceGroup) => Math.max(0, members.length - min)
     const spare = groups.reduce((sum, group) => sum + spareIn(group), 0)
-    this.#smallest = this.#nodes.size - spare
+    this.#minNodeCount = this.#nodes.size - spare
     yield* this.#status.write(groups.map((group) => this.#statusOf(group)))
   }
 
   #statusOf({ name, min, max, size, members }: InstanceGroup): GroupStatus {
-    const isThere = (member: string) => {
+    const isNodeReady = (member: string) => {
       const node = this.#nodes.get(member)
       return node !== undefined && isReady(node)
     }
-    const ready = members.filter(isThere).length
+    const ready = members.filter(isNodeReady).length
     const candidates = members.filter((member) => this.#unneeded.has(member)).length
     const isBackingOff = this.#isBackingOff(name)
     return { name, min, max, size, ready, candidates, isBackingOff }
@@ -158,12 +158,12 @@ class ClusterAutoscaler implements Process {
    * Builds a snapshot of the Ready nodes and their pods, plus a template node for each instance
    * that was requested but isn't Ready yet.
    */
-  #trialOf(groups: readonly InstanceGroup[]): Tried {
-    const trial = this.#newTrial()
+  #buildSnapshot(groups: readonly InstanceGroup[]): ScanSnapshot {
+    const snapshot = this.#newSnapshot()
     const present: string[] = []
     for (const node of this.#nodes.values()) {
       if (!isReady(node) || isBeingDeleted(node)) continue
-      trial.addNode(node)
+      snapshot.addNode(node)
       present.push(node.metadata.name)
     }
     const readyOf = ({ members }: InstanceGroup) =>
@@ -173,28 +173,28 @@ class ClusterAutoscaler implements Process {
     let count = 0
     const addNode = (group: InstanceGroup) => {
       const [sample] = readyOf(group)
-      const like = sample?.metadata.name ?? someWorker
+      const sampleName = sample?.metadata.name ?? someWorker
       const daemons = [...this.#pods.values()].filter(
-        (pod) => pod.spec.nodeName === like && controllerOf(pod)?.kind === 'DaemonSet',
+        (pod) => pod.spec.nodeName === sampleName && controllerOf(pod)?.kind === 'DaemonSet',
       )
       const node = `template-node-for-${group.name}-${++count}`
-      trial.addNode(templateNode(group, sample, node))
+      snapshot.addNode(templateNode(group, sample, node))
       for (const pod of daemons) {
         const uid = `${pod.metadata.uid}-${count}`
-        trial.put({ ...pod, metadata: { ...pod.metadata, uid } }, node)
+        snapshot.put({ ...pod, metadata: { ...pod.metadata, uid } }, node)
       }
       return node
     }
     for (const pod of this.#pods.values()) {
       const { phase } = pod.status
-      const isOver = phase === 'Succeeded' || phase === 'Failed'
-      if (pod.spec.nodeName && !isOver) trial.put(pod, pod.spec.nodeName)
+      const isTerminated = phase === 'Succeeded' || phase === 'Failed'
+      if (pod.spec.nodeName && !isTerminated) snapshot.put(pod, pod.spec.nodeName)
     }
     for (const group of groups) {
-      const coming = group.size - readyOf(group).length
-      for (let left = coming; left > 0; left--) present.push(addNode(group))
+      const upcoming = group.size - readyOf(group).length
+      for (let left = upcoming; left > 0; left--) present.push(addNode(group))
     }
-    return { trial, present, addNode }
+    return { snapshot, present, addNode }
   }
 
   /**
@@ -206,10 +206,10 @@ class ClusterAutoscaler implements Process {
     group: InstanceGroup,
     pods: readonly Pod[],
   ): ScaleUpOption {
-    const { trial, present, addNode } = this.#trialOf(groups)
+    const { snapshot, present, addNode } = this.#buildSnapshot(groups)
     const room = Math.max(0, group.max - group.size)
-    const plan = planScaleUp(trial, { pods, present, room }, () => addNode(group))
-    const waste = trial.waste(plan.added)
+    const plan = planScaleUp(snapshot, { pods, present, room }, () => addNode(group))
+    const waste = snapshot.waste(plan.added)
     if (!this.#isBackingOff(group.name)) return { group, plan, waste }
     const refused = new Map(plan.refused)
     for (const pod of plan.helped) refused.set(pod, [inBackoff])
@@ -219,7 +219,7 @@ class ClusterAutoscaler implements Process {
   /**
    * Scales up the group that the expander picks. Returns true if the provider accepted the resize.
    */
-  *#grow(groups: readonly InstanceGroup[], pods: readonly Pod[]): Task<boolean> {
+  *#scaleUp(groups: readonly InstanceGroup[], pods: readonly Pod[]): Task<boolean> {
     const { clock, random } = this.#env
     const all = groups.map((group) => this.#optionOf(groups, group, pods))
     const best = bestOptions(
@@ -229,7 +229,7 @@ class ClusterAutoscaler implements Process {
     const chosen = best.length > 1 ? best[random.below(best.length)] : best[0]
     if (!chosen) {
       for (const pod of pods) {
-        this.#refuse(
+        this.#reportNoScaleUp(
           pod,
           all.flatMap(({ plan }) => plan.refused.get(pod) ?? []),
         )
@@ -239,23 +239,27 @@ class ClusterAutoscaler implements Process {
     const { group, plan } = chosen
     const size = group.size + plan.count
     const change = `to ${size} instead of ${group.size} (max: ${group.max})`
-    this.#tell('ScaledUpGroup', `Scale-up: setting group ${group.name} size ${change}`)
-    const resized = yield* this.#provider.ask('resizeGroup', { name: group.name, size })
+    this.#recordStatusEvent('ScaledUpGroup', `Scale-up: setting group ${group.name} size ${change}`)
+    const resized = yield* this.#provider.call('resizeGroup', { name: group.name, size })
     if (!resized.ok) {
-      const why = `Scale-up failed for group ${group.name}: ${faultText(resized.fault)}`
-      this.#tell('FailedToScaleUpGroup', why, 'Warning')
+      const why = `Scale-up failed for group ${group.name}: ${formatProviderError(resized.fault)}`
+      this.#recordStatusEvent('FailedToScaleUpGroup', why, 'Warning')
       this.#backOff(group.name)
       return false
     }
-    this.#tell('ScaledUpGroup', `Scale-up: group ${group.name} size set ${change}`)
+    this.#recordStatusEvent('ScaledUpGroup', `Scale-up: group ${group.name} size set ${change}`)
     const { unmet } = resized.value
     if (unmet) {
       const { count, code } = unmet
       const what = `Failed adding ${count} nodes to group ${group.name} due to ${code}`
-      this.#tell('ScaleUpFailed', `${what}; source errors: ${unmet.message}`, 'Warning')
+      this.#recordStatusEvent(
+        'ScaleUpFailed',
+        `${what}; source errors: ${unmet.message}`,
+        'Warning',
+      )
       this.#backOff(group.name)
     } else this.#backoffs.delete(group.name)
-    this.#quietUntil = clock.monotonic() + this.#settings.scaleDownDelayAfterAdd
+    this.#cooldownUntil = clock.monotonic() + this.#settings.scaleDownDelayAfterAdd
     const text = `[{${group.name} ${group.size}->${size} (max: ${group.max})}]`
     for (const pod of plan.helped) {
       this.#recorder.event(pod, 'Normal', 'TriggeredScaleUp', `pod triggered scale-up: ${text}`)
@@ -267,7 +271,7 @@ class ClusterAutoscaler implements Process {
    * Records a NotTriggerScaleUp event with the reasons of all groups. A pod with no reasons fits on
    * an existing or upcoming node, and gets no event.
    */
-  #refuse(pod: Pod, reasons: readonly string[]): void {
+  #reportNoScaleUp(pod: Pod, reasons: readonly string[]): void {
     if (reasons.length === 0) return
     const counts = new Map<string, number>()
     for (const reason of reasons) counts.set(reason, (counts.get(reason) ?? 0) + 1)
@@ -276,19 +280,19 @@ class ClusterAutoscaler implements Process {
     this.#recorder.event(pod, 'Normal', 'NotTriggerScaleUp', message)
   }
 
-  #tell(reason: string, message: string, type: EventType = 'Normal'): void {
+  #recordStatusEvent(reason: string, message: string, type: EventType = 'Normal'): void {
     const severity = type === 'Warning' ? 'W' : 'I'
     this.#env.note('program.output', `${severity} event_sink_logging_wrapper.go:48] ${message}`)
-    this.#recorder.event(statusMap, type, reason, message)
+    this.#recorder.event(statusConfigMap, type, reason, message)
   }
 
   /**
    * Marks unneeded nodes and removes those that are due. One plan covers all groups, because their
    * evicted pods compete for the same free capacity.
    */
-  *#shrink(groups: readonly InstanceGroup[]): Task<void> {
+  *#scaleDown(groups: readonly InstanceGroup[]): Task<void> {
     const now = this.#env.clock.monotonic()
-    const removable = this.#removable(groups)
+    const removable = this.#findRemovable(groups)
     const names = new Set(removable.map(({ node }) => node.metadata.name))
     for (const member of groups.flatMap(({ members }) => members)) {
       const node = this.#nodes.get(member)
@@ -296,9 +300,9 @@ class ClusterAutoscaler implements Process {
       const isUnneeded = names.has(member)
       if (!isUnneeded) this.#unneeded.delete(member)
       else if (!this.#unneeded.has(member)) this.#unneeded.set(member, now)
-      yield* this.#removal.mark(node, isUnneeded)
+      yield* this.#removal.updateTaints(node, isUnneeded)
     }
-    if (now < this.#quietUntil) return
+    if (now < this.#cooldownUntil) return
     const due = removable.filter(({ node }) => {
       const since = this.#unneeded.get(node.metadata.name) ?? now
       return now - since >= this.#settings.scaleDownUnneededTime
@@ -313,22 +317,22 @@ class ClusterAutoscaler implements Process {
   }
 
   #remove({ node, pods, utilization }: Removable): void {
-    const { name: own } = node.metadata
+    const { name: nodeName } = node.metadata
     if (pods.length === 0) {
-      this.#tell('ScaleDownEmpty', `Scale-down: removing empty node "${own}"`)
+      this.#recordStatusEvent('ScaleDownEmpty', `Scale-down: removing empty node "${nodeName}"`)
     } else {
       const names = pods.map(({ metadata }) => metadata.name).join()
       const what = `utilization: ${utilization}, pods to reschedule: ${names}`
-      this.#tell('ScaleDown', `Scale-down: removing node ${own}, ${what}`)
-      this.#draining = own
+      this.#recordStatusEvent('ScaleDown', `Scale-down: removing node ${nodeName}, ${what}`)
+      this.#draining = nodeName
     }
-    this.#removing.add(own)
-    this.#env.spawn(this.#removal.remove(node)).onDone((isGone) => {
-      this.#removing.delete(own)
-      if (this.#draining === own) this.#draining = undefined
-      this.#unneeded.delete(own)
+    this.#removing.add(nodeName)
+    this.#env.spawn(this.#removal.remove(node)).onDone((isRemoved) => {
+      this.#removing.delete(nodeName)
+      if (this.#draining === nodeName) this.#draining = undefined
+      this.#unneeded.delete(nodeName)
       const { scaleDownDelayAfterFailure } = this.#settings
-      if (!isGone) this.#quietUntil = this.#env.clock.monotonic() + scaleDownDelayAfterFailure
+      if (!isRemoved) this.#cooldownUntil = this.#env.clock.monotonic() + scaleDownDelayAfterFailure
     })
   }
 
@@ -336,33 +340,34 @@ class ClusterAutoscaler implements Process {
    * Finds underutilized nodes that can all be removed together, because their pods fit on the
    * remaining nodes.
    */
-  #removable(groups: readonly InstanceGroup[]): Removable[] {
+  #findRemovable(groups: readonly InstanceGroup[]): Removable[] {
     const shrinking = groups.filter((group) => group.members.length > group.min)
     if (shrinking.length === 0) return []
-    const { trial, present } = this.#trialOf(groups.map((one) => ({ ...one, size: 0 })))
+    const { snapshot, present } = this.#buildSnapshot(groups.map((one) => ({ ...one, size: 0 })))
     const budgets = [...this.#budgets.values()]
     const found: Removable[] = []
-    const gone = new Set<string>(this.#removing)
-    const others = () => present.filter((other) => !gone.has(other))
+    const removed = new Set<string>(this.#removing)
+    const others = () => present.filter((other) => !removed.has(other))
     const movableOn = (name: string) =>
-      [...this.#pods.values()].filter((pod) => pod.spec.nodeName === name && !staysBehind(pod))
+      [...this.#pods.values()].filter((pod) => pod.spec.nodeName === name && !isSkippedByDrain(pod))
     // Reserve capacity first for the pods of nodes that are already being removed.
     for (const name of this.#removing) {
-      for (const pod of movableOn(name)) movesAll(trial, [pod], name, others())
+      for (const pod of movableOn(name)) tryMoveAll(snapshot, [pod], name, others())
     }
     const candidates = shrinking.flatMap((group) =>
       group.members.map((member) => ({ group, member })),
     )
     for (const { group, member } of candidates) {
       const node = this.#nodes.get(member)
-      if (!node || !present.includes(member) || gone.has(member)) continue
-      const utilization = trial.utilization(member)
+      if (!node || !present.includes(member) || removed.has(member)) continue
+      const utilization = snapshot.utilization(member)
       if (utilization >= this.#settings.scaleDownUtilizationThreshold) continue
       const pods = movableOn(member)
       if (pods.some((pod) => blockerOf(pod, budgets, this.#settings))) continue
-      gone.add(member)
-      if (movesAll(trial, pods, member, others())) found.push({ node, group, pods, utilization })
-      else gone.delete(member)
+      removed.add(member)
+      if (tryMoveAll(snapshot, pods, member, others()))
+        found.push({ node, group, pods, utilization })
+      else removed.delete(member)
     }
     return found
   }
@@ -373,8 +378,8 @@ interface Backoff {
   readonly next: Micros
 }
 
-interface Tried {
-  readonly trial: Trial
+interface ScanSnapshot {
+  readonly snapshot: ClusterSnapshot
   readonly present: readonly string[]
   /** Adds a template node of the group to the snapshot, and returns the node's name. */
   addNode(group: InstanceGroup): string
@@ -394,22 +399,22 @@ const inBackoff = 'in backoff after failed scale-up'
  * Moves all the pods from one node to others in the snapshot. If any pod doesn't fit, restores the
  * snapshot and returns false.
  */
-function movesAll(
-  trial: Trial,
+function tryMoveAll(
+  snapshot: ClusterSnapshot,
   pods: readonly Pod[],
   from: string,
   to: readonly string[],
 ): boolean {
   const moved: Pod[] = []
   for (const pod of pods) {
-    trial.take(pod)
+    snapshot.take(pod)
     // Clear `nodeName`, as in the replacement pod that the controller would create.
     const { nodeName: _, ...spec } = pod.spec
     moved.push(pod)
-    if ('node' in trial.place({ ...pod, spec }, to)) continue
+    if ('node' in snapshot.place({ ...pod, spec }, to)) continue
     for (const back of moved) {
-      trial.take(back)
-      trial.put(back, from)
+      snapshot.take(back)
+      snapshot.put(back, from)
     }
     return false
   }
@@ -417,7 +422,11 @@ function movesAll(
 }
 
 function isUnschedulable({ metadata, spec, status }: Pod): boolean {
-  if (spec.nodeName || metadata.deletionTimestamp || (spec.priority ?? 0) < expendableBelow) {
+  if (
+    spec.nodeName ||
+    metadata.deletionTimestamp ||
+    (spec.priority ?? 0) < expendablePriorityCutoff
+  ) {
     return false
   }
   return (

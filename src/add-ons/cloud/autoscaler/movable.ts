@@ -9,17 +9,20 @@ const safeToEvict = 'cluster-autoscaler.kubernetes.io/safe-to-evict'
 const safeVolumes = 'cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes'
 const mirror = 'kubernetes.io/config.mirror'
 
-type Skips = Pick<AutoscalerSettings, 'skipNodesWithLocalStorage' | 'skipNodesWithSystemPods'>
+type SkipSettings = Pick<
+  AutoscalerSettings,
+  'skipNodesWithLocalStorage' | 'skipNodesWithSystemPods'
+>
 
 /**
  * Whether a drain skips the pod: it is terminated, being deleted, a DaemonSet pod or a mirror pod.
  */
-export function staysBehind(pod: Pod): boolean {
+export function isSkippedByDrain(pod: Pod): boolean {
   const { phase } = pod.status
-  const isOver = phase === 'Succeeded' || phase === 'Failed'
+  const isTerminated = phase === 'Succeeded' || phase === 'Failed'
   const { annotations = {}, deletionTimestamp } = pod.metadata
-  const isOwn = controllerOf(pod)?.kind === 'DaemonSet' || annotations[mirror] !== undefined
-  return isOver || isOwn || deletionTimestamp !== undefined
+  const isNodeBound = controllerOf(pod)?.kind === 'DaemonSet' || annotations[mirror] !== undefined
+  return isTerminated || isNodeBound || deletionTimestamp !== undefined
 }
 
 /**
@@ -29,21 +32,21 @@ export function staysBehind(pod: Pod): boolean {
 export function blockerOf(
   pod: Pod,
   budgets: readonly PodDisruptionBudget[],
-  { skipNodesWithLocalStorage, skipNodesWithSystemPods }: Skips,
+  { skipNodesWithLocalStorage, skipNodesWithSystemPods }: SkipSettings,
 ): string | undefined {
   const { annotations = {}, namespace } = pod.metadata
   const isSafe = annotations[safeToEvict] === 'true'
   if (annotations[safeToEvict] === 'false') return 'NotSafeToEvictAnnotation'
-  const own = budgets.filter((budget) => covers(budget, pod))
+  const matching = budgets.filter((budget) => covers(budget, pod))
   if (!isSafe) {
     if (!controllerOf(pod)) return 'NotReplicated'
-    if (skipNodesWithSystemPods && namespace === 'kube-system' && own.length === 0) {
+    if (skipNodesWithSystemPods && namespace === 'kube-system' && matching.length === 0) {
       return 'UnmovableKubeSystemPod'
     }
     if (skipNodesWithLocalStorage && hasLocalStorage(pod)) return 'LocalStorageRequested'
   }
-  const isHeld = own.some(({ status }) => (status?.disruptionsAllowed ?? 0) < 1)
-  return isHeld ? 'NotEnoughPdb' : undefined
+  const isBlocked = matching.some(({ status }) => (status?.disruptionsAllowed ?? 0) < 1)
+  return isBlocked ? 'NotEnoughPdb' : undefined
 }
 
 function covers({ metadata, spec }: PodDisruptionBudget, pod: Pod): boolean {

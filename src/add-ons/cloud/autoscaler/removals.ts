@@ -23,16 +23,16 @@ export function nextRemovals<T extends Candidate>(
   spareOf: (group: InstanceGroup) => number,
   isDraining: boolean,
 ): readonly T[] {
-  const empty = spared(
+  const empty = limitToSpare(
     due.filter(({ pods }) => pods.length === 0),
     spareOf,
   )
   if (empty.length > 0) return empty.slice(0, emptyAtOnceMax)
-  return isDraining ? [] : spared(due, spareOf).slice(0, 1)
+  return isDraining ? [] : limitToSpare(due, spareOf).slice(0, 1)
 }
 
 /** Keeps only as many nodes of each group as the group can lose. */
-function spared<T extends Candidate>(
+function limitToSpare<T extends Candidate>(
   nodes: readonly T[],
   spareOf: (group: InstanceGroup) => number,
 ): readonly T[] {

@@ -10,8 +10,8 @@ import type { ProcessEnv } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, minutes, seconds } from '../../../sim/time'
 import type { ProviderClient } from '../provider/client'
-import { faultText } from '../provider/client'
-import { staysBehind } from './movable'
+import { formatProviderError } from '../provider/client'
+import { isSkippedByDrain } from './movable'
 
 const toBeDeleted = 'ToBeDeletedByClusterAutoscaler'
 const candidate = 'DeletionCandidateOfClusterAutoscaler'
@@ -24,12 +24,12 @@ const deleteDelay: Micros = seconds(5)
 const evictionMax: Micros = minutes(2)
 const evictionRetry: Micros = seconds(10)
 const terminationMax: Micros = minutes(10)
-const goneCheck: Micros = seconds(5)
+const drainPollInterval: Micros = seconds(5)
 
 export const isBeingDeleted = ({ spec }: Node): boolean =>
   spec.taints?.some(({ key }) => key === toBeDeleted) ?? false
 
-interface Means {
+interface NodeRemovalDeps {
   readonly env: ProcessEnv
   readonly client: ApiClient
   readonly provider: ProviderClient
@@ -42,10 +42,10 @@ interface Means {
  * `Actuator`.
  */
 export class NodeRemoval {
-  readonly #means: Means
+  readonly #deps: NodeRemovalDeps
 
-  constructor(means: Means) {
-    this.#means = means
+  constructor(deps: NodeRemovalDeps) {
+    this.#deps = deps
   }
 
   /**
@@ -53,7 +53,7 @@ export class NodeRemoval {
    * PreferNoSchedule taint. The NoSchedule taint left by a failed or interrupted removal is
    * cleared.
    */
-  *mark(node: Node, isCandidate: boolean): Task<void> {
+  *updateTaints(node: Node, isCandidate: boolean): Task<void> {
     const isMarked = node.spec.taints?.some(({ key }) => key === candidate) ?? false
     const taint = this.#taint(candidate, 'PreferNoSchedule')
     const add = isCandidate && !isMarked ? [taint] : []
@@ -61,7 +61,7 @@ export class NodeRemoval {
       ...(isMarked && !isCandidate ? [taint] : []),
       ...(isBeingDeleted(node) ? [this.#taint(toBeDeleted, 'NoSchedule')] : []),
     ]
-    if (add.length + remove.length > 0) yield* swapTaints(this.#means.client, node, add, remove)
+    if (add.length + remove.length > 0) yield* swapTaints(this.#deps.client, node, add, remove)
   }
 
   /**
@@ -69,50 +69,52 @@ export class NodeRemoval {
    * deleted.
    */
   *remove(node: Node): Task<boolean> {
-    const { env, client, provider, recorder } = this.#means
+    const { env, client, provider, recorder } = this.#deps
     const taint = this.#taint(toBeDeleted, 'NoSchedule')
-    const refused = yield* swapTaints(client, node, [taint], [])
-    if (refused) {
-      const message = `failed to mark the node as toBeDeleted/unschedulable: ${refused.message}`
+    const taintError = yield* swapTaints(client, node, [taint], [])
+    if (taintError) {
+      const message = `failed to mark the node as toBeDeleted/unschedulable: ${taintError.message}`
       recorder.event(node, 'Warning', 'ScaleDownFailed', message)
       return false
     }
     recorder.event(node, 'Normal', 'ScaleDown', 'marked the node as toBeDeleted/unschedulable')
     yield* wait(env.clock.sleep(deleteDelay, 'autoscaler.taint'))
     const { name } = node.metadata
-    const fault = (yield* this.#drain(name)) ?? (yield* this.#giveBack(name, provider))
-    if (fault === undefined) {
+    const error = (yield* this.#drain(name)) ?? (yield* this.#deleteInstance(name, provider))
+    if (error === undefined) {
       recorder.event(node, 'Normal', 'ScaleDown', 'node removed by cluster autoscaler')
       return true
     }
-    recorder.event(node, 'Warning', 'ScaleDownFailed', fault)
+    recorder.event(node, 'Warning', 'ScaleDownFailed', error)
     return false
   }
 
-  *#giveBack(name: string, provider: ProviderClient): Task<string | undefined> {
-    const deleted = yield* provider.ask('deleteInstance', { name })
-    return deleted.ok ? undefined : `failed to delete empty node: ${faultText(deleted.fault)}`
+  *#deleteInstance(name: string, provider: ProviderClient): Task<string | undefined> {
+    const deleted = yield* provider.call('deleteInstance', { name })
+    return deleted.ok
+      ? undefined
+      : `failed to delete empty node: ${formatProviderError(deleted.fault)}`
   }
 
   #podsOn(node: string): Pod[] {
-    return [...this.#means.pods.values()].filter(
-      (pod) => pod.spec.nodeName === node && !staysBehind(pod),
+    return [...this.#deps.pods.values()].filter(
+      (pod) => pod.spec.nodeName === node && !isSkippedByDrain(pod),
     )
   }
 
   *#drain(node: string): Task<string | undefined> {
-    const { env } = this.#means
+    const { env } = this.#deps
     const { clock } = env
     const pods = this.#podsOn(node)
     const evictions = pods.map((pod) => env.spawn(this.#evict(pod)))
-    let isWhole = true
-    for (const eviction of evictions) isWhole = (yield* wait(eviction)) && isWhole
-    if (!isWhole) return 'failed to drain the node, aborting ScaleDown'
-    const end = clock.monotonic() + terminationMax
-    const isGone = () =>
-      pods.every((pod) => this.#means.pods.get(keyOf(pod))?.metadata.uid !== pod.metadata.uid)
-    while (!isGone() && clock.monotonic() < end) {
-      yield* wait(clock.sleep(goneCheck, 'autoscaler.drain'))
+    let allEvicted = true
+    for (const eviction of evictions) allEvicted = (yield* wait(eviction)) && allEvicted
+    if (!allEvicted) return 'failed to drain the node, aborting ScaleDown'
+    const deadline = clock.monotonic() + terminationMax
+    const allDeleted = () =>
+      pods.every((pod) => this.#deps.pods.get(keyOf(pod))?.metadata.uid !== pod.metadata.uid)
+    while (!allDeleted() && clock.monotonic() < deadline) {
+      yield* wait(clock.sleep(drainPollInterval, 'autoscaler.drain'))
     }
     return undefined
   }
@@ -122,16 +124,16 @@ export class NodeRemoval {
    * on timeout.
    */
   *#evict(pod: Pod): Task<boolean> {
-    const { env, client, recorder } = this.#means
+    const { env, client, recorder } = this.#deps
     const { name, namespace = '' } = pod.metadata
     recorder.event(pod, 'Normal', 'ScaleDown', 'deleting pod for node scale down')
-    const end = env.clock.monotonic() + evictionMax
+    const deadline = env.clock.monotonic() + evictionMax
     const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace } }
     for (;;) {
       const where = { name, namespace, subresource: 'eviction' }
       const evicted = yield* client.createSubresource(PODS, where, body)
       if (evicted.ok || isNotFound(evicted.error)) return true
-      if (env.clock.monotonic() + evictionRetry > end) break
+      if (env.clock.monotonic() + evictionRetry > deadline) break
       yield* wait(env.clock.sleep(evictionRetry, 'autoscaler.evict'))
     }
     recorder.event(pod, 'Warning', 'ScaleDownFailed', 'failed to delete pod for ScaleDown')
@@ -139,6 +141,6 @@ export class NodeRemoval {
   }
 
   #taint(key: string, effect: string): Taint {
-    return { key, value: String(Math.floor(this.#means.env.clock.wall() / seconds(1))), effect }
+    return { key, value: String(Math.floor(this.#deps.env.clock.wall() / seconds(1))), effect }
   }
 }

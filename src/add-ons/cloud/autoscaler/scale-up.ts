@@ -1,5 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
-import type { Trial } from './trial'
+import type { ClusterSnapshot } from './trial'
 
 export const maxSizeReached = 'max node group size reached'
 
@@ -19,35 +19,35 @@ export interface ScaleUpPlan {
  * `BinpackingNodeEstimator`. `addNode` adds a template node to the snapshot and returns its name.
  */
 export function planScaleUp(
-  trial: Trial,
-  { pods, present, room }: Asked,
+  snapshot: ClusterSnapshot,
+  { pods, present, room }: ScaleUpRequest,
   addNode: () => string,
 ): ScaleUpPlan {
   const added: string[] = []
   const helped: Pod[] = []
   const refused = new Map<Pod, readonly string[]>()
   for (const pod of pods) {
-    if ('node' in trial.place(pod, present)) continue
-    if ('node' in trial.place(pod, added)) {
+    if ('node' in snapshot.place(pod, present)) continue
+    if ('node' in snapshot.place(pod, added)) {
       helped.push(pod)
       continue
     }
     const node = addNode()
-    const placed = trial.place(pod, [node])
-    const isPossible = 'node' in placed
-    if (isPossible && added.length < room) {
+    const placed = snapshot.place(pod, [node])
+    const fits = 'node' in placed
+    if (fits && added.length < room) {
       added.push(node)
       helped.push(pod)
       continue
     }
-    if (isPossible) trial.take(pod)
-    trial.removeNode(node)
-    refused.set(pod, isPossible ? [maxSizeReached] : placed.reasons)
+    if (fits) snapshot.take(pod)
+    snapshot.removeNode(node)
+    refused.set(pod, fits ? [maxSizeReached] : placed.reasons)
   }
   return { count: added.length, added, helped, refused }
 }
 
-interface Asked {
+interface ScaleUpRequest {
   readonly pods: readonly Pod[]
   /** The names of existing and upcoming nodes, which are tried before any new node. */
   readonly present: readonly string[]

@@ -10,7 +10,7 @@ import type { Task } from '../../../sim/task'
  * The ConfigMap that holds the autoscaler's status. Events about node groups are recorded on it
  * too.
  */
-export const statusMap = {
+export const statusConfigMap = {
   apiVersion: 'v1',
   kind: 'ConfigMap',
   metadata: { namespace: 'kube-system', name: 'cluster-autoscaler-status' },
@@ -31,7 +31,7 @@ export interface GroupStatus {
  * Writes the autoscaler's status ConfigMap, like upstream's `WriteStatusConfigMap`. An unchanged
  * status isn't written, so its timestamp is the time of the last change.
  */
-export class StatusMap {
+export class StatusWriter {
   readonly #env: ProcessEnv
   readonly #client: ApiClient
   #written = ''
@@ -46,10 +46,10 @@ export class StatusMap {
     if (text === this.#written) return
     const now = formatTime(this.#env.clock.wall())
     const data = { status: `time: "${now}"\n${text}` }
-    const created = yield* this.#client.create<ConfigMap>(CONFIGMAPS, { ...statusMap, data })
+    const created = yield* this.#client.create<ConfigMap>(CONFIGMAPS, { ...statusConfigMap, data })
     if (created.ok) this.#written = text
     if (created.ok || !isAlreadyExists(created.error)) return
-    const { metadata } = statusMap
+    const { metadata } = statusConfigMap
     const patched = yield* this.#client.patch(CONFIGMAPS, metadata, 'merge', { data })
     if (patched.ok) this.#written = text
   }

@@ -2,7 +2,7 @@ import type { Node, Taint } from '../../../api/generated/core-v1'
 import type { InstanceGroup } from '../provider/api'
 
 /** Matches taints that describe one node's current state. A template node doesn't inherit them. */
-const passing =
+const transientTaints =
   /^(node\.kubernetes\.io\/|node\.cloudprovider\.kubernetes\.io\/|.*ClusterAutoscaler$)/
 
 /**
@@ -13,7 +13,7 @@ export function templateNode(group: InstanceGroup, sample: Node | undefined, nam
   const hostname = { 'kubernetes.io/hostname': name }
   if (sample) {
     const { labels } = sample.metadata
-    const taints = (sample.spec.taints ?? []).filter(({ key }: Taint) => !passing.test(key))
+    const taints = (sample.spec.taints ?? []).filter(({ key }: Taint) => !transientTaints.test(key))
     return {
       ...sample,
       metadata: { name, labels: { ...labels, ...hostname } },

@@ -5,7 +5,7 @@ import type { InformerSet } from '../../../client/informer'
  * A scratch copy of the cluster for simulating scheduling with the scheduler's filters. The cluster
  * autoscaler's `ClusterSnapshot`.
  */
-export interface Trial {
+export interface ClusterSnapshot {
   addNode(node: Node): void
   removeNode(name: string): void
   /** Assigns the pod to the node without checking that it fits. */
@@ -33,4 +33,4 @@ export interface Trial {
  * Registers the informers that snapshots need, and returns a function that creates an empty
  * snapshot.
  */
-export type Trials = (informers: InformerSet) => () => Trial
+export type ClusterSnapshotFactory = (informers: InformerSet) => () => ClusterSnapshot

@@ -2,7 +2,7 @@ import type { Node, Service, ServiceSpec } from '../../../api/generated/core-v1'
 import type { Family } from '../../../api/machinery/address-range'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { keyOf } from '../../../api/object'
-import type { BalancerWish } from '../provider/api'
+import type { LoadBalancerSpec } from '../provider/api'
 
 export const cleanupFinalizer = 'service.kubernetes.io/load-balancer-cleanup'
 const excludeLabel = 'node.kubernetes.io/exclude-from-external-load-balancers'
@@ -37,7 +37,7 @@ export function needsCleanup({ metadata, spec }: Service): boolean {
  * The load balancer's name, derived from the Service's UID as in upstream's
  * `DefaultLoadBalancerName`.
  */
-export function balancerName({ metadata }: Service): string {
+export function loadBalancerNameOf({ metadata }: Service): string {
   return `a${(metadata.uid ?? '').replaceAll('-', '')}`.slice(0, nameMax)
 }
 
@@ -45,16 +45,16 @@ export function balancerName({ metadata }: Service): string {
  * Whether load balancers have the node as a target. Node readiness is left to their health checks.
  */
 export function isTarget({ metadata, spec }: Node): boolean {
-  const isThere = metadata.deletionTimestamp === undefined && spec?.providerID !== undefined
-  return isThere && metadata.labels?.[excludeLabel] === undefined
+  const isLiveInstance = metadata.deletionTimestamp === undefined && spec?.providerID !== undefined
+  return isLiveInstance && metadata.labels?.[excludeLabel] === undefined
 }
 
-export function balancerWish(service: Service, targets: readonly string[]): BalancerWish {
+export function loadBalancerSpecOf(service: Service, targets: readonly string[]): LoadBalancerSpec {
   const { spec = {} } = service
   const isLocal = spec.externalTrafficPolicy === 'Local'
   const healthPort = isLocal ? spec.healthCheckNodePort : undefined
   return {
-    name: balancerName(service),
+    name: loadBalancerNameOf(service),
     service: keyOf(service),
     ...(spec.loadBalancerIP ? { ip: spec.loadBalancerIP } : {}),
     families: familiesOf(service),
@@ -64,8 +64,8 @@ export function balancerWish(service: Service, targets: readonly string[]): Bala
       nodePort,
     })),
     sourceRanges: spec.loadBalancerSourceRanges ?? [],
-    keepsClients: spec.sessionAffinity === 'ClientIP',
-    keepsSource: isLocal,
+    hasClientAffinity: spec.sessionAffinity === 'ClientIP',
+    preservesClientIp: isLocal,
     health: { port: healthPort ?? proxyHealthPort, path: '/healthz' },
     targets,
   }
@@ -86,14 +86,14 @@ export function balancerChange(old: Service, next: Service): boolean | ServiceCh
   const wants = wantsBalancer(next)
   if (!wants && !wantsBalancer(old)) return false
   const [before, after]: readonly ServiceSpec[] = [old.spec ?? {}, next.spec ?? {}]
-  const told = (reason: string, from: unknown, to: unknown) => ({
+  const changeEvent = (reason: string, from: unknown, to: unknown) => ({
     reason,
     message: `${from} -> ${to}`,
   })
-  if (wants !== wantsBalancer(old)) return told('Type', before?.type, after?.type)
+  if (wants !== wantsBalancer(old)) return changeEvent('Type', before?.type, after?.type)
   const ranges = [before?.loadBalancerSourceRanges, after?.loadBalancerSourceRanges] as const
   if (!semanticEqual(ranges[0], ranges[1])) {
-    return told('LoadBalancerSourceRanges', goList(ranges[0]), goList(ranges[1]))
+    return changeEvent('LoadBalancerSourceRanges', goList(ranges[0]), goList(ranges[1]))
   }
   if (!semanticEqual(before?.ports, after?.ports)) return true
   const families = [before?.ipFamilies?.length ?? 0, after?.ipFamilies?.length ?? 0] as const
@@ -104,7 +104,7 @@ export function balancerChange(old: Service, next: Service): boolean | ServiceCh
   if (!semanticEqual(before?.sessionAffinityConfig, after?.sessionAffinityConfig)) return true
   for (const [reason, field] of fields) {
     if (before?.[field] !== after?.[field]) {
-      return told(reason, before?.[field] ?? '', after?.[field] ?? '')
+      return changeEvent(reason, before?.[field] ?? '', after?.[field] ?? '')
     }
   }
   return !semanticEqual(old.metadata.annotations, next.metadata.annotations)

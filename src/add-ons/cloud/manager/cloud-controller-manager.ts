@@ -19,7 +19,7 @@ export interface CloudManagerOptions {
   /** The `host:port` of the API server, or of the load balancer in front of it. */
   readonly server: string
   /** Whether --controllers disables a controller. If undefined, all controllers run. */
-  readonly isOff?: (controller: string) => boolean
+  readonly isDisabled?: (controller: string) => boolean
 }
 
 /** The cloud controllers, by the names that --controllers accepts. */
@@ -85,12 +85,12 @@ class CloudControllerManager implements Process {
       client: (account) => this.#client(account, systemAccount(account)),
       recorder: (client, component) => new EventRecorder(env, client, component),
     }
-    const { isOff } = this.#options
-    const wired = Object.entries(controllers)
-      .filter(([controller]) => !isOff?.(controller))
-      .map(([, wire]) => wire(context))
+    const { isDisabled } = this.#options
+    const starters = Object.entries(controllers)
+      .filter(([controller]) => !isDisabled?.(controller))
+      .map(([, register]) => register(context))
     informers.start()
     yield* informers.waitForCacheSync()
-    for (const run of wired) run()
+    for (const run of starters) run()
   }
 }

@@ -8,7 +8,7 @@ import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../clien
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, minutes } from '../../../sim/time'
 import type { Instance } from '../provider/api'
-import { faultText, isMissing } from '../provider/client'
+import { formatProviderError, isProviderNotFound } from '../provider/client'
 import type { CloudContext, CloudController } from './context'
 
 /** The taint with which a kubelet registers its Node under `--cloud-provider=external`. */
@@ -23,11 +23,11 @@ const statusPeriod: Micros = minutes(5)
  * instance, and removes the uninitialized taint.
  */
 export const nodeController: CloudController = (context) => {
-  const nodes = new CloudNodes(context)
+  const nodes = new CloudNodeController(context)
   return () => nodes.run()
 }
 
-class CloudNodes {
+class CloudNodeController {
   readonly #context: CloudContext
   readonly #client: ApiClient
   readonly #recorder: EventRecorder
@@ -38,30 +38,32 @@ class CloudNodes {
     this.#client = context.client('cloud-node-controller')
     this.#recorder = context.recorder(this.#client, 'cloud-node-controller')
     this.#queue = new WorkQueue(context.env.clock)
-    const look = (node: Node) => {
+    const enqueue = (node: Node) => {
       if (isUninitialized(node)) this.#queue.add(node.metadata.name)
     }
-    context.nodes.addHandler({ onAdd: look, onUpdate: look })
+    context.nodes.addHandler({ onAdd: enqueue, onUpdate: enqueue })
   }
 
   run(): void {
     const { env } = this.#context
     startWorkers(env, this.#queue, workers, (name) => this.#sync(name))
-    env.spawn(this.#keepAddresses())
+    env.spawn(this.#refreshAddresses())
   }
 
   *#sync(name: string): Task<SyncResult> {
     const node = this.#context.nodes.get(name)
     if (!node || !isUninitialized(node)) return synced
     this.#log(`Initializing node ${name} with cloud provider`)
-    const found = yield* this.#context.provider.ask('getInstance', { name })
+    const found = yield* this.#context.provider.call('getInstance', { name })
     if (!found.ok) {
-      const why = isMissing(found.fault) ? 'instance not found' : faultText(found.fault)
+      const why = isProviderNotFound(found.fault)
+        ? 'instance not found'
+        : formatProviderError(found.fault)
       const message = `failed to get instance metadata for node ${name}: ${why}`
       this.#log(`error syncing '${name}': ${message}, requeuing`)
       return { ok: false, error: { code: 0, reason: '', message } }
     }
-    const body = initialised(node, found.value)
+    const body = initializationPatch(node, found.value)
     const patched = yield* this.#client.patch(NODES, { name }, 'strategic-merge', body)
     if (!patched.ok) return isNotFound(patched.error) ? synced : patched
     yield* this.#setAddresses(patched.value as Node, found.value)
@@ -75,11 +77,11 @@ class CloudNodes {
   }
 
   /** Periodically refreshes the addresses of all Nodes, with a single `listInstances` call. */
-  *#keepAddresses(): Task<void> {
+  *#refreshAddresses(): Task<void> {
     const { env, nodes, provider } = this.#context
     for (;;) {
       yield* wait(env.clock.sleep(statusPeriod, 'cloud.addresses'))
-      const listed = yield* provider.ask('listInstances', {})
+      const listed = yield* provider.call('listInstances', {})
       if (!listed.ok) continue
       for (const instance of listed.value) {
         const node = nodes.get(instance.name)
@@ -90,37 +92,42 @@ class CloudNodes {
 
   *#setAddresses(node: Node, { ip, name }: Instance): Task<void> {
     // The provider reports only an IPv4 address, so keep the IPv6 address that the kubelet set.
-    const six = (node.status?.addresses ?? []).filter(({ address }) => address.includes(':'))
+    const ipv6Addresses = (node.status?.addresses ?? []).filter(({ address }) =>
+      address.includes(':'),
+    )
     const addresses: NodeAddress[] = [
       { type: 'InternalIP', address: ip },
-      ...six,
+      ...ipv6Addresses,
       { type: 'Hostname', address: name },
     ]
     if (semanticEqual(node.status?.addresses, addresses)) return
     const where = { name, subresource: 'status' }
     // A strategic merge patch merges addresses by type, but a dual-stack node has two of type
     // InternalIP. Replace the list instead.
-    const whole = six.length > 0 ? [...addresses, { $patch: 'replace' }] : addresses
-    yield* this.#client.patch(NODES, where, 'strategic-merge', { status: { addresses: whole } })
+    const addressPatch =
+      ipv6Addresses.length > 0 ? [...addresses, { $patch: 'replace' }] : addresses
+    yield* this.#client.patch(NODES, where, 'strategic-merge', {
+      status: { addresses: addressPatch },
+    })
   }
 }
 
 /**
  * Whether the Node is an on-premises machine, which has no provider ID and no uninitialized taint.
  */
-export const isForeign = (node: Node): boolean =>
+export const isOnPremises = (node: Node): boolean =>
   node.spec?.providerID === undefined && !isUninitialized(node)
 
 const isUninitialized = ({ spec }: Node): boolean =>
   spec?.taints?.some(({ key }) => key === uninitializedTaint) ?? false
 
 /** Builds the patch that initializes a Node from its instance's metadata. */
-function initialised(node: Node, instance: Instance): object {
+function initializationPatch(node: Node, instance: Instance): object {
   const { type, zone, region, providerId } = instance
   const taints: readonly Taint[] = (node.spec.taints ?? []).filter(
     ({ key }) => key !== uninitializedTaint,
   )
-  const places =
+  const zoneLabels =
     zone === ''
       ? {}
       : { 'topology.kubernetes.io/zone': zone, 'failure-domain.beta.kubernetes.io/zone': zone }
@@ -130,7 +137,7 @@ function initialised(node: Node, instance: Instance): object {
       labels: {
         'node.kubernetes.io/instance-type': type,
         'beta.kubernetes.io/instance-type': type,
-        ...places,
+        ...zoneLabels,
         'topology.kubernetes.io/region': region,
         'failure-domain.beta.kubernetes.io/region': region,
       },

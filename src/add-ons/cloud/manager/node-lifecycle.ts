@@ -8,9 +8,9 @@ import { hasTaint, swapTaints } from '../../../client/node-taints'
 import { isNotFound } from '../../../client/result'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, minutes, seconds } from '../../../sim/time'
-import { isMissing } from '../provider/client'
+import { isProviderNotFound } from '../provider/client'
 import type { CloudContext, CloudController } from './context'
-import { isForeign, uninitializedTaint } from './node-controller'
+import { isOnPremises, uninitializedTaint } from './node-controller'
 
 const shutdownTaint: Taint = {
   key: 'node.cloudprovider.kubernetes.io/shutdown',
@@ -44,12 +44,12 @@ class CloudNodeLifecycle {
     const { clock } = this.#context.env
     for (;;) {
       for (const node of [...this.#context.nodes.values()]) {
-        if (isForeign(node)) continue
+        if (isOnPremises(node)) continue
         if (isReady(node)) {
           if (hasTaint(node, shutdownTaint)) {
             yield* swapTaints(this.#client, node, [], [shutdownTaint])
           }
-        } else if (!this.#isNew(node)) yield* this.#look(node)
+        } else if (!this.#isNew(node)) yield* this.#checkInstance(node)
       }
       yield* wait(clock.sleep(monitorPeriod, 'cloud.nodes'))
     }
@@ -66,15 +66,15 @@ class CloudNodeLifecycle {
     return this.#context.env.clock.wall() - created < uninitializedDelay
   }
 
-  *#look(node: Node): Task<void> {
+  *#checkInstance(node: Node): Task<void> {
     const { name } = node.metadata
-    const found = yield* this.#context.provider.ask('getInstance', { name })
+    const found = yield* this.#context.provider.call('getInstance', { name })
     if (found.ok) {
-      const isOff = found.value.state === 'stopped'
-      if (isOff && !hasTaint(node, shutdownTaint)) {
+      const isStopped = found.value.state === 'stopped'
+      if (isStopped && !hasTaint(node, shutdownTaint)) {
         yield* swapTaints(this.#client, node, [shutdownTaint], [])
       }
-    } else if (isMissing(found.fault)) yield* this.#delete(node)
+    } else if (isProviderNotFound(found.fault)) yield* this.#delete(node)
   }
 
   *#delete(node: Node): Task<void> {

@@ -8,21 +8,21 @@ import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../clien
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import type { Route } from '../provider/api'
-import { faultText, isMissing } from '../provider/client'
+import { formatProviderError, isProviderNotFound } from '../provider/client'
 import type { CloudContext, CloudController } from './context'
-import { isForeign } from './node-controller'
+import { isOnPremises } from './node-controller'
 
 /** The minimum interval between two reconciliations of the routes. */
 const resyncMin: Micros = seconds(10)
-const everything = 'routes'
+const syncKey = 'routes'
 
 /** Upstream's `RouteController`. It maintains a route at the provider for each Node's pod CIDR. */
 export const routeController: CloudController = (context) => {
-  const routes = new CloudRoutes(context)
+  const routes = new RouteController(context)
   return () => routes.run()
 }
 
-class CloudRoutes {
+class RouteController {
   readonly #context: CloudContext
   readonly #client: ApiClient
   readonly #recorder: EventRecorder
@@ -36,7 +36,7 @@ class CloudRoutes {
     this.#queue = new WorkQueue(context.env.clock)
     const changed = () => {
       const next = this.#lastSync + resyncMin - context.env.clock.monotonic()
-      this.#queue.addAfter(everything, next)
+      this.#queue.addAfter(syncKey, next)
     }
     context.nodes.addHandler({
       onAdd: changed,
@@ -54,48 +54,48 @@ class CloudRoutes {
   *#sync(): Task<SyncResult> {
     const { env, nodes, provider } = this.#context
     this.#lastSync = env.clock.monotonic()
-    const listed = yield* provider.ask('listRoutes', {})
-    if (!listed.ok) return failed(`error listing routes: ${faultText(listed.fault)}`)
+    const listed = yield* provider.call('listRoutes', {})
+    if (!listed.ok) return failed(`error listing routes: ${formatProviderError(listed.fault)}`)
     const { add, remove } = planRoutes([...nodes.values()], listed.value)
-    let isWhole = true
+    let allSucceeded = true
     for (const { cidr } of remove) {
-      const deleted = yield* provider.ask('deleteRoute', { cidr })
-      if (!deleted.ok && !isMissing(deleted.fault)) isWhole = false
+      const deleted = yield* provider.call('deleteRoute', { cidr })
+      if (!deleted.ok && !isProviderNotFound(deleted.fault)) allSucceeded = false
     }
     // Create the routes concurrently, because each call to the provider is slow.
     const puts = add.flatMap((route) => {
       const node = nodes.get(route.target)
       return node ? [env.spawn(this.#put(node, route))] : []
     })
-    for (const put of puts) isWhole = (yield* wait(put)) && isWhole
+    for (const put of puts) allSucceeded = (yield* wait(put)) && allSucceeded
     // Clear NetworkUnavailable on Nodes whose route exists: a create call can succeed even though
     // its response was lost.
     const missing = new Set(add.map(({ target }) => target))
     for (const node of [...nodes.values()]) {
-      if (missing.has(node.metadata.name) || !isCutOff(node)) continue
-      isWhole = (yield* this.#tell(node, true)) && isWhole
+      if (missing.has(node.metadata.name) || !isNetworkUnavailable(node)) continue
+      allSucceeded = (yield* this.#updateNetworkCondition(node, true)) && allSucceeded
     }
-    return isWhole ? synced : failed('not all routes could be created or deleted')
+    return allSucceeded ? synced : failed('not all routes could be created or deleted')
   }
 
   *#put(node: Node, route: Route): Task<boolean> {
     const { name, uid } = node.metadata
-    const began = this.#context.env.clock.monotonic()
-    const put = yield* this.#context.provider.ask('putRoute', route)
+    const startedAt = this.#context.env.clock.monotonic()
+    const put = yield* this.#context.provider.call('putRoute', route)
     if (!put.ok) {
-      const took = `${(this.#context.env.clock.monotonic() - began) / seconds(1)}s`
+      const took = `${(this.#context.env.clock.monotonic() - startedAt) / seconds(1)}s`
       const what = `Could not create route ${uid} ${route.cidr} for node ${name} after ${took}`
-      const message = `${what}: ${faultText(put.fault)}`
+      const message = `${what}: ${formatProviderError(put.fault)}`
       this.#recorder.event(node, 'Warning', 'FailedToCreateRoute', message)
     }
-    return (yield* this.#tell(node, put.ok)) && put.ok
+    return (yield* this.#updateNetworkCondition(node, put.ok)) && put.ok
   }
 
   /**
    * Sets the Node's NetworkUnavailable condition. While it is true, the node lifecycle controller
    * taints the Node so that no pods are scheduled there.
    */
-  *#tell(node: Node, hasRoute: boolean): Task<boolean> {
+  *#updateNetworkCondition(node: Node, hasRoute: boolean): Task<boolean> {
     const { name } = node.metadata
     const status = hasRoute ? 'False' : 'True'
     const old = node.status?.conditions?.find(({ type }) => type === 'NetworkUnavailable')
@@ -116,7 +116,7 @@ class CloudRoutes {
   }
 }
 
-const isCutOff = ({ status }: Node): boolean =>
+const isNetworkUnavailable = ({ status }: Node): boolean =>
   status?.conditions?.some((c) => c.type === 'NetworkUnavailable' && c.status === 'True') ?? false
 
 const failed = (message: string): SyncResult => ({
@@ -127,17 +127,17 @@ const failed = (message: string): SyncResult => ({
 /** Computes the routes to create, and the stale routes to delete because no Node has their CIDR. */
 export function planRoutes(
   nodes: readonly Node[],
-  present: readonly Route[],
+  existing: readonly Route[],
 ): { readonly add: readonly Route[]; readonly remove: readonly Route[] } {
-  const targets = new Map(present.map(({ cidr, target }) => [cidr, target]))
-  const wanted = new Map<string, string>()
+  const targets = new Map(existing.map(({ cidr, target }) => [cidr, target]))
+  const desired = new Map<string, string>()
   for (const node of nodes) {
-    if (isForeign(node)) continue
+    if (isOnPremises(node)) continue
     const { metadata, spec } = node
-    for (const cidr of spec.podCIDRs ?? []) wanted.set(cidr, metadata.name)
+    for (const cidr of spec.podCIDRs ?? []) desired.set(cidr, metadata.name)
   }
-  const add = [...wanted].flatMap(([cidr, target]) =>
+  const add = [...desired].flatMap(([cidr, target]) =>
     targets.get(cidr) === target ? [] : [{ cidr, target }],
   )
-  return { add, remove: present.filter(({ cidr }) => !wanted.has(cidr)) }
+  return { add, remove: existing.filter(({ cidr }) => !desired.has(cidr)) }
 }

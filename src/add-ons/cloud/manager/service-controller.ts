@@ -8,13 +8,13 @@ import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import { faultText, isMissing } from '../provider/client'
+import { formatProviderError, isProviderNotFound } from '../provider/client'
 import {
   balancerChange,
-  balancerName,
-  balancerWish,
   cleanupFinalizer,
   isTarget,
+  loadBalancerNameOf,
+  loadBalancerSpecOf,
   needsCleanup,
   wantsBalancer,
 } from './balancer-wish'
@@ -33,11 +33,11 @@ const nodesKey = 'nodes'
  * creates, updates and deletes the provider's load balancer for each Service of type LoadBalancer.
  */
 export const serviceController: CloudController = (context) => {
-  const services = new BalancedServices(context)
+  const services = new ServiceController(context)
   return () => services.run()
 }
 
-class BalancedServices {
+class ServiceController {
   readonly #context: CloudContext
   readonly #client: ApiClient
   readonly #recorder: EventRecorder
@@ -57,18 +57,18 @@ class BalancedServices {
       onAdd: (service) => {
         if (wantsBalancer(service) || needsCleanup(service)) this.#queue.add(keyOf(service))
       },
-      onUpdate: (service, old) => this.#changed(service, old),
+      onUpdate: (service, old) => this.#onServiceUpdate(service, old),
       onDelete: (service) => {
         if (this.#balanced.has(keyOf(service))) this.#queue.add(keyOf(service))
       },
     })
-    const node = () => this.#nodeQueue.add(nodesKey)
+    const enqueueNodeSync = () => this.#nodeQueue.add(nodesKey)
     context.nodes.addHandler({
-      onAdd: node,
+      onAdd: enqueueNodeSync,
       onUpdate: (next, old) => {
-        if (isTarget(next) !== isTarget(old)) node()
+        if (isTarget(next) !== isTarget(old)) enqueueNodeSync()
       },
-      onDelete: node,
+      onDelete: enqueueNodeSync,
     })
   }
 
@@ -79,13 +79,18 @@ class BalancedServices {
     startWorkers(env, this.#nodeQueue, 1, () => this.#syncNodes())
   }
 
-  #changed(service: Service, old: Service): void {
+  #onServiceUpdate(service: Service, old: Service): void {
     const change = balancerChange(old, service)
-    if (typeof change === 'object') this.#tell(service, change.reason, change.message)
+    if (typeof change === 'object') this.#recordEvent(service, change.reason, change.message)
     if (change || needsCleanup(service)) this.#queue.add(keyOf(service))
   }
 
-  #tell(service: Service, reason: string, message: string, type: EventType = 'Normal'): void {
+  #recordEvent(
+    service: Service,
+    reason: string,
+    message: string,
+    type: EventType = 'Normal',
+  ): void {
     this.#recorder.event(service, type, reason, message)
   }
 
@@ -107,63 +112,67 @@ class BalancedServices {
     // The Service was deleted without cleanup, because the user removed its finalizer. Its load
     // balancer must still be deleted.
     if (before && before.metadata.uid !== service?.metadata.uid) {
-      const fault = yield* this.#remove(before)
-      if (fault) {
-        this.#tell(before, 'DeleteLoadBalancerFailed', `Error deleting load balancer: ${fault}`)
-        return failed(fault)
+      const error = yield* this.#deleteOrphan(before)
+      if (error) {
+        this.#recordEvent(
+          before,
+          'DeleteLoadBalancerFailed',
+          `Error deleting load balancer: ${error}`,
+        )
+        return failed(error)
       }
       this.#balanced.delete(key)
     }
     if (!service) return synced
     const isWanted = wantsBalancer(service) && !needsCleanup(service)
-    const fault = yield* isWanted ? this.#ensure(service) : this.#cleanUp(service)
-    if (fault === undefined) return synced
-    const message = `Error syncing load balancer: ${fault}`
-    this.#tell(service, 'SyncLoadBalancerFailed', message, 'Warning')
-    this.#log('E', `error processing service ${key} (retrying with exponential backoff): ${fault}`)
-    return failed(fault)
+    const error = yield* isWanted ? this.#ensure(service) : this.#cleanUp(service)
+    if (error === undefined) return synced
+    const message = `Error syncing load balancer: ${error}`
+    this.#recordEvent(service, 'SyncLoadBalancerFailed', message, 'Warning')
+    this.#log('E', `error processing service ${key} (retrying with exponential backoff): ${error}`)
+    return failed(error)
   }
 
   *#ensure(service: Service): Task<string | undefined> {
     this.#balanced.set(keyOf(service), service)
     this.#log('I', `Ensuring load balancer for service ${keyOf(service)}`)
-    this.#tell(service, 'EnsuringLoadBalancer', 'Ensuring load balancer')
-    const marked = yield* this.#markFinalizer(service, true)
-    if (marked) return `failed to add load balancer cleanup finalizer: ${marked}`
+    this.#recordEvent(service, 'EnsuringLoadBalancer', 'Ensuring load balancer')
+    const finalizerError = yield* this.#setFinalizer(service, true)
+    if (finalizerError) return `failed to add load balancer cleanup finalizer: ${finalizerError}`
     let targets = this.#targetNames()
-    if (targets.length === 0) this.#tellNoNodes(service)
+    if (targets.length === 0) this.#recordNoNodes(service)
     const { provider } = this.#context
-    let put = yield* provider.ask('putBalancer', balancerWish(service, targets))
+    let put = yield* provider.call('putBalancer', loadBalancerSpecOf(service, targets))
     // Creating a load balancer is slow, so repeat the call if the set of nodes changed in the
     // meantime.
     while (put.ok && targets.join() !== this.#targetNames().join()) {
       targets = this.#targetNames()
-      put = yield* provider.ask('putBalancer', balancerWish(service, targets))
+      put = yield* provider.call('putBalancer', loadBalancerSpecOf(service, targets))
     }
-    if (!put.ok) return `failed to ensure load balancer: ${faultText(put.fault)}`
-    this.#tell(service, 'EnsuredLoadBalancer', 'Ensured load balancer')
+    if (!put.ok) return `failed to ensure load balancer: ${formatProviderError(put.fault)}`
+    this.#recordEvent(service, 'EnsuredLoadBalancer', 'Ensured load balancer')
     const ingress = put.value.ips.map((ip) => ({ ip, ipMode: 'VIP' }))
     return yield* this.#writeIngress(service, ingress)
   }
 
   *#cleanUp(service: Service): Task<string | undefined> {
-    const name = balancerName(service)
-    const found = yield* this.#context.provider.ask('getBalancer', { name })
-    if (!found.ok && !isMissing(found.fault)) {
-      return `failed to check if load balancer exists before cleanup: ${faultText(found.fault)}`
+    const name = loadBalancerNameOf(service)
+    const found = yield* this.#context.provider.call('getBalancer', { name })
+    if (!found.ok && !isProviderNotFound(found.fault)) {
+      return `failed to check if load balancer exists before cleanup: ${formatProviderError(found.fault)}`
     }
     if (found.ok) {
       this.#log('I', `Deleting existing load balancer for service ${keyOf(service)}`)
-      this.#tell(service, 'DeletingLoadBalancer', 'Deleting load balancer')
-      const deleted = yield* this.#context.provider.ask('deleteBalancer', { name })
-      if (!deleted.ok && !isMissing(deleted.fault)) {
-        return `failed to delete load balancer: ${faultText(deleted.fault)}`
+      this.#recordEvent(service, 'DeletingLoadBalancer', 'Deleting load balancer')
+      const deleted = yield* this.#context.provider.call('deleteBalancer', { name })
+      if (!deleted.ok && !isProviderNotFound(deleted.fault)) {
+        return `failed to delete load balancer: ${formatProviderError(deleted.fault)}`
       }
     }
-    const marked = yield* this.#markFinalizer(service, false)
-    if (marked) return `failed to remove load balancer cleanup finalizer: ${marked}`
+    const finalizerError = yield* this.#setFinalizer(service, false)
+    if (finalizerError) return `failed to remove load balancer cleanup finalizer: ${finalizerError}`
     this.#balanced.delete(keyOf(service))
-    this.#tell(service, 'DeletedLoadBalancer', 'Deleted load balancer')
+    this.#recordEvent(service, 'DeletedLoadBalancer', 'Deleted load balancer')
     return yield* this.#writeIngress(service, undefined)
   }
 
@@ -171,16 +180,16 @@ class BalancedServices {
    * Deletes the load balancer of a Service that no longer exists. Returns an error message on
    * failure.
    */
-  *#remove(service: Service): Task<string | undefined> {
-    this.#tell(service, 'DeletingLoadBalancer', 'Deleting load balancer')
-    const name = balancerName(service)
-    const deleted = yield* this.#context.provider.ask('deleteBalancer', { name })
-    if (!deleted.ok && !isMissing(deleted.fault)) return faultText(deleted.fault)
-    this.#tell(service, 'DeletedLoadBalancer', 'Deleted load balancer')
+  *#deleteOrphan(service: Service): Task<string | undefined> {
+    this.#recordEvent(service, 'DeletingLoadBalancer', 'Deleting load balancer')
+    const name = loadBalancerNameOf(service)
+    const deleted = yield* this.#context.provider.call('deleteBalancer', { name })
+    if (!deleted.ok && !isProviderNotFound(deleted.fault)) return formatProviderError(deleted.fault)
+    this.#recordEvent(service, 'DeletedLoadBalancer', 'Deleted load balancer')
     return undefined
   }
 
-  *#markFinalizer(service: Service, isWanted: boolean): Task<string | undefined> {
+  *#setFinalizer(service: Service, isWanted: boolean): Task<string | undefined> {
     const { finalizers = [], uid } = service.metadata
     if (finalizers.includes(cleanupFinalizer) === isWanted) return undefined
     const field = isWanted ? 'finalizers' : '$deleteFromPrimitiveList/finalizers'
@@ -206,28 +215,28 @@ class BalancedServices {
   *#syncNodes(): Task<SyncResult> {
     const targets = this.#targetNames()
     if (targets.join() === this.#targets) return synced
-    let isWhole = true
+    let allUpdated = true
     for (const service of [...this.#balanced.values()]) {
-      const wish = { name: balancerName(service), targets }
-      const put = yield* this.#context.provider.ask('setTargets', wish)
+      const params = { name: loadBalancerNameOf(service), targets }
+      const put = yield* this.#context.provider.call('setTargets', params)
       // Skip a load balancer that doesn't exist yet: it gets the current nodes when it is created.
-      if (!put.ok && isMissing(put.fault)) continue
+      if (!put.ok && isProviderNotFound(put.fault)) continue
       if (!put.ok) {
         const hosts = `map[${targets.map((target) => `${target}:{}`).join(' ')}]`
-        const message = `Error updating load balancer with new hosts ${hosts}: ${faultText(put.fault)}`
-        this.#tell(service, 'UpdateLoadBalancerFailed', message, 'Warning')
-        isWhole = false
-      } else if (targets.length === 0) this.#tellNoNodes(service)
-      else this.#tell(service, 'UpdatedLoadBalancer', 'Updated load balancer with new hosts')
+        const message = `Error updating load balancer with new hosts ${hosts}: ${formatProviderError(put.fault)}`
+        this.#recordEvent(service, 'UpdateLoadBalancerFailed', message, 'Warning')
+        allUpdated = false
+      } else if (targets.length === 0) this.#recordNoNodes(service)
+      else this.#recordEvent(service, 'UpdatedLoadBalancer', 'Updated load balancer with new hosts')
     }
-    if (!isWhole) return failed('not all load balancers could be updated')
+    if (!allUpdated) return failed('not all load balancers could be updated')
     this.#targets = targets.join()
     return synced
   }
 
-  #tellNoNodes(service: Service): void {
+  #recordNoNodes(service: Service): void {
     const message = 'There are no available nodes for LoadBalancer'
-    this.#tell(service, 'UnAvailableLoadBalancer', message, 'Warning')
+    this.#recordEvent(service, 'UnAvailableLoadBalancer', message, 'Warning')
   }
 }
 

@@ -1,12 +1,12 @@
 import type { Identity } from '../../../client/request'
-import { poolMap } from './pool'
+import { poolConfigMap } from './pool'
 
 /** The identity of a service account in MetalLB's namespace. */
 export const metallbAccount = (name: string): Identity => ({
-  user: `system:serviceaccount:${poolMap.namespace}:${name}`,
+  user: `system:serviceaccount:${poolConfigMap.namespace}:${name}`,
   groups: [
     'system:serviceaccounts',
-    `system:serviceaccounts:${poolMap.namespace}`,
+    `system:serviceaccounts:${poolConfigMap.namespace}`,
     'system:authenticated',
   ],
 })

@@ -12,7 +12,7 @@ import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { addressesOf, familiesOf, wantsBalancer } from '../manager/balancer-wish'
 import { metallbAccount } from './account'
-import { poolAddresses, poolMap } from './pool'
+import { poolAddresses, poolConfigMap } from './pool'
 
 /**
  * MetalLB's controller. It assigns addresses from a pool to Services of type LoadBalancer, in
@@ -34,7 +34,7 @@ class MetallbController implements Process {
    * The addresses assigned to each Service, by `namespace/name`. Includes assignments that the
    * informer cache doesn't show yet.
    */
-  readonly #given = new Map<string, readonly string[]>()
+  readonly #assigned = new Map<string, readonly string[]>()
 
   constructor(env: ProcessEnv, server: string) {
     this.#env = env
@@ -44,29 +44,32 @@ class MetallbController implements Process {
     this.#queue = new WorkQueue(env.clock)
     this.#informers = new InformerSet(env, this.#client)
     this.#services = this.#informers.for<Service>(SERVICES).store
-    const where = { namespace: poolMap.namespace, fieldSelector: `metadata.name=${poolMap.name}` }
+    const where = {
+      namespace: poolConfigMap.namespace,
+      fieldSelector: `metadata.name=${poolConfigMap.name}`,
+    }
     this.#config = this.#informers.for<ConfigMap>(CONFIGMAPS, where).store
   }
 
   start(): void {
-    const look = (service: Service) => {
+    const enqueue = (service: Service) => {
       const addresses = addressesOf(service)
-      if (addresses.length > 0) this.#given.set(keyOf(service), addresses)
-      const wanted = wantsBalancer(service) ? familiesOf(service).length : 0
-      if (wanted !== addresses.length) this.#queue.add(keyOf(service))
+      if (addresses.length > 0) this.#assigned.set(keyOf(service), addresses)
+      const desiredCount = wantsBalancer(service) ? familiesOf(service).length : 0
+      if (desiredCount !== addresses.length) this.#queue.add(keyOf(service))
     }
-    const all = () => {
-      for (const service of this.#services.values()) look(service)
+    const enqueueAll = () => {
+      for (const service of this.#services.values()) enqueue(service)
     }
     this.#services.addHandler({
-      onAdd: look,
-      onUpdate: look,
+      onAdd: enqueue,
+      onUpdate: enqueue,
       onDelete: (service) => {
-        this.#given.delete(keyOf(service))
-        all()
+        this.#assigned.delete(keyOf(service))
+        enqueueAll()
       },
     })
-    this.#config.addHandler({ onAdd: all, onUpdate: all })
+    this.#config.addHandler({ onAdd: enqueueAll, onUpdate: enqueueAll })
     this.#informers.start()
     this.#env.spawn(this.#work())
   }
@@ -82,17 +85,17 @@ class MetallbController implements Process {
     if (!wantsBalancer(service)) {
       // A Service with a `loadBalancerClass` gets its address from another controller.
       if (service.spec?.type === 'LoadBalancer') return synced
-      this.#given.delete(key)
+      this.#assigned.delete(key)
       return yield* this.#write(service, [])
     }
-    const addresses = this.#choose(service)
+    const addresses = this.#allocate(service)
     if (addresses === undefined) {
       const message = `Failed to allocate IP for ${goQuote(key)}: no available IPs`
       this.#recorder.event(service, 'Warning', 'AllocationFailed', message)
       return synced
     }
     if (addresses.join() === addressesOf(service).join()) return synced
-    this.#given.set(key, addresses)
+    this.#assigned.set(key, addresses)
     const written = yield* this.#write(service, addresses)
     if (written.ok) {
       const message = `Assigned IP [${addresses.map(goQuote).join(' ')}]`
@@ -105,21 +108,21 @@ class MetallbController implements Process {
    * Picks an address for each IP family of the Service, keeping those it already has. Undefined if
    * the pool has too few free addresses.
    */
-  #choose(service: Service): readonly string[] | undefined {
+  #allocate(service: Service): readonly string[] | undefined {
     const { ipFamilyPolicy, loadBalancerIP = '' } = service.spec ?? {}
-    const own = this.#given.get(keyOf(service)) ?? []
-    const taken = new Set([...this.#given.values()].flat())
+    const current = this.#assigned.get(keyOf(service)) ?? []
+    const taken = new Set([...this.#assigned.values()].flat())
     const [config] = [...this.#config.values()]
     const free = poolAddresses(config?.data?.config ?? '').filter((ip) => !taken.has(ip))
     const families = familiesOf(service)
     const found = families.flatMap((family) => {
-      const isSame = (ip: string) => ip.includes(':') === (family === 'IPv6')
-      const isAsked = loadBalancerIP !== '' && isSame(loadBalancerIP)
-      const isFit = (ip: string) => (isAsked ? ip === loadBalancerIP : isSame(ip))
-      return own.find(isSame) ?? free.find(isFit) ?? []
+      const isSameFamily = (ip: string) => ip.includes(':') === (family === 'IPv6')
+      const isRequested = loadBalancerIP !== '' && isSameFamily(loadBalancerIP)
+      const isSuitable = (ip: string) => (isRequested ? ip === loadBalancerIP : isSameFamily(ip))
+      return current.find(isSameFamily) ?? free.find(isSuitable) ?? []
     })
-    const least = ipFamilyPolicy === 'PreferDualStack' ? 1 : families.length
-    return found.length >= least ? found : undefined
+    const required = ipFamilyPolicy === 'PreferDualStack' ? 1 : families.length
+    return found.length >= required ? found : undefined
   }
 
   *#write(service: Service, ips: readonly string[]): Task<SyncResult> {

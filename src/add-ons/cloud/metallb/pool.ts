@@ -11,7 +11,7 @@ const addressesMax = 1_024
 /**
  * The ConfigMap that defines the address pool, as in MetalLB before it moved to custom resources.
  */
-export const poolMap = { namespace: 'metallb-system', name: 'config' } as const
+export const poolConfigMap = { namespace: 'metallb-system', name: 'config' } as const
 
 const range = /^\s*-\s*"?([\da-f.:/]+)(?:\s*-\s*([\da-f.:]+))?"?\s*$/i
 

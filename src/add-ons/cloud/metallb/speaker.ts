@@ -37,7 +37,7 @@ class MetallbSpeaker implements Process {
   readonly #slices: Reflector<EndpointSlice>
   /** The addresses that this node announces, by the Service's `namespace/name`. */
   readonly #announced = new Map<string, readonly string[]>()
-  #isReady = false
+  #hasSynced = false
 
   constructor(env: ProcessEnv, server: string, network: PublicRoutes) {
     this.#env = env
@@ -53,57 +53,58 @@ class MetallbSpeaker implements Process {
 
   start(): void {
     this.#slices.addIndex(serviceIndex, owningServiceKey)
-    const service = (one: Service) => this.#look(keyOf(one))
+    const service = (one: Service) => this.#sync(keyOf(one))
     this.#services.addHandler({ onAdd: service, onUpdate: service, onDelete: service })
-    const slice = (one: EndpointSlice) => this.#look(owningServiceKey(one))
+    const slice = (one: EndpointSlice) => this.#sync(owningServiceKey(one))
     this.#slices.addHandler({ onAdd: slice, onUpdate: slice, onDelete: slice })
     this.#nodes.addHandler({
-      onAdd: () => this.#lookAtAll(),
+      onAdd: () => this.#syncAll(),
       onUpdate: (node, old) => {
-        if (maySpeak(node) !== maySpeak(old)) this.#lookAtAll()
+        if (canAnnounce(node) !== canAnnounce(old)) this.#syncAll()
       },
-      onDelete: () => this.#lookAtAll(),
+      onDelete: () => this.#syncAll(),
     })
     this.#informers.start()
-    this.#env.spawn(this.#begin())
+    this.#env.spawn(this.#initialSync())
   }
 
-  *#begin(): Task<void> {
+  *#initialSync(): Task<void> {
     yield* this.#informers.waitForCacheSync()
-    this.#isReady = true
-    this.#lookAtAll()
+    this.#hasSynced = true
+    this.#syncAll()
   }
 
-  #lookAtAll(): void {
-    for (const key of new Set([...this.#announced.keys(), ...this.#balanced()])) this.#look(key)
+  #syncAll(): void {
+    for (const key of new Set([...this.#announced.keys(), ...this.#loadBalancerKeys()]))
+      this.#sync(key)
   }
 
-  *#balanced(): Generator<string> {
+  *#loadBalancerKeys(): Generator<string> {
     for (const service of this.#services.values()) if (wantsBalancer(service)) yield keyOf(service)
   }
 
-  #look(key: string): void {
-    if (!this.#isReady) return
+  #sync(key: string): void {
+    if (!this.#hasSynced) return
     const service = this.#services.get(key)
     const addresses = service && wantsBalancer(service) ? addressesOf(service) : []
-    const own = this.#env.self.machine
+    const localNode = this.#env.self.machine
     const speaker = service && addresses[0] ? this.#speakerOf(service, addresses[0]) : undefined
     const before = this.#announced.get(key) ?? []
     // Withdraw an address only if no node should announce it for this Service. Another node may
     // have taken it over already, for this Service or for the next one that was assigned it.
-    const isSilent = speaker === undefined
+    const hasNoSpeaker = speaker === undefined
     for (const address of before) {
-      if (isSilent || !addresses.includes(address)) this.#network.withdraw(address, own)
+      if (hasNoSpeaker || !addresses.includes(address)) this.#network.withdraw(address, localNode)
     }
-    if (speaker !== own || !service) {
+    if (speaker !== localNode || !service) {
       this.#announced.delete(key)
       return
     }
     const added = addresses.filter((address) => !before.includes(address))
     this.#announced.set(key, addresses)
     if (added.length === 0) return
-    for (const address of added) this.#network.publish(address, { machine: own })
-    const message = `announcing from node ${goQuote(own)} with protocol "layer2"`
+    for (const address of added) this.#network.publish(address, { machine: localNode })
+    const message = `announcing from node ${goQuote(localNode)} with protocol "layer2"`
     this.#recorder.event(service, 'Normal', 'nodeAssigned', message)
   }
 
@@ -124,7 +125,7 @@ class MetallbSpeaker implements Process {
     let first: { readonly name: string; readonly hash: number } | undefined
     for (const node of this.#nodes.values()) {
       const { name } = node.metadata
-      if (!maySpeak(node) || (isLocal && !serving.has(name))) continue
+      if (!canAnnounce(node) || (isLocal && !serving.has(name))) continue
       const hash = hash32(`${name}#${address}`)
       if (!first || hash < first.hash) first = { name, hash }
     }
@@ -132,6 +133,6 @@ class MetallbSpeaker implements Process {
   }
 }
 
-function maySpeak(node: Node): boolean {
+function canAnnounce(node: Node): boolean {
   return isReady(node) && node.metadata.labels?.[excludeLabel] === undefined
 }

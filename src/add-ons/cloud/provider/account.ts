@@ -9,16 +9,16 @@ import type { Machine, MachinePower } from '../../../sim/machine'
 import { hash32 } from '../../../sim/random'
 import type { Micros } from '../../../sim/time'
 import {
-  type BalancerWish,
   type Instance,
   type InstanceGroup,
-  type ProviderAnswer,
-  type ProviderFault,
+  type LoadBalancerSpec,
+  type ProviderError,
+  type ProviderResult,
   providerName,
+  type ResizeShortfall,
   type Route,
-  type Unmet,
 } from './api'
-import type { Manner } from './manners/manner'
+import type { ProviderFlavor } from './manners/manner'
 import {
   coresOf,
   type InstanceType,
@@ -65,7 +65,7 @@ export interface GroupOptions extends GroupSize {
 export interface AccountOptions {
   readonly datacenter: Datacenter
   readonly internet: PublicRoutes
-  readonly manner: Manner
+  readonly flavor: ProviderFlavor
   readonly region: string
   readonly groups: readonly GroupOptions[]
   /**
@@ -87,7 +87,7 @@ interface Group extends GroupSize {
 }
 
 export interface Balancer {
-  readonly wish: BalancerWish
+  readonly wish: LoadBalancerSpec
   /** The IPv4 address reserved for the load balancer, even if it serves only IPv6. */
   readonly ip: string
   /** The load balancer's public addresses, one for each requested IP family. */
@@ -109,7 +109,7 @@ const publicPrefix6 = '2001:db8:203:113::'
  * The default instance quota is the sum of the groups' maximum sizes plus `spareInstances`. The
  * default CPU quota allows `coresPerInstance` cores for each of those instances.
  */
-const quotaBeside = 20
+const spareInstances = 20
 const coresPerInstance = 16
 const balancersMax = 50
 
@@ -136,7 +136,7 @@ export class CloudAccount {
   readonly #datacenter: Datacenter
   readonly #isHosted: boolean
   readonly #podsPerNode: number
-  readonly #manner: Manner
+  readonly #flavor: ProviderFlavor
   readonly #region: string
   readonly #groups: readonly Group[]
   readonly #types = new WeakMap<Machine, InstanceType>()
@@ -151,20 +151,20 @@ export class CloudAccount {
   version = 0
 
   constructor(options: AccountOptions) {
-    const { datacenter, internet, isHosted, manner, region, groups } = options
+    const { datacenter, internet, isHosted, flavor, region, groups } = options
     this.#datacenter = datacenter
     this.#internet = internet
     this.#isHosted = isHosted
     this.#podsPerNode = options.podsPerNode
     this.#ipv6Of = options.ipv6Of
-    this.#manner = manner
+    this.#flavor = flavor
     this.#region = region
     this.#groups = groups.map((group) => ({
       ...group,
       members: new Set(group.members),
       size: group.members.length,
     }))
-    const instances = groups.reduce((sum, { max }) => sum + max, quotaBeside)
+    const instances = groups.reduce((sum, { max }) => sum + max, spareInstances)
     const cpus = instances * coresPerInstance
     this.#quotas = { instances, cpus, loadBalancers: balancersMax }
   }
@@ -208,11 +208,17 @@ export class CloudAccount {
    * Returns the error for a request that would exceed the quota. Undefined if the request is within
    * it.
    */
-  #quotaFault(quota: QuotaName, wanted: number): ProviderFault | undefined {
+  #checkQuota(quota: QuotaName, requested: number): ProviderError | undefined {
     const max = this.#quotas[quota]
     const used = this.#used(quota)
-    if (used + wanted <= max) return undefined
-    const text = this.#manner.quotaText({ quota, max, used, wanted, region: this.#region })
+    if (used + requested <= max) return undefined
+    const text = this.#flavor.formatQuotaError({
+      quota,
+      max,
+      used,
+      requested,
+      region: this.#region,
+    })
     return { code: 'LimitExceeded', message: text, text }
   }
 
@@ -220,8 +226,8 @@ export class CloudAccount {
    * Returns the quota error for `count` more instances with `cpu` cores each. Undefined if the
    * quotas allow them.
    */
-  instanceFault(cpu: string, count = 1): ProviderFault | undefined {
-    return this.#quotaFault('instances', count) ?? this.#quotaFault('cpus', coresOf(cpu) * count)
+  checkInstanceQuota(cpu: string, count = 1): ProviderError | undefined {
+    return this.#checkQuota('instances', count) ?? this.#checkQuota('cpus', coresOf(cpu) * count)
   }
 
   delete(machine: Machine): void {
@@ -236,28 +242,28 @@ export class CloudAccount {
   }
 
   groups(): InstanceGroup[] {
-    return this.#groups.map((group) => this.#told(group))
+    return this.#groups.map((group) => this.#describeGroup(group))
   }
 
-  #told(group: Group): InstanceGroup {
+  #describeGroup(group: Group): InstanceGroup {
     const { name, cpu, memory, min, max, size, members } = group
-    const { name: type, millsPerHour } = instanceType(this.#manner, group)
-    const place = { number: 1, ip: '', group: name, region: this.#region }
+    const { name: type, millsPerHour } = instanceType(this.#flavor, group)
+    const identity = { number: 1, ip: '', group: name, region: this.#region }
     const labels = {
-      ...this.#manner.nodeLabels(place),
+      ...this.#flavor.nodeLabels(identity),
       'node.kubernetes.io/instance-type': type,
       'topology.kubernetes.io/region': this.#region,
     }
     const pods = this.#podsPerNode
-    const told = { name, type, cpu, memory, pods, min, max, size, members: [...members] }
-    return { ...told, millsPerHour, labels }
+    const summary = { name, type, cpu, memory, pods, min, max, size, members: [...members] }
+    return { ...summary, millsPerHour, labels }
   }
 
   /**
    * Scales a group up. To scale down, the caller deletes a specific instance. If a quota allows
    * only some of the new instances, most providers create those and report the shortfall.
    */
-  resize(name: string, size: number): ProviderAnswer<{ readonly unmet?: Unmet }> {
+  resize(name: string, size: number): ProviderResult<{ readonly unmet?: ResizeShortfall }> {
     const group = this.#groups.find((one) => one.name === name)
     if (!group) return { ok: false, fault: { code: 'NotFound', message: `no group "${name}"` } }
     const { members, max, cpu } = group
@@ -265,21 +271,21 @@ export class CloudAccount {
       const message = `size must be from ${members.size} to ${max}`
       return { ok: false, fault: { code: 'InvalidParameter', message } }
     }
-    const more = size - members.size
-    const fault = more > 0 ? this.instanceFault(cpu, more) : undefined
-    const given = fault ? this.#instancesLeft(cpu) : more
-    const { outOfQuota } = this.#manner
-    if (fault && (given === 0 || !outOfQuota)) return { ok: false, fault }
+    const requested = size - members.size
+    const error = requested > 0 ? this.checkInstanceQuota(cpu, requested) : undefined
+    const granted = error ? this.#instancesLeft(cpu) : requested
+    const { outOfQuota } = this.#flavor
+    if (error && (granted === 0 || !outOfQuota)) return { ok: false, fault: error }
     this.version++
-    for (let left = given; left > 0; left--) {
+    for (let left = granted; left > 0; left--) {
       const machine = this.#datacenter.add(group)
       if (!machine) return noCapacity
       members.add(machine.id)
       group.size = members.size
     }
-    if (!fault || !outOfQuota) return { ok: true, value: {} }
-    const { code, message = fault.message } = outOfQuota
-    return { ok: true, value: { unmet: { count: more - given, code, message } } }
+    if (!error || !outOfQuota) return { ok: true, value: {} }
+    const { code, message = error.message } = outOfQuota
+    return { ok: true, value: { unmet: { count: requested - granted, code, message } } }
   }
 
   /** The number of additional instances with `cpu` cores each that the quotas allow. */
@@ -311,25 +317,25 @@ export class CloudAccount {
   /**
    * Creates a load balancer, or updates the existing one with that name, which keeps its address.
    */
-  put(wish: BalancerWish, readyAt: Micros): ProviderAnswer<Balancer> {
+  put(wish: LoadBalancerSpec, readyAt: Micros): ProviderResult<Balancer> {
     const old = this.balancers.get(wish.name)
-    const ip = old?.ip ?? this.#address(wish.ip)
+    const ip = old?.ip ?? this.#allocateAddress(wish.ip)
     const portless = wish.ports.find(({ nodePort }) => nodePort === 0)
     if (portless) {
       const message = `port ${portless.port} has no node port to send traffic to`
       return { ok: false, fault: { code: 'InvalidParameter', message } }
     }
-    const fault = old ? undefined : this.#quotaFault('loadBalancers', 1)
-    if (fault) return { ok: false, fault }
+    const error = old ? undefined : this.#checkQuota('loadBalancers', 1)
+    if (error) return { ok: false, fault: error }
     if (ip === undefined) {
       const message = `the address ${wish.ip} is not free, or not one of ${publicRange}`
       return { ok: false, fault: { code: 'InvalidParameter', message } }
     }
-    const ips = wish.families.map((family) => (family === 'IPv6' ? ipv6Beside(ip) : ip))
+    const ips = wish.families.map((family) => (family === 'IPv6' ? ipv6For(ip) : ip))
     const balancer = { wish, ip, ips, readyAt: old?.readyAt ?? readyAt }
     this.#balancers.set(wish.name, balancer)
-    for (const gone of old?.ips ?? []) if (!ips.includes(gone)) this.#internet.withdraw(gone)
-    for (const own of ips) this.#internet.publish(own, { machine: providerName })
+    for (const oldIp of old?.ips ?? []) if (!ips.includes(oldIp)) this.#internet.withdraw(oldIp)
+    for (const newIp of ips) this.#internet.publish(newIp, { machine: providerName })
     this.version++
     return { ok: true, value: balancer }
   }
@@ -345,11 +351,11 @@ export class CloudAccount {
   }
 
   /** A snapshot of the account, for the provider's console on the page. */
-  picture(isHealthy: (balancer: Balancer, target: string) => boolean): ProviderState {
+  snapshot(isHealthy: (balancer: Balancer, target: string) => boolean): ProviderState {
     const instances = this.#datacenter.machines().map((machine) => {
       const { id, name, type, zone, state } = this.#instance(machine)
-      const own = this.#groupOf(name)
-      const group = own ? { group: own.name } : {}
+      const memberOf = this.#groupOf(name)
+      const group = memberOf ? { group: memberOf.name } : {}
       const millsPerHour = state === 'stopped' ? 0 : this.#type(machine).millsPerHour
       return { id, machine: name, type, zone, state, ...group, millsPerHour }
     })
@@ -362,7 +368,7 @@ export class CloudAccount {
         isHealthy: isHealthy(balancer, machine),
       })),
     }))
-    const rent = instances.reduce((sum, { millsPerHour }) => sum + millsPerHour, 0)
+    const instanceCost = instances.reduce((sum, { millsPerHour }) => sum + millsPerHour, 0)
     const masters = this.#isHosted ? millsPerControlPlane : 0
     const quotas = quotaNames.map((name) => ({
       name,
@@ -382,7 +388,7 @@ export class CloudAccount {
         max,
         size,
       })),
-      millsPerHour: rent + masters + balancers.length * millsPerBalancer,
+      millsPerHour: instanceCost + masters + balancers.length * millsPerBalancer,
     }
   }
 
@@ -390,7 +396,7 @@ export class CloudAccount {
     let type = this.#types.get(machine)
     if (!type) {
       const { cpu = '2', memory = '4Gi' } = machine.spec.size ?? {}
-      type = instanceType(this.#manner, { cpu, memory })
+      type = instanceType(this.#flavor, { cpu, memory })
       this.#types.set(machine, type)
     }
     return type
@@ -403,7 +409,7 @@ export class CloudAccount {
     const named = { id, name, zone: spec.zone ?? '', region: this.#region }
     return {
       ...named,
-      providerId: this.#manner.providerId(named),
+      providerId: this.#flavor.providerId(named),
       ip,
       type: this.#type(machine).name,
       state: stateOf[power],
@@ -414,20 +420,20 @@ export class CloudAccount {
    * Picks the requested address, or else the next free one in round-robin order. Undefined if the
    * requested address is unavailable or the range is exhausted.
    */
-  #address(wanted: string | undefined): string | undefined {
+  #allocateAddress(requested: string | undefined): string | undefined {
     const range = parseCidr(publicRange) as { first: number; size: number }
     const taken = new Set([...this.balancers.values()].map(({ ip }) => ip))
     const usable = range.size - 2
     for (let tries = 0; tries < usable; tries++) {
-      const place = wanted ? tries : (this.#lastAddress + tries) % usable
-      const ip = formatIpv4(range.first + 1 + place)
-      if (taken.has(ip) || (wanted && ip !== wanted)) continue
-      if (!wanted) this.#lastAddress = place + 1
+      const offset = requested ? tries : (this.#lastAddress + tries) % usable
+      const ip = formatIpv4(range.first + 1 + offset)
+      if (taken.has(ip) || (requested && ip !== requested)) continue
+      if (!requested) this.#lastAddress = offset + 1
       return ip
     }
     return undefined
   }
 }
 
-const ipv6Beside = (ip: string): string =>
+const ipv6For = (ip: string): string =>
   publicPrefix6 + Number(ip.slice(ip.lastIndexOf('.') + 1)).toString(16)

@@ -48,7 +48,7 @@ export interface BalancerPort {
 }
 
 /** The desired configuration of a load balancer. */
-export interface BalancerWish {
+export interface LoadBalancerSpec {
   readonly name: string
   /**
    * The Service, as `namespace/name`. The provider's console shows it as the load balancer's tag.
@@ -63,9 +63,9 @@ export interface BalancerWish {
   readonly ports: readonly BalancerPort[]
   readonly sourceRanges: readonly string[]
   /** Whether a client's connections always go to the same node (`sessionAffinity: ClientIP`). */
-  readonly keepsClients: boolean
+  readonly hasClientAffinity: boolean
   /** Whether backends see the client's address as the source (`externalTrafficPolicy: Local`). */
-  readonly keepsSource: boolean
+  readonly preservesClientIp: boolean
   /** The port and path of the HTTP health check that is sent to each target. */
   readonly health: { readonly port: number; readonly path: string }
   /** The names of the instances that receive the traffic. */
@@ -86,7 +86,7 @@ interface Addresses {
  * The instances that a resize failed to create, with the error that the autoscaler reports for
  * them.
  */
-export interface Unmet {
+export interface ResizeShortfall {
   readonly count: number
   readonly code: string
   readonly message: string
@@ -94,39 +94,39 @@ export interface Unmet {
 
 /** The operations of the provider's API, each with the types of its parameters and its result. */
 export interface Operations {
-  readonly getInstance: { readonly ask: { readonly name: string }; readonly answer: Instance }
-  readonly listInstances: { readonly ask: object; readonly answer: readonly Instance[] }
-  readonly deleteInstance: { readonly ask: { readonly name: string }; readonly answer: null }
-  readonly listGroups: { readonly ask: object; readonly answer: readonly InstanceGroup[] }
+  readonly getInstance: { readonly params: { readonly name: string }; readonly answer: Instance }
+  readonly listInstances: { readonly params: object; readonly answer: readonly Instance[] }
+  readonly deleteInstance: { readonly params: { readonly name: string }; readonly answer: null }
+  readonly listGroups: { readonly params: object; readonly answer: readonly InstanceGroup[] }
   readonly resizeGroup: {
-    readonly ask: { readonly name: string; readonly size: number }
-    readonly answer: { readonly unmet?: Unmet }
+    readonly params: { readonly name: string; readonly size: number }
+    readonly answer: { readonly unmet?: ResizeShortfall }
   }
   readonly getBalancer: {
-    readonly ask: { readonly name: string }
+    readonly params: { readonly name: string }
     readonly answer: Addresses
   }
   /** Creates the load balancer, or updates it if it exists. */
-  readonly putBalancer: { readonly ask: BalancerWish; readonly answer: Addresses }
+  readonly putBalancer: { readonly params: LoadBalancerSpec; readonly answer: Addresses }
   /** Replaces the targets of an existing load balancer. Never creates a load balancer. */
   readonly setTargets: {
-    readonly ask: { readonly name: string; readonly targets: readonly string[] }
+    readonly params: { readonly name: string; readonly targets: readonly string[] }
     readonly answer: Addresses
   }
-  readonly deleteBalancer: { readonly ask: { readonly name: string }; readonly answer: null }
-  readonly listRoutes: { readonly ask: object; readonly answer: readonly Route[] }
-  readonly putRoute: { readonly ask: Route; readonly answer: null }
-  readonly deleteRoute: { readonly ask: { readonly cidr: string }; readonly answer: null }
+  readonly deleteBalancer: { readonly params: { readonly name: string }; readonly answer: null }
+  readonly listRoutes: { readonly params: object; readonly answer: readonly Route[] }
+  readonly putRoute: { readonly params: Route; readonly answer: null }
+  readonly deleteRoute: { readonly params: { readonly cidr: string }; readonly answer: null }
 }
 
 export type Operation = keyof Operations
 
 export interface ProviderRequest<O extends Operation = Operation> {
   readonly operation: O
-  readonly ask: Operations[O]['ask']
+  readonly ask: Operations[O]['params']
 }
 
-export type FaultCode =
+export type ProviderErrorCode =
   | 'NotFound'
   | 'LimitExceeded'
   | 'InvalidParameter'
@@ -135,8 +135,8 @@ export type FaultCode =
   /** Set by the client when no response arrives. */
   | 'Unreachable'
 
-export interface ProviderFault {
-  readonly code: FaultCode
+export interface ProviderError {
+  readonly code: ProviderErrorCode
   readonly message: string
   /**
    * The complete error string in the provider's own format, with its own error code. If set, logs
@@ -145,9 +145,9 @@ export interface ProviderFault {
   readonly text?: string
 }
 
-export type ProviderAnswer<T> =
+export type ProviderResult<T> =
   | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly fault: ProviderFault }
+  | { readonly ok: false; readonly fault: ProviderError }
 
 /** The client's request timeout, which is longer than the slowest operation. */
 export const providerTimeout: Micros = 60_000_000

@@ -3,8 +3,8 @@ import { type Task, wait } from '../../../sim/task'
 import {
   type Operation,
   type Operations,
-  type ProviderAnswer,
-  type ProviderFault,
+  type ProviderError,
+  type ProviderResult,
   providerName,
   providerPort,
   providerTimeout,
@@ -18,22 +18,22 @@ export class ProviderClient {
     this.#env = env
   }
 
-  *ask<O extends Operation>(
+  *call<O extends Operation>(
     operation: O,
-    ask: Operations[O]['ask'],
-  ): Task<ProviderAnswer<Operations[O]['answer']>> {
+    call: Operations[O]['params'],
+  ): Task<ProviderResult<Operations[O]['answer']>> {
     const to = `${providerName}:${providerPort}`
-    const request = { operation, ask }
+    const request = { operation, ask: call }
     const called = this.#env.network.call(to, request, providerTimeout, 'cloud.request')
     const result = yield* wait(called)
-    if (result.ok) return result.value as ProviderAnswer<Operations[O]['answer']>
+    if (result.ok) return result.value as ProviderResult<Operations[O]['answer']>
     const message = `Post "https://${providerName}/${operation}": ${result.error}`
     return { ok: false, fault: { code: 'Unreachable', message } }
   }
 }
 
-export const isMissing = ({ code }: ProviderFault): boolean => code === 'NotFound'
+export const isProviderNotFound = ({ code }: ProviderError): boolean => code === 'NotFound'
 
 /** Formats a provider error for events and logs. */
-export const faultText = ({ code, message, text }: ProviderFault): string =>
+export const formatProviderError = ({ code, message, text }: ProviderError): string =>
   text ?? (code === 'Unreachable' ? message : `${code}: ${message}`)

@@ -4,21 +4,21 @@ import { type Micros, seconds } from '../../../sim/time'
 
 const interval: Micros = seconds(8)
 const timeout: Micros = seconds(1)
-const failuresToDown = 3
+const unhealthyThreshold = 3
 
-export interface Checked {
+export interface HealthCheckTarget {
   readonly host: string
   readonly port: number
   readonly path: string
 }
 
-interface Check extends Checked {
+interface Check extends HealthCheckTarget {
   isHealthy: boolean
   failures: number
   isOver: boolean
 }
 
-const keyOf = ({ host, port, path }: Checked) => `${host}:${port}${path}`
+const keyOf = ({ host, port, path }: HealthCheckTarget) => `${host}:${port}${path}`
 
 /**
  * Runs the load balancers' periodic HTTP health checks. Load balancers that check the same host,
@@ -35,42 +35,42 @@ export class HealthChecks {
   }
 
   /** Replaces the set of checked targets: starts checks for new targets and stops all others. */
-  watch(all: readonly Checked[]): void {
-    const wanted = new Map(all.map((one) => [keyOf(one), one]))
+  watch(all: readonly HealthCheckTarget[]): void {
+    const desired = new Map(all.map((one) => [keyOf(one), one]))
     for (const [key, check] of this.#checks) {
-      if (wanted.has(key)) continue
+      if (desired.has(key)) continue
       check.isOver = true
       this.#checks.delete(key)
     }
-    for (const [key, { host, port, path }] of wanted) {
+    for (const [key, { host, port, path }] of desired) {
       if (this.#checks.has(key)) continue
       const check = { host, port, path, isHealthy: false, failures: 0, isOver: false }
       this.#checks.set(key, check)
-      this.#ask(check)
+      this.#probe(check)
     }
   }
 
-  isHealthy(one: Checked): boolean {
+  isHealthy(one: HealthCheckTarget): boolean {
     return this.#checks.get(keyOf(one))?.isHealthy ?? false
   }
 
-  #ask(check: Check): void {
+  #probe(check: Check): void {
     const { host, port, path } = check
     const { clock } = this.#env
-    const again = () => {
-      if (!check.isOver) this.#ask(check)
+    const probeAgain = () => {
+      if (!check.isOver) this.#probe(check)
     }
     const http = { method: 'GET', path, headers: { host: `${host}:${port}` }, body: '' }
     const network = this.#env.host.find<MachineHttp>(machineHttpName)
-    const asked = network?.send('node', { host, port }, { http }, timeout)
-    asked?.onDone(({ status }) => {
+    const response = network?.send('node', { host, port }, { http }, timeout)
+    response?.onDone(({ status }) => {
       if (check.isOver) return
       check.failures = status === 200 ? 0 : check.failures + 1
-      const isHealthy = status === 200 || (check.isHealthy && check.failures < failuresToDown)
+      const isHealthy = status === 200 || (check.isHealthy && check.failures < unhealthyThreshold)
       const changed = isHealthy !== check.isHealthy
       check.isHealthy = isHealthy
       if (changed) this.#onChange(host, isHealthy)
     })
-    clock.after(interval, again, 'cloud.health')
+    clock.after(interval, probeAgain, 'cloud.health')
   }
 }

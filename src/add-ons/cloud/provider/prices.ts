@@ -1,5 +1,5 @@
 import { mustQuantity, quantityMilliValue, quantityValue } from '../../../api/machinery/quantity'
-import type { Manner } from './manners/manner'
+import type { ProviderFlavor } from './manners/manner'
 
 /** The hourly price of one core. All prices here are in mills: thousandths of a dollar. */
 const millsPerCore = 30
@@ -27,13 +27,13 @@ export interface InstanceType {
  * Returns the instance type for a machine size. A size that the provider doesn't offer is named
  * `custom-CPU-MEMORY`.
  */
-export function instanceType({ instanceType: nameOf }: Manner, size: Size): InstanceType {
+export function instanceType({ instanceType: nameOf }: ProviderFlavor, size: Size): InstanceType {
   const { cpu, memory } = size
   const cores = coresOf(cpu)
   const gibs = quantityValue(mustQuantity(memory)) / gib
-  const known = Number.isInteger(cores) ? nameOf(cores, gibs) : undefined
+  const providerTypeName = Number.isInteger(cores) ? nameOf(cores, gibs) : undefined
   return {
-    name: known ?? `custom-${cpu}-${memory}`,
+    name: providerTypeName ?? `custom-${cpu}-${memory}`,
     cores,
     millsPerHour: Math.round(cores * millsPerCore + gibs * millsPerGib),
   }

@@ -5,40 +5,40 @@ import { type Task, wait } from '../../../sim/task'
 import { type Micros, millis, seconds } from '../../../sim/time'
 import type { Balancer, CloudAccount } from './account'
 import {
-  type BalancerWish,
+  type LoadBalancerSpec,
   type Operation,
   type Operations,
-  type ProviderAnswer,
-  type ProviderFault,
+  type ProviderError,
   type ProviderRequest,
+  type ProviderResult,
   providerPort,
 } from './api'
-import { type Checked, HealthChecks } from './health-checks'
+import { HealthChecks, type HealthCheckTarget } from './health-checks'
 import { BalancerTraffic } from './traffic'
 
 /** The rate limits of the provider's API, normally and while it is throttled. */
-const usualRate = { qps: 100, burst: 1_000 }
+const normalRate = { qps: 100, burst: 1_000 }
 const throttledRate = { qps: 0.1, burst: 1 }
 
-const answerTime: Micros = millis(20)
+const responseLatency: Micros = millis(20)
 const balancerTime: Micros = seconds(8)
 const balancerSpread: Micros = seconds(4)
 const routeTime: Micros = seconds(1)
 
-const failing: ProviderFault = {
+const failing: ProviderError = {
   code: 'InternalError',
   message: 'An internal error has occurred. Retry your request.',
 }
-const throttled: ProviderFault = {
+const throttled: ProviderError = {
   code: 'RequestLimitExceeded',
   message: 'Request limit exceeded.',
 }
 
 /** A handler's return value: either an immediate result, or a task that produces the result. */
-type Outcome<T> = ProviderAnswer<T> | Task<ProviderAnswer<T>>
+type Outcome<T> = ProviderResult<T> | Task<ProviderResult<T>>
 
 type Handlers = {
-  readonly [O in Operation]: (ask: Operations[O]['ask']) => Outcome<Operations[O]['answer']>
+  readonly [O in Operation]: (params: Operations[O]['params']) => Outcome<Operations[O]['answer']>
 }
 
 const done = { ok: true, value: null } as const
@@ -59,15 +59,15 @@ export class ProviderServer implements Process {
   readonly #balancerService: string
   readonly #checks: HealthChecks
   readonly #handlers: Handlers
-  readonly #usual: TokenBucket
-  readonly #throttled: TokenBucket
+  readonly #normalBucket: TokenBucket
+  readonly #throttledBucket: TokenBucket
 
   constructor(env: ProcessEnv, account: CloudAccount, balancerService: string) {
     this.#env = env
     this.#balancerService = balancerService
     this.#account = account
-    this.#usual = new TokenBucket(env.clock, usualRate.qps, usualRate.burst)
-    this.#throttled = new TokenBucket(env.clock, throttledRate.qps, throttledRate.burst)
+    this.#normalBucket = new TokenBucket(env.clock, normalRate.qps, normalRate.burst)
+    this.#throttledBucket = new TokenBucket(env.clock, throttledRate.qps, throttledRate.burst)
     this.#checks = new HealthChecks(env, (host, isHealthy) => {
       account.version++
       env.note(isHealthy ? 'cloud.target.up' : 'cloud.target.down', host)
@@ -81,23 +81,23 @@ export class ProviderServer implements Process {
     this.#env.host.provide(this.#balancerService, traffic)
     this.#env.network.listen(providerPort, {
       onCall: (request, reply) => {
-        this.#env.spawn(this.#answer(request as ProviderRequest)).onDone(reply)
+        this.#env.spawn(this.#handle(request as ProviderRequest)).onDone(reply)
       },
     })
     this.#watchTargets()
   }
 
   inspect(): ProviderState {
-    return this.#account.picture((balancer, target) => this.#isHealthy(balancer, target))
+    return this.#account.snapshot((balancer, target) => this.#isHealthy(balancer, target))
   }
 
-  *#answer({ operation, ask }: ProviderRequest): Task<ProviderAnswer<unknown>> {
-    yield* this.#pause(answerTime)
+  *#handle({ operation, ask: params }: ProviderRequest): Task<ProviderResult<unknown>> {
+    yield* this.#pause(responseLatency)
     const { api } = this.#account
     if (api === 'failing') return { ok: false, fault: failing }
-    const bucket = api === 'throttled' ? this.#throttled : this.#usual
+    const bucket = api === 'throttled' ? this.#throttledBucket : this.#normalBucket
     if (!bucket.tryTake()) return { ok: false, fault: throttled }
-    const outcome = (this.#handlers[operation] as (ask: unknown) => Outcome<unknown>)(ask)
+    const outcome = (this.#handlers[operation] as (params: unknown) => Outcome<unknown>)(params)
     return 'ok' in outcome ? outcome : yield* outcome
   }
 
@@ -127,11 +127,11 @@ export class ProviderServer implements Process {
         const value = account.balancers.get(name)
         return value ? { ok: true, value } : missing(`load balancer "${name}"`)
       },
-      putBalancer: (wish) => server.#putBalancer(wish),
+      putBalancer: (spec) => server.#putBalancer(spec),
       setTargets({ name, targets }) {
-        const known = account.balancers.get(name)
-        if (!known) return missing(`load balancer "${name}"`)
-        const put = account.put({ ...known.wish, targets }, known.readyAt)
+        const existing = account.balancers.get(name)
+        if (!existing) return missing(`load balancer "${name}"`)
+        const put = account.put({ ...existing.wish, targets }, existing.readyAt)
         server.#watchTargets()
         return put
       },
@@ -155,16 +155,18 @@ export class ProviderServer implements Process {
     }
   }
 
-  *#putBalancer(wish: BalancerWish): Task<ProviderAnswer<Balancer>> {
+  *#putBalancer(spec: LoadBalancerSpec): Task<ProviderResult<Balancer>> {
     const { clock, random } = this.#env
     const { balancers } = this.#account
-    const takes = balancers.has(wish.name) ? 0 : balancerTime + random.below(balancerSpread)
-    const put = this.#account.put(wish, clock.monotonic() + takes)
+    const provisioningTime = balancers.has(spec.name)
+      ? 0
+      : balancerTime + random.below(balancerSpread)
+    const put = this.#account.put(spec, clock.monotonic() + provisioningTime)
     if (!put.ok) return put
     this.#watchTargets()
     yield* this.#pause(Math.max(0, put.value.readyAt - clock.monotonic()))
     // The load balancer may have been deleted while it was being provisioned.
-    return balancers.has(wish.name) ? put : missing(`load balancer "${wish.name}"`)
+    return balancers.has(spec.name) ? put : missing(`load balancer "${spec.name}"`)
   }
 
   *#pause(time: Micros): Task<void> {
@@ -172,23 +174,23 @@ export class ProviderServer implements Process {
   }
 
   #watchTargets(): void {
-    const all: Checked[] = []
+    const all: HealthCheckTarget[] = []
     for (const balancer of this.#account.balancers.values()) {
       for (const target of balancer.wish.targets) {
-        const checked = this.#checkOf(balancer, target)
-        if (checked) all.push(checked)
+        const endpoint = this.#checkOf(balancer, target)
+        if (endpoint) all.push(endpoint)
       }
     }
     this.#checks.watch(all)
   }
 
-  #checkOf({ wish }: Balancer, target: string): Checked | undefined {
+  #checkOf({ wish }: Balancer, target: string): HealthCheckTarget | undefined {
     const host = this.#account.machine(target)?.ip
     return host === undefined ? undefined : { host, ...wish.health }
   }
 
   #isHealthy(balancer: Balancer, target: string): boolean {
-    const checked = this.#checkOf(balancer, target)
-    return checked !== undefined && this.#checks.isHealthy(checked)
+    const endpoint = this.#checkOf(balancer, target)
+    return endpoint !== undefined && this.#checks.isHealthy(endpoint)
   }
 }

@@ -2,10 +2,10 @@ import { isInRange, parseRange } from '../../../api/machinery/address-range'
 import type { ProcessEnv } from '../../../sim/process'
 import { hash32 } from '../../../sim/random'
 import type { Balancer, CloudAccount } from './account'
-import type { BalancerWish } from './api'
+import type { LoadBalancerSpec } from './api'
 
 /** A connection that arrives at a public address. */
-interface Arrival {
+interface IncomingConnection {
   readonly source: string
   readonly address: string
   readonly port: number
@@ -13,7 +13,7 @@ interface Arrival {
 }
 
 /** The node address and port to which a load balancer forwards a connection. */
-interface Onward {
+interface ForwardTarget {
   readonly ip: string
   readonly port: number
   readonly keepsSource: boolean
@@ -38,7 +38,12 @@ export class BalancerTraffic {
   /**
    * Picks the target for a connection. Undefined if no provisioned load balancer has the address.
    */
-  choose({ source, address, port, protocol }: Arrival): Onward | 'dropped' | undefined {
+  choose({
+    source,
+    address,
+    port,
+    protocol,
+  }: IncomingConnection): ForwardTarget | 'dropped' | undefined {
     const balancer = this.#account.balancerAt(address)
     if (!balancer || balancer.readyAt > this.#env.clock.monotonic()) return undefined
     const { wish } = balancer
@@ -49,16 +54,16 @@ export class BalancerTraffic {
     const healthy = wish.targets.filter((target) => this.#isHealthy(balancer, target))
     // Fail open: if no target is healthy, the health check itself may be wrong, so use all targets.
     const targets = healthy.length > 0 ? healthy : wish.targets
-    const place = wish.keepsClients
+    const index = wish.hasClientAffinity
       ? hash32(source) % Math.max(1, targets.length)
       : this.#env.random.below(Math.max(1, targets.length))
-    const ip = this.#account.targetIp(targets[place] ?? '', address)
+    const ip = this.#account.targetIp(targets[index] ?? '', address)
     if (ip === undefined) return 'dropped'
-    return { ip, port: found.nodePort, keepsSource: wish.keepsSource }
+    return { ip, port: found.nodePort, keepsSource: wish.preservesClientIp }
   }
 }
 
-function isAdmitted({ sourceRanges }: BalancerWish, source: string): boolean {
+function isAdmitted({ sourceRanges }: LoadBalancerSpec, source: string): boolean {
   const isIn = (text: string) => {
     const range = parseRange(text.trim())
     return range !== undefined && isInRange(range, source)

@@ -1,5 +1,5 @@
 import { hash32 } from '../../../../sim/random'
-import type { Manner } from './manner'
+import type { ProviderFlavor } from './manner'
 
 const families: { readonly [gibsPerCore: number]: readonly [string, string] } = {
   2: ['F', 's_v2'],
@@ -21,7 +21,7 @@ const resourceGroup = (region: string) => `MC_kubarium_kubarium_${region}`
 const units = { instances: 'Total Regional VMs', cpus: 'Total Regional Cores' }
 
 /** The names, labels and quota errors of Azure Kubernetes Service. */
-export const aks: Manner = {
+export const aks: ProviderFlavor = {
   firstGroup: 'nodepool1',
   system: { osImage: 'Ubuntu 24.04.3 LTS', release: '' },
   nodeName: ({ number, group }) =>
@@ -45,8 +45,8 @@ export const aks: Manner = {
     const type = 'providers/Microsoft.Compute/virtualMachineScaleSets'
     return `azure://${group}/${type}/${set}/virtualMachines/${machine}`
   },
-  quotaText: ({ quota, max, used, wanted }) =>
+  formatQuotaError: ({ quota, max, used, requested }) =>
     quota === 'loadBalancers'
       ? `Code="PublicIPCountLimitReached" Message="Cannot create more than ${max} public IP addresses for this subscription in this region."`
-      : `Code="OperationNotAllowed" Message="Operation could not be completed as it results in exceeding approved ${units[quota]} quota. Maximum allowed: ${max}, Current in use: ${used}, Additional requested: ${wanted}."`,
+      : `Code="OperationNotAllowed" Message="Operation could not be completed as it results in exceeding approved ${units[quota]} quota. Maximum allowed: ${max}, Current in use: ${used}, Additional requested: ${requested}."`,
 }

@@ -1,5 +1,5 @@
 import { hash32 } from '../../../../sim/random'
-import type { Manner } from './manner'
+import type { ProviderFlavor } from './manner'
 
 /**
  * The size part of an EC2 instance type, by core count. The family part depends on the memory per
@@ -24,7 +24,7 @@ const domainOf = (region: string) =>
   region === 'us-east-1' ? 'ec2.internal' : `${region}.compute.internal`
 
 /** The names, labels and quota errors of Amazon Elastic Kubernetes Service. */
-export const eks: Manner = {
+export const eks: ProviderFlavor = {
   firstGroup: 'ng-1',
   system: { osImage: 'Amazon Linux 2023', release: '-eks-1000abc' },
   nodeName: ({ ip, region }) => `ip-${ip.replaceAll('.', '-')}.${domainOf(region)}`,
@@ -38,7 +38,7 @@ export const eks: Manner = {
     return family && size ? `${family}.${size}` : undefined
   },
   providerId: ({ zone, id }) => `aws:///${zone}/${id}`,
-  quotaText: ({ quota, max }) =>
+  formatQuotaError: ({ quota, max }) =>
     quota === 'loadBalancers'
       ? `TooManyLoadBalancers: Exceeded quota of account ${account}`
       : quota === 'cpus'

@@ -1,11 +1,11 @@
 import { hash32 } from '../../../../sim/random'
-import type { Manner } from './manner'
+import type { ProviderFlavor } from './manner'
 
 /**
  * The alphabet of the random-looking suffix of a node name. Each worker number maps to a different
  * suffix.
  */
-const letters = '0123456789bcdfghjklmnpqrstvwxz'
+const alphabet = '0123456789bcdfghjklmnpqrstvwxz'
 const suffixLength = 4
 /**
  * A multiplier that scatters consecutive worker numbers. It is coprime to the alphabet's size, so
@@ -14,11 +14,11 @@ const suffixLength = 4
 const stride = 104_729
 
 function suffix(number: number): string {
-  let rest = (number * stride) % letters.length ** suffixLength
+  let rest = (number * stride) % alphabet.length ** suffixLength
   let text = ''
   for (let at = 0; at < suffixLength; at++) {
-    text += letters[rest % letters.length]
-    rest = Math.floor(rest / letters.length)
+    text += alphabet[rest % alphabet.length]
+    rest = Math.floor(rest / alphabet.length)
   }
   return text
 }
@@ -31,7 +31,7 @@ const families: { readonly [gibsPerCore: number]: string } = {
 }
 
 /** The names, labels and quota errors of Google Kubernetes Engine. */
-export const gke: Manner = {
+export const gke: ProviderFlavor = {
   firstGroup: 'default-pool',
   system: { osImage: 'Container-Optimized OS from Google', release: '-gke.1000' },
   nodeName: ({ number, group }) => {
@@ -48,7 +48,7 @@ export const gke: Manner = {
     return family ? `e2-${family}-${cores}` : `e2-custom-${cores}-${Math.round(gibs * 1024)}`
   },
   providerId: ({ zone, name }) => `gce://kubarium/${zone}/${name}`,
-  quotaText: ({ quota, max, region }) =>
+  formatQuotaError: ({ quota, max, region }) =>
     `googleapi: Error 403: Quota '${quotas[quota]}' exceeded. Limit: ${max}.0 in region ${region}., quotaExceeded`,
   outOfQuota: { code: 'OutOfResource.QUOTA_EXCEEDED' },
 }

@@ -2,9 +2,9 @@ import { type ClusterSpec, type ManagedName, managedOf } from '../../../../lab/s
 import { aks } from './aks'
 import { eks } from './eks'
 import { gke } from './gke'
-import type { Manner } from './manner'
+import type { ProviderFlavor } from './manner'
 import { plain } from './plain'
 
-const manners: { readonly [name in ManagedName]: Manner } = { plain, gke, eks, aks }
+const flavors: { readonly [name in ManagedName]: ProviderFlavor } = { plain, gke, eks, aks }
 
-export const mannerOf = (spec: ClusterSpec): Manner => manners[managedOf(spec)]
+export const flavorOf = (spec: ClusterSpec): ProviderFlavor => flavors[managedOf(spec)]

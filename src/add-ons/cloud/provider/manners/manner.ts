@@ -1,7 +1,7 @@
 import type { QuotaName } from '../../../../lab/state'
 
 /** The facts from which an instance's Node name and labels are derived. */
-export interface InstancePlace {
+export interface InstanceIdentity {
   /** The worker's number, starting at 1. Numbers are never reused. */
   readonly number: number
   readonly ip: string
@@ -22,7 +22,7 @@ export interface QuotaReached {
   readonly max: number
   readonly used: number
   /** The additional amount that was requested. */
-  readonly wanted: number
+  readonly requested: number
   readonly region: string
 }
 
@@ -30,19 +30,19 @@ export interface QuotaReached {
  * The names, labels and error messages of one cloud provider. All other behavior is the same for
  * every provider.
  */
-export interface Manner {
+export interface ProviderFlavor {
   /** The name of the node group that holds a cluster's initial workers. */
   readonly firstGroup: string
   /** The OS image that the provider's Nodes report, and the suffix of their Kubernetes version. */
   readonly system?: { readonly osImage: string; readonly release: string }
-  nodeName(place: InstancePlace): string
+  nodeName(instance: InstanceIdentity): string
   /** The labels that a Node registers with, before any controller has seen it. */
-  nodeLabels(place: InstancePlace): { readonly [label: string]: string }
+  nodeLabels(instance: InstanceIdentity): { readonly [label: string]: string }
   /** The provider's name for an instance of this size. Undefined if it offers no such type. */
   instanceType(cores: number, gibs: number): string | undefined
   providerId(instance: NamedInstance): string
   /** Formats the provider's quota error, as it appears in controllers' events and logs. */
-  quotaText(reached: QuotaReached): string
+  formatQuotaError(reached: QuotaReached): string
   /**
    * The error that the autoscaler reports for instances that a resize couldn't create within the
    * quota. The message defaults to the quota error's. If undefined, a resize creates all instances

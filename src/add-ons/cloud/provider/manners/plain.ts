@@ -1,15 +1,15 @@
-import type { Manner } from './manner'
+import type { ProviderFlavor } from './manner'
 
 const units = { instances: 'instances', cpus: 'CPUs', loadBalancers: 'load balancers' }
 
 /** A generic cloud provider that imitates no vendor. */
-export const plain: Manner = {
+export const plain: ProviderFlavor = {
   firstGroup: 'workers',
   nodeName: ({ number }) => `worker-${number}`,
   nodeLabels: () => ({}),
   instanceType: (cores, gibs) => (gibs === cores * 2 ? `standard-${cores}` : undefined),
   providerId: ({ id, zone, region }) => `kubarium://${region}/${zone}/${id}`,
-  quotaText: ({ quota, max }) =>
+  formatQuotaError: ({ quota, max }) =>
     `LimitExceeded: You have reached your quota of ${max} ${units[quota]}.`,
   outOfQuota: { code: 'OutOfResource.LimitExceeded' },
 }
