@@ -3,7 +3,7 @@ import type { ConfigMap, Event, Node, Pod } from '../../../api/generated/core-v1
 import { CONFIGMAPS, DEPLOYMENTS, EVENTS, NODES, PODS } from '../../../api/resources'
 import { minutes, seconds } from '../../../sim/time'
 import { type Scenario, scenario } from '../../../testing/scenario/scenario'
-import { blockerOf } from './movable'
+import { blockerOf } from './drainability'
 import { defaultAutoscaler } from './options'
 
 const web = (replicas: number, extra = '') => `apiVersion: apps/v1

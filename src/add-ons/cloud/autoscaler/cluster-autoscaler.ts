@@ -14,15 +14,15 @@ import { type Task, wait } from '../../../sim/task'
 import { type Micros, minutes } from '../../../sim/time'
 import type { InstanceGroup } from '../provider/api'
 import { formatProviderError, ProviderClient } from '../provider/client'
+import type { ClusterSnapshot, ClusterSnapshotFactory } from './cluster-snapshot'
+import { blockerOf, isSkippedByDrain } from './drainability'
 import { bestOptions, type ScaleUpOption } from './expander'
-import { blockerOf, isSkippedByDrain } from './movable'
 import { type AutoscalerSettings, defaultAutoscaler } from './options'
 import { nextRemovals } from './removals'
 import { isBeingDeleted, NodeRemoval } from './scale-down'
 import { planScaleUp } from './scale-up'
 import { type GroupStatus, StatusWriter, statusConfigMap } from './status-map'
 import { templateNode } from './template'
-import type { ClusterSnapshot, ClusterSnapshotFactory } from './trial'
 
 export interface AutoscalerOptions {
   /** The `host:port` of the API server, or of the load balancer in front of it. */

@@ -11,7 +11,7 @@ import { type Task, wait } from '../../../sim/task'
 import { type Micros, minutes, seconds } from '../../../sim/time'
 import type { ProviderClient } from '../provider/client'
 import { formatProviderError } from '../provider/client'
-import { isSkippedByDrain } from './movable'
+import { isSkippedByDrain } from './drainability'
 
 const toBeDeleted = 'ToBeDeletedByClusterAutoscaler'
 const candidate = 'DeletionCandidateOfClusterAutoscaler'

@@ -1,5 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
-import type { ClusterSnapshot } from './trial'
+import type { ClusterSnapshot } from './cluster-snapshot'
 
 export const maxSizeReached = 'max node group size reached'
 

@@ -9,6 +9,7 @@ import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../clien
 import type { Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { formatProviderError, isProviderNotFound } from '../provider/client'
+import type { CloudContext, CloudController } from './context'
 import {
   balancerChange,
   cleanupFinalizer,
@@ -17,8 +18,7 @@ import {
   loadBalancerSpecOf,
   needsCleanup,
   wantsBalancer,
-} from './balancer-wish'
-import type { CloudContext, CloudController } from './context'
+} from './load-balancer-spec'
 
 const retries = { first: seconds(5), max: seconds(300) }
 /** The default of --concurrent-service-syncs. */

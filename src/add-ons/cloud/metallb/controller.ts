@@ -10,7 +10,7 @@ import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
-import { addressesOf, familiesOf, wantsBalancer } from '../manager/balancer-wish'
+import { addressesOf, familiesOf, wantsBalancer } from '../manager/load-balancer-spec'
 import { metallbAccount } from './account'
 import { poolAddresses, poolConfigMap } from './pool'
 

@@ -12,7 +12,7 @@ import type { Reflector } from '../../../client/reflector'
 import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import { hash32 } from '../../../sim/random'
 import type { Task } from '../../../sim/task'
-import { addressesOf, wantsBalancer } from '../manager/balancer-wish'
+import { addressesOf, wantsBalancer } from '../manager/load-balancer-spec'
 import type { PublicRoutes } from '../provider/account'
 import { metallbAccount } from './account'
 

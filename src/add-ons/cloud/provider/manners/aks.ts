@@ -1,5 +1,5 @@
 import { hash32 } from '../../../../sim/random'
-import type { ProviderFlavor } from './manner'
+import type { ProviderFlavor } from './flavor'
 
 const families: { readonly [gibsPerCore: number]: readonly [string, string] } = {
   2: ['F', 's_v2'],

@@ -1,5 +1,5 @@
 import { hash32 } from '../../../../sim/random'
-import type { ProviderFlavor } from './manner'
+import type { ProviderFlavor } from './flavor'
 
 /**
  * The size part of an EC2 instance type, by core count. The family part depends on the memory per

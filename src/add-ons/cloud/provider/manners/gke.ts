@@ -1,5 +1,5 @@
 import { hash32 } from '../../../../sim/random'
-import type { ProviderFlavor } from './manner'
+import type { ProviderFlavor } from './flavor'
 
 /**
  * The alphabet of the random-looking suffix of a node name. Each worker number maps to a different

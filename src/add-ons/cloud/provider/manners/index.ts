@@ -1,8 +1,8 @@
 import { type ClusterSpec, type ManagedName, managedOf } from '../../../../lab/spec'
 import { aks } from './aks'
 import { eks } from './eks'
+import type { ProviderFlavor } from './flavor'
 import { gke } from './gke'
-import type { ProviderFlavor } from './manner'
 import { plain } from './plain'
 
 const flavors: { readonly [name in ManagedName]: ProviderFlavor } = { plain, gke, eks, aks }

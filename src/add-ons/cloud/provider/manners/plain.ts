@@ -1,4 +1,4 @@
-import type { ProviderFlavor } from './manner'
+import type { ProviderFlavor } from './flavor'
 
 const units = { instances: 'instances', cpus: 'CPUs', loadBalancers: 'load balancers' }
 
