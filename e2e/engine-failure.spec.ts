@@ -65,4 +65,18 @@ test.describe('an engine that fails', () => {
     await notice.getByRole('button', { name: 'Restart' }).click()
     await playground.expectNodesReady(6)
   })
+
+  test('to load its second script reports that, and restarts', async ({ page }) => {
+    const extras = /\/extras-[^/]+\.js/
+    // `page.route` doesn't see the requests of a shared worker.
+    await page.addInitScript(() => Reflect.deleteProperty(window, 'SharedWorker'))
+    await page.route(extras, (route) => route.abort())
+    await page.goto('/')
+    const notice = page.getByTestId('engine-failure')
+    await expect(notice).toContainText('a part of the engine could not be loaded')
+    await page.unroute(extras)
+    await notice.getByRole('button', { name: 'Restart' }).click()
+    await new Playground(page).expectNodesReady(6)
+    await expect(notice).toHaveCount(0)
+  })
 })
