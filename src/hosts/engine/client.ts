@@ -34,8 +34,8 @@ export function startEngine(spec: ClusterSpec, options: EngineOptions = {}): Eng
   const { name, past, speed = 1 } = options
   const start = { type: 'start', spec, speed, past } as const
   const callbacks = {
-    hear: (message: FromEngine) => link.receive(message),
-    fail: (reason: string) => link.fail(reason),
+    onMessage: (message: FromEngine) => link.receive(message),
+    onError: (reason: string) => link.fail(reason),
   }
   const port =
     name === undefined

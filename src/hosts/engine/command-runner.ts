@@ -93,7 +93,7 @@ export class CommandRunner {
       case 'request':
         return this.#request(command)
       case 'typeLine':
-        return this.#type(command)
+        return this.#typeLine(command)
       case 'buildImage':
         return this.#build(command)
       default: {
@@ -145,7 +145,7 @@ export class CommandRunner {
     return response ? { ...this.#success(), response } : this.#failure('no answer')
   }
 
-  async #type(command: Extract<LabCommand, { type: 'typeLine' }>): Promise<CommandResult> {
+  async #typeLine(command: Extract<LabCommand, { type: 'typeLine' }>): Promise<CommandResult> {
     const pending = this.#driver.enter({ command }, () => this.#cluster.type(command))
     if (!pending) return this.#failure(stoppedResponse.body.message)
     if (typeof pending === 'string') return this.#failure(pending)

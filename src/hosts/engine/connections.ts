@@ -9,7 +9,7 @@ type ConnectionAction = Extract<Action, { readonly connection: number }>
 interface OpenConnection {
   readonly connection: Connection
   /** The client's callback. Undefined if the connection was replayed, or its page has closed. */
-  readonly hear: OnFrame | undefined
+  readonly onFrame: OnFrame | undefined
 }
 
 /**
@@ -36,11 +36,11 @@ export class Connections {
     this.#enter = enter
   }
 
-  open(request: ApiRequest, hear: OnFrame): Connection {
+  open(request: ApiRequest, onFrame: OnFrame): Connection {
     const id = ++this.#lastId
-    this.#enter({ connection: id, open: request }, () => this.#dial(id, request, hear))
+    this.#enter({ connection: id, open: request }, () => this.#dial(id, request, onFrame))
     const finalResponse = this.#finalResponse
-    if (finalResponse) queueMicrotask(() => hear({ type: 'done', response: finalResponse }))
+    if (finalResponse) queueMicrotask(() => onFrame({ type: 'done', response: finalResponse }))
     // A single command gets no further input, so opening its connection counts as input.
     if (request.command) this.#onInput(id)
     return { send: (said) => this.#sendInput(id, said) }
@@ -59,13 +59,14 @@ export class Connections {
    */
   detachClients(): void {
     for (const [id, { connection }] of this.#open) {
-      this.#open.set(id, { connection, hear: undefined })
+      this.#open.set(id, { connection, onFrame: undefined })
     }
   }
 
   /** Hangs up the connections that have no client: those left open by a replay or a closed page. */
   hangUpDetached(): void {
-    for (const [id, { hear }] of this.#open) if (!hear) this.#sendInput(id, { type: 'hangUp' })
+    for (const [id, { onFrame }] of this.#open)
+      if (!onFrame) this.#sendInput(id, { type: 'hangUp' })
   }
 
   /** Ends all connections with this response, including those opened later. */
@@ -73,16 +74,16 @@ export class Connections {
     this.#finalResponse = response
     const open = [...this.#open.values()]
     this.#open.clear()
-    for (const { hear } of open) hear?.({ type: 'done', response })
+    for (const { onFrame } of open) onFrame?.({ type: 'done', response })
   }
 
-  #dial(id: number, request: ApiRequest, hear: OnFrame | undefined): void {
+  #dial(id: number, request: ApiRequest, onFrame: OnFrame | undefined): void {
     const connection = this.#cluster.connect(request, (frame) => {
       if (frame.type === 'done') this.#open.delete(id)
       // Deliver after the current event, because the client may send input from its callback.
-      if (hear) queueMicrotask(() => hear(frame))
+      if (onFrame) queueMicrotask(() => onFrame(frame))
     })
-    this.#open.set(id, { connection, hear })
+    this.#open.set(id, { connection, onFrame })
   }
 
   /** Journals and delivers a client's input. Input to a closed connection is dropped. */

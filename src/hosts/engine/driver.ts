@@ -121,7 +121,7 @@ export class Driver {
   runFor(duration: Micros, until?: Pick<Goal, 'reached' | 'every'>): Promise<boolean> {
     if (this.#isStopped) return Promise.resolve(false)
     return new Promise((done) => {
-      this.#pacer.runTo({ latest: this.cluster.sim.now + duration, ...until, done })
+      this.#pacer.runTo({ deadline: this.cluster.sim.now + duration, ...until, done })
       this.wake()
     })
   }

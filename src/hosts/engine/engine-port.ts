@@ -4,19 +4,19 @@ import type { FromEngine, ToEngine } from './protocol'
 type StartMessage = Extract<ToEngine, { readonly type: 'start' }>
 
 interface EngineCallbacks {
-  readonly hear: (message: FromEngine) => void
-  readonly fail: (reason: string) => void
+  readonly onMessage: (message: FromEngine) => void
+  readonly onError: (reason: string) => void
 }
 
 /** Starts an engine in a dedicated worker, which ends with the page. */
 export function startDedicatedWorker(
   start: StartMessage,
-  { hear, fail }: EngineCallbacks,
+  { onMessage, onError }: EngineCallbacks,
 ): EnginePort {
   const worker = new Worker(new URL('./engine.worker.ts', import.meta.url), { type: 'module' })
-  worker.onmessage = ({ data }: MessageEvent<FromEngine>) => hear(data)
-  worker.onerror = (event) => fail(event.message || 'the engine could not be loaded')
-  worker.onmessageerror = () => fail('the engine sent something unreadable')
+  worker.onmessage = ({ data }: MessageEvent<FromEngine>) => onMessage(data)
+  worker.onerror = (event) => onError(event.message || 'the engine could not be loaded')
+  worker.onmessageerror = () => onError('the engine sent something unreadable')
   worker.postMessage(start)
   return {
     post: (message) => worker.postMessage(message),
@@ -90,7 +90,7 @@ class SharedWorkerPort implements EnginePort {
     this.#worker.port.onmessage = ({ data }: MessageEvent<FromEngine>) => {
       clearTimeout(this.#firstResponseTimer)
       this.#unacknowledged = undefined
-      callbacks.hear(data)
+      callbacks.onMessage(data)
     }
     this.#worker.port.postMessage(start)
     const lock = crypto.randomUUID()

@@ -132,7 +132,7 @@ describe('pacer', () => {
       const { pacer, live: runForMs } = setUp(sim)
       pacer.speed = speed
       const results: boolean[] = []
-      pacer.runTo({ latest: seconds(60), done: (inTime) => void results.push(inTime) })
+      pacer.runTo({ deadline: seconds(60), done: (inTime) => void results.push(inTime) })
       while (results.length === 0) expect(pacer.slice()).toBe(0)
       expect(results).toEqual([true])
       expect(sim.now).toBe(seconds(60))
@@ -150,7 +150,7 @@ describe('pacer', () => {
       const { pacer } = setUp(sim)
       const results: boolean[] = []
       pacer.runTo({
-        latest: seconds(60),
+        deadline: seconds(60),
         reached: () => sim.now >= seconds(10.5),
         every: seconds(1),
         done: (inTime) => void results.push(inTime),
@@ -166,7 +166,7 @@ describe('pacer', () => {
     const { pacer } = setUp(sim)
     const results: boolean[] = []
     pacer.runTo({
-      latest: seconds(60),
+      deadline: seconds(60),
       reached: () => sim.handled === 1234,
       every: 'event',
       done: (inTime) => void results.push(inTime),
@@ -185,14 +185,14 @@ describe('pacer', () => {
       every: 'event',
       done: (inTime: boolean) => void results.push(inTime),
     } as const
-    pacer.runTo({ latest: seconds(60), ...never })
+    pacer.runTo({ deadline: seconds(60), ...never })
     pacer.slice()
     pacer.abandon()
     pacer.abandon()
     expect(results).toEqual([false])
     expect(sim.now).toBeLessThan(seconds(1))
     expect(pacer.slice()).toBe(Number.POSITIVE_INFINITY)
-    pacer.runTo({ latest: seconds(30), ...never })
+    pacer.runTo({ deadline: seconds(30), ...never })
     while (results.length < 2) pacer.slice()
     expect(results).toEqual([false, false])
     expect(sim.now).toBe(seconds(30))
@@ -202,8 +202,8 @@ describe('pacer', () => {
     const sim = new FakeSimulation(millis(7))
     const { pacer } = setUp(sim)
     const results: string[] = []
-    const goal = (name: string, latest: Micros) => ({
-      latest,
+    const goal = (name: string, deadline: Micros) => ({
+      deadline,
       reached: () => false,
       every: seconds(1),
       done: (inTime: boolean) => void results.push(`${name} ${inTime}`),

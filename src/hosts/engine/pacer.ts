@@ -10,7 +10,7 @@ export interface PacedSimulation {
 
 /** A virtual time or a condition to run to as fast as possible, regardless of the speed. */
 export interface Goal {
-  readonly latest: Micros
+  readonly deadline: Micros
   /**
    * Returns true to end the goal before its deadline. It is checked at fixed intervals of virtual
    * time (`every`), or after each event, so the end never depends on the host's slices.
@@ -131,7 +131,7 @@ export class Pacer {
         this.#finish(goal, true)
         return
       }
-      if (this.#sim.now >= goal.latest) {
+      if (this.#sim.now >= goal.deadline) {
         this.#finish(goal, goal.reached === undefined)
         return
       }
@@ -144,8 +144,8 @@ export class Pacer {
     do {
       for (let n = 0; n < chunkEvents; n++) {
         const next = this.#sim.nextEventTime
-        if (next === undefined || next > goal.latest) {
-          this.#sim.runUntil(goal.latest, chunkEvents)
+        if (next === undefined || next > goal.deadline) {
+          this.#sim.runUntil(goal.deadline, chunkEvents)
           this.#finish(goal, false)
           return
         }
@@ -158,8 +158,9 @@ export class Pacer {
     } while (this.#wallMs() < sliceEndMs)
   }
 
-  #scheduleCheck({ latest, every }: Goal): void {
-    this.#nextCheck = typeof every === 'number' ? Math.min(latest, this.#sim.now + every) : latest
+  #scheduleCheck({ deadline, every }: Goal): void {
+    this.#nextCheck =
+      typeof every === 'number' ? Math.min(deadline, this.#sim.now + every) : deadline
   }
 
   #finish(goal: Goal, inTime: boolean): void {
