@@ -42,7 +42,7 @@ export class CommandRunner {
         driver.messages.publish(this.#cluster.tap.take())
         driver.wake()
       }
-      driver.states.publish('anew')
+      driver.states.publish({ force: true })
       return results
     })
   }

@@ -12,7 +12,12 @@ import { type Goal, Pacer, type Speed } from './pacer'
 import type { SessionOptions } from './session-options'
 import { type Activity, publicActivity, StateFeed } from './state-feed'
 import { stoppedResponse } from './stopped-response'
-import { messageSpeedMax, typingWindowMs } from './timeouts'
+import {
+  bootPublishIntervalMs,
+  messageSpeedMax,
+  publishIntervalMs,
+  typingWindowMs,
+} from './timeouts'
 
 /**
  * Runs a cluster on the host's event loop, in short slices. Inputs and reads reach the cluster between
@@ -206,7 +211,8 @@ export class Driver {
     let waitMs = 0
     if (!this.guard(() => (waitMs = this.#pacer.slice(isUserWaiting)))) return
     this.messages.publish(this.cluster.tap.take())
-    this.states.publish(this.#activity === 'booting' ? 'seldom' : undefined)
+    const intervalMs = this.#activity === 'booting' ? bootPublishIntervalMs : publishIntervalMs
+    this.states.publish({ intervalMs })
     if (waitMs === 0) this.wake()
     else if (waitMs !== Number.POSITIVE_INFINITY) {
       this.#timer = setTimeout(() => this.#runSlice(), waitMs)

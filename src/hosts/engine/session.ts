@@ -93,7 +93,7 @@ export class Session implements LabChannel {
   observe(what: Observation): void {
     this.cluster.observation = what
     this.driver.updateTap()
-    this.driver.states.publish('anew')
+    this.driver.states.publish({ force: true })
   }
 
   subscribeMessages(listener: (messages: readonly WireMessage[]) => void): () => void {

@@ -41,7 +41,7 @@ export async function start(driver: Driver, speed: Speed): Promise<boolean> {
   const isReady = hasBooted(driver.journal) || (await boot(driver, speed))
   driver.activity = 'steady'
   driver.recordSpeed(speed)
-  driver.states.publish('anew')
+  driver.states.publish({ force: true })
   driver.wake()
   return isReady
 }
@@ -59,7 +59,7 @@ async function boot(driver: Driver, speed: Speed): Promise<boolean> {
   const isReady = await runUntil(() => cluster.ready(), deadline - cluster.sim.now)
   driver.activity = 'steady'
   driver.speed = speed
-  driver.states.publish('anew')
+  driver.states.publish({ force: true })
   await driver.loadExtras()
   await runUntil(() => cluster.hasAddOns())
   return isReady

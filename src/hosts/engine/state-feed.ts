@@ -1,5 +1,4 @@
 import type { LabState } from '../../lab/state'
-import { bootPublishIntervalMs, publishIntervalMs } from './timeouts'
 
 /**
  * What a session is doing. `steady` means that the clock follows the chosen speed, or is paused.
@@ -30,17 +29,13 @@ export class StateFeed {
     return () => this.#listeners.delete(listener)
   }
 
-  /**
-   * `anew`: something has changed that everybody should know of at once. `seldom`: to show it would take
-   * time from what they wait for.
-   */
-  publish(how?: 'anew' | 'seldom'): void {
+  /** Publishes the state if virtual time has moved and `intervalMs` has passed. `force` skips both checks. */
+  publish({ force = false, intervalMs = 0 }): void {
     if (this.#listeners.size === 0) return
     const nowMs = performance.now()
-    const every = how === 'seldom' ? bootPublishIntervalMs : publishIntervalMs
-    if (how !== 'anew' && nowMs - this.#publishedAtMs < every) return
+    if (!force && nowMs - this.#publishedAtMs < intervalMs) return
     const state = this.#state()
-    if (how !== 'anew' && state.time === this.#publishedTime) return
+    if (!force && state.time === this.#publishedTime) return
     this.#publishedAtMs = nowMs
     this.#publishedTime = state.time
     for (const listener of this.#listeners) listener(state)
