@@ -14,13 +14,16 @@ const byService = 'service'
 const byAddress = 'address'
 const bySecondAddress = 'second address'
 
-/** An endpoint by its Service. */
+/** An endpoint, with the `namespace/name` of the Service that it belongs to. */
 export interface NamedEndpoint {
   readonly service: string
   readonly endpoint: Endpoint
 }
 
-/** Services, their endpoints and namespaces, as the API server tells them. */
+/**
+ * The informer caches from which the `kubernetes` plugin answers: Services, EndpointSlices,
+ * namespaces and optionally pods. CoreDNS's `dnsControl`.
+ */
 export class ClusterRecords {
   readonly #env: ProcessEnv
   readonly #informers: InformerSet
@@ -29,7 +32,10 @@ export class ClusterRecords {
   readonly #namespaces: Reflector<Namespace>
   #synced: Future<void> | undefined
   #pods: Reflector<Pod> | undefined
-  /** When something changed last: seconds since 1970. */
+  /**
+   * The zone's SOA serial: the Unix time, in seconds, of the last change to a Service or
+   * EndpointSlice.
+   */
   serial = 0
 
   constructor(env: ProcessEnv, client: ApiClient) {
@@ -48,7 +54,7 @@ export class ClusterRecords {
     this.#slices.addHandler({ onAdd: note, onUpdate: note, onDelete: note })
   }
 
-  /** Begins to watch, once; resolves when all is known. */
+  /** Starts the informers on the first call. The result resolves when their caches have synced. */
   start(): Future<void> {
     if (!this.#synced) {
       this.#informers.start()
@@ -61,7 +67,7 @@ export class ClusterRecords {
     return this.#synced?.done ?? false
   }
 
-  /** Pods are watched only for who verifies their names. */
+  /** Adds the pod informer, which only the `pods verified` option needs. */
   watchPods(): void {
     const informer = this.#informers.for<Pod>(PODS)
     this.#pods = informer.store
@@ -78,7 +84,7 @@ export class ClusterRecords {
     return this.#namespaces.get(name)
   }
 
-  /** By `namespace/name`. */
+  /** Looks up a Service by `namespace/name`. */
   service(key: string): Service | undefined {
     return this.#services.get(key)
   }
@@ -87,7 +93,10 @@ export class ClusterRecords {
     return this.#slices.byIndex(byService, service)
   }
 
-  /** The Service that has the address. */
+  /**
+   * Returns the `namespace/name` of the Service with this cluster IP, or undefined if there is
+   * none.
+   */
   serviceAt(address: string): string | undefined {
     const [service] = having(this.#services, address)
     return service && keyOf(service)
@@ -110,11 +119,11 @@ export class ClusterRecords {
   }
 }
 
-/** Whoever has an address, as its first or its second one. */
+/** Finds the objects that have this address as their primary or secondary (dual-stack) IP. */
 const having = <T extends KubeObject>(store: Reflector<T>, address: string): readonly T[] => {
   const found = store.byIndex(byAddress, address)
   return found.length > 0 ? found : store.byIndex(bySecondAddress, address)
 }
 
-/** Nothing said counts as ready. */
+/** Whether an endpoint gets DNS records. An unset `ready` condition counts as ready. */
 export const isServed = ({ conditions }: Endpoint): boolean => conditions?.ready !== false

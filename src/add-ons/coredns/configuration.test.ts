@@ -20,7 +20,7 @@ far IN CNAME a.far.
 *.apps IN A 10.3.0.9
 `
 
-/** A server with this Corefile; other servers know every name below `far.`. */
+/** Builds a server from a Corefile. Its fake upstream servers resolve every name under `far.`. */
 function server(text: string) {
   const said: string[] = []
   let time = 0
@@ -61,7 +61,7 @@ function server(text: string) {
     asked,
     starts,
     ask,
-    /** The answers' data, or the code where there are none. */
+    /** Returns the answer records as one string, or the response code if there are none. */
     told: (name: string, type?: string) => {
       const { answers, code } = ask(name, type)
       return answers.map(({ name: owner, data }) => `${owner} ${data}`).join(', ') || code
@@ -73,7 +73,7 @@ function server(text: string) {
 }
 
 describe('plugins', () => {
-  it('hosts answers for its names, and passes others on only if told', () => {
+  it('hosts answers for its own names, and passes other queries on only with fallthrough', () => {
     const lines = 'hosts {\n 10.1.1.1 printer.office\n'
     const passing = server(`. {\n ${lines} fallthrough\n }\n forward . 1.1.1.1\n}`)
     expect(passing.told('printer.office.')).toBe('printer.office. 10.1.1.1')
@@ -84,7 +84,7 @@ describe('plugins', () => {
     expect(server(`. {\n ${lines} }\n forward . 1.1.1.1\n}`).told('a.far.')).toBe('SERVFAIL')
   })
 
-  it('rewrite asks for another name, and answers for the first', () => {
+  it('rewrite resolves a different name, and answers with the original name', () => {
     const { told } = server(`. {
       rewrite name old.example new.far
       rewrite name suffix .shop .far answer auto
@@ -98,7 +98,7 @@ describe('plugins', () => {
     expect(told('other.')).toBe('NXDOMAIN')
   })
 
-  it('template makes answers up', () => {
+  it('template synthesizes answers', () => {
     const { told } = server(`. {
       template IN A example {
         match ^ip-(?P<a>\\d+)-(?P<b>\\d+)[.]example[.]$
@@ -115,7 +115,7 @@ describe('plugins', () => {
     expect(told('a.far.')).toBe('a.far. 10.5.5.5')
   })
 
-  it('the longest zone answers, and forward has exceptions', () => {
+  it('the server block with the longest zone answers, and forward honors except', () => {
     const { told, asked } = server(`. {
       forward . /etc/resolv.conf {
         except local
@@ -149,7 +149,7 @@ describe('plugins', () => {
     expect(told('a.far.')).toBe('a.far. 10.5.5.5')
   })
 
-  it('cache keeps what it may, for its time', () => {
+  it('cache stores responses until their TTL expires, except in disabled zones', () => {
     const { ask, asked, advance } = server(`. {
       cache 30 {
         disable success off.far
@@ -167,7 +167,7 @@ describe('plugins', () => {
     expect(asked).toHaveLength(4)
   })
 
-  it('log and errors tell what was asked', () => {
+  it('log and errors write log lines for queries', () => {
     const { ask, said } = server('. {\n log\n errors\n forward . 1.1.1.1\n}')
     ask('a.far.')
     ask('dead.')
@@ -177,7 +177,7 @@ describe('plugins', () => {
     expect(said[2]).toBe('ERROR plugin/errors: 2 dead. A: i/o timeout')
   })
 
-  it('loop ends a server that asks itself', () => {
+  it('loop sends a probe for a random name, and logs nothing if the probe does not come back', () => {
     const circle = server('. {\n loop\n forward . 1.1.1.1\n}')
     for (const start of circle.starts) start()
     const own = circle.asked[0]?.split(' ')[0] as string
@@ -186,7 +186,7 @@ describe('plugins', () => {
   })
 })
 
-describe('a Corefile is refused when', () => {
+describe('loading a Corefile', () => {
   it.each([
     [
       'ttl 9999',
@@ -197,7 +197,7 @@ describe('a Corefile is refused when', () => {
       'plugin/kubernetes: wrong value for pods: maybe,  must be one of: disabled, verified, insecure',
     ],
     ['upstrem', "plugin/kubernetes: Corefile:3 - Error during parsing: unknown property 'upstrem'"],
-  ])('kubernetes has %s', (option, fault) => {
+  ])('rejects the kubernetes option %s', (option, fault) => {
     expect(() => server(`. {\n kubernetes cluster.local {\n  ${option}\n }\n}`)).toThrow(fault)
   })
 
@@ -216,17 +216,17 @@ describe('a Corefile is refused when', () => {
     ],
     ['rewrite nme a b', 'plugin/rewrite: invalid rule type "nme"'],
     ['cache\n cache', 'plugin/cache: this plugin can only be used once per Server Block'],
-  ])('it has %j', (line, fault) => {
+  ])('rejects the directive %j', (line, fault) => {
     expect(() => server(`. {\n ${line}\n}`)).toThrow(fault)
   })
 
-  it('two blocks have one zone', () => {
+  it('rejects two server blocks for the same zone and port', () => {
     expect(() => server('. {\n whoami\n}\n.:53 {\n whoami\n}')).toThrow(
       'cannot serve dns://.:53 - it is already defined',
     )
   })
 
-  it('and a plugin that is not simulated is told', () => {
+  it('logs a warning for a plugin that is not simulated', () => {
     expect(server('. {\n dnssec\n whoami\n}').said).toEqual([
       'WARNING plugin/dnssec: it is not simulated, and does nothing',
     ])

@@ -1,3 +1,5 @@
+// Turns parsed server blocks into plugin chains and server settings, as CoreDNS's `core/dnsserver`
+// package does.
 import { parseGoDuration } from '../../api/machinery/go-duration'
 import { type Micros, seconds } from '../../sim/time'
 import type { Directive, ServerBlock } from './corefile'
@@ -11,26 +13,30 @@ export interface Reloading {
   readonly jitter: Micros
 }
 
-/** What a Corefile makes of the server. */
+/** The server configuration that results from a Corefile. */
 export interface Configuration {
-  /** What answers at a port, by zone. */
+  /** The plugin chains, by port and then by zone. */
   readonly servers: ReadonlyMap<number, ReadonlyMap<string, Handler>>
   readonly health: { readonly port: number; readonly lameduck: Micros } | undefined
   readonly ready: number | undefined
   readonly metrics: number | undefined
   readonly reload: Reloading | undefined
-  /** It answers for a cluster, and waits until it knows that. */
+  /**
+   * Whether the `kubernetes` plugin is configured. If so, the server waits for its caches to sync.
+   */
   readonly isForCluster: boolean
-  /** What is to be done when it listens. */
+  /** Callbacks that plugins registered, to be run once the server is listening. */
   readonly starts: readonly (() => void)[]
 }
 
 const reloadUsual = { interval: seconds(30), jitter: seconds(15) }
-/** Ends a loop of CNAME records that passes through several zones or a `rewrite`. */
+/** The limit that ends a loop of CNAME records through several zones or a `rewrite`. */
 const aliasesMax = 8
 const reloadLeast = seconds(2)
 
-/** What is wrong is thrown as a `CorefileFault`. */
+/**
+ * Sets up the plugins of each server block. Throws `CorefileError` if the configuration is invalid.
+ */
 export function configure(
   blocks: readonly ServerBlock[],
   around: Surroundings,
@@ -93,7 +99,7 @@ function chain(
   return isEmpty ? () => replyOf('REFUSED') : handler
 }
 
-/** A fault tells whose it is. */
+/** Runs a plugin's setup function, and prefixes any `CorefileError` with the plugin's name. */
 function within<T>(name: string, read: () => T): T {
   try {
     return read()
@@ -103,7 +109,10 @@ function within<T>(name: string, read: () => T): T {
   }
 }
 
-/** The server block with the longest zone answers. */
+/**
+ * Returns the handler for a port. It passes each query to the server block with the longest
+ * matching zone, and responds with REFUSED if no zone matches.
+ */
 export function answerAt(servers: Configuration['servers'], port: number): Handler {
   const zones = servers.get(port)
   return (query) => {

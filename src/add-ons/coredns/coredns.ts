@@ -24,14 +24,17 @@ import { CorefileFault } from './tokens'
 const usualVersion = '1.14.2'
 const release = 'linux/amd64, go1.26.1, dd1df4f'
 const readPatience: Micros = seconds(2)
-/** So long the first lists may take. */
+/** How long startup waits for the `kubernetes` plugin's caches to sync before serving anyway. */
 const startPatience: Micros = seconds(5)
 const waitingNote: Micros = millis(500)
 const failsAfter: Micros = millis(50)
 const usualFile = '/Corefile'
 const metricsText = { 'Content-Type': 'text/plain; version=0.0.4; charset=utf-8' }
 
-/** CoreDNS: answers names as its Corefile wants it. `server`: where the API server is. */
+/**
+ * The CoreDNS process, which answers DNS queries according to its Corefile. `server` is the API
+ * server's address.
+ */
 export function coreDns(server: string, place: PodPlace): ProcessFactory {
   return (env) => new CoreDns(env, place, server)
 }
@@ -43,7 +46,9 @@ class CoreDns implements Process {
   readonly #around: Surroundings
   readonly #metrics = new Metrics()
   #running: Configuration | undefined
-  /** What the last one that was tried means, whether it was good or not. */
+  /**
+   * The canonical form of the Corefile that was last parsed, whether or not it could be applied.
+   */
   #meaning = ''
   #isReady = false
   #isOver = false
@@ -79,7 +84,10 @@ class CoreDns implements Process {
     }
   }
 
-  /** It goes on answering for a while: not everybody knows yet that it leaves. */
+  /**
+   * Handles SIGTERM. The server goes on answering during the lameduck period, because some nodes
+   * still route queries to it.
+   */
   stop(): void {
     this.#print('[INFO] SIGTERM: Shutting down servers then terminating')
     const lameduck = this.#running?.health?.lameduck ?? 0
@@ -123,7 +131,10 @@ class CoreDns implements Process {
     return Number(this.#flag('dns.port') ?? this.#flag('p') ?? 53)
   }
 
-  /** `known`: the directives that may be there; any, for who only compares. */
+  /**
+   * Reads and parses the Corefile. Without `allowedDirectives` any directive is accepted, which is
+   * enough to detect a change.
+   */
   #load(known?: ReadonlySet<string>): readonly ServerBlock[] {
     const file = this.#file
     const text = this.#read(file)
@@ -136,7 +147,10 @@ class CoreDns implements Process {
     return parseCorefile({ file, text, known, variables, read })
   }
 
-  /** Health can be asked at once; names only when the cluster is known, or does not answer. */
+  /**
+   * Starts the HTTP endpoints at once, and the DNS listeners after the Kubernetes caches have
+   * synced or the wait for them has timed out.
+   */
   *#begin(configuration: Configuration): Task<void> {
     this.#running = configuration
     this.#serveHttp(configuration)
@@ -200,7 +214,10 @@ class CoreDns implements Process {
     return true
   }
 
-  /** Silence is the answer to what is no question. */
+  /**
+   * Handles the DNS queries in one message. A malformed message gets no response over UDP, and an
+   * empty one over TCP.
+   */
   #answer({ text }: ProtocolMessage, client: string, port: number, protocol: 'udp' | 'tcp') {
     const questions = decodeMessages(text)
     const result = new Future<string>()
@@ -242,7 +259,10 @@ class CoreDns implements Process {
     return result
   }
 
-  /** Looks at its file now and then: a ConfigMap's text comes to it late. */
+  /**
+   * The `reload` plugin: polls the Corefile for changes, such as a ConfigMap update that the
+   * kubelet writes after a delay.
+   */
   #watchFile({ reload }: Configuration): void {
     if (!reload) return
     const meaning = this.#meaning
@@ -252,7 +272,10 @@ class CoreDns implements Process {
     this.#env.spawn(this.#lookAtFile(Math.round(reload.interval + jitter)))
   }
 
-  /** Again and again, but not where it can only see the same. */
+  /**
+   * Checks the Corefile at each multiple of `interval`, but sleeps through the intervals in which
+   * the file was not written.
+   */
   *#lookAtFile(interval: Micros): Task<void> {
     const { clock } = this.#env
     const began = clock.monotonic()
@@ -269,7 +292,10 @@ class CoreDns implements Process {
     }
   }
 
-  /** True when another configuration has taken over, which looks after the file itself. */
+  /**
+   * Reloads the Corefile if it has changed. Returns true if a new configuration took over; that
+   * configuration starts its own polling task.
+   */
   #reload(): boolean {
     try {
       const meaning = meaningOf(this.#load())
@@ -312,7 +338,10 @@ class CoreDns implements Process {
   }
 }
 
-/** Two questions that belong together come from one socket. */
+/**
+ * Derives a client's source port from the query ID, so that a pair of queries (A and AAAA) appears
+ * to come from one socket.
+ */
 const clientPort = (id: number) => 32_768 + (((id >> 1) * 40_503) % 28_000)
 
 function queryOf(message: DnsMessage, client: string, protocol: 'udp' | 'tcp'): Query {
@@ -321,7 +350,7 @@ function queryOf(message: DnsMessage, client: string, protocol: 'udp' | 'tcp'): 
   return { message, name: name.toLowerCase(), type, client, port: clientPort(id), protocol, size }
 }
 
-/** Why another server has not answered, as Go tells it. */
+/** Go's error message for each way in which a query to an upstream server can fail. */
 const faults: { readonly [fault in NetworkError]: (way: string, to: string) => string } = {
   timeout: (way) => `read ${way}: i/o timeout`,
   refused: (way) => `read ${way}: read: connection refused`,
@@ -331,7 +360,7 @@ const faults: { readonly [fault in NetworkError]: (way: string, to: string) => s
   again: (_, to) => `dial ${to}: no such host`,
 }
 
-/** Comments and spaces do not count. */
+/** Returns a canonical form of a parsed Corefile, which comments and whitespace do not affect. */
 function meaningOf(blocks: readonly ServerBlock[]): string {
   const words = blocks.map(({ keys, directives }) => [
     keys,

@@ -13,7 +13,7 @@ function parse(text: string) {
   })
 }
 
-/** What is there, in one line. */
+/** Parses a Corefile and summarizes its blocks and directives on one line. */
 const shape = (text: string) =>
   parse(text)
     .map(({ keys, directives }) => {
@@ -26,7 +26,7 @@ const shape = (text: string) =>
     })
     .join(' ')
 
-describe('a Corefile', () => {
+describe('the Corefile parser', () => {
   it.each([
     [
       '.:53 {\n  errors\n  cache 30 {\n    disable success a\n  }\n}',
@@ -40,7 +40,7 @@ describe('a Corefile', () => {
       '. {\n forward . 1.1.1.1 {\n  max_concurrent 9\n }',
       '.{forward . 1.1.1.1 (max_concurrent 9)}',
     ],
-  ])('%j', (text, expected) => {
+  ])('parses %j', (text, expected) => {
     expect(shape(text)).toBe(expected)
   })
 
@@ -57,7 +57,7 @@ describe('a Corefile', () => {
       ":2 - Error during parsing: Wrong argument count or unexpected line ending after 'import'",
     ],
     ['. {\n import gone\n}', ':2 - Error during parsing: File to import not found: gone'],
-  ])('%j is refused', (text, fault) => {
+  ])('rejects %j', (text, fault) => {
     expect(() => parse(text)).toThrow(`/etc/coredns/Corefile${fault}`)
   })
 })

@@ -1,11 +1,12 @@
+// The Corefile parser. CoreDNS uses the `caddyfile` package of its Caddy fork for this.
 import { argumentFault, faultAt, syntaxFault, type Token, tokensOf } from './tokens'
 
-/** A line within the block of a directive, or the directive's own. */
+/** One line of a Corefile: a directive, or an option in a directive's block. */
 export interface Statement {
-  /** Its first word. */
+  /** The first token of the line. */
   readonly name: string
   readonly args: readonly string[]
-  /** Its last word on the line: where a fault is said to be. */
+  /** The last token of the line, whose position is reported in error messages. */
   readonly last: Token
 }
 
@@ -14,7 +15,7 @@ export interface Directive extends Statement {
 }
 
 export interface ServerBlock {
-  /** `.:53`, `example.org` … */
+  /** The zones and ports that the server block serves, such as `.:53` or `example.org`. */
   readonly keys: readonly string[]
   readonly directives: readonly Directive[]
 }
@@ -22,16 +23,16 @@ export interface ServerBlock {
 export interface CorefileSource {
   readonly file: string
   readonly text: string
-  /** Names that a server block may contain; missing: any. */
+  /** The directives that a server block may contain. Undefined allows any directive. */
   readonly known: ReadonlySet<string> | undefined
   readonly variables: { readonly [name: string]: string }
-  /** Other files, for `import`. */
+  /** Reads a file for `import`. Returns undefined if the file can't be read. */
   readonly read: (path: string) => string | undefined
 }
 
 const importsMax = 1_000
 
-/** Reads the whole file. What is wrong is thrown as a `CorefileFault`. */
+/** Parses a Corefile into server blocks. Throws `CorefileError` if it is invalid. */
 export function parseCorefile(source: CorefileSource): readonly ServerBlock[] {
   return new Parser(source).blocks()
 }
@@ -65,7 +66,7 @@ class Parser {
     return this.#tokens[this.#at]
   }
 
-  /** The one that was read before. */
+  /** The most recently consumed token. */
   get #last(): Token {
     return this.#tokens[Math.min(this.#at, this.#tokens.length) - 1] as Token
   }
@@ -90,7 +91,7 @@ class Parser {
       isOpen = text.endsWith(',')
       if (text !== '') keys.push(text.replace(/,$/, ''))
       this.#at++
-      // Only the next line may go on, and only after a comma.
+      // The list of keys continues on the next line only after a trailing comma.
       if (!isOpen && this.#token?.isFirst) return keys
     }
     if (isOpen) faultAt(this.#last, 'Unexpected EOF')
@@ -110,7 +111,9 @@ class Parser {
     return this.#tokens.slice(first, this.#at++)
   }
 
-  /** A single server needs no braces. */
+  /**
+   * Parses the directives of a server block. The braces are optional in a file with a single block.
+   */
   #contents(): Directive[] {
     const hasBraces = this.#token?.text === '{'
     if (hasBraces) this.#at++
@@ -123,7 +126,8 @@ class Parser {
       if (token.text === 'import') this.#import()
       else directives.push(this.#directive(token))
     }
-    // As CoreDNS reads it: the last brace may have closed something else.
+    // Like CoreDNS, accept any final `}` as the end of the server block, even if it closed an inner
+    // block.
     if (hasBraces && this.#last.text !== '}') syntaxFault(this.#last, '}')
     return directives
   }
@@ -150,7 +154,7 @@ class Parser {
     return { ...own, block }
   }
 
-  /** The words of a line, up to a brace. */
+  /** Consumes the tokens up to the end of the line or the next brace. */
   #statement(): Statement {
     const words: string[] = []
     do {
@@ -161,7 +165,7 @@ class Parser {
     return { name, args, last: this.#last }
   }
 
-  /** Puts a snippet or another file in the place of the line. */
+  /** Replaces an `import` line with the tokens of the snippet or file that it names. */
   #import(): void {
     const start = this.#at
     const { name, args, last } = this.#statement()
@@ -183,7 +187,7 @@ class Parser {
     return /[*?[\]]/.test(path) ? [] : faultAt(at, `File to import not found: ${what}`)
   }
 
-  /** With the values of `{$NAME}` and `{%NAME%}`. */
+  /** Replaces `{$NAME}` and `{%NAME%}` with the values of environment variables. */
   #filled(text: string): string {
     if (!text.includes('{')) return text
     const { variables } = this.#source

@@ -10,21 +10,26 @@ import { rewrite } from './plugins/rewrite'
 import { loadbalance, whoami } from './plugins/small'
 import { template } from './plugins/template'
 
-/** Those that answer, or change an answer: a question goes through them in this order. */
+/**
+ * The simulated plugins that answer queries or modify responses, in the order in which a query
+ * passes through them. CoreDNS fixes this order in `plugin.cfg`.
+ */
 export const plugins: ReadonlyMap<string, Plugin> = new Map([
   ...Object.entries({ errors, log, loadbalance, cache, rewrite, template, hosts, kubernetes }),
   ...Object.entries({ file, loop, forward, whoami }),
 ])
 
-/** Those that the server itself heeds. */
+/** Directives that configure the server process and are not part of the query chain. */
 export const serverDirectives = ['health', 'ready', 'prometheus', 'reload'] as const
 
-/** They change nothing that could be seen here. */
+/**
+ * Directives that are accepted silently, because they have no observable effect in the simulation.
+ */
 const quiet =
   `root metadata cancel timeouts multisocket bufsize bind debug nsid minimal pprof trace tls
   dnstap view`.split(/\s+/)
 
-/** CoreDNS has them, and nothing here does what they do. */
+/** CoreDNS plugins that are not simulated. Using one logs a warning and has no other effect. */
 export const absent: ReadonlySet<string> = new Set(
   `geoip proxyproto quic grpc_server https https3 local dns64 acl any chaos tsig header dnssec
   autopath transfer route53 azure clouddns k8s_external auto secondary etcd grpc erratic on sign

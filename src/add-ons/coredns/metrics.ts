@@ -10,7 +10,7 @@ const help = {
   responses: 'Counter of response status codes.',
 } as const
 
-/** What `/metrics` tells. */
+/** The request and response counters that CoreDNS's `prometheus` plugin serves at `/metrics`. */
 export class Metrics {
   readonly #counts = { requests: new Map<string, number>(), responses: new Map<string, number>() }
 

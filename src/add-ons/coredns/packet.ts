@@ -5,11 +5,15 @@ const usualSize = 512
 
 export interface Packet {
   readonly message: DnsMessage
-  /** As it goes over the wire. */
+  /** The message in DNS wire format. */
   readonly text: string
 }
 
-/** The answer that a client gets; what does not fit into one packet it has to ask for by TCP. */
+/**
+ * Builds the response packet for a query. A response that is too large for UDP first loses its
+ * additional section. If it still doesn't fit, it is truncated and gets the TC bit, so that the
+ * client retries over TCP.
+ */
 export function packetOf({ message, protocol }: Query, reply: Reply): Packet {
   const { id, name, type, udpSize, cookie } = message
   const { code, answers, authority, additional } = reply

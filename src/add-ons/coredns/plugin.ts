@@ -1,3 +1,4 @@
+// The types and helpers that all plugins share. The counterpart of CoreDNS's `plugin` package.
 import { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import {
@@ -14,26 +15,32 @@ import type { ZoneKey } from './zones'
 
 export interface Query {
   readonly message: DnsMessage
-  /** In lower case. */
+  /** The queried name, in lower case. */
   readonly name: string
   readonly type: string
   readonly client: string
   readonly port: number
   readonly protocol: 'udp' | 'tcp'
-  /** Of its packet, in bytes. */
+  /** The size of the query packet, in bytes. */
   readonly size: number
-  /** How many aliases the server has followed to come to this name. Undefined for a client's query. */
+  /**
+   * How many CNAME records the server has followed to reach this name. Undefined for a client's
+   * query.
+   */
   readonly aliases?: number
 }
 
 export interface Reply {
   readonly code: ResponseCode
-  /** Sums of `headerBits`: who answers, and whether it asks others. */
+  /**
+   * The response's header flags, from `headerBits`: AA (authoritative) and RA (recursion
+   * available).
+   */
   readonly bits: number
   readonly answers: readonly DnsRecord[]
   readonly authority: readonly DnsRecord[]
   readonly additional: readonly DnsRecord[]
-  /** Why there is no better answer; for the log. */
+  /** Why the query failed. The `errors` plugin logs this message. */
   readonly error?: string
 }
 
@@ -57,7 +64,10 @@ export const replyFrom = (message: DnsMessage): Reply => ({
   additional: message.additional,
 })
 
-/** Goes on with a reply, now or when it is there. */
+/**
+ * Calls `next` with a reply: synchronously if the reply is available, otherwise when its future
+ * resolves.
+ */
 export function after(answer: Answer, next: (reply: Reply) => Answer): Answer {
   if (!(answer instanceof Future)) return next(answer)
   const later = new Future<Reply>()
@@ -75,35 +85,45 @@ export interface Upstream {
   readonly protocol: 'udp' | 'tcp'
 }
 
-/** The process around the plugins: its clock, its network and its files. */
+/** What plugins need from the CoreDNS process: its clock, log, files and network. */
 export interface Surroundings {
   monotonic(): Micros
   wall(): Micros
-  /** An integer in [0, bound). */
+  /** Returns a random integer in [0, bound). */
   random(bound: number): number
   say(level: 'INFO' | 'WARNING' | 'ERROR', text: string): void
-  /** Ends the process with a last line. */
+  /** Logs a fatal error and exits the process. */
   fail(text: string): void
   read(path: string): string | undefined
-  /** One question to another server. A text says why it has not answered, in Go's words. */
+  /**
+   * Sends one query to an upstream server. Resolves to the response, or to Go's error message if
+   * there is none.
+   */
   exchange(server: Upstream, question: DnsMessage): Future<DnsMessage | string>
-  /** What the API server tells of the cluster. */
+  /** The cached cluster objects that the `kubernetes` plugin answers from. */
   readonly cluster: ClusterRecords
 }
 
-/** Where a plugin stands. */
+/** The server block that a plugin is being set up in. */
 export interface Block {
   readonly keys: readonly ZoneKey[]
   readonly around: Surroundings
-  /** Asks the whole server once more, for a name that an alias leads to. */
+  /**
+   * Sends a query through the whole server again, to resolve a CNAME target. CoreDNS's
+   * `upstream.Lookup`.
+   */
   readonly ask: Handler
-  /** What is to be done when the server listens. */
+  /** Registers a callback to run once the server is listening. */
   onStart(action: () => void): void
 }
 
-/** Makes of a plugin's lines, which are in one server block, what it does to each query. */
+/**
+ * A plugin's setup function. It takes the plugin's directives in one server block, and returns the
+ * handler that processes each query.
+ */
 export type Plugin = (lines: readonly Directive[], block: Block, next: Handler) => Handler
 
+/** Returns a plugin's only directive. Throws if the server block repeats the plugin. */
 export function once(lines: readonly Directive[]): Directive {
   const [line, second] = lines
   if (second) throw new CorefileFault('this plugin can only be used once per Server Block')
@@ -113,10 +133,13 @@ export function once(lines: readonly Directive[]): Directive {
 export const unknownProperty = ({ name, last }: Statement): never =>
   faultAt(last, `unknown property '${name}'`)
 
-/** A line that has too few words, or too many. */
+/** Throws the parse error for a line with too few or too many arguments. */
 export const wrongCount = ({ last }: Statement): never => argumentFault(last)
 
-/** For which names a plugin leaves to the next one what it does not know. */
+/**
+ * Whether a plugin passes a name that it can't resolve to the next plugin. `zones` are the
+ * arguments of its `fallthrough` option, or undefined without that option.
+ */
 export function isPassedOn(zones: readonly string[] | undefined, name: string): boolean {
   return zones?.some((zone) => zone === '.' || name === zone || name.endsWith(`.${zone}`)) ?? false
 }

@@ -1,14 +1,17 @@
-/** A word of a Corefile. */
+/** A token of a Corefile. */
 export interface Token {
   readonly text: string
   readonly file: string
-  /** Where it begins, from 1. */
+  /** The line on which the token starts, counted from 1. */
   readonly line: number
-  /** The first word of its line. */
+  /** Whether the token is the first on its line. */
   readonly isFirst: boolean
 }
 
-/** Words, texts in quotes and braces; a comment goes from `#` to the end of its line. */
+/**
+ * Splits a Corefile into tokens at whitespace. A quoted string is one token, and a comment runs
+ * from `#` to the end of its line.
+ */
 export function tokensOf(text: string, file: string): Token[] {
   const tokens: Token[] = []
   let line = 1
@@ -28,7 +31,7 @@ export function tokensOf(text: string, file: string): Token[] {
   return tokens
 }
 
-/** What is wrong with a configuration, in CoreDNS's words. */
+/** An error in a Corefile. The message matches CoreDNS's. */
 export class CorefileFault extends Error {}
 
 const placeOf = ({ file, line }: Token) => `${file}:${line}`

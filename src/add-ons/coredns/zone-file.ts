@@ -1,7 +1,7 @@
 import type { DnsRecord } from '../../userland/dns/message'
 import { recordTypes } from '../../userland/dns/record-data'
 
-/** Where the data of a record has names: at which of its words. */
+/** For each record type, the indexes of the data fields that are domain names. */
 const namesAt: { readonly [type: string]: readonly number[] } = {
   CNAME: [0],
   NS: [0],
@@ -19,7 +19,7 @@ const unitSeconds: { readonly [unit: string]: number } = {
   w: 604_800,
 }
 
-/** `3600`, `1h`, `2w3d`; undefined when it is no time. */
+/** Parses a TTL such as `3600`, `1h` or `2w3d` into seconds. Undefined if it is invalid. */
 function secondsOf(text: string): number | undefined {
   if (/^\d+$/.test(text)) return Number(text)
   if (!/^(\d+[smhdw])+$/i.test(text)) return undefined
@@ -29,7 +29,10 @@ function secondsOf(text: string): number | undefined {
   )
 }
 
-/** A record goes on over several lines between parentheses; `;` begins a comment. */
+/**
+ * Splits a zone file into logical lines: parentheses continue a record across lines, and `;` starts
+ * a comment.
+ */
 function linesOf(text: string): string[] {
   const lines: string[] = []
   let open = ''
@@ -46,7 +49,10 @@ function linesOf(text: string): string[] {
   return lines
 }
 
-/** The records of a zone file (RFC 1035); a text tells the line that is none. */
+/**
+ * Parses a zone file (RFC 1035) into records. On a syntax error, returns the offending line as a
+ * string.
+ */
 export function parseZone(text: string, zone: string): readonly DnsRecord[] | string {
   const records: DnsRecord[] = []
   let [origin, owner, ttl] = [zone, zone, usualTtl]

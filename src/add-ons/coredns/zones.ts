@@ -1,15 +1,18 @@
 import { formatIpv4, parseCidr } from '../../api/machinery/ipv4'
 import { formatIpv6, parseIpv6 } from '../../api/machinery/ipv6'
 
-/** Lower case, with a dot at the end. */
+/** Normalizes a name to a fully qualified domain name: lower case, with a trailing dot. */
 export const wholeName = (name: string): string =>
   (name.endsWith('.') ? name : `${name}.`).toLowerCase()
 
-/** Whether a name is the zone, or below it. */
+/** Whether a name equals the zone or is a subdomain of it. */
 export const isWithin = (name: string, zone: string): boolean =>
   zone === '.' || name === zone || name.endsWith(`.${zone}`)
 
-/** The longest of the zones that the name lies in. */
+/**
+ * Returns the longest zone that contains the name, or undefined if none does. CoreDNS's
+ * `Zones.Matches`.
+ */
 export function zoneOf(name: string, zones: readonly string[]): string | undefined {
   let found: string | undefined
   for (const zone of zones) {
@@ -23,7 +26,10 @@ const reverse6 = '.ip6.arpa.'
 
 export const isReverse = (zone: string): boolean => /(^|\.)(in-addr|ip6)\.arpa\.$/.test(zone)
 
-/** The address that a name like `1.0.96.10.in-addr.arpa.` asks for. */
+/**
+ * Returns the IP address of a reverse name such as `1.0.96.10.in-addr.arpa.`. Undefined if the name
+ * is not a complete address.
+ */
 export function addressOfReverse(name: string): string | undefined {
   if (name.endsWith(reverse4)) {
     const parts = name.slice(0, -reverse4.length).split('.')
@@ -37,7 +43,9 @@ export function addressOfReverse(name: string): string | undefined {
     : undefined
 }
 
-/** `10.0.0.0/24` stands for the names that its addresses have in reverse. */
+/**
+ * Converts a CIDR such as `10.0.0.0/24` to its reverse zone. Undefined if the string is not a CIDR.
+ */
 function reverseZone(text: string): string | undefined {
   if (text.includes(':')) return reverseZone6(text)
   const cidr = parseCidr(text)
@@ -46,7 +54,7 @@ function reverseZone(text: string): string | undefined {
   return `${formatIpv4(cidr.first).split('.').slice(0, bytes).reverse().join('.')}${reverse4}`
 }
 
-/** Each digit of an address of IPv6 is a label. */
+/** Converts an IPv6 CIDR to its `ip6.arpa.` zone, in which each hex digit is a label. */
 function reverseZone6(text: string): string | undefined {
   const [address = '', bits = ''] = text.split('/')
   const digits = parseIpv6(address)?.map((group) => group.toString(16).padStart(4, '0'))
@@ -61,14 +69,20 @@ export interface ZoneKey {
   readonly port: number
 }
 
-/** What the key of a server block says: `.:53`, `dns://example.org`, `10.0.0.0/24`. */
+/**
+ * Parses a server block key, such as `.:53`, `dns://example.org` or `10.0.0.0/24`, into a zone and
+ * a port.
+ */
 export function readKey(key: string, usualPort = 53): ZoneKey {
   const bare = key.replace(/^\w+:\/\//, '')
   const [, host = '', port] = /^(.*?)(?::(\d+))?$/.exec(bare) ?? []
   return { zone: reverseZone(host) ?? wholeName(host || '.'), port: Number(port ?? usualPort) }
 }
 
-/** Zones that a plugin names, or else those of its server block. */
+/**
+ * Returns the zones in a plugin's arguments, or those of its server block if there are no
+ * arguments.
+ */
 export const zonesOf = (args: readonly string[], keys: readonly ZoneKey[]): readonly string[] =>
   args.length > 0 ? args.map((arg) => readKey(arg).zone) : keys.map(({ zone }) => zone)
 

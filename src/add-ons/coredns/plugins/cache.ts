@@ -22,21 +22,27 @@ interface Kept {
 
 interface Limits {
   readonly capacity: number
-  /** Seconds. */
+  /** The maximum TTL of a cached response, in seconds. */
   readonly most: number
   readonly least: number
-  /** Zones that are never kept. */
+  /** Zones whose responses are never cached. */
   readonly off: readonly string[]
 }
 
 type Kind = 'success' | 'denial'
 
-/** A server that fails is asked again soon. */
+/**
+ * How long a SERVFAIL response is cached. It is short so that a failing upstream is retried soon.
+ */
 const failureSeconds = 5
 const usualCapacity = 9_984
+/** Options that are accepted but have no effect. */
 const passive = /^(prefetch|serve_stale|servfail|keepttl)$/
 
-/** Keeps answers as long as they may be kept. */
+/**
+ * CoreDNS's `cache` plugin: caches positive and negative responses by name and type until their TTL
+ * expires.
+ */
 export const cache: Plugin = (lines, { keys, around }, next) => {
   const { zones, limits } = settingsOf(once(lines), keys)
   const store = new Store(around, limits)
@@ -125,7 +131,10 @@ class Store {
   }
 }
 
-/** Of what says that there is nothing, the record of the zone tells how long that is true. */
+/**
+ * Returns how long a reply may be cached, in seconds. For a negative reply the zone's SOA record
+ * sets this (RFC 2308); undefined if the reply has no SOA record.
+ */
 function ttlOf({ answers, authority }: Reply, kind: Kind): number | undefined {
   if (kind === 'success') return Math.min(...answers.map(({ ttl }) => ttl))
   const soa = authority.find(({ type }) => type === 'SOA')

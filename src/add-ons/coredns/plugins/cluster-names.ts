@@ -3,35 +3,38 @@ import type { Endpoint } from '../../../api/generated/discovery-v1'
 import { type ClusterRecords, isServed } from '../cluster-records'
 import { isAddress } from '../zones'
 
-/** What a name leads to. */
+/** One result of a name lookup, from which DNS records are built. CoreDNS's `msg.Service`. */
 export interface Found {
-  /** An address, or the name that an alias or a pointer stands for. */
+  /** An IP address, or the target name of a CNAME or PTR record. */
   readonly host: string
-  /** The name of the host itself. */
+  /** The host's own DNS name, which SRV and NS records point to. */
   readonly owner: string
   readonly port?: number
   readonly isAlias?: true
   readonly text?: string
 }
 
-/** What the configuration says of names. */
+/** The options of the `kubernetes` plugin that determine which names exist. */
 export interface Naming {
-  /** The first zone that is not a reverse one. */
+  /** The plugin's first zone that is not a reverse zone, typically `cluster.local.`. */
   readonly primary: string
   readonly pods: 'disabled' | 'verified' | 'insecure'
   readonly ignoresEmpty: boolean
-  /** An endpoint without a hostname is called after its pod. */
+  /** The `endpoint_pod_names` option: an endpoint without a hostname is named after its pod. */
   readonly usesPodNames: boolean
   readonly selects: (service: Service) => boolean
   readonly exposes: (namespace: string, cluster: ClusterRecords) => boolean
 }
 
-/** The version of the rules for names in Kubernetes. */
+/** The version of the Kubernetes DNS specification, served in the `dns-version` TXT record. */
 const version = '1.1.0'
 const dnsService = 'kube-system/kube-dns'
 const nothing: readonly Found[] = []
 
-/** The name, in its parts: `_port._protocol.service.namespace.svc`, `host.service.namespace.svc`. */
+/**
+ * The parts of a queried name: `_port._protocol.service.namespace.svc` or
+ * `host.service.namespace.svc`.
+ */
 interface Asked {
   readonly namespace: string
   readonly service: string
@@ -40,7 +43,11 @@ interface Asked {
   readonly protocol?: string
 }
 
-/** Finds the names of a cluster. Undefined: there is no such name. */
+/**
+ * Looks up the names of Services and pods, like `findServices` and `findPods` in CoreDNS's
+ * `kubernetes` plugin. A result is undefined if the name doesn't exist, and empty if it exists but
+ * has no records.
+ */
 export class Names {
   readonly #naming: Naming
   readonly #cluster: ClusterRecords
@@ -80,7 +87,10 @@ export class Names {
     )
   }
 
-  /** `10-244-1-2.default.pod`: it need not exist, unless the configuration wants that. */
+  /**
+   * Resolves a pod name such as `10-244-1-2.default.pod`. The pod has to exist only with `pods
+   * verified`.
+   */
   #pod(namespace: string, label: string, zone: string): readonly Found[] | undefined {
     const { pods } = this.#naming
     const isV4 = /^\d+(-\d+){3}$/.test(label)
@@ -135,13 +145,19 @@ export class Names {
     return found
   }
 
-  /** What an endpoint is called: its hostname, or else its address. */
+  /**
+   * Returns an endpoint's DNS label: its hostname, else its pod's name with `endpoint_pod_names`,
+   * else its address with dashes.
+   */
   #labelOf({ hostname, addresses, targetRef }: Endpoint): string {
     const pod = this.#naming.usesPodNames ? targetRef?.name : undefined
     return hostname ?? pod ?? (addresses[0] ?? '').replace(/[.:]/g, '-').replace(/-$/, '-0')
   }
 
-  /** Names for an address: a Service's, or else those of the pods behind Services. */
+  /**
+   * Returns the names for a PTR query: the Service with this cluster IP, or else the endpoints with
+   * this address.
+   */
   behind(address: string): readonly Found[] | undefined {
     const end = `svc.${this.#naming.primary}`
     const nameOf = (key: string) => `${key.split('/').reverse().join('.')}.${end}`
@@ -154,7 +170,7 @@ export class Names {
     )
   }
 
-  /** Who answers for the cluster: its own Service. */
+  /** Returns the name server of the cluster zone, which is the `kube-dns` Service. */
   nameServers(): readonly Found[] {
     const host = this.#cluster.service(dnsService)?.spec.clusterIP
     if (!host) return nothing

@@ -18,10 +18,10 @@ import { parseZone } from '../zone-file'
 import { isWithin, zoneOf, zonesOf } from '../zones'
 
 const aliasesMax = 8
-/** So often a file may be looked at again. */
+/** The minimum time between two checks of a zone file for changes. */
 const lookEvery: Micros = seconds(60)
 
-/** Answers from zone files. */
+/** CoreDNS's `file` plugin: answers from zone files. */
 export const file: Plugin = (lines, block, next) =>
   lines.reduceRight((rest, line) => zonesFrom(line, block, rest), next)
 
@@ -70,7 +70,9 @@ class Zone {
     return records
   }
 
-  /** Another serial number says that the zone has changed. */
+  /**
+   * Rereads the zone file if a check is due, and loads its records if the SOA serial has changed.
+   */
   #renew(): void {
     const { monotonic, say } = this.#block.around
     if (monotonic() - this.#lookedAt < lookEvery) return
@@ -109,7 +111,7 @@ class Zone {
     return after(asked, ({ answers }) => authoritative([alias, ...answers]))
   }
 
-  /** The records of a name, or those of a wildcard above it. */
+  /** Returns the records of a name, or else those of the closest matching wildcard. */
   #of(name: string): readonly DnsRecord[] {
     const own = this.#records.filter((one) => one.name === name)
     if (own.length > 0) return own

@@ -18,7 +18,10 @@ import { CorefileFault, faultAt } from '../tokens'
 import { isAddress, isWithin, readKey, zonesOf } from '../zones'
 
 const upstreamsMax = 15
-/** Where the configuration sets no limit: a question that runs in a circle must end. */
+/**
+ * The limit on concurrent queries if `max_concurrent` is not set. It keeps a forwarding loop
+ * finite.
+ */
 const usualConcurrent = 1_000
 const patience = seconds(5)
 const options = new Set([
@@ -48,11 +51,14 @@ interface Settings {
   readonly upstreams: readonly Upstream[]
   readonly policy: string
   readonly concurrentMax: number
-  /** What is said when there are more. */
+  /** The error message for a query that exceeds `concurrentMax`. */
   readonly limit: string
 }
 
-/** Passes questions on to other servers. There may be several, for different zones. */
+/**
+ * CoreDNS's `forward` plugin: proxies queries to upstream servers. A server block may have several
+ * `forward` directives, for different zones.
+ */
 export const forward: Plugin = (lines, { around }, next) =>
   lines.reduceRight((rest, line) => {
     const forwarder = new Forwarder(settingsOf(line, around), around)
@@ -102,7 +108,10 @@ function settingsOf(line: Directive, { read }: Surroundings): Settings {
   }
 }
 
-/** `8.8.8.8`, `10.0.0.1:1053`, `tls://1.1.1.1`, or a file that names them. */
+/**
+ * Parses an upstream argument: `8.8.8.8`, `10.0.0.1:1053`, `tls://1.1.1.1`, or the path of a
+ * resolv.conf file.
+ */
 function upstreamsOf(text: string, read: Surroundings['read'], isTcp: boolean): Upstream[] {
   const [, scheme, rest = ''] = /^(?:(\w+):\/\/)?(.*)$/.exec(text) ?? []
   const isPlain = scheme === undefined || scheme === 'dns'
@@ -156,7 +165,9 @@ class Forwarder {
     return [...upstreams.slice(first), ...upstreams.slice(0, first)]
   }
 
-  /** Each twice at most, as long as there is time. */
+  /**
+   * Tries the upstreams in order, each at most twice, until one responds or the deadline passes.
+   */
   #try(
     question: DnsMessage,
     order: readonly Upstream[],

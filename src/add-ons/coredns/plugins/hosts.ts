@@ -19,14 +19,14 @@ interface Entry {
 
 const usualFile = '/etc/hosts'
 
-/** Lines as `/etc/hosts` has them. */
+/** Parses lines in the format of `/etc/hosts`. */
 const entriesOf = (text: string): Entry[] =>
   text.split('\n').flatMap((line) => {
     const [address = '', ...names] = (line.split('#')[0] ?? '').trim().split(/\s+/)
     return isAddress(address) && names.length > 0 ? [{ address, names: names.map(wholeName) }] : []
   })
 
-/** Names from a file, and from the lines of its block. */
+/** CoreDNS's `hosts` plugin: answers from a hosts file and from inline entries in its block. */
 export const hosts: Plugin = (lines, { keys, around }, next) => {
   const line = once(lines)
   const [file = usualFile, ...named] = line.args

@@ -25,7 +25,9 @@ import { type Found, Names, type Naming } from './cluster-names'
 
 const aliasesMax = 10
 const ttlMax = 3_600
-/** Options that only say how the API server is reached. */
+/**
+ * Options that configure the connection to the API server. They are accepted but have no effect.
+ */
 const connection = /^(endpoint|tls|kubeconfig|startup_timeout|apiserver_\w+|multicluster)$/
 
 interface Settings extends Naming {
@@ -34,7 +36,9 @@ interface Settings extends Naming {
   readonly passesOn: readonly string[] | undefined
 }
 
-/** Answers for Services and pods from what the API server tells. */
+/**
+ * CoreDNS's `kubernetes` plugin: answers queries for Services and pods from the informer caches.
+ */
 export const kubernetes: Plugin = (lines, { keys, around, ask }, next) => {
   const settings = settingsOf(once(lines), keys)
   const { cluster } = around
@@ -165,7 +169,9 @@ class Backend {
     return authoritative(unique(addresses.map(({ host }) => record(type, host))))
   }
 
-  /** An alias comes with what it leads to, as far as that is known. */
+  /**
+   * Returns a CNAME record together with the records of its target, as far as the target resolves.
+   */
   #follow(query: Query, zone: string, own: DnsRecord, depth: number): Answer {
     const target = { ...query, name: own.data }
     if (!isWithin(own.data, zone)) {
@@ -179,7 +185,9 @@ class Backend {
     )
   }
 
-  /** Each port once for every host that serves it, with the hosts' addresses beside them. */
+  /**
+   * Builds one SRV record per host and port, with the hosts' addresses in the additional section.
+   */
   #services({ name }: Query, found: readonly Found[]): Answer {
     const { ttl } = this.#settings
     const served = found.filter(({ isAlias }) => !isAlias)

@@ -2,11 +2,14 @@ import { Future } from '../../../sim/task'
 import { newDnsQuery } from '../../../userland/dns/message'
 import { once, type Plugin, type Reply, wrongCount } from '../plugin'
 
-/** So often a question of one's own may come back. */
+/** How many times the server may see its own probe query before it reports a loop. */
 const seenMax = 2
 const help = 'see https://coredns.io/plugins/loop#troubleshooting'
 
-/** Asks itself once for a name that nobody else knows: seen again, questions run in a circle. */
+/**
+ * CoreDNS's `loop` plugin: at startup the server sends itself a query for a random name. If that
+ * query keeps coming back, there is a forwarding loop and the process exits.
+ */
 export const loop: Plugin = (lines, { keys, around, ask, onStart }, next) => {
   const line = once(lines)
   if (line.args.length > 0) wrongCount(line)

@@ -8,10 +8,10 @@ import { isWithin, wholeName } from '../zones'
 const common =
   '{remote}:{port} - {>id} "{type} {class} {name} {proto} {size} {>do} {>bufsize}" {rcode} {>rflags} {rsize} {duration}'
 const classes = /^(all|success|denial|error)$/
-/** What an answer from memory takes: CoreDNS needs about this long. */
+/** The minimum duration logged for a query: about what real CoreDNS needs to answer from memory. */
 const leastMicros = 60
 
-/** Tells why a question could not be answered. */
+/** CoreDNS's `errors` plugin: logs why a query failed. */
 export const errors: Plugin =
   (_, { around }, next) =>
   (query) =>
@@ -29,7 +29,7 @@ interface Rule {
   readonly classes: readonly string[]
 }
 
-/** A line for each question. */
+/** CoreDNS's `log` plugin: logs one line per query. */
 export const log: Plugin = (lines, { around }, next) => {
   const rules = lines.flatMap(({ args, block }): Rule[] => {
     const own = block.flatMap(classesOf)

@@ -11,7 +11,10 @@ type Restore = (reply: Reply) => Reply
 
 interface Rule {
   readonly isLast: boolean
-  /** The changed question, and what gives the answer its old names; undefined: it is not meant. */
+  /**
+   * Returns the rewritten query and the function to apply to its reply. Undefined if the rule
+   * doesn't match.
+   */
   apply(query: Query): { readonly query: Query; readonly restore: Restore } | undefined
 }
 
@@ -21,7 +24,10 @@ const fault = (text: string): never => {
   throw new CorefileFault(text)
 }
 
-/** Asks for something else than the client did, and answers as if it had not. */
+/**
+ * CoreDNS's `rewrite` plugin: modifies a query before the later plugins see it, and modifies the
+ * reply on its way back.
+ */
 export const rewrite: Plugin = (lines, _, next) => {
   const rules = lines.map(ruleOf)
   return (query) => {
@@ -124,7 +130,10 @@ function changeOf(kind: Kind, from: string, to: string): Change {
   }
 }
 
-/** `{1}` stands for the first group. */
+/**
+ * Builds a name rewrite from a regular expression. In the replacement, `{1}` stands for the first
+ * capture group.
+ */
 function regexChange(from: string, to: string): Change {
   if (from.length > regexMax) fault(`regex pattern too long: ${from.length} > ${regexMax}`)
   const pattern = regexOf(from) ?? fault(`invalid regex matching pattern: ${from}`)
@@ -135,13 +144,16 @@ function regexChange(from: string, to: string): Change {
   }
 }
 
-/** Go's `regexp.Compile`. Undefined for an invalid pattern. */
+/** Compiles a pattern like Go's `regexp.Compile`. Undefined if the pattern is invalid. */
 export function regexOf(text: string): Expression | undefined {
   const regex = Expression.compile(text, { kind: 're2' })
   return regex instanceof Expression ? regex : undefined
 }
 
-/** `answer auto`, `answer name FROM TO`, `answer value FROM TO`, and several of them. */
+/**
+ * Parses a name rule's response rewrites: any number of `answer auto`, `answer name FROM TO` and
+ * `answer value FROM TO`.
+ */
 function answersOf(
   kind: Kind,
   from: string,
@@ -176,7 +188,7 @@ function answersOf(
   return found
 }
 
-/** The name in what a record says. */
+/** Rewrites the domain name in a record's data, for the record types that contain one. */
 function valueWith({ type, data }: DnsRecord, change: Change): string {
   if (!/^(CNAME|NS|PTR|SRV|MX)$/.test(type)) return data
   const at = data.lastIndexOf(' ') + 1

@@ -2,7 +2,7 @@ import type { DnsRecord } from '../../../userland/dns/message'
 import { after, authoritative, type Plugin, type Surroundings } from '../plugin'
 import { CorefileFault } from '../tokens'
 
-/** Gives the addresses of a name in another order each time. */
+/** CoreDNS's `loadbalance` plugin: shuffles the A and AAAA records of each response. */
 export const loadbalance: Plugin = ([line], { around }, next) => {
   const [policy = 'round_robin'] = line?.args ?? []
   if (policy !== 'round_robin' && policy !== 'weighted')
@@ -27,7 +27,7 @@ function shuffled(records: readonly DnsRecord[], { random }: Surroundings): read
   return [...records.filter((record) => !isAddress(record)), ...addresses]
 }
 
-/** Tells a client who it is. */
+/** CoreDNS's `whoami` plugin: responds with the client's own address, protocol and port. */
 export const whoami: Plugin =
   () =>
   ({ name, client, port, protocol }) =>

@@ -28,7 +28,10 @@ type Section = 'answer' | 'additional' | 'authority'
 
 const codes = /^(NOERROR|FORMERR|SERVFAIL|NXDOMAIN|NOTIMP|REFUSED)$/
 
-/** Makes up answers from the question: each has its own text. */
+/**
+ * CoreDNS's `template` plugin: synthesizes responses by expanding record templates with values from
+ * the query.
+ */
 export const template: Plugin = (lines, { keys }, next) =>
   lines.reduceRight((rest, line) => {
     const own = templateOf(line, keys)
@@ -67,7 +70,9 @@ function templateOf(line: Directive, keys: readonly ZoneKey[]): Template {
   return { type: wanted, zones: zonesOf(zones, keys), patterns, sections, code, passesOn }
 }
 
-/** Undefined: somebody else is to answer. */
+/**
+ * Answers a query from a template. Undefined if the query should go to the next template or plugin.
+ */
 function answerOf(template: Template, query: Query): Answer | undefined {
   const { type, zones, patterns, sections, code, passesOn } = template
   const zone = zoneOf(query.name, zones)
@@ -97,7 +102,10 @@ interface Values {
   readonly match: Captures | undefined
 }
 
-/** `{{ .Name }}`, `{{ .Group.a }}`, `{{ index .Match 1 }}`, `{{ parseInt .Group.b 16 8 }}`. */
+/**
+ * Expands the supported subset of Go templates: `{{ .Name }}`, `{{ .Group.a }}`, `{{ index .Match 1
+ * }}`, `{{ parseInt .Group.b 16 8 }}`.
+ */
 function fill(text: string, values: Values): string {
   return text.replace(/\{\{([^{}]*)\}\}/g, (_, inner: string) => {
     const [first = '', second = '', third = ''] = inner.replace(/^-|-$/g, '').trim().split(/\s+/)
@@ -121,7 +129,10 @@ function textAt(path: string, { query, zone, match }: Values): string {
   return Object.hasOwn(known, name) ? (known[name] as string) : ''
 }
 
-/** `web.example. 60 IN A 10.0.0.1`, as zone files write it. */
+/**
+ * Parses a record in zone file format, such as `web.example. 60 IN A 10.0.0.1`. Undefined if it is
+ * invalid.
+ */
 export function recordOf(text: string): DnsRecord | undefined {
   const [name = '', ...words] = text.trim().split(/\s+/)
   let ttl = 3_600
