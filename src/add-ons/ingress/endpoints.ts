@@ -2,25 +2,28 @@ import type { Service, ServicePort } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import { withPort } from '../../api/machinery/address-range'
 
-/** Where a request can be sent. */
+/** A backend address that a proxy can send a request to. */
 export interface Endpoint {
-  /** An address, or the name behind an ExternalName. */
+  /** An IP address, or the DNS name of an ExternalName Service. */
   readonly host: string
   readonly port: number
-  /** `namespace/name`, if a pod has the address. */
+  /** The pod behind the address, as `namespace/name`. Undefined if the endpoint is not a pod. */
   readonly pod?: string
 }
 
-/** As the lab names it. */
+/** Returns an endpoint's name in request traces: its pod, or else `host:port`. */
 export const endpointName = ({ pod, host, port }: Endpoint): string => pod ?? withPort(host, port)
 
-/** What a program that sends to pods itself knows of Services. */
+/**
+ * Looks up Services and their EndpointSlices by `namespace/name`, for proxies that send directly to
+ * pods.
+ */
 export interface Backends {
   service(key: string): Service | undefined
   slices(key: string): readonly EndpointSlice[]
 }
 
-/** The ready endpoints behind one port of a Service. */
+/** Returns the ready TCP endpoints behind one port of a Service. */
 export function readyEndpoints(port: ServicePort, slices: readonly EndpointSlice[]): Endpoint[] {
   const found = new Map<string, Endpoint>()
   for (const slice of slices) {

@@ -9,10 +9,16 @@ export interface Patience {
   readonly read: Micros
 }
 
-/** By then most have answered: who has not may not be there at all. */
+/**
+ * How long to wait for a response before checking that the endpoint is reachable. Most responses
+ * arrive sooner.
+ */
 const doubtAfter: Micros = seconds(1)
 
-/** Sends a request to an endpoint, and tells one that cannot be reached from one that is slow. */
+/**
+ * Sends a request to an endpoint. If the response is late, a separate connection attempt
+ * distinguishes an unreachable endpoint (connect timeout) from a slow one (read timeout).
+ */
 export function* forward(
   place: { readonly network: Network; readonly clock: Clock },
   { host, port }: Endpoint,
@@ -32,11 +38,11 @@ export function* forward(
   return yield* wait(answer)
 }
 
-/** Headers that are a connection's own. */
+/** Hop-by-hop headers, and the headers that the proxy sets itself. */
 const ofConnection =
   /^(connection|keep-alive|proxy-connection|te|trailer|transfer-encoding|upgrade|content-length|date)$/i
 
-/** What a server said, as a proxy hands it on. */
+/** Returns the headers of an upstream response that a proxy passes on to the client. */
 export function handedOn(
   headers: HttpResponse['headers'] = {},
   isHidden?: (name: string) => boolean,

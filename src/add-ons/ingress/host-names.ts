@@ -1,16 +1,22 @@
-/** Of a Host header: without its port, in lower case. */
+/** Returns the hostname in a Host header: without the port, in lower case. */
 export function hostOf(header: string | undefined): string {
   return (header ?? '').replace(/:\d+$/, '').toLowerCase()
 }
 
-/** Whether a name, which may begin with `*.` for one label, is good for a host. */
+/**
+ * Whether a name from an Ingress rule or a certificate matches a host. A leading `*.` matches
+ * exactly one label.
+ */
 export function isNameFor(name: string, host: string): boolean {
   if (!name.startsWith('*.')) return name.toLowerCase() === host
   const dot = host.indexOf('.')
   return dot > 0 && host.slice(dot) === name.slice(1).toLowerCase()
 }
 
-/** What is kept for a host: by its own name, or by the wildcard for its last labels. */
+/**
+ * Looks up a host in a map: by its exact name first, and then by the wildcard that replaces its
+ * first label.
+ */
 export function byHost<T>(all: ReadonlyMap<string, T>, host: string): T | undefined {
   return all.get(host) ?? all.get(`*${host.slice(Math.max(0, host.indexOf('.')))}`)
 }

@@ -6,7 +6,10 @@ import { textOf } from '../../userland/files/bytes'
 const tokenFile = '/var/run/secrets/kubernetes.io/serviceaccount/token'
 const anonymous = { user: 'system:anonymous', groups: ['system:unauthenticated'] }
 
-/** A client by the name of the pod's service account. */
+/**
+ * Creates an API client that authenticates with the pod's service account token, like client-go's
+ * `rest.InClusterConfig`.
+ */
 export function inClusterClient(
   env: ProcessEnv,
   { files }: PodPlace,

@@ -14,8 +14,8 @@ import type { Backends } from './endpoints'
 const byService = 'service'
 
 /**
- * Services, endpoints and Secrets, as far as rules name them: only changes of what was looked up since
- * the last `begin` are told.
+ * Looks up the Services, EndpointSlices and Secrets that routing rules refer to. It calls
+ * `onChange` only for objects that were looked up since the last `resetTracking`.
  */
 export class Surroundings implements Backends {
   readonly #services: Reflector<Service>
@@ -40,7 +40,7 @@ export class Surroundings implements Backends {
     on(this.#secrets, (secret) => `secret ${keyOf(secret)}`)
   }
 
-  /** Forgets what was looked up. */
+  /** Forgets which objects were looked up. Called at the start of each sync. */
   begin(): void {
     this.#used = new Set()
   }
@@ -55,7 +55,10 @@ export class Surroundings implements Backends {
     return this.#slices.byIndex(byService, key)
   }
 
-  /** The text under a key of a Secret. */
+  /**
+   * Returns the decoded data of a Secret, given as `namespace/name`. Undefined if the Secret is
+   * missing or has no data.
+   */
   secret(key: string): { readonly [name: string]: string } | undefined {
     this.#used.add(`secret ${key}`)
     const data = this.#secrets.get(key)?.data
@@ -65,7 +68,9 @@ export class Surroundings implements Backends {
     )
   }
 
-  /** Undefined when a Secret holds none that can be read. */
+  /**
+   * Returns the certificate in a Secret's `tls.crt`. Undefined if it is missing or can't be parsed.
+   */
   certificate(key: string): Certificate | undefined {
     const pem = this.secret(key)?.['tls.crt'] ?? ''
     return parseCertificate(pem) && certificateIn(pem, '')

@@ -5,29 +5,31 @@ import type { HttpRequest, HttpResponse } from '../../userland/net/network'
 import { type Endpoint, endpointName } from './endpoints'
 import { hostOf } from './host-names'
 
-/** Where a proxy runs. */
+/** The machine and pod in which a proxy runs. */
 export interface ProxyPlace {
   readonly machine: string
-  /** `namespace/name`. */
+  /** The proxy's pod, as `namespace/name`. */
   readonly pod: string
 }
 
-/** One port of a Service, as a proxy sends to it. */
+/** One port of a Service, with the endpoints that a proxy sends requests to. */
 export interface Backend {
-  /** `namespace/name`. */
+  /** The Service, as `namespace/name`. */
   readonly service: string
   readonly port: string
   readonly endpoints: readonly Endpoint[]
 }
 
-/** Tells the lab what a proxy does with a request that somebody follows. */
+/**
+ * Records an Ingress or Gateway proxy's handling of a traced request as hops in the request trace.
+ */
 export class Teller {
   readonly #place: ProxyPlace
   readonly #request: HttpRequest
   readonly #way: Witness
   readonly #among: string
 
-  /** `among`: whose rules the proxy looks through. */
+  /** `among` describes the set of rules that the proxy matches against, such as `class nginx`. */
   constructor(place: ProxyPlace, request: HttpRequest, way: Witness, among: string) {
     this.#place = place
     this.#request = request
@@ -39,7 +41,7 @@ export class Teller {
     return { host: hostOf(this.#request.headers.host), path: pathOf(this.#request) }
   }
 
-  /** Which rule takes the request, or why none does. */
+  /** Records which rule matched the request, or why none did. */
   rule(what: Omit<RuleHop, 'type' | 'machine' | 'pod' | 'host' | 'path' | 'among'>): void {
     const { machine, pod } = this.#place
     const hop = { type: 'rule', machine, pod, ...this.asked, among: this.#among } as const
@@ -52,7 +54,10 @@ export class Teller {
     this.#way.add({ type: 'certificate', machine, pod, host, ...named, fault: 'missing' })
   }
 
-  /** Which endpoint is asked; without one there is none. Answers the way of this try. */
+  /**
+   * Records an attempt to send the request to an endpoint, or, without `endpoint`, that the Service
+   * has none. Returns the child trace for this attempt.
+   */
   try({ service, port, endpoints }: Backend, endpoint?: Endpoint): Witness {
     const { machine, pod } = this.#place
     const hop: ServiceHop = {
@@ -78,7 +83,10 @@ export class Teller {
   }
 }
 
-/** What a proxy answers by a rule, without asking anybody. */
+/**
+ * Returns the hop fields for a response that the proxy generated itself, without contacting a
+ * backend.
+ */
 export function ownAnswer({ status, headers = {} }: HttpResponse): Partial<RuleHop> {
   const { Location: location } = headers
   if (location !== undefined) return { status, location }

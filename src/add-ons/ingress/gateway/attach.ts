@@ -1,3 +1,5 @@
+// Attaches routes to Gateway listeners by the rules of the Gateway API, and computes the routes'
+// conditions.
 import type { Gateway, HTTPBackendRef, ParentReference } from '../../../api/generated/gateway-v1'
 import { selectorMatches } from '../../../api/machinery/selectors'
 import { keyOf } from '../../../api/object'
@@ -12,11 +14,11 @@ import {
   type World,
 } from './world'
 
-/** A route at a listener, for the hosts that both of them want. */
+/** A route attached to a listener, for the hostnames that both of them match. */
 export interface Attachment {
   readonly route: Route
   readonly listener: Judged
-  /** Empty: any. */
+  /** The intersection of the listener's and the route's hostnames. Empty matches any host. */
   readonly hostnames: readonly string[]
 }
 
@@ -26,19 +28,19 @@ export interface ServedGateway {
   readonly attachments: readonly Attachment[]
 }
 
-/** What is said of a route for one of its parents. */
+/** A route's status conditions for one of its `parentRefs`. */
 export interface ParentVerdict {
   readonly parentRef: ParentReference
   readonly verdicts: readonly Verdict[]
 }
 
 export interface Plan {
-  /** By `namespace/name`. */
+  /** The Gateways that this controller serves, by `namespace/name`. */
   readonly gateways: ReadonlyMap<string, ServedGateway>
   readonly parents: ReadonlyMap<Route, readonly ParentVerdict[]>
 }
 
-/** Brings routes to the listeners that they name and that take them. */
+/** Attaches each route to the listeners that its `parentRefs` select and that allow it. */
 export function planOf(world: World): Plan {
   const attachments = new Map<string, Attachment[]>()
   const listeners = new Map<string, readonly Judged[]>()
@@ -109,7 +111,10 @@ function allows(
   return from === 'All' || (from === 'Selector' && selectorMatches(selector, labelsOf(namespace)))
 }
 
-/** The hosts that a listener and a route have in common; undefined when there is none. */
+/**
+ * Intersects a listener's hostname with a route's hostnames. Empty means any host; undefined means
+ * no overlap.
+ */
 function common(listener: string | undefined, route: readonly string[]) {
   if (!listener) return route
   if (route.length === 0) return [listener]
@@ -120,13 +125,19 @@ function common(listener: string | undefined, route: readonly string[]) {
   return both.length > 0 ? both : undefined
 }
 
-/** `*.example.com` covers all below `example.com`, at any depth. */
+/**
+ * Whether a Gateway API hostname matches a host. `*.example.com` matches subdomains of
+ * `example.com` at any depth.
+ */
 export function covers(pattern: string, host: string): boolean {
   if (pattern === host) return true
   return pattern.startsWith('*.') && host.replace(/^\*/, '').endsWith(pattern.slice(1))
 }
 
-/** Whether every Service that a route names is there, and may be named by it. */
+/**
+ * Computes a route's `ResolvedRefs` condition: whether every backend Service exists and the route
+ * may refer to it.
+ */
 function resolvedRefs(route: Route, world: World): Verdict {
   const refs = route.rules.flatMap(({ backendRefs = [], filters = [] }) => [
     ...backendRefs,
@@ -139,6 +150,10 @@ function resolvedRefs(route: Route, world: World): Verdict {
   return verdict('ResolvedRefs', true, 'ResolvedRefs', 'All references are resolved')
 }
 
+/**
+ * Returns a false `ResolvedRefs` condition for an invalid backend reference, or undefined if the
+ * reference is valid.
+ */
 export function backendFault(
   { kind: from, object }: Route,
   { group = '', kind = 'Service', name, namespace, port }: HTTPBackendRef,

@@ -44,16 +44,20 @@ metadata: { name: other }
 spec: { ingressClassName: other, defaultBackend: { service: { name: web, port: { number: 80 } } } }
 `
 
-it('serves the Gateways of its class at addresses of their own, and no other', () => {
+it('serves each Gateway of its class at its own address, and ignores other classes', () => {
   const c = scenario({ masters: 1, workers: 1, ingress: true })
   c.boot()
   const isAccepted = () =>
     c.get(GATEWAYCLASSES, 'kubarium')?.status?.conditions?.[0]?.status === 'True'
-  c.until('the class is accepted', isAccepted)
+  c.until('the GatewayClass is accepted', isAccepted)
   c.apply(gate('gate', 'kubarium') + gate('second', 'kubarium') + gate('foreign', 'other') + web)
   const addressOf = (name: string) =>
     c.get(GATEWAYS, `default/${name}`)?.status?.addresses?.[0]?.value
-  c.until('both have addresses', () => !!addressOf('gate') && !!addressOf('second'), minutes(1))
+  c.until(
+    'both Gateways have addresses',
+    () => !!addressOf('gate') && !!addressOf('second'),
+    minutes(1),
+  )
   c.until('the pod runs', () => c.get(PODS, 'default/web')?.status?.phase === 'Running')
   c.advance(seconds(2))
   for (const from of ['outside', 'internet']) {
@@ -71,10 +75,10 @@ it('serves the Gateways of its class at addresses of their own, and no other', (
 
   c.delete(GATEWAYS, 'default/gate')
   const isGone = () => c.get(SERVICES, 'default/gate-kubarium') === undefined
-  c.until('its Service goes with it', isGone, minutes(2))
+  c.until('the Service is deleted with its Gateway', isGone, minutes(2))
 })
 
-it('is not there without its definitions', () => {
+it('does not serve the Gateway API unless the add-on is installed', () => {
   const c = scenario({ masters: 1, workers: 0 })
   c.boot()
   const list = { method: 'GET', path: '/apis/gateway.networking.k8s.io/v1/gateways' } as const

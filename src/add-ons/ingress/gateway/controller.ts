@@ -35,9 +35,11 @@ import { classWithStatus, controllerName, gatewayWithStatus, routeWithStatus } f
 import { routeOf, type World } from './world'
 
 export interface GatewayOptions {
-  /** `host:port` of the API server or the balancer before it. */
+  /** The `host:port` of the API server, or of the load balancer in front of it. */
   readonly server: string
-  /** Tells the network around the cluster which machine answers for an address. */
+  /**
+   * Announces to the network outside the cluster which machine receives the traffic for an address.
+   */
   announce(address: string, machine: string): void
   withdraw(address: string): void
 }
@@ -49,16 +51,16 @@ const firstTarget = 10_000
 const healthPort = 8_081
 const ownPid = 1
 
-/** Where a Gateway is served. */
+/** The address and ports at which one Gateway is served. */
 interface Front {
   readonly address: string | undefined
-  /** Ports of its listeners, and where this pod listens for them. */
+  /** Maps each listener port to the port on which this pod accepts its traffic. */
   readonly targets: Map<number, number>
 }
 
 /**
- * The controller of Gateways. It is the proxy of all of them, too: each has a Service of its own, which
- * leads to ports of this one pod.
+ * The Gateway API controller, which is also the data plane of all its Gateways. Each Gateway gets
+ * its own Service, which points to ports of this one pod.
  */
 export function gatewayController(options: GatewayOptions, place: PodPlace): ProcessFactory {
   return (env) => new GatewayController(env, place, options)
@@ -77,7 +79,7 @@ class GatewayController implements Process {
   #pod: Pod | undefined
   #lastTarget = firstTarget
   #isScheduled = false
-  /** Something has changed since the last look. */
+  /** Whether a watched object has changed since the last sync started. */
   #isDirty = false
 
   constructor(env: ProcessEnv, place: PodPlace, options: GatewayOptions) {
@@ -142,7 +144,7 @@ class GatewayController implements Process {
     this.#env.clock.after(syncDelay, () => this.#env.spawn(this.#work()), 'gateway.sync')
   }
 
-  /** Looks again until nothing has changed meanwhile. What failed is tried again later. */
+  /** Syncs repeatedly until no change is pending. A failed sync is retried after a delay. */
   *#work(): Task<void> {
     while (this.#isDirty) {
       this.#isDirty = false
@@ -174,7 +176,7 @@ class GatewayController implements Process {
     }
   }
 
-  /** False when a write has failed. */
+  /** Reconciles all GatewayClasses, Gateways and routes. Returns false if an API write failed. */
   *#sync(): Task<boolean> {
     this.#surroundings.begin()
     const classes = this.#all(GATEWAYCLASSES).filter(
@@ -213,14 +215,20 @@ class GatewayController implements Process {
     return results.every(({ ok }) => ok)
   }
 
-  /** A Gateway's own Service; nobody else's of the same name. */
+  /**
+   * Returns the Service created for a Gateway. Undefined if there is none, or if an unrelated
+   * Service has its name.
+   */
   #frontOf(gateway: Gateway): Service | undefined {
     const found = this.#surroundings.service(frontKey(gateway))
     const isOwn = found?.metadata.labels?.[gatewayLabel] === gateway.metadata.name
     return isOwn ? found : undefined
   }
 
-  /** Sees to it that the Gateway's Service leads here. */
+  /**
+   * Assigns a Gateway's address, and creates or updates the Service and EndpointSlice that route
+   * its traffic to this pod.
+   */
   *#front({ gateway }: ServedGateway): Task<readonly Result<unknown>[]> {
     const key = keyOf(gateway)
     const present = this.#frontOf(gateway)
@@ -257,7 +265,10 @@ class GatewayController implements Process {
     return results.flatMap((result) => result ?? [])
   }
 
-  /** Opens a port of this pod for each port of a Gateway. */
+  /**
+   * Opens one port of this pod for each listener port of a Gateway, and closes the ports that are
+   * no longer needed.
+   */
   #listen(gateway: string, { spec }: Gateway): Map<number, number> {
     const targets = this.#fronts.get(gateway)?.targets ?? new Map<number, number>()
     const wanted = new Set(spec.listeners.map(({ port }) => port))
@@ -278,7 +289,10 @@ class GatewayController implements Process {
     return targets
   }
 
-  /** Creates an object, or changes it where it differs in what `parts` gives. */
+  /**
+   * Creates an object, or patches it if the fields selected by `comparedFields` differ. Returns
+   * undefined if no write was needed.
+   */
   *#ensure<T extends KubeObject>(
     ref: ResourceRef<T>,
     present: T | undefined,

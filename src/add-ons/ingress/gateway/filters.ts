@@ -1,3 +1,4 @@
+// The filters of an HTTPRoute: header modifiers, redirects, URL rewrites and CORS.
 import type {
   HTTPCORSFilter,
   HTTPHeaderFilter,
@@ -11,7 +12,10 @@ import type { Candidate } from './match'
 
 export type Headers = { readonly [name: string]: string }
 
-/** `set`, then `add`, then `remove`. Of an answer, names are as somebody has written them. */
+/**
+ * Applies a header modifier: `set`, then `add`, then `remove`. New request header names are
+ * lowercased; response header names keep their case.
+ */
 export function changedHeaders(headers: Headers, filter: HTTPHeaderFilter, isRequest: boolean) {
   const changed = new Map(Object.entries(headers))
   const known = (name: string) =>
@@ -26,7 +30,7 @@ export function changedHeaders(headers: Headers, filter: HTTPHeaderFilter, isReq
   return Object.fromEntries(changed)
 }
 
-/** What a path becomes; the query stays. */
+/** Applies a path modifier to a request path, and preserves the query string. */
 function changedPath(path: string, change: HTTPPathModifier | undefined, prefix: string): string {
   if (!change) return path
   const [own = '/', ...query] = path.split('?')
@@ -56,7 +60,10 @@ export function redirected(
   return { status: Number(filter.statusCode ?? 302), headers, body: '' }
 }
 
-/** The request as filters have it passed on. */
+/**
+ * Applies the `RequestHeaderModifier` and `URLRewrite` filters to a request that is about to be
+ * forwarded.
+ */
 export function filtered(
   request: HttpRequest,
   filters: readonly HTTPRouteFilter[],

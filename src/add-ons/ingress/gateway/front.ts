@@ -1,3 +1,4 @@
+// The Service, EndpointSlice and address through which clients reach a Gateway.
 import { gatewayGroup } from '../../../api/gateway-group'
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import type { EndpointSlice } from '../../../api/generated/discovery-v1'
@@ -11,7 +12,10 @@ export const gatewayLabel = `${gatewayGroup}/gateway-name`
 const classLabel = `${gatewayGroup}/gateway-class-name`
 const managedBy = 'endpointslice.kubernetes.io/managed-by'
 
-/** The Service of a Gateway is called after both, so that two controllers have two. */
+/**
+ * Returns the `namespace/name` of a Gateway's Service. The name includes the GatewayClass, so that
+ * the Services of different controllers don't collide.
+ */
 export function frontKey({ metadata, spec }: Gateway): string {
   return `${metadata.namespace}/${metadata.name}-${spec.gatewayClassName}`
 }
@@ -36,8 +40,8 @@ function metadataOf(gateway: Gateway) {
 const portsOf = ({ spec }: Gateway) => [...new Set(spec.listeners.map(({ port }) => port))]
 
 /**
- * The Service that leads to a Gateway: at an address of its own, or, without one, at whatever a
- * provider of load balancers gives it.
+ * Builds a Gateway's Service: with `address` as its external IP, or of type LoadBalancer if there
+ * is no address.
  */
 export function frontService(gateway: Gateway, address: string | undefined): object {
   const ports = portsOf(gateway).map((port) => ({ name: `port-${port}`, port }))
@@ -45,7 +49,10 @@ export function frontService(gateway: Gateway, address: string | undefined): obj
   return { metadata: metadataOf(gateway), spec }
 }
 
-/** Where its requests go: to ports of the controller's own pod. */
+/**
+ * Builds the EndpointSlice of a Gateway's Service, which points to ports of the controller's own
+ * pod.
+ */
 export function frontSlice(
   gateway: Gateway,
   { metadata, spec }: Pod,
@@ -81,7 +88,10 @@ export function frontSlice(
   } as EndpointSlice
 }
 
-/** The address for a Gateway: the one it has, the one it asks for, or the first that is free. */
+/**
+ * Chooses a Gateway's address: the requested address, else its current one, else the first free one
+ * in the pool. Undefined if that address is taken or outside the pool, or if the pool is exhausted.
+ */
 export function addressFor(
   { spec }: Gateway,
   front: Service | undefined,
@@ -103,7 +113,10 @@ export function addressFor(
   return undefined
 }
 
-/** What a Gateway's status says of its addresses. */
+/**
+ * Returns the addresses for a Gateway's status, or a false `Programmed` condition if it has no
+ * usable address.
+ */
 export function reachedAt({ spec }: Gateway, front: Service | undefined): Reached {
   const fail = (reason: string, message: string) => ({
     addresses: [],

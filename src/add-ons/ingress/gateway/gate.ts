@@ -19,25 +19,25 @@ import type { World } from './world'
 export interface GatePlace {
   readonly env: ProcessEnv
   readonly network: Network
-  /** Its pod, `namespace/name`. */
+  /** The proxy's own pod, as `namespace/name`. */
   readonly pod: string
   print(line: string): void
 }
 
-/** What came to a port of a Gateway. */
+/** A request that arrived at a port of a Gateway. */
 export interface Visit {
-  /** `namespace/name`. */
+  /** The Gateway, as `namespace/name`. */
   readonly gateway: string
   readonly port: number
   readonly request: HttpRequest
   readonly from: string
 }
 
-/** Where a request came in, and what became of it so far. */
+/** The state of one request: the listener that it arrived on, and the attempts so far. */
 interface About {
   readonly port: number
   readonly isSecure: boolean
-  /** Who was asked, for the log. */
+  /** The endpoints tried so far, for the access log. */
   readonly sent: string[]
   readonly teller?: GatewayTeller
 }
@@ -52,13 +52,16 @@ const plain = (status: number, text: string): HttpResponse => ({
   body: `${text}\n`,
 })
 
-/** Answers by the routes that are attached to a Gateway. */
+/**
+ * The data plane of the Gateway controller: proxies requests according to the routes attached to
+ * each Gateway.
+ */
 export class Gate {
-  /** By Gateway. */
+  /** The listeners and their route matches, by the Gateway's `namespace/name`. */
   doors: ReadonlyMap<string, readonly Door[]> = new Map()
   world: World | undefined
   readonly #place: GatePlace
-  /** Whose turn it was last, by Service. */
+  /** The round-robin counter of each Service. */
   readonly #turns = new Map<string, number>()
 
   constructor(place: GatePlace) {
@@ -77,7 +80,7 @@ export class Gate {
     const isSecure = door?.listener.listener.protocol === 'HTTPS'
     const teller = this.#tellerOf(visit)
     if (!door) teller?.unheard(port, 404)
-    // No handshake without a certificate, and nothing in plain text where one is wanted.
+    // Reject TLS on a port without an HTTPS listener, and plain HTTP on an HTTPS listener.
     if (isSecure !== (request.tls !== undefined)) {
       return request.tls === undefined && door
         ? plain(400, 'Client sent an HTTP request to an HTTPS server.')
@@ -189,7 +192,7 @@ export class Gate {
     }
   }
 
-  /** By weight. Undefined when no one is to get anything. */
+  /** Picks a backend at random, by weight. Undefined if the total weight is zero. */
   #choose(all: readonly HTTPBackendRef[]): HTTPBackendRef | undefined {
     const total = all.reduce((sum, { weight = 1 }) => sum + weight, 0)
     if (total === 0) return undefined
@@ -200,7 +203,10 @@ export class Gate {
     })
   }
 
-  /** Those that are ready, the next in turn first; undefined when the reference is not valid. */
+  /**
+   * Returns a backend's ready endpoints, rotated for round-robin. Undefined if the reference is
+   * invalid.
+   */
   #endpointsOf({ route }: Candidate, backend: HTTPBackendRef): readonly Endpoint[] | undefined {
     const { world } = this
     if (!world || backendFault(route, backend, world)) return undefined
@@ -214,7 +220,10 @@ export class Gate {
     return [...endpoints.slice(first), ...endpoints.slice(0, first)]
   }
 
-  /** Others get a copy; nobody waits for what they say. */
+  /**
+   * Sends a copy of the request to the backends of `RequestMirror` filters, and ignores their
+   * responses.
+   */
   #mirror(filters: readonly HTTPRouteFilter[], request: HttpRequest, candidate: Candidate): void {
     for (const { requestMirror } of filters) {
       if (!requestMirror) continue

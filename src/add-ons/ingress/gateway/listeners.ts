@@ -3,20 +3,20 @@ import type { Gateway, Listener, RouteGroupKind } from '../../../api/generated/g
 import type { Certificate } from '../../../userland/net/network'
 import { isGranted, type Verdict, verdict, type World } from './world'
 
-/** A listener as the controller sees it. */
+/** A Gateway's listener with the results of its validation. */
 export interface Judged {
   readonly listener: Listener
   readonly kinds: readonly RouteGroupKind[]
   readonly certificates: readonly Certificate[]
   readonly verdicts: readonly Verdict[]
-  /** It serves requests. */
+  /** Whether the listener is valid and serves requests. */
   readonly isProgrammed: boolean
 }
 
 const served = ['HTTPRoute', 'GRPCRoute']
 const protocols = ['HTTP', 'HTTPS']
 
-/** What is right and wrong with the listeners of a Gateway. */
+/** Validates the listeners of a Gateway and computes their status conditions. */
 export function judgeListeners(gateway: Gateway, world: World): readonly Judged[] {
   const { listeners } = gateway.spec
   return listeners.map((listener) => judge(listener, gateway, world, listeners))

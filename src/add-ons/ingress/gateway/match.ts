@@ -1,3 +1,4 @@
+// Selects the listener and the route rule for a request, by the Gateway API's precedence rules.
 import type { HTTPRouteMatch, HTTPRouteRule } from '../../../api/generated/gateway-v1'
 import { pathOf, queryOf } from '../../../userland/images/servers/http'
 import type { HttpRequest } from '../../../userland/net/network'
@@ -7,16 +8,16 @@ import { type Attachment, covers, type ServedGateway } from './attach'
 import type { Judged } from './listeners'
 import type { Route } from './world'
 
-/** One match of one rule, and for which hosts. */
+/** One entry of a route rule's `matches`, for one hostname. */
 export interface Candidate {
   readonly route: Route
   readonly rule: HTTPRouteRule
   readonly match: HTTPRouteMatch
-  /** Empty: any. */
+  /** The hostname that the request must match. Empty matches any host. */
   readonly hostname: string
 }
 
-/** One listener with all that can match there, the most specific first. */
+/** A listener with the matches of all its attached routes, in order of precedence. */
 export interface Door {
   readonly listener: Judged
   readonly candidates: readonly Candidate[]
@@ -49,7 +50,10 @@ function candidatesOf({ route, hostnames }: Attachment): Candidate[] {
 
 const pathRanks = ['Exact', 'RegularExpression', 'PathPrefix']
 
-/** Host, path, method, number of headers and of parameters; then the older route, then its name. */
+/**
+ * Orders matches by hostname, path, method, number of headers and number of query parameters. Ties
+ * go to the older route, and then by route name.
+ */
 function byPrecedence(a: Candidate, b: Candidate): number {
   const keys = [a, b].map(({ hostname, match, route }) => {
     const { path, method, headers = [], queryParams = [] } = match
@@ -74,7 +78,10 @@ function byPrecedence(a: Candidate, b: Candidate): number {
   return 0
 }
 
-/** The listener for a host: the one that names it most closely. */
+/**
+ * Selects the listener on a port whose hostname matches the host most specifically. Undefined if
+ * none matches.
+ */
 export function doorFor(doors: readonly Door[], port: number, host: string): Door | undefined {
   const rank = ({ listener }: Door) => {
     const { hostname = '' } = listener.listener
@@ -117,7 +124,7 @@ function isValue(
   return type === 'RegularExpression' ? matches(value, given) : given === value
 }
 
-/** The whole text; what is no expression matches nothing. */
+/** Whether a regular expression matches the entire string. An invalid pattern matches nothing. */
 function matches(pattern: string, text: string): boolean {
   const regex = Expression.compile(pattern, { kind: 're2', whole: 'line' })
   return regex instanceof Expression && regex.exec(text) !== undefined

@@ -52,14 +52,16 @@ function world(changes: {
   }
 }
 
-/** `Accepted=Accepted ResolvedRefs=ResolvedRefs` of the only route. */
+/**
+ * Summarizes the conditions of the only route, as in `Accepted=Accepted ResolvedRefs=ResolvedRefs`.
+ */
 function saidOfRoute(changes: Parameters<typeof world>[0]): string {
   const { parents } = planOf(world(changes))
   const [first = []] = parents.values()
   return (first[0]?.verdicts ?? []).map(({ type, reason }) => `${type}=${reason}`).join(' ')
 }
 
-describe('a route', () => {
+describe('the conditions of a route', () => {
   const fine = 'ResolvedRefs=ResolvedRefs'
   const other = { namespace: 'other' }
   const selected = (team: string) => ({
@@ -69,23 +71,23 @@ describe('a route', () => {
   it.each([
     ['is accepted', {}, `Accepted=Accepted ${fine}`],
     [
-      'names a listener that is not there',
+      'names a listener that does not exist',
       { routes: [{ parentRefs: [{ name: 'gate', sectionName: 'x' }] }] },
       `Accepted=NoMatchingParent ${fine}`,
     ],
     ['is in another namespace', { routes: [other] }, `Accepted=NotAllowedByListeners ${fine}`],
     [
-      'is let in from everywhere',
+      'is allowed from all namespaces',
       { routes: [other], listeners: [{ allowedRoutes: { namespaces: { from: 'All' } } }] },
       `Accepted=Accepted ${fine}`,
     ],
     [
-      'is let in by a label',
+      'is allowed by a namespace selector',
       { routes: [other], listeners: [selected('other')] },
       `Accepted=Accepted ${fine}`,
     ],
     [
-      'has another label',
+      'does not match the namespace selector',
       { routes: [other], listeners: [selected('shop')] },
       `Accepted=NotAllowedByListeners ${fine}`,
     ],
@@ -95,36 +97,44 @@ describe('a route', () => {
       `Accepted=NotAllowedByListeners ${fine}`,
     ],
     [
-      'wants another host',
+      'has a different hostname',
       { routes: [{ hostnames: ['b.com'] }], listeners: [{ hostname: 'a.com' }] },
       `Accepted=NoMatchingListenerHostname ${fine}`,
     ],
     [
-      'wants a host below',
+      'has a hostname under a wildcard',
       { routes: [{ hostnames: ['x.a.com'] }], listeners: [{ hostname: '*.a.com' }] },
       `Accepted=Accepted ${fine}`,
     ],
     [
-      'leads nowhere',
+      'refers to a missing Service',
       { routes: to({ name: 'nothing' }) },
       'Accepted=Accepted ResolvedRefs=BackendNotFound',
     ],
     [
-      'leads to a port that is not there',
+      'refers to a missing port',
       { routes: to({ port: 81 }) },
       'Accepted=Accepted ResolvedRefs=BackendNotFound',
     ],
     [
-      'leads to no Service',
+      'refers to a kind other than Service',
       { routes: to({ kind: 'Pod' }) },
       'Accepted=Accepted ResolvedRefs=InvalidKind',
     ],
-    ['leads elsewhere', { routes: to(other) }, 'Accepted=Accepted ResolvedRefs=RefNotPermitted'],
-    ['may lead elsewhere', { routes: to(other), grants: [grant] }, `Accepted=Accepted ${fine}`],
+    [
+      'refers to another namespace',
+      { routes: to(other) },
+      'Accepted=Accepted ResolvedRefs=RefNotPermitted',
+    ],
+    [
+      'refers to another namespace with a ReferenceGrant',
+      { routes: to(other), grants: [grant] },
+      `Accepted=Accepted ${fine}`,
+    ],
   ])('that %s', (_, changes, said) => expect(saidOfRoute(changes)).toBe(said))
 })
 
-describe('a listener', () => {
+describe('the conditions of a listener', () => {
   const tls = (name: string, more = {}) => ({ tls: { certificateRefs: [{ name, ...more }] } })
   it.each([
     ['HTTP', {}, 'Accepted Programmed ResolvedRefs NoConflicts'],
@@ -159,7 +169,7 @@ function found(routes: readonly object[], asked: HttpRequest, listeners?: readon
   return door && findMatch(door, asked)
 }
 
-describe('of all that match', () => {
+describe('route matching', () => {
   const rule = (name: string, match: object) => ({ name, matches: [match], backendRefs })
   const path = (value: string, type = 'PathPrefix') => ({ path: { type, value } })
   const header = { name: 'X-Next', value: 'yes' }
@@ -206,11 +216,11 @@ describe('of all that match', () => {
     ['a.com/tea', {}, 'host'],
     ['b.a.com/tea', {}, 'below'],
     ['grpc.com/shop.Tea/Pour', { method: 'POST' }, 'grpc'],
-  ])('%s with %j takes %s', (url, more, name) => {
+  ])('%s with %j selects the rule %s', (url, more, name) => {
     expect(found(routes, request(url, more))?.rule.name).toBe(name)
   })
 
-  it('keeps to the listener that names the host most closely', () => {
+  it('uses only the routes of the listener with the most specific hostname', () => {
     const listeners = [
       { hostname: '*.a.com', name: 'wide' },
       { hostname: 'b.a.com', name: 'own' },
@@ -239,9 +249,9 @@ describe('filters', () => {
       { path: { type: 'ReplacePrefixMatch', replacePrefixMatch: '/' } },
       '302 http://a.com/green?x=1',
     ],
-  ])('redirect by %j', (filter, to) => expect(location(filter)).toBe(to))
+  ])('redirect according to %j', (filter, to) => expect(location(filter)).toBe(to))
 
-  it('change what is passed on', () => {
+  it('modify the headers and path of the forwarded request', () => {
     const requestHeaderModifier = {
       set: [{ name: 'A', value: '3' }],
       add: [{ name: 'B', value: '4' }],

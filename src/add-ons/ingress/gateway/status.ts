@@ -1,3 +1,4 @@
+// Builds the status of GatewayClasses, Gateways and routes.
 import type {
   Gateway,
   GatewayClass,
@@ -12,13 +13,16 @@ import { type Route, type Verdict, verdict } from './world'
 
 export const controllerName = 'kubarium/gateway-controller'
 
-/** What stands in a new status besides what was found out. */
+/** The input to a status update other than the computed conditions. */
 export interface Moment {
-  /** RFC 3339. */
+  /** The current time in RFC 3339 format, for `lastTransitionTime`. */
   readonly now: string
 }
 
-/** A condition keeps its time for as long as its status stays the same. */
+/**
+ * Turns verdicts into status conditions. Like `meta.SetStatusCondition`, it keeps
+ * `lastTransitionTime` while a condition's status is unchanged.
+ */
 function conditionsOf(
   verdicts: readonly Verdict[],
   old: readonly Condition[] | undefined,
@@ -33,7 +37,7 @@ function conditionsOf(
   })
 }
 
-/** The object with its new status; undefined when it says all that already. */
+/** Returns the object with the new status, or undefined if the status is unchanged. */
 function changed<T extends KubeObject & { readonly status?: unknown }>(
   object: T,
   status: T['status'],
@@ -50,7 +54,7 @@ export function classWithStatus(one: GatewayClass, moment: Moment): GatewayClass
 
 export interface Reached {
   readonly addresses: readonly GatewayStatusAddress[]
-  /** Why it has none, or not the one that it asked for. */
+  /** The false `Programmed` condition, if the Gateway has no address or not the requested one. */
   readonly fault?: Verdict
 }
 
@@ -88,7 +92,10 @@ export function gatewayWithStatus(
   })
 }
 
-/** Other controllers keep what they have said. */
+/**
+ * Returns the route with this controller's `status.parents` entries replaced and those of other
+ * controllers preserved. Undefined if nothing changes.
+ */
 export function routeWithStatus(
   { object }: Route,
   parents: readonly ParentVerdict[],

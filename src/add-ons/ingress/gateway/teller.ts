@@ -5,7 +5,10 @@ import { covers, planOf } from './attach'
 import type { Candidate } from './match'
 import { parentKey, type Verdict, type World } from './world'
 
-/** Knows what the plan of a Gateway says of its listeners and routes. */
+/**
+ * Records a Gateway's routing decisions in a request trace. It explains failures from the
+ * conditions of listeners and routes.
+ */
 export class GatewayTeller extends Teller {
   readonly #gateway: string
   readonly #world: World
@@ -21,7 +24,10 @@ export class GatewayTeller extends Teller {
     this.#world = world
   }
 
-  /** `answer` is what the proxy says itself, `reason` why the Service can't be asked. */
+  /**
+   * Records the rule that matched. `response` is set if the proxy responded itself, and `reason` if
+   * the backend is invalid.
+   */
   matched(
     { route, match, hostname }: Candidate,
     service: string | undefined,
@@ -36,7 +42,10 @@ export class GatewayTeller extends Teller {
     })
   }
 
-  /** No listener takes what comes to this port: most often one that is not right. */
+  /**
+   * Records that no listener on the port matches the request. If an invalid listener has that port,
+   * the hop gives its error.
+   */
   unheard(port: number, status: number): void {
     const served = planOf(this.#world).gateways.get(this.#gateway)
     const wrong = served?.listeners.find((one) => one.listener.port === port && !one.isProgrammed)
@@ -45,7 +54,10 @@ export class GatewayTeller extends Teller {
     else this.rule({ status, fault: 'ignored', object: `Gateway ${this.#gateway}`, reason })
   }
 
-  /** No route takes it: perhaps there is one that the Gateway refuses. */
+  /**
+   * Records that no route matches the request. If a route for this host has a false condition, the
+   * hop names that route.
+   */
   unmatched(status: number): void {
     const { host } = this.asked
     for (const [{ kind, object }, verdicts] of planOf(this.#world).parents) {
@@ -62,7 +74,10 @@ export class GatewayTeller extends Teller {
   }
 }
 
-/** Of the first condition that doesn't hold, as the object's status has it. */
+/**
+ * Returns the message of the first false `Accepted` or `ResolvedRefs` condition, or undefined if
+ * there is none.
+ */
 function faultOf(verdicts: readonly Verdict[]): string | undefined {
   const wanted = verdicts.filter(({ type }) => /^(Accepted|ResolvedRefs)$/.test(type))
   return wanted.find(({ status }) => status === 'False')?.message

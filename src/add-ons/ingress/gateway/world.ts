@@ -12,25 +12,34 @@ import type { Condition } from '../../../api/generated/meta-v1'
 import type { Certificate } from '../../../userland/net/network'
 import type { Backends } from '../endpoints'
 
-/** A route of either kind: what gRPC calls a method is a path of HTTP. */
+/**
+ * An HTTPRoute or a GRPCRoute. The method matches of a GRPCRoute are converted to HTTP path
+ * matches.
+ */
 export interface Route {
   readonly kind: 'HTTPRoute' | 'GRPCRoute'
   readonly object: HTTPRoute | GRPCRoute
   readonly rules: readonly HTTPRouteRule[]
 }
 
-/** What the controller knows of the cluster. */
+/** The cluster objects that one sync of the Gateway controller works from. */
 export interface World extends Backends {
-  /** Those of its classes. */
+  /** The Gateways whose GatewayClass belongs to this controller. */
   readonly gateways: readonly Gateway[]
   readonly routes: readonly Route[]
   readonly grants: readonly ReferenceGrant[]
   labelsOf(namespace: string): { readonly [key: string]: string } | undefined
-  /** Undefined when a Secret has no certificate. */
+  /**
+   * Returns the certificate in a TLS Secret, given as `namespace/name`. Undefined if the Secret is
+   * missing or has no valid certificate.
+   */
   certificate(secret: string): Certificate | undefined
 }
 
-/** A condition before anybody knows since when it holds. */
+/**
+ * A status condition without `lastTransitionTime` and `observedGeneration`, which are added when
+ * the status is written.
+ */
 export type Verdict = Pick<Condition, 'type' | 'status' | 'reason' | 'message'>
 
 export function verdict(type: string, holds: boolean, reason: string, message: string): Verdict {
@@ -62,7 +71,7 @@ interface MethodMatch {
   readonly type?: string
 }
 
-/** `/package.Service/Method`. */
+/** Converts a gRPC method match to a match on the HTTP path `/package.Service/Method`. */
 function pathOfMethod({ service, method, type = 'Exact' }: MethodMatch): HTTPRouteMatch['path'] {
   if (type === 'Exact' && service && method) return { type, value: `/${service}/${method}` }
   if (type === 'Exact' && service) return { type: 'PathPrefix', value: `/${service}` }
@@ -80,7 +89,10 @@ export interface Reference {
   readonly name: string
 }
 
-/** Whether an object may refer to one of another namespace: somebody there must have granted it. */
+/**
+ * Whether a reference is permitted. A cross-namespace reference needs a ReferenceGrant in the
+ * target namespace.
+ */
 export function isGranted(
   { grants }: World,
   from: { readonly kind: string; readonly namespace: string },

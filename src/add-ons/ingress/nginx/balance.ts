@@ -4,12 +4,12 @@ import { Expression } from '../../../userland/regex/expression'
 import type { Endpoint } from '../endpoints'
 import type { Upstream, Upstreams } from './upstreams'
 
-/** Where a request goes, and the cookie that brings its client there again. */
+/** The upstream and endpoints chosen for a request, and the session affinity cookie to set. */
 export interface Choice {
   readonly upstream: Upstream
-  /** The one to ask first, then those to ask when it cannot be reached. */
+  /** The endpoints in the order to try them: the chosen endpoint first, then the fallbacks. */
   readonly endpoints: readonly Endpoint[]
-  /** Missing: no cookie is to be set. */
+  /** The value of a new affinity cookie. Undefined if no cookie has to be set. */
   readonly cookie?: string
 }
 
@@ -18,17 +18,23 @@ export function cookiesOf({ headers }: HttpRequest): ReadonlyMap<string, string>
   return new Map(pairs.map(([name = '', ...value]) => [name, value.join('=')]))
 }
 
-/** nginx's balancer: endpoints in turn, those of a canary for its share, and cookies that stick. */
+/**
+ * ingress-nginx's `balancer.lua`: round-robin over endpoints, canary routing, and cookie-based
+ * session affinity.
+ */
 export class Balancer {
   readonly #random: Random
-  /** By upstream: whose turn it was last. */
+  /** The round-robin counter of each upstream. */
   readonly #turns = new Map<string, number>()
 
   constructor(random: Random) {
     this.#random = random
   }
 
-  /** `wall` in seconds, for the cookie. */
+  /**
+   * Chooses the upstream and endpoints for a request. `unixSeconds` is the current time, which goes
+   * into a new affinity cookie.
+   */
   choose(upstreams: Upstreams, primary: Upstream, request: HttpRequest, wall: number): Choice {
     const cookies = cookiesOf(request)
     const alternative = upstreams.get(primary.alternative ?? '')
@@ -51,7 +57,10 @@ export class Balancer {
     return [...endpoints.slice(first), ...endpoints.slice(0, first)]
   }
 
-  /** By cookies that stick, then by header, cookie and weight. */
+  /**
+   * Whether a request goes to the canary. In order of precedence: the affinity cookie, the canary
+   * header, the canary cookie, the weight.
+   */
   #isForCanary(
     primary: Upstream,
     { canary, affinity, ...alternative }: Upstream,
@@ -77,14 +86,17 @@ export class Balancer {
   }
 }
 
-/** Tells in a cookie which upstream it is for. */
+/** Returns the hash that identifies an upstream in an affinity cookie. */
 function markOf({ name }: Pick<Upstream, 'name'>): string {
   let mark = ''
   for (let part = 1; part <= 4; part++) mark += hash32(name, part).toString(16).padStart(8, '0')
   return mark
 }
 
-/** The same key leads to the same endpoint, whoever else comes or goes. */
+/**
+ * Orders endpoints by rendezvous hashing, so that a session key keeps its endpoint when other
+ * endpoints are added or removed.
+ */
 function byKey(endpoints: readonly Endpoint[], key: string): readonly Endpoint[] {
   const weightOf = ({ host, port }: Endpoint) => hash32(`${key}/${host}:${port}`)
   return [...endpoints].sort((a, b) => weightOf(b) - weightOf(a))

@@ -3,17 +3,24 @@ import type { Flags } from './controller-flags'
 
 const annotation = 'kubernetes.io/ingress.class'
 
-/** As an Ingress says it, in the old way or in the new one. */
+/**
+ * Returns an Ingress's class, from `spec.ingressClassName` or else from the deprecated annotation.
+ */
 export const classNameOf = ({ spec, metadata }: Ingress): string | undefined =>
   spec?.ingressClassName ?? metadata.annotations?.[annotation]
 
-/** By what a controller knows its own Ingresses. */
+/** The settings that determine which Ingresses belong to a controller. */
 export interface ClassRule {
-  /** `spec.controller` of its classes. */
+  /** The `spec.controller` value of this controller's IngressClasses. */
   readonly controller: string
-  /** What the old annotation says for it. */
+  /**
+   * The value of the deprecated `kubernetes.io/ingress.class` annotation that selects this
+   * controller.
+   */
   readonly annotationValue: string
+  /** The `--watch-ingress-without-class` flag. */
   readonly takesUnclassed: boolean
+  /** The `--ingress-class-by-name` flag. */
   readonly takesByName: boolean
 }
 
@@ -31,7 +38,10 @@ function isOwnClass(rule: ClassRule, { metadata, spec }: IngressClass): boolean 
   return isNamed || spec?.controller === rule.controller
 }
 
-/** Under which class an Ingress is served here, or why it is not. */
+/**
+ * Returns the class under which this controller serves an Ingress, or the reason why it doesn't.
+ * ingress-nginx's `GetIngressClass`.
+ */
 export function classOf(
   rule: ClassRule,
   { spec, metadata }: Ingress,

@@ -2,8 +2,8 @@ import { type Cidr, formatIpv4 } from '../../../api/machinery/ipv4'
 import { everybody, type Location, type Server, type Site } from './site'
 
 /**
- * The configuration as people look it up in the pod: `cat /etc/nginx/nginx.conf`. Endpoints are not in
- * it: nginx learns them without a reload.
+ * Renders the `/etc/nginx/nginx.conf` that users can read in the pod, a short form of
+ * ingress-nginx's `nginx.tmpl`. It lists no endpoints, because nginx gets those without a reload.
  */
 export function confOf({ servers, moved }: Site): string {
   const blocks = [...new Set(servers.values())]

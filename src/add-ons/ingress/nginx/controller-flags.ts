@@ -1,4 +1,4 @@
-/** All that nginx-ingress-controller takes, and those that need no value. */
+/** All flags that nginx-ingress-controller accepts. */
 const known = new Set(
   `alsologtostderr annotations-prefix apiserver-host bucket-factor certificate-authority configmap
   controller-class deep-inspect default-backend-service default-server-port default-ssl-certificate
@@ -17,6 +17,7 @@ const known = new Set(
   validating-webhook-certificate validating-webhook-key version vmodule watch-ingress-without-class
   watch-namespace watch-namespace-selector`.split(/\s+/),
 )
+/** The boolean flags, which need no value. */
 const switches = new Set(
   `disable-catch-all disable-full-test disable-leader-election disable-svc-external-name
   disable-sync-events enable-metrics enable-ssl-chain-completion enable-ssl-passthrough
@@ -25,9 +26,10 @@ const switches = new Set(
   update-status update-status-on-shutdown enable-annotation-validation`.split(/\s+/),
 )
 
-/** What the command line of the controller says. A text is what is wrong with it. */
+/** The parsed command line of nginx-ingress-controller. */
 export class Flags {
   readonly #given = new Map<string, string>()
+  /** The usage error, or undefined if the command line is valid. */
   readonly fault: string | undefined
 
   constructor(args: readonly string[]) {

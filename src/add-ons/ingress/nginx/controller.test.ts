@@ -39,12 +39,12 @@ const addressOf = (c: Scenario, name: string) =>
   c.get(INGRESSES, `default/${name}`)?.status?.loadBalancer?.ingress?.[0]?.ip
 
 describe('ingress-nginx', () => {
-  it('gives an Ingress its address, leads by path, and tells what it does', () => {
+  it('publishes the address of an Ingress, routes by path, and writes events and an access log', () => {
     const c = scenario({ masters: 1, workers: 1, ingress: true })
     c.boot()
     c.apply(menu)
     expect(c.get(INGRESSES, 'default/menu')?.spec?.ingressClassName).toBe('nginx')
-    c.until('it has an address', () => addressOf(c, 'menu') !== undefined, minutes(1))
+    c.until('the Ingress has an address', () => addressOf(c, 'menu') !== undefined, minutes(1))
     const address = addressOf(c, 'menu')
     const [node] = c.list(PODS, 'ingress-nginx')
     expect(address).toBe(node?.status?.hostIP)

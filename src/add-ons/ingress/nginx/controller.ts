@@ -31,7 +31,7 @@ import { reviewed } from './webhook'
 
 const version = 'v1.15.1'
 const confFile = '/etc/nginx/nginx.conf'
-/** As a token bucket of 0.3 a second gives. */
+/** The minimum time between syncs. It matches ingress-nginx's sync rate limit of 0.3 per second. */
 const syncPeriodMin: Micros = millis(3_333)
 const startTime: Micros = seconds(1)
 const retryDelay: Micros = seconds(2)
@@ -56,7 +56,10 @@ const noSite: Site = siteOf({
   certificate: () => undefined,
 })
 
-/** ingress-nginx: watches the Ingresses of its class, and is the nginx that serves them. */
+/**
+ * ingress-nginx's `NGINXController`: watches the Ingresses of its class, and runs the nginx that
+ * serves them.
+ */
 export function ingressNginx(server: string, place: PodPlace): ProcessFactory {
   return (env) => new IngressNginx(env, place, server)
 }
@@ -74,7 +77,7 @@ class IngressNginx implements Process {
   readonly #surroundings: Surroundings
   readonly #events: EventRecorder
   readonly #nginx: Nginx
-  /** Those that it serves, by their keys. */
+  /** The Ingresses that this controller serves, by `namespace/name`. */
   readonly #own = new Map<string, Ingress>()
   #pod: Pod | undefined
   #election: LeaderElection | undefined
@@ -82,9 +85,14 @@ class IngressNginx implements Process {
   #isScheduled = false
   #isStopping = false
   #syncedAt: Micros = -syncPeriodMin
-  /** The configuration that nginx was loaded with last. */
+  /**
+   * The configuration of the last reload, serialized to detect changes that need another reload.
+   */
   #loaded = ''
-  /** When it began to lead: addresses are looked after in steps from then on. */
+  /**
+   * When this replica became the leader; status updates run at fixed intervals from that time.
+   * Undefined if it is not the leader.
+   */
   #ledSince: Micros | undefined
   #isWaiting = false
 
@@ -136,7 +144,10 @@ class IngressNginx implements Process {
     return { leading: this.#election?.leading === true, servers, ingresses: [...this.#own.keys()] }
   }
 
-  /** SIGTERM: the last one of its installation takes the addresses back. */
+  /**
+   * Handles SIGTERM. If this is the controller's last pod, it removes the addresses from the status
+   * of its Ingresses.
+   */
   stop(): void {
     if (this.#isStopping) return
     this.#isStopping = true
@@ -187,7 +198,10 @@ class IngressNginx implements Process {
     this.#options?.addHandler({ onAdd: touch, onUpdate: touch, onDelete: touch })
   }
 
-  /** Takes an Ingress that is its own, and lets go of one that is not any more. */
+  /**
+   * Handles an added or updated Ingress: serves it if it has this controller's class, and drops it
+   * otherwise.
+   */
   #see(ingress: Ingress): void {
     const key = keyOf(ingress)
     const judged = classOf(this.#rule, ingress, (name) => this.#classes.get(name))
@@ -218,7 +232,7 @@ class IngressNginx implements Process {
     if (this.#own.delete(key)) this.#touch()
   }
 
-  /** A class has come or gone: every Ingress is looked at again. */
+  /** Re-evaluates the class of every Ingress after an IngressClass has changed. */
   #judge(): void {
     for (const ingress of this.#ingresses.values()) {
       const judged = classOf(this.#rule, ingress, (name) => this.#classes.get(name))
@@ -235,6 +249,10 @@ class IngressNginx implements Process {
     clock.after(Math.max(0, next), () => this.#sync(), 'ingress.sync')
   }
 
+  /**
+   * Rebuilds nginx's configuration, and logs a reload if more than the endpoints changed.
+   * ingress-nginx's `syncIngress`.
+   */
   #sync(): void {
     this.#isScheduled = false
     this.#syncedAt = this.#env.clock.monotonic()
@@ -314,7 +332,10 @@ class IngressNginx implements Process {
     this.#election.start()
   }
 
-  /** At once when it begins to lead, then in steps, for as long as there is any Ingress. */
+  /**
+   * Schedules the next update of Ingress statuses. The leader updates them when it is elected, and
+   * then once per `--status-update-interval` while it serves any Ingress.
+   */
   #lookAfterAddresses(): void {
     if (this.#ledSince === undefined || this.#isWaiting || this.#own.size === 0) return
     this.#isWaiting = true
@@ -374,7 +395,10 @@ class IngressNginx implements Process {
     yield* publish(place, [...this.#own.values()], [])
   }
 
-  /** A Secret's `auth` has the lines of `htpasswd`; with `auth-map`, every user is a key. */
+  /**
+   * Returns the `htpasswd` lines for basic authentication: from the Secret's `auth` key, or one
+   * line per key with `auth-map`. Undefined if the Secret is missing.
+   */
   #users({ secret, isMap }: BasicAuth): readonly string[] | undefined {
     const data = this.#surroundings.secret(secret)
     if (!data) return undefined

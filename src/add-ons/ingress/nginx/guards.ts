@@ -21,17 +21,24 @@ export interface Visit {
 
 export interface Guarded {
   readonly settings: Settings
-  /** There is a certificate for the host, or at least a wish for one. */
+  /** Whether the host has TLS configured, even if only with the fake certificate. */
   readonly hasTls: boolean
-  /** There is nobody to send the request to. */
+  /** Whether the location's upstream has no endpoints. */
   readonly isEmpty: boolean
-  /** The lines `user:password` of a Secret; undefined when it has none. */
+  /**
+   * Returns the `htpasswd` lines in the basic authentication Secret. Undefined if the Secret is
+   * missing.
+   */
   users(auth: BasicAuth): readonly string[] | undefined
-  /** False when the client has asked too often. */
+  /** Counts a request against the client's rate limit. Returns false if the limit is exceeded. */
   mayAsk(perMinute: number): boolean
 }
 
-/** What is answered before any endpoint is asked, in nginx's order; undefined: the request goes on. */
+/**
+ * Runs the checks that nginx makes before proxying, in nginx's order: body size, redirects, rate
+ * limit, source ranges and authentication. Returns nginx's own response, or undefined if the
+ * request should be proxied.
+ */
 export function guard(visit: Visit, place: Guarded): HttpResponse | undefined {
   const { request, from, isSecure } = visit
   const { settings } = place

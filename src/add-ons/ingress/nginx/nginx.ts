@@ -26,11 +26,11 @@ export interface NginxPlace {
   readonly network: Network
   print(line: string): void
   users(auth: BasicAuth): readonly string[] | undefined
-  /** For requests that somebody follows. */
+  /** The options for recording hops of traced requests. */
   readonly told: NginxTellerPlace
 }
 
-/** What was asked of endpoints for one request, for the log. */
+/** The upstream attempts made for one request, for the access log. */
 interface Tried {
   readonly endpoints: string[]
   readonly statuses: string[]
@@ -43,7 +43,7 @@ const clientsMax = 4_096
 const hsts = 'max-age=31536000; includeSubDomains'
 const mayRetry = /^(GET|HEAD|PUT|DELETE|OPTIONS|TRACE)$/
 
-/** The errors of nginx by how a connection broke. */
+/** nginx's error log message and HTTP status for each kind of upstream connection failure. */
 const faults: { readonly [fault in NetworkError]: readonly [string, number] } = {
   refused: ['connect() failed (111: Connection refused) while connecting to upstream', 502],
   reset: [
@@ -56,12 +56,17 @@ const faults: { readonly [fault in NetworkError]: readonly [string, number] } = 
   again: ['no host found in upstream', 502],
 }
 
-/** nginx as ingress-nginx runs it: answers by the site that it was given last. */
+/**
+ * The data plane of ingress-nginx: proxies requests according to the latest configuration from the
+ * controller.
+ */
 export class Nginx {
   site: Site
   readonly #place: NginxPlace
   readonly #balancer: Balancer
-  /** Requests of clients in the present minute, by their address and rule. */
+  /**
+   * Request counts for rate limiting in the current minute, by client address, host and location.
+   */
   readonly #asked = new Map<string, { minute: number; count: number }>()
   #served = 0
 
@@ -78,7 +83,7 @@ export class Nginx {
   *#answer(visit: Visit): Task<HttpResponse> {
     const { request, isSecure } = visit
     if (isSecure !== (request.tls !== undefined)) {
-      // Nobody can speak TLS with port 80, and who forgets it at port 443 is told so.
+      // The HTTP port can't handle TLS, and plain HTTP on the HTTPS port gets nginx's 400 page.
       return isSecure ? page(400) : { status: 400, body: '' }
     }
     const { clock, random } = this.#place.env
@@ -164,7 +169,10 @@ export class Nginx {
     return { ...answer, headers: { 'Set-Cookie': cookie.join('; '), ...answer.headers } }
   }
 
-  /** Asks one endpoint after the other until one can be reached. */
+  /**
+   * Proxies a request, and retries on the next endpoint after a connection failure, like nginx's
+   * `proxy_next_upstream`.
+   */
   *#pass(about: About, { upstream, endpoints }: Choice): Task<HttpResponse> {
     const { visit, location, tried, teller } = about
     const { settings } = location
@@ -248,7 +256,7 @@ export class Nginx {
     return page(500)
   }
 
-  /** `to` is undefined if no endpoint was chosen. */
+  /** Writes a line to nginx's error log. `to` is undefined if no endpoint was chosen. */
   #complain(about: About, text: string, to: Endpoint | undefined, level = 'error'): void {
     const { visit, number, host, location } = about
     const { request, from } = visit
@@ -270,14 +278,17 @@ interface About {
   readonly server: Server
   readonly teller?: NginxTeller
   readonly location: Location
-  /** Of the server that answers. */
+  /** The `server_name` of the server that handles the request. */
   readonly host: string
   readonly number: number
   readonly id: string
   readonly tried: Tried
 }
 
-/** The request as an endpoint sees it. */
+/**
+ * Builds the request that is sent to the endpoint, with the rewritten path and the `X-Forwarded-*`
+ * headers.
+ */
 function passed({ visit, location, id }: About): HttpRequest {
   const { request, from, isSecure } = visit
   const { settings } = location
@@ -309,7 +320,10 @@ function passed({ visit, location, id }: About): HttpRequest {
     : plain
 }
 
-/** Over TLS, a server that shows no certificate has broken off the handshake. */
+/**
+ * Treats a response without a certificate to a TLS request as a failed handshake, that is, a
+ * connection reset.
+ */
 function withoutTls(
   outcome: NetworkResult<HttpResponse>,
   { tls }: HttpRequest,

@@ -3,14 +3,17 @@ import { keyOf } from '../../../api/object'
 import { isNameFor } from '../host-names'
 import { type ClassRule, classNameOf, classOf } from './classes'
 
-/** An Ingress that a controller doesn't serve, though it wants a request that came to it. */
+/** An Ingress that matches a request, but that this controller ignores because of its class. */
 export interface PassedOver {
   readonly ingress: string
-  /** Missing: it has none. */
+  /** The Ingress's class. Undefined if it has none. */
   readonly className?: string
 }
 
-/** For whoever wonders why a host or a path leads nowhere: most often it is the class. */
+/**
+ * Finds an Ingress that matches a host and path but has another class or none. Request traces use
+ * it to explain a 404, for which the class is the most common cause.
+ */
 export function passedOver(
   all: Iterable<Ingress>,
   rule: ClassRule,

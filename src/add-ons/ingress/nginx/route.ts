@@ -7,11 +7,17 @@ import { everybody, type Location, type Server, type Site } from './site'
 interface Route {
   readonly server: Server
   readonly location: Location
-  /** Why no location could be chosen: `location` is then the root. Undefined if one was. */
+  /**
+   * The error that prevented matching a location, in which case `location` is the root. Undefined
+   * if matching succeeded.
+   */
   readonly error?: MatchLimitError
 }
 
-/** The server for a host, and the location for a path: there is always one. */
+/**
+ * Selects nginx's server and location for a request. The default server and the root location are
+ * the fallbacks.
+ */
 export function routeOf(site: Site, request: HttpRequest): Route {
   const host = hostOf(request.headers.host)
   const server = (byHost(site.servers, host) ?? site.servers.get(everybody)) as Server
@@ -30,7 +36,10 @@ function locationFor({ locations }: Server, path: string): Location {
   return exact ?? locations.find((one) => !one.isExact && path.startsWith(one.path)) ?? root
 }
 
-/** The path with its query as the endpoint gets it. */
+/**
+ * Applies the `rewrite-target` annotation, and returns the path and query string that the endpoint
+ * receives.
+ */
 export function rewritten({ path, settings }: Location, request: HttpRequest): string {
   const target = settings.rewriteTarget
   if (target === '' || target === path) return request.path

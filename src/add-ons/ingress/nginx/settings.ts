@@ -1,8 +1,13 @@
+// Parses the `nginx.ingress.kubernetes.io/*` annotations, like ingress-nginx's `annotations`
+// package.
 import { type Cidr, parseCidr } from '../../../api/machinery/ipv4'
 
 const annotationPrefix = 'nginx.ingress.kubernetes.io/'
 
-/** Which requests of a host and path go to another Service than most. */
+/**
+ * The `canary-*` annotations, which select the requests for a host and path that go to the canary
+ * Service.
+ */
 export interface Canary {
   readonly weight: number
   readonly weightTotal: number
@@ -12,14 +17,14 @@ export interface Canary {
   readonly cookie: string
 }
 
-/** A client stays with its pod by a cookie. */
+/** Cookie-based session affinity, which keeps a client on the same pod. */
 export interface Affinity {
   readonly cookie: string
-  /** Missing: the path of the rule. */
+  /** The cookie's `Path` attribute. Undefined means the path of the Ingress rule. */
   readonly path: string | undefined
-  /** Attributes behind the value: `Max-Age=172800`. */
+  /** Further cookie attributes, such as `Max-Age=172800`. */
   readonly attributes: readonly string[]
-  /** Missing: over TLS only when the request came so. */
+  /** Whether the cookie is `Secure`. Undefined means only if the request used TLS. */
   readonly secure: boolean | undefined
 }
 
@@ -37,13 +42,13 @@ export interface Cors {
 }
 
 export interface BasicAuth {
-  /** `namespace/name`. */
+  /** The Secret with the credentials, as `namespace/name`. */
   readonly secret: string
   readonly realm: string
   readonly isMap: boolean
 }
 
-/** What the annotations of an Ingress ask for, with the usual values for all others. */
+/** The settings from an Ingress's annotations, with defaults for those that are not set. */
 export interface Settings {
   readonly rewriteTarget: string
   readonly useRegex: boolean
@@ -55,9 +60,9 @@ export interface Settings {
   readonly fromToWww: boolean
   readonly allowed: readonly Cidr[]
   readonly denied: readonly Cidr[]
-  /** An annotation that guards the place is wrong: nobody gets in. */
+  /** Whether a source range annotation is invalid. If so, nginx denies all requests with a 503. */
   readonly isBroken: boolean
-  /** 0: any. */
+  /** The maximum size of a request body, in bytes. 0 means unlimited. */
   readonly bodyBytesMax: number
   readonly protocol: string
   readonly canary: Canary | undefined
@@ -70,9 +75,12 @@ export interface Settings {
   readonly usesServiceAddress: boolean
   readonly readTimeoutSeconds: number
   readonly connectTimeoutSeconds: number
-  /** A Service that answers where no pod is ready: `namespace/name`. */
+  /**
+   * The Service that handles requests while the upstream has no ready endpoints, as
+   * `namespace/name`.
+   */
   readonly defaultBackend: string | undefined
-  /** Of one client; 0: any. */
+  /** The rate limit per client address. 0 means unlimited. */
   readonly requestsPerMinute: number
 }
 
@@ -81,10 +89,11 @@ type Texts = { readonly [name: string]: string }
 interface Source {
   readonly namespace?: string
   readonly annotations?: Texts
-  /** The controller's ConfigMap, where some annotations have their usual values. */
+  /** The data of the controller's ConfigMap, which provides the defaults for some annotations. */
   readonly options?: Texts
 }
 
+/** The annotations whose default can be set in the controller's ConfigMap. */
 const inOptions = new Set(
   `allowlist-source-range denylist-source-range force-ssl-redirect preserve-trailing-slash
   proxy-body-size proxy-connect-timeout proxy-read-timeout ssl-redirect whitelist-source-range`.split(
@@ -208,7 +217,7 @@ function affinityOf(text: Text): Affinity {
   }
 }
 
-/** Undefined when one of them is no range. */
+/** Parses IPv4 addresses and CIDRs, and skips IPv6 entries. Undefined if any entry is invalid. */
 function rangesOf(texts: readonly string[]): readonly Cidr[] | undefined {
   const ranges = texts
     .filter((text) => !text.includes(':'))
@@ -216,7 +225,7 @@ function rangesOf(texts: readonly string[]): readonly Cidr[] | undefined {
   return ranges.every((range) => range !== undefined) ? (ranges as readonly Cidr[]) : undefined
 }
 
-/** `8m`; undefined for what is no size. */
+/** Parses an nginx size such as `8m` into bytes. Undefined if it is invalid. */
 function bytesOfSize(text: string): number | undefined {
   const [, number, unit = ''] = /^(\d+)([kmg]?)$/i.exec(text) ?? []
   if (number === undefined) return undefined

@@ -10,7 +10,9 @@ import { rewritten, routeOf } from './route'
 import { fakeCertificate, siteOf } from './site'
 
 type Annotations = { readonly [name: string]: string }
-/** `host/path type service`, where no host is `*`. */
+/**
+ * A short description of an Ingress. Each rule is `host/path type service`, with `*` for no host.
+ */
 interface Wish {
   readonly name: string
   readonly rules?: readonly string[]
@@ -76,7 +78,7 @@ const request = (url: string, headers: HttpRequest['headers'] = {}): HttpRequest
   return { method: 'GET', path: url.slice(slash), headers: { host, ...headers }, body: '' }
 }
 
-/** The Service that a URL leads to, with the path that it sees. */
+/** Returns the Service that a URL is routed to, and the path that the Service receives. */
 function led(at: ReturnType<typeof site>, url: string): string {
   const { location } = routeOf(at, request(url))
   const name = /^shop-(.*)-80$/.exec(location.upstream ?? '')?.[1] ?? '404'
@@ -99,7 +101,7 @@ describe('paths', () => {
     ['a.com/tea', 'next /tea'],
     ['a.com:8080/x?q=1', 'next /x?q=1'],
     ['A.COM/', 'next /'],
-  ])('%s leads to %s', (url, to) => expect(led(menu, url)).toBe(to))
+  ])('%s is routed to %s', (url, to) => expect(led(menu, url)).toBe(to))
 })
 
 describe('hosts', () => {
@@ -117,7 +119,7 @@ describe('hosts', () => {
     ['tea.com/', 'coffee /'],
     ['own.com/', 'next /'],
     ['own.com/tea', 'tea /tea'],
-  ])('%s leads to %s', (url, to) => expect(led(all, url)).toBe(to))
+  ])('%s is routed to %s', (url, to) => expect(led(all, url)).toBe(to))
 })
 
 describe('rewriting', () => {
@@ -135,10 +137,10 @@ describe('rewriting', () => {
     [groups, 'x/api', 'tea /'],
     [groups, 'x/apis', '404 /apis'],
     [whole, 'x/tea/green', 'tea /'],
-    // One rule that rewrites makes expressions of all paths of its host.
+    // One rule with a rewrite turns all paths of its host into regular expressions.
     [whole, 'x/coffeemaker', 'coffee /coffeemaker'],
     [whole, 'x/COFFEE', 'coffee /COFFEE'],
-  ])('%#: %s leads to %s', (at, url, to) => expect(led(at, url)).toBe(to))
+  ])('%#: %s is routed to %s', (at, url, to) => expect(led(at, url)).toBe(to))
 })
 
 function stopped(annotations: Annotations, url: string, changes: Partial<HttpRequest> = {}) {
@@ -159,7 +161,7 @@ function stopped(annotations: Annotations, url: string, changes: Partial<HttpReq
   return given && [given.status, given.headers?.Location ?? ''].join(' ').trim()
 }
 
-describe('what nginx answers by itself', () => {
+describe('responses from nginx itself', () => {
   const tls = 'tea.example.com'
   it.each([
     [{}, '/cup?x=1', {}, '308 https://tea.example.com/cup?x=1'],
@@ -185,14 +187,14 @@ describe('what nginx answers by itself', () => {
     expect(stopped(annotations, `tea.example.com${path}`, changes)).toBe(answer)
   })
 
-  it('knows a user by name and password', () => {
+  it('accepts a valid user name and password', () => {
     const headers = { host: 'tea.example.com', authorization: 'Basic amFuZTpzZWNyZXQ=' }
     const annotations = { 'auth-type': 'basic', 'auth-secret': 's' }
     expect(stopped(annotations, 'tea.example.com/', { tls, headers })).toBeUndefined()
   })
 })
 
-it('shows the certificate of a host, or the fake one', () => {
+it('presents the certificate of a host, or the fake certificate', () => {
   const rules = ['tea.example.com/ p tea', 'other.com/ p tea', 'plain.com/ p tea']
   const tls = [{ hosts: ['tea.example.com'], secretName: 'tea-tls' }, { hosts: ['other.com'] }]
   const { servers } = site({ name: 'a', rules, tls }, { name: 'b', rules: ['no.com/ p tea'] })
@@ -215,7 +217,7 @@ describe('a canary', () => {
     return chosen.filter(({ upstream }) => upstream.name === 'shop-next-80').length
   }
   const byHeader = { 'canary-by-header': 'X-Next' }
-  it('gets its share', () => {
+  it('receives its weighted share of requests', () => {
     expect(share({ 'canary-weight': '20' })).toBeGreaterThan(150)
     expect(share({ 'canary-weight': '20' })).toBeLessThan(250)
     expect(share({})).toBe(0)
@@ -226,12 +228,12 @@ describe('a canary', () => {
     [{ ...byHeader, 'canary-by-header-value': 'yes' }, { 'x-next': 'yes' }, 1_000],
     [{ ...byHeader, 'canary-by-header-value': 'yes' }, { 'x-next': 'always' }, 0],
     [{ 'canary-by-cookie': 'next' }, { cookie: 'a=b; next=always' }, 1_000],
-  ])('%j with %j gets %i of 1000', (canary, headers, count) => {
+  ])('%j with %j receives %i of 1000 requests', (canary, headers, count) => {
     expect(share(canary, headers as HttpRequest['headers'])).toBe(count)
   })
 })
 
-it('brings a client with its cookie to the same pod', () => {
+it('sends a client with an affinity cookie to the same pod', () => {
   const at = site({ name: 'a', rules: ['a.com/ p tea'], annotations: { affinity: 'cookie' } })
   const balancer = new Balancer(randomStream(1, 'test'))
   const primary = at.upstreams.get('shop-tea-80')!

@@ -7,56 +7,75 @@ import { isNameFor } from '../host-names'
 import { type Settings, settingsOf } from './settings'
 import { type Rules, type Upstreams, upstreamName, upstreamsOf } from './upstreams'
 
-/** One path of a host. */
+/** An nginx `location` block: one path of a host. */
 export interface Location {
   readonly path: string
   readonly isExact: boolean
-  /** Missing: nobody serves it, which is a 404. */
+  /**
+   * The name of the upstream that serves the location. Undefined if there is none, which results in
+   * a 404.
+   */
   readonly upstream: string | undefined
   readonly settings: Settings
-  /** As the rule has it. */
+  /** The path as written in the Ingress rule. */
   readonly rulePath: string
-  /** Whose rule or default backend it is, `namespace/name`. Missing: no one's. */
+  /**
+   * The Ingress whose rule or default backend created the location, as `namespace/name`. Undefined
+   * if none did.
+   */
   readonly ingress?: string
-  /** No rule has asked for it. */
+  /** Set on the implicit root location, which no Ingress rule defines. */
   readonly isDefault?: true
-  /** In place of the path, where any rule of the host wants expressions. */
+  /**
+   * The regular expression that is matched instead of `path`, if any rule of the host uses regular
+   * expressions or rewrites.
+   */
   readonly pattern?: Pcre
 }
 
 export interface Server {
   readonly host: string
-  /** The longest path first. */
+  /** The server's locations, longest path first. */
   readonly locations: readonly Location[]
   readonly certificate: Certificate | undefined
-  /** TLS is wanted, and no Secret has a certificate for the host: the controller shows its own. */
+  /**
+   * Set if TLS is configured but no Secret has a certificate for the host, so that nginx presents
+   * the fake certificate.
+   */
   readonly isFake?: true
-  /** The Secret that should have it, `namespace/name`. */
+  /** The Secret that should have held the certificate, as `namespace/name`. */
   readonly secret?: string
 }
 
-/** All that nginx is configured with. */
+/** nginx's complete configuration: ingress-nginx's `ingress.Configuration`. */
 export interface Site {
-  /** By host; `*.example.com` for a wildcard, `_` for everybody else. */
+  /** The servers by host. A wildcard is keyed as `*.example.com`, and the default server as `_`. */
   readonly servers: ReadonlyMap<string, Server>
   readonly upstreams: Upstreams
-  /** Hosts that only lead to another: with `www.` or without. */
+  /** The redirects from the `from-to-www-redirect` annotation, from source host to target host. */
   readonly moved: ReadonlyMap<string, string>
 }
 
+/** The cluster objects that nginx's configuration is built from. */
 export interface World extends Backends {
-  /** Those of its class. */
+  /** The Ingresses of this controller's class. */
   readonly ingresses: readonly Ingress[]
-  /** Of the controller's ConfigMap. */
+  /** The data of the controller's ConfigMap. */
   readonly options: { readonly [name: string]: string }
-  /** Undefined when a Secret has no certificate. */
+  /**
+   * Returns the certificate in a TLS Secret, given as `namespace/name`. Undefined if the Secret is
+   * missing or has no valid certificate.
+   */
   certificate(secret: string): Certificate | undefined
 }
 
 export const everybody = '_'
 const noSettings = settingsOf({})
 
-/** What everybody sees who comes for a host without a certificate. */
+/**
+ * The self-signed certificate that ingress-nginx presents for hosts that have no certificate of
+ * their own.
+ */
 export const fakeCertificate: Certificate = {
   subject: 'O = Acme Co, CN = Kubernetes Ingress Controller Fake Certificate',
   issuer: 'O = Acme Co, CN = Kubernetes Ingress Controller Fake Certificate',
@@ -73,7 +92,10 @@ interface Draft {
   aliases: readonly string[]
 }
 
-/** nginx's servers and upstreams for the Ingresses of a class: where two want the same, the older has it. */
+/**
+ * Builds nginx's servers and upstreams from Ingresses, like ingress-nginx's `getBackendServers`. If
+ * two Ingresses claim the same host and path, the older one wins.
+ */
 export function siteOf(world: World): Site {
   const all = inOrder(world.ingresses).map((ingress): Rules => {
     const { namespace = '', annotations = {} } = ingress.metadata
@@ -102,7 +124,7 @@ export function siteOf(world: World): Site {
   return { servers, upstreams, moved }
 }
 
-/** The oldest first. */
+/** Sorts Ingresses by creation time, oldest first. */
 function inOrder(ingresses: readonly Ingress[]): readonly Ingress[] {
   const nameOf = ({ metadata }: Ingress) => `${metadata.namespace}/${metadata.name}`
   return [...ingresses].sort((a, b) => {
@@ -133,7 +155,7 @@ function draftsOf(all: readonly Rules[], world: World): Map<string, Draft> {
     const usual = defaultBackend?.service && upstreamName(namespace, defaultBackend.service)
     const rest = drafts.get(everybody) as Draft
     if (usual && rules.length === 0 && rest.locations[0]?.upstream === undefined) {
-      // Redirects and rewriting are left out for those who come for no host.
+      // Redirects and rewrites don't apply to the catch-all default backend.
       const { rewriteTarget, useRegex, appRoot, redirect } = noSettings
       const own = { ...settings, rewriteTarget, useRegex, appRoot, redirect }
       rest.locations[0] = { ...root, upstream: usual, settings: own, ingress: keyOf(ingress) }
@@ -155,7 +177,10 @@ function draftsOf(all: readonly Rules[], world: World): Map<string, Draft> {
   return drafts
 }
 
-/** No certificate where the Ingress wants no TLS. */
+/**
+ * Selects the certificate for a host from an Ingress's `spec.tls`. There is no certificate if the
+ * Ingress has no TLS section.
+ */
 function shownFor(host: string, { metadata, spec }: Ingress, world: World): Shown {
   const tls = spec?.tls ?? []
   if (tls.length === 0) return { certificate: undefined }
@@ -199,7 +224,10 @@ function placePaths(
   }
 }
 
-/** A canary takes a part of what goes to the same host and path. */
+/**
+ * Attaches a canary Ingress's upstreams as alternatives to those with the same host and path.
+ * ingress-nginx's `mergeAlternativeBackends`.
+ */
 function mergeCanary(
   { ingress }: Rules,
   drafts: ReadonlyMap<string, Draft>,
@@ -221,7 +249,10 @@ function mergeCanary(
   }
 }
 
-/** `default-backend` answers where no pod is ready. */
+/**
+ * Points a location to the Service in its `default-backend` annotation if its own upstream has no
+ * ready endpoints.
+ */
 function withFallback(location: Location, upstreams: Upstreams, world: World): Location {
   const key = location.settings.defaultBackend
   const primary = upstreams.get(location.upstream ?? '')
@@ -239,8 +270,9 @@ const rewrites = ({ settings, path }: Location) =>
   settings.rewriteTarget !== '' && settings.rewriteTarget !== path
 
 /**
- * A prefix takes whole elements of a path: `/tea` takes `/tea` and `/tea/green`, and not `/teapot`. As
- * soon as one rule of a host rewrites or wants expressions, all its paths are expressions.
+ * Splits and sorts a server's locations, like ingress-nginx's `updateServerLocations`. A prefix
+ * matches whole path segments: `/tea` matches `/tea` and `/tea/green`, but not `/teapot`. If any
+ * rule of a host rewrites or uses regular expressions, all its paths become regular expressions.
  */
 function finished(locations: readonly Location[]): readonly Location[] {
   const exact = new Set(locations.flatMap(({ path, isExact }) => (isExact ? [path] : [])))

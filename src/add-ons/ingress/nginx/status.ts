@@ -1,3 +1,5 @@
+// Publishes the controller's addresses in the status of its Ingresses. ingress-nginx's
+// `statusSync`.
 import type { Node, Pod, Service } from '../../../api/generated/core-v1'
 import type { Ingress } from '../../../api/generated/networking-v1'
 import { isReady } from '../../../api/machinery/conditions'
@@ -14,7 +16,7 @@ interface Place {
 export interface StatusPlace {
   readonly client: ApiClient
   readonly flags: Flags
-  /** Its own pod. */
+  /** The controller's own pod. */
   readonly pod: Pod
   print(source: string, text: string): void
 }
@@ -22,7 +24,10 @@ export interface StatusPlace {
 const isAddress = (text: string) => /^[\d.]+$/.test(text) || text.includes(':')
 const placeOf = (text: string): Place => (isAddress(text) ? { ip: text } : { hostname: text })
 
-/** Where the controllers of this installation are reached. Undefined when nobody can tell now. */
+/**
+ * Returns the addresses at which the controller's pods are reached, like ingress-nginx's
+ * `runningAddresses`. Undefined if an API request fails.
+ */
 export function* addresses(place: StatusPlace): Task<readonly Place[] | undefined> {
   const { client, flags, pod } = place
   const fixed = flags.text('publish-status-address')
@@ -77,7 +82,7 @@ const textOf = (places: readonly Place[]) =>
     .sort()
     .join()
 
-/** Writes the addresses into each Ingress that has others. */
+/** Writes the addresses to the status of each Ingress whose status differs. */
 export function* publish(
   place: StatusPlace,
   ingresses: readonly Ingress[],

@@ -10,7 +10,10 @@ export interface NginxTellerPlace extends ProxyPlace {
   passedOver(wanted: { readonly host: string; readonly path: string }): PassedOver | undefined
 }
 
-/** Knows what a site of nginx says of the Ingresses that it was made of. */
+/**
+ * Records nginx's routing decisions in a request trace, in terms of the Ingresses that its
+ * configuration was built from.
+ */
 export class NginxTeller extends Teller {
   readonly #place: NginxTellerPlace
 
@@ -23,7 +26,10 @@ export class NginxTeller extends Teller {
     if (isFake) this.certificate(host, secret)
   }
 
-  /** `answer` is what nginx says itself, if it does. */
+  /**
+   * Records the location that matched. `response` is set if nginx responded itself without
+   * proxying.
+   */
   located(server: Server, location: Location, upstream?: Upstream, answer?: HttpResponse): void {
     const { ingress, rulePath, isDefault } = location
     if (ingress === undefined || (!upstream && !answer)) {

@@ -3,26 +3,33 @@ import type { Ingress, IngressBackend } from '../../../api/generated/networking-
 import { type Backends, type Endpoint, readyEndpoints } from '../endpoints'
 import type { Affinity, Canary, Settings } from './settings'
 
-/** One port of a Service, as nginx sends to it. */
+/** An nginx upstream: one port of a Service, with its endpoints. */
 export interface Upstream {
-  /** `default-tea-80`. */
+  /** The upstream's name, `namespace-service-port`, such as `default-tea-80`. */
   readonly name: string
-  /** `default/tea`, and its port as the rule has it. */
+  /** The Service, as `namespace/name`. */
   readonly service: string
+  /** The port's name or number, as written in the Ingress rule. */
   readonly port: string
   readonly endpoints: readonly Endpoint[]
-  /** Why nothing can be asked: the Service is not there, or has no such port. */
+  /**
+   * Why the backend is invalid: the Service doesn't exist, or has no such port. Undefined if it is
+   * valid.
+   */
   readonly missing?: string
-  /** It takes a part of another one's requests, and has none of its own. */
+  /**
+   * Set if this is a canary upstream, which has no location and only takes a share of another
+   * upstream's requests.
+   */
   readonly canary: Canary | undefined
-  /** Who takes a part of its requests. */
+  /** The name of the canary upstream that takes a share of this upstream's requests. */
   alternative?: string
   affinity?: Affinity
 }
 
 export type Upstreams = Map<string, Upstream>
 
-/** An Ingress with what its annotations say. */
+/** An Ingress with its parsed annotations. */
 export interface Rules {
   readonly ingress: Ingress
   readonly settings: Settings
@@ -34,7 +41,10 @@ export function upstreamName(namespace: string, { name, port }: ServiceBackend):
   return `${namespace}-${name}-${port?.name || port?.number || ''}`
 }
 
-/** Every Service that some rule names, whether it exists or not. */
+/**
+ * Creates an upstream for each Service port that an Ingress refers to, whether or not it exists.
+ * ingress-nginx's `createUpstreams`.
+ */
 export function upstreamsOf(all: readonly Rules[], backends: Backends): Upstreams {
   const upstreams: Upstreams = new Map()
   for (const { ingress, settings } of all) {
@@ -60,7 +70,7 @@ export function upstreamsOf(all: readonly Rules[], backends: Backends): Upstream
   return upstreams
 }
 
-/** What an Ingress leads to. */
+/** Returns the Service backends of an Ingress, including its default backend. */
 function servicesIn({ spec }: Ingress): ServiceBackend[] {
   const paths = (spec?.rules ?? []).flatMap(({ http }) => http?.paths ?? [])
   const backends = [spec?.defaultBackend, ...paths.map(({ backend }) => backend)]
@@ -95,7 +105,10 @@ function endpointsOf(
   return readyEndpoints(found, backends.slices(key))
 }
 
-/** nginx takes the number of the pods' port, too. */
+/**
+ * Whether a Service port matches an Ingress backend's port name or number. ingress-nginx also
+ * accepts the `targetPort`.
+ */
 function isMeant({ name, port, targetPort }: ServicePort, wanted: string): boolean {
   return String(port) === wanted || String(targetPort) === wanted || name === wanted
 }

@@ -23,7 +23,10 @@ function claimsOf({ spec }: Ingress): Claim[] {
   )
 }
 
-/** Why nginx would not take an Ingress: somebody else has the same host and path. */
+/**
+ * Returns the admission error if another Ingress already defines one of this Ingress's hosts and
+ * paths, or undefined otherwise. ingress-nginx's `checkOverlap`.
+ */
 function faultOf(
   ingress: Ingress,
   others: readonly Ingress[],
@@ -49,7 +52,10 @@ function faultOf(
   return undefined
 }
 
-/** The validating webhook: `/networking/v1/ingresses`. */
+/**
+ * Handles an AdmissionReview for ingress-nginx's validating webhook, which is served at
+ * `/networking/v1/ingresses`.
+ */
 export function reviewed(
   request: HttpRequest,
   pem: string,
