@@ -3,7 +3,7 @@ import { isReady } from '../../api/machinery/conditions'
 import { seconds } from '../../sim/time'
 import { cluster, events, execIn, pod, run, state } from '../../testing/node-fixture'
 
-/** A pod that mounts an image, or a part of it, at /v. */
+/** Returns the spec of a pod that mounts an image, or a subPath of it, at /v. */
 function spec(image: object, mount: object = {}) {
   const volumeMounts = [{ name: 'files', mountPath: '/v', ...mount }]
   const container = { name: 'c', image: 'busybox:1.36', command: ['sleep', '1d'], volumeMounts }
@@ -11,7 +11,7 @@ function spec(image: object, mount: object = {}) {
 }
 
 describe('an image volume', () => {
-  it('shows the files of the image, and nobody can write to them', () => {
+  it("exposes the image's files read-only", () => {
     const fixture = cluster()
     const { api } = fixture
     run(api, 'web', spec({ reference: 'nginx:1.27' }))
@@ -22,7 +22,7 @@ describe('an image volume', () => {
     expect(events(api, 'web')).toContain('Pulling: Pulling image "nginx:1.27"')
   })
 
-  it('can be a folder of the image', () => {
+  it('mounts a directory of the image by subPath', () => {
     const fixture = cluster()
     run(fixture.api, 'web', spec({ reference: 'nginx:1.27' }, { subPath: 'usr/share/nginx/html' }))
     fixture.api.until(() => isReady(pod(fixture.api, 'web')), seconds(20))
@@ -49,11 +49,14 @@ describe('an image volume', () => {
       'CreateContainerError',
       'only directory subpath is supported',
     ],
-  ])('that cannot be mounted keeps its container waiting: %j %j', (image, mount, reason, why) => {
-    const { api } = cluster()
-    run(api, 'web', spec(image, mount))
-    const waiting = () => state(api, 'web')?.state?.waiting
-    api.until(() => waiting()?.reason === reason, seconds(20))
-    expect(waiting()?.message).toContain(why)
-  })
+  ])(
+    'keeps the container waiting when it cannot be mounted: %j %j',
+    (image, mount, reason, why) => {
+      const { api } = cluster()
+      run(api, 'web', spec(image, mount))
+      const waiting = () => state(api, 'web')?.state?.waiting
+      api.until(() => waiting()?.reason === reason, seconds(20))
+      expect(waiting()?.message).toContain(why)
+    },
+  )
 })

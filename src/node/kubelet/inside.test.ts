@@ -1,3 +1,4 @@
+// Tests what a process sees from inside its container: user, hostname, files and limits.
 import { describe, expect, it } from 'vitest'
 import type { Container, PodSpec } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
@@ -5,7 +6,7 @@ import { CONFIGMAPS } from '../../api/resources'
 import { seconds } from '../../sim/time'
 import { cluster, events, execIn, logOf, pod, run, state } from '../../testing/node-fixture'
 
-/** What a command shows in a container like this. */
+/** Runs a shell command in a container with these settings, and returns its output. */
 function look(command: string, container: Partial<Container> = {}, spec: Partial<PodSpec> = {}) {
   const node = cluster()
   const created = node.api.client.create(CONFIGMAPS, {
@@ -19,7 +20,7 @@ function look(command: string, container: Partial<Container> = {}, spec: Partial
   return execIn(node, 'it', ['sh', '-c', command]).shown
 }
 
-describe('whom a container belongs to', () => {
+describe("a container's user", () => {
   it.each<[Partial<Container>, Partial<PodSpec>, string]>([
     [{}, {}, 'uid=0(root) gid=0(root) groups=0(root),10(wheel)\n'],
     [{ securityContext: { runAsUser: 1000 } }, {}, 'uid=1000 gid=0(root)\n'],
@@ -30,11 +31,11 @@ describe('whom a container belongs to', () => {
       },
       'uid=1001 gid=3000 groups=7,2000,3000\n',
     ],
-  ])('%j in a pod with %j', (container, spec, id) => {
+  ])('follows container %j and pod %j', (container, spec, id) => {
     expect(look('id', container, spec).replace(/(\d+)\((?!root|wheel)\w+\)/g, '$1')).toBe(id)
   })
 
-  it('has only the rights that are left to root', () => {
+  it('has the capabilities that the security context leaves to root', () => {
     const capabilities = { drop: ['ALL'], add: ['NET_BIND_SERVICE'] }
     const command = 'grep -E "CapEff" /proc/self/status'
     expect(look(command)).toBe('CapEff:\t00000000a80425fb\n')
@@ -52,28 +53,31 @@ it.each([
   ],
   [{}, 'Effective uid: 0', /^ip: RTNETLINK answers: Operation not permitted$/],
   [{ privileged: true, runAsUser: 0 }, 'Effective uid: 0', /^$/],
-])('may become more than it was, and change its network: %j', (own, uid, said) => {
-  const { api, runtime } = cluster()
-  const image = 'registry.k8s.io/e2e-test-images/nonewprivs:1.4'
-  const command = ['ip', 'link', 'add', 'dummy0', 'type', 'dummy']
-  run(api, 'it', {
-    restartPolicy: 'Never',
-    containers: [
-      { name: 'who', image, securityContext: { runAsUser: 1000, ...own } },
-      { name: 'link', image: 'busybox', command, securityContext: own },
-    ],
-  })
-  api.advance(seconds(20))
-  const { containers } = runtime().pod(pod(api, 'it')?.metadata.uid ?? '')
-  const [who, link] = ['who', 'link'].map((name) => {
-    const id = containers.find(({ config }) => config.name === name)?.id ?? ''
-    return (runtime().logs(id) ?? []).map(({ text }) => text).join()
-  })
-  expect(who).toBe(uid)
-  expect(link).toMatch(said)
-})
+])(
+  'allows privilege escalation and network changes as the security context specifies: %j',
+  (own, uid, said) => {
+    const { api, runtime } = cluster()
+    const image = 'registry.k8s.io/e2e-test-images/nonewprivs:1.4'
+    const command = ['ip', 'link', 'add', 'dummy0', 'type', 'dummy']
+    run(api, 'it', {
+      restartPolicy: 'Never',
+      containers: [
+        { name: 'who', image, securityContext: { runAsUser: 1000, ...own } },
+        { name: 'link', image: 'busybox', command, securityContext: own },
+      ],
+    })
+    api.advance(seconds(20))
+    const { containers } = runtime().pod(pod(api, 'it')?.metadata.uid ?? '')
+    const [who, link] = ['who', 'link'].map((name) => {
+      const id = containers.find(({ config }) => config.name === name)?.id ?? ''
+      return (runtime().logs(id) ?? []).map(({ text }) => text).join()
+    })
+    expect(who).toBe(uid)
+    expect(link).toMatch(said)
+  },
+)
 
-describe('the name of a pod with a subdomain', () => {
+describe('the hostname of a pod with a subdomain', () => {
   const spec = { hostname: 'a', subdomain: 'web' }
   it.each([
     [{}, 'a', 'a.web.default.svc.cluster.local\ta'],
@@ -88,7 +92,7 @@ describe('the name of a pod with a subdomain', () => {
     expect(shown).toContain(`\t${line}\n`)
   })
 
-  it('must not be too long for Linux', () => {
+  it("is rejected when the FQDN exceeds Linux's limit", () => {
     const { api } = cluster()
     const subdomain = 'x'.repeat(63)
     run(api, 'it', {
@@ -103,7 +107,7 @@ describe('the name of a pod with a subdomain', () => {
   })
 })
 
-describe('what a container finds', () => {
+describe("a container's files and settings", () => {
   const volumes = [
     { name: 'map', configMap: { name: 'it', defaultMode: 0o400 } },
     { name: 'empty', emptyDir: {} },
@@ -139,7 +143,7 @@ describe('what a container finds', () => {
   })
 })
 
-it('may take more or less while it runs, and begins anew only where it asks for that', () => {
+it('resizes a running container in place, and restarts it only if its resizePolicy requires it', () => {
   const node = cluster()
   const { api } = node
   const resizePolicy = [{ resourceName: 'memory', restartPolicy: 'RestartContainer' }]
@@ -172,14 +176,14 @@ it('may take more or less while it runs, and begins anew only where it asks for 
   expect(events(api, 'it')).toContain('Killing: Container c resize requires restart')
 })
 
-describe('a folder of the machine', () => {
+describe('a hostPath volume', () => {
   it.each([
     ['Directory', '/nowhere', '/nowhere is not a directory'],
     ['File', '/etc', '/etc is not a file'],
     ['Socket', '/etc/passwd', '/etc/passwd is not a socket file'],
     ['DirectoryOrCreate', '/new/one', undefined],
     ['FileOrCreate', '/tmp/new', undefined],
-  ])('must be a %s: %s', (type, path, why) => {
+  ])('is checked against type %s: %s', (type, path, why) => {
     const { api } = cluster()
     const volumes = [{ name: 'v', hostPath: { path, type } }]
     const volumeMounts = [{ name: 'v', mountPath: '/v' }]
@@ -191,7 +195,7 @@ describe('a folder of the machine', () => {
   })
 })
 
-it('can go into its machine, as `kubectl debug node` does', () => {
+it('lets a container chroot into its node, as `kubectl debug node` does', () => {
   const node = cluster()
   const volumes = [{ name: 'host-root', hostPath: { path: '/' } }]
   const volumeMounts = [{ name: 'host-root', mountPath: '/host' }]
@@ -208,7 +212,7 @@ it('can go into its machine, as `kubectl debug node` does', () => {
   })
 })
 
-it('is evicted when it fills a volume beyond its limit', () => {
+it("evicts a pod that exceeds an emptyDir's sizeLimit", () => {
   const { api } = cluster()
   const volumes = [{ name: 'cache', emptyDir: { sizeLimit: '1Ki' } }]
   const volumeMounts = [{ name: 'cache', mountPath: '/cache' }]
@@ -220,7 +224,7 @@ it('is evicted when it fills a volume beyond its limit', () => {
   expect(pod(api, 'it')?.status).toMatchObject({ phase: 'Failed', reason: 'Evicted', message })
 })
 
-describe('the ways a command ends', () => {
+describe('an exec command', () => {
   it.each([
     ['true', 0],
     ['exit 7', 7],
@@ -228,14 +232,14 @@ describe('the ways a command ends', () => {
     ['/etc/passwd', 126],
     ['kill -9 $$', 137],
     ['kill $$', 143],
-  ])('%s: %d', (script, code) => {
+  ])('%s exits with %d', (script, code) => {
     const node = cluster()
     run(node.api, 'it', { containers: [{ name: 'c', image: 'nginx' }] })
     node.api.until(() => isReady(pod(node.api, 'it')))
     expect(execIn(node, 'it', ['sh', '-c', script]).code).toBe(code)
   })
 
-  it('reads what it is sent, and nothing else', () => {
+  it("reads the client's stdin, or an immediate EOF without it", () => {
     const node = cluster()
     run(node.api, 'it', { containers: [{ name: 'c', image: 'nginx' }] })
     node.api.until(() => isReady(pod(node.api, 'it')))
@@ -244,7 +248,7 @@ describe('the ways a command ends', () => {
   })
 })
 
-it('answers after a rest as if it had never rested', () => {
+it('resumes an idle container on a request, without a restart or duplicate log lines', () => {
   const node = cluster()
   const { api, runtime } = node
   run(api, 'it', { containers: [{ name: 'c', image: 'nginx' }] })

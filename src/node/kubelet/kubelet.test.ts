@@ -20,14 +20,14 @@ import { containerd } from '../runtime/containerd'
 import { userland } from '../runtime/userland'
 
 describe('a kubelet', () => {
-  it('finds a web server ready when it first looks, not a period later', () => {
+  it('marks a web server ready on the first probe, without waiting a period', () => {
     const { api } = cluster()
     const readinessProbe = { httpGet: { path: '/', port: 80 }, periodSeconds: 60 }
     run(api, 'web', { containers: [{ name: 'c', image: 'nginx:1.27', readinessProbe }] })
     api.until(() => isReady(pod(api, 'web')), seconds(4))
   })
 
-  it('probes what is not ready whenever something happens in its pod', () => {
+  it('probes an unready container again on every sync of its pod', () => {
     const { api } = cluster()
     const readinessProbe = { exec: { command: ['cat', '/tmp/ok'] }, periodSeconds: 60 }
     const slow = shell('sleep 3; touch /tmp/ok; sleep 3600', { readinessProbe })
@@ -36,7 +36,7 @@ describe('a kubelet', () => {
     api.until(() => state(api, 'pair')?.ready === true, seconds(12))
   })
 
-  it('runs a pod and lets it go, in the words of the real one', () => {
+  it("runs and deletes a pod with the real kubelet's conditions and events", () => {
     const { api } = cluster()
     run(api, 'web', { containers: [{ name: 'c', image: 'nginx:1.27' }] })
     api.until(() => isReady(pod(api, 'web')))
@@ -63,7 +63,7 @@ describe('a kubelet', () => {
     ])
   })
 
-  it('leaves a readiness gate to whoever switches it', () => {
+  it("leaves a readiness gate's condition to its writer, and derives Ready from it", () => {
     const { api } = cluster()
     const type = 'example.com/switch'
     const containers = [{ name: 'c', image: 'nginx:1.27' }]
@@ -84,7 +84,7 @@ describe('a kubelet', () => {
     ])
   })
 
-  it('restarts what crashes, later and later', () => {
+  it('restarts a crashing container with exponential back-off', () => {
     const { api } = cluster()
     run(api, 'bad', shell('echo going; sleep 5; exit 3'))
     api.until(() => state(api, 'bad')?.state?.waiting?.reason === 'CrashLoopBackOff')
@@ -108,7 +108,7 @@ describe('a kubelet', () => {
     expect(state(api, 'bad')?.state?.waiting?.message).toContain('back-off 20s')
   })
 
-  it('tells of a back-off for as long as it lasts, at each sync', () => {
+  it('records a BackOff event on each sync for as long as the back-off lasts', () => {
     const { api } = cluster()
     run(api, 'bad', shell('exit 1'))
     run(api, 'typo', { containers: [{ name: 'c', image: 'nginx:1.161' }] })
@@ -130,7 +130,7 @@ describe('a kubelet', () => {
     }
   })
 
-  it('ends pods that end, by their restart policy', () => {
+  it('completes or restarts a pod according to its restart policy', () => {
     const { api } = cluster()
     run(api, 'good', { restartPolicy: 'Never', ...shell('sleep 2') })
     run(api, 'bad', { restartPolicy: 'Never', ...shell('exit 4') })
@@ -143,7 +143,7 @@ describe('a kubelet', () => {
     expect(ready).toMatchObject({ status: 'False', reason: 'PodCompleted' })
   })
 
-  it('says why an image cannot be pulled, and backs off', () => {
+  it('reports why an image cannot be pulled, and backs off', () => {
     const { api } = cluster()
     run(api, 'typo', { containers: [{ name: 'c', image: 'nginx:1.161' }] })
     api.until(() => state(api, 'typo')?.state?.waiting?.reason === 'ErrImagePull')
@@ -157,7 +157,7 @@ describe('a kubelet', () => {
     expect(pod(api, 'typo')?.status?.phase).toBe('Pending')
   })
 
-  it('lets probes decide', () => {
+  it('applies the results of readiness and liveness probes', () => {
     const { api } = cluster()
     const command = 'touch /tmp/ok; sleep 12; rm /tmp/ok; sleep 600'
     const check = { exec: { command: ['cat', '/tmp/ok'] }, periodSeconds: 2, failureThreshold: 2 }
@@ -180,7 +180,7 @@ describe('a kubelet', () => {
     )
   })
 
-  it('waits for a slow server by its HTTP probe', () => {
+  it('runs HTTP startup and liveness probes', () => {
     const { api } = cluster()
     run(api, 'slow', {
       containers: [
@@ -200,7 +200,7 @@ describe('a kubelet', () => {
     )
   })
 
-  it('runs init containers in order, and sidecars beside', () => {
+  it('runs init containers in order, with sidecars alongside', () => {
     const { api } = cluster()
     const image = 'busybox:1.36'
     run(api, 'staged', {
@@ -228,7 +228,7 @@ describe('a kubelet', () => {
     expect(ended?.map((c) => c.state?.terminated?.exitCode)).toEqual([0, 0, 0])
   })
 
-  it('KL4 keeps the object until the containers are dead', () => {
+  it('KL4 keeps the Pod object until its containers have stopped', () => {
     const { api, runtime } = cluster()
     run(api, 'deaf', { terminationGracePeriodSeconds: 10, ...shell('sleep 1000') })
     api.until(() => isReady(pod(api, 'deaf')))
@@ -241,7 +241,7 @@ describe('a kubelet', () => {
     expect(runtime().podUids()).toEqual([])
   })
 
-  it('KL5 leaves containers alone when only the kubelet restarts', () => {
+  it('KL5 leaves containers running when only the kubelet restarts', () => {
     const { api, machine, runtime } = cluster()
     run(api, 'web', { containers: [{ name: 'c', image: 'nginx' }] })
     run(api, 'gone', { containers: [{ name: 'c', image: 'nginx' }] })
@@ -257,7 +257,7 @@ describe('a kubelet', () => {
     expect(runtime().podUids()).toEqual([pod(api, 'web')?.metadata.uid])
   })
 
-  it('starts everything again after the machine was without power', () => {
+  it('restarts containers after a power loss', () => {
     const { api, machine } = cluster()
     run(api, 'web', { containers: [{ name: 'c', image: 'nginx' }] })
     api.until(() => isReady(pod(api, 'web')))
@@ -273,7 +273,7 @@ describe('a kubelet', () => {
     })
   })
 
-  it('tells when its node is cordoned and uncordoned', () => {
+  it('records events when its node is cordoned and uncordoned', () => {
     const { api } = cluster()
     for (const unschedulable of [true, false]) {
       const patch = { spec: { unschedulable } }
@@ -287,7 +287,7 @@ describe('a kubelet', () => {
     ])
   })
 
-  it('tells that its machine has booted anew', () => {
+  it('records a Rebooted event after its machine reboots', () => {
     const { api, machine } = cluster()
     api.advance(seconds(2))
     const told = () => events(api, nodeName).filter((text) => text.startsWith('Rebooted'))
@@ -302,7 +302,7 @@ describe('a kubelet', () => {
     expect(told()).toEqual([`Rebooted: Node worker-1 has been rebooted, boot id: ${bootID}`])
   })
 
-  it('kills nothing for its liveness that is ending anyway', () => {
+  it('stops liveness probes for a terminating pod', () => {
     const { api } = cluster()
     const exec = { command: ['cat', '/tmp/ok'] }
     const livenessProbe = { exec, initialDelaySeconds: 1, periodSeconds: 1 }
@@ -317,7 +317,7 @@ describe('a kubelet', () => {
     expect(events(api, 'slow').filter((text) => text.startsWith('Unhealthy'))).toEqual([])
   })
 
-  it('refuses what does not fit', () => {
+  it('rejects a pod whose requests do not fit on the node', () => {
     const { api } = cluster()
     const resources = { requests: { cpu: '3' } }
     run(api, 'one', { containers: [{ name: 'c', image: 'nginx', resources }] })
@@ -330,7 +330,7 @@ describe('a kubelet', () => {
     })
   })
 
-  it('refuses what a pod may not set in the kernel', () => {
+  it('rejects a pod with an unsafe sysctl', () => {
     const { api } = cluster()
     const setting = (name: string) => ({ securityContext: { sysctls: [{ name, value: '1' }] } })
     const containers = [{ name: 'c', image: 'nginx' }]
@@ -344,7 +344,7 @@ describe('a kubelet', () => {
     })
   })
 
-  it('runs pods of the runtime classes that its runtime has', () => {
+  it('runs a pod only if the runtime has the handler of its RuntimeClass', () => {
     const { api } = cluster()
     const containers = [{ name: 'c', image: 'nginx' }]
     for (const [name, handler] of Object.entries({ plain: 'runc', gvisor: 'runsc' })) {
@@ -363,7 +363,7 @@ describe('a kubelet', () => {
   it.each([
     ['TaintToleration', {}],
     ['PodOSNotSupported', { os: { name: 'windows' } }],
-  ])('refuses what was bound past the scheduler: %s', (reason, spec) => {
+  ])('rejects an unsuitable pod that was bound without the scheduler: %s', (reason, spec) => {
     const { api } = cluster()
     const taints = [{ key: 'a', effect: 'NoExecute' }]
     api.runTask(
@@ -380,7 +380,7 @@ describe('a kubelet', () => {
     expect(pod(api, 'fit')?.status?.phase).toBe('Running')
   })
 
-  it('corrects what another wrote over its status', () => {
+  it('restores its pod status after another client overwrites it', () => {
     const { api } = cluster()
     run(api, 'web', { containers: [{ name: 'c', image: 'nginx' }] })
     api.until(() => isReady(pod(api, 'web')))
@@ -391,7 +391,7 @@ describe('a kubelet', () => {
   })
 
   it.each([50, 200, 400, 700, 1200, 1900])(
-    'leaves nothing of a pod that is deleted %d ms after its creation',
+    'cleans up a pod that is deleted %d ms after its creation',
     (ms) => {
       const { api, runtime } = cluster()
       run(api, 'brief', { containers: [{ name: 'c', image: 'nginx' }] })
@@ -403,7 +403,7 @@ describe('a kubelet', () => {
     },
   )
 
-  it('outlives its runtime, as its containers do', () => {
+  it('survives a restart of the runtime, as do its containers', () => {
     const { api, machine } = cluster()
     const readinessProbe = { httpGet: { path: '/', port: 80 }, periodSeconds: 2 }
     run(api, 'web', { containers: [{ name: 'c', image: 'nginx', readinessProbe }] })
@@ -429,7 +429,7 @@ describe('a kubelet', () => {
     api.until(() => pod(api, 'web') === undefined, seconds(5))
   })
 
-  it('starts anew what ran in a shim that was killed', () => {
+  it('restarts the containers of a shim that was killed', () => {
     const { api, machine } = cluster()
     run(api, 'web', { containers: [{ name: 'c', image: 'nginx' }] })
     api.until(() => isReady(pod(api, 'web')))
@@ -437,7 +437,7 @@ describe('a kubelet', () => {
     api.until(() => state(api, 'web')?.restartCount === 1 && isReady(pod(api, 'web')))
   })
 
-  it('does nothing for pods that are well', () => {
+  it('does no periodic work for healthy pods', () => {
     const { api } = cluster()
     for (let i = 0; i < 30; i++) run(api, `p${i}`, { containers: [{ name: 'c', image: 'nginx' }] })
     api.until(() =>

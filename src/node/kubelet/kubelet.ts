@@ -31,22 +31,29 @@ import { ServiceEnvironments } from './service-environment'
 import { hashAnnotation, isMirror, mirrorAnnotation } from './static-pods'
 import { StatusWriter } from './status-writer'
 
-/** Defaults of the kubelet's configuration. */
+/** The kubelet's defaults for `kubeAPIQPS`, `kubeAPIBurst` and `fileCheckFrequency`. */
 const clientQps = 50
 const clientBurst = 100
 const fileCheckFrequency: Micros = seconds(20)
-/** From a change in the folder of static pods to reading it. */
+/** The delay between a change in the static pod directory and reading the directory. */
 const fileEventDelay: Micros = millis(100)
 
-/** The node agent. Needs a runtime on the same machine, published as `containerd`. */
+/**
+ * Creates the kubelet process. It needs a container runtime on the same machine, which it finds
+ * under `criServiceName`.
+ */
 export function kubelet(options: KubeletOptions): ProcessFactory {
   return (env) => new Kubelet(env, options)
 }
 
-/** As the runtime takes them: with a comma between the two families. */
+/** Returns a node's pod CIDRs as the runtime expects them: comma-separated on a dual-stack node. */
 const podRangesOf = (node: Node | undefined): string | undefined =>
   node?.spec?.podCIDRs?.join() ?? node?.spec?.podCIDR
 
+/**
+ * The kubelet's `syncLoop`, written as event handlers: passes pod updates from the API server and
+ * from static pod manifests, and PLEG events, to one pod worker per pod.
+ */
 export class Kubelet implements Process {
   readonly #env: ProcessEnv
   readonly #options: KubeletOptions
@@ -143,7 +150,10 @@ export class Kubelet implements Process {
     }
   }
 
-  /** What the lab may see of a pod's containers; undefined when it has no such pod. */
+  /**
+   * Returns the probe and back-off state of a pod's containers for the lab. Undefined if this
+   * kubelet has no such pod.
+   */
   podPicture(uid: string): ContainerPicture[] | undefined {
     return this.#workers.get(uid)?.pictures()
   }
@@ -175,7 +185,10 @@ export class Kubelet implements Process {
     }
   }
 
-  /** Pods are read last: their containers are told of Services, and do not start before. */
+  /**
+   * Starts the pod informer after Services have synced, because containers need the Service
+   * environment variables. Then reconciles mirror pods and cleans up orphaned pods.
+   */
   *#afterFirstList(): Task<void> {
     yield* wait(this.#services.hasSynced)
     this.#pods.start()
@@ -186,7 +199,10 @@ export class Kubelet implements Process {
     this.#sweep()
   }
 
-  /** Looks at the folder of static pods, again and again; not where it can only see the same. */
+  /**
+   * Polls the static pod directory every `fileCheckFrequency`. While no manifest is broken, polling
+   * pauses until the next write on the machine, because the result could not change.
+   */
   *#checkManifests(): Task<void> {
     const { clock } = this.#env
     const began = clock.monotonic()
@@ -198,7 +214,10 @@ export class Kubelet implements Process {
     }
   }
 
-  /** And whenever a file in it is written: what is written at once is read at once. */
+  /**
+   * Reads the static pod directory shortly after each change in it, as inotify would. Writes within
+   * `fileEventDelay` are read together.
+   */
   #watchManifests(): void {
     this.#env.whenDone(this.#manifests.nextChange, () => {
       const read = () => {
@@ -227,7 +246,10 @@ export class Kubelet implements Process {
     }
   }
 
-  /** A pod whose manifest has changed begins when the one before it is gone. */
+  /**
+   * Starts a static pod. If its manifest has changed, waits until the previous pod of the same name
+   * is cleaned up.
+   */
   #addStatic(pod: Pod): void {
     if (!this.#manifests.pods.includes(pod)) return
     const key = keyOf(pod)
@@ -276,7 +298,10 @@ export class Kubelet implements Process {
     if (pod.metadata.deletionTimestamp !== undefined) worker.update(pod)
   }
 
-  /** A pod that was bound here must still fit, unless it runs already or is over. */
+  /**
+   * Runs admission for a pod that is bound to this node. Skips pods that have already started, have
+   * finished or are being deleted.
+   */
   #admit(worker: PodWorker, others: readonly PodWorker[]): void {
     const { pod } = worker
     const { phase = 'Pending' } = pod.status ?? {}
@@ -288,7 +313,10 @@ export class Kubelet implements Process {
     this.#context.recorder.event(pod, 'Warning', rejection.reason, rejection.message)
   }
 
-  /** The pod in the API server for a uid of this node: a static pod's is its mirror. */
+  /**
+   * Returns the API server's Pod object for a pod worker's UID; for a static pod, its mirror pod.
+   * Undefined if there is none.
+   */
   #apiPod(uid: string): Pod | undefined {
     const worker = this.#workers.get(uid)
     if (!worker) return undefined
@@ -319,7 +347,8 @@ export class Kubelet implements Process {
   }
 
   #runtimeDown(): void {
-    // First the workers: one that waits for its turn to pull must not take it now.
+    // Interrupt the pod workers first, so that a worker that is queued for an image pull does not
+    // start it when the puller is reset.
     for (const worker of this.#workers.values()) worker.interrupt()
     this.#context.puller.reset()
     this.#agent.check()
@@ -329,7 +358,10 @@ export class Kubelet implements Process {
     for (const worker of this.#workers.values()) worker.wake()
   }
 
-  /** Ends what runs here for pods that nobody knows any more. */
+  /**
+   * Stops and removes the containers of pods that have no pod worker. The kubelet's
+   * `HandlePodCleanups`.
+   */
   #sweep(): void {
     const { cri } = this.#runtime
     for (const uid of cri?.podUids() ?? []) {

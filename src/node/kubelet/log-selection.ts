@@ -2,18 +2,20 @@ import { formatMicroTime, parseTime } from '../../api/machinery/time'
 import { type Micros, seconds } from '../../sim/time'
 import type { LogLine } from '../runtime/cri'
 
-/** Which part of a log is wanted: the query of a request for it, read. */
+/** The parsed query of a container log request: Kubernetes' `PodLogOptions`. */
 export interface LogWish {
   readonly previous: boolean
   readonly follow: boolean
   readonly timestamps: boolean
   readonly tailLines: number | undefined
-  /** Lines before this wall clock are left out, microseconds. */
+  /**
+   * Lines older than this wall-clock time, in microseconds, are omitted. Undefined for no limit.
+   */
   readonly since: Micros | undefined
   readonly limitBytes: number | undefined
 }
 
-/** The API server has validated it already. */
+/** Parses the query of a log request, which the API server has already validated. */
 export function parseLogOptions(query: { readonly [name: string]: string }, now: Micros): LogWish {
   const number = (text: string | undefined) => (text === undefined ? undefined : Number(text))
   const { sinceSeconds, sinceTime } = query
@@ -28,7 +30,10 @@ export function parseLogOptions(query: { readonly [name: string]: string }, now:
   }
 }
 
-/** Turns lines into the text of an answer, and says when its limit of bytes is reached. */
+/**
+ * Formats log lines for a response, and applies `tailLines`, `since`, `timestamps` and
+ * `limitBytes`. The kubelet's `ReadLogs`.
+ */
 export class LogText {
   readonly #wish: LogWish
   #bytesLeft: number
@@ -43,7 +48,7 @@ export class LogText {
     return this.#bytesLeft <= 0
   }
 
-  /** What is there already: the last lines first, then those that are new enough. */
+  /** Formats the lines that the log already has: applies `tailLines` first, then `since`. */
   whole(lines: readonly LogLine[]): string {
     const { tailLines } = this.#wish
     const last =
@@ -64,10 +69,10 @@ export class LogText {
   }
 }
 
-/** `2026-01-01T00:00:00.123456000Z`: always nine digits. */
+/** Formats a time with nine fractional digits: `2026-01-01T00:00:00.123456000Z`. */
 const nanoTime = (at: Micros): string => `${formatMicroTime(at).slice(0, -1)}000Z`
 
-/** In UTF-8. */
+/** Returns the length of a string in UTF-8 bytes. */
 function bytesOf(text: string): number {
   let bytes = 0
   for (const character of text) bytes += characterBytes(character)

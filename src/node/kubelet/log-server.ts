@@ -12,19 +12,19 @@ import type { Cri } from '../runtime/cri'
 import { LogText, type LogWish, parseLogOptions } from './log-selection'
 import { serveStreamingRequest } from './streaming-server'
 
-/** What the server asks of its kubelet. */
+/** The kubelet state that its HTTP server reads. Upstream's `HostInterface`. */
 export interface LogSource {
   readonly cri: Cri | undefined
-  /** All pods of the node as the kubelet knows them. */
+  /** Returns all pods on the node, with the kubelet's latest status for each. */
   pods(): readonly Pod[]
   pod(namespace: string, name: string): KnownPod | undefined
 }
 
 interface KnownPod {
   readonly uid: string
-  /** Names of the containers that its spec has. */
+  /** The names of all containers in the pod's spec, including init and ephemeral containers. */
   readonly containers: readonly string[]
-  /** As the kubelet knows it. */
+  /** The kubelet's latest status of the pod, which may be newer than the API server's. */
   readonly status: PodStatus
 }
 
@@ -32,7 +32,10 @@ type Found = { readonly ok: true; readonly id: string } | ({ readonly ok: false 
 
 const refusal = (status: number, body: string): Found => ({ ok: false, status, body })
 
-/** The kubelet's own server on port 10250: `/containerLogs/…`, `/exec/…` and others, `/pods`, `/healthz`. */
+/**
+ * The kubelet's HTTP server on port 10250 (`pkg/kubelet/server`): `/containerLogs/…`, `/pods`,
+ * `/healthz`, and the streaming endpoints such as `/exec/…`.
+ */
 export class LogServer {
   readonly #env: ProcessEnv
   readonly #source: LogSource
@@ -68,7 +71,7 @@ export class LogServer {
     return { status: 200, body: lines ? new LogText(wish).whole(lines) : this.#noLog(found.id) }
   }
 
-  /** Said in place of a log that is no longer there, with status 200. */
+  /** Returns the body that is sent, with status 200, when a container's log no longer exists. */
   #noLog(id: string): string {
     return `unable to retrieve container logs for ${this.#source.cri?.name ?? 'containerd'}://${id}`
   }
@@ -108,7 +111,10 @@ export class LogServer {
     stream.onClose = stop
   }
 
-  /** The runtime's id of the container whose log is meant. */
+  /**
+   * Resolves a `/containerLogs/…` path to the runtime's container ID, or to an error response. The
+   * kubelet's `validateContainerLogStatus`.
+   */
   #find(path: string, { previous }: LogWish): Found {
     const [, handler, namespace = '', name = '', container = ''] = path.split('/')
     if (handler !== 'containerLogs') return refusal(404, '404 page not found')
@@ -132,13 +138,16 @@ export class LogServer {
   }
 }
 
-/** The container that runs, or the last that did. */
+/**
+ * Returns the ID of the running container, or else of the last one that ran. Undefined if none has
+ * run.
+ */
 function presentId({ state, lastState, containerID }: ContainerStatus): string | undefined {
   if (state?.running) return containerID
   return state?.terminated?.containerID || lastState?.terminated?.containerID
 }
 
-/** Why there is nothing to read yet. */
+/** Returns the error message for a container that has no log to read. */
 function whyNone({ state, lastState }: ContainerStatus, where: string): string {
   if (state?.terminated || lastState?.terminated) return `${where} is terminated`
   const { waiting } = state ?? {}

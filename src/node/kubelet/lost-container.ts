@@ -1,3 +1,6 @@
+// Infers the status of a container that the runtime has no record of. The container either never
+// started, or its record was lost with unsynced writes in a power loss; the last reported status
+// distinguishes the two. Part of the kubelet's `convertToAPIContainerStatuses`.
 import type {
   ContainerStatus as ApiContainerStatus,
   Pod,
@@ -6,13 +9,13 @@ import type {
 import type { ContainerStatus } from '../runtime/cri'
 import { restartingAll } from './restart-all'
 
-/**
- * A container that the runtime has no record of: never started, or forgotten with the unsynced
- * writes of a machine that lost its power. What was reported last tells the two apart.
- */
+/** The termination reason for a container that was running and has no runtime record. */
 
 const unknownReason = 'ContainerStatusUnknown'
-/** Ends that were told for want of a record, with the restart that follows counted already. */
+/**
+ * Termination reasons that the kubelet infers without a runtime record. `restartCount` already
+ * includes the restart that follows them.
+ */
 const inferred: readonly string[] = [unknownReason, restartingAll]
 
 export function reportedContainer(
@@ -24,7 +27,10 @@ export function reportedContainer(
   return status.initContainerStatuses?.find(isIt) ?? status.containerStatuses?.find(isIt)
 }
 
-/** Restart count and last state of a container without a record, as the kubelet infers them. */
+/**
+ * Infers the restart count and last state of a container without a runtime record from its last
+ * reported status.
+ */
 export function inferredPast(
   pod: Pod,
   reported: ApiContainerStatus | undefined,
@@ -41,7 +47,7 @@ export function inferredPast(
   return { restartCount: restartCount + restarted, lastState: { terminated } }
 }
 
-/** The number of a container's next start, from 0. */
+/** Returns the attempt number for a container's next start, counting from 0. */
 export function nextAttempt(
   last: ContainerStatus | undefined,
   reported: ApiContainerStatus | undefined,

@@ -22,29 +22,38 @@ const noEntries: Directory['entries'] = new Map()
 
 interface Manifest {
   readonly content: Bytes
-  /** Missing: the file is broken. */
+  /** The pod that the manifest defines. Undefined if the file is invalid. */
   readonly pod: Pod | undefined
 }
 
-/** The kubelet's `staticPodPath`: a folder on the machine's disk, with one pod in each file. */
+/**
+ * Reads static pods from the kubelet's `staticPodPath`, a directory with one pod manifest per file.
+ * The kubelet's file source (`pkg/kubelet/config/file.go`).
+ */
 export class ManifestFolder {
   readonly #env: ProcessEnv
   #manifests: ReadonlyMap<string, Manifest> = new Map()
-  /** As the kubelet's configuration said when it was first read; empty: there is none. */
+  /**
+   * The `staticPodPath` from the first read of the kubelet's configuration. Undefined before that
+   * read; empty if none is configured.
+   */
   #folder: string | undefined
-  /** The same list for as long as no file has changed. */
+  /** The static pods, sorted by file name. The array is replaced only when a manifest changes. */
   pods: readonly Pod[] = []
 
   constructor(env: ProcessEnv) {
     this.#env = env
   }
 
-  /** When a file in it is next written. */
+  /** Resolves at the next write in the manifest directory. */
   get nextChange(): Future<void> {
     return nextChange(this.#env, this.#folder || usualFolder)
   }
 
-  /** When anything is next written on the machine: the folder itself may come and go. */
+  /**
+   * Resolves at the next write anywhere on the machine, which also covers creating, moving or
+   * removing the manifest directory itself.
+   */
   get nextWrite(): Future<void> {
     return nextChange(this.#env, '/')
   }
@@ -53,7 +62,7 @@ export class ManifestFolder {
     return [...this.#manifests.values()].some(({ pod }) => !pod)
   }
 
-  /** Reads what has changed since the last look. What is broken is told at every look. */
+  /** Rereads the manifests that have changed. Invalid manifests are logged again on every call. */
   look(): void {
     const files = machineFilesIfUsed(this.#env)?.for(root)
     if (files) this.#folder ??= folderOf(files)
@@ -78,7 +87,10 @@ export class ManifestFolder {
     this.pods = sorted.flatMap(([, { pod }]) => pod ?? [])
   }
 
-  /** Nearly every look ends here. */
+  /**
+   * Whether the directory holds exactly the valid manifests that were read last time. This is the
+   * fast path of nearly every refresh.
+   */
   #isKnown(entries: Directory['entries']): boolean {
     if (entries.size !== this.#manifests.size) return false
     for (const [name, node] of entries) {
@@ -99,7 +111,10 @@ export class ManifestFolder {
   }
 }
 
-/** Machines of a kind are installed with the same texts: each is read once. */
+/**
+ * Caches a parser's results by input string, because all machines of one role are installed with
+ * the same files. The cache is cleared at `parseCacheMax` entries.
+ */
 function readOnce<T>(read: (text: string) => T): (text: string) => T {
   const known = new Map<string, T>()
   return (text) => {
@@ -112,7 +127,10 @@ function readOnce<T>(read: (text: string) => T): (text: string) => T {
   }
 }
 
-/** `staticPodPath` of the kubelet's configuration, where there is one. */
+/**
+ * Returns the `staticPodPath` of the kubelet's configuration file, or the default if that file is
+ * missing or invalid.
+ */
 function folderOf(files: UserFiles): string {
   const read = files.read(configuration)
   return read.ok ? folderIn(textOf(read.value)) : usualFolder
@@ -125,7 +143,7 @@ const folderIn = readOnce((text) => {
   return String(staticPodPath)
 })
 
-/** The pod that a text describes, or why it describes none. */
+/** Parses a pod manifest. Returns the pod, or an error message. */
 const podIn = readOnce((text): Pod | string => {
   const parsed = parseYaml(text)
   if (!parsed.ok) return parsed.error
@@ -134,7 +152,7 @@ const podIn = readOnce((text): Pod | string => {
   return decoded.ok ? (decoded.object as Pod) : (decoded.status.message ?? '')
 })
 
-/** The pod of a manifest as this node runs it, or what is wrong with the file. */
+/** Returns the static pod of a manifest file, defaulted and validated, or an error message. */
 function readManifest(path: string, text: string, nodeName: string): Pod | string {
   const described = podIn(text)
   if (typeof described === 'string')

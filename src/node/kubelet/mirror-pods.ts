@@ -9,16 +9,19 @@ import { isMirror, mirrorAnnotation } from './static-pods'
 
 const retryDelay: Micros = seconds(3)
 
-/** What the kubelet knows of its node when it looks after mirrors. */
+/** The kubelet state that mirror pod reconciliation reads. */
 interface MirrorPlace {
-  /** The static pods that are to run now. */
+  /** Returns the static pods that should be running. */
   readonly pods: () => readonly Pod[]
-  /** What the API server has of this node. */
+  /** The informer cache of the API server's pods on this node. */
   readonly known: { get(key: string): Pod | undefined; values(): Iterable<Pod> }
   readonly node: () => Node
 }
 
-/** Keeps one mirror in the API server for each static pod, and none for what is none any more. */
+/**
+ * Keeps one mirror pod in the API server for each static pod, and deletes mirror pods whose static
+ * pod no longer exists. The kubelet's mirror client (`pkg/kubelet/pod`).
+ */
 export class MirrorPods {
   readonly #env: ProcessEnv
   readonly #client: ApiClient
@@ -31,14 +34,14 @@ export class MirrorPods {
     this.#place = place
   }
 
-  /** Makes what is missing; replaces what is stale or being deleted. */
+  /** Creates missing mirror pods, and replaces those that are outdated or being deleted. */
   check(): void {
     for (const pod of this.#place.pods()) {
       if (!this.#isRight(pod)) this.#work(keyOf(pod))
     }
   }
 
-  /** Removes the mirrors of pods whose manifests are gone. */
+  /** Deletes the mirror pods whose manifests were removed. */
   sweep(): void {
     for (const pod of this.#place.known.values()) {
       if (isMirror(pod) && !this.#wanted(keyOf(pod))) this.#work(keyOf(pod))
@@ -71,7 +74,8 @@ export class MirrorPods {
       if (wanted ? this.#isRight(wanted) : !mirror) break
       if (mirror) yield* this.#delete(mirror)
       else if (wanted) yield* this.#create(wanted)
-      // What was done is known here when the API server has told of it.
+      // Wait before checking again: the informer cache shows the write only after its watch event
+      // arrives.
       yield* wait(this.#env.clock.sleep(retryDelay, 'kubelet.mirror'))
     }
     this.#busy.delete(key)

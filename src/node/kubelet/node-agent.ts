@@ -13,17 +13,23 @@ import { type NodeFacts, newNode, nodeStatus } from './node-object'
 import type { KubeletOptions } from './options'
 import { sameData } from './same-data'
 
-/** Defaults of the kubelet's configuration. */
+/** The kubelet's default timing for node status updates, lease renewal and registration retries. */
 const statusCheckInterval: Micros = seconds(10)
 const statusReportInterval: Micros = minutes(5)
 const leaseDurationSeconds = 40
 const leaseRenewInterval: Micros = seconds(10)
 const registerBackoffMax: Micros = seconds(7)
-/** Nothing here runs short of memory, disk or process ids. */
+/**
+ * The reasons of the node events that are recorded at startup. A simulated node never has memory,
+ * disk or PID pressure.
+ */
 const healthy = ['NodeHasSufficientMemory', 'NodeHasNoDiskPressure', 'NodeHasSufficientPID']
 const leaseNamespace = 'kube-node-lease'
 
-/** Keeps the Node object and its lease true: registration, heartbeats, conditions. */
+/**
+ * Registers the Node object, updates its status and renews its Lease. The kubelet's
+ * `registerWithAPIServer`, `syncNodeStatus` and node lease controller.
+ */
 export class NodeAgent {
   readonly #env: ProcessEnv
   readonly #client: ApiClient
@@ -36,7 +42,10 @@ export class NodeAgent {
   #reportedAt: Micros = -1
   #reporting = false
   #wasCordoned = false
-  /** What was last found to say the same as the API server's status. */
+  /**
+   * The last API server status and local facts that were compared and found to agree. Undefined
+   * before the first such comparison.
+   */
   #confirmed: { readonly status: NodeStatus | undefined; readonly facts: NodeFacts } | undefined
 
   constructor(
@@ -57,7 +66,7 @@ export class NodeAgent {
     this.#facts = node.facts
   }
 
-  /** The node as the API server has it, or as it will be registered. */
+  /** The Node object as the API server has it, or as it will be registered. */
   get node(): Node {
     return (
       this.#nodes.get(this.#options.nodeName) ??
@@ -70,7 +79,7 @@ export class NodeAgent {
     this.#env.spawn(this.#register())
   }
 
-  /** Something about the node may have changed: look now instead of at the next tick. */
+  /** Syncs the node status immediately instead of at the next interval. */
   check(): void {
     if (this.#registered && !this.#reporting) this.#env.spawn(this.#report())
   }
@@ -105,7 +114,9 @@ export class NodeAgent {
     return yield* this.#reconcile(found.value, node)
   }
 
-  /** What the first look at a machine finds. */
+  /**
+   * Records the node events of a kubelet start, including `Rebooted` if the boot ID has changed.
+   */
   #tellStart(before: Node | undefined): void {
     const { nodeName } = this.#options
     const tell = (reason: string, message: string, type: 'Normal' | 'Warning' = 'Normal') =>
@@ -119,7 +130,10 @@ export class NodeAgent {
     tell('Rebooted', `Node ${nodeName} has been rebooted, boot id: ${bootID}`, 'Warning')
   }
 
-  /** A node from before keeps its taints; labels that the kubelet owns are set again. */
+  /**
+   * Reapplies the kubelet's labels to an existing Node, and leaves its taints unchanged. Returns
+   * whether that succeeded.
+   */
   *#reconcile(existing: Node, wanted: Node): Task<boolean> {
     const labels = { ...existing.metadata.labels, ...wanted.metadata.labels }
     if (sameData(labels, existing.metadata.labels)) return true
@@ -139,13 +153,19 @@ export class NodeAgent {
     this.#reporting = false
   }
 
-  /** Nothing has changed since the two were compared: nearly always. */
+  /**
+   * Whether neither the API server's status nor the local facts have changed since they last
+   * agreed. This is the common case.
+   */
   #isConfirmed(status: NodeStatus | undefined, facts: NodeFacts): boolean {
     const last = this.#confirmed
     return last !== undefined && last.status === status && sameFacts(last.facts, facts)
   }
 
-  /** Tells the API server what it does not know, or all of it when that is `due`. */
+  /**
+   * Patches the node status if it differs from the API server's, or if the periodic report is
+   * `due`.
+   */
   *#compare(before: NodeStatus | undefined, facts: NodeFacts, due: boolean): Task<void> {
     const { nodeName } = this.#options
     const startedAt = this.#env.clock.monotonic()
@@ -179,7 +199,10 @@ export class NodeAgent {
     this.#recorder.event(this.node, 'Normal', reason, message)
   }
 
-  /** A kubelet that starts has just told the node's status, which counts as well. */
+  /**
+   * Renews the node's Lease periodically. The first renewal waits one interval, because the status
+   * that was posted at startup also counts as a heartbeat.
+   */
   *#renew(): Task<void> {
     for (;;) {
       yield* wait(this.#env.clock.sleep(leaseRenewInterval, 'kubelet.lease'))
@@ -232,7 +255,7 @@ function sameFacts(a: NodeFacts, b: NodeFacts): boolean {
   return isSameRun && a.problem === b.problem && a.images === b.images
 }
 
-/** Equal but for the heartbeat times. */
+/** Whether two node statuses are equal, ignoring the timestamps of conditions. */
 function sameStatus(before: NodeStatus | undefined, after: NodeStatus): boolean {
   for (const field of Object.keys(after) as (keyof NodeStatus)[]) {
     if (field !== 'conditions' && !sameData(before?.[field], after[field])) return false

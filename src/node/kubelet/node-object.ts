@@ -14,16 +14,17 @@ import type { ImageStatus } from '../runtime/cri'
 import type { KubeletOptions } from './options'
 
 export const kubeletVersion = 'v1.36.3'
-/** The default hard eviction threshold for memory, kept from pods. */
+/** The default hard eviction threshold for memory, which is subtracted from allocatable. */
 const evictionMemory = mustQuantity('100Mi')
-/** nodeStatusMaxImages. */
+/** The kubelet's default `nodeStatusMaxImages`: how many images the node status lists. */
 const imagesMax = 50
 
+/** The state of the machine and its runtime from which the node status is built. */
 export interface NodeFacts {
   readonly bootCount: number
-  /** `containerd://2.2.0`. */
+  /** The runtime's name and version, such as `containerd://2.2.0`. */
   readonly runtimeVersion: string
-  /** Why the node is not ready, or undefined. */
+  /** The message of the Ready condition while the node is not ready. Undefined if it is ready. */
   readonly problem: string | undefined
   readonly images: readonly ImageStatus[]
   readonly now: Micros
@@ -43,14 +44,14 @@ function uuid(text: string): string {
   return [...parts, digits.slice(16, 20), digits.slice(20)].join('-')
 }
 
-/** Stays until a cloud-controller-manager has looked at the node. */
+/** The taint that a node keeps until the cloud-controller-manager has initialized it. */
 const uninitialized: Taint = {
   key: 'node.cloudprovider.kubernetes.io/uninitialized',
   value: 'true',
   effect: 'NoSchedule',
 }
 
-/** The labels that a kubelet sets and keeps on its node. */
+/** Returns the labels that the kubelet sets and maintains on its Node. */
 function nodeLabels(options: KubeletOptions): { readonly [key: string]: string } {
   return {
     'beta.kubernetes.io/arch': 'amd64',
@@ -64,7 +65,7 @@ function nodeLabels(options: KubeletOptions): { readonly [key: string]: string }
   }
 }
 
-/** The node as this kubelet registers it. */
+/** Returns the Node object that the kubelet registers. The kubelet's `initialNode`. */
 export function newNode(options: KubeletOptions, facts: NodeFacts): Node {
   const { podCidr, nodeName, cloudProvider } = options
   const taints = [...(options.taints ?? []), ...(cloudProvider ? [uninitialized] : [])]
@@ -84,7 +85,10 @@ export function newNode(options: KubeletOptions, facts: NodeFacts): Node {
   }
 }
 
-/** The node's status now; times of transition come from the status before. */
+/**
+ * Returns the node's current status. A condition that has not changed keeps its transition time
+ * from the previous status.
+ */
 export function nodeStatus(
   options: KubeletOptions,
   facts: NodeFacts,

@@ -1,8 +1,9 @@
 import type { Container, Pod } from '../../api/generated/core-v1'
 
 /**
- * Why a container that must not run as root may not be made, or undefined. `imageUser` is a number or
- * a name, and absent for root: of a name nobody can tell.
+ * The kubelet's `verifyRunAsNonRoot`: returns why a container violates `runAsNonRoot`, or
+ * undefined. `imageUser` is a UID or a user name, and undefined for root. A user name cannot be
+ * verified, so it is rejected.
  */
 export function nonRootProblem(
   pod: Pod,

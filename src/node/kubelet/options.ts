@@ -1,37 +1,46 @@
 import type { Taint } from '../../api/generated/core-v1'
 
-/** Of the node, the first family's before the other's. */
+/** Returns the node's IP addresses, with the primary IP family first. */
 export const nodeAddresses = ({ ip, secondIp }: KubeletOptions): readonly string[] =>
   secondIp ? [ip, secondIp] : [ip]
 
+/** The kubelet's flags and `KubeletConfiguration`, and the properties of its machine. */
 export interface KubeletOptions {
-  /** `host:port` of the API server or the balancer before it. */
+  /** The `host:port` of the API server, or of the load balancer in front of it. */
   readonly server: string
   readonly nodeName: string
   readonly ip: string
-  /** The node's address of the other family, where it has one: the second part of --node-ip. */
+  /**
+   * The node's address in the second IP family on a dual-stack node: the second value of
+   * `--node-ip`.
+   */
   readonly secondIp?: string
-  /** Quantities: `4`, `8Gi`, `100Gi`. */
+  /** The node's capacity, as Kubernetes quantities such as `4`, `8Gi` and `100Gi`. */
   readonly capacity: {
     readonly cpu: string
     readonly memory: string
     readonly ephemeralStorage?: string
   }
   readonly maxPods: number
-  /** The certificate by which pods know the API server. */
+  /** The cluster's CA certificate, with which pods verify the API server. */
   readonly rootCa?: string
   readonly zone?: string
   readonly region?: string
-  /** --cloud-provider: a cloud-controller-manager tells zone, region and addresses. */
+  /**
+   * The `--cloud-provider` flag. With `external`, the cloud-controller-manager sets the node's
+   * zone, region and addresses.
+   */
   readonly cloudProvider?: 'external'
-  /** What the machine runs, as its Node tells it; Debian unless given. */
+  /** The `osImage` in the node status. Defaults to Debian. */
   readonly osImage?: string
-  /** What its distributor adds to the version. */
+  /** The suffix that a Kubernetes distribution appends to the kubelet's version. */
   readonly release?: string
   readonly labels?: { readonly [key: string]: string }
   readonly taints?: readonly Taint[]
-  /** The address of the cluster's name servers; 10.96.0.10 unless given. */
+  /** The IP address of the cluster's DNS Service. Defaults to 10.96.0.10. */
   readonly clusterDns?: string
-  /** Registers the node with this pod range, where no controller hands out ranges. */
+  /**
+   * The pod CIDR to register the node with, for clusters in which no controller allocates CIDRs.
+   */
   readonly podCidr?: string
 }

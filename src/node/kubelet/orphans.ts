@@ -6,7 +6,10 @@ import type { RuntimeConnection } from './runtime-connection'
 
 const graceDefaultSeconds = 30
 
-/** Stops and removes what is left of a pod whose object is gone: it went while nobody looked. */
+/**
+ * Stops and removes the containers and sandboxes of an orphaned pod: one whose object was deleted
+ * while the kubelet wasn't watching.
+ */
 export function* cleanUpOrphan(runtime: RuntimeConnection, cri: Cri, uid: string): Task<void> {
   const { containers, sandboxes } = cri.pod(uid)
   const stops = containers

@@ -2,14 +2,17 @@ import type { ConnectionFrame } from '../../client/connection'
 import type { ProcessEnv, Timer } from '../../sim/process'
 import { type Micros, millis } from '../../sim/time'
 
-/** What is written within so long after a frame goes out with the next one. */
+/** Output that is written within this time after a frame is held for the next frame. */
 const pause: Micros = millis(5)
 
-/** Output on its way to a client: at once, but of one who writes without end in few frames. */
+/**
+ * Sends exec and attach output to a client. The first write goes out immediately; a continuous
+ * stream is batched into few frames.
+ */
 export class OutputBatches {
   readonly #env: ProcessEnv
   readonly #send: (frame: ConnectionFrame) => void
-  /** In the order written: neighbours on the same channel are one. */
+  /** The unsent output, in write order. Consecutive writes to the same channel are merged. */
   #waiting: { channel: number; bytes: string }[] = []
   #timer: Timer | undefined
 

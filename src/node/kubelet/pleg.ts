@@ -4,13 +4,16 @@ import { type Micros, seconds } from '../../sim/time'
 const relistPeriod: Micros = seconds(1)
 
 /**
- * The pod lifecycle event generator: a kubelet looks once a second at what its containers do, and
- * learns only then what has happened since. Here it looks when something has.
+ * The pod lifecycle event generator (PLEG). The kubelet's `GenericPLEG` relists containers every
+ * second and notices changes only then. This one has the same delay, but schedules a relist only
+ * after a change.
  */
 export class Pleg {
   readonly #env: ProcessEnv
   readonly #onChange: (podUid: string) => void
-  /** Kubelets do not look all at the same moment. */
+  /**
+   * A random phase within the relist period, so that kubelets don't all relist at the same moment.
+   */
   readonly #offset: Micros
   readonly #changed = new Set<string>()
 
@@ -20,7 +23,7 @@ export class Pleg {
     this.#offset = env.random.below(relistPeriod)
   }
 
-  /** Something has happened to a container of this pod. */
+  /** Records that a container of this pod has changed, and schedules the next relist. */
   note(podUid: string): void {
     const isFirst = this.#changed.size === 0
     this.#changed.add(podUid)

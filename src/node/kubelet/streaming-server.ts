@@ -63,7 +63,7 @@ export function serveStreamingRequest(
   pipeStreams(session.value, request.query, { client, outputs })
   env.whenDone(session.value.exited, (code) => {
     outputs.flush()
-    // // x
+    // For attach, the container's exit code is reported only in the pod's status.
     finish(isExec ? exitStatus(code) : success)
   })
 }
