@@ -18,27 +18,33 @@ export interface ContainerKill {
   readonly container: Container
   readonly status: ContainerStatus
   readonly message: string
-  /** `definition`: the container's image was changed in place. */
+  /**
+   * Why the container is killed. `definition` means that its image changed, or that a resize
+   * requires a restart.
+   */
   readonly cause: 'liveness' | 'startup' | 'definition'
 }
 
-/** What to do for a pod now. An empty plan means that there is nothing to do but wait. */
+/** The actions that one sync of a pod must take. If all are empty, the pod needs no work. */
 export interface PodActions {
-  /** Attempt number of the sandbox to make. */
+  /** The attempt number of the sandbox to create. Undefined if no new sandbox is needed. */
   readonly createSandbox: number | undefined
-  /** The pod is over: stop what still runs, sidecars included. */
+  /**
+   * Whether the pod has finished, so that all remaining containers must be stopped, including
+   * sidecars.
+   */
   readonly killPod: boolean
   readonly kill: readonly ContainerKill[]
-  /** In this order, one after the other. */
+  /** The containers to start, one at a time and in this order. */
   readonly start: readonly Container[]
 }
 
 const nothing: PodActions = { createSandbox: undefined, killPod: false, kill: [], start: [] }
 
 /**
- * The kubelet's computePodActions: sandbox first, then what somebody adds for debugging, then init
- * containers in order (a sidecar counts when it has started), then all others; failed probes kill;
- * exited containers come back as the restart policy says.
+ * The kubelet's `computePodActions`. The sandbox comes first, then ephemeral containers, then init
+ * containers in order (a sidecar only needs to have started), then the main containers. Containers
+ * that failed a probe are killed, and exited containers restart according to the restart policy.
  */
 export function podActions(view: PodView): PodActions {
   const sandbox = sandboxOf(view.runtime)
@@ -69,7 +75,7 @@ function anyStarted(view: PodView): boolean {
   return containersOf(view.pod).some((c) => latestContainer(view.runtime, c.name) !== undefined)
 }
 
-/** All main containers have exited for good. */
+/** Whether all main containers have exited and none will restart. */
 export function isFinished(view: PodView): boolean {
   const containers = containersOf(view.pod)
   return containers.every((container) => {
@@ -78,7 +84,7 @@ export function isFinished(view: PodView): boolean {
   })
 }
 
-/** An init container failed and may not be tried again. */
+/** Whether an init container has failed and will not be restarted. */
 function hasFailedInit(view: PodView): boolean {
   return initContainersOf(view.pod).some((container) => {
     if (isSidecar(container)) return false
@@ -93,7 +99,9 @@ interface Plan extends PodActions {
   readonly start: Container[]
 }
 
-/** True when the main containers may run. */
+/**
+ * Adds the actions for init containers to the plan. Returns true if the main containers may run.
+ */
 function planInit(view: PodView, sandbox: SandboxStatus, plan: Plan): boolean {
   const { runtime } = view
   const begun = containersOf(view.pod).some(

@@ -10,7 +10,7 @@ import type { RuntimeConnection } from './runtime-connection'
 import type { ServiceEnvironments } from './service-environment'
 import type { StatusWriter } from './status-writer'
 
-/** What all pod workers of a kubelet share. */
+/** The kubelet's components that all pod workers share. */
 export interface PodContext {
   readonly env: ProcessEnv
   readonly options: KubeletOptions
@@ -23,8 +23,8 @@ export interface PodContext {
   readonly pleg: Pleg
   readonly environments: ServiceEnvironments
   readonly configs: ConfigWatch
-  /** Nothing of the pod is left on this node. */
+  /** Called when a pod worker has removed everything of its pod from this node. */
   readonly onGone: (uid: string) => void
-  /** What the node has for pods. */
+  /** Returns the node's allocatable resources. */
   readonly allocatable: () => { readonly [name: string]: string | number }
 }

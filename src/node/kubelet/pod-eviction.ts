@@ -10,10 +10,13 @@ import type { PodContext } from './pod-context'
 import { emptyFolder } from './pod-folders'
 import { containersOf } from './pod-view'
 
-/** How often the eviction manager looks. */
+/** How often the eviction manager checks a pod's disk usage. */
 const lookEvery: Micros = seconds(10)
 
-/** Sees to it that a pod takes no more of the node's disk than it may. */
+/**
+ * Evicts a pod that exceeds an emptyDir's `sizeLimit` or its ephemeral storage limits. The eviction
+ * manager's `localStorageEviction`.
+ */
 export class PodEviction {
   readonly #context: PodContext
   readonly #pod: () => Pod

@@ -1,3 +1,5 @@
+// Sets up the volumes that are directories on the node, like Kubernetes' emptyDir and hostPath
+// volume plugins.
 import type { Container, HostPathVolumeSource, Pod, Volume } from '../../api/generated/core-v1'
 import { mustQuantity, quantityValue } from '../../api/machinery/quantity'
 import type { FileSystem } from '../../userland/files/file-system'
@@ -11,21 +13,27 @@ import type { GivenVolumes } from './volumes'
 const allPods = '/var/lib/kubelet/pods'
 const emptyFolderMode = 0o777
 const setGroup = 0o2000
-/** What a folder in memory may hold when the pod says nothing of it. */
+/** The size limit of an emptyDir with `medium: Memory` and no `sizeLimit`, in bytes. */
 const memoryMax = 64 * 2 ** 20
 
-/** Where an emptyDir lies on the machine. */
+/** Returns the path of an emptyDir volume on the node. */
 export function emptyFolder(podUid: string, volume: string): string {
   return `${allPods}/${podUid}/volumes/kubernetes.io~empty-dir/${volume}`
 }
 
-/** Where a volume lies on the machine. Undefined when its files are given out, or unknown here. */
+/**
+ * Returns the node path of a hostPath or emptyDir volume. Undefined for config volumes and
+ * unsupported volume types.
+ */
 function volumeFolder(pod: Pod, { name, emptyDir, hostPath }: Volume): string | undefined {
   if (hostPath) return hostPath.path.replace(/\/+$/, '')
   return emptyDir && emptyFolder(pod.metadata.uid ?? '', name)
 }
 
-/** Makes the pod's own folders and looks at those of the machine; tells what is wrong with one. */
+/**
+ * Creates the pod's emptyDir volumes and checks the types of its hostPath volumes. Returns the
+ * FailedMount message, or undefined on success.
+ */
 export function prepareFolders(pod: Pod, machine: FileSystem): string | undefined {
   for (const volume of pod.spec.volumes ?? []) {
     const { name, emptyDir, hostPath } = volume
@@ -68,7 +76,7 @@ function hostPathProblem(
   machine: FileSystem,
 ): string | undefined {
   const files = machine.for(root)
-  // The runtime makes a folder where there is nothing, if nobody asks for more.
+  // For a hostPath without a type, the runtime creates a missing directory.
   if (type === '' || type === 'DirectoryOrCreate') makePath(files, path)
   if (type === 'FileOrCreate' && !files.exists(path)) files.touch(path)
   const found = files.stat(path)
@@ -80,7 +88,7 @@ function hostPathProblem(
   return kind && is !== 'device' ? `${path} is not ${kind[1]}` : undefined
 }
 
-/** What the runtime is to mount into a container. */
+/** Returns the mounts that the runtime sets up in a container. The kubelet's `makeMounts`. */
 export function mountsOf(
   pod: Pod,
   { volumeMounts }: Container,
@@ -109,7 +117,7 @@ export function mountsOf(
   })
 }
 
-/** A pod's own folders go with it; those of the machine stay. */
+/** Removes a pod's directory with its emptyDir volumes. hostPath volumes are left in place. */
 export function removeFolders(machine: FileSystem, podUid: string): void {
   const own = `${allPods}/${podUid}`
   for (const { at } of machine.mounts) if (at.startsWith(`${own}/`)) machine.unmount(at)

@@ -6,22 +6,23 @@ import { runHook } from './hooks'
 import type { PodContext } from './pod-context'
 import { containerNamed, fieldPathOf, initContainersOf, isSidecar, podIpOf } from './pod-view'
 
-/** However long a preStop hook took, SIGTERM gets this much. */
+/** The minimum time between SIGTERM and SIGKILL, however long the preStop hook took. */
 const graceMin: Micros = seconds(2)
 
-/** What a killing is about: how long it may take in all, and what is told of it. */
+/** The state that all containers of one `killContainers` call share. */
 interface Killing {
   readonly context: PodContext
   readonly cri: Cri
   readonly pod: Pod
-  /** What is left of the grace. */
+  /** Returns the remaining grace period. */
   readonly left: () => Micros
   readonly message: string | undefined
 }
 
 /**
- * Stops containers, all at once: preStop, SIGTERM, SIGKILL after the grace. Only SIGTERM waits for a
- * sidecar until the main containers are gone, and the sidecars that started after it.
+ * Stops containers in parallel, each like the kubelet's `killContainer`: preStop hook, SIGTERM,
+ * then SIGKILL after the grace period. A sidecar's SIGTERM waits until the main containers and all
+ * later sidecars have exited.
  */
 export function* killContainers(
   context: PodContext,
@@ -69,7 +70,7 @@ function* killOne(
   yield* context.runtime.guard(cri.stopContainer(status.id, Math.max(graceMin, left())))
 }
 
-/** Waits for something as long as the grace lasts and the runtime is there. */
+/** Waits for a future until the grace period ends or the runtime dies. */
 function* inTime({ context, left }: Killing, future: Future<unknown>): Task<void> {
   if (future.done || left() <= 0) return
   const limit = new Future<void>()

@@ -4,29 +4,42 @@ import { portNumber } from './http-get'
 
 export type ProbeKind = 'Startup' | 'Liveness' | 'Readiness'
 
-/** How one probe stands, for the lab. Virtual times in microseconds. */
+/** The current state of one probe, as the lab reports it. Times are virtual, in microseconds. */
 export interface ProbePicture {
   readonly type: 'startup' | 'liveness' | 'readiness'
-  /** `HTTP GET :80/`, `TCP :5432`, `exec cat /tmp/ok`, `gRPC :9000`. */
+  /**
+   * A description of the probe's action: `HTTP GET :80/`, `TCP :5432`, `exec cat /tmp/ok` or `gRPC
+   * :9000`.
+   */
   readonly check: string
-  /** Absent while none is planned: one is on its way, or its time has not come. */
+  /**
+   * When the probe runs next. Absent if no run is scheduled, as when one is in flight or probing
+   * has not started.
+   */
   readonly nextAt?: Micros
   readonly periodMicros: Micros
-  /** Results in a row; before the first, 0 and what the kubelet assumes. */
+  /**
+   * The number of consecutive equal results. Before the first result it is 0, and `passing` is the
+   * kubelet's initial assumption.
+   */
   readonly streak: number
   readonly passing: boolean
-  /** The streak that would change, or has changed, the outcome. */
+  /** The probe's `successThreshold` while it is passing, and its `failureThreshold` otherwise. */
   readonly threshold: number
 }
 
+/** The probes and back-off of one container, as the lab reports them. */
 export interface ContainerPicture {
   readonly name: string
   readonly probes: readonly ProbePicture[]
-  /** Before this the kubelet does not try to start it again. */
+  /**
+   * The virtual time before which the kubelet does not try to start the container again. Absent if
+   * it is not in back-off.
+   */
   readonly backOffUntil?: Micros
 }
 
-/** The probes that a container declares, in the order the kubelet begins them. */
+/** Returns the probes that a container declares, in the order in which the kubelet starts them. */
 export function probesOf(container: Container): readonly (readonly [ProbeKind, Probe])[] {
   const { startupProbe, livenessProbe, readinessProbe } = container
   const declared: [ProbeKind, Probe][] = []

@@ -12,23 +12,26 @@ import {
 } from './pod-view'
 import { ContainerProbes, stateBefore } from './prober'
 
-/** Of most pods: they have no probes. */
+/** An empty map that is shared by all pods without probes. */
 const none: ReadonlyMap<string, ContainerProbes> = new Map()
 const absent: ProbeState = { started: true, ready: false, unhealthy: undefined }
 const unprobed: ProbeState = { started: true, ready: true, unhealthy: undefined }
 
 interface ProbeOwner {
   readonly pod: Pod
-  /** What a probe tells has changed. */
+  /** Requests a pod sync, because a probe result has changed. */
   wake(): void
 }
 
-/** The probes of a pod's running containers: one set per container that has any. */
+/**
+ * Runs the probes of one pod's running containers. The per-pod part of the kubelet's probe manager
+ * (`pkg/kubelet/prober`).
+ */
 export class PodProbes {
   readonly #context: PodContext
   readonly #owner: ProbeOwner
   #byId: ReadonlyMap<string, ContainerProbes> = none
-  /** The containers when they were last looked at. */
+  /** The pod's containers as of the last `reconcile`. */
   #containers: readonly ContainerStatus[] = []
   #terminating = false
 
@@ -47,7 +50,10 @@ export class PodProbes {
     return this.#containers.some(({ id, state }) => id === containerId && state === 'running')
   }
 
-  /** How a container's probes stand, for the lab; those it declares when they do not run. */
+  /**
+   * Returns the state of a container's probes for the lab, or their initial state if they are not
+   * running.
+   */
   pictures(container: Container): ProbePicture[] {
     for (const probes of this.#byId.values()) {
       if (probes.container === container.name) return probes.pictures()
@@ -56,7 +62,7 @@ export class PodProbes {
     return probesOf(container).map((declared) => probePicture(container, declared, nothing))
   }
 
-  /** Starts probes for containers that run, ends those of containers that do not. */
+  /** Starts probes for running containers, and stops the probes of all other containers. */
   reconcile(cri: Cri, runtime: PodRuntimeStatus): void {
     this.#containers = runtime.containers
     for (const status of runtime.containers) {
@@ -89,7 +95,10 @@ export class PodProbes {
     }
   }
 
-  /** Liveness and startup do not count any more: what ends slowly is not killed for it. */
+  /**
+   * Stops liveness and startup probes, so that a container that shuts down slowly is not killed by
+   * them.
+   */
   terminate(): void {
     this.#terminating = true
     for (const probes of this.#byId.values()) probes.terminate()
@@ -101,7 +110,10 @@ export class PodProbes {
     this.#containers = []
   }
 
-  /** A container that an earlier kubelet found ready stays so until a probe says otherwise. */
+  /**
+   * Whether the last reported status has this container as ready. After a kubelet restart, it stays
+   * ready until its probe fails.
+   */
   #wasReady(containerId: string): boolean {
     const status = this.#context.statuses.status(this.#owner.pod.metadata.uid ?? '')
     const all = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])]

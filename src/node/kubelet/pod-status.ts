@@ -31,21 +31,32 @@ import { removedStatus, restartingAll, restartingCondition, restartsAll } from '
 import { terminationMessage } from './termination-message'
 
 export interface StatusContext {
-  /** Of the node, one of each family. */
+  /** The node's IP addresses, one per IP family. */
   readonly hostIps: readonly string[]
-  /** How the ids of containers begin: `containerd`. */
+  /** The runtime's name, which prefixes container IDs, such as `containerd`. */
   readonly runtime: string
-  /** Wall clock, microseconds. */
+  /** The current wall-clock time, in microseconds. */
   readonly now: Micros
-  /** The status written before, for times of transition. */
+  /**
+   * The pod's previous status, from which transition times are carried over. Undefined if there is
+   * none.
+   */
   readonly previous: PodStatus | undefined
-  /** Every container is dead and none will start: phases are final. */
+  /**
+   * Whether every container has stopped and none will start again, so that the phase must be final.
+   */
   readonly terminal: boolean
-  /** Overrides the phase: DeadlineExceeded, Evicted and the like. */
+  /**
+   * Why the kubelet failed the pod, such as DeadlineExceeded or Evicted. Forces the phase to
+   * Failed.
+   */
   readonly failure?: { readonly reason: string; readonly message: string }
 }
 
-/** What a kubelet reports of a pod. Fields that belong to others are undefined. */
+/**
+ * Returns the status that the kubelet reports for a pod: its `generateAPIPodStatus`. Fields that
+ * other components own are undefined.
+ */
 export function podStatus(view: PodView, context: StatusContext): PodStatus {
   const { pod } = view
   const initContainerStatuses = initContainersOf(pod).map((c) =>
@@ -78,7 +89,10 @@ export function podStatus(view: PodView, context: StatusContext): PodStatus {
   }
 }
 
-/** Nobody asks them whether they are ready. */
+/**
+ * Returns the statuses of a pod's ephemeral containers, which have no probes and are never ready.
+ * Undefined if it has none.
+ */
 function ephemeralStatuses(
   view: PodView,
   context: StatusContext,
@@ -152,7 +166,10 @@ function containerStatus(
 
 const nothingGiven = { resources: {} }
 
-/** What the container was given: the kubelet's record for in-place resizing. */
+/**
+ * Returns the resources that are allocated to a container, which its status reports for in-place
+ * resize.
+ */
 function resourcesOf({ resources }: Container): Partial<ApiContainerStatus> {
   const { requests, limits } = resources ?? {}
   if (!requests && !limits) return nothingGiven
@@ -198,7 +215,7 @@ function containerState(status: ContainerStatus, message: string, runtime: strin
   }
 }
 
-/** The kubelet's getPhase. */
+/** Computes a pod's phase from its container statuses. The kubelet's `getPhase`. */
 function phaseOf(
   view: PodView,
   inits: readonly ApiContainerStatus[],

@@ -10,18 +10,21 @@ interface Held {
   readonly audience: string | undefined
   readonly lifetime: number
   readonly token: string
-  /** Monotonic. */
+  /** When the token is due for renewal, on the monotonic clock. */
   readonly renewAt: Micros
 }
 
-/** A token is renewed when a fifth of its life is left, and after a day at the latest. */
+/** A token is renewed at 80 % of its lifetime, or after a day if that is sooner. */
 const agePercentMax = 80
 const ageMax: Micros = seconds(86_400)
 const lifetimeDefault = 3_600
 const kind = 'TokenRequest'
 const apiVersion = 'authentication.k8s.io/v1'
 
-/** The tokens in a pod's volumes, by which its programs are the pod's service account. */
+/**
+ * Requests and renews the service account tokens of one pod's projected volumes. The kubelet's
+ * token manager (`pkg/kubelet/token`).
+ */
 export class PodTokens {
   readonly #client: ApiClient
   readonly #clock: Clock
@@ -32,7 +35,7 @@ export class PodTokens {
     this.#clock = clock
   }
 
-  /** How long until the first of them should be renewed; undefined without any. */
+  /** The time until the first token is due for renewal. Undefined if the pod has no tokens. */
   get renewIn(): Micros | undefined {
     let first: Micros | undefined
     for (const { renewAt } of this.#held) first = Math.min(first ?? renewAt, renewAt)

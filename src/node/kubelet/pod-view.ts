@@ -2,29 +2,38 @@ import type { Container, Pod } from '../../api/generated/core-v1'
 import { containerShouldRestart } from '../../api/machinery/container-restart'
 import type { ContainerStatus, LogLine, PodRuntimeStatus, SandboxStatus } from '../runtime/cri'
 
-/** What the kubelet knows of one container beyond what the runtime tells. */
+/**
+ * The results of one container's probes, which the kubelet tracks in addition to the runtime's
+ * status.
+ */
 export interface ProbeState {
-  /** The startup probe succeeded, or there is none. */
+  /** Whether the startup probe has succeeded, or the container has none. */
   readonly started: boolean
   readonly ready: boolean
-  /** The liveness or startup probe gave up on this container. */
+  /**
+   * The probe that reached its failure threshold, so that the container must be killed. Undefined
+   * if neither has.
+   */
   readonly unhealthy: 'liveness' | 'startup' | undefined
 }
 
-/** Why a container is not there: the waiting state's words. */
+/** The reason and message of a container's `waiting` state. */
 export interface WaitingReason {
   readonly reason: string
   readonly message: string
 }
 
-/** One pod on this node, as the pure parts see it. */
+/**
+ * A read-only view of one pod on this node: the input of the pure functions that compute its
+ * actions and status.
+ */
 export interface PodView {
   readonly pod: Pod
   readonly runtime: PodRuntimeStatus
   readonly probe: (containerId: string) => ProbeState
-  /** The last failed start of a container, by name. */
+  /** Why the last start of each container failed, by container name. */
   readonly waiting: ReadonlyMap<string, WaitingReason>
-  /** What a container has written, oldest first. */
+  /** Returns a container's log lines, oldest first. Undefined if it has no log. */
   readonly log?: (containerId: string) => readonly LogLine[] | undefined
 }
 
@@ -46,12 +55,14 @@ export function containersOf(pod: Pod): readonly Container[] {
 
 const none: readonly Container[] = []
 
-/** Containers for debugging: they are started once, and the pod does not depend on them. */
+/**
+ * Returns the pod's ephemeral containers, which run once and don't affect its phase or readiness.
+ */
 export function ephemeralContainersOf(pod: Pod): readonly Container[] {
   return pod.spec?.ephemeralContainers ?? none
 }
 
-/** Of whatever sort the container is. */
+/** Finds a regular, init or ephemeral container of the pod by name. */
 export function containerNamed(pod: Pod, name: string): Container | undefined {
   for (const list of [containersOf(pod), initContainersOf(pod), ephemeralContainersOf(pod)]) {
     const found = list.find((container) => container.name === name)
@@ -60,23 +71,23 @@ export function containerNamed(pod: Pod, name: string): Container | undefined {
   return undefined
 }
 
-/** The sandbox in use: the last one. */
+/** Returns the pod's current sandbox, which is its newest. Undefined if it has none. */
 export function sandboxOf(runtime: PodRuntimeStatus): SandboxStatus | undefined {
   return runtime.sandboxes.at(-1)
 }
 
-/** Of its pod: one of each family, none when it has ended. */
+/** Returns a sandbox's IP addresses, one per IP family; none if the sandbox has stopped. */
 export function addressesOf({ ip, secondIp }: SandboxStatus): readonly string[] {
   if (ip === '') return []
   return secondIp ? [ip, secondIp] : [ip]
 }
 
-/** Empty in the machine's network, and without a sandbox. */
+/** Returns the pod's primary IP address; empty if it has no running sandbox. */
 export function podIpOf(runtime: PodRuntimeStatus): string {
   return sandboxOf(runtime)?.ip ?? ''
 }
 
-/** `spec.containers{web}`: how events point at a container. */
+/** Returns the `fieldPath` by which events refer to a container, such as `spec.containers{web}`. */
 export function fieldPathOf(pod: Pod, container: Container): string {
   const isNamed = ({ name }: Container) => name === container.name
   if (initContainersOf(pod).some(isNamed)) return `spec.initContainers{${container.name}}`
@@ -84,7 +95,7 @@ export function fieldPathOf(pod: Pod, container: Container): string {
   return `spec.${list}{${container.name}}`
 }
 
-/** The newest container of a name; within one sandbox when given. */
+/** Returns the newest instance of the named container, in the given sandbox or else in any. */
 export function latestContainer(
   runtime: PodRuntimeStatus,
   name: string,
@@ -98,7 +109,7 @@ export function latestContainer(
   return undefined
 }
 
-/** The newest exited container of a name before another one. */
+/** Returns the newest exited instance of a container that precedes the given instance. */
 export function previousContainer(
   runtime: PodRuntimeStatus,
   status: ContainerStatus,
@@ -111,7 +122,10 @@ export function previousContainer(
   return found
 }
 
-/** Whether an exited container starts again. */
+/**
+ * Whether a container that exited with this code is restarted. The kubelet's
+ * `ShouldContainerBeRestarted`.
+ */
 export function restartsAfter(pod: Pod, container: Container, exitCode: number): boolean {
   return (
     pod.metadata.deletionTimestamp === undefined &&
@@ -119,7 +133,10 @@ export function restartsAfter(pod: Pod, container: Container, exitCode: number):
   )
 }
 
-/** After a probe has failed there is no exit code yet: policies count, rules do not. */
+/**
+ * Whether a container that is killed for a failed probe will restart. It has no exit code yet, so
+ * only restart policies apply, not restart rules.
+ */
 export function restartsAfterKill(pod: Pod, container: Container): boolean {
   return (container.restartPolicy ?? restartPolicyOf(pod)) !== 'Never'
 }

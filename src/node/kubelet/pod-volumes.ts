@@ -12,13 +12,19 @@ import { containerNamed } from './pod-view'
 import { sameData } from './same-data'
 import { type GivenVolumes, mountVolumes } from './volumes'
 
-/** A mount that fails is tried again after half a second, then after twice as long each time. */
+/** A failed mount is retried after half a second, and the delay doubles up to `retryMax`. */
 const retryMin: Micros = millis(500)
 const retryMax: Micros = seconds(122)
-/** Mounted files are renewed with the next sync of a pod that is well: every 60 to 90 s. */
+/**
+ * The longest delay before mounted files are updated. The real kubelet updates them on a pod's
+ * periodic sync, every 60 to 90 s.
+ */
 const renewalMax: Micros = seconds(90)
 
-/** A pod's volumes: set up before its containers start, and renewed when their sources change. */
+/**
+ * Sets up one pod's volumes before its containers start, and updates them when their sources
+ * change. The per-pod part of the kubelet's volume manager.
+ */
 export class PodVolumes {
   readonly #context: PodContext
   readonly #owner: { readonly pod: Pod }
@@ -35,12 +41,15 @@ export class PodVolumes {
     this.#tokens = new PodTokens(context.client, context.env.clock)
   }
 
-  /** What is given out under its mounts; undefined before all is set up. */
+  /** The files of the pod's config volumes. Undefined until all volumes are set up. */
   get given(): GivenVolumes | undefined {
     return this.#given
   }
 
-  /** After a failure, how long to wait before the next try. */
+  /**
+   * Sets up all volumes of the pod. Returns the delay before a retry on failure, or undefined on
+   * success.
+   */
   *mount(): Task<Micros | undefined> {
     const { recorder, configs, options, allocatable, env } = this.#context
     const pod = this.#owner.pod
@@ -66,7 +75,10 @@ export class PodVolumes {
     return undefined
   }
 
-  /** Labels and annotations can be in files. */
+  /**
+   * Schedules a volume update if labels or annotations have changed and a downwardAPI volume
+   * exposes them.
+   */
   podChanged(before: Pod): void {
     const now = this.#owner.pod
     const isSame = (field: 'labels' | 'annotations') =>
@@ -75,7 +87,10 @@ export class PodVolumes {
     if (mountsPodMetadata(now)) this.#changed()
   }
 
-  /** The pod is gone from this node, and its folders with it. */
+  /**
+   * Stops watching the pod's volume sources and removes its emptyDir volumes, when the pod leaves
+   * this node.
+   */
   stop(): void {
     this.#renewal?.cancel()
     for (const end of this.#watches ?? []) end()
@@ -90,7 +105,7 @@ export class PodVolumes {
     if (this.#given) this.#renewIn(this.#context.env.random.below(renewalMax))
   }
 
-  /** Unless that happens earlier anyway. */
+  /** Schedules a volume update after `delay`, unless one is already scheduled sooner. */
   #renewIn(delay: Micros): void {
     const { env } = this.#context
     const at = env.clock.monotonic() + delay
@@ -107,7 +122,10 @@ export class PodVolumes {
     )
   }
 
-  /** What is mounted by its subPath stays as it was when the container started. */
+  /**
+   * Updates the config volumes in running containers. A subPath mount keeps the contents that it
+   * had when the container started.
+   */
   *#renew(): Task<void> {
     const failed = yield* this.mount()
     const cri = this.#context.runtime.cri

@@ -36,25 +36,31 @@ const deadlineMessage = 'Pod was active on the node longer than the specified de
 
 interface Termination {
   graceSeconds: number
-  /** The object is gone from the API server already. */
+  /** Whether the Pod object was already removed from the API server when termination started. */
   readonly orphan: boolean
 }
 
 /**
- * Everything the kubelet does for one pod, in one task: looks at the pod and at the runtime, does
- * what is missing, waits to be woken. Nothing is scheduled while there is nothing to do.
+ * A pod worker: one task that does all the kubelet's work for one pod. Each sync compares the pod
+ * with the runtime's state and acts on the difference; between syncs the worker waits to be woken,
+ * without a periodic resync. The kubelet's `podWorkerLoop` and `syncPod`.
  */
 export class PodWorker {
   readonly uid: string
   readonly isStatic: boolean
-  /** The API server has no such pod any more. */
+  /**
+   * Whether the pod was removed from the API server or, for a static pod, from the manifest
+   * directory.
+   */
   isRemoved = false
   readonly #context: PodContext
   readonly #probes: PodProbes
   readonly #volumes: PodVolumes
   #eviction: PodEviction | undefined
   #gone: Future<void> | undefined
-  /** Of most pods: nothing waits. */
+  /**
+   * Why the last start of each container failed, by container name. Most pods share one empty map.
+   */
   #waiting: ReadonlyMap<string, WaitingReason> = none
   #pod: Pod
   #footprint: Footprint | undefined
@@ -75,7 +81,7 @@ export class PodWorker {
     this.#probes = new PodProbes(context, this)
   }
 
-  /** Resolves when nothing of the pod is left on this node. */
+  /** Resolves when everything of the pod has been removed from this node. */
   get gone(): Future<void> {
     this.#gone ??= new Future()
     return this.#gone
@@ -85,13 +91,13 @@ export class PodWorker {
     return this.#pod
   }
 
-  /** What the pod takes from the node. */
+  /** The resources and host ports that the pod takes from the node. */
   get footprint(): Footprint {
     this.#footprint ??= footprintOf(this.#pod)
     return this.#footprint
   }
 
-  /** What the lab may see of each container: its probes and when it is tried again. */
+  /** Returns the probe and back-off state of each container, for the lab. */
   pictures(): ContainerPicture[] {
     const containers = [...initContainersOf(this.#pod), ...containersOf(this.#pod)]
     return containers.map((container) => {
@@ -112,12 +118,14 @@ export class PodWorker {
     const held = ended !== undefined && !crashes.triedSince(key, ended)
     const crash = held ? crashes.remaining(key, ended, env.clock.wall()) : 0
     const pull = puller.remainingBackOff(this.uid, container.image ?? '')
-    // Until the back-off was seen by a sync, nobody knows when the next one is.
+    // The time of the next retry is unknown until a sync has hit the back-off and set the timer.
     if (!this.#waiting.has(container.name) || this.#timer === undefined) return 0
     return Math.max(0, crash, pull, this.#timerAt - env.clock.monotonic())
   }
 
-  /** Counts in admission: it uses the node's resources. */
+  /**
+   * Whether the pod still uses the node's resources, and so counts in the admission of other pods.
+   */
   get isActive(): boolean {
     return !this.#dead && !this.#isOver()
   }
@@ -136,13 +144,13 @@ export class PodWorker {
     else if (mattersTo(before, pod)) this.wake()
   }
 
-  /** The kubelet refuses to run this pod. */
+  /** Fails the pod because the kubelet's admission rejected it. */
   reject(reason: string, message: string): void {
     this.#failure = { reason, message: `Pod was rejected: ${message}` }
     this.wake()
   }
 
-  /** Few pods say how much of the disk they may take. */
+  /** Starts monitoring the pod's disk usage if it has a storage limit, which few pods do. */
   #limitDisk(): void {
     if (!limitsDisk(this.#pod)) return
     this.#eviction ??= new PodEviction(
@@ -159,7 +167,7 @@ export class PodWorker {
     this.interrupt()
   }
 
-  /** Ends the pod; a second call can only shorten the grace. */
+  /** Starts terminating the pod. A later call can only shorten the grace period. */
   terminate(graceSeconds: number, orphan: boolean): void {
     const before = this.#termination
     if (before && (before.graceSeconds <= graceSeconds || this.#dead)) return
@@ -175,7 +183,10 @@ export class PodWorker {
     this.interrupt()
   }
 
-  /** The pod is gone from the API server: ends it if needed, then cleans up after it. */
+  /**
+   * Handles the removal of the pod's object or manifest: terminates the pod if necessary, then
+   * cleans up.
+   */
   remove(): void {
     this.isRemoved = true
     if (this.#termination) this.wake()
@@ -186,7 +197,9 @@ export class PodWorker {
     this.#wake.resolve(undefined)
   }
 
-  /** Breaks off whatever the worker waits for, then wakes it. */
+  /**
+   * Cancels the worker's wait for an image pull and the rest of its current sync, then wakes it.
+   */
   interrupt(): void {
     this.#interrupt.resolve(undefined)
     this.wake()
@@ -210,6 +223,7 @@ export class PodWorker {
     }
   }
 
+  /** Stops the containers and sandbox of a deleted pod. The kubelet's `SyncTerminatingPod`. */
   *#end(cri: Cri): Task<void> {
     const termination = this.#termination as Termination
     this.#probes.terminate()
@@ -251,12 +265,15 @@ export class PodWorker {
     }
     const started = actions.start.length > 0 && (yield* this.#startAll(cri, actions.start))
     if (!isNew && !started && actions.kill.length === 0) return
-    // The next sync comes within a second, and says when the one after it is due.
+    // The PLEG triggers another sync within a second, and that sync sets the retry timer again.
     this.#dropTimer()
     this.#context.pleg.note(this.uid)
   }
 
-  /** Without grace, and without a trace: all containers begin anew in the same sandbox. */
+  /**
+   * Kills all containers without a grace period and removes their records, so that they restart in
+   * the same sandbox (`RestartAllContainers`).
+   */
   *#removeAll(cri: Cri): Task<void> {
     const running = this.#running(cri)
     yield* killContainers(this.#context, cri, this.#pod, running, () => 0, 'killing')
@@ -265,7 +282,9 @@ export class PodWorker {
     this.#report(cri, false)
   }
 
-  /** The pod has ended by itself or by the kubelet's decision. */
+  /**
+   * Stops a pod that has completed or that the kubelet has failed, and reports its terminal status.
+   */
   *#finish(cri: Cri): Task<void> {
     this.#probes.terminate()
     const running = this.#running(cri)
@@ -336,7 +355,7 @@ export class PodWorker {
     this.#waiting = new Map(reason ? [...others, [container, reason]] : others)
   }
 
-  /** True when a container was started. */
+  /** Starts the containers in order. Returns whether at least one was started. */
   *#startAll(cri: Cri, containers: readonly Container[]): Task<boolean> {
     let any = false
     const backOffs: Micros[] = []
@@ -444,7 +463,7 @@ export class PodWorker {
     return true
   }
 
-  /** Each sync says anew when the next one is due. */
+  /** Cancels the retry timer. Each sync sets it again if the pod needs a retry. */
   #dropTimer(): void {
     this.#timer?.cancel()
     this.#timer = undefined
@@ -473,7 +492,10 @@ export class PodWorker {
   }
 }
 
-/** The kubelet's own status writes come back as updates: they are no reason to look again. */
+/**
+ * Whether a pod update requires a sync. Status-only updates, such as the kubelet's own writes,
+ * don't, unless the pod has readiness gates.
+ */
 function mattersTo(before: Pod, after: Pod): boolean {
   if (after.spec?.readinessGates?.length) return true
   const { generation } = after.metadata

@@ -5,7 +5,10 @@ import type { Cri } from '../runtime/cri'
 import { HttpConnection } from './http-connection'
 import { TextConnection } from './text-connection'
 
-/** Carries a client's connections to ports of a sandbox, each on a channel of its own. */
+/**
+ * Forwards a client's connections to the ports of a sandbox, each on its own channel. The CRI's
+ * `PortForward`.
+ */
 export class PortForward {
   readonly #env: ProcessEnv
   readonly #cri: Cri
@@ -52,7 +55,7 @@ export class PortForward {
   }
 }
 
-/** As containerd tells it. */
+/** Returns containerd's error message for forwarding to a port that nothing listens on. */
 function refusal(sandboxId: string, port: number): string {
   const where = `/var/run/netns/cni-${sandboxId.slice(0, 8)}`
   return [

@@ -10,7 +10,10 @@ import {
   portNumber,
 } from './http-get'
 
-/** `unknown`: the probe itself went wrong, which tells nothing of the container. */
+/**
+ * The result of one probe. `unknown` means that the probe could not run, and counts as neither
+ * success nor failure.
+ */
 export interface ProbeOutcome {
   readonly result: 'success' | 'failure' | 'unknown'
   readonly message: string
@@ -19,7 +22,10 @@ export interface ProbeOutcome {
 const outputMax = 10 * 1024
 const userAgent = 'kube-probe/1.36'
 
-/** Runs one probe of the kubelet's prober, with its messages. */
+/**
+ * Runs one exec, HTTP, gRPC or TCP probe, with the real kubelet's messages. The prober's
+ * `runProbe`.
+ */
 export function runProbe(probe: Probe, target: ContainerTarget): Future<ProbeOutcome> {
   const timeout = seconds(probe.timeoutSeconds ?? 1)
   if (probe.exec) return execProbe(probe.exec.command ?? [], target, timeout)
@@ -30,7 +36,10 @@ export function runProbe(probe: Probe, target: ContainerTarget): Future<ProbeOut
 
 const serving: ProbeOutcome = { result: 'success', message: 'service healthy' }
 
-/** Asks a server that knows the health protocol how it is; any other is well while it listens. */
+/**
+ * Sends a gRPC health check. A server that doesn't implement the health protocol counts as healthy
+ * as long as it listens.
+ */
 function grpcProbe(
   { port, service = '' }: GRPCAction,
   target: ContainerTarget,

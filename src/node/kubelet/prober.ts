@@ -8,22 +8,22 @@ import type { ProbeState } from './pod-view'
 import { type ProbeOutcome, runProbe } from './probe-handler'
 
 export interface ProbeListener {
-  /** Started, ready or unhealthy changed. */
+  /** Called when the container's `started`, `ready` or `unhealthy` state changes. */
   changed(): void
-  /** One probe failed: the text of the Unhealthy event. */
+  /** Called for each failed probe, with the message of the Unhealthy event. */
   failed(message: string): void
 }
 
 /**
- * The probes of one running container. Each runs on its own timer, nothing else happens between
- * them; a container without probes costs nothing.
+ * Runs the probes of one running container, each on its own timer, like the prober's workers
+ * (`pkg/kubelet/prober/worker.go`). Containers without probes have no instance.
  */
 export class ContainerProbes {
   readonly #clock: Clock
   readonly #target: ContainerTarget
   readonly #listener: ProbeListener
   readonly #timers = new Map<ProbeKind, Timer>()
-  /** When the probes that are planned begin. */
+  /** When each scheduled probe runs next, on the monotonic clock. */
   readonly #nextAt = new Map<ProbeKind, Micros>()
   readonly #streaks = new Map<ProbeKind, { ok: boolean; length: number }>()
   #state: ProbeState
@@ -40,12 +40,15 @@ export class ContainerProbes {
     else this.#beginOthers(target.container)
   }
 
-  /** The container's name. */
+  /** The name of the probed container. */
   get container(): string {
     return this.#target.container.name
   }
 
-  /** The runtime that they ask; when that comes back anew, these probes never end. */
+  /**
+   * The runtime that the probes call. Calls to a runtime that has died never return, so the probes
+   * are replaced when it restarts.
+   */
   get cri(): Cri {
     return this.#target.cri
   }
@@ -54,7 +57,10 @@ export class ContainerProbes {
     return this.#state
   }
 
-  /** The pod is synced: what is not ready yet is probed now and not only when its period is over. */
+  /**
+   * Runs the readiness probe of an unready container without waiting for its period. Called on each
+   * pod sync.
+   */
   look(): void {
     const probe = this.#target.container.readinessProbe
     const timer = this.#timers.get('Readiness')
@@ -63,7 +69,7 @@ export class ContainerProbes {
     this.#begin('Readiness', probe)
   }
 
-  /** The pod is being ended: from now on only its readiness matters. */
+  /** Stops the startup and liveness probes of a terminating pod. The readiness probe continues. */
   terminate(): void {
     this.#terminating = true
     for (const kind of ['Startup', 'Liveness'] as const) {
@@ -79,7 +85,7 @@ export class ContainerProbes {
     this.#nextAt.clear()
   }
 
-  /** How each declared probe stands, for the lab. */
+  /** Returns the state of each declared probe, for the lab. */
   pictures(): ProbePicture[] {
     const { container } = this.#target
     return probesOf(container).map((declared) => {
@@ -160,7 +166,10 @@ export class ContainerProbes {
   }
 }
 
-/** `wasReady`: an earlier kubelet found it so. */
+/**
+ * Returns a container's probe state before the first probe. `wasReady` is true if its last reported
+ * status was ready, as after a kubelet restart.
+ */
 export function stateBefore(container: Container, wasReady: boolean): ProbeState {
   const { startupProbe, readinessProbe } = container
   return {

@@ -1,9 +1,13 @@
+// In-place pod resize. Follows the kubelet's `computePodResizeAction`.
 import type { Container, Pod } from '../../api/generated/core-v1'
 import { mustQuantity, quantityMilliValue, quantityValue } from '../../api/machinery/quantity'
 import type { ContainerLimits, ContainerStatus, Cri } from '../runtime/cri'
 import { containersOf, initContainersOf } from './pod-view'
 
-/** What a container may take, in the runtime's measures. */
+/**
+ * Returns a container's memory limit and CPU limit and request, in the runtime's units: bytes and
+ * millicores.
+ */
 export function limitsOf({ resources }: Container): ContainerLimits {
   const { requests, limits } = resources ?? {}
   const cpu = (amount: string | number | undefined) =>
@@ -23,7 +27,7 @@ function changed(container: Container, { config }: ContainerStatus): readonly st
   return names.filter((name) => wanted[name] !== config[name])
 }
 
-/** Whether the container must begin anew for what its pod has been given. */
+/** Whether a resource has changed for which the container's `resizePolicy` requires a restart. */
 export function resizeRestarts(container: Container, status: ContainerStatus): boolean {
   const restarting = container.resizePolicy?.filter(
     (one) => one.restartPolicy === 'RestartContainer',
@@ -35,7 +39,9 @@ export function resizeRestarts(container: Container, status: ContainerStatus): b
   )
 }
 
-/** Gives running containers what their pod has now. */
+/**
+ * Applies the pod's current resources to running containers that can be resized without a restart.
+ */
 export function resizeInPlace(cri: Cri, pod: Pod): void {
   for (const status of cri.pod(pod.metadata.uid ?? '').containers) {
     if (status.state !== 'running') continue

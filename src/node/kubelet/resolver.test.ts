@@ -25,7 +25,7 @@ it.each<[Partial<PodSpec>, string]>([
     { dnsConfig },
     `${cluster.replace('\n', ' example.com\n')}nameserver 1.1.1.1\noptions ndots:2 edns0\n`,
   ],
-])('a pod with %j asks there', (spec, text) => {
+])('writes the resolv.conf of a pod with %j', (spec, text) => {
   const pod = { metadata: { name: 'it', namespace: 'a' }, spec: { containers: [], ...spec } }
   expect(resolverText({ ...pod, status: {} }, machine)).toBe(text)
 })

@@ -6,12 +6,15 @@ interface Resolver {
   readonly options: readonly string[]
 }
 
-/** The Service of the cluster's own name servers. */
+/** The default IP address of the cluster's DNS Service. */
 const usualDns = '10.96.0.10'
 const clusterDomain = 'cluster.local'
 const nothing: Resolver = { nameservers: [], searches: [], options: [] }
 
-/** The text of a pod's `/etc/resolv.conf`, by its dnsPolicy and dnsConfig; `machine` has its node's. */
+/**
+ * Returns a pod's `/etc/resolv.conf` according to its dnsPolicy and dnsConfig, like the kubelet's
+ * `GetPodDNS`. `readNodeFile` returns the node's own resolv.conf.
+ */
 export function resolverText(pod: Pod, machine: () => string, clusterDns = usualDns): string {
   const { namespace = 'default' } = pod.metadata
   const { dnsConfig, dnsPolicy = 'ClusterFirst', hostNetwork } = pod.spec
@@ -34,7 +37,10 @@ export function resolverText(pod: Pod, machine: () => string, clusterDns = usual
 
 const unique = (list: readonly string[]) => [...new Set(list)]
 
-/** Names that nobody has to finish find Services of the pod's own namespace. */
+/**
+ * Returns the DNS settings for ClusterFirst. The search list resolves an unqualified name to a
+ * Service in the pod's namespace.
+ */
 function clusterResolver(namespace: string, clusterDns: string): Resolver {
   const services = `svc.${clusterDomain}`
   return {
@@ -53,7 +59,7 @@ function machines(text: string): Resolver {
   return { nameservers: words('nameserver'), searches: words('search'), options: words('options') }
 }
 
-/** As containerd writes it. */
+/** Formats DNS settings as a resolv.conf, as containerd writes it. */
 function textOf({ nameservers, searches, options }: Resolver): string {
   const lines = [
     ...(searches.length > 0 ? [`search ${searches.join(' ')}`] : []),

@@ -1,3 +1,5 @@
+// The `RestartAllContainers` restart rule: one container's exit restarts all containers of its pod
+// in the same sandbox.
 import type {
   ContainerStatus as ApiContainerStatus,
   Container,
@@ -6,7 +8,10 @@ import type {
 import { findRestartRule, restartAllContainers } from '../../api/machinery/container-restart'
 import { containersOf, initContainersOf, latestContainer, type PodView } from './pod-view'
 
-/** A container's end can call for all containers of its pod to begin anew, in the same sandbox. */
+/**
+ * The waiting and termination reason of a container that was removed by a `RestartAllContainers`
+ * rule.
+ */
 export const restartingAll = 'RestartingAllContainers'
 export const restartingCondition = 'AllContainersRestarting'
 
@@ -17,7 +22,10 @@ const everyContainer = ({ pod }: PodView): readonly Container[] => [
   ...containersOf(pod),
 ]
 
-/** Something has ended so, and what it left has not been removed yet. */
+/**
+ * Whether a container has exited with a code that matches a `RestartAllContainers` rule, and has
+ * not been removed yet.
+ */
 export function restartsAll(view: PodView): boolean {
   if (view.pod.metadata.deletionTimestamp !== undefined) return false
   return everyContainer(view).some((container) => {
@@ -30,7 +38,10 @@ export function restartsAll(view: PodView): boolean {
   })
 }
 
-/** The status of a container that was removed for it; undefined when that is not why it is missing. */
+/**
+ * Returns the status of a container that a `RestartAllContainers` rule removed. Undefined if it is
+ * missing for another reason.
+ */
 export function removedStatus(
   previous: PodStatus | undefined,
   reported: ApiContainerStatus | undefined,
