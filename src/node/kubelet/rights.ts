@@ -12,13 +12,19 @@ type Rights = Pick<
   | 'sysctls'
 >
 
-/** Defaulting leaves an empty object where nothing is said. */
+/**
+ * Whether a security context has any field. Defaulting leaves an empty object where the user set
+ * none.
+ */
 function saysAny(context: object | undefined): boolean {
   for (const _ in context) return true
   return false
 }
 
-/** What the security contexts of a pod and its container say, the container's own first. */
+/**
+ * Merges the security contexts of a pod and its container into CRI config fields; the container's
+ * settings win. Undefined if both are empty. The kubelet's `determineEffectiveSecurityContext`.
+ */
 export function rightsOf(pod: Pod, container: Container): Rights | undefined {
   const common = pod.spec?.securityContext
   const own = container.securityContext

@@ -5,9 +5,9 @@ import { type Cri, criServiceName } from '../runtime/cri'
 
 const pollInterval: Micros = seconds(1)
 
-/** The kubelet's end of the runtime's socket: found again after the runtime was away. */
+/** The kubelet's CRI connection to the container runtime. Reconnects after the runtime restarts. */
 export class RuntimeConnection {
-  /** The runtime while its process lives. */
+  /** The connected runtime. Undefined while the runtime is down. */
   cri: Cri | undefined
   readonly #env: ProcessEnv
   readonly #onUp: (cri: Cri) => void
@@ -33,7 +33,7 @@ export class RuntimeConnection {
     this.#onUp(cri)
   }
 
-  /** Waits for the runtime's answer; undefined when the runtime dies first. */
+  /** Waits for the result of a CRI call. Returns undefined if the runtime dies first. */
   *guard<T>(answer: Future<T>): Task<T | undefined> {
     if (answer.done) return answer.value
     if (!this.cri) return undefined

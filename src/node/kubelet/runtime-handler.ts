@@ -3,7 +3,10 @@ import { RUNTIMECLASSES } from '../../api/resources'
 import type { ApiClient } from '../../client/api-client'
 import type { Task } from '../../sim/task'
 
-/** What the runtime calls the pod's runtime class; empty for its default. */
+/**
+ * Returns the handler of the pod's RuntimeClass: empty for the default runtime, undefined if the
+ * class could not be read. The kubelet's `LookupRuntimeHandler`.
+ */
 export function* runtimeHandler(client: ApiClient, { spec }: Pod): Task<string | undefined> {
   const name = spec?.runtimeClassName
   if (name === undefined) return ''

@@ -1,4 +1,4 @@
-/** Deep equality of plain data; an absent field equals an undefined one. */
+/** Compares plain data deeply. An absent field equals an undefined one. */
 export function sameData(a: unknown, b: unknown): boolean {
   if (a === b) return true
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false

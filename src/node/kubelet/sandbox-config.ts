@@ -6,19 +6,22 @@ import { containersOf } from './pod-view'
 import { resolverText } from './resolver'
 
 const hostnameMax = 63
-/** Linux takes no longer one. */
+/** The longest hostname that Linux accepts. */
 const fullNameMax = 64
 
-/** Names are valid; only one that is cut may end badly. */
+/** Truncates a hostname to 63 characters, and trims a `-` or `.` that the cut leaves at the end. */
 function hostnameOf(name: string): string {
   return name.length > hostnameMax ? name.slice(0, hostnameMax).replace(/[-.]+$/, '') : name
 }
 
-/** What follows the hostname of a pod with a subdomain. */
+/**
+ * Returns the DNS domain that follows the hostname of a pod with a `subdomain`. Undefined for other
+ * pods.
+ */
 export const domainOf = ({ metadata, spec }: Pod): string | undefined =>
   spec.subdomain && `${spec.subdomain}.${metadata.namespace}.svc.cluster.local`
 
-/** The name that the pod's own machine gives itself. */
+/** Returns the hostname that the pod's containers see. */
 function ownName(pod: Pod, nodeName: string): string {
   const { hostname, hostnameOverride, hostNetwork, setHostnameAsFQDN } = pod.spec
   if (hostNetwork) return nodeName
@@ -27,7 +30,7 @@ function ownName(pod: Pod, nodeName: string): string {
   return domain ? `${short}.${domain}` : short
 }
 
-/** Why the kernel would not take the pod's name. */
+/** Returns the error message for a pod whose FQDN is too long to be its hostname, or undefined. */
 export function hostnameProblem(pod: Pod): string | undefined {
   const name = pod.spec.setHostnameAsFQDN ? ownName(pod, '') : ''
   if (name.length <= fullNameMax) return undefined
@@ -35,6 +38,7 @@ export function hostnameProblem(pod: Pod): string | undefined {
   return `failed to construct FQDN from pod hostname and cluster domain, FQDN ${name} is too long (${sizes})`
 }
 
+/** Returns the CRI config of a pod's sandbox. The kubelet's `generatePodSandboxConfig`. */
 export function sandboxConfig(
   pod: Pod,
   attempt: number,
@@ -43,7 +47,8 @@ export function sandboxConfig(
 ): SandboxConfig {
   const { uid = '', name, namespace = '', labels } = pod.metadata
   const { hostNetwork = false, shareProcessNamespace } = pod.spec
-  // One literal with all fields: every pod keeps it, and engines make it at once.
+  // Every pod retains this config, so it is one object literal with all fields, which JavaScript
+  // engines allocate in one step.
   return {
     uid,
     name,

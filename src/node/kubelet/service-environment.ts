@@ -4,8 +4,9 @@ import type { Reflector } from '../../client/reflector'
 export type Environment = { readonly [name: string]: string }
 
 /**
- * The variables by which containers find Services without DNS: those of their own namespace that
- * exist when the container starts, and the API server's in any case.
+ * Provides the environment variables by which containers find Services without DNS: those of their
+ * namespace that exist when the container starts, and always `kubernetes`. The kubelet's
+ * `getServiceEnvVarMap`.
  */
 export class ServiceEnvironments {
   readonly #services: Reflector<Service>
@@ -17,12 +18,15 @@ export class ServiceEnvironments {
     services.addHandler({ onAdd: forget, onUpdate: forget, onDelete: forget })
   }
 
-  /** Before the first list nothing can be said. */
+  /** Whether the initial list of Services has arrived. Until then the variables are unknown. */
   get areKnown(): boolean {
     return this.#services.synced
   }
 
-  /** `links`: the pod's enableServiceLinks. */
+  /**
+   * Returns the Service variables for a pod in this namespace. `links` is the pod's
+   * `enableServiceLinks`.
+   */
   of(namespace: string, links: boolean): Environment {
     const key = links ? namespace : ''
     let environment = this.#byNamespace.get(key)
@@ -34,7 +38,10 @@ export class ServiceEnvironments {
   }
 }
 
-/** Variables of a namespace's Services with an address; of none for the namespace ''. */
+/**
+ * Returns the variables of the `kubernetes` Service and of the namespace's Services that have a
+ * cluster IP. An empty namespace selects only the former.
+ */
 export function serviceVariables(services: Iterable<Service>, namespace: string): Environment {
   const own: Environment[] = []
   for (const service of services) {

@@ -13,7 +13,7 @@ const sleeper = (name: string, more: object = {}) => ({
 
 type Fixture = ReturnType<typeof cluster>
 
-/** Runs a command in one container of a pod. */
+/** Runs a shell script in one container of the pod, and returns its output. */
 function inside(fixture: Fixture, container: string, script: string): string {
   const { api, runtime } = fixture
   const { containers } = runtime().pod(pod(api, 'it')?.metadata.uid ?? '')
@@ -34,8 +34,8 @@ function inside(fixture: Fixture, container: string, script: string): string {
   return shown
 }
 
-describe('containers that share their processes', () => {
-  it('see each other and the files of each other', () => {
+describe('containers that share a process namespace', () => {
+  it("see each other's processes and files", () => {
     const fixture = cluster()
     const { api } = fixture
     run(api, 'it', { shareProcessNamespace: true, containers: [sleeper('a'), sleeper('b')] })
@@ -50,7 +50,7 @@ describe('containers that share their processes', () => {
     expect(inside(fixture, 'b', 'cd /proc/1/root && ls')).toContain('pause')
   })
 
-  it('end one by one, and by each other', () => {
+  it('can kill each other, and restart individually', () => {
     const fixture = cluster()
     const { api } = fixture
     run(api, 'it', { shareProcessNamespace: true, containers: [sleeper('a'), sleeper('b')] })
@@ -67,7 +67,7 @@ describe('containers that share their processes', () => {
   })
 })
 
-it('kubectl debug --target sees the processes of its target, and ends with it', () => {
+it("kubectl debug --target sees the target's processes, and exits with the target", () => {
   const fixture = cluster()
   const { api, runtime } = fixture
   run(api, 'it', { containers: [{ name: 'web', image: 'nginx:1.27' }, sleeper('other')] })

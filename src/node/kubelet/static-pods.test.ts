@@ -30,7 +30,10 @@ spec:
     command: [sh, -c, "echo ${text}; sleep 1d"]
 `
 
-/** A node, and its disk as somebody on it sees it. */
+/**
+ * Returns a cluster fixture with helpers to write and remove the node's manifests and read its
+ * journal.
+ */
 function node() {
   const fixture = cluster()
   const { api, machine } = fixture
@@ -48,7 +51,7 @@ function node() {
 }
 
 describe('static pods', () => {
-  it('runs static pods, with or without an API server', () => {
+  it('run with or without an API server', () => {
     const { api, machine } = cluster({}, { [`${folder}/scheduler.yaml`]: scheduler })
     const where = { namespace: 'kube-system', name: 'kube-scheduler-worker-1' }
     const mirror = () => {
@@ -71,7 +74,7 @@ describe('static pods', () => {
     expect(machine.process('kube-scheduler')?.status).toBe('running')
   })
 
-  it('come, change and go with their files', () => {
+  it('are created, replaced and deleted with their manifests', () => {
     const { api, write, remove, runtime } = node()
     const uid = () => pod(api, 'web-worker-1')?.metadata.annotations?.['kubernetes.io/config.hash']
     const logOf = () =>
@@ -94,7 +97,7 @@ describe('static pods', () => {
     api.until(() => isReady(pod(api, 'web-worker-1')), seconds(40))
   })
 
-  it('go when their folder is moved away, and come back with it', () => {
+  it('stop when their directory is moved away, and start when it is moved back', () => {
     const { api, machine, write } = node()
     const move = (from: string, to: string) =>
       onDisk(api.sim, machine, (files) => files.rename(from, to))
@@ -108,7 +111,7 @@ describe('static pods', () => {
     api.until(() => isReady(pod(api, 'web-worker-1')), seconds(40))
   })
 
-  it('lie where the configuration of the kubelet says', () => {
+  it("are read from the staticPodPath in the kubelet's configuration", () => {
     const { api } = cluster(
       {},
       {
@@ -122,7 +125,7 @@ describe('static pods', () => {
     expect(pod(api, 'other-worker-1')).toBeUndefined()
   })
 
-  it('are made and looked after from a shell on the node', () => {
+  it('can be created and edited from a shell on the node', () => {
     const fixture = cluster()
     const { api } = fixture
     const volumeMounts = [{ name: 'host', mountPath: '/host' }]
@@ -147,7 +150,7 @@ describe('static pods', () => {
       web('x').replace('spec:', 'spec:\n  serviceAccountName: me'),
       'static pods may not reference serviceaccounts',
     ],
-  ])('skip a broken file and say so: %s', (text, why) => {
+  ])('skip an invalid manifest and log the error: %s', (text, why) => {
     const { api, write, journal } = node()
     write('broken.yaml', text)
     write('web.yaml', web('one'))

@@ -5,7 +5,10 @@ export const hashAnnotation = 'kubernetes.io/config.hash'
 export const mirrorAnnotation = 'kubernetes.io/config.mirror'
 const sourceAnnotation = 'kubernetes.io/config.source'
 
-/** A manifest of the static pod folder as the kubelet runs it: named after the node, bound to it. */
+/**
+ * Turns a manifest into the static pod that the kubelet runs: named after the node, bound to it,
+ * with a hash as its UID. The kubelet's `applyDefaults` (`pkg/kubelet/config`).
+ */
 export function staticPod(manifest: Pod, nodeName: string): Pod {
   const { metadata = { name: '' }, spec } = manifest
   const hash = manifestHash(manifest, nodeName)
@@ -37,7 +40,7 @@ function manifestHash(manifest: Pod, nodeName: string): string {
   return hash
 }
 
-/** It runs whatever the API server says, or does not say. */
+/** Whether a pod comes from a manifest file, and so runs independently of the API server. */
 export function isStatic(pod: Pod): boolean {
   return pod.metadata.annotations?.[sourceAnnotation] === 'file'
 }

@@ -12,7 +12,7 @@ const lost = { ok: false, error: { code: 504, reason: 'Timeout', message: 'no an
 const sent = new Future<void>()
 sent.resolve(undefined)
 
-it('asks what became of a status whose answer was lost', () => {
+it('rereads the pod after the response to a status patch was lost', () => {
   let stored: { readonly [field: string]: unknown } = { phase: 'Running', podIP: '10.0.0.1' }
   const cached = { metadata, status: stored } as unknown as Pod
   let isLosing = true

@@ -13,14 +13,16 @@ const retryDelay: Micros = seconds(2)
 interface Entry {
   desired: PodStatus
   written: PodStatus | undefined
-  /** Resource version of the object after the last write. */
+  /** The pod's resourceVersion after the last status write. */
   version: number
-  /** The pod is dead: remove the object once this status is written. */
+  /** Whether the pod has terminated, so that its object is deleted once this status is written. */
   remove: boolean
   writing: boolean
 }
 
-/** Fields that the kubelet owns; a strategic merge patch carries those that changed. */
+/**
+ * The status fields that the kubelet owns. Its strategic merge patch carries those that changed.
+ */
 const owned = [
   'observedGeneration',
   'phase',
@@ -37,7 +39,9 @@ const owned = [
   'ephemeralContainerStatuses',
 ] as const satisfies readonly (keyof PodStatus)[]
 
-/** The patch from one status to the next, or undefined when nothing changed. */
+/**
+ * Returns the strategic merge patch from one pod status to the next. Undefined if nothing changed.
+ */
 export function statusPatch(
   before: PodStatus | undefined,
   after: PodStatus,
@@ -52,7 +56,10 @@ export function statusPatch(
   return patch
 }
 
-/** What the patch says of one field: null removes it, undefined leaves it as it is. */
+/**
+ * Returns the patch value for one status field: null deletes the field, and undefined leaves it
+ * unchanged.
+ */
 function changeOf(
   field: (typeof owned)[number],
   before: PodStatus | undefined,
@@ -70,7 +77,10 @@ function changeOf(
   return next ?? null
 }
 
-/** Lists of addresses merge by `ip`: those that went must be taken out by name. */
+/**
+ * Returns the patch for a list of addresses. The list merges by `ip`, so a removed address needs a
+ * `$patch: delete` entry.
+ */
 function addressPatch(
   before: readonly { readonly ip: string }[],
   after: readonly { readonly ip: string }[],
@@ -81,7 +91,10 @@ function addressPatch(
   return [...after, ...gone.map(({ ip }) => ({ ip, $patch: 'delete' }))]
 }
 
-/** Conditions merge by type: those that changed; a reason that no longer holds is taken out by name. */
+/**
+ * Returns the patch for the conditions that changed. Conditions merge by `type`, so a reason or
+ * message that no longer applies is set to null.
+ */
 function conditionsPatch(
   before: readonly PodCondition[],
   after: readonly PodCondition[],
@@ -102,7 +115,10 @@ function conditionsPatch(
   return patch
 }
 
-/** Conditions of others may be there besides. */
+/**
+ * Whether `before` already has every condition of `after`. It may also have conditions that other
+ * components own.
+ */
 function coversConditions(before: PodStatus | undefined, after: PodStatus): boolean {
   return (after.conditions ?? []).every((condition) => {
     const old = before?.conditions?.find((c) => c.type === condition.type)
@@ -110,7 +126,7 @@ function coversConditions(before: PodStatus | undefined, after: PodStatus): bool
   })
 }
 
-/** The kubelet tells no `lastProbeTime`: whatever is there stays. */
+/** Whether two conditions are equal, ignoring `lastProbeTime`, which the kubelet doesn't set. */
 function isCovered(old: PodCondition, condition: PodCondition): boolean {
   return (
     old.status === condition.status &&
@@ -121,12 +137,18 @@ function isCovered(old: PodCondition, condition: PodCondition): boolean {
   )
 }
 
-/** Writes pod statuses: only changes, one request per pod at a time, the newest state. */
+/**
+ * The kubelet's `statusManager`: writes pod statuses to the API server. It sends only changes, at
+ * most one request per pod at a time, and always the newest status.
+ */
 export class StatusWriter {
   readonly #env: ProcessEnv
   readonly #client: ApiClient
   readonly #entries = new Map<string, Entry>()
-  /** The pod as the API server has it, by the uid of the pod on this node. */
+  /**
+   * Returns the API server's Pod object for a pod's UID on this node; for a static pod, its mirror
+   * pod.
+   */
   readonly #find: (uid: string) => Pod | undefined
 
   constructor(env: ProcessEnv, client: ApiClient, find: (uid: string) => Pod | undefined) {
@@ -135,7 +157,7 @@ export class StatusWriter {
     this.#find = find
   }
 
-  /** The last status that was set, or the API server's. */
+  /** Returns the last status that the kubelet set for a pod, or else the API server's. */
   status(uid: string): PodStatus | undefined {
     return this.#entries.get(uid)?.desired ?? this.#find(uid)?.status
   }
@@ -151,7 +173,10 @@ export class StatusWriter {
     this.flush(uid)
   }
 
-  /** Tries again, for example when the mirror of a static pod has appeared. */
+  /**
+   * Writes a pod's status if it is still unwritten, for example once a static pod's mirror pod
+   * exists.
+   */
   flush(uid: string): void {
     const entry = this.#entries.get(uid)
     if (!entry || entry.writing) return
@@ -161,8 +186,8 @@ export class StatusWriter {
   }
 
   /**
-   * The API server's copy has changed. Whoever overwrote what this kubelet reported (the node
-   * controller does so for a node it took for dead) is corrected.
+   * Handles an update of the API server's pod: writes the status again if another client overwrote
+   * the kubelet's conditions, as the node lifecycle controller does for an unreachable node.
    */
   reconcile(uid: string, pod: Pod): void {
     const entry = this.#entries.get(uid)
@@ -173,7 +198,10 @@ export class StatusWriter {
     this.flush(uid)
   }
 
-  /** The API server's copy is another object now: what was written went with the old one. */
+  /**
+   * Writes a pod's status again because its API object, such as a mirror pod, was deleted or
+   * replaced.
+   */
   forgetWritten(uid: string): void {
     const entry = this.#entries.get(uid)
     if (!entry) return
@@ -191,7 +219,8 @@ export class StatusWriter {
       const pod = this.#find(uid)
       if (!pod) break
       if (isDoubtful) {
-        // What failed may have been carried out all the same: only the server can tell.
+        // A failed write may still have been applied, so read the pod's status from the API server
+        // before computing the next patch.
         const { namespace, name } = pod.metadata
         const present = yield* this.#client.get<Pod>(PODS, { namespace, name })
         if (present.ok) entry.written = present.value.status
@@ -233,7 +262,7 @@ export class StatusWriter {
     return this.#client.patch<Pod>(PODS, where, 'strategic-merge', body)
   }
 
-  /** True when the object is gone or is another one. */
+  /** Deletes the Pod object. Returns true if it is deleted, or if a retry could not succeed. */
   *#delete(pod: Pod): Task<boolean> {
     const { namespace, name, uid } = pod.metadata
     const options = { gracePeriodSeconds: 0, preconditions: { uid } }
@@ -243,15 +272,19 @@ export class StatusWriter {
 }
 
 /**
- * Where the server's copy says the same, nobody needs a second one: there are thousands of pods. One with
- * conditions of others says more, which the kubelet would write back after these have changed.
+ * Returns the status object to retain: the API server's copy if it is equal, which saves memory
+ * with thousands of pods. A copy with other components' conditions is not used, because the kubelet
+ * would later write back their stale values.
  */
 function keptOf(desired: PodStatus, { status }: Pod): PodStatus {
   const hasOthers = status?.conditions?.length !== desired.conditions?.length
   return status && !hasOthers && statusPatch(status, desired) === undefined ? status : desired
 }
 
-/** No later try can succeed: the pod is gone, or the server will never take this status. */
+/**
+ * Whether retrying a request is pointless: the pod is not found, or the API server rejects the
+ * request as invalid.
+ */
 function isFinal(error: ApiError): boolean {
   return isNotFound(error) || error.code === 400 || error.code === 422
 }

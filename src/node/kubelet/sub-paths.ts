@@ -2,7 +2,10 @@ import type { Container, VolumeMount } from '../../api/generated/core-v1'
 import { expandEnvReferences } from './container-config'
 import type { Environment } from './service-environment'
 
-/** The container with each `subPathExpr` as a `subPath`, or what is wrong with one. */
+/**
+ * Returns the container with each `subPathExpr` expanded into a `subPath`, or the error message for
+ * an invalid path.
+ */
 export function withSubPaths(container: Container, env: Environment): Container | string {
   if (!container.volumeMounts?.some(({ subPath, subPathExpr }) => subPath || subPathExpr)) {
     return container

@@ -1,6 +1,6 @@
 import type { Pod } from '../../api/generated/core-v1'
 
-/** What every kubelet lets pods set in the kernel. */
+/** The sysctls that any pod may set. The kubelet's `SafeSysctlAllowlist`. */
 const safe: ReadonlySet<string> = new Set([
   'kernel.shm_rmid_forced',
   'net.ipv4.ip_local_port_range',
@@ -16,7 +16,10 @@ const safe: ReadonlySet<string> = new Set([
   'net.ipv4.tcp_wmem',
 ])
 
-/** Why a kubelet without `--allowed-unsafe-sysctls` refuses a pod; undefined when it does not. */
+/**
+ * Returns why a kubelet without `--allowed-unsafe-sysctls` rejects a pod. Undefined if all its
+ * sysctls are safe.
+ */
 export function forbiddenSysctl({ spec }: Pod): string | undefined {
   const names = spec?.securityContext?.sysctls?.map(({ name }) => name) ?? []
   const unsafe = names.find((name) => !safe.has(name.replaceAll('/', '.')))

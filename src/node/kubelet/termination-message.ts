@@ -7,8 +7,9 @@ const logLinesMax = 80
 const logCharsMax = 2048
 
 /**
- * What is told of a container's end: the runtime's message, then what the container left in its
- * termination log; if that is empty and its policy says so, the end of its log after a failure.
+ * Returns an exited container's termination message: the runtime's message, followed by the
+ * termination log. Under FallbackToLogsOnError, a failed container with an empty termination log
+ * gets the tail of its log instead. The kubelet's `getTerminationMessage`.
  */
 export function terminationMessage(
   view: PodView,

@@ -5,17 +5,20 @@ import type { ConnectionClient } from './http-connection'
 
 type PortService = NonNullable<ReturnType<Cri['connectPort']>>
 
-/** A server closes on who sends a longer line. */
+/** The maximum length of a line, in bytes. A longer line closes the connection. */
 const lineMax = 1024 * 1024
 
-/** The bytes of a TCP connection to a server that is spoken to in lines, as Redis and memcached are. */
+/**
+ * Passes the bytes of a forwarded TCP connection, line by line, to a server with a text protocol,
+ * such as Redis or memcached.
+ */
 export class TextConnection {
   readonly #env: ProcessEnv
   readonly #service: PortService
   readonly #caller: ConnectionClient
   readonly #session: string
   #bytes = ''
-  /** A line is being answered; the next one waits. */
+  /** Whether a line is being handled. The next line waits for its reply. */
   #isBusy = false
   #hasEnded = false
 
@@ -31,7 +34,10 @@ export class TextConnection {
     this.#next()
   }
 
-  /** The client says no more, and still hears what it asked for. */
+  /**
+   * Handles the client's half-close: the client sends nothing more, but still receives the pending
+   * replies.
+   */
   finish(): void {
     this.#hasEnded = true
     this.#next()
@@ -39,7 +45,7 @@ export class TextConnection {
 
   #next(): void {
     while (!this.#isBusy) {
-      // Protocols that are no text begin with a length.
+      // A NUL byte indicates a binary protocol, because those usually start with a length field.
       const isStrange = this.#bytes.includes('\0') || this.#bytes.length > lineMax
       const end = this.#bytes.indexOf('\n') + 1
       const text = this.#bytes.slice(0, end || (this.#hasEnded ? this.#bytes.length : 0))

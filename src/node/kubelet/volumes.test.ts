@@ -19,7 +19,7 @@ function put(api: ApiFixture, ref: ResourceRef<ConfigMap | Secret>, data: object
   if (!result.ok) throw new Error(result.error.message)
 }
 
-it('has files of what is known of the pod, and of binary data', () => {
+it('projects downward API fields and binary data into files', () => {
   const { api, runtime } = cluster()
   put(api, CONFIGMAPS, { binaryData: { raw: 'aGk=' } })
   const items = [
@@ -45,7 +45,7 @@ it('has files of what is known of the pod, and of binary data', () => {
   expect(last()).toBe('it4hia="one" b="2"')
 })
 
-describe('the files of a ConfigMap or Secret', () => {
+describe('the files of a ConfigMap or Secret volume', () => {
   it.each([
     [CONFIGMAPS, { configMap: { name: 'it' } }, (text: string) => ({ data: { mood: text } })],
     [
@@ -53,7 +53,7 @@ describe('the files of a ConfigMap or Secret', () => {
       { projected: { sources: [{ secret: { name: 'it' } }] } },
       (text: string) => ({ stringData: { mood: text } }),
     ],
-  ])('follow it within one sync of their pod, but not by a subPath: $kind', (ref, source, data) => {
+  ])('are updated within one sync period, except through a subPath: $kind', (ref, source, data) => {
     const { api, runtime } = cluster()
     put(api, ref, data('calm'))
     const look = 'while true; do echo $(cat /v/mood) $(cat /one); sleep 5; done'
@@ -75,7 +75,7 @@ describe('the files of a ConfigMap or Secret', () => {
   })
 })
 
-it('has the files of its service account, with a token that is renewed before it ends', () => {
+it("mounts the service account's files, and renews the token before it expires", () => {
   const { api, runtime } = cluster({ rootCa: 'the certificate' })
   const folder = '/var/run/secrets/kubernetes.io/serviceaccount'
   const look = `ls ${folder}; echo $(cat ${folder}/ca.crt); while true; do echo $(cat ${folder}/token); sleep 60; done`
@@ -96,7 +96,7 @@ it('has the files of its service account, with a token that is renewed before it
   expect(log().at(-1)).not.toBe(first)
 })
 
-describe('folders of the node', () => {
+describe('emptyDir and hostPath volumes', () => {
   const says = (api: ApiFixture, runtime: () => Containerd, name: string) =>
     logOf(runtime(), pod(api, name)?.metadata.uid ?? '')
   const box = (name: string, script: string, mount: object) => ({
@@ -106,7 +106,7 @@ describe('folders of the node', () => {
     volumeMounts: [{ name: 'v', ...mount }],
   })
 
-  it('are shared by the containers of a pod, and go with it', () => {
+  it("share an emptyDir between a pod's containers, and remove it with the pod", () => {
     const { api, machine, runtime } = cluster()
     const env = [{ name: 'WHO', value: 'me' }]
     const containers = [
@@ -140,7 +140,7 @@ describe('folders of the node', () => {
     ['$(MISSING)', 'missing value for "MISSING"'],
     ['$(ROOT)', 'error SubPath `/etc` must not be an absolute path'],
     ['a/$(UP)', "unable to provision SubPath `a/..`: must not contain '..'"],
-  ])('are not mounted by the path %s', (subPathExpr, message) => {
+  ])('reject the subPathExpr %s', (subPathExpr, message) => {
     const { api } = cluster()
     const env = Object.entries({ ROOT: '/etc', UP: '..' }).map(([name, value]) => ({ name, value }))
     const container = { ...box('c', 'true', { mountPath: '/v', subPathExpr }), env }
@@ -150,7 +150,7 @@ describe('folders of the node', () => {
     expect(state(api, 'it')?.state).toEqual({ waiting })
   })
 
-  it('hide the page of a web server until there is another', () => {
+  it("hide the image's files under the mount point", () => {
     const { api, runtime } = cluster()
     const mount = { mountPath: '/usr/share/nginx/html' }
     const web = { ...box('web', '', mount), image: 'nginx', command: undefined }
@@ -169,7 +169,7 @@ describe('folders of the node', () => {
     expect(page()).toMatchObject({ status: 200, body: 'new\n' })
   })
 
-  it("outlive the pod where they are the machine's own", () => {
+  it("keep a hostPath's files after the pod is deleted", () => {
     const { api, runtime } = cluster()
     const volumes = [{ name: 'v', hostPath: { path: '/srv/notes' } }]
     const mount = { mountPath: '/mnt' }

@@ -18,11 +18,14 @@ import { type DownwardContext, downwardFiles } from './downward-api'
 import type { PodTokens } from './pod-tokens'
 
 interface GivenVolume extends GivenFiles {
-  /** Of the pod's volume. */
+  /** The name of the volume in the pod's spec. */
   readonly name: string
 }
 
-/** What the kubelet gives out under a pod's mounts: a short list, for every pod keeps one. */
+/**
+ * The files of a pod's config volumes (configMap, secret, downwardAPI and projected). An array
+ * instead of a map, to save memory in every pod.
+ */
 export type GivenVolumes = readonly GivenVolume[]
 
 export type MountResult =
@@ -36,19 +39,23 @@ interface FileSet {
   readonly modes?: { readonly [path: string]: number }
 }
 
-/** Where the files of volumes come from. */
+/** The sources from which the files of config volumes are built. */
 export interface VolumeSources {
-  /** Follows all that the pod mounts. */
+  /**
+   * The watch cache of ConfigMaps and Secrets. It must already be subscribed to every object that
+   * the pod mounts.
+   */
   readonly configs: ConfigWatch
   readonly tokens: PodTokens
   readonly place: DownwardContext
-  /** The certificate of the cluster's authority, which each namespace has in a ConfigMap. */
+  /** The cluster's CA certificate: the content of each namespace's `kube-root-ca.crt` ConfigMap. */
   readonly rootCertificate?: string
 }
 
 /**
- * Makes the files that a pod's volumes give out: ConfigMaps, Secrets, tokens, and what is known of the
- * pod. A source that is missing, and not optional, keeps the pod from starting.
+ * Builds the files of a pod's config volumes from ConfigMaps, Secrets, tokens and the downward API,
+ * like `SetUp` in Kubernetes' volume plugins. A missing source that is not optional keeps the pod
+ * from starting.
  */
 export function* mountVolumes(sources: VolumeSources, pod: Pod): Task<MountResult> {
   let volumes: GivenVolumes = nothing

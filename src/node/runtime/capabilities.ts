@@ -1,6 +1,6 @@
 import type { ContainerConfig } from './cri'
 
-/** In the order of their numbers. */
+/** The Linux capabilities, in the order of their bit numbers. */
 const names = (
   'CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID KILL SETGID SETUID SETPCAP LINUX_IMMUTABLE ' +
   'NET_BIND_SERVICE NET_BROADCAST NET_ADMIN NET_RAW IPC_LOCK IPC_OWNER SYS_MODULE SYS_RAWIO ' +
@@ -9,13 +9,15 @@ const names = (
   'WAKE_ALARM BLOCK_SUSPEND AUDIT_READ PERFMON BPF CHECKPOINT_RESTORE'
 ).split(' ')
 
-/** What the runtime leaves a container that asks for nothing. */
+/** containerd's default capabilities, for a container that adds and drops none. */
 const usual = (
   'CHOWN DAC_OVERRIDE FSETID FOWNER MKNOD NET_RAW SETGID SETUID SETFCAP SETPCAP NET_BIND_SERVICE ' +
   'SYS_CHROOT KILL AUDIT_WRITE'
 ).split(' ')
 
-/** What root may do in a container, a bit for each, as `/proc/1/status` has them. */
+/**
+ * Returns the capabilities of root in a container as a bit mask, like `CapEff` in `/proc/1/status`.
+ */
 export function capabilitiesOf({ privileged, capabilities }: ContainerConfig): number {
   const { add = [], drop = [] } = capabilities ?? {}
   const plain = (name: string) => name.toUpperCase().replace(/^CAP_/, '')
@@ -25,7 +27,7 @@ export function capabilitiesOf({ privileged, capabilities }: ContainerConfig): n
   for (const name of add.map(plain)) {
     for (const one of name === 'ALL' ? names : [name]) kept.add(one)
   }
-  // Too many bits for an operator of 32.
+  // The mask has more than 32 bits, so JavaScript's bitwise operators can't build it.
   return names.reduce(
     (sum, name, number) => (privileged || kept.has(name) ? sum + 2 ** number : sum),
     0,

@@ -1,19 +1,22 @@
 import type { Image } from '../../userland/images/image'
 import type { ContainerConfig } from './cri'
 
-/** Containerd's default for images that set none. */
+/** containerd's default `PATH`, for images that set none. */
 const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
 /**
- * The words of a container's first process: a pod's command takes the place of ENTRYPOINT and CMD,
- * its args alone that of the CMD.
+ * Returns the arguments of a container's init process. The pod's `command` replaces both ENTRYPOINT
+ * and CMD; `args` alone replaces only CMD.
  */
 export function argvOf(image: Image, { command, args }: ContainerConfig): readonly string[] {
   if (command) return [...command, ...(args ?? [])]
   return [...image.entrypoint, ...(args ?? image.cmd)]
 }
 
-/** What the first process finds in its environment: the image's variables, then the pod's. */
+/**
+ * Returns the environment of a container's process: the runtime's defaults, overridden by the
+ * image's variables and then by the pod's.
+ */
 export function environmentOf(
   { variables = {} }: Image,
   { env, tty }: ContainerConfig,

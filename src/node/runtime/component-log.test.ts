@@ -29,6 +29,6 @@ it.each([
     'master-1 became leader at term 2',
     '{"level":"info","ts":"2026-09-21T14:13:20.000042Z","caller":"etcdserver/server.go","msg":"master-1 became leader at term 2"}',
   ],
-])('%s tells %s as the real one does', (program, kind, detail, line) => {
+])('%s logs %s as the real component does', (program, kind, detail, line) => {
   expect(componentLine(program, at, kind, detail)).toBe(line)
 })

@@ -14,7 +14,7 @@ import { containerFiles } from '../container-files'
 import type { ContainerConfig } from '../cri'
 import { findProgram } from '../programs'
 
-/** A container that nobody configured. */
+/** A container config with no settings, for code that needs one during a build. */
 export const plainConfig: ContainerConfig = {
   name: 'build',
   image: '',
@@ -24,13 +24,19 @@ export const plainConfig: ContainerConfig = {
   annotations: {},
 }
 
-/** Where the RUN lines of a Dockerfile run: on the user's own computer, without a network. */
+/**
+ * The environment in which a Dockerfile's RUN instructions execute: on the user's workstation,
+ * without a network.
+ */
 export class BuildComputer implements Computer {
   readonly hostname = 'buildkitsandbox'
   readonly network: Network = unplugged
   readonly files: FileSystem
   readonly processes: ProcessTable
-  /** What ran and is not simulated: nobody knows what it has made. */
+  /**
+   * The names of programs that ran but are not simulated, so that the files they would have created
+   * are unknown.
+   */
   readonly unknownTools = new Set<string>()
   readonly #env: ProcessEnv
   readonly #image: Image
@@ -51,7 +57,7 @@ export class BuildComputer implements Computer {
     this.processes = new ProcessTable(this, (process) => void env.spawn(process.run()))
   }
 
-  /** The image's own files, with what was written to them. */
+  /** The root file tree: the image's files plus everything that the command wrote. */
   get tree(): FileTree {
     return this.files.mounts.find(({ at }) => at === '')?.tree as FileTree
   }
@@ -79,7 +85,10 @@ export class BuildComputer implements Computer {
     return this.#env.reportProgramError(name, error)
   }
 
-  /** Compilers and package managers: of what they make, only a file named by `-o` is known. */
+  /**
+   * Stands in for a tool that isn't simulated, such as a compiler or package manager. It succeeds,
+   * and creates only the file that `-o` names.
+   */
   *#takenAsDone(process: Process): Task<number> {
     const { args, files } = process
     const name = args[0]?.split('/').at(-1) ?? ''

@@ -21,9 +21,9 @@ import { flagsOf, listIn, withValues, wordsOf } from './words'
 
 export interface BuildOrder {
   readonly dockerfile: string
-  /** What lies beside the Dockerfile: texts by name. */
+  /** The build context: the contents of the files next to the Dockerfile, by name. */
   readonly files: { readonly [name: string]: string }
-  /** Images that FROM may name. */
+  /** Resolves an image name in FROM or `COPY --from`. */
   readonly resolve: (image: string) => Resolution
 }
 
@@ -45,7 +45,7 @@ const emptyImage: Image = {
   base: scratch.name,
 }
 
-/** Builds an image as a Dockerfile says, on the machine of the process that asks. */
+/** Builds an image from a Dockerfile on the calling process's machine, like `docker build`. */
 export function* buildImage(env: ProcessEnv, order: BuildOrder): Task<BuildResult> {
   const read = readDockerfile(order.dockerfile)
   if (!read.ok) return read
@@ -67,7 +67,7 @@ class Build {
   readonly #order: BuildOrder
   readonly #stages: Stage[] = []
   readonly #notes: BuildNote[] = []
-  /** ARG before the first FROM. */
+  /** The values of the ARG instructions before the first FROM. */
   readonly #arguments = new Map<string, string>()
 
   constructor(env: ProcessEnv, order: BuildOrder) {
@@ -75,7 +75,7 @@ class Build {
     this.#order = order
   }
 
-  /** Does what a line says; returns what is wrong, if so. */
+  /** Executes one Dockerfile instruction. Returns an error message, or undefined on success. */
   *take(instruction: Instruction): Task<string | undefined> {
     const { name, line, text } = instruction
     if (name === 'FROM') return this.#from(text)
@@ -157,7 +157,10 @@ class Build {
       : `${name} can't find ${names} in ${from}. Check the path.`
   }
 
-  /** What lies beside the Dockerfile, and the texts that stand below the line. */
+  /**
+   * Returns the source of a COPY without `--from`: its here-documents if it has any, and otherwise
+   * the build context.
+   */
   #context(stage: Stage, documents: Instruction['documents']): Source {
     const texts: [string, string][] = documents.map(({ name, text, isRaw }) => [
       name,
@@ -187,12 +190,17 @@ class Build {
   }
 }
 
-/** Texts from an editor have no modes: a script is there to be run. */
+/**
+ * Creates a file of the build context. Files from the editor have no mode, so those with a shebang
+ * are made executable.
+ */
 function fileOf(text: string): FileNode {
   return newFile(bytesOf(text), { mode: text.startsWith('#!') ? 0o755 : 0o644 })
 }
 
-/** What the runtime would say of the image's own command. */
+/**
+ * Returns the runtime's error for starting the image's default command. Undefined if it can start.
+ */
 function startFault(image: Image): string | undefined {
   const args = argvOf(image, plainConfig)
   if (args.length === 0) return 'it has neither CMD nor ENTRYPOINT.'
@@ -210,7 +218,11 @@ function startFault(image: Image): string | undefined {
 const shellWords =
   /^(\.|:|\[|case|cd|echo|eval|exec|export|false|for|if|printf|read|set|source|test|trap|true|ulimit|umask|until|while)$/
 
-/** `sh -c "gunicorn app:app"` starts gunicorn; of more than such a command only the shell is known. */
+/**
+ * Unwraps a simple shell-form command: `sh -c "gunicorn app:app"` becomes `gunicorn app:app`. A
+ * script that starts with anything but a program name is returned unchanged, so only the shell is
+ * checked.
+ */
 function plainCommand(args: readonly string[]): readonly string[] {
   const [, flag, text = ''] = args
   const words = text.trim().split(/\s+/)

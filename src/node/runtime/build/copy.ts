@@ -14,12 +14,18 @@ import { absolute } from '../../../userland/files/walk'
 import { globMatcher, type TextTest } from '../../../userland/regex/glob'
 import type { Stage } from './stage'
 
-/** Where files are copied from: what lies beside the Dockerfile, or another image. */
+/** The files that COPY reads from: the build context, another build stage, or an image. */
 export interface Source {
   readonly files: Directory
-  /** Of another stage: what ran there may have made more than is known. */
+  /**
+   * The unsimulated tools that ran in the source stage. They may have created files that `files`
+   * lacks.
+   */
   readonly unknownTools?: ReadonlySet<string>
-  /** Files from an editor have no folders: `src/app.py` may be there as `app.py`. */
+  /**
+   * Whether the source has no directories, like files from the editor. `src/app.py` then also
+   * matches `app.py`.
+   */
   readonly isFlat?: boolean
 }
 
@@ -37,18 +43,21 @@ interface Found {
   readonly isAssumed?: boolean
 }
 
-/** Names that tools give to folders, and never to a program. */
+/** Names that build tools commonly give to output directories, and never to a program. */
 const folderNames =
   /^(_site|build|dist|html|lib|node_modules|out|packages|public|publish|site|site-packages|static|target|vendor|venv|www|\..+)$/
 
 export interface Copied {
-  /** Sources that are not there: nothing was copied then. */
+  /** The source paths that don't exist. If there are any, nothing was copied. */
   readonly missing: readonly string[]
-  /** Sources that a tool should have made; something stands in their place. */
+  /**
+   * The source paths that an unsimulated tool is assumed to have created. A placeholder was copied
+   * for each.
+   */
   readonly assumed: readonly string[]
 }
 
-/** Copies files into a stage. */
+/** Copies files into a build stage, for a Dockerfile's COPY or ADD. */
 export function copyInto(stage: Stage, from: Source, copying: Copying): Copied {
   const { sources, target, now } = copying
   const found = sources.map((source) => foundAt(from, source, now))
@@ -79,7 +88,10 @@ function splitPath(path: string): readonly [folder: string, file: string] {
   return [path.slice(0, end) || '/', path.slice(end + 1)]
 }
 
-/** All that a source names: `.`, `src/`, `*.txt`. */
+/**
+ * Returns the files and directories that a source path or glob matches, such as `.`, `src/` or
+ * `*.txt`.
+ */
 function foundAt(from: Source, source: string, now: Micros): readonly Found[] {
   const steps = source.split('/').filter((step) => step !== '' && step !== '.')
   const files = new FileSystem([{ at: '', tree: new FileTree(from.files) }], () => now).for(root)
@@ -99,14 +111,20 @@ function foundAt(from: Source, source: string, now: Micros): readonly Found[] {
   return [{ name: last, node, isAssumed: true }]
 }
 
-/** Paths in a folder, which may be reached by a link: `/bin` often is one. */
+/**
+ * Returns the paths of a directory's entries that match. The directory may be a symlink, as `/bin`
+ * often is.
+ */
 function namedIn(files: UserFiles, folder: string, matches: TextTest): readonly string[] {
   const names = files.list(folder)
   const fitting = names.ok ? names.value.filter(matches) : []
   return fitting.map((name) => `${folder === '/' ? '' : folder}/${name}`)
 }
 
-/** Nobody knows what a compiler has made: a program, or a folder of pages. */
+/**
+ * Returns a placeholder for the unknown output of an unsimulated tool: a program, or a directory
+ * with one web page.
+ */
 function madeByTools(name: string, isFolder: boolean, tools: ReadonlySet<string>): FileNode {
   if (!isFolder && !folderNames.test(name)) return newProgram('guess')
   const page = `<p>Simulated: this page stands for what ${[...tools].join(', ')} made.</p>\n`
@@ -130,7 +148,10 @@ function putFolder(
   }
 }
 
-/** A copy: whoever writes to the one must not change the other. */
+/**
+ * Adds a copy of a file node to the tree, so that a later write to the copy doesn't change the
+ * original.
+ */
 function putNode(
   tree: FileTree,
   system: FileSystem,

@@ -7,10 +7,16 @@ import { absolute } from '../../../userland/files/walk'
 import type { BuildNote, Stage } from './stage'
 import { listIn, withValues, wordsOf } from './words'
 
-/** Changes a stage as a line says; returns what is wrong with the line, if so. */
+/**
+ * Applies one Dockerfile instruction to a build stage. Returns an error message, or undefined on
+ * success.
+ */
 type Change = (stage: Stage, instruction: Instruction, notes: BuildNote[]) => string | undefined
 
-/** The words of CMD or ENTRYPOINT; what is no list runs in a shell. */
+/**
+ * Returns the arguments of a CMD or ENTRYPOINT. Anything but a JSON array is the shell form, and
+ * runs in the stage's shell.
+ */
 function command(stage: Stage, { line, name, text }: Instruction, notes: BuildNote[]) {
   const list = listIn(text)
   if (!list && text.startsWith('[')) {
@@ -20,7 +26,10 @@ function command(stage: Stage, { line, name, text }: Instruction, notes: BuildNo
   return list ?? [...stage.shell, text]
 }
 
-/** `NAME=value` in any number, or the old `NAME value`. */
+/**
+ * Parses the arguments of ENV: any number of `NAME=value`, or the legacy `NAME value`. Undefined if
+ * a name is missing.
+ */
 function pairsIn(
   text: string,
   variables: ReadonlyMap<string, string>,
@@ -42,7 +51,7 @@ const ignored =
     return undefined
   }
 
-/** All but FROM, RUN, COPY and ADD. */
+/** The handlers of all Dockerfile instructions except FROM, RUN, COPY and ADD. */
 export const instructions: { readonly [name: string]: Change } = {
   ARG(stage, { text }) {
     for (const word of wordsOf(text, stage.variables)) {
@@ -58,7 +67,8 @@ export const instructions: { readonly [name: string]: Change } = {
   },
   ENTRYPOINT(stage, instruction, notes) {
     const entrypoint = command(stage, instruction, notes)
-    // The base's CMD were words for the base's entry point.
+    // ENTRYPOINT clears an inherited CMD, because that held arguments for the base image's
+    // entrypoint.
     stage.change({ entrypoint, cmd: stage.hasCommand ? stage.image.cmd : [] })
     return undefined
   },

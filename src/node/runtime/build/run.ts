@@ -15,13 +15,16 @@ const complaintsMax = 16_384
 const usualPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
 interface Ran {
-  /** Undefined: it had not ended when its time was up. */
+  /** The command's exit code. Undefined if it timed out. */
   readonly code: number | undefined
-  /** What it wrote to `stderr`. */
+  /** The tail of the command's stderr. */
   readonly complaints: string
 }
 
-/** RUN: a command on the files so far. Returns why it failed, if so. */
+/**
+ * Executes a RUN instruction on the build stage's files. Returns an error message, or undefined on
+ * success.
+ */
 export function* runLine(
   env: ProcessEnv,
   stage: Stage,
@@ -51,7 +54,7 @@ function hintOf(said: string): string {
     : ''
 }
 
-/** The words of RUN in either form, with the texts below it. */
+/** Returns the arguments of a RUN in exec form or shell form, including its here-documents. */
 function commandOf(stage: Stage, { text, documents }: Instruction): readonly string[] {
   const { rest } = flagsOf(text)
   const list = listIn(rest)

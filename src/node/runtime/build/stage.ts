@@ -5,27 +5,34 @@ import { guess } from '../../../userland/images/servers/guess'
 import { ownerOf } from '../container-user'
 import { plainConfig } from './build-computer'
 
-/** What a build says of a line that it took otherwise than Docker would. */
+/** A warning about a Dockerfile line that the build handled differently than Docker would. */
 export interface BuildNote {
   readonly line: number
   readonly text: string
 }
 
-/** An image on its way: what FROM brought, changed line by line. */
+/**
+ * One stage of a Dockerfile build: the image that FROM named, as changed by the instructions so
+ * far.
+ */
 export class Stage {
-  /** `AS build`. */
+  /** The stage's name from `FROM … AS name`. Undefined if it has none. */
   readonly name: string | undefined
   image: Image
-  /** From ARG: for this build alone. */
+  /** The stage's ARG values, which exist only during the build. */
   readonly arguments = new Map<string, string>()
-  /** Those before the first FROM, which an ARG in the stage brings in. */
+  /**
+   * The ARG values from before the first FROM. An ARG of the same name in the stage imports one.
+   */
   readonly outerArguments: ReadonlyMap<string, string>
   shell: readonly string[] = ['/bin/sh', '-c']
-  /** Bytes that its own layers add. */
+  /** The bytes that the build has added to the base image. */
   addedBytes = 0
-  /** What ran here and is not simulated. Whatever is missing, it may have made. */
+  /**
+   * The unsimulated tools that ran in this stage. Any missing file is assumed to be their output.
+   */
   readonly unknownTools = new Set<string>()
-  /** Its CMD stands in this stage, and not in its base. */
+  /** Whether this stage has set CMD itself, instead of inheriting it from the base image. */
   hasCommand = false
 
   constructor(name: string | undefined, base: Image, outer: ReadonlyMap<string, string>) {
@@ -43,7 +50,7 @@ export class Stage {
     this.addedBytes += addedBytes
   }
 
-  /** What a line may name: ENV goes before ARG. */
+  /** The variables that an instruction can expand. ENV takes precedence over ARG. */
   get variables(): ReadonlyMap<string, string> {
     return new Map([...this.arguments, ...Object.entries(this.image.variables ?? {})])
   }
@@ -52,7 +59,10 @@ export class Stage {
     return this.image.folder ?? '/'
   }
 
-  /** A user of the image's own `/etc/passwd`, or why there is none. */
+  /**
+   * Looks up a user in the image's `/etc/passwd`. Returns an error message if there is no such
+   * user.
+   */
   user(name = this.image.user): { readonly user: User; readonly home: string } | string {
     const { user: _, ...others } = this.image
     const owner = ownerOf(plainConfig, name === undefined ? others : { ...others, user: name })

@@ -1,6 +1,12 @@
+// Parses the arguments of Dockerfile instructions, like BuildKit's shell lexer
+// (`frontend/dockerfile/shell`).
+
 type Variables = ReadonlyMap<string, string>
 
-/** `$NAME`, `${NAME}`, `${NAME:-usual}` and `${NAME:+instead}`, as Dockerfiles know them. */
+/**
+ * Matches a variable reference in a Dockerfile: `$NAME`, `${NAME}`, `${NAME:-default}` or
+ * `${NAME:+alternative}`.
+ */
 const variable = /^\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(?::([-+])([^}]*))?\})/
 
 function filledIn(variables: Variables, found: RegExpExecArray): string {
@@ -11,7 +17,7 @@ function filledIn(variables: Variables, found: RegExpExecArray): string {
   return value
 }
 
-/** Words as a shell would part them, with their variables filled in. */
+/** Splits a string into words as a shell would, and expands its variables. */
 export function wordsOf(text: string, variables: Variables): string[] {
   const words: string[] = []
   let word: string | undefined
@@ -37,7 +43,7 @@ export function wordsOf(text: string, variables: Variables): string[] {
   return words
 }
 
-/** A text with its variables filled in, and all else as it stands. */
+/** Expands the variables in a string, and leaves quotes and whitespace unchanged. */
 export function withValues(text: string, variables: Variables): string {
   let result = ''
   for (let at = 0; at < text.length; at++) {
@@ -53,7 +59,10 @@ export function withValues(text: string, variables: Variables): string {
   return result
 }
 
-/** `["nginx", "-g", "daemon off;"]`; undefined for what is no such list. */
+/**
+ * Parses an instruction's exec form, such as `["nginx", "-g", "daemon off;"]`. Undefined unless it
+ * is a JSON array of strings.
+ */
 export function listIn(text: string): readonly string[] | undefined {
   if (!text.startsWith('[')) return undefined
   try {
@@ -65,7 +74,10 @@ export function listIn(text: string): readonly string[] | undefined {
   }
 }
 
-/** `--from=build --chown=1000:1000 a b` → its flags, and what follows them. */
+/**
+ * Splits an instruction's arguments, such as `--from=build --chown=1000:1000 a b`, into the leading
+ * flags and the rest.
+ */
 export function flagsOf(text: string): {
   readonly flags: ReadonlyMap<string, string>
   readonly rest: string
