@@ -47,11 +47,15 @@ export class ClusterRecords {
     this.#services.addIndex(byAddress, ({ spec }) => spec.clusterIP ?? '')
     this.#services.addIndex(bySecondAddress, ({ spec }) => spec.clusterIPs?.[1] ?? '')
     this.#slices.addIndex(byService, owningServiceKey)
-    const note = () => {
+    const updateSerial = () => {
       this.serial = Math.floor(env.clock.wall() / seconds(1))
     }
-    this.#services.addHandler({ onAdd: note, onUpdate: note, onDelete: note })
-    this.#slices.addHandler({ onAdd: note, onUpdate: note, onDelete: note })
+    this.#services.addHandler({
+      onAdd: updateSerial,
+      onUpdate: updateSerial,
+      onDelete: updateSerial,
+    })
+    this.#slices.addHandler({ onAdd: updateSerial, onUpdate: updateSerial, onDelete: updateSerial })
   }
 
   /** Starts the informers on the first call. The result resolves when their caches have synced. */
@@ -98,7 +102,7 @@ export class ClusterRecords {
    * none.
    */
   serviceAt(address: string): string | undefined {
-    const [service] = having(this.#services, address)
+    const [service] = findByAddress(this.#services, address)
     return service && keyOf(service)
   }
 
@@ -114,13 +118,16 @@ export class ClusterRecords {
   }
 
   hasPod(namespace: string, address: string): boolean {
-    const pods = this.#pods ? having(this.#pods, address) : []
+    const pods = this.#pods ? findByAddress(this.#pods, address) : []
     return pods.some(({ metadata }) => metadata.namespace === namespace)
   }
 }
 
 /** Finds the objects that have this address as their primary or secondary (dual-stack) IP. */
-const having = <T extends KubeObject>(store: Reflector<T>, address: string): readonly T[] => {
+const findByAddress = <T extends KubeObject>(
+  store: Reflector<T>,
+  address: string,
+): readonly T[] => {
   const found = store.byIndex(byAddress, address)
   return found.length > 0 ? found : store.byIndex(bySecondAddress, address)
 }

@@ -3,10 +3,10 @@ import { Future } from '../../sim/task'
 import { seconds } from '../../sim/time'
 import { type DnsMessage, headerBits, newDnsQuery } from '../../userland/dns/message'
 import type { ClusterRecords } from './cluster-records'
-import { answerAt, configure } from './configuration'
+import { configure, handlerForPort } from './configuration'
 import { parseCorefile } from './corefile'
 import { knownDirectives } from './directives'
-import type { Reply, Surroundings, Upstream } from './plugin'
+import type { PluginDeps, Reply, Upstream } from './plugin'
 
 const zone = `$TTL 1h
 @   IN SOA ns admin ( 7 ; serial
@@ -22,15 +22,15 @@ far IN CNAME a.far.
 
 /** Builds a server from a Corefile. Its fake upstream servers resolve every name under `far.`. */
 function server(text: string) {
-  const said: string[] = []
+  const logs: string[] = []
   let time = 0
-  const asked: string[] = []
-  const around: Surroundings = {
+  const upstreamQueries: string[] = []
+  const deps: PluginDeps = {
     monotonic: () => time,
     wall: () => time,
     random: () => 0,
-    say: (level, line) => said.push(`${level} ${line}`),
-    fail: (line) => said.push(`FATAL ${line}`),
+    log: (level, line) => logs.push(`${level} ${line}`),
+    fail: (line) => logs.push(`FATAL ${line}`),
     read: (path) =>
       ({ '/etc/resolv.conf': 'nameserver 9.9.9.9', '/etc/hosts': '10.0.0.7 own.', '/db': zone })[
         path
@@ -38,7 +38,7 @@ function server(text: string) {
     exchange: ({ address }: Upstream, question: DnsMessage) => {
       const answer = new Future<DnsMessage | string>()
       const { name, type } = question
-      asked.push(`${name} ${address}`)
+      upstreamQueries.push(`${name} ${address}`)
       const answers = name.endsWith('far.') ? [{ name, type, ttl: 60, data: '10.5.5.5' }] : []
       const code = answers.length > 0 ? 'NOERROR' : 'NXDOMAIN'
       const bits = headerBits.qr | headerBits.ra
@@ -47,23 +47,23 @@ function server(text: string) {
     },
     cluster: {} as ClusterRecords,
   }
-  const source = { file: 'Corefile', text, known: knownDirectives, variables: {} }
-  const blocks = parseCorefile({ ...source, read: around.read })
-  const { servers, starts } = configure(blocks, around, 53)
-  const ask = (name: string, type = 'A'): Reply => {
+  const source = { file: 'Corefile', text, allowedDirectives: knownDirectives, variables: {} }
+  const blocks = parseCorefile({ ...source, read: deps.read })
+  const { servers, startupHooks } = configure(blocks, deps, 53)
+  const query = (name: string, type = 'A'): Reply => {
     const message = newDnsQuery(name, type, 7)
     const client = { client: '10.244.0.5', port: 4_000, protocol: 'udp', size: 40 } as const
-    const reply = answerAt(servers, 53)({ message, name, type, ...client })
+    const reply = handlerForPort(servers, 53)({ message, name, type, ...client })
     return reply instanceof Future ? (reply.value as Reply) : reply
   }
   return {
-    said,
-    asked,
-    starts,
-    ask,
+    said: logs,
+    asked: upstreamQueries,
+    starts: startupHooks,
+    ask: query,
     /** Returns the answer records as one string, or the response code if there are none. */
-    told: (name: string, type?: string) => {
-      const { answers, code } = ask(name, type)
+    resolve: (name: string, type?: string) => {
+      const { answers, code } = query(name, type)
       return answers.map(({ name: owner, data }) => `${owner} ${data}`).join(', ') || code
     },
     advance: (span: number) => {
@@ -76,30 +76,30 @@ describe('plugins', () => {
   it('hosts answers for its own names, and passes other queries on only with fallthrough', () => {
     const lines = 'hosts {\n 10.1.1.1 printer.office\n'
     const passing = server(`. {\n ${lines} fallthrough\n }\n forward . 1.1.1.1\n}`)
-    expect(passing.told('printer.office.')).toBe('printer.office. 10.1.1.1')
-    expect(passing.told('own.')).toBe('own. 10.0.0.7')
-    expect(passing.told('1.1.1.10.in-addr.arpa.', 'PTR')).toContain('printer.office.')
-    expect(passing.told('printer.office.', 'AAAA')).toBe('NOERROR')
-    expect(passing.told('a.far.')).toBe('a.far. 10.5.5.5')
-    expect(server(`. {\n ${lines} }\n forward . 1.1.1.1\n}`).told('a.far.')).toBe('SERVFAIL')
+    expect(passing.resolve('printer.office.')).toBe('printer.office. 10.1.1.1')
+    expect(passing.resolve('own.')).toBe('own. 10.0.0.7')
+    expect(passing.resolve('1.1.1.10.in-addr.arpa.', 'PTR')).toContain('printer.office.')
+    expect(passing.resolve('printer.office.', 'AAAA')).toBe('NOERROR')
+    expect(passing.resolve('a.far.')).toBe('a.far. 10.5.5.5')
+    expect(server(`. {\n ${lines} }\n forward . 1.1.1.1\n}`).resolve('a.far.')).toBe('SERVFAIL')
   })
 
   it('rewrite resolves a different name, and answers with the original name', () => {
-    const { told } = server(`. {
+    const { resolve } = server(`. {
       rewrite name old.example new.far
       rewrite name suffix .shop .far answer auto
       rewrite name regex (.*)-x\\.org {1}.far answer name (.*)\\.far {1}-x.org
       rewrite stop type ANY TXT
       forward . 1.1.1.1
     }`)
-    expect(told('old.example.')).toBe('old.example. 10.5.5.5')
-    expect(told('web.shop.')).toBe('web.shop. 10.5.5.5')
-    expect(told('db-x.org.')).toBe('db-x.org. 10.5.5.5')
-    expect(told('other.')).toBe('NXDOMAIN')
+    expect(resolve('old.example.')).toBe('old.example. 10.5.5.5')
+    expect(resolve('web.shop.')).toBe('web.shop. 10.5.5.5')
+    expect(resolve('db-x.org.')).toBe('db-x.org. 10.5.5.5')
+    expect(resolve('other.')).toBe('NXDOMAIN')
   })
 
   it('template synthesizes answers', () => {
-    const { told } = server(`. {
+    const { resolve } = server(`. {
       template IN A example {
         match ^ip-(?P<a>\\d+)-(?P<b>\\d+)[.]example[.]$
         answer "{{ .Name }} 60 IN A 10.0.{{ .Group.a }}.{{ index .Match 2 }}"
@@ -110,13 +110,13 @@ describe('plugins', () => {
       }
       forward . 1.1.1.1
     }`)
-    expect(told('ip-3-4.example.')).toBe('ip-3-4.example. 10.0.3.4')
-    expect(told('a.invalid.', 'TXT')).toBe('NXDOMAIN')
-    expect(told('a.far.')).toBe('a.far. 10.5.5.5')
+    expect(resolve('ip-3-4.example.')).toBe('ip-3-4.example. 10.0.3.4')
+    expect(resolve('a.invalid.', 'TXT')).toBe('NXDOMAIN')
+    expect(resolve('a.far.')).toBe('a.far. 10.5.5.5')
   })
 
   it('the server block with the longest zone answers, and forward honors except', () => {
-    const { told, asked } = server(`. {
+    const { resolve, asked } = server(`. {
       forward . /etc/resolv.conf {
         except local
       }
@@ -127,26 +127,26 @@ describe('plugins', () => {
         policy sequential
       }
     }`)
-    told('a.corp.far.')
-    told('a.far.')
-    expect(told('a.local.')).toBe('NOERROR')
+    resolve('a.corp.far.')
+    resolve('a.far.')
+    expect(resolve('a.local.')).toBe('NOERROR')
     expect(asked).toEqual(['a.corp.far. 10.9.9.9', 'a.far. 9.9.9.9'])
   })
 
   it('file answers from a zone file', () => {
-    const { told, ask } = server('. {\n file /db corp.example\n forward . 1.1.1.1\n}')
-    expect(told('www.corp.example.')).toBe(
+    const { resolve, ask } = server('. {\n file /db corp.example\n forward . 1.1.1.1\n}')
+    expect(resolve('www.corp.example.')).toBe(
       'www.corp.example. web.corp.example., web.corp.example. 10.3.0.2, web.corp.example. 10.3.0.3',
     )
-    expect(told('far.corp.example.')).toBe('far.corp.example. a.far., a.far. 10.5.5.5')
-    expect(told('shop.apps.corp.example.')).toBe('shop.apps.corp.example. 10.3.0.9')
-    expect(told('apps.corp.example.')).toBe('NOERROR')
-    expect(told('gone.corp.example.')).toBe('NXDOMAIN')
+    expect(resolve('far.corp.example.')).toBe('far.corp.example. a.far., a.far. 10.5.5.5')
+    expect(resolve('shop.apps.corp.example.')).toBe('shop.apps.corp.example. 10.3.0.9')
+    expect(resolve('apps.corp.example.')).toBe('NOERROR')
+    expect(resolve('gone.corp.example.')).toBe('NXDOMAIN')
     expect(ask('ns.corp.example.').answers[0]?.ttl).toBe(60)
-    expect(told('corp.example.', 'SOA')).toBe(
+    expect(resolve('corp.example.', 'SOA')).toBe(
       'corp.example. ns.corp.example. admin.corp.example. 7 7200 3600 1209600 300',
     )
-    expect(told('a.far.')).toBe('a.far. 10.5.5.5')
+    expect(resolve('a.far.')).toBe('a.far. 10.5.5.5')
   })
 
   it('cache stores responses until their TTL expires, except in disabled zones', () => {
@@ -178,11 +178,11 @@ describe('plugins', () => {
   })
 
   it('loop sends a probe for a random name, and logs nothing if the probe does not come back', () => {
-    const circle = server('. {\n loop\n forward . 1.1.1.1\n}')
-    for (const start of circle.starts) start()
-    const own = circle.asked[0]?.split(' ')[0] as string
-    expect(own).toMatch(/^\d+\.\d+\.$/)
-    expect(circle.said).toEqual([])
+    const looping = server('. {\n loop\n forward . 1.1.1.1\n}')
+    for (const start of looping.starts) start()
+    const probeName = looping.asked[0]?.split(' ')[0] as string
+    expect(probeName).toMatch(/^\d+\.\d+\.$/)
+    expect(looping.said).toEqual([])
   })
 })
 
@@ -197,8 +197,8 @@ describe('loading a Corefile', () => {
       'plugin/kubernetes: wrong value for pods: maybe,  must be one of: disabled, verified, insecure',
     ],
     ['upstrem', "plugin/kubernetes: Corefile:3 - Error during parsing: unknown property 'upstrem'"],
-  ])('rejects the kubernetes option %s', (option, fault) => {
-    expect(() => server(`. {\n kubernetes cluster.local {\n  ${option}\n }\n}`)).toThrow(fault)
+  ])('rejects the kubernetes option %s', (option, message) => {
+    expect(() => server(`. {\n kubernetes cluster.local {\n  ${option}\n }\n}`)).toThrow(message)
   })
 
   it.each([
@@ -216,8 +216,8 @@ describe('loading a Corefile', () => {
     ],
     ['rewrite nme a b', 'plugin/rewrite: invalid rule type "nme"'],
     ['cache\n cache', 'plugin/cache: this plugin can only be used once per Server Block'],
-  ])('rejects the directive %j', (line, fault) => {
-    expect(() => server(`. {\n ${line}\n}`)).toThrow(fault)
+  ])('rejects the directive %j', (line, message) => {
+    expect(() => server(`. {\n ${line}\n}`)).toThrow(message)
   })
 
   it('rejects two server blocks for the same zone and port', () => {

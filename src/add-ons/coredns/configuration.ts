@@ -3,12 +3,12 @@
 import { parseGoDuration } from '../../api/machinery/go-duration'
 import { type Micros, seconds } from '../../sim/time'
 import type { Directive, ServerBlock } from './corefile'
-import { absent, plugins } from './directives'
-import { type Handler, replyOf, type Surroundings, wrongCount } from './plugin'
-import { CorefileFault } from './tokens'
-import { isWithin, readKey } from './zones'
+import { plugins, unsimulatedDirectives } from './directives'
+import { type Handler, type PluginDeps, replyOf, wrongArgCount } from './plugin'
+import { CorefileError } from './tokens'
+import { isWithin, parseZoneKey } from './zones'
 
-export interface Reloading {
+export interface ReloadSettings {
   readonly interval: Micros
   readonly jitter: Micros
 }
@@ -20,69 +20,72 @@ export interface Configuration {
   readonly health: { readonly port: number; readonly lameduck: Micros } | undefined
   readonly ready: number | undefined
   readonly metrics: number | undefined
-  readonly reload: Reloading | undefined
+  readonly reload: ReloadSettings | undefined
   /**
    * Whether the `kubernetes` plugin is configured. If so, the server waits for its caches to sync.
    */
-  readonly isForCluster: boolean
+  readonly hasKubernetes: boolean
   /** Callbacks that plugins registered, to be run once the server is listening. */
-  readonly starts: readonly (() => void)[]
+  readonly startupHooks: readonly (() => void)[]
 }
 
-const reloadUsual = { interval: seconds(30), jitter: seconds(15) }
+const defaultReload = { interval: seconds(30), jitter: seconds(15) }
 /** The limit that ends a loop of CNAME records through several zones or a `rewrite`. */
 const aliasesMax = 8
-const reloadLeast = seconds(2)
+const reloadIntervalMin = seconds(2)
 
 /**
  * Sets up the plugins of each server block. Throws `CorefileError` if the configuration is invalid.
  */
 export function configure(
   blocks: readonly ServerBlock[],
-  around: Surroundings,
-  usualPort: number,
+  deps: PluginDeps,
+  defaultPort: number,
 ): Configuration {
   const servers = new Map<number, Map<string, Handler>>()
-  const starts: (() => void)[] = []
-  for (const { keys: texts, directives } of blocks) {
-    const keys = texts.map((text) => readKey(text, usualPort))
-    const ask: Handler = ({ aliases = 0, ...query }) => {
+  const startupHooks: (() => void)[] = []
+  for (const { keys: keyStrings, directives } of blocks) {
+    const keys = keyStrings.map((text) => parseZoneKey(text, defaultPort))
+    const lookup: Handler = ({ aliases = 0, ...query }) => {
       if (aliases >= aliasesMax) return replyOf('SERVFAIL')
-      return answerAt(servers, keys[0]?.port ?? usualPort)({ ...query, aliases: aliases + 1 })
+      return handlerForPort(
+        servers,
+        keys[0]?.port ?? defaultPort,
+      )({ ...query, aliases: aliases + 1 })
     }
-    const block = { keys, around, ask, onStart: (action: () => void) => starts.push(action) }
-    const handler = chain(directives, block)
+    const block = { keys, deps, lookup, onStart: (action: () => void) => startupHooks.push(action) }
+    const handler = buildChain(directives, block)
     for (const { zone, port } of keys) {
       const zones = servers.get(port) ?? new Map<string, Handler>()
       if (zones.has(zone)) {
-        throw new CorefileFault(`cannot serve dns://${zone}:${port} - it is already defined`)
+        throw new CorefileError(`cannot serve dns://${zone}:${port} - it is already defined`)
       }
       servers.set(port, zones.set(zone, handler))
     }
   }
   const all = blocks.flatMap(({ directives }) => directives)
-  const find = <T>(name: string, read: (line: Directive) => T): T | undefined => {
+  const find = <T>(name: string, parse: (line: Directive) => T): T | undefined => {
     const line = all.find((one) => one.name === name)
-    return line && within(name, () => read(line))
+    return line && withPluginName(name, () => parse(line))
   }
   return {
     servers,
-    starts,
-    health: find('health', healthOf),
+    startupHooks,
+    health: find('health', parseHealth),
     ready: find('ready', ({ args }) => portOf(args, 8181)),
     metrics: find('prometheus', ({ args }) => portOf(args, 9153)),
-    reload: find('reload', reloadingOf),
-    isForCluster: all.some(({ name }) => name === 'kubernetes'),
+    reload: find('reload', parseReload),
+    hasKubernetes: all.some(({ name }) => name === 'kubernetes'),
   }
 }
 
-function chain(
+function buildChain(
   directives: readonly Directive[],
   block: Parameters<NonNullable<ReturnType<typeof plugins.get>>>[1],
 ): Handler {
   for (const { name } of directives) {
-    if (absent.has(name))
-      block.around.say('WARNING', `plugin/${name}: it is not simulated, and does nothing`)
+    if (unsimulatedDirectives.has(name))
+      block.deps.log('WARNING', `plugin/${name}: it is not simulated, and does nothing`)
   }
   let last = 'server'
   const error = () => `plugin/${last}: no next plugin found`
@@ -94,18 +97,18 @@ function chain(
     if (isEmpty) last = name
     isEmpty = false
     const next = handler
-    handler = within(name, () => plugin(lines, block, next))
+    handler = withPluginName(name, () => plugin(lines, block, next))
   }
   return isEmpty ? () => replyOf('REFUSED') : handler
 }
 
 /** Runs a plugin's setup function, and prefixes any `CorefileError` with the plugin's name. */
-function within<T>(name: string, read: () => T): T {
+function withPluginName<T>(name: string, setup: () => T): T {
   try {
-    return read()
-  } catch (fault) {
-    if (fault instanceof CorefileFault) throw new CorefileFault(`plugin/${name}: ${fault.message}`)
-    throw fault
+    return setup()
+  } catch (error) {
+    if (error instanceof CorefileError) throw new CorefileError(`plugin/${name}: ${error.message}`)
+    throw error
   }
 }
 
@@ -113,7 +116,7 @@ function within<T>(name: string, read: () => T): T {
  * Returns the handler for a port. It passes each query to the server block with the longest
  * matching zone, and responds with REFUSED if no zone matches.
  */
-export function answerAt(servers: Configuration['servers'], port: number): Handler {
+export function handlerForPort(servers: Configuration['servers'], port: number): Handler {
   const zones = servers.get(port)
   return (query) => {
     let found: string | undefined
@@ -125,32 +128,35 @@ export function answerAt(servers: Configuration['servers'], port: number): Handl
   }
 }
 
-const portOf = ([address = '']: readonly string[], usual: number) =>
-  Number(/:(\d+)$/.exec(address)?.[1] ?? usual)
+const portOf = ([address = '']: readonly string[], defaultPort: number) =>
+  Number(/:(\d+)$/.exec(address)?.[1] ?? defaultPort)
 
-function healthOf(line: Directive) {
-  if (line.args.length > 1) wrongCount(line)
+function parseHealth(line: Directive) {
+  if (line.args.length > 1) wrongArgCount(line)
   let lameduck = 0
   for (const option of line.block) {
-    if (option.name !== 'lameduck' || option.args.length !== 1) wrongCount(option)
+    if (option.name !== 'lameduck' || option.args.length !== 1) wrongArgCount(option)
     lameduck = durationOf(option.args[0] as string)
   }
   return { port: portOf(line.args, 8080), lameduck }
 }
 
-function reloadingOf(line: Directive): Reloading {
+function parseReload(line: Directive): ReloadSettings {
   const [interval, jitter, ...more] = line.args.map(durationOf)
-  if (more.length > 0) wrongCount(line)
-  const found = { interval: interval ?? reloadUsual.interval, jitter: jitter ?? reloadUsual.jitter }
-  if (found.interval < reloadLeast)
-    throw new CorefileFault('interval value must be greater or equal to 2s')
+  if (more.length > 0) wrongArgCount(line)
+  const found = {
+    interval: interval ?? defaultReload.interval,
+    jitter: jitter ?? defaultReload.jitter,
+  }
+  if (found.interval < reloadIntervalMin)
+    throw new CorefileError('interval value must be greater or equal to 2s')
   if (found.jitter !== 0 && found.jitter < seconds(1))
-    throw new CorefileFault('jitter value must be 0 or greater or equal to 1s')
+    throw new CorefileError('jitter value must be 0 or greater or equal to 1s')
   return { ...found, jitter: Math.min(found.jitter, found.interval / 2) }
 }
 
 function durationOf(text: string): Micros {
   const parsed = parseGoDuration(text)
-  if (typeof parsed === 'string') throw new CorefileFault(parsed)
+  if (typeof parsed === 'string') throw new CorefileError(parsed)
   return parsed
 }

@@ -13,58 +13,58 @@ import type {
   ProtocolMessage,
 } from '../../userland/net/network'
 import { ClusterRecords } from './cluster-records'
-import { answerAt, type Configuration, configure } from './configuration'
+import { type Configuration, configure, handlerForPort } from './configuration'
 import { parseCorefile, type ServerBlock } from './corefile'
 import { knownDirectives } from './directives'
 import { Metrics } from './metrics'
 import { packetOf } from './packet'
-import type { Query, Reply, Surroundings, Upstream } from './plugin'
-import { CorefileFault } from './tokens'
+import type { PluginDeps, Query, Reply, Upstream } from './plugin'
+import { CorefileError } from './tokens'
 
-const usualVersion = '1.14.2'
+const defaultVersion = '1.14.2'
 const release = 'linux/amd64, go1.26.1, dd1df4f'
-const readPatience: Micros = seconds(2)
+const upstreamTimeout: Micros = seconds(2)
 /** How long startup waits for the `kubernetes` plugin's caches to sync before serving anyway. */
-const startPatience: Micros = seconds(5)
-const waitingNote: Micros = millis(500)
-const failsAfter: Micros = millis(50)
-const usualFile = '/Corefile'
-const metricsText = { 'Content-Type': 'text/plain; version=0.0.4; charset=utf-8' }
+const startupTimeout: Micros = seconds(5)
+const waitLogInterval: Micros = millis(500)
+const exitDelay: Micros = millis(50)
+const defaultCorefile = '/Corefile'
+const metricsHeaders = { 'Content-Type': 'text/plain; version=0.0.4; charset=utf-8' }
 
 /**
  * The CoreDNS process, which answers DNS queries according to its Corefile. `server` is the API
  * server's address.
  */
-export function coreDns(server: string, place: PodPlace): ProcessFactory {
-  return (env) => new CoreDns(env, place, server)
+export function coreDns(server: string, context: PodPlace): ProcessFactory {
+  return (env) => new CoreDns(env, context, server)
 }
 
 class CoreDns implements Process {
   readonly #env: ProcessEnv
-  readonly #place: PodPlace
+  readonly #context: PodPlace
   readonly #version: string
-  readonly #around: Surroundings
+  readonly #deps: PluginDeps
   readonly #metrics = new Metrics()
   #running: Configuration | undefined
   /**
    * The canonical form of the Corefile that was last parsed, whether or not it could be applied.
    */
-  #meaning = ''
+  #canonicalCorefile = ''
   #isReady = false
-  #isOver = false
+  #hasFailed = false
 
-  constructor(env: ProcessEnv, place: PodPlace, server: string) {
+  constructor(env: ProcessEnv, context: PodPlace, server: string) {
     this.#env = env
-    this.#place = place
-    this.#version = /:v?(\d[\d.]*)/.exec(place.container.image)?.[1] ?? usualVersion
+    this.#context = context
+    this.#version = /:v?(\d[\d.]*)/.exec(context.container.image)?.[1] ?? defaultVersion
     const identity = systemAccount('coredns')
     const userAgent = `CoreDNS/${this.#version} git_commit:dd1df4f (linux/amd64/go1.26.1)`
     const client = new ApiClient(env, { server, identity, userAgent })
-    this.#around = {
+    this.#deps = {
       monotonic: () => env.clock.monotonic(),
       wall: () => env.clock.wall(),
       random: (bound) => env.random.below(bound),
-      say: (level, text) => this.#print(`[${level}] ${text}`),
+      log: (level, text) => this.#print(`[${level}] ${text}`),
       fail: (text) => this.#fail(`[FATAL] ${text}`, 0),
       read: (path) => this.#read(path),
       exchange: (server, question) => this.#exchange(server, question),
@@ -76,11 +76,11 @@ class CoreDns implements Process {
     this.#print('maxprocs: Leaving GOMAXPROCS=4: CPU quota undefined')
     try {
       const blocks = this.#load(knownDirectives)
-      this.#meaning = meaningOf(blocks)
-      this.#env.spawn(this.#begin(configure(blocks, this.#around, this.#usualPort)))
-    } catch (fault) {
-      if (!(fault instanceof CorefileFault)) throw fault
-      this.#fail(fault.message, failsAfter)
+      this.#canonicalCorefile = canonicalForm(blocks)
+      this.#env.spawn(this.#startServers(configure(blocks, this.#deps, this.#defaultPort)))
+    } catch (error) {
+      if (!(error instanceof CorefileError)) throw error
+      this.#fail(error.message, exitDelay)
     }
   }
 
@@ -102,32 +102,32 @@ class CoreDns implements Process {
   }
 
   #print(line: LineText): void {
-    if (!this.#isOver) this.#place.print(line)
+    if (!this.#hasFailed) this.#context.print(line)
   }
 
-  #fail(text: string, after: Micros): void {
-    if (this.#isOver) return
+  #fail(text: string, delay: Micros): void {
+    if (this.#hasFailed) return
     this.#print(text)
-    this.#isOver = true
-    this.#env.clock.after(after, () => this.#env.exit(1), 'coredns.exit')
+    this.#hasFailed = true
+    this.#env.clock.after(delay, () => this.#env.exit(1), 'coredns.exit')
   }
 
   #read(path: string): string | undefined {
-    const read = this.#place.files.read(path)
+    const read = this.#context.files.read(path)
     return read.ok ? read.value : undefined
   }
 
   #flag(name: string): string | undefined {
-    const { args } = this.#place
+    const { args } = this.#context
     const at = args.findIndex((arg) => arg.replace(/^--?/, '').replace(/=.*/s, '') === name)
     return /=(.*)/s.exec(args[at] ?? '')?.[1] ?? (at < 0 ? undefined : args[at + 1])
   }
 
   get #file(): string {
-    return this.#flag('conf') ?? usualFile
+    return this.#flag('conf') ?? defaultCorefile
   }
 
-  get #usualPort(): number {
+  get #defaultPort(): number {
     return Number(this.#flag('dns.port') ?? this.#flag('p') ?? 53)
   }
 
@@ -135,26 +135,26 @@ class CoreDns implements Process {
    * Reads and parses the Corefile. Without `allowedDirectives` any directive is accepted, which is
    * enough to detect a change.
    */
-  #load(known?: ReadonlySet<string>): readonly ServerBlock[] {
+  #load(allowedDirectives?: ReadonlySet<string>): readonly ServerBlock[] {
     const file = this.#file
     const text = this.#read(file)
     if (text === undefined) {
-      const why = `open ${file}: no such file or directory`
-      throw new CorefileFault(`loading Caddyfile via flag: ${why}`)
+      const reason = `open ${file}: no such file or directory`
+      throw new CorefileError(`loading Caddyfile via flag: ${reason}`)
     }
-    const { env: variables } = this.#place.container
+    const { env: variables } = this.#context.container
     const read = (path: string) => this.#read(path)
-    return parseCorefile({ file, text, known, variables, read })
+    return parseCorefile({ file, text, allowedDirectives, variables, read })
   }
 
   /**
    * Starts the HTTP endpoints at once, and the DNS listeners after the Kubernetes caches have
    * synced or the wait for them has timed out.
    */
-  *#begin(configuration: Configuration): Task<void> {
+  *#startServers(configuration: Configuration): Task<void> {
     this.#running = configuration
     this.#serveHttp(configuration)
-    if (configuration.isForCluster) yield* this.#waitForCluster()
+    if (configuration.hasKubernetes) yield* this.#waitForCluster()
     if (!this.#listen(configuration)) return
     for (const [port, zones] of configuration.servers) {
       for (const zone of [...zones.keys()].sort()) this.#print(`${zone}:${port}`)
@@ -162,51 +162,51 @@ class CoreDns implements Process {
     this.#watchFile(configuration)
     this.#print(`CoreDNS-${this.#version}`)
     this.#print(release)
-    for (const start of configuration.starts) start()
+    for (const start of configuration.startupHooks) start()
   }
 
   *#waitForCluster(): Task<void> {
     const { clock } = this.#env
-    const known = this.#around.cluster.start()
-    const until = clock.monotonic() + startPatience
-    while (!known.done && clock.monotonic() < until) {
-      yield* wait(firstOf(known, clock.sleep(waitingNote, 'coredns.wait')))
-      if (!known.done)
+    const synced = this.#deps.cluster.start()
+    const until = clock.monotonic() + startupTimeout
+    while (!synced.done && clock.monotonic() < until) {
+      yield* wait(firstOf(synced, clock.sleep(waitLogInterval, 'coredns.wait')))
+      if (!synced.done)
         this.#print('[INFO] plugin/kubernetes: waiting for Kubernetes API before starting server')
     }
-    if (!known.done)
+    if (!synced.done)
       this.#print('[WARNING] plugin/kubernetes: starting server with unsynced Kubernetes API')
   }
 
   #serveHttp({ health, ready, metrics }: Configuration): void {
-    const isKnown = () => !this.#running?.isForCluster || this.#around.cluster.hasSynced
-    const serve = (port: number | undefined, path: string, answer: () => HttpResponse) => {
+    const isSynced = () => !this.#running?.hasKubernetes || this.#deps.cluster.hasSynced
+    const serve = (port: number | undefined, path: string, respond: () => HttpResponse) => {
       if (port === undefined) return
       const http = (request: HttpRequest): HttpResponse =>
         request.path.split('?')[0] === path
-          ? answer()
+          ? respond()
           : { status: 404, body: '404 page not found\n' }
-      this.#place.network.listen(port, 1, { name: 'coredns', http })
+      this.#context.network.listen(port, 1, { name: 'coredns', http })
     }
     serve(health?.port, '/health', () => ({ status: 200, body: 'OK' }))
     serve(ready, '/ready', () => {
-      if (isKnown()) return { status: 200, body: 'OK' }
+      if (isSynced()) return { status: 200, body: 'OK' }
       this.#print('[INFO] plugin/ready: Plugins not ready: "kubernetes"')
       return { status: 503, body: 'kubernetes' }
     })
     serve(metrics, '/metrics', () => {
-      return { status: 200, headers: metricsText, body: this.#metrics.text(this.#version) }
+      return { status: 200, headers: metricsHeaders, body: this.#metrics.text(this.#version) }
     })
   }
 
   #listen({ servers }: Configuration): boolean {
-    const { network } = this.#place
+    const { network } = this.#context
     for (const port of servers.keys()) {
       for (const protocol of ['udp', 'tcp'] as const) {
-        const talk = (said: ProtocolMessage, from: string) =>
-          this.#answer(said, from, port, protocol)
+        const talk = (received: ProtocolMessage, from: string) =>
+          this.#answer(received, from, port, protocol)
         if (network.listen(port, 1, { name: 'coredns', protocol, talk })) continue
-        this.#fail(`listen ${protocol} :${port}: bind: address already in use`, failsAfter)
+        this.#fail(`listen ${protocol} :${port}: bind: address already in use`, exitDelay)
         return false
       }
     }
@@ -223,38 +223,40 @@ class CoreDns implements Process {
     const result = new Future<string>()
     const servers = this.#running?.servers
     if (!questions || !servers) return protocol === 'tcp' ? '' : result
-    const handler = answerAt(servers, port)
+    const handler = handlerForPort(servers, port)
     const answers: string[] = []
-    let left = questions.length
+    let pending = questions.length
     questions.forEach((message, at) => {
       const query = queryOf(message, client, protocol)
-      const tell = (reply: Reply) => {
+      const onReply = (reply: Reply) => {
         this.#metrics.count(query, reply)
         answers[at] = packetOf(query, reply).text
-        if (--left === 0) result.resolve(answers.join(''))
+        if (--pending === 0) result.resolve(answers.join(''))
       }
       const reply = handler(query)
-      if (reply instanceof Future) reply.onDone(tell)
-      else tell(reply)
+      if (reply instanceof Future) reply.onDone(onReply)
+      else onReply(reply)
     })
     return result.done ? (result.value as string) : result
   }
 
   #exchange(to: Upstream, question: DnsMessage): Future<DnsMessage | string> {
     const result = new Future<DnsMessage | string>()
-    const { network } = this.#place
+    const { network } = this.#context
     const { address, port, protocol } = to
     const talk = {
       protocol: protocol === 'udp' ? 'udp' : 'dns',
       session: `${question.id}`,
       text: encodeMessage(question),
     }
-    network.talk(address, port, talk, readPatience).onDone((outcome) => {
+    network.talk(address, port, talk, upstreamTimeout).onDone((outcome) => {
       const [answer] = outcome.ok ? (decodeMessages(outcome.value) ?? []) : []
       const from = `${network.address}:${clientPort(question.id)}`
-      const way = `${protocol} ${from}->${address}:${port}`
-      const fault = outcome.ok ? 'reset' : outcome.fault
-      result.resolve(answer ?? faults[fault](way, `${protocol} ${address}:${port}`))
+      const connection = `${protocol} ${from}->${address}:${port}`
+      const failure = outcome.ok ? 'reset' : outcome.fault
+      result.resolve(
+        answer ?? upstreamErrors[failure](connection, `${protocol} ${address}:${port}`),
+      )
     })
     return result
   }
@@ -265,29 +267,31 @@ class CoreDns implements Process {
    */
   #watchFile({ reload }: Configuration): void {
     if (!reload) return
-    const meaning = this.#meaning
-    this.#print(() => `[INFO] plugin/reload: Running configuration SHA512 = ${sumOf(meaning)}`)
+    const canonical = this.#canonicalCorefile
+    this.#print(
+      () => `[INFO] plugin/reload: Running configuration SHA512 = ${sha512Hex(canonical)}`,
+    )
     const { random } = this.#env
     const jitter = reload.jitter > 0 ? random.below(reload.jitter) - reload.jitter / 2 : 0
-    this.#env.spawn(this.#lookAtFile(Math.round(reload.interval + jitter)))
+    this.#env.spawn(this.#pollFile(Math.round(reload.interval + jitter)))
   }
 
   /**
    * Checks the Corefile at each multiple of `interval`, but sleeps through the intervals in which
    * the file was not written.
    */
-  *#lookAtFile(interval: Micros): Task<void> {
+  *#pollFile(interval: Micros): Task<void> {
     const { clock } = this.#env
-    const began = clock.monotonic()
+    const startedAt = clock.monotonic()
     const file = this.#file
-    let seen = this.#read(file)
+    let previous = this.#read(file)
     for (;;) {
-      yield* wait(this.#place.files.nextWrite(file))
-      const sinceLook = (clock.monotonic() - began) % interval
-      yield* wait(clock.sleep(interval - sinceLook, 'coredns.reload'))
+      yield* wait(this.#context.files.nextWrite(file))
+      const sinceLastPoll = (clock.monotonic() - startedAt) % interval
+      yield* wait(clock.sleep(interval - sinceLastPoll, 'coredns.reload'))
       const text = this.#read(file)
-      const isNew = text !== seen && text !== undefined
-      seen = text
+      const isNew = text !== previous && text !== undefined
+      previous = text
       if (isNew && this.#reload()) return
     }
   }
@@ -298,29 +302,31 @@ class CoreDns implements Process {
    */
   #reload(): boolean {
     try {
-      const meaning = meaningOf(this.#load())
-      if (meaning === this.#meaning) return false
-      this.#meaning = meaning
-    } catch (fault) {
-      if (!(fault instanceof CorefileFault)) throw fault
-      this.#print(`[WARNING] plugin/reload: Corefile parse failed: ${fault.message}`)
+      const canonical = canonicalForm(this.#load())
+      if (canonical === this.#canonicalCorefile) return false
+      this.#canonicalCorefile = canonical
+    } catch (error) {
+      if (!(error instanceof CorefileError)) throw error
+      this.#print(`[WARNING] plugin/reload: Corefile parse failed: ${error.message}`)
       return false
     }
     this.#print('[INFO] Reloading')
     try {
-      this.#take(configure(this.#load(knownDirectives), this.#around, this.#usualPort))
+      this.#applyConfiguration(
+        configure(this.#load(knownDirectives), this.#deps, this.#defaultPort),
+      )
       this.#print('[INFO] Reloading complete')
       return true
-    } catch (fault) {
-      if (!(fault instanceof CorefileFault)) throw fault
-      this.#print(`[ERROR] Restart failed: ${fault.message}`)
-      this.#print(`[ERROR] plugin/reload: Corefile changed but reload failed: ${fault.message}`)
+    } catch (error) {
+      if (!(error instanceof CorefileError)) throw error
+      this.#print(`[ERROR] Restart failed: ${error.message}`)
+      this.#print(`[ERROR] plugin/reload: Corefile changed but reload failed: ${error.message}`)
       return false
     }
   }
 
-  #take(configuration: Configuration): void {
-    const { network } = this.#place
+  #applyConfiguration(configuration: Configuration): void {
+    const { network } = this.#context
     const old = this.#running
     for (const port of old?.servers.keys() ?? []) {
       network.close(port, 'udp')
@@ -331,10 +337,10 @@ class CoreDns implements Process {
     }
     this.#running = configuration
     this.#serveHttp(configuration)
-    if (configuration.isForCluster) this.#around.cluster.start()
+    if (configuration.hasKubernetes) this.#deps.cluster.start()
     if (!this.#listen(configuration)) return
     this.#watchFile(configuration)
-    for (const start of configuration.starts) start()
+    for (const start of configuration.startupHooks) start()
   }
 }
 
@@ -351,18 +357,20 @@ function queryOf(message: DnsMessage, client: string, protocol: 'udp' | 'tcp'): 
 }
 
 /** Go's error message for each way in which a query to an upstream server can fail. */
-const faults: { readonly [fault in NetworkError]: (way: string, to: string) => string } = {
-  timeout: (way) => `read ${way}: i/o timeout`,
-  refused: (way) => `read ${way}: read: connection refused`,
-  reset: (way) => `read ${way}: read: connection reset by peer`,
+const upstreamErrors: {
+  readonly [fault in NetworkError]: (connection: string, to: string) => string
+} = {
+  timeout: (connection) => `read ${connection}: i/o timeout`,
+  refused: (connection) => `read ${connection}: read: connection refused`,
+  reset: (connection) => `read ${connection}: read: connection reset by peer`,
   unreachable: (_, to) => `dial ${to}: connect: no route to host`,
   name: (_, to) => `dial ${to}: no such host`,
   again: (_, to) => `dial ${to}: no such host`,
 }
 
 /** Returns a canonical form of a parsed Corefile, which comments and whitespace do not affect. */
-function meaningOf(blocks: readonly ServerBlock[]): string {
-  const words = blocks.map(({ keys, directives }) => [
+function canonicalForm(blocks: readonly ServerBlock[]): string {
+  const parts = blocks.map(({ keys, directives }) => [
     keys,
     directives.map(({ name, args, block }) => [
       name,
@@ -370,10 +378,10 @@ function meaningOf(blocks: readonly ServerBlock[]): string {
       block.map((line) => [line.name, ...line.args]),
     ]),
   ])
-  return JSON.stringify(words)
+  return JSON.stringify(parts)
 }
 
-function sumOf(meaning: string): string {
-  const bytes = Uint8Array.from(meaning, (letter) => letter.charCodeAt(0) & 255)
+function sha512Hex(canonical: string): string {
+  const bytes = Uint8Array.from(canonical, (character) => character.charCodeAt(0) & 255)
   return Array.from(sha512(bytes), (byte) => byte.toString(16).padStart(2, '0')).join('')
 }

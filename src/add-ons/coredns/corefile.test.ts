@@ -7,14 +7,14 @@ function parse(text: string) {
   return parseCorefile({
     file: '/etc/coredns/Corefile',
     text,
-    known: knownDirectives,
+    allowedDirectives: knownDirectives,
     variables: { ZONE: 'example.org' },
     read: (path) => files[path],
   })
 }
 
 /** Parses a Corefile and summarizes its blocks and directives on one line. */
-const shape = (text: string) =>
+const summarize = (text: string) =>
   parse(text)
     .map(({ keys, directives }) => {
       const all = directives.map(({ name, args, block }) =>
@@ -41,7 +41,7 @@ describe('the Corefile parser', () => {
       '.{forward . 1.1.1.1 (max_concurrent 9)}',
     ],
   ])('parses %j', (text, expected) => {
-    expect(shape(text)).toBe(expected)
+    expect(summarize(text)).toBe(expected)
   })
 
   it.each([
@@ -57,7 +57,7 @@ describe('the Corefile parser', () => {
       ":2 - Error during parsing: Wrong argument count or unexpected line ending after 'import'",
     ],
     ['. {\n import gone\n}', ':2 - Error during parsing: File to import not found: gone'],
-  ])('rejects %j', (text, fault) => {
-    expect(() => parse(text)).toThrow(`/etc/coredns/Corefile${fault}`)
+  ])('rejects %j', (text, message) => {
+    expect(() => parse(text)).toThrow(`/etc/coredns/Corefile${message}`)
   })
 })

@@ -1,5 +1,11 @@
 // The Corefile parser. CoreDNS uses the `caddyfile` package of its Caddy fork for this.
-import { argumentFault, faultAt, syntaxFault, type Token, tokensOf } from './tokens'
+import {
+  type Token,
+  throwArgumentError,
+  throwParseError,
+  throwSyntaxError,
+  tokenizeCorefile,
+} from './tokens'
 
 /** One line of a Corefile: a directive, or an option in a directive's block. */
 export interface Statement {
@@ -24,7 +30,7 @@ export interface CorefileSource {
   readonly file: string
   readonly text: string
   /** The directives that a server block may contain. Undefined allows any directive. */
-  readonly known: ReadonlySet<string> | undefined
+  readonly allowedDirectives: ReadonlySet<string> | undefined
   readonly variables: { readonly [name: string]: string }
   /** Reads a file for `import`. Returns undefined if the file can't be read. */
   readonly read: (path: string) => string | undefined
@@ -41,12 +47,12 @@ class Parser {
   readonly #source: CorefileSource
   readonly #tokens: Token[]
   readonly #snippets = new Map<string, readonly Token[]>()
-  #at = 0
+  #position = 0
   #imports = 0
 
   constructor(source: CorefileSource) {
     this.#source = source
-    this.#tokens = tokensOf(source.text, source.file)
+    this.#tokens = tokenizeCorefile(source.text, source.file)
   }
 
   blocks(): ServerBlock[] {
@@ -56,59 +62,59 @@ class Parser {
       const [, snippet] = /^\((.*)\)$/.exec(keys.length === 1 ? (keys[0] as string) : '') ?? []
       if (snippet === undefined) blocks.push({ keys, directives: this.#contents() })
       else if (this.#snippets.has(snippet)) {
-        faultAt(this.#last, `redeclaration of previously declared snippet ${snippet}`)
+        throwParseError(this.#last, `redeclaration of previously declared snippet ${snippet}`)
       } else this.#snippets.set(snippet, this.#snippet())
     }
     return blocks
   }
 
   get #token(): Token | undefined {
-    return this.#tokens[this.#at]
+    return this.#tokens[this.#position]
   }
 
   /** The most recently consumed token. */
   get #last(): Token {
-    return this.#tokens[Math.min(this.#at, this.#tokens.length) - 1] as Token
+    return this.#tokens[Math.min(this.#position, this.#tokens.length) - 1] as Token
   }
 
   #keys(): string[] {
     const keys: string[] = []
-    let isOpen = true
+    let expectsAnother = true
     for (let token = this.#token; token; token = this.#token) {
       if (token.text === 'import' && token.isFirst) {
         this.#import()
         continue
       }
       if (token.text === '{') {
-        if (isOpen && keys.length > 0) {
-          const why = "Expected another address but had '{' - check for extra comma"
-          faultAt(token, why)
+        if (expectsAnother && keys.length > 0) {
+          const reason = "Expected another address but had '{' - check for extra comma"
+          throwParseError(token, reason)
         }
         return keys
       }
-      if (token.isFirst && !isOpen) return keys
-      const text = this.#filled(token.text)
-      isOpen = text.endsWith(',')
+      if (token.isFirst && !expectsAnother) return keys
+      const text = this.#expandVariables(token.text)
+      expectsAnother = text.endsWith(',')
       if (text !== '') keys.push(text.replace(/,$/, ''))
-      this.#at++
+      this.#position++
       // The list of keys continues on the next line only after a trailing comma.
-      if (!isOpen && this.#token?.isFirst) return keys
+      if (!expectsAnother && this.#token?.isFirst) return keys
     }
-    if (isOpen) faultAt(this.#last, 'Unexpected EOF')
+    if (expectsAnother) throwParseError(this.#last, 'Unexpected EOF')
     return keys
   }
 
   #snippet(): readonly Token[] {
     const open = this.#token ?? this.#last
-    if (open.text !== '{') syntaxFault(open, '{')
-    const first = ++this.#at
-    for (let depth = 1; ; this.#at++) {
+    if (open.text !== '{') throwSyntaxError(open, '{')
+    const first = ++this.#position
+    for (let depth = 1; ; this.#position++) {
       const token = this.#token
-      if (!token) syntaxFault(this.#last, '}')
+      if (!token) throwSyntaxError(this.#last, '}')
       if (token.text === '{') depth++
       if (token.text === '}' && --depth === 0) break
     }
-    return this.#tokens.slice(first, this.#at++)
+    return this.#tokens.slice(first, this.#position++)
   }
 
   /**
@@ -116,11 +122,11 @@ class Parser {
    */
   #contents(): Directive[] {
     const hasBraces = this.#token?.text === '{'
-    if (hasBraces) this.#at++
+    if (hasBraces) this.#position++
     const directives: Directive[] = []
     for (let token = this.#token; token; token = this.#token) {
       if (token.text === '}') {
-        this.#at++
+        this.#position++
         return directives
       }
       if (token.text === 'import') this.#import()
@@ -128,20 +134,21 @@ class Parser {
     }
     // Like CoreDNS, accept any final `}` as the end of the server block, even if it closed an inner
     // block.
-    if (hasBraces && this.#last.text !== '}') syntaxFault(this.#last, '}')
+    if (hasBraces && this.#last.text !== '}') throwSyntaxError(this.#last, '}')
     return directives
   }
 
   #directive(first: Token): Directive {
-    const name = this.#filled(first.text)
-    if (this.#source.known?.has(name) === false) faultAt(first, `Unknown directive '${name}'`)
-    const own = this.#statement()
+    const name = this.#expandVariables(first.text)
+    if (this.#source.allowedDirectives?.has(name) === false)
+      throwParseError(first, `Unknown directive '${name}'`)
+    const statement = this.#statement()
     const block: Statement[] = []
-    if (this.#token?.text !== '{' || this.#token.isFirst) return { ...own, block }
-    this.#at++
+    if (this.#token?.text !== '{' || this.#token.isFirst) return { ...statement, block }
+    this.#position++
     for (let depth = 1; ; ) {
       const token = this.#token
-      if (!token) faultAt(this.#last, 'Unexpected EOF')
+      if (!token) throwParseError(this.#last, 'Unexpected EOF')
       if (token.text === 'import' && token.isFirst) {
         this.#import()
         continue
@@ -150,16 +157,16 @@ class Parser {
       if (token.text === '}' && --depth === 0) break
       block.push(this.#statement())
     }
-    this.#at++
-    return { ...own, block }
+    this.#position++
+    return { ...statement, block }
   }
 
   /** Consumes the tokens up to the end of the line or the next brace. */
   #statement(): Statement {
     const words: string[] = []
     do {
-      words.push(this.#filled((this.#token as Token).text))
-      this.#at++
+      words.push(this.#expandVariables((this.#token as Token).text))
+      this.#position++
     } while (this.#token && !this.#token.isFirst && !/^[{}]$/.test(this.#token.text))
     const [name = '', ...args] = words
     return { name, args, last: this.#last }
@@ -167,28 +174,29 @@ class Parser {
 
   /** Replaces an `import` line with the tokens of the snippet or file that it names. */
   #import(): void {
-    const start = this.#at
+    const start = this.#position
     const { name, args, last } = this.#statement()
-    const [what, ...more] = args
-    if (what === undefined) argumentFault({ ...last, text: name })
-    if (more.length > 0) faultAt(last, 'Import takes only one argument (glob pattern or file)')
+    const [target, ...extraArgs] = args
+    if (target === undefined) throwArgumentError({ ...last, text: name })
+    if (extraArgs.length > 0)
+      throwParseError(last, 'Import takes only one argument (glob pattern or file)')
     if (++this.#imports > importsMax)
-      faultAt(last, `maximum snippet import depth (${importsMax}) exceeded`)
-    const found = this.#snippets.get(what) ?? this.#imported(what, last)
-    this.#tokens.splice(start, this.#at - start, ...found)
-    this.#at = start
+      throwParseError(last, `maximum snippet import depth (${importsMax}) exceeded`)
+    const found = this.#snippets.get(target) ?? this.#readImport(target, last)
+    this.#tokens.splice(start, this.#position - start, ...found)
+    this.#position = start
   }
 
-  #imported(what: string, at: Token): readonly Token[] {
-    const folder = at.file.slice(0, at.file.lastIndexOf('/'))
-    const path = what.startsWith('/') ? what : `${folder}/${what}`
+  #readImport(target: string, at: Token): readonly Token[] {
+    const directory = at.file.slice(0, at.file.lastIndexOf('/'))
+    const path = target.startsWith('/') ? target : `${directory}/${target}`
     const text = this.#source.read(path)
-    if (text !== undefined) return tokensOf(text, path)
-    return /[*?[\]]/.test(path) ? [] : faultAt(at, `File to import not found: ${what}`)
+    if (text !== undefined) return tokenizeCorefile(text, path)
+    return /[*?[\]]/.test(path) ? [] : throwParseError(at, `File to import not found: ${target}`)
   }
 
   /** Replaces `{$NAME}` and `{%NAME%}` with the values of environment variables. */
-  #filled(text: string): string {
+  #expandVariables(text: string): string {
     if (!text.includes('{')) return text
     const { variables } = this.#source
     return text.replace(/\{%([^%]+)%\}|\{\$([^}]+)\}/g, (_, one, other) => {

@@ -25,12 +25,12 @@ export const serverDirectives = ['health', 'ready', 'prometheus', 'reload'] as c
 /**
  * Directives that are accepted silently, because they have no observable effect in the simulation.
  */
-const quiet =
+const ignoredDirectives =
   `root metadata cancel timeouts multisocket bufsize bind debug nsid minimal pprof trace tls
   dnstap view`.split(/\s+/)
 
 /** CoreDNS plugins that are not simulated. Using one logs a warning and has no other effect. */
-export const absent: ReadonlySet<string> = new Set(
+export const unsimulatedDirectives: ReadonlySet<string> = new Set(
   `geoip proxyproto quic grpc_server https https3 local dns64 acl any chaos tsig header dnssec
   autopath transfer route53 azure clouddns k8s_external auto secondary etcd grpc erratic on sign
   nomad`.split(/\s+/),
@@ -39,6 +39,6 @@ export const absent: ReadonlySet<string> = new Set(
 export const knownDirectives: ReadonlySet<string> = new Set([
   ...plugins.keys(),
   ...serverDirectives,
-  ...quiet,
-  ...absent,
+  ...ignoredDirectives,
+  ...unsimulatedDirectives,
 ])

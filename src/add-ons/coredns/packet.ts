@@ -1,7 +1,7 @@
 import { type DnsMessage, encodeMessage, headerBits } from '../../userland/dns/message'
 import type { Query, Reply } from './plugin'
 
-const usualSize = 512
+const defaultUdpSize = 512
 
 export interface Packet {
   readonly message: DnsMessage
@@ -18,7 +18,7 @@ export function packetOf({ message, protocol }: Query, reply: Reply): Packet {
   const { id, name, type, udpSize, cookie } = message
   const { code, answers, authority, additional } = reply
   const bits = headerBits.qr | reply.bits | (message.bits & (headerBits.rd | headerBits.cd))
-  const whole: DnsMessage = {
+  const complete: DnsMessage = {
     id,
     bits,
     code,
@@ -30,19 +30,21 @@ export function packetOf({ message, protocol }: Query, reply: Reply): Packet {
     ...(udpSize === undefined ? {} : { udpSize }),
     ...(cookie === undefined ? {} : { cookie }),
   }
-  const text = encodeMessage(whole)
-  const most = protocol === 'tcp' ? Number.POSITIVE_INFINITY : Math.max(usualSize, udpSize ?? 0)
-  if (text.length <= most) return { message: whole, text }
-  const bare = encodeMessage({ ...whole, additional: [] })
-  if (bare.length <= most) return { message: { ...whole, additional: [] }, text: bare }
+  const text = encodeMessage(complete)
+  const sizeMax =
+    protocol === 'tcp' ? Number.POSITIVE_INFINITY : Math.max(defaultUdpSize, udpSize ?? 0)
+  if (text.length <= sizeMax) return { message: complete, text }
+  const withoutAdditional = encodeMessage({ ...complete, additional: [] })
+  if (withoutAdditional.length <= sizeMax)
+    return { message: { ...complete, additional: [] }, text: withoutAdditional }
   let count = answers.length
-  let cut = whole
-  let short = bare
-  while (short.length > most && count > 0) {
-    count = Math.min(count - 1, Math.floor((count * most) / short.length))
-    const kept = { answers: answers.slice(0, count), authority: [], additional: [] }
-    cut = { ...whole, ...kept, bits: bits | headerBits.tc }
-    short = encodeMessage(cut)
+  let truncated = complete
+  let encoded = withoutAdditional
+  while (encoded.length > sizeMax && count > 0) {
+    count = Math.min(count - 1, Math.floor((count * sizeMax) / encoded.length))
+    const sections = { answers: answers.slice(0, count), authority: [], additional: [] }
+    truncated = { ...complete, ...sections, bits: bits | headerBits.tc }
+    encoded = encodeMessage(truncated)
   }
-  return { message: cut, text: short }
+  return { message: truncated, text: encoded }
 }

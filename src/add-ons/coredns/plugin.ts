@@ -10,7 +10,7 @@ import {
 } from '../../userland/dns/message'
 import type { ClusterRecords } from './cluster-records'
 import type { Directive, Statement } from './corefile'
-import { argumentFault, CorefileFault, faultAt } from './tokens'
+import { CorefileError, throwArgumentError, throwParseError } from './tokens'
 import type { ZoneKey } from './zones'
 
 export interface Query {
@@ -44,17 +44,19 @@ export interface Reply {
   readonly error?: string
 }
 
-export type Answer = Reply | Future<Reply>
-export type Handler = (query: Query) => Answer
+export type ReplyOrFuture = Reply | Future<Reply>
+export type Handler = (query: Query) => ReplyOrFuture
 
 const none: readonly DnsRecord[] = []
 
-export function replyOf(code: ResponseCode, more: Partial<Reply> = {}): Reply {
-  return { code, bits: 0, answers: none, authority: none, additional: none, ...more }
+export function replyOf(code: ResponseCode, overrides: Partial<Reply> = {}): Reply {
+  return { code, bits: 0, answers: none, authority: none, additional: none, ...overrides }
 }
 
-export const authoritative = (answers: readonly DnsRecord[], more: Partial<Reply> = {}): Reply =>
-  replyOf('NOERROR', { bits: headerBits.aa, answers, ...more })
+export const authoritative = (
+  answers: readonly DnsRecord[],
+  overrides: Partial<Reply> = {},
+): Reply => replyOf('NOERROR', { bits: headerBits.aa, answers, ...overrides })
 
 export const replyFrom = (message: DnsMessage): Reply => ({
   ...replyOf(message.code),
@@ -68,15 +70,18 @@ export const replyFrom = (message: DnsMessage): Reply => ({
  * Calls `next` with a reply: synchronously if the reply is available, otherwise when its future
  * resolves.
  */
-export function after(answer: Answer, next: (reply: Reply) => Answer): Answer {
+export function afterReply(
+  answer: ReplyOrFuture,
+  next: (reply: Reply) => ReplyOrFuture,
+): ReplyOrFuture {
   if (!(answer instanceof Future)) return next(answer)
-  const later = new Future<Reply>()
+  const result = new Future<Reply>()
   answer.onDone((reply) => {
-    const then = next(reply)
-    if (then instanceof Future) then.onDone((value) => later.resolve(value))
-    else later.resolve(then)
+    const nextReply = next(reply)
+    if (nextReply instanceof Future) nextReply.onDone((value) => result.resolve(value))
+    else result.resolve(nextReply)
   })
-  return later
+  return result
 }
 
 export interface Upstream {
@@ -86,12 +91,12 @@ export interface Upstream {
 }
 
 /** What plugins need from the CoreDNS process: its clock, log, files and network. */
-export interface Surroundings {
+export interface PluginDeps {
   monotonic(): Micros
   wall(): Micros
   /** Returns a random integer in [0, bound). */
   random(bound: number): number
-  say(level: 'INFO' | 'WARNING' | 'ERROR', text: string): void
+  log(level: 'INFO' | 'WARNING' | 'ERROR', text: string): void
   /** Logs a fatal error and exits the process. */
   fail(text: string): void
   read(path: string): string | undefined
@@ -105,14 +110,14 @@ export interface Surroundings {
 }
 
 /** The server block that a plugin is being set up in. */
-export interface Block {
+export interface BlockContext {
   readonly keys: readonly ZoneKey[]
-  readonly around: Surroundings
+  readonly deps: PluginDeps
   /**
    * Sends a query through the whole server again, to resolve a CNAME target. CoreDNS's
    * `upstream.Lookup`.
    */
-  readonly ask: Handler
+  readonly lookup: Handler
   /** Registers a callback to run once the server is listening. */
   onStart(action: () => void): void
 }
@@ -121,25 +126,25 @@ export interface Block {
  * A plugin's setup function. It takes the plugin's directives in one server block, and returns the
  * handler that processes each query.
  */
-export type Plugin = (lines: readonly Directive[], block: Block, next: Handler) => Handler
+export type Plugin = (lines: readonly Directive[], block: BlockContext, next: Handler) => Handler
 
 /** Returns a plugin's only directive. Throws if the server block repeats the plugin. */
-export function once(lines: readonly Directive[]): Directive {
+export function onlyDirective(lines: readonly Directive[]): Directive {
   const [line, second] = lines
-  if (second) throw new CorefileFault('this plugin can only be used once per Server Block')
+  if (second) throw new CorefileError('this plugin can only be used once per Server Block')
   return line as Directive
 }
 
 export const unknownProperty = ({ name, last }: Statement): never =>
-  faultAt(last, `unknown property '${name}'`)
+  throwParseError(last, `unknown property '${name}'`)
 
 /** Throws the parse error for a line with too few or too many arguments. */
-export const wrongCount = ({ last }: Statement): never => argumentFault(last)
+export const wrongArgCount = ({ last }: Statement): never => throwArgumentError(last)
 
 /**
  * Whether a plugin passes a name that it can't resolve to the next plugin. `zones` are the
  * arguments of its `fallthrough` option, or undefined without that option.
  */
-export function isPassedOn(zones: readonly string[] | undefined, name: string): boolean {
+export function fallsThrough(zones: readonly string[] | undefined, name: string): boolean {
   return zones?.some((zone) => zone === '.' || name === zone || name.endsWith(`.${zone}`)) ?? false
 }

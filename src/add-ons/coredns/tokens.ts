@@ -12,7 +12,7 @@ export interface Token {
  * Splits a Corefile into tokens at whitespace. A quoted string is one token, and a comment runs
  * from `#` to the end of its line.
  */
-export function tokensOf(text: string, file: string): Token[] {
+export function tokenizeCorefile(text: string, file: string): Token[] {
   const tokens: Token[] = []
   let line = 1
   let isFirst = true
@@ -32,16 +32,16 @@ export function tokensOf(text: string, file: string): Token[] {
 }
 
 /** An error in a Corefile. The message matches CoreDNS's. */
-export class CorefileFault extends Error {}
+export class CorefileError extends Error {}
 
-const placeOf = ({ file, line }: Token) => `${file}:${line}`
+const positionOf = ({ file, line }: Token) => `${file}:${line}`
 
-export function faultAt(token: Token, text: string): never {
-  throw new CorefileFault(`${placeOf(token)} - Error during parsing: ${text}`)
+export function throwParseError(token: Token, text: string): never {
+  throw new CorefileError(`${positionOf(token)} - Error during parsing: ${text}`)
 }
 
-export function argumentFault(token: Token): never {
-  faultAt(
+export function throwArgumentError(token: Token): never {
+  throwParseError(
     token,
     token.text === '{'
       ? "Unexpected token '{', expecting argument"
@@ -49,7 +49,7 @@ export function argumentFault(token: Token): never {
   )
 }
 
-export function syntaxFault(token: Token, expected: string): never {
-  const what = `Syntax error: Unexpected token '${token.text}', expecting '${expected}'`
-  throw new CorefileFault(`${placeOf(token)} - ${what}`)
+export function throwSyntaxError(token: Token, expected: string): never {
+  const message = `Syntax error: Unexpected token '${token.text}', expecting '${expected}'`
+  throw new CorefileError(`${positionOf(token)} - ${message}`)
 }

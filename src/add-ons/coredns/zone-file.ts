@@ -2,7 +2,7 @@ import type { DnsRecord } from '../../userland/dns/message'
 import { recordTypes } from '../../userland/dns/record-data'
 
 /** For each record type, the indexes of the data fields that are domain names. */
-const namesAt: { readonly [type: string]: readonly number[] } = {
+const nameFieldIndexes: { readonly [type: string]: readonly number[] } = {
   CNAME: [0],
   NS: [0],
   PTR: [0],
@@ -10,7 +10,7 @@ const namesAt: { readonly [type: string]: readonly number[] } = {
   SRV: [3],
   SOA: [0, 1],
 }
-const usualTtl = 3_600
+const defaultTtl = 3_600
 const unitSeconds: { readonly [unit: string]: number } = {
   s: 1,
   m: 60,
@@ -20,7 +20,7 @@ const unitSeconds: { readonly [unit: string]: number } = {
 }
 
 /** Parses a TTL such as `3600`, `1h` or `2w3d` into seconds. Undefined if it is invalid. */
-function secondsOf(text: string): number | undefined {
+function parseTtl(text: string): number | undefined {
   if (/^\d+$/.test(text)) return Number(text)
   if (!/^(\d+[smhdw])+$/i.test(text)) return undefined
   return (text.toLowerCase().match(/\d+[smhdw]/g) ?? []).reduce(
@@ -35,16 +35,16 @@ function secondsOf(text: string): number | undefined {
  */
 function linesOf(text: string): string[] {
   const lines: string[] = []
-  let open = ''
+  let pending = ''
   let depth = 0
   for (const line of text.split('\n')) {
-    const bare = line.replace(/("[^"]*")|;.*$/g, (_, quoted) => quoted ?? '')
-    const signs = bare.replace(/"[^"]*"/g, '')
-    depth += (signs.match(/\(/g)?.length ?? 0) - (signs.match(/\)/g)?.length ?? 0)
-    open += `${depth > 0 || open ? `${bare} ` : bare}`
+    const uncommented = line.replace(/("[^"]*")|;.*$/g, (_, quoted) => quoted ?? '')
+    const unquoted = uncommented.replace(/"[^"]*"/g, '')
+    depth += (unquoted.match(/\(/g)?.length ?? 0) - (unquoted.match(/\)/g)?.length ?? 0)
+    pending += `${depth > 0 || pending ? `${uncommented} ` : uncommented}`
     if (depth > 0) continue
-    lines.push(open.replace(/("[^"]*")|[()]/g, (_, quoted) => quoted ?? ' '))
-    open = ''
+    lines.push(pending.replace(/("[^"]*")|[()]/g, (_, quoted) => quoted ?? ' '))
+    pending = ''
   }
   return lines
 }
@@ -55,34 +55,34 @@ function linesOf(text: string): string[] {
  */
 export function parseZone(text: string, zone: string): readonly DnsRecord[] | string {
   const records: DnsRecord[] = []
-  let [origin, owner, ttl] = [zone, zone, usualTtl]
-  const whole = (name: string) => {
+  let [origin, owner, ttl] = [zone, zone, defaultTtl]
+  const qualify = (name: string) => {
     if (name === '@') return origin
     return (name.endsWith('.') ? name : `${name}.${origin === '.' ? '' : origin}`).toLowerCase()
   }
   for (const line of linesOf(text)) {
-    const words = line.match(/"[^"]*"|\S+/g) ?? []
-    if (words.length === 0) continue
-    const [first = '', second = ''] = words
-    if (first === '$ORIGIN') origin = whole(second)
-    else if (first === '$TTL') ttl = secondsOf(second) ?? ttl
+    const tokens = line.match(/"[^"]*"|\S+/g) ?? []
+    if (tokens.length === 0) continue
+    const [first = '', second = ''] = tokens
+    if (first === '$ORIGIN') origin = qualify(second)
+    else if (first === '$TTL') ttl = parseTtl(second) ?? ttl
     else {
-      if (/^\S/.test(line)) owner = whole(words.shift() as string)
-      let own = ttl
-      while (words[0] !== undefined && !recordTypes.has(words[0].toUpperCase())) {
-        const word = words.shift() as string
-        const time = secondsOf(word)
-        if (time === undefined && !/^IN$/i.test(word)) return line.trim()
-        own = time ?? own
+      if (/^\S/.test(line)) owner = qualify(tokens.shift() as string)
+      let recordTtl = ttl
+      while (tokens[0] !== undefined && !recordTypes.has(tokens[0].toUpperCase())) {
+        const token = tokens.shift() as string
+        const time = parseTtl(token)
+        if (time === undefined && !/^IN$/i.test(token)) return line.trim()
+        recordTtl = time ?? recordTtl
       }
-      const type = words.shift()?.toUpperCase()
-      if (type === undefined || words.length === 0) return line.trim()
-      const named = namesAt[type] ?? []
-      const data = words.map((word, at) => {
-        if (named.includes(at)) return whole(word)
-        return type === 'SOA' ? String(secondsOf(word) ?? word) : word
+      const type = tokens.shift()?.toUpperCase()
+      if (type === undefined || tokens.length === 0) return line.trim()
+      const nameIndexes = nameFieldIndexes[type] ?? []
+      const data = tokens.map((token, at) => {
+        if (nameIndexes.includes(at)) return qualify(token)
+        return type === 'SOA' ? String(parseTtl(token) ?? token) : token
       })
-      records.push({ name: owner, type, ttl: own, data: data.join(' ') })
+      records.push({ name: owner, type, ttl: recordTtl, data: data.join(' ') })
     }
   }
   return records

@@ -2,7 +2,7 @@ import { formatIpv4, parseCidr } from '../../api/machinery/ipv4'
 import { formatIpv6, parseIpv6 } from '../../api/machinery/ipv6'
 
 /** Normalizes a name to a fully qualified domain name: lower case, with a trailing dot. */
-export const wholeName = (name: string): string =>
+export const toFqdn = (name: string): string =>
   (name.endsWith('.') ? name : `${name}.`).toLowerCase()
 
 /** Whether a name equals the zone or is a subdomain of it. */
@@ -60,8 +60,8 @@ function reverseZone6(text: string): string | undefined {
   const digits = parseIpv6(address)?.map((group) => group.toString(16).padStart(4, '0'))
   const count = Math.max(1, Math.ceil(Number(bits) / 4))
   if (!digits || !/^\d+$/.test(bits) || count > 32) return undefined
-  const named = [...digits.join('')].slice(0, count)
-  return `${named.reverse().join('.')}${reverse6}`
+  const labels = [...digits.join('')].slice(0, count)
+  return `${labels.reverse().join('.')}${reverse6}`
 }
 
 export interface ZoneKey {
@@ -73,10 +73,10 @@ export interface ZoneKey {
  * Parses a server block key, such as `.:53`, `dns://example.org` or `10.0.0.0/24`, into a zone and
  * a port.
  */
-export function readKey(key: string, usualPort = 53): ZoneKey {
-  const bare = key.replace(/^\w+:\/\//, '')
-  const [, host = '', port] = /^(.*?)(?::(\d+))?$/.exec(bare) ?? []
-  return { zone: reverseZone(host) ?? wholeName(host || '.'), port: Number(port ?? usualPort) }
+export function parseZoneKey(key: string, defaultPort = 53): ZoneKey {
+  const withoutScheme = key.replace(/^\w+:\/\//, '')
+  const [, host = '', port] = /^(.*?)(?::(\d+))?$/.exec(withoutScheme) ?? []
+  return { zone: reverseZone(host) ?? toFqdn(host || '.'), port: Number(port ?? defaultPort) }
 }
 
 /**
@@ -84,7 +84,7 @@ export function readKey(key: string, usualPort = 53): ZoneKey {
  * arguments.
  */
 export const zonesOf = (args: readonly string[], keys: readonly ZoneKey[]): readonly string[] =>
-  args.length > 0 ? args.map((arg) => readKey(arg).zone) : keys.map(({ zone }) => zone)
+  args.length > 0 ? args.map((arg) => parseZoneKey(arg).zone) : keys.map(({ zone }) => zone)
 
 export const isAddress = (text: string): boolean =>
   /^\d+(\.\d+){3}$/.test(text) || (text.includes(':') && parseIpv6(text) !== undefined)

@@ -1,12 +1,12 @@
 // Each target parses an input and uses the result. It returns if the input is accepted or clearly rejected.
 
 import type { ClusterRecords } from '../../add-ons/coredns/cluster-records'
-import { answerAt, configure } from '../../add-ons/coredns/configuration'
+import { configure, handlerForPort } from '../../add-ons/coredns/configuration'
 import { parseCorefile } from '../../add-ons/coredns/corefile'
 import { knownDirectives } from '../../add-ons/coredns/directives'
 import { packetOf } from '../../add-ons/coredns/packet'
-import { after, type Query, type Surroundings } from '../../add-ons/coredns/plugin'
-import { CorefileFault } from '../../add-ons/coredns/tokens'
+import { afterReply, type PluginDeps, type Query } from '../../add-ons/coredns/plugin'
+import { CorefileError } from '../../add-ons/coredns/tokens'
 import { executeTemplate } from '../../cli/kubectl/printers/go-template/execute'
 import { parseTemplate } from '../../cli/kubectl/printers/go-template/parse'
 import { TemplateFault } from '../../cli/kubectl/printers/go-template/syntax'
@@ -55,21 +55,26 @@ function serveNames(text: string, zone: string): void {
     ['/etc/hosts', '10.0.0.7 own'],
     ['/db', zone],
   ])
-  const around: Surroundings = {
+  const around: PluginDeps = {
     monotonic: () => 0,
     wall: () => 0,
     random: () => 0,
-    say: () => {},
+    log: () => {},
     fail: () => {},
     read: (path) => files.get(path),
     exchange: () => new Future(),
     cluster: {} as ClusterRecords,
   }
-  const source = { file: 'Corefile', text, known: knownDirectives, variables: { PORT: '53' } }
+  const source = {
+    file: 'Corefile',
+    text,
+    allowedDirectives: knownDirectives,
+    variables: { PORT: '53' },
+  }
   const blocks = parseCorefile({ ...source, read: around.read })
-  const { servers, isForCluster } = configure(blocks, around, 53)
+  const { servers, hasKubernetes } = configure(blocks, around, 53)
   // The kubernetes plugin needs an API server to respond.
-  for (const name of isForCluster ? [] : names) {
+  for (const name of hasKubernetes ? [] : names) {
     for (const type of ['A', 'ANY']) {
       const message = newDnsQuery(name, type, 7)
       const query: Query = {
@@ -81,7 +86,7 @@ function serveNames(text: string, zone: string): void {
         protocol: 'udp',
         size: 40,
       }
-      after(answerAt(servers, 53)(query), (reply) => {
+      afterReply(handlerForPort(servers, 53)(query), (reply) => {
         packetOf(query, reply)
         return reply
       })
@@ -152,11 +157,11 @@ function match(source: string): boolean {
 export const targets: { readonly [name: string]: Target } = {
   Corefile: {
     samples: samples.corefiles,
-    run: (text) => accepts(CorefileFault, () => serveNames(text, samples.zoneFiles.join(''))),
+    run: (text) => accepts(CorefileError, () => serveNames(text, samples.zoneFiles.join(''))),
   },
   'zone file': {
     samples: samples.zoneFiles,
-    run: (zone) => accepts(CorefileFault, () => serveNames('. {\nfile /db example.org\n}', zone)),
+    run: (zone) => accepts(CorefileError, () => serveNames('. {\nfile /db example.org\n}', zone)),
   },
   'nginx configuration': { samples: samples.nginxConfigurations, run: serveHttp },
   Dockerfile: { samples: samples.dockerfiles, run: build },

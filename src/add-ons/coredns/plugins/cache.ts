@@ -2,19 +2,19 @@ import { type Micros, seconds } from '../../../sim/time'
 import type { DnsRecord } from '../../../userland/dns/message'
 import type { Directive } from '../corefile'
 import {
-  after,
-  once,
+  afterReply,
+  onlyDirective,
   type Plugin,
+  type PluginDeps,
   type Query,
   type Reply,
-  type Surroundings,
   unknownProperty,
-  wrongCount,
+  wrongArgCount,
 } from '../plugin'
-import { CorefileFault } from '../tokens'
+import { CorefileError } from '../tokens'
 import { type ZoneKey, zoneOf, zonesOf } from '../zones'
 
-interface Kept {
+interface CacheEntry {
   readonly reply: Reply
   readonly since: Micros
   readonly until: Micros
@@ -23,8 +23,8 @@ interface Kept {
 interface Limits {
   readonly capacity: number
   /** The maximum TTL of a cached response, in seconds. */
-  readonly most: number
-  readonly least: number
+  readonly maxTtl: number
+  readonly minTtl: number
   /** Zones whose responses are never cached. */
   readonly off: readonly string[]
 }
@@ -34,100 +34,110 @@ type Kind = 'success' | 'denial'
 /**
  * How long a SERVFAIL response is cached. It is short so that a failing upstream is retried soon.
  */
-const failureSeconds = 5
-const usualCapacity = 9_984
+const servfailTtlSeconds = 5
+const defaultCapacity = 9_984
 /** Options that are accepted but have no effect. */
-const passive = /^(prefetch|serve_stale|servfail|keepttl)$/
+const ignoredOptions = /^(prefetch|serve_stale|servfail|keepttl)$/
 
 /**
  * CoreDNS's `cache` plugin: caches positive and negative responses by name and type until their TTL
  * expires.
  */
-export const cache: Plugin = (lines, { keys, around }, next) => {
-  const { zones, limits } = settingsOf(once(lines), keys)
-  const store = new Store(around, limits)
+export const cache: Plugin = (lines, { keys, deps }, next) => {
+  const { zones, limits } = settingsOf(onlyDirective(lines), keys)
+  const store = new ResponseCache(deps, limits)
   return (query) => {
     if (zoneOf(query.name, zones) === undefined) return next(query)
-    const kept = store.find(query)
-    return kept ?? after(next(query), (reply) => store.keep(query, reply))
+    const cached = store.find(query)
+    return cached ?? afterReply(next(query), (reply) => store.add(query, reply))
   }
 }
 
 function settingsOf({ args, block }: Directive, keys: readonly ZoneKey[]) {
   const [first = ''] = args
-  const hasTime = /^-?\d+$/.test(first)
-  if (hasTime) checkTime(Number(first))
+  const hasTtl = /^-?\d+$/.test(first)
+  if (hasTtl) validateTtl(Number(first))
   const limits: { [kind in Kind]: Limits } = {
-    success: { capacity: usualCapacity, most: hasTime ? Number(first) : 3_600, least: 5, off: [] },
-    denial: { capacity: usualCapacity, most: hasTime ? Number(first) : 1_800, least: 5, off: [] },
+    success: {
+      capacity: defaultCapacity,
+      maxTtl: hasTtl ? Number(first) : 3_600,
+      minTtl: 5,
+      off: [],
+    },
+    denial: {
+      capacity: defaultCapacity,
+      maxTtl: hasTtl ? Number(first) : 1_800,
+      minTtl: 5,
+      off: [],
+    },
   }
   for (const option of block) {
-    const { name, args: words } = option
+    const { name, args: values } = option
     if (name === 'success' || name === 'denial') {
-      const [capacity, most, least] = words.map(Number)
-      if (capacity === undefined) wrongCount(option)
-      if (most !== undefined) checkTime(most)
-      const own = limits[name]
+      const [capacity, maxTtl, minTtl] = values.map(Number)
+      if (capacity === undefined) wrongArgCount(option)
+      if (maxTtl !== undefined) validateTtl(maxTtl)
+      const current = limits[name]
       limits[name] = {
-        capacity: capacity ?? own.capacity,
-        most: most ?? own.most,
-        least: least ?? own.least,
-        off: own.off,
+        capacity: capacity ?? current.capacity,
+        maxTtl: maxTtl ?? current.maxTtl,
+        minTtl: minTtl ?? current.minTtl,
+        off: current.off,
       }
     } else if (name === 'disable') {
-      const [kind, ...zones] = words
+      const [kind, ...zones] = values
       if (kind !== 'success' && kind !== 'denial') {
-        throw new CorefileFault(`cache type for disable must be "success" or "denial"`)
+        throw new CorefileError(`cache type for disable must be "success" or "denial"`)
       }
       limits[kind] = { ...limits[kind], off: zones.length > 0 ? zonesOf(zones, []) : ['.'] }
-    } else if (!passive.test(name)) unknownProperty(option)
+    } else if (!ignoredOptions.test(name)) unknownProperty(option)
   }
-  return { zones: zonesOf(hasTime ? args.slice(1) : args, keys), limits }
+  return { zones: zonesOf(hasTtl ? args.slice(1) : args, keys), limits }
 }
 
-function checkTime(ttl: number): void {
-  if (ttl <= 0) throw new CorefileFault(`cache TTL can not be zero or negative: ${ttl}`)
+function validateTtl(ttl: number): void {
+  if (ttl <= 0) throw new CorefileError(`cache TTL can not be zero or negative: ${ttl}`)
 }
 
-class Store {
-  readonly #around: Surroundings
+class ResponseCache {
+  readonly #deps: PluginDeps
   readonly #limits: { readonly [kind in Kind]: Limits }
-  readonly #kept: { readonly [kind in Kind]: Map<string, Kept> } = {
+  readonly #entries: { readonly [kind in Kind]: Map<string, CacheEntry> } = {
     success: new Map(),
     denial: new Map(),
   }
 
-  constructor(around: Surroundings, limits: { readonly [kind in Kind]: Limits }) {
-    this.#around = around
+  constructor(deps: PluginDeps, limits: { readonly [kind in Kind]: Limits }) {
+    this.#deps = deps
     this.#limits = limits
   }
 
   find({ name, type }: Query): Reply | undefined {
     const key = `${name} ${type}`
-    const now = this.#around.monotonic()
-    const kept = this.#kept.success.get(key) ?? this.#kept.denial.get(key)
-    if (!kept || kept.until <= now) return undefined
-    const age = Math.floor((now - kept.since) / seconds(1))
-    return age === 0 ? kept.reply : aged(kept.reply, age)
+    const now = this.#deps.monotonic()
+    const entry = this.#entries.success.get(key) ?? this.#entries.denial.get(key)
+    if (!entry || entry.until <= now) return undefined
+    const age = Math.floor((now - entry.since) / seconds(1))
+    return age === 0 ? entry.reply : subtractAge(entry.reply, age)
   }
 
-  keep({ name, type }: Query, reply: Reply): Reply {
+  add({ name, type }: Query, reply: Reply): Reply {
     const isFailure = reply.code === 'SERVFAIL'
     const kind = reply.code === 'NOERROR' && reply.answers.length > 0 ? 'success' : 'denial'
-    const { capacity, most, least, off } = this.#limits[kind]
+    const { capacity, maxTtl, minTtl, off: disabledZones } = this.#limits[kind]
     const ttl = ttlOf(reply, kind)
-    const isKept = isFailure || (ttl !== undefined && /^(NOERROR|NXDOMAIN)$/.test(reply.code))
-    if (!isKept || zoneOf(name, off) !== undefined) return reply
+    const isCacheable = isFailure || (ttl !== undefined && /^(NOERROR|NXDOMAIN)$/.test(reply.code))
+    if (!isCacheable || zoneOf(name, disabledZones) !== undefined) return reply
     const key = `${name} ${type}`
-    for (const map of [this.#kept.success, this.#kept.denial]) map.delete(key)
-    const entries = this.#kept[kind]
+    for (const table of [this.#entries.success, this.#entries.denial]) table.delete(key)
+    const entries = this.#entries[kind]
     if (entries.size >= capacity) entries.delete(entries.keys().next().value ?? '')
-    const since = this.#around.monotonic()
-    const time = isFailure ? failureSeconds : Math.min(most, Math.max(least, ttl ?? 0))
-    const { error, ...told } = reply
-    const shown = isFailure ? told : limited(told, time)
-    entries.set(key, { reply: shown, since, until: since + seconds(time) })
-    return isFailure ? reply : shown
+    const since = this.#deps.monotonic()
+    const lifetime = isFailure ? servfailTtlSeconds : Math.min(maxTtl, Math.max(minTtl, ttl ?? 0))
+    const { error, ...withoutError } = reply
+    const cached = isFailure ? withoutError : capTtls(withoutError, lifetime)
+    entries.set(key, { reply: cached, since, until: since + seconds(lifetime) })
+    return isFailure ? reply : cached
   }
 }
 
@@ -141,11 +151,11 @@ function ttlOf({ answers, authority }: Reply, kind: Kind): number | undefined {
   return soa && Math.min(soa.ttl, Number(soa.data.split(' ').at(-1)))
 }
 
-const map = (reply: Reply, change: (ttl: number) => number): Reply => {
+const mapTtls = (reply: Reply, change: (ttl: number) => number): Reply => {
   const all = (records: readonly DnsRecord[]) =>
     records.map((record) => ({ ...record, ttl: change(record.ttl) }))
   return { ...reply, answers: all(reply.answers), authority: all(reply.authority) }
 }
 
-const limited = (reply: Reply, most: number) => map(reply, (ttl) => Math.min(ttl, most))
-const aged = (reply: Reply, age: number) => map(reply, (ttl) => Math.max(0, ttl - age))
+const capTtls = (reply: Reply, maxTtl: number) => mapTtls(reply, (ttl) => Math.min(ttl, maxTtl))
+const subtractAge = (reply: Reply, age: number) => mapTtls(reply, (ttl) => Math.max(0, ttl - age))

@@ -4,7 +4,7 @@ import { type ClusterRecords, isServed } from '../cluster-records'
 import { isAddress } from '../zones'
 
 /** One result of a name lookup, from which DNS records are built. CoreDNS's `msg.Service`. */
-export interface Found {
+export interface NameResult {
   /** An IP address, or the target name of a CNAME or PTR record. */
   readonly host: string
   /** The host's own DNS name, which SRV and NS records point to. */
@@ -15,7 +15,7 @@ export interface Found {
 }
 
 /** The options of the `kubernetes` plugin that determine which names exist. */
-export interface Naming {
+export interface NamingOptions {
   /** The plugin's first zone that is not a reverse zone, typically `cluster.local.`. */
   readonly primary: string
   readonly pods: 'disabled' | 'verified' | 'insecure'
@@ -27,15 +27,15 @@ export interface Naming {
 }
 
 /** The version of the Kubernetes DNS specification, served in the `dns-version` TXT record. */
-const version = '1.1.0'
+const schemaVersion = '1.1.0'
 const dnsService = 'kube-system/kube-dns'
-const nothing: readonly Found[] = []
+const noRecords: readonly NameResult[] = []
 
 /**
  * The parts of a queried name: `_port._protocol.service.namespace.svc` or
  * `host.service.namespace.svc`.
  */
-interface Asked {
+interface ParsedName {
   readonly namespace: string
   readonly service: string
   readonly host?: string
@@ -48,40 +48,42 @@ interface Asked {
  * `kubernetes` plugin. A result is undefined if the name doesn't exist, and empty if it exists but
  * has no records.
  */
-export class Names {
-  readonly #naming: Naming
+export class ClusterNames {
+  readonly #naming: NamingOptions
   readonly #cluster: ClusterRecords
 
-  constructor(naming: Naming, cluster: ClusterRecords) {
+  constructor(naming: NamingOptions, cluster: ClusterRecords) {
     this.#naming = naming
     this.#cluster = cluster
   }
 
-  find(name: string, zone: string, type: string): readonly Found[] | undefined {
+  find(name: string, zone: string, type: string): readonly NameResult[] | undefined {
     const base = name === zone ? '' : name.slice(0, -zone.length - 1)
     if (type === 'TXT' && base === 'dns-version') {
-      return [{ host: '', owner: name, text: version }]
+      return [{ host: '', owner: name, text: schemaVersion }]
     }
     if (base === 'ns.dns') return this.nameServers()
     const labels = base === '' ? [] : base.split('.')
     const kind = labels.pop()
-    if (kind === undefined) return nothing
+    if (kind === undefined) return noRecords
     if (kind !== 'svc' && kind !== 'pod') return undefined
     const namespace = labels.pop()
-    if (namespace === undefined) return nothing
+    if (namespace === undefined) return noRecords
     if (!this.#naming.exposes(namespace, this.#cluster)) return undefined
     const service = labels.pop()
-    if (service === undefined) return nothing
+    if (service === undefined) return noRecords
     if (labels.length > 2) return undefined
     if (kind === 'pod') return this.#pod(namespace, service, zone)
     const [first = '', second = ''] = labels
-    const bare = (label: string) => label.replace(/^_/, '')
+    const stripUnderscore = (label: string) => label.replace(/^_/, '')
     return this.#service(
       {
         namespace,
         service,
         ...(labels.length === 1 ? { host: first } : {}),
-        ...(labels.length === 2 ? { port: bare(first), protocol: bare(second) } : {}),
+        ...(labels.length === 2
+          ? { port: stripUnderscore(first), protocol: stripUnderscore(second) }
+          : {}),
       },
       zone,
     )
@@ -91,7 +93,7 @@ export class Names {
    * Resolves a pod name such as `10-244-1-2.default.pod`. The pod has to exist only with `pods
    * verified`.
    */
-  #pod(namespace: string, label: string, zone: string): readonly Found[] | undefined {
+  #pod(namespace: string, label: string, zone: string): readonly NameResult[] | undefined {
     const { pods } = this.#naming
     const isV4 = /^\d+(-\d+){3}$/.test(label)
     const host = label.replaceAll('-', isV4 ? '.' : ':')
@@ -100,8 +102,8 @@ export class Names {
     return [{ host, owner: `${label}.${namespace}.pod.${zone}` }]
   }
 
-  #service(asked: Asked, zone: string): readonly Found[] | undefined {
-    const { namespace, service: name, host, port, protocol } = asked
+  #service(parsed: ParsedName, zone: string): readonly NameResult[] | undefined {
+    const { namespace, service: name, host, port, protocol } = parsed
     const key = `${namespace}/${name}`
     const service = this.#cluster.service(key)
     if (!service || !this.#naming.selects(service)) return undefined
@@ -113,22 +115,25 @@ export class Names {
       return [{ host: target, owner, isAlias: true }]
     }
     const isHeadless = clusterIP === 'None'
-    if (isHeadless || host !== undefined) return some(this.#endpoints(asked, owner))
+    if (isHeadless || host !== undefined) return nonEmpty(this.#endpoints(parsed, owner))
     if (
       this.#naming.ignoresEmpty &&
       this.#endpoints({ namespace, service: name }, owner).length === 0
     )
       return undefined
     const addresses = clusterIPs ?? (clusterIP ? [clusterIP] : [])
-    return some(
+    return nonEmpty(
       ports
-        .filter((one) => isPort(one, port, protocol))
+        .filter((one) => matchesPort(one, port, protocol))
         .flatMap((one) => addresses.map((address) => ({ host: address, owner, port: one.port }))),
     )
   }
 
-  #endpoints({ namespace, service, host, port, protocol }: Asked, owner: string): Found[] {
-    const found: Found[] = []
+  #endpoints(
+    { namespace, service, host, port, protocol }: ParsedName,
+    owner: string,
+  ): NameResult[] {
+    const found: NameResult[] = []
     for (const slice of this.#cluster.slices(`${namespace}/${service}`)) {
       const ports = slice.ports?.length ? slice.ports : [{}]
       for (const endpoint of slice.endpoints ?? []) {
@@ -136,9 +141,9 @@ export class Names {
         if (!isServed(endpoint) || (host !== undefined && host !== label)) continue
         const [address = ''] = endpoint.addresses
         for (const one of ports) {
-          if (!isPort(one, port, protocol)) continue
-          const own = { host: address, owner: `${label}.${owner}` }
-          found.push(one.port === undefined ? own : { ...own, port: one.port })
+          if (!matchesPort(one, port, protocol)) continue
+          const result = { host: address, owner: `${label}.${owner}` }
+          found.push(one.port === undefined ? result : { ...result, port: one.port })
         }
       }
     }
@@ -158,12 +163,12 @@ export class Names {
    * Returns the names for a PTR query: the Service with this cluster IP, or else the endpoints with
    * this address.
    */
-  behind(address: string): readonly Found[] | undefined {
-    const end = `svc.${this.#naming.primary}`
-    const nameOf = (key: string) => `${key.split('/').reverse().join('.')}.${end}`
+  findReverse(address: string): readonly NameResult[] | undefined {
+    const suffix = `svc.${this.#naming.primary}`
+    const nameOf = (key: string) => `${key.split('/').reverse().join('.')}.${suffix}`
     const service = this.#cluster.serviceAt(address)
     if (service !== undefined) return [{ host: nameOf(service), owner: '' }]
-    return some(
+    return nonEmpty(
       this.#cluster.endpointsAt(address).map(({ service: key, endpoint }) => {
         return { host: `${this.#labelOf(endpoint)}.${nameOf(key)}`, owner: '' }
       }),
@@ -171,16 +176,16 @@ export class Names {
   }
 
   /** Returns the name server of the cluster zone, which is the `kube-dns` Service. */
-  nameServers(): readonly Found[] {
+  nameServers(): readonly NameResult[] {
     const host = this.#cluster.service(dnsService)?.spec.clusterIP
-    if (!host) return nothing
+    if (!host) return noRecords
     return [{ host, owner: `kube-dns.kube-system.svc.${this.#naming.primary}` }]
   }
 }
 
-const some = (found: readonly Found[]) => (found.length > 0 ? found : undefined)
+const nonEmpty = (found: readonly NameResult[]) => (found.length > 0 ? found : undefined)
 
-function isPort(
+function matchesPort(
   port: { readonly name?: string; readonly protocol?: string },
   name: string | undefined,
   protocol: string | undefined,

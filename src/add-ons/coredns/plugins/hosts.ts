@@ -2,43 +2,43 @@ import type { DnsRecord } from '../../../userland/dns/message'
 import type { Directive, Statement } from '../corefile'
 import {
   authoritative,
-  isPassedOn,
-  once,
+  fallsThrough,
+  onlyDirective,
   type Plugin,
   replyOf,
   unknownProperty,
-  wrongCount,
+  wrongArgCount,
 } from '../plugin'
-import { faultAt } from '../tokens'
-import { addressOfReverse, isAddress, wholeName, zoneOf, zonesOf } from '../zones'
+import { throwParseError } from '../tokens'
+import { addressOfReverse, isAddress, toFqdn, zoneOf, zonesOf } from '../zones'
 
 interface Entry {
   readonly address: string
   readonly names: readonly string[]
 }
 
-const usualFile = '/etc/hosts'
+const defaultHostsFile = '/etc/hosts'
 
 /** Parses lines in the format of `/etc/hosts`. */
-const entriesOf = (text: string): Entry[] =>
+const parseHosts = (text: string): Entry[] =>
   text.split('\n').flatMap((line) => {
     const [address = '', ...names] = (line.split('#')[0] ?? '').trim().split(/\s+/)
-    return isAddress(address) && names.length > 0 ? [{ address, names: names.map(wholeName) }] : []
+    return isAddress(address) && names.length > 0 ? [{ address, names: names.map(toFqdn) }] : []
   })
 
 /** CoreDNS's `hosts` plugin: answers from a hosts file and from inline entries in its block. */
-export const hosts: Plugin = (lines, { keys, around }, next) => {
-  const line = once(lines)
-  const [file = usualFile, ...named] = line.args
-  const zones = zonesOf(named, keys)
+export const hosts: Plugin = (lines, { keys, deps }, next) => {
+  const line = onlyDirective(lines)
+  const [file = defaultHostsFile, ...zoneArgs] = line.args
+  const zones = zonesOf(zoneArgs, keys)
   const { ttl, hasReverse, passesOn, own } = optionsOf(line)
-  const inline = entriesOf(own.join('\n'))
-  if (around.read(file) === undefined)
-    around.say('WARNING', `plugin/hosts: File does not exist: ${file}`)
+  const inline = parseHosts(own.join('\n'))
+  if (deps.read(file) === undefined)
+    deps.log('WARNING', `plugin/hosts: File does not exist: ${file}`)
   return (query) => {
     const { name, type } = query
     if (type !== 'PTR' && zoneOf(name, zones) === undefined) return next(query)
-    const entries = [...entriesOf(around.read(file) ?? ''), ...inline]
+    const entries = [...parseHosts(deps.read(file) ?? ''), ...inline]
     const record = (kind: string, data: string): DnsRecord => ({ name, type: kind, ttl, data })
     if (type === 'PTR') {
       const address = addressOfReverse(name)
@@ -47,9 +47,9 @@ export const hosts: Plugin = (lines, { keys, around }, next) => {
       return names.length > 0 ? authoritative(names) : next(query)
     }
     const found = entries.filter(({ names }) => names.includes(name))
-    if (found.length === 0) return isPassedOn(passesOn, name) ? next(query) : replyOf('SERVFAIL')
-    const isMeant = ({ address }: Entry) => address.includes(':') === (type === 'AAAA')
-    const addresses = type === 'A' || type === 'AAAA' ? found.filter(isMeant) : []
+    if (found.length === 0) return fallsThrough(passesOn, name) ? next(query) : replyOf('SERVFAIL')
+    const matchesFamily = ({ address }: Entry) => address.includes(':') === (type === 'AAAA')
+    const addresses = type === 'A' || type === 'AAAA' ? found.filter(matchesFamily) : []
     return authoritative(addresses.map(({ address }) => record(type, address)))
   }
 }
@@ -64,9 +64,10 @@ function optionsOf({ block }: Directive) {
     else if (name === 'no_reverse') hasReverse = false
     else if (name === 'ttl') ttl = ttlOf(option)
     else if (name === 'reload') {
-      if (args.length !== 1) faultAt(last, 'reload needs a duration (zero seconds to disable)')
+      if (args.length !== 1)
+        throwParseError(last, 'reload needs a duration (zero seconds to disable)')
     } else if (passesOn) unknownProperty(option)
-    else if (name === '{') wrongCount(option)
+    else if (name === '{') wrongArgCount(option)
     else own.push([name, ...args].join(' '))
   }
   return { ttl, hasReverse, passesOn, own }
@@ -74,9 +75,9 @@ function optionsOf({ block }: Directive) {
 
 function ttlOf({ args, last }: Statement): number {
   const [text] = args
-  if (text === undefined) faultAt(last, 'ttl needs a time in second')
+  if (text === undefined) throwParseError(last, 'ttl needs a time in second')
   const ttl = Number(text)
-  if (!Number.isInteger(ttl)) faultAt(last, 'ttl needs a number of second')
-  if (ttl <= 0 || ttl > 65_535) faultAt(last, 'ttl provided is invalid')
+  if (!Number.isInteger(ttl)) throwParseError(last, 'ttl needs a number of second')
+  if (ttl <= 0 || ttl > 65_535) throwParseError(last, 'ttl provided is invalid')
   return ttl
 }

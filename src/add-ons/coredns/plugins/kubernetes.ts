@@ -7,43 +7,43 @@ import type { DnsRecord } from '../../../userland/dns/message'
 import type { ClusterRecords } from '../cluster-records'
 import type { Directive } from '../corefile'
 import {
-  type Answer,
-  after,
+  afterReply,
   authoritative,
+  fallsThrough,
   type Handler,
-  isPassedOn,
-  once,
+  onlyDirective,
   type Plugin,
   type Query,
+  type ReplyOrFuture,
   replyOf,
   unknownProperty,
-  wrongCount,
+  wrongArgCount,
 } from '../plugin'
-import { CorefileFault, faultAt } from '../tokens'
+import { CorefileError, throwParseError } from '../tokens'
 import { addressOfReverse, isReverse, isWithin, type ZoneKey, zoneOf, zonesOf } from '../zones'
-import { type Found, Names, type Naming } from './cluster-names'
+import { ClusterNames, type NameResult, type NamingOptions } from './cluster-names'
 
 const aliasesMax = 10
 const ttlMax = 3_600
 /**
  * Options that configure the connection to the API server. They are accepted but have no effect.
  */
-const connection = /^(endpoint|tls|kubeconfig|startup_timeout|apiserver_\w+|multicluster)$/
+const connectionOptions = /^(endpoint|tls|kubeconfig|startup_timeout|apiserver_\w+|multicluster)$/
 
-interface Settings extends Naming {
+interface Settings extends NamingOptions {
   readonly zones: readonly string[]
   readonly ttl: number
-  readonly passesOn: readonly string[] | undefined
+  readonly fallthroughZones: readonly string[] | undefined
 }
 
 /**
  * CoreDNS's `kubernetes` plugin: answers queries for Services and pods from the informer caches.
  */
-export const kubernetes: Plugin = (lines, { keys, around, ask }, next) => {
-  const settings = settingsOf(once(lines), keys)
-  const { cluster } = around
+export const kubernetes: Plugin = (lines, { keys, deps, lookup }, next) => {
+  const settings = settingsOf(onlyDirective(lines), keys)
+  const { cluster } = deps
   if (settings.pods === 'verified') cluster.watchPods()
-  const backend = new Backend(settings, cluster, ask)
+  const backend = new Backend(settings, cluster, lookup)
   return (query) => {
     const zone = zoneOf(query.name, settings.zones)
     return zone === undefined ? next(query) : backend.answer(query, zone, next)
@@ -53,9 +53,9 @@ export const kubernetes: Plugin = (lines, { keys, around, ask }, next) => {
 function settingsOf(line: Directive, keys: readonly ZoneKey[]): Settings {
   const zones = zonesOf(line.args, keys)
   const primary = zones.find((zone) => !isReverse(zone))
-  if (primary === undefined) throw new CorefileFault('non-reverse zone name must be used')
+  if (primary === undefined) throw new CorefileError('non-reverse zone name must be used')
   let [ttl, pods, ignoresEmpty, usesPodNames] = [5, 'disabled', false, false]
-  let passesOn: readonly string[] | undefined
+  let fallthroughZones: readonly string[] | undefined
   let namespaces: ReadonlySet<string> | undefined
   const selectors: {
     labels?: readonly LabelRequirement[]
@@ -65,21 +65,23 @@ function settingsOf(line: Directive, keys: readonly ZoneKey[]): Settings {
     const { name, args, last } = option
     const [first = ''] = args
     if (name === 'pods') {
-      if (args.length !== 1) wrongCount(option)
+      if (args.length !== 1) wrongArgCount(option)
       if (!/^(disabled|verified|insecure)$/.test(first)) {
         const rule = 'must be one of: disabled, verified, insecure'
-        throw new CorefileFault(`wrong value for pods: ${first},  ${rule}`)
+        throw new CorefileError(`wrong value for pods: ${first},  ${rule}`)
       }
       pods = first
     } else if (name === 'ttl') {
-      if (args.length === 0) wrongCount(option)
+      if (args.length === 0) wrongArgCount(option)
       ttl = Number(first)
       if (!/^-?\d+$/.test(first))
-        throw new CorefileFault(`strconv.Atoi: parsing "${first}": invalid syntax`)
-      if (ttl < 0 || ttl > ttlMax) faultAt(last, `ttl must be in range [0, ${ttlMax}]: ${ttl}`)
-    } else if (name === 'fallthrough') passesOn = args.length > 0 ? zonesOf(args, []) : ['.']
+        throw new CorefileError(`strconv.Atoi: parsing "${first}": invalid syntax`)
+      if (ttl < 0 || ttl > ttlMax)
+        throwParseError(last, `ttl must be in range [0, ${ttlMax}]: ${ttl}`)
+    } else if (name === 'fallthrough')
+      fallthroughZones = args.length > 0 ? zonesOf(args, []) : ['.']
     else if (name === 'namespaces') {
-      if (args.length === 0) wrongCount(option)
+      if (args.length === 0) wrongArgCount(option)
       namespaces = new Set(args)
     } else if (name === 'ignore') ignoresEmpty = first === 'empty_service'
     else if (name === 'endpoint_pod_names') usesPodNames = true
@@ -87,21 +89,21 @@ function settingsOf(line: Directive, keys: readonly ZoneKey[]): Settings {
       const text = args.join(' ')
       const parsed = parseLabelSelector(text)
       if (!parsed.ok) {
-        const what = name === 'labels' ? 'label' : 'namespace_label'
-        throw new CorefileFault(
-          `unable to parse ${what} selector value: '${text}': ${parsed.error}`,
+        const selectorKind = name === 'labels' ? 'label' : 'namespace_label'
+        throw new CorefileError(
+          `unable to parse ${selectorKind} selector value: '${text}': ${parsed.error}`,
         )
       }
       selectors[name === 'labels' ? 'labels' : 'namespaces'] = parsed.selector
-    } else if (name !== 'noendpoints' && !connection.test(name)) unknownProperty(option)
+    } else if (name !== 'noendpoints' && !connectionOptions.test(name)) unknownProperty(option)
   }
   const { labels, namespaces: namespaceLabels } = selectors
   return {
     zones,
     primary,
     ttl,
-    pods: pods as Naming['pods'],
-    passesOn,
+    pods: pods as NamingOptions['pods'],
+    fallthroughZones,
     ignoresEmpty,
     usesPodNames,
     selects: (service) => !labels || matchesLabels(labels, service.metadata.labels),
@@ -116,34 +118,34 @@ function settingsOf(line: Directive, keys: readonly ZoneKey[]): Settings {
 class Backend {
   readonly #settings: Settings
   readonly #cluster: ClusterRecords
-  readonly #ask: Handler
-  readonly #names: Names
+  readonly #lookup: Handler
+  readonly #names: ClusterNames
 
-  constructor(settings: Settings, cluster: ClusterRecords, ask: Handler) {
+  constructor(settings: Settings, cluster: ClusterRecords, lookup: Handler) {
     this.#settings = settings
     this.#cluster = cluster
-    this.#ask = ask
-    this.#names = new Names(settings, cluster)
+    this.#lookup = lookup
+    this.#names = new ClusterNames(settings, cluster)
   }
 
-  answer(query: Query, zone: string, next: Handler): Answer {
+  answer(query: Query, zone: string, next: Handler): ReplyOrFuture {
     const { name, type } = query
-    const { passesOn } = this.#settings
+    const { fallthroughZones } = this.#settings
     if (type === 'AXFR') return replyOf('REFUSED')
-    if (name === zone && type === 'SOA') return authoritative([this.#authority(zone)])
+    if (name === zone && type === 'SOA') return authoritative([this.#soaRecord(zone)])
     if (name === zone && type === 'NS') return this.#nameServers(zone)
     const found = type === 'PTR' ? this.#reverse(name, zone) : this.#names.find(name, zone, type)
     if (found === undefined) {
-      if (isPassedOn(passesOn, name)) return next(query)
+      if (fallsThrough(fallthroughZones, name)) return next(query)
       const code = this.#cluster.hasSynced ? 'NXDOMAIN' : 'SERVFAIL'
-      return authoritative([], { code, authority: [this.#authority(zone)] })
+      return authoritative([], { code, authority: [this.#soaRecord(zone)] })
     }
-    return after(this.#records(query, zone, found, 0), (reply) =>
-      reply.answers.length > 0 ? reply : { ...reply, authority: [this.#authority(zone)] },
+    return afterReply(this.#records(query, zone, found, 0), (reply) =>
+      reply.answers.length > 0 ? reply : { ...reply, authority: [this.#soaRecord(zone)] },
     )
   }
 
-  #records(query: Query, zone: string, found: readonly Found[], depth: number): Answer {
+  #records(query: Query, zone: string, found: readonly NameResult[], depth: number): ReplyOrFuture {
     const { name, type } = query
     const { ttl } = this.#settings
     const record = (kind: string, data: string, owner = name): DnsRecord => ({
@@ -153,42 +155,45 @@ class Backend {
       data,
     })
     if (type === 'TXT') {
-      const texts = found.flatMap(({ text }) => text ?? [])
-      return authoritative(texts.map((text) => ({ ...record('TXT', `"${text}"`), ttl: 28_800 })))
+      const strings = found.flatMap(({ text }) => text ?? [])
+      return authoritative(strings.map((text) => ({ ...record('TXT', `"${text}"`), ttl: 28_800 })))
     }
     if (type === 'PTR') return authoritative(unique(found.map(({ host }) => record('PTR', host))))
-    if (type === 'SRV') return this.#services(query, found)
+    if (type === 'SRV') return this.#srvRecords(query, found)
     const alias = found.find(({ isAlias }) => isAlias)
     if (alias && /^(A|AAAA|CNAME)$/.test(type)) {
-      const own = record('CNAME', alias.host)
-      if (type === 'CNAME') return authoritative([own])
-      return this.#follow(query, zone, own, depth)
+      const cname = record('CNAME', alias.host)
+      if (type === 'CNAME') return authoritative([cname])
+      return this.#followCname(query, zone, cname, depth)
     }
-    const isMeant = ({ host }: Found) => host.includes(':') === (type === 'AAAA')
-    const addresses = type === 'A' || type === 'AAAA' ? found.filter(isMeant) : []
+    const matchesFamily = ({ host }: NameResult) => host.includes(':') === (type === 'AAAA')
+    const addresses = type === 'A' || type === 'AAAA' ? found.filter(matchesFamily) : []
     return authoritative(unique(addresses.map(({ host }) => record(type, host))))
   }
 
   /**
    * Returns a CNAME record together with the records of its target, as far as the target resolves.
    */
-  #follow(query: Query, zone: string, own: DnsRecord, depth: number): Answer {
-    const target = { ...query, name: own.data }
-    if (!isWithin(own.data, zone)) {
-      const asked = this.#ask({ ...target, message: { ...query.message, name: own.data } })
-      return after(asked, ({ answers }) => authoritative([own, ...answers]))
+  #followCname(query: Query, zone: string, cname: DnsRecord, depth: number): ReplyOrFuture {
+    const target = { ...query, name: cname.data }
+    if (!isWithin(cname.data, zone)) {
+      const targetReply = this.#lookup({
+        ...target,
+        message: { ...query.message, name: cname.data },
+      })
+      return afterReply(targetReply, ({ answers }) => authoritative([cname, ...answers]))
     }
-    const found = depth < aliasesMax ? this.#names.find(own.data, zone, query.type) : undefined
+    const found = depth < aliasesMax ? this.#names.find(cname.data, zone, query.type) : undefined
     if (!found) return authoritative([])
-    return after(this.#records(target, zone, found, depth + 1), ({ answers }) =>
-      authoritative(answers.length > 0 ? [own, ...answers] : []),
+    return afterReply(this.#records(target, zone, found, depth + 1), ({ answers }) =>
+      authoritative(answers.length > 0 ? [cname, ...answers] : []),
     )
   }
 
   /**
    * Builds one SRV record per host and port, with the hosts' addresses in the additional section.
    */
-  #services({ name }: Query, found: readonly Found[]): Answer {
+  #srvRecords({ name }: Query, found: readonly NameResult[]): ReplyOrFuture {
     const { ttl } = this.#settings
     const served = found.filter(({ isAlias }) => !isAlias)
     const weight = Math.max(1, Math.floor(100 / Math.max(1, served.length)))
@@ -209,14 +214,14 @@ class Backend {
     )
   }
 
-  #reverse(name: string, zone: string): readonly Found[] | undefined {
+  #reverse(name: string, zone: string): readonly NameResult[] | undefined {
     const address = addressOfReverse(name)
     return address === undefined
       ? this.#names.find(name, zone, 'PTR') && []
-      : this.#names.behind(address)
+      : this.#names.findReverse(address)
   }
 
-  #nameServers(zone: string): Answer {
+  #nameServers(zone: string): ReplyOrFuture {
     const { ttl } = this.#settings
     const servers = this.#names.nameServers()
     return authoritative(
@@ -227,7 +232,7 @@ class Backend {
     )
   }
 
-  #authority(zone: string): DnsRecord {
+  #soaRecord(zone: string): DnsRecord {
     const { ttl } = this.#settings
     const [server, mail] = ['ns.dns.', 'hostmaster.'].map((label) => label + zone)
     const data = `${server} ${mail} ${this.#cluster.serial} 7200 1800 86400 ${ttl}`

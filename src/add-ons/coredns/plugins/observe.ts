@@ -1,24 +1,31 @@
 import { hasBit, headerBits } from '../../../userland/dns/message'
 import type { Statement } from '../corefile'
 import { packetOf } from '../packet'
-import { after, type Plugin, type Query, type Reply, unknownProperty, wrongCount } from '../plugin'
-import { CorefileFault } from '../tokens'
-import { isWithin, wholeName } from '../zones'
+import {
+  afterReply,
+  type Plugin,
+  type Query,
+  type Reply,
+  unknownProperty,
+  wrongArgCount,
+} from '../plugin'
+import { CorefileError } from '../tokens'
+import { isWithin, toFqdn } from '../zones'
 
-const common =
+const commonLogFormat =
   '{remote}:{port} - {>id} "{type} {class} {name} {proto} {size} {>do} {>bufsize}" {rcode} {>rflags} {rsize} {duration}'
 const classes = /^(all|success|denial|error)$/
 /** The minimum duration logged for a query: about what real CoreDNS needs to answer from memory. */
-const leastMicros = 60
+const durationMinMicros = 60
 
 /** CoreDNS's `errors` plugin: logs why a query failed. */
 export const errors: Plugin =
-  (_, { around }, next) =>
+  (_, { deps }, next) =>
   (query) =>
-    after(next(query), (reply) => {
+    afterReply(next(query), (reply) => {
       if (reply.error !== undefined) {
         const code = { SERVFAIL: 2, REFUSED: 5 }[reply.code as string] ?? 0
-        around.say('ERROR', `plugin/errors: ${code} ${query.name} ${query.type}: ${reply.error}`)
+        deps.log('ERROR', `plugin/errors: ${code} ${query.name} ${query.type}: ${reply.error}`)
       }
       return reply
     })
@@ -30,26 +37,30 @@ interface Rule {
 }
 
 /** CoreDNS's `log` plugin: logs one line per query. */
-export const log: Plugin = (lines, { around }, next) => {
+export const log: Plugin = (lines, { deps }, next) => {
   const rules = lines.flatMap(({ args, block }): Rule[] => {
-    const own = block.flatMap(classesOf)
+    const blockClasses = block.flatMap(classesOf)
     const format =
       args.length > 1 && args.at(-1)?.includes('{') ? (args.at(-1) as string) : undefined
     const zones = format === undefined ? args : args.slice(0, -1)
     const text = (format ?? '{common}')
-      .replaceAll('{common}', common)
-      .replaceAll('{combined}', `${common} "{>opcode}"`)
-    const names = zones.length > 0 ? zones.map(wholeName) : ['.']
-    return names.map((zone) => ({ zone, format: text, classes: own.length > 0 ? own : ['all'] }))
+      .replaceAll('{common}', commonLogFormat)
+      .replaceAll('{combined}', `${commonLogFormat} "{>opcode}"`)
+    const names = zones.length > 0 ? zones.map(toFqdn) : ['.']
+    return names.map((zone) => ({
+      zone,
+      format: text,
+      classes: blockClasses.length > 0 ? blockClasses : ['all'],
+    }))
   })
   return (query) => {
     const rule = rules.find(({ zone }) => isWithin(query.name, zone))
     if (!rule) return next(query)
-    const began = around.monotonic()
-    return after(next(query), (reply) => {
+    const startedAt = deps.monotonic()
+    return afterReply(next(query), (reply) => {
       if (rule.classes.includes('all') || rule.classes.includes(classOf(reply))) {
-        const took = around.monotonic() - began + leastMicros + (query.message.id % 90)
-        around.say('INFO', lineOf(rule.format, query, reply, took))
+        const duration = deps.monotonic() - startedAt + durationMinMicros + (query.message.id % 90)
+        deps.log('INFO', formatLine(rule.format, query, reply, duration))
       }
       return reply
     })
@@ -58,9 +69,9 @@ export const log: Plugin = (lines, { around }, next) => {
 
 function classesOf(option: Statement): readonly string[] {
   if (option.name !== 'class') unknownProperty(option)
-  if (option.args.length === 0) wrongCount(option)
+  if (option.args.length === 0) wrongArgCount(option)
   const unknown = option.args.find((word) => !classes.test(word))
-  if (unknown !== undefined) throw new CorefileFault(`invalid Class: ${unknown}`)
+  if (unknown !== undefined) throw new CorefileError(`invalid Class: ${unknown}`)
   return option.args
 }
 
@@ -69,7 +80,7 @@ function classOf({ code, answers }: Reply): string {
   return code === 'NOERROR' ? 'success' : 'error'
 }
 
-function lineOf(format: string, query: Query, reply: Reply, took: number): string {
+function formatLine(format: string, query: Query, reply: Reply, duration: number): string {
   const { message, protocol } = query
   const answer = packetOf(query, reply)
   const flags = (Object.keys(headerBits) as (keyof typeof headerBits)[]).filter((bit) =>
@@ -90,7 +101,7 @@ function lineOf(format: string, query: Query, reply: Reply, took: number): strin
     '>rflags': flags.join(','),
     rsize: answer.text.length,
     '>opcode': 0,
-    duration: `${took / 1_000_000}s`,
+    duration: `${duration / 1_000_000}s`,
   }
   return format.replace(/\{([^{}]+)\}/g, (_, label: string) => `${values[label] ?? '-'}`)
 }

@@ -1,20 +1,23 @@
 import type { DnsRecord } from '../../../userland/dns/message'
-import { after, authoritative, type Plugin, type Surroundings } from '../plugin'
-import { CorefileFault } from '../tokens'
+import { afterReply, authoritative, type Plugin, type PluginDeps } from '../plugin'
+import { CorefileError } from '../tokens'
 
 /** CoreDNS's `loadbalance` plugin: shuffles the A and AAAA records of each response. */
-export const loadbalance: Plugin = ([line], { around }, next) => {
+export const loadbalance: Plugin = ([line], { deps }, next) => {
   const [policy = 'round_robin'] = line?.args ?? []
   if (policy !== 'round_robin' && policy !== 'weighted')
-    throw new CorefileFault(`unknown policy: ${policy}`)
+    throw new CorefileError(`unknown policy: ${policy}`)
   return (query) =>
-    after(next(query), (reply) => {
+    afterReply(next(query), (reply) => {
       if (reply.answers.length < 2) return reply
-      return { ...reply, answers: shuffled(reply.answers, around) }
+      return { ...reply, answers: shuffleAddresses(reply.answers, deps) }
     })
 }
 
-function shuffled(records: readonly DnsRecord[], { random }: Surroundings): readonly DnsRecord[] {
+function shuffleAddresses(
+  records: readonly DnsRecord[],
+  { random }: PluginDeps,
+): readonly DnsRecord[] {
   const isAddress = ({ type }: DnsRecord) => type === 'A' || type === 'AAAA'
   const addresses = records.filter(isAddress)
   if (addresses.length < 2) return records
