@@ -1,5 +1,5 @@
-import { covers } from '../add-ons/ingress/gateway/attach'
-import { isNameFor } from '../add-ons/ingress/host-names'
+import { hostnameCovers } from '../add-ons/ingress/gateway/attach'
+import { matchesHostname } from '../add-ons/ingress/host-names'
 import { classNameOf } from '../add-ons/ingress/nginx/classes'
 import type { Gateway, HTTPRoute } from '../api/generated/gateway-v1'
 import type { Ingress, IngressClass } from '../api/generated/networking-v1'
@@ -62,7 +62,7 @@ function gateFor(host: string, stored: Stored): GateHost | undefined {
 
 function ingressesFor(host: string, stored: Stored): GateHost[] {
   const own = stored<Ingress>(INGRESSES).filter(({ spec }) =>
-    spec?.rules?.some((rule) => rule.host && isNameFor(rule.host, host)),
+    spec?.rules?.some((rule) => rule.host && matchesHostname(rule.host, host)),
   )
   return own.map((ingress) => {
     const { ip, hostname } = ingress.status?.loadBalancer?.ingress?.[0] ?? {}
@@ -83,7 +83,7 @@ function gatewaysFor(host: string, stored: Stored): GateHost[] {
   const routes = [...stored<HTTPRoute>(HTTPROUTES), ...stored(GRPCROUTES)] as readonly HTTPRoute[]
   const wanted = new Set(
     routes
-      .filter(({ spec }) => spec.hostnames?.some((one) => covers(one, host)))
+      .filter(({ spec }) => spec.hostnames?.some((one) => hostnameCovers(one, host)))
       .flatMap(({ spec, metadata }) =>
         (spec.parentRefs ?? []).map((one) => `${one.namespace ?? metadata.namespace}/${one.name}`),
       ),
@@ -91,7 +91,7 @@ function gatewaysFor(host: string, stored: Stored): GateHost[] {
   const own = stored<Gateway>(GATEWAYS).filter(
     (gateway) =>
       wanted.has(keyOf(gateway)) ||
-      gateway.spec.listeners.some(({ hostname }) => hostname && covers(hostname, host)),
+      gateway.spec.listeners.some(({ hostname }) => hostname && hostnameCovers(hostname, host)),
   )
   return own.map((gateway) => {
     const address = gateway.status?.addresses?.[0]?.value

@@ -1,9 +1,9 @@
 import { planOf } from '../add-ons/ingress/gateway/attach'
-import { Gate } from '../add-ons/ingress/gateway/gate'
-import { doorsOf } from '../add-ons/ingress/gateway/match'
+import { GatewayProxy } from '../add-ons/ingress/gateway/gate'
+import { listenerRoutesOf } from '../add-ons/ingress/gateway/match'
 import { routeOf } from '../add-ons/ingress/gateway/world'
 import { Nginx } from '../add-ons/ingress/nginx/nginx'
-import { siteOf } from '../add-ons/ingress/nginx/site'
+import { buildNginxConfig } from '../add-ons/ingress/nginx/site'
 import type { Service } from '../api/generated/core-v1'
 import type { EndpointSlice } from '../api/generated/discovery-v1'
 import type { Gateway, HTTPRoute } from '../api/generated/gateway-v1'
@@ -56,30 +56,34 @@ export class ProxyPods {
   readonly #node: TestNode
   readonly #env: ProcessEnv
   readonly #nginx: Nginx
-  readonly #gate: Gate
+  readonly #gate: GatewayProxy
 
   constructor(world: World, node: TestNode) {
     this.#world = world
     this.#node = node
     this.#env = world.run(node, 'proxies')
     const place = { env: this.#env, print: () => {} }
-    const told = {
+    const recorderOptions = {
       machine: node.name,
       pod: 'default/ingress',
       className: 'nginx',
-      passedOver: () => undefined,
+      findIgnoredIngress: () => undefined,
     }
     this.#nginx = new Nginx(
-      { ...place, told, network: this.#network('ingress'), users: () => undefined },
-      siteOf({ ...this.#backends(undefined), ingresses: [], options: {} }),
+      { ...place, recorderOptions, network: this.#network('ingress'), users: () => undefined },
+      buildNginxConfig({ ...this.#backends(undefined), ingresses: [], options: {} }),
     )
-    this.#gate = new Gate({ ...place, pod: 'default/gateway', network: this.#network('gateway') })
+    this.#gate = new GatewayProxy({
+      ...place,
+      pod: 'default/gateway',
+      network: this.#network('gateway'),
+    })
   }
 
   /** Puts both onto the node and tells them what they serve. */
   serve(backing: Backing): void {
     const backends = this.#backends(backing)
-    this.#nginx.site = siteOf({ ...backends, ingresses: [ingress], options: {} })
+    this.#nginx.config = buildNginxConfig({ ...backends, ingresses: [ingress], options: {} })
     const world = {
       ...backends,
       gateways: [gateway],
@@ -88,8 +92,8 @@ export class ProxyPods {
       labelsOf: () => ({}),
     }
     const served = planOf(world).gateways.get(gateKey)
-    this.#gate.world = world
-    this.#gate.doors = new Map(served ? [[gateKey, doorsOf(served)]] : [])
+    this.#gate.snapshot = world
+    this.#gate.listenerRoutes = new Map(served ? [[gateKey, listenerRoutesOf(served)]] : [])
     const { pods } = this.#node.kernel
     pods.set(
       this.address('ingress'),
@@ -100,7 +104,7 @@ export class ProxyPods {
     pods.set(
       this.address('gateway'),
       this.#pod('gateway', (request, from) =>
-        this.#gate.answer({ request, from, gateway: gateKey, port: 80 }),
+        this.#gate.handle({ request, from, gateway: gateKey, port: 80 }),
       ),
     )
   }

@@ -18,7 +18,7 @@ export const endpointName = ({ pod, host, port }: Endpoint): string => pod ?? wi
  * Looks up Services and their EndpointSlices by `namespace/name`, for proxies that send directly to
  * pods.
  */
-export interface Backends {
+export interface ServiceLookup {
   service(key: string): Service | undefined
   slices(key: string): readonly EndpointSlice[]
 }
@@ -27,14 +27,14 @@ export interface Backends {
 export function readyEndpoints(port: ServicePort, slices: readonly EndpointSlice[]): Endpoint[] {
   const found = new Map<string, Endpoint>()
   for (const slice of slices) {
-    const own = slice.ports?.find(({ name }) => (name ?? '') === (port.name ?? ''))
-    if (own?.port === undefined || (own.protocol ?? 'TCP') !== 'TCP') continue
+    const slicePort = slice.ports?.find(({ name }) => (name ?? '') === (port.name ?? ''))
+    if (slicePort?.port === undefined || (slicePort.protocol ?? 'TCP') !== 'TCP') continue
     for (const { addresses, conditions, targetRef } of slice.endpoints ?? []) {
       const [host] = addresses
       if (host === undefined || conditions?.ready === false) continue
       const isPod = targetRef?.kind === 'Pod'
       const pod = isPod ? { pod: `${targetRef.namespace}/${targetRef.name}` } : {}
-      found.set(withPort(host, own.port), { host, port: own.port, ...pod })
+      found.set(withPort(host, slicePort.port), { host, port: slicePort.port, ...pod })
     }
   }
   return [...found.values()]

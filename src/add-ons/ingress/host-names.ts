@@ -7,7 +7,7 @@ export function hostOf(header: string | undefined): string {
  * Whether a name from an Ingress rule or a certificate matches a host. A leading `*.` matches
  * exactly one label.
  */
-export function isNameFor(name: string, host: string): boolean {
+export function matchesHostname(name: string, host: string): boolean {
   if (!name.startsWith('*.')) return name.toLowerCase() === host
   const dot = host.indexOf('.')
   return dot > 0 && host.slice(dot) === name.slice(1).toLowerCase()
@@ -17,6 +17,6 @@ export function isNameFor(name: string, host: string): boolean {
  * Looks up a host in a map: by its exact name first, and then by the wildcard that replaces its
  * first label.
  */
-export function byHost<T>(all: ReadonlyMap<string, T>, host: string): T | undefined {
+export function lookupByHost<T>(all: ReadonlyMap<string, T>, host: string): T | undefined {
   return all.get(host) ?? all.get(`*${host.slice(Math.max(0, host.indexOf('.')))}`)
 }

@@ -9,7 +9,7 @@ import type { Reflector } from '../../client/reflector'
 import { parseCertificate } from '../../userland/codecs/x509'
 import { certificateIn } from '../../userland/images/servers/certificate'
 import type { Certificate } from '../../userland/net/network'
-import type { Backends } from './endpoints'
+import type { ServiceLookup } from './endpoints'
 
 const byService = 'service'
 
@@ -17,7 +17,7 @@ const byService = 'service'
  * Looks up the Services, EndpointSlices and Secrets that routing rules refer to. It calls
  * `onChange` only for objects that were looked up since the last `resetTracking`.
  */
-export class Surroundings implements Backends {
+export class ReferencedObjects implements ServiceLookup {
   readonly #services: Reflector<Service>
   readonly #slices: Reflector<EndpointSlice>
   readonly #secrets: Reflector<Secret>
@@ -28,20 +28,20 @@ export class Surroundings implements Backends {
     this.#slices = informers.for<EndpointSlice>(ENDPOINTSLICES).store
     this.#secrets = informers.for<Secret>(SECRETS).store
     this.#slices.addIndex(byService, owningServiceKey)
-    const tell = (name: string) => {
+    const notifyIfUsed = (name: string) => {
       if (this.#used.has(name)) onChange()
     }
-    const on = <T extends KubeObject>(store: Reflector<T>, nameOf: (object: T) => string) => {
-      const changed = (object: T) => tell(nameOf(object))
+    const watch = <T extends KubeObject>(store: Reflector<T>, nameOf: (object: T) => string) => {
+      const changed = (object: T) => notifyIfUsed(nameOf(object))
       store.addHandler({ onAdd: changed, onUpdate: changed, onDelete: changed })
     }
-    on(this.#services, (service) => `service ${keyOf(service)}`)
-    on(this.#slices, (slice) => `service ${owningServiceKey(slice)}`)
-    on(this.#secrets, (secret) => `secret ${keyOf(secret)}`)
+    watch(this.#services, (service) => `service ${keyOf(service)}`)
+    watch(this.#slices, (slice) => `service ${owningServiceKey(slice)}`)
+    watch(this.#secrets, (secret) => `secret ${keyOf(secret)}`)
   }
 
   /** Forgets which objects were looked up. Called at the start of each sync. */
-  begin(): void {
+  resetTracking(): void {
     this.#used = new Set()
   }
 

@@ -6,7 +6,7 @@ import { type Endpoint, endpointName } from './endpoints'
 import { hostOf } from './host-names'
 
 /** The machine and pod in which a proxy runs. */
-export interface ProxyPlace {
+export interface ProxyLocation {
   readonly machine: string
   /** The proxy's pod, as `namespace/name`. */
   readonly pod: string
@@ -23,33 +23,33 @@ export interface Backend {
 /**
  * Records an Ingress or Gateway proxy's handling of a traced request as hops in the request trace.
  */
-export class Teller {
-  readonly #place: ProxyPlace
+export class HopRecorder {
+  readonly #proxy: ProxyLocation
   readonly #request: HttpRequest
   readonly #way: Witness
   readonly #among: string
 
   /** `among` describes the set of rules that the proxy matches against, such as `class nginx`. */
-  constructor(place: ProxyPlace, request: HttpRequest, way: Witness, among: string) {
-    this.#place = place
+  constructor(proxy: ProxyLocation, request: HttpRequest, way: Witness, among: string) {
+    this.#proxy = proxy
     this.#request = request
     this.#way = way
     this.#among = among
   }
 
-  get asked(): { readonly host: string; readonly path: string } {
+  get target(): { readonly host: string; readonly path: string } {
     return { host: hostOf(this.#request.headers.host), path: pathOf(this.#request) }
   }
 
   /** Records which rule matched the request, or why none did. */
-  rule(what: Omit<RuleHop, 'type' | 'machine' | 'pod' | 'host' | 'path' | 'among'>): void {
-    const { machine, pod } = this.#place
-    const hop = { type: 'rule', machine, pod, ...this.asked, among: this.#among } as const
-    this.#way.add({ ...hop, ...what })
+  recordRule(fields: Omit<RuleHop, 'type' | 'machine' | 'pod' | 'host' | 'path' | 'among'>): void {
+    const { machine, pod } = this.#proxy
+    const hop = { type: 'rule', machine, pod, ...this.target, among: this.#among } as const
+    this.#way.add({ ...hop, ...fields })
   }
 
-  certificate(host: string, secret: string | undefined): void {
-    const { machine, pod } = this.#place
+  recordMissingCertificate(host: string, secret: string | undefined): void {
+    const { machine, pod } = this.#proxy
     const named = secret === undefined ? {} : { secret }
     this.#way.add({ type: 'certificate', machine, pod, host, ...named, fault: 'missing' })
   }
@@ -58,8 +58,8 @@ export class Teller {
    * Records an attempt to send the request to an endpoint, or, without `endpoint`, that the Service
    * has none. Returns the child trace for this attempt.
    */
-  try({ service, port, endpoints }: Backend, endpoint?: Endpoint): Witness {
-    const { machine, pod } = this.#place
+  recordAttempt({ service, port, endpoints }: Backend, endpoint?: Endpoint): Witness {
+    const { machine, pod } = this.#proxy
     const hop: ServiceHop = {
       type: 'service',
       machine,
@@ -77,8 +77,8 @@ export class Teller {
     return way
   }
 
-  gaveUp(tries: number, status: number): void {
-    const { machine, pod } = this.#place
+  recordGiveUp(tries: number, status: number): void {
+    const { machine, pod } = this.#proxy
     this.#way.add({ type: 'relay', machine, pod, tries, status, fault: 'no answer' })
   }
 }
@@ -87,7 +87,7 @@ export class Teller {
  * Returns the hop fields for a response that the proxy generated itself, without contacting a
  * backend.
  */
-export function ownAnswer({ status, headers = {} }: HttpResponse): Partial<RuleHop> {
+export function directResponseFields({ status, headers = {} }: HttpResponse): Partial<RuleHop> {
   const { Location: location } = headers
   if (location !== undefined) return { status, location }
   return status < 400 ? { status } : { status, fault: 'refused' }

@@ -10,7 +10,7 @@ import {
 import { minutes, seconds } from '../../../sim/time'
 import { scenario } from '../../../testing/scenario/scenario'
 
-const gate = (name: string, className: string) => `
+const gatewayManifest = (name: string, className: string) => `
 apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway
 metadata: { name: ${name} }
@@ -50,7 +50,12 @@ it('serves each Gateway of its class at its own address, and ignores other class
   const isAccepted = () =>
     c.get(GATEWAYCLASSES, 'kubarium')?.status?.conditions?.[0]?.status === 'True'
   c.until('the GatewayClass is accepted', isAccepted)
-  c.apply(gate('gate', 'kubarium') + gate('second', 'kubarium') + gate('foreign', 'other') + web)
+  c.apply(
+    gatewayManifest('gate', 'kubarium') +
+      gatewayManifest('second', 'kubarium') +
+      gatewayManifest('foreign', 'other') +
+      web,
+  )
   const addressOf = (name: string) =>
     c.get(GATEWAYS, `default/${name}`)?.status?.addresses?.[0]?.value
   c.until(
@@ -61,8 +66,8 @@ it('serves each Gateway of its class at its own address, and ignores other class
   c.until('the pod runs', () => c.get(PODS, 'default/web')?.status?.phase === 'Running')
   c.advance(seconds(2))
   for (const from of ['outside', 'internet']) {
-    const answer = c.request(from, `http://${addressOf('gate')}/`)
-    expect(answer).toMatchObject({ status: 200, body: 'through the gate\n' })
+    const response = c.request(from, `http://${addressOf('gate')}/`)
+    expect(response).toMatchObject({ status: 200, body: 'through the gate\n' })
   }
   expect(addressOf('second')).not.toBe(addressOf('gate'))
   expect(c.request('outside', `http://${addressOf('second')}/`).status).toBe(404)
@@ -74,8 +79,8 @@ it('serves each Gateway of its class at its own address, and ignores other class
   expect(c.get(INGRESSES, 'default/other')?.status).toEqual({ loadBalancer: {} })
 
   c.delete(GATEWAYS, 'default/gate')
-  const isGone = () => c.get(SERVICES, 'default/gate-kubarium') === undefined
-  c.until('the Service is deleted with its Gateway', isGone, minutes(2))
+  const isDeleted = () => c.get(SERVICES, 'default/gate-kubarium') === undefined
+  c.until('the Service is deleted with its Gateway', isDeleted, minutes(2))
 })
 
 it('does not serve the Gateway API unless the add-on is installed', () => {

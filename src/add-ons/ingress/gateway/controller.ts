@@ -26,13 +26,20 @@ import { type Micros, millis, seconds } from '../../../sim/time'
 import { GoFlags } from '../../../userland/images/servers/go'
 import { klogTime } from '../../../userland/images/servers/times'
 import { inClusterClient } from '../in-cluster'
-import { Surroundings } from '../surroundings'
+import { ReferencedObjects } from '../surroundings'
 import { planOf, type ServedGateway } from './attach'
-import { addressFor, frontKey, frontService, frontSlice, gatewayLabel, reachedAt } from './front'
-import { Gate } from './gate'
-import { doorsOf } from './match'
+import {
+  addressFor,
+  addressStatusOf,
+  gatewayEndpointSlice,
+  gatewayLabel,
+  gatewayService,
+  gatewayServiceKey,
+} from './front'
+import { GatewayProxy } from './gate'
+import { listenerRoutesOf } from './match'
 import { classWithStatus, controllerName, gatewayWithStatus, routeWithStatus } from './status'
-import { routeOf, type World } from './world'
+import { type GatewaySnapshot, routeOf } from './world'
 
 export interface GatewayOptions {
   /** The `host:port` of the API server, or of the load balancer in front of it. */
@@ -47,12 +54,12 @@ export interface GatewayOptions {
 const version = 'v1.0.0'
 const syncDelay: Micros = millis(100)
 const retryDelay: Micros = seconds(2)
-const firstTarget = 10_000
+const firstTargetPort = 10_000
 const healthPort = 8_081
 const ownPid = 1
 
 /** The address and ports at which one Gateway is served. */
-interface Front {
+interface Frontend {
   readonly address: string | undefined
   /** Maps each listener port to the port on which this pod accepts its traffic. */
   readonly targets: Map<number, number>
@@ -62,64 +69,64 @@ interface Front {
  * The Gateway API controller, which is also the data plane of all its Gateways. Each Gateway gets
  * its own Service, which points to ports of this one pod.
  */
-export function gatewayController(options: GatewayOptions, place: PodPlace): ProcessFactory {
-  return (env) => new GatewayController(env, place, options)
+export function gatewayController(options: GatewayOptions, context: PodPlace): ProcessFactory {
+  return (env) => new GatewayController(env, context, options)
 }
 
 class GatewayController implements Process {
   readonly #env: ProcessEnv
-  readonly #place: PodPlace
+  readonly #context: PodPlace
   readonly #options: GatewayOptions
   readonly #pool: Cidr | undefined
   readonly #client: ApiClient
   readonly #informers: InformerSet
-  readonly #surroundings: Surroundings
-  readonly #gate: Gate
-  readonly #fronts = new Map<string, Front>()
+  readonly #references: ReferencedObjects
+  readonly #proxy: GatewayProxy
+  readonly #frontends = new Map<string, Frontend>()
   #pod: Pod | undefined
-  #lastTarget = firstTarget
+  #lastTargetPort = firstTargetPort
   #isScheduled = false
   /** Whether a watched object has changed since the last sync started. */
   #isDirty = false
 
-  constructor(env: ProcessEnv, place: PodPlace, options: GatewayOptions) {
+  constructor(env: ProcessEnv, context: PodPlace, options: GatewayOptions) {
     this.#env = env
-    this.#place = place
+    this.#context = context
     this.#options = options
-    this.#pool = parseCidr(new GoFlags(place.args).text('address-pool'))
+    this.#pool = parseCidr(new GoFlags(context.args).text('address-pool'))
     const userAgent = `gateway-controller/${version} (linux/amd64)`
-    this.#client = inClusterClient(env, place, { server: options.server, userAgent })
+    this.#client = inClusterClient(env, context, { server: options.server, userAgent })
     this.#informers = new InformerSet(env, this.#client)
-    this.#surroundings = new Surroundings(this.#informers, () => this.#touch())
-    const touch = () => this.#touch()
-    const handler = { onAdd: touch, onUpdate: touch, onDelete: touch }
+    this.#references = new ReferencedObjects(this.#informers, () => this.#enqueueSync())
+    const enqueueSync = () => this.#enqueueSync()
+    const handler = { onAdd: enqueueSync, onUpdate: enqueueSync, onDelete: enqueueSync }
     for (const ref of [GATEWAYCLASSES, GATEWAYS, HTTPROUTES, GRPCROUTES, REFERENCEGRANTS]) {
       this.#informers.for(ref as ResourceRef).store.addHandler(handler)
     }
     this.#informers.for<Namespace>(NAMESPACES).store.addHandler({
       onUpdate: (next, old) => {
-        if (!semanticEqual(next.metadata.labels, old.metadata.labels)) touch()
+        if (!semanticEqual(next.metadata.labels, old.metadata.labels)) enqueueSync()
       },
     })
-    const print = (line: string) => place.print(line)
-    const pod = `${place.pod.namespace}/${place.pod.name}`
-    this.#gate = new Gate({ env, network: place.network, pod, print })
+    const print = (line: string) => context.print(line)
+    const pod = `${context.pod.namespace}/${context.pod.name}`
+    this.#proxy = new GatewayProxy({ env, network: context.network, pod, print })
   }
 
   start(): void {
-    this.#say(`Starting gateway-controller ${version}`)
+    this.#log(`Starting gateway-controller ${version}`)
     this.#env.spawn(this.#run())
   }
 
   inspect(): unknown {
-    const fronts = [...this.#fronts].map(([gateway, { address, targets }]) => {
+    const fronts = [...this.#frontends].map(([gateway, { address, targets }]) => {
       return { gateway, address, ports: [...targets.keys()] }
     })
     return { fronts }
   }
 
   *#run(): Task<void> {
-    const { namespace, name } = this.#place.pod
+    const { namespace, name } = this.#context.pod
     while (!this.#pod) {
       const found = yield* this.#client.get<Pod>(PODS, { namespace, name })
       if (found.ok) this.#pod = found.value
@@ -127,25 +134,25 @@ class GatewayController implements Process {
     }
     this.#informers.start()
     yield* this.#informers.waitForCacheSync()
-    this.#place.network.listen(healthPort, ownPid, {
+    this.#context.network.listen(healthPort, ownPid, {
       name: 'gateway-controller',
       http: () => ({ status: 200, body: 'ok' }),
     })
-    this.#say('Watching GatewayClasses, Gateways and their routes')
+    this.#log('Watching GatewayClasses, Gateways and their routes')
     this.#isDirty = true
     this.#isScheduled = true
-    yield* this.#work()
+    yield* this.#syncUntilClean()
   }
 
-  #touch(): void {
+  #enqueueSync(): void {
     this.#isDirty = true
     if (this.#isScheduled || !this.#pod) return
     this.#isScheduled = true
-    this.#env.clock.after(syncDelay, () => this.#env.spawn(this.#work()), 'gateway.sync')
+    this.#env.clock.after(syncDelay, () => this.#env.spawn(this.#syncUntilClean()), 'gateway.sync')
   }
 
   /** Syncs repeatedly until no change is pending. A failed sync is retried after a delay. */
-  *#work(): Task<void> {
+  *#syncUntilClean(): Task<void> {
     while (this.#isDirty) {
       this.#isDirty = false
       if (yield* this.#sync()) continue
@@ -155,60 +162,63 @@ class GatewayController implements Process {
     this.#isScheduled = false
   }
 
-  #all<T extends KubeObject>(ref: ResourceRef<T>): readonly T[] {
+  #list<T extends KubeObject>(ref: ResourceRef<T>): readonly T[] {
     return [...this.#informers.for<T>(ref).store.values()]
   }
 
-  #world(classes: readonly GatewayClass[]): World {
+  #takeSnapshot(classes: readonly GatewayClass[]): GatewaySnapshot {
     const names = new Set(classes.map(({ metadata }) => metadata.name))
-    const around = this.#surroundings
+    const references = this.#references
     const namespaces = this.#informers.for<Namespace>(NAMESPACES).store
     return {
-      gateways: this.#all(GATEWAYS).filter(
+      gateways: this.#list(GATEWAYS).filter(
         ({ spec, metadata }) => names.has(spec.gatewayClassName) && !metadata.deletionTimestamp,
       ),
-      routes: [...this.#all(HTTPROUTES), ...this.#all(GRPCROUTES)].map(routeOf),
-      grants: this.#all(REFERENCEGRANTS),
+      routes: [...this.#list(HTTPROUTES), ...this.#list(GRPCROUTES)].map(routeOf),
+      grants: this.#list(REFERENCEGRANTS),
       labelsOf: (name) => namespaces.get(name)?.metadata.labels,
-      service: (key) => around.service(key),
-      slices: (key) => around.slices(key),
-      certificate: (key) => around.certificate(key),
+      service: (key) => references.service(key),
+      slices: (key) => references.slices(key),
+      certificate: (key) => references.certificate(key),
     }
   }
 
   /** Reconciles all GatewayClasses, Gateways and routes. Returns false if an API write failed. */
   *#sync(): Task<boolean> {
-    this.#surroundings.begin()
-    const classes = this.#all(GATEWAYCLASSES).filter(
+    this.#references.resetTracking()
+    const classes = this.#list(GATEWAYCLASSES).filter(
       ({ spec }) => spec.controllerName === controllerName,
     )
-    const world = this.#world(classes)
-    const plan = planOf(world)
-    this.#gate.world = world
-    this.#gate.doors = new Map([...plan.gateways].map(([key, one]) => [key, doorsOf(one)]))
-    for (const [key, { address, targets }] of this.#fronts) {
+    const snapshot = this.#takeSnapshot(classes)
+    const plan = planOf(snapshot)
+    this.#proxy.snapshot = snapshot
+    this.#proxy.listenerRoutes = new Map(
+      [...plan.gateways].map(([key, one]) => [key, listenerRoutesOf(one)]),
+    )
+    for (const [key, { address, targets }] of this.#frontends) {
       if (plan.gateways.has(key)) continue
-      for (const target of targets.values()) this.#place.network.close(target)
+      for (const target of targets.values()) this.#context.network.close(target)
       if (address) this.#options.withdraw(address)
-      this.#fronts.delete(key)
+      this.#frontends.delete(key)
     }
-    const moment = { now: formatTime(this.#env.clock.wall()) }
+    const statusContext = { now: formatTime(this.#env.clock.wall()) }
     const results: Result<unknown>[] = []
     for (const one of classes) {
-      const next = classWithStatus(one, moment)
+      const next = classWithStatus(one, statusContext)
       if (next) results.push(yield* this.#client.updateStatus(GATEWAYCLASSES, next))
     }
     for (const served of plan.gateways.values()) {
-      results.push(...(yield* this.#front(served)))
-      const reached = reachedAt(served.gateway, this.#frontOf(served.gateway))
-      const next = gatewayWithStatus(served, reached, moment)
+      results.push(...(yield* this.#syncFrontend(served)))
+      const addressStatus = addressStatusOf(served.gateway, this.#serviceOf(served.gateway))
+      const next = gatewayWithStatus(served, addressStatus, statusContext)
       if (!next) continue
       results.push(yield* this.#client.updateStatus(GATEWAYS, next))
-      const place = reached.addresses.map(({ value }) => value).join(', ') || 'no address'
-      this.#say(`Updated status of Gateway ${keyOf(next)}: ${place}`)
+      const addressList =
+        addressStatus.addresses.map(({ value }) => value).join(', ') || 'no address'
+      this.#log(`Updated status of Gateway ${keyOf(next)}: ${addressList}`)
     }
-    for (const route of world.routes) {
-      const next = routeWithStatus(route, plan.parents.get(route) ?? [], moment)
+    for (const route of snapshot.routes) {
+      const next = routeWithStatus(route, plan.parents.get(route) ?? [], statusContext)
       const ref = (route.kind === 'HTTPRoute' ? HTTPROUTES : GRPCROUTES) as ResourceRef
       if (next) results.push(yield* this.#client.updateStatus(ref, next))
     }
@@ -219,8 +229,8 @@ class GatewayController implements Process {
    * Returns the Service created for a Gateway. Undefined if there is none, or if an unrelated
    * Service has its name.
    */
-  #frontOf(gateway: Gateway): Service | undefined {
-    const found = this.#surroundings.service(frontKey(gateway))
+  #serviceOf(gateway: Gateway): Service | undefined {
+    const found = this.#references.service(gatewayServiceKey(gateway))
     const isOwn = found?.metadata.labels?.[gatewayLabel] === gateway.metadata.name
     return isOwn ? found : undefined
   }
@@ -229,32 +239,37 @@ class GatewayController implements Process {
    * Assigns a Gateway's address, and creates or updates the Service and EndpointSlice that route
    * its traffic to this pod.
    */
-  *#front({ gateway }: ServedGateway): Task<readonly Result<unknown>[]> {
+  *#syncFrontend({ gateway }: ServedGateway): Task<readonly Result<unknown>[]> {
     const key = keyOf(gateway)
-    const present = this.#frontOf(gateway)
+    const existing = this.#serviceOf(gateway)
     const taken = new Set<string>()
-    for (const [other, { address }] of this.#fronts)
+    for (const [other, { address }] of this.#frontends)
       if (other !== key && address) taken.add(address)
-    for (const one of this.#all<Service>(SERVICES)) {
-      if (one !== present) for (const ip of one.spec?.externalIPs ?? []) taken.add(ip)
+    for (const one of this.#list<Service>(SERVICES)) {
+      if (one !== existing) for (const ip of one.spec?.externalIPs ?? []) taken.add(ip)
     }
-    const address = this.#pool && addressFor(gateway, present, this.#pool, taken)
+    const address = this.#pool && addressFor(gateway, existing, this.#pool, taken)
     if (this.#pool && !address) return []
     const targets = this.#listen(key, gateway)
-    const before = this.#fronts.get(key)?.address
-    if (before && before !== address) this.#options.withdraw(before)
+    const previous = this.#frontends.get(key)?.address
+    if (previous && previous !== address) this.#options.withdraw(previous)
     if (address) this.#options.announce(address, this.#env.self.machine)
-    this.#fronts.set(key, { address, targets })
-    const service = frontService(gateway, address) as Service
-    const slice = frontSlice(gateway, this.#pod as Pod, this.#place.network.address, targets)
+    this.#frontends.set(key, { address, targets })
+    const service = gatewayService(gateway, address) as Service
+    const slice = gatewayEndpointSlice(
+      gateway,
+      this.#pod as Pod,
+      this.#context.network.address,
+      targets,
+    )
     const results = [
-      yield* this.#ensure(SERVICES, present, service, ({ spec }) => [
+      yield* this.#ensure(SERVICES, existing, service, ({ spec }) => [
         spec?.externalIPs ?? [],
         (spec?.ports ?? []).map(({ port }) => port),
       ]),
       yield* this.#ensure<EndpointSlice>(
         ENDPOINTSLICES,
-        this.#surroundings.slices(frontKey(gateway))[0],
+        this.#references.slices(gatewayServiceKey(gateway))[0],
         slice,
         ({ endpoints, ports }) => [
           endpoints?.[0]?.addresses,
@@ -270,19 +285,19 @@ class GatewayController implements Process {
    * no longer needed.
    */
   #listen(gateway: string, { spec }: Gateway): Map<number, number> {
-    const targets = this.#fronts.get(gateway)?.targets ?? new Map<number, number>()
-    const wanted = new Set(spec.listeners.map(({ port }) => port))
+    const targets = this.#frontends.get(gateway)?.targets ?? new Map<number, number>()
+    const desired = new Set(spec.listeners.map(({ port }) => port))
     for (const [port, target] of targets) {
-      if (wanted.has(port)) continue
-      this.#place.network.close(target)
+      if (desired.has(port)) continue
+      this.#context.network.close(target)
       targets.delete(port)
     }
-    for (const port of wanted) {
+    for (const port of desired) {
       if (targets.has(port)) continue
-      const target = ++this.#lastTarget
-      this.#place.network.listen(target, ownPid, {
+      const target = ++this.#lastTargetPort
+      this.#context.network.listen(target, ownPid, {
         name: 'gateway-controller',
-        http: (request, from) => this.#gate.answer({ gateway, port, request, from }),
+        http: (request, from) => this.#proxy.handle({ gateway, port, request, from }),
       })
       targets.set(port, target)
     }
@@ -295,17 +310,17 @@ class GatewayController implements Process {
    */
   *#ensure<T extends KubeObject>(
     ref: ResourceRef<T>,
-    present: T | undefined,
-    wanted: T,
-    parts: (object: T) => unknown,
+    existing: T | undefined,
+    desired: T,
+    comparedFields: (object: T) => unknown,
   ): Task<Result<unknown> | undefined> {
-    if (!present) return yield* this.#client.create(ref, wanted)
-    if (semanticEqual(parts(present), parts(wanted))) return undefined
-    const { metadata: _, ...changes } = wanted
-    return yield* this.#client.patch(ref, splitKey(keyOf(present)), 'merge', changes)
+    if (!existing) return yield* this.#client.create(ref, desired)
+    if (semanticEqual(comparedFields(existing), comparedFields(desired))) return undefined
+    const { metadata: _, ...changes } = desired
+    return yield* this.#client.patch(ref, splitKey(keyOf(existing)), 'merge', changes)
   }
 
-  #say(text: string): void {
-    this.#place.print(`I${klogTime(this.#env.clock.wall())}       1 controller.go:1] ${text}`)
+  #log(text: string): void {
+    this.#context.print(`I${klogTime(this.#env.clock.wall())}       1 controller.go:1] ${text}`)
   }
 }

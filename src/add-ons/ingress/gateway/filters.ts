@@ -16,11 +16,11 @@ export type Headers = { readonly [name: string]: string }
  * Applies a header modifier: `set`, then `add`, then `remove`. New request header names are
  * lowercased; response header names keep their case.
  */
-export function changedHeaders(headers: Headers, filter: HTTPHeaderFilter, isRequest: boolean) {
+export function applyHeaderFilter(headers: Headers, filter: HTTPHeaderFilter, isRequest: boolean) {
   const changed = new Map(Object.entries(headers))
-  const known = (name: string) =>
+  const existingName = (name: string) =>
     [...changed.keys()].find((key) => key.toLowerCase() === name.toLowerCase())
-  const nameOf = (name: string) => known(name) ?? (isRequest ? name.toLowerCase() : name)
+  const nameOf = (name: string) => existingName(name) ?? (isRequest ? name.toLowerCase() : name)
   for (const { name, value } of filter.set ?? []) changed.set(nameOf(name), value)
   for (const { name, value } of filter.add ?? []) {
     const before = changed.get(nameOf(name))
@@ -31,32 +31,36 @@ export function changedHeaders(headers: Headers, filter: HTTPHeaderFilter, isReq
 }
 
 /** Applies a path modifier to a request path, and preserves the query string. */
-function changedPath(path: string, change: HTTPPathModifier | undefined, prefix: string): string {
+function applyPathModifier(
+  path: string,
+  change: HTTPPathModifier | undefined,
+  prefix: string,
+): string {
   if (!change) return path
-  const [own = '/', ...query] = path.split('?')
-  const rest = query.length > 0 ? `?${query.join('?')}` : ''
-  if (change.type === 'ReplaceFullPath') return (change.replaceFullPath ?? '/') + rest
-  const left = own.slice(prefix.replace(/\/$/, '').length)
-  const joined = `${(change.replacePrefixMatch ?? '').replace(/\/$/, '')}${left}`
-  return (joined.startsWith('/') ? joined : `/${joined}`) + rest
+  const [pathname = '/', ...query] = path.split('?')
+  const queryString = query.length > 0 ? `?${query.join('?')}` : ''
+  if (change.type === 'ReplaceFullPath') return (change.replaceFullPath ?? '/') + queryString
+  const remainder = pathname.slice(prefix.replace(/\/$/, '').length)
+  const joined = `${(change.replacePrefixMatch ?? '').replace(/\/$/, '')}${remainder}`
+  return (joined.startsWith('/') ? joined : `/${joined}`) + queryString
 }
 
 const prefixOf = ({ match }: Candidate) => match.path?.value ?? '/'
-const usualPorts: { readonly [scheme: string]: number } = { http: 80, https: 443 }
+const defaultPorts: { readonly [scheme: string]: number } = { http: 80, https: 443 }
 
-export function redirected(
+export function redirectResponse(
   filter: HTTPRequestRedirectFilter,
   request: HttpRequest,
   candidate: Candidate,
   listener: { readonly port: number; readonly isSecure: boolean },
 ): HttpResponse {
-  const own = listener.isSecure ? 'https' : 'http'
-  const scheme = filter.scheme ?? own
+  const currentScheme = listener.isSecure ? 'https' : 'http'
+  const scheme = filter.scheme ?? currentScheme
   const host = filter.hostname ?? hostOf(request.headers.host)
-  const port = filter.port ?? (filter.scheme ? usualPorts[scheme] : listener.port)
-  const place = port === usualPorts[scheme] ? host : `${host}:${port}`
-  const path = changedPath(request.path, filter.path, prefixOf(candidate))
-  const headers = { Location: `${scheme}://${place}${path}` }
+  const port = filter.port ?? (filter.scheme ? defaultPorts[scheme] : listener.port)
+  const authority = port === defaultPorts[scheme] ? host : `${host}:${port}`
+  const path = applyPathModifier(request.path, filter.path, prefixOf(candidate))
+  const headers = { Location: `${scheme}://${authority}${path}` }
   return { status: Number(filter.statusCode ?? 302), headers, body: '' }
 }
 
@@ -64,16 +68,16 @@ export function redirected(
  * Applies the `RequestHeaderModifier` and `URLRewrite` filters to a request that is about to be
  * forwarded.
  */
-export function filtered(
+export function applyRequestFilters(
   request: HttpRequest,
   filters: readonly HTTPRouteFilter[],
   candidate: Candidate,
 ): HttpRequest {
   let { headers, path } = request
   for (const { requestHeaderModifier, urlRewrite } of filters) {
-    if (requestHeaderModifier) headers = changedHeaders(headers, requestHeaderModifier, true)
+    if (requestHeaderModifier) headers = applyHeaderFilter(headers, requestHeaderModifier, true)
     if (!urlRewrite) continue
-    path = changedPath(path, urlRewrite.path, prefixOf(candidate))
+    path = applyPathModifier(path, urlRewrite.path, prefixOf(candidate))
     if (urlRewrite.hostname) headers = { ...headers, host: urlRewrite.hostname }
   }
   return { ...request, headers, path }
@@ -82,12 +86,12 @@ export function filtered(
 export function corsHeaders(cors: HTTPCORSFilter, { headers, method }: HttpRequest): Headers {
   const { origin = '' } = headers
   const { allowOrigins = [], allowMethods = [], allowHeaders = [], exposeHeaders = [] } = cors
-  const isKnown = allowOrigins.some((one) => {
+  const isAllowedOrigin = allowOrigins.some((one) => {
     if (one === '*' || one === origin) return true
     const [before = '', after] = one.split('*')
     return after !== undefined && origin.startsWith(before) && origin.endsWith(after)
   })
-  if (origin === '' || !isKnown) return {}
+  if (origin === '' || !isAllowedOrigin) return {}
   const list = (name: string, values: readonly string[]) =>
     values.length > 0 ? { [name]: values.join(', ') } : {}
   return {

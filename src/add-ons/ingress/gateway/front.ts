@@ -5,7 +5,7 @@ import type { EndpointSlice } from '../../../api/generated/discovery-v1'
 import type { Gateway } from '../../../api/generated/gateway-v1'
 import { serviceNameLabel } from '../../../api/machinery/endpoint-slice'
 import { type Cidr, formatIpv4, parseIpv4 } from '../../../api/machinery/ipv4'
-import type { Reached } from './status'
+import type { AddressStatus } from './status'
 import { verdict } from './world'
 
 export const gatewayLabel = `${gatewayGroup}/gateway-name`
@@ -16,7 +16,7 @@ const managedBy = 'endpointslice.kubernetes.io/managed-by'
  * Returns the `namespace/name` of a Gateway's Service. The name includes the GatewayClass, so that
  * the Services of different controllers don't collide.
  */
-export function frontKey({ metadata, spec }: Gateway): string {
+export function gatewayServiceKey({ metadata, spec }: Gateway): string {
   return `${metadata.namespace}/${metadata.name}-${spec.gatewayClassName}`
 }
 
@@ -43,7 +43,7 @@ const portsOf = ({ spec }: Gateway) => [...new Set(spec.listeners.map(({ port })
  * Builds a Gateway's Service: with `address` as its external IP, or of type LoadBalancer if there
  * is no address.
  */
-export function frontService(gateway: Gateway, address: string | undefined): object {
+export function gatewayService(gateway: Gateway, address: string | undefined): object {
   const ports = portsOf(gateway).map((port) => ({ name: `port-${port}`, port }))
   const spec = address ? { externalIPs: [address], ports } : { type: 'LoadBalancer', ports }
   return { metadata: metadataOf(gateway), spec }
@@ -53,7 +53,7 @@ export function frontService(gateway: Gateway, address: string | undefined): obj
  * Builds the EndpointSlice of a Gateway's Service, which points to ports of the controller's own
  * pod.
  */
-export function frontSlice(
+export function gatewayEndpointSlice(
   gateway: Gateway,
   { metadata, spec }: Pod,
   address: string,
@@ -94,17 +94,17 @@ export function frontSlice(
  */
 export function addressFor(
   { spec }: Gateway,
-  front: Service | undefined,
+  service: Service | undefined,
   pool: Cidr,
   taken: ReadonlySet<string>,
 ): string | undefined {
-  const [asked] = spec.addresses ?? []
-  const present = front?.spec?.externalIPs?.[0]
-  const wanted = asked?.value ?? present
-  if (wanted !== undefined) {
-    const at = (parseIpv4(wanted) ?? -1) - pool.first
-    const isFree = wanted === present || !taken.has(wanted)
-    return at > 0 && at < pool.size && isFree ? wanted : undefined
+  const [requested] = spec.addresses ?? []
+  const current = service?.spec?.externalIPs?.[0]
+  const desired = requested?.value ?? current
+  if (desired !== undefined) {
+    const at = (parseIpv4(desired) ?? -1) - pool.first
+    const isFree = desired === current || !taken.has(desired)
+    return at > 0 && at < pool.size && isFree ? desired : undefined
   }
   for (let at = 1; at < pool.size - 1; at++) {
     const address = formatIpv4(pool.first + at)
@@ -117,24 +117,24 @@ export function addressFor(
  * Returns the addresses for a Gateway's status, or a false `Programmed` condition if it has no
  * usable address.
  */
-export function reachedAt({ spec }: Gateway, front: Service | undefined): Reached {
+export function addressStatusOf({ spec }: Gateway, service: Service | undefined): AddressStatus {
   const fail = (reason: string, message: string) => ({
     addresses: [],
     fault: verdict('Programmed', false, reason, message),
   })
   const other = spec.addresses?.find(({ type = 'IPAddress' }) => type !== 'IPAddress')
   if (other) return fail('AddressNotUsable', `Addresses of type ${other.type} are not supported`)
-  const given = front?.spec?.externalIPs ?? []
-  const ingress = front?.status?.loadBalancer?.ingress ?? []
+  const externalIps = service?.spec?.externalIPs ?? []
+  const ingress = service?.status?.loadBalancer?.ingress ?? []
   const addresses = [
-    ...given.map((value) => ({ type: 'IPAddress', value })),
+    ...externalIps.map((value) => ({ type: 'IPAddress', value })),
     ...ingress.map(({ ip, hostname = '' }) => {
       return ip ? { type: 'IPAddress', value: ip } : { type: 'Hostname', value: hostname }
     }),
   ]
-  const asked = spec.addresses?.[0]?.value
-  if (asked !== undefined && !addresses.some(({ value }) => value === asked)) {
-    return fail('AddressNotUsable', `Address ${asked} can't be used`)
+  const requested = spec.addresses?.[0]?.value
+  if (requested !== undefined && !addresses.some(({ value }) => value === requested)) {
+    return fail('AddressNotUsable', `Address ${requested} can't be used`)
   }
   return addresses.length > 0
     ? { addresses }

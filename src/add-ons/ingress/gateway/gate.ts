@@ -7,16 +7,16 @@ import { type Micros, seconds } from '../../../sim/time'
 import { accessTime, httpTime } from '../../../userland/images/servers/times'
 import type { Certificate, HttpRequest, HttpResponse, Network } from '../../../userland/net/network'
 import { type Endpoint, readyEndpoints } from '../endpoints'
-import { forward, handedOn } from '../forward'
-import { hostOf, isNameFor } from '../host-names'
+import { forward, forwardableHeaders } from '../forward'
+import { hostOf, matchesHostname } from '../host-names'
 import type { Backend } from '../teller'
-import { backendFault } from './attach'
-import { changedHeaders, corsHeaders, filtered, redirected } from './filters'
-import { type Candidate, type Door, doorFor, findMatch } from './match'
-import { GatewayTeller } from './teller'
-import type { World } from './world'
+import { validateBackendRef } from './attach'
+import { applyHeaderFilter, applyRequestFilters, corsHeaders, redirectResponse } from './filters'
+import { type Candidate, findMatch, type ListenerRoutes, selectListener } from './match'
+import { GatewayHopRecorder } from './teller'
+import type { GatewaySnapshot } from './world'
 
-export interface GatePlace {
+export interface GatewayProxyDeps {
   readonly env: ProcessEnv
   readonly network: Network
   /** The proxy's own pod, as `namespace/name`. */
@@ -25,7 +25,7 @@ export interface GatePlace {
 }
 
 /** A request that arrived at a port of a Gateway. */
-export interface Visit {
+export interface GatewayRequest {
   /** The Gateway, as `namespace/name`. */
   readonly gateway: string
   readonly port: number
@@ -34,19 +34,19 @@ export interface Visit {
 }
 
 /** The state of one request: the listener that it arrived on, and the attempts so far. */
-interface About {
+interface RequestContext {
   readonly port: number
   readonly isSecure: boolean
   /** The endpoints tried so far, for the access log. */
-  readonly sent: string[]
-  readonly teller?: GatewayTeller
+  readonly triedEndpoints: string[]
+  readonly teller?: GatewayHopRecorder
 }
 
 const triesMax = 3
-const connectPatience: Micros = seconds(5)
-const usualPatience: Micros = seconds(15)
+const connectTimeout: Micros = seconds(5)
+const defaultRequestTimeout: Micros = seconds(15)
 
-const plain = (status: number, text: string): HttpResponse => ({
+const plainTextResponse = (status: number, text: string): HttpResponse => ({
   status,
   headers: { 'Content-Type': 'text/plain' },
   body: `${text}\n`,
@@ -56,139 +56,165 @@ const plain = (status: number, text: string): HttpResponse => ({
  * The data plane of the Gateway controller: proxies requests according to the routes attached to
  * each Gateway.
  */
-export class Gate {
+export class GatewayProxy {
   /** The listeners and their route matches, by the Gateway's `namespace/name`. */
-  doors: ReadonlyMap<string, readonly Door[]> = new Map()
-  world: World | undefined
-  readonly #place: GatePlace
+  listenerRoutes: ReadonlyMap<string, readonly ListenerRoutes[]> = new Map()
+  snapshot: GatewaySnapshot | undefined
+  readonly #deps: GatewayProxyDeps
   /** The round-robin counter of each Service. */
-  readonly #turns = new Map<string, number>()
+  readonly #roundRobin = new Map<string, number>()
 
-  constructor(place: GatePlace) {
-    this.#place = place
+  constructor(deps: GatewayProxyDeps) {
+    this.#deps = deps
   }
 
-  answer(visit: Visit): Future<HttpResponse> {
-    return this.#place.env.spawn(this.#answer(visit))
+  handle(incoming: GatewayRequest): Future<HttpResponse> {
+    return this.#deps.env.spawn(this.#handle(incoming))
   }
 
-  *#answer(visit: Visit): Task<HttpResponse> {
-    const { gateway, port, request, from } = visit
-    const { clock } = this.#place.env
+  *#handle(incoming: GatewayRequest): Task<HttpResponse> {
+    const { gateway, port, request, from } = incoming
+    const { clock } = this.#deps.env
     const name = request.tls ?? hostOf(request.headers.host)
-    const door = doorFor(this.doors.get(gateway) ?? [], port, name)
-    const isSecure = door?.listener.listener.protocol === 'HTTPS'
-    const teller = this.#tellerOf(visit)
-    if (!door) teller?.unheard(port, 404)
+    const routes = selectListener(this.listenerRoutes.get(gateway) ?? [], port, name)
+    const isSecure = routes?.listener.listener.protocol === 'HTTPS'
+    const teller = this.#recorderFor(incoming)
+    if (!routes) teller?.recordNoListener(port, 404)
     // Reject TLS on a port without an HTTPS listener, and plain HTTP on an HTTPS listener.
     if (isSecure !== (request.tls !== undefined)) {
-      return request.tls === undefined && door
-        ? plain(400, 'Client sent an HTTP request to an HTTPS server.')
-        : plain(404, 'no listener matches')
+      return request.tls === undefined && routes
+        ? plainTextResponse(400, 'Client sent an HTTP request to an HTTPS server.')
+        : plainTextResponse(404, 'no listener matches')
     }
-    const began = clock.monotonic()
-    const candidate = door && findMatch(door, request)
-    const sent: string[] = []
-    if (door && !candidate) teller?.unmatched(404)
-    const given =
+    const startedAt = clock.monotonic()
+    const candidate = routes && findMatch(routes, request)
+    const triedEndpoints: string[] = []
+    if (routes && !candidate) teller?.recordNoRoute(404)
+    const response =
       candidate === undefined
-        ? plain(404, 'no route matches')
-        : yield* this.#byRoute(candidate, visit, {
+        ? plainTextResponse(404, 'no route matches')
+        : yield* this.#applyRule(candidate, incoming, {
             port,
             isSecure,
-            sent,
+            triedEndpoints,
             ...(teller && { teller }),
           })
     const route = candidate?.route.object.metadata
-    const took = Math.round((clock.monotonic() - began) / 1_000)
+    const durationMs = Math.round((clock.monotonic() - startedAt) / 1_000)
     const { method, path, headers } = request
-    const what = `"${method} ${headers.host ?? ''}${path}" ${given.status} ${given.body.length} ${took}ms`
-    const by = `gateway=${gateway} route=${route ? `${route.namespace}/${route.name}` : '-'}`
+    const summary = `"${method} ${headers.host ?? ''}${path}" ${response.status} ${response.body.length} ${durationMs}ms`
+    const routing = `gateway=${gateway} route=${route ? `${route.namespace}/${route.name}` : '-'}`
     const time = accessTime(clock.wall())
-    this.#place.print(`[${time}] ${from} ${what} ${by} upstream=${sent.join(',') || '-'}`)
-    const body = method === 'HEAD' ? '' : given.body
-    const own: { [name: string]: string } = { Date: httpTime(clock.wall()), ...given.headers }
-    if (given.status !== 204) own['Content-Length'] = String(given.body.length)
-    const certificate = isSecure ? certificateFor(door.listener.certificates, name) : undefined
-    return { status: given.status, headers: own, body, ...(certificate ? { certificate } : {}) }
+    this.#deps.print(
+      `[${time}] ${from} ${summary} ${routing} upstream=${triedEndpoints.join(',') || '-'}`,
+    )
+    const body = method === 'HEAD' ? '' : response.body
+    const responseHeaders: { [name: string]: string } = {
+      Date: httpTime(clock.wall()),
+      ...response.headers,
+    }
+    if (response.status !== 204) responseHeaders['Content-Length'] = String(response.body.length)
+    const certificate = isSecure ? certificateFor(routes.listener.certificates, name) : undefined
+    return {
+      status: response.status,
+      headers: responseHeaders,
+      body,
+      ...(certificate ? { certificate } : {}),
+    }
   }
 
-  #tellerOf({ gateway, request }: Visit): GatewayTeller | undefined {
+  #recorderFor({ gateway, request }: GatewayRequest): GatewayHopRecorder | undefined {
     const { way } = request
-    const { world } = this
-    if (!way || !world) return undefined
-    const { env, pod } = this.#place
-    return new GatewayTeller({ machine: env.self.machine, pod }, request, way, { gateway, world })
+    const { snapshot } = this
+    if (!way || !snapshot) return undefined
+    const { env, pod } = this.#deps
+    return new GatewayHopRecorder({ machine: env.self.machine, pod }, request, way, {
+      gateway,
+      snapshot,
+    })
   }
 
-  *#byRoute(candidate: Candidate, { request, from }: Visit, about: About): Task<HttpResponse> {
-    const { teller, sent, ...listener } = about
-    const said = (answer: HttpResponse) => {
-      teller?.matched(candidate, undefined, { answer })
-      return answer
+  *#applyRule(
+    candidate: Candidate,
+    { request, from }: GatewayRequest,
+    context: RequestContext,
+  ): Task<HttpResponse> {
+    const { teller, triedEndpoints, ...listener } = context
+    const respondDirectly = (response: HttpResponse) => {
+      teller?.recordMatch(candidate, undefined, { response })
+      return response
     }
     const { filters = [], backendRefs = [], timeouts } = candidate.rule
     const cors = filters.flatMap((filter) => filter.cors ?? [])[0]
-    const shared = cors ? corsHeaders(cors, request) : {}
+    const corsResponseHeaders = cors ? corsHeaders(cors, request) : {}
     if (cors && request.method === 'OPTIONS' && request.headers.origin) {
-      return said({ status: 204, headers: shared, body: '' })
+      return respondDirectly({ status: 204, headers: corsResponseHeaders, body: '' })
     }
     const redirect = filters.find(({ requestRedirect }) => requestRedirect)?.requestRedirect
-    if (redirect) return said(redirected(redirect, request, candidate, listener))
-    if (filters.some(({ extensionRef }) => extensionRef)) return said(plain(500, 'unknown filter'))
+    if (redirect) return respondDirectly(redirectResponse(redirect, request, candidate, listener))
+    if (filters.some(({ extensionRef }) => extensionRef))
+      return respondDirectly(plainTextResponse(500, 'unknown filter'))
     const backend = this.#choose(backendRefs)
-    if (!backend) return said(plain(500, 'no backend'))
+    if (!backend) return respondDirectly(plainTextResponse(500, 'no backend'))
     const service = `${backend.namespace ?? candidate.route.object.metadata.namespace}/${backend.name}`
     const target = this.#endpointsOf(candidate, backend)
     if (!target) {
-      const fault = this.world && backendFault(candidate.route, backend, this.world)
-      teller?.matched(candidate, service, {
-        reason: fault?.message ?? `Service ${service} has no such port`,
+      const error = this.snapshot && validateBackendRef(candidate.route, backend, this.snapshot)
+      teller?.recordMatch(candidate, service, {
+        reason: error?.message ?? `Service ${service} has no such port`,
       })
-      return plain(500, 'invalid backend')
+      return plainTextResponse(500, 'invalid backend')
     }
-    teller?.matched(candidate, service)
-    const asked = { service, port: String(backend.port ?? ''), endpoints: target }
+    teller?.recordMatch(candidate, service)
+    const upstream = { service, port: String(backend.port ?? ''), endpoints: target }
     if (target.length === 0) {
-      teller?.try(asked)
-      return plain(503, 'no ready endpoint')
+      teller?.recordAttempt(upstream)
+      return plainTextResponse(503, 'no ready endpoint')
     }
     const all = [...filters, ...(backend.filters ?? [])]
-    const passed = filtered(forwarded(request, from, listener.isSecure), all, candidate)
-    this.#mirror(all, passed, candidate)
-    const patience = patienceOf(timeouts?.request ?? timeouts?.backendRequest)
-    const answer = yield* this.#ask(asked, passed, patience, about)
-    let headers: { readonly [name: string]: string } = { ...answer.headers, ...shared }
-    for (const { responseHeaderModifier } of all) {
-      if (responseHeaderModifier) headers = changedHeaders(headers, responseHeaderModifier, false)
+    const upstreamRequest = applyRequestFilters(
+      withForwardedHeaders(request, from, listener.isSecure),
+      all,
+      candidate,
+    )
+    this.#mirror(all, upstreamRequest, candidate)
+    const timeout = parseTimeout(timeouts?.request ?? timeouts?.backendRequest)
+    const response = yield* this.#forwardWithRetries(upstream, upstreamRequest, timeout, context)
+    let headers: { readonly [name: string]: string } = {
+      ...response.headers,
+      ...corsResponseHeaders,
     }
-    return { ...answer, headers }
+    for (const { responseHeaderModifier } of all) {
+      if (responseHeaderModifier)
+        headers = applyHeaderFilter(headers, responseHeaderModifier, false)
+    }
+    return { ...response, headers }
   }
 
-  *#ask(
+  *#forwardWithRetries(
     backend: Backend,
     request: HttpRequest,
     read: Micros,
-    { sent, teller }: About,
+    { triedEndpoints, teller }: RequestContext,
   ): Task<HttpResponse> {
     const { endpoints } = backend
-    const { network, env } = this.#place
-    const patience = { connect: Math.min(connectPatience, read), read }
+    const { network, env } = this.#deps
+    const timeouts = { connect: Math.min(connectTimeout, read), read }
     for (let count = 0; ; count++) {
       const endpoint = endpoints[count % endpoints.length] as Endpoint
-      sent.push(withPort(endpoint.host, endpoint.port))
-      const told = teller ? { ...request, way: teller.try(backend, endpoint) } : request
-      const outcome = yield* forward({ network, clock: env.clock }, endpoint, told, patience)
+      triedEndpoints.push(withPort(endpoint.host, endpoint.port))
+      const traced = teller ? { ...request, way: teller.recordAttempt(backend, endpoint) } : request
+      const outcome = yield* forward({ network, clock: env.clock }, endpoint, traced, timeouts)
       if (outcome.ok) {
         const { status, headers, body } = outcome.value
-        return { status, headers: handedOn(headers), body }
+        return { status, headers: forwardableHeaders(headers), body }
       }
       const status = outcome.fault === 'timeout' ? 504 : 502
       if (status === 502 && count + 1 < triesMax) continue
-      teller?.gaveUp(count + 1, status)
+      teller?.recordGiveUp(count + 1, status)
       return status === 504
-        ? plain(status, 'upstream request timeout')
-        : plain(status, `upstream connect error: ${outcome.fault}`)
+        ? plainTextResponse(status, 'upstream request timeout')
+        : plainTextResponse(status, `upstream connect error: ${outcome.fault}`)
     }
   }
 
@@ -196,10 +222,10 @@ export class Gate {
   #choose(all: readonly HTTPBackendRef[]): HTTPBackendRef | undefined {
     const total = all.reduce((sum, { weight = 1 }) => sum + weight, 0)
     if (total === 0) return undefined
-    let left = all.length === 1 ? 0 : this.#place.env.random.below(total)
+    let remaining = all.length === 1 ? 0 : this.#deps.env.random.below(total)
     return all.find(({ weight = 1 }) => {
-      left -= weight
-      return left < 0
+      remaining -= weight
+      return remaining < 0
     })
   }
 
@@ -208,14 +234,14 @@ export class Gate {
    * invalid.
    */
   #endpointsOf({ route }: Candidate, backend: HTTPBackendRef): readonly Endpoint[] | undefined {
-    const { world } = this
-    if (!world || backendFault(route, backend, world)) return undefined
+    const { snapshot } = this
+    if (!snapshot || validateBackendRef(route, backend, snapshot)) return undefined
     const key = `${backend.namespace ?? route.object.metadata.namespace}/${backend.name}`
-    const port = world.service(key)?.spec?.ports?.find((one) => one.port === backend.port)
+    const port = snapshot.service(key)?.spec?.ports?.find((one) => one.port === backend.port)
     if (!port) return undefined
-    const endpoints = readyEndpoints(port, world.slices(key))
-    const turn = (this.#turns.get(key) ?? -1) + 1
-    this.#turns.set(key, turn)
+    const endpoints = readyEndpoints(port, snapshot.slices(key))
+    const turn = (this.#roundRobin.get(key) ?? -1) + 1
+    this.#roundRobin.set(key, turn)
     const first = turn % (endpoints.length || 1)
     return [...endpoints.slice(first), ...endpoints.slice(0, first)]
   }
@@ -228,26 +254,26 @@ export class Gate {
     for (const { requestMirror } of filters) {
       if (!requestMirror) continue
       const { backendRef, percent = 100, fraction } = requestMirror
-      const [part, whole] = fraction
+      const [numerator, denominator] = fraction
         ? [fraction.numerator, fraction.denominator ?? 100]
         : [percent, 100]
       const [endpoint] = this.#endpointsOf(candidate, backendRef) ?? []
-      if (!endpoint || this.#place.env.random.below(whole) >= part) continue
-      this.#place.network.http(endpoint.host, endpoint.port, request, usualPatience)
+      if (!endpoint || this.#deps.env.random.below(denominator) >= numerator) continue
+      this.#deps.network.http(endpoint.host, endpoint.port, request, defaultRequestTimeout)
     }
   }
 }
 
-function patienceOf(text: string | undefined): Micros {
+function parseTimeout(text: string | undefined): Micros {
   const parsed = text === undefined ? 0 : parseGoDuration(text)
-  return typeof parsed === 'number' && parsed > 0 ? parsed : usualPatience
+  return typeof parsed === 'number' && parsed > 0 ? parsed : defaultRequestTimeout
 }
 
 function certificateFor(all: readonly Certificate[], host: string): Certificate | undefined {
-  return all.find(({ names }) => names.some((name) => isNameFor(name, host))) ?? all[0]
+  return all.find(({ names }) => names.some((name) => matchesHostname(name, host))) ?? all[0]
 }
 
-function forwarded(request: HttpRequest, from: string, isSecure: boolean): HttpRequest {
+function withForwardedHeaders(request: HttpRequest, from: string, isSecure: boolean): HttpRequest {
   const { connection: _, ...headers } = request.headers
   const before = headers['x-forwarded-for']
   const { method, path, body, chain } = request

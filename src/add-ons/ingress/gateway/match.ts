@@ -4,8 +4,8 @@ import { pathOf, queryOf } from '../../../userland/images/servers/http'
 import type { HttpRequest } from '../../../userland/net/network'
 import { Expression } from '../../../userland/regex/expression'
 import { hostOf } from '../host-names'
-import { type Attachment, covers, type ServedGateway } from './attach'
-import type { Judged } from './listeners'
+import { type Attachment, hostnameCovers, type ServedGateway } from './attach'
+import type { ValidatedListener } from './listeners'
 import type { Route } from './world'
 
 /** One entry of a route rule's `matches`, for one hostname. */
@@ -18,19 +18,22 @@ export interface Candidate {
 }
 
 /** A listener with the matches of all its attached routes, in order of precedence. */
-export interface Door {
-  readonly listener: Judged
+export interface ListenerRoutes {
+  readonly listener: ValidatedListener
   readonly candidates: readonly Candidate[]
 }
 
-const anything: HTTPRouteMatch = { path: { type: 'PathPrefix', value: '/' } }
+const matchAll: HTTPRouteMatch = { path: { type: 'PathPrefix', value: '/' } }
 
-export function doorsOf({ listeners, attachments }: ServedGateway): readonly Door[] {
+export function listenerRoutesOf({
+  listeners,
+  attachments,
+}: ServedGateway): readonly ListenerRoutes[] {
   return listeners
     .filter(({ isProgrammed }) => isProgrammed)
     .map((listener) => {
-      const own = attachments.filter((one) => one.listener === listener)
-      return { listener, candidates: own.flatMap(candidatesOf).sort(byPrecedence) }
+      const attached = attachments.filter((one) => one.listener === listener)
+      return { listener, candidates: attached.flatMap(candidatesOf).sort(byPrecedence) }
     })
 }
 
@@ -38,7 +41,7 @@ function candidatesOf({ route, hostnames }: Attachment): Candidate[] {
   const hosts = hostnames.length > 0 ? hostnames : ['']
   return hosts.flatMap((hostname) =>
     route.rules.flatMap((rule) =>
-      (rule.matches?.length ? rule.matches : [anything]).map((match) => ({
+      (rule.matches?.length ? rule.matches : [matchAll]).map((match) => ({
         route,
         rule,
         match,
@@ -82,46 +85,57 @@ function byPrecedence(a: Candidate, b: Candidate): number {
  * Selects the listener on a port whose hostname matches the host most specifically. Undefined if
  * none matches.
  */
-export function doorFor(doors: readonly Door[], port: number, host: string): Door | undefined {
-  const rank = ({ listener }: Door) => {
+export function selectListener(
+  listeners: readonly ListenerRoutes[],
+  port: number,
+  host: string,
+): ListenerRoutes | undefined {
+  const rank = ({ listener }: ListenerRoutes) => {
     const { hostname = '' } = listener.listener
     return hostname === '' ? 0 : hostname.startsWith('*') ? hostname.length : 1_000
   }
-  return doors
+  return listeners
     .filter(({ listener: { listener } }) => {
-      return listener.port === port && (!listener.hostname || covers(listener.hostname, host))
+      return (
+        listener.port === port && (!listener.hostname || hostnameCovers(listener.hostname, host))
+      )
     })
     .sort((a, b) => rank(b) - rank(a))[0]
 }
 
-export function findMatch({ candidates }: Door, request: HttpRequest): Candidate | undefined {
+export function findMatch(
+  { candidates }: ListenerRoutes,
+  request: HttpRequest,
+): Candidate | undefined {
   const host = hostOf(request.headers.host)
   const path = pathOf(request)
   const query = queryOf({ ...request, headers: {}, body: '' })
   return candidates.find(
     ({ hostname, match }) =>
-      (hostname === '' || covers(hostname, host)) &&
-      isPath(match, path) &&
+      (hostname === '' || hostnameCovers(hostname, host)) &&
+      matchesPath(match, path) &&
       (match.method === undefined || match.method === request.method) &&
-      (match.headers ?? []).every((one) => isValue(one, request.headers[one.name.toLowerCase()])) &&
-      (match.queryParams ?? []).every((one) => isValue(one, query.get(one.name))),
+      (match.headers ?? []).every((one) =>
+        matchesValue(one, request.headers[one.name.toLowerCase()]),
+      ) &&
+      (match.queryParams ?? []).every((one) => matchesValue(one, query.get(one.name))),
   )
 }
 
-function isPath({ path }: HTTPRouteMatch, asked: string): boolean {
+function matchesPath({ path }: HTTPRouteMatch, requestPath: string): boolean {
   const { type = 'PathPrefix', value = '/' } = path ?? {}
-  if (type === 'Exact') return asked === value
-  if (type === 'RegularExpression') return matches(value, asked)
+  if (type === 'Exact') return requestPath === value
+  if (type === 'RegularExpression') return matches(value, requestPath)
   const prefix = value.replace(/\/$/, '')
-  return asked === prefix || asked.startsWith(`${prefix}/`)
+  return requestPath === prefix || requestPath.startsWith(`${prefix}/`)
 }
 
-function isValue(
+function matchesValue(
   { type, value }: { readonly type?: string; readonly value: string },
-  given: string | undefined,
+  actual: string | undefined,
 ): boolean {
-  if (given === undefined) return false
-  return type === 'RegularExpression' ? matches(value, given) : given === value
+  if (actual === undefined) return false
+  return type === 'RegularExpression' ? matches(value, actual) : actual === value
 }
 
 /** Whether a regular expression matches the entire string. An invalid pattern matches nothing. */

@@ -3,20 +3,20 @@ import type { Service } from '../../../api/generated/core-v1'
 import type { Gateway, HTTPRoute, ReferenceGrant } from '../../../api/generated/gateway-v1'
 import type { HttpRequest } from '../../../userland/net/network'
 import { planOf } from './attach'
-import { filtered, redirected } from './filters'
-import { doorFor, doorsOf, findMatch } from './match'
-import { routeOf, type World } from './world'
+import { applyRequestFilters, redirectResponse } from './filters'
+import { findMatch, listenerRoutesOf, selectListener } from './match'
+import { type GatewaySnapshot, routeOf } from './world'
 
 const certificate = { subject: 'CN = a', issuer: 'CN = ca', names: ['a.com'] }
 const backendRefs = [{ name: 'web', port: 80 }]
 const from = [{ group: 'gateway.networking.k8s.io', kind: 'HTTPRoute', namespace: 'shop' }]
 const grant = { from, to: [{ group: '', kind: 'Service', name: 'web' }] }
 
-function world(changes: {
+function snapshotOf(changes: {
   readonly listeners?: readonly object[]
   readonly routes?: readonly object[]
   readonly grants?: readonly object[]
-}): World {
+}): GatewaySnapshot {
   const { listeners = [{}], routes = [{}], grants = [] } = changes
   const named = listeners.map((one) => ({ name: 'http', port: 80, protocol: 'HTTP', ...one }))
   return {
@@ -55,56 +55,56 @@ function world(changes: {
 /**
  * Summarizes the conditions of the only route, as in `Accepted=Accepted ResolvedRefs=ResolvedRefs`.
  */
-function saidOfRoute(changes: Parameters<typeof world>[0]): string {
-  const { parents } = planOf(world(changes))
+function routeConditions(changes: Parameters<typeof snapshotOf>[0]): string {
+  const { parents } = planOf(snapshotOf(changes))
   const [first = []] = parents.values()
   return (first[0]?.verdicts ?? []).map(({ type, reason }) => `${type}=${reason}`).join(' ')
 }
 
 describe('the conditions of a route', () => {
-  const fine = 'ResolvedRefs=ResolvedRefs'
+  const resolved = 'ResolvedRefs=ResolvedRefs'
   const other = { namespace: 'other' }
   const selected = (team: string) => ({
     allowedRoutes: { namespaces: { from: 'Selector', selector: { matchLabels: { team } } } },
   })
   const to = (ref: object) => [{ rules: [{ backendRefs: [{ name: 'web', port: 80, ...ref }] }] }]
   it.each([
-    ['is accepted', {}, `Accepted=Accepted ${fine}`],
+    ['is accepted', {}, `Accepted=Accepted ${resolved}`],
     [
       'names a listener that does not exist',
       { routes: [{ parentRefs: [{ name: 'gate', sectionName: 'x' }] }] },
-      `Accepted=NoMatchingParent ${fine}`,
+      `Accepted=NoMatchingParent ${resolved}`,
     ],
-    ['is in another namespace', { routes: [other] }, `Accepted=NotAllowedByListeners ${fine}`],
+    ['is in another namespace', { routes: [other] }, `Accepted=NotAllowedByListeners ${resolved}`],
     [
       'is allowed from all namespaces',
       { routes: [other], listeners: [{ allowedRoutes: { namespaces: { from: 'All' } } }] },
-      `Accepted=Accepted ${fine}`,
+      `Accepted=Accepted ${resolved}`,
     ],
     [
       'is allowed by a namespace selector',
       { routes: [other], listeners: [selected('other')] },
-      `Accepted=Accepted ${fine}`,
+      `Accepted=Accepted ${resolved}`,
     ],
     [
       'does not match the namespace selector',
       { routes: [other], listeners: [selected('shop')] },
-      `Accepted=NotAllowedByListeners ${fine}`,
+      `Accepted=NotAllowedByListeners ${resolved}`,
     ],
     [
       'is of another kind',
       { listeners: [{ allowedRoutes: { kinds: [{ kind: 'GRPCRoute' }] } }] },
-      `Accepted=NotAllowedByListeners ${fine}`,
+      `Accepted=NotAllowedByListeners ${resolved}`,
     ],
     [
       'has a different hostname',
       { routes: [{ hostnames: ['b.com'] }], listeners: [{ hostname: 'a.com' }] },
-      `Accepted=NoMatchingListenerHostname ${fine}`,
+      `Accepted=NoMatchingListenerHostname ${resolved}`,
     ],
     [
       'has a hostname under a wildcard',
       { routes: [{ hostnames: ['x.a.com'] }], listeners: [{ hostname: '*.a.com' }] },
-      `Accepted=Accepted ${fine}`,
+      `Accepted=Accepted ${resolved}`,
     ],
     [
       'refers to a missing Service',
@@ -129,13 +129,15 @@ describe('the conditions of a route', () => {
     [
       'refers to another namespace with a ReferenceGrant',
       { routes: to(other), grants: [grant] },
-      `Accepted=Accepted ${fine}`,
+      `Accepted=Accepted ${resolved}`,
     ],
-  ])('that %s', (_, changes, said) => expect(saidOfRoute(changes)).toBe(said))
+  ])('that %s', (_, changes, expected) => expect(routeConditions(changes)).toBe(expected))
 })
 
 describe('the conditions of a listener', () => {
-  const tls = (name: string, more = {}) => ({ tls: { certificateRefs: [{ name, ...more }] } })
+  const tls = (name: string, overrides = {}) => ({
+    tls: { certificateRefs: [{ name, ...overrides }] },
+  })
   it.each([
     ['HTTP', {}, 'Accepted Programmed ResolvedRefs NoConflicts'],
     ['TCP', { protocol: 'TCP' }, 'UnsupportedProtocol Invalid ResolvedRefs NoConflicts'],
@@ -150,23 +152,29 @@ describe('the conditions of a listener', () => {
       { protocol: 'HTTPS', ...tls('tls', { namespace: 'other' }) },
       'Accepted Invalid RefNotPermitted NoConflicts',
     ],
-  ])('for %s', (_, listener, said) => {
-    const [gateway] = planOf(world({ listeners: [listener] })).gateways.values()
+  ])('for %s', (_, listener, expected) => {
+    const [gateway] = planOf(snapshotOf({ listeners: [listener] })).gateways.values()
     const verdicts = gateway?.listeners[0]?.verdicts ?? []
-    expect(verdicts.map(({ reason }) => reason).join(' ')).toBe(said)
+    expect(verdicts.map(({ reason }) => reason).join(' ')).toBe(expected)
   })
 })
 
-const request = (url: string, more: Partial<HttpRequest> = {}): HttpRequest => {
+const request = (url: string, overrides: Partial<HttpRequest> = {}): HttpRequest => {
   const slash = url.indexOf('/')
-  const headers = { host: url.slice(0, slash), ...more.headers }
-  return { method: 'GET', path: url.slice(slash), body: '', ...more, headers }
+  const headers = { host: url.slice(0, slash), ...overrides.headers }
+  return { method: 'GET', path: url.slice(slash), body: '', ...overrides, headers }
 }
 
-function found(routes: readonly object[], asked: HttpRequest, listeners?: readonly object[]) {
-  const [gateway] = planOf(world({ routes, ...(listeners ? { listeners } : {}) })).gateways.values()
-  const door = doorFor(doorsOf(gateway!), 80, asked.headers.host ?? '')
-  return door && findMatch(door, asked)
+function matchRequest(
+  routes: readonly object[],
+  incoming: HttpRequest,
+  listeners?: readonly object[],
+) {
+  const [gateway] = planOf(
+    snapshotOf({ routes, ...(listeners ? { listeners } : {}) }),
+  ).gateways.values()
+  const listener = selectListener(listenerRoutesOf(gateway!), 80, incoming.headers.host ?? '')
+  return listener && findMatch(listener, incoming)
 }
 
 describe('route matching', () => {
@@ -216,8 +224,8 @@ describe('route matching', () => {
     ['a.com/tea', {}, 'host'],
     ['b.a.com/tea', {}, 'below'],
     ['grpc.com/shop.Tea/Pour', { method: 'POST' }, 'grpc'],
-  ])('%s with %j selects the rule %s', (url, more, name) => {
-    expect(found(routes, request(url, more))?.rule.name).toBe(name)
+  ])('%s with %j selects the rule %s', (url, overrides, name) => {
+    expect(matchRequest(routes, request(url, overrides))?.rule.name).toBe(name)
   })
 
   it('uses only the routes of the listener with the most specific hostname', () => {
@@ -227,18 +235,18 @@ describe('route matching', () => {
     ]
     const parentRefs = [{ name: 'gate', sectionName: 'wide' }]
     const wide = [{ parentRefs, rules: [rule('wide', path('/'))] }]
-    expect(found(wide, request('c.a.com/'), listeners)?.rule.name).toBe('wide')
-    expect(found(wide, request('b.a.com/'), listeners)).toBeUndefined()
+    expect(matchRequest(wide, request('c.a.com/'), listeners)?.rule.name).toBe('wide')
+    expect(matchRequest(wide, request('b.a.com/'), listeners)).toBeUndefined()
   })
 })
 
 describe('filters', () => {
   const rules = [{ matches: [{ path: { type: 'PathPrefix', value: '/tea/' } }] }]
-  const asked = request('a.com/tea/green?x=1', { headers: { a: '1', b: '2' } })
-  const candidate = found([{ rules }], asked)!
+  const incoming = request('a.com/tea/green?x=1', { headers: { a: '1', b: '2' } })
+  const candidate = matchRequest([{ rules }], incoming)!
   const location = (filter: object, port = 80, isSecure = false) => {
-    const answer = redirected(filter, asked, candidate, { port, isSecure })
-    return `${answer.status} ${answer.headers?.Location}`
+    const response = redirectResponse(filter, incoming, candidate, { port, isSecure })
+    return `${response.status} ${response.headers?.Location}`
   }
   it.each([
     [{ scheme: 'https', statusCode: '301' }, '301 https://a.com/tea/green?x=1'],
@@ -258,8 +266,8 @@ describe('filters', () => {
       remove: ['host'],
     }
     const path = { type: 'ReplacePrefixMatch', replacePrefixMatch: '/cup' }
-    const changed = filtered(
-      asked,
+    const changed = applyRequestFilters(
+      incoming,
       [
         { type: 'RequestHeaderModifier', requestHeaderModifier },
         { type: 'URLRewrite', urlRewrite: { hostname: 'b.com', path } },

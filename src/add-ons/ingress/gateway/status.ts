@@ -14,7 +14,7 @@ import { type Route, type Verdict, verdict } from './world'
 export const controllerName = 'kubarium/gateway-controller'
 
 /** The input to a status update other than the computed conditions. */
-export interface Moment {
+export interface StatusContext {
   /** The current time in RFC 3339 format, for `lastTransitionTime`. */
   readonly now: string
 }
@@ -27,7 +27,7 @@ function conditionsOf(
   verdicts: readonly Verdict[],
   old: readonly Condition[] | undefined,
   observedGeneration: number | undefined,
-  { now }: Moment,
+  { now }: StatusContext,
 ): readonly Condition[] {
   return verdicts.map((one): Condition => {
     const before = old?.find(({ type }) => type === one.type)
@@ -38,21 +38,24 @@ function conditionsOf(
 }
 
 /** Returns the object with the new status, or undefined if the status is unchanged. */
-function changed<T extends KubeObject & { readonly status?: unknown }>(
+function withStatusIfChanged<T extends KubeObject & { readonly status?: unknown }>(
   object: T,
   status: T['status'],
 ): T | undefined {
   return semanticEqual(object.status, status) ? undefined : { ...object, status }
 }
 
-export function classWithStatus(one: GatewayClass, moment: Moment): GatewayClass | undefined {
+export function classWithStatus(
+  one: GatewayClass,
+  context: StatusContext,
+): GatewayClass | undefined {
   const accepted = verdict('Accepted', true, 'Accepted', 'GatewayClass is accepted')
   const { conditions } = one.status ?? {}
-  const next = conditionsOf([accepted], conditions, one.metadata.generation, moment)
-  return changed(one, { ...one.status, conditions: next })
+  const next = conditionsOf([accepted], conditions, one.metadata.generation, context)
+  return withStatusIfChanged(one, { ...one.status, conditions: next })
 }
 
-export interface Reached {
+export interface AddressStatus {
   readonly addresses: readonly GatewayStatusAddress[]
   /** The false `Programmed` condition, if the Gateway has no address or not the requested one. */
   readonly fault?: Verdict
@@ -60,14 +63,14 @@ export interface Reached {
 
 export function gatewayWithStatus(
   { gateway, listeners, attachments }: ServedGateway,
-  { addresses, fault }: Reached,
-  moment: Moment,
+  { addresses, fault }: AddressStatus,
+  context: StatusContext,
 ): Gateway | undefined {
   const { status, metadata } = gateway
   const isValid = listeners.some(({ isProgrammed }) => isProgrammed)
-  const areAll = listeners.every(({ isProgrammed }) => isProgrammed)
+  const areAllValid = listeners.every(({ isProgrammed }) => isProgrammed)
   const accepted = isValid
-    ? areAll
+    ? areAllValid
       ? verdict('Accepted', true, 'Accepted', 'Gateway is accepted')
       : verdict('Accepted', true, 'ListenersNotValid', 'Gateway has listeners that are not valid')
     : verdict('Accepted', false, 'ListenersNotValid', 'Gateway has no valid listeners')
@@ -75,16 +78,16 @@ export function gatewayWithStatus(
     ? verdict('Programmed', false, 'Invalid', 'Gateway has no valid listeners')
     : (fault ?? verdict('Programmed', true, 'Programmed', 'Gateway is programmed'))
   const generation = metadata.generation
-  return changed(gateway, {
+  return withStatusIfChanged(gateway, {
     ...(addresses.length > 0 ? { addresses } : {}),
-    conditions: conditionsOf([accepted, programmed], status?.conditions, generation, moment),
+    conditions: conditionsOf([accepted, programmed], status?.conditions, generation, context),
     listeners: listeners.map((one) => {
       const { name } = one.listener
       const old = status?.listeners?.find((before) => before.name === name)?.conditions
       const routes = attachments.filter(({ listener }) => listener === one)
       return {
         attachedRoutes: new Set(routes.map(({ route }) => route)).size,
-        conditions: conditionsOf(one.verdicts, old, generation, moment),
+        conditions: conditionsOf(one.verdicts, old, generation, context),
         name,
         supportedKinds: one.kinds,
       }
@@ -99,11 +102,11 @@ export function gatewayWithStatus(
 export function routeWithStatus(
   { object }: Route,
   parents: readonly ParentVerdict[],
-  moment: Moment,
+  context: StatusContext,
 ): Route['object'] | undefined {
   const before = object.status?.parents ?? []
   const others = before.filter((one) => one.controllerName !== controllerName)
-  const own = parents.map(({ parentRef, verdicts }): RouteParentStatus => {
+  const ownEntries = parents.map(({ parentRef, verdicts }): RouteParentStatus => {
     const old = before.find(
       (one) => one.controllerName === controllerName && semanticEqual(one.parentRef, parentRef),
     )
@@ -111,9 +114,9 @@ export function routeWithStatus(
     return {
       parentRef,
       controllerName,
-      conditions: conditionsOf(verdicts, old?.conditions, generation, moment),
+      conditions: conditionsOf(verdicts, old?.conditions, generation, context),
     }
   })
-  if (own.length === 0 && others.length === before.length) return undefined
-  return changed(object, { ...object.status, parents: [...others, ...own] })
+  if (ownEntries.length === 0 && others.length === before.length) return undefined
+  return withStatusIfChanged(object, { ...object.status, parents: [...others, ...ownEntries] })
 }

@@ -1,43 +1,43 @@
 import type { Witness } from '../../../lab/hops'
 import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
-import { ownAnswer, type ProxyPlace, Teller } from '../teller'
-import { covers, planOf } from './attach'
+import { directResponseFields, HopRecorder, type ProxyLocation } from '../teller'
+import { hostnameCovers, planOf } from './attach'
 import type { Candidate } from './match'
-import { parentKey, type Verdict, type World } from './world'
+import { type GatewaySnapshot, parentKey, type Verdict } from './world'
 
 /**
  * Records a Gateway's routing decisions in a request trace. It explains failures from the
  * conditions of listeners and routes.
  */
-export class GatewayTeller extends Teller {
+export class GatewayHopRecorder extends HopRecorder {
   readonly #gateway: string
-  readonly #world: World
+  readonly #snapshot: GatewaySnapshot
 
   constructor(
-    place: ProxyPlace,
+    proxy: ProxyLocation,
     request: HttpRequest,
     way: Witness,
-    { gateway, world }: { readonly gateway: string; readonly world: World },
+    { gateway, snapshot }: { readonly gateway: string; readonly snapshot: GatewaySnapshot },
   ) {
-    super(place, request, way, `Gateway ${gateway}`)
+    super(proxy, request, way, `Gateway ${gateway}`)
     this.#gateway = gateway
-    this.#world = world
+    this.#snapshot = snapshot
   }
 
   /**
    * Records the rule that matched. `response` is set if the proxy responded itself, and `reason` if
    * the backend is invalid.
    */
-  matched(
+  recordMatch(
     { route, match, hostname }: Candidate,
     service: string | undefined,
-    { answer, reason }: { readonly answer?: HttpResponse; readonly reason?: string } = {},
+    { response, reason }: { readonly response?: HttpResponse; readonly reason?: string } = {},
   ): void {
-    this.rule({
+    this.recordRule({
       object: `${route.kind} ${route.object.metadata.namespace}/${route.object.metadata.name}`,
       rule: `${hostname}${match.path?.value ?? '/'}`,
       ...(service === undefined ? {} : { service }),
-      ...(answer ? ownAnswer(answer) : {}),
+      ...(response ? directResponseFields(response) : {}),
       ...(reason === undefined ? {} : { fault: 'no backend' as const, reason }),
     })
   }
@@ -46,31 +46,31 @@ export class GatewayTeller extends Teller {
    * Records that no listener on the port matches the request. If an invalid listener has that port,
    * the hop gives its error.
    */
-  unheard(port: number, status: number): void {
-    const served = planOf(this.#world).gateways.get(this.#gateway)
-    const wrong = served?.listeners.find((one) => one.listener.port === port && !one.isProgrammed)
-    const reason = wrong && faultOf(wrong.verdicts)
-    if (reason === undefined) this.rule({ status, fault: 'no host' })
-    else this.rule({ status, fault: 'ignored', object: `Gateway ${this.#gateway}`, reason })
+  recordNoListener(port: number, status: number): void {
+    const served = planOf(this.#snapshot).gateways.get(this.#gateway)
+    const invalid = served?.listeners.find((one) => one.listener.port === port && !one.isProgrammed)
+    const reason = invalid && failureMessage(invalid.verdicts)
+    if (reason === undefined) this.recordRule({ status, fault: 'no host' })
+    else this.recordRule({ status, fault: 'ignored', object: `Gateway ${this.#gateway}`, reason })
   }
 
   /**
    * Records that no route matches the request. If a route for this host has a false condition, the
    * hop names that route.
    */
-  unmatched(status: number): void {
-    const { host } = this.asked
-    for (const [{ kind, object }, verdicts] of planOf(this.#world).parents) {
+  recordNoRoute(status: number): void {
+    const { host } = this.target
+    for (const [{ kind, object }, verdicts] of planOf(this.#snapshot).parents) {
       const { namespace = '', name } = object.metadata
       const hosts = object.spec.hostnames ?? []
-      if (hosts.length > 0 && !hosts.some((one) => covers(one, host))) continue
-      const own = verdicts.find((one) => parentKey(one.parentRef, namespace) === this.#gateway)
-      const reason = own && faultOf(own.verdicts)
+      if (hosts.length > 0 && !hosts.some((one) => hostnameCovers(one, host))) continue
+      const parent = verdicts.find((one) => parentKey(one.parentRef, namespace) === this.#gateway)
+      const reason = parent && failureMessage(parent.verdicts)
       if (reason === undefined) continue
-      this.rule({ status, fault: 'ignored', object: `${kind} ${namespace}/${name}`, reason })
+      this.recordRule({ status, fault: 'ignored', object: `${kind} ${namespace}/${name}`, reason })
       return
     }
-    this.rule({ status, fault: 'no path' })
+    this.recordRule({ status, fault: 'no path' })
   }
 }
 
@@ -78,7 +78,7 @@ export class GatewayTeller extends Teller {
  * Returns the message of the first false `Accepted` or `ResolvedRefs` condition, or undefined if
  * there is none.
  */
-function faultOf(verdicts: readonly Verdict[]): string | undefined {
-  const wanted = verdicts.filter(({ type }) => /^(Accepted|ResolvedRefs)$/.test(type))
-  return wanted.find(({ status }) => status === 'False')?.message
+function failureMessage(verdicts: readonly Verdict[]): string | undefined {
+  const relevant = verdicts.filter(({ type }) => /^(Accepted|ResolvedRefs)$/.test(type))
+  return relevant.find(({ status }) => status === 'False')?.message
 }

@@ -10,7 +10,7 @@ import type {
 } from '../../../api/generated/gateway-v1'
 import type { Condition } from '../../../api/generated/meta-v1'
 import type { Certificate } from '../../../userland/net/network'
-import type { Backends } from '../endpoints'
+import type { ServiceLookup } from '../endpoints'
 
 /**
  * An HTTPRoute or a GRPCRoute. The method matches of a GRPCRoute are converted to HTTP path
@@ -23,7 +23,7 @@ export interface Route {
 }
 
 /** The cluster objects that one sync of the Gateway controller works from. */
-export interface World extends Backends {
+export interface GatewaySnapshot extends ServiceLookup {
   /** The Gateways whose GatewayClass belongs to this controller. */
   readonly gateways: readonly Gateway[]
   readonly routes: readonly Route[]
@@ -42,8 +42,8 @@ export interface World extends Backends {
  */
 export type Verdict = Pick<Condition, 'type' | 'status' | 'reason' | 'message'>
 
-export function verdict(type: string, holds: boolean, reason: string, message: string): Verdict {
-  return { type, status: holds ? 'True' : 'False', reason, message }
+export function verdict(type: string, isTrue: boolean, reason: string, message: string): Verdict {
+  return { type, status: isTrue ? 'True' : 'False', reason, message }
 }
 
 export function routeOf(object: HTTPRoute | GRPCRoute): Route {
@@ -94,7 +94,7 @@ export interface Reference {
  * target namespace.
  */
 export function isGranted(
-  { grants }: World,
+  { grants }: GatewaySnapshot,
   from: { readonly kind: string; readonly namespace: string },
   to: Reference,
 ): boolean {
@@ -116,8 +116,8 @@ export function isGranted(
   )
 }
 
-export function parentKey({ namespace, name }: ParentReference, own: string): string {
-  return `${namespace ?? own}/${name}`
+export function parentKey({ namespace, name }: ParentReference, routeNamespace: string): string {
+  return `${namespace ?? routeNamespace}/${name}`
 }
 
 export function isGatewayReference({ group = gatewayGroup, kind = 'Gateway' }: ParentReference) {

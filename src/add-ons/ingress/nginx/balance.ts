@@ -5,7 +5,7 @@ import type { Endpoint } from '../endpoints'
 import type { Upstream, Upstreams } from './upstreams'
 
 /** The upstream and endpoints chosen for a request, and the session affinity cookie to set. */
-export interface Choice {
+export interface BalancerChoice {
   readonly upstream: Upstream
   /** The endpoints in the order to try them: the chosen endpoint first, then the fallbacks. */
   readonly endpoints: readonly Endpoint[]
@@ -25,7 +25,7 @@ export function cookiesOf({ headers }: HttpRequest): ReadonlyMap<string, string>
 export class Balancer {
   readonly #random: Random
   /** The round-robin counter of each upstream. */
-  readonly #turns = new Map<string, number>()
+  readonly #roundRobin = new Map<string, number>()
 
   constructor(random: Random) {
     this.#random = random
@@ -35,24 +35,33 @@ export class Balancer {
    * Chooses the upstream and endpoints for a request. `unixSeconds` is the current time, which goes
    * into a new affinity cookie.
    */
-  choose(upstreams: Upstreams, primary: Upstream, request: HttpRequest, wall: number): Choice {
+  choose(
+    upstreams: Upstreams,
+    primary: Upstream,
+    request: HttpRequest,
+    unixSeconds: number,
+  ): BalancerChoice {
     const cookies = cookiesOf(request)
     const alternative = upstreams.get(primary.alternative ?? '')
     const isCanary = alternative && this.#isForCanary(primary, alternative, request, cookies)
     const upstream = isCanary ? alternative : primary
-    if (!upstream.affinity) return { upstream, endpoints: this.#inTurn(upstream) }
+    if (!upstream.affinity) return { upstream, endpoints: this.#rotateEndpoints(upstream) }
     const [key = ''] = (cookies.get(upstream.affinity.cookie) ?? '').split('|')
-    const known = key !== ''
-    const own = known
+    const hasSession = key !== ''
+    const sessionKey = hasSession
       ? key
-      : `${wall}.${this.#random.below(64) + 32}.${this.#random.below(999_999)}`
-    const endpoints = byKey(upstream.endpoints, own)
-    return { upstream, endpoints, ...(known ? {} : { cookie: `${own}|${markOf(upstream)}` }) }
+      : `${unixSeconds}.${this.#random.below(64) + 32}.${this.#random.below(999_999)}`
+    const endpoints = orderBySessionKey(upstream.endpoints, sessionKey)
+    return {
+      upstream,
+      endpoints,
+      ...(hasSession ? {} : { cookie: `${sessionKey}|${upstreamHash(upstream)}` }),
+    }
   }
 
-  #inTurn({ name, endpoints }: Upstream): readonly Endpoint[] {
-    const turn = (this.#turns.get(name) ?? this.#random.below(endpoints.length || 1)) + 1
-    this.#turns.set(name, turn)
+  #rotateEndpoints({ name, endpoints }: Upstream): readonly Endpoint[] {
+    const turn = (this.#roundRobin.get(name) ?? this.#random.below(endpoints.length || 1)) + 1
+    this.#roundRobin.set(name, turn)
     const first = turn % (endpoints.length || 1)
     return [...endpoints.slice(first), ...endpoints.slice(0, first)]
   }
@@ -68,9 +77,9 @@ export class Balancer {
     cookies: ReadonlyMap<string, string>,
   ): boolean {
     if (!canary) return false
-    const [, mark] = (cookies.get((affinity ?? primary.affinity)?.cookie ?? '') ?? '').split('|')
-    if (mark !== undefined && mark === markOf(primary)) return false
-    if (mark !== undefined && mark === markOf(alternative)) return true
+    const [, hash] = (cookies.get((affinity ?? primary.affinity)?.cookie ?? '') ?? '').split('|')
+    if (hash !== undefined && hash === upstreamHash(primary)) return false
+    if (hash !== undefined && hash === upstreamHash(alternative)) return true
     const header = headers[canary.header]
     if (header !== undefined) {
       if (canary.headerValue !== '') {
@@ -87,17 +96,17 @@ export class Balancer {
 }
 
 /** Returns the hash that identifies an upstream in an affinity cookie. */
-function markOf({ name }: Pick<Upstream, 'name'>): string {
-  let mark = ''
-  for (let part = 1; part <= 4; part++) mark += hash32(name, part).toString(16).padStart(8, '0')
-  return mark
+function upstreamHash({ name }: Pick<Upstream, 'name'>): string {
+  let hash = ''
+  for (let part = 1; part <= 4; part++) hash += hash32(name, part).toString(16).padStart(8, '0')
+  return hash
 }
 
 /**
  * Orders endpoints by rendezvous hashing, so that a session key keeps its endpoint when other
  * endpoints are added or removed.
  */
-function byKey(endpoints: readonly Endpoint[], key: string): readonly Endpoint[] {
+function orderBySessionKey(endpoints: readonly Endpoint[], key: string): readonly Endpoint[] {
   const weightOf = ({ host, port }: Endpoint) => hash32(`${key}/${host}:${port}`)
   return [...endpoints].sort((a, b) => weightOf(b) - weightOf(a))
 }

@@ -10,7 +10,7 @@ export const classNameOf = ({ spec, metadata }: Ingress): string | undefined =>
   spec?.ingressClassName ?? metadata.annotations?.[annotation]
 
 /** The settings that determine which Ingresses belong to a controller. */
-export interface ClassRule {
+export interface ClassConfig {
   /** The `spec.controller` value of this controller's IngressClasses. */
   readonly controller: string
   /**
@@ -19,23 +19,23 @@ export interface ClassRule {
    */
   readonly annotationValue: string
   /** The `--watch-ingress-without-class` flag. */
-  readonly takesUnclassed: boolean
+  readonly watchesWithoutClass: boolean
   /** The `--ingress-class-by-name` flag. */
-  readonly takesByName: boolean
+  readonly matchesByName: boolean
 }
 
-export function classRuleOf(flags: Flags): ClassRule {
+export function classConfigOf(flags: Flags): ClassConfig {
   return {
     controller: flags.text('controller-class', 'k8s.io/ingress-nginx'),
     annotationValue: flags.text('ingress-class', 'nginx'),
-    takesUnclassed: flags.is('watch-ingress-without-class'),
-    takesByName: flags.is('ingress-class-by-name'),
+    watchesWithoutClass: flags.is('watch-ingress-without-class'),
+    matchesByName: flags.is('ingress-class-by-name'),
   }
 }
 
-function isOwnClass(rule: ClassRule, { metadata, spec }: IngressClass): boolean {
-  const isNamed = rule.takesByName && metadata.name === rule.annotationValue
-  return isNamed || spec?.controller === rule.controller
+function isOwnClass(config: ClassConfig, { metadata, spec }: IngressClass): boolean {
+  const isNamed = config.matchesByName && metadata.name === config.annotationValue
+  return isNamed || spec?.controller === config.controller
 }
 
 /**
@@ -43,21 +43,21 @@ function isOwnClass(rule: ClassRule, { metadata, spec }: IngressClass): boolean 
  * ingress-nginx's `GetIngressClass`.
  */
 export function classOf(
-  rule: ClassRule,
+  config: ClassConfig,
   { spec, metadata }: Ingress,
-  classNamed: (name: string) => IngressClass | undefined,
+  getClass: (name: string) => IngressClass | undefined,
 ): { readonly name: string } | { readonly why: string } {
   const name = spec?.ingressClassName
   if (name !== undefined) {
-    const found = classNamed(name)
-    if (found && isOwnClass(rule, found)) return { name }
+    const found = getClass(name)
+    if (found && isOwnClass(config, found)) return { name }
     return { why: `no object matching key "${name}" in local store` }
   }
-  const old = metadata.annotations?.[annotation]
-  if (old !== undefined) {
-    if (old === '' || old === rule.annotationValue) return { name: old }
+  const annotated = metadata.annotations?.[annotation]
+  if (annotated !== undefined) {
+    if (annotated === '' || annotated === config.annotationValue) return { name: annotated }
     return { why: 'ingress class annotation is not equal to the expected by Ingress Controller' }
   }
-  if (rule.takesUnclassed) return { name: '_' }
+  if (config.watchesWithoutClass) return { name: '_' }
   return { why: 'ingress does not contain a valid IngressClass' }
 }

@@ -1,20 +1,20 @@
 import { type Cidr, formatIpv4 } from '../../../api/machinery/ipv4'
-import { everybody, type Location, type Server, type Site } from './site'
+import { defaultServerName, type Location, type NginxConfig, type Server } from './site'
 
 /**
  * Renders the `/etc/nginx/nginx.conf` that users can read in the pod, a short form of
  * ingress-nginx's `nginx.tmpl`. It lists no endpoints, because nginx gets those without a reload.
  */
-export function confOf({ servers, moved }: Site): string {
+export function renderNginxConf({ servers, wwwRedirects }: NginxConfig): string {
   const blocks = [...new Set(servers.values())]
     .sort((a, b) => (a.host < b.host ? -1 : 1))
     .map((server) =>
-      serverText(
+      renderServer(
         server,
         [...servers].filter(([, one]) => one === server),
       ),
     )
-  const redirects = [...moved].map(
+  const redirects = [...wwwRedirects].map(
     ([from, to]) =>
       `\tserver {\n\t\tserver_name "${from}";\n\t\treturn 308 $scheme://${to}$request_uri;\n\t}\n`,
   )
@@ -42,29 +42,29 @@ ${[...blocks, ...redirects].join('\n')}}
 `
 }
 
-function serverText(server: Server, names: readonly (readonly [string, Server])[]): string {
+function renderServer(server: Server, names: readonly (readonly [string, Server])[]): string {
   const { host, locations, certificate } = server
-  const listens = host === everybody ? ' default_server' : ''
-  const text = locations.map((location) => locationText(location)).join('\n')
+  const listenSuffix = host === defaultServerName ? ' default_server' : ''
+  const text = locations.map((location) => renderLocation(location)).join('\n')
   return `\t## start server ${host}
 \tserver {
 \t\tserver_name ${names.map(([name]) => `"${name}"`).join(' ')};
 
-\t\tlisten 80${listens};
-\t\tlisten 443${listens} ssl;
+\t\tlisten 80${listenSuffix};
+\t\tlisten 443${listenSuffix} ssl;
 ${certificate ? `\n\t\t# ${certificate.subject}\n` : ''}
 ${text}\t}
 \t## end server ${host}
 `
 }
 
-const rangeText = ({ first, size }: Cidr) => `${formatIpv4(first)}/${32 - Math.log2(size)}`
+const formatCidr = ({ first, size }: Cidr) => `${formatIpv4(first)}/${32 - Math.log2(size)}`
 
-function locationText(location: Location): string {
+function renderLocation(location: Location): string {
   const { path, rulePath, isExact, pattern, upstream, settings, ingress = '/' } = location
   const [namespace, name] = ingress.split('/')
   const { rewriteTarget, bodyBytesMax, allowed, denied, appRoot, redirect } = settings
-  const place = pattern ? `~* "^${path}"` : isExact ? `= "${path}"` : `"${path}"`
+  const matcher = pattern ? `~* "^${path}"` : isExact ? `= "${path}"` : `"${path}"`
   const lines = [
     `set $namespace "${namespace}";`,
     `set $ingress_name "${name}";`,
@@ -74,8 +74,8 @@ function locationText(location: Location): string {
     ...(redirect ? [`return ${redirect.code} ${redirect.url};`] : []),
     `set $force_ssl_redirect "${settings.forceSslRedirect}";`,
     `set $ssl_redirect "${settings.sslRedirect}";`,
-    ...denied.map((range) => `deny ${rangeText(range)};`),
-    ...allowed.map((range) => `allow ${rangeText(range)};`),
+    ...denied.map((range) => `deny ${formatCidr(range)};`),
+    ...allowed.map((range) => `allow ${formatCidr(range)};`),
     ...(allowed.length > 0 ? ['deny all;'] : []),
     `client_max_body_size ${bodyBytesMax};`,
     ...(rewriteTarget && rewriteTarget !== path
@@ -83,5 +83,5 @@ function locationText(location: Location): string {
       : []),
     'proxy_pass http://upstream_balancer;',
   ]
-  return `\t\tlocation ${place} {\n${lines.map((line) => `\t\t\t${line}\n`).join('')}\t\t}\n`
+  return `\t\tlocation ${matcher} {\n${lines.map((line) => `\t\t\t${line}\n`).join('')}\t\t}\n`
 }

@@ -1,5 +1,5 @@
 /** All flags that nginx-ingress-controller accepts. */
-const known = new Set(
+const supportedFlags = new Set(
   `alsologtostderr annotations-prefix apiserver-host bucket-factor certificate-authority configmap
   controller-class deep-inspect default-backend-service default-server-port default-ssl-certificate
   disable-catch-all disable-full-test disable-leader-election disable-svc-external-name
@@ -18,7 +18,7 @@ const known = new Set(
   watch-namespace watch-namespace-selector`.split(/\s+/),
 )
 /** The boolean flags, which need no value. */
-const switches = new Set(
+const booleanFlags = new Set(
   `disable-catch-all disable-full-test disable-leader-election disable-svc-external-name
   disable-sync-events enable-metrics enable-ssl-chain-completion enable-ssl-passthrough
   enable-topology-aware-routing ingress-class-by-name report-node-internal-ip-address
@@ -28,7 +28,7 @@ const switches = new Set(
 
 /** The parsed command line of nginx-ingress-controller. */
 export class Flags {
-  readonly #given = new Map<string, string>()
+  readonly #values = new Map<string, string>()
   /** The usage error, or undefined if the command line is valid. */
   readonly fault: string | undefined
 
@@ -36,24 +36,24 @@ export class Flags {
     for (let at = 0; at < args.length; at++) {
       const [, name = '', , value] = /^--?([^=]+)(=([\s\S]*))?$/.exec(args[at] as string) ?? []
       if (name === '') continue
-      if (!known.has(name)) {
+      if (!supportedFlags.has(name)) {
         this.fault = `unknown flag: --${name}`
         return
       }
-      this.#given.set(name, value ?? (switches.has(name) ? 'true' : (args[++at] ?? '')))
+      this.#values.set(name, value ?? (booleanFlags.has(name) ? 'true' : (args[++at] ?? '')))
     }
   }
 
-  text(name: string, usual = ''): string {
-    return this.#given.get(name) ?? usual
+  text(name: string, defaultValue = ''): string {
+    return this.#values.get(name) ?? defaultValue
   }
 
-  number(name: string, usual: number): number {
+  number(name: string, defaultValue: number): number {
     const value = Number.parseInt(this.text(name), 10)
-    return Number.isNaN(value) ? usual : value
+    return Number.isNaN(value) ? defaultValue : value
   }
 
-  is(name: string, usual = false): boolean {
-    return this.#given.has(name) ? /^(1|t|true)$/i.test(this.text(name)) : usual
+  is(name: string, defaultValue = false): boolean {
+    return this.#values.has(name) ? /^(1|t|true)$/i.test(this.text(name)) : defaultValue
   }
 }

@@ -27,7 +27,7 @@ spec:
           - { path: /coffee, pathType: Exact, backend: { service: { name: coffee, port: { number: 80 } } } }
 `
 
-function typed(c: Scenario, line: string): string {
+function runCommand(c: Scenario, line: string): string {
   const future = c.inject('test.type', () => c.cluster.type({ session: 'test', line }))
   if (typeof future === 'string') return c.fail(future)
   c.until(`"${line}" has ended`, () => future.done)
@@ -67,7 +67,7 @@ describe('ingress-nginx', () => {
       message: 'Scheduled for sync',
       source: { component: 'nginx-ingress-controller' },
     })
-    const log = typed(c, 'kubectl logs -n ingress-nginx deploy/ingress-nginx-controller')
+    const log = runCommand(c, 'kubectl logs -n ingress-nginx deploy/ingress-nginx-controller')
     expect(log).toMatch(
       /^[\d.]+ - - \[01\/Jan\/2026:00:0\d:\d\d \+0000\] "GET \/tea HTTP\/1.1" 200 13 "-" "curl\/8.17.0" \d+ 0.00\d \[default-tea-80\] \[\] 10.244.1.\d+:5678 13 0.00\d 200 [0-9a-f]{32}$/m,
     )

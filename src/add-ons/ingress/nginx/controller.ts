@@ -17,17 +17,17 @@ import { textOf } from '../../../userland/files/bytes'
 import { klogTime } from '../../../userland/images/servers/times'
 import type { HttpResponse, PortService } from '../../../userland/net/network'
 import { inClusterClient } from '../in-cluster'
-import { Surroundings } from '../surroundings'
-import { type ClassRule, classOf, classRuleOf } from './classes'
-import { confOf } from './conf'
+import { ReferencedObjects } from '../surroundings'
+import { type ClassConfig, classConfigOf, classOf } from './classes'
+import { renderNginxConf } from './conf'
 import { Flags } from './controller-flags'
 import { Nginx } from './nginx'
-import { passedOver } from './passed-over'
+import { findIgnoredIngress } from './passed-over'
 import type { BasicAuth } from './settings'
-import { type Site, siteOf } from './site'
-import { addresses, publish, type StatusPlace } from './status'
-import type { NginxTellerPlace } from './teller'
-import { reviewed } from './webhook'
+import { buildNginxConfig, type NginxConfig } from './site'
+import { publishAddresses, runningAddresses, type StatusDeps } from './status'
+import type { NginxRecorderOptions } from './teller'
+import { handleAdmissionReview } from './webhook'
 
 const version = 'v1.15.1'
 const confFile = '/etc/nginx/nginx.conf'
@@ -48,7 +48,7 @@ NGINX Ingress controller
 -------------------------------------------------------------------------------
 `
 
-const noSite: Site = siteOf({
+const emptyConfig: NginxConfig = buildNginxConfig({
   ingresses: [],
   options: {},
   service: () => undefined,
@@ -60,25 +60,25 @@ const noSite: Site = siteOf({
  * ingress-nginx's `NGINXController`: watches the Ingresses of its class, and runs the nginx that
  * serves them.
  */
-export function ingressNginx(server: string, place: PodPlace): ProcessFactory {
-  return (env) => new IngressNginx(env, place, server)
+export function ingressNginx(server: string, context: PodPlace): ProcessFactory {
+  return (env) => new IngressNginx(env, context, server)
 }
 
 class IngressNginx implements Process {
   readonly #env: ProcessEnv
-  readonly #place: PodPlace
+  readonly #context: PodPlace
   readonly #flags: Flags
-  readonly #rule: ClassRule
+  readonly #classConfig: ClassConfig
   readonly #client: ApiClient
   readonly #informers: InformerSet
   readonly #ingresses: Reflector<Ingress>
   readonly #classes: Reflector<IngressClass>
-  readonly #options: Reflector<ConfigMap> | undefined
-  readonly #surroundings: Surroundings
+  readonly #configMap: Reflector<ConfigMap> | undefined
+  readonly #references: ReferencedObjects
   readonly #events: EventRecorder
   readonly #nginx: Nginx
   /** The Ingresses that this controller serves, by `namespace/name`. */
-  readonly #own = new Map<string, Ingress>()
+  readonly #served = new Map<string, Ingress>()
   #pod: Pod | undefined
   #election: LeaderElection | undefined
   #hasSynced = false
@@ -88,47 +88,50 @@ class IngressNginx implements Process {
   /**
    * The configuration of the last reload, serialized to detect changes that need another reload.
    */
-  #loaded = ''
+  #loadedConfig = ''
   /**
    * When this replica became the leader; status updates run at fixed intervals from that time.
    * Undefined if it is not the leader.
    */
-  #ledSince: Micros | undefined
-  #isWaiting = false
+  #leaderSince: Micros | undefined
+  #isStatusUpdateScheduled = false
 
-  constructor(env: ProcessEnv, place: PodPlace, server: string) {
+  constructor(env: ProcessEnv, context: PodPlace, server: string) {
     this.#env = env
-    this.#place = place
-    this.#flags = new Flags(place.args)
-    this.#rule = classRuleOf(this.#flags)
+    this.#context = context
+    this.#flags = new Flags(context.args)
+    this.#classConfig = classConfigOf(this.#flags)
     const userAgent = `nginx-ingress-controller/${version} (linux/amd64) ingress-nginx`
-    this.#client = inClusterClient(env, place, { server, userAgent })
+    this.#client = inClusterClient(env, context, { server, userAgent })
     this.#informers = new InformerSet(env, this.#client)
     this.#ingresses = this.#informers.for<Ingress>(INGRESSES).store
     this.#classes = this.#informers.for<IngressClass>(INGRESSCLASSES).store
     const [namespace = '', name = ''] = this.#flags.text('configmap').split('/')
     const options = { namespace, fieldSelector: `metadata.name=${name}` }
-    if (name) this.#options = this.#informers.for<ConfigMap>(CONFIGMAPS, options).store
-    this.#surroundings = new Surroundings(this.#informers, () => this.#touch())
+    if (name) this.#configMap = this.#informers.for<ConfigMap>(CONFIGMAPS, options).store
+    this.#references = new ReferencedObjects(this.#informers, () => this.#enqueueSync())
     this.#events = new EventRecorder(env, this.#client, 'nginx-ingress-controller')
     const users = (auth: BasicAuth) => this.#users(auth)
-    const print = (line: string) => place.print(line)
-    const told: NginxTellerPlace = {
+    const print = (line: string) => context.print(line)
+    const recorderOptions: NginxRecorderOptions = {
       machine: env.self.machine,
-      pod: `${place.pod.namespace}/${place.pod.name}`,
-      className: this.#rule.annotationValue,
-      passedOver: (wanted) => {
-        const classNamed = (name: string) => this.#classes.get(name)
-        return passedOver(this.#ingresses.values(), this.#rule, classNamed, wanted)
+      pod: `${context.pod.namespace}/${context.pod.name}`,
+      className: this.#classConfig.annotationValue,
+      findIgnoredIngress: (target) => {
+        const getClass = (name: string) => this.#classes.get(name)
+        return findIgnoredIngress(this.#ingresses.values(), this.#classConfig, getClass, target)
       },
     }
-    this.#nginx = new Nginx({ env, network: place.network, print, users, told }, noSite)
+    this.#nginx = new Nginx(
+      { env, network: context.network, print, users, recorderOptions },
+      emptyConfig,
+    )
   }
 
   start(): void {
-    for (const line of banner.split('\n')) this.#place.print(line)
+    for (const line of banner.split('\n')) this.#context.print(line)
     if (this.#flags.fault !== undefined) {
-      this.#place.print(this.#flags.fault)
+      this.#context.print(this.#flags.fault)
       this.#env.exit(2)
       return
     }
@@ -140,8 +143,12 @@ class IngressNginx implements Process {
   }
 
   inspect(): unknown {
-    const servers = [...this.#nginx.site.servers.keys()]
-    return { leading: this.#election?.leading === true, servers, ingresses: [...this.#own.keys()] }
+    const servers = [...this.#nginx.config.servers.keys()]
+    return {
+      leading: this.#election?.leading === true,
+      servers,
+      ingresses: [...this.#served.keys()],
+    }
   }
 
   /**
@@ -156,7 +163,7 @@ class IngressNginx implements Process {
   }
 
   *#run(): Task<void> {
-    const { pod } = this.#place
+    const { pod } = this.#context
     this.#info('main.go:205', '"Creating API client" host="https://10.96.0.1:443"')
     for (;;) {
       const { namespace, name } = pod
@@ -164,8 +171,8 @@ class IngressNginx implements Process {
       if (found.ok) this.#pod = found.value
       if (found.ok) break
       if (found.error.code >= 400 && found.error.code < 500) {
-        const why = `unable to get POD information: ${found.error.message}`
-        this.#say('F', 'main.go:118', `Unexpected error obtaining ingress-nginx pod: ${why}`)
+        const message = `unable to get POD information: ${found.error.message}`
+        this.#log('F', 'main.go:118', `Unexpected error obtaining ingress-nginx pod: ${message}`)
         this.#env.exit(255)
         return
       }
@@ -176,9 +183,9 @@ class IngressNginx implements Process {
     this.#info('nginx.go:273', '"Starting NGINX Ingress controller"')
     this.#informers.start()
     yield* this.#informers.waitForCacheSync()
-    this.#wire()
+    this.#addEventHandlers()
     this.#info('nginx.go:317', '"Starting NGINX process"')
-    if (!this.#flags.is('disable-leader-election')) this.#stand()
+    if (!this.#flags.is('disable-leader-election')) this.#startElection()
     this.#hasSynced = true
     this.#sync()
     this.#info('controller.go:244', '"Initial sync, sleeping for 1 second"')
@@ -186,62 +193,70 @@ class IngressNginx implements Process {
     this.#listen()
   }
 
-  #wire(): void {
+  #addEventHandlers(): void {
     this.#ingresses.addHandler({
-      onAdd: (ingress) => this.#see(ingress),
-      onUpdate: (ingress) => this.#see(ingress),
+      onAdd: (ingress) => this.#onIngress(ingress),
+      onUpdate: (ingress) => this.#onIngress(ingress),
       onDelete: (ingress) => this.#drop(keyOf(ingress)),
     })
-    const judge = () => this.#judge()
-    this.#classes.addHandler({ onAdd: judge, onUpdate: judge, onDelete: judge })
-    const touch = () => this.#touch()
-    this.#options?.addHandler({ onAdd: touch, onUpdate: touch, onDelete: touch })
+    const onClassChange = () => this.#onIngressClassChange()
+    this.#classes.addHandler({
+      onAdd: onClassChange,
+      onUpdate: onClassChange,
+      onDelete: onClassChange,
+    })
+    const enqueueSync = () => this.#enqueueSync()
+    this.#configMap?.addHandler({
+      onAdd: enqueueSync,
+      onUpdate: enqueueSync,
+      onDelete: enqueueSync,
+    })
   }
 
   /**
    * Handles an added or updated Ingress: serves it if it has this controller's class, and drops it
    * otherwise.
    */
-  #see(ingress: Ingress): void {
+  #onIngress(ingress: Ingress): void {
     const key = keyOf(ingress)
-    const judged = classOf(this.#rule, ingress, (name) => this.#classes.get(name))
-    if ('why' in judged) {
-      if (this.#own.has(key)) {
-        const why = '"removing ingress because of unknown ingressclass"'
-        this.#info('store.go:507', `${why} ingress="${key}"`)
+    const result = classOf(this.#classConfig, ingress, (name) => this.#classes.get(name))
+    if ('why' in result) {
+      if (this.#served.has(key)) {
+        const message = '"removing ingress because of unknown ingressclass"'
+        this.#info('store.go:507', `${message} ingress="${key}"`)
       } else {
-        const why = '"Ignoring ingress because of error while validating ingress class"'
-        this.#info('store.go:431', `${why} ingress="${key}" error=${goQuote(judged.why)}`)
+        const message = '"Ignoring ingress because of error while validating ingress class"'
+        this.#info('store.go:431', `${message} ingress="${key}" error=${goQuote(result.why)}`)
       }
       this.#drop(key)
       return
     }
-    if (!this.#own.has(key)) {
-      const about = `ingress="${key}" ingressclass="${judged.name}"`
-      this.#info('store.go:440', `"Found valid IngressClass" ${about}`)
+    if (!this.#served.has(key)) {
+      const details = `ingress="${key}" ingressclass="${result.name}"`
+      this.#info('store.go:440', `"Found valid IngressClass" ${details}`)
     }
-    this.#own.set(key, ingress)
+    this.#served.set(key, ingress)
     if (!this.#flags.is('disable-sync-events')) {
       this.#events.event(ingress, 'Normal', 'Sync', 'Scheduled for sync')
     }
-    this.#touch()
-    this.#lookAfterAddresses()
+    this.#enqueueSync()
+    this.#scheduleStatusUpdate()
   }
 
   #drop(key: string): void {
-    if (this.#own.delete(key)) this.#touch()
+    if (this.#served.delete(key)) this.#enqueueSync()
   }
 
   /** Re-evaluates the class of every Ingress after an IngressClass has changed. */
-  #judge(): void {
+  #onIngressClassChange(): void {
     for (const ingress of this.#ingresses.values()) {
-      const judged = classOf(this.#rule, ingress, (name) => this.#classes.get(name))
-      if ('name' in judged !== this.#own.has(keyOf(ingress))) this.#see(ingress)
+      const result = classOf(this.#classConfig, ingress, (name) => this.#classes.get(name))
+      if ('name' in result !== this.#served.has(keyOf(ingress))) this.#onIngress(ingress)
     }
-    this.#touch()
+    this.#enqueueSync()
   }
 
-  #touch(): void {
+  #enqueueSync(): void {
     if (!this.#hasSynced || this.#isScheduled) return
     this.#isScheduled = true
     const { clock } = this.#env
@@ -256,28 +271,28 @@ class IngressNginx implements Process {
   #sync(): void {
     this.#isScheduled = false
     this.#syncedAt = this.#env.clock.monotonic()
-    const around = this.#surroundings
-    around.begin()
-    const site = siteOf({
-      ingresses: [...this.#own.values()],
-      options: [...(this.#options?.values() ?? [])][0]?.data ?? {},
-      service: (key) => around.service(key),
-      slices: (key) => around.slices(key),
-      certificate: (key) => around.certificate(key),
+    const references = this.#references
+    references.resetTracking()
+    const config = buildNginxConfig({
+      ingresses: [...this.#served.values()],
+      options: [...(this.#configMap?.values() ?? [])][0]?.data ?? {},
+      service: (key) => references.service(key),
+      slices: (key) => references.slices(key),
+      certificate: (key) => references.certificate(key),
     })
-    this.#nginx.site = site
-    const loaded = JSON.stringify([...site.servers, ...site.moved])
-    if (loaded === this.#loaded) return
-    this.#loaded = loaded
-    this.#place.files.write(confFile, confOf(site))
+    this.#nginx.config = config
+    const serialized = JSON.stringify([...config.servers, ...config.wwwRedirects])
+    if (serialized === this.#loadedConfig) return
+    this.#loadedConfig = serialized
+    this.#context.files.write(confFile, renderNginxConf(config))
     this.#info('controller.go:205', '"Configuration changes detected, backend reload required"')
     this.#info('controller.go:224', '"Backend successfully reloaded"')
-    const why = 'NGINX reload triggered due to a change in configuration'
-    if (this.#pod) this.#events.event(this.#pod, 'Normal', 'RELOAD', why)
+    const message = 'NGINX reload triggered due to a change in configuration'
+    if (this.#pod) this.#events.event(this.#pod, 'Normal', 'RELOAD', message)
   }
 
   #listen(): void {
-    const { network } = this.#place
+    const { network } = this.#context
     const serve = (isSecure: boolean): PortService => ({
       name: 'nginx',
       http: (request, from) => this.#nginx.answer({ request, from, isSecure }),
@@ -285,31 +300,36 @@ class IngressNginx implements Process {
     network.listen(this.#flags.number('http-port', 80), nginxPid, serve(false))
     network.listen(this.#flags.number('https-port', 443), nginxPid, serve(true))
     const health = this.#flags.text('health-check-path', '/healthz')
-    const answer = (status: number, body: string): HttpResponse => ({ status, body })
+    const response = (status: number, body: string): HttpResponse => ({ status, body })
     network.listen(this.#flags.number('healthz-port', 10_254), ownPid, {
       name: 'nginx-ingress-controller',
       http: ({ path }) =>
-        path.startsWith(health) ? answer(200, 'ok') : answer(404, '404 page not found\n'),
+        path.startsWith(health) ? response(200, 'ok') : response(404, '404 page not found\n'),
     })
     const [, webhook] = /:(\d+)$/.exec(this.#flags.text('validating-webhook')) ?? []
     if (webhook === undefined) return
-    const about = `address=":${webhook}" certPath="/usr/local/certificates/cert"`
-    this.#info('nginx.go:337', `"Starting validation webhook" ${about}`)
-    const file = this.#place.files.read(this.#flags.text('validating-webhook-certificate'))
+    const details = `address=":${webhook}" certPath="/usr/local/certificates/cert"`
+    this.#info('nginx.go:337', `"Starting validation webhook" ${details}`)
+    const file = this.#context.files.read(this.#flags.text('validating-webhook-certificate'))
     network.listen(Number(webhook), ownPid, {
       name: 'nginx-ingress-controller',
       http: (request) =>
-        reviewed(request, file.ok ? textOf(file.value) : '', [...this.#own.values()], this.#rule),
+        handleAdmissionReview(
+          request,
+          file.ok ? textOf(file.value) : '',
+          [...this.#served.values()],
+          this.#classConfig,
+        ),
     })
   }
 
-  #stand(): void {
-    const { pod } = this.#place
+  #startElection(): void {
+    const { pod } = this.#context
     const name = this.#flags.text('election-id', 'ingress-controller-leader')
     const lock = `${pod.namespace}/${name}`
     this.#info('leaderelection.go:258', `attempting to acquire leader lease ${lock}...`)
-    const given = parseGoDuration(this.#flags.text('election-ttl', '30s'))
-    const ttl = typeof given === 'string' ? seconds(30) : given
+    const parsed = parseGoDuration(this.#flags.text('election-ttl', '30s'))
+    const ttl = typeof parsed === 'string' ? seconds(30) : parsed
     this.#election = new LeaderElection(this.#env, this.#client, {
       namespace: pod.namespace,
       name,
@@ -320,13 +340,13 @@ class IngressNginx implements Process {
       onStartedLeading: () => {
         this.#info('leaderelection.go:272', `successfully acquired lease ${lock}`)
         this.#info('status.go:85', `"New leader elected" identity="${pod.name}"`)
-        this.#ledSince = this.#env.clock.monotonic()
-        this.#lookAfterAddresses()
+        this.#leaderSince = this.#env.clock.monotonic()
+        this.#scheduleStatusUpdate()
       },
       onStoppedLeading: () => {
         this.#info('status.go:91', '"I am not the new leader"')
-        this.#ledSince = undefined
-        this.#stand()
+        this.#leaderSince = undefined
+        this.#startElection()
       },
     })
     this.#election.start()
@@ -336,28 +356,29 @@ class IngressNginx implements Process {
    * Schedules the next update of Ingress statuses. The leader updates them when it is elected, and
    * then once per `--status-update-interval` while it serves any Ingress.
    */
-  #lookAfterAddresses(): void {
-    if (this.#ledSince === undefined || this.#isWaiting || this.#own.size === 0) return
-    this.#isWaiting = true
+  #scheduleStatusUpdate(): void {
+    if (this.#leaderSince === undefined || this.#isStatusUpdateScheduled || this.#served.size === 0)
+      return
+    this.#isStatusUpdateScheduled = true
     const { clock } = this.#env
     const period = seconds(this.#flags.number('status-update-interval', 60))
-    const passed = clock.monotonic() - this.#ledSince
-    const delay = (period - (passed % period)) % period
+    const elapsed = clock.monotonic() - this.#leaderSince
+    const delay = (period - (elapsed % period)) % period
     clock.after(delay, () => this.#env.spawn(this.#updateStatus()), 'ingress.status')
   }
 
   *#updateStatus(): Task<void> {
-    const place = this.#statusPlace
-    if (place && this.#ledSince !== undefined && !this.#isStopping) {
-      const wanted = yield* addresses(place)
-      if (wanted) yield* publish(place, [...this.#own.values()], wanted)
+    const deps = this.#statusDeps
+    if (deps && this.#leaderSince !== undefined && !this.#isStopping) {
+      const desired = yield* runningAddresses(deps)
+      if (desired) yield* publishAddresses(deps, [...this.#served.values()], desired)
     }
     yield* wait(this.#env.clock.sleep(seconds(1), 'ingress.status'))
-    this.#isWaiting = false
-    this.#lookAfterAddresses()
+    this.#isStatusUpdateScheduled = false
+    this.#scheduleStatusUpdate()
   }
 
-  get #statusPlace(): StatusPlace | undefined {
+  get #statusDeps(): StatusDeps | undefined {
     if (!this.#pod || !this.#flags.is('update-status', true)) return undefined
     const print = (source: string, text: string) => this.#info(source, text)
     return { client: this.#client, flags: this.#flags, pod: this.#pod, print }
@@ -365,17 +386,17 @@ class IngressNginx implements Process {
 
   *#shutDown(): Task<void> {
     this.#info('nginx.go:393', '"Shutting down controller queues"')
-    const place = this.#statusPlace
+    const deps = this.#statusDeps
     if (
-      place &&
-      this.#ledSince !== undefined &&
+      deps &&
+      this.#leaderSince !== undefined &&
       this.#flags.is('update-status-on-shutdown', true)
     ) {
-      yield* this.#takeBackAddresses(place)
+      yield* this.#removeAddresses(deps)
     }
     this.#info('nginx.go:409', '"Stopping NGINX process"')
     for (const port of [this.#flags.number('http-port', 80), this.#flags.number('https-port', 443)])
-      this.#place.network.close(port)
+      this.#context.network.close(port)
     yield* wait(this.#env.clock.sleep(startTime, 'ingress.stop'))
     this.#info('nginx.go:422', '"NGINX process has stopped"')
     const delay = this.#flags.number('post-shutdown-grace-period', 10)
@@ -385,14 +406,16 @@ class IngressNginx implements Process {
     this.#env.exit(0)
   }
 
-  *#takeBackAddresses(place: StatusPlace): Task<void> {
-    const { namespace = '', labels = {} } = place.pod.metadata
-    const own = Object.entries(labels).filter(([key]) => !/-hash$|-generation$/.test(key))
-    const labelSelector = own.map(([key, value]) => `${key}=${value}`).join(',')
+  *#removeAddresses(deps: StatusDeps): Task<void> {
+    const { namespace = '', labels = {} } = deps.pod.metadata
+    const selectorLabels = Object.entries(labels).filter(
+      ([key]) => !/-hash$|-generation$/.test(key),
+    )
+    const labelSelector = selectorLabels.map(([key, value]) => `${key}=${value}`).join(',')
     const pods = yield* this.#client.list<Pod>(PODS, { namespace, labelSelector })
     if (!pods.ok || pods.value.items.length > 1) return
     this.#info('status.go:130', '"removing value from ingress status" address=[]')
-    yield* publish(place, [...this.#own.values()], [])
+    yield* publishAddresses(deps, [...this.#served.values()], [])
   }
 
   /**
@@ -400,18 +423,18 @@ class IngressNginx implements Process {
    * line per key with `auth-map`. Undefined if the Secret is missing.
    */
   #users({ secret, isMap }: BasicAuth): readonly string[] | undefined {
-    const data = this.#surroundings.secret(secret)
+    const data = this.#references.secret(secret)
     if (!data) return undefined
     if (isMap) return Object.entries(data).map(([user, hash]) => `${user}:${hash.trim()}`)
     return (data.auth ?? '').split(/\r?\n/)
   }
 
   #info(source: string, text: string): void {
-    this.#say('I', source, text)
+    this.#log('I', source, text)
   }
 
-  #say(severity: string, source: string, text: string): void {
+  #log(severity: string, source: string, text: string): void {
     const time = klogTime(this.#env.clock.wall())
-    this.#place.print(`${severity}${time} ${String(ownPid).padStart(7)} ${source}] ${text}`)
+    this.#context.print(`${severity}${time} ${String(ownPid).padStart(7)} ${source}] ${text}`)
   }
 }

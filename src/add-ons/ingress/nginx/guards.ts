@@ -7,31 +7,34 @@ import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
 import { hostOf } from '../host-names'
 import type { BasicAuth, Cors, Settings } from './settings'
 
-export const page = (status: number, headers?: { readonly [name: string]: string }): HttpResponse =>
-  nginxPage(status, 'nginx', headers)
+export const statusPage = (
+  status: number,
+  headers?: { readonly [name: string]: string },
+): HttpResponse => nginxPage(status, 'nginx', headers)
 
-const redirected = (status: number, location: string) => page(status, { Location: location })
+const redirectPage = (status: number, location: string) =>
+  statusPage(status, { Location: location })
 const httpRedirectCode = 308
 
-export interface Visit {
+export interface NginxRequest {
   readonly request: HttpRequest
   readonly from: string
   readonly isSecure: boolean
 }
 
-export interface Guarded {
+export interface GuardContext {
   readonly settings: Settings
   /** Whether the host has TLS configured, even if only with the fake certificate. */
   readonly hasTls: boolean
   /** Whether the location's upstream has no endpoints. */
-  readonly isEmpty: boolean
+  readonly hasNoEndpoints: boolean
   /**
    * Returns the `htpasswd` lines in the basic authentication Secret. Undefined if the Secret is
    * missing.
    */
   users(auth: BasicAuth): readonly string[] | undefined
   /** Counts a request against the client's rate limit. Returns false if the limit is exceeded. */
-  mayAsk(perMinute: number): boolean
+  checkRateLimit(perMinute: number): boolean
 }
 
 /**
@@ -39,17 +42,17 @@ export interface Guarded {
  * limit, source ranges and authentication. Returns nginx's own response, or undefined if the
  * request should be proxied.
  */
-export function guard(visit: Visit, place: Guarded): HttpResponse | undefined {
-  const { request, from, isSecure } = visit
-  const { settings } = place
+export function guard(incoming: NginxRequest, context: GuardContext): HttpResponse | undefined {
+  const { request, from, isSecure } = incoming
+  const { settings } = context
   const { redirect, appRoot, bodyBytesMax, cors } = settings
   const scheme = isSecure ? 'https' : 'http'
   const authority = request.headers.host ?? ''
-  if (bodyBytesMax > 0 && request.body.length > bodyBytesMax) return page(413)
+  if (bodyBytesMax > 0 && request.body.length > bodyBytesMax) return statusPage(413)
   if (appRoot !== '' && request.path.split('?')[0] === '/') {
-    return redirected(302, `${scheme}://${authority}${appRoot}`)
+    return redirectPage(302, `${scheme}://${authority}${appRoot}`)
   }
-  if (settings.isBroken) return page(503)
+  if (settings.hasInvalidSourceRange) return statusPage(503)
   if (redirect) {
     const url = redirect.url.replace(
       /\$(request_uri|host|scheme|http_host)/g,
@@ -58,22 +61,22 @@ export function guard(visit: Visit, place: Guarded): HttpResponse | undefined {
         return name === 'scheme' ? scheme : name === 'host' ? hostOf(authority) : authority
       },
     )
-    return redirected(redirect.code, url)
+    return redirectPage(redirect.code, url)
   }
   if (cors && request.method === 'OPTIONS') {
     return { status: 204, headers: corsHeaders(cors, request), body: '' }
   }
-  if (!isSecure && (settings.forceSslRedirect || (settings.sslRedirect && place.hasTls))) {
+  if (!isSecure && (settings.forceSslRedirect || (settings.sslRedirect && context.hasTls))) {
     const keepsSlash = settings.preserveTrailingSlash
     const path = keepsSlash ? request.path : request.path.replace(/\/$/, '')
-    return redirected(httpRedirectCode, `https://${authority.split(':')[0]}${path}`)
+    return redirectPage(httpRedirectCode, `https://${authority.split(':')[0]}${path}`)
   }
-  if (place.isEmpty) return page(503)
+  if (context.hasNoEndpoints) return statusPage(503)
   const { requestsPerMinute } = settings
-  if (requestsPerMinute > 0 && !place.mayAsk(requestsPerMinute)) return page(503)
-  if (!isAllowed(settings, from)) return page(403)
-  return settings.auth && !isKnown(settings.auth, request, place)
-    ? page(401, { 'WWW-Authenticate': `Basic realm="${settings.auth.realm}"` })
+  if (requestsPerMinute > 0 && !context.checkRateLimit(requestsPerMinute)) return statusPage(503)
+  if (!isAllowed(settings, from)) return statusPage(403)
+  return settings.auth && !isAuthenticated(settings.auth, request, context)
+    ? statusPage(401, { 'WWW-Authenticate': `Basic realm="${settings.auth.realm}"` })
     : undefined
 }
 
@@ -83,10 +86,14 @@ function isAllowed({ allowed, denied }: Settings, from: string): boolean {
   return !denied.some(isIn) && (allowed.length === 0 || allowed.some(isIn))
 }
 
-function isKnown(auth: BasicAuth, { headers }: HttpRequest, place: Guarded): boolean {
-  const [, given = ''] = /^Basic\s+(\S+)/i.exec(headers.authorization ?? '') ?? []
-  const [user = '', ...rest] = textOf(decodeBase64(given)).split(':')
-  const line = place.users(auth)?.find((one) => one.startsWith(`${user}:`))
+function isAuthenticated(
+  auth: BasicAuth,
+  { headers }: HttpRequest,
+  context: GuardContext,
+): boolean {
+  const [, credentials = ''] = /^Basic\s+(\S+)/i.exec(headers.authorization ?? '') ?? []
+  const [user = '', ...rest] = textOf(decodeBase64(credentials)).split(':')
+  const line = context.users(auth)?.find((one) => one.startsWith(`${user}:`))
   return (
     user !== '' && line !== undefined && verifyPassword(rest.join(':'), line.slice(user.length + 1))
   )
@@ -95,10 +102,10 @@ function isKnown(auth: BasicAuth, { headers }: HttpRequest, place: Guarded): boo
 export function corsHeaders(cors: Cors, { headers }: HttpRequest): { [name: string]: string } {
   const { origins, methods, hasCredentials, maxAge } = cors
   const { origin } = headers
-  const own = origins.includes('*') ? '*' : origins.find((one) => one === origin)
-  if (own === undefined) return {}
+  const allowedOrigin = origins.includes('*') ? '*' : origins.find((one) => one === origin)
+  if (allowedOrigin === undefined) return {}
   return {
-    'Access-Control-Allow-Origin': own,
+    'Access-Control-Allow-Origin': allowedOrigin,
     ...(hasCredentials ? { 'Access-Control-Allow-Credentials': 'true' } : {}),
     'Access-Control-Allow-Methods': methods,
     'Access-Control-Allow-Headers': cors.headers,

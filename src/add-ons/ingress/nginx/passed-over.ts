@@ -1,10 +1,10 @@
 import type { Ingress, IngressClass } from '../../../api/generated/networking-v1'
 import { keyOf } from '../../../api/object'
-import { isNameFor } from '../host-names'
-import { type ClassRule, classNameOf, classOf } from './classes'
+import { matchesHostname } from '../host-names'
+import { type ClassConfig, classNameOf, classOf } from './classes'
 
 /** An Ingress that matches a request, but that this controller ignores because of its class. */
-export interface PassedOver {
+export interface IgnoredIngress {
   readonly ingress: string
   /** The Ingress's class. Undefined if it has none. */
   readonly className?: string
@@ -14,19 +14,19 @@ export interface PassedOver {
  * Finds an Ingress that matches a host and path but has another class or none. Request traces use
  * it to explain a 404, for which the class is the most common cause.
  */
-export function passedOver(
+export function findIgnoredIngress(
   all: Iterable<Ingress>,
-  rule: ClassRule,
-  classNamed: (name: string) => IngressClass | undefined,
+  config: ClassConfig,
+  getClass: (name: string) => IngressClass | undefined,
   { host, path }: { readonly host: string; readonly path: string },
-): PassedOver | undefined {
+): IgnoredIngress | undefined {
   for (const ingress of all) {
-    const wants = (ingress.spec?.rules ?? []).some(
+    const matches = (ingress.spec?.rules ?? []).some(
       (one) =>
-        (!one.host || isNameFor(one.host, host)) &&
+        (!one.host || matchesHostname(one.host, host)) &&
         (one.http?.paths ?? []).some((at) => path.startsWith(at.path ?? '/')),
     )
-    if (!wants || 'name' in classOf(rule, ingress, classNamed)) continue
+    if (!matches || 'name' in classOf(config, ingress, getClass)) continue
     const className = classNameOf(ingress)
     return { ingress: keyOf(ingress), ...(className ? { className } : {}) }
   }

@@ -1,8 +1,8 @@
 import { MatchLimitError, Pcre } from '../../../userland/images/nginx/pcre'
 import { pathOf } from '../../../userland/images/servers/http'
 import type { HttpRequest } from '../../../userland/net/network'
-import { byHost, hostOf } from '../host-names'
-import { everybody, type Location, type Server, type Site } from './site'
+import { hostOf, lookupByHost } from '../host-names'
+import { defaultServerName, type Location, type NginxConfig, type Server } from './site'
 
 interface Route {
   readonly server: Server
@@ -18,9 +18,10 @@ interface Route {
  * Selects nginx's server and location for a request. The default server and the root location are
  * the fallbacks.
  */
-export function routeOf(site: Site, request: HttpRequest): Route {
+export function routeOf(config: NginxConfig, request: HttpRequest): Route {
   const host = hostOf(request.headers.host)
-  const server = (byHost(site.servers, host) ?? site.servers.get(everybody)) as Server
+  const server = (lookupByHost(config.servers, host) ??
+    config.servers.get(defaultServerName)) as Server
   try {
     return { server, location: locationFor(server, pathOf(request)) }
   } catch (error) {
@@ -40,14 +41,14 @@ function locationFor({ locations }: Server, path: string): Location {
  * Applies the `rewrite-target` annotation, and returns the path and query string that the endpoint
  * receives.
  */
-export function rewritten({ path, settings }: Location, request: HttpRequest): string {
+export function rewritePath({ path, settings }: Location, request: HttpRequest): string {
   const target = settings.rewriteTarget
   if (target === '' || target === path) return request.path
   const match = new Pcre(path, true).exec(pathOf(request))?.groups
   if (!match) return request.path
   const [, ...query] = request.path.split('?')
   const uri = target.replace(/\$(\d)/g, (_, group: string) => match[Number(group)] ?? '')
-  const [own = '', ...more] = uri.split('?')
-  const all = [...more, ...query].filter((part) => part !== '')
-  return encodeURI(own) + (all.length > 0 ? `?${all.join('&')}` : '')
+  const [pathname = '', ...targetQuery] = uri.split('?')
+  const all = [...targetQuery, ...query].filter((part) => part !== '')
+  return encodeURI(pathname) + (all.length > 0 ? `?${all.join('&')}` : '')
 }

@@ -61,7 +61,7 @@ export interface Settings {
   readonly allowed: readonly Cidr[]
   readonly denied: readonly Cidr[]
   /** Whether a source range annotation is invalid. If so, nginx denies all requests with a 503. */
-  readonly isBroken: boolean
+  readonly hasInvalidSourceRange: boolean
   /** The maximum size of a request body, in bytes. 0 means unlimited. */
   readonly bodyBytesMax: number
   readonly protocol: string
@@ -84,47 +84,53 @@ export interface Settings {
   readonly requestsPerMinute: number
 }
 
-type Texts = { readonly [name: string]: string }
+type StringMap = { readonly [name: string]: string }
 
 interface Source {
   readonly namespace?: string
-  readonly annotations?: Texts
+  readonly annotations?: StringMap
   /** The data of the controller's ConfigMap, which provides the defaults for some annotations. */
-  readonly options?: Texts
+  readonly options?: StringMap
 }
 
 /** The annotations whose default can be set in the controller's ConfigMap. */
-const inOptions = new Set(
+const configMapDefaults = new Set(
   `allowlist-source-range denylist-source-range force-ssl-redirect preserve-trailing-slash
   proxy-body-size proxy-connect-timeout proxy-read-timeout ssl-redirect whitelist-source-range`.split(
     /\s+/,
   ),
 )
 
-const usualMethods = 'GET, PUT, POST, DELETE, PATCH, OPTIONS'
-const usualHeaders =
+const defaultCorsMethods = 'GET, PUT, POST, DELETE, PATCH, OPTIONS'
+const defaultCorsHeaders =
   'DNT,Keep-Alive,User-Agent,X-Requested-With,If-Modified-Since,Cache-Control,Content-Type,Range,Authorization'
 const protocols = new Set(['HTTP', 'HTTPS', 'AUTO_HTTP', 'GRPC', 'GRPCS', 'FCGI'])
-const truths = new Set(['1', 't', 'T', 'true', 'TRUE', 'True'])
+const trueValues = new Set(['1', 't', 'T', 'true', 'TRUE', 'True'])
 const megabyte = 1_048_576
 
 export function settingsOf({ namespace = '', annotations = {}, options = {} }: Source): Settings {
-  const text = (name: string, usual = '') => {
-    const given = annotations[annotationPrefix + name]
-    return (given ?? (inOptions.has(name) ? options[name] : undefined))?.trim() ?? usual
+  const text = (name: string, defaultValue = '') => {
+    const value = annotations[annotationPrefix + name]
+    return (
+      (value ?? (configMapDefaults.has(name) ? options[name] : undefined))?.trim() ?? defaultValue
+    )
   }
-  const is = (name: string, usual = false) => {
-    const given = text(name)
-    return given === '' ? usual : truths.has(given)
+  const is = (name: string, defaultValue = false) => {
+    const value = text(name)
+    return value === '' ? defaultValue : trueValues.has(value)
   }
-  const whole = (name: string, usual: number) => (/^\d+$/.test(text(name)) ? +text(name) : usual)
+  const integer = (name: string, defaultValue: number) =>
+    /^\d+$/.test(text(name)) ? +text(name) : defaultValue
   const list = (name: string) =>
     text(name)
       .split(',')
       .map((item) => item.trim())
       .filter((item) => item !== '')
-  const allowed = rangesOf([...list('whitelist-source-range'), ...list('allowlist-source-range')])
-  const denied = rangesOf(list('denylist-source-range'))
+  const allowed = parseRanges([
+    ...list('whitelist-source-range'),
+    ...list('allowlist-source-range'),
+  ])
+  const denied = parseRanges(list('denylist-source-range'))
   const protocol = text('backend-protocol', 'HTTP').toUpperCase()
   return {
     rewriteTarget: text('rewrite-target'),
@@ -133,17 +139,17 @@ export function settingsOf({ namespace = '', annotations = {}, options = {} }: S
     forceSslRedirect: is('force-ssl-redirect'),
     preserveTrailingSlash: is('preserve-trailing-slash'),
     appRoot: text('app-root').startsWith('/') ? text('app-root') : '',
-    redirect: redirectOf(text, whole),
+    redirect: redirectOf(text, integer),
     fromToWww: is('from-to-www-redirect'),
     allowed: allowed ?? [],
     denied: denied ?? [],
-    isBroken: !allowed || !denied,
-    bodyBytesMax: bytesOfSize(text('proxy-body-size')) ?? megabyte,
+    hasInvalidSourceRange: !allowed || !denied,
+    bodyBytesMax: parseSize(text('proxy-body-size')) ?? megabyte,
     protocol: protocols.has(protocol) ? protocol : 'HTTP',
     canary: is('canary')
       ? {
-          weight: whole('canary-weight', 0),
-          weightTotal: Math.max(100, whole('canary-weight-total', 100)),
+          weight: integer('canary-weight', 0),
+          weightTotal: Math.max(100, integer('canary-weight-total', 100)),
           header: text('canary-by-header').toLowerCase(),
           headerValue: text('canary-by-header-value'),
           headerPattern: text('canary-by-header-pattern'),
@@ -157,8 +163,8 @@ export function settingsOf({ namespace = '', annotations = {}, options = {} }: S
     cors: is('enable-cors')
       ? {
           origins: text('cors-allow-origin') === '' ? ['*'] : list('cors-allow-origin'),
-          methods: text('cors-allow-methods', usualMethods),
-          headers: text('cors-allow-headers', usualHeaders),
+          methods: text('cors-allow-methods', defaultCorsMethods),
+          headers: text('cors-allow-headers', defaultCorsHeaders),
           hasCredentials: is('cors-allow-credentials', true),
           maxAge: text('cors-max-age', '1728000'),
         }
@@ -174,23 +180,23 @@ export function settingsOf({ namespace = '', annotations = {}, options = {} }: S
           }
         : undefined,
     usesServiceAddress: is('service-upstream'),
-    readTimeoutSeconds: whole('proxy-read-timeout', 60),
-    connectTimeoutSeconds: whole('proxy-connect-timeout', 5),
+    readTimeoutSeconds: integer('proxy-read-timeout', 60),
+    connectTimeoutSeconds: integer('proxy-connect-timeout', 5),
     defaultBackend:
       text('default-backend') === '' ? undefined : `${namespace}/${text('default-backend')}`,
-    requestsPerMinute: whole('limit-rps', 0) * 60 || whole('limit-rpm', 0),
+    requestsPerMinute: integer('limit-rps', 0) * 60 || integer('limit-rpm', 0),
   }
 }
 
-type Text = (name: string, usual?: string) => string
+type AnnotationReader = (name: string, defaultValue?: string) => string
 
 function redirectOf(
-  text: Text,
-  whole: (name: string, usual: number) => number,
+  text: AnnotationReader,
+  integer: (name: string, defaultValue: number) => number,
 ): Redirect | undefined {
-  const codeOf = (name: string, usual: number) => {
-    const code = whole(name, usual)
-    return code >= 300 && code <= 308 ? code : usual
+  const codeOf = (name: string, defaultValue: number) => {
+    const code = integer(name, defaultValue)
+    return code >= 300 && code <= 308 ? code : defaultValue
   }
   const temporary = text('temporal-redirect')
   if (temporary !== '') return { code: codeOf('temporal-redirect-code', 302), url: temporary }
@@ -199,7 +205,7 @@ function redirectOf(
   return { code: codeOf('permanent-redirect-code', 301), url: permanent }
 }
 
-function affinityOf(text: Text): Affinity {
+function affinityOf(text: AnnotationReader): Affinity {
   const named = [
     ['session-cookie-max-age', 'Max-Age'],
     ['session-cookie-domain', 'Domain'],
@@ -213,20 +219,20 @@ function affinityOf(text: Text): Affinity {
     cookie: text('session-cookie-name') || 'INGRESSCOOKIE',
     path: text('session-cookie-path') || undefined,
     attributes,
-    secure: secure === '' ? undefined : truths.has(secure),
+    secure: secure === '' ? undefined : trueValues.has(secure),
   }
 }
 
 /** Parses IPv4 addresses and CIDRs, and skips IPv6 entries. Undefined if any entry is invalid. */
-function rangesOf(texts: readonly string[]): readonly Cidr[] | undefined {
-  const ranges = texts
+function parseRanges(entries: readonly string[]): readonly Cidr[] | undefined {
+  const ranges = entries
     .filter((text) => !text.includes(':'))
     .map((text) => parseCidr(text.includes('/') ? text : `${text}/32`))
   return ranges.every((range) => range !== undefined) ? (ranges as readonly Cidr[]) : undefined
 }
 
 /** Parses an nginx size such as `8m` into bytes. Undefined if it is invalid. */
-function bytesOfSize(text: string): number | undefined {
+function parseSize(text: string): number | undefined {
   const [, number, unit = ''] = /^(\d+)([kmg]?)$/i.exec(text) ?? []
   if (number === undefined) return undefined
   return Number(number) * { '': 1, k: 1_024, m: megabyte, g: megabyte * 1_024 }[unit.toLowerCase()]!

@@ -6,25 +6,25 @@ import { randomStream } from '../../../sim/random'
 import type { HttpRequest } from '../../../userland/net/network'
 import { Balancer } from './balance'
 import { guard } from './guards'
-import { rewritten, routeOf } from './route'
-import { fakeCertificate, siteOf } from './site'
+import { rewritePath, routeOf } from './route'
+import { buildNginxConfig, fakeCertificate } from './site'
 
 type Annotations = { readonly [name: string]: string }
 /**
  * A short description of an Ingress. Each rule is `host/path type service`, with `*` for no host.
  */
-interface Wish {
+interface IngressSketch {
   readonly name: string
   readonly rules?: readonly string[]
   readonly annotations?: Annotations
-  readonly usual?: string
+  readonly defaultService?: string
   readonly tls?: readonly { readonly hosts?: readonly string[]; readonly secretName?: string }[]
 }
 
 const types = { p: 'Prefix', e: 'Exact', i: 'ImplementationSpecific' } as const
 
-function ingressOf(wish: Wish, age: number): Ingress {
-  const { name, rules = [], annotations = {}, usual, tls } = wish
+function ingressOf(sketch: IngressSketch, age: number): Ingress {
+  const { name, rules = [], annotations = {}, defaultService, tls } = sketch
   const service = (one: string) => ({ service: { name: one, port: { number: 80 } } })
   const prefixed = Object.entries(annotations).map(([key, value]) => [
     `nginx.ingress.kubernetes.io/${key}`,
@@ -38,7 +38,7 @@ function ingressOf(wish: Wish, age: number): Ingress {
       annotations: Object.fromEntries(prefixed),
     },
     spec: {
-      ...(usual ? { defaultBackend: service(usual) } : {}),
+      ...(defaultService ? { defaultBackend: service(defaultService) } : {}),
       ...(tls ? { tls } : {}),
       rules: rules.map((rule) => {
         const [, host, path, type, to = ''] = /^([^/]*)(\S*) (\w) (\S+)$/.exec(rule) ?? []
@@ -55,9 +55,9 @@ function ingressOf(wish: Wish, age: number): Ingress {
 const services = ['tea', 'green', 'coffee', 'next']
 const certificate = { subject: 'CN = tea', issuer: 'CN = ca', names: ['tea.example.com'] }
 
-function site(...wishes: readonly Wish[]) {
-  return siteOf({
-    ingresses: wishes.map(ingressOf),
+function configFor(...sketches: readonly IngressSketch[]) {
+  return buildNginxConfig({
+    ingresses: sketches.map(ingressOf),
     options: {},
     service: (key) =>
       services.includes(key.slice('shop/'.length))
@@ -79,14 +79,14 @@ const request = (url: string, headers: HttpRequest['headers'] = {}): HttpRequest
 }
 
 /** Returns the Service that a URL is routed to, and the path that the Service receives. */
-function led(at: ReturnType<typeof site>, url: string): string {
-  const { location } = routeOf(at, request(url))
+function routedTo(config: ReturnType<typeof configFor>, url: string): string {
+  const { location } = routeOf(config, request(url))
   const name = /^shop-(.*)-80$/.exec(location.upstream ?? '')?.[1] ?? '404'
-  return `${name} ${rewritten(location, request(url))}`
+  return `${name} ${rewritePath(location, request(url))}`
 }
 
 describe('paths', () => {
-  const menu = site({
+  const menu = configFor({
     name: 'menu',
     rules: ['*/tea p tea', '*/tea/green p green', '*/coffee e coffee', 'a.com/ p next'],
   })
@@ -101,15 +101,15 @@ describe('paths', () => {
     ['a.com/tea', 'next /tea'],
     ['a.com:8080/x?q=1', 'next /x?q=1'],
     ['A.COM/', 'next /'],
-  ])('%s is routed to %s', (url, to) => expect(led(menu, url)).toBe(to))
+  ])('%s is routed to %s', (url, to) => expect(routedTo(menu, url)).toBe(to))
 })
 
 describe('hosts', () => {
-  const all = site(
+  const all = configFor(
     { name: 'old', rules: ['*.tea.com/ p tea', 'green.tea.com/ p green'] },
     { name: 'young', rules: ['green.tea.com/ p coffee', 'green.tea.com/new p next'] },
-    { name: 'rest', usual: 'coffee' },
-    { name: 'own', usual: 'next', rules: ['own.com/tea p tea'] },
+    { name: 'rest', defaultService: 'coffee' },
+    { name: 'own', defaultService: 'next', rules: ['own.com/tea p tea'] },
   )
   it.each([
     ['green.tea.com/', 'green /'],
@@ -119,16 +119,16 @@ describe('hosts', () => {
     ['tea.com/', 'coffee /'],
     ['own.com/', 'next /'],
     ['own.com/tea', 'tea /tea'],
-  ])('%s is routed to %s', (url, to) => expect(led(all, url)).toBe(to))
+  ])('%s is routed to %s', (url, to) => expect(routedTo(all, url)).toBe(to))
 })
 
 describe('rewriting', () => {
-  const groups = site({
+  const groups = configFor({
     name: 'groups',
     rules: ['*/api(/|$)(.*) i tea'],
     annotations: { 'rewrite-target': '/$2', 'use-regex': 'true' },
   })
-  const whole = site(
+  const whole = configFor(
     { name: 'whole', rules: ['*/tea p tea'], annotations: { 'rewrite-target': '/' } },
     { name: 'beside', rules: ['*/coffee p coffee'] },
   )
@@ -140,25 +140,25 @@ describe('rewriting', () => {
     // One rule with a rewrite turns all paths of its host into regular expressions.
     [whole, 'x/coffeemaker', 'coffee /coffeemaker'],
     [whole, 'x/COFFEE', 'coffee /COFFEE'],
-  ])('%#: %s is routed to %s', (at, url, to) => expect(led(at, url)).toBe(to))
+  ])('%#: %s is routed to %s', (at, url, to) => expect(routedTo(at, url)).toBe(to))
 })
 
-function stopped(annotations: Annotations, url: string, changes: Partial<HttpRequest> = {}) {
+function guardResult(annotations: Annotations, url: string, changes: Partial<HttpRequest> = {}) {
   const tls = [{ hosts: ['tea.example.com'], secretName: 'tea-tls' }]
-  const at = site({ name: 'a', rules: ['tea.example.com/ p tea'], annotations, tls })
-  const asked = { ...request(url), ...changes }
-  const { location, server } = routeOf(at, asked)
-  const given = guard(
-    { request: asked, from: '10.1.2.3', isSecure: changes.tls !== undefined },
+  const config = configFor({ name: 'a', rules: ['tea.example.com/ p tea'], annotations, tls })
+  const incoming = { ...request(url), ...changes }
+  const { location, server } = routeOf(config, incoming)
+  const response = guard(
+    { request: incoming, from: '10.1.2.3', isSecure: changes.tls !== undefined },
     {
       settings: location.settings,
       hasTls: server.certificate !== undefined,
-      isEmpty: false,
+      hasNoEndpoints: false,
       users: () => ['jane:{PLAIN}secret'],
-      mayAsk: () => true,
+      checkRateLimit: () => true,
     },
   )
-  return given && [given.status, given.headers?.Location ?? ''].join(' ').trim()
+  return response && [response.status, response.headers?.Location ?? ''].join(' ').trim()
 }
 
 describe('responses from nginx itself', () => {
@@ -183,21 +183,21 @@ describe('responses from nginx itself', () => {
     [{ 'proxy-body-size': '1k' }, '/', { tls, body: 'x'.repeat(1_025) }, '413'],
     [{ 'proxy-body-size': '0' }, '/', { tls, body: 'x'.repeat(2_000_000) }, undefined],
     [{ 'auth-type': 'basic', 'auth-secret': 's' }, '/', { tls }, '401'],
-  ] as const)('%j %s %j: %s', (annotations, path, changes, answer) => {
-    expect(stopped(annotations, `tea.example.com${path}`, changes)).toBe(answer)
+  ] as const)('%j %s %j: %s', (annotations, path, changes, expected) => {
+    expect(guardResult(annotations, `tea.example.com${path}`, changes)).toBe(expected)
   })
 
   it('accepts a valid user name and password', () => {
     const headers = { host: 'tea.example.com', authorization: 'Basic amFuZTpzZWNyZXQ=' }
     const annotations = { 'auth-type': 'basic', 'auth-secret': 's' }
-    expect(stopped(annotations, 'tea.example.com/', { tls, headers })).toBeUndefined()
+    expect(guardResult(annotations, 'tea.example.com/', { tls, headers })).toBeUndefined()
   })
 })
 
 it('presents the certificate of a host, or the fake certificate', () => {
   const rules = ['tea.example.com/ p tea', 'other.com/ p tea', 'plain.com/ p tea']
   const tls = [{ hosts: ['tea.example.com'], secretName: 'tea-tls' }, { hosts: ['other.com'] }]
-  const { servers } = site({ name: 'a', rules, tls }, { name: 'b', rules: ['no.com/ p tea'] })
+  const { servers } = configFor({ name: 'a', rules, tls }, { name: 'b', rules: ['no.com/ p tea'] })
   expect(servers.get('tea.example.com')?.certificate).toBe(certificate)
   expect(servers.get('other.com')?.certificate).toBe(fakeCertificate)
   expect(servers.get('no.com')?.certificate).toBeUndefined()
@@ -205,14 +205,14 @@ it('presents the certificate of a host, or the fake certificate', () => {
 
 describe('a canary', () => {
   const share = (canary: Annotations, headers: HttpRequest['headers'] = {}) => {
-    const at = site(
+    const config = configFor(
       { name: 'main', rules: ['a.com/ p tea'] },
       { name: 'canary', rules: ['a.com/ p next'], annotations: { canary: 'true', ...canary } },
     )
     const balancer = new Balancer(randomStream(1, 'test'))
-    const primary = at.upstreams.get('shop-tea-80')!
+    const primary = config.upstreams.get('shop-tea-80')!
     const chosen = Array.from({ length: 1_000 }, () =>
-      balancer.choose(at.upstreams, primary, request('a.com/', headers), 0),
+      balancer.choose(config.upstreams, primary, request('a.com/', headers), 0),
     )
     return chosen.filter(({ upstream }) => upstream.name === 'shop-next-80').length
   }
@@ -234,7 +234,7 @@ describe('a canary', () => {
 })
 
 it('sends a client with an affinity cookie to the same pod', () => {
-  const at = site({ name: 'a', rules: ['a.com/ p tea'], annotations: { affinity: 'cookie' } })
+  const at = configFor({ name: 'a', rules: ['a.com/ p tea'], annotations: { affinity: 'cookie' } })
   const balancer = new Balancer(randomStream(1, 'test'))
   const primary = at.upstreams.get('shop-tea-80')!
   const choose = (cookie: string) =>

@@ -2,10 +2,10 @@ import type { Ingress } from '../../../api/generated/networking-v1'
 import { keyOf } from '../../../api/object'
 import { Pcre } from '../../../userland/images/nginx/pcre'
 import type { Certificate } from '../../../userland/net/network'
-import { type Backends, readyEndpoints } from '../endpoints'
-import { isNameFor } from '../host-names'
+import { readyEndpoints, type ServiceLookup } from '../endpoints'
+import { matchesHostname } from '../host-names'
 import { type Settings, settingsOf } from './settings'
-import { type Rules, type Upstreams, upstreamName, upstreamsOf } from './upstreams'
+import { type ParsedIngress, type Upstreams, upstreamName, upstreamsOf } from './upstreams'
 
 /** An nginx `location` block: one path of a host. */
 export interface Location {
@@ -48,16 +48,16 @@ export interface Server {
 }
 
 /** nginx's complete configuration: ingress-nginx's `ingress.Configuration`. */
-export interface Site {
+export interface NginxConfig {
   /** The servers by host. A wildcard is keyed as `*.example.com`, and the default server as `_`. */
   readonly servers: ReadonlyMap<string, Server>
   readonly upstreams: Upstreams
   /** The redirects from the `from-to-www-redirect` annotation, from source host to target host. */
-  readonly moved: ReadonlyMap<string, string>
+  readonly wwwRedirects: ReadonlyMap<string, string>
 }
 
 /** The cluster objects that nginx's configuration is built from. */
-export interface World extends Backends {
+export interface IngressSnapshot extends ServiceLookup {
   /** The Ingresses of this controller's class. */
   readonly ingresses: readonly Ingress[]
   /** The data of the controller's ConfigMap. */
@@ -69,8 +69,8 @@ export interface World extends Backends {
   certificate(secret: string): Certificate | undefined
 }
 
-export const everybody = '_'
-const noSettings = settingsOf({})
+export const defaultServerName = '_'
+const defaultSettings = settingsOf({})
 
 /**
  * The self-signed certificate that ingress-nginx presents for hosts that have no certificate of
@@ -83,12 +83,12 @@ export const fakeCertificate: Certificate = {
   authority: 'Kubernetes Ingress Controller Fake Certificate',
 }
 
-type Shown = Pick<Server, 'certificate' | 'isFake' | 'secret'>
+type ServerTls = Pick<Server, 'certificate' | 'isFake' | 'secret'>
 
-interface Draft {
+interface ServerDraft {
   readonly host: string
   locations: Location[]
-  shown: Shown
+  tls: ServerTls
   aliases: readonly string[]
 }
 
@@ -96,36 +96,38 @@ interface Draft {
  * Builds nginx's servers and upstreams from Ingresses, like ingress-nginx's `getBackendServers`. If
  * two Ingresses claim the same host and path, the older one wins.
  */
-export function siteOf(world: World): Site {
-  const all = inOrder(world.ingresses).map((ingress): Rules => {
+export function buildNginxConfig(snapshot: IngressSnapshot): NginxConfig {
+  const all = sortByAge(snapshot.ingresses).map((ingress): ParsedIngress => {
     const { namespace = '', annotations = {} } = ingress.metadata
-    const { options } = world
+    const { options } = snapshot
     return { ingress, settings: settingsOf({ namespace, annotations, options }) }
   })
-  const upstreams = upstreamsOf(all, world)
+  const upstreams = upstreamsOf(all, snapshot)
   const drafts = draftsOf(
     all.filter(({ settings }) => !settings.canary),
-    world,
+    snapshot,
   )
-  for (const rules of all) placePaths(rules, drafts, upstreams)
+  for (const rules of all) addLocations(rules, drafts, upstreams)
   for (const rules of all) if (rules.settings.canary) mergeCanary(rules, drafts, upstreams)
   const servers = new Map<string, Server>()
-  const moved = new Map<string, string>()
+  const wwwRedirects = new Map<string, string>()
   for (const [host, draft] of drafts) {
-    const locations = finished(draft.locations.map((one) => withFallback(one, upstreams, world)))
-    const server = { host, locations, ...draft.shown }
+    const locations = finalizeLocations(
+      draft.locations.map((one) => withFallback(one, upstreams, snapshot)),
+    )
+    const server = { host, locations, ...draft.tls }
     servers.set(host, server)
     for (const alias of draft.aliases) if (!drafts.has(alias)) servers.set(alias, server)
     const other = host.startsWith('www.') ? host.slice(4) : `www.${host}`
     if (locations.some(({ settings }) => settings.fromToWww) && !drafts.has(other)) {
-      moved.set(other, host)
+      wwwRedirects.set(other, host)
     }
   }
-  return { servers, upstreams, moved }
+  return { servers, upstreams, wwwRedirects }
 }
 
 /** Sorts Ingresses by creation time, oldest first. */
-function inOrder(ingresses: readonly Ingress[]): readonly Ingress[] {
+function sortByAge(ingresses: readonly Ingress[]): readonly Ingress[] {
   const nameOf = ({ metadata }: Ingress) => `${metadata.namespace}/${metadata.name}`
   return [...ingresses].sort((a, b) => {
     const [at, other] = [a, b].map(({ metadata }) => metadata.creationTimestamp ?? '')
@@ -134,44 +136,62 @@ function inOrder(ingresses: readonly Ingress[]): readonly Ingress[] {
   })
 }
 
-function draftsOf(all: readonly Rules[], world: World): Map<string, Draft> {
+function draftsOf(
+  all: readonly ParsedIngress[],
+  snapshot: IngressSnapshot,
+): Map<string, ServerDraft> {
   const root: Location = {
     path: '/',
     rulePath: '/',
     isExact: false,
     isDefault: true,
     upstream: undefined,
-    settings: noSettings,
+    settings: defaultSettings,
   }
-  const drafts = new Map<string, Draft>([
+  const drafts = new Map<string, ServerDraft>([
     [
-      everybody,
-      { host: everybody, locations: [root], shown: { certificate: fakeCertificate }, aliases: [] },
+      defaultServerName,
+      {
+        host: defaultServerName,
+        locations: [root],
+        tls: { certificate: fakeCertificate },
+        aliases: [],
+      },
     ],
   ])
   for (const { ingress, settings } of all) {
     const { defaultBackend, rules = [] } = ingress.spec ?? {}
     const namespace = ingress.metadata.namespace ?? ''
-    const usual = defaultBackend?.service && upstreamName(namespace, defaultBackend.service)
-    const rest = drafts.get(everybody) as Draft
-    if (usual && rules.length === 0 && rest.locations[0]?.upstream === undefined) {
+    const defaultUpstream =
+      defaultBackend?.service && upstreamName(namespace, defaultBackend.service)
+    const defaultServer = drafts.get(defaultServerName) as ServerDraft
+    if (
+      defaultUpstream &&
+      rules.length === 0 &&
+      defaultServer.locations[0]?.upstream === undefined
+    ) {
       // Redirects and rewrites don't apply to the catch-all default backend.
-      const { rewriteTarget, useRegex, appRoot, redirect } = noSettings
-      const own = { ...settings, rewriteTarget, useRegex, appRoot, redirect }
-      rest.locations[0] = { ...root, upstream: usual, settings: own, ingress: keyOf(ingress) }
+      const { rewriteTarget, useRegex, appRoot, redirect } = defaultSettings
+      const catchAllSettings = { ...settings, rewriteTarget, useRegex, appRoot, redirect }
+      defaultServer.locations[0] = {
+        ...root,
+        upstream: defaultUpstream,
+        settings: catchAllSettings,
+        ingress: keyOf(ingress),
+      }
     }
-    for (const { host = everybody } of rules) {
-      if (drafts.has(host || everybody)) continue
-      const owner = usual === undefined ? {} : { ingress: keyOf(ingress) }
-      const locations = [{ ...root, upstream: usual, settings, ...owner }]
-      drafts.set(host, { host, locations, shown: { certificate: undefined }, aliases: [] })
+    for (const { host = defaultServerName } of rules) {
+      if (drafts.has(host || defaultServerName)) continue
+      const owner = defaultUpstream === undefined ? {} : { ingress: keyOf(ingress) }
+      const locations = [{ ...root, upstream: defaultUpstream, settings, ...owner }]
+      drafts.set(host, { host, locations, tls: { certificate: undefined }, aliases: [] })
     }
   }
   for (const { ingress, settings } of all) {
     for (const { host } of ingress.spec?.rules ?? []) {
-      const draft = drafts.get(host || everybody) as Draft
+      const draft = drafts.get(host || defaultServerName) as ServerDraft
       if (draft.aliases.length === 0) draft.aliases = settings.aliases
-      if (!draft.shown.certificate) draft.shown = shownFor(host ?? '', ingress, world)
+      if (!draft.tls.certificate) draft.tls = selectCertificate(host ?? '', ingress, snapshot)
     }
   }
   return drafts
@@ -181,29 +201,33 @@ function draftsOf(all: readonly Rules[], world: World): Map<string, Draft> {
  * Selects the certificate for a host from an Ingress's `spec.tls`. There is no certificate if the
  * Ingress has no TLS section.
  */
-function shownFor(host: string, { metadata, spec }: Ingress, world: World): Shown {
+function selectCertificate(
+  host: string,
+  { metadata, spec }: Ingress,
+  snapshot: IngressSnapshot,
+): ServerTls {
   const tls = spec?.tls ?? []
   if (tls.length === 0) return { certificate: undefined }
   const keyFor = (name: string) => `${metadata.namespace}/${name}`
-  const own = tls.find(({ hosts }) => hosts?.some((one) => one.toLowerCase() === host))
-  const secrets = (own ? [own] : tls).flatMap(({ secretName }) => secretName || [])
+  const tlsEntry = tls.find(({ hosts }) => hosts?.some((one) => one.toLowerCase() === host))
+  const secrets = (tlsEntry ? [tlsEntry] : tls).flatMap(({ secretName }) => secretName || [])
   for (const name of secrets) {
-    const certificate = world.certificate(keyFor(name))
-    if (certificate?.names.some((one) => isNameFor(one, host))) return { certificate }
+    const certificate = snapshot.certificate(keyFor(name))
+    if (certificate?.names.some((one) => matchesHostname(one, host))) return { certificate }
   }
   const [first] = secrets
   const secret = first === undefined ? {} : { secret: keyFor(first) }
   return { certificate: fakeCertificate, isFake: true, ...secret }
 }
 
-function placePaths(
-  { ingress, settings }: Rules,
-  drafts: ReadonlyMap<string, Draft>,
+function addLocations(
+  { ingress, settings }: ParsedIngress,
+  drafts: ReadonlyMap<string, ServerDraft>,
   upstreams: Upstreams,
 ): void {
   const namespace = ingress.metadata.namespace ?? ''
   for (const { host, http } of ingress.spec?.rules ?? []) {
-    const draft = drafts.get(host || everybody)
+    const draft = drafts.get(host || defaultServerName)
     for (const { path = '/', pathType, backend } of http?.paths ?? []) {
       const upstream = backend.service && upstreams.get(upstreamName(namespace, backend.service))
       if (!draft || !upstream || upstream.canary) continue
@@ -229,8 +253,8 @@ function placePaths(
  * ingress-nginx's `mergeAlternativeBackends`.
  */
 function mergeCanary(
-  { ingress }: Rules,
-  drafts: ReadonlyMap<string, Draft>,
+  { ingress }: ParsedIngress,
+  drafts: ReadonlyMap<string, ServerDraft>,
   upstreams: Upstreams,
 ): void {
   const namespace = ingress.metadata.namespace ?? ''
@@ -238,7 +262,7 @@ function mergeCanary(
     for (const { path = '/', pathType, backend } of http?.paths ?? []) {
       const name = backend.service && upstreamName(namespace, backend.service)
       const same = drafts
-        .get(host || everybody)
+        .get(host || defaultServerName)
         ?.locations.find((one) => one.path === path && one.isExact === (pathType === 'Exact'))
       const primary = upstreams.get(same?.upstream ?? '')
       if (!primary || !name || primary.name === name || primary.canary) continue
@@ -253,12 +277,16 @@ function mergeCanary(
  * Points a location to the Service in its `default-backend` annotation if its own upstream has no
  * ready endpoints.
  */
-function withFallback(location: Location, upstreams: Upstreams, world: World): Location {
+function withFallback(
+  location: Location,
+  upstreams: Upstreams,
+  snapshot: IngressSnapshot,
+): Location {
   const key = location.settings.defaultBackend
   const primary = upstreams.get(location.upstream ?? '')
   if (key === undefined || !primary || primary.endpoints.length > 0) return location
-  const [port] = world.service(key)?.spec?.ports ?? []
-  const endpoints = port ? readyEndpoints(port, world.slices(key)) : []
+  const [port] = snapshot.service(key)?.spec?.ports ?? []
+  const endpoints = port ? readyEndpoints(port, snapshot.slices(key)) : []
   if (endpoints.length === 0) return location
   const name = `custom-default-backend-${key.replace('/', '-')}`
   const named = { name, service: key, port: String(port?.port ?? ''), canary: undefined }
@@ -274,13 +302,13 @@ const rewrites = ({ settings, path }: Location) =>
  * matches whole path segments: `/tea` matches `/tea` and `/tea/green`, but not `/teapot`. If any
  * rule of a host rewrites or uses regular expressions, all its paths become regular expressions.
  */
-function finished(locations: readonly Location[]): readonly Location[] {
+function finalizeLocations(locations: readonly Location[]): readonly Location[] {
   const exact = new Set(locations.flatMap(({ path, isExact }) => (isExact ? [path] : [])))
   const split = locations.flatMap((location): Location[] => {
     const { path, isExact, settings } = location
     if (path === '/' || isExact || rewrites(location) || settings.useRegex) return [location]
-    const below = { ...location, path: path.endsWith('/') ? path : `${path}/` }
-    return exact.has(path) ? [below] : [below, { ...location, isExact: true }]
+    const prefixLocation = { ...location, path: path.endsWith('/') ? path : `${path}/` }
+    return exact.has(path) ? [prefixLocation] : [prefixLocation, { ...location, isExact: true }]
   })
   const isRegex = locations.some((one) => rewrites(one) || one.settings.useRegex)
   const sorted = split.sort(

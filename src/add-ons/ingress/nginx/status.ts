@@ -8,12 +8,12 @@ import type { ApiClient } from '../../../client/api-client'
 import type { Task } from '../../../sim/task'
 import type { Flags } from './controller-flags'
 
-interface Place {
+interface IngressAddress {
   readonly ip?: string
   readonly hostname?: string
 }
 
-export interface StatusPlace {
+export interface StatusDeps {
   readonly client: ApiClient
   readonly flags: Flags
   /** The controller's own pod. */
@@ -22,16 +22,17 @@ export interface StatusPlace {
 }
 
 const isAddress = (text: string) => /^[\d.]+$/.test(text) || text.includes(':')
-const placeOf = (text: string): Place => (isAddress(text) ? { ip: text } : { hostname: text })
+const toIngressAddress = (text: string): IngressAddress =>
+  isAddress(text) ? { ip: text } : { hostname: text }
 
 /**
  * Returns the addresses at which the controller's pods are reached, like ingress-nginx's
  * `runningAddresses`. Undefined if an API request fails.
  */
-export function* addresses(place: StatusPlace): Task<readonly Place[] | undefined> {
-  const { client, flags, pod } = place
+export function* runningAddresses(deps: StatusDeps): Task<readonly IngressAddress[] | undefined> {
+  const { client, flags, pod } = deps
   const fixed = flags.text('publish-status-address')
-  if (fixed !== '') return fixed.split(/,\s*/).map(placeOf)
+  if (fixed !== '') return fixed.split(/,\s*/).map(toIngressAddress)
   const [namespace = '', name = ''] = flags.text('publish-service').split('/')
   if (name !== '') {
     const service = yield* client.get<Service>(SERVICES, { namespace, name })
@@ -53,7 +54,7 @@ export function* addresses(place: StatusPlace): Task<readonly Place[] | undefine
     const address = node.ok && nodeAddress(node.value, flags.is('report-node-internal-ip-address'))
     if (address) found.add(address)
   }
-  return [...found].sort().map(placeOf)
+  return [...found].sort().map(toIngressAddress)
 }
 
 function nodeAddress({ status }: Node, isInternal: boolean): string | undefined {
@@ -61,44 +62,46 @@ function nodeAddress({ status }: Node, isInternal: boolean): string | undefined 
   return (isInternal ? undefined : of('ExternalIP')) ?? of('InternalIP')
 }
 
-function addressesOf({ spec = {}, status }: Service): readonly Place[] {
+function addressesOf({ spec = {}, status }: Service): readonly IngressAddress[] {
   const { type, clusterIP = '', externalIPs = [], externalName = '' } = spec
   if (type === 'ExternalName') return [{ hostname: externalName }]
   if (type === 'LoadBalancer') {
-    const given = (status?.loadBalancer?.ingress ?? []).map(({ ip, hostname }): Place => {
-      return { ...(ip ? { ip } : {}), ...(hostname ? { hostname } : {}) }
-    })
-    const others = externalIPs.filter((ip) => !given.some((one) => one.ip === ip))
-    return [...given, ...others.map(placeOf)]
+    const assigned = (status?.loadBalancer?.ingress ?? []).map(
+      ({ ip, hostname }): IngressAddress => {
+        return { ...(ip ? { ip } : {}), ...(hostname ? { hostname } : {}) }
+      },
+    )
+    const others = externalIPs.filter((ip) => !assigned.some((one) => one.ip === ip))
+    return [...assigned, ...others.map(toIngressAddress)]
   }
   return type === 'NodePort' && externalIPs.length > 0
-    ? externalIPs.map(placeOf)
+    ? externalIPs.map(toIngressAddress)
     : [{ ip: clusterIP }]
 }
 
-const textOf = (places: readonly Place[]) =>
-  places
+const comparisonKey = (list: readonly IngressAddress[]) =>
+  list
     .map(({ ip = '', hostname = '' }) => `${hostname}/${ip}`)
     .sort()
     .join()
 
 /** Writes the addresses to the status of each Ingress whose status differs. */
-export function* publish(
-  place: StatusPlace,
+export function* publishAddresses(
+  deps: StatusDeps,
   ingresses: readonly Ingress[],
-  wanted: readonly Place[],
+  desired: readonly IngressAddress[],
 ): Task<void> {
   for (const { metadata, status } of ingresses) {
-    if (textOf(status?.loadBalancer?.ingress ?? []) === textOf(wanted)) continue
+    if (comparisonKey(status?.loadBalancer?.ingress ?? []) === comparisonKey(desired)) continue
     const { namespace = '', name } = metadata
-    const found = yield* place.client.get<Ingress>(INGRESSES, { namespace, name })
+    const found = yield* deps.client.get<Ingress>(INGRESSES, { namespace, name })
     if (!found.ok) continue
-    const present = found.value.status?.loadBalancer?.ingress
-    const [before, after] = [present ?? null, wanted].map((value) => JSON.stringify(value))
-    const about = `namespace="${namespace}" ingress="${name}" currentValue=${before} newValue=${after}`
-    place.print('status.go:311', `"updating Ingress status" ${about}`)
-    const loadBalancer = wanted.length > 0 ? { ingress: wanted } : {}
+    const current = found.value.status?.loadBalancer?.ingress
+    const [before, after] = [current ?? null, desired].map((value) => JSON.stringify(value))
+    const details = `namespace="${namespace}" ingress="${name}" currentValue=${before} newValue=${after}`
+    deps.print('status.go:311', `"updating Ingress status" ${details}`)
+    const loadBalancer = desired.length > 0 ? { ingress: desired } : {}
     const next = { ...found.value, status: { ...found.value.status, loadBalancer } }
-    yield* place.client.updateStatus(INGRESSES, next)
+    yield* deps.client.updateStatus(INGRESSES, next)
   }
 }

@@ -1,61 +1,72 @@
 import type { Witness } from '../../../lab/hops'
 import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
-import { ownAnswer, type ProxyPlace, Teller } from '../teller'
-import type { PassedOver } from './passed-over'
-import { everybody, type Location, type Server } from './site'
+import { directResponseFields, HopRecorder, type ProxyLocation } from '../teller'
+import type { IgnoredIngress } from './passed-over'
+import { defaultServerName, type Location, type Server } from './site'
 import type { Upstream } from './upstreams'
 
-export interface NginxTellerPlace extends ProxyPlace {
+export interface NginxRecorderOptions extends ProxyLocation {
   readonly className: string
-  passedOver(wanted: { readonly host: string; readonly path: string }): PassedOver | undefined
+  findIgnoredIngress(target: {
+    readonly host: string
+    readonly path: string
+  }): IgnoredIngress | undefined
 }
 
 /**
  * Records nginx's routing decisions in a request trace, in terms of the Ingresses that its
  * configuration was built from.
  */
-export class NginxTeller extends Teller {
-  readonly #place: NginxTellerPlace
+export class NginxHopRecorder extends HopRecorder {
+  readonly #options: NginxRecorderOptions
 
-  constructor(place: NginxTellerPlace, request: HttpRequest, way: Witness) {
-    super(place, request, way, `class ${place.className}`)
-    this.#place = place
+  constructor(options: NginxRecorderOptions, request: HttpRequest, way: Witness) {
+    super(options, request, way, `class ${options.className}`)
+    this.#options = options
   }
 
-  shown({ host, isFake, secret }: Server): void {
-    if (isFake) this.certificate(host, secret)
+  recordCertificate({ host, isFake, secret }: Server): void {
+    if (isFake) this.recordMissingCertificate(host, secret)
   }
 
   /**
    * Records the location that matched. `response` is set if nginx responded itself without
    * proxying.
    */
-  located(server: Server, location: Location, upstream?: Upstream, answer?: HttpResponse): void {
+  recordLocation(
+    server: Server,
+    location: Location,
+    upstream?: Upstream,
+    response?: HttpResponse,
+  ): void {
     const { ingress, rulePath, isDefault } = location
-    if (ingress === undefined || (!upstream && !answer)) {
-      this.#lost(server)
+    if (ingress === undefined || (!upstream && !response)) {
+      this.#recordNotFound(server)
       return
     }
-    const host = server.host === everybody ? '' : server.host
-    this.rule({
+    const host = server.host === defaultServerName ? '' : server.host
+    this.recordRule({
       object: `Ingress ${ingress}`,
       ...(isDefault ? {} : { rule: `${host}${rulePath}` }),
       ...(upstream ? { service: upstream.service } : {}),
-      ...(answer ? ownAnswer(answer) : {}),
-      ...(upstream?.missing && !answer
+      ...(response ? directResponseFields(response) : {}),
+      ...(upstream?.missing && !response
         ? { status: 503, fault: 'no backend' as const, reason: upstream.missing }
         : {}),
     })
   }
 
-  #lost(server: Server): void {
-    const passed = this.#place.passedOver(this.asked)
-    if (!passed) {
-      this.rule({ status: 404, fault: server.host === everybody ? 'no host' : 'no path' })
+  #recordNotFound(server: Server): void {
+    const ignored = this.#options.findIgnoredIngress(this.target)
+    if (!ignored) {
+      this.recordRule({
+        status: 404,
+        fault: server.host === defaultServerName ? 'no host' : 'no path',
+      })
       return
     }
-    const { ingress, className } = passed
+    const { ingress, className } = ignored
     const reason = className === undefined ? 'it has no class' : `its class is ${className}`
-    this.rule({ status: 404, fault: 'ignored', object: `Ingress ${ingress}`, reason })
+    this.recordRule({ status: 404, fault: 'ignored', object: `Ingress ${ingress}`, reason })
   }
 }

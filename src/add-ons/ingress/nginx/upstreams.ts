@@ -1,6 +1,6 @@
 import type { Service, ServicePort } from '../../../api/generated/core-v1'
 import type { Ingress, IngressBackend } from '../../../api/generated/networking-v1'
-import { type Backends, type Endpoint, readyEndpoints } from '../endpoints'
+import { type Endpoint, readyEndpoints, type ServiceLookup } from '../endpoints'
 import type { Affinity, Canary, Settings } from './settings'
 
 /** An nginx upstream: one port of a Service, with its endpoints. */
@@ -30,7 +30,7 @@ export interface Upstream {
 export type Upstreams = Map<string, Upstream>
 
 /** An Ingress with its parsed annotations. */
-export interface Rules {
+export interface ParsedIngress {
   readonly ingress: Ingress
   readonly settings: Settings
 }
@@ -45,7 +45,7 @@ export function upstreamName(namespace: string, { name, port }: ServiceBackend):
  * Creates an upstream for each Service port that an Ingress refers to, whether or not it exists.
  * ingress-nginx's `createUpstreams`.
  */
-export function upstreamsOf(all: readonly Rules[], backends: Backends): Upstreams {
+export function upstreamsOf(all: readonly ParsedIngress[], backends: ServiceLookup): Upstreams {
   const upstreams: Upstreams = new Map()
   for (const { ingress, settings } of all) {
     for (const service of servicesIn(ingress)) {
@@ -56,7 +56,7 @@ export function upstreamsOf(all: readonly Rules[], backends: Backends): Upstream
       const key = `${namespace}/${service.name}`
       const port = String(service.port?.name || service.port?.number || '')
       const missing =
-        endpoints.length > 0 ? undefined : missingPart(key, backends.service(key), port)
+        endpoints.length > 0 ? undefined : describeMissingBackend(key, backends.service(key), port)
       upstreams.set(name, {
         name,
         service: key,
@@ -77,22 +77,26 @@ function servicesIn({ spec }: Ingress): ServiceBackend[] {
   return backends.flatMap((backend) => backend?.service ?? [])
 }
 
-function missingPart(key: string, service: Service | undefined, port: string): string | undefined {
+function describeMissingBackend(
+  key: string,
+  service: Service | undefined,
+  port: string,
+): string | undefined {
   if (!service) return `Service ${key} doesn't exist`
-  const hasPort = service.spec?.ports?.some((one) => isMeant(one, port))
+  const hasPort = service.spec?.ports?.some((one) => matchesPort(one, port))
   return hasPort ? undefined : `Service ${key} has no port ${port}`
 }
 
 function endpointsOf(
-  backends: Backends,
+  backends: ServiceLookup,
   namespace: string,
   { name, port }: ServiceBackend,
   usesServiceAddress: boolean,
 ): readonly Endpoint[] {
   const key = `${namespace}/${name}`
   const service = backends.service(key)
-  const wanted = String(port?.name || port?.number || '')
-  const found = service?.spec?.ports?.find((one) => isMeant(one, wanted))
+  const backendPort = String(port?.name || port?.number || '')
+  const found = service?.spec?.ports?.find((one) => matchesPort(one, backendPort))
   const { clusterIP, externalName, type } = service?.spec ?? {}
   if (type === 'ExternalName' && externalName) {
     const target = found?.targetPort ?? found?.port ?? port?.number
@@ -109,6 +113,6 @@ function endpointsOf(
  * Whether a Service port matches an Ingress backend's port name or number. ingress-nginx also
  * accepts the `targetPort`.
  */
-function isMeant({ name, port, targetPort }: ServicePort, wanted: string): boolean {
-  return String(port) === wanted || String(targetPort) === wanted || name === wanted
+function matchesPort({ name, port, targetPort }: ServicePort, backendPort: string): boolean {
+  return String(port) === backendPort || String(targetPort) === backendPort || name === backendPort
 }

@@ -3,7 +3,7 @@ import { textOf } from '../../../userland/files/bytes'
 import { certificateIn } from '../../../userland/images/servers/certificate'
 import { jsonAnswer, textAnswer } from '../../../userland/images/servers/http'
 import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
-import type { ClassRule } from './classes'
+import type { ClassConfig } from './classes'
 
 interface Review {
   readonly apiVersion?: string
@@ -27,14 +27,15 @@ function claimsOf({ spec }: Ingress): Claim[] {
  * Returns the admission error if another Ingress already defines one of this Ingress's hosts and
  * paths, or undefined otherwise. ingress-nginx's `checkOverlap`.
  */
-function faultOf(
+function checkOverlap(
   ingress: Ingress,
   others: readonly Ingress[],
-  rule: ClassRule,
+  config: ClassConfig,
 ): string | undefined {
   const { metadata, spec } = ingress
   const { ingressClassName } = spec ?? {}
-  if (ingressClassName !== undefined && ingressClassName !== rule.annotationValue) return undefined
+  if (ingressClassName !== undefined && ingressClassName !== config.annotationValue)
+    return undefined
   if (metadata.annotations?.[canary] === 'true') return undefined
   for (const { host, path } of claimsOf(ingress)) {
     const owner = others.find(
@@ -46,8 +47,8 @@ function faultOf(
         claimsOf(other).some((claim) => claim.host === host && claim.path === path),
     )
     if (!owner) continue
-    const place = `${owner.metadata.namespace}/${owner.metadata.name}`
-    return `host "${host || '_'}" and path "${path}" is already defined in ingress ${place}`
+    const ownerKey = `${owner.metadata.namespace}/${owner.metadata.name}`
+    return `host "${host || '_'}" and path "${path}" is already defined in ingress ${ownerKey}`
   }
   return undefined
 }
@@ -56,11 +57,11 @@ function faultOf(
  * Handles an AdmissionReview for ingress-nginx's validating webhook, which is served at
  * `/networking/v1/ingresses`.
  */
-export function reviewed(
+export function handleAdmissionReview(
   request: HttpRequest,
   pem: string,
   others: readonly Ingress[],
-  rule: ClassRule,
+  config: ClassConfig,
 ): HttpResponse {
   const certificate = certificateIn(pem, 'ingress-nginx-controller-admission')
   let review: Review
@@ -70,9 +71,13 @@ export function reviewed(
     return { ...textAnswer('Failed to decode request body\n', 400), certificate }
   }
   const { uid = '', object } = review.request ?? {}
-  const fault = object ? faultOf(object, others, rule) : undefined
-  const status = { message: fault, reason: 'BadRequest', code: 400 }
-  const response = { uid, allowed: fault === undefined, ...(fault === undefined ? {} : { status }) }
-  const answer = jsonAnswer({ apiVersion: review.apiVersion, kind: 'AdmissionReview', response })
-  return { ...answer, certificate }
+  const error = object ? checkOverlap(object, others, config) : undefined
+  const status = { message: error, reason: 'BadRequest', code: 400 }
+  const response = { uid, allowed: error === undefined, ...(error === undefined ? {} : { status }) }
+  const httpResponse = jsonAnswer({
+    apiVersion: review.apiVersion,
+    kind: 'AdmissionReview',
+    response,
+  })
+  return { ...httpResponse, certificate }
 }
