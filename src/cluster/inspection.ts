@@ -112,7 +112,7 @@ function placeOf(
 /** As the kubelet knows them; while it is down, as the runtime has them. */
 function containersAt({ machine, uid }: Place): readonly ContainerInspection[] {
   const sources = runtimeOf(machine)?.sourcesOf(uid) ?? new Map()
-  const known = programOf<Kubelet>(machine, 'kubelet')?.podPicture(uid)
+  const known = programOf<Kubelet>(machine, 'kubelet')?.containerSummaries(uid)
   const containers = known ?? [...sources.keys()].map((name) => ({ name, probes: [] }))
   return containers.map((container) => {
     const source = sources.get(container.name)

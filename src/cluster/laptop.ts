@@ -9,7 +9,7 @@ import type { TypedAnswer } from '../lab/commands'
 import type { CompletionInspection, FilesInspection } from '../lab/inspection'
 import type { ProgramBody } from '../lab/lab'
 import type { HomeFile } from '../lab/outcome'
-import { OutputBatches } from '../node/kubelet/output-batches'
+import { OutputBatcher } from '../node/kubelet/output-batches'
 import type { ProcessEnv } from '../sim/process'
 import type { Future } from '../sim/task'
 import { bytesOf, textOf } from '../userland/files/bytes'
@@ -102,7 +102,7 @@ export class Laptop {
   /** A shell on a terminal, for somebody who sees it. */
   open({ query }: Pick<ApiRequest, 'query'>, hear: (frame: ConnectionFrame) => void): Connection {
     const computer = this.workstation
-    const outputs = new OutputBatches(this.#env, hear)
+    const outputs = new OutputBatcher(this.#env, hear)
     hear({ type: 'open' })
     const { shell: name = '' } = query ?? {}
     const shell = openTerminalShell(
@@ -153,7 +153,7 @@ export class Laptop {
   /** One program, for somebody who wants to know what it says and how it ends. */
   run(request: ApiRequest, hear: (frame: ConnectionFrame) => void): Connection {
     const computer = this.workstation
-    const outputs = new OutputBatches(this.#env, hear)
+    const outputs = new OutputBatcher(this.#env, hear)
     hear({ type: 'open' })
     const { files = {} } = (request.body ?? {}) as ProgramBody
     const place = {

@@ -23,7 +23,7 @@ import { runHook } from './hooks'
 import { hostsFile } from './hosts-file'
 import type { ContainerTarget } from './http-get'
 import { nextAttempt, reportedContainer } from './lost-container'
-import { nonRootProblem } from './non-root'
+import { verifyRunAsNonRoot } from './non-root'
 import { nodeAddresses } from './options'
 import type { PodContext } from './pod-context'
 import { mountsOf } from './pod-folders'
@@ -112,7 +112,7 @@ export class ContainerStarter {
     const env = yield* this.#environment(pod, container, sandbox)
     if (!env.ok) return fail('CreateContainerConfigError', env.error)
     const { user } = cri.image(container.image ?? '') ?? {}
-    const nonRootError = nonRootProblem(pod, container, user)
+    const nonRootError = verifyRunAsNonRoot(pod, container, user)
     if (nonRootError !== undefined) return fail('CreateContainerConfigError', nonRootError)
     const reported = reportedContainer(statuses.status(pod.metadata.uid ?? ''), container.name)
     const attempt = nextAttempt(last, reported)

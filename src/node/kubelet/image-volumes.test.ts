@@ -16,9 +16,9 @@ describe('an image volume', () => {
     const { api } = fixture
     run(api, 'web', spec({ reference: 'nginx:1.27' }))
     api.until(() => isReady(pod(api, 'web')), seconds(20))
-    const shown = (command: string) => execIn(fixture, 'web', ['sh', '-c', command]).shown
-    expect(shown('head -c 15 /v/usr/share/nginx/html/index.html')).toBe('<!DOCTYPE html>')
-    expect(shown('echo x > /v/x')).toContain('Read-only file system')
+    const output = (command: string) => execIn(fixture, 'web', ['sh', '-c', command]).shown
+    expect(output('head -c 15 /v/usr/share/nginx/html/index.html')).toBe('<!DOCTYPE html>')
+    expect(output('echo x > /v/x')).toContain('Read-only file system')
     expect(events(api, 'web')).toContain('Pulling: Pulling image "nginx:1.27"')
   })
 

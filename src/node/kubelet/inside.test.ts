@@ -7,15 +7,19 @@ import { seconds } from '../../sim/time'
 import { cluster, events, execIn, logOf, pod, run, state } from '../../testing/node-fixture'
 
 /** Runs a shell command in a container with these settings, and returns its output. */
-function look(command: string, container: Partial<Container> = {}, spec: Partial<PodSpec> = {}) {
+function outputOf(
+  command: string,
+  container: Partial<Container> = {},
+  spec: Partial<PodSpec> = {},
+) {
   const node = cluster()
   const created = node.api.client.create(CONFIGMAPS, {
     metadata: { name: 'it', namespace: 'default' },
     data: { key: 'value\n' },
   })
   node.api.runTask(created)
-  const usual = { name: 'c', image: 'busybox:1.36', command: ['sleep', '3600'] }
-  run(node.api, 'it', { ...spec, containers: [{ ...usual, ...container }] })
+  const defaults = { name: 'c', image: 'busybox:1.36', command: ['sleep', '3600'] }
+  run(node.api, 'it', { ...spec, containers: [{ ...defaults, ...container }] })
   node.api.until(() => isReady(pod(node.api, 'it')))
   return execIn(node, 'it', ['sh', '-c', command]).shown
 }
@@ -32,16 +36,18 @@ describe("a container's user", () => {
       'uid=1001 gid=3000 groups=7,2000,3000\n',
     ],
   ])('follows container %j and pod %j', (container, spec, id) => {
-    expect(look('id', container, spec).replace(/(\d+)\((?!root|wheel)\w+\)/g, '$1')).toBe(id)
+    expect(outputOf('id', container, spec).replace(/(\d+)\((?!root|wheel)\w+\)/g, '$1')).toBe(id)
   })
 
   it('has the capabilities that the security context leaves to root', () => {
     const capabilities = { drop: ['ALL'], add: ['NET_BIND_SERVICE'] }
     const command = 'grep -E "CapEff" /proc/self/status'
-    expect(look(command)).toBe('CapEff:\t00000000a80425fb\n')
-    expect(look(command, { securityContext: { capabilities } })).toBe('CapEff:\t0000000000000400\n')
+    expect(outputOf(command)).toBe('CapEff:\t00000000a80425fb\n')
+    expect(outputOf(command, { securityContext: { capabilities } })).toBe(
+      'CapEff:\t0000000000000400\n',
+    )
     const privileged = { securityContext: { privileged: true } }
-    expect(look(command, privileged)).toBe('CapEff:\t000001ffffffffff\n')
+    expect(outputOf(command, privileged)).toBe('CapEff:\t000001ffffffffff\n')
   })
 })
 
@@ -55,15 +61,15 @@ it.each([
   [{ privileged: true, runAsUser: 0 }, 'Effective uid: 0', /^$/],
 ])(
   'allows privilege escalation and network changes as the security context specifies: %j',
-  (own, uid, said) => {
+  (context, uid, expectedError) => {
     const { api, runtime } = cluster()
     const image = 'registry.k8s.io/e2e-test-images/nonewprivs:1.4'
     const command = ['ip', 'link', 'add', 'dummy0', 'type', 'dummy']
     run(api, 'it', {
       restartPolicy: 'Never',
       containers: [
-        { name: 'who', image, securityContext: { runAsUser: 1000, ...own } },
-        { name: 'link', image: 'busybox', command, securityContext: own },
+        { name: 'who', image, securityContext: { runAsUser: 1000, ...context } },
+        { name: 'link', image: 'busybox', command, securityContext: context },
       ],
     })
     api.advance(seconds(20))
@@ -73,7 +79,7 @@ it.each([
       return (runtime().logs(id) ?? []).map(({ text }) => text).join()
     })
     expect(who).toBe(uid)
-    expect(link).toMatch(said)
+    expect(link).toMatch(expectedError)
   },
 )
 
@@ -87,7 +93,7 @@ describe('the hostname of a pod with a subdomain', () => {
       'a.web.default.svc.cluster.local\ta',
     ],
   ])('%j', (more, name, line) => {
-    const shown = look('hostname; cat /etc/hosts', {}, { ...spec, ...more })
+    const shown = outputOf('hostname; cat /etc/hosts', {}, { ...spec, ...more })
     expect(shown).toMatch(new RegExp(`^${name}\n`))
     expect(shown).toContain(`\t${line}\n`)
   })
@@ -139,7 +145,7 @@ describe("a container's files and settings", () => {
     const sysctls = [{ name: 'kernel.shm_rmid_forced', value: '1' }]
     const seccompProfile = { type: 'RuntimeDefault' }
     const spec = { volumes, securityContext: { fsGroup: 2000, sysctls, seccompProfile } }
-    expect(look(command, container, spec)).toContain(shown)
+    expect(outputOf(command, container, spec)).toContain(shown)
   })
 })
 

@@ -70,14 +70,16 @@ describe('a kubelet', () => {
     run(api, 'web', { containers, readinessGates: [{ conditionType: type }] })
     api.until(() => pod(api, 'web')?.status?.phase === 'Running')
     const where = { namespace: 'default', name: 'web', subresource: 'status' }
-    const seen = ['True', 'False', 'True'].map((status) => {
+    const observed = ['True', 'False', 'True'].map((status) => {
       const body = { status: { conditions: [{ type, status }] } }
       api.runTask(api.client.patch(PODS, where, 'strategic-merge', body))
       api.advance(seconds(2))
-      const told = pod(api, 'web')?.status?.conditions ?? []
-      return [type, 'Ready'].map((one) => told.find((condition) => condition.type === one)?.status)
+      const reported = pod(api, 'web')?.status?.conditions ?? []
+      return [type, 'Ready'].map(
+        (one) => reported.find((condition) => condition.type === one)?.status,
+      )
     })
-    expect(seen).toEqual([
+    expect(observed).toEqual([
       ['True', 'True'],
       ['False', 'False'],
       ['True', 'True'],
@@ -112,7 +114,7 @@ describe('a kubelet', () => {
     const { api } = cluster()
     run(api, 'bad', shell('exit 1'))
     run(api, 'typo', { containers: [{ name: 'c', image: 'nginx:1.161' }] })
-    const counted = () => {
+    const backOffEvents = () => {
       const now = api.sim.epochMs + api.sim.now / 1000
       return eventsOf(api, 'BackOff').map((event) => ({
         name: event.involvedObject.name,
@@ -121,10 +123,10 @@ describe('a kubelet', () => {
       }))
     }
     api.advance(minutes(5))
-    const early = counted()
+    const early = backOffEvents()
     expect(early.map(({ name }) => name).sort()).toEqual(['bad', 'typo'])
     api.advance(minutes(40))
-    for (const { name, count, age } of counted()) {
+    for (const { name, count, age } of backOffEvents()) {
       expect(count).toBeGreaterThan((early.find((e) => e.name === name)?.count ?? 0) + 8)
       expect(age).toBeLessThan(7 * 60)
     }
@@ -173,9 +175,9 @@ describe('a kubelet', () => {
     expect(state(api, 'probed')?.restartCount).toBe(0)
     api.until(() => (state(api, 'probed')?.restartCount ?? 0) > 0, seconds(20))
     expect(state(api, 'probed')?.lastState?.terminated?.exitCode).toBe(137)
-    const told = events(api, 'probed')
-    expect(told).toContain('Killing: Container c failed liveness probe, will be restarted')
-    expect(told).toContain(
+    const reported = events(api, 'probed')
+    expect(reported).toContain('Killing: Container c failed liveness probe, will be restarted')
+    expect(reported).toContain(
       "Unhealthy: Readiness probe failed: cat: can't open '/tmp/ok': No such file or directory",
     )
   })
@@ -280,8 +282,8 @@ describe('a kubelet', () => {
       api.runTask(api.client.patch(NODES, { name: nodeName }, 'strategic-merge', patch))
       api.advance(seconds(11))
     }
-    const told = events(api, nodeName).filter((text) => text.includes('Schedulable'))
-    expect(told).toEqual([
+    const reported = events(api, nodeName).filter((text) => text.includes('Schedulable'))
+    expect(reported).toEqual([
       'NodeNotSchedulable: Node worker-1 status is now: NodeNotSchedulable',
       'NodeSchedulable: Node worker-1 status is now: NodeSchedulable',
     ])
@@ -290,16 +292,16 @@ describe('a kubelet', () => {
   it('records a Rebooted event after its machine reboots', () => {
     const { api, machine } = cluster()
     api.advance(seconds(2))
-    const told = () => events(api, nodeName).filter((text) => text.startsWith('Rebooted'))
+    const reported = () => events(api, nodeName).filter((text) => text.startsWith('Rebooted'))
     expect(events(api, nodeName)).toContain(
       'NodeHasSufficientMemory: Node worker-1 status is now: NodeHasSufficientMemory',
     )
-    expect(told()).toEqual([])
+    expect(reported()).toEqual([])
     api.sim.inject('test', () => machine.powerOff('abrupt'))
     api.sim.inject('test', () => machine.powerOn())
     api.advance(seconds(10))
     const { bootID } = get<Node>(api, NODES, nodeName)?.status?.nodeInfo ?? {}
-    expect(told()).toEqual([`Rebooted: Node worker-1 has been rebooted, boot id: ${bootID}`])
+    expect(reported()).toEqual([`Rebooted: Node worker-1 has been rebooted, boot id: ${bootID}`])
   })
 
   it('stops liveness probes for a terminating pod', () => {

@@ -13,10 +13,10 @@ import { admitPod } from './admission'
 import { Backoff } from './backoff'
 import { ConfigWatch } from './config-watch'
 import { ImagePuller } from './image-puller'
-import { LogServer, type LogSource } from './log-server'
-import { ManifestFolder } from './manifest-folder'
+import { KubeletServer, type KubeletServerHost } from './log-server'
+import { ManifestDirectory } from './manifest-folder'
 import { MirrorPods } from './mirror-pods'
-import { NodeAgent } from './node-agent'
+import { NodeStatusUpdater } from './node-agent'
 import { kubeletVersion, type NodeFacts } from './node-object'
 import type { KubeletOptions } from './options'
 import { cleanUpOrphan } from './orphans'
@@ -47,7 +47,7 @@ export function kubelet(options: KubeletOptions): ProcessFactory {
 }
 
 /** Returns a node's pod CIDRs as the runtime expects them: comma-separated on a dual-stack node. */
-const podRangesOf = (node: Node | undefined): string | undefined =>
+const podCidrsOf = (node: Node | undefined): string | undefined =>
   node?.spec?.podCIDRs?.join() ?? node?.spec?.podCIDR
 
 /**
@@ -62,9 +62,9 @@ export class Kubelet implements Process {
   readonly #services: Informer<Service>
   readonly #runtime: RuntimeConnection
   readonly #context: PodContext
-  readonly #agent: NodeAgent
+  readonly #nodeStatus: NodeStatusUpdater
   readonly #mirrors: MirrorPods
-  readonly #manifests: ManifestFolder
+  readonly #manifests: ManifestDirectory
   readonly #workers = new Map<string, PodWorker>()
   readonly #orphans = new Set<string>()
 
@@ -88,8 +88,8 @@ export class Kubelet implements Process {
     const recorder = new EventRecorder(env, client, 'kubelet', nodeName)
     this.#runtime = new RuntimeConnection(
       env,
-      (cri) => this.#runtimeUp(cri),
-      () => this.#runtimeDown(),
+      (cri) => this.#onRuntimeUp(cri),
+      () => this.#onRuntimeDown(),
     )
     this.#context = {
       env,
@@ -104,42 +104,42 @@ export class Kubelet implements Process {
       environments: new ServiceEnvironments(this.#services.store),
       configs: new ConfigWatch(env, client),
       onGone: (uid) => this.#workers.delete(uid),
-      allocatable: () => this.#agent.node.status?.allocatable ?? {},
+      allocatable: () => this.#nodeStatus.node.status?.allocatable ?? {},
     }
-    this.#manifests = new ManifestFolder(env)
-    this.#agent = new NodeAgent(env, client, recorder, {
+    this.#manifests = new ManifestDirectory(env)
+    this.#nodeStatus = new NodeStatusUpdater(env, client, recorder, {
       options,
       nodes: this.#nodes.store,
       facts: () => this.#facts(),
     })
     this.#mirrors = new MirrorPods(env, client, {
-      pods: () => this.#manifests.pods,
-      known: this.#pods.store,
-      node: () => this.#agent.node,
+      staticPods: () => this.#manifests.pods,
+      apiPods: this.#pods.store,
+      node: () => this.#nodeStatus.node,
     })
   }
 
   start(): void {
-    this.#env.spawn(this.#checkManifests())
+    this.#env.spawn(this.#pollManifests())
     this.#watchManifests()
     this.#runtime.connect()
     this.#pods.store.addHandler({
-      onAdd: (pod) => this.#podChanged(pod),
+      onAdd: (pod) => this.#onPodUpdate(pod),
       onUpdate: (pod, old) => {
-        if (pod.metadata.uid !== old.metadata.uid) this.#podGone(old)
-        this.#podChanged(pod)
+        if (pod.metadata.uid !== old.metadata.uid) this.#onPodDelete(old)
+        this.#onPodUpdate(pod)
       },
-      onDelete: (pod) => this.#podGone(pod),
+      onDelete: (pod) => this.#onPodDelete(pod),
     })
     this.#nodes.store.addHandler({
-      onAdd: (node) => this.#nodeChanged(node),
-      onUpdate: (node) => this.#nodeChanged(node),
+      onAdd: (node) => this.#onNodeUpdate(node),
+      onUpdate: (node) => this.#onNodeUpdate(node),
     })
     this.#nodes.start()
     this.#services.start()
-    this.#agent.start()
-    new LogServer(this.#env, this.#logSource()).start()
-    this.#env.spawn(this.#afterFirstList())
+    this.#nodeStatus.start()
+    new KubeletServer(this.#env, this.#serverHost()).start()
+    this.#env.spawn(this.#startPodSync())
   }
 
   inspect(): unknown {
@@ -154,11 +154,11 @@ export class Kubelet implements Process {
    * Returns the probe and back-off state of a pod's containers for the lab. Undefined if this
    * kubelet has no such pod.
    */
-  podPicture(uid: string): ContainerPicture[] | undefined {
+  containerSummaries(uid: string): ContainerPicture[] | undefined {
     return this.#workers.get(uid)?.pictures()
   }
 
-  #logSource(): LogSource {
+  #serverHost(): KubeletServerHost {
     const runtime = this.#runtime
     return {
       get cri() {
@@ -189,28 +189,28 @@ export class Kubelet implements Process {
    * Starts the pod informer after Services have synced, because containers need the Service
    * environment variables. Then reconciles mirror pods and cleans up orphaned pods.
    */
-  *#afterFirstList(): Task<void> {
+  *#startPodSync(): Task<void> {
     yield* wait(this.#services.hasSynced)
     this.#pods.start()
     yield* wait(this.#pods.hasSynced)
     yield* wait(this.#nodes.hasSynced)
-    this.#mirrors.check()
-    this.#mirrors.sweep()
-    this.#sweep()
+    this.#mirrors.ensure()
+    this.#mirrors.deleteOrphans()
+    this.#cleanUpOrphans()
   }
 
   /**
    * Polls the static pod directory every `fileCheckFrequency`. While no manifest is broken, polling
    * pauses until the next write on the machine, because the result could not change.
    */
-  *#checkManifests(): Task<void> {
+  *#pollManifests(): Task<void> {
     const { clock } = this.#env
-    const began = clock.monotonic()
+    const startedAt = clock.monotonic()
     for (;;) {
       this.#readManifests()
-      if (!this.#manifests.hasBroken) yield* wait(this.#manifests.nextWrite)
-      const sinceLook = (clock.monotonic() - began) % fileCheckFrequency
-      yield* wait(clock.sleep(fileCheckFrequency - sinceLook, 'kubelet.manifests'))
+      if (!this.#manifests.hasInvalidManifest) yield* wait(this.#manifests.nextWrite)
+      const sincePoll = (clock.monotonic() - startedAt) % fileCheckFrequency
+      yield* wait(clock.sleep(fileCheckFrequency - sincePoll, 'kubelet.manifests'))
     }
   }
 
@@ -230,7 +230,7 @@ export class Kubelet implements Process {
 
   #readManifests(): void {
     const before = this.#manifests.pods
-    this.#manifests.look()
+    this.#manifests.refresh()
     const { pods } = this.#manifests
     if (pods !== before) {
       const isIn = (list: readonly Pod[], { metadata }: Pod) =>
@@ -240,8 +240,8 @@ export class Kubelet implements Process {
       }
       for (const pod of pods) if (!isIn(before, pod)) this.#addStatic(pod)
       if (this.#pods.store.synced) {
-        this.#mirrors.check()
-        this.#mirrors.sweep()
+        this.#mirrors.ensure()
+        this.#mirrors.deleteOrphans()
       }
     }
   }
@@ -258,9 +258,9 @@ export class Kubelet implements Process {
     else this.#addWorker(pod, true)
   }
 
-  #podChanged(pod: Pod): void {
+  #onPodUpdate(pod: Pod): void {
     if (isMirror(pod)) {
-      this.#mirrorChanged(pod)
+      this.#onMirrorChange(pod)
       return
     }
     const uid = pod.metadata.uid ?? ''
@@ -271,16 +271,16 @@ export class Kubelet implements Process {
     } else this.#addWorker(pod, false)
   }
 
-  #podGone(pod: Pod): void {
+  #onPodDelete(pod: Pod): void {
     if (isMirror(pod)) {
-      this.#mirrorChanged(pod)
+      this.#onMirrorChange(pod)
       return
     }
     this.#workers.get(pod.metadata.uid ?? '')?.remove()
   }
 
-  #mirrorChanged(mirror: Pod): void {
-    if (this.#pods.store.synced) this.#mirrors.check()
+  #onMirrorChange(mirror: Pod): void {
+    if (this.#pods.store.synced) this.#mirrors.ensure()
     const uid = mirror.metadata.annotations?.[mirrorAnnotation] ?? ''
     if (!this.#workers.has(uid)) return
     if (this.#pods.store.get(keyOf(mirror)) === mirror) {
@@ -307,7 +307,7 @@ export class Kubelet implements Process {
     const { phase = 'Pending' } = pod.status ?? {}
     if (phase !== 'Pending' || pod.metadata.deletionTimestamp !== undefined) return
     if ((this.#runtime.cri?.pod(worker.uid).sandboxes.length ?? 0) > 0) return
-    const rejection = admitPod(this.#agent.node, pod, worker.footprint, others)
+    const rejection = admitPod(this.#nodeStatus.node, pod, worker.footprint, others)
     if (!rejection) return
     worker.reject(rejection.reason, rejection.message)
     this.#context.recorder.event(pod, 'Warning', rejection.reason, rejection.message)
@@ -325,33 +325,33 @@ export class Kubelet implements Process {
     return found?.metadata.annotations?.[hashAnnotation] === uid ? found : undefined
   }
 
-  #nodeChanged(node: Node): void {
-    const podCidr = podRangesOf(node)
+  #onNodeUpdate(node: Node): void {
+    const podCidr = podCidrsOf(node)
     const cri = this.#runtime.cri
     if (podCidr && cri && !cri.status().networkReady) {
       cri.updatePodCidr(podCidr)
       this.#wakeAll()
-      this.#agent.check()
+      this.#nodeStatus.syncNow()
     }
-    if (this.#pods.store.synced) this.#mirrors.check()
+    if (this.#pods.store.synced) this.#mirrors.ensure()
   }
 
-  #runtimeUp(cri: Cri): void {
-    cri.subscribe(({ podUid }) => this.#context.pleg.note(podUid))
+  #onRuntimeUp(cri: Cri): void {
+    cri.subscribe(({ podUid }) => this.#context.pleg.markChanged(podUid))
     const node = this.#nodes.store.get(this.#options.nodeName)
-    const podCidr = podRangesOf(node) ?? this.#options.podCidr
+    const podCidr = podCidrsOf(node) ?? this.#options.podCidr
     if (podCidr) cri.updatePodCidr(podCidr)
     this.#wakeAll()
-    this.#agent.check()
-    if (this.#pods.store.synced) this.#sweep()
+    this.#nodeStatus.syncNow()
+    if (this.#pods.store.synced) this.#cleanUpOrphans()
   }
 
-  #runtimeDown(): void {
+  #onRuntimeDown(): void {
     // Interrupt the pod workers first, so that a worker that is queued for an image pull does not
     // start it when the puller is reset.
     for (const worker of this.#workers.values()) worker.interrupt()
     this.#context.puller.reset()
-    this.#agent.check()
+    this.#nodeStatus.syncNow()
   }
 
   #wakeAll(): void {
@@ -362,7 +362,7 @@ export class Kubelet implements Process {
    * Stops and removes the containers of pods that have no pod worker. The kubelet's
    * `HandlePodCleanups`.
    */
-  #sweep(): void {
+  #cleanUpOrphans(): void {
     const { cri } = this.#runtime
     for (const uid of cri?.podUids() ?? []) {
       if (!cri || this.#workers.has(uid) || this.#orphans.has(uid)) continue
@@ -380,13 +380,13 @@ export class Kubelet implements Process {
     return {
       bootCount: this.#env.host.bootCount,
       runtimeVersion: cri ? `${cri.name}://${cri.version}` : 'Unknown',
-      problem: this.#problem(cri),
+      notReadyMessage: this.#notReadyMessage(cri),
       images: cri?.images() ?? [],
       now: this.#env.clock.wall(),
     }
   }
 
-  #problem(cri: Cri | undefined): string | undefined {
+  #notReadyMessage(cri: Cri | undefined): string | undefined {
     if (!cri) return 'container runtime is down'
     const { networkReady, networkReason, networkMessage } = cri.status()
     if (networkReady) return undefined

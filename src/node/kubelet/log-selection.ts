@@ -3,7 +3,7 @@ import { type Micros, seconds } from '../../sim/time'
 import type { LogLine } from '../runtime/cri'
 
 /** The parsed query of a container log request: Kubernetes' `PodLogOptions`. */
-export interface LogWish {
+export interface LogOptions {
   readonly previous: boolean
   readonly follow: boolean
   readonly timestamps: boolean
@@ -16,7 +16,10 @@ export interface LogWish {
 }
 
 /** Parses the query of a log request, which the API server has already validated. */
-export function parseLogOptions(query: { readonly [name: string]: string }, now: Micros): LogWish {
+export function parseLogOptions(
+  query: { readonly [name: string]: string },
+  now: Micros,
+): LogOptions {
   const number = (text: string | undefined) => (text === undefined ? undefined : Number(text))
   const { sinceSeconds, sinceTime } = query
   const since = sinceTime === undefined ? undefined : parseTime(sinceTime)
@@ -34,14 +37,14 @@ export function parseLogOptions(query: { readonly [name: string]: string }, now:
  * Formats log lines for a response, and applies `tailLines`, `since`, `timestamps` and
  * `limitBytes`. The kubelet's `ReadLogs`.
  */
-export class LogText {
-  readonly #wish: LogWish
+export class LogFormatter {
+  readonly #options: LogOptions
   #bytesLeft: number
-  #goesOn = false
+  #isMidLine = false
 
-  constructor(wish: LogWish) {
-    this.#wish = wish
-    this.#bytesLeft = wish.limitBytes ?? Number.POSITIVE_INFINITY
+  constructor(options: LogOptions) {
+    this.#options = options
+    this.#bytesLeft = options.limitBytes ?? Number.POSITIVE_INFINITY
   }
 
   get isFull(): boolean {
@@ -49,37 +52,37 @@ export class LogText {
   }
 
   /** Formats the lines that the log already has: applies `tailLines` first, then `since`. */
-  whole(lines: readonly LogLine[]): string {
-    const { tailLines } = this.#wish
+  formatExisting(lines: readonly LogLine[]): string {
+    const { tailLines } = this.#options
     const last =
       tailLines === undefined ? lines : lines.slice(Math.max(0, lines.length - tailLines))
     return last.map((line) => this.of(line)).join('')
   }
 
   of({ at, text, isPartial }: LogLine): string {
-    const { since, timestamps } = this.#wish
+    const { since, timestamps } = this.#options
     if (this.isFull || (since !== undefined && at < since)) return ''
-    const time = timestamps && !this.#goesOn ? `${nanoTime(at)} ` : ''
-    this.#goesOn = isPartial === true
+    const time = timestamps && !this.#isMidLine ? `${formatNanoTime(at)} ` : ''
+    this.#isMidLine = isPartial === true
     const line = `${time}${text}${isPartial ? '' : '\n'}`
     if (this.#bytesLeft === Number.POSITIVE_INFINITY) return line
-    const fitting = withinBytes(line, this.#bytesLeft)
-    this.#bytesLeft = fitting.length < line.length ? 0 : this.#bytesLeft - bytesOf(line)
-    return fitting
+    const truncated = truncateToBytes(line, this.#bytesLeft)
+    this.#bytesLeft = truncated.length < line.length ? 0 : this.#bytesLeft - utf8Length(line)
+    return truncated
   }
 }
 
 /** Formats a time with nine fractional digits: `2026-01-01T00:00:00.123456000Z`. */
-const nanoTime = (at: Micros): string => `${formatMicroTime(at).slice(0, -1)}000Z`
+const formatNanoTime = (at: Micros): string => `${formatMicroTime(at).slice(0, -1)}000Z`
 
 /** Returns the length of a string in UTF-8 bytes. */
-function bytesOf(text: string): number {
+function utf8Length(text: string): number {
   let bytes = 0
   for (const character of text) bytes += characterBytes(character)
   return bytes
 }
 
-function withinBytes(text: string, max: number): string {
+function truncateToBytes(text: string, max: number): string {
   let bytes = 0
   let end = 0
   for (const character of text) {

@@ -9,18 +9,18 @@ import {
 import type { Service, StreamEnd } from '../../sim/network'
 import type { ProcessEnv } from '../../sim/process'
 import type { Cri } from '../runtime/cri'
-import { LogText, type LogWish, parseLogOptions } from './log-selection'
+import { LogFormatter, type LogOptions, parseLogOptions } from './log-selection'
 import { serveStreamingRequest } from './streaming-server'
 
 /** The kubelet state that its HTTP server reads. Upstream's `HostInterface`. */
-export interface LogSource {
+export interface KubeletServerHost {
   readonly cri: Cri | undefined
   /** Returns all pods on the node, with the kubelet's latest status for each. */
   pods(): readonly Pod[]
-  pod(namespace: string, name: string): KnownPod | undefined
+  pod(namespace: string, name: string): HostedPod | undefined
 }
 
-interface KnownPod {
+interface HostedPod {
   readonly uid: string
   /** The names of all containers in the pod's spec, including init and ephemeral containers. */
   readonly containers: readonly string[]
@@ -28,80 +28,87 @@ interface KnownPod {
   readonly status: PodStatus
 }
 
-type Found = { readonly ok: true; readonly id: string } | ({ readonly ok: false } & KubeletResponse)
+type ContainerLookup =
+  | { readonly ok: true; readonly id: string }
+  | ({ readonly ok: false } & KubeletResponse)
 
-const refusal = (status: number, body: string): Found => ({ ok: false, status, body })
+const lookupError = (status: number, body: string): ContainerLookup => ({ ok: false, status, body })
 
 /**
  * The kubelet's HTTP server on port 10250 (`pkg/kubelet/server`): `/containerLogs/…`, `/pods`,
  * `/healthz`, and the streaming endpoints such as `/exec/…`.
  */
-export class LogServer {
+export class KubeletServer {
   readonly #env: ProcessEnv
-  readonly #source: LogSource
+  readonly #kubelet: KubeletServerHost
 
-  constructor(env: ProcessEnv, source: LogSource) {
+  constructor(env: ProcessEnv, kubelet: KubeletServerHost) {
     this.#env = env
-    this.#source = source
+    this.#kubelet = kubelet
   }
 
   start(): void {
     const service: Service = {
-      onCall: (request, reply) => reply(this.#answer(request as KubeletRequest)),
+      onCall: (request, reply) => reply(this.#handle(request as KubeletRequest)),
       onStream: (request, stream) => {
-        const asked = request as KubeletRequest
-        if (asked.method === 'GET') this.#follow(asked, stream)
-        else serveStreamingRequest(this.#env, this.#source, asked, stream)
+        const kubeletRequest = request as KubeletRequest
+        if (kubeletRequest.method === 'GET') this.#followLog(kubeletRequest, stream)
+        else serveStreamingRequest(this.#env, this.#kubelet, kubeletRequest, stream)
       },
     }
     this.#env.network.listen(kubeletPort, service)
     this.#env.mirror.network.listen(kubeletPort, service)
   }
 
-  #answer({ path, query }: KubeletRequest): KubeletResponse {
+  #handle({ path, query }: KubeletRequest): KubeletResponse {
     if (path === '/healthz') return { status: 200, body: 'ok' }
     if (path === '/pods' || path === '/pods/') {
-      const list = { kind: 'PodList', apiVersion: 'v1', metadata: {}, items: this.#source.pods() }
+      const list = { kind: 'PodList', apiVersion: 'v1', metadata: {}, items: this.#kubelet.pods() }
       return { status: 200, body: JSON.stringify(list) }
     }
-    const wish = parseLogOptions(query, this.#env.clock.wall())
-    const found = this.#find(path, wish)
+    const options = parseLogOptions(query, this.#env.clock.wall())
+    const found = this.#findContainer(path, options)
     if (!found.ok) return { status: found.status, body: found.body }
-    const lines = this.#source.cri?.logs(found.id)
-    return { status: 200, body: lines ? new LogText(wish).whole(lines) : this.#noLog(found.id) }
+    const lines = this.#kubelet.cri?.logs(found.id)
+    return {
+      status: 200,
+      body: lines
+        ? new LogFormatter(options).formatExisting(lines)
+        : this.#missingLogMessage(found.id),
+    }
   }
 
   /** Returns the body that is sent, with status 200, when a container's log no longer exists. */
-  #noLog(id: string): string {
-    return `unable to retrieve container logs for ${this.#source.cri?.name ?? 'containerd'}://${id}`
+  #missingLogMessage(id: string): string {
+    return `unable to retrieve container logs for ${this.#kubelet.cri?.name ?? 'containerd'}://${id}`
   }
 
-  #follow({ path, query }: KubeletRequest, stream: StreamEnd): void {
+  #followLog({ path, query }: KubeletRequest, stream: StreamEnd): void {
     const send = (frame: KubeletFrame) => stream.send(frame)
     const end = (status: number, body: string) => {
       send({ type: 'end', status, body })
       stream.close()
     }
-    const wish = parseLogOptions(query, this.#env.clock.wall())
-    const found = this.#find(path, wish)
+    const options = parseLogOptions(query, this.#env.clock.wall())
+    const found = this.#findContainer(path, options)
     if (!found.ok) {
       end(found.status, found.body)
       return
     }
-    const { cri } = this.#source
+    const { cri } = this.#kubelet
     const lines = cri?.logs(found.id)
-    const text = new LogText(wish)
-    const say = (part: string) => {
+    const text = new LogFormatter(options)
+    const sendText = (part: string) => {
       if (part !== '') send({ type: 'text', text: part })
     }
-    say(lines ? text.whole(lines) : this.#noLog(found.id))
+    sendText(lines ? text.formatExisting(lines) : this.#missingLogMessage(found.id))
     if (!cri || text.isFull || cri.container(found.id)?.state !== 'running') {
       end(200, '')
       return
     }
     const stop = cri.followLogs(found.id, {
       lines: (added) => {
-        say(added.map((line) => text.of(line)).join(''))
+        sendText(added.map((line) => text.of(line)).join(''))
         if (!text.isFull) return
         stop()
         end(200, '')
@@ -115,26 +122,31 @@ export class LogServer {
    * Resolves a `/containerLogs/…` path to the runtime's container ID, or to an error response. The
    * kubelet's `validateContainerLogStatus`.
    */
-  #find(path: string, { previous }: LogWish): Found {
+  #findContainer(path: string, { previous }: LogOptions): ContainerLookup {
     const [, handler, namespace = '', name = '', container = ''] = path.split('/')
-    if (handler !== 'containerLogs') return refusal(404, '404 page not found')
-    const pod = this.#source.pod(namespace, name)
-    if (!pod) return refusal(404, `pod ${goQuote(name)} does not exist`)
+    if (handler !== 'containerLogs') return lookupError(404, '404 page not found')
+    const pod = this.#kubelet.pod(namespace, name)
+    if (!pod) return lookupError(404, `pod ${goQuote(name)} does not exist`)
     const { containers, status } = pod
     if (!containers.includes(container)) {
-      return refusal(404, `container ${goQuote(container)} not found in pod ${goQuote(name)}`)
+      return lookupError(404, `container ${goQuote(container)} not found in pod ${goQuote(name)}`)
     }
     const all = [
       ...(status.containerStatuses ?? []),
       ...(status.initContainerStatuses ?? []),
       ...(status.ephemeralContainerStatuses ?? []),
     ]
-    const own = all.find((each) => each.name === container)
+    const containerStatus = all.find((each) => each.name === container)
     const where = `container ${goQuote(container)} in pod ${goQuote(name)}`
-    if (!own) return refusal(400, `${where} is not available`)
-    const id = previous ? own.lastState?.terminated?.containerID : presentId(own)
+    if (!containerStatus) return lookupError(400, `${where} is not available`)
+    const id = previous
+      ? containerStatus.lastState?.terminated?.containerID
+      : currentContainerId(containerStatus)
     if (id) return { ok: true, id: id.slice(id.indexOf('//') + 2) }
-    return refusal(400, previous ? `previous terminated ${where} not found` : whyNone(own, where))
+    return lookupError(
+      400,
+      previous ? `previous terminated ${where} not found` : noLogMessage(containerStatus, where),
+    )
   }
 }
 
@@ -142,13 +154,17 @@ export class LogServer {
  * Returns the ID of the running container, or else of the last one that ran. Undefined if none has
  * run.
  */
-function presentId({ state, lastState, containerID }: ContainerStatus): string | undefined {
+function currentContainerId({
+  state,
+  lastState,
+  containerID,
+}: ContainerStatus): string | undefined {
   if (state?.running) return containerID
   return state?.terminated?.containerID || lastState?.terminated?.containerID
 }
 
 /** Returns the error message for a container that has no log to read. */
-function whyNone({ state, lastState }: ContainerStatus, where: string): string {
+function noLogMessage({ state, lastState }: ContainerStatus, where: string): string {
   if (state?.terminated || lastState?.terminated) return `${where} is terminated`
   const { waiting } = state ?? {}
   if (!waiting) return `${where} is waiting to start - no logs yet`

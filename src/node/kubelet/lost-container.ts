@@ -16,22 +16,22 @@ const unknownReason = 'ContainerStatusUnknown'
  * Termination reasons that the kubelet infers without a runtime record. `restartCount` already
  * includes the restart that follows them.
  */
-const inferred: readonly string[] = [unknownReason, restartingAll]
+const inferredReasons: readonly string[] = [unknownReason, restartingAll]
 
 export function reportedContainer(
   status: PodStatus | undefined,
   name: string,
 ): ApiContainerStatus | undefined {
   if (!status) return undefined
-  const isIt = (container: ApiContainerStatus) => container.name === name
-  return status.initContainerStatuses?.find(isIt) ?? status.containerStatuses?.find(isIt)
+  const hasName = (container: ApiContainerStatus) => container.name === name
+  return status.initContainerStatuses?.find(hasName) ?? status.containerStatuses?.find(hasName)
 }
 
 /**
  * Infers the restart count and last state of a container without a runtime record from its last
  * reported status.
  */
-export function inferredPast(
+export function inferHistory(
   pod: Pod,
   reported: ApiContainerStatus | undefined,
 ): Pick<ApiContainerStatus, 'restartCount' | 'lastState'> {
@@ -56,6 +56,6 @@ export function nextAttempt(
   if (!reported) return 0
   const { restartCount, state, lastState } = reported
   const ended = lastState?.terminated
-  const isCounted = state?.waiting && (!ended || inferred.includes(ended.reason ?? ''))
+  const isCounted = state?.waiting && (!ended || inferredReasons.includes(ended.reason ?? ''))
   return isCounted ? restartCount : restartCount + 1
 }

@@ -14,10 +14,10 @@ import { root } from '../../userland/files/user'
 import { referencedResource } from './api-references'
 import { staticPod } from './static-pods'
 
-const usualFolder = '/etc/kubernetes/manifests'
-const configuration = '/var/lib/kubelet/config.yaml'
+const defaultDirectory = '/etc/kubernetes/manifests'
+const configPath = '/var/lib/kubelet/config.yaml'
 
-const textsMax = 32
+const parseCacheMax = 32
 const noEntries: Directory['entries'] = new Map()
 
 interface Manifest {
@@ -30,14 +30,14 @@ interface Manifest {
  * Reads static pods from the kubelet's `staticPodPath`, a directory with one pod manifest per file.
  * The kubelet's file source (`pkg/kubelet/config/file.go`).
  */
-export class ManifestFolder {
+export class ManifestDirectory {
   readonly #env: ProcessEnv
   #manifests: ReadonlyMap<string, Manifest> = new Map()
   /**
    * The `staticPodPath` from the first read of the kubelet's configuration. Undefined before that
    * read; empty if none is configured.
    */
-  #folder: string | undefined
+  #directory: string | undefined
   /** The static pods, sorted by file name. The array is replaced only when a manifest changes. */
   pods: readonly Pod[] = []
 
@@ -47,7 +47,7 @@ export class ManifestFolder {
 
   /** Resolves at the next write in the manifest directory. */
   get nextChange(): Future<void> {
-    return nextChange(this.#env, this.#folder || usualFolder)
+    return nextChange(this.#env, this.#directory || defaultDirectory)
   }
 
   /**
@@ -58,28 +58,28 @@ export class ManifestFolder {
     return nextChange(this.#env, '/')
   }
 
-  get hasBroken(): boolean {
+  get hasInvalidManifest(): boolean {
     return [...this.#manifests.values()].some(({ pod }) => !pod)
   }
 
   /** Rereads the manifests that have changed. Invalid manifests are logged again on every call. */
-  look(): void {
+  refresh(): void {
     const files = machineFilesIfUsed(this.#env)?.for(root)
-    if (files) this.#folder ??= folderOf(files)
-    const found = this.#folder ? files?.stat(this.#folder) : undefined
+    if (files) this.#directory ??= readStaticPodPath(files)
+    const found = this.#directory ? files?.stat(this.#directory) : undefined
     const entries = found?.ok && found.value.type === 'folder' ? found.value.entries : noEntries
-    if (this.#isKnown(entries)) return
+    if (this.#isUnchanged(entries)) return
     const manifests = new Map<string, Manifest>()
     let isSame = true
     for (const name of entries.keys()) {
-      const file = files?.stat(`${this.#folder}/${name}`)
+      const file = files?.stat(`${this.#directory}/${name}`)
       if (name.startsWith('.') || !file?.ok || file.value.type !== 'file') continue
       const { content } = file.value
-      const known = this.#manifests.get(name)
-      const isKnown = known?.content === content && known.pod !== undefined
-      const manifest = isKnown ? known : { content, pod: this.#read(name, content) }
+      const previous = this.#manifests.get(name)
+      const isUnchanged = previous?.content === content && previous.pod !== undefined
+      const manifest = isUnchanged ? previous : { content, pod: this.#read(name, content) }
       manifests.set(name, manifest)
-      if (!isKnown) isSame = false
+      if (!isUnchanged) isSame = false
     }
     if (isSame && manifests.size === this.#manifests.size) return
     this.#manifests = manifests
@@ -91,22 +91,22 @@ export class ManifestFolder {
    * Whether the directory holds exactly the valid manifests that were read last time. This is the
    * fast path of nearly every refresh.
    */
-  #isKnown(entries: Directory['entries']): boolean {
+  #isUnchanged(entries: Directory['entries']): boolean {
     if (entries.size !== this.#manifests.size) return false
     for (const [name, node] of entries) {
-      const known = this.#manifests.get(name)
-      if (!known?.pod || node.type !== 'file' || node.content !== known.content) return false
+      const previous = this.#manifests.get(name)
+      if (!previous?.pod || node.type !== 'file' || node.content !== previous.content) return false
     }
     return true
   }
 
   #read(name: string, content: Bytes): Pod | undefined {
-    const path = `${this.#folder}/${name}`
+    const path = `${this.#directory}/${name}`
     const read = readManifest(path, textOf(content), this.#env.self.machine)
     if (typeof read !== 'string') return read
     const values = `err=${goQuote(read)} path=${goQuote(path)}`
-    const told = `E file.go:187] "Could not process manifest file" ${values}`
-    this.#env.note('program.output', told)
+    const line = `E file.go:187] "Could not process manifest file" ${values}`
+    this.#env.note('program.output', line)
     return undefined
   }
 }
@@ -115,14 +115,14 @@ export class ManifestFolder {
  * Caches a parser's results by input string, because all machines of one role are installed with
  * the same files. The cache is cleared at `parseCacheMax` entries.
  */
-function readOnce<T>(read: (text: string) => T): (text: string) => T {
-  const known = new Map<string, T>()
+function withParseCache<T>(parse: (text: string) => T): (text: string) => T {
+  const cache = new Map<string, T>()
   return (text) => {
-    const same = known.get(text)
-    if (same !== undefined) return same
-    if (known.size >= textsMax) known.clear()
-    const value = read(text)
-    known.set(text, value)
+    const cached = cache.get(text)
+    if (cached !== undefined) return cached
+    if (cache.size >= parseCacheMax) cache.clear()
+    const value = parse(text)
+    cache.set(text, value)
     return value
   }
 }
@@ -131,20 +131,20 @@ function readOnce<T>(read: (text: string) => T): (text: string) => T {
  * Returns the `staticPodPath` of the kubelet's configuration file, or the default if that file is
  * missing or invalid.
  */
-function folderOf(files: UserFiles): string {
-  const read = files.read(configuration)
-  return read.ok ? folderIn(textOf(read.value)) : usualFolder
+function readStaticPodPath(files: UserFiles): string {
+  const read = files.read(configPath)
+  return read.ok ? parseStaticPodPath(textOf(read.value)) : defaultDirectory
 }
 
-const folderIn = readOnce((text) => {
+const parseStaticPodPath = withParseCache((text) => {
   const parsed = parseYaml(text)
-  if (!parsed.ok) return usualFolder
+  if (!parsed.ok) return defaultDirectory
   const { staticPodPath = '' } = (parsed.value ?? {}) as { readonly staticPodPath?: string }
   return String(staticPodPath)
 })
 
 /** Parses a pod manifest. Returns the pod, or an error message. */
-const podIn = readOnce((text): Pod | string => {
+const parsePod = withParseCache((text): Pod | string => {
   const parsed = parseYaml(text)
   if (!parsed.ok) return parsed.error
   const kind = { group: '', version: 'v1', kind: 'Pod' }
@@ -154,11 +154,11 @@ const podIn = readOnce((text): Pod | string => {
 
 /** Returns the static pod of a manifest file, defaulted and validated, or an error message. */
 function readManifest(path: string, text: string, nodeName: string): Pod | string {
-  const described = podIn(text)
-  if (typeof described === 'string')
-    return `${path}: couldn't parse as pod(${described}), please check config file`
+  const parsed = parsePod(text)
+  if (typeof parsed === 'string')
+    return `${path}: couldn't parse as pod(${parsed}), please check config file`
   const strategy = strategyFor('', 'pods', true)
-  const pod = strategy.defaults(staticPod(described, nodeName)) as Pod
+  const pod = strategy.defaults(staticPod(parsed, nodeName)) as Pod
   const errors = strategy.validate(pod)
   if (errors.length > 0) return `invalid pod: [${errors.map(fieldErrorText).join(' ')}]`
   const referenced = referencedResource(pod.spec)

@@ -10,11 +10,11 @@ import { isMirror, mirrorAnnotation } from './static-pods'
 const retryDelay: Micros = seconds(3)
 
 /** The kubelet state that mirror pod reconciliation reads. */
-interface MirrorPlace {
+interface MirrorPodsDeps {
   /** Returns the static pods that should be running. */
-  readonly pods: () => readonly Pod[]
+  readonly staticPods: () => readonly Pod[]
   /** The informer cache of the API server's pods on this node. */
-  readonly known: { get(key: string): Pod | undefined; values(): Iterable<Pod> }
+  readonly apiPods: { get(key: string): Pod | undefined; values(): Iterable<Pod> }
   readonly node: () => Node
 }
 
@@ -25,35 +25,35 @@ interface MirrorPlace {
 export class MirrorPods {
   readonly #env: ProcessEnv
   readonly #client: ApiClient
-  readonly #place: MirrorPlace
+  readonly #deps: MirrorPodsDeps
   readonly #busy = new Set<string>()
 
-  constructor(env: ProcessEnv, client: ApiClient, place: MirrorPlace) {
+  constructor(env: ProcessEnv, client: ApiClient, deps: MirrorPodsDeps) {
     this.#env = env
     this.#client = client
-    this.#place = place
+    this.#deps = deps
   }
 
   /** Creates missing mirror pods, and replaces those that are outdated or being deleted. */
-  check(): void {
-    for (const pod of this.#place.pods()) {
-      if (!this.#isRight(pod)) this.#work(keyOf(pod))
+  ensure(): void {
+    for (const pod of this.#deps.staticPods()) {
+      if (!this.#hasCurrentMirror(pod)) this.#enqueue(keyOf(pod))
     }
   }
 
   /** Deletes the mirror pods whose manifests were removed. */
-  sweep(): void {
-    for (const pod of this.#place.known.values()) {
-      if (isMirror(pod) && !this.#wanted(keyOf(pod))) this.#work(keyOf(pod))
+  deleteOrphans(): void {
+    for (const pod of this.#deps.apiPods.values()) {
+      if (isMirror(pod) && !this.#staticPod(keyOf(pod))) this.#enqueue(keyOf(pod))
     }
   }
 
-  #wanted(key: string): Pod | undefined {
-    return this.#place.pods().find((pod) => keyOf(pod) === key)
+  #staticPod(key: string): Pod | undefined {
+    return this.#deps.staticPods().find((pod) => keyOf(pod) === key)
   }
 
-  #isRight(pod: Pod): boolean {
-    const mirror = this.#place.known.get(keyOf(pod))
+  #hasCurrentMirror(pod: Pod): boolean {
+    const mirror = this.#deps.apiPods.get(keyOf(pod))
     return (
       mirror !== undefined &&
       mirror.metadata.deletionTimestamp === undefined &&
@@ -61,7 +61,7 @@ export class MirrorPods {
     )
   }
 
-  #work(key: string): void {
+  #enqueue(key: string): void {
     if (this.#busy.has(key)) return
     this.#busy.add(key)
     this.#env.spawn(this.#reconcile(key))
@@ -69,11 +69,11 @@ export class MirrorPods {
 
   *#reconcile(key: string): Task<void> {
     for (;;) {
-      const wanted = this.#wanted(key)
-      const mirror = this.#place.known.get(key)
-      if (wanted ? this.#isRight(wanted) : !mirror) break
+      const desired = this.#staticPod(key)
+      const mirror = this.#deps.apiPods.get(key)
+      if (desired ? this.#hasCurrentMirror(desired) : !mirror) break
       if (mirror) yield* this.#delete(mirror)
-      else if (wanted) yield* this.#create(wanted)
+      else if (desired) yield* this.#create(desired)
       // Wait before checking again: the informer cache shows the write only after its watch event
       // arrives.
       yield* wait(this.#env.clock.sleep(retryDelay, 'kubelet.mirror'))
@@ -88,7 +88,7 @@ export class MirrorPods {
   }
 
   *#create(pod: Pod): Task<void> {
-    const node = this.#place.node()
+    const node = this.#deps.node()
     const { uid = '', ...metadata } = pod.metadata
     if (node.metadata.uid === undefined) return
     const owner = {

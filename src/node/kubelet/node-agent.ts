@@ -23,14 +23,14 @@ const registerBackoffMax: Micros = seconds(7)
  * The reasons of the node events that are recorded at startup. A simulated node never has memory,
  * disk or PID pressure.
  */
-const healthy = ['NodeHasSufficientMemory', 'NodeHasNoDiskPressure', 'NodeHasSufficientPID']
+const healthyReasons = ['NodeHasSufficientMemory', 'NodeHasNoDiskPressure', 'NodeHasSufficientPID']
 const leaseNamespace = 'kube-node-lease'
 
 /**
  * Registers the Node object, updates its status and renews its Lease. The kubelet's
  * `registerWithAPIServer`, `syncNodeStatus` and node lease controller.
  */
-export class NodeAgent {
+export class NodeStatusUpdater {
   readonly #env: ProcessEnv
   readonly #client: ApiClient
   readonly #recorder: EventRecorder
@@ -80,8 +80,8 @@ export class NodeAgent {
   }
 
   /** Syncs the node status immediately instead of at the next interval. */
-  check(): void {
-    if (this.#registered && !this.#reporting) this.#env.spawn(this.#report())
+  syncNow(): void {
+    if (this.#registered && !this.#reporting) this.#env.spawn(this.#syncStatus())
   }
 
   *#register(): Task<void> {
@@ -91,10 +91,10 @@ export class NodeAgent {
       yield* wait(clock.sleep(backoff, 'kubelet.register'))
       backoff = Math.min(backoff * 2, registerBackoffMax)
     }
-    this.#tellStart(this.#registered)
-    this.#env.spawn(this.#renew())
+    this.#recordStartEvents(this.#registered)
+    this.#env.spawn(this.#renewLeaseLoop())
     for (;;) {
-      if (!this.#reporting) yield* this.#report()
+      if (!this.#reporting) yield* this.#syncStatus()
       yield* wait(clock.sleep(statusCheckInterval, 'kubelet.status'))
     }
   }
@@ -111,45 +111,45 @@ export class NodeAgent {
     const found = yield* this.#client.get<Node>(NODES, { name: this.#options.nodeName })
     if (!found.ok) return false
     this.#registered = found.value
-    return yield* this.#reconcile(found.value, node)
+    return yield* this.#reconcileLabels(found.value, node)
   }
 
   /**
    * Records the node events of a kubelet start, including `Rebooted` if the boot ID has changed.
    */
-  #tellStart(before: Node | undefined): void {
+  #recordStartEvents(before: Node | undefined): void {
     const { nodeName } = this.#options
-    const tell = (reason: string, message: string, type: 'Normal' | 'Warning' = 'Normal') =>
+    const recordEvent = (reason: string, message: string, type: 'Normal' | 'Warning' = 'Normal') =>
       this.#recorder.event(this.node, type, reason, message)
-    tell('Starting', 'Starting kubelet.')
-    for (const reason of healthy) this.#tellStatus(reason)
-    tell('NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods')
+    recordEvent('Starting', 'Starting kubelet.')
+    for (const reason of healthyReasons) this.#recordStatusEvent(reason)
+    recordEvent('NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods')
     const { bootID } = nodeStatus(this.#options, this.#facts(), undefined).nodeInfo ?? {}
-    const known = before?.status?.nodeInfo?.bootID
-    if (!known || known === bootID) return
-    tell('Rebooted', `Node ${nodeName} has been rebooted, boot id: ${bootID}`, 'Warning')
+    const previousBootId = before?.status?.nodeInfo?.bootID
+    if (!previousBootId || previousBootId === bootID) return
+    recordEvent('Rebooted', `Node ${nodeName} has been rebooted, boot id: ${bootID}`, 'Warning')
   }
 
   /**
    * Reapplies the kubelet's labels to an existing Node, and leaves its taints unchanged. Returns
    * whether that succeeded.
    */
-  *#reconcile(existing: Node, wanted: Node): Task<boolean> {
-    const labels = { ...existing.metadata.labels, ...wanted.metadata.labels }
+  *#reconcileLabels(existing: Node, desired: Node): Task<boolean> {
+    const labels = { ...existing.metadata.labels, ...desired.metadata.labels }
     if (sameData(labels, existing.metadata.labels)) return true
     const where = { name: this.#options.nodeName }
-    const patch = { metadata: { labels: wanted.metadata.labels } }
+    const patch = { metadata: { labels: desired.metadata.labels } }
     return (yield* this.#client.patch(NODES, where, 'strategic-merge', patch)).ok
   }
 
-  *#report(): Task<void> {
+  *#syncStatus(): Task<void> {
     this.#reporting = true
     const before = this.#nodes.get(this.#options.nodeName)?.status ?? this.#registered?.status
     const facts = this.#facts()
     const now = this.#env.clock.monotonic()
     const due = this.#reportedAt < 0 || now - this.#reportedAt >= statusReportInterval
-    if (due || !this.#isConfirmed(before, facts)) yield* this.#compare(before, facts, due)
-    this.#tellCordon()
+    if (due || !this.#isConfirmed(before, facts)) yield* this.#patchStatus(before, facts, due)
+    this.#recordCordonEvent()
     this.#reporting = false
   }
 
@@ -166,7 +166,7 @@ export class NodeAgent {
    * Patches the node status if it differs from the API server's, or if the periodic report is
    * `due`.
    */
-  *#compare(before: NodeStatus | undefined, facts: NodeFacts, due: boolean): Task<void> {
+  *#patchStatus(before: NodeStatus | undefined, facts: NodeFacts, due: boolean): Task<void> {
     const { nodeName } = this.#options
     const startedAt = this.#env.clock.monotonic()
     const status = nodeStatus(this.#options, facts, before)
@@ -177,24 +177,25 @@ export class NodeAgent {
       if (patched.ok) {
         this.#registered = patched.value
         this.#reportedAt = startedAt
-        this.#tellReadiness(before, status)
+        this.#recordReadinessEvent(before, status)
       }
     } else this.#confirmed = { status: before, facts }
   }
 
-  #tellReadiness(before: NodeStatus | undefined, status: NodeStatus): void {
+  #recordReadinessEvent(before: NodeStatus | undefined, status: NodeStatus): void {
     const now = readyOf(status)
-    if (now !== readyOf(before)) this.#tellStatus(now === 'True' ? 'NodeReady' : 'NodeNotReady')
+    if (now !== readyOf(before))
+      this.#recordStatusEvent(now === 'True' ? 'NodeReady' : 'NodeNotReady')
   }
 
-  #tellCordon(): void {
+  #recordCordonEvent(): void {
     const isCordoned = this.node.spec?.unschedulable ?? false
     if (isCordoned === this.#wasCordoned) return
     this.#wasCordoned = isCordoned
-    this.#tellStatus(isCordoned ? 'NodeNotSchedulable' : 'NodeSchedulable')
+    this.#recordStatusEvent(isCordoned ? 'NodeNotSchedulable' : 'NodeSchedulable')
   }
 
-  #tellStatus(reason: string): void {
+  #recordStatusEvent(reason: string): void {
     const message = `Node ${this.#options.nodeName} status is now: ${reason}`
     this.#recorder.event(this.node, 'Normal', reason, message)
   }
@@ -203,14 +204,14 @@ export class NodeAgent {
    * Renews the node's Lease periodically. The first renewal waits one interval, because the status
    * that was posted at startup also counts as a heartbeat.
    */
-  *#renew(): Task<void> {
+  *#renewLeaseLoop(): Task<void> {
     for (;;) {
       yield* wait(this.#env.clock.sleep(leaseRenewInterval, 'kubelet.lease'))
-      yield* this.#renewOnce()
+      yield* this.#renewLease()
     }
   }
 
-  *#renewOnce(): Task<void> {
+  *#renewLease(): Task<void> {
     const { nodeName } = this.#options
     const renewTime = formatMicroTime(this.#env.clock.wall())
     if (this.#lease) {
@@ -251,8 +252,8 @@ const readyOf = (status: NodeStatus | undefined) =>
   status?.conditions?.find(({ type }) => type === 'Ready')?.status
 
 function sameFacts(a: NodeFacts, b: NodeFacts): boolean {
-  const isSameRun = a.bootCount === b.bootCount && a.runtimeVersion === b.runtimeVersion
-  return isSameRun && a.problem === b.problem && a.images === b.images
+  const isSameBootAndRuntime = a.bootCount === b.bootCount && a.runtimeVersion === b.runtimeVersion
+  return isSameBootAndRuntime && a.notReadyMessage === b.notReadyMessage && a.images === b.images
 }
 
 /** Whether two node statuses are equal, ignoring the timestamps of conditions. */

@@ -25,7 +25,7 @@ export interface NodeFacts {
   /** The runtime's name and version, such as `containerd://2.2.0`. */
   readonly runtimeVersion: string
   /** The message of the Ready condition while the node is not ready. Undefined if it is ready. */
-  readonly problem: string | undefined
+  readonly notReadyMessage: string | undefined
   readonly images: readonly ImageStatus[]
   readonly now: Micros
 }
@@ -45,7 +45,7 @@ function uuid(text: string): string {
 }
 
 /** The taint that a node keeps until the cloud-controller-manager has initialized it. */
-const uninitialized: Taint = {
+const uninitializedTaint: Taint = {
   key: 'node.cloudprovider.kubernetes.io/uninitialized',
   value: 'true',
   effect: 'NoSchedule',
@@ -68,7 +68,7 @@ function nodeLabels(options: KubeletOptions): { readonly [key: string]: string }
 /** Returns the Node object that the kubelet registers. The kubelet's `initialNode`. */
 export function newNode(options: KubeletOptions, facts: NodeFacts): Node {
   const { podCidr, nodeName, cloudProvider } = options
-  const taints = [...(options.taints ?? []), ...(cloudProvider ? [uninitialized] : [])]
+  const taints = [...(options.taints ?? []), ...(cloudProvider ? [uninitializedTaint] : [])]
   return {
     apiVersion: 'v1',
     kind: 'Node',
@@ -104,7 +104,11 @@ export function nodeStatus(
   return {
     capacity,
     allocatable: allocatableOf(capacity),
-    conditions: conditionsAt(formatTime(facts.now), facts.problem, before?.conditions ?? []),
+    conditions: conditionsAt(
+      formatTime(facts.now),
+      facts.notReadyMessage,
+      before?.conditions ?? [],
+    ),
     addresses: options.cloudProvider ? (before?.addresses ?? addresses) : addresses,
     daemonEndpoints: { kubeletEndpoint: { Port: kubeletPort } },
     nodeInfo: {
@@ -157,7 +161,7 @@ function allocatableOf(capacity: Resources['capacity']): Resources['allocatable'
 
 function conditionsAt(
   now: string,
-  problem: string | undefined,
+  notReadyMessage: string | undefined,
   before: readonly NodeCondition[],
 ): readonly NodeCondition[] {
   const rows = [
@@ -169,9 +173,9 @@ function conditionsAt(
     ],
     ['DiskPressure', 'False', 'KubeletHasNoDiskPressure', 'kubelet has no disk pressure'],
     ['PIDPressure', 'False', 'KubeletHasSufficientPID', 'kubelet has sufficient PID available'],
-    problem === undefined
+    notReadyMessage === undefined
       ? ['Ready', 'True', 'KubeletReady', 'kubelet is posting ready status']
-      : ['Ready', 'False', 'KubeletNotReady', problem],
+      : ['Ready', 'False', 'KubeletNotReady', notReadyMessage],
   ]
   return rows.map(([type = '', status = '', reason = '', message = '']) => {
     const old = before.find((condition) => condition.type === type)

@@ -5,17 +5,17 @@ import type { Container, Pod } from '../../api/generated/core-v1'
  * undefined. `imageUser` is a UID or a user name, and undefined for root. A user name cannot be
  * verified, so it is rejected.
  */
-export function nonRootProblem(
+export function verifyRunAsNonRoot(
   pod: Pod,
   container: Container,
   imageUser: string | undefined,
 ): string | undefined {
-  const own = container.securityContext
-  const common = pod.spec?.securityContext
-  if (!(own?.runAsNonRoot ?? common?.runAsNonRoot)) return undefined
+  const containerContext = container.securityContext
+  const podContext = pod.spec?.securityContext
+  if (!(containerContext?.runAsNonRoot ?? podContext?.runAsNonRoot)) return undefined
   const { name, namespace, uid } = pod.metadata
   const where = `(pod: "${name}_${namespace}(${uid})", container: ${container.name})`
-  const user = own?.runAsUser ?? common?.runAsUser
+  const user = containerContext?.runAsUser ?? podContext?.runAsUser
   if (user === 0) return `container's runAsUser breaks non-root policy ${where}`
   if (user !== undefined) return undefined
   const policy = 'container has runAsNonRoot and image'

@@ -4,7 +4,7 @@ import type { Cri } from '../runtime/cri'
 import { graceAnnotation } from './container-config'
 import type { RuntimeConnection } from './runtime-connection'
 
-const graceDefaultSeconds = 30
+const defaultGraceSeconds = 30
 
 /**
  * Stops and removes the containers and sandboxes of an orphaned pod: one whose object was deleted
@@ -15,7 +15,7 @@ export function* cleanUpOrphan(runtime: RuntimeConnection, cri: Cri, uid: string
   const stops = containers
     .filter((status) => status.state === 'running')
     .map((status) => {
-      const grace = Number(status.config.annotations[graceAnnotation] ?? graceDefaultSeconds)
+      const grace = Number(status.config.annotations[graceAnnotation] ?? defaultGraceSeconds)
       return cri.stopContainer(status.id, seconds(grace))
     })
   for (const stop of stops) yield* runtime.guard(stop)

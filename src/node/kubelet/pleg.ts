@@ -24,7 +24,7 @@ export class Pleg {
   }
 
   /** Records that a container of this pod has changed, and schedules the next relist. */
-  note(podUid: string): void {
+  markChanged(podUid: string): void {
     const isFirst = this.#changed.size === 0
     this.#changed.add(podUid)
     if (!isFirst) return

@@ -14,7 +14,7 @@ import { containerShouldRestart, mayRestartAll } from '../../api/machinery/conta
 import { formatTime } from '../../api/machinery/time'
 import type { Micros } from '../../sim/time'
 import type { ContainerStatus } from '../runtime/cri'
-import { inferredPast, reportedContainer } from './lost-container'
+import { inferHistory, reportedContainer } from './lost-container'
 import {
   addressesOf,
   containersOf,
@@ -120,7 +120,7 @@ function containerStatus(
     const first = view.waiting.get(container.name)
     const waiting = first ?? { reason: hasInit ? 'PodInitializing' : 'ContainerCreating' }
     const removed = removedStatus(context.previous, reported)
-    const { restartCount, lastState } = removed ?? inferredPast(pod, reported)
+    const { restartCount, lastState } = removed ?? inferHistory(pod, reported)
     return {
       name: container.name,
       image: container.image ?? '',

@@ -267,7 +267,7 @@ export class PodWorker {
     if (!isNew && !started && actions.kill.length === 0) return
     // The PLEG triggers another sync within a second, and that sync sets the retry timer again.
     this.#dropTimer()
-    this.#context.pleg.note(this.uid)
+    this.#context.pleg.markChanged(this.uid)
   }
 
   /**

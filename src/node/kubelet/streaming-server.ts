@@ -6,8 +6,8 @@ import type { FlowControl } from '../../client/receive-buffer'
 import type { StreamEnd } from '../../sim/network'
 import type { ProcessEnv } from '../../sim/process'
 import type { CriResult, ExecSession } from '../runtime/cri'
-import type { LogSource } from './log-server'
-import { OutputBatches } from './output-batches'
+import type { KubeletServerHost } from './log-server'
+import { OutputBatcher } from './output-batches'
 import { PortForward } from './port-forward'
 
 /**
@@ -16,7 +16,7 @@ import { PortForward } from './port-forward'
  */
 export function serveStreamingRequest(
   env: ProcessEnv,
-  kubelet: LogSource,
+  kubelet: KubeletServerHost,
   request: KubeletRequest,
   client: StreamEnd,
 ): void {
@@ -59,7 +59,7 @@ export function serveStreamingRequest(
     finish(startFailureStatus(session, isExec))
     return
   }
-  const outputs = new OutputBatches(env, send)
+  const outputs = new OutputBatcher(env, send)
   pipeStreams(session.value, request.query, { client, outputs })
   env.whenDone(session.value.exited, (code) => {
     outputs.flush()
@@ -78,7 +78,7 @@ function execRequestOf({ command = [], query }: KubeletRequest) {
 function pipeStreams(
   session: ExecSession,
   { input, output, error }: KubeletRequest['query'],
-  { client, outputs }: { readonly client: StreamEnd; readonly outputs: OutputBatches },
+  { client, outputs }: { readonly client: StreamEnd; readonly outputs: OutputBatcher },
 ): void {
   session.onOutput = (stream, bytes) => {
     const channel = stream === 'stdout' ? 1 : 2
