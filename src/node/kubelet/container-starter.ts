@@ -94,7 +94,7 @@ export class ContainerStarter {
     configVolumes: GivenVolumes,
     interruptible: Interruptible,
   ): Task<StartOutcome> {
-    const { recorder, puller, runtime, statuses } = this.#context
+    const { recorder, puller, runtime, statusManager } = this.#context
     const path = fieldPathOf(pod, container)
     const last = latestContainer(cri.pod(pod.metadata.uid ?? ''), container.name)
     const backedOff = last && this.#checkBackOff(pod, container, last, path)
@@ -114,7 +114,7 @@ export class ContainerStarter {
     const { user } = cri.image(container.image ?? '') ?? {}
     const nonRootError = verifyRunAsNonRoot(pod, container, user)
     if (nonRootError !== undefined) return fail('CreateContainerConfigError', nonRootError)
-    const reported = reportedContainer(statuses.status(pod.metadata.uid ?? ''), container.name)
+    const reported = reportedContainer(statusManager.status(pod.metadata.uid ?? ''), container.name)
     const attempt = nextAttempt(last, reported)
     const withSubPath = withSubPaths(container, env.env)
     if (typeof withSubPath === 'string') return fail('CreateContainerConfigError', withSubPath)
@@ -151,28 +151,28 @@ export class ContainerStarter {
     path: string,
   ): StartOutcome | undefined {
     if (last.state !== 'exited') return undefined
-    const { crashes, env, recorder } = this.#context
+    const { crashBackoff, env, recorder } = this.#context
     const { uid, name, namespace } = pod.metadata
     const key = `${uid}_${container.name}`
     const now = env.clock.wall()
-    const remaining = crashes.remaining(key, last.finishedAt, now)
+    const remaining = crashBackoff.remaining(key, last.finishedAt, now)
     if (remaining <= 0) {
-      crashes.next(key, last.finishedAt, now)
+      crashBackoff.next(key, last.finishedAt, now)
       return undefined
     }
     const where = `container=${container.name} pod=${name}_${namespace}(${uid})`
     const text = `Back-off restarting failed container ${container.name} in pod ${name}_${namespace}(${uid})`
     recorder.event(pod, 'Warning', 'BackOff', text, path)
-    const message = `back-off ${formatGoSeconds(crashes.delay(key))} restarting failed ${where}`
+    const message = `back-off ${formatGoSeconds(crashBackoff.delay(key))} restarting failed ${where}`
     return { ok: false, waiting: { reason: 'CrashLoopBackOff', message }, backOff: remaining }
   }
 
   *#environment(pod: Pod, container: Container, sandbox: SandboxStatus): Task<EnvResult> {
-    const { options, environments, allocatable } = this.#context
-    if (!environments.areKnown && !isStatic(pod))
+    const { options, serviceEnvironments, allocatable } = this.#context
+    if (!serviceEnvironments.areKnown && !isStatic(pod))
       return { ok: false, error: servicesNotSyncedMessage }
     const links = pod.spec?.enableServiceLinks ?? true
-    const services = environments.of(pod.metadata.namespace ?? '', links)
+    const services = serviceEnvironments.of(pod.metadata.namespace ?? '', links)
     if (!container.env && !container.envFrom) return { ok: true, env: services }
     const refs = configRefs(container)
     const context = {

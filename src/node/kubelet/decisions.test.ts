@@ -5,7 +5,7 @@ import type { ContainerStatus, PodRuntimeStatus, SandboxStatus } from '../runtim
 import { Backoff, formatGoMillis, formatGoSeconds } from './backoff'
 import { containerEnv, expandEnvReferences } from './container-config'
 import { nextAttempt } from './lost-container'
-import { podActions } from './pod-actions'
+import { computePodActions } from './pod-actions'
 import { podStatus } from './pod-status'
 import type { PodView } from './pod-view'
 import { statusPatch } from './status-writer'
@@ -124,7 +124,7 @@ describe('kubelet decisions', () => {
       terminal: false,
     }
     expect(podStatus(podView, context).phase).toBe(phase)
-    const actions = podActions(podView)
+    const actions = computePodActions(podView)
     const start = actions.start.map((c) => c.name).join(' ')
     expect(actions.killPod ? 'end' : start ? `start ${start}` : '').toBe(next)
   })
@@ -154,9 +154,9 @@ describe('kubelet decisions', () => {
   })
 
   it('creates a new sandbox only if a container has to run again', () => {
-    expect(podActions(view('Always', 'a', 'a=exit:255', false)).createSandbox).toBe(1)
-    expect(podActions(view('Never', 'a', 'a=exit:255', false)).killPod).toBe(true)
-    expect(podActions(view('OnFailure', 'a', 'a=exit:0', false)).killPod).toBe(true)
+    expect(computePodActions(view('Always', 'a', 'a=exit:255', false)).createSandbox).toBe(1)
+    expect(computePodActions(view('Never', 'a', 'a=exit:255', false)).killPod).toBe(true)
+    expect(computePodActions(view('OnFailure', 'a', 'a=exit:0', false)).killPod).toBe(true)
   })
 
   it('backs off from 10 s to 5 min, and resets after 10 min', () => {

@@ -22,8 +22,8 @@ import type { KubeletOptions } from './options'
 import { cleanUpOrphan } from './orphans'
 import { Pleg } from './pleg'
 import type { PodContext } from './pod-context'
-import { removeFolders } from './pod-folders'
-import type { ContainerPicture } from './pod-picture'
+import { removePodDirectory } from './pod-folders'
+import type { ContainerSummary } from './pod-picture'
 import { containersOf, ephemeralContainersOf, initContainersOf } from './pod-view'
 import { PodWorker } from './pod-worker'
 import { RuntimeConnection } from './runtime-connection'
@@ -97,13 +97,13 @@ export class Kubelet implements Process {
       client,
       recorder,
       puller: new ImagePuller(env, recorder),
-      statuses: new StatusWriter(env, client, (uid) => this.#apiPod(uid)),
-      crashes: new Backoff(),
+      statusManager: new StatusWriter(env, client, (uid) => this.#apiPod(uid)),
+      crashBackoff: new Backoff(),
       runtime: this.#runtime,
       pleg: new Pleg(env, (uid) => this.#workers.get(uid)?.wake()),
-      environments: new ServiceEnvironments(this.#services.store),
+      serviceEnvironments: new ServiceEnvironments(this.#services.store),
       configs: new ConfigWatch(env, client),
-      onGone: (uid) => this.#workers.delete(uid),
+      onCleanedUp: (uid) => this.#workers.delete(uid),
       allocatable: () => this.#nodeStatus.node.status?.allocatable ?? {},
     }
     this.#manifests = new ManifestDirectory(env)
@@ -154,8 +154,8 @@ export class Kubelet implements Process {
    * Returns the probe and back-off state of a pod's containers for the lab. Undefined if this
    * kubelet has no such pod.
    */
-  containerSummaries(uid: string): ContainerPicture[] | undefined {
-    return this.#workers.get(uid)?.pictures()
+  containerSummaries(uid: string): ContainerSummary[] | undefined {
+    return this.#workers.get(uid)?.summaries()
   }
 
   #serverHost(): KubeletServerHost {
@@ -167,12 +167,12 @@ export class Kubelet implements Process {
       pods: () =>
         [...this.#workers.values()].map(({ pod, uid }) => ({
           ...pod,
-          status: this.#context.statuses.status(uid) ?? pod.status,
+          status: this.#context.statusManager.status(uid) ?? pod.status,
         })),
       pod: (namespace, name) => {
         for (const { pod, uid } of this.#workers.values()) {
           if (pod.metadata.name !== name || pod.metadata.namespace !== namespace) continue
-          const status = this.#context.statuses.status(uid) ?? pod.status
+          const status = this.#context.statusManager.status(uid) ?? pod.status
           const all = [
             ...containersOf(pod),
             ...initContainersOf(pod),
@@ -254,7 +254,7 @@ export class Kubelet implements Process {
     if (!this.#manifests.pods.includes(pod)) return
     const key = keyOf(pod)
     const before = [...this.#workers.values()].find((worker) => keyOf(worker.pod) === key)
-    if (before) before.gone.onDone(() => this.#addStatic(pod))
+    if (before) before.cleanedUp.onDone(() => this.#addStatic(pod))
     else this.#addWorker(pod, true)
   }
 
@@ -267,7 +267,7 @@ export class Kubelet implements Process {
     const worker = this.#workers.get(uid)
     if (worker) {
       worker.update(pod)
-      this.#context.statuses.reconcile(uid, pod)
+      this.#context.statusManager.reconcile(uid, pod)
     } else this.#addWorker(pod, false)
   }
 
@@ -284,9 +284,9 @@ export class Kubelet implements Process {
     const uid = mirror.metadata.annotations?.[mirrorAnnotation] ?? ''
     if (!this.#workers.has(uid)) return
     if (this.#pods.store.get(keyOf(mirror)) === mirror) {
-      this.#context.statuses.flush(uid)
-      this.#context.statuses.reconcile(uid, mirror)
-    } else this.#context.statuses.forgetWritten(uid)
+      this.#context.statusManager.flush(uid)
+      this.#context.statusManager.reconcile(uid, mirror)
+    } else this.#context.statusManager.forgetWritten(uid)
   }
 
   #addWorker(pod: Pod, isStatic: boolean): void {
@@ -370,7 +370,7 @@ export class Kubelet implements Process {
       const done = this.#env.spawn(cleanUpOrphan(this.#runtime, cri, uid))
       done.onDone(() => {
         this.#orphans.delete(uid)
-        removeFolders(machineFiles(this.#env), uid)
+        removePodDirectory(machineFiles(this.#env), uid)
       })
     }
   }

@@ -7,7 +7,7 @@ import type {
   PodStatus,
 } from '../../api/generated/core-v1'
 import type { ContainerStatus } from '../runtime/cri'
-import { restartingAll } from './restart-all'
+import { restartingAllReason } from './restart-all'
 
 /** The termination reason for a container that was running and has no runtime record. */
 
@@ -16,7 +16,7 @@ const unknownReason = 'ContainerStatusUnknown'
  * Termination reasons that the kubelet infers without a runtime record. `restartCount` already
  * includes the restart that follows them.
  */
-const inferredReasons: readonly string[] = [unknownReason, restartingAll]
+const inferredReasons: readonly string[] = [unknownReason, restartingAllReason]
 
 export function reportedContainer(
   status: PodStatus | undefined,

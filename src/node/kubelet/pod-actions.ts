@@ -12,7 +12,7 @@ import {
   restartsAfterKill,
   sandboxOf,
 } from './pod-view'
-import { resizeRestarts } from './resize'
+import { resizeNeedsRestart } from './resize'
 
 export interface ContainerKill {
   readonly container: Container
@@ -39,17 +39,17 @@ export interface PodActions {
   readonly start: readonly Container[]
 }
 
-const nothing: PodActions = { createSandbox: undefined, killPod: false, kill: [], start: [] }
+const noActions: PodActions = { createSandbox: undefined, killPod: false, kill: [], start: [] }
 
 /**
  * The kubelet's `computePodActions`. The sandbox comes first, then ephemeral containers, then init
  * containers in order (a sidecar only needs to have started), then the main containers. Containers
  * that failed a probe are killed, and exited containers restart according to the restart policy.
  */
-export function podActions(view: PodView): PodActions {
+export function computePodActions(view: PodView): PodActions {
   const sandbox = sandboxOf(view.runtime)
-  if (!sandbox?.ready) return withoutSandbox(view, sandbox)
-  if (hasFailedInit(view) || isFinished(view)) return { ...nothing, killPod: true }
+  if (!sandbox?.ready) return planWithoutSandbox(view, sandbox)
+  if (hasFailedInit(view) || isFinished(view)) return { ...noActions, killPod: true }
   const plan: Plan = { createSandbox: undefined, killPod: false, kill: [], start: [] }
   for (const container of ephemeralContainersOf(view.pod)) {
     if (!latestContainer(view.runtime, container.name)) plan.start.push(container)
@@ -61,11 +61,11 @@ export function podActions(view: PodView): PodActions {
   return plan
 }
 
-function withoutSandbox(view: PodView, last: SandboxStatus | undefined): PodActions {
+function planWithoutSandbox(view: PodView, last: SandboxStatus | undefined): PodActions {
   const { pod } = view
-  if (isFinished(view) || hasFailedInit(view)) return { ...nothing, killPod: last !== undefined }
+  if (isFinished(view) || hasFailedInit(view)) return { ...noActions, killPod: last !== undefined }
   if (last && restartPolicyOf(pod) === 'Never' && anyStarted(view)) {
-    return { ...nothing, killPod: true }
+    return { ...noActions, killPod: true }
   }
   const createSandbox = last ? last.config.attempt + 1 : 0
   return { createSandbox, killPod: false, kill: [], start: [] }
@@ -104,25 +104,25 @@ interface Plan extends PodActions {
  */
 function planInit(view: PodView, sandbox: SandboxStatus, plan: Plan): boolean {
   const { runtime } = view
-  const begun = containersOf(view.pod).some(
+  const hasMainStarted = containersOf(view.pod).some(
     (c) => latestContainer(runtime, c.name, sandbox.id) !== undefined,
   )
   for (const container of initContainersOf(view.pod)) {
     const status = latestContainer(runtime, container.name, sandbox.id)
     if (isSidecar(container)) {
       if (status?.state === 'running') {
-        planProbes(view, container, status, plan)
-        if (!begun && !view.probe(status.id).started) return false
+        planKill(view, container, status, plan)
+        if (!hasMainStarted && !view.probe(status.id).started) return false
       } else if (status?.state !== 'created') {
         plan.start.push(container)
-        if (!begun) return false
+        if (!hasMainStarted) return false
       }
       continue
     }
-    if (begun) continue
+    if (hasMainStarted) continue
     if (status?.state === 'exited' && status.exitCode === 0) continue
     if (!status || status.state === 'exited') plan.start.push(container)
-    else if (status.state === 'running') planProbes(view, container, status, plan)
+    else if (status.state === 'running') planKill(view, container, status, plan)
     return false
   }
   return true
@@ -131,37 +131,32 @@ function planInit(view: PodView, sandbox: SandboxStatus, plan: Plan): boolean {
 function planMain(view: PodView, sandbox: SandboxStatus, container: Container, plan: Plan): void {
   const status = latestContainer(view.runtime, container.name)
   if (status?.sandboxId === sandbox.id && status.state === 'running') {
-    planProbes(view, container, status, plan)
+    planKill(view, container, status, plan)
     return
   }
-  const over = status?.state === 'exited' && !restartsAfter(view.pod, container, status.exitCode)
-  if (!over && status?.state !== 'running') plan.start.push(container)
+  const isDone = status?.state === 'exited' && !restartsAfter(view.pod, container, status.exitCode)
+  if (!isDone && status?.state !== 'running') plan.start.push(container)
 }
 
-function planProbes(
-  view: PodView,
-  container: Container,
-  status: ContainerStatus,
-  plan: Plan,
-): void {
+function planKill(view: PodView, container: Container, status: ContainerStatus, plan: Plan): void {
   const { unhealthy } = view.probe(status.id)
   if (status.config.image !== (container.image ?? '')) {
     const text = `Container ${container.name} definition changed, will be restarted`
     plan.kill.push({ container, status, cause: 'definition', message: text })
     return
   }
-  if (resizeRestarts(container, status)) {
+  if (resizeNeedsRestart(container, status)) {
     const text = `Container ${container.name} resize requires restart`
     plan.kill.push({ container, status, cause: 'definition', message: text })
     return
   }
   if (!unhealthy) return
   const message = `Container ${container.name} failed ${unhealthy} probe`
-  const again = restartsAfterKill(view.pod, container)
+  const willRestart = restartsAfterKill(view.pod, container)
   plan.kill.push({
     container,
     status,
     cause: unhealthy,
-    message: again ? `${message}, will be restarted` : message,
+    message: willRestart ? `${message}, will be restarted` : message,
   })
 }

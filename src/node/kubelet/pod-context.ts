@@ -17,14 +17,14 @@ export interface PodContext {
   readonly client: ApiClient
   readonly recorder: EventRecorder
   readonly puller: ImagePuller
-  readonly statuses: StatusWriter
-  readonly crashes: Backoff
+  readonly statusManager: StatusWriter
+  readonly crashBackoff: Backoff
   readonly runtime: RuntimeConnection
   readonly pleg: Pleg
-  readonly environments: ServiceEnvironments
+  readonly serviceEnvironments: ServiceEnvironments
   readonly configs: ConfigWatch
   /** Called when a pod worker has removed everything of its pod from this node. */
-  readonly onGone: (uid: string) => void
+  readonly onCleanedUp: (uid: string) => void
   /** Returns the node's allocatable resources. */
   readonly allocatable: () => { readonly [name: string]: string | number }
 }

@@ -7,11 +7,11 @@ import { machineFiles } from '../../userland/files/machine-files'
 import type { FileNode } from '../../userland/files/node'
 import { root } from '../../userland/files/user'
 import type { PodContext } from './pod-context'
-import { emptyFolder } from './pod-folders'
+import { emptyDirPath } from './pod-folders'
 import { containersOf } from './pod-view'
 
 /** How often the eviction manager checks a pod's disk usage. */
-const lookEvery: Micros = seconds(10)
+const monitoringInterval: Micros = seconds(10)
 
 /**
  * Evicts a pod that exceeds an emptyDir's `sizeLimit` or its ephemeral storage limits. The eviction
@@ -31,7 +31,11 @@ export class PodEviction {
 
   start(): void {
     if (this.#timer) return
-    this.#timer = this.#context.env.clock.after(lookEvery, () => this.#look(), 'kubelet.eviction')
+    this.#timer = this.#context.env.clock.after(
+      monitoringInterval,
+      () => this.#check(),
+      'kubelet.eviction',
+    )
   }
 
   stop(): void {
@@ -39,20 +43,20 @@ export class PodEviction {
     this.#timer = undefined
   }
 
-  #look(): void {
+  #check(): void {
     this.#timer = undefined
-    const message = this.#excess()
+    const message = this.#evictionMessage()
     if (message === undefined) this.start()
     else this.#evict(message)
   }
 
-  #excess(): string | undefined {
+  #evictionMessage(): string | undefined {
     const { metadata, spec } = this.#pod()
     const machine = machineFiles(this.#context.env)
     const sizes = new Map<string, number>()
     for (const { name, emptyDir } of spec.volumes ?? []) {
       if (!emptyDir) continue
-      const size = sizeAt(machine, emptyFolder(metadata.uid ?? '', name))
+      const size = sizeAt(machine, emptyDirPath(metadata.uid ?? '', name))
       if (emptyDir.medium !== 'Memory') sizes.set(name, size)
       const { sizeLimit } = emptyDir
       if (sizeLimit && size > bytesOf(sizeLimit)) {
@@ -64,11 +68,11 @@ export class PodEviction {
     for (const { id, state, config } of cri?.pod(metadata.uid ?? '').containers ?? []) {
       if (state === 'running') layers.set(config.name, cri?.writtenBytes(id) ?? 0)
     }
-    return containerExcess(this.#pod(), layers, sum(sizes.values()))
+    return storageLimitMessage(this.#pod(), layers, sum(sizes.values()))
   }
 }
 
-function containerExcess(
+function storageLimitMessage(
   pod: Pod,
   layers: ReadonlyMap<string, number>,
   volumes: number,
@@ -76,8 +80,8 @@ function containerExcess(
   const limits = containersOf(pod).map(({ resources }) => resources?.limits?.['ephemeral-storage'])
   const total = sum(limits.map((limit) => (limit ? bytesOf(limit) : 0)))
   if (limits.every((limit) => limit) && sum(layers.values()) + volumes > total) {
-    const shown = limits.length === 1 ? limits[0] : String(total)
-    return `Pod ephemeral local storage usage exceeds the total limit of containers ${shown}. `
+    const formatted = limits.length === 1 ? limits[0] : String(total)
+    return `Pod ephemeral local storage usage exceeds the total limit of containers ${formatted}. `
   }
   for (const { name, resources } of containersOf(pod)) {
     const limit = resources?.limits?.['ephemeral-storage']
@@ -88,12 +92,12 @@ function containerExcess(
   return undefined
 }
 
-export function limitsDisk(pod: Pod): boolean {
-  const hasSmallVolume = pod.spec.volumes?.some(({ emptyDir }) => emptyDir?.sizeLimit)
+export function hasStorageLimit(pod: Pod): boolean {
+  const hasSizeLimit = pod.spec.volumes?.some(({ emptyDir }) => emptyDir?.sizeLimit)
   const isLimited = containersOf(pod).some(
     ({ resources }) => resources?.limits?.['ephemeral-storage'],
   )
-  return hasSmallVolume || isLimited
+  return hasSizeLimit || isLimited
 }
 
 const bytesOf = (limit: string | number) => quantityValue(mustQuantity(limit))

@@ -10,53 +10,53 @@ import { root } from '../../userland/files/user'
 import type { Mount } from '../runtime/cri'
 import type { GivenVolumes } from './volumes'
 
-const allPods = '/var/lib/kubelet/pods'
-const emptyFolderMode = 0o777
-const setGroup = 0o2000
+const podsDirectory = '/var/lib/kubelet/pods'
+const emptyDirMode = 0o777
+const setgidBit = 0o2000
 /** The size limit of an emptyDir with `medium: Memory` and no `sizeLimit`, in bytes. */
-const memoryMax = 64 * 2 ** 20
+const defaultTmpfsBytes = 64 * 2 ** 20
 
 /** Returns the path of an emptyDir volume on the node. */
-export function emptyFolder(podUid: string, volume: string): string {
-  return `${allPods}/${podUid}/volumes/kubernetes.io~empty-dir/${volume}`
+export function emptyDirPath(podUid: string, volume: string): string {
+  return `${podsDirectory}/${podUid}/volumes/kubernetes.io~empty-dir/${volume}`
 }
 
 /**
  * Returns the node path of a hostPath or emptyDir volume. Undefined for config volumes and
  * unsupported volume types.
  */
-function volumeFolder(pod: Pod, { name, emptyDir, hostPath }: Volume): string | undefined {
+function volumePath(pod: Pod, { name, emptyDir, hostPath }: Volume): string | undefined {
   if (hostPath) return hostPath.path.replace(/\/+$/, '')
-  return emptyDir && emptyFolder(pod.metadata.uid ?? '', name)
+  return emptyDir && emptyDirPath(pod.metadata.uid ?? '', name)
 }
 
 /**
  * Creates the pod's emptyDir volumes and checks the types of its hostPath volumes. Returns the
  * FailedMount message, or undefined on success.
  */
-export function prepareFolders(pod: Pod, machine: FileSystem): string | undefined {
+export function setUpDirectoryVolumes(pod: Pod, machine: FileSystem): string | undefined {
   for (const volume of pod.spec.volumes ?? []) {
     const { name, emptyDir, hostPath } = volume
-    if (emptyDir) makeEmptyFolder(pod, volume, machine)
-    const why = hostPath && hostPathProblem(hostPath, machine)
+    if (emptyDir) setUpEmptyDir(pod, volume, machine)
+    const why = hostPath && checkHostPathType(hostPath, machine)
     if (why)
       return `MountVolume.SetUp failed for volume "${name}" : hostPath type check failed: ${why}`
   }
   return undefined
 }
 
-function makeEmptyFolder(pod: Pod, { name, emptyDir }: Volume, machine: FileSystem): void {
+function setUpEmptyDir(pod: Pod, { name, emptyDir }: Volume, machine: FileSystem): void {
   const files = machine.for(root)
-  const path = emptyFolder(pod.metadata.uid ?? '', name)
+  const path = emptyDirPath(pod.metadata.uid ?? '', name)
   const isMounted = machine.mounts.some(({ at }) => at === path)
   const inMemory = emptyDir?.medium === 'Memory'
   if (files.exists(path) && (isMounted || !inMemory)) return
   const { fsGroup: gid = 0 } = pod.spec.securityContext ?? {}
-  const mode = gid === 0 ? emptyFolderMode : emptyFolderMode | setGroup
+  const mode = gid === 0 ? emptyDirMode : emptyDirMode | setgidBit
   makePath(files, path)
   if (inMemory) {
     const limit = emptyDir?.sizeLimit
-    const bytesMax = limit ? quantityValue(mustQuantity(limit)) : memoryMax
+    const bytesMax = limit ? quantityValue(mustQuantity(limit)) : defaultTmpfsBytes
     const tree = new FileTree(newDirectory({ gid, mode }), bytesMax)
     machine.mount({ at: path, tree, source: 'tmpfs' })
   } else {
@@ -65,13 +65,13 @@ function makeEmptyFolder(pod: Pod, { name, emptyDir }: Volume, machine: FileSyst
   }
 }
 
-const kinds: { readonly [type: string]: readonly [device: boolean, what: string] } = {
+const deviceTypes: { readonly [type: string]: readonly [device: boolean, what: string] } = {
   Socket: [true, 'a socket file'],
   CharDevice: [true, 'a character device'],
   BlockDevice: [true, 'a block device'],
 }
 
-function hostPathProblem(
+function checkHostPathType(
   { path, type = '' }: HostPathVolumeSource,
   machine: FileSystem,
 ): string | undefined {
@@ -80,12 +80,12 @@ function hostPathProblem(
   if (type === '' || type === 'DirectoryOrCreate') makePath(files, path)
   if (type === 'FileOrCreate' && !files.exists(path)) files.touch(path)
   const found = files.stat(path)
-  const is = found.ok ? found.value.type : undefined
+  const actualType = found.ok ? found.value.type : undefined
   if (type.startsWith('Directory'))
-    return is === 'folder' ? undefined : `${path} is not a directory`
-  if (type.startsWith('File')) return is === 'file' ? undefined : `${path} is not a file`
-  const kind = kinds[type]
-  return kind && is !== 'device' ? `${path} is not ${kind[1]}` : undefined
+    return actualType === 'folder' ? undefined : `${path} is not a directory`
+  if (type.startsWith('File')) return actualType === 'file' ? undefined : `${path} is not a file`
+  const kind = deviceTypes[type]
+  return kind && actualType !== 'device' ? `${path} is not ${kind[1]}` : undefined
 }
 
 /** Returns the mounts that the runtime sets up in a container. The kubelet's `makeMounts`. */
@@ -109,19 +109,19 @@ export function mountsOf(
         ? { path, readOnly: true, image }
         : { path, readOnly: true, image, part }
     }
-    const folder = volume && volumeFolder(pod, volume)
-    if (folder === undefined) return { path, readOnly }
-    const hostPath = part === undefined ? folder : `${folder}/${part}`
+    const directory = volume && volumePath(pod, volume)
+    if (directory === undefined) return { path, readOnly }
+    const hostPath = part === undefined ? directory : `${directory}/${part}`
     if (part !== undefined) makePath(machine().for(root), hostPath)
     return { path, readOnly, hostPath }
   })
 }
 
 /** Removes a pod's directory with its emptyDir volumes. hostPath volumes are left in place. */
-export function removeFolders(machine: FileSystem, podUid: string): void {
-  const own = `${allPods}/${podUid}`
-  for (const { at } of machine.mounts) if (at.startsWith(`${own}/`)) machine.unmount(at)
-  const found = machine.for(root).find(own)
+export function removePodDirectory(machine: FileSystem, podUid: string): void {
+  const podDirectory = `${podsDirectory}/${podUid}`
+  for (const { at } of machine.mounts) if (at.startsWith(`${podDirectory}/`)) machine.unmount(at)
+  const found = machine.for(root).find(podDirectory)
   if (!found.ok || !found.value.node) return
   const { mount, segments } = found.value
   mount.tree.remove(segments.slice(0, -1), podUid)

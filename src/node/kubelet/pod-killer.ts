@@ -7,15 +7,15 @@ import type { PodContext } from './pod-context'
 import { containerNamed, fieldPathOf, initContainersOf, isSidecar, podIpOf } from './pod-view'
 
 /** The minimum time between SIGTERM and SIGKILL, however long the preStop hook took. */
-const graceMin: Micros = seconds(2)
+const minimumGracePeriod: Micros = seconds(2)
 
 /** The state that all containers of one `killContainers` call share. */
-interface Killing {
+interface KillContext {
   readonly context: PodContext
   readonly cri: Cri
   readonly pod: Pod
   /** Returns the remaining grace period. */
-  readonly left: () => Micros
+  readonly remainingGrace: () => Micros
   readonly message: string | undefined
 }
 
@@ -32,27 +32,28 @@ export function* killContainers(
   graceSeconds: () => number,
   message?: string,
 ): Task<void> {
-  const began = context.env.clock.monotonic()
-  const left = () => seconds(graceSeconds()) - (context.env.clock.monotonic() - began)
-  const killing: Killing = { context, cri, pod, left, message }
+  const startedAt = context.env.clock.monotonic()
+  const remainingGrace = () => seconds(graceSeconds()) - (context.env.clock.monotonic() - startedAt)
+  const kill: KillContext = { context, cri, pod, remainingGrace, message }
   const sidecars = initContainersOf(pod).filter(isSidecar)
-  const isLate = (status: ContainerStatus) => sidecars.some((c) => c.name === status.config.name)
-  const ends: Future<void>[] = running
-    .filter((status) => !isLate(status))
-    .map((status) => context.env.spawn(killOne(killing, status, [])))
+  const isSidecarStatus = (status: ContainerStatus) =>
+    sidecars.some((c) => c.name === status.config.name)
+  const exits: Future<void>[] = running
+    .filter((status) => !isSidecarStatus(status))
+    .map((status) => context.env.spawn(killContainer(kill, status, [])))
   for (const container of [...sidecars].reverse()) {
     const status = running.find((s) => s.config.name === container.name)
-    if (status) ends.push(context.env.spawn(killOne(killing, status, [...ends])))
+    if (status) exits.push(context.env.spawn(killContainer(kill, status, [...exits])))
   }
-  for (const end of ends) yield* wait(end)
+  for (const exit of exits) yield* wait(exit)
 }
 
-function* killOne(
-  killing: Killing,
+function* killContainer(
+  kill: KillContext,
   status: ContainerStatus,
-  before: readonly Future<void>[],
+  predecessors: readonly Future<void>[],
 ): Task<void> {
-  const { context, cri, pod, left, message } = killing
+  const { context, cri, pod, remainingGrace, message } = kill
   const container = containerNamed(pod, status.config.name)
   const text = message ?? `Stopping container ${status.config.name}`
   const path = container && fieldPathOf(pod, container)
@@ -61,20 +62,29 @@ function* killOne(
   if (hook && container) {
     const target = { cri, container, status, podIp: podIpOf(cri.pod(status.podUid)) }
     const done = context.env.spawn(runHook(context.env, pod, target, hook))
-    yield* inTime(killing, done)
+    yield* waitWithinGrace(kill, done)
     if (done.done && done.value !== undefined) {
       context.recorder.event(pod, 'Warning', 'FailedPreStopHook', 'PreStopHook failed', path)
     }
   }
-  for (const end of before) yield* inTime(killing, end)
-  yield* context.runtime.guard(cri.stopContainer(status.id, Math.max(graceMin, left())))
+  for (const exit of predecessors) yield* waitWithinGrace(kill, exit)
+  yield* context.runtime.guard(
+    cri.stopContainer(status.id, Math.max(minimumGracePeriod, remainingGrace())),
+  )
 }
 
 /** Waits for a future until the grace period ends or the runtime dies. */
-function* inTime({ context, left }: Killing, future: Future<unknown>): Task<void> {
-  if (future.done || left() <= 0) return
+function* waitWithinGrace(
+  { context, remainingGrace }: KillContext,
+  future: Future<unknown>,
+): Task<void> {
+  if (future.done || remainingGrace() <= 0) return
   const limit = new Future<void>()
-  const timer = context.env.clock.after(left(), () => limit.resolve(undefined), 'kubelet.grace')
+  const timer = context.env.clock.after(
+    remainingGrace(),
+    () => limit.resolve(undefined),
+    'kubelet.grace',
+  )
   yield* context.runtime.guard(firstOf(future, limit as Future<unknown>))
   timer.cancel()
 }

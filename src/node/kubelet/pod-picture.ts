@@ -5,7 +5,7 @@ import { portNumber } from './http-get'
 export type ProbeKind = 'Startup' | 'Liveness' | 'Readiness'
 
 /** The current state of one probe, as the lab reports it. Times are virtual, in microseconds. */
-export interface ProbePicture {
+export interface ProbeSummary {
   readonly type: 'startup' | 'liveness' | 'readiness'
   /**
    * A description of the probe's action: `HTTP GET :80/`, `TCP :5432`, `exec cat /tmp/ok` or `gRPC
@@ -29,9 +29,9 @@ export interface ProbePicture {
 }
 
 /** The probes and back-off of one container, as the lab reports them. */
-export interface ContainerPicture {
+export interface ContainerSummary {
   readonly name: string
-  readonly probes: readonly ProbePicture[]
+  readonly probes: readonly ProbeSummary[]
   /**
    * The virtual time before which the kubelet does not try to start the container again. Absent if
    * it is not in back-off.
@@ -49,33 +49,33 @@ export function probesOf(container: Container): readonly (readonly [ProbeKind, P
   return declared
 }
 
-export function probePicture(
+export function summarizeProbe(
   container: Container,
   [kind, probe]: readonly [ProbeKind, Probe],
-  now: {
+  progress: {
     readonly nextAt: Micros | undefined
     readonly streak: { readonly ok: boolean; readonly length: number } | undefined
   },
-): ProbePicture {
-  const passing = now.streak?.ok ?? kind === 'Liveness'
+): ProbeSummary {
+  const passing = progress.streak?.ok ?? kind === 'Liveness'
   return {
-    type: kind.toLowerCase() as ProbePicture['type'],
-    check: checkOf(probe, container),
-    ...(now.nextAt === undefined ? {} : { nextAt: now.nextAt }),
+    type: kind.toLowerCase() as ProbeSummary['type'],
+    check: describeAction(probe, container),
+    ...(progress.nextAt === undefined ? {} : { nextAt: progress.nextAt }),
     periodMicros: (probe.periodSeconds ?? 10) * 1_000_000,
-    streak: now.streak?.length ?? 0,
+    streak: progress.streak?.length ?? 0,
     passing,
     threshold: passing ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3),
   }
 }
 
-function checkOf(probe: Probe, container: Container): string {
+function describeAction(probe: Probe, container: Container): string {
   const { exec, httpGet, tcpSocket, grpc } = probe
   if (exec) return `exec ${(exec.command ?? []).join(' ')}`
   if (httpGet) {
     const { scheme = 'HTTP', port, path = '/' } = httpGet
-    const rooted = path.startsWith('/') ? path : `/${path}`
-    return `${scheme} GET ${httpGet.host ?? ''}:${portNumber(port, container)}${rooted}`
+    const absolutePath = path.startsWith('/') ? path : `/${path}`
+    return `${scheme} GET ${httpGet.host ?? ''}:${portNumber(port, container)}${absolutePath}`
   }
   if (tcpSocket) return `TCP :${portNumber(tcpSocket.port, container)}`
   return `gRPC :${grpc?.port ?? 0}`

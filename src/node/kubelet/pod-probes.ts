@@ -1,7 +1,7 @@
 import type { Container, Pod } from '../../api/generated/core-v1'
 import type { ContainerStatus, Cri, PodRuntimeStatus } from '../runtime/cri'
 import type { PodContext } from './pod-context'
-import { type ProbePicture, probePicture, probesOf } from './pod-picture'
+import { type ProbeSummary, probesOf, summarizeProbe } from './pod-picture'
 import {
   containersOf,
   fieldPathOf,
@@ -10,12 +10,12 @@ import {
   type ProbeState,
   podIpOf,
 } from './pod-view'
-import { ContainerProbes, stateBefore } from './prober'
+import { ContainerProbes, initialProbeState } from './prober'
 
 /** An empty map that is shared by all pods without probes. */
-const none: ReadonlyMap<string, ContainerProbes> = new Map()
-const absent: ProbeState = { started: true, ready: false, unhealthy: undefined }
-const unprobed: ProbeState = { started: true, ready: true, unhealthy: undefined }
+const noProbes: ReadonlyMap<string, ContainerProbes> = new Map()
+const notRunningState: ProbeState = { started: true, ready: false, unhealthy: undefined }
+const unprobedState: ProbeState = { started: true, ready: true, unhealthy: undefined }
 
 interface ProbeOwner {
   readonly pod: Pod
@@ -30,7 +30,7 @@ interface ProbeOwner {
 export class PodProbes {
   readonly #context: PodContext
   readonly #owner: ProbeOwner
-  #byId: ReadonlyMap<string, ContainerProbes> = none
+  #byId: ReadonlyMap<string, ContainerProbes> = noProbes
   /** The pod's containers as of the last `reconcile`. */
   #containers: readonly ContainerStatus[] = []
   #terminating = false
@@ -43,7 +43,7 @@ export class PodProbes {
   state(containerId: string): ProbeState {
     const probes = this.#byId.get(containerId)
     if (probes) return probes.state
-    return this.#isRunning(containerId) ? unprobed : absent
+    return this.#isRunning(containerId) ? unprobedState : notRunningState
   }
 
   #isRunning(containerId: string): boolean {
@@ -54,12 +54,12 @@ export class PodProbes {
    * Returns the state of a container's probes for the lab, or their initial state if they are not
    * running.
    */
-  pictures(container: Container): ProbePicture[] {
+  summaries(container: Container): ProbeSummary[] {
     for (const probes of this.#byId.values()) {
-      if (probes.container === container.name) return probes.pictures()
+      if (probes.container === container.name) return probes.summaries()
     }
-    const nothing = { nextAt: undefined, streak: undefined }
-    return probesOf(container).map((declared) => probePicture(container, declared, nothing))
+    const notStarted = { nextAt: undefined, streak: undefined }
+    return probesOf(container).map((declared) => summarizeProbe(container, declared, notStarted))
   }
 
   /** Starts probes for running containers, and stops the probes of all other containers. */
@@ -67,23 +67,23 @@ export class PodProbes {
     this.#containers = runtime.containers
     for (const status of runtime.containers) {
       if (status.state !== 'running') continue
-      const known = this.#byId.get(status.id)
-      if (known?.cri === cri) {
-        known.look()
+      const existing = this.#byId.get(status.id)
+      if (existing?.cri === cri) {
+        existing.probeReadinessNow()
         continue
       }
-      known?.stop()
-      const container = this.#find(status.config.name)
+      existing?.stop()
+      const container = this.#findContainer(status.config.name)
       if (!container || !hasProbes(container)) continue
       const target = { cri, container, status, podIp: podIpOf(runtime) }
       const probes = new ContainerProbes(
         this.#context.env.clock,
         target,
         {
-          changed: () => this.#owner.wake(),
-          failed: (message) => this.#failed(container, message),
+          onChange: () => this.#owner.wake(),
+          onFailure: (message) => this.#recordFailure(container, message),
         },
-        known?.state ?? stateBefore(container, this.#wasReady(status.id)),
+        existing?.state ?? initialProbeState(container, this.#wasReady(status.id)),
       )
       this.#byId = new Map([...this.#byId, [status.id, probes]])
       if (this.#terminating) probes.terminate()
@@ -106,7 +106,7 @@ export class PodProbes {
 
   stop(): void {
     for (const probes of this.#byId.values()) probes.stop()
-    this.#byId = none
+    this.#byId = noProbes
     this.#containers = []
   }
 
@@ -115,19 +115,19 @@ export class PodProbes {
    * ready until its probe fails.
    */
   #wasReady(containerId: string): boolean {
-    const status = this.#context.statuses.status(this.#owner.pod.metadata.uid ?? '')
+    const status = this.#context.statusManager.status(this.#owner.pod.metadata.uid ?? '')
     const all = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])]
     return all.some((s) => s.containerID?.endsWith(`://${containerId}`) && s.ready)
   }
 
-  #failed(container: Container, message: string): void {
+  #recordFailure(container: Container, message: string): void {
     const pod = this.#owner.pod
     const { recorder, env } = this.#context
     recorder.event(pod, 'Warning', 'Unhealthy', message, fieldPathOf(pod, container))
     env.note('probe.fail', `${pod.metadata.namespace}/${pod.metadata.name} ${message}`)
   }
 
-  #find(name: string): Container | undefined {
+  #findContainer(name: string): Container | undefined {
     const pod = this.#owner.pod
     return (
       containersOf(pod).find((container) => container.name === name) ??

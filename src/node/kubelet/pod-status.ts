@@ -27,7 +27,12 @@ import {
   restartsAfter,
   sandboxOf,
 } from './pod-view'
-import { removedStatus, restartingAll, restartingCondition, restartsAll } from './restart-all'
+import {
+  removedStatus,
+  restartingAllReason,
+  restartingCondition,
+  shouldRestartAll,
+} from './restart-all'
 import { terminationMessage } from './termination-message'
 
 export interface StatusContext {
@@ -65,13 +70,13 @@ export function podStatus(view: PodView, context: StatusContext): PodStatus {
   const containerStatuses = containersOf(pod).map((c) => containerStatus(view, c, false, context))
   const computed = phaseOf(view, initContainerStatuses, containerStatuses, context.terminal)
   const before = context.previous?.phase
-  const over = before === 'Succeeded' || before === 'Failed'
-  const phase = context.failure ? 'Failed' : over ? before : computed
+  const wasTerminal = before === 'Succeeded' || before === 'Failed'
+  const phase = context.failure ? 'Failed' : wasTerminal ? before : computed
   const generation = pod.metadata.generation
   const sandbox = sandboxOf(view.runtime)
-  const own = sandbox?.ready ? addressesOf(sandbox).map((ip) => ({ ip })) : []
-  const last = over || context.terminal ? context.previous?.podIPs : undefined
-  const podIPs = own.length > 0 ? own : last
+  const currentIps = sandbox?.ready ? addressesOf(sandbox).map((ip) => ({ ip })) : []
+  const previousIps = wasTerminal || context.terminal ? context.previous?.podIPs : undefined
+  const podIPs = currentIps.length > 0 ? currentIps : previousIps
   return {
     observedGeneration: generation,
     phase,
@@ -117,8 +122,8 @@ function containerStatus(
     const reported = reportedContainer(context.previous, container.name)
     if (reported?.state?.terminated && !removedStatus(context.previous, reported)) return reported
     const hasInit = initContainersOf(pod).length > 0
-    const first = view.waiting.get(container.name)
-    const waiting = first ?? { reason: hasInit ? 'PodInitializing' : 'ContainerCreating' }
+    const lastFailure = view.waiting.get(container.name)
+    const waiting = lastFailure ?? { reason: hasInit ? 'PodInitializing' : 'ContainerCreating' }
     const removed = removedStatus(context.previous, reported)
     const { restartCount, lastState } = removed ?? inferHistory(pod, reported)
     return {
@@ -127,7 +132,7 @@ function containerStatus(
       imageID: '',
       ready: false,
       started: false,
-      state: removed?.state ?? { waiting: compact(waiting) },
+      state: removed?.state ?? { waiting: omitEmptyMessage(waiting) },
       restartCount,
       lastState,
       ...(container.volumeMounts && { volumeMounts: container.volumeMounts.map(mountStatus) }),
@@ -136,19 +141,19 @@ function containerStatus(
   const probe = view.probe(status.id)
   const running = status.state === 'running'
   const previous = previousContainer(runtime, status)
-  const stateOf = (own: ContainerStatus) =>
-    containerState(own, terminationMessage(view, container, own), context.runtime)
+  const stateOf = (instance: ContainerStatus) =>
+    containerState(instance, terminationMessage(view, container, instance), context.runtime)
   let state = stateOf(status)
   let lastState = previous ? stateOf(previous) : undefined
   const waiting = view.waiting.get(container.name)
   const restarts = status.state === 'exited' && restartsAfter(pod, container, status.exitCode)
-  const pendingInit = init && !isSidecar(container) && status.exitCode === 0
-  if (waiting && restarts && !pendingInit && !context.terminal) {
+  const isCompletedInit = init && !isSidecar(container) && status.exitCode === 0
+  if (waiting && restarts && !isCompletedInit && !context.terminal) {
     lastState = state
-    state = { waiting: compact(waiting) }
+    state = { waiting: omitEmptyMessage(waiting) }
   }
   const ready = readyOf(container, init, status, probe.ready && running)
-  const told: ApiContainerStatus = {
+  const result: ApiContainerStatus = {
     name: container.name,
     image: status.imageName,
     imageID: status.imageId,
@@ -161,10 +166,10 @@ function containerStatus(
     ...resourcesOf(container),
   }
   const { volumeMounts } = container
-  return volumeMounts ? addFields(told, { volumeMounts: volumeMounts.map(mountStatus) }) : told
+  return volumeMounts ? addFields(result, { volumeMounts: volumeMounts.map(mountStatus) }) : result
 }
 
-const nothingGiven = { resources: {} }
+const noResources = { resources: {} }
 
 /**
  * Returns the resources that are allocated to a container, which its status reports for in-place
@@ -172,7 +177,7 @@ const nothingGiven = { resources: {} }
  */
 function resourcesOf({ resources }: Container): Partial<ApiContainerStatus> {
   const { requests, limits } = resources ?? {}
-  if (!requests && !limits) return nothingGiven
+  if (!requests && !limits) return noResources
   return {
     ...(requests ? { allocatedResources: requests } : {}),
     resources: { ...(limits ? { limits } : {}), ...(requests ? { requests } : {}) },
@@ -194,7 +199,7 @@ function readyOf(
   return status.state === 'exited' && status.exitCode === 0
 }
 
-function compact(waiting: { reason: string; message?: string }) {
+function omitEmptyMessage(waiting: { reason: string; message?: string }) {
   return waiting.message ? waiting : { reason: waiting.reason }
 }
 
@@ -224,20 +229,20 @@ function phaseOf(
 ): string {
   const { pod } = view
   const sandbox = sandboxOf(view.runtime)
-  const begun = mains.some((status) => status.containerID !== undefined)
+  const hasMainStarted = mains.some((status) => status.containerID !== undefined)
   const containers = initContainersOf(pod)
   for (let i = 0; i < inits.length; i++) {
     const status = inits[i] as ApiContainerStatus
     const container = containers[i] as Container
     const ended = status.state?.terminated ?? status.lastState?.terminated
     if (isSidecar(container)) {
-      if (!begun && !status.started) return terminal ? endPhase(mains) : 'Pending'
+      if (!hasMainStarted && !status.started) return terminal ? terminalPhase(mains) : 'Pending'
       continue
     }
     if (status.state?.terminated?.exitCode === 0) continue
-    if (begun && sandbox?.ready) continue
-    if (ended && !comesBack(pod, container, ended)) return 'Failed'
-    if (terminal) return ended ? 'Failed' : endPhase(mains)
+    if (hasMainStarted && sandbox?.ready) continue
+    if (ended && !willRestart(pod, container, ended)) return 'Failed'
+    if (terminal) return ended ? 'Failed' : terminalPhase(mains)
     return 'Pending'
   }
   let running = 0
@@ -252,10 +257,10 @@ function phaseOf(
     else if (ended) {
       stopped++
       if (ended.exitCode === 0) succeeded++
-      if (comesBack(pod, containersOf(pod)[i] as Container, ended)) restarted++
+      if (willRestart(pod, containersOf(pod)[i] as Container, ended)) restarted++
     } else waiting++
   }
-  if (terminal && running === 0) return endPhase(mains)
+  if (terminal && running === 0) return terminalPhase(mains)
   for (let i = 0; i < inits.length; i++) {
     if (inits[i]?.state?.running && isSidecar(containers[i] as Container)) running++
   }
@@ -264,13 +269,14 @@ function phaseOf(
   return stopped === succeeded ? 'Succeeded' : 'Failed'
 }
 
-function comesBack(pod: Pod, container: Container, ended: ContainerStateTerminated): boolean {
+function willRestart(pod: Pod, container: Container, ended: ContainerStateTerminated): boolean {
   return (
-    ended.reason === restartingAll || containerShouldRestart(pod.spec, container, ended.exitCode)
+    ended.reason === restartingAllReason ||
+    containerShouldRestart(pod.spec, container, ended.exitCode)
   )
 }
 
-function endPhase(mains: readonly ApiContainerStatus[]): string {
+function terminalPhase(mains: readonly ApiContainerStatus[]): string {
   const failed = mains.some(({ state, lastState }) => {
     const ended = state?.terminated ?? lastState?.terminated
     return ended === undefined || ended.exitCode !== 0
@@ -278,13 +284,13 @@ function endPhase(mains: readonly ApiContainerStatus[]): string {
   return failed ? 'Failed' : 'Succeeded'
 }
 
-interface Verdict {
+interface ConditionValue {
   readonly status: 'True' | 'False'
   readonly reason?: string
   readonly message?: string
 }
 
-const yes: Verdict = { status: 'True' }
+const conditionTrue: ConditionValue = { status: 'True' }
 
 function conditionsOf(
   view: PodView,
@@ -295,58 +301,63 @@ function conditionsOf(
 ): PodCondition[] {
   const { pod } = view
   const sandbox = sandboxOf(view.runtime)
-  const networked: Verdict = sandbox?.ready && sandbox.ip !== '' ? yes : { status: 'False' }
-  const containersReady = readyVerdict(view, phase, inits, mains)
-  const told = (type: string, verdict: Verdict) => conditionOf(type, verdict, pod, context)
+  const networked: ConditionValue =
+    sandbox?.ready && sandbox.ip !== '' ? conditionTrue : { status: 'False' }
+  const containersReady = containersReadyValue(view, phase, inits, mains)
+  const toCondition = (type: string, value: ConditionValue) =>
+    conditionOf(type, value, pod, context)
   const restarting =
-    pod.spec && mayRestartAll(pod.spec) ? [told(restartingCondition, restartVerdict(view))] : []
+    pod.spec && mayRestartAll(pod.spec)
+      ? [toCondition(restartingCondition, restartingValue(view))]
+      : []
   return [
-    told('PodReadyToStartContainers', networked),
-    told('Initialized', initializedVerdict(view, phase, inits, mains)),
-    told('Ready', withGates(view, containersReady)),
-    told('ContainersReady', containersReady),
-    told('PodScheduled', yes),
+    toCondition('PodReadyToStartContainers', networked),
+    toCondition('Initialized', initializedValue(view, phase, inits, mains)),
+    toCondition('Ready', applyReadinessGates(view, containersReady)),
+    toCondition('ContainersReady', containersReady),
+    toCondition('PodScheduled', conditionTrue),
     ...restarting,
   ]
 }
 
-function restartVerdict(view: PodView): Verdict {
-  if (!restartsAll(view)) return { status: 'False' }
+function restartingValue(view: PodView): ConditionValue {
+  if (!shouldRestartAll(view)) return { status: 'False' }
   const message = 'container exited with restart policy rule'
   return { status: 'True', reason: 'RestartAllContainersStarted', message }
 }
 
 function conditionOf(
   type: string,
-  verdict: Verdict,
+  value: ConditionValue,
   pod: Pod,
   { previous, now }: StatusContext,
 ): PodCondition {
   const { generation: observedGeneration } = pod.metadata
-  const { status, reason } = verdict
+  const { status, reason } = value
   const old = previous?.conditions?.find((condition) => condition.type === type)
   const since = old?.status === status ? old.lastTransitionTime : undefined
   const lastTransitionTime = since ?? formatTime(now)
-  if (observedGeneration === undefined) return { type, ...verdict, lastTransitionTime }
+  if (observedGeneration === undefined) return { type, ...value, lastTransitionTime }
   if (reason === undefined) return { type, observedGeneration, status, lastTransitionTime }
-  return { type, observedGeneration, ...verdict, lastTransitionTime }
+  return { type, observedGeneration, ...value, lastTransitionTime }
 }
 
-function initializedVerdict(
+function initializedValue(
   view: PodView,
   phase: string | undefined,
   inits: readonly ApiContainerStatus[],
   mains: readonly ApiContainerStatus[],
-): Verdict {
+): ConditionValue {
   if (phase === 'Succeeded') return { status: 'True', reason: 'PodCompleted' }
-  if (inits.length === 0 || mains.some((status) => status.containerID !== undefined)) return yes
+  if (inits.length === 0 || mains.some((status) => status.containerID !== undefined))
+    return conditionTrue
   const containers = initContainersOf(view.pod)
-  const open = inits.filter((status, i) => {
+  const incomplete = inits.filter((status, i) => {
     if (isSidecar(containers[i] as Container)) return !status.started
     return status.state?.terminated?.exitCode !== 0
   })
-  if (open.length === 0) return yes
-  const names = open.map((status) => status.name).join(' ')
+  if (incomplete.length === 0) return conditionTrue
+  const names = incomplete.map((status) => status.name).join(' ')
   return {
     status: 'False',
     reason: 'ContainersNotInitialized',
@@ -354,12 +365,12 @@ function initializedVerdict(
   }
 }
 
-function readyVerdict(
+function containersReadyValue(
   view: PodView,
   phase: string | undefined,
   inits: readonly ApiContainerStatus[],
   mains: readonly ApiContainerStatus[],
-): Verdict {
+): ConditionValue {
   if (phase === 'Succeeded') return { status: 'False', reason: 'PodCompleted' }
   if (phase === 'Failed') return { status: 'False', reason: 'PodFailed' }
   const containers = initContainersOf(view.pod)
@@ -369,7 +380,7 @@ function readyVerdict(
     if (!ready && isSidecar(containers[i] as Container)) unready.push(name)
   }
   for (const { name, ready } of mains) if (!ready) unready.push(name)
-  if (unready.length === 0) return yes
+  if (unready.length === 0) return conditionTrue
   return {
     status: 'False',
     reason: 'ContainersNotReady',
@@ -377,10 +388,10 @@ function readyVerdict(
   }
 }
 
-function withGates(view: PodView, containersReady: Verdict): Verdict {
+function applyReadinessGates(view: PodView, containersReady: ConditionValue): ConditionValue {
   if (containersReady.status === 'False') return containersReady
   const { spec, status } = view.pod
-  if (!spec?.readinessGates) return yes
+  if (!spec?.readinessGates) return conditionTrue
   const messages: string[] = []
   for (const { conditionType } of spec.readinessGates) {
     const condition = status?.conditions?.find((c) => c.type === conditionType)
@@ -394,6 +405,6 @@ function withGates(view: PodView, containersReady: Verdict): Verdict {
       )
     }
   }
-  if (messages.length === 0) return yes
+  if (messages.length === 0) return conditionTrue
   return { status: 'False', reason: 'ReadinessGatesNotReady', message: messages.join(', ') }
 }

@@ -6,7 +6,7 @@ import type { Clock } from '../../sim/process'
 import type { Task } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 
-interface Held {
+interface IssuedToken {
   readonly audience: string | undefined
   readonly lifetime: number
   readonly token: string
@@ -17,7 +17,7 @@ interface Held {
 /** A token is renewed at 80 % of its lifetime, or after a day if that is sooner. */
 const agePercentMax = 80
 const ageMax: Micros = seconds(86_400)
-const lifetimeDefault = 3_600
+const defaultLifetime = 3_600
 const kind = 'TokenRequest'
 const apiVersion = 'authentication.k8s.io/v1'
 
@@ -28,7 +28,7 @@ const apiVersion = 'authentication.k8s.io/v1'
 export class PodTokens {
   readonly #client: ApiClient
   readonly #clock: Clock
-  #held: readonly Held[] = []
+  #tokens: readonly IssuedToken[] = []
 
   constructor(client: ApiClient, clock: Clock) {
     this.#client = client
@@ -38,21 +38,21 @@ export class PodTokens {
   /** The time until the first token is due for renewal. Undefined if the pod has no tokens. */
   get renewIn(): Micros | undefined {
     let first: Micros | undefined
-    for (const { renewAt } of this.#held) first = Math.min(first ?? renewAt, renewAt)
+    for (const { renewAt } of this.#tokens) first = Math.min(first ?? renewAt, renewAt)
     return first && Math.max(0, first - this.#clock.monotonic())
   }
 
   *get(pod: Pod, source: ServiceAccountTokenProjection): Task<{ token: string } | string> {
-    const { audience, expirationSeconds: lifetime = lifetimeDefault } = source
-    const isLike = (one: Held) => one.audience === audience && one.lifetime === lifetime
-    const held = this.#held.find(isLike)
+    const { audience, expirationSeconds: lifetime = defaultLifetime } = source
+    const matches = (one: IssuedToken) => one.audience === audience && one.lifetime === lifetime
+    const existing = this.#tokens.find(matches)
     const now = this.#clock.monotonic()
-    if (held && now < held.renewAt) return held
+    if (existing && now < existing.renewAt) return existing
     const { name: podName, namespace, uid } = pod.metadata
     const audiences = audience === undefined ? [] : [audience]
     const boundObjectRef = { kind: 'Pod', apiVersion: 'v1', name: podName, uid }
     const name = pod.spec?.serviceAccountName ?? 'default'
-    const made = yield* this.#client.createSubresource<TokenRequest>(
+    const result = yield* this.#client.createSubresource<TokenRequest>(
       SERVICEACCOUNTS,
       { namespace, name, subresource: 'token' },
       {
@@ -62,11 +62,11 @@ export class PodTokens {
         spec: { audiences, expirationSeconds: lifetime, boundObjectRef },
       },
     )
-    if (!made.ok) return held ?? `failed to fetch token: ${made.error.message}`
+    if (!result.ok) return existing ?? `failed to fetch token: ${result.error.message}`
     const age = Math.min((seconds(lifetime) * agePercentMax) / 100, ageMax)
-    const { token = '' } = made.value.status
+    const { token = '' } = result.value.status
     const fresh = { audience, lifetime, token, renewAt: now + age }
-    this.#held = this.#held.filter((one) => !isLike(one)).concat(fresh)
+    this.#tokens = this.#tokens.filter((one) => !matches(one)).concat(fresh)
     return fresh
   }
 }

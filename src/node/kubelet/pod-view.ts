@@ -53,13 +53,13 @@ export function containersOf(pod: Pod): readonly Container[] {
   return pod.spec?.containers ?? []
 }
 
-const none: readonly Container[] = []
+const noContainers: readonly Container[] = []
 
 /**
  * Returns the pod's ephemeral containers, which run once and don't affect its phase or readiness.
  */
 export function ephemeralContainersOf(pod: Pod): readonly Container[] {
-  return pod.spec?.ephemeralContainers ?? none
+  return pod.spec?.ephemeralContainers ?? noContainers
 }
 
 /** Finds a regular, init or ephemeral container of the pod by name. */

@@ -6,7 +6,7 @@ import { machineFiles } from '../../userland/files/machine-files'
 import { configSources, mountsPodMetadata } from './config-volumes'
 import { nodeAddresses } from './options'
 import type { PodContext } from './pod-context'
-import { prepareFolders, removeFolders } from './pod-folders'
+import { removePodDirectory, setUpDirectoryVolumes } from './pod-folders'
 import { PodTokens } from './pod-tokens'
 import { containerNamed } from './pod-view'
 import { sameData } from './same-data'
@@ -19,7 +19,7 @@ const retryMax: Micros = seconds(122)
  * The longest delay before mounted files are updated. The real kubelet updates them on a pod's
  * periodic sync, every 60 to 90 s.
  */
-const renewalMax: Micros = seconds(90)
+const updateDelayMax: Micros = seconds(90)
 
 /**
  * Sets up one pod's volumes before its containers start, and updates them when their sources
@@ -29,11 +29,11 @@ export class PodVolumes {
   readonly #context: PodContext
   readonly #owner: { readonly pod: Pod }
   readonly #tokens: PodTokens
-  #given: GivenVolumes | undefined
+  #configVolumes: GivenVolumes | undefined
   #retryDelay: Micros = retryMin
-  #renewal: Timer | undefined
-  #renewalAt: Micros = 0
-  #watches: readonly (() => void)[] | undefined
+  #updateTimer: Timer | undefined
+  #updateAt: Micros = 0
+  #unsubscribes: readonly (() => void)[] | undefined
 
   constructor(context: PodContext, owner: { readonly pod: Pod }) {
     this.#context = context
@@ -43,7 +43,7 @@ export class PodVolumes {
 
   /** The files of the pod's config volumes. Undefined until all volumes are set up. */
   get given(): GivenVolumes | undefined {
-    return this.#given
+    return this.#configVolumes
   }
 
   /**
@@ -56,22 +56,22 @@ export class PodVolumes {
     const { nodeName } = options
     const place = { hostIps: nodeAddresses(options), nodeName, allocatable: allocatable() }
     const sources = { configs, tokens: this.#tokens, place, rootCertificate: options.rootCa }
-    this.#watches ??= configSources(pod).map((source) =>
-      configs.subscribe(source, () => this.#changed()),
+    this.#unsubscribes ??= configSources(pod).map((source) =>
+      configs.subscribe(source, () => this.#onSourceChange()),
     )
     const mounted = yield* mountVolumes(sources, pod)
-    const hasFolders = pod.spec.volumes?.some(({ emptyDir, hostPath }) => emptyDir ?? hostPath)
-    const wrong = mounted.ok && hasFolders && prepareFolders(pod, machineFiles(env))
-    if (!mounted.ok || wrong) {
-      recorder.event(pod, 'Warning', 'FailedMount', mounted.ok ? `${wrong}` : mounted.message)
+    const hasDirectories = pod.spec.volumes?.some(({ emptyDir, hostPath }) => emptyDir ?? hostPath)
+    const setUpError = mounted.ok && hasDirectories && setUpDirectoryVolumes(pod, machineFiles(env))
+    if (!mounted.ok || setUpError) {
+      recorder.event(pod, 'Warning', 'FailedMount', mounted.ok ? `${setUpError}` : mounted.message)
       const delay = this.#retryDelay
       this.#retryDelay = Math.min(delay * 2, retryMax)
       return delay
     }
-    this.#given = mounted.volumes
+    this.#configVolumes = mounted.volumes
     this.#retryDelay = retryMin
     const { renewIn } = this.#tokens
-    if (renewIn !== undefined) this.#renewIn(Math.max(renewIn, renewalMax))
+    if (renewIn !== undefined) this.#scheduleUpdate(Math.max(renewIn, updateDelayMax))
     return undefined
   }
 
@@ -79,12 +79,12 @@ export class PodVolumes {
    * Schedules a volume update if labels or annotations have changed and a downwardAPI volume
    * exposes them.
    */
-  podChanged(before: Pod): void {
+  onPodUpdate(before: Pod): void {
     const now = this.#owner.pod
     const isSame = (field: 'labels' | 'annotations') =>
       sameData(now.metadata[field], before.metadata[field])
     if (isSame('labels') && isSame('annotations')) return
-    if (mountsPodMetadata(now)) this.#changed()
+    if (mountsPodMetadata(now)) this.#onSourceChange()
   }
 
   /**
@@ -92,31 +92,31 @@ export class PodVolumes {
    * this node.
    */
   stop(): void {
-    this.#renewal?.cancel()
-    for (const end of this.#watches ?? []) end()
-    this.#watches = []
+    this.#updateTimer?.cancel()
+    for (const unsubscribe of this.#unsubscribes ?? []) unsubscribe()
+    this.#unsubscribes = []
     const { metadata, spec } = this.#owner.pod
     if (spec?.volumes?.some(({ emptyDir }) => emptyDir)) {
-      removeFolders(machineFiles(this.#context.env), metadata.uid ?? '')
+      removePodDirectory(machineFiles(this.#context.env), metadata.uid ?? '')
     }
   }
 
-  #changed(): void {
-    if (this.#given) this.#renewIn(this.#context.env.random.below(renewalMax))
+  #onSourceChange(): void {
+    if (this.#configVolumes) this.#scheduleUpdate(this.#context.env.random.below(updateDelayMax))
   }
 
   /** Schedules a volume update after `delay`, unless one is already scheduled sooner. */
-  #renewIn(delay: Micros): void {
+  #scheduleUpdate(delay: Micros): void {
     const { env } = this.#context
     const at = env.clock.monotonic() + delay
-    if (this.#renewal && this.#renewalAt <= at) return
-    this.#renewal?.cancel()
-    this.#renewalAt = at
-    this.#renewal = env.clock.after(
+    if (this.#updateTimer && this.#updateAt <= at) return
+    this.#updateTimer?.cancel()
+    this.#updateAt = at
+    this.#updateTimer = env.clock.after(
       delay,
       () => {
-        this.#renewal = undefined
-        env.spawn(this.#renew())
+        this.#updateTimer = undefined
+        env.spawn(this.#update())
       },
       'kubelet.volumes',
     )
@@ -126,18 +126,18 @@ export class PodVolumes {
    * Updates the config volumes in running containers. A subPath mount keeps the contents that it
    * had when the container started.
    */
-  *#renew(): Task<void> {
-    const failed = yield* this.mount()
+  *#update(): Task<void> {
+    const retryDelay = yield* this.mount()
     const cri = this.#context.runtime.cri
     const pod = this.#owner.pod
-    if (failed !== undefined || !cri || !this.#given) return
+    if (retryDelay !== undefined || !cri || !this.#configVolumes) return
     for (const { id, state, config } of cri.pod(pod.metadata.uid ?? '').containers) {
       const container = containerNamed(pod, config.name)
       if (state !== 'running' || !container) continue
       for (const mount of container.volumeMounts ?? []) {
-        const given = this.#given.find(({ name }) => name === mount.name)
-        if ((mount.subPath ?? mount.subPathExpr) || !given) continue
-        cri.renewFolder(id, mount.mountPath.replace(/\/+$/, ''), given)
+        const configVolume = this.#configVolumes.find(({ name }) => name === mount.name)
+        if ((mount.subPath ?? mount.subPathExpr) || !configVolume) continue
+        cri.renewFolder(id, mount.mountPath.replace(/\/+$/, ''), configVolume)
       }
     }
   }

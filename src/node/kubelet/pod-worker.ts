@@ -8,11 +8,11 @@ import { type Footprint, footprintOf } from './admission'
 import { addJitter, syncRetryDelay } from './backoff'
 import { ContainerStarter } from './container-starter'
 import { nodeAddresses } from './options'
-import { type PodActions, podActions } from './pod-actions'
+import { computePodActions, type PodActions } from './pod-actions'
 import type { PodContext } from './pod-context'
-import { limitsDisk, PodEviction } from './pod-eviction'
+import { hasStorageLimit, PodEviction } from './pod-eviction'
 import { killContainers } from './pod-killer'
-import type { ContainerPicture } from './pod-picture'
+import type { ContainerSummary } from './pod-picture'
 import { PodProbes } from './pod-probes'
 import { podStatus } from './pod-status'
 import {
@@ -25,13 +25,13 @@ import {
 } from './pod-view'
 import { PodVolumes } from './pod-volumes'
 import { resizeInPlace } from './resize'
-import { restartsAll } from './restart-all'
+import { shouldRestartAll } from './restart-all'
 import { runtimeHandler } from './runtime-handler'
 import { sameData } from './same-data'
 import { hostnameProblem, sandboxConfig } from './sandbox-config'
 
-const retryNetwork: Micros = seconds(1)
-const none: ReadonlyMap<string, WaitingReason> = new Map()
+const networkRetryDelay: Micros = seconds(1)
+const noneWaiting: ReadonlyMap<string, WaitingReason> = new Map()
 const deadlineMessage = 'Pod was active on the node longer than the specified deadline'
 
 interface Termination {
@@ -57,11 +57,11 @@ export class PodWorker {
   readonly #probes: PodProbes
   readonly #volumes: PodVolumes
   #eviction: PodEviction | undefined
-  #gone: Future<void> | undefined
+  #cleanedUp: Future<void> | undefined
   /**
    * Why the last start of each container failed, by container name. Most pods share one empty map.
    */
-  #waiting: ReadonlyMap<string, WaitingReason> = none
+  #waiting: ReadonlyMap<string, WaitingReason> = noneWaiting
   #pod: Pod
   #footprint: Footprint | undefined
   #wake = new Future<void>()
@@ -69,7 +69,7 @@ export class PodWorker {
   #timer: Timer | undefined
   #timerAt = 0
   #termination: Termination | undefined
-  #dead = false
+  #isTerminated = false
   #failure: { reason: string; message: string } | undefined
 
   constructor(context: PodContext, pod: Pod, isStatic: boolean) {
@@ -82,9 +82,9 @@ export class PodWorker {
   }
 
   /** Resolves when everything of the pod has been removed from this node. */
-  get gone(): Future<void> {
-    this.#gone ??= new Future()
-    return this.#gone
+  get cleanedUp(): Future<void> {
+    this.#cleanedUp ??= new Future()
+    return this.#cleanedUp
   }
 
   get pod(): Pod {
@@ -98,25 +98,25 @@ export class PodWorker {
   }
 
   /** Returns the probe and back-off state of each container, for the lab. */
-  pictures(): ContainerPicture[] {
+  summaries(): ContainerSummary[] {
     const containers = [...initContainersOf(this.#pod), ...containersOf(this.#pod)]
     return containers.map((container) => {
-      const remaining = this.#backOff(container)
-      const probes = this.#probes.pictures(container)
+      const remaining = this.#remainingBackOff(container)
+      const probes = this.#probes.summaries(container)
       if (remaining <= 0) return { name: container.name, probes }
       const backOffUntil = this.#context.env.clock.monotonic() + remaining
       return { name: container.name, probes, backOffUntil }
     })
   }
 
-  #backOff(container: Container): Micros {
-    const { env, runtime, crashes, puller } = this.#context
-    const own = runtime.cri && latestContainer(runtime.cri.pod(this.uid), container.name)
+  #remainingBackOff(container: Container): Micros {
+    const { env, runtime, crashBackoff, puller } = this.#context
+    const latest = runtime.cri && latestContainer(runtime.cri.pod(this.uid), container.name)
     const key = `${this.uid}_${container.name}`
-    if (own?.state === 'running' || this.#termination) return 0
-    const ended = own?.state === 'exited' ? own.finishedAt : undefined
-    const held = ended !== undefined && !crashes.triedSince(key, ended)
-    const crash = held ? crashes.remaining(key, ended, env.clock.wall()) : 0
+    if (latest?.state === 'running' || this.#termination) return 0
+    const ended = latest?.state === 'exited' ? latest.finishedAt : undefined
+    const isBackedOff = ended !== undefined && !crashBackoff.triedSince(key, ended)
+    const crash = isBackedOff ? crashBackoff.remaining(key, ended, env.clock.wall()) : 0
     const pull = puller.remainingBackOff(this.uid, container.image ?? '')
     // The time of the next retry is unknown until a sync has hit the back-off and set the timer.
     if (!this.#waiting.has(container.name) || this.#timer === undefined) return 0
@@ -127,7 +127,7 @@ export class PodWorker {
    * Whether the pod still uses the node's resources, and so counts in the admission of other pods.
    */
   get isActive(): boolean {
-    return !this.#dead && !this.#isOver()
+    return !this.#isTerminated && !this.#hasTerminalPhase()
   }
 
   start(): void {
@@ -138,10 +138,10 @@ export class PodWorker {
     const before = this.#pod
     this.#pod = pod
     if (pod.metadata.generation !== before.metadata.generation) this.#footprint = undefined
-    this.#volumes.podChanged(before)
+    this.#volumes.onPodUpdate(before)
     const { deletionTimestamp, deletionGracePeriodSeconds } = pod.metadata
     if (deletionTimestamp !== undefined) this.terminate(deletionGracePeriodSeconds ?? 30, false)
-    else if (mattersTo(before, pod)) this.wake()
+    else if (needsSync(before, pod)) this.wake()
   }
 
   /** Fails the pod because the kubelet's admission rejected it. */
@@ -151,8 +151,8 @@ export class PodWorker {
   }
 
   /** Starts monitoring the pod's disk usage if it has a storage limit, which few pods do. */
-  #limitDisk(): void {
-    if (!limitsDisk(this.#pod)) return
+  #monitorStorage(): void {
+    if (!hasStorageLimit(this.#pod)) return
     this.#eviction ??= new PodEviction(
       this.#context,
       () => this.#pod,
@@ -170,7 +170,7 @@ export class PodWorker {
   /** Starts terminating the pod. A later call can only shorten the grace period. */
   terminate(graceSeconds: number, orphan: boolean): void {
     const before = this.#termination
-    if (before && (before.graceSeconds <= graceSeconds || this.#dead)) return
+    if (before && (before.graceSeconds <= graceSeconds || this.#isTerminated)) return
     if (before) {
       before.graceSeconds = graceSeconds
       const cri = this.#context.runtime.cri
@@ -212,9 +212,9 @@ export class PodWorker {
       const cri = this.#context.runtime.cri
       if (cri) {
         this.#probes.reconcile(cri, cri.pod(this.uid))
-        if (!this.#termination) yield* this.#sync(cri)
-        if (this.#termination && !this.#dead) yield* this.#end(cri)
-        if (this.#dead && this.isRemoved) {
+        if (!this.#termination) yield* this.#syncPod(cri)
+        if (this.#termination && !this.#isTerminated) yield* this.#syncTerminatingPod(cri)
+        if (this.#isTerminated && this.isRemoved) {
           this.#cleanUp(cri)
           return
         }
@@ -224,10 +224,10 @@ export class PodWorker {
   }
 
   /** Stops the containers and sandbox of a deleted pod. The kubelet's `SyncTerminatingPod`. */
-  *#end(cri: Cri): Task<void> {
+  *#syncTerminatingPod(cri: Cri): Task<void> {
     const termination = this.#termination as Termination
     this.#probes.terminate()
-    this.#report(cri, false)
+    this.#reportStatus(cri, false)
     yield* killContainers(
       this.#context,
       cri,
@@ -238,35 +238,35 @@ export class PodWorker {
     if (this.#running(cri).length > 0 && this.#context.runtime.cri === cri) return this.wake()
     yield* this.#stopSandboxes(cri)
     this.#probes.stop()
-    this.#dead = true
-    this.#report(cri, true)
+    this.#isTerminated = true
+    this.#reportStatus(cri, true)
   }
 
-  *#sync(cri: Cri): Task<void> {
-    this.#dropTimer()
-    if (this.#failure || this.#isOver() || this.#pastDeadline()) {
+  *#syncPod(cri: Cri): Task<void> {
+    this.#cancelTimer()
+    if (this.#failure || this.#hasTerminalPhase() || this.#checkDeadline()) {
       yield* this.#finish(cri)
       return
     }
     resizeInPlace(cri, this.#pod)
-    this.#report(cri, false)
-    if (restartsAll(this.#view(cri))) yield* this.#removeAll(cri)
-    let actions = podActions(this.#view(cri))
+    this.#reportStatus(cri, false)
+    if (shouldRestartAll(this.#view(cri))) yield* this.#removeAllContainers(cri)
+    let actions = computePodActions(this.#view(cri))
     if (actions.killPod) {
       yield* this.#finish(cri)
       return
     }
-    if (actions.kill.length > 0) yield* this.#killUnhealthy(cri, actions)
+    if (actions.kill.length > 0) yield* this.#killPlanned(cri, actions)
     if (this.#interrupt.done) return
     const isNew = actions.createSandbox !== undefined
     if (actions.createSandbox !== undefined) {
-      if (!(yield* this.#makeSandbox(cri, actions.createSandbox))) return
-      actions = podActions(this.#view(cri))
+      if (!(yield* this.#createSandbox(cri, actions.createSandbox))) return
+      actions = computePodActions(this.#view(cri))
     }
     const started = actions.start.length > 0 && (yield* this.#startAll(cri, actions.start))
     if (!isNew && !started && actions.kill.length === 0) return
     // The PLEG triggers another sync within a second, and that sync sets the retry timer again.
-    this.#dropTimer()
+    this.#cancelTimer()
     this.#context.pleg.markChanged(this.uid)
   }
 
@@ -274,12 +274,12 @@ export class PodWorker {
    * Kills all containers without a grace period and removes their records, so that they restart in
    * the same sandbox (`RestartAllContainers`).
    */
-  *#removeAll(cri: Cri): Task<void> {
+  *#removeAllContainers(cri: Cri): Task<void> {
     const running = this.#running(cri)
     yield* killContainers(this.#context, cri, this.#pod, running, () => 0, 'killing')
     for (const { id } of cri.pod(this.uid).containers) cri.removeContainer(id)
-    this.#waiting = none
-    this.#report(cri, false)
+    this.#waiting = noneWaiting
+    this.#reportStatus(cri, false)
   }
 
   /**
@@ -293,27 +293,27 @@ export class PodWorker {
       yield* killContainers(this.#context, cri, this.#pod, running, () => grace)
     yield* this.#stopSandboxes(cri)
     this.#probes.stop()
-    this.#report(cri, true)
+    this.#reportStatus(cri, true)
   }
 
-  *#killUnhealthy(cri: Cri, actions: PodActions): Task<void> {
+  *#killPlanned(cri: Cri, actions: PodActions): Task<void> {
     for (const { container, status, message, cause } of actions.kill) {
-      const own = cause === 'startup' ? container.startupProbe : container.livenessProbe
+      const probe = cause === 'startup' ? container.startupProbe : container.livenessProbe
       const podGrace = this.#pod.spec?.terminationGracePeriodSeconds ?? 30
       const grace =
-        (cause === 'definition' ? undefined : own?.terminationGracePeriodSeconds) ?? podGrace
+        (cause === 'definition' ? undefined : probe?.terminationGracePeriodSeconds) ?? podGrace
       yield* killContainers(this.#context, cri, this.#pod, [status], () => grace, message)
     }
   }
 
-  *#makeSandbox(cri: Cri, attempt: number): Task<boolean> {
+  *#createSandbox(cri: Cri, attempt: number): Task<boolean> {
     const { client, recorder, runtime } = this.#context
     const { networkReady, networkReason, networkMessage } = cri.status()
     if (!networkReady && !this.#pod.spec?.hostNetwork) {
       const why = `NetworkReady=false reason:${networkReason} message:${networkMessage}`
       const message = `network is not ready: container runtime network not ready: ${why}`
       recorder.event(this.#pod, 'Warning', 'NetworkNotReady', message)
-      this.#wakeAfter(addJitter(retryNetwork, this.#context.env.random))
+      this.#wakeAfter(addJitter(networkRetryDelay, this.#context.env.random))
       return false
     }
     if (!(yield* this.#mount())) return false
@@ -326,16 +326,16 @@ export class PodWorker {
     const handler = yield* runtimeHandler(client, this.#pod)
     const missing = `RuntimeClass "${this.#pod.spec?.runtimeClassName}" not found`
     const why = handler === undefined ? missing : hostnameProblem(this.#pod)
-    const made =
+    const created =
       handler === undefined || why !== undefined
         ? { ok: false as const, error: why ?? missing }
         : yield* runtime.guard(
             cri.runPodSandbox(sandboxConfig(this.#pod, attempt, this.#context, handler)),
           )
-    this.#dropOldSandboxes(cri)
-    if (made?.ok) return !this.#interrupt.done
-    if (made) {
-      const text = `Failed to create pod sandbox: ${made.error}`
+    this.#removeOldSandboxes(cri)
+    if (created?.ok) return !this.#interrupt.done
+    if (created) {
+      const text = `Failed to create pod sandbox: ${created.error}`
       recorder.event(this.#pod, 'Warning', 'FailedCreatePodSandBox', text)
     }
     this.#wakeAfter(syncRetryDelay([], this.#context.env.random))
@@ -344,7 +344,7 @@ export class PodWorker {
 
   *#mount(): Task<boolean> {
     const delay = yield* this.#volumes.mount()
-    if (delay === undefined) this.#limitDisk()
+    if (delay === undefined) this.#monitorStorage()
     if (delay !== undefined) this.#wakeAfter(delay)
     return delay === undefined
   }
@@ -357,29 +357,29 @@ export class PodWorker {
 
   /** Starts the containers in order. Returns whether at least one was started. */
   *#startAll(cri: Cri, containers: readonly Container[]): Task<boolean> {
-    let any = false
+    let hasStartedAny = false
     const backOffs: Micros[] = []
     const starter = new ContainerStarter(this.#context)
-    if (!this.#volumes.given && !(yield* this.#mount())) return any
+    if (!this.#volumes.given && !(yield* this.#mount())) return hasStartedAny
     for (const container of containers) {
       const sandbox = sandboxOf(cri.pod(this.uid))
       const { given } = this.#volumes
-      if (!sandbox?.ready || this.#interrupt.done || !given) return any
+      if (!sandbox?.ready || this.#interrupt.done || !given) return hasStartedAny
       const outcome = yield* starter.start(cri, this.#pod, container, sandbox, given, (future) =>
-        this.#until(future),
+        this.#waitInterruptibly(future),
       )
       if (outcome.ok) {
         this.#setWaiting(container.name, undefined)
-        any = true
+        hasStartedAny = true
         continue
       }
       if (outcome.waiting) this.#setWaiting(container.name, outcome.waiting)
       if (outcome.backOff !== undefined) backOffs.push(outcome.backOff)
       this.#wakeAfter(syncRetryDelay(backOffs, this.#context.env.random))
-      this.#report(cri, false)
-      if (initContainersOf(this.#pod).includes(container)) return any
+      this.#reportStatus(cri, false)
+      if (initContainersOf(this.#pod).includes(container)) return hasStartedAny
     }
-    return any
+    return hasStartedAny
   }
 
   *#stopSandboxes(cri: Cri): Task<void> {
@@ -388,7 +388,7 @@ export class PodWorker {
     }
   }
 
-  #dropOldSandboxes(cri: Cri): void {
+  #removeOldSandboxes(cri: Cri): void {
     const { sandboxes, containers } = cri.pod(this.uid)
     for (const sandbox of sandboxes.slice(0, -1)) {
       if (containers.some((status) => status.sandboxId === sandbox.id)) continue
@@ -399,15 +399,15 @@ export class PodWorker {
   #cleanUp(cri: Cri): void {
     for (const sandbox of cri.pod(this.uid).sandboxes) cri.removePodSandbox(sandbox.id)
     for (const status of cri.pod(this.uid).containers) cri.removeContainer(status.id)
-    const { puller, crashes, statuses } = this.#context
-    this.#dropTimer()
+    const { puller, crashBackoff, statusManager } = this.#context
+    this.#cancelTimer()
     this.#volumes.stop()
     this.#eviction?.stop()
     puller.forget(this.uid)
-    crashes.forget(`${this.uid}_`)
-    statuses.forget(this.uid)
-    this.#context.onGone(this.uid)
-    this.#gone?.resolve()
+    crashBackoff.forget(`${this.uid}_`)
+    statusManager.forget(this.uid)
+    this.#context.onCleanedUp(this.uid)
+    this.#cleanedUp?.resolve()
   }
 
   #running(cri: Cri): ContainerStatus[] {
@@ -424,38 +424,39 @@ export class PodWorker {
     }
   }
 
-  #previous(): PodStatus | undefined {
-    return this.#context.statuses.status(this.uid)
+  #previousStatus(): PodStatus | undefined {
+    return this.#context.statusManager.status(this.uid)
   }
 
-  #isOver(): boolean {
-    const phase = this.#previous()?.phase
+  #hasTerminalPhase(): boolean {
+    const phase = this.#previousStatus()?.phase
     return phase === 'Succeeded' || phase === 'Failed'
   }
 
-  #report(cri: Cri, terminal: boolean): void {
-    const { statuses, env, options } = this.#context
+  #reportStatus(cri: Cri, terminal: boolean): void {
+    const { statusManager, env, options } = this.#context
     const status = podStatus(this.#view(cri), {
       hostIps: nodeAddresses(options),
       runtime: cri.name,
       now: env.clock.wall(),
-      previous: this.#previous(),
+      previous: this.#previousStatus(),
       terminal,
       failure: this.#failure,
     })
-    const remove = this.#dead && this.#termination !== undefined && !this.#termination.orphan
-    if (!this.#termination?.orphan) statuses.set(this.uid, status, remove)
+    const remove =
+      this.#isTerminated && this.#termination !== undefined && !this.#termination.orphan
+    if (!this.#termination?.orphan) statusManager.set(this.uid, status, remove)
   }
 
-  #pastDeadline(): boolean {
+  #checkDeadline(): boolean {
     const limit = this.#pod.spec?.activeDeadlineSeconds
     if (limit === undefined) return false
-    const began = this.#previous()?.startTime
-    const startedAt = began === undefined ? undefined : parseTime(began)
+    const startTime = this.#previousStatus()?.startTime
+    const startedAt = startTime === undefined ? undefined : parseTime(startTime)
     const now = this.#context.env.clock.wall()
-    const left = (startedAt ?? now) + seconds(limit) - now
-    if (left > 0) {
-      this.#wakeAfter(left)
+    const remaining = (startedAt ?? now) + seconds(limit) - now
+    if (remaining > 0) {
+      this.#wakeAfter(remaining)
       return false
     }
     this.#failure = { reason: 'DeadlineExceeded', message: deadlineMessage }
@@ -464,7 +465,7 @@ export class PodWorker {
   }
 
   /** Cancels the retry timer. Each sync sets it again if the pod needs a retry. */
-  #dropTimer(): void {
+  #cancelTimer(): void {
     this.#timer?.cancel()
     this.#timer = undefined
   }
@@ -485,7 +486,7 @@ export class PodWorker {
     )
   }
 
-  *#until<T>(future: Future<T>): Task<T | undefined> {
+  *#waitInterruptibly<T>(future: Future<T>): Task<T | undefined> {
     const first = firstOf(future as Future<unknown>, this.#interrupt as Future<unknown>)
     if ((yield* wait(first)) === 0) return future.value as T
     return undefined
@@ -496,7 +497,7 @@ export class PodWorker {
  * Whether a pod update requires a sync. Status-only updates, such as the kubelet's own writes,
  * don't, unless the pod has readiness gates.
  */
-function mattersTo(before: Pod, after: Pod): boolean {
+function needsSync(before: Pod, after: Pod): boolean {
   if (after.spec?.readinessGates?.length) return true
   const { generation } = after.metadata
   if (generation !== undefined) return generation !== before.metadata.generation

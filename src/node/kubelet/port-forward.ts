@@ -23,8 +23,8 @@ export class PortForward {
     this.#client = client
   }
 
-  begin(): void {
-    this.#client.onMessage = (message) => this.#take(message as ConnectionInput)
+  start(): void {
+    this.#client.onMessage = (message) => this.#receive(message as ConnectionInput)
     this.#send({ type: 'open' })
   }
 
@@ -32,20 +32,20 @@ export class PortForward {
     this.#client.send(frame)
   }
 
-  #take(said: ConnectionInput): void {
-    if (said.type === 'dial') this.#dial(said.channel, said.port)
-    else if (said.type === 'bytes') this.#connections.get(said.channel)?.receive(said.bytes)
-    else if (said.type === 'end') this.#connections.get(said.channel)?.finish()
+  #receive(frame: ConnectionInput): void {
+    if (frame.type === 'dial') this.#dial(frame.channel, frame.port)
+    else if (frame.type === 'bytes') this.#connections.get(frame.channel)?.receive(frame.bytes)
+    else if (frame.type === 'end') this.#connections.get(frame.channel)?.finish()
   }
 
   #dial(channel: number, port: number): void {
     const service = this.#cri.connectPort(this.#sandboxId, port)
     if (!service) {
-      this.#send({ type: 'end', channel, error: refusal(this.#sandboxId, port) })
+      this.#send({ type: 'end', channel, error: refusedMessage(this.#sandboxId, port) })
       return
     }
-    const Kind = service.http ? HttpConnection : TextConnection
-    const connection = new Kind(this.#env, service, {
+    const Connection = service.http ? HttpConnection : TextConnection
+    const connection = new Connection(this.#env, service, {
       send: (bytes) => this.#send({ type: 'bytes', channel, bytes }),
       close: () => {
         if (this.#connections.delete(channel)) this.#send({ type: 'end', channel })
@@ -56,7 +56,7 @@ export class PortForward {
 }
 
 /** Returns containerd's error message for forwarding to a port that nothing listens on. */
-function refusal(sandboxId: string, port: number): string {
+function refusedMessage(sandboxId: string, port: number): string {
   const where = `/var/run/netns/cni-${sandboxId.slice(0, 8)}`
   return [
     `error forwarding port ${port} to pod ${sandboxId}, uid : failed to execute portforward in`,

@@ -29,7 +29,8 @@ const userAgent = 'kube-probe/1.36'
 export function runProbe(probe: Probe, target: ContainerTarget): Future<ProbeOutcome> {
   const timeout = seconds(probe.timeoutSeconds ?? 1)
   if (probe.exec) return execProbe(probe.exec.command ?? [], target, timeout)
-  if (probe.httpGet) return mapped(httpGet(probe.httpGet, target, userAgent, timeout), httpOutcome)
+  if (probe.httpGet)
+    return mapFuture(httpGet(probe.httpGet, target, userAgent, timeout), httpOutcome)
   if (probe.grpc) return grpcProbe(probe.grpc, target)
   return tcpProbe(probe.tcpSocket?.port ?? 0, target, false)
 }
@@ -45,19 +46,19 @@ function grpcProbe(
   target: ContainerTarget,
 ): Future<ProbeOutcome> {
   const { cri, status, podIp } = target
-  const question = { protocol: 'grpc', session: 'probe', text: service }
-  const said = cri.connectPort(status.sandboxId, port)?.talk?.(question, podIp)
-  if (said === undefined) return tcpProbe(port, target, true)
-  const judge = (text: string): ProbeOutcome => {
+  const request = { protocol: 'grpc', session: 'probe', text: service }
+  const response = cri.connectPort(status.sandboxId, port)?.talk?.(request, podIp)
+  if (response === undefined) return tcpProbe(port, target, true)
+  const evaluate = (text: string): ProbeOutcome => {
     if (text === 'NOT_SERVING')
       return { result: 'failure', message: 'service unhealthy (responded with "NOT_SERVING")' }
     if (text !== 'SERVICE_UNKNOWN') return serving
     const why = 'rpc error: code = NotFound desc = unknown service'
     return { result: 'failure', message: `error: health rpc probe failed: ${why}` }
   }
-  if (said instanceof Future) return mapped(said, judge)
+  if (response instanceof Future) return mapFuture(response, evaluate)
   const result = new Future<ProbeOutcome>()
-  result.resolve(judge(said))
+  result.resolve(evaluate(response))
   return result
 }
 
@@ -66,7 +67,7 @@ function execProbe(
   { cri, status }: ContainerTarget,
   timeout: Micros,
 ): Future<ProbeOutcome> {
-  const judge = ({ exitCode, output, error }: ExecResult): ProbeOutcome => {
+  const evaluate = ({ exitCode, output, error }: ExecResult): ProbeOutcome => {
     if (error !== undefined) return { result: 'unknown', message: error }
     if (exitCode === 124 && output === '') {
       const text = `command timed out: ${JSON.stringify(command.join(' '))} timed out after ${timeout / 1_000_000}s`
@@ -74,7 +75,7 @@ function execProbe(
     }
     return { result: exitCode === 0 ? 'success' : 'failure', message: output.slice(0, outputMax) }
   }
-  return mapped(cri.exec(status.id, command, timeout), judge)
+  return mapFuture(cri.exec(status.id, command, timeout), evaluate)
 }
 
 function httpOutcome(outcome: HttpGetOutcome): ProbeOutcome {
@@ -87,14 +88,14 @@ function httpOutcome(outcome: HttpGetOutcome): ProbeOutcome {
 }
 
 function tcpProbe(
-  named: number | string,
+  portOrName: number | string,
   { cri, status, container, podIp }: ContainerTarget,
   grpc: boolean,
 ): Future<ProbeOutcome> {
   const result = new Future<ProbeOutcome>()
-  const port = portNumber(named, container)
+  const port = portNumber(portOrName, container)
   if (port === 0) {
-    result.resolve({ result: 'unknown', message: portError(named) })
+    result.resolve({ result: 'unknown', message: portError(portOrName) })
     return result
   }
   const isOpen = cri.connect(status.sandboxId, port) === 'open'
@@ -106,8 +107,8 @@ function tcpProbe(
   return result
 }
 
-function mapped<A, B>(future: Future<A>, change: (value: A) => B): Future<B> {
+function mapFuture<A, B>(future: Future<A>, transform: (value: A) => B): Future<B> {
   const result = new Future<B>()
-  future.onDone((value) => result.resolve(change(value)))
+  future.onDone((value) => result.resolve(transform(value)))
   return result
 }

@@ -3,15 +3,15 @@ import type { Clock, Timer } from '../../sim/process'
 import { type Micros, seconds } from '../../sim/time'
 import type { Cri } from '../runtime/cri'
 import type { ContainerTarget } from './http-get'
-import { type ProbeKind, type ProbePicture, probePicture, probesOf } from './pod-picture'
+import { type ProbeKind, type ProbeSummary, probesOf, summarizeProbe } from './pod-picture'
 import type { ProbeState } from './pod-view'
 import { type ProbeOutcome, runProbe } from './probe-handler'
 
 export interface ProbeListener {
   /** Called when the container's `started`, `ready` or `unhealthy` state changes. */
-  changed(): void
+  onChange(): void
   /** Called for each failed probe, with the message of the Unhealthy event. */
-  failed(message: string): void
+  onFailure(message: string): void
 }
 
 /**
@@ -30,14 +30,19 @@ export class ContainerProbes {
   #stopped = false
   #terminating = false
 
-  constructor(clock: Clock, target: ContainerTarget, listener: ProbeListener, before: ProbeState) {
+  constructor(
+    clock: Clock,
+    target: ContainerTarget,
+    listener: ProbeListener,
+    initialState: ProbeState,
+  ) {
     this.#clock = clock
     this.#target = target
     this.#listener = listener
-    this.#state = before
+    this.#state = initialState
     const { startupProbe } = target.container
-    if (startupProbe && !before.started) this.#begin('Startup', startupProbe)
-    else this.#beginOthers(target.container)
+    if (startupProbe && !initialState.started) this.#start('Startup', startupProbe)
+    else this.#startLivenessAndReadiness(target.container)
   }
 
   /** The name of the probed container. */
@@ -61,12 +66,12 @@ export class ContainerProbes {
    * Runs the readiness probe of an unready container without waiting for its period. Called on each
    * pod sync.
    */
-  look(): void {
+  probeReadinessNow(): void {
     const probe = this.#target.container.readinessProbe
     const timer = this.#timers.get('Readiness')
     if (!probe || this.#state.ready || !this.#nextAt.has('Readiness')) return
     timer?.cancel()
-    this.#begin('Readiness', probe)
+    this.#start('Readiness', probe)
   }
 
   /** Stops the startup and liveness probes of a terminating pod. The readiness probe continues. */
@@ -86,22 +91,22 @@ export class ContainerProbes {
   }
 
   /** Returns the state of each declared probe, for the lab. */
-  pictures(): ProbePicture[] {
+  summaries(): ProbeSummary[] {
     const { container } = this.#target
     return probesOf(container).map((declared) => {
       const [kind] = declared
-      const now = { nextAt: this.#nextAt.get(kind), streak: this.#streaks.get(kind) }
-      return probePicture(container, declared, now)
+      const progress = { nextAt: this.#nextAt.get(kind), streak: this.#streaks.get(kind) }
+      return summarizeProbe(container, declared, progress)
     })
   }
 
-  #beginOthers(container: Container): void {
-    if (container.livenessProbe) this.#begin('Liveness', container.livenessProbe)
-    if (container.readinessProbe) this.#begin('Readiness', container.readinessProbe)
+  #startLivenessAndReadiness(container: Container): void {
+    if (container.livenessProbe) this.#start('Liveness', container.livenessProbe)
+    if (container.readinessProbe) this.#start('Readiness', container.readinessProbe)
     else if (!this.#state.ready) this.#set({ ready: true })
   }
 
-  #begin(kind: ProbeKind, probe: Probe): void {
+  #start(kind: ProbeKind, probe: Probe): void {
     const age = this.#clock.wall() - this.#target.status.startedAt
     const delay = Math.max(0, seconds(probe.initialDelaySeconds ?? 0) - age)
     this.#schedule(kind, probe, delay)
@@ -114,33 +119,33 @@ export class ContainerProbes {
   }
 
   #run(kind: ProbeKind, probe: Probe): void {
-    const began = this.#clock.monotonic()
+    const startedAt = this.#clock.monotonic()
     this.#nextAt.delete(kind)
     runProbe(probe, this.#target).onDone((outcome) => {
       if (this.#stopped || (this.#terminating && kind !== 'Readiness')) return
-      this.#take(kind, probe, outcome)
-      if (this.#stopped || !this.#wants(kind)) return
-      const took = this.#clock.monotonic() - began
-      this.#schedule(kind, probe, Math.max(0, seconds(probe.periodSeconds ?? 10) - took))
+      this.#recordResult(kind, probe, outcome)
+      if (this.#stopped || !this.#shouldContinue(kind)) return
+      const elapsed = this.#clock.monotonic() - startedAt
+      this.#schedule(kind, probe, Math.max(0, seconds(probe.periodSeconds ?? 10) - elapsed))
     })
   }
 
-  #wants(kind: ProbeKind): boolean {
+  #shouldContinue(kind: ProbeKind): boolean {
     if (this.#state.unhealthy) return kind === 'Readiness'
     return kind !== 'Startup' || !this.#state.started
   }
 
-  #take(kind: ProbeKind, probe: Probe, outcome: ProbeOutcome): void {
+  #recordResult(kind: ProbeKind, probe: Probe, outcome: ProbeOutcome): void {
     const { result, message } = outcome
     if (result === 'unknown') {
-      this.#listener.failed(`${kind} probe errored and resulted in unknown state: ${message}`)
+      this.#listener.onFailure(`${kind} probe errored and resulted in unknown state: ${message}`)
       return
     }
     const ok = result === 'success'
     const before = this.#streaks.get(kind)
     const length = before?.ok === ok ? before.length + 1 : 1
     this.#streaks.set(kind, { ok, length })
-    if (!ok) this.#listener.failed(`${kind} probe failed: ${message}`)
+    if (!ok) this.#listener.onFailure(`${kind} probe failed: ${message}`)
     if (ok && length >= (probe.successThreshold ?? 1)) this.#succeed(kind)
     if (!ok && length >= (probe.failureThreshold ?? 3)) this.#fail(kind)
   }
@@ -149,7 +154,7 @@ export class ContainerProbes {
     if (kind === 'Readiness') this.#set({ ready: true })
     if (kind !== 'Startup') return
     this.#set({ started: true })
-    this.#beginOthers(this.#target.container)
+    this.#startLivenessAndReadiness(this.#target.container)
   }
 
   #fail(kind: ProbeKind): void {
@@ -162,7 +167,7 @@ export class ContainerProbes {
     const { started, ready, unhealthy } = this.#state
     if (next.started === started && next.ready === ready && next.unhealthy === unhealthy) return
     this.#state = next
-    this.#listener.changed()
+    this.#listener.onChange()
   }
 }
 
@@ -170,7 +175,7 @@ export class ContainerProbes {
  * Returns a container's probe state before the first probe. `wasReady` is true if its last reported
  * status was ready, as after a kubelet restart.
  */
-export function stateBefore(container: Container, wasReady: boolean): ProbeState {
+export function initialProbeState(container: Container, wasReady: boolean): ProbeState {
   const { startupProbe, readinessProbe } = container
   return {
     started: startupProbe === undefined || wasReady,

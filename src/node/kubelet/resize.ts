@@ -20,20 +20,20 @@ export function limitsOf({ resources }: Container): ContainerLimits {
   }
 }
 
-const names = ['memoryLimitBytes', 'cpuLimitMillis', 'cpuRequestMillis'] as const
+const resizableFields = ['memoryLimitBytes', 'cpuLimitMillis', 'cpuRequestMillis'] as const
 
-function changed(container: Container, { config }: ContainerStatus): readonly string[] {
-  const wanted = limitsOf(container)
-  return names.filter((name) => wanted[name] !== config[name])
+function changedFields(container: Container, { config }: ContainerStatus): readonly string[] {
+  const desired = limitsOf(container)
+  return resizableFields.filter((name) => desired[name] !== config[name])
 }
 
 /** Whether a resource has changed for which the container's `resizePolicy` requires a restart. */
-export function resizeRestarts(container: Container, status: ContainerStatus): boolean {
+export function resizeNeedsRestart(container: Container, status: ContainerStatus): boolean {
   const restarting = container.resizePolicy?.filter(
     (one) => one.restartPolicy === 'RestartContainer',
   )
   if (!restarting?.length) return false
-  const differs = changed(container, status)
+  const differs = changedFields(container, status)
   return restarting.some(({ resourceName }) =>
     differs.some((name) => name.startsWith(resourceName)),
   )
@@ -47,7 +47,7 @@ export function resizeInPlace(cri: Cri, pod: Pod): void {
     if (status.state !== 'running') continue
     const all = [...initContainersOf(pod), ...containersOf(pod)]
     const container = all.find(({ name }) => name === status.config.name)
-    if (!container || changed(container, status).length === 0) continue
-    if (!resizeRestarts(container, status)) cri.updateContainer(status.id, limitsOf(container))
+    if (!container || changedFields(container, status).length === 0) continue
+    if (!resizeNeedsRestart(container, status)) cri.updateContainer(status.id, limitsOf(container))
   }
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { PodSpec } from '../../api/generated/core-v1'
-import { resolverText } from './resolver'
+import { podResolvConf } from './resolver'
 
 const machine = () => 'nameserver 192.168.0.1\n'
 
@@ -27,5 +27,5 @@ it.each<[Partial<PodSpec>, string]>([
   ],
 ])('writes the resolv.conf of a pod with %j', (spec, text) => {
   const pod = { metadata: { name: 'it', namespace: 'a' }, spec: { containers: [], ...spec } }
-  expect(resolverText({ ...pod, status: {} }, machine)).toBe(text)
+  expect(podResolvConf({ ...pod, status: {} }, machine)).toBe(text)
 })

@@ -1,34 +1,38 @@
 import type { Pod } from '../../api/generated/core-v1'
 
-interface Resolver {
+interface DnsSettings {
   readonly nameservers: readonly string[]
   readonly searches: readonly string[]
   readonly options: readonly string[]
 }
 
 /** The default IP address of the cluster's DNS Service. */
-const usualDns = '10.96.0.10'
+const defaultClusterDns = '10.96.0.10'
 const clusterDomain = 'cluster.local'
-const nothing: Resolver = { nameservers: [], searches: [], options: [] }
+const emptySettings: DnsSettings = { nameservers: [], searches: [], options: [] }
 
 /**
  * Returns a pod's `/etc/resolv.conf` according to its dnsPolicy and dnsConfig, like the kubelet's
  * `GetPodDNS`. `readNodeFile` returns the node's own resolv.conf.
  */
-export function resolverText(pod: Pod, machine: () => string, clusterDns = usualDns): string {
+export function podResolvConf(
+  pod: Pod,
+  readNodeFile: () => string,
+  clusterDns = defaultClusterDns,
+): string {
   const { namespace = 'default' } = pod.metadata
   const { dnsConfig, dnsPolicy = 'ClusterFirst', hostNetwork } = pod.spec
-  const isMachines = dnsPolicy === 'Default' || (dnsPolicy === 'ClusterFirst' && hostNetwork)
+  const usesNodeDns = dnsPolicy === 'Default' || (dnsPolicy === 'ClusterFirst' && hostNetwork)
   const base =
     dnsPolicy === 'None'
-      ? nothing
-      : isMachines
-        ? machines(machine())
-        : clusterResolver(namespace, clusterDns)
+      ? emptySettings
+      : usesNodeDns
+        ? parseNodeSettings(readNodeFile())
+        : clusterSettings(namespace, clusterDns)
   const { nameservers = [], searches = [], options = [] } = dnsConfig ?? {}
   const named = options.map(({ name = '', value }) => (value ? `${name}:${value}` : name))
   const isKept = (option: string) => !options.some(({ name }) => name === option.replace(/:.*/, ''))
-  return textOf({
+  return formatResolvConf({
     nameservers: unique([...base.nameservers, ...nameservers]),
     searches: unique([...base.searches, ...searches]),
     options: [...base.options.filter(isKept), ...named],
@@ -41,7 +45,7 @@ const unique = (list: readonly string[]) => [...new Set(list)]
  * Returns the DNS settings for ClusterFirst. The search list resolves an unqualified name to a
  * Service in the pod's namespace.
  */
-function clusterResolver(namespace: string, clusterDns: string): Resolver {
+function clusterSettings(namespace: string, clusterDns: string): DnsSettings {
   const services = `svc.${clusterDomain}`
   return {
     nameservers: [clusterDns],
@@ -50,17 +54,21 @@ function clusterResolver(namespace: string, clusterDns: string): Resolver {
   }
 }
 
-function machines(text: string): Resolver {
-  const words = (key: string) =>
+function parseNodeSettings(text: string): DnsSettings {
+  const valuesOf = (key: string) =>
     text.split('\n').flatMap((line) => {
       const [name, ...values] = line.trim().split(/\s+/)
       return name === key ? values : []
     })
-  return { nameservers: words('nameserver'), searches: words('search'), options: words('options') }
+  return {
+    nameservers: valuesOf('nameserver'),
+    searches: valuesOf('search'),
+    options: valuesOf('options'),
+  }
 }
 
 /** Formats DNS settings as a resolv.conf, as containerd writes it. */
-function textOf({ nameservers, searches, options }: Resolver): string {
+function formatResolvConf({ nameservers, searches, options }: DnsSettings): string {
   const lines = [
     ...(searches.length > 0 ? [`search ${searches.join(' ')}`] : []),
     ...nameservers.map((address) => `nameserver ${address}`),

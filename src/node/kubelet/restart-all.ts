@@ -12,7 +12,7 @@ import { containersOf, initContainersOf, latestContainer, type PodView } from '.
  * The waiting and termination reason of a container that was removed by a `RestartAllContainers`
  * rule.
  */
-export const restartingAll = 'RestartingAllContainers'
+export const restartingAllReason = 'RestartingAllContainers'
 export const restartingCondition = 'AllContainersRestarting'
 
 const message = 'The container is removed because RestartAllContainers in place'
@@ -26,7 +26,7 @@ const everyContainer = ({ pod }: PodView): readonly Container[] => [
  * Whether a container has exited with a code that matches a `RestartAllContainers` rule, and has
  * not been removed yet.
  */
-export function restartsAll(view: PodView): boolean {
+export function shouldRestartAll(view: PodView): boolean {
   if (view.pod.metadata.deletionTimestamp !== undefined) return false
   return everyContainer(view).some((container) => {
     if (!container.restartPolicyRules) return false
@@ -49,8 +49,8 @@ export function removedStatus(
   const condition = previous?.conditions?.find(({ type }) => type === restartingCondition)
   if (condition?.status !== 'True' || !reported || reported.state?.waiting) return undefined
   return {
-    state: { waiting: { reason: restartingAll, message } },
-    lastState: { terminated: { reason: restartingAll, message, exitCode: 137 } },
+    state: { waiting: { reason: restartingAllReason, message } },
+    lastState: { terminated: { reason: restartingAllReason, message, exitCode: 137 } },
     restartCount: reported.restartCount + 1,
   }
 }

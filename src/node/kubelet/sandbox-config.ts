@@ -3,7 +3,7 @@ import { readInstalledFile } from '../../userland/files/machine-files'
 import type { HostPort, SandboxConfig } from '../runtime/cri'
 import type { PodContext } from './pod-context'
 import { containersOf } from './pod-view'
-import { resolverText } from './resolver'
+import { podResolvConf } from './resolver'
 
 const hostnameMax = 63
 /** The longest hostname that Linux accepts. */
@@ -58,7 +58,7 @@ export function sandboxConfig(
     hostname: ownName(pod, nodeName),
     hostNetwork,
     handler,
-    resolver: resolverText(pod, () => readInstalledFile(env, '/etc/resolv.conf'), clusterDns),
+    resolver: podResolvConf(pod, () => readInstalledFile(env, '/etc/resolv.conf'), clusterDns),
     sharesProcesses: shareProcessNamespace,
     hostPorts: hostNetwork ? noPorts : hostPortsOf(pod),
   }

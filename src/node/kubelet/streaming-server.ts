@@ -40,7 +40,7 @@ export function serveStreamingRequest(
   if (handler === 'portForward') {
     const sandbox = sandboxes.find(({ ready }) => ready)
     if (!sandbox) reject(500, `pod not found ("${name}_${namespace}")`)
-    else new PortForward(env, cri, sandbox.id, client).begin()
+    else new PortForward(env, cri, sandbox.id, client).start()
     return
   }
   const id = containers.find((one) => one.config.name === container && one.state === 'running')?.id
