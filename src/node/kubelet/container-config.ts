@@ -6,7 +6,7 @@ import type { ContainerConfig } from '../runtime/cri'
 import { type DownwardContext, podField, resourceFieldValue } from './downward-api'
 import { ephemeralContainersOf, initContainersOf, isSidecar, restartPolicyOf } from './pod-view'
 import { limitsOf } from './resize'
-import { rightsOf } from './rights'
+import { effectiveSecurityContext } from './rights'
 import type { Environment } from './service-environment'
 
 /**
@@ -156,7 +156,7 @@ export function containerConfig(
   }
   const extra = {
     ...rareFieldsOf(container),
-    ...rightsOf(pod, container),
+    ...effectiveSecurityContext(pod, container),
     ...(target && { target }),
   }
   for (const _ in extra) return addFields(common, extra)

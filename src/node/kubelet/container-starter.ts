@@ -30,8 +30,8 @@ import { mountsOf } from './pod-folders'
 import { killContainers } from './pod-killer'
 import { addressesOf, fieldPathOf, latestContainer, type WaitingReason } from './pod-view'
 import { isStatic } from './static-pods'
-import { withSubPaths } from './sub-paths'
-import type { GivenVolumes } from './volumes'
+import { expandSubPaths } from './sub-paths'
+import type { ConfigVolumes } from './volumes'
 
 export type StartOutcome =
   | { readonly ok: true }
@@ -91,7 +91,7 @@ export class ContainerStarter {
     pod: Pod,
     container: Container,
     sandbox: SandboxStatus,
-    configVolumes: GivenVolumes,
+    configVolumes: ConfigVolumes,
     interruptible: Interruptible,
   ): Task<StartOutcome> {
     const { recorder, puller, runtime, statusManager } = this.#context
@@ -116,7 +116,7 @@ export class ContainerStarter {
     if (nonRootError !== undefined) return fail('CreateContainerConfigError', nonRootError)
     const reported = reportedContainer(statusManager.status(pod.metadata.uid ?? ''), container.name)
     const attempt = nextAttempt(last, reported)
-    const withSubPath = withSubPaths(container, env.env)
+    const withSubPath = expandSubPaths(container, env.env)
     if (typeof withSubPath === 'string') return fail('CreateContainerConfigError', withSubPath)
     const mounts = mountsOf(pod, withSubPath, configVolumes, () => machineFiles(this.#context.env))
     const { hostname } = sandbox.config
@@ -169,7 +169,7 @@ export class ContainerStarter {
 
   *#environment(pod: Pod, container: Container, sandbox: SandboxStatus): Task<EnvResult> {
     const { options, serviceEnvironments, allocatable } = this.#context
-    if (!serviceEnvironments.areKnown && !isStatic(pod))
+    if (!serviceEnvironments.hasSynced && !isStatic(pod))
       return { ok: false, error: servicesNotSyncedMessage }
     const links = pod.spec?.enableServiceLinks ?? true
     const services = serviceEnvironments.of(pod.metadata.namespace ?? '', links)

@@ -29,7 +29,7 @@ import { PodWorker } from './pod-worker'
 import { RuntimeConnection } from './runtime-connection'
 import { ServiceEnvironments } from './service-environment'
 import { hashAnnotation, isMirror, mirrorAnnotation } from './static-pods'
-import { StatusWriter } from './status-writer'
+import { StatusManager } from './status-writer'
 
 /** The kubelet's defaults for `kubeAPIQPS`, `kubeAPIBurst` and `fileCheckFrequency`. */
 const clientQps = 50
@@ -97,7 +97,7 @@ export class Kubelet implements Process {
       client,
       recorder,
       puller: new ImagePuller(env, recorder),
-      statusManager: new StatusWriter(env, client, (uid) => this.#apiPod(uid)),
+      statusManager: new StatusManager(env, client, (uid) => this.#apiPod(uid)),
       crashBackoff: new Backoff(),
       runtime: this.#runtime,
       pleg: new Pleg(env, (uid) => this.#workers.get(uid)?.wake()),

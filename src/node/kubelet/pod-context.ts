@@ -8,7 +8,7 @@ import type { KubeletOptions } from './options'
 import type { Pleg } from './pleg'
 import type { RuntimeConnection } from './runtime-connection'
 import type { ServiceEnvironments } from './service-environment'
-import type { StatusWriter } from './status-writer'
+import type { StatusManager } from './status-writer'
 
 /** The kubelet's components that all pod workers share. */
 export interface PodContext {
@@ -17,7 +17,7 @@ export interface PodContext {
   readonly client: ApiClient
   readonly recorder: EventRecorder
   readonly puller: ImagePuller
-  readonly statusManager: StatusWriter
+  readonly statusManager: StatusManager
   readonly crashBackoff: Backoff
   readonly runtime: RuntimeConnection
   readonly pleg: Pleg

@@ -8,7 +8,7 @@ import { newDirectory } from '../../userland/files/node'
 import { FileTree } from '../../userland/files/tree'
 import { root } from '../../userland/files/user'
 import type { Mount } from '../runtime/cri'
-import type { GivenVolumes } from './volumes'
+import type { ConfigVolumes } from './volumes'
 
 const podsDirectory = '/var/lib/kubelet/pods'
 const emptyDirMode = 0o777
@@ -92,7 +92,7 @@ function checkHostPathType(
 export function mountsOf(
   pod: Pod,
   { volumeMounts }: Container,
-  volumes: GivenVolumes,
+  volumes: ConfigVolumes,
   machine: () => FileSystem,
 ): readonly Mount[] | undefined {
   return volumeMounts?.map((mount): Mount => {

@@ -10,7 +10,7 @@ import { removePodDirectory, setUpDirectoryVolumes } from './pod-folders'
 import { PodTokens } from './pod-tokens'
 import { containerNamed } from './pod-view'
 import { sameData } from './same-data'
-import { type GivenVolumes, mountVolumes } from './volumes'
+import { type ConfigVolumes, mountVolumes } from './volumes'
 
 /** A failed mount is retried after half a second, and the delay doubles up to `retryMax`. */
 const retryMin: Micros = millis(500)
@@ -29,7 +29,7 @@ export class PodVolumes {
   readonly #context: PodContext
   readonly #owner: { readonly pod: Pod }
   readonly #tokens: PodTokens
-  #configVolumes: GivenVolumes | undefined
+  #configVolumes: ConfigVolumes | undefined
   #retryDelay: Micros = retryMin
   #updateTimer: Timer | undefined
   #updateAt: Micros = 0
@@ -42,7 +42,7 @@ export class PodVolumes {
   }
 
   /** The files of the pod's config volumes. Undefined until all volumes are set up. */
-  get given(): GivenVolumes | undefined {
+  get given(): ConfigVolumes | undefined {
     return this.#configVolumes
   }
 

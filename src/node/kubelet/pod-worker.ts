@@ -26,9 +26,9 @@ import {
 import { PodVolumes } from './pod-volumes'
 import { resizeInPlace } from './resize'
 import { shouldRestartAll } from './restart-all'
-import { runtimeHandler } from './runtime-handler'
+import { lookUpRuntimeHandler } from './runtime-handler'
 import { sameData } from './same-data'
-import { hostnameProblem, sandboxConfig } from './sandbox-config'
+import { sandboxConfig, validateHostname } from './sandbox-config'
 
 const networkRetryDelay: Micros = seconds(1)
 const noneWaiting: ReadonlyMap<string, WaitingReason> = new Map()
@@ -323,9 +323,9 @@ export class PodWorker {
       recorder.event(this.#pod, 'Normal', 'SandboxChanged', text)
       yield* this.#stopSandboxes(cri)
     }
-    const handler = yield* runtimeHandler(client, this.#pod)
+    const handler = yield* lookUpRuntimeHandler(client, this.#pod)
     const missing = `RuntimeClass "${this.#pod.spec?.runtimeClassName}" not found`
-    const why = handler === undefined ? missing : hostnameProblem(this.#pod)
+    const why = handler === undefined ? missing : validateHostname(this.#pod)
     const created =
       handler === undefined || why !== undefined
         ? { ok: false as const, error: why ?? missing }

@@ -1,7 +1,7 @@
 import type { Container, Pod } from '../../api/generated/core-v1'
 import type { ContainerConfig } from '../runtime/cri'
 
-type Rights = Pick<
+type SecurityConfig = Pick<
   ContainerConfig,
   | 'user'
   | 'privileged'
@@ -16,7 +16,7 @@ type Rights = Pick<
  * Whether a security context has any field. Defaulting leaves an empty object where the user set
  * none.
  */
-function saysAny(context: object | undefined): boolean {
+function hasAnyField(context: object | undefined): boolean {
   for (const _ in context) return true
   return false
 }
@@ -25,23 +25,27 @@ function saysAny(context: object | undefined): boolean {
  * Merges the security contexts of a pod and its container into CRI config fields; the container's
  * settings win. Undefined if both are empty. The kubelet's `determineEffectiveSecurityContext`.
  */
-export function rightsOf(pod: Pod, container: Container): Rights | undefined {
-  const common = pod.spec?.securityContext
-  const own = container.securityContext
-  if (!saysAny(common) && !saysAny(own)) return undefined
-  const uid = own?.runAsUser ?? common?.runAsUser
-  const gid = own?.runAsGroup ?? common?.runAsGroup
-  const { fsGroup, supplementalGroups = [], sysctls } = common ?? {}
+export function effectiveSecurityContext(
+  pod: Pod,
+  container: Container,
+): SecurityConfig | undefined {
+  const podContext = pod.spec?.securityContext
+  const containerContext = container.securityContext
+  if (!hasAnyField(podContext) && !hasAnyField(containerContext)) return undefined
+  const uid = containerContext?.runAsUser ?? podContext?.runAsUser
+  const gid = containerContext?.runAsGroup ?? podContext?.runAsGroup
+  const { fsGroup, supplementalGroups = [], sysctls } = podContext ?? {}
   const groups = fsGroup === undefined ? supplementalGroups : [...supplementalGroups, fsGroup]
-  const says = uid !== undefined || gid !== undefined || groups.length > 0
-  const profile = (own?.seccompProfile ?? common?.seccompProfile)?.type ?? 'Unconfined'
-  const { privileged, capabilities, readOnlyRootFilesystem: readOnlyRoot } = own ?? {}
+  const setsUser = uid !== undefined || gid !== undefined || groups.length > 0
+  const profile =
+    (containerContext?.seccompProfile ?? podContext?.seccompProfile)?.type ?? 'Unconfined'
+  const { privileged, capabilities, readOnlyRootFilesystem: readOnlyRoot } = containerContext ?? {}
   return {
-    ...(says ? { user: { uid, gid, groups } } : {}),
+    ...(setsUser ? { user: { uid, gid, groups } } : {}),
     ...(privileged ? { privileged } : {}),
     ...(capabilities ? { capabilities } : {}),
     ...(readOnlyRoot ? { readOnlyRoot } : {}),
-    ...(own?.allowPrivilegeEscalation === false ? { noNewPrivileges: true } : {}),
+    ...(containerContext?.allowPrivilegeEscalation === false ? { noNewPrivileges: true } : {}),
     ...(profile === 'Unconfined' ? {} : { seccomp: true }),
     ...(sysctls
       ? { sysctls: Object.fromEntries(sysctls.map(({ name, value }) => [name, value])) }

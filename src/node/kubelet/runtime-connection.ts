@@ -29,23 +29,23 @@ export class RuntimeConnection {
       return
     }
     this.cri = cri
-    process.exited.onDone(() => this.#lost(cri))
+    process.exited.onDone(() => this.#onDisconnect(cri))
     this.#onUp(cri)
   }
 
   /** Waits for the result of a CRI call. Returns undefined if the runtime dies first. */
-  *guard<T>(answer: Future<T>): Task<T | undefined> {
-    if (answer.done) return answer.value
+  *guard<T>(result: Future<T>): Task<T | undefined> {
+    if (result.done) return result.value
     if (!this.cri) return undefined
     const either = new Future<void>()
     this.#waiting.add(either)
-    answer.onDone(() => either.resolve(undefined))
+    result.onDone(() => either.resolve(undefined))
     yield either as Future<unknown>
     this.#waiting.delete(either)
-    return answer.done ? answer.value : undefined
+    return result.done ? result.value : undefined
   }
 
-  #lost(cri: Cri): void {
+  #onDisconnect(cri: Cri): void {
     if (this.cri !== cri) return
     this.cri = undefined
     for (const future of this.#waiting) future.resolve(undefined)

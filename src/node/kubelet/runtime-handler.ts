@@ -7,7 +7,7 @@ import type { Task } from '../../sim/task'
  * Returns the handler of the pod's RuntimeClass: empty for the default runtime, undefined if the
  * class could not be read. The kubelet's `LookupRuntimeHandler`.
  */
-export function* runtimeHandler(client: ApiClient, { spec }: Pod): Task<string | undefined> {
+export function* lookUpRuntimeHandler(client: ApiClient, { spec }: Pod): Task<string | undefined> {
   const name = spec?.runtimeClassName
   if (name === undefined) return ''
   const found = yield* client.get(RUNTIMECLASSES, { name }, '0')

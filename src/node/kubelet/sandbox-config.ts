@@ -7,10 +7,10 @@ import { podResolvConf } from './resolver'
 
 const hostnameMax = 63
 /** The longest hostname that Linux accepts. */
-const fullNameMax = 64
+const fqdnMax = 64
 
 /** Truncates a hostname to 63 characters, and trims a `-` or `.` that the cut leaves at the end. */
-function hostnameOf(name: string): string {
+function truncateHostname(name: string): string {
   return name.length > hostnameMax ? name.slice(0, hostnameMax).replace(/[-.]+$/, '') : name
 }
 
@@ -22,19 +22,19 @@ export const domainOf = ({ metadata, spec }: Pod): string | undefined =>
   spec.subdomain && `${spec.subdomain}.${metadata.namespace}.svc.cluster.local`
 
 /** Returns the hostname that the pod's containers see. */
-function ownName(pod: Pod, nodeName: string): string {
+function podHostname(pod: Pod, nodeName: string): string {
   const { hostname, hostnameOverride, hostNetwork, setHostnameAsFQDN } = pod.spec
   if (hostNetwork) return nodeName
-  const short = hostnameOf(hostnameOverride ?? hostname ?? pod.metadata.name)
+  const short = truncateHostname(hostnameOverride ?? hostname ?? pod.metadata.name)
   const domain = setHostnameAsFQDN && domainOf(pod)
   return domain ? `${short}.${domain}` : short
 }
 
 /** Returns the error message for a pod whose FQDN is too long to be its hostname, or undefined. */
-export function hostnameProblem(pod: Pod): string | undefined {
-  const name = pod.spec.setHostnameAsFQDN ? ownName(pod, '') : ''
-  if (name.length <= fullNameMax) return undefined
-  const sizes = `${fullNameMax} characters is the max, ${name.length} characters requested`
+export function validateHostname(pod: Pod): string | undefined {
+  const name = pod.spec.setHostnameAsFQDN ? podHostname(pod, '') : ''
+  if (name.length <= fqdnMax) return undefined
+  const sizes = `${fqdnMax} characters is the max, ${name.length} characters requested`
   return `failed to construct FQDN from pod hostname and cluster domain, FQDN ${name} is too long (${sizes})`
 }
 
@@ -55,7 +55,7 @@ export function sandboxConfig(
     namespace,
     labels,
     attempt,
-    hostname: ownName(pod, nodeName),
+    hostname: podHostname(pod, nodeName),
     hostNetwork,
     handler,
     resolver: podResolvConf(pod, () => readInstalledFile(env, '/etc/resolv.conf'), clusterDns),
@@ -71,12 +71,12 @@ function hostPortsOf(pod: Pod): readonly HostPort[] {
   for (const container of containersOf(pod)) {
     for (const { hostPort, containerPort, hostIP, protocol } of container.ports ?? []) {
       if (!hostPort) continue
-      const isOne = hostIP && hostIP !== '0.0.0.0'
+      const hasHostIp = hostIP && hostIP !== '0.0.0.0'
       hostPorts ??= []
       hostPorts.push({
         hostPort,
         containerPort,
-        ...(isOne ? { hostIp: hostIP } : {}),
+        ...(hasHostIp ? { hostIp: hostIP } : {}),
         ...(protocol === 'UDP' ? { protocol: 'udp' } : {}),
         ...(protocol === 'SCTP' ? { protocol: 'sctp' } : {}),
       })

@@ -14,12 +14,12 @@ export class ServiceEnvironments {
 
   constructor(services: Reflector<Service>) {
     this.#services = services
-    const forget = () => this.#byNamespace.clear()
-    services.addHandler({ onAdd: forget, onUpdate: forget, onDelete: forget })
+    const invalidate = () => this.#byNamespace.clear()
+    services.addHandler({ onAdd: invalidate, onUpdate: invalidate, onDelete: invalidate })
   }
 
   /** Whether the initial list of Services has arrived. Until then the variables are unknown. */
-  get areKnown(): boolean {
+  get hasSynced(): boolean {
     return this.#services.synced
   }
 
@@ -43,20 +43,20 @@ export class ServiceEnvironments {
  * cluster IP. An empty namespace selects only the former.
  */
 export function serviceVariables(services: Iterable<Service>, namespace: string): Environment {
-  const own: Environment[] = []
+  const perService: Environment[] = []
   for (const service of services) {
     const { metadata, spec } = service
-    const isMaster = metadata.namespace === 'default' && metadata.name === 'kubernetes'
-    if (!isMaster && metadata.namespace !== namespace) continue
+    const isApiServer = metadata.namespace === 'default' && metadata.name === 'kubernetes'
+    if (!isApiServer && metadata.namespace !== namespace) continue
     if (!spec?.clusterIP || spec.clusterIP === 'None') continue
-    own.push(readVariables(service))
+    perService.push(variablesOf(service))
   }
   const environment: { [name: string]: string } = {}
-  for (const variables of own) Object.assign(environment, variables)
+  for (const variables of perService) Object.assign(environment, variables)
   return environment
 }
 
-function readVariables({ metadata, spec }: Service): Environment {
+function variablesOf({ metadata, spec }: Service): Environment {
   const name = variableName(metadata.name)
   const ip = spec?.clusterIP ?? ''
   const host = ip.includes(':') ? `[${ip}]` : ip

@@ -18,7 +18,7 @@ function inside(fixture: Fixture, container: string, script: string): string {
   const { api, runtime } = fixture
   const { containers } = runtime().pod(pod(api, 'it')?.metadata.uid ?? '')
   const id = containers.find(({ config }) => config.name === container)?.id ?? ''
-  let shown = ''
+  let output = ''
   api.sim.inject('test.exec', () => {
     const opened = runtime().openExec(id, {
       command: ['sh', '-c', script],
@@ -27,11 +27,11 @@ function inside(fixture: Fixture, container: string, script: string): string {
     })
     if (!opened.ok) throw new Error(opened.error)
     opened.value.onOutput = (_, bytes) => {
-      shown += bytes
+      output += bytes
     }
   })
   api.advance(seconds(1))
-  return shown
+  return output
 }
 
 describe('containers that share a process namespace', () => {
@@ -43,8 +43,8 @@ describe('containers that share a process namespace', () => {
     const list = inside(fixture, 'a', 'ps')
     expect(list).toMatch(/^ +1 65535 .* \/pause$/m)
     expect(list.match(/sleep 1000/g)).toHaveLength(2)
-    const look = 'for p in $(pidof sleep); do cat /proc/$p/root/tmp/name; done | sort'
-    expect(inside(fixture, 'a', look)).toBe('a\nb\n')
+    const script = 'for p in $(pidof sleep); do cat /proc/$p/root/tmp/name; done | sort'
+    expect(inside(fixture, 'a', script)).toBe('a\nb\n')
     inside(fixture, 'a', 'for p in $(pidof sleep); do echo new > /proc/$p/root/tmp/name; done')
     expect(inside(fixture, 'b', 'cat /tmp/name')).toBe('new\n')
     expect(inside(fixture, 'b', 'cd /proc/1/root && ls')).toContain('pause')

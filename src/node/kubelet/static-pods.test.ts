@@ -6,7 +6,7 @@ import { seconds } from '../../sim/time'
 import { onDisk } from '../../testing/machine-disk'
 import { cluster, execIn, pod, run } from '../../testing/node-fixture'
 
-const folder = 'etc/kubernetes/manifests'
+const directory = 'etc/kubernetes/manifests'
 const scheduler = `apiVersion: v1
 kind: Pod
 metadata:
@@ -37,7 +37,7 @@ spec:
 function node() {
   const fixture = cluster()
   const { api, machine } = fixture
-  const path = (name: string) => `/${folder}/${name}`
+  const path = (name: string) => `/${directory}/${name}`
   const write = (name: string, text: string) =>
     onDisk(api.sim, machine, (files) => files.write(path(name), text))
   const remove = (name: string) => onDisk(api.sim, machine, (files) => files.remove(path(name)))
@@ -52,7 +52,7 @@ function node() {
 
 describe('static pods', () => {
   it('run with or without an API server', () => {
-    const { api, machine } = cluster({}, { [`${folder}/scheduler.yaml`]: scheduler })
+    const { api, machine } = cluster({}, { [`${directory}/scheduler.yaml`]: scheduler })
     const where = { namespace: 'kube-system', name: 'kube-scheduler-worker-1' }
     const mirror = () => {
       const found = api.runTask(api.client.get<Pod>(PODS, where))
@@ -104,10 +104,10 @@ describe('static pods', () => {
     write('web.yaml', web('one'))
     api.until(() => isReady(pod(api, 'web-worker-1')), seconds(30))
     api.advance(seconds(60))
-    move(`/${folder}`, '/etc/off')
+    move(`/${directory}`, '/etc/off')
     api.until(() => pod(api, 'web-worker-1') === undefined, seconds(40))
     api.advance(seconds(60))
-    move('/etc/off', `/${folder}`)
+    move('/etc/off', `/${directory}`)
     api.until(() => isReady(pod(api, 'web-worker-1')), seconds(40))
   })
 
@@ -117,7 +117,7 @@ describe('static pods', () => {
       {
         'var/lib/kubelet/config.yaml': 'staticPodPath: /srv/pods\n',
         'srv/pods/web.yaml': web('one'),
-        [`${folder}/other.yaml`]: web('two').replace('name: web', 'name: other'),
+        [`${directory}/other.yaml`]: web('two').replace('name: web', 'name: other'),
       },
     )
     api.until(() => isReady(pod(api, 'web-worker-1')))
@@ -137,9 +137,9 @@ describe('static pods', () => {
     api.until(() => isReady(pod(api, 'debug')))
     const chroot = (script: string, input?: string) =>
       execIn(fixture, 'debug', ['chroot', '/host', 'sh', '-c', script], input).shown
-    chroot(`cat > /${folder}/web.yaml`, web('one'))
+    chroot(`cat > /${directory}/web.yaml`, web('one'))
     api.until(() => isReady(pod(api, 'web-worker-1')), seconds(30))
-    chroot(`sed -i s/kind:/kind/ /${folder}/web.yaml`)
+    chroot(`sed -i s/kind:/kind/ /${directory}/web.yaml`)
     api.until(() => pod(api, 'web-worker-1') === undefined, seconds(40))
   })
 

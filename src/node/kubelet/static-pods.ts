@@ -12,7 +12,7 @@ const sourceAnnotation = 'kubernetes.io/config.source'
 export function staticPod(manifest: Pod, nodeName: string): Pod {
   const { metadata = { name: '' }, spec } = manifest
   const hash = manifestHash(manifest, nodeName)
-  const everywhere = { effect: 'NoExecute', operator: 'Exists' }
+  const tolerateNoExecute = { effect: 'NoExecute', operator: 'Exists' }
   return {
     ...manifest,
     apiVersion: 'v1',
@@ -28,7 +28,7 @@ export function staticPod(manifest: Pod, nodeName: string): Pod {
       ...spec,
       containers: spec?.containers ?? [],
       nodeName,
-      tolerations: [...(spec?.tolerations ?? []), everywhere],
+      tolerations: [...(spec?.tolerations ?? []), tolerateNoExecute],
     },
   }
 }

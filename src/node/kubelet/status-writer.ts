@@ -23,7 +23,7 @@ interface Entry {
 /**
  * The status fields that the kubelet owns. Its strategic merge patch carries those that changed.
  */
-const owned = [
+const ownedFields = [
   'observedGeneration',
   'phase',
   'conditions',
@@ -47,8 +47,8 @@ export function statusPatch(
   after: PodStatus,
 ): { [field: string]: unknown } | undefined {
   let patch: { [field: string]: unknown } | undefined
-  for (const field of owned) {
-    const change = changeOf(field, before, after)
+  for (const field of ownedFields) {
+    const change = fieldPatch(field, before, after)
     if (change === undefined) continue
     patch ??= {}
     patch[field] = change
@@ -60,8 +60,8 @@ export function statusPatch(
  * Returns the patch value for one status field: null deletes the field, and undefined leaves it
  * unchanged.
  */
-function changeOf(
-  field: (typeof owned)[number],
+function fieldPatch(
+  field: (typeof ownedFields)[number],
   before: PodStatus | undefined,
   after: PodStatus,
 ): unknown {
@@ -86,9 +86,9 @@ function addressPatch(
   after: readonly { readonly ip: string }[],
 ): readonly object[] {
   if (before.length === 0) return after
-  const kept = new Set(after.map(({ ip }) => ip))
-  const gone = before.filter(({ ip }) => !kept.has(ip))
-  return [...after, ...gone.map(({ ip }) => ({ ip, $patch: 'delete' }))]
+  const remaining = new Set(after.map(({ ip }) => ip))
+  const removed = before.filter(({ ip }) => !remaining.has(ip))
+  return [...after, ...removed.map(({ ip }) => ({ ip, $patch: 'delete' }))]
 }
 
 /**
@@ -102,14 +102,14 @@ function conditionsPatch(
   const patch: object[] = []
   for (const condition of after) {
     const old = before.find((c) => c.type === condition.type)
-    if (old && isCovered(old, condition)) continue
+    if (old && isSameCondition(old, condition)) continue
     const { type, status, reason, message, observedGeneration, lastTransitionTime } = condition
     const lacksReason = reason === undefined && old?.reason !== undefined
     const lacksMessage = message === undefined && old?.message !== undefined
     if (!lacksReason && !lacksMessage) patch.push(condition)
     else {
-      const bare = { reason: reason ?? null, message: message ?? null }
-      patch.push({ type, observedGeneration, status, lastTransitionTime, ...bare })
+      const nulled = { reason: reason ?? null, message: message ?? null }
+      patch.push({ type, observedGeneration, status, lastTransitionTime, ...nulled })
     }
   }
   return patch
@@ -122,12 +122,12 @@ function conditionsPatch(
 function coversConditions(before: PodStatus | undefined, after: PodStatus): boolean {
   return (after.conditions ?? []).every((condition) => {
     const old = before?.conditions?.find((c) => c.type === condition.type)
-    return old !== undefined && isCovered(old, condition)
+    return old !== undefined && isSameCondition(old, condition)
   })
 }
 
 /** Whether two conditions are equal, ignoring `lastProbeTime`, which the kubelet doesn't set. */
-function isCovered(old: PodCondition, condition: PodCondition): boolean {
+function isSameCondition(old: PodCondition, condition: PodCondition): boolean {
   return (
     old.status === condition.status &&
     old.reason === condition.reason &&
@@ -141,7 +141,7 @@ function isCovered(old: PodCondition, condition: PodCondition): boolean {
  * The kubelet's `statusManager`: writes pod statuses to the API server. It sends only changes, at
  * most one request per pod at a time, and always the newest status.
  */
-export class StatusWriter {
+export class StatusManager {
   readonly #env: ProcessEnv
   readonly #client: ApiClient
   readonly #entries = new Map<string, Entry>()
@@ -214,38 +214,38 @@ export class StatusWriter {
   }
 
   *#write(uid: string, entry: Entry): Task<void> {
-    let isDoubtful = false
+    let isOutcomeUnknown = false
     while (this.#entries.get(uid) === entry) {
       const pod = this.#find(uid)
       if (!pod) break
-      if (isDoubtful) {
+      if (isOutcomeUnknown) {
         // A failed write may still have been applied, so read the pod's status from the API server
         // before computing the next patch.
         const { namespace, name } = pod.metadata
-        const present = yield* this.#client.get<Pod>(PODS, { namespace, name })
-        if (present.ok) entry.written = present.value.status
-        else if (!isNotFound(present.error)) {
+        const current = yield* this.#client.get<Pod>(PODS, { namespace, name })
+        if (current.ok) entry.written = current.value.status
+        else if (!isNotFound(current.error)) {
           yield* wait(this.#env.clock.sleep(retryDelay, 'kubelet.status-retry'))
           continue
         }
-        isDoubtful = false
+        isOutcomeUnknown = false
       }
       const { desired } = entry
       const body = statusPatch(entry.written ?? pod.status, desired)
       const patched = body && (yield* this.#patch(pod, body))
       const error = patched && !patched.ok ? patched.error : undefined
       if (patched?.ok) entry.version = Number(patched.value.metadata.resourceVersion)
-      if (error && isFinal(error)) {
+      if (error && isPermanent(error)) {
         if (!isNotFound(error)) this.#env.note('status.rejected', error.message)
         break
       }
       if (error) {
-        isDoubtful = true
+        isOutcomeUnknown = true
         yield* wait(this.#env.clock.sleep(retryDelay, 'kubelet.status-retry'))
         continue
       }
       const isNewest = entry.desired === desired
-      entry.written = keptOf(desired, patched?.ok ? patched.value : pod)
+      entry.written = statusToRetain(desired, patched?.ok ? patched.value : pod)
       if (!isNewest) continue
       entry.desired = entry.written
       if (!entry.remove) break
@@ -267,7 +267,7 @@ export class StatusWriter {
     const { namespace, name, uid } = pod.metadata
     const options = { gracePeriodSeconds: 0, preconditions: { uid } }
     const deleted = yield* this.#client.delete(PODS, { namespace, name }, options)
-    return deleted.ok || isFinal(deleted.error)
+    return deleted.ok || isPermanent(deleted.error)
   }
 }
 
@@ -276,7 +276,7 @@ export class StatusWriter {
  * with thousands of pods. A copy with other components' conditions is not used, because the kubelet
  * would later write back their stale values.
  */
-function keptOf(desired: PodStatus, { status }: Pod): PodStatus {
+function statusToRetain(desired: PodStatus, { status }: Pod): PodStatus {
   const hasOthers = status?.conditions?.length !== desired.conditions?.length
   return status && !hasOthers && statusPatch(status, desired) === undefined ? status : desired
 }
@@ -285,6 +285,6 @@ function keptOf(desired: PodStatus, { status }: Pod): PodStatus {
  * Whether retrying a request is pointless: the pod is not found, or the API server rejects the
  * request as invalid.
  */
-function isFinal(error: ApiError): boolean {
+function isPermanent(error: ApiError): boolean {
   return isNotFound(error) || error.code === 400 || error.code === 422
 }

@@ -6,15 +6,15 @@ import type { Environment } from './service-environment'
  * Returns the container with each `subPathExpr` expanded into a `subPath`, or the error message for
  * an invalid path.
  */
-export function withSubPaths(container: Container, env: Environment): Container | string {
+export function expandSubPaths(container: Container, env: Environment): Container | string {
   if (!container.volumeMounts?.some(({ subPath, subPathExpr }) => subPath || subPathExpr)) {
     return container
   }
   const volumeMounts: VolumeMount[] = []
   for (const mount of container.volumeMounts) {
     const { subPathExpr = '' } = mount
-    for (const [whole, name] of subPathExpr.matchAll(/\$\$|\$\(([^)]*)\)/g)) {
-      if (whole !== '$$' && !Object.hasOwn(env, name ?? '')) return `missing value for "${name}"`
+    for (const [match, name] of subPathExpr.matchAll(/\$\$|\$\(([^)]*)\)/g)) {
+      if (match !== '$$' && !Object.hasOwn(env, name ?? '')) return `missing value for "${name}"`
     }
     const subPath = subPathExpr === '' ? mount.subPath : expandEnvReferences(subPathExpr, env)
     if (subPath?.startsWith('/')) return `error SubPath \`${subPath}\` must not be an absolute path`

@@ -1,7 +1,7 @@
 import type { Pod } from '../../api/generated/core-v1'
 
 /** The sysctls that any pod may set. The kubelet's `SafeSysctlAllowlist`. */
-const safe: ReadonlySet<string> = new Set([
+const safeSysctls: ReadonlySet<string> = new Set([
   'kernel.shm_rmid_forced',
   'net.ipv4.ip_local_port_range',
   'net.ipv4.tcp_syncookies',
@@ -22,6 +22,6 @@ const safe: ReadonlySet<string> = new Set([
  */
 export function forbiddenSysctl({ spec }: Pod): string | undefined {
   const names = spec?.securityContext?.sysctls?.map(({ name }) => name) ?? []
-  const unsafe = names.find((name) => !safe.has(name.replaceAll('/', '.')))
+  const unsafe = names.find((name) => !safeSysctls.has(name.replaceAll('/', '.')))
   return unsafe === undefined ? undefined : `forbidden sysctl: "${unsafe}" not allowlisted`
 }

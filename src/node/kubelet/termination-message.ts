@@ -17,14 +17,18 @@ export function terminationMessage(
   { id, state, exitCode, message, terminationLog = '' }: ContainerStatus,
 ): string {
   if (state !== 'exited') return ''
-  let own = terminationLog.slice(-fileCharsMax)
-  if (own === '' && exitCode !== 0 && terminationMessagePolicy === 'FallbackToLogsOnError') {
-    own = endOfLog(view.log?.(id) ?? [])
+  let fromContainer = terminationLog.slice(-fileCharsMax)
+  if (
+    fromContainer === '' &&
+    exitCode !== 0 &&
+    terminationMessagePolicy === 'FallbackToLogsOnError'
+  ) {
+    fromContainer = logTail(view.log?.(id) ?? [])
   }
-  return message && own ? `${message}: ${own}` : message || own
+  return message && fromContainer ? `${message}: ${fromContainer}` : message || fromContainer
 }
 
-function endOfLog(lines: readonly LogLine[]): string {
+function logTail(lines: readonly LogLine[]): string {
   const last = lines
     .slice(-logLinesMax)
     .map(({ text, isPartial }) => (isPartial ? text : `${text}\n`))

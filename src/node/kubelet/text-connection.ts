@@ -15,17 +15,17 @@ const lineMax = 1024 * 1024
 export class TextConnection {
   readonly #env: ProcessEnv
   readonly #service: PortService
-  readonly #caller: ConnectionClient
+  readonly #client: ConnectionClient
   readonly #session: string
   #bytes = ''
   /** Whether a line is being handled. The next line waits for its reply. */
   #isBusy = false
   #hasEnded = false
 
-  constructor(env: ProcessEnv, service: PortService, caller: ConnectionClient) {
+  constructor(env: ProcessEnv, service: PortService, client: ConnectionClient) {
     this.#env = env
     this.#service = service
-    this.#caller = caller
+    this.#client = client
     this.#session = `forwarded-${env.random.next32()}`
   }
 
@@ -46,30 +46,30 @@ export class TextConnection {
   #next(): void {
     while (!this.#isBusy) {
       // A NUL byte indicates a binary protocol, because those usually start with a length field.
-      const isStrange = this.#bytes.includes('\0') || this.#bytes.length > lineMax
+      const isUnsupported = this.#bytes.includes('\0') || this.#bytes.length > lineMax
       const end = this.#bytes.indexOf('\n') + 1
       const text = this.#bytes.slice(0, end || (this.#hasEnded ? this.#bytes.length : 0))
-      if (isStrange || (text === '' && this.#hasEnded)) {
-        this.#caller.close()
+      if (isUnsupported || (text === '' && this.#hasEnded)) {
+        this.#client.close()
         return
       }
       if (text === '') return
       this.#bytes = this.#bytes.slice(text.length)
-      this.#ask(text)
+      this.#handleLine(text)
     }
   }
 
-  #ask(text: string): void {
-    const question = { protocol: 'text', session: this.#session, text }
-    const answer = this.#service.talk?.(question, '127.0.0.1') ?? ''
-    if (typeof answer === 'string') {
-      if (answer !== '') this.#caller.send(answer)
+  #handleLine(text: string): void {
+    const message = { protocol: 'text', session: this.#session, text }
+    const result = this.#service.talk?.(message, '127.0.0.1') ?? ''
+    if (typeof result === 'string') {
+      if (result !== '') this.#client.send(result)
       return
     }
     this.#isBusy = true
-    this.#env.whenDone(answer as Future<string>, (said) => {
+    this.#env.whenDone(result as Future<string>, (reply) => {
       this.#isBusy = false
-      if (said !== '') this.#caller.send(said)
+      if (reply !== '') this.#client.send(reply)
       this.#next()
     })
   }

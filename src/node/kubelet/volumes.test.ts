@@ -12,10 +12,10 @@ function put(api: ApiFixture, ref: ResourceRef<ConfigMap | Secret>, data: object
   const where = { namespace: 'default', name: 'it' }
   const old = api.runTask(api.client.get(ref, where))
   const metadata = old.ok ? old.value.metadata : where
-  const made = old.ok
+  const request = old.ok
     ? api.client.update(ref, { ...old.value, ...data } as ConfigMap)
     : api.client.create(ref, { metadata, ...data })
-  const result = api.runTask(made)
+  const result = api.runTask(request)
   if (!result.ok) throw new Error(result.error.message)
 }
 
@@ -28,9 +28,9 @@ it('projects downward API fields and binary data into files', () => {
     { path: 'cpu', resourceFieldRef: { containerName: 'c', resource: 'limits.cpu' } },
   ]
   const sources = [{ downwardAPI: { items } }, { configMap: { name: 'it' } }]
-  const look = 'while true; do echo $(cat /v/name /v/cpu /v/raw /v/notes); sleep 5; done'
+  const script = 'while true; do echo $(cat /v/name /v/cpu /v/raw /v/notes); sleep 5; done'
   const volumeMounts = [{ name: 'v', mountPath: '/v' }]
-  const container = { name: 'c', image: 'busybox', command: ['sh', '-c', look], volumeMounts }
+  const container = { name: 'c', image: 'busybox', command: ['sh', '-c', script], volumeMounts }
   run(api, 'it', { volumes: [{ name: 'v', projected: { sources } }], containers: [container] })
   api.advance(seconds(10))
   const last = () =>
@@ -56,12 +56,12 @@ describe('the files of a ConfigMap or Secret volume', () => {
   ])('are updated within one sync period, except through a subPath: $kind', (ref, source, data) => {
     const { api, runtime } = cluster()
     put(api, ref, data('calm'))
-    const look = 'while true; do echo $(cat /v/mood) $(cat /one); sleep 5; done'
+    const script = 'while true; do echo $(cat /v/mood) $(cat /one); sleep 5; done'
     const volumeMounts = [
       { name: 'v', mountPath: '/v' },
       { name: 'v', mountPath: '/one', subPath: 'mood' },
     ]
-    const container = { name: 'c', image: 'busybox', command: ['sh', '-c', look], volumeMounts }
+    const container = { name: 'c', image: 'busybox', command: ['sh', '-c', script], volumeMounts }
     run(api, 'it', { volumes: [{ name: 'v', ...source }], containers: [container] })
     api.until(() => state(api, 'it')?.ready === true)
     api.advance(seconds(10))
@@ -77,9 +77,9 @@ describe('the files of a ConfigMap or Secret volume', () => {
 
 it("mounts the service account's files, and renews the token before it expires", () => {
   const { api, runtime } = cluster({ rootCa: 'the certificate' })
-  const folder = '/var/run/secrets/kubernetes.io/serviceaccount'
-  const look = `ls ${folder}; echo $(cat ${folder}/ca.crt); while true; do echo $(cat ${folder}/token); sleep 60; done`
-  const command = ['sh', '-c', look]
+  const directory = '/var/run/secrets/kubernetes.io/serviceaccount'
+  const script = `ls ${directory}; echo $(cat ${directory}/ca.crt); while true; do echo $(cat ${directory}/token); sleep 60; done`
+  const command = ['sh', '-c', script]
   run(api, 'it', { containers: [{ name: 'c', image: 'busybox', command }] })
   api.advance(minutes(1))
   const log = () => logOf(runtime(), pod(api, 'it')?.metadata.uid ?? '').split('\n')
@@ -87,9 +87,9 @@ it("mounts the service account's files, and renews the token before it expires",
   const first = log()[4] ?? ''
   const review = { spec: { token: first } }
   const path = '/apis/authentication.k8s.io/v1/tokenreviews'
-  const answer = api.runTask(api.client.send({ method: 'POST', path, body: review }))
+  const response = api.runTask(api.client.send({ method: 'POST', path, body: review }))
   const user = { username: 'system:serviceaccount:default:default' }
-  expect(answer.body).toMatchObject({ status: { authenticated: true, user } })
+  expect(response.body).toMatchObject({ status: { authenticated: true, user } })
   api.advance(minutes(46))
   expect(log().at(-1)).toBe(first)
   api.advance(minutes(5))
@@ -97,7 +97,7 @@ it("mounts the service account's files, and renews the token before it expires",
 })
 
 describe('emptyDir and hostPath volumes', () => {
-  const says = (api: ApiFixture, runtime: () => Containerd, name: string) =>
+  const podLog = (api: ApiFixture, runtime: () => Containerd, name: string) =>
     logOf(runtime(), pod(api, name)?.metadata.uid ?? '')
   const box = (name: string, script: string, mount: object) => ({
     name,
@@ -122,13 +122,13 @@ describe('emptyDir and hostPath volumes', () => {
     Object.assign(containers[2]?.volumeMounts[0] ?? {}, { subPathExpr: 'a/$(WHO)' })
     run(api, 'it', { volumes: [{ name: 'v', emptyDir: {} }], containers })
     api.advance(seconds(20))
-    const log = says(api, runtime, 'it')
+    const log = podLog(api, runtime, 'it')
     expect(log).toContain("cat: can't open '/mine': No such file or directory")
     expect(log).toMatch(/^hi$/m)
     const files = () => {
       const tree = machine.disk.read('/')?.[0] as FileTree
-      const folder = tree.node(['var', 'lib', 'kubelet', 'pods'])
-      return folder?.type === 'folder' ? [...folder.entries.keys()] : []
+      const directory = tree.node(['var', 'lib', 'kubelet', 'pods'])
+      return directory?.type === 'folder' ? [...directory.entries.keys()] : []
     }
     expect(files()).toEqual([pod(api, 'it')?.metadata.uid])
     api.runTask(api.client.delete(PODS, { namespace: 'default', name: 'it' }))
@@ -159,9 +159,9 @@ describe('emptyDir and hostPath volumes', () => {
     const page = () => {
       const sandbox = runtime().pod(pod(api, 'it')?.metadata.uid ?? '').sandboxes[0]?.id ?? ''
       const request = { method: 'GET', path: '/', headers: { host: 'it' } }
-      const answer = runtime().http(sandbox, 80, request, seconds(1))
+      const response = runtime().http(sandbox, 80, request, seconds(1))
       api.advance(seconds(1))
-      return answer.value
+      return response.value
     }
     api.advance(seconds(10))
     expect(page()).toMatchObject({ status: 403 })
@@ -180,6 +180,6 @@ describe('emptyDir and hostPath volumes', () => {
     api.advance(seconds(10))
     run(api, 'second', { ...never, containers: [box('c', 'ls /mnt; cat /mnt/note', mount)] })
     api.advance(seconds(10))
-    expect(says(api, runtime, 'second')).toBe('note\nleft')
+    expect(podLog(api, runtime, 'second')).toBe('note\nleft')
   })
 })

@@ -17,7 +17,7 @@ import type { ConfigWatch } from './config-watch'
 import { type DownwardContext, downwardFiles } from './downward-api'
 import type { PodTokens } from './pod-tokens'
 
-interface GivenVolume extends GivenFiles {
+interface ConfigVolume extends GivenFiles {
   /** The name of the volume in the pod's spec. */
   readonly name: string
 }
@@ -26,13 +26,13 @@ interface GivenVolume extends GivenFiles {
  * The files of a pod's config volumes (configMap, secret, downwardAPI and projected). An array
  * instead of a map, to save memory in every pod.
  */
-export type GivenVolumes = readonly GivenVolume[]
+export type ConfigVolumes = readonly ConfigVolume[]
 
 export type MountResult =
-  | { readonly ok: true; readonly volumes: GivenVolumes }
+  | { readonly ok: true; readonly volumes: ConfigVolumes }
   | { readonly ok: false; readonly message: string }
 
-const nothing: GivenVolumes = []
+const noVolumes: ConfigVolumes = []
 
 interface FileSet {
   readonly files: { readonly [path: string]: Bytes }
@@ -58,7 +58,7 @@ export interface VolumeSources {
  * from starting.
  */
 export function* mountVolumes(sources: VolumeSources, pod: Pod): Task<MountResult> {
-  let volumes: GivenVolumes = nothing
+  let volumes: ConfigVolumes = noVolumes
   const group = pod.spec.securityContext?.fsGroup
   for (const volume of pod.spec?.volumes ?? []) {
     const result = yield* volumeFiles(sources, pod, volume)
@@ -91,10 +91,11 @@ function* volumeFiles(
   const files: { [path: string]: Bytes } = {}
   let modes: { [path: string]: number } | undefined
   for (const source of projected.sources ?? []) {
-    const more = yield* sourceFiles(from, pod, source)
-    if (typeof more === 'string') return more
-    for (const path of Object.keys(more?.files ?? {})) setOwn(files, path, more?.files[path])
-    if (more?.modes) modes = { ...modes, ...more.modes }
+    const projection = yield* sourceFiles(from, pod, source)
+    if (typeof projection === 'string') return projection
+    for (const path of Object.keys(projection?.files ?? {}))
+      setOwn(files, path, projection?.files[path])
+    if (projection?.modes) modes = { ...modes, ...projection.modes }
   }
   return modes ? { files, modes } : { files }
 }
@@ -111,16 +112,18 @@ function* sourceFiles(
     const files: { readonly [key: string]: Bytes } = rootCertificate
       ? { 'ca.crt': rootCertificate }
       : {}
-    return pick(files, { items: configMap.items, optional: true })
+    return selectItems(files, { items: configMap.items, optional: true })
   }
   if (secret) return yield* secretFiles(configs, namespace, secret)
   if (downwardAPI) {
     const { items = [] } = downwardAPI
-    return { files: inBytes(downwardFiles(items, pod, place), bytesOf), ...modesOf(items) }
+    return { files: mapToBytes(downwardFiles(items, pod, place), bytesOf), ...modesOf(items) }
   }
   if (!serviceAccountToken) return undefined
-  const made = yield* tokens.get(pod, serviceAccountToken)
-  return typeof made === 'string' ? made : { files: { [serviceAccountToken.path]: made.token } }
+  const issued = yield* tokens.get(pod, serviceAccountToken)
+  return typeof issued === 'string'
+    ? issued
+    : { files: { [serviceAccountToken.path]: issued.token } }
 }
 
 interface Source {
@@ -139,7 +142,10 @@ function* configMapFiles(
   if (typeof found === 'string') return found
   if (!found) return optional ? { files: {} } : `configmap "${name}" not found`
   const { data = {}, binaryData = {} } = found
-  return pick({ ...inBytes(data, bytesOf), ...inBytes(binaryData, decodeBase64) }, source)
+  return selectItems(
+    { ...mapToBytes(data, bytesOf), ...mapToBytes(binaryData, decodeBase64) },
+    source,
+  )
 }
 
 function* secretFiles(
@@ -151,16 +157,16 @@ function* secretFiles(
   const found = yield* configs.read<Secret>({ ref: SECRETS, namespace, name })
   if (typeof found === 'string') return found
   if (!found) return optional ? { files: {} } : `secret "${name}" not found`
-  return pick(inBytes(found.data ?? {}, decodeBase64), source)
+  return selectItems(mapToBytes(found.data ?? {}, decodeBase64), source)
 }
 
-function inBytes(given: { readonly [key: string]: string }, read: (text: string) => Bytes) {
+function mapToBytes(values: { readonly [key: string]: string }, convert: (text: string) => Bytes) {
   const data: { [key: string]: Bytes } = Object.create(null)
-  for (const key of Object.keys(given)) data[key] = read(given[key] as string)
+  for (const key of Object.keys(values)) data[key] = convert(values[key] as string)
   return data
 }
 
-function pick(
+function selectItems(
   data: { readonly [key: string]: Bytes },
   { items, optional }: Source,
 ): FileSet | string {
@@ -175,7 +181,7 @@ function pick(
 }
 
 function modesOf(items: readonly { readonly path: string; readonly mode?: number }[]) {
-  const own = items.filter(({ mode }) => mode !== undefined)
-  if (own.length === 0) return undefined
-  return { modes: Object.fromEntries(own.map(({ path, mode }) => [path, mode as number])) }
+  const withMode = items.filter(({ mode }) => mode !== undefined)
+  if (withMode.length === 0) return undefined
+  return { modes: Object.fromEntries(withMode.map(({ path, mode }) => [path, mode as number])) }
 }

@@ -1,7 +1,7 @@
 import type { ContainerConfig } from './cri'
 
 /** The Linux capabilities, in the order of their bit numbers. */
-const names = (
+const allCapabilities = (
   'CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID KILL SETGID SETUID SETPCAP LINUX_IMMUTABLE ' +
   'NET_BIND_SERVICE NET_BROADCAST NET_ADMIN NET_RAW IPC_LOCK IPC_OWNER SYS_MODULE SYS_RAWIO ' +
   'SYS_CHROOT SYS_PTRACE SYS_PACCT SYS_ADMIN SYS_BOOT SYS_NICE SYS_RESOURCE SYS_TIME ' +
@@ -10,7 +10,7 @@ const names = (
 ).split(' ')
 
 /** containerd's default capabilities, for a container that adds and drops none. */
-const usual = (
+const defaultCapabilities = (
   'CHOWN DAC_OVERRIDE FSETID FOWNER MKNOD NET_RAW SETGID SETUID SETFCAP SETPCAP NET_BIND_SERVICE ' +
   'SYS_CHROOT KILL AUDIT_WRITE'
 ).split(' ')
@@ -20,16 +20,16 @@ const usual = (
  */
 export function capabilitiesOf({ privileged, capabilities }: ContainerConfig): number {
   const { add = [], drop = [] } = capabilities ?? {}
-  const plain = (name: string) => name.toUpperCase().replace(/^CAP_/, '')
-  const dropped = drop.map(plain)
-  const kept = new Set(dropped.includes('ALL') ? [] : usual)
-  for (const name of dropped) kept.delete(name)
-  for (const name of add.map(plain)) {
-    for (const one of name === 'ALL' ? names : [name]) kept.add(one)
+  const normalize = (name: string) => name.toUpperCase().replace(/^CAP_/, '')
+  const dropped = drop.map(normalize)
+  const granted = new Set(dropped.includes('ALL') ? [] : defaultCapabilities)
+  for (const name of dropped) granted.delete(name)
+  for (const name of add.map(normalize)) {
+    for (const one of name === 'ALL' ? allCapabilities : [name]) granted.add(one)
   }
   // The mask has more than 32 bits, so JavaScript's bitwise operators can't build it.
-  return names.reduce(
-    (sum, name, number) => (privileged || kept.has(name) ? sum + 2 ** number : sum),
+  return allCapabilities.reduce(
+    (sum, name, number) => (privileged || granted.has(name) ? sum + 2 ** number : sum),
     0,
   )
 }

@@ -20,16 +20,16 @@ export function argvOf(image: Image, { command, args }: ContainerConfig): readon
 export function environmentOf(
   { variables = {} }: Image,
   { env, tty }: ContainerConfig,
-  place: { readonly hostname: string; readonly home: string },
+  defaults: { readonly hostname: string; readonly home: string },
 ): Map<string, string> {
   const all = new Map([
     ['PATH', defaultPath],
-    ['HOSTNAME', place.hostname],
+    ['HOSTNAME', defaults.hostname],
   ])
   if (tty) all.set('TERM', 'xterm')
-  for (const given of [variables, env]) {
-    for (const name of Object.keys(given)) all.set(name, given[name] as string)
+  for (const overrides of [variables, env]) {
+    for (const name of Object.keys(overrides)) all.set(name, overrides[name] as string)
   }
-  if (!all.has('HOME')) all.set('HOME', place.home)
+  if (!all.has('HOME')) all.set('HOME', defaults.home)
   return all
 }

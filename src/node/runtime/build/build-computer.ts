@@ -15,7 +15,7 @@ import type { ContainerConfig } from '../cri'
 import { findProgram } from '../programs'
 
 /** A container config with no settings, for code that needs one during a build. */
-export const plainConfig: ContainerConfig = {
+export const emptyConfig: ContainerConfig = {
   name: 'build',
   image: '',
   attempt: 0,
@@ -30,7 +30,7 @@ export const plainConfig: ContainerConfig = {
  */
 export class BuildComputer implements Computer {
   readonly hostname = 'buildkitsandbox'
-  readonly network: Network = unplugged
+  readonly network: Network = offlineNetwork
   readonly files: FileSystem
   readonly processes: ProcessTable
   /**
@@ -47,7 +47,7 @@ export class BuildComputer implements Computer {
     this.files = containerFiles({
       computer: this,
       image: image.files,
-      config: plainConfig,
+      config: emptyConfig,
       folder: '/',
       resolver: '',
       machine: () => new FileSystem([], () => 0),
@@ -75,8 +75,8 @@ export class BuildComputer implements Computer {
   }
 
   program(name: string): Program {
-    const known = name === toldName ? undefined : findProgram(this.#image, name)
-    return known ?? ((process) => this.#takenAsDone(process))
+    const found = name === toldName ? undefined : findProgram(this.#image, name)
+    return found ?? ((process) => this.#runUnknownTool(process))
   }
 
   chargeMemory(): void {}
@@ -89,7 +89,7 @@ export class BuildComputer implements Computer {
    * Stands in for a tool that isn't simulated, such as a compiler or package manager. It succeeds,
    * and creates only the file that `-o` names.
    */
-  *#takenAsDone(process: Process): Task<number> {
+  *#runUnknownTool(process: Process): Task<number> {
     const { args, files } = process
     const name = args[0]?.split('/').at(-1) ?? ''
     this.unknownTools.add(name)
@@ -104,18 +104,18 @@ export class BuildComputer implements Computer {
   }
 }
 
-function refused<T>(): Future<NetworkResult<T>> {
+function failOffline<T>(): Future<NetworkResult<T>> {
   const future = new Future<NetworkResult<T>>()
   future.resolve({ ok: false, fault: 'name' })
   return future
 }
 
-const unplugged: Network = {
+const offlineNetwork: Network = {
   address: '127.0.0.1',
-  resolve: refused,
-  connect: refused,
-  http: refused,
-  talk: refused,
+  resolve: failOffline,
+  connect: failOffline,
+  http: failOffline,
+  talk: failOffline,
   listen: () => true,
   close: () => {},
   sockets: [],

@@ -12,14 +12,14 @@ import { argvOf } from '../command'
 import { launchOf } from '../launch'
 import { findProgram } from '../programs'
 import type { Resolution } from '../registry'
-import { plainConfig } from './build-computer'
-import { copyInto, type Source } from './copy'
+import { emptyConfig } from './build-computer'
+import { type CopySource, copyInto } from './copy'
 import { instructions } from './instructions'
-import { runLine } from './run'
-import { type BuildNote, Stage } from './stage'
-import { flagsOf, listIn, withValues, wordsOf } from './words'
+import { executeRun } from './run'
+import { type BuildNote, BuildStage } from './stage'
+import { expandVariables, parseExecForm, splitDockerfileWords, splitFlags } from './words'
 
-export interface BuildOrder {
+export interface BuildRequest {
   readonly dockerfile: string
   /** The build context: the contents of the files next to the Dockerfile, by name. */
   readonly files: { readonly [name: string]: string }
@@ -46,85 +46,88 @@ const emptyImage: Image = {
 }
 
 /** Builds an image from a Dockerfile on the calling process's machine, like `docker build`. */
-export function* buildImage(env: ProcessEnv, order: BuildOrder): Task<BuildResult> {
-  const read = readDockerfile(order.dockerfile)
-  if (!read.ok) return read
-  const build = new Build(env, order)
-  for (const instruction of read.instructions) {
+export function* buildImage(env: ProcessEnv, request: BuildRequest): Task<BuildResult> {
+  const parsed = readDockerfile(request.dockerfile)
+  if (!parsed.ok) return parsed
+  const build = new Build(env, request)
+  for (const instruction of parsed.instructions) {
     let text: string | undefined
     try {
-      text = yield* build.take(instruction)
+      text = yield* build.execute(instruction)
     } catch (error) {
       text = env.reportProgramError('the build', error)
     }
     if (text !== undefined) return { ok: false, fault: { line: instruction.line, text } }
   }
-  return build.finish(read.instructions.at(-1)?.line ?? 1)
+  return build.finish(parsed.instructions.at(-1)?.line ?? 1)
 }
 
 class Build {
   readonly #env: ProcessEnv
-  readonly #order: BuildOrder
-  readonly #stages: Stage[] = []
+  readonly #request: BuildRequest
+  readonly #stages: BuildStage[] = []
   readonly #notes: BuildNote[] = []
   /** The values of the ARG instructions before the first FROM. */
   readonly #arguments = new Map<string, string>()
 
-  constructor(env: ProcessEnv, order: BuildOrder) {
+  constructor(env: ProcessEnv, request: BuildRequest) {
     this.#env = env
-    this.#order = order
+    this.#request = request
   }
 
   /** Executes one Dockerfile instruction. Returns an error message, or undefined on success. */
-  *take(instruction: Instruction): Task<string | undefined> {
+  *execute(instruction: Instruction): Task<string | undefined> {
     const { name, line, text } = instruction
     if (name === 'FROM') return this.#from(text)
     const stage = this.#stages.at(-1)
     if (!stage) {
       const [, argument = '', value = ''] = /^([^=\s]+)(?:=(.*))?$/.exec(text) ?? []
-      this.#arguments.set(argument, wordsOf(value, this.#arguments).join(' '))
+      this.#arguments.set(argument, splitDockerfileWords(value, this.#arguments).join(' '))
       return undefined
     }
     if (name === 'COPY' || name === 'ADD') return this.#copy(stage, instruction)
     if (name !== 'RUN') return instructions[name]?.(stage, instruction, this.#notes)
-    const fault = yield* runLine(this.#env, stage, instruction)
-    if (fault === undefined || stage.unknownTools.size === 0) return fault
+    const failure = yield* executeRun(this.#env, stage, instruction)
+    if (failure === undefined || stage.unknownTools.size === 0) return failure
     const tools = [...stage.unknownTools].join(', ')
-    this.#notes.push({ line, text: `RUN failed, maybe because ${tools} isn't simulated: ${fault}` })
+    this.#notes.push({
+      line,
+      text: `RUN failed, maybe because ${tools} isn't simulated: ${failure}`,
+    })
     return undefined
   }
 
   #from(text: string): string | undefined {
-    const { rest } = flagsOf(text)
-    const [, given = '', name] = /^(\S+)(?:\s+as\s+(\S+))?$/i.exec(rest) ?? []
-    const image = withValues(given, this.#arguments)
+    const { rest } = splitFlags(text)
+    const [, reference = '', name] = /^(\S+)(?:\s+as\s+(\S+))?$/i.exec(rest) ?? []
+    const image = expandVariables(reference, this.#arguments)
     if (image === '') return 'FROM needs one image, like FROM alpine AS build.'
-    const before = this.#stageNamed(image)
-    const base = before?.image ?? this.#baseNamed(image)
+    const parent = this.#stageNamed(image)
+    const base = parent?.image ?? this.#baseNamed(image)
     if (typeof base === 'string') return base
-    const stage = new Stage(name, base, this.#arguments)
-    for (const tool of before?.unknownTools ?? []) stage.unknownTools.add(tool)
-    stage.addedBytes = before?.addedBytes ?? 0
+    const stage = new BuildStage(name, base, this.#arguments)
+    for (const tool of parent?.unknownTools ?? []) stage.unknownTools.add(tool)
+    stage.addedBytes = parent?.addedBytes ?? 0
     this.#stages.push(stage)
     return undefined
   }
 
-  #stageNamed(name: string): Stage | undefined {
-    const own = this.#stages.find((stage) => stage.name?.toLowerCase() === name.toLowerCase())
-    return own ?? (/^\d+$/.test(name) ? this.#stages[Number(name)] : undefined)
+  #stageNamed(name: string): BuildStage | undefined {
+    const named = this.#stages.find((stage) => stage.name?.toLowerCase() === name.toLowerCase())
+    return named ?? (/^\d+$/.test(name) ? this.#stages[Number(name)] : undefined)
   }
 
   #baseNamed(name: string): Image | string {
     if (name === 'scratch') return emptyImage
-    const found = this.#order.resolve(name)
+    const found = this.#request.resolve(name)
     if (found.ok) return found.manifest.image
     return `No registry has the image ${name}. Check its name and tag, or build it first.`
   }
 
-  #copy(stage: Stage, instruction: Instruction): string | undefined {
+  #copy(stage: BuildStage, instruction: Instruction): string | undefined {
     const { name, text, documents } = instruction
-    const { flags, rest } = flagsOf(text)
-    const words = [...(listIn(rest) ?? wordsOf(rest, stage.variables))]
+    const { flags, rest } = splitFlags(text)
+    const words = [...(parseExecForm(rest) ?? splitDockerfileWords(rest, stage.variables))]
     const target = words.pop()
     if (target === undefined || words.length === 0) {
       return `${name} needs a source and a target, like ${name} index.html /app/.`
@@ -132,7 +135,8 @@ class Build {
     const url = words.find((word) => /^(https?|git|ssh):/.test(word))
     if (url) return `${name} can't download ${url} here. Open the file in a tab and copy that.`
     const from = flags.get('from')
-    const source = from === undefined ? this.#context(stage, documents) : this.#imageNamed(from)
+    const source =
+      from === undefined ? this.#contextSource(stage, documents) : this.#imageNamed(from)
     if (typeof source === 'string') return source
     const owner = flags.has('chown') ? stage.user(flags.get('chown')) : undefined
     if (typeof owner === 'string') return `${name} --chown: ${owner}.`
@@ -161,17 +165,17 @@ class Build {
    * Returns the source of a COPY without `--from`: its here-documents if it has any, and otherwise
    * the build context.
    */
-  #context(stage: Stage, documents: Instruction['documents']): Source {
-    const texts: [string, string][] = documents.map(({ name, text, isRaw }) => [
+  #contextSource(stage: BuildStage, documents: Instruction['documents']): CopySource {
+    const inline: [string, string][] = documents.map(({ name, text, isRaw }) => [
       name,
-      isRaw ? text : withValues(text, stage.variables),
+      isRaw ? text : expandVariables(text, stage.variables),
     ])
-    const all = documents.length > 0 ? texts : Object.entries(this.#order.files)
+    const all = documents.length > 0 ? inline : Object.entries(this.#request.files)
     const files: [string, FileNode][] = all.map(([name, text]) => [name, fileOf(text)])
     return { files: treeOf(Object.fromEntries(files)), isFlat: true }
   }
 
-  #imageNamed(name: string): Source | string {
+  #imageNamed(name: string): CopySource | string {
     const stage = this.#stageNamed(name)
     if (stage) return { files: stage.image.files(), unknownTools: stage.unknownTools }
     const image = this.#baseNamed(name)
@@ -184,8 +188,9 @@ class Build {
     const isGuess = stage.image.guess === true || stage.unknownTools.size > 0
     const image: Image = { ...stage.image, built: true, ...(isGuess ? { guess: true } : {}) }
     const { addedBytes } = stage
-    const fault = startFault(image)
-    if (fault) this.#notes.push({ line, text: `A container of this image can't start: ${fault}` })
+    const startError = checkStart(image)
+    if (startError)
+      this.#notes.push({ line, text: `A container of this image can't start: ${startError}` })
     return { ok: true, image, addedBytes, notes: this.#notes }
   }
 }
@@ -201,8 +206,8 @@ function fileOf(text: string): FileNode {
 /**
  * Returns the runtime's error for starting the image's default command. Undefined if it can start.
  */
-function startFault(image: Image): string | undefined {
-  const args = argvOf(image, plainConfig)
+function checkStart(image: Image): string | undefined {
+  const args = argvOf(image, emptyConfig)
   if (args.length === 0) return 'it has neither CMD nor ENTRYPOINT.'
   const files = new FileSystem(
     [{ at: '', tree: new FileTree(image.files() as Directory) }],
@@ -210,12 +215,12 @@ function startFault(image: Image): string | undefined {
   )
   const computer = { program: (name: string) => findProgram(image, name), files }
   const user = { uid: 0, gid: 0 }
-  const place = { computer, image, config: plainConfig, user, folder: image.folder ?? '/' }
-  const launch = launchOf(place, plainCommand(args))
+  const context = { computer, image, config: emptyConfig, user, folder: image.folder ?? '/' }
+  const launch = launchOf(context, unwrapShellForm(args))
   return launch.ok ? undefined : `${launch.why}.`
 }
 
-const shellWords =
+const shellBuiltins =
   /^(\.|:|\[|case|cd|echo|eval|exec|export|false|for|if|printf|read|set|source|test|trap|true|ulimit|umask|until|while)$/
 
 /**
@@ -223,9 +228,9 @@ const shellWords =
  * script that starts with anything but a program name is returned unchanged, so only the shell is
  * checked.
  */
-function plainCommand(args: readonly string[]): readonly string[] {
+function unwrapShellForm(args: readonly string[]): readonly string[] {
   const [, flag, text = ''] = args
   const words = text.trim().split(/\s+/)
   const isPlain = flag === '-c' && /^[\w./-]+$/.test(words[0] ?? '')
-  return isPlain && !shellWords.test(words[0] ?? '') ? words : args
+  return isPlain && !shellBuiltins.test(words[0] ?? '') ? words : args
 }

@@ -12,10 +12,10 @@ import { FileTree } from '../../../userland/files/tree'
 import { root, type User } from '../../../userland/files/user'
 import { absolute } from '../../../userland/files/walk'
 import { globMatcher, type TextTest } from '../../../userland/regex/glob'
-import type { Stage } from './stage'
+import type { BuildStage } from './stage'
 
 /** The files that COPY reads from: the build context, another build stage, or an image. */
-export interface Source {
+export interface CopySource {
   readonly files: Directory
   /**
    * The unsimulated tools that ran in the source stage. They may have created files that `files`
@@ -29,7 +29,7 @@ export interface Source {
   readonly isFlat?: boolean
 }
 
-export interface Copying {
+export interface CopyOptions {
   readonly sources: readonly string[]
   readonly target: string
   readonly owner?: User | undefined
@@ -37,17 +37,17 @@ export interface Copying {
   readonly now: Micros
 }
 
-interface Found {
+interface Match {
   readonly name: string
   readonly node: FileNode
   readonly isAssumed?: boolean
 }
 
 /** Names that build tools commonly give to output directories, and never to a program. */
-const folderNames =
+const directoryNames =
   /^(_site|build|dist|html|lib|node_modules|out|packages|public|publish|site|site-packages|static|target|vendor|venv|www|\..+)$/
 
-export interface Copied {
+export interface CopyResult {
   /** The source paths that don't exist. If there are any, nothing was copied. */
   readonly missing: readonly string[]
   /**
@@ -58,32 +58,32 @@ export interface Copied {
 }
 
 /** Copies files into a build stage, for a Dockerfile's COPY or ADD. */
-export function copyInto(stage: Stage, from: Source, copying: Copying): Copied {
-  const { sources, target, now } = copying
-  const found = sources.map((source) => foundAt(from, source, now))
+export function copyInto(stage: BuildStage, from: CopySource, options: CopyOptions): CopyResult {
+  const { sources, target, now } = options
+  const found = sources.map((source) => matchSource(from, source, now))
   const missing = sources.filter((_, i) => found[i]?.length === 0)
   if (missing.length > 0) return { missing, assumed: [] }
   const assumed = sources.filter((_, i) => found[i]?.[0]?.isAssumed)
   const tree = new FileTree(stage.image.files())
   const system = new FileSystem([{ at: '', tree }], () => now)
-  const files = system.for(root, stage.folder)
+  const files = system.for(root, stage.workingDir)
   const all = found.flat()
-  const path = absolute(stage.folder, target)
-  const there = files.stat(path)
-  const isFolder =
-    /(^|\/)\.?$/.test(target) || all.length > 1 || (there.ok && there.value.type === 'folder')
+  const path = absolute(stage.workingDir, target)
+  const stat = files.stat(path)
+  const isDirectory =
+    /(^|\/)\.?$/.test(target) || all.length > 1 || (stat.ok && stat.value.type === 'folder')
   for (const { name, node } of all) {
-    if (node.type === 'folder') putFolder(tree, system, makePath(files, path), node, copying)
+    if (node.type === 'folder') putDirectory(tree, system, makePath(files, path), node, options)
     else {
-      const [folder, file] = isFolder ? [path, name] : splitPath(path)
-      putNode(tree, system, makePath(files, folder), [file, node], copying)
+      const [directory, file] = isDirectory ? [path, name] : splitPath(path)
+      putNode(tree, system, makePath(files, directory), [file, node], options)
     }
   }
   stage.setFiles(tree.root, tree.written)
   return { missing, assumed }
 }
 
-function splitPath(path: string): readonly [folder: string, file: string] {
+function splitPath(path: string): readonly [directory: string, file: string] {
   const end = path.lastIndexOf('/')
   return [path.slice(0, end) || '/', path.slice(end + 1)]
 }
@@ -92,22 +92,22 @@ function splitPath(path: string): readonly [folder: string, file: string] {
  * Returns the files and directories that a source path or glob matches, such as `.`, `src/` or
  * `*.txt`.
  */
-function foundAt(from: Source, source: string, now: Micros): readonly Found[] {
-  const steps = source.split('/').filter((step) => step !== '' && step !== '.')
+function matchSource(from: CopySource, source: string, now: Micros): readonly Match[] {
+  const segments = source.split('/').filter((segment) => segment !== '' && segment !== '.')
   const files = new FileSystem([{ at: '', tree: new FileTree(from.files) }], () => now).for(root)
-  const last = steps.at(-1) ?? ''
-  const paths = steps.reduce(
-    (before, step) => before.flatMap((path) => namedIn(files, path, globMatcher(step))),
+  const last = segments.at(-1) ?? ''
+  const paths = segments.reduce(
+    (before, segment) => before.flatMap((path) => matchEntries(files, path, globMatcher(segment))),
     ['/'],
   )
   const found = paths.flatMap((path) => {
-    const there = files.stat(path)
-    return there.ok ? [{ name: path.split('/').at(-1) ?? '', node: there.value }] : []
+    const stat = files.stat(path)
+    return stat.ok ? [{ name: path.split('/').at(-1) ?? '', node: stat.value }] : []
   })
   if (found.length > 0) return found
-  if (from.isFlat && steps.length > 1) return foundAt(from, last, now)
+  if (from.isFlat && segments.length > 1) return matchSource(from, last, now)
   if (!from.unknownTools?.size || /[*?[]/.test(last)) return []
-  const node = madeByTools(last, source.endsWith('/'), from.unknownTools)
+  const node = placeholderFor(last, source.endsWith('/'), from.unknownTools)
   return [{ name: last, node, isAssumed: true }]
 }
 
@@ -115,36 +115,36 @@ function foundAt(from: Source, source: string, now: Micros): readonly Found[] {
  * Returns the paths of a directory's entries that match. The directory may be a symlink, as `/bin`
  * often is.
  */
-function namedIn(files: UserFiles, folder: string, matches: TextTest): readonly string[] {
-  const names = files.list(folder)
-  const fitting = names.ok ? names.value.filter(matches) : []
-  return fitting.map((name) => `${folder === '/' ? '' : folder}/${name}`)
+function matchEntries(files: UserFiles, directory: string, matches: TextTest): readonly string[] {
+  const names = files.list(directory)
+  const matching = names.ok ? names.value.filter(matches) : []
+  return matching.map((name) => `${directory === '/' ? '' : directory}/${name}`)
 }
 
 /**
  * Returns a placeholder for the unknown output of an unsimulated tool: a program, or a directory
  * with one web page.
  */
-function madeByTools(name: string, isFolder: boolean, tools: ReadonlySet<string>): FileNode {
-  if (!isFolder && !folderNames.test(name)) return newProgram('guess')
+function placeholderFor(name: string, isDirectory: boolean, tools: ReadonlySet<string>): FileNode {
+  if (!isDirectory && !directoryNames.test(name)) return newProgram('guess')
   const page = `<p>Simulated: this page stands for what ${[...tools].join(', ')} made.</p>\n`
   return newDirectory({}, [['index.html', newFile(page)]])
 }
 
-type Named = readonly [name: string, node: FileNode]
+type Entry = readonly [name: string, node: FileNode]
 
-function putFolder(
+function putDirectory(
   tree: FileTree,
   system: FileSystem,
   path: string,
-  folder: Directory,
-  copying: Copying,
+  directory: Directory,
+  options: CopyOptions,
 ): void {
-  for (const [name, node] of folder.entries) {
+  for (const [name, node] of directory.entries) {
     if (node.type === 'folder') {
       const inner = makePath(system.for(root), `${path}/${name}`)
-      putFolder(tree, system, inner, node, copying)
-    } else putNode(tree, system, path, [name, node], copying)
+      putDirectory(tree, system, inner, node, options)
+    } else putNode(tree, system, path, [name, node], options)
   }
 }
 
@@ -155,13 +155,13 @@ function putFolder(
 function putNode(
   tree: FileTree,
   system: FileSystem,
-  folder: string,
-  [name, node]: Named,
-  { owner, mode, now }: Copying,
+  directory: string,
+  [name, node]: Entry,
+  { owner, mode, now }: CopyOptions,
 ): void {
-  const found = system.for(root).find(folder || '/')
+  const found = system.for(root).find(directory || '/')
   if (!found.ok || node.type === 'device') return
   const { uid = 0, gid = 0 } = owner ?? {}
-  const own = { uid, gid, mode: mode ?? node.mode, modified: now }
-  tree.put(found.value.segments, name, { ...node, ...own } as FileNode)
+  const attributes = { uid, gid, mode: mode ?? node.mode, modified: now }
+  tree.put(found.value.segments, name, { ...node, ...attributes } as FileNode)
 }

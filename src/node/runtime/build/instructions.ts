@@ -4,21 +4,25 @@ import { makePath } from '../../../userland/files/make-path'
 import { FileTree } from '../../../userland/files/tree'
 import { root } from '../../../userland/files/user'
 import { absolute } from '../../../userland/files/walk'
-import type { BuildNote, Stage } from './stage'
-import { listIn, withValues, wordsOf } from './words'
+import type { BuildNote, BuildStage } from './stage'
+import { expandVariables, parseExecForm, splitDockerfileWords } from './words'
 
 /**
  * Applies one Dockerfile instruction to a build stage. Returns an error message, or undefined on
  * success.
  */
-type Change = (stage: Stage, instruction: Instruction, notes: BuildNote[]) => string | undefined
+type InstructionHandler = (
+  stage: BuildStage,
+  instruction: Instruction,
+  notes: BuildNote[],
+) => string | undefined
 
 /**
  * Returns the arguments of a CMD or ENTRYPOINT. Anything but a JSON array is the shell form, and
  * runs in the stage's shell.
  */
-function command(stage: Stage, { line, name, text }: Instruction, notes: BuildNote[]) {
-  const list = listIn(text)
+function parseCommand(stage: BuildStage, { line, name, text }: Instruction, notes: BuildNote[]) {
+  const list = parseExecForm(text)
   if (!list && text.startsWith('[')) {
     const why = "isn't a JSON list, so a shell runs it as it stands. Use double quotes."
     notes.push({ line, text: `${name} ${why}` })
@@ -30,93 +34,94 @@ function command(stage: Stage, { line, name, text }: Instruction, notes: BuildNo
  * Parses the arguments of ENV: any number of `NAME=value`, or the legacy `NAME value`. Undefined if
  * a name is missing.
  */
-function pairsIn(
+function parseEnvPairs(
   text: string,
   variables: ReadonlyMap<string, string>,
 ): [string, string][] | undefined {
-  const old = /^([A-Za-z_][\w.-]*)\s+([^=][\s\S]*)$/.exec(text)
-  if (old && !/^\S+=/.test(text))
-    return [[old[1] as string, withValues(old[2] as string, variables)]]
-  const pairs = wordsOf(text, variables).map((word): [string, string] => {
+  const legacy = /^([A-Za-z_][\w.-]*)\s+([^=][\s\S]*)$/.exec(text)
+  if (legacy && !/^\S+=/.test(text))
+    return [[legacy[1] as string, expandVariables(legacy[2] as string, variables)]]
+  const pairs = splitDockerfileWords(text, variables).map((word): [string, string] => {
     const sign = word.indexOf('=')
     return [word.slice(0, Math.max(0, sign)), word.slice(sign + 1)]
   })
   return pairs.every(([name]) => name !== '') ? pairs : undefined
 }
 
-const ignored =
-  (why: string): Change =>
+const ignoreInstruction =
+  (why: string): InstructionHandler =>
   (_, { line, name }, notes) => {
     notes.push({ line, text: `${name} has no effect here. ${why}`.trim() })
     return undefined
   }
 
 /** The handlers of all Dockerfile instructions except FROM, RUN, COPY and ADD. */
-export const instructions: { readonly [name: string]: Change } = {
+export const instructions: { readonly [name: string]: InstructionHandler } = {
   ARG(stage, { text }) {
-    for (const word of wordsOf(text, stage.variables)) {
+    for (const word of splitDockerfileWords(text, stage.variables)) {
       const [, name = '', value] = /^([^=]+)(?:=([\s\S]*))?$/.exec(word) ?? []
-      stage.arguments.set(name, value ?? stage.outerArguments.get(name) ?? '')
+      stage.arguments.set(name, value ?? stage.globalArguments.get(name) ?? '')
     }
     return undefined
   },
   CMD(stage, instruction, notes) {
-    stage.change({ cmd: command(stage, instruction, notes) })
+    stage.update({ cmd: parseCommand(stage, instruction, notes) })
     stage.hasCommand = true
     return undefined
   },
   ENTRYPOINT(stage, instruction, notes) {
-    const entrypoint = command(stage, instruction, notes)
+    const entrypoint = parseCommand(stage, instruction, notes)
     // ENTRYPOINT clears an inherited CMD, because that held arguments for the base image's
     // entrypoint.
-    stage.change({ entrypoint, cmd: stage.hasCommand ? stage.image.cmd : [] })
+    stage.update({ entrypoint, cmd: stage.hasCommand ? stage.image.cmd : [] })
     return undefined
   },
   ENV(stage, { text }) {
-    const pairs = pairsIn(text, stage.variables)
+    const pairs = parseEnvPairs(text, stage.variables)
     if (!pairs) return 'ENV needs a name and a value, like ENV PORT=8080.'
-    stage.change({ variables: { ...stage.image.variables, ...Object.fromEntries(pairs) } })
+    stage.update({ variables: { ...stage.image.variables, ...Object.fromEntries(pairs) } })
     return undefined
   },
   EXPOSE(stage, { text }) {
-    const ports = wordsOf(text, stage.variables).map((word) =>
+    const ports = splitDockerfileWords(text, stage.variables).map((word) =>
       Number(word.replace(/\/(tcp|udp)$/i, '')),
     )
-    const isRight = ports.every((port) => Number.isInteger(port) && port > 0 && port < 65_536)
-    if (!isRight) return 'EXPOSE needs port numbers, like EXPOSE 8080.'
-    stage.change({ ports: [...new Set([...(stage.image.ports ?? []), ...ports])] })
+    const isValid = ports.every((port) => Number.isInteger(port) && port > 0 && port < 65_536)
+    if (!isValid) return 'EXPOSE needs port numbers, like EXPOSE 8080.'
+    stage.update({ ports: [...new Set([...(stage.image.ports ?? []), ...ports])] })
     return undefined
   },
-  HEALTHCHECK: ignored('Kubernetes ignores it. Use probes in the pod.'),
-  LABEL: ignored(''),
-  MAINTAINER: ignored(''),
-  ONBUILD: ignored(''),
+  HEALTHCHECK: ignoreInstruction('Kubernetes ignores it. Use probes in the pod.'),
+  LABEL: ignoreInstruction(''),
+  MAINTAINER: ignoreInstruction(''),
+  ONBUILD: ignoreInstruction(''),
   SHELL(stage, { text }) {
-    const list = listIn(text)
+    const list = parseExecForm(text)
     if (!list?.length) return 'SHELL needs a JSON list, like SHELL ["/bin/bash", "-c"].'
     stage.shell = list
     return undefined
   },
   STOPSIGNAL(stage, { text }) {
-    stage.change({ stopSignal: withValues(text, stage.variables) })
+    stage.update({ stopSignal: expandVariables(text, stage.variables) })
     return undefined
   },
   USER(stage, { text }) {
-    stage.change({ user: withValues(text, stage.variables) })
+    stage.update({ user: expandVariables(text, stage.variables) })
     return undefined
   },
   VOLUME(stage, { text }) {
-    const volumes = listIn(text) ?? wordsOf(text, stage.variables)
-    stage.change({ volumes: [...(stage.image.volumes ?? []), ...volumes] })
+    const volumes = parseExecForm(text) ?? splitDockerfileWords(text, stage.variables)
+    stage.update({ volumes: [...(stage.image.volumes ?? []), ...volumes] })
     return undefined
   },
   WORKDIR(stage, { text }) {
-    const [path = '/'] = wordsOf(text, stage.variables)
+    const [path = '/'] = splitDockerfileWords(text, stage.variables)
     const tree = new FileTree(stage.image.files())
     const files = new FileSystem([{ at: '', tree }], () => 0).for(root)
-    const folder = makePath(files, absolute(stage.folder === '/' ? '' : stage.folder, path)) || '/'
+    const folder =
+      makePath(files, absolute(stage.workingDir === '/' ? '' : stage.workingDir, path)) || '/'
     stage.setFiles(tree.root, 0)
-    stage.change({ folder })
+    stage.update({ folder })
     return undefined
   },
 }

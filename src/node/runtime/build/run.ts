@@ -7,62 +7,62 @@ import type { User } from '../../../userland/files/user'
 import { findExecutable } from '../../../userland/shell/execute'
 import { noInput, outputTo } from '../../../userland/shell/streams'
 import { BuildComputer } from './build-computer'
-import type { Stage } from './stage'
-import { flagsOf, listIn } from './words'
+import type { BuildStage } from './stage'
+import { parseExecForm, splitFlags } from './words'
 
-const runMax: Micros = minutes(10)
-const complaintsMax = 16_384
-const usualPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
+const runTimeout: Micros = minutes(10)
+const stderrMax = 16_384
+const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
-interface Ran {
+interface RunResult {
   /** The command's exit code. Undefined if it timed out. */
   readonly code: number | undefined
   /** The tail of the command's stderr. */
-  readonly complaints: string
+  readonly stderr: string
 }
 
 /**
  * Executes a RUN instruction on the build stage's files. Returns an error message, or undefined on
  * success.
  */
-export function* runLine(
+export function* executeRun(
   env: ProcessEnv,
-  stage: Stage,
+  stage: BuildStage,
   instruction: Instruction,
 ): Task<string | undefined> {
   const args = commandOf(stage, instruction)
   const user = stage.user()
   if (typeof user === 'string') return `RUN can't start: ${user}. Use USER with a user that exists.`
   const computer = new BuildComputer(env, stage.image)
-  const { code, complaints } = yield* runCommand(env, computer, stage, { args, ...user })
+  const { code, stderr } = yield* runCommand(env, computer, stage, { args, ...user })
   for (const tool of computer.unknownTools) stage.unknownTools.add(tool)
   if (code === undefined) {
-    return `RUN didn't end within ${runMax / minutes(1)} minutes. Start servers with CMD.`
+    return `RUN didn't end within ${runTimeout / minutes(1)} minutes. Start servers with CMD.`
   }
   const { tree } = computer
   if (code === 0 || stage.unknownTools.size > 0) {
     stage.setFiles(tree.root, tree.written)
     if (code === 0) return undefined
   }
-  const [said = ''] = complaints.trimEnd().split('\n').slice(-1)
-  return `RUN ended with exit code ${code}${said === '' ? '' : `: ${said}`}.${hintOf(said)}`
+  const [lastLine = ''] = stderr.trimEnd().split('\n').slice(-1)
+  return `RUN ended with exit code ${code}${lastLine === '' ? '' : `: ${lastLine}`}.${hintOf(lastLine)}`
 }
 
-function hintOf(said: string): string {
-  return /resolve host|bad address|name resolution/i.test(said)
+function hintOf(lastLine: string): string {
+  return /resolve host|bad address|name resolution/i.test(lastLine)
     ? ' A build has no network here. Open the file in a tab and use COPY.'
     : ''
 }
 
 /** Returns the arguments of a RUN in exec form or shell form, including its here-documents. */
-function commandOf(stage: Stage, { text, documents }: Instruction): readonly string[] {
-  const { rest } = flagsOf(text)
-  const list = listIn(rest)
+function commandOf(stage: BuildStage, { text, documents }: Instruction): readonly string[] {
+  const { rest } = splitFlags(text)
+  const list = parseExecForm(rest)
   if (list) return list
-  const [only] = documents
-  const isScript = /^<<-?\S+$/.test(rest) && only
-  const below = documents.map((one) => `\n${one.text}${one.name}`).join('')
-  return [...stage.shell, isScript ? only.text : `${rest}${below}`]
+  const [first] = documents
+  const isScript = /^<<-?\S+$/.test(rest) && first
+  const heredocs = documents.map((one) => `\n${one.text}${one.name}`).join('')
+  return [...stage.shell, isScript ? first.text : `${rest}${heredocs}`]
 }
 
 interface Command {
@@ -74,16 +74,16 @@ interface Command {
 function* runCommand(
   env: ProcessEnv,
   computer: BuildComputer,
-  stage: Stage,
+  stage: BuildStage,
   { args, user, home }: Command,
-): Task<Ran> {
-  const files = computer.files.for(user, stage.folder)
-  const variables = new Map([['PATH', usualPath], ['HOME', home], ...stage.variables])
+): Task<RunResult> {
+  const files = computer.files.for(user, stage.workingDir)
+  const variables = new Map([['PATH', defaultPath], ['HOME', home], ...stage.variables])
   const found = findExecutable(computer, files, variables, args)
-  if (!found.ok) return { code: found.code, complaints: `${args[0]}: ${found.why}` }
-  let complaints = ''
+  if (!found.ok) return { code: found.code, stderr: `${args[0]}: ${found.why}` }
+  let stderr = ''
   const errors = outputTo((bytes) => {
-    complaints = (complaints + bytes).slice(-complaintsMax)
+    stderr = (stderr + bytes).slice(-stderrMax)
   })
   const process = computer.processes.start({
     ...found.value,
@@ -93,12 +93,12 @@ function* runCommand(
     output: outputTo(() => {}),
     errors,
   })
-  if (!process) return { code: 126, complaints: 'too many processes' }
-  const late = new Future<void>()
-  const timer = env.clock.after(runMax, () => late.resolve(), 'build.late')
-  yield* wait(firstOf(process.exited, late))
+  if (!process) return { code: 126, stderr: 'too many processes' }
+  const timedOut = new Future<void>()
+  const timer = env.clock.after(runTimeout, () => timedOut.resolve(), 'build.late')
+  yield* wait(firstOf(process.exited, timedOut))
   timer.cancel()
   const code = process.exited.value
   computer.processes.killAll()
-  return { code, complaints: textOf(complaints) }
+  return { code, stderr: textOf(stderr) }
 }

@@ -3,7 +3,7 @@ import type { User } from '../../../userland/files/user'
 import type { Image } from '../../../userland/images/image'
 import { guess } from '../../../userland/images/servers/guess'
 import { ownerOf } from '../container-user'
-import { plainConfig } from './build-computer'
+import { emptyConfig } from './build-computer'
 
 /** A warning about a Dockerfile line that the build handled differently than Docker would. */
 export interface BuildNote {
@@ -15,7 +15,7 @@ export interface BuildNote {
  * One stage of a Dockerfile build: the image that FROM named, as changed by the instructions so
  * far.
  */
-export class Stage {
+export class BuildStage {
   /** The stage's name from `FROM … AS name`. Undefined if it has none. */
   readonly name: string | undefined
   image: Image
@@ -24,7 +24,7 @@ export class Stage {
   /**
    * The ARG values from before the first FROM. An ARG of the same name in the stage imports one.
    */
-  readonly outerArguments: ReadonlyMap<string, string>
+  readonly globalArguments: ReadonlyMap<string, string>
   shell: readonly string[] = ['/bin/sh', '-c']
   /** The bytes that the build has added to the base image. */
   addedBytes = 0
@@ -35,18 +35,18 @@ export class Stage {
   /** Whether this stage has set CMD itself, instead of inheriting it from the base image. */
   hasCommand = false
 
-  constructor(name: string | undefined, base: Image, outer: ReadonlyMap<string, string>) {
+  constructor(name: string | undefined, base: Image, globalArguments: ReadonlyMap<string, string>) {
     this.name = name
     this.image = { ...base, programs: { ...base.programs, guess } }
-    this.outerArguments = outer
+    this.globalArguments = globalArguments
   }
 
-  change(changes: Partial<Image>): void {
+  update(changes: Partial<Image>): void {
     this.image = { ...this.image, ...changes }
   }
 
   setFiles(root: Directory, addedBytes: number): void {
-    this.change({ files: () => root })
+    this.update({ files: () => root })
     this.addedBytes += addedBytes
   }
 
@@ -55,7 +55,7 @@ export class Stage {
     return new Map([...this.arguments, ...Object.entries(this.image.variables ?? {})])
   }
 
-  get folder(): string {
+  get workingDir(): string {
     return this.image.folder ?? '/'
   }
 
@@ -65,7 +65,7 @@ export class Stage {
    */
   user(name = this.image.user): { readonly user: User; readonly home: string } | string {
     const { user: _, ...others } = this.image
-    const owner = ownerOf(plainConfig, name === undefined ? others : { ...others, user: name })
+    const owner = ownerOf(emptyConfig, name === undefined ? others : { ...others, user: name })
     return owner.ok ? owner : owner.error
   }
 }

@@ -7,26 +7,26 @@ type Variables = ReadonlyMap<string, string>
  * Matches a variable reference in a Dockerfile: `$NAME`, `${NAME}`, `${NAME:-default}` or
  * `${NAME:+alternative}`.
  */
-const variable = /^\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(?::([-+])([^}]*))?\})/
+const variablePattern = /^\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(?::([-+])([^}]*))?\})/
 
-function filledIn(variables: Variables, found: RegExpExecArray): string {
+function expandReference(variables: Variables, found: RegExpExecArray): string {
   const [, bare, braced = '', sign, word = ''] = found
   const value = variables.get(bare ?? braced) ?? ''
-  if (sign === '-') return value === '' ? withValues(word, variables) : value
-  if (sign === '+') return value === '' ? '' : withValues(word, variables)
+  if (sign === '-') return value === '' ? expandVariables(word, variables) : value
+  if (sign === '+') return value === '' ? '' : expandVariables(word, variables)
   return value
 }
 
 /** Splits a string into words as a shell would, and expands its variables. */
-export function wordsOf(text: string, variables: Variables): string[] {
+export function splitDockerfileWords(text: string, variables: Variables): string[] {
   const words: string[] = []
   let word: string | undefined
   let quote = ''
   for (let at = 0; at < text.length; at++) {
     const char = text[at] as string
-    const found = char === '$' && quote !== "'" ? variable.exec(text.slice(at)) : null
+    const found = char === '$' && quote !== "'" ? variablePattern.exec(text.slice(at)) : null
     if (found) {
-      word = (word ?? '') + filledIn(variables, found)
+      word = (word ?? '') + expandReference(variables, found)
       at += found[0].length - 1
     } else if (char === '\\' && quote !== "'" && at + 1 < text.length) {
       const next = text[++at] as string
@@ -44,12 +44,12 @@ export function wordsOf(text: string, variables: Variables): string[] {
 }
 
 /** Expands the variables in a string, and leaves quotes and whitespace unchanged. */
-export function withValues(text: string, variables: Variables): string {
+export function expandVariables(text: string, variables: Variables): string {
   let result = ''
   for (let at = 0; at < text.length; at++) {
-    const found = text[at] === '$' ? variable.exec(text.slice(at)) : null
+    const found = text[at] === '$' ? variablePattern.exec(text.slice(at)) : null
     if (found) {
-      result += filledIn(variables, found)
+      result += expandReference(variables, found)
       at += found[0].length - 1
     } else if (text[at] === '\\' && text[at + 1] === '$') {
       result += '$'
@@ -63,7 +63,7 @@ export function withValues(text: string, variables: Variables): string {
  * Parses an instruction's exec form, such as `["nginx", "-g", "daemon off;"]`. Undefined unless it
  * is a JSON array of strings.
  */
-export function listIn(text: string): readonly string[] | undefined {
+export function parseExecForm(text: string): readonly string[] | undefined {
   if (!text.startsWith('[')) return undefined
   try {
     const value: unknown = JSON.parse(text)
@@ -78,7 +78,7 @@ export function listIn(text: string): readonly string[] | undefined {
  * Splits an instruction's arguments, such as `--from=build --chown=1000:1000 a b`, into the leading
  * flags and the rest.
  */
-export function flagsOf(text: string): {
+export function splitFlags(text: string): {
   readonly flags: ReadonlyMap<string, string>
   readonly rest: string
 } {
