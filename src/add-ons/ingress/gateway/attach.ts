@@ -12,7 +12,7 @@ import {
   type Route,
   type Verdict,
   verdict,
-} from './world'
+} from './snapshot'
 
 /** A route attached to a listener, for the hostnames that both of them match. */
 export interface Attachment {

@@ -26,7 +26,7 @@ import { type Micros, millis, seconds } from '../../../sim/time'
 import { GoFlags } from '../../../userland/images/servers/go'
 import { klogTime } from '../../../userland/images/servers/times'
 import { inClusterClient } from '../in-cluster'
-import { ReferencedObjects } from '../surroundings'
+import { ReferencedObjects } from '../referenced-objects'
 import { planOf, type ServedGateway } from './attach'
 import {
   addressFor,
@@ -35,11 +35,11 @@ import {
   gatewayLabel,
   gatewayService,
   gatewayServiceKey,
-} from './front'
-import { GatewayProxy } from './gate'
+} from './frontend'
 import { listenerRoutesOf } from './match'
+import { GatewayProxy } from './proxy'
+import { type GatewaySnapshot, routeOf } from './snapshot'
 import { classWithStatus, controllerName, gatewayWithStatus, routeWithStatus } from './status'
-import { type GatewaySnapshot, routeOf } from './world'
 
 export interface GatewayOptions {
   /** The `host:port` of the API server, or of the load balancer in front of it. */

@@ -1,7 +1,7 @@
 import { gatewayGroup } from '../../../api/gateway-group'
 import type { Gateway, Listener, RouteGroupKind } from '../../../api/generated/gateway-v1'
 import type { Certificate } from '../../../userland/net/network'
-import { type GatewaySnapshot, isGranted, type Verdict, verdict } from './world'
+import { type GatewaySnapshot, isGranted, type Verdict, verdict } from './snapshot'
 
 /** A Gateway's listener with the results of its validation. */
 export interface ValidatedListener {

@@ -6,7 +6,7 @@ import { Expression } from '../../../userland/regex/expression'
 import { hostOf } from '../host-names'
 import { type Attachment, hostnameCovers, type ServedGateway } from './attach'
 import type { ValidatedListener } from './listeners'
-import type { Route } from './world'
+import type { Route } from './snapshot'
 
 /** One entry of a route rule's `matches`, for one hostname. */
 export interface Candidate {

@@ -5,7 +5,7 @@ import type { HttpRequest } from '../../../userland/net/network'
 import { planOf } from './attach'
 import { applyRequestFilters, redirectResponse } from './filters'
 import { findMatch, listenerRoutesOf, selectListener } from './match'
-import { type GatewaySnapshot, routeOf } from './world'
+import { type GatewaySnapshot, routeOf } from './snapshot'
 
 const certificate = { subject: 'CN = a', issuer: 'CN = ca', names: ['a.com'] }
 const backendRefs = [{ name: 'web', port: 80 }]

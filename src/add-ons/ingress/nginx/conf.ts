@@ -1,5 +1,5 @@
 import { type Cidr, formatIpv4 } from '../../../api/machinery/ipv4'
-import { defaultServerName, type Location, type NginxConfig, type Server } from './site'
+import { defaultServerName, type Location, type NginxConfig, type Server } from './config'
 
 /**
  * Renders the `/etc/nginx/nginx.conf` that users can read in the pod, a short form of

@@ -15,17 +15,17 @@ import type { Endpoint } from '../endpoints'
 import { forward, forwardableHeaders } from '../forward'
 import { hostOf, lookupByHost } from '../host-names'
 import { Balancer, type BalancerChoice } from './balance'
-import { corsHeaders, guard, type NginxRequest, statusPage } from './guards'
-import { rewritePath, routeOf } from './route'
-import type { BasicAuth, Settings } from './settings'
 import {
   defaultServerName,
   fakeCertificate,
   type Location,
   type NginxConfig,
   type Server,
-} from './site'
-import { NginxHopRecorder, type NginxRecorderOptions } from './teller'
+} from './config'
+import { corsHeaders, guard, type NginxRequest, statusPage } from './guards'
+import { NginxHopRecorder, type NginxRecorderOptions } from './hop-recorder'
+import { rewritePath, routeOf } from './route'
+import type { BasicAuth, Settings } from './settings'
 
 export interface NginxDeps {
   readonly env: ProcessEnv

@@ -2,7 +2,7 @@ import { MatchLimitError, Pcre } from '../../../userland/images/nginx/pcre'
 import { pathOf } from '../../../userland/images/servers/http'
 import type { HttpRequest } from '../../../userland/net/network'
 import { hostOf, lookupByHost } from '../host-names'
-import { defaultServerName, type Location, type NginxConfig, type Server } from './site'
+import { defaultServerName, type Location, type NginxConfig, type Server } from './config'
 
 interface Route {
   readonly server: Server

@@ -5,8 +5,8 @@ import type { EndpointSlice } from '../../../api/generated/discovery-v1'
 import type { Gateway } from '../../../api/generated/gateway-v1'
 import { serviceNameLabel } from '../../../api/machinery/endpoint-slice'
 import { type Cidr, formatIpv4, parseIpv4 } from '../../../api/machinery/ipv4'
+import { verdict } from './snapshot'
 import type { AddressStatus } from './status'
-import { verdict } from './world'
 
 export const gatewayLabel = `${gatewayGroup}/gateway-name`
 const classLabel = `${gatewayGroup}/gateway-class-name`

@@ -8,13 +8,13 @@ import { accessTime, httpTime } from '../../../userland/images/servers/times'
 import type { Certificate, HttpRequest, HttpResponse, Network } from '../../../userland/net/network'
 import { type Endpoint, readyEndpoints } from '../endpoints'
 import { forward, forwardableHeaders } from '../forward'
+import type { Backend } from '../hop-recorder'
 import { hostOf, matchesHostname } from '../host-names'
-import type { Backend } from '../teller'
 import { validateBackendRef } from './attach'
 import { applyHeaderFilter, applyRequestFilters, corsHeaders, redirectResponse } from './filters'
+import { GatewayHopRecorder } from './hop-recorder'
 import { type Candidate, findMatch, type ListenerRoutes, selectListener } from './match'
-import { GatewayHopRecorder } from './teller'
-import type { GatewaySnapshot } from './world'
+import type { GatewaySnapshot } from './snapshot'
 
 export interface GatewayProxyDeps {
   readonly env: ProcessEnv

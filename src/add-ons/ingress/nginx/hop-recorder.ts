@@ -1,8 +1,8 @@
 import type { Witness } from '../../../lab/hops'
 import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
-import { directResponseFields, HopRecorder, type ProxyLocation } from '../teller'
-import type { IgnoredIngress } from './passed-over'
-import { defaultServerName, type Location, type Server } from './site'
+import { directResponseFields, HopRecorder, type ProxyLocation } from '../hop-recorder'
+import { defaultServerName, type Location, type Server } from './config'
+import type { IgnoredIngress } from './ignored-ingress'
 import type { Upstream } from './upstreams'
 
 export interface NginxRecorderOptions extends ProxyLocation {

@@ -1,9 +1,9 @@
 import type { Witness } from '../../../lab/hops'
 import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
-import { directResponseFields, HopRecorder, type ProxyLocation } from '../teller'
+import { directResponseFields, HopRecorder, type ProxyLocation } from '../hop-recorder'
 import { hostnameCovers, planOf } from './attach'
 import type { Candidate } from './match'
-import { type GatewaySnapshot, parentKey, type Verdict } from './world'
+import { type GatewaySnapshot, parentKey, type Verdict } from './snapshot'
 
 /**
  * Records a Gateway's routing decisions in a request trace. It explains failures from the

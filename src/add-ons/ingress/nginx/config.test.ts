@@ -5,9 +5,9 @@ import type { Ingress } from '../../../api/generated/networking-v1'
 import { randomStream } from '../../../sim/random'
 import type { HttpRequest } from '../../../userland/net/network'
 import { Balancer } from './balance'
+import { buildNginxConfig, fakeCertificate } from './config'
 import { guard } from './guards'
 import { rewritePath, routeOf } from './route'
-import { buildNginxConfig, fakeCertificate } from './site'
 
 type Annotations = { readonly [name: string]: string }
 /**
