@@ -6,8 +6,8 @@ import type { FlowControl } from '../../client/receive-buffer'
 import type { StreamEnd } from '../../sim/network'
 import type { ProcessEnv } from '../../sim/process'
 import type { CriResult, ExecSession } from '../runtime/cri'
-import type { KubeletServerHost } from './log-server'
-import { OutputBatcher } from './output-batches'
+import type { KubeletServerHost } from './kubelet-server'
+import { OutputBatcher } from './output-batcher'
 import { PortForward } from './port-forward'
 
 /**

@@ -9,7 +9,7 @@ import {
 import type { Service, StreamEnd } from '../../sim/network'
 import type { ProcessEnv } from '../../sim/process'
 import type { Cri } from '../runtime/cri'
-import { LogFormatter, type LogOptions, parseLogOptions } from './log-selection'
+import { LogFormatter, type LogOptions, parseLogOptions } from './log-formatter'
 import { serveStreamingRequest } from './streaming-server'
 
 /** The kubelet state that its HTTP server reads. Upstream's `HostInterface`. */
