@@ -7,7 +7,7 @@ import { machineFiles } from '../../userland/files/machine-files'
 import type { FileNode } from '../../userland/files/node'
 import { root } from '../../userland/files/user'
 import type { PodContext } from './pod-context'
-import { emptyDirPath } from './pod-folders'
+import { emptyDirPath } from './pod-directories'
 import { containersOf } from './pod-view'
 
 /** How often the eviction manager checks a pod's disk usage. */

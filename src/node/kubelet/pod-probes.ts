@@ -1,7 +1,6 @@
 import type { Container, Pod } from '../../api/generated/core-v1'
 import type { ContainerStatus, Cri, PodRuntimeStatus } from '../runtime/cri'
 import type { PodContext } from './pod-context'
-import { type ProbeSummary, probesOf, summarizeProbe } from './pod-picture'
 import {
   containersOf,
   fieldPathOf,
@@ -10,6 +9,7 @@ import {
   type ProbeState,
   podIpOf,
 } from './pod-view'
+import { type ProbeSummary, probesOf, summarizeProbe } from './probe-summary'
 import { ContainerProbes, initialProbeState } from './prober'
 
 /** An empty map that is shared by all pods without probes. */

@@ -12,7 +12,6 @@ import { computePodActions, type PodActions } from './pod-actions'
 import type { PodContext } from './pod-context'
 import { hasStorageLimit, PodEviction } from './pod-eviction'
 import { killContainers } from './pod-killer'
-import type { ContainerSummary } from './pod-picture'
 import { PodProbes } from './pod-probes'
 import { podStatus } from './pod-status'
 import {
@@ -24,6 +23,7 @@ import {
   type WaitingReason,
 } from './pod-view'
 import { PodVolumes } from './pod-volumes'
+import type { ContainerSummary } from './probe-summary'
 import { resizeInPlace } from './resize'
 import { shouldRestartAll } from './restart-all'
 import { lookUpRuntimeHandler } from './runtime-handler'

@@ -3,9 +3,9 @@ import type { Clock, Timer } from '../../sim/process'
 import { type Micros, seconds } from '../../sim/time'
 import type { Cri } from '../runtime/cri'
 import type { ContainerTarget } from './http-get'
-import { type ProbeKind, type ProbeSummary, probesOf, summarizeProbe } from './pod-picture'
 import type { ProbeState } from './pod-view'
 import { type ProbeOutcome, runProbe } from './probe-handler'
+import { type ProbeKind, type ProbeSummary, probesOf, summarizeProbe } from './probe-summary'
 
 export interface ProbeListener {
   /** Called when the container's `started`, `ready` or `unhealthy` state changes. */

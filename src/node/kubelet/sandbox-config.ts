@@ -3,7 +3,7 @@ import { readInstalledFile } from '../../userland/files/machine-files'
 import type { HostPort, SandboxConfig } from '../runtime/cri'
 import type { PodContext } from './pod-context'
 import { containersOf } from './pod-view'
-import { podResolvConf } from './resolver'
+import { podResolvConf } from './resolv-conf'
 
 const hostnameMax = 63
 /** The longest hostname that Linux accepts. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { PodSpec } from '../../api/generated/core-v1'
-import { podResolvConf } from './resolver'
+import { podResolvConf } from './resolv-conf'
 
 const machine = () => 'nameserver 192.168.0.1\n'
 
