@@ -6,7 +6,7 @@ import type { ContainerConfig } from '../runtime/cri'
 import { type DownwardContext, podField, resourceFieldValue } from './downward-api'
 import { ephemeralContainersOf, initContainersOf, isSidecar, restartPolicyOf } from './pod-view'
 import { limitsOf } from './resize'
-import { effectiveSecurityContext } from './rights'
+import { effectiveSecurityContext } from './security-context'
 import type { Environment } from './service-environment'
 
 /**

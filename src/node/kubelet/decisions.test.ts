@@ -8,7 +8,7 @@ import { nextAttempt } from './lost-container'
 import { computePodActions } from './pod-actions'
 import { podStatus } from './pod-status'
 import type { PodView } from './pod-view'
-import { statusPatch } from './status-writer'
+import { statusPatch } from './status-manager'
 
 const sandbox: SandboxStatus = {
   id: 's1',

@@ -29,7 +29,7 @@ import type { ContainerSummary } from './probe-summary'
 import { RuntimeConnection } from './runtime-connection'
 import { ServiceEnvironments } from './service-environment'
 import { hashAnnotation, isMirror, mirrorAnnotation } from './static-pods'
-import { StatusManager } from './status-writer'
+import { StatusManager } from './status-manager'
 
 /** The kubelet's defaults for `kubeAPIQPS`, `kubeAPIBurst` and `fileCheckFrequency`. */
 const clientQps = 50

@@ -8,7 +8,7 @@ import type { KubeletOptions } from './options'
 import type { Pleg } from './pleg'
 import type { RuntimeConnection } from './runtime-connection'
 import type { ServiceEnvironments } from './service-environment'
-import type { StatusManager } from './status-writer'
+import type { StatusManager } from './status-manager'
 
 /** The kubelet's components that all pod workers share. */
 export interface PodContext {

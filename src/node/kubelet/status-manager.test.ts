@@ -4,7 +4,7 @@ import type { ApiClient } from '../../client/api-client'
 import { Simulation } from '../../sim/simulation'
 import { Future, wait } from '../../sim/task'
 import { seconds } from '../../sim/time'
-import { StatusManager } from './status-writer'
+import { StatusManager } from './status-manager'
 
 const metadata = { name: 'web', namespace: 'default', uid: 'u', resourceVersion: '1' }
 const lost = { ok: false, error: { code: 504, reason: 'Timeout', message: 'no answer' } } as const
