@@ -16,7 +16,7 @@ function newComputer(network?: LocalNetwork) {
 const get = (c: ImageComputer, url: string) => c.run(['curl', '-s', url]).stdout
 
 describe('agnhost', () => {
-  it('tells of files with mounttest', () => {
+  it("mounttest prints a file's content, mode and owner, and fails for a missing file", () => {
     const c = newComputer()
     const ran = c.boot([
       'mounttest',
@@ -36,7 +36,7 @@ describe('agnhost', () => {
     expect(missing.code).toBe(1)
   })
 
-  it('watches a file until it is as it should be', () => {
+  it('mounttest polls a file until it has the expected content', () => {
     const c = newComputer()
     const files = c.computer.files.for({ uid: 0, gid: 0 })
     files.write('/tmp/b', 'old')
@@ -49,7 +49,7 @@ describe('agnhost', () => {
     expect(ran.code).toBe(0)
   })
 
-  it('serves, asks others and runs commands as netexec', () => {
+  it('netexec serves its endpoints, dials other servers and runs shell commands', () => {
     const other = new LocalNetwork('10.0.0.7')
     other.listen(8081, 1, { name: 'other', protocol: 'udp', talk: ({ text }) => `${text}!` })
     const c = newComputer(new LocalNetwork('10.0.0.1', { other }))
@@ -76,11 +76,11 @@ describe('agnhost', () => {
     [['pause'], 'Paused\n'],
     [['nonewprivs'], 'Effective uid: 0\n'],
     [['dns-suffix'], '\n'],
-  ])('prints with %s', (args, text) => {
+  ])('prints the expected output for the subcommand %s', (args, text) => {
     expect(newComputer().boot(args).stdout).toBe(text)
   })
 
-  it('makes lines for logs', () => {
+  it('logs-generator prints the requested number of log lines', () => {
     const ran = newComputer().boot(
       ['logs-generator', '--log-lines-total=5', '--run-duration', '4s'],
       { patience: seconds(9) },
@@ -91,7 +91,7 @@ describe('agnhost', () => {
     expect(ran.code).toBe(0)
   })
 
-  it('is alive for ten seconds', () => {
+  it('liveness is healthy for ten seconds and then fails', () => {
     const c = newComputer()
     c.boot(['liveness'])
     expect(get(c, 'localhost:8080/healthz')).toBe('ok')
@@ -108,7 +108,7 @@ describe('agnhost', () => {
     ],
     ['mutating-configmaps', { data: { 'mutation-start': 'yes' } }, '"patchType":"JSONPatch"'],
     ['pods', { metadata: {}, spec: { containers: [{ name: 'a' }] } }, '"allowed":true'],
-  ])('judges as a webhook: %s', (path, object, text) => {
+  ])('webhook returns an admission response for the path %s', (path, object, text) => {
     const c = newComputer()
     c.boot(['webhook', '--port=8444'])
     const body = JSON.stringify({
@@ -129,14 +129,14 @@ describe('agnhost', () => {
     expect(ran.stdout).toContain(text)
   })
 
-  it('keeps a guestbook', () => {
+  it('guestbook stores and returns entries', () => {
     const c = newComputer()
     c.boot(['guestbook', '--http-port', '6379'])
     expect(get(c, 'localhost:6379/set?key=messages&value=hello')).toBe('{"message":"Updated"}')
     expect(get(c, 'localhost:6379/get?key=messages')).toBe('{"data":"hello"}')
   })
 
-  it('counts who calls as nettest, and ends when it is asked to', () => {
+  it('nettest needs a service account token, and counts the peers that contact it', () => {
     const c = newComputer()
     const ran = c.boot(['nettest', '--peers=1'])
     expect(ran.stderr).toContain('Unable to create config; error: open /var/run/secrets/')
@@ -152,7 +152,7 @@ describe('agnhost', () => {
     expect(get(c, 'localhost:8080/status')).toBe('running')
   })
 
-  it('sends chunks to who says the right words', () => {
+  it('port-forward-tester sends chunks to a client that sends the expected data', () => {
     const c = newComputer()
     const variables = { BIND_PORT: '80', EXPECTED_CLIENT_DATA: 'abc', CHUNKS: '3', CHUNK_SIZE: '2' }
     const ran = c.boot(['port-forward-tester'], {
@@ -166,7 +166,7 @@ describe('agnhost', () => {
     expect(ran.code).toBe(0)
   })
 
-  it('half-closes a connection for a client that waits', () => {
+  it('net half-closes a connection while its client waits', () => {
     const c = newComputer()
     c.boot(['net', '--serve=0.0.0.0:8889'])
     const serve = ['curl', '-s', '-d', '{"LocalAddr":"127.0.0.1:9999"}']
@@ -181,7 +181,7 @@ describe('agnhost', () => {
     expect(c.boot(['net']).code).toBe(1)
   })
 
-  it('spreads load over consumers', () => {
+  it('resource-consumer-controller splits the requested load across consumers', () => {
     const heard: string[] = []
     const consumers = new LocalNetwork('10.0.0.7')
     const http = ({ body }: { readonly body: string }) => {
@@ -200,7 +200,7 @@ describe('agnhost', () => {
     expect(post('millicores=250').stdout).toBe('not given function argument\n')
   })
 
-  it('writes down audit events', () => {
+  it('audit-proxy prints the audit events that it receives', () => {
     const c = newComputer()
     const ran = c.boot(['audit-proxy'])
     const list = '{"kind":"EventList","items":[{"auditID":"a"}]}'

@@ -59,7 +59,10 @@ const subcommands: {
   webhook,
 }
 
-/** Kubernetes' own test image: one program with many parts. */
+/**
+ * `agnhost`, the Kubernetes e2e test binary (`test/images/agnhost`). Dispatches to one of its
+ * subcommands.
+ */
 export function* agnhost(process: Process): Task<number> {
   const words = process.args.slice(1)
   const at = words.findIndex((word) => !word.startsWith('-'))
@@ -71,7 +74,8 @@ export function* agnhost(process: Process): Task<number> {
   }
   const subcommand = subcommands[name]
   if (subcommand) {
-    // Go's runtime ends by these signals even as the first process.
+    // Go's runtime installs its own handlers, so SIGTERM and SIGINT terminate the program even as
+    // PID 1.
     if (process.pid === 1)
       for (const signal of ['TERM', 'INT'] as const) process.handle(signal, () => process.exit(2))
     return yield* subcommand(process, args)

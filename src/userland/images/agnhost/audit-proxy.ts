@@ -8,7 +8,7 @@ import { Server } from '../servers/server'
 
 const group = 'audit.k8s.io/v1'
 
-/** Writes the audit events that an API server sends, one a line. */
+/** `agnhost audit-proxy`: receives audit events from an API server and prints one per line. */
 export function* auditProxy(process: Process): Task<number> {
   const server = new Server(process)
   const http = ({ body }: HttpRequest) => {
@@ -25,6 +25,9 @@ export function* auditProxy(process: Process): Task<number> {
   return yield* server.run()
 }
 
+/**
+ * Parses the events of an audit `EventList`. Undefined if the JSON is invalid or has another kind.
+ */
 function eventsIn(text: string): readonly object[] | undefined {
   try {
     const list = JSON.parse(text) as { readonly kind?: string; readonly items?: readonly object[] }

@@ -10,9 +10,13 @@ import { Server } from '../servers/server'
 const patience = seconds(30)
 const requestsMax = 1_000
 
+/** One kind of load (CPU, memory or a custom metric): its query parameters and its messages. */
 interface Consumption {
-  /** Of the query, and of the request that goes on. */
+  /**
+   * The name of the query parameter for the total amount. Requests to consumers use the same name.
+   */
   readonly amount: string
+  /** The name of the query parameter for the amount of each request to a consumer. */
   readonly portion: string
   readonly plan: (count: number, portion: number, rest: number) => string
   readonly done: (amount: number, metric: string) => string
@@ -45,7 +49,10 @@ const consumptions: { readonly [path: string]: Consumption } = {
 
 const fault = (text: string, status = 400): HttpResponse => textAnswer(`${text}\n`, status)
 
-/** Spreads a wish for load over the pods of a Service. */
+/**
+ * `agnhost resource-consumer-controller`: splits a requested load into several requests to the
+ * consumer Service, which spreads them across its pods.
+ */
 export function* consumerController(process: Process, args: readonly string[]): Task<number> {
   const flags = new GoFlags(args)
   const port = flags.number('port', 8080)

@@ -14,7 +14,10 @@ function requestOf(path: string, host: string): HttpRequest {
   return { method: 'GET', path, headers: { host, 'user-agent': 'Go-http-client/1.1' }, body: '' }
 }
 
-/** A store of entries: replicas register with a primary and get what is written to it. */
+/**
+ * `agnhost guestbook`: a key-value store. Replicas register with a primary, which forwards every
+ * write to them.
+ */
 export function* guestbook(process: Process, args: readonly string[]): Task<number> {
   const flags = new GoFlags(args)
   const port = flags.number('http-port', 80)

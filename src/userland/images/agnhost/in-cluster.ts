@@ -7,13 +7,16 @@ import type { Process } from '../../shell/process'
 const patience = seconds(10)
 const tokenFile = '/var/run/secrets/kubernetes.io/serviceaccount/token'
 
-/** The token of its pod's service account; undefined where none is mounted. */
+/** Reads the pod's service account token. Undefined if no token is mounted. */
 export function ownToken({ files }: Process): string | undefined {
   const read = files.read(tokenFile)
   return read.ok ? read.value : undefined
 }
 
-/** Asks the API server as a client in the cluster does; with an object, it writes that. */
+/**
+ * Sends a request to the API server, like a client-go client with `rest.InClusterConfig`. The
+ * request is a GET, unless `write` provides a method and an object.
+ */
 export function askApi(
   process: Process,
   path: string,

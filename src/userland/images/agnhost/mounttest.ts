@@ -7,10 +7,14 @@ import type { Process } from '../../shell/process'
 import { GoFlags } from '../servers/go'
 
 const content = 'mount-tester new file\n'
+/** Linux's `OVERLAYFS_SUPER_MAGIC`, the file system type that `statfs` returns for overlayfs. */
 const overlayMagic = 2_035_054_128
 const pauseSeconds = 2
 
-/** Writes and reads files, and tells their owners and modes, in the order of its steps. */
+/**
+ * `agnhost mounttest`: creates and reads files, and prints their file system type, mode and owner.
+ * The checks run in a fixed order, whatever the order of the flags.
+ */
 export function* mounttest(process: Process, args: readonly string[]): Task<number> {
   const flags = new GoFlags(args)
   const { files } = process
@@ -90,7 +94,7 @@ function* printContent(process: Process, path: string): Task<number> {
   return 0
 }
 
-/** Reads again and again: what a test changes meanwhile is seen. */
+/** Implements `--file_content_in_loop`: polls a file so that a test can observe updates to it. */
 function* watch(process: Process, path: string, flags: GoFlags): Task<number> {
   const { computer, files } = process
   const until = computer.now() + seconds(flags.number('retry_time', 180))
@@ -117,12 +121,13 @@ function quoted(path: string): string {
   return JSON.stringify(path)
 }
 
-/** Go's words begin with a small letter. */
+/** Returns the message for an errno as Go prints it, starting with a lowercase letter. */
 export function goText(error: Errno): string {
   const text = errorText(error)
   return text[0]?.toLowerCase() + text.slice(1)
 }
 
+/** Formats a file's type and mode like Go's `FileMode.String`. */
 function modeText({ type, mode }: FileNode): string {
   const kind = type === 'folder' ? 'd' : type === 'link' ? 'L' : ''
   const special = [

@@ -7,6 +7,7 @@ import { bindFault, dialFault, GoFlags, goLog } from '../servers/go'
 import { goNotFound, pathOf, textAnswer } from '../servers/http'
 import { Server } from '../servers/server'
 
+/** The connect timeout if none is set: about the time after which Linux stops retrying a SYN. */
 const noLimit = seconds(130)
 
 interface Options {
@@ -18,10 +19,11 @@ interface Options {
 
 interface Report {
   readonly log: string
-  /** What went wrong. */
+  /** The runner's error message. Undefined if the runner succeeded. */
   readonly fault?: string
 }
 
+/** Runs one end of a network test. Returns an error message, or undefined on success. */
 type Runner = (
   server: Server,
   options: Options,
@@ -30,7 +32,10 @@ type Runner = (
 
 const portOf = (address = ''): number => Number(/:(\d+)$/.exec(address)?.[1])
 
-/** Two ends of a connection that its server closes first: how long is it remembered? */
+/**
+ * The runners of `agnhost net`: the two ends of a connection that the server closes first. The
+ * upstream e2e test uses them to check conntrack's timeout for `CLOSE_WAIT`.
+ */
 const runners: { readonly [name: string]: Runner } = {
   *'nat-closewait-server'({ process }, { LocalAddr = '', PostFinTimeoutSeconds = 0 }, say) {
     const { computer } = process
@@ -89,7 +94,10 @@ function* execute(server: Server, name: string, text: string): Task<Report> {
   return fault === undefined ? { log } : { log, fault }
 }
 
-/** Runs one end of a network test, at once or whenever it is asked to over HTTP. */
+/**
+ * `agnhost net`: runs one end of a network test, either immediately (`--runner`) or on each HTTP
+ * request (`--serve`).
+ */
 export function* net(process: Process, args: readonly string[]): Task<number> {
   const flags = new GoFlags(args)
   const [serve, runner] = [flags.text('serve'), flags.text('runner')]

@@ -13,7 +13,10 @@ import { plainTime } from '../servers/times'
 const triesMax = 1_000
 const patience = seconds(5)
 
-/** Answers over HTTP and UDP, asks others, and runs commands. */
+/**
+ * `agnhost netexec`: serves HTTP, UDP and SCTP, with endpoints that dial other servers and run
+ * shell commands.
+ */
 export function* netexec(process: Process, args: readonly string[]): Task<number> {
   const flags = new GoFlags(args)
   const { computer, files } = process
@@ -141,13 +144,19 @@ function exit(server: Server, query: ReadonlyMap<string, string>): HttpResponse 
   return textAnswer('')
 }
 
-/** A Go duration in whole microseconds; 0 if it is missing, invalid or negative. */
+/**
+ * Parses a Go duration into whole microseconds. Returns 0 if the duration is missing, invalid or
+ * negative.
+ */
 export function durationOf(text: string): number {
   const micros = parseGoDuration(text)
   return typeof micros === 'number' ? Math.max(0, Math.round(micros)) : 0
 }
 
-/** Asks another server so many times, and tells all answers. */
+/**
+ * Handles netexec's `/dial`: sends `tries` requests to another server, one at a time, and responds
+ * with all responses and errors.
+ */
 function dial(
   server: Server,
   query: ReadonlyMap<string, string>,

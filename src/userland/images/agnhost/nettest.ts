@@ -11,7 +11,7 @@ import { askApi, ownToken } from './in-cluster'
 const rounds = 15
 const logMax = 500
 
-/** What `/read` shows. */
+/** The state of nettest, which its `/read` endpoint returns as JSON. */
 interface State {
   readonly Hostname: string
   Sent: Counts | null
@@ -28,7 +28,10 @@ function counted(counts: Counts | null, name: string): Counts {
   return Object.fromEntries(Object.entries(all).sort(([a], [b]) => (a < b ? -1 : 1)))
 }
 
-/** Meets all pods of a Service, counts who has called, and tells whether enough did. */
+/**
+ * `agnhost nettest`: contacts all pods of a Service and counts the peers that contact this pod.
+ * `/status` reports whether both counts have reached `--peers`.
+ */
 export function* nettest(process: Process, args: readonly string[]): Task<number> {
   const flags = new GoFlags(args)
   const port = flags.number('port', 8080)
@@ -158,7 +161,10 @@ function placesIn(body: string): readonly Place[] {
   )
 }
 
-/** Tells another that we were here; gives its name. */
+/**
+ * Posts this pod's hostname to a peer's `/write` endpoint and returns the peer's hostname.
+ * Undefined if the request fails.
+ */
 function* call(process: Process, source: string, place: Place): Task<string | undefined> {
   const host = `${place.ip}:${place.port}`
   const request = {

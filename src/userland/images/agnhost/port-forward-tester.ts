@@ -6,7 +6,10 @@ import { Server } from '../servers/server'
 
 const lingerMillis = 500
 
-/** Takes one connection, checks what comes, sends its chunks, and ends. */
+/**
+ * `agnhost port-forward-tester`: accepts one connection, checks the client's data, sends the
+ * configured chunks and exits.
+ */
 export function* portForwardTester(process: Process): Task<number> {
   const { computer, variables } = process
   const server = new Server(process)

@@ -1,3 +1,4 @@
+// The subcommands of `agnhost` that are too short for a file of their own.
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { textOf } from '../../files/bytes'
@@ -13,6 +14,7 @@ import { durationOf } from './netexec'
 
 type Subcommand = (process: Process, args: readonly string[]) => Task<number>
 
+/** The connect timeout if none is set: about the time after which Linux stops retrying a SYN. */
 const noLimit = seconds(130)
 const aliveSeconds = 10
 
@@ -59,7 +61,7 @@ export const effectiveUser: Subcommand = function* (process) {
   return 0
 }
 
-/** Tells all its words, and first among them how it was called. */
+/** `agnhost entrypoint-tester`: prints its arguments, including `argv[0]`. */
 export const entrypointTester: Subcommand = function* (process) {
   yield* process.print(`[${process.args.join(' ')}]\n`)
   return 0
@@ -77,7 +79,10 @@ const methods = ['GET', 'POST', 'PUT']
 const namespaces = ['kube-system', 'default', 'ns']
 const letters = 'bcdfghjklmnpqrstvwxz2456789'
 
-/** Lines as an API server writes them, evenly over the time that they may take. */
+/**
+ * `agnhost logs-generator`: prints random lines that resemble an API server's log, spread evenly
+ * over `--run-duration`.
+ */
 export const logsGenerator: Subcommand = function* (process, args) {
   const { computer, pid } = process
   const given = args.flatMap((arg) => {
@@ -108,7 +113,7 @@ export const logsGenerator: Subcommand = function* (process, args) {
   return 0
 }
 
-/** Well for ten seconds, and then no more. */
+/** `agnhost liveness`: `/healthz` succeeds for ten seconds and fails from then on. */
 export const liveness: Subcommand = function* (process) {
   const { computer } = process
   const server = new Server(process)
@@ -169,7 +174,10 @@ export const serveHostname: Subcommand = function* (process, args) {
   return yield* server.run()
 }
 
-/** Each variable `SERVE_PORT_80=text` opens a port that answers with the text. */
+/**
+ * `agnhost porter`: for each environment variable such as `SERVE_PORT_80=text`, listens on that
+ * port and responds with the text.
+ */
 export const porter: Subcommand = function* (process, args) {
   const flags = new GoFlags(args, 'json-response')
   const server = new Server(process)
@@ -217,7 +225,10 @@ export const fakeGitServer: Subcommand = function* (process) {
   return yield* server.run()
 }
 
-/** Says over gRPC whether it serves: a question of the protocol `grpc` is a service's name. */
+/**
+ * `agnhost grpc-health-checking`: serves the gRPC health check. A simulated `grpc` message contains
+ * only the service name, and the reply is the serving status.
+ */
 export const grpcHealthChecking: Subcommand = function* (process, args) {
   const flags = new GoFlags(args)
   const [port, httpPort] = [flags.number('port', 5000), flags.number('http-port', 8080)]
@@ -272,7 +283,7 @@ export const inClusterClient: Subcommand = function* (process, args) {
   }
 }
 
-/** Another token, another text. */
+/** Returns a short hash of a token, so that the log shows when the token is rotated. */
 function hashText(text: string): string {
   let hash = 7
   for (let i = 0; i < text.length; i++) hash = (hash * 31 + text.charCodeAt(i)) % 1_000_000_007

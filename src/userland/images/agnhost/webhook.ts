@@ -1,3 +1,5 @@
+// `agnhost webhook` and `agnhost crd-conversion-webhook`: the admission and conversion webhooks of
+// the Kubernetes e2e tests.
 import { encodeBase64 } from '../../../api/machinery/base64'
 import { Future, type Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
@@ -9,7 +11,7 @@ import { bindFault, GoFlags, type Routes, routed } from '../servers/go'
 import { jsonAnswer, textAnswer } from '../servers/http'
 import { Server } from '../servers/server'
 
-/** An object of the API, as far as these rules look into it. */
+/** The fields of an API object that the test webhooks read. */
 interface Reviewed {
   readonly metadata?: {
     readonly name?: string
@@ -49,7 +51,10 @@ function patched(op: string, path: string, value: unknown): Verdict {
   return { allowed: true, patch: [{ op, path, value }] }
 }
 
-/** Forbids data with a certain value; some may not be deleted either. */
+/**
+ * Denies creating or updating an object whose data contains `webhook-disallow`, and deleting an
+ * object whose data contains `webhook-nondeletable`.
+ */
 function judgeData(
   { operation, object, oldObject }: Review,
   [unwanted, kept]: readonly [string, string],
@@ -64,7 +69,10 @@ function judgeData(
   return allowed
 }
 
-/** Changes in two steps: the second webhook sees what the first one has done. */
+/**
+ * Mutates an object's data in two stages, to show that a second webhook receives the first
+ * webhook's changes.
+ */
 function mutateData({ object }: Review): Verdict {
   const data = object?.data ?? {}
   if (data['mutation-stage-1'] === 'yes') return patched('add', '/data/mutation-stage-2', 'yes')
@@ -73,6 +81,10 @@ function mutateData({ object }: Review): Verdict {
     : allowed
 }
 
+/**
+ * Validates a pod's label and container names. Undefined if the label `wait-forever` makes the
+ * webhook hang.
+ */
 function judgePod({ object }: Review): Verdict | undefined {
   const label = object?.metadata?.labels?.[key]
   if (label === 'wait-forever') return undefined
@@ -121,7 +133,10 @@ function judgeAttach({ name, object }: Review): Verdict {
 
 const never = new Future<HttpResponse>()
 
-/** Answers an AdmissionReview of either version with a verdict; undefined: with nothing, ever. */
+/**
+ * Responds to a v1 or v1beta1 AdmissionReview with the verdict of `admit`. If `admit` returns
+ * undefined, the request hangs forever.
+ */
 function reviewed(request: HttpRequest, judge: (review: Review) => Verdict | undefined) {
   let review: { readonly apiVersion?: string; readonly kind?: string; readonly request?: Review }
   try {
@@ -183,7 +198,7 @@ export function* webhook(process: Process, args: readonly string[]): Task<number
   })
 }
 
-/** Serves over TLS with the certificate that its flags name. */
+/** Serves the routes over TLS, with the certificate from `--tls-cert-file`. */
 function* serveTls(process: Process, flags: GoFlags, port: number, routes: Routes): Task<number> {
   const server = new Server(process)
   const answer = routed(routes)
@@ -205,7 +220,10 @@ function* serveTls(process: Process, flags: GoFlags, port: number, routes: Route
 
 type Custom = { readonly [field: string]: unknown; readonly apiVersion?: string }
 
-/** Between the two versions of the example: `hostPort` is `host` and `port` in the second. */
+/**
+ * Converts the example custom resource between v1 (`hostPort`) and v2 (`host` and `port`). Returns
+ * an error message if the conversion fails.
+ */
 function converted(object: Custom, apiVersion: string): Custom | string {
   const { apiVersion: from } = object
   const [first, second] = ['stable.example.com/v1', 'stable.example.com/v2']

@@ -8,7 +8,10 @@ import { type PhpScript, phpPage, socketFault } from './script'
 const key = 'guestbook'
 const patience = seconds(5)
 
-/** The guestbook of Kubernetes' tutorial: it writes to one Redis and reads from its copies. */
+/**
+ * `guestbook.php` from the Kubernetes guestbook tutorial: writes to the Redis primary and reads
+ * from its replicas. The argument names those two roles, such as `leader` and `follower`.
+ */
 export const guestbookOf =
   ([first, copy]: readonly [first: string, copy: string]): PhpScript =>
   (process, request) => {

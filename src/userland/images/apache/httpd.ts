@@ -12,14 +12,20 @@ import type { PhpScript } from './script'
 
 export interface Apache {
   readonly version: string
-  /** `Apache/2.4.65 (Unix)`. */
+  /** The operating system in Apache's product string: `Unix` in `Apache/2.4.65 (Unix)`. */
   readonly system: string
+  /** The path of the configuration file. */
   readonly configuration: string
+  /** The document root, unless the configuration file sets `DocumentRoot`. */
   readonly root: string
+  /** The directory for `httpd.pid`, which must be writable. */
   readonly logs: string
-  /** The version of PHP, if it runs scripts. */
+  /** The PHP version. Undefined if the server doesn't run PHP scripts. */
   readonly php?: string
-  /** Scripts by their paths below the root that do more than print. */
+  /**
+   * TypeScript implementations of the PHP scripts that do more than print, keyed by their path
+   * under the document root.
+   */
   readonly scripts?: { readonly [path: string]: PhpScript }
 }
 
@@ -36,7 +42,10 @@ function page(status: number, headers: { readonly [name: string]: string } = {})
   return { status, headers: { ...headers, 'Content-Type': 'text/html; charset=iso-8859-1' }, body }
 }
 
-/** Apache's web server, as far as its configuration says port and root. */
+/**
+ * Creates Apache's `httpd` program. Only `Listen`, `DocumentRoot` and `ServerName` are read from
+ * its configuration.
+ */
 export function httpdOf(about: Apache): Program {
   return function* (process) {
     const { computer, files, args, pid } = process
@@ -125,6 +134,10 @@ export function httpdOf(about: Apache): Program {
   }
 }
 
+/**
+ * Returns Apache's error output if it can't write its PID file. Undefined if the directory is
+ * writable.
+ */
 function pidFault({ files }: Process, folder: string): string | undefined {
   if (files.canAccess(folder, writeAccess)) return undefined
   const found = files.find(folder)

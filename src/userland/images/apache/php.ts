@@ -4,10 +4,13 @@ import type { Process } from '../../shell/process'
 
 const turnsAStep = 20
 
-/** The parts of a page between its scripts, and what the simple ones print. */
+/**
+ * Renders a PHP page without running PHP. Keeps the text outside the PHP tags, and replaces each
+ * code block with the output of its simple `echo` and `print` statements.
+ */
 export function answerOfPhp(process: Process, text: string, version: string): HttpResponse {
   const { computer, variables } = process
-  // A long loop is work, which others measure.
+  // A loop with a large bound counts as CPU work, so that it shows up in the pod's CPU metrics.
   process.busy(Math.floor(Number(/<=?\s*(\d{5,})\s*;/.exec(text)?.[1] ?? 0) / turnsAStep))
   const body = text.replace(/<\?(?:php|=)([\s\S]*?)(?:\?>\n?|$)/g, (whole, code: string) => {
     const isShort = whole.startsWith('<?=')
@@ -32,7 +35,10 @@ interface Known {
   readonly version: string
 }
 
-/** Quoted text, the host's name and variables of the environment, joined by dots. */
+/**
+ * Evaluates a PHP concatenation of string literals, the hostname and the PHP version. Other
+ * operands yield an empty string.
+ */
 function valueOfText(code: string, { hostname, variables, version }: Known): string {
   const parts = code.match(/'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|[^.'"]+/g) ?? []
   return parts

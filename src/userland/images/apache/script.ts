@@ -2,7 +2,7 @@ import type { Future } from '../../../sim/task'
 import type { HttpRequest, HttpResponse, NetworkError } from '../../net/network'
 import type { Process } from '../../shell/process'
 
-/** What a script of PHP does that is written anew: too much for a page with a few words of code. */
+/** A PHP script reimplemented in TypeScript, because it is too complex for `renderPhpPage`. */
 export type PhpScript = (
   process: Process,
   request: HttpRequest,
@@ -16,7 +16,7 @@ export function phpPage(
   return { status, headers: { 'Content-Type': 'text/html; charset=UTF-8', ...more }, body }
 }
 
-/** Why a script has not reached another server, in PHP's words. */
+/** Returns PHP's error message for a failed connection to another server. */
 export function socketFault(fault: NetworkError): string {
   if (fault === 'name' || fault === 'again') {
     const why =

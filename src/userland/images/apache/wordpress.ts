@@ -16,7 +16,10 @@ const page = (title: string, body: string, status = 200) =>
 
 const noDatabase = page('Database Error', '<h1>Error establishing a database connection</h1>', 500)
 
-/** A script that needs the database, as all of WordPress does. */
+/**
+ * Wraps a WordPress page so that it first connects to MySQL, and returns WordPress's database error
+ * page if that fails.
+ */
 const withDatabase =
   (answer: (host: string) => HttpResponse): PhpScript =>
   (process, { headers }) => {
@@ -41,7 +44,10 @@ const withDatabase =
 const setting = (process: Process, name: string, usual: string) =>
   secretOf(process, `WORDPRESS_DB_${name}`) || usual
 
-/** Nothing is installed yet: every page leads to the one that asks for the site's title. */
+/**
+ * Redirects to the installation page, as every page does on a WordPress site that is not installed
+ * yet.
+ */
 const toInstallation = withDatabase((host) =>
   phpPage('', 302, { Location: `http://${host}/wp-admin/install.php` }),
 )

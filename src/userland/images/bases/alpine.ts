@@ -58,7 +58,7 @@ nogroup:x:65533:
 nobody:x:65534:
 `
 
-/** Of a release such as `3.22`. */
+/** The Alpine base image for a release such as `3.22`. */
 export function alpine(release = '3.22'): Base {
   return {
     name: `alpine-${release}`,
