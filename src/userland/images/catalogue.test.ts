@@ -4,7 +4,7 @@ import { isNearMiss } from './near-miss'
 
 const docker = 'docker.io'
 
-describe('registries', () => {
+describe('findImage', () => {
   it.each([
     [`${docker}/library/nginx`, '1.27.3-alpine', false],
     [`${docker}/library/busybox`, '1.36', false],
@@ -13,7 +13,7 @@ describe('registries', () => {
     [`${docker}/mycompany/app`, '1.0', true],
     [`${docker}/mycompany/app`, '', true],
     ['ghcr.io/someone/thing', 'v2', true],
-  ])('have %s:%s; a guess: %s', (repository, tag, isGuess) => {
+  ])('finds %s:%s (guessed: %s)', (repository, tag, isGuess) => {
     const found = findImage(repository, tag)
     expect(found.ok && (found.image.guess ?? false)).toBe(isGuess)
     expect(found.ok).toBe(true)
@@ -27,12 +27,12 @@ describe('registries', () => {
     [`${docker}/nginxinc/nginx-unpriviledged`, 'latest', 'repository'],
     [`${docker}/nonexistent/image`, 'latest', 'repository'],
     [`${docker}/mycompany/app`, 'does-not-exist', 'tag'],
-  ])('do not have %s:%s', (repository, tag, missing) => {
+  ])('reports %s:%s as missing', (repository, tag, missing) => {
     expect(findImage(repository, tag)).toEqual({ ok: false, missing })
   })
 })
 
-it('tells a slip of the finger from another name', () => {
+it('isNearMiss distinguishes a typo from a different name', () => {
   for (const name of ['ngnx', 'nginxx', 'ngnix', 'bginx'])
     expect([name, isNearMiss(name, 'nginx')]).toEqual([name, true])
   for (const name of ['nginx', 'nginx2', 'nignxx', 'caddy'])

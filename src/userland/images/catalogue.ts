@@ -1,3 +1,5 @@
+// The catalogue of built-in images, and the rules that decide which other images exist in a
+// registry.
 import { hasTag, isOfficialImage } from '../../api/machinery/image-tags'
 import { hash32 } from '../../sim/random'
 import { isNamedAbsent } from './absent-names'
@@ -9,13 +11,16 @@ import { guessedImage } from './guess'
 import type { Image } from './image'
 import { isNearMiss } from './near-miss'
 
-/** Of all images that are described. */
+/** Returns the repositories of all images in the catalogue. */
 export const repositories = (): readonly string[] => catalogue().map(({ repository }) => repository)
 
-/** What a registry answers for a name and a tag. */
+/** The result of looking up a repository and a tag in a registry. */
 export type Found =
   | { readonly ok: true; readonly image: Image }
-  /** `repository`: nobody has one of that name; `tag`: it has no such tag. */
+  /**
+   * `missing` is `repository` if the repository doesn't exist, and `tag` if it exists but lacks the
+   * tag.
+   */
   | { readonly ok: false; readonly missing: 'repository' | 'tag' }
 
 const official = /^docker\.io\/library\/(.+)$/
@@ -30,10 +35,12 @@ function byRepository(entries: readonly Description[]): ReadonlyMap<string, Desc
 }
 
 /**
- * The image of a repository such as `docker.io/library/nginx`. Rules, in this order: one-word names are
- * Docker Hub's official images, with the tags that those have; the catalogue's have their own; a name
- * that tells that it does not exist, or that misses one of the catalogue by a letter, does not; every
- * other one exists, and what it does is a guess. `tag` is empty for an image named by its digest.
+ * Looks up an image in a repository such as `docker.io/library/nginx`. `tag` is empty for an image
+ * that is referenced by digest. These rules apply in order:
+ * 1. A name without a slash must be an official Docker Hub image, with one of its real tags.
+ * 2. An image in the catalogue has the tags that its entry allows.
+ * 3. A name such as `does-not-exist`, or a typo of a name in the catalogue, doesn't exist.
+ * 4. Every other image exists, and its behavior is guessed.
  */
 export function findImage(repository: string, tag: string): Found {
   const word = official.exec(repository)?.[1]
@@ -60,8 +67,8 @@ function isAbsent(repository: string): boolean {
 }
 
 /**
- * The one `Image` of each repository that is not in the catalogue. The runtime compares images by
- * identity, so entries are never removed.
+ * The single `Image` for each repository that is not in the catalogue. The runtime compares images
+ * by identity, so entries are never removed.
  */
 const guessedImages = new Map<string, Image>()
 

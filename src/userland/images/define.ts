@@ -1,3 +1,4 @@
+// Helpers for defining the images of the catalogue.
 import { resolveImageVersion } from '../../api/machinery/image-tags'
 import type { FileList } from '../files/build'
 import { alpine } from './bases/alpine'
@@ -5,12 +6,12 @@ import { type Base, imageTree, once } from './bases/base'
 import { debian, debianCodenames } from './bases/debian'
 import type { Image } from './image'
 
-/** What the tag of an image says of it. */
+/** An image tag, parsed into its version and variants. */
 export interface Tag {
   readonly text: string
-  /** In full: `1.27.5`. */
+  /** The full version that the tag resolves to, such as `1.27.5` for `1.27`. */
   readonly version: string
-  /** `tag.has('slim')` for `3.12-slim-trixie`. */
+  /** Whether the tag names a variant: `has('slim')` is true for `3.12-slim-trixie`. */
   has(flavour: string): boolean
 }
 
@@ -18,34 +19,49 @@ type Settings = Partial<
   Omit<Image, 'repository' | 'tags' | 'sizeBytes' | 'base' | 'system' | 'files'>
 >
 
+/** The definition of an image: its base image, the files that it adds, and its configuration. */
 export interface Contents extends Settings {
+  /** The base image that the image is built on. */
   readonly on: Base
   readonly files?: FileList
-  /** Lines of `/etc/passwd` beyond the base's; each brings a group of its own name. */
+  /**
+   * Lines to append to the base image's `/etc/passwd`. Each user also gets a group of the same
+   * name.
+   */
   readonly users?: readonly string[]
-  /** Compressed, where the tag makes a difference. */
+  /**
+   * The image's compressed size, if it depends on the tag. Overrides the size that is passed to
+   * `image`.
+   */
   readonly megabytes?: number
 }
 
-/** An entry of the catalogue. */
+/** An entry of the image catalogue: one repository. */
 export interface Description {
   readonly repository: string
+  /**
+   * Matches the tags that exist. Undefined if any tag exists. Ignored for official images, which
+   * have a list of tags.
+   */
   readonly tags: RegExp | undefined
-  /** One image for each tag that is asked for. */
+  /** Returns the image for a tag. Repeated calls with the same tag return the same object. */
   image(tag: string): Image
 }
 
 interface More {
   readonly tags?: RegExp
-  /** What its newest tag stands for, where no list tells. */
+  /**
+   * The version for a tag that contains none, such as `latest`, if no list of official tags
+   * provides it.
+   */
   readonly version?: string
 }
 
 const usualPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
 /**
- * `image('nginx', 72.1, { on: debian(), … })`: names without a host are Docker Hub's. `contents`
- * may depend on the tag.
+ * Defines a catalogue entry, such as `image('nginx', 72.1, { on: debian(), … })`. A name without a
+ * registry host is on Docker Hub. `contents` may be a function of the tag.
  */
 export function image(
   name: string,
@@ -70,7 +86,10 @@ export function image(
   }
 }
 
-/** The same contents under several names, such as an old registry's and its successor's. */
+/**
+ * Defines the same image under several space-separated names, such as those in an old registry and
+ * in its successor.
+ */
 export function images(
   names: string,
   megabytes: number,
@@ -91,7 +110,7 @@ function tagOf(name: string, text: string, newest = '1.0.0'): Tag {
   const parts = text.split('-')
   return {
     text,
-    // Only official images have lists of their versions, and names without a slash.
+    // Only official images have a list of versions. Their names contain no slash.
     version: (name.includes('/') ? undefined : resolveImageVersion(name, text)) ?? inTag ?? newest,
     has: (flavour) => parts.some((part) => part.replace(/[\d.]+$/, '') === flavour),
   }
@@ -109,7 +128,7 @@ function imageOf(repository: string, megabytes: number, contents: Contents): Ima
   const isPlain = users.length === 0 && Object.keys(files).length === 0
   return {
     repository,
-    // Not all round numbers: sizes look like sizes.
+    // Add a few deterministic bytes, so that the image size is not an unrealistically round number.
     sizeBytes: Math.round(own * 1_000_000) + ((repository.length * 7919) % 9973),
     base: on.name,
     entrypoint: [],
@@ -126,7 +145,10 @@ function groupOf(user: string): string {
   return `${name}:x:${gid}:\n`
 }
 
-/** What an official image is built on, as its tag says: Alpine of some release, or Debian. */
+/**
+ * Returns the base image that a tag names: an Alpine release or a Debian codename. Returns
+ * `defaultBase` if the tag names neither.
+ */
 export function baseOf(tag: Tag, usual: Base = debian()): Base {
   const release = /alpine(\d+\.\d+)?/.exec(tag.text)
   if (release) return alpine(release[1])

@@ -8,13 +8,16 @@ import { systemPrograms } from '../shell/programs/system'
 import { textPrograms } from '../shell/programs/text'
 import { findImage, repositories } from './catalogue'
 
-/** Their programs are processes of the simulation. */
+/**
+ * Matches the images of cluster components, whose programs run as simulation processes and not
+ * inside the container.
+ */
 const isComponent =
   /^registry\.k8s\.io\/(kube-[a-z-]+|etcd|cloud-.+|autoscaling\/.+|ingress-nginx\/.+)$|\/coredns$|^docker\.io\/kubarium\//
 
 const programs = { ...networkPrograms, ...shellPrograms, ...systemPrograms, ...textPrograms }
 
-/** What must be said before they start. */
+/** The environment variables that some images need in order to start. */
 const variables = {
   ALLOW_EMPTY_PASSWORD: 'yes',
   COUCHDB_USER: 'a',
@@ -24,14 +27,14 @@ const variables = {
   POSTGRESQL_PASSWORD: 'p',
 }
 
-it('knows many', () => {
+it('the catalogue has more than 250 repositories', () => {
   expect(repositories().length).toBeGreaterThan(250)
 })
 
-describe('an image', () => {
+describe('every image in the catalogue', () => {
   const own = repositories().filter((one) => !isComponent.test(one))
   it.each(own.map((one) => one.replace('*', '')))(
-    '%s starts, and either serves, waits or ends well',
+    '%s starts, and then serves, keeps running or exits with the expected code',
     (repository) => {
       const name = repository.replace('docker.io/library/', '')
       const tag = ['latest', '1.0', ...suggestedTags(name)].find(
@@ -44,7 +47,8 @@ describe('an image', () => {
       const c = new ImageComputer(image, programs)
       const started = c.boot(undefined, { variables, patience: seconds(40) })
       const said = started.stdout + started.stderr
-      // They need a configuration, or a server to work for.
+      // haproxy fails without a configuration file, and mongo-express fails without a MongoDB
+      // server.
       if (/haproxy|mongo-express/.test(repository)) expect(started.code).toBe(1)
       else if (/curl$/.test(repository)) expect(started.code).toBe(2)
       else expect([started.code ?? 0, started.code ? said : '']).toEqual([0, ''])

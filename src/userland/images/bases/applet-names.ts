@@ -1,4 +1,7 @@
-/** Programs that both the busybox image and Alpine have, by the folders where Alpine keeps them. */
+/**
+ * The BusyBox applets that both the busybox image and Alpine have, keyed by the directory in which
+ * Alpine installs them.
+ */
 export const applets = {
   bin: `arch base64 bbconfig cat chattr chgrp chmod chown cp date dd df dmesg dnsdomainname dumpkmap
     echo egrep false fatattr fdflush fgrep fsync getopt grep gunzip gzip hostname ionice iostat ipcalc

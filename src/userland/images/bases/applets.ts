@@ -5,7 +5,10 @@ import { applets } from './applet-names'
 const names = Object.values(applets).join(' ').trim().split(/\s+/)
 const all = new Set([...names, 'ash', 'sh', 'busybox'])
 
-/** One program that is many: the name by which it is called says which. */
+/**
+ * The BusyBox multi-call binary: runs the applet that `argv[0]` names, or the first argument if it
+ * is invoked as `busybox`.
+ */
 export function* busyboxProgram(process: Process): Task<number> {
   const { args, computer, variables, files, input, output, errors } = process
   const called = args[0]?.split('/').at(-1) ?? ''

@@ -7,22 +7,31 @@ import {
   newProgram,
 } from '../../files/node'
 
-/** Whose programs an image has, beside those of every shell. */
+/**
+ * The distribution of a base image, which selects the programs that an image has in addition to the
+ * common ones.
+ */
 export type System = 'alpine' | 'busybox' | 'debian'
 
-/** What images are built on. */
+/** A base image, as named by `FROM` in a Dockerfile. */
 export interface Base {
-  /** Of the layers that its images share. */
+  /** Identifies the layers that all images with this base share. */
   readonly name: string
   readonly files: () => Directory
-  /** `/etc/passwd` and `/etc/group`, for images that add users of their own. */
+  /**
+   * The base image's `/etc/passwd` (and, in `group`, its `/etc/group`). Images that add users
+   * append to them.
+   */
   readonly passwd: string
   readonly group: string
-  /** Missing: it brings no programs of its own. */
+  /** The base image's distribution. Undefined if the base image has no programs of its own. */
   readonly system?: System
 }
 
-/** Runs `make` when it is first asked, and then gives the same thing again. */
+/**
+ * Returns a function that calls `create` lazily, on first use, and returns the same value from then
+ * on.
+ */
 export function once<T>(make: () => T): () => T {
   let made: { readonly value: T } | undefined
   return () => {
@@ -31,10 +40,13 @@ export function once<T>(make: () => T): () => T {
   }
 }
 
-/** When images were built, by their files. */
+/** The modification time of image files, in microseconds since the Unix epoch (2025-12-01). */
 const builtAt = 1_764_547_200_000_000
 
-/** A tree of an image's files on top of its base's, none of them older than the image. */
+/**
+ * Builds an image's file tree on top of its base image's tree. Files without a modification time
+ * get the image's build time.
+ */
 export function imageTree(files: FileList, base?: Directory): Directory {
   const tree = treeOf(files, base, builtAt)
   const given = Object.values(files)
@@ -47,23 +59,30 @@ export function imageTree(files: FileList, base?: Directory): Directory {
   return tree
 }
 
-/** A folder of an image, filled when somebody first looks into it: one of programs holds hundreds. */
+/**
+ * Creates a directory of an image that is populated lazily on first access, because a directory
+ * such as `/usr/bin` has hundreds of entries.
+ */
 export function imageFolder(files: () => FileList, base?: Directory): Directory {
   return newLazyDirectory(() => imageTree(files(), base).entries, { modified: builtAt })
 }
 
-/** `owner` is `gnu/` for programs of GNU and others that complain alike. */
+/**
+ * Creates an executable file in the directory for each of the whitespace-separated names. `prefix`
+ * is `gnu/` for GNU programs, and for others that print GNU-style error messages.
+ */
 export function programsIn(folder: string, names: string, owner = ''): FileList {
   const list = names.trim().split(/\s+/)
   return Object.fromEntries(list.map((name) => [`${folder}/${name}`, newProgram(owner + name)]))
 }
 
+/** Creates an empty directory for each of the whitespace-separated paths. */
 export function foldersOf(paths: string): FileList {
   const list = paths.trim().split(/\s+/)
   return Object.fromEntries(list.map((path) => [path, newDirectory()]))
 }
 
-/** What the runtime finds or makes in every root: places for its own mounts. */
+/** The mount points that the container runtime expects, or creates, in every root file system. */
 export const mountPoints: FileList = {
   ...foldersOf('dev proc sys'),
   'etc/hostname': '',

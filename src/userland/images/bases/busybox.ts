@@ -3,7 +3,7 @@ import { newDirectory, newLink } from '../../files/node'
 import { applets } from './applet-names'
 import { type Base, foldersOf, imageTree, mountPoints, once, programsIn, temporary } from './base'
 
-/** What only the busybox image has. */
+/** The applets that the busybox image has in addition to those that it shares with Alpine. */
 const more = `bootchartd chpst ftpd ftpget ftpput httpd hush i2cdetect ifplugd inetd lpd lpq lpr man mt
   patch popmaildir rpm rpm2cpio runsv runsvdir sulogin sv svc svlogd tcpsvd telnet telnetd tftp tftpd
   ts udhcpd udpsvd users volname`
@@ -82,7 +82,7 @@ export const busybox: Base = {
   system: 'busybox',
 }
 
-/** `busybox:musl`: one program, and no libraries beside it. */
+/** The base of `busybox:musl`: a statically linked binary without shared libraries. */
 export const busyboxMusl: Base = {
   ...busybox,
   name: 'busybox-musl',

@@ -11,7 +11,10 @@ import {
   temporary,
 } from './base'
 
-/** The programs of Debian's essential packages: all that its slim image has. */
+/**
+ * GNU coreutils. With `otherEssentials` and `sbinPrograms`, these are all the programs in Debian's
+ * slim image.
+ */
 const coreutils = `[ arch b2sum base32 base64 basename basenc cat chcon chgrp chmod chown cksum comm cp
   csplit cut date dd df dir dircolors dirname du echo env expand expr factor false fmt fold groups head
   hostid id install join link ln logname ls md5sum mkdir mkfifo mknod mktemp mv nice nl nohup nproc
@@ -102,7 +105,7 @@ BUG_REPORT_URL="https://bugs.debian.org/"
   }
 }
 
-/** Beside what Debian's has, it can look at processes. */
+/** The Ubuntu base image: Debian's files, plus the procps tools such as `ps` and `top`. */
 export function ubuntu(version = '24.04'): Base {
   const [name, point] = ubuntuReleases[version] ?? ['Noble Numbat', '24.04.3']
   const codename = name.split(' ')[0]?.toLowerCase()

@@ -7,7 +7,10 @@ nonroot:x:65532:65532:nonroot:/home/nonroot:/sbin/nologin
 `
 const group = 'root:x:0:\nnobody:x:65534:\ntty:x:5:\nstaff:x:50:\nnonroot:x:65532:\n'
 
-/** No shell and no programs: only what a program needs that somebody puts into it. */
+/**
+ * Google's distroless base image. It has no shell and no programs, only the files that an
+ * application needs at run time.
+ */
 export const distroless: Base = {
   name: 'distroless',
   files: once(() =>

@@ -4,7 +4,7 @@ const sizes: readonly (readonly [base: RegExp, bytes: number])[] = [
   [/^distroless/, 800_000],
 ]
 
-/** Compressed bytes of the layers that images of a base share. */
+/** Returns the compressed size of a base image's layers, which all images with that base share. */
 export function baseLayerBytes(base: string): number {
   return sizes.find(([pattern]) => pattern.test(base))?.[1] ?? 0
 }

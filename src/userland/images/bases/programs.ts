@@ -6,7 +6,10 @@ import { clients } from '../packages/clients'
 import { busyboxProgram } from './applets'
 import type { System } from './base'
 
-/** What the files of a system name, and no other shell has. */
+/**
+ * The programs that are specific to a distribution, keyed by the name that its executable files
+ * refer to.
+ */
 export const basePrograms: {
   readonly [system in System]: { readonly [name: string]: Program }
 } = {

@@ -9,12 +9,20 @@ import { begin, Server } from '../servers/server'
 interface Site {
   readonly port: number
   readonly root: string
+  /** The body from the site's `respond` directive. Undefined if the site has no such directive. */
   readonly text: string | undefined
   readonly status: number
+  /**
+   * The address from the site's `reverse_proxy` directive. Undefined if the site has no such
+   * directive.
+   */
   readonly upstream: string | undefined
 }
 
-/** `:80 { root * /usr/share/caddy  file_server }`: what most Caddyfiles say. */
+/**
+ * Parses the sites of a Caddyfile, such as `:80 { root * /usr/share/caddy }`. Only `root`,
+ * `respond` and `reverse_proxy` are supported.
+ */
 function sitesOf(text: string): readonly Site[] {
   const plain = text.replace(/#.*$/gm, '')
   const blocks = [...plain.matchAll(/^([^\s{][^{\n]*)\{([\s\S]*?)^\}/gm)]
@@ -34,6 +42,7 @@ function sitesOf(text: string): readonly Site[] {
   })
 }
 
+/** Creates the `caddy` program: a web server that is configured by a Caddyfile. */
 export function caddyOf(version: string): Program {
   return function* (process) {
     const { args, files, computer } = process
@@ -73,7 +82,7 @@ export function caddyOf(version: string): Program {
             })
           if (site.upstream === undefined) {
             const answer = serve(request)
-            // It shows no page of its own for what is missing.
+            // Caddy's file server responds to a missing file with an empty 404.
             return named(answer.status === 404 ? { status: 404, body: '' } : answer)
           }
           const [host = '', port] = site.upstream.replace(/^https?:\/\//, '').split(':')

@@ -13,7 +13,7 @@ import { storeImages } from './stores'
 import { toolImages } from './tools'
 import { webImages } from './web'
 
-/** Beyond those that every cluster begins with. */
+/** All catalogue entries except `releaseImages`, the images that every cluster starts with. */
 export const describedImages: readonly Description[] = [
   ...applicationImages,
   ...bitnamiImages,

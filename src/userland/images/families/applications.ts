@@ -20,7 +20,10 @@ interface Application {
   readonly user?: string
 }
 
-/** Something with a page of its own that is here only to be there. */
+/**
+ * Defines a placeholder for a web application: a server that responds with an empty page that has
+ * the application's title.
+ */
 function application(
   name: string,
   { port, title, on = debian(), user, ...rest }: Application,
@@ -50,6 +53,7 @@ function application(
   }
 }
 
+/** Defines a placeholder for a controller: a server with only health and metrics endpoints. */
 function controller(path: string, ports: readonly number[], started: string): Contents {
   const name = path.split('/').at(-1) as string
   const ok = () => textAnswer('ok')
@@ -70,7 +74,7 @@ function controller(path: string, ports: readonly number[], started: string): Co
   }
 }
 
-/** Applications that people install, and what clusters add to themselves. */
+/** Images of popular web applications and cluster add-ons. */
 export const applicationImages = [
   image(
     'adminer',

@@ -12,7 +12,10 @@ import { redisServer } from '../redis/server'
 import { entrypointOf } from '../servers/entrypoint'
 import { plainServer } from '../servers/plain'
 
-/** They run as 1001, keep all below `/opt/bitnami` and `/bitnami`, and use high ports. */
+/**
+ * Defines a Bitnami image. Such images run as UID 1001, keep their files under `/opt/bitnami` and
+ * `/bitnami`, and listen on unprivileged ports.
+ */
 function bitnami(name: string, program: string, more: Partial<Contents>): Contents {
   const bin = `opt/bitnami/${name}/bin`
   const files: FileList = {
@@ -56,6 +59,7 @@ const plain = (
     },
   })
 
+/** Returns an image's names in the `bitnami` and `bitnamilegacy` organizations. */
 const both = (name: string) => `bitnami/${name} bitnamilegacy/${name}`
 
 function nginx(tag: Tag): Contents {

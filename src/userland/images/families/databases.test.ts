@@ -14,7 +14,7 @@ function newComputer(name: string, tag: string, network?: LocalNetwork) {
 const long = { patience: seconds(20) }
 
 describe('redis', () => {
-  it('keeps what it is told', () => {
+  it('runs commands, and keeps its data across a restart', () => {
     const c = newComputer('redis', '7')
     const redis = c.boot()
     const cli = (line: string) => c.run(['redis-cli', ...line.split(' ')]).stdout
@@ -53,7 +53,7 @@ describe('redis', () => {
     expect(cli('get a')).toBe('2\n')
   })
 
-  it('wants its password', () => {
+  it('requires authentication if requirepass is set', () => {
     const c = newComputer('redis', '7')
     c.boot(['redis-server', '--requirepass', 'x'])
     expect(c.run(['redis-cli', 'get', 'a']).stdout).toBe('NOAUTH Authentication required.\n\n')
@@ -62,7 +62,7 @@ describe('redis', () => {
 })
 
 describe('postgres', () => {
-  it('is not made without a password', () => {
+  it('refuses to initialize without a password', () => {
     const server = newComputer('postgres', '16').boot()
     expect(server.code).toBe(1)
     expect(server.stderr).toMatch(
@@ -70,7 +70,7 @@ describe('postgres', () => {
     )
   })
 
-  it('answers psql', () => {
+  it('runs statements from psql', () => {
     const c = newComputer('postgres', '16')
     const server = c.boot(undefined, { ...long, variables: { POSTGRES_PASSWORD: 'p' } })
     expect(server.stderr).toMatch(/LOG: {2}database system is ready to accept connections\n$/)
@@ -123,7 +123,7 @@ describe('postgres', () => {
 })
 
 describe('mysql', () => {
-  it('answers its client, and keeps its data', () => {
+  it('runs statements from its client, and keeps its data across a restart', () => {
     const c = newComputer('mysql', '8.4')
     const variables = { MYSQL_ROOT_PASSWORD: 'p', MYSQL_DATABASE: 'shop' }
     const server = c.boot(undefined, { ...long, variables })
@@ -150,7 +150,7 @@ describe('mysql', () => {
     expect(sql('select count(*) from t')).toBe('count(*)\n2\n')
   })
 
-  it('is not made without an option for its password', () => {
+  it('refuses to initialize without a root password option', () => {
     const server = newComputer('mariadb', '11').boot()
     expect(server.code).toBe(1)
     expect(server.stderr).toContain('    - MARIADB_ROOT_PASSWORD\n')

@@ -111,7 +111,7 @@ function mysqlContents(name: MysqlProduct['name'], tag: Tag): Contents {
   }
 }
 
-/** Databases with the clients that people look into them with. */
+/** Images of PostgreSQL, Redis, MySQL and MariaDB, each with its command-line client. */
 export const databaseImages = [
   image('postgres', 155, postgresContents),
   ...images(

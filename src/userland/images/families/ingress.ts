@@ -11,13 +11,19 @@ import { nginxOf } from '../nginx/nginx'
 
 const owner = { uid: 101, gid: 82 }
 
-/** What a pod runs before it ends, so that nginx can finish what it has begun. */
+/**
+ * ingress-nginx's `/wait-shutdown`: the preStop hook that gives nginx time to finish in-flight
+ * requests.
+ */
 function* waitShutdown(process: Process): Task<number> {
   yield* wait(process.computer.sleep(seconds(1)))
   return 0
 }
 
-/** What they do at the API is done by processes of the simulation (`src/add-ons/ingress`). */
+/**
+ * Images of the Ingress and Gateway controllers. The controllers themselves run as simulation
+ * processes, in `src/add-ons/ingress`.
+ */
 export const ingressImages = [
   image(
     'registry.k8s.io/ingress-nginx/controller',

@@ -19,21 +19,27 @@ const agnhostFiles: FileList = {
   'localhost.crt': '',
   'localhost.key': '',
   uploads: newDirectory(),
-  // A user with a group of its own, which a pod may add to or replace.
+  // The image gives its test user a supplementary group, which a pod can add to or replace.
   'etc/group': `${alpine().group}${testUser}:x:1000:\n${testGroup}:x:50000:${testUser}\n`,
   ...programsIn('bin', 'bash'),
   ...programsIn('usr/bin', 'curl dig host nslookup nc ss', 'gnu/'),
   ...programsIn('usr/sbin', 'iperf ipset iptables conntrack tcpdump'),
 }
 
-/** Root's program, for everybody: who runs it becomes root, unless the container forbids that. */
+/**
+ * The setuid-root program of the `nonewprivs` image. It prints the effective UID, which is 0 unless
+ * the container disallows privilege escalation.
+ */
 function* effectiveUser(process: Process): Task<number> {
   const { allowsPrivilegeEscalation = true } = hardwareOf(process.computer)
   yield* process.print(`Effective uid: ${allowsPrivilegeEscalation ? 0 : process.files.user.uid}\n`)
   return 0
 }
 
-/** Pictures for agnhost to serve: a test changes from one to the other. */
+/**
+ * Defines the `kitten` or `nautilus` image, in which agnhost serves one picture. Rolling update
+ * tests switch between the two.
+ */
 function picture(name: string) {
   return image(`registry.k8s.io/e2e-test-images/${name}`, 53.5, {
     on: alpine(),
@@ -49,7 +55,7 @@ function picture(name: string) {
   })
 }
 
-/** Of Kubernetes' tests and of its documentation's examples. */
+/** Images from the Kubernetes e2e tests and from the examples in the Kubernetes documentation. */
 export const kubernetesImages = [
   ...images(
     'registry.k8s.io/e2e-test-images/agnhost k8s.gcr.io/e2e-test-images/agnhost registry.k8s.io/agnhost',

@@ -9,7 +9,10 @@ import { entrypointOf } from '../servers/entrypoint'
 import { guess } from '../servers/guess'
 import { printer } from '../servers/printer'
 
-/** Debian's images with compilers and clients beside the language; slim ones have none of it. */
+/**
+ * Returns the build tools and network clients of a full Debian-based language image. Slim and
+ * Alpine variants have none of them.
+ */
 function toolsOf(tag: Tag) {
   const isSmall = tag.has('slim') || tag.text.includes('alpine')
   return isSmall ? {} : programsIn('usr/bin', 'curl wget git make gcc openssl ps top free', 'gnu/')
@@ -116,7 +119,10 @@ const perl = (tag: Tag): Contents => ({
   },
 })
 
-/** Java, Go and others: their tools are there, but no code of theirs runs here. */
+/**
+ * Defines the image of a compiled language such as Java or Go. Its tools exist and print their
+ * version, but they can't compile or run code.
+ */
 function compiler(
   name: string,
   tools: string,

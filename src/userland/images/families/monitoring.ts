@@ -22,6 +22,9 @@ const metrics = (text: string) => () =>
 const up = metrics('# HELP up Whether it serves.\n# TYPE up gauge\nup 1\n')
 const ok = () => textAnswer('ok')
 
+/**
+ * Defines a placeholder for a monitoring server, which serves `/metrics` and the provided routes.
+ */
 function monitor({ path, ports, routes = {}, contents = {}, ...rest }: Monitor): Contents {
   const name = path.split('/').at(-1) as string
   const folder = path.slice(1, -name.length - 1)
@@ -47,7 +50,7 @@ node_memory_MemTotal_bytes 8.589934592e+09
 const redirect = (to: string) => () =>
   textAnswer(`<a href="${to}">Found</a>.\n\n`, 302, { Location: to })
 
-/** What watches others, and what carries their logs. */
+/** Images for monitoring, tracing and log shipping. */
 export const monitoringImages = [
   ...images(
     'prom/prometheus quay.io/prometheus/prometheus',

@@ -21,7 +21,7 @@ function computerOf(
 const site = (text: string) => ({ '/etc/nginx/conf.d/default.conf': text })
 
 describe('nginx', () => {
-  it('serves the file that lies there, and logs it', () => {
+  it('serves static files, and writes the access and error logs', () => {
     const c = computerOf('1.27')
     const nginx = c.boot()
     const get = (...args: string[]) => c.run(['curl', '-s', ...args]).stdout
@@ -106,7 +106,7 @@ describe('nginx', () => {
       'api got /x',
     ],
     ['server { location / { proxy_pass http://api:90; } }', 'localhost/', '502 Bad Gateway'],
-  ])('does what its configuration says: %s', (text, args, answer) => {
+  ])('responds according to the configuration %s', (text, args, answer) => {
     const api = new LocalNetwork('10.0.0.9')
     api.listen(82, 1, {
       name: 'api',
@@ -133,7 +133,7 @@ describe('nginx', () => {
       'server { listen 443 ssl; }',
       'no "ssl_certificate" is defined for the "listen ... ssl" directive',
     ],
-  ])('does not start with %s', (text, why) => {
+  ])('refuses to start with the invalid configuration %s', (text, why) => {
     const c = computerOf('1.27', site(text))
     const nginx = c.boot()
     expect(nginx.code).toBe(1)
@@ -141,7 +141,7 @@ describe('nginx', () => {
     expect(nginx.stderr).toContain(`nginx: [emerg] ${why}`)
   })
 
-  it('gives up on a port that is taken', () => {
+  it('exits if its port stays in use', () => {
     const network = new LocalNetwork()
     network.listen(80, 99, { name: 'other' })
     const nginx = computerOf('1.27', {}, network).boot(undefined, { patience: seconds(4) })
@@ -150,14 +150,14 @@ describe('nginx', () => {
     expect(nginx.code).toBe(1)
   })
 
-  it('needs to write', () => {
+  it('fails to start if its cache directory is not writable', () => {
     const nginx = computerOf('1.27').boot(undefined, { user: { uid: 1000, gid: 1000 } })
     expect(nginx.stderr).toMatch(
       /mkdir\(\) "\/var\/cache\/nginx\/client_temp" failed \(13: Permission denied\)\n$/,
     )
   })
 
-  it('leaves its first process unless told to stay', () => {
+  it('daemonizes unless it is started with daemon off', () => {
     expect(computerOf('1.27').boot(['nginx']).code).toBe(0)
   })
 })

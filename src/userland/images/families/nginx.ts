@@ -1,3 +1,4 @@
+// The official nginx image, its mirrors and its unprivileged variant.
 import { programsIn } from '../bases/base'
 import { debian } from '../bases/debian'
 import { baseOf, image, images, type Tag } from '../define'

@@ -16,7 +16,10 @@ const pause = {
   programs: { pause: pauseProgram },
 }
 
-/** What they do is done by the simulation's own processes. */
+/**
+ * The images of the cluster components, with their sizes in megabytes. The components themselves
+ * run as simulation processes.
+ */
 const controlPlane = [
   ['kube-apiserver', 30.1],
   ['kube-controller-manager', 27.7],
@@ -27,7 +30,10 @@ const controlPlane = [
   ['etcd', 22.9],
 ] as const
 
-/** Whoever starts it once more beside the real one can ask for its version, and no more. */
+/**
+ * The `coredns` binary when a user runs it next to the running server. It can print its version,
+ * and otherwise fails because port 53 is in use.
+ */
 function* secondCoreDns(process: Process): Task<number> {
   if (process.args.some((arg) => /^--?version$/.test(arg))) {
     const version = /:v?([\d.]+)$/.exec(process.computer.declared?.image ?? '')?.[1] ?? '1.14.2'
@@ -38,7 +44,10 @@ function* secondCoreDns(process: Process): Task<number> {
   return 1
 }
 
-/** Another of these: it is in the folder where it starts, and not in the path. */
+/**
+ * The CoreDNS image, whose server also runs as a simulation process. The binary is `/coredns`,
+ * which is not on the `PATH`.
+ */
 const coreDns = {
   on: distroless,
   files: { coredns: newProgram('coredns') },
@@ -47,7 +56,7 @@ const coreDns = {
   programs: { coredns: secondCoreDns },
 }
 
-/** What a cluster itself is made of: every one begins with these. */
+/** The images of the cluster's own components, which every cluster starts with. */
 export const releaseImages = [
   ...images(
     'registry.k8s.io/pause k8s.gcr.io/pause gcr.io/google_containers/pause* kubernetes/pause registry.k8s.io/pause-amd64 rancher/mirrored-pause mcr.microsoft.com/oss/kubernetes/pause',
