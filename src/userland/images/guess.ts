@@ -7,7 +7,7 @@ import { guess } from './servers/guess'
 const base = debian()
 const files = once(() => imageTree({ 'app/server': newProgram('guess') }, base.files()))
 
-/** The stand-in for an image that the catalogue does not have. */
+/** Creates the stand-in for an image that is not in the catalogue. */
 export function guessedImage(repository: string, sizeBytes: number): Image {
   return {
     repository,

@@ -2,41 +2,73 @@ import type { Directory } from '../files/node'
 import type { Program } from '../shell/process'
 import type { System } from './bases/base'
 
-/** What an image brings, and what a container of it starts when the pod says nothing else. */
+/**
+ * A container image: its files, its programs, and the defaults that apply unless the pod overrides
+ * them. The defaults mirror the OCI image configuration.
+ */
 export interface Image {
-  /** `docker.io/library/nginx`; a trailing `*` matches the rest. */
+  /**
+   * The full repository name, such as `docker.io/library/nginx`. A trailing `*` matches any suffix.
+   */
   readonly repository: string
-  /** Tags that exist. Missing: those that official images have, and any of others. */
+  /**
+   * Matches the tags that exist. If undefined, an official image has its real tags and any other
+   * image has every tag.
+   */
   readonly tags?: RegExp
-  /** Compressed, with its base. */
+  /** The image's compressed size, including its base image. */
   readonly sizeBytes: number
-  /** Names the layers below its own that other images share; `baseLayerBytes` has their size. */
+  /**
+   * The name of the base image, whose layers other images share. `baseLayerBytes` returns their
+   * size.
+   */
   readonly base?: string
-  /** A pod's `command` takes the place of both, its `args` that of the second. */
+  /**
+   * The image's `ENTRYPOINT`. A container's `command` replaces both `entrypoint` and `cmd`, and its
+   * `args` replaces only `cmd`.
+   */
   readonly entrypoint: readonly string[]
   readonly cmd: readonly string[]
-  /** USER: a name or a number, perhaps with a group after a colon. Missing: root. */
+  /** The image's `USER`: a name or a UID, optionally followed by `:group`. Defaults to root. */
   readonly user?: string
-  /** WORKDIR. Missing: `/`. */
+  /** The image's `WORKDIR`. Defaults to `/`. */
   readonly folder?: string
-  /** ENV, with PATH. */
+  /** The image's environment variables (`ENV`), including `PATH`. */
   readonly variables?: { readonly [name: string]: string }
-  /** EXPOSE. */
+  /** The ports that the image declares with `EXPOSE`. */
   readonly ports?: readonly number[]
-  /** VOLUME. */
+  /** The paths that the image declares with `VOLUME`. */
   readonly volumes?: readonly string[]
-  /** Missing: `SIGTERM`. */
+  /** The image's `STOPSIGNAL`. Defaults to `SIGTERM`. */
   readonly stopSignal?: string
-  /** Made when first looked at, then shared by all its containers. */
+  /**
+   * Returns the image's root directory, which is built lazily and shared by all containers of the
+   * image.
+   */
   readonly files: () => Directory
-  /** What it is built on: what its files name may be a program of that. */
+  /**
+   * The distribution that the image is built on. The image's executable files can refer to that
+   * distribution's programs.
+   */
   readonly system?: System
-  /** What its files name and no other image has. The others are those of `src/userland/shell/programs`. */
+  /**
+   * The programs that only this image has, keyed by the name that its executable files refer to.
+   * The common programs are in `src/userland/shell/programs`.
+   */
   readonly programs?: { readonly [name: string]: Program }
-  /** Nobody described what it does: `guess` runs for each command that its files do not have. */
+  /**
+   * Whether the image's behavior is unknown. If so, the `guess` program runs for every command that
+   * is not among the image's files.
+   */
   readonly guess?: boolean
-  /** Built from the user's own Dockerfile: its EXPOSE tells where a guess listens. */
+  /**
+   * Whether the image was built from the user's Dockerfile. If so, a guessed server listens on the
+   * ports from `EXPOSE`.
+   */
   readonly built?: boolean
-  /** The user has told what it does: that runs wherever a guess would. */
+  /**
+   * Whether the user has described the image's behavior. If so, the described program runs wherever
+   * `guess` would.
+   */
   readonly told?: boolean
 }

@@ -15,7 +15,7 @@ import { stress } from '../servers/stress'
 import { redisContents } from './databases'
 import { php } from './web'
 
-/** An image with one program and nothing else worth a look. */
+/** Defines an image that contains a single program, which is also its entrypoint. */
 function one(path: string, program: Program, more: Partial<Contents> = {}): Contents {
   const name = path.split('/').at(-1) as string
   return {
@@ -175,7 +175,10 @@ const node = (text: (visit: Visit) => string, port = 80, variable = 'PORT') =>
     type: 'application/json; charset=utf-8',
   })
 
-/** Pages of nginx that tell which pod has served them. */
+/**
+ * Defines an nginx image that responds to every request with `page`. The page can use nginx
+ * variables such as `$hostname`.
+ */
 function demo(tag: Tag, page: string): Contents {
   const files = nginxFiles()
   return {
@@ -196,7 +199,10 @@ function demo(tag: Tag, page: string): Contents {
 const hello =
   'Server address: $server_addr:$server_port\\nServer name: $hostname\\nDate: $time_local\\nURI: $request_uri\\nRequest ID: $request_id\\n'
 
-/** What the tutorial called its two kinds of Redis, then and now. */
+/**
+ * Returns the guestbook tutorial's names for the Redis primary and replica, which depend on the
+ * image's version.
+ */
 const guestbookRoles = ({ text }: Tag) =>
   /^v[1-4]$/.test(text) ? (['master', 'slave'] as const) : (['leader', 'follower'] as const)
 
@@ -208,7 +214,7 @@ const guestbookFiles = {
   'var/www/html/guestbook.php': '<?php\n',
 }
 
-/** Small servers of documentation and courses. */
+/** Images of the small sample servers that documentation and courses use. */
 export const sampleImages = [
   ...images(
     'traefik/whoami containous/whoami jwilder/whoami',

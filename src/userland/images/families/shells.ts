@@ -19,7 +19,7 @@ const busyboxContents = (tag: Tag) => ({
   on: tag.has('musl') ? busyboxMusl : busybox,
   ...(tag.has('musl') ? { megabytes: 0.9 } : {}),
   cmd: ['sh'],
-  // Courses keep to 1.28 for what its nslookup says.
+  // BusyBox before 1.29 has a different `nslookup`, and many tutorials pin 1.28 for its output.
   ...(isOld(tag.version) ? { programs: { nslookup: oldNslookup } } : {}),
 })
 
@@ -28,7 +28,7 @@ function isOld(version: string): boolean {
   return major === 1 && minor > 0 && minor < 29
 }
 
-/** Systems with a shell, and nothing that runs by itself. */
+/** Images of base distributions, which start a shell and no server. */
 export const shellImages = [
   image('busybox', 2.2, busyboxContents),
   ...images(
@@ -63,7 +63,7 @@ export const shellImages = [
     entrypoint: ['docker-entrypoint.sh'],
     cmd: ['bash'],
     programs: {
-      // Flags alone are bash's own.
+      // If the first argument is a flag, the entrypoint passes all arguments to bash.
       'bash-entrypoint': (process) => {
         const command = process.args.slice(1)
         return goOnAs(process, command[0]?.startsWith('-') ? ['bash', ...command] : command)

@@ -19,7 +19,10 @@ interface Store extends PlainServer {
   readonly contents?: Partial<Contents>
 }
 
-/** An image that runs one server by a script, with tools beside it. */
+/**
+ * Defines an image that starts one server through an entrypoint script and may include command-line
+ * tools.
+ */
 function store(about: Store): Contents {
   const { name, tools = {}, contents = {}, ports } = about
   const { files, programs, ...rest } = contents
@@ -38,7 +41,10 @@ function store(about: Store): Contents {
   }
 }
 
-/** Answers when its server has the port. */
+/**
+ * Creates a health check tool that succeeds if its server's port is open in the pod, and fails with
+ * `code` otherwise.
+ */
 function pinger(port: number, up: string, down: string, code = 1): Program {
   return function* (process) {
     const isUp = process.computer.network.sockets.some((socket) => socket.port === port)
@@ -57,7 +63,7 @@ const kafka = store({
   contents: { files: foldersOf('opt/kafka/bin opt/kafka/config') },
 })
 
-/** Queues, caches and stores beyond the large databases. */
+/** Images of message queues, caches and data stores, other than those in `databaseImages`. */
 export const storeImages = [
   image('memcached', 31, (tag) => ({
     on: baseOf(tag),

@@ -14,7 +14,10 @@ import { printer } from '../servers/printer'
 const networkTools =
   'curl wget nc dig host nslookup ping traceroute telnet ip ss netstat ifconfig route arp openssl jq bash'
 
-/** An image that runs one tool, whose work is not known here. */
+/**
+ * Defines an image for a command-line tool that can print its version but is otherwise not
+ * simulated.
+ */
 function tool(path: string, version: string, more: Partial<Contents> = {}): Contents {
   const name = path.split('/').at(-1) as string
   return {
@@ -26,7 +29,7 @@ function tool(path: string, version: string, more: Partial<Contents> = {}): Cont
   }
 }
 
-/** What people start to look around, and what runs once and ends. */
+/** Images of debugging tools, and of command-line tools that run once and exit. */
 export const toolImages = [
   ...images('curlimages/curl quay.io/curl/curl', 9.6, {
     on: alpine(),

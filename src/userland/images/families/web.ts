@@ -50,7 +50,10 @@ function httpd(tag: Tag): Contents {
   }
 }
 
-/** PHP with Apache in front of it, or alone. */
+/**
+ * Defines a PHP image. It starts Apache if the tag has the `apache` variant or `files` is not
+ * empty, and PHP's interactive shell otherwise.
+ */
 export function php(
   tag: Tag,
   files: FileList = {},
@@ -102,11 +105,12 @@ export function php(
   }
 }
 
-/** Without a configuration they do not start. */
+/** Creates a server that prints `text` and exits if its configuration file is missing. */
 function needsFile(name: string, path: string, text: string, ports: readonly number[]) {
   return plainServer({ name, ports, needs: [[path, text]], memoryMiB: 20 })
 }
 
+/** Images of web servers and proxies other than nginx, and Docker's `hello-world`. */
 export const webImages = [
   image('httpd', 58.7, httpd),
   ...images(

@@ -22,8 +22,9 @@ interface Asked {
 }
 
 /**
- * `kube-webhook-certgen`: `create` makes an authority and a certificate for a webhook and keeps both in
- * a Secret; `patch` writes the authority into the webhook's configuration.
+ * ingress-nginx's `kube-webhook-certgen`. `create` generates a CA and a serving certificate for a
+ * webhook, and stores both in a Secret. `patch` writes the CA to the `caBundle` of the webhook
+ * configuration.
  */
 export function* certgen(process: Process): Task<number> {
   const [, command, ...args] = process.args
@@ -62,6 +63,7 @@ function* say(process: Process, level: Level, source: string, msg: string, err?:
   yield* process.errors.write(`${JSON.stringify(line)}\n`)
 }
 
+/** Calls the API server and parses the response. Returns an error message if the request fails. */
 function* ask(
   process: Process,
   path: string,
@@ -77,6 +79,10 @@ function* ask(
   return message ?? `the server answered ${status}`
 }
 
+/**
+ * Reads the base64-encoded CA from the Secret. Returns undefined if the Secret doesn't exist, and
+ * an exit code after a fatal error.
+ */
 function* readAuthority(process: Process, flags: GoFlags): Task<string | undefined | number> {
   const [namespace, name] = [flags.text('namespace'), flags.text('secret-name')]
   const found = yield* ask(process, `/api/v1/namespaces/${namespace}/secrets/${name}`)

@@ -7,7 +7,9 @@ import { mimeType } from '../servers/mime'
 import { begin, Server } from '../servers/server'
 import { accessTime, httpTime } from '../servers/times'
 
-/** `python3 -m http.server 8000`: serves the folder that it runs in. */
+/**
+ * Python's `http.server` module, as in `python3 -m http.server 8000`: serves the working directory.
+ */
 export function* fileServerOfPython(process: Process, args: readonly string[]): Task<number> {
   const { computer, files } = process
   const value = (...names: readonly string[]) =>
@@ -38,7 +40,8 @@ export function* fileServerOfPython(process: Process, args: readonly string[]): 
     yield* process.errors.write('OSError: [Errno 98] Address already in use\n')
     return 1
   }
-  // Python keeps its output until there is much of it, unless a terminal reads it.
+  // Python buffers stdout unless it is a terminal or `PYTHONUNBUFFERED` is set, so the startup
+  // message usually doesn't reach the container's log.
   const isSeen =
     process.terminal !== undefined || (process.variables.get('PYTHONUNBUFFERED') ?? '') !== ''
   if (isSeen)

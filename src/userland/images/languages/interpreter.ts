@@ -10,17 +10,20 @@ import { readSteps, runSteps } from './statements'
 
 export interface Interpreter {
   readonly language: 'python' | 'node' | 'ruby' | 'php' | 'perl'
-  /** What `--version` prints. */
+  /** The output of `--version`. */
   readonly version: string
-  /** Of the flag that brings code: `-c`, `-e`, `-r`. */
+  /** The flag that takes inline code, such as `-c`, `-e` or `-r`. */
   readonly codeFlag: string
   readonly banner: string
   readonly prompt: string
-  /** Its words and its exit code for a script that is not there. */
+  /** Returns the interpreter's error message and exit code for a script file that doesn't exist. */
   readonly missing: (path: string) => readonly [text: string, code: number]
 }
 
-/** Runs scripts as far as they are understood. Without one it reads its input: a pod has none. */
+/**
+ * Creates a language interpreter that runs simple scripts and guesses the behavior of all others.
+ * Without a script it reads stdin, which a pod doesn't have by default, so it exits immediately.
+ */
 export function interpreter(about: Interpreter): Program {
   const { language, codeFlag } = about
   return function* (process) {
@@ -59,6 +62,7 @@ function* runCode(process: Process, code: string, language: Interpreter['languag
   return yield* serveScript(process, code)
 }
 
+/** Runs the interpreter's REPL on a terminal. Without a terminal, runs all of stdin as a script. */
 function* converse(process: Process, { banner, prompt, language }: Interpreter): Task<number> {
   if (!process.terminal) {
     const code = textOf(yield* readAll(process.input))
@@ -79,7 +83,7 @@ function* converse(process: Process, { banner, prompt, language }: Interpreter):
   }
 }
 
-/** `2 * (3 + 4)`, by the usual order. */
+/** Evaluates an arithmetic expression such as `2 * (3 + 4)`, with standard operator precedence. */
 function sumOf(text: string): number {
   const tokens = text.match(/\d+(?:\.\d+)?|[-+*/()]/g) ?? []
   let at = 0

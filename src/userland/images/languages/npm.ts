@@ -15,7 +15,10 @@ interface Package {
 
 const installs = /^(i|install|ci|add|update)$/
 
-/** `npm` and `yarn`: they run the scripts of `package.json`, and take it that packages are there. */
+/**
+ * Creates `npm` or `yarn`. Both run the scripts in `package.json`, and only pretend to install
+ * packages.
+ */
 export function packageManager(name: 'npm' | 'yarn', version: string): Program {
   return function* (process) {
     const words = process.args.slice(1).filter((arg) => !arg.startsWith('-'))
@@ -38,11 +41,15 @@ export function packageManager(name: 'npm' | 'yarn', version: string): Program {
   }
 }
 
-/** Without a script of its own, `npm start` runs `server.js`. */
+/**
+ * Returns npm's default for a script: without a `start` script, `npm start` runs `server.js`.
+ * Undefined if there is no default.
+ */
 function usualScript({ files }: Process, script: string): string | undefined {
   return script === 'start' && files.exists('server.js') ? 'node server.js' : undefined
 }
 
+/** Reads `package.json`. Returns an error message if the file is missing or invalid. */
 function readPackage({ files }: Process): Package | string {
   const read = files.read('package.json')
   if (!read.ok) return `Could not read package.json: Error: ENOENT: no such file or directory`
@@ -67,7 +74,10 @@ function* install(process: Process, about: Package): Task<number> {
   return 0
 }
 
-/** The shell takes the place of the package manager: signals reach what it runs. */
+/**
+ * Runs a script from `package.json`. The shell replaces the package manager's process, so that
+ * signals reach the script.
+ */
 function* runScript(
   process: Process,
   { name = 'app', version = '1.0.0' }: Package,

@@ -10,5 +10,5 @@ export const perlOf = (version: string) =>
     missing: (path) => [`Can't open perl script "${path}": No such file or directory\n`, 2],
   })
 
-/** The one that each Debian has. */
+/** The system Perl that every Debian-based image includes. */
 export const perl = perlOf('5.40.1')

@@ -1,13 +1,22 @@
-/** So many digits are the most that are worked out: `print bpi(2000)` is what people ask for. */
+/**
+ * The maximum number of digits of pi to compute. The Job example in the Kubernetes documentation
+ * requests 2000.
+ */
 const digitsMax = 10_000
 
-/** What `perl -Mbignum=bpi -wle 'print bpi(60)'` prints; undefined for other scripts. */
+/**
+ * Returns the output of a Perl one-liner such as `perl -Mbignum=bpi -wle 'print bpi(60)'`.
+ * Undefined for any other script.
+ */
 export function printedPi(argv: readonly string[]): string | undefined {
   const digits = Number(/^\s*print\s+bpi\((\d+)\);?\s*$/.exec(argv.at(-1) ?? '')?.[1])
   return digits >= 2 && digits <= digitsMax ? piText(digits) : undefined
 }
 
-/** So many significant digits, the last one rounded: Machin's formula with ten digits to spare. */
+/**
+ * Computes pi, rounded to `digits` significant digits, using Machin's formula with ten guard
+ * digits.
+ */
 function piText(digits: number): string {
   const unit = 10n ** BigInt(digits + 9)
   const pi = 4n * (4n * arccot(5n, unit) - arccot(239n, unit))

@@ -8,7 +8,7 @@ import { install } from '../packages/install'
 import { serveScript } from './script-server'
 
 const folder = '/usr/local/bin'
-/** Where a server of Python's listens that is told nothing. */
+/** The default port of each Python web server. */
 const serverPorts: { readonly [program: string]: number } = {
   fastapi: 8000,
   flask: 5000,
@@ -17,7 +17,10 @@ const serverPorts: { readonly [program: string]: number } = {
   uvicorn: 8000,
   'waitress-serve': 8080,
 }
-/** Packages whose programs have another name, or of whose program nothing is known. */
+/**
+ * The executable that each Python package installs, for packages whose executable has a different
+ * name or is not simulated.
+ */
 const programs: { readonly [name: string]: string } = {
   alembic: 'alembic',
   black: 'black',
@@ -38,7 +41,7 @@ const programs: { readonly [name: string]: string } = {
   waitress: 'waitress-serve',
 }
 
-/** Takes it that packages are there, and puts their programs beside `python`. */
+/** `pip`: pretends to install packages, and adds their executables to `/usr/local/bin`. */
 export function* pip(process: Process): Task<number> {
   const [verb, ...rest] = process.args.slice(1)
   if (verb === undefined || /^(-V|--version)$/.test(verb)) {
@@ -75,7 +78,9 @@ function requirementsIn(text: string): string[] {
   return lines.filter((line) => line !== '' && !line.startsWith('-')).map(nameOf)
 }
 
-/** `uvicorn[standard]>=0.30` → `uvicorn`. */
+/**
+ * Returns the normalized package name of a requirement: `uvicorn` for `uvicorn[standard]>=0.30`.
+ */
 function nameOf(requirement: string): string {
   return (/^[\w.-]+/.exec(requirement)?.[0] ?? requirement).toLowerCase().replaceAll('_', '-')
 }
@@ -85,7 +90,10 @@ function addProgram(process: Process, program: string): void {
   else process.files.write(`${folder}/${program}`, newProgram('guess').content, 0o755)
 }
 
-/** `gunicorn -b 0.0.0.0:5000 app:app`: serves what the module's text says. */
+/**
+ * A Python web server, such as `gunicorn -b 0.0.0.0:5000 app:app`. Its response is extracted from
+ * the source code of the application's module.
+ */
 function* pythonServer(process: Process): Task<number> {
   const name = process.args[0]?.split('/').at(-1) ?? ''
   const words = process.args.slice(1)

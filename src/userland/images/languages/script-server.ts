@@ -17,13 +17,14 @@ const answers = [
   /\breturn\s+f?(['"])([\s\S]*?)\1/,
   /Fprint(?:f|ln)?\(\w+,\s*(["`])([\s\S]*?)\1/,
 ]
-/** An object that is answered as JSON. */
+/** Matches source code that responds with an object as JSON. */
 const objects =
   /(?:\breturn\s+(?:jsonify\(\s*)?|\bres(?:ponse)?\.(?:json|send)\(\s*)(\{[^{}]*\}|\w+=[^()]*\))/
 
 /**
- * A script that nobody can run here. When it looks like a small web server, its port and its first
- * answer are taken from its text; else it is guessed like any unknown program.
+ * Simulates a script that can't be interpreted. If the script resembles a small web server, its
+ * port and its first response are extracted from the source code. Otherwise `guess` runs, as for
+ * any unknown program.
  */
 export function* serveScript(process: Process, code: string, given = 0): Task<number> {
   if (process.computer.program(toldName)) return yield* guess(process)
@@ -46,7 +47,7 @@ export function* serveScript(process: Process, code: string, given = 0): Task<nu
   return yield* server.run()
 }
 
-/** The first thing that a script answers. */
+/** Extracts a response body from a script's source code. Undefined if no pattern matches. */
 function answerIn(code: string): string | undefined {
   const object = objects.exec(code)
   const found = answers.map((pattern) => pattern.exec(code)).filter((one) => one !== null)
@@ -55,7 +56,10 @@ function answerIn(code: string): string | undefined {
   return answers.map((pattern) => pattern.exec(code)?.[2]).find((one) => one !== undefined)
 }
 
-/** `{'hello': 'world'}`, `{ hello: "world" }` and `hello='world')` as JSON, as far as they are. */
+/**
+ * Converts `{'hello': 'world'}`, `{ hello: "world" }` or `hello='world')` to JSON. Returns the
+ * input unchanged if the conversion fails.
+ */
 function jsonOf(text: string): string {
   const inner = text.replace(/^\{|[})]$/g, '').replace(/,\s*$/, '')
   const quoted = inner

@@ -1,10 +1,12 @@
+// A minimal interpreter for Python, Node.js, Ruby, PHP and Perl scripts that only print, sleep,
+// loop forever and exit.
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Process } from '../../shell/process'
 
 type Language = 'python' | 'node' | 'ruby' | 'php' | 'perl'
 
-/** One thing that a short script does. */
+/** One statement of a simple script. */
 type Step =
   | { readonly kind: 'print'; readonly text: (process: Process) => string }
   | { readonly kind: 'sleep'; readonly seconds: number }
@@ -14,8 +16,8 @@ type Step =
 const stepsMax = 1_000
 
 /**
- * Scripts that only print, wait and end are run; undefined for all others. Those in examples are often
- * no more than that.
+ * Parses a script that only prints, sleeps, loops forever and exits, as many scripts in examples
+ * do. Undefined for any other script.
  */
 export function readSteps(code: string, language: Language): readonly Step[] | undefined {
   const lines = code
@@ -45,6 +47,10 @@ export function readSteps(code: string, language: Language): readonly Step[] | u
   return steps
 }
 
+/**
+ * Parses one statement. Returns `nothing` for an import, and undefined for an unsupported
+ * statement.
+ */
 function readStep(line: string, language: Language): Step | 'nothing' | undefined {
   if (/^(import|from|require|use|const \w+ = require)\b/.test(line)) return 'nothing'
   const printed = /^(?:print|console\.log|puts|echo|say)(?:\s*\(([\s\S]*)\)|\s+([\s\S]+))$/.exec(
@@ -62,7 +68,10 @@ function readStep(line: string, language: Language): Step | 'nothing' | undefine
   return ended ? { kind: 'exit', code: Number(ended[1] || 0) } : undefined
 }
 
-/** Quoted text, numbers, variables of the environment and the host's name, joined by `+` or commas. */
+/**
+ * Parses the argument of a print statement: string literals, numbers, environment variables and the
+ * hostname, joined by `+` or commas. Undefined for any other expression.
+ */
 function readText(
   expression: string,
   language: Language,
@@ -96,7 +105,10 @@ function readText(
   return (process) => texts.map((text) => text(process)).join('')
 }
 
-/** Gives the exit code, or undefined at the end of the steps. */
+/**
+ * Runs a script's statements. Returns the code of an exit statement, or undefined if the script
+ * ends without one.
+ */
 export function* runSteps(process: Process, steps: readonly Step[]): Task<number | undefined> {
   for (const step of steps) {
     if (step.kind === 'print') yield* process.print(step.text(process))

@@ -1,8 +1,9 @@
+// The subset of `mongosh` commands that the simulated MongoDB server evaluates.
 import { changed, type Document, type Json, matches, readValues } from './documents'
 
 export type Databases = { [name: string]: { [collection: string]: Document[] } }
 
-/** What the shell shows: a value, or a text as it is. */
+/** The result of a mongosh command: a value to format, a string to print verbatim, or an error. */
 export type Answer =
   | { readonly value: Json }
   | { readonly text: string }
@@ -11,16 +12,18 @@ export type Answer =
 export interface Place {
   readonly databases: Databases
   database: string
-  /** 24 hexadecimal digits. */
+  /** Generates an ObjectId: 24 hexadecimal digits. */
   readonly newId: () => string
+  /** The replica set name from `--replSet`. Undefined if replication is not enabled. */
   readonly replicaSet: string | undefined
   readonly hostname: string
 }
 
 const value = (given: Json): Answer => ({ value: given })
+/** The number of documents that mongosh prints for a `find` without a limit. */
 const manyShown = 20
 
-/** Does one line of the shell. */
+/** Evaluates one line of mongosh input. */
 export function run(place: Place, line: string): Answer {
   const text = line.trim().replace(/;$/, '')
   const use = /^use\s+(\S+)$/.exec(text)?.[1]

@@ -1,3 +1,5 @@
+// MongoDB documents: parsing and formatting in mongosh syntax, query matching and update operators.
+
 export type Json =
   | string
   | number
@@ -7,7 +9,10 @@ export type Json =
   | { readonly [key: string]: Json }
 export type Document = { readonly [key: string]: Json }
 
-/** Reads what people type in a shell: `{ name: 'a', n: 1 }`, with or without quotes. */
+/**
+ * Parses comma-separated mongosh literals such as `{ name: 'a', n: 1 }`, in which quotes are
+ * optional. Throws a `SyntaxError` for invalid input.
+ */
 export function readValues(text: string): readonly Json[] {
   let at = 0
   const skip = () => {
@@ -78,7 +83,7 @@ export function readValues(text: string): readonly Json[] {
   return values
 }
 
-/** As the shell shows a value: over several lines when it is long. */
+/** Formats a value as mongosh prints it, on several lines if it is long. */
 export function shown(value: Json, indent = ''): string {
   if (typeof value === 'string') {
     return /^[0-9a-f]{24}$/.test(value)
@@ -132,6 +137,9 @@ export function matches(document: Document, query: Document): boolean {
   })
 }
 
+/**
+ * Returns a copy of the document with the `$set`, `$inc`, `$unset` and `$push` operators applied.
+ */
 export function changed(document: Document, update: Document): Document {
   const {
     $set = {},
