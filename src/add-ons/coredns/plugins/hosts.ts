@@ -31,8 +31,8 @@ export const hosts: Plugin = (lines, { keys, deps }, next) => {
   const line = onlyDirective(lines)
   const [file = defaultHostsFile, ...zoneArgs] = line.args
   const zones = zonesOf(zoneArgs, keys)
-  const { ttl, hasReverse, passesOn, own } = optionsOf(line)
-  const inline = parseHosts(own.join('\n'))
+  const { ttl, hasReverse, passesOn: fallthroughZones, own: inlineLines } = optionsOf(line)
+  const inline = parseHosts(inlineLines.join('\n'))
   if (deps.read(file) === undefined)
     deps.log('WARNING', `plugin/hosts: File does not exist: ${file}`)
   return (query) => {
@@ -47,7 +47,8 @@ export const hosts: Plugin = (lines, { keys, deps }, next) => {
       return names.length > 0 ? authoritative(names) : next(query)
     }
     const found = entries.filter(({ names }) => names.includes(name))
-    if (found.length === 0) return fallsThrough(passesOn, name) ? next(query) : replyOf('SERVFAIL')
+    if (found.length === 0)
+      return fallsThrough(fallthroughZones, name) ? next(query) : replyOf('SERVFAIL')
     const matchesFamily = ({ address }: Entry) => address.includes(':') === (type === 'AAAA')
     const addresses = type === 'A' || type === 'AAAA' ? found.filter(matchesFamily) : []
     return authoritative(addresses.map(({ address }) => record(type, address)))
@@ -56,21 +57,21 @@ export const hosts: Plugin = (lines, { keys, deps }, next) => {
 
 function optionsOf({ block }: Directive) {
   let [ttl, hasReverse] = [3_600, true]
-  let passesOn: readonly string[] | undefined
-  const own: string[] = []
+  let fallthroughZones: readonly string[] | undefined
+  const inlineLines: string[] = []
   for (const option of block) {
     const { name, args, last } = option
-    if (name === 'fallthrough') passesOn = args.length > 0 ? zonesOf(args, []) : ['.']
+    if (name === 'fallthrough') fallthroughZones = args.length > 0 ? zonesOf(args, []) : ['.']
     else if (name === 'no_reverse') hasReverse = false
     else if (name === 'ttl') ttl = ttlOf(option)
     else if (name === 'reload') {
       if (args.length !== 1)
         throwParseError(last, 'reload needs a duration (zero seconds to disable)')
-    } else if (passesOn) unknownProperty(option)
+    } else if (fallthroughZones) unknownProperty(option)
     else if (name === '{') wrongArgCount(option)
-    else own.push([name, ...args].join(' '))
+    else inlineLines.push([name, ...args].join(' '))
   }
-  return { ttl, hasReverse, passesOn, own }
+  return { ttl, hasReverse, passesOn: fallthroughZones, own: inlineLines }
 }
 
 function ttlOf({ args, last }: Statement): number {
