@@ -18,17 +18,17 @@ const get = (c: ImageComputer, url: string) => c.run(['curl', '-s', url]).stdout
 describe('agnhost', () => {
   it("mounttest prints a file's content, mode and owner, and fails for a missing file", () => {
     const c = newComputer()
-    const ran = c.boot([
+    const result = c.boot([
       'mounttest',
       '--new_file_0666=/tmp/a',
       '--file_mode=/tmp/a',
       '--file_perm=/tmp/a',
       '--file_owner=/tmp/a',
     ])
-    expect(ran.stdout).toBe(
+    expect(result.stdout).toBe(
       'content of file "/tmp/a": mount-tester new file\n\nmode of file "/tmp/a": -rw-rw-rw-\nperms of file "/tmp/a": -rw-rw-rw-\nowner UID of "/tmp/a": 0\nowner GID of "/tmp/a": 0\n',
     )
-    expect(ran.code).toBe(0)
+    expect(result.code).toBe(0)
     const missing = c.boot(['mounttest', '--file_content=/none'])
     expect(missing.stdout).toBe(
       'error reading file content for "/none": open /none: no such file or directory\n',
@@ -40,13 +40,13 @@ describe('agnhost', () => {
     const c = newComputer()
     const files = c.computer.files.for({ uid: 0, gid: 0 })
     files.write('/tmp/b', 'old')
-    const ran = c.boot(['mounttest', '--file_content_in_loop=/tmp/b'])
+    const result = c.boot(['mounttest', '--file_content_in_loop=/tmp/b'])
     files.write('/tmp/b', 'mount-tester new file\n')
     c.advance(seconds(5))
-    expect(ran.stdout).toContain(
+    expect(result.stdout).toContain(
       'Unexpected content. Expected: mount-tester new file\n. Retrying\n',
     )
-    expect(ran.code).toBe(0)
+    expect(result.code).toBe(0)
   })
 
   it('netexec serves its endpoints, dials other servers and runs shell commands', () => {
@@ -81,14 +81,14 @@ describe('agnhost', () => {
   })
 
   it('logs-generator prints the requested number of log lines', () => {
-    const ran = newComputer().boot(
+    const result = newComputer().boot(
       ['logs-generator', '--log-lines-total=5', '--run-duration', '4s'],
       { patience: seconds(9) },
     )
     expect(
-      ran.stderr.match(/\] \d (GET|PUT|POST) \/api\/v1\/namespaces\/\S+ \d{3}\n/g),
+      result.stderr.match(/\] \d (GET|PUT|POST) \/api\/v1\/namespaces\/\S+ \d{3}\n/g),
     ).toHaveLength(5)
-    expect(ran.code).toBe(0)
+    expect(result.code).toBe(0)
   })
 
   it('liveness is healthy for ten seconds and then fails', () => {
@@ -116,7 +116,7 @@ describe('agnhost', () => {
       kind: 'AdmissionReview',
       request: { uid: 'u', operation: 'CREATE', object },
     })
-    const ran = c.run([
+    const result = c.run([
       'curl',
       '-sk',
       '-H',
@@ -125,8 +125,8 @@ describe('agnhost', () => {
       body,
       `https://localhost:8444/${path}`,
     ])
-    expect(ran.stdout).toContain('"response":{"uid":"u",')
-    expect(ran.stdout).toContain(text)
+    expect(result.stdout).toContain('"response":{"uid":"u",')
+    expect(result.stdout).toContain(text)
   })
 
   it('guestbook stores and returns entries', () => {
@@ -138,9 +138,9 @@ describe('agnhost', () => {
 
   it('nettest needs a service account token, and counts the peers that contact it', () => {
     const c = newComputer()
-    const ran = c.boot(['nettest', '--peers=1'])
-    expect(ran.stderr).toContain('Unable to create config; error: open /var/run/secrets/')
-    expect(ran.code).toBe(1)
+    const result = c.boot(['nettest', '--peers=1'])
+    expect(result.stderr).toContain('Unable to create config; error: open /var/run/secrets/')
+    expect(result.code).toBe(1)
     const token = '/var/run/secrets/kubernetes.io/serviceaccount/token'
     const files = c.computer.files.for({ uid: 0, gid: 0 })
     makePath(files, token, true)
@@ -155,15 +155,15 @@ describe('agnhost', () => {
   it('port-forward-tester sends chunks to a client that sends the expected data', () => {
     const c = newComputer()
     const variables = { BIND_PORT: '80', EXPECTED_CLIENT_DATA: 'abc', CHUNKS: '3', CHUNK_SIZE: '2' }
-    const ran = c.boot(['port-forward-tester'], {
+    const result = c.boot(['port-forward-tester'], {
       variables: { ...variables, CHUNK_INTERVAL: '9' },
     })
     expect(c.run(['sh', '-c', 'echo abc | nc localhost 80']).stdout).toBe('xxxxxx')
     c.advance(seconds(1))
-    expect(ran.stdout).toBe(
+    expect(result.stdout).toBe(
       'Accepted client connection\nReceived expected client data\nShutting down connection\nDone\n',
     )
-    expect(ran.code).toBe(0)
+    expect(result.code).toBe(0)
   })
 
   it('net half-closes a connection while its client waits', () => {
@@ -182,10 +182,10 @@ describe('agnhost', () => {
   })
 
   it('resource-consumer-controller splits the requested load across consumers', () => {
-    const heard: string[] = []
+    const receivedBodies: string[] = []
     const consumers = new LocalNetwork('10.0.0.7')
     const http = ({ body }: { readonly body: string }) => {
-      heard.push(body)
+      receivedBodies.push(body)
       return { status: 200, body: '' }
     }
     consumers.listen(8080, 1, { name: 'consumer', http })
@@ -196,15 +196,15 @@ describe('agnhost', () => {
     expect(post('millicores=250&durationSec=5&requestSizeMillicores=100').stdout).toBe(
       'RC manager: sending 2 requests to consume 100 millicores each and 1 request to consume 50 millicores\nConsumed 100 millicores\nConsumed 100 millicores\nConsumed 50 millicores\n',
     )
-    expect(heard.at(-1)).toBe('millicores=50&durationSec=5')
+    expect(receivedBodies.at(-1)).toBe('millicores=50&durationSec=5')
     expect(post('millicores=250').stdout).toBe('not given function argument\n')
   })
 
   it('audit-proxy prints the audit events that it receives', () => {
     const c = newComputer()
-    const ran = c.boot(['audit-proxy'])
+    const result = c.boot(['audit-proxy'])
     const list = '{"kind":"EventList","items":[{"auditID":"a"}]}'
     c.run(['curl', '-s', '-d', list, 'localhost:8080'])
-    expect(ran.stdout).toBe('{"kind":"Event","apiVersion":"audit.k8s.io/v1","auditID":"a"}\n')
+    expect(result.stdout).toBe('{"kind":"Event","apiVersion":"audit.k8s.io/v1","auditID":"a"}\n')
   })
 })

@@ -64,9 +64,9 @@ const subcommands: {
  * subcommands.
  */
 export function* agnhost(process: Process): Task<number> {
-  const words = process.args.slice(1)
-  const at = words.findIndex((word) => !word.startsWith('-'))
-  const [name, args] = [words[at], words.filter((_, i) => i !== at)]
+  const argv = process.args.slice(1)
+  const nameIndex = argv.findIndex((arg) => !arg.startsWith('-'))
+  const [name, args] = [argv[nameIndex], argv.filter((_, i) => i !== nameIndex)]
   if (name === undefined || name === 'help') {
     const names = Object.keys(subcommands).map((one) => `  ${one}\n`)
     yield* process.print(`Usage:\n  app [command]\n\nAvailable Commands:\n${names.join('')}`)

@@ -6,19 +6,19 @@ import { bindFault, goLog } from '../servers/go'
 import { textAnswer } from '../servers/http'
 import { Server } from '../servers/server'
 
-const group = 'audit.k8s.io/v1'
+const auditApiVersion = 'audit.k8s.io/v1'
 
 /** `agnhost audit-proxy`: receives audit events from an API server and prints one per line. */
 export function* auditProxy(process: Process): Task<number> {
   const server = new Server(process)
   const http = ({ body }: HttpRequest) => {
-    const events = eventsIn(textOf(body))
+    const events = parseEventList(textOf(body))
     if (!events) {
-      goLog(server, `failed decoding buf: ${textOf(body)}, apiVersion: ${group}`)
+      goLog(server, `failed decoding buf: ${textOf(body)}, apiVersion: ${auditApiVersion}`)
       return textAnswer('', 500)
     }
     for (const event of events)
-      server.print(`${JSON.stringify({ kind: 'Event', apiVersion: group, ...event })}\n`)
+      server.print(`${JSON.stringify({ kind: 'Event', apiVersion: auditApiVersion, ...event })}\n`)
     return textAnswer('')
   }
   if (!server.listen(8080, { name: 'audit-proxy', http })) return yield* bindFault(process, 8080)
@@ -28,7 +28,7 @@ export function* auditProxy(process: Process): Task<number> {
 /**
  * Parses the events of an audit `EventList`. Undefined if the JSON is invalid or has another kind.
  */
-function eventsIn(text: string): readonly object[] | undefined {
+function parseEventList(text: string): readonly object[] | undefined {
   try {
     const list = JSON.parse(text) as { readonly kind?: string; readonly items?: readonly object[] }
     return list.kind === 'EventList' ? (list.items ?? []) : undefined

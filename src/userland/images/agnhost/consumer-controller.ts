@@ -7,7 +7,7 @@ import { bindFault, dialFault, GoFlags } from '../servers/go'
 import { pathOf, queryOf, textAnswer } from '../servers/http'
 import { Server } from '../servers/server'
 
-const patience = seconds(30)
+const requestTimeout = seconds(30)
 const requestsMax = 1_000
 
 /** One kind of load (CPU, memory or a custom metric): its query parameters and its messages. */
@@ -15,39 +15,39 @@ interface Consumption {
   /**
    * The name of the query parameter for the total amount. Requests to consumers use the same name.
    */
-  readonly amount: string
+  readonly amountParameter: string
   /** The name of the query parameter for the amount of each request to a consumer. */
-  readonly portion: string
-  readonly plan: (count: number, portion: number, rest: number) => string
-  readonly done: (amount: number, metric: string) => string
+  readonly portionParameter: string
+  readonly formatPlan: (count: number, portionParameter: number, remainder: number) => string
+  readonly formatResult: (amountParameter: number, metric: string) => string
 }
 
-const parts = (unit: string) => (count: number, portion: number, rest: number) =>
-  `sending ${count} requests to consume ${portion} ${unit} each and 1 request to consume ${rest} ${unit}`
+const planFormatter = (unit: string) => (count: number, portion: number, remainder: number) =>
+  `sending ${count} requests to consume ${portion} ${unit} each and 1 request to consume ${remainder} ${unit}`
 
 const consumptions: { readonly [path: string]: Consumption } = {
   '/ConsumeCPU': {
-    amount: 'millicores',
-    portion: 'requestSizeMillicores',
-    plan: parts('millicores'),
-    done: (amount) => `Consumed ${amount} millicores`,
+    amountParameter: 'millicores',
+    portionParameter: 'requestSizeMillicores',
+    formatPlan: planFormatter('millicores'),
+    formatResult: (amount) => `Consumed ${amount} millicores`,
   },
   '/ConsumeMem': {
-    amount: 'megabytes',
-    portion: 'requestSizeMegabytes',
-    plan: parts('MB'),
-    done: (amount) => `Consumed ${amount} megabytes`,
+    amountParameter: 'megabytes',
+    portionParameter: 'requestSizeMegabytes',
+    formatPlan: planFormatter('MB'),
+    formatResult: (amount) => `Consumed ${amount} megabytes`,
   },
   '/BumpMetric': {
-    amount: 'delta',
-    portion: 'requestSizeMetrics',
-    plan: (count, portion, rest) =>
-      `sending ${count} requests to bump custom metric by ${portion} each and 1 request to bump by ${rest}`,
-    done: (amount, metric) => `Bumped metric ${metric} by ${amount}`,
+    amountParameter: 'delta',
+    portionParameter: 'requestSizeMetrics',
+    formatPlan: (count, portion, remainder) =>
+      `sending ${count} requests to bump custom metric by ${portion} each and 1 request to bump by ${remainder}`,
+    formatResult: (amount, metric) => `Bumped metric ${metric} by ${amount}`,
   },
 }
 
-const fault = (text: string, status = 400): HttpResponse => textAnswer(`${text}\n`, status)
+const errorResponse = (text: string, status = 400): HttpResponse => textAnswer(`${text}\n`, status)
 
 /**
  * `agnhost resource-consumer-controller`: splits a requested load into several requests to the
@@ -64,56 +64,56 @@ export function* consumerController(process: Process, args: readonly string[]): 
   const host = `${name}.${namespace}.svc.${domain ?? 'cluster.local'}`
   const target = { host, port: flags.number('consumer-port', 8080) }
   const server = new Server(process)
-  const http = (request: HttpRequest) => spread(process, request, target)
+  const http = (request: HttpRequest) => distributeLoad(process, request, target)
   if (!server.listen(port, { name: 'consumer-controller', http }))
     return yield* bindFault(process, port)
   return yield* server.run()
 }
 
-function spread(
+function distributeLoad(
   { computer }: Process,
   request: HttpRequest,
   { host, port }: { readonly host: string; readonly port: number },
 ): HttpResponse | Future<HttpResponse> {
-  if (request.method !== 'POST') return fault('Bad request. Not a POST request')
+  if (request.method !== 'POST') return errorResponse('Bad request. Not a POST request')
   const path = pathOf(request)
   const consumption = consumptions[path]
-  if (!consumption) return fault('unknown function', 404)
+  if (!consumption) return errorResponse('unknown function', 404)
   const query = queryOf(request)
   const [duration = '', metric = ''] = [query.get('durationSec'), query.get('metric')]
-  const given = [
+  const numericArgs = [
     duration,
-    ...[consumption.amount, consumption.portion].map((key) => query.get(key)),
+    ...[consumption.amountParameter, consumption.portionParameter].map((key) => query.get(key)),
   ]
-  if (given.some((text) => !text) || (path === '/BumpMetric' && metric === ''))
-    return fault('not given function argument')
-  const [, amount = 0, portion = 0] = given.map((text) =>
+  if (numericArgs.some((text) => !text) || (path === '/BumpMetric' && metric === ''))
+    return errorResponse('not given function argument')
+  const [, amount = 0, portion = 0] = numericArgs.map((text) =>
     /^-?\d+$/.test(text ?? '') ? Number(text) : Number.NaN,
   )
   if (Number.isNaN(Number(duration)) || Number.isNaN(amount) || !(portion > 0))
-    return fault('incorrect function argument')
+    return errorResponse('incorrect function argument')
   const count = Math.min(requestsMax, Math.max(0, Math.floor(amount / portion)))
-  const rest = amount - count * portion
-  const amounts = [...Array<number>(count).fill(portion), ...(rest > 0 ? [rest] : [])]
-  let text = `RC manager: ${consumption.plan(count, portion, rest)}\n`
-  const answer = new Future<HttpResponse>()
-  let left = amounts.length
+  const remainder = amount - count * portion
+  const amounts = [...Array<number>(count).fill(portion), ...(remainder > 0 ? [remainder] : [])]
+  let text = `RC manager: ${consumption.formatPlan(count, portion, remainder)}\n`
+  const response = new Future<HttpResponse>()
+  let pending = amounts.length
   const finish = () => {
-    if (left === 0) answer.resolve(textAnswer(text))
+    if (pending === 0) response.resolve(textAnswer(text))
   }
   finish()
   for (const part of amounts) {
-    const body = `${consumption.amount}=${part}&durationSec=${duration}${metric && `&metric=${metric}`}`
+    const body = `${consumption.amountParameter}=${part}&durationSec=${duration}${metric && `&metric=${metric}`}`
     const headers = { host: `${host}:${port}`, 'content-type': 'application/x-www-form-urlencoded' }
     computer.network
-      .http(host, port, { method: 'POST', path, headers, body }, patience)
+      .http(host, port, { method: 'POST', path, headers, body }, requestTimeout)
       .onDone((outcome) => {
         text += outcome.ok
-          ? `${consumption.done(part, metric)}\n`
+          ? `${consumption.formatResult(part, metric)}\n`
           : `Failed to connect to consumer: Post "http://${host}:${port}${path}": ${dialFault(outcome.fault, host, port)}\n`
-        left--
+        pending--
         finish()
       })
   }
-  return answer
+  return response
 }

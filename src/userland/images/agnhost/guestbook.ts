@@ -6,11 +6,11 @@ import { bindFault, dialFault, GoFlags, goLog, routed } from '../servers/go'
 import { jsonAnswer, queryOf, textAnswer } from '../servers/http'
 import { Server } from '../servers/server'
 
-const patience = seconds(5)
+const requestTimeout = seconds(5)
 const retrySeconds = 1
-const registeringSeconds = 15
+const registerTimeoutSeconds = 15
 
-function requestOf(path: string, host: string): HttpRequest {
+function newGetRequest(path: string, host: string): HttpRequest {
   return { method: 'GET', path, headers: { host, 'user-agent': 'Go-http-client/1.1' }, body: '' }
 }
 
@@ -21,30 +21,33 @@ function requestOf(path: string, host: string): HttpRequest {
 export function* guestbook(process: Process, args: readonly string[]): Task<number> {
   const flags = new GoFlags(args)
   const port = flags.number('http-port', 80)
-  const backend = flags.number('backend-port', 6379)
+  const backendPort = flags.number('backend-port', 6379)
   const primary = flags.text('replicaof')
   const server = new Server(process)
   const { network } = process.computer
   const replicas: string[] = []
   let store: { [key: string]: string } = {}
 
-  const ask = (
+  const sendGet = (
     host: string,
     path: string,
-    then: (text: string | undefined, why: string) => void,
+    callback: (text: string | undefined, errorMessage: string) => void,
   ) => {
     network
-      .http(host, backend, requestOf(path, `${host}:${backend}`), patience)
+      .http(host, backendPort, newGetRequest(path, `${host}:${backendPort}`), requestTimeout)
       .onDone((outcome) => {
-        if (outcome.ok) then(outcome.value.body, '')
-        else then(undefined, dialFault(outcome.fault, host, backend))
+        if (outcome.ok) callback(outcome.value.body, '')
+        else callback(undefined, dialFault(outcome.fault, host, backendPort))
       })
   }
 
-  const register = (began: number): void => {
+  const register = (startedAt: number): void => {
     const { computer } = process
-    goLog(server, `Registering to primary: ${primary}:${backend}/register?host=${network.address}`)
-    ask(primary, `/register?host=${network.address}`, (text, why) => {
+    goLog(
+      server,
+      `Registering to primary: ${primary}:${backendPort}/register?host=${network.address}`,
+    )
+    sendGet(primary, `/register?host=${network.address}`, (text, errorMessage) => {
       if (text !== undefined) {
         store = (JSON.parse(text) as { data: typeof store }).data
         goLog(server, `Registered to node: ${primary}`)
@@ -52,16 +55,16 @@ export function* guestbook(process: Process, args: readonly string[]): Task<numb
       }
       goLog(
         server,
-        `encountered error while registering to primary: ${why}. Retrying in ${retrySeconds}s.`,
+        `encountered error while registering to primary: ${errorMessage}. Retrying in ${retrySeconds}s.`,
       )
-      if (computer.now() - began > seconds(registeringSeconds)) {
+      if (computer.now() - startedAt > seconds(registerTimeoutSeconds)) {
         goLog(server, 'Timed out while registering to primary.')
         server.end(1)
-      } else computer.sleep(seconds(retrySeconds)).onDone(() => register(began))
+      } else computer.sleep(seconds(retrySeconds)).onDone(() => register(startedAt))
     })
   }
 
-  const answer = routed({
+  const handler = routed({
     '/get': ({ request }) => {
       const key = queryOf(request).get('key') ?? ''
       goLog(server, `GET /get?key=${key}`)
@@ -75,14 +78,16 @@ export function* guestbook(process: Process, args: readonly string[]): Task<numb
       if (command !== 'get' && command !== 'set')
         return textAnswer(`unsupported cmd: '${command}'\n`, 400)
       if (command === 'set' && key === '') return textAnswer('cannot set with empty key.\n', 400)
-      const passed = new Future<HttpResponse>()
+      const response = new Future<HttpResponse>()
       const host = command === 'get' ? 'agnhost-replica' : 'agnhost-primary'
-      ask(host, `/${command}?key=${key}&value=${value}`, (text, why) => {
-        passed.resolve(
-          text === undefined ? textAnswer(`encountered error: ${why}\n`, 417) : textAnswer(text),
+      sendGet(host, `/${command}?key=${key}&value=${value}`, (text, errorMessage) => {
+        response.resolve(
+          text === undefined
+            ? textAnswer(`encountered error: ${errorMessage}\n`, 417)
+            : textAnswer(text),
         )
       })
-      return passed
+      return response
     },
     '/register': ({ request }) => {
       const host = queryOf(request).get('host') ?? ''
@@ -97,29 +102,29 @@ export function* guestbook(process: Process, args: readonly string[]): Task<numb
       goLog(server, `GET /set?key=${key}&value=${value}`)
       if (key === '') return textAnswer('cannot set with empty key.\n', 400)
       store[key] = value
-      const passed = new Future<HttpResponse>()
-      const pass = (position: number): void => {
+      const response = new Future<HttpResponse>()
+      const propagate = (position: number): void => {
         const replica = replicas[position]
         if (replica === undefined) {
-          passed.resolve(jsonAnswer({ message: 'Updated' }))
+          response.resolve(jsonAnswer({ message: 'Updated' }))
           return
         }
-        ask(replica, `/set?key=${key}&value=${value}`, (text, why) => {
-          if (text !== undefined) pass(position + 1)
+        sendGet(replica, `/set?key=${key}&value=${value}`, (text, errorMessage) => {
+          if (text !== undefined) propagate(position + 1)
           else
-            passed.resolve(
+            response.resolve(
               textAnswer(
-                `encountered error while propagating to replica '${replica}': ${why}\n`,
+                `encountered error while propagating to replica '${replica}': ${errorMessage}\n`,
                 417,
               ),
             )
         })
       }
-      pass(0)
-      return passed
+      propagate(0)
+      return response
     },
   })
-  if (!server.listen(port, { name: 'guestbook', http: answer }))
+  if (!server.listen(port, { name: 'guestbook', http: handler }))
     return yield* bindFault(process, port)
   if (primary !== '') register(process.computer.now())
   return yield* server.run()

@@ -6,10 +6,10 @@ import type { FileNode } from '../../files/node'
 import type { Process } from '../../shell/process'
 import { GoFlags } from '../servers/go'
 
-const content = 'mount-tester new file\n'
+const newFileContent = 'mount-tester new file\n'
 /** Linux's `OVERLAYFS_SUPER_MAGIC`, the file system type that `statfs` returns for overlayfs. */
 const overlayMagic = 2_035_054_128
-const pauseSeconds = 2
+const pollSeconds = 2
 
 /**
  * `agnhost mounttest`: creates and reads files, and prints their file system type, mode and owner.
@@ -20,125 +20,128 @@ export function* mounttest(process: Process, args: readonly string[]): Task<numb
   const { files } = process
   files.umask = 0
   let code = 0
-  const tell = function* <T>(
-    name: string,
-    say: (path: string) => FileResult<T>,
-    text: (path: string, value: T) => string,
-    what: string,
+  const report = function* <T>(
+    flagName: string,
+    inspect: (path: string) => FileResult<T>,
+    format: (path: string, value: T) => string,
+    errorPrefix: string,
   ): Task<void> {
-    const path = flags.text(name)
+    const path = flags.text(flagName)
     if (path === '') return
-    const found = say(path)
-    if (found.ok) yield* process.print(`${text(path, found.value)}\n`)
+    const found = inspect(path)
+    if (found.ok) yield* process.print(`${format(path, found.value)}\n`)
     else {
-      yield* process.print(`${what.replace('PATH', quoted(path))}: ${goText(found.error)}\n`)
+      yield* process.print(
+        `${errorPrefix.replace('PATH', quote(path))}: ${goErrorText(found.error)}\n`,
+      )
       code = 1
     }
   }
-  yield* tell(
+  yield* report(
     'fs_type',
     (path) => files.find(path),
-    (path, place) => {
-      const kind = place.mount.source === 'tmpfs' ? 'tmpfs' : overlayMagic
-      return `mount type of ${quoted(path)}: ${kind}`
+    (path, resolved) => {
+      const kind = resolved.mount.source === 'tmpfs' ? 'tmpfs' : overlayMagic
+      return `mount type of ${quote(path)}: ${kind}`
     },
     'error from statfs(PATH)',
   )
   for (const mode of ['0644', '0666', '0660', '0777']) {
     const path = flags.text(`new_file_${mode}`)
     if (path === '') continue
-    const written = files.write(path, content, Number.parseInt(mode, 8))
+    const written = files.write(path, newFileContent, Number.parseInt(mode, 8))
     if (written.ok) code = (yield* printContent(process, path)) || code
     else {
-      const why = `open ${path}: ${goText(written.error)}`
-      yield* process.print(`error writing new file ${quoted(path)}: ${why}\n`)
+      const reason = `open ${path}: ${goErrorText(written.error)}`
+      yield* process.print(`error writing new file ${quote(path)}: ${reason}\n`)
       code = 1
     }
   }
   const stat = (path: string) => files.stat(path)
-  yield* tell(
+  yield* report(
     'file_mode',
     stat,
-    (path, node) => `mode of file ${quoted(path)}: ${modeText(node)}`,
+    (path, node) => `mode of file ${quote(path)}: ${formatFileMode(node)}`,
     'error from Stat(PATH)',
   )
-  yield* tell(
+  yield* report(
     'file_perm',
     stat,
-    (path, { mode }) => `perms of file ${quoted(path)}: -${rights(mode)}`,
+    (path, { mode }) => `perms of file ${quote(path)}: -${formatPermissions(mode)}`,
     'error from Stat(PATH)',
   )
-  yield* tell(
+  yield* report(
     'file_owner',
     stat,
     (path, { uid, gid }) => {
-      return `owner UID of ${quoted(path)}: ${uid}\nowner GID of ${quoted(path)}: ${gid}`
+      return `owner UID of ${quote(path)}: ${uid}\nowner GID of ${quote(path)}: ${gid}`
     },
     'error from stat(PATH)',
   )
-  const shown = flags.text('file_content')
-  if (shown !== '') code = (yield* printContent(process, shown)) || code
-  const watched = flags.text('file_content_in_loop')
-  if (watched !== '') code = (yield* watch(process, watched, flags)) || code
+  const contentPath = flags.text('file_content')
+  if (contentPath !== '') code = (yield* printContent(process, contentPath)) || code
+  const polledPath = flags.text('file_content_in_loop')
+  if (polledPath !== '') code = (yield* pollContent(process, polledPath, flags)) || code
   return code
 }
 
 function* printContent(process: Process, path: string): Task<number> {
   const read = process.files.read(path)
   if (!read.ok) {
-    const why = `open ${path}: ${goText(read.error)}`
-    yield* process.print(`error reading file content for ${quoted(path)}: ${why}\n`)
+    const reason = `open ${path}: ${goErrorText(read.error)}`
+    yield* process.print(`error reading file content for ${quote(path)}: ${reason}\n`)
     return 1
   }
-  yield* process.write(`${bytesOf(`content of file ${quoted(path)}: `)}${read.value}\n`)
+  yield* process.write(`${bytesOf(`content of file ${quote(path)}: `)}${read.value}\n`)
   return 0
 }
 
 /** Implements `--file_content_in_loop`: polls a file so that a test can observe updates to it. */
-function* watch(process: Process, path: string, flags: GoFlags): Task<number> {
+function* pollContent(process: Process, path: string, flags: GoFlags): Task<number> {
   const { computer, files } = process
-  const until = computer.now() + seconds(flags.number('retry_time', 180))
-  const ends = flags.is('break_on_expected_content', true)
+  const deadline = computer.now() + seconds(flags.number('retry_time', 180))
+  const stopsOnMatch = flags.is('break_on_expected_content', true)
   let code = 0
-  while (computer.now() < until) {
+  while (computer.now() < deadline) {
     const read = files.read(path)
     code = read.ok ? 0 : 1
     if (read.ok) {
       yield* printContent(process, path)
-      if (ends && read.value === content) return 0
-      if (ends) yield* process.print(`Unexpected content. Expected: ${content}. Retrying\n`)
+      if (stopsOnMatch && read.value === newFileContent) return 0
+      if (stopsOnMatch)
+        yield* process.print(`Unexpected content. Expected: ${newFileContent}. Retrying\n`)
     } else {
       yield* process.print(
-        `Error reading file ${path}: open ${path}: ${goText(read.error)}, retrying\n`,
+        `Error reading file ${path}: open ${path}: ${goErrorText(read.error)}, retrying\n`,
       )
     }
-    yield* wait(computer.sleep(seconds(pauseSeconds)))
+    yield* wait(computer.sleep(seconds(pollSeconds)))
   }
   return code
 }
 
-function quoted(path: string): string {
+function quote(path: string): string {
   return JSON.stringify(path)
 }
 
 /** Returns the message for an errno as Go prints it, starting with a lowercase letter. */
-export function goText(error: Errno): string {
+export function goErrorText(error: Errno): string {
   const text = errorText(error)
   return text[0]?.toLowerCase() + text.slice(1)
 }
 
 /** Formats a file's type and mode like Go's `FileMode.String`. */
-function modeText({ type, mode }: FileNode): string {
+function formatFileMode({ type, mode }: FileNode): string {
   const kind = type === 'folder' ? 'd' : type === 'link' ? 'L' : ''
   const special = [
     [0o4000, 'u'],
     [0o2000, 'g'],
     [0o1000, 't'],
   ] as const
-  const signs = kind + special.map(([bit, sign]) => ((mode & bit) === 0 ? '' : sign)).join('')
-  return (signs || '-') + rights(mode)
+  const prefix = kind + special.map(([bit, char]) => ((mode & bit) === 0 ? '' : char)).join('')
+  return (prefix || '-') + formatPermissions(mode)
 }
 
-function rights(mode: number): string {
-  return [...'rwxrwxrwx'].map((sign, i) => (((mode >> (8 - i)) & 1) === 1 ? sign : '-')).join('')
+function formatPermissions(mode: number): string {
+  return [...'rwxrwxrwx'].map((char, i) => (((mode >> (8 - i)) & 1) === 1 ? char : '-')).join('')
 }

@@ -8,26 +8,26 @@ import { goNotFound, pathOf, textAnswer } from '../servers/http'
 import { Server } from '../servers/server'
 
 /** The connect timeout if none is set: about the time after which Linux stops retrying a SYN. */
-const noLimit = seconds(130)
+const defaultConnectTimeout = seconds(130)
 
-interface Options {
+interface RunnerOptions {
   readonly LocalAddr?: string
   readonly RemoteAddr?: string
   readonly TimeoutSeconds?: number
   readonly PostFinTimeoutSeconds?: number
 }
 
-interface Report {
+interface RunnerResult {
   readonly log: string
   /** The runner's error message. Undefined if the runner succeeded. */
-  readonly fault?: string
+  readonly error?: string
 }
 
 /** Runs one end of a network test. Returns an error message, or undefined on success. */
 type Runner = (
   server: Server,
-  options: Options,
-  say: (text: string) => void,
+  options: RunnerOptions,
+  logLine: (text: string) => void,
 ) => Task<string | undefined>
 
 const portOf = (address = ''): number => Number(/:(\d+)$/.exec(address)?.[1])
@@ -37,61 +37,61 @@ const portOf = (address = ''): number => Number(/:(\d+)$/.exec(address)?.[1])
  * upstream e2e test uses them to check conntrack's timeout for `CLOSE_WAIT`.
  */
 const runners: { readonly [name: string]: Runner } = {
-  *'nat-closewait-server'({ process }, { LocalAddr = '', PostFinTimeoutSeconds = 0 }, say) {
+  *'nat-closewait-server'({ process }, { LocalAddr = '', PostFinTimeoutSeconds = 0 }, logLine) {
     const { computer } = process
     const { network } = computer
     const port = portOf(LocalAddr)
-    const called = new Future<void>()
+    const connected = new Future<void>()
     const talk = () => {
-      if (!called.done) called.resolve()
+      if (!connected.done) connected.resolve()
       return ''
     }
     if (!network.listen(port, process.pid, { name: 'net', talk }))
       return `listen tcp ${LocalAddr}: bind: address already in use`
-    say(`Server listening on ${LocalAddr}`)
-    yield* wait(called)
-    say('Client connected')
-    say(`Server sent FIN, waiting ${PostFinTimeoutSeconds} seconds`)
+    logLine(`Server listening on ${LocalAddr}`)
+    yield* wait(connected)
+    logLine('Client connected')
+    logLine(`Server sent FIN, waiting ${PostFinTimeoutSeconds} seconds`)
     yield* wait(computer.sleep(seconds(PostFinTimeoutSeconds)))
     network.close(port)
-    say('Done')
+    logLine('Done')
     return undefined
   },
-  *'nat-closewait-client'({ process }, options, say) {
+  *'nat-closewait-client'({ process }, options, logLine) {
     const { RemoteAddr = '', TimeoutSeconds = 0, PostFinTimeoutSeconds = 0 } = options
     const host = RemoteAddr.replace(/:\d+$/, '')
     const port = portOf(RemoteAddr)
     const { computer } = process
-    const limit = TimeoutSeconds > 0 ? seconds(TimeoutSeconds) : noLimit
-    const met = yield* wait(computer.network.connect(host, port, limit))
-    if (!met.ok) return dialFault(met.fault, host, port)
-    say('Connected to server')
+    const timeout = TimeoutSeconds > 0 ? seconds(TimeoutSeconds) : defaultConnectTimeout
+    const connection = yield* wait(computer.network.connect(host, port, timeout))
+    if (!connection.ok) return dialFault(connection.fault, host, port)
+    logLine('Connected to server')
     const talk = { protocol: 'text', session: `net ${process.pid}`, text: '' }
-    const heard = yield* wait(computer.network.talk(host, port, talk, limit))
-    if (heard.ok && heard.value !== '') return 'Got data but expected EOF'
-    say(`Server has half-closed the connection, waiting ${PostFinTimeoutSeconds} seconds`)
+    const reply = yield* wait(computer.network.talk(host, port, talk, timeout))
+    if (reply.ok && reply.value !== '') return 'Got data but expected EOF'
+    logLine(`Server has half-closed the connection, waiting ${PostFinTimeoutSeconds} seconds`)
     yield* wait(computer.sleep(seconds(PostFinTimeoutSeconds)))
-    say('Done')
+    logLine('Done')
     return undefined
   },
 }
 
-function* execute(server: Server, name: string, text: string): Task<Report> {
+function* execute(server: Server, name: string, text: string): Task<RunnerResult> {
   const runner = runners[name]
-  if (!runner) return { log: '', fault: `Invalid runner: '${name}', see --help` }
-  let options: Options
+  if (!runner) return { log: '', error: `Invalid runner: '${name}', see --help` }
+  let options: RunnerOptions
   try {
-    options = JSON.parse(text) as Options
+    options = JSON.parse(text) as RunnerOptions
   } catch {
-    const why = text === '' ? 'unexpected end of JSON input' : 'invalid character'
-    return { log: '', fault: `Invalid options JSON: ${why}` }
+    const reason = text === '' ? 'unexpected end of JSON input' : 'invalid character'
+    return { log: '', error: `Invalid options JSON: ${reason}` }
   }
   goLog(server, `Options: ${JSON.stringify(options)}`)
   let log = ''
-  const fault = yield* runner(server, options, (line) => {
+  const error = yield* runner(server, options, (line) => {
     log += `# ${line}\n`
   })
-  return fault === undefined ? { log } : { log, fault }
+  return error === undefined ? { log } : { log, error }
 }
 
 /**
@@ -109,29 +109,29 @@ export function* net(process: Process, args: readonly string[]): Task<number> {
   }
   if (serve === '') {
     server.do(function* () {
-      const { log, fault } = yield* execute(server, runner, flags.text('options'))
-      if (fault !== undefined) goLog(server, `Error: ${fault}`)
+      const { log, error } = yield* execute(server, runner, flags.text('options'))
+      if (error !== undefined) goLog(server, `Error: ${error}`)
       server.print(`output:\n\n${log}`)
-      server.end(fault === undefined ? 0 : 1)
+      server.end(error === undefined ? 0 : 1)
     })
     return yield* server.run()
   }
   const port = portOf(serve)
   goLog(server, `Running server on ${serve}`)
-  const isFree = server.listen(port, {
+  const isBound = server.listen(port, {
     name: 'net',
     http: (request) => {
       const [, run, name = ''] = pathOf(request).split('/')
       if (run !== 'run') return goNotFound
-      const answer = new Future<HttpResponse>()
+      const response = new Future<HttpResponse>()
       server.do(function* () {
-        const { log, fault } = yield* execute(server, name, textOf(request.body))
-        const text = fault === undefined ? 'ok' : `Error from runner: ${fault}`
-        answer.resolve(textAnswer(`${text}\noutput:\n\n${log}`, fault === undefined ? 200 : 500))
+        const { log, error } = yield* execute(server, name, textOf(request.body))
+        const text = error === undefined ? 'ok' : `Error from runner: ${error}`
+        response.resolve(textAnswer(`${text}\noutput:\n\n${log}`, error === undefined ? 200 : 500))
       })
-      return answer
+      return response
     },
   })
-  if (!isFree) return yield* bindFault(process, port)
+  if (!isBound) return yield* bindFault(process, port)
   return yield* server.run()
 }

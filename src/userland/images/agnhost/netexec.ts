@@ -11,7 +11,7 @@ import { Server } from '../servers/server'
 import { plainTime } from '../servers/times'
 
 const triesMax = 1_000
-const patience = seconds(5)
+const dialTimeout = seconds(5)
 
 /**
  * `agnhost netexec`: serves HTTP, UDP and SCTP, with endpoints that dial other servers and run
@@ -23,21 +23,28 @@ export function* netexec(process: Process, args: readonly string[]): Task<number
   const port = flags.number('http-port', 8080)
   const udpPort = flags.text('udp-port') === '-1' ? 0 : flags.number('udp-port', 8081)
   const server = new Server(process)
-  const answer = routed(routesOf(server))
+  const handler = routed(routesOf(server))
   const override = flags.text('http-override')
   const certificate = flags.text('tls-cert-file')
-  const read = certificate === '' ? undefined : files.read(certificate)
+  const certificateFile = certificate === '' ? undefined : files.read(certificate)
   goLog(server, `Started HTTP server on port ${port}`)
-  const isFree = server.listen(port, {
+  const isBound = server.listen(port, {
     name: 'netexec',
     http: (request, from) => {
-      const asked = override === '' ? request : { ...request, method: 'GET', path: override }
-      const given = answer(asked, from)
-      if (!read || given instanceof Future) return given
-      return { ...given, certificate: certificateIn(read.ok ? read.value : '', computer.hostname) }
+      const effectiveRequest =
+        override === '' ? request : { ...request, method: 'GET', path: override }
+      const response = handler(effectiveRequest, from)
+      if (!certificateFile || response instanceof Future) return response
+      return {
+        ...response,
+        certificate: certificateIn(
+          certificateFile.ok ? certificateFile.value : '',
+          computer.hostname,
+        ),
+      }
     },
   })
-  if (!isFree) return yield* bindFault(process, port)
+  if (!isBound) return yield* bindFault(process, port)
   const sctpPort = flags.number('sctp-port', -1)
   for (const [protocol, number] of [
     ['udp', udpPort],
@@ -48,10 +55,10 @@ export function* netexec(process: Process, args: readonly string[]): Task<number
       name: 'netexec',
       protocol,
       talk: ({ text }, from) => {
-        const [, word = '', rest = ''] = /^(\S*)\s*([\s\S]*?)\s*$/.exec(text) ?? []
-        if (/^hostname$/i.test(word)) return computer.hostname
-        if (word.toLowerCase() === 'echo') return rest
-        return word.toLowerCase() === 'clientip' ? `${from}:${clientPort(from, 1)}` : ''
+        const [, command = '', argument = ''] = /^(\S*)\s*([\s\S]*?)\s*$/.exec(text) ?? []
+        if (/^hostname$/i.test(command)) return computer.hostname
+        if (command.toLowerCase() === 'echo') return argument
+        return command.toLowerCase() === 'clientip' ? `${from}:${clientPort(from, 1)}` : ''
       },
     })
   }
@@ -75,14 +82,14 @@ function routesOf(server: Server): Routes {
       goLog(server, 'GET /clientip')
       return textAnswer(`${from}:${clientPort(from, ++count)}`)
     },
-    '/dial': ({ request }) => dial(server, queryOf(request)),
+    '/dial': ({ request }) => handleDial(server, queryOf(request)),
     '/echo': ({ request }) => {
       const query = queryOf(request)
       const [message, code] = [query.get('msg') ?? '', query.get('code') ?? '']
       goLog(server, `GET /echo?msg=${message}&code=${code}`)
       return textAnswer(message, code === '' ? 200 : Number(code) || 200)
     },
-    '/exit': ({ request }) => exit(server, queryOf(request)),
+    '/exit': ({ request }) => handleExit(server, queryOf(request)),
     '/healthz': () => {
       goLog(server, 'GET /healthz')
       return { status: 200, body: '' }
@@ -95,7 +102,7 @@ function routesOf(server: Server): Routes {
       goLog(server, `GET /redirect?location=${location}&code=${code}`)
       return textAnswer('', Number(code) || 302, { Location: location })
     },
-    '/shell': ({ request }) => shell(server, queryOf(request)),
+    '/shell': ({ request }) => handleShell(server, queryOf(request)),
     '/shutdown': () => {
       goLog(server, 'GET /shutdown')
       server.end(0)
@@ -114,33 +121,35 @@ function routesOf(server: Server): Routes {
   }
 }
 
-function shell(server: Server, query: ReadonlyMap<string, string>): Future<HttpResponse> {
+function handleShell(server: Server, query: ReadonlyMap<string, string>): Future<HttpResponse> {
   const command = query.get('shellCommand') || query.get('cmd') || ''
   goLog(server, `GET /shell?cmd=${command}`)
-  const answer = new Future<HttpResponse>()
+  const response = new Future<HttpResponse>()
   captured(server.process, ['/bin/sh', '-c', command]).onDone(({ output, code }) => {
     const result = {
       ...(code === 0 ? {} : { error: `exit status ${code}` }),
       ...(output === '' ? {} : { output }),
     }
-    const shown = Object.entries(result).map(([name, value]) => `${name}:${value}`)
-    goLog(server, `Output: map[${shown.join(' ')}]`)
-    answer.resolve(jsonAnswer(result))
+    const entries = Object.entries(result).map(([name, value]) => `${name}:${value}`)
+    goLog(server, `Output: map[${entries.join(' ')}]`)
+    response.resolve(jsonAnswer(result))
   })
-  return answer
+  return response
 }
 
-function exit(server: Server, query: ReadonlyMap<string, string>): HttpResponse {
+function handleExit(server: Server, query: ReadonlyMap<string, string>): HttpResponse {
   const [code = '', timeout = '', wait = ''] = ['code', 'timeout', 'wait'].map(
     (name) => query.get(name) ?? '',
   )
   goLog(server, `GET /exit?code=${code}&timeout=${timeout}&wait=${wait}`)
-  const shown = (text: string) => (text === '' ? '0s' : text)
+  const formatDuration = (text: string) => (text === '' ? '0s' : text)
   goLog(
     server,
-    `Will begin shutdown in ${shown(wait)}, allowing ${shown(timeout)} for connections to close, then will exit with ${Number(code) || 0}`,
+    `Will begin shutdown in ${formatDuration(wait)}, allowing ${formatDuration(timeout)} for connections to close, then will exit with ${Number(code) || 0}`,
   )
-  server.process.computer.sleep(durationOf(wait)).onDone(() => server.end(Number(code) || 0))
+  server.process.computer
+    .sleep(parseDurationOrZero(wait))
+    .onDone(() => server.end(Number(code) || 0))
   return textAnswer('')
 }
 
@@ -148,7 +157,7 @@ function exit(server: Server, query: ReadonlyMap<string, string>): HttpResponse 
  * Parses a Go duration into whole microseconds. Returns 0 if the duration is missing, invalid or
  * negative.
  */
-export function durationOf(text: string): number {
+export function parseDurationOrZero(text: string): number {
   const micros = parseGoDuration(text)
   return typeof micros === 'number' ? Math.max(0, Math.round(micros)) : 0
 }
@@ -157,7 +166,7 @@ export function durationOf(text: string): number {
  * Handles netexec's `/dial`: sends `tries` requests to another server, one at a time, and responds
  * with all responses and errors.
  */
-function dial(
+function handleDial(
   server: Server,
   query: ReadonlyMap<string, string>,
 ): HttpResponse | Future<HttpResponse> {
@@ -176,13 +185,13 @@ function dial(
   if (!/^(http|udp|sctp|)$/.test(protocol))
     return textAnswer(`unsupported protocol. ${protocol}\n`, 400)
   const tries = Math.min(triesMax, value('tries') === '' ? 1 : Number(value('tries')))
-  const answer = new Future<HttpResponse>()
+  const response = new Future<HttpResponse>()
   const responses: string[] = []
   const errors: string[] = []
   const { network } = server.process.computer
-  const ask = (left: number): void => {
-    if (left <= 0) {
-      answer.resolve(
+  const attempt = (remaining: number): void => {
+    if (remaining <= 0) {
+      response.resolve(
         jsonAnswer({
           ...(errors.length > 0 ? { errors } : {}),
           ...(responses.length > 0 ? { responses } : {}),
@@ -190,7 +199,7 @@ function dial(
       )
       return
     }
-    said(network, protocol, { host, port, request }).onDone((outcome) => {
+    dialOnce(network, protocol, { host, port, request }).onDone((outcome) => {
       if (outcome.ok) responses.push(outcome.value)
       else if (protocol === 'udp')
         errors.push("reading from udp connection failed. err:'read udp: i/o timeout'")
@@ -198,27 +207,27 @@ function dial(
         errors.push(
           `Get "http://${host}:${port}/${request}": ${dialFault(outcome.fault, host, port)}`,
         )
-      ask(left - 1)
+      attempt(remaining - 1)
     })
   }
-  ask(tries)
-  return answer
+  attempt(tries)
+  return response
 }
 
-function said(
+function dialOnce(
   network: Network,
   protocol: string,
   { host, port, request }: { host: string; port: number; request: string },
 ): Future<NetworkResult<string>> {
   if (protocol === 'udp' || protocol === 'sctp') {
-    return network.talk(host, port, { protocol, session: '', text: request }, patience)
+    return network.talk(host, port, { protocol, session: '', text: request }, dialTimeout)
   }
-  const text = new Future<NetworkResult<string>>()
+  const reply = new Future<NetworkResult<string>>()
   const headers = { host: `${host}:${port}`, 'user-agent': 'Go-http-client/1.1' }
   network
-    .http(host, port, { method: 'GET', path: `/${request}`, headers, body: '' }, patience)
+    .http(host, port, { method: 'GET', path: `/${request}`, headers, body: '' }, dialTimeout)
     .onDone((outcome) =>
-      text.resolve(outcome.ok ? { ok: true, value: outcome.value.body } : outcome),
+      reply.resolve(outcome.ok ? { ok: true, value: outcome.value.body } : outcome),
     )
-  return text
+  return reply
 }

@@ -6,7 +6,7 @@ import type { Process } from '../../shell/process'
 import { bindFault, GoFlags, goLog, routed } from '../servers/go'
 import { textAnswer } from '../servers/http'
 import { Server } from '../servers/server'
-import { askApi, ownToken } from './in-cluster'
+import { readServiceAccountToken, requestApiServer } from './in-cluster'
 
 const rounds = 15
 const logMax = 500
@@ -23,7 +23,7 @@ interface State {
 
 type Counts = { [name: string]: number }
 
-function counted(counts: Counts | null, name: string): Counts {
+function incrementCount(counts: Counts | null, name: string): Counts {
   const all: Counts = { ...counts, [name]: (counts?.[name] ?? 0) + 1 }
   return Object.fromEntries(Object.entries(all).sort(([a], [b]) => (a < b ? -1 : 1)))
 }
@@ -46,7 +46,7 @@ export function* nettest(process: Process, args: readonly string[]): Task<number
     Log: null,
     StillContactingPeers: true,
   }
-  const met = (counts: Counts | null) => Object.keys(counts ?? {}).length >= peers
+  const hasEnoughPeers = (counts: Counts | null) => Object.keys(counts ?? {}).length >= peers
   const http = routed({
     '/quit': () => {
       server.end(0)
@@ -54,10 +54,10 @@ export function* nettest(process: Process, args: readonly string[]): Task<number
     },
     '/read': () => textAnswer(JSON.stringify(state, null, '\t')),
     '/status': () => {
-      if (met(state.Sent) && met(state.Received)) return textAnswer('pass')
+      if (hasEnoughPeers(state.Sent) && hasEnoughPeers(state.Received)) return textAnswer('pass')
       return textAnswer(state.StillContactingPeers ? 'running' : 'fail')
     },
-    '/write': ({ request }) => write(state, textOf(request.body)),
+    '/write': ({ request }) => handleWrite(state, textOf(request.body)),
   })
   if (!server.listen(port, { name: 'nettest', http })) return yield* bindFault(process, port)
   const delay = flags.number('delay-shutdown', 0)
@@ -66,90 +66,92 @@ export function* nettest(process: Process, args: readonly string[]): Task<number
       goLog(server, `Sleeping ${delay} seconds before exit ...`),
     )
   }
-  if (ownToken(process) === undefined) {
-    const why =
+  if (readServiceAccountToken(process) === undefined) {
+    const reason =
       'open /var/run/secrets/kubernetes.io/serviceaccount/token: no such file or directory'
-    goLog(server, `Unable to create config; error: ${why}\n`)
+    goLog(server, `Unable to create config; error: ${reason}\n`)
     server.end(1)
-  } else server.do(() => meetOthers(server, state, { service, peers }))
+  } else server.do(() => contactOthers(server, state, { service, peers }))
   return yield* server.run()
 }
 
-function write(state: State, body: string): HttpResponse {
+function handleWrite(state: State, body: string): HttpResponse {
   let source: unknown
   try {
     source = (JSON.parse(body) as { readonly Source?: unknown }).Source
   } catch {
     state.Errors = [...(state.Errors ?? []), body === '' ? 'EOF' : 'invalid character in body']
   }
-  if (typeof source === 'string' && source !== '') state.Received = counted(state.Received, source)
+  if (typeof source === 'string' && source !== '')
+    state.Received = incrementCount(state.Received, source)
   else {
-    const fault = `${state.Hostname}: Got request with no source`
-    state.Errors = [...(state.Errors ?? []), fault]
+    const message = `${state.Hostname}: Got request with no source`
+    state.Errors = [...(state.Errors ?? []), message]
   }
   return textAnswer(`${JSON.stringify({ Hostname: state.Hostname })}\n`)
 }
 
-interface Peers {
+interface PeerOptions {
   readonly service: string
   readonly peers: number
 }
 
-function* meetOthers(server: Server, state: State, { service, peers }: Peers): Task<void> {
+function* contactOthers(server: Server, state: State, { service, peers }: PeerOptions): Task<void> {
   const { process } = server
   const { computer } = process
-  const pause = seconds(Math.max(5, Math.floor(peers / 10)))
-  const patience: Micros = Math.max(minutes(5), seconds(peers))
-  const note = (text: string) => {
+  const retryInterval = seconds(Math.max(5, Math.floor(peers / 10)))
+  const timeout: Micros = Math.max(minutes(5), seconds(peers))
+  const appendLog = (text: string) => {
     state.Log = [...(state.Log ?? []), text].slice(-logMax)
   }
-  const until = computer.now() + patience
+  const deadline = computer.now() + timeout
   for (;;) {
-    const version = yield* wait(askApi(process, '/version'))
+    const version = yield* wait(requestApiServer(process, '/version'))
     if (version.ok && version.value.status === 200) break
-    if (computer.now() > until) {
+    if (computer.now() > deadline) {
       yield* process.errors.write('Unable to contact Kubernetes\n')
       server.end(1)
       return
     }
-    yield* wait(computer.sleep(pause))
+    yield* wait(computer.sleep(retryInterval))
   }
-  const others = function* (): Task<readonly Place[]> {
+  const listPeers = function* (): Task<readonly PeerAddress[]> {
     const [namespace, name] = service.split('/')
     const path = `/api/v1/namespaces/${namespace}/endpoints/${name}`
-    const answer = yield* wait(askApi(process, path))
-    if (answer.ok && answer.value.status === 200) return placesIn(textOf(answer.value.body))
-    note(`Unable to read the endpoints for ${service}: endpoints "${name}" not found.`)
+    const response = yield* wait(requestApiServer(process, path))
+    if (response.ok && response.value.status === 200)
+      return parseEndpointAddresses(textOf(response.value.body))
+    appendLog(`Unable to read the endpoints for ${service}: endpoints "${name}" not found.`)
     return []
   }
-  while (computer.now() < until) {
-    const found = yield* others()
+  while (computer.now() < deadline) {
+    const found = yield* listPeers()
     if (found.length >= peers) break
-    note(
+    appendLog(
       `${service} has ${found.length} endpoints ([${found.map(urlOf).join(' ')}]), which is less than ${peers} as expected. Waiting for all endpoints to come up.`,
     )
-    yield* wait(computer.sleep(pause))
+    yield* wait(computer.sleep(retryInterval))
   }
   for (let round = 0; round < rounds; round++) {
-    for (const place of yield* others()) {
-      note(`Attempting to contact ${urlOf(place)}`)
-      const name = yield* call(process, state.Hostname, place)
-      if (name) state.Sent = counted(state.Sent, name)
-      else note(`Warning: unable to contact the endpoint "${urlOf(place)}"`)
+    for (const peer of yield* listPeers()) {
+      appendLog(`Attempting to contact ${urlOf(peer)}`)
+      const name = yield* contactPeer(process, state.Hostname, peer)
+      if (name) state.Sent = incrementCount(state.Sent, name)
+      else appendLog(`Warning: unable to contact the endpoint "${urlOf(peer)}"`)
     }
-    yield* wait(computer.sleep(pause))
+    yield* wait(computer.sleep(retryInterval))
   }
   state.StillContactingPeers = false
 }
 
-interface Place {
+interface PeerAddress {
   readonly ip: string
   readonly port: number
 }
 
-const urlOf = ({ ip, port }: Place): string => `http://${ip}:${port}`
+const urlOf = ({ ip, port }: PeerAddress): string => `http://${ip}:${port}`
 
-function placesIn(body: string): readonly Place[] {
+function parseEndpointAddresses(body: string): readonly PeerAddress[] {
   const { subsets = [] } = JSON.parse(body) as {
     readonly subsets?: readonly {
       readonly addresses?: readonly { readonly ip: string }[]
@@ -165,16 +167,20 @@ function placesIn(body: string): readonly Place[] {
  * Posts this pod's hostname to a peer's `/write` endpoint and returns the peer's hostname.
  * Undefined if the request fails.
  */
-function* call(process: Process, source: string, place: Place): Task<string | undefined> {
-  const host = `${place.ip}:${place.port}`
+function* contactPeer(
+  process: Process,
+  source: string,
+  peer: PeerAddress,
+): Task<string | undefined> {
+  const host = `${peer.ip}:${peer.port}`
   const request = {
     method: 'POST',
     path: '/write',
     headers: { host, 'content-type': 'application/json' },
-    body: JSON.stringify({ Source: source, Dest: urlOf(place) }),
+    body: JSON.stringify({ Source: source, Dest: urlOf(peer) }),
   }
   const { network } = process.computer
-  const answer = yield* wait(network.http(place.ip, place.port, request, seconds(30)))
-  if (!answer.ok || answer.value.status !== 200) return undefined
-  return (JSON.parse(textOf(answer.value.body)) as { readonly Hostname?: string }).Hostname
+  const response = yield* wait(network.http(peer.ip, peer.port, request, seconds(30)))
+  if (!response.ok || response.value.status !== 200) return undefined
+  return (JSON.parse(textOf(response.value.body)) as { readonly Hostname?: string }).Hostname
 }

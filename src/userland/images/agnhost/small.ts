@@ -9,33 +9,33 @@ import { bindFault, dialFault, GoFlags, goLog, routed } from '../servers/go'
 import { clientPort, queryOf, textAnswer } from '../servers/http'
 import { Server } from '../servers/server'
 import { klogTime } from '../servers/times'
-import { askApi, ownToken } from './in-cluster'
-import { durationOf } from './netexec'
+import { readServiceAccountToken, requestApiServer } from './in-cluster'
+import { parseDurationOrZero } from './netexec'
 
 type Subcommand = (process: Process, args: readonly string[]) => Task<number>
 
 /** The connect timeout if none is set: about the time after which Linux stops retrying a SYN. */
-const noLimit = seconds(130)
-const aliveSeconds = 10
+const defaultConnectTimeout = seconds(130)
+const healthySeconds = 10
 
 export const connect: Subcommand = function* (process, args) {
   const flags = new GoFlags(args)
   const [target = ''] = flags.rest
   const { network } = process.computer
-  const say = function* (text: string): Task<number> {
+  const fail = function* (text: string): Task<number> {
     yield* process.errors.write(`${text}\n`)
     return 1
   }
   const [, host = '', port] = /^\[?(.*?)\]?:(\d+)$/.exec(target) ?? []
-  if (port === undefined) return yield* say(`UNKNOWN: address ${target}: missing port in address`)
-  const limit = durationOf(flags.text('timeout')) || noLimit
-  const found = yield* wait(network.resolve(host, limit))
-  if (!found.ok || found.value.length === 0) return yield* say(`DNS: lookup ${host}: no such host`)
-  const outcome = yield* wait(network.connect(host, Number(port), limit))
+  if (port === undefined) return yield* fail(`UNKNOWN: address ${target}: missing port in address`)
+  const timeout = parseDurationOrZero(flags.text('timeout')) || defaultConnectTimeout
+  const found = yield* wait(network.resolve(host, timeout))
+  if (!found.ok || found.value.length === 0) return yield* fail(`DNS: lookup ${host}: no such host`)
+  const outcome = yield* wait(network.connect(host, Number(port), timeout))
   if (outcome.ok) return 0
-  if (outcome.fault === 'timeout') return yield* say('TIMEOUT')
-  if (outcome.fault === 'refused') return yield* say('REFUSED')
-  return yield* say(`OTHER: ${dialFault(outcome.fault, host, Number(port))}`)
+  if (outcome.fault === 'timeout') return yield* fail('TIMEOUT')
+  if (outcome.fault === 'refused') return yield* fail('REFUSED')
+  return yield* fail(`OTHER: ${dialFault(outcome.fault, host, Number(port))}`)
 }
 
 export const dnsSuffix: Subcommand = function* (process) {
@@ -77,7 +77,7 @@ export const pause: Subcommand = function* (process) {
 
 const methods = ['GET', 'POST', 'PUT']
 const namespaces = ['kube-system', 'default', 'ns']
-const letters = 'bcdfghjklmnpqrstvwxz2456789'
+const podNameAlphabet = 'bcdfghjklmnpqrstvwxz2456789'
 
 /**
  * `agnhost logs-generator`: prints random lines that resemble an API server's log, spread evenly
@@ -85,17 +85,17 @@ const letters = 'bcdfghjklmnpqrstvwxz2456789'
  */
 export const logsGenerator: Subcommand = function* (process, args) {
   const { computer, pid } = process
-  const given = args.flatMap((arg) => {
+  const expandedArgs = args.flatMap((arg) => {
     const [, name, value] = /^-([td])=?(.*)$/.exec(arg) ?? []
     if (name === undefined) return [arg]
-    const long = name === 't' ? '--log-lines-total' : '--run-duration'
-    return value ? [`${long}=${value}`] : [long]
+    const longFlag = name === 't' ? '--log-lines-total' : '--run-duration'
+    return value ? [`${longFlag}=${value}`] : [longFlag]
   })
-  const flags = new GoFlags(given)
+  const flags = new GoFlags(expandedArgs)
   const total = flags.number('log-lines-total', 0)
-  const duration = durationOf(flags.text('run-duration'))
-  const line = (sign: string, text: string) =>
-    `${sign}${klogTime(computer.now())} ${String(pid).padStart(7)} logs_generator.go:76] ${text}\n`
+  const duration = parseDurationOrZero(flags.text('run-duration'))
+  const line = (severity: string, text: string) =>
+    `${severity}${klogTime(computer.now())} ${String(pid).padStart(7)} logs_generator.go:76] ${text}\n`
   if (total <= 0 || duration <= 0) {
     const text = total <= 0 ? `Invalid total number of lines: ${total}` : 'Invalid duration: 0s'
     yield* process.errors.write(line('F', text))
@@ -103,7 +103,7 @@ export const logsGenerator: Subcommand = function* (process, args) {
   }
   const pick = <T>(list: ArrayLike<T>) => list[computer.random(list.length)] as T
   for (let id = 0; id < total; id++) {
-    const pod = Array.from({ length: 3 + computer.random(2) }, () => pick(letters)).join('')
+    const pod = Array.from({ length: 3 + computer.random(2) }, () => pick(podNameAlphabet)).join('')
     const path = `/api/v1/namespaces/${pick(namespaces)}/pods/${pod}`
     yield* process.errors.write(
       line('I', `${id} ${pick(methods)} ${path} ${200 + computer.random(400)}`),
@@ -117,11 +117,11 @@ export const logsGenerator: Subcommand = function* (process, args) {
 export const liveness: Subcommand = function* (process) {
   const { computer } = process
   const server = new Server(process)
-  const began = computer.now()
-  const age = () => (computer.now() - began) / 1_000_000
+  const startedAt = computer.now()
+  const age = () => (computer.now() - startedAt) / 1_000_000
   const http = routed({
     '/healthz': () =>
-      age() > aliveSeconds ? textAnswer(`error: ${age()}`, 500) : textAnswer('ok'),
+      age() > healthySeconds ? textAnswer(`error: ${age()}`, 500) : textAnswer('ok'),
     '/redirect': ({ request }) => {
       const location = queryOf(request).get('loc') ?? ''
       return textAnswer(`<a href="${location}">Found</a>.\n\n`, 302, { Location: location })
@@ -144,28 +144,28 @@ export const serveHostname: Subcommand = function* (process, args) {
     return yield* server.run()
   }
   let count = 0
-  const note = (kind: string, from: string) =>
+  const logRequest = (kind: string, from: string) =>
     goLog(server, `${kind} request from ${from}:${clientPort(from, ++count)}`)
   if (udp) {
     const talk = (_: unknown, from: string) => {
-      note('UDP', from)
+      logRequest('UDP', from)
       return hostname
     }
     server.listen(port, { name: 'serve-hostname', protocol: 'udp', talk })
   }
   if (!udp || tcp) {
-    const isFree = server.listen(port, {
+    const isBound = server.listen(port, {
       name: 'serve-hostname',
       http: (_, from) => {
-        note(tcp ? 'TCP' : 'HTTP', from)
+        logRequest(tcp ? 'TCP' : 'HTTP', from)
         return textAnswer(hostname)
       },
       talk: (_, from) => {
-        note('TCP', from)
+        logRequest('TCP', from)
         return hostname
       },
     })
-    if (!isFree) return yield* bindFault(process, port)
+    if (!isBound) return yield* bindFault(process, port)
   }
   goLog(server, `Serving on port ${port}.`)
   server.endBy(['TERM'], 0, 1, () =>
@@ -200,10 +200,10 @@ export const porter: Subcommand = function* (process, args) {
     server.listen(port, {
       name: 'porter',
       http: ({ method }) => {
-        const answer = textAnswer(
+        const response = textAnswer(
           flags.is('json-response') ? JSON.stringify({ Method: method, Body: value }) : value,
         )
-        return kind === 'TLS_PORT' ? { ...answer, certificate } : answer
+        return kind === 'TLS_PORT' ? { ...response, certificate } : response
       },
     })
   }
@@ -235,56 +235,56 @@ export const grpcHealthChecking: Subcommand = function* (process, args) {
   const delay = flags.text('delay-unhealthy-sec', '-1')
   const { computer } = process
   const server = new Server(process)
-  const began = computer.now()
-  let isForced: boolean | undefined
-  const isWell = () => {
-    if (isForced !== undefined) return isForced
-    return Number(delay) < 0 || computer.now() - began < seconds(Number(delay))
+  const startedAt = computer.now()
+  let forcedHealth: boolean | undefined
+  const isHealthy = () => {
+    if (forcedHealth !== undefined) return forcedHealth
+    return Number(delay) < 0 || computer.now() - startedAt < seconds(Number(delay))
   }
   const force = (value: boolean) => () => {
     goLog(server, `Mark as ${value ? 'healthy' : 'unhealthy'}`)
-    isForced = value
-    return textAnswer(`${(computer.now() - began) / 1_000_000}s`)
+    forcedHealth = value
+    return textAnswer(`${(computer.now() - startedAt) / 1_000_000}s`)
   }
   goLog(server, `Http server starting to listen on :${httpPort}`)
   server.listen(httpPort, {
     name: 'grpc-health-checking',
     http: routed({ '/make-not-serving': force(false), '/make-serving': force(true) }),
   })
-  const isFree = server.listen(port, {
+  const isBound = server.listen(port, {
     name: 'grpc-health-checking',
     talk: ({ text }) => {
       goLog(server, 'Serving the Check request for health check')
       if (text !== flags.text('service')) return 'SERVICE_UNKNOWN'
-      return isWell() ? 'SERVING' : 'NOT_SERVING'
+      return isHealthy() ? 'SERVING' : 'NOT_SERVING'
     },
   })
-  if (!isFree) return yield* bindFault(process, port)
+  if (!isBound) return yield* bindFault(process, port)
   goLog(server, `gRPC server starting to listen on :${port}`)
   return yield* server.run()
 }
 
 export const inClusterClient: Subcommand = function* (process, args) {
   const { computer, pid } = process
-  const pause = seconds(new GoFlags(args).number('poll-interval', 30))
-  const say = (sign: string, text: string) =>
+  const pollInterval = seconds(new GoFlags(args).number('poll-interval', 30))
+  const log = (severity: string, text: string) =>
     process.errors.write(
-      `${sign}${klogTime(computer.now())} ${String(pid).padStart(7)} main.go:61] ${text}\n`,
+      `${severity}${klogTime(computer.now())} ${String(pid).padStart(7)} main.go:61] ${text}\n`,
     )
-  yield* say('I', 'started')
+  yield* log('I', 'started')
   for (;;) {
-    yield* wait(computer.sleep(pause))
-    yield* say('I', 'calling /healthz')
-    const token = ownToken(process)
-    if (token === undefined) yield* say('E', 'authz_header=<empty>')
-    else yield* say('I', `authz_header=${hashText(token)}`)
-    const outcome = yield* wait(askApi(process, '/healthz'))
-    if (!outcome.ok || outcome.value.status >= 400) yield* say('E', 'status=failed')
+    yield* wait(computer.sleep(pollInterval))
+    yield* log('I', 'calling /healthz')
+    const token = readServiceAccountToken(process)
+    if (token === undefined) yield* log('E', 'authz_header=<empty>')
+    else yield* log('I', `authz_header=${hashToken(token)}`)
+    const outcome = yield* wait(requestApiServer(process, '/healthz'))
+    if (!outcome.ok || outcome.value.status >= 400) yield* log('E', 'status=failed')
   }
 }
 
 /** Returns a short hash of a token, so that the log shows when the token is rotated. */
-function hashText(text: string): string {
+function hashToken(text: string): string {
   let hash = 7
   for (let i = 0; i < text.length; i++) hash = (hash * 31 + text.charCodeAt(i)) % 1_000_000_007
   return `tok${hash.toString(36).padStart(40, 'x')}`

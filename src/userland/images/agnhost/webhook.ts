@@ -12,12 +12,12 @@ import { jsonAnswer, textAnswer } from '../servers/http'
 import { Server } from '../servers/server'
 
 /** The fields of an API object that the test webhooks read. */
-interface Reviewed {
+interface ReviewedObject {
   readonly metadata?: {
     readonly name?: string
-    readonly labels?: { readonly [key: string]: string }
+    readonly labels?: { readonly [testKey: string]: string }
   }
-  readonly data?: { readonly [key: string]: string }
+  readonly data?: { readonly [testKey: string]: string }
   readonly spec?: {
     readonly containers?: readonly { readonly name: string }[]
     readonly initContainers?: readonly { readonly name: string }[]
@@ -26,12 +26,12 @@ interface Reviewed {
   readonly container?: string
 }
 
-interface Review {
+interface AdmissionRequest {
   readonly uid: string
   readonly name?: string
   readonly operation?: string
-  readonly object?: Reviewed | null
-  readonly oldObject?: Reviewed | null
+  readonly object?: ReviewedObject | null
+  readonly oldObject?: ReviewedObject | null
 }
 
 interface Verdict {
@@ -41,13 +41,13 @@ interface Verdict {
 }
 
 const allowed: Verdict = { allowed: true }
-const key = 'webhook-e2e-test'
+const testKey = 'webhook-e2e-test'
 
-function refused(message: string): Verdict {
+function deny(message: string): Verdict {
   return { allowed: false, status: { message } }
 }
 
-function patched(op: string, path: string, value: unknown): Verdict {
+function allowWithPatch(op: string, path: string, value: unknown): Verdict {
   return { allowed: true, patch: [{ op, path, value }] }
 }
 
@@ -55,17 +55,17 @@ function patched(op: string, path: string, value: unknown): Verdict {
  * Denies creating or updating an object whose data contains `webhook-disallow`, and deleting an
  * object whose data contains `webhook-nondeletable`.
  */
-function judgeData(
-  { operation, object, oldObject }: Review,
-  [unwanted, kept]: readonly [string, string],
+function admitData(
+  { operation, object, oldObject }: AdmissionRequest,
+  [disallowedReason, nondeletableReason]: readonly [string, string],
 ): Verdict {
-  const isDeleted = operation === 'DELETE'
-  const value = (isDeleted ? oldObject : object)?.data?.[key]
-  const isChanged = operation === 'CREATE' || operation === 'UPDATE'
-  if (value === 'webhook-disallow' && isChanged)
-    return { allowed: false, status: { reason: unwanted } }
-  if (value === 'webhook-nondeletable' && isDeleted)
-    return { allowed: false, status: { reason: kept } }
+  const isDelete = operation === 'DELETE'
+  const value = (isDelete ? oldObject : object)?.data?.[testKey]
+  const isWrite = operation === 'CREATE' || operation === 'UPDATE'
+  if (value === 'webhook-disallow' && isWrite)
+    return { allowed: false, status: { reason: disallowedReason } }
+  if (value === 'webhook-nondeletable' && isDelete)
+    return { allowed: false, status: { reason: nondeletableReason } }
   return allowed
 }
 
@@ -73,11 +73,12 @@ function judgeData(
  * Mutates an object's data in two stages, to show that a second webhook receives the first
  * webhook's changes.
  */
-function mutateData({ object }: Review): Verdict {
+function mutateData({ object }: AdmissionRequest): Verdict {
   const data = object?.data ?? {}
-  if (data['mutation-stage-1'] === 'yes') return patched('add', '/data/mutation-stage-2', 'yes')
+  if (data['mutation-stage-1'] === 'yes')
+    return allowWithPatch('add', '/data/mutation-stage-2', 'yes')
   return data['mutation-start'] === 'yes'
-    ? patched('add', '/data/mutation-stage-1', 'yes')
+    ? allowWithPatch('add', '/data/mutation-stage-1', 'yes')
     : allowed
 }
 
@@ -85,68 +86,76 @@ function mutateData({ object }: Review): Verdict {
  * Validates a pod's label and container names. Undefined if the label `wait-forever` makes the
  * webhook hang.
  */
-function judgePod({ object }: Review): Verdict | undefined {
-  const label = object?.metadata?.labels?.[key]
+function admitPod({ object }: AdmissionRequest): Verdict | undefined {
+  const label = object?.metadata?.labels?.[testKey]
   if (label === 'wait-forever') return undefined
-  const faults = [
+  const violations = [
     ...(label === 'webhook-disallow' ? ['the pod contains unwanted label;'] : []),
     ...(object?.spec?.containers ?? []).flatMap(({ name }) =>
       name.includes('webhook-disallow') ? ['the pod contains unwanted container name;'] : [],
     ),
   ]
-  return faults.length > 0 ? refused(faults.join(' ')) : allowed
+  return violations.length > 0 ? deny(violations.join(' ')) : allowed
 }
 
-function addLabel({ object }: Review): Verdict {
+function addLabel({ object }: AdmissionRequest): Verdict {
   const labels = object?.metadata?.labels ?? {}
   if (Object.keys(labels).length === 0)
-    return patched('add', '/metadata/labels', { 'added-label': 'yes' })
+    return allowWithPatch('add', '/metadata/labels', { 'added-label': 'yes' })
   if (labels['added-label'] === 'yes') return allowed
   const op = labels['added-label'] === undefined ? 'add' : 'replace'
-  return patched(op, '/metadata/labels/added-label', 'yes')
+  return allowWithPatch(op, '/metadata/labels/added-label', 'yes')
 }
 
-function mutatePod({ object }: Review): Verdict {
+function mutatePod({ object }: AdmissionRequest): Verdict {
   const name = 'webhook-added-init-container'
-  const isMeant = object?.metadata?.name === 'webhook-to-be-mutated'
-  if (!isMeant || object?.spec?.initContainers?.some((other) => other.name === name)) return allowed
-  return patched('add', '/spec/initContainers', [
+  const isTarget = object?.metadata?.name === 'webhook-to-be-mutated'
+  if (!isTarget || object?.spec?.initContainers?.some((other) => other.name === name))
+    return allowed
+  return allowWithPatch('add', '/spec/initContainers', [
     { image: 'webhook-added-image', name, resources: {} },
   ])
 }
 
-function addSidecar({ object }: Review, image: string): Verdict {
+function addSidecar({ object }: AdmissionRequest, image: string): Verdict {
   const name = 'webhook-added-sidecar'
   if (image === '') {
     const message = 'No image specified by the sidecar-image parameter'
     return { allowed: false, status: { message, code: 500 } }
   }
   if (object?.spec?.containers?.some((other) => other.name === name)) return allowed
-  return patched('add', '/spec/containers/-', { image, name, resources: {} })
+  return allowWithPatch('add', '/spec/containers/-', { image, name, resources: {} })
 }
 
-function judgeAttach({ name, object }: Review): Verdict {
-  const isMeant =
+function admitAttach({ name, object }: AdmissionRequest): Verdict {
+  const isTarget =
     name === 'to-be-attached-pod' && object?.stdin && object.container === 'container1'
-  return isMeant ? refused("attaching to pod 'to-be-attached-pod' is not allowed") : allowed
+  return isTarget ? deny("attaching to pod 'to-be-attached-pod' is not allowed") : allowed
 }
 
-const never = new Future<HttpResponse>()
+const neverResponds = new Future<HttpResponse>()
 
 /**
  * Responds to a v1 or v1beta1 AdmissionReview with the verdict of `admit`. If `admit` returns
  * undefined, the request hangs forever.
  */
-function reviewed(request: HttpRequest, judge: (review: Review) => Verdict | undefined) {
-  let review: { readonly apiVersion?: string; readonly kind?: string; readonly request?: Review }
+function serveAdmission(
+  request: HttpRequest,
+  admit: (review: AdmissionRequest) => Verdict | undefined,
+) {
+  let review: {
+    readonly apiVersion?: string
+    readonly kind?: string
+    readonly request?: AdmissionRequest
+  }
   try {
     review = JSON.parse(textOf(request.body))
   } catch {
     return textAnswer("Request could not be decoded: couldn't get version/kind\n", 400)
   }
   if (!review.request) return textAnswer(`Unsupported group version kind: ${review.kind}\n`, 400)
-  const verdict = judge(review.request)
-  if (!verdict) return never
+  const verdict = admit(review.request)
+  if (!verdict) return neverResponds
   const { patch, ...rest } = verdict
   const change = patch ? { patch: encodeBase64(JSON.stringify(patch)), patchType: 'JSONPatch' } : {}
   return jsonAnswer({
@@ -159,41 +168,41 @@ function reviewed(request: HttpRequest, judge: (review: Review) => Verdict | und
 export function* webhook(process: Process, args: readonly string[]): Task<number> {
   const flags = new GoFlags(args)
   const port = flags.number('port', 443)
-  const by =
-    (judge: (review: Review) => Verdict | undefined) =>
+  const routeFor =
+    (admit: (review: AdmissionRequest) => Verdict | undefined) =>
     ({ request }: { readonly request: HttpRequest }) =>
-      reviewed(request, judge)
-  const mapWords = [
+      serveAdmission(request, admit)
+  const configMapReasons = [
     'the configmap contains unwanted key and value',
     'the configmap cannot be deleted because it contains unwanted key and value',
   ] as const
-  const customWords = [
+  const customResourceReasons = [
     'the custom resource contains unwanted data',
     'the custom resource cannot be deleted because it contains unwanted key and value',
   ] as const
   return yield* serveTls(process, flags, port, {
-    '/add-label': by(addLabel),
-    '/always-allow-delay-5s': (asked) => {
-      const late = new Future<HttpResponse>()
+    '/add-label': routeFor(addLabel),
+    '/always-allow-delay-5s': (context) => {
+      const delayed = new Future<HttpResponse>()
       process.computer
         .sleep(seconds(5))
-        .onDone(() => late.resolve(by(() => allowed)(asked) as HttpResponse))
-      return late
+        .onDone(() => delayed.resolve(routeFor(() => allowed)(context) as HttpResponse))
+      return delayed
     },
-    '/always-deny': by(() => refused('this webhook denies all requests')),
-    '/configmaps': by((review) => judgeData(review, mapWords)),
-    '/crd': by(({ object }) =>
-      object?.metadata?.labels?.[key] === 'webhook-disallow'
-        ? refused('the crd contains unwanted label')
+    '/always-deny': routeFor(() => deny('this webhook denies all requests')),
+    '/configmaps': routeFor((review) => admitData(review, configMapReasons)),
+    '/crd': routeFor(({ object }) =>
+      object?.metadata?.labels?.[testKey] === 'webhook-disallow'
+        ? deny('the crd contains unwanted label')
         : allowed,
     ),
-    '/custom-resource': by((review) => judgeData(review, customWords)),
-    '/mutating-configmaps': by(mutateData),
-    '/mutating-custom-resource': by(mutateData),
-    '/mutating-pods': by(mutatePod),
-    '/mutating-pods-sidecar': by((review) => addSidecar(review, flags.text('sidecar-image'))),
-    '/pods': by(judgePod),
-    '/pods/attach': by(judgeAttach),
+    '/custom-resource': routeFor((review) => admitData(review, customResourceReasons)),
+    '/mutating-configmaps': routeFor(mutateData),
+    '/mutating-custom-resource': routeFor(mutateData),
+    '/mutating-pods': routeFor(mutatePod),
+    '/mutating-pods-sidecar': routeFor((review) => addSidecar(review, flags.text('sidecar-image'))),
+    '/pods': routeFor(admitPod),
+    '/pods/attach': routeFor(admitAttach),
     '/readyz': () => textAnswer('ok'),
   })
 }
@@ -201,30 +210,30 @@ export function* webhook(process: Process, args: readonly string[]): Task<number
 /** Serves the routes over TLS, with the certificate from `--tls-cert-file`. */
 function* serveTls(process: Process, flags: GoFlags, port: number, routes: Routes): Task<number> {
   const server = new Server(process)
-  const answer = routed(routes)
+  const handler = routed(routes)
   const file = process.files.read(flags.text('tls-cert-file'))
   const certificate = certificateIn(file.ok ? textOf(file.value) : '', process.computer.hostname)
-  const isFree = server.listen(port, {
+  const isBound = server.listen(port, {
     name: 'webhook',
     http: (request, from) => {
-      const given = answer(request, from)
-      if (!(given instanceof Future)) return { ...given, certificate }
-      const shown = new Future<HttpResponse>()
-      given.onDone((value) => shown.resolve({ ...value, certificate }))
-      return shown
+      const response = handler(request, from)
+      if (!(response instanceof Future)) return { ...response, certificate }
+      const withCertificate = new Future<HttpResponse>()
+      response.onDone((value) => withCertificate.resolve({ ...value, certificate }))
+      return withCertificate
     },
   })
-  if (!isFree) return yield* bindFault(process, port)
+  if (!isBound) return yield* bindFault(process, port)
   return yield* server.run()
 }
 
-type Custom = { readonly [field: string]: unknown; readonly apiVersion?: string }
+type CustomResource = { readonly [field: string]: unknown; readonly apiVersion?: string }
 
 /**
  * Converts the example custom resource between v1 (`hostPort`) and v2 (`host` and `port`). Returns
  * an error message if the conversion fails.
  */
-function converted(object: Custom, apiVersion: string): Custom | string {
+function convert(object: CustomResource, apiVersion: string): CustomResource | string {
   const { apiVersion: from } = object
   const [first, second] = ['stable.example.com/v1', 'stable.example.com/v2']
   if (from === apiVersion)
@@ -253,14 +262,14 @@ export function* conversionWebhook(process: Process, args: readonly string[]): T
         readonly request: {
           readonly uid: string
           readonly desiredAPIVersion: string
-          readonly objects: readonly Custom[]
+          readonly objects: readonly CustomResource[]
         }
       }
       const { uid, desiredAPIVersion, objects } = review.request
-      const results = objects.map((object) => converted(object, desiredAPIVersion))
-      const fault = results.find((result) => typeof result === 'string')
-      const response = fault
-        ? { uid, convertedObjects: [], result: { status: 'Failure', message: fault } }
+      const results = objects.map((object) => convert(object, desiredAPIVersion))
+      const failure = results.find((result) => typeof result === 'string')
+      const response = failure
+        ? { uid, convertedObjects: [], result: { status: 'Failure', message: failure } }
         : { uid, convertedObjects: results, result: { status: 'Success' } }
       return jsonAnswer({ kind: 'ConversionReview', apiVersion: review.apiVersion, response })
     },

@@ -7,10 +7,10 @@ import { pathOf } from '../servers/http'
 import { mimeType } from '../servers/mime'
 import { begin, Server } from '../servers/server'
 import { accessTime, apacheTime, httpTime } from '../servers/times'
-import { answerOfPhp } from './php'
+import { renderPhpPage } from './php'
 import type { PhpScript } from './script'
 
-export interface Apache {
+export interface ApacheOptions {
   readonly version: string
   /** The operating system in Apache's product string: `Unix` in `Apache/2.4.65 (Unix)`. */
   readonly system: string
@@ -36,7 +36,10 @@ const titles: { readonly [status: number]: readonly [title: string, text: string
   405: ['Method Not Allowed', 'The requested method is not allowed for this URL.'],
 }
 
-function page(status: number, headers: { readonly [name: string]: string } = {}): HttpResponse {
+function errorPage(
+  status: number,
+  headers: { readonly [name: string]: string } = {},
+): HttpResponse {
   const [title, text] = titles[status] ?? ['Error', '']
   const body = `<!DOCTYPE HTML PUBLIC "-//IETF//DTD HTML 2.0//EN">\n<html><head>\n<title>${status} ${title}</title>\n</head><body>\n<h1>${title}</h1>\n<p>${text}</p>\n</body></html>\n`
   return { status, headers: { ...headers, 'Content-Type': 'text/html; charset=iso-8859-1' }, body }
@@ -46,90 +49,94 @@ function page(status: number, headers: { readonly [name: string]: string } = {})
  * Creates Apache's `httpd` program. Only `Listen`, `DocumentRoot` and `ServerName` are read from
  * its configuration.
  */
-export function httpdOf(about: Apache): Program {
+export function httpdOf(options: ApacheOptions): Program {
   return function* (process) {
     const { computer, files, args, pid } = process
-    const words = args.slice(1)
-    const product = `Apache/${about.version} (${about.system})`
-    if (words.includes('-v') || words.includes('-V')) {
+    const flags = args.slice(1)
+    const product = `Apache/${options.version} (${options.system})`
+    if (flags.includes('-v') || flags.includes('-V')) {
       yield* process.print(`Server version: ${product}\nServer built:   Jul 23 2025 00:00:00\n`)
       return 0
     }
-    const read = files.read(about.configuration)
+    const read = files.read(options.configuration)
     const text = read.ok ? textOf(read.value) : ''
     const setting = (name: string) =>
       [...text.matchAll(/^[ \t]*(\w+)[ \t]+"?([^"\s][^"\n]*)/gm)]
         .find(([, key]) => key?.toLowerCase() === name.toLowerCase())?.[2]
         ?.trimEnd()
     const name = `AH00558: ${args[0]?.split('/').at(-1)}: Could not reliably determine the server's fully qualified domain name, using ${computer.network.address}. Set the 'ServerName' directive globally to suppress this message\n`
-    if (words.includes('-t')) {
+    if (flags.includes('-t')) {
       yield* process.errors.write(`${setting('ServerName') ? '' : name}Syntax OK\n`)
       return 0
     }
     const unknown = /^\s*(Lisen|Listn|DocumentRot|ServrName)\b/im.exec(text)?.[1]
     if (unknown) {
       yield* process.errors.write(
-        `AH00526: Syntax error on line ${text.slice(0, text.indexOf(unknown)).split('\n').length} of ${about.configuration}:\nInvalid command '${unknown}', perhaps misspelled or defined by a module not included in the server configuration\n`,
+        `AH00526: Syntax error on line ${text.slice(0, text.indexOf(unknown)).split('\n').length} of ${options.configuration}:\nInvalid command '${unknown}', perhaps misspelled or defined by a module not included in the server configuration\n`,
       )
       return 1
     }
     yield* begin(process, 8, 60)
     if (!setting('ServerName')) yield* process.errors.write(name + name)
     const port = Number(/\d+$/.exec(setting('Listen') ?? '80')?.[0] ?? 80)
-    const root = setting('DocumentRoot') ?? about.root
+    const root = setting('DocumentRoot') ?? options.root
     const server = new Server(process)
     const log = (module: string, line: string) =>
       `[${apacheTime(computer.now())}] [${module}] [pid ${pid}:tid ${pid}] ${line}\n`
-    const answer = (request: HttpRequest): HttpResponse | Future<HttpResponse> => {
+    const respond = (request: HttpRequest): HttpResponse | Future<HttpResponse> => {
       const [path, { method }] = [pathOf(request), request]
       const file = path.endsWith('/') ? `${path}index.php` : path
-      const script = files.exists(root + file) ? about.scripts?.[file] : undefined
-      return script?.(process, request) ?? serveFile(process, about, { root, method, path })
+      const script = files.exists(root + file) ? options.scripts?.[file] : undefined
+      return script?.(process, request) ?? serveFile(process, options, { root, method, path })
     }
-    const finished = (given: HttpResponse, request: HttpRequest, from: string): HttpResponse => {
-      const size = given.body.length === 0 ? '-' : given.body.length
+    const finalizeResponse = (
+      response: HttpResponse,
+      request: HttpRequest,
+      from: string,
+    ): HttpResponse => {
+      const size = response.body.length === 0 ? '-' : response.body.length
       server.print(
-        `${from} - - [${accessTime(computer.now())}] "${request.method} ${request.path} HTTP/1.1" ${given.status} ${size}\n`,
+        `${from} - - [${accessTime(computer.now())}] "${request.method} ${request.path} HTTP/1.1" ${response.status} ${size}\n`,
       )
       const headers = {
         Date: httpTime(computer.now()),
         Server: product,
-        'Content-Length': String(given.body.length),
-        ...given.headers,
+        'Content-Length': String(response.body.length),
+        ...response.headers,
       }
-      return { ...given, headers, body: request.method === 'HEAD' ? '' : given.body }
+      return { ...response, headers, body: request.method === 'HEAD' ? '' : response.body }
     }
-    const isFree = server.listen(port, {
+    const isBound = server.listen(port, {
       name: 'httpd',
       http: (request, from) => {
-        const finish = (given: HttpResponse) => finished(given, request, from)
-        const given = answer(request)
-        if (!(given instanceof Future)) return finish(given)
-        const whole = new Future<HttpResponse>()
-        given.onDone((value) => whole.resolve(finish(value)))
-        return whole
+        const finish = (response: HttpResponse) => finalizeResponse(response, request, from)
+        const response = respond(request)
+        if (!(response instanceof Future)) return finish(response)
+        const finalized = new Future<HttpResponse>()
+        response.onDone((value) => finalized.resolve(finish(value)))
+        return finalized
       },
     })
-    if (!isFree) {
+    if (!isBound) {
       yield* process.errors.write(
         `(98)Address already in use: AH00072: make_sock: could not bind to address 0.0.0.0:${port}\nno listening sockets available, shutting down\nAH00015: Unable to open logs\n`,
       )
       return 1
     }
-    const refused = pidFault(process, about.logs)
-    if (refused) {
+    const pidError = checkPidDirectory(process, options.logs)
+    if (pidError) {
       server.close()
-      yield* process.errors.write(refused)
+      yield* process.errors.write(pidError)
       return 1
     }
     yield* process.errors.write(
       log('mpm_event:notice', `AH00489: ${product} configured -- resuming normal operations`) +
         log('core:notice', `AH00094: Command line: '${args.join(' ')}'`),
     )
-    const ended = (signal: string) => () =>
+    const logShutdown = (signal: string) => () =>
       server.complain(log('mpm_event:notice', `AH00${signal}, shutting down`))
-    server.endBy(['TERM'], 0, 50, ended('491: caught SIGTERM'))
-    server.endBy(['WINCH'], 0, 50, ended('492: caught SIGWINCH'))
+    server.endBy(['TERM'], 0, 50, logShutdown('491: caught SIGTERM'))
+    server.endBy(['WINCH'], 0, 50, logShutdown('492: caught SIGWINCH'))
     return yield* server.run()
   }
 }
@@ -138,36 +145,43 @@ export function httpdOf(about: Apache): Program {
  * Returns Apache's error output if it can't write its PID file. Undefined if the directory is
  * writable.
  */
-function pidFault({ files }: Process, folder: string): string | undefined {
-  if (files.canAccess(folder, writeAccess)) return undefined
-  const found = files.find(folder)
-  const why =
+function checkPidDirectory({ files }: Process, directory: string): string | undefined {
+  if (files.canAccess(directory, writeAccess)) return undefined
+  const found = files.find(directory)
+  const reason =
     found.ok && found.value.mount.readOnly ? '(30)Read-only file system' : '(13)Permission denied'
-  return `${why}: AH00099: could not create ${folder}/httpd.pid\nAH00100: httpd: could not log pid to file ${folder}/httpd.pid\n`
+  return `${reason}: AH00099: could not create ${directory}/httpd.pid\nAH00100: httpd: could not log pid to file ${directory}/httpd.pid\n`
 }
 
-interface Wanted {
+interface FileRequest {
   readonly root: string
   readonly method: string
   readonly path: string
 }
 
-function serveFile(process: Process, about: Apache, { root, method, path }: Wanted): HttpResponse {
+function serveFile(
+  process: Process,
+  options: ApacheOptions,
+  { root, method, path }: FileRequest,
+): HttpResponse {
   const { files } = process
-  const full = root + path
-  const found = files.stat(full.replace(/(.)\/$/, '$1'))
-  if (!found.ok) return page(found.error === 'EACCES' ? 403 : 404)
+  const fullPath = root + path
+  const found = files.stat(fullPath.replace(/(.)\/$/, '$1'))
+  if (!found.ok) return errorPage(found.error === 'EACCES' ? 403 : 404)
   if (found.value.type === 'folder') {
-    if (!path.endsWith('/')) return page(301, { Location: `http://localhost${path}/` })
-    const index = [...(about.php ? ['index.php'] : []), 'index.html'].find((name) =>
-      files.exists(full + name),
+    if (!path.endsWith('/')) return errorPage(301, { Location: `http://localhost${path}/` })
+    const index = [...(options.php ? ['index.php'] : []), 'index.html'].find((name) =>
+      files.exists(fullPath + name),
     )
-    return index ? serveFile(process, about, { root, method, path: path + index }) : page(403)
+    return index
+      ? serveFile(process, options, { root, method, path: path + index })
+      : errorPage(403)
   }
-  const read = files.read(full)
-  if (!read.ok) return page(403)
-  if (about.php && path.endsWith('.php')) return answerOfPhp(process, textOf(read.value), about.php)
-  if (!/^(GET|HEAD|POST)$/.test(method)) return page(405)
+  const read = files.read(fullPath)
+  if (!read.ok) return errorPage(403)
+  if (options.php && path.endsWith('.php'))
+    return renderPhpPage(process, textOf(read.value), options.php)
+  if (!/^(GET|HEAD|POST)$/.test(method)) return errorPage(405)
   const type = mimeType(path)
   const headers = {
     'Last-Modified': httpTime(found.value.modified),

@@ -11,17 +11,17 @@ export type PhpScript = (
 export function phpPage(
   body: string,
   status = 200,
-  more: HttpResponse['headers'] = {},
+  extraHeaders: HttpResponse['headers'] = {},
 ): HttpResponse {
-  return { status, headers: { 'Content-Type': 'text/html; charset=UTF-8', ...more }, body }
+  return { status, headers: { 'Content-Type': 'text/html; charset=UTF-8', ...extraHeaders }, body }
 }
 
 /** Returns PHP's error message for a failed connection to another server. */
-export function socketFault(fault: NetworkError): string {
-  if (fault === 'name' || fault === 'again') {
-    const why =
-      fault === 'name' ? 'Name or service not known' : 'Temporary failure in name resolution'
-    return `php_network_getaddresses: getaddrinfo failed: ${why}`
+export function formatPhpSocketError(error: NetworkError): string {
+  if (error === 'name' || error === 'again') {
+    const reason =
+      error === 'name' ? 'Name or service not known' : 'Temporary failure in name resolution'
+    return `php_network_getaddresses: getaddrinfo failed: ${reason}`
   }
-  return fault === 'refused' ? 'Connection refused' : 'Connection timed out'
+  return error === 'refused' ? 'Connection refused' : 'Connection timed out'
 }

@@ -6,7 +6,7 @@ import { secretOf } from '../servers/secret'
 import type { SqlAnswer, SqlQuestion } from '../sql/server'
 import { type PhpScript, phpPage } from './script'
 
-const patience = seconds(60)
+const databaseTimeout = seconds(60)
 
 const page = (title: string, body: string, status = 200) =>
   phpPage(
@@ -14,48 +14,54 @@ const page = (title: string, body: string, status = 200) =>
     status,
   )
 
-const noDatabase = page('Database Error', '<h1>Error establishing a database connection</h1>', 500)
+const databaseErrorPage = page(
+  'Database Error',
+  '<h1>Error establishing a database connection</h1>',
+  500,
+)
 
 /**
  * Wraps a WordPress page so that it first connects to MySQL, and returns WordPress's database error
  * page if that fails.
  */
 const withDatabase =
-  (answer: (host: string) => HttpResponse): PhpScript =>
+  (respond: (host: string) => HttpResponse): PhpScript =>
   (process, { headers }) => {
-    const [host = '', port = '3306'] = setting(process, 'HOST', 'mysql').split(':')
-    const question: SqlQuestion = {
-      user: setting(process, 'USER', 'example username'),
-      password: setting(process, 'PASSWORD', 'example password'),
-      database: setting(process, 'NAME', 'wordpress'),
+    const [host = '', port = '3306'] = databaseSetting(process, 'HOST', 'mysql').split(':')
+    const request: SqlQuestion = {
+      user: databaseSetting(process, 'USER', 'example username'),
+      password: databaseSetting(process, 'PASSWORD', 'example password'),
+      database: databaseSetting(process, 'NAME', 'wordpress'),
       sql: 'SELECT 1',
     }
-    const talk = { protocol: 'mysql', session: '', text: JSON.stringify(question) }
-    const given = new Future<HttpResponse>()
+    const talk = { protocol: 'mysql', session: '', text: JSON.stringify(request) }
+    const response = new Future<HttpResponse>()
     const { network } = process.computer
-    network.talk(host, Number(port), talk, patience).onDone((outcome) => {
-      const told = outcome.ok && outcome.value !== '' ? outcome.value : undefined
-      const { refused } = told ? (JSON.parse(told) as SqlAnswer) : { refused: 'no answer' }
-      given.resolve(refused === undefined ? answer(headers.host ?? 'localhost') : noDatabase)
+    network.talk(host, Number(port), talk, databaseTimeout).onDone((outcome) => {
+      const reply = outcome.ok && outcome.value !== '' ? outcome.value : undefined
+      const { refused } = reply ? (JSON.parse(reply) as SqlAnswer) : { refused: 'no answer' }
+      response.resolve(
+        refused === undefined ? respond(headers.host ?? 'localhost') : databaseErrorPage,
+      )
     })
-    return given
+    return response
   }
 
-const setting = (process: Process, name: string, usual: string) =>
-  secretOf(process, `WORDPRESS_DB_${name}`) || usual
+const databaseSetting = (process: Process, name: string, defaultValue: string) =>
+  secretOf(process, `WORDPRESS_DB_${name}`) || defaultValue
 
 /**
  * Redirects to the installation page, as every page does on a WordPress site that is not installed
  * yet.
  */
-const toInstallation = withDatabase((host) =>
+const redirectToInstaller = withDatabase((host) =>
   phpPage('', 302, { Location: `http://${host}/wp-admin/install.php` }),
 )
 
 export const wordpressScripts: { readonly [path: string]: PhpScript } = {
-  '/index.php': toInstallation,
-  '/wp-login.php': toInstallation,
-  '/wp-admin/index.php': toInstallation,
+  '/index.php': redirectToInstaller,
+  '/wp-login.php': redirectToInstaller,
+  '/wp-admin/index.php': redirectToInstaller,
   '/wp-admin/install.php': withDatabase(() =>
     page('WordPress &rsaquo; Installation', '<h1>Welcome</h1>'),
   ),

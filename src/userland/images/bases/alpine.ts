@@ -70,11 +70,11 @@ export function alpine(release = '3.22'): Base {
 }
 
 function filesOf(release: string) {
-  const links = Object.entries(applets).flatMap(([folder, names]) =>
+  const links = Object.entries(applets).flatMap(([directory, names]) =>
     names
       .trim()
       .split(/\s+/)
-      .map((name) => [`${folder}/${name}`, newLink('/bin/busybox')]),
+      .map((name) => [`${directory}/${name}`, newLink('/bin/busybox')]),
   )
   return {
     ...mountPoints,

@@ -6,7 +6,7 @@ import { textOf } from '../../files/bytes'
 import type { Process } from '../../shell/process'
 import { newCertificate } from '../../shell/programs/network/openssl/certificate'
 import { newKey, publicKey, type RsaKey, readKey } from '../../shell/programs/network/openssl/rsa'
-import { askApi } from '../agnhost/in-cluster'
+import { requestApiServer } from '../agnhost/in-cluster'
 import { GoFlags } from '../servers/go'
 import { isoTime } from '../servers/times'
 
@@ -67,9 +67,9 @@ function* say(process: Process, level: Level, source: string, msg: string, err?:
 function* ask(
   process: Process,
   path: string,
-  write?: Parameters<typeof askApi>[2],
+  write?: Parameters<typeof requestApiServer>[2],
 ): Task<Asked | string> {
-  const outcome = yield* wait(askApi(process, path, write))
+  const outcome = yield* wait(requestApiServer(process, path, write))
   if (!outcome.ok) return `Get "https://kubernetes.default.svc${path}": dial tcp: ${outcome.fault}`
   const { status, body } = outcome.value
   const text = textOf(body)
