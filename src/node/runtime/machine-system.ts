@@ -1,5 +1,5 @@
 import { treeOf } from '../../userland/files/build'
-import { imageFolder, once, programsIn } from '../../userland/images/bases/base'
+import { lazyImageDirectory, once, programsIn } from '../../userland/images/bases/base'
 import { debian, debianPrograms } from '../../userland/images/bases/debian'
 
 export { journalPath } from '../../userland/shell/journal-path'
@@ -10,6 +10,6 @@ const tools = `journalctl vi less curl wget free kill pgrep pidof pkill ps top u
 
 /** The system that machines are installed with: one tree for all of them. */
 export const machineSystem = once(() => {
-  const programs = imageFolder(() => programsIn('', tools, 'gnu/'), debianPrograms)
+  const programs = lazyImageDirectory(() => programsIn('', tools, 'gnu/'), debianPrograms)
   return treeOf({ 'usr/bin': programs }, debian().files())
 })

@@ -4,8 +4,8 @@ import { hasTag, isOfficialImage } from '../../api/machinery/image-tags'
 import { hash32 } from '../../sim/random'
 import { isNamedAbsent } from './absent-names'
 import { once } from './bases/base'
-import type { Description } from './define'
-import { describedImages } from './families/all'
+import type { CatalogueEntry } from './define'
+import { nonReleaseImages } from './families/all'
 import { releaseImages } from './families/release'
 import { guessedImage } from './guess'
 import type { Image } from './image'
@@ -15,7 +15,7 @@ import { isNearMiss } from './near-miss'
 export const repositories = (): readonly string[] => catalogue().map(({ repository }) => repository)
 
 /** The result of looking up a repository and a tag in a registry. */
-export type Found =
+export type FindImageResult =
   | { readonly ok: true; readonly image: Image }
   /**
    * `missing` is `repository` if the repository doesn't exist, and `tag` if it exists but lacks the
@@ -23,15 +23,15 @@ export type Found =
    */
   | { readonly ok: false; readonly missing: 'repository' | 'tag' }
 
-const official = /^docker\.io\/library\/(.+)$/
+const officialRepository = /^docker\.io\/library\/(.+)$/
 
-const catalogue = once(() => [...releaseImages, ...describedImages])
-const exact = once(() => byRepository(catalogue()))
-const prefixes = once(() => catalogue().filter(({ repository }) => repository.endsWith('*')))
+const catalogue = once(() => [...releaseImages, ...nonReleaseImages])
+const exactEntries = once(() => byRepository(catalogue()))
+const wildcardEntries = once(() => catalogue().filter(({ repository }) => repository.endsWith('*')))
 
-function byRepository(entries: readonly Description[]): ReadonlyMap<string, Description> {
-  const whole = entries.filter(({ repository }) => !repository.endsWith('*'))
-  return new Map(whole.map((entry) => [entry.repository, entry]))
+function byRepository(entries: readonly CatalogueEntry[]): ReadonlyMap<string, CatalogueEntry> {
+  const withoutWildcard = entries.filter(({ repository }) => !repository.endsWith('*'))
+  return new Map(withoutWildcard.map((entry) => [entry.repository, entry]))
 }
 
 /**
@@ -42,22 +42,23 @@ function byRepository(entries: readonly Description[]): ReadonlyMap<string, Desc
  * 3. A name such as `does-not-exist`, or a typo of a name in the catalogue, doesn't exist.
  * 4. Every other image exists, and its behavior is guessed.
  */
-export function findImage(repository: string, tag: string): Found {
-  const word = official.exec(repository)?.[1]
-  if (word !== undefined && !isOfficialImage(word)) return { ok: false, missing: 'repository' }
-  const known =
-    exact().get(repository) ??
-    prefixes().find((entry) => repository.startsWith(entry.repository.slice(0, -1)))
-  if (!known && word === undefined && isAbsent(repository)) {
+export function findImage(repository: string, tag: string): FindImageResult {
+  const officialName = officialRepository.exec(repository)?.[1]
+  if (officialName !== undefined && !isOfficialImage(officialName))
+    return { ok: false, missing: 'repository' }
+  const catalogueEntry =
+    exactEntries().get(repository) ??
+    wildcardEntries().find((entry) => repository.startsWith(entry.repository.slice(0, -1)))
+  if (!catalogueEntry && officialName === undefined && isAbsent(repository)) {
     return { ok: false, missing: 'repository' }
   }
-  const hasIt =
+  const tagExists =
     tag === '' ||
-    (word === undefined
-      ? !isNamedAbsent(tag) && (known?.tags?.test(tag) ?? true)
-      : hasTag(word, tag))
-  if (!hasIt) return { ok: false, missing: 'tag' }
-  return { ok: true, image: known?.image(tag) ?? guessed(repository) }
+    (officialName === undefined
+      ? !isNamedAbsent(tag) && (catalogueEntry?.tags?.test(tag) ?? true)
+      : hasTag(officialName, tag))
+  if (!tagExists) return { ok: false, missing: 'tag' }
+  return { ok: true, image: catalogueEntry?.image(tag) ?? getGuessedImage(repository) }
 }
 
 function isAbsent(repository: string): boolean {
@@ -72,9 +73,9 @@ function isAbsent(repository: string): boolean {
  */
 const guessedImages = new Map<string, Image>()
 
-function guessed(repository: string): Image {
-  const known = guessedImages.get(repository)
-  if (known) return known
+function getGuessedImage(repository: string): Image {
+  const existing = guessedImages.get(repository)
+  if (existing) return existing
   const image = guessedImage(repository, 20_000_000 + (hash32(repository) % 80_000_000))
   guessedImages.set(repository, image)
   return image

@@ -12,7 +12,7 @@ import { findImage, repositories } from './catalogue'
  * Matches the images of cluster components, whose programs run as simulation processes and not
  * inside the container.
  */
-const isComponent =
+const componentImage =
   /^registry\.k8s\.io\/(kube-[a-z-]+|etcd|cloud-.+|autoscaling\/.+|ingress-nginx\/.+)$|\/coredns$|^docker\.io\/kubarium\//
 
 const programs = { ...networkPrograms, ...shellPrograms, ...systemPrograms, ...textPrograms }
@@ -32,8 +32,8 @@ it('the catalogue has more than 250 repositories', () => {
 })
 
 describe('every image in the catalogue', () => {
-  const own = repositories().filter((one) => !isComponent.test(one))
-  it.each(own.map((one) => one.replace('*', '')))(
+  const runnableRepositories = repositories().filter((one) => !componentImage.test(one))
+  it.each(runnableRepositories.map((one) => one.replace('*', '')))(
     '%s starts, and then serves, keeps running or exits with the expected code',
     (repository) => {
       const name = repository.replace('docker.io/library/', '')
@@ -46,15 +46,15 @@ describe('every image in the catalogue', () => {
       expect(image.guess).toBeUndefined()
       const c = new ImageComputer(image, programs)
       const started = c.boot(undefined, { variables, patience: seconds(40) })
-      const said = started.stdout + started.stderr
+      const output = started.stdout + started.stderr
       // haproxy fails without a configuration file, and mongo-express fails without a MongoDB
       // server.
       if (/haproxy|mongo-express/.test(repository)) expect(started.code).toBe(1)
       else if (/curl$/.test(repository)) expect(started.code).toBe(2)
-      else expect([started.code ?? 0, started.code ? said : '']).toEqual([0, ''])
+      else expect([started.code ?? 0, started.code ? output : '']).toEqual([0, ''])
       if ((image.ports ?? []).length === 0 || started.code === 1) return
-      const open = c.computer.network.sockets.map(({ port }) => port)
-      expect(open).toEqual(expect.arrayContaining([image.ports?.[0]]))
+      const openPorts = c.computer.network.sockets.map(({ port }) => port)
+      expect(openPorts).toEqual(expect.arrayContaining([image.ports?.[0]]))
     },
   )
 })

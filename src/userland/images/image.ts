@@ -1,6 +1,6 @@
 import type { Directory } from '../files/node'
 import type { Program } from '../shell/process'
-import type { System } from './bases/base'
+import type { BaseSystem } from './bases/base'
 
 /**
  * A container image: its files, its programs, and the defaults that apply unless the pod overrides
@@ -50,7 +50,7 @@ export interface Image {
    * The distribution that the image is built on. The image's executable files can refer to that
    * distribution's programs.
    */
-  readonly system?: System
+  readonly system?: BaseSystem
   /**
    * The programs that only this image has, keyed by the name that its executable files refer to.
    * The common programs are in `src/userland/shell/programs`.

@@ -1,6 +1,14 @@
 import { newDirectory, newFile, newLink, newProgram } from '../../files/node'
 import { applets } from './applet-names'
-import { type Base, foldersOf, imageTree, mountPoints, once, programsIn, temporary } from './base'
+import {
+  type BaseImage,
+  emptyDirectories,
+  imageTree,
+  mountPoints,
+  once,
+  programsIn,
+  tmpDirectory,
+} from './base'
 
 const passwd = `root:x:0:0:root:/root:/bin/sh
 bin:x:1:1:bin:/bin:/sbin/nologin
@@ -59,7 +67,7 @@ nobody:x:65534:
 `
 
 /** The Alpine base image for a release such as `3.22`. */
-export function alpine(release = '3.22'): Base {
+export function alpine(release = '3.22'): BaseImage {
   return {
     name: `alpine-${release}`,
     files: once(() => imageTree(filesOf(release))),
@@ -78,8 +86,10 @@ function filesOf(release: string) {
   )
   return {
     ...mountPoints,
-    ...foldersOf('home media/cdrom media/floppy media/usb mnt opt run srv usr/local/bin usr/share'),
-    ...foldersOf('var/cache/apk var/empty var/lib/apk var/log var/mail var/spool/cron'),
+    ...emptyDirectories(
+      'home media/cdrom media/floppy media/usb mnt opt run srv usr/local/bin usr/share',
+    ),
+    ...emptyDirectories('var/cache/apk var/empty var/lib/apk var/log var/mail var/spool/cron'),
     ...Object.fromEntries(links),
     ...programsIn('bin', 'busybox'),
     'bin/ash': newLink('/bin/busybox'),
@@ -102,12 +112,12 @@ function filesOf(release: string) {
     'lib/ld-musl-x86_64.so.1': '',
     root: newDirectory({ mode: 0o700 }),
     'sbin/apk': newProgram('apk'),
-    tmp: temporary,
+    tmp: tmpDirectory,
     'usr/bin/getent': newProgram('getent'),
     'usr/bin/ldd': newProgram('ldd'),
     'usr/bin/ssl_client': newProgram('ssl_client'),
     'var/run': newLink('../run'),
-    'var/tmp': temporary,
+    'var/tmp': tmpDirectory,
   }
 }
 

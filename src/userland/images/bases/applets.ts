@@ -3,7 +3,7 @@ import type { Process } from '../../shell/process'
 import { applets } from './applet-names'
 
 const names = Object.values(applets).join(' ').trim().split(/\s+/)
-const all = new Set([...names, 'ash', 'sh', 'busybox'])
+const allApplets = new Set([...names, 'ash', 'sh', 'busybox'])
 
 /**
  * The BusyBox multi-call binary: runs the applet that `argv[0]` names, or the first argument if it
@@ -11,29 +11,29 @@ const all = new Set([...names, 'ash', 'sh', 'busybox'])
  */
 export function* busyboxProgram(process: Process): Task<number> {
   const { args, computer, variables, files, input, output, errors } = process
-  const called = args[0]?.split('/').at(-1) ?? ''
-  const words = called === 'busybox' ? args.slice(1) : [called, ...args.slice(1)]
-  const [name] = words
+  const invokedAs = args[0]?.split('/').at(-1) ?? ''
+  const appletArgs = invokedAs === 'busybox' ? args.slice(1) : [invokedAs, ...args.slice(1)]
+  const [name] = appletArgs
   if (name === undefined || name === '--help') {
     yield* process.print(
-      `BusyBox v1.37.0 (2025-08-05 16:40:33 UTC) multi-call binary.\n\nUsage: busybox [function [arguments]...]\n   or: busybox --list\n\nCurrently defined functions:\n\t${[...all].sort().join(', ')}\n`,
+      `BusyBox v1.37.0 (2025-08-05 16:40:33 UTC) multi-call binary.\n\nUsage: busybox [function [arguments]...]\n   or: busybox --list\n\nCurrently defined functions:\n\t${[...allApplets].sort().join(', ')}\n`,
     )
     return 0
   }
   if (name === '--list') {
     yield* process.print(
-      [...all]
+      [...allApplets]
         .sort()
         .map((one) => `${one}\n`)
         .join(''),
     )
     return 0
   }
-  const program = all.has(name) ? computer.program(name === 'sh' ? 'ash' : name) : undefined
+  const program = allApplets.has(name) ? computer.program(name === 'sh' ? 'ash' : name) : undefined
   if (!program) {
-    const isKnown = all.has(name)
-    yield* errors.write(`${name}: ${isKnown ? 'not simulated here' : 'applet not found'}\n`)
-    return isKnown ? 126 : 127
+    const isApplet = allApplets.has(name)
+    yield* errors.write(`${name}: ${isApplet ? 'not simulated here' : 'applet not found'}\n`)
+    return isApplet ? 126 : 127
   }
-  return yield* process.exec({ program, args: words, variables, files, input, output, errors })
+  return yield* process.exec({ program, args: appletArgs, variables, files, input, output, errors })
 }

@@ -11,10 +11,10 @@ import {
  * The distribution of a base image, which selects the programs that an image has in addition to the
  * common ones.
  */
-export type System = 'alpine' | 'busybox' | 'debian'
+export type BaseSystem = 'alpine' | 'busybox' | 'debian'
 
 /** A base image, as named by `FROM` in a Dockerfile. */
-export interface Base {
+export interface BaseImage {
   /** Identifies the layers that all images with this base share. */
   readonly name: string
   readonly files: () => Directory
@@ -25,18 +25,18 @@ export interface Base {
   readonly passwd: string
   readonly group: string
   /** The base image's distribution. Undefined if the base image has no programs of its own. */
-  readonly system?: System
+  readonly system?: BaseSystem
 }
 
 /**
  * Returns a function that calls `create` lazily, on first use, and returns the same value from then
  * on.
  */
-export function once<T>(make: () => T): () => T {
-  let made: { readonly value: T } | undefined
+export function once<T>(create: () => T): () => T {
+  let cached: { readonly value: T } | undefined
   return () => {
-    made ??= { value: make() }
-    return made.value
+    cached ??= { value: create() }
+    return cached.value
   }
 }
 
@@ -49,12 +49,12 @@ const builtAt = 1_764_547_200_000_000
  */
 export function imageTree(files: FileList, base?: Directory): Directory {
   const tree = treeOf(files, base, builtAt)
-  const given = Object.values(files)
-  while (given.length > 0) {
-    const node = given.pop()
+  const pending = Object.values(files)
+  while (pending.length > 0) {
+    const node = pending.pop()
     if (typeof node !== 'object' || node.modified !== 0) continue
     node.modified = builtAt
-    if (node.type === 'folder') given.push(...node.entries.values())
+    if (node.type === 'folder') pending.push(...node.entries.values())
   }
   return tree
 }
@@ -63,7 +63,7 @@ export function imageTree(files: FileList, base?: Directory): Directory {
  * Creates a directory of an image that is populated lazily on first access, because a directory
  * such as `/usr/bin` has hundreds of entries.
  */
-export function imageFolder(files: () => FileList, base?: Directory): Directory {
+export function lazyImageDirectory(files: () => FileList, base?: Directory): Directory {
   return newLazyDirectory(() => imageTree(files(), base).entries, { modified: builtAt })
 }
 
@@ -71,28 +71,28 @@ export function imageFolder(files: () => FileList, base?: Directory): Directory 
  * Creates an executable file in the directory for each of the whitespace-separated names. `prefix`
  * is `gnu/` for GNU programs, and for others that print GNU-style error messages.
  */
-export function programsIn(folder: string, names: string, owner = ''): FileList {
+export function programsIn(directory: string, names: string, prefix = ''): FileList {
   const list = names.trim().split(/\s+/)
-  return Object.fromEntries(list.map((name) => [`${folder}/${name}`, newProgram(owner + name)]))
+  return Object.fromEntries(list.map((name) => [`${directory}/${name}`, newProgram(prefix + name)]))
 }
 
 /** Creates an empty directory for each of the whitespace-separated paths. */
-export function foldersOf(paths: string): FileList {
+export function emptyDirectories(paths: string): FileList {
   const list = paths.trim().split(/\s+/)
   return Object.fromEntries(list.map((path) => [path, newDirectory()]))
 }
 
 /** The mount points that the container runtime expects, or creates, in every root file system. */
 export const mountPoints: FileList = {
-  ...foldersOf('dev proc sys'),
+  ...emptyDirectories('dev proc sys'),
   'etc/hostname': '',
   'etc/hosts': '',
   'etc/resolv.conf': '',
 }
 
-export const temporary: FileNode = newDirectory({ mode: 0o1777 })
+export const tmpDirectory: FileNode = newDirectory({ mode: 0o1777 })
 
-export const scratch: Base = {
+export const scratch: BaseImage = {
   name: 'scratch',
   files: once(() => imageTree(mountPoints)),
   passwd: '',

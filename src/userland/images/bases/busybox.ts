@@ -1,10 +1,18 @@
 import type { FileList } from '../../files/build'
 import { newDirectory, newLink } from '../../files/node'
 import { applets } from './applet-names'
-import { type Base, foldersOf, imageTree, mountPoints, once, programsIn, temporary } from './base'
+import {
+  type BaseImage,
+  emptyDirectories,
+  imageTree,
+  mountPoints,
+  once,
+  programsIn,
+  tmpDirectory,
+} from './base'
 
 /** The applets that the busybox image has in addition to those that it shares with Alpine. */
-const more = `bootchartd chpst ftpd ftpget ftpput httpd hush i2cdetect ifplugd inetd lpd lpq lpr man mt
+const extraApplets = `bootchartd chpst ftpd ftpget ftpput httpd hush i2cdetect ifplugd inetd lpd lpq lpr man mt
   patch popmaildir rpm rpm2cpio runsv runsvdir sulogin sv svc svlogd tcpsvd telnet telnetd tftp tftpd
   ts udhcpd udpsvd users volname`
 
@@ -49,9 +57,9 @@ nobody:x:65534:
 
 const files: FileList = {
   ...mountPoints,
-  ...foldersOf('home usr/sbin var/spool/mail var/www'),
+  ...emptyDirectories('home usr/sbin var/spool/mail var/www'),
   ...programsIn('bin', Object.values(applets).join(' ')),
-  ...programsIn('bin', `ash busybox sh ${more}`),
+  ...programsIn('bin', `ash busybox sh ${extraApplets}`),
   'bin/sh': newLink('ash'),
   'etc/group': group,
   'etc/passwd': passwd,
@@ -60,7 +68,7 @@ const files: FileList = {
   'etc/nsswitch.conf': 'passwd: files\ngroup: files\nhosts: files dns\n',
   'etc/shadow': 'root:*:10933:0:99999:7:::\n',
   root: newDirectory({ mode: 0o700 }),
-  tmp: temporary,
+  tmp: tmpDirectory,
   'usr/bin/env': newLink('../../bin/env'),
 }
 
@@ -74,7 +82,7 @@ const glibc: FileList = {
   lib64: newLink('lib'),
 }
 
-export const busybox: Base = {
+export const busybox: BaseImage = {
   name: 'busybox',
   files: once(() => imageTree({ ...files, ...glibc })),
   passwd,
@@ -83,7 +91,7 @@ export const busybox: Base = {
 }
 
 /** The base of `busybox:musl`: a statically linked binary without shared libraries. */
-export const busyboxMusl: Base = {
+export const busyboxMusl: BaseImage = {
   ...busybox,
   name: 'busybox-musl',
   files: once(() => imageTree(files)),

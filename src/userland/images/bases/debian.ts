@@ -1,14 +1,14 @@
 import type { FileList } from '../../files/build'
 import { newDirectory, newFile, newLink } from '../../files/node'
 import {
-  type Base,
-  foldersOf,
-  imageFolder,
+  type BaseImage,
+  emptyDirectories,
   imageTree,
+  lazyImageDirectory,
   mountPoints,
   once,
   programsIn,
-  temporary,
+  tmpDirectory,
 } from './base'
 
 /**
@@ -22,13 +22,13 @@ const coreutils = `[ arch b2sum base32 base64 basename basenc cat chcon chgrp ch
   sha224sum sha256sum sha384sum sha512sum shred shuf sleep sort split stat stdbuf stty sum sync tac tail
   tee test timeout touch tr true truncate tsort tty uname unexpand uniq unlink users vdir wc who whoami
   yes`
-const others = `bash dash grep egrep fgrep sed gzip gunzip uncompress zcat zgrep zless zmore tar find
+const otherEssentials = `bash dash grep egrep fgrep sed gzip gunzip uncompress zcat zgrep zless zmore tar find
   xargs dmesg findmnt lsblk more mountpoint su mount umount flock getopt ionice last lscpu namei nsenter
   prlimit rev setpriv setsid taskset unshare whereis cmp diff diff3 sdiff run-parts tempfile which perl
   hostname dnsdomainname domainname login newgrp passwd chage chfn chsh gpasswd mawk awk clear infocmp
   reset tput tset getconf getent iconv ldd locale apt apt-cache apt-config apt-get apt-key apt-mark dpkg
   dpkg-deb dpkg-query update-alternatives`
-const forRoot = `chroot killall5 ldconfig useradd userdel usermod groupadd groupdel groupmod chpasswd
+const sbinPrograms = `chroot killall5 ldconfig useradd userdel usermod groupadd groupdel groupmod chpasswd
   adduser addgroup blkid losetup mkfs mkswap nologin pivot_root start-stop-daemon swapon swapoff`
 const procps = 'free kill pgrep pidof pkill pmap ps pwdx tload top uptime vmstat w watch'
 
@@ -79,7 +79,7 @@ const ubuntuReleases: { readonly [version: string]: readonly [name: string, poin
 
 export const debianCodenames = Object.keys(debianReleases)
 
-export function debian(codename = 'trixie'): Base {
+export function debian(codename = 'trixie'): BaseImage {
   const [major, version] = debianReleases[codename] ?? ['13', '13.2']
   const release = {
     'etc/debian_version': `${version}\n`,
@@ -106,7 +106,7 @@ BUG_REPORT_URL="https://bugs.debian.org/"
 }
 
 /** The Ubuntu base image: Debian's files, plus the procps tools such as `ps` and `top`. */
-export function ubuntu(version = '24.04'): Base {
+export function ubuntu(version = '24.04'): BaseImage {
   const [name, point] = ubuntuReleases[version] ?? ['Noble Numbat', '24.04.3']
   const codename = name.split(' ')[0]?.toLowerCase()
   const release = {
@@ -137,22 +137,28 @@ UBUNTU_CODENAME=${codename}
   }
 }
 
-export const debianPrograms = imageFolder(() => ({
-  ...programsIn('', `${coreutils} ${others}`, 'gnu/'),
+export const debianPrograms = lazyImageDirectory(() => ({
+  ...programsIn('', `${coreutils} ${otherEssentials}`, 'gnu/'),
   sh: newLink('dash'),
   pager: newLink('more'),
 }))
 
 const files: FileList = {
   ...mountPoints,
-  ...foldersOf(
+  ...emptyDirectories(
     'boot home media mnt opt run/lock srv usr/games usr/include usr/lib/x86_64-linux-gnu',
   ),
-  ...foldersOf('usr/local/bin usr/local/lib usr/local/sbin usr/local/share usr/share/doc usr/src'),
-  ...foldersOf('var/backups var/cache/apt/archives var/lib/apt/lists var/lib/dpkg var/log/apt'),
-  ...foldersOf('var/mail var/opt var/spool etc/apt/apt.conf.d etc/profile.d etc/skel etc/init.d'),
+  ...emptyDirectories(
+    'usr/local/bin usr/local/lib usr/local/sbin usr/local/share usr/share/doc usr/src',
+  ),
+  ...emptyDirectories(
+    'var/backups var/cache/apt/archives var/lib/apt/lists var/lib/dpkg var/log/apt',
+  ),
+  ...emptyDirectories(
+    'var/mail var/opt var/spool etc/apt/apt.conf.d etc/profile.d etc/skel etc/init.d',
+  ),
   'usr/bin': debianPrograms,
-  'usr/sbin': imageFolder(() => programsIn('', forRoot, 'gnu/')),
+  'usr/sbin': lazyImageDirectory(() => programsIn('', sbinPrograms, 'gnu/')),
   bin: newLink('usr/bin'),
   sbin: newLink('usr/sbin'),
   lib: newLink('usr/lib'),
@@ -171,7 +177,7 @@ const files: FileList = {
   root: newDirectory({ mode: 0o700 }),
   'root/.bashrc': '# ~/.bashrc: executed by bash(1) for non-login shells.\n',
   'root/.profile': '# ~/.profile: executed by Bourne-compatible login shells.\n',
-  tmp: temporary,
+  tmp: tmpDirectory,
   'var/run': newLink('/run'),
-  'var/tmp': temporary,
+  'var/tmp': tmpDirectory,
 }

@@ -1,5 +1,12 @@
 import { newDirectory } from '../../files/node'
-import { type Base, foldersOf, imageTree, mountPoints, once, temporary } from './base'
+import {
+  type BaseImage,
+  emptyDirectories,
+  imageTree,
+  mountPoints,
+  once,
+  tmpDirectory,
+} from './base'
 
 const passwd = `root:x:0:0:root:/root:/sbin/nologin
 nobody:x:65534:65534:nobody:/nonexistent:/sbin/nologin
@@ -11,12 +18,12 @@ const group = 'root:x:0:\nnobody:x:65534:\ntty:x:5:\nstaff:x:50:\nnonroot:x:6553
  * Google's distroless base image. It has no shell and no programs, only the files that an
  * application needs at run time.
  */
-export const distroless: Base = {
+export const distroless: BaseImage = {
   name: 'distroless',
   files: once(() =>
     imageTree({
       ...mountPoints,
-      ...foldersOf(
+      ...emptyDirectories(
         'bin boot home lib run sbin srv usr/bin usr/lib usr/sbin usr/share/zoneinfo var',
       ),
       'etc/debian_version': '12.12\n',
@@ -28,7 +35,7 @@ export const distroless: Base = {
       'etc/ssl/certs/ca-certificates.crt': '',
       'home/nonroot': newDirectory({ uid: 65_532, gid: 65_532, mode: 0o700 }),
       root: newDirectory({ mode: 0o700 }),
-      tmp: temporary,
+      tmp: tmpDirectory,
     }),
   ),
   passwd,

@@ -4,14 +4,14 @@ import { apk } from '../packages/apk'
 import { aptGet } from '../packages/apt'
 import { clients } from '../packages/clients'
 import { busyboxProgram } from './applets'
-import type { System } from './base'
+import type { BaseSystem } from './base'
 
 /**
  * The programs that are specific to a distribution, keyed by the name that its executable files
  * refer to.
  */
 export const basePrograms: {
-  readonly [system in System]: { readonly [name: string]: Program }
+  readonly [system in BaseSystem]: { readonly [name: string]: Program }
 } = {
   alpine: { apk, busybox: busyboxProgram, ...clients },
   busybox: { busybox: busyboxProgram },

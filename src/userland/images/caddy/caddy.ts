@@ -23,14 +23,14 @@ interface Site {
  * Parses the sites of a Caddyfile, such as `:80 { root * /usr/share/caddy }`. Only `root`,
  * `respond` and `reverse_proxy` are supported.
  */
-function sitesOf(text: string): readonly Site[] {
-  const plain = text.replace(/#.*$/gm, '')
-  const blocks = [...plain.matchAll(/^([^\s{][^{\n]*)\{([\s\S]*?)^\}/gm)]
-  const whole: readonly (readonly [string, string])[] = [
-    [plain.trim().split('\n')[0] ?? ':80', plain],
+function parseCaddyfile(text: string): readonly Site[] {
+  const uncommented = text.replace(/#.*$/gm, '')
+  const blocks = [...uncommented.matchAll(/^([^\s{][^{\n]*)\{([\s\S]*?)^\}/gm)]
+  const singleSite: readonly (readonly [string, string])[] = [
+    [uncommented.trim().split('\n')[0] ?? ':80', uncommented],
   ]
   const found = blocks.map(([, address = '', body = '']) => [address, body] as const)
-  return (found.length > 0 ? found : whole).map(([address, body]) => {
+  return (found.length > 0 ? found : singleSite).map(([address, body]) => {
     const respond = /respond\s+(?:\S*\/\S*\s+)?"((?:[^"\\]|\\.)*)"(?:\s+(\d{3}))?/.exec(body)
     return {
       port: Number(/:(\d+)/.exec(address)?.[1] ?? (address.includes('https') ? 443 : 80)),
@@ -65,37 +65,39 @@ export function caddyOf(version: string): Program {
     yield* begin(process, 12, 60)
     yield* process.errors.write(log('info', '', 'using config from file'))
     const server = new Server(process)
-    for (const site of sitesOf(textOf(read.value))) {
+    for (const site of parseCaddyfile(textOf(read.value))) {
       const serve = fileServer(files, site.root)
-      const isFree = server.listen(site.port, {
+      const isBound = server.listen(site.port, {
         name: 'caddy',
         http: (request) => {
-          const named = (answer: HttpResponse): HttpResponse => ({
-            ...answer,
-            headers: { ...answer.headers, Server: 'Caddy' },
+          const withServerHeader = (response: HttpResponse): HttpResponse => ({
+            ...response,
+            headers: { ...response.headers, Server: 'Caddy' },
           })
           if (site.text !== undefined)
-            return named({
+            return withServerHeader({
               status: site.status,
               headers: { 'Content-Type': 'text/plain; charset=utf-8' },
               body: site.text,
             })
           if (site.upstream === undefined) {
-            const answer = serve(request)
+            const response = serve(request)
             // Caddy's file server responds to a missing file with an empty 404.
-            return named(answer.status === 404 ? { status: 404, body: '' } : answer)
+            return withServerHeader(response.status === 404 ? { status: 404, body: '' } : response)
           }
           const [host = '', port] = site.upstream.replace(/^https?:\/\//, '').split(':')
-          const passed = new Future<HttpResponse>()
+          const proxied = new Future<HttpResponse>()
           computer.network
             .http(host, Number(port ?? 80), request, seconds(30))
             .onDone((outcome) => {
-              passed.resolve(named(outcome.ok ? outcome.value : { status: 502, body: '' }))
+              proxied.resolve(
+                withServerHeader(outcome.ok ? outcome.value : { status: 502, body: '' }),
+              )
             })
-          return passed
+          return proxied
         },
       })
-      if (isFree) continue
+      if (isBound) continue
       yield* process.errors.write(
         `Error: loading initial config: loading new config: http app module: start: listening on :${site.port}: listen tcp :${site.port}: bind: address already in use\n`,
       )

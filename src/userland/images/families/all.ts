@@ -1,4 +1,4 @@
-import type { Description } from '../define'
+import type { CatalogueEntry } from '../define'
 import { applicationImages } from './applications'
 import { bitnamiImages } from './bitnami'
 import { databaseImages } from './databases'
@@ -14,7 +14,7 @@ import { toolImages } from './tools'
 import { webImages } from './web'
 
 /** All catalogue entries except `releaseImages`, the images that every cluster starts with. */
-export const describedImages: readonly Description[] = [
+export const nonReleaseImages: readonly CatalogueEntry[] = [
   ...applicationImages,
   ...bitnamiImages,
   ...databaseImages,

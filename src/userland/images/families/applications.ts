@@ -3,20 +3,20 @@ import { alpine } from '../bases/alpine'
 import { programsIn } from '../bases/base'
 import { debian } from '../bases/debian'
 import { distroless } from '../bases/distroless'
-import { type Contents, image, images } from '../define'
+import { type ImageContents, image, images } from '../define'
 import { mongoExpress } from '../mongo/express'
 import { entrypointOf } from '../servers/entrypoint'
 import { routed } from '../servers/go'
 import { textAnswer } from '../servers/http'
 import { plainServer } from '../servers/plain'
 
-interface Application {
+interface ApplicationOptions {
   readonly port: number
   readonly title: string
   readonly memoryMiB: number
   readonly startMillis?: number
   readonly started?: string
-  readonly on?: Contents['on']
+  readonly on?: ImageContents['on']
   readonly user?: string
 }
 
@@ -26,8 +26,8 @@ interface Application {
  */
 function application(
   name: string,
-  { port, title, on = debian(), user, ...rest }: Application,
-): Contents {
+  { port, title, on = debian(), user, ...rest }: ApplicationOptions,
+): ImageContents {
   const service = () => ({
     http: () =>
       textAnswer(
@@ -54,7 +54,7 @@ function application(
 }
 
 /** Defines a placeholder for a controller: a server with only health and metrics endpoints. */
-function controller(path: string, ports: readonly number[], started: string): Contents {
+function controller(path: string, ports: readonly number[], started: string): ImageContents {
   const name = path.split('/').at(-1) as string
   const ok = () => textAnswer('ok')
   const http = routed({

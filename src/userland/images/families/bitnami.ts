@@ -2,7 +2,7 @@ import type { FileList } from '../../files/build'
 import { newDirectory, newProgram } from '../../files/node'
 import { programsIn } from '../bases/base'
 import { debian } from '../bases/debian'
-import type { Contents, Tag } from '../define'
+import type { ImageContents, ImageTag } from '../define'
 import { images } from '../define'
 import { nginxEntrypoint } from '../nginx/entrypoint'
 import { nginxFiles } from '../nginx/files'
@@ -16,30 +16,30 @@ import { plainServer } from '../servers/plain'
  * Defines a Bitnami image. Such images run as UID 1001, keep their files under `/opt/bitnami` and
  * `/bitnami`, and listen on unprivileged ports.
  */
-function bitnami(name: string, program: string, more: Partial<Contents>): Contents {
+function bitnami(name: string, program: string, overrides: Partial<ImageContents>): ImageContents {
   const bin = `opt/bitnami/${name}/bin`
   const files: FileList = {
     bitnami: newDirectory({ mode: 0o1777 }),
     [`opt/bitnami/scripts/${name}/entrypoint.sh`]: newProgram('entrypoint'),
     [`opt/bitnami/scripts/${name}/run.sh`]: newProgram(program),
-    ...programsIn(bin, [program, ...Object.keys(more.programs ?? {})].join(' ')),
+    ...programsIn(bin, [program, ...Object.keys(overrides.programs ?? {})].join(' ')),
   }
   return {
     on: debian('bookworm'),
     entrypoint: [`/opt/bitnami/scripts/${name}/entrypoint.sh`],
     cmd: [`/opt/bitnami/scripts/${name}/run.sh`],
     user: '1001',
-    ...more,
+    ...overrides,
     variables: {
       PATH: `/${bin}:/opt/bitnami/common/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin`,
       BITNAMI_APP_NAME: name,
     },
-    files: { ...files, ...more.files },
-    programs: { entrypoint: entrypointOf(program), ...more.programs },
+    files: { ...files, ...overrides.files },
+    programs: { entrypoint: entrypointOf(program), ...overrides.programs },
   }
 }
 
-const plain = (
+const serverImage = (
   name: string,
   port: number,
   memoryMiB: number,
@@ -60,9 +60,9 @@ const plain = (
   })
 
 /** Returns an image's names in the `bitnami` and `bitnamilegacy` organizations. */
-const both = (name: string) => `bitnami/${name} bitnamilegacy/${name}`
+const bitnamiNames = (name: string) => `bitnami/${name} bitnamilegacy/${name}`
 
-function nginx(tag: Tag): Contents {
+function nginx(tag: ImageTag): ImageContents {
   return bitnami('nginx', 'nginx', {
     files: { ...nginxFiles(8080), 'run/nginx.pid': '1\n', tmp: newDirectory({ mode: 0o1777 }) },
     ports: [8080],
@@ -78,7 +78,7 @@ function nginx(tag: Tag): Contents {
   })
 }
 
-const empty = (name: string, variable: string) =>
+const requiredPassword = (name: string, variable: string) =>
   [
     [
       variable,
@@ -87,9 +87,9 @@ const empty = (name: string, variable: string) =>
   ] as const
 
 export const bitnamiImages = [
-  ...images(both('nginx'), 70, nginx, { version: '1.29.4' }),
+  ...images(bitnamiNames('nginx'), 70, nginx, { version: '1.29.4' }),
   ...images(
-    both('redis'),
+    bitnamiNames('redis'),
     60,
     ({ version }) =>
       bitnami('redis', 'redis-server', {
@@ -99,23 +99,27 @@ export const bitnamiImages = [
     { version: '8.4.0' },
   ),
   ...images(
-    both('postgresql'),
+    bitnamiNames('postgresql'),
     110,
-    plain('postgresql', 5432, 50, empty('postgresql', 'POSTGRESQL_PASSWORD')),
+    serverImage('postgresql', 5432, 50, requiredPassword('postgresql', 'POSTGRESQL_PASSWORD')),
   ),
-  ...images(both('mysql'), 150, plain('mysql', 3306, 200, empty('mysql', 'MYSQL_ROOT_PASSWORD'))),
   ...images(
-    both('mariadb'),
-    120,
-    plain('mariadb', 3306, 120, empty('mariadb', 'MARIADB_ROOT_PASSWORD')),
+    bitnamiNames('mysql'),
+    150,
+    serverImage('mysql', 3306, 200, requiredPassword('mysql', 'MYSQL_ROOT_PASSWORD')),
   ),
-  ...images(both('mongodb'), 190, plain('mongodb', 27_017, 90)),
-  ...images(both('kafka'), 330, plain('kafka', 9092, 350)),
-  ...images(both('zookeeper'), 200, plain('zookeeper', 2181, 90)),
-  ...images(both('rabbitmq'), 130, plain('rabbitmq', 5672, 110)),
-  ...images(both('wordpress'), 220, plain('wordpress', 8080, 80)),
-  ...images(both('apache'), 110, plain('apache', 8080, 20)),
-  ...images(both('memcached'), 30, plain('memcached', 11_211, 8)),
-  ...images(both('etcd'), 60, plain('etcd', 2379, 30)),
-  ...images(both('minio'), 80, plain('minio', 9000, 90)),
+  ...images(
+    bitnamiNames('mariadb'),
+    120,
+    serverImage('mariadb', 3306, 120, requiredPassword('mariadb', 'MARIADB_ROOT_PASSWORD')),
+  ),
+  ...images(bitnamiNames('mongodb'), 190, serverImage('mongodb', 27_017, 90)),
+  ...images(bitnamiNames('kafka'), 330, serverImage('kafka', 9092, 350)),
+  ...images(bitnamiNames('zookeeper'), 200, serverImage('zookeeper', 2181, 90)),
+  ...images(bitnamiNames('rabbitmq'), 130, serverImage('rabbitmq', 5672, 110)),
+  ...images(bitnamiNames('wordpress'), 220, serverImage('wordpress', 8080, 80)),
+  ...images(bitnamiNames('apache'), 110, serverImage('apache', 8080, 20)),
+  ...images(bitnamiNames('memcached'), 30, serverImage('memcached', 11_211, 8)),
+  ...images(bitnamiNames('etcd'), 60, serverImage('etcd', 2379, 30)),
+  ...images(bitnamiNames('minio'), 80, serverImage('minio', 9000, 90)),
 ]

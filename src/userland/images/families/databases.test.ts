@@ -11,7 +11,7 @@ function newComputer(name: string, tag: string, network?: LocalNetwork) {
   return new ImageComputer(found.image, networkPrograms, network)
 }
 
-const long = { patience: seconds(20) }
+const slowStart = { patience: seconds(20) }
 
 describe('redis', () => {
   it('runs commands, and keeps its data across a restart', () => {
@@ -21,7 +21,7 @@ describe('redis', () => {
     expect(redis.stdout).toMatch(
       /1:M 01 Jan 2026 00:00:00\.\d{3} \* Ready to accept connections tcp\n$/,
     )
-    const said: readonly (readonly [string, string])[] = [
+    const cases: readonly (readonly [string, string])[] = [
       ['ping', 'PONG\n'],
       ['set a 1', 'OK\n'],
       ['incr a', '2\n'],
@@ -39,7 +39,7 @@ describe('redis', () => {
       ['zadd z 2 two 1 one', '2\n'],
       ['zrange z 0 -1 withscores', 'one\n1\ntwo\n2\n'],
     ]
-    for (const [line, answer] of said) expect([line, cli(line)]).toEqual([line, answer])
+    for (const [line, expected] of cases) expect([line, cli(line)]).toEqual([line, expected])
     c.advance(seconds(11))
     expect(cli('get k')).toBe('\n')
     redis.process?.signal('TERM')
@@ -72,13 +72,15 @@ describe('postgres', () => {
 
   it('runs statements from psql', () => {
     const c = newComputer('postgres', '16')
-    const server = c.boot(undefined, { ...long, variables: { POSTGRES_PASSWORD: 'p' } })
+    const server = c.boot(undefined, { ...slowStart, variables: { POSTGRES_PASSWORD: 'p' } })
     expect(server.stderr).toMatch(/LOG: {2}database system is ready to accept connections\n$/)
     const sql = (...args: string[]) => {
-      const ran = c.run(['psql', '-U', 'postgres', ...args], { variables: c.image.variables ?? {} })
-      return ran.stdout + ran.stderr
+      const result = c.run(['psql', '-U', 'postgres', ...args], {
+        variables: c.image.variables ?? {},
+      })
+      return result.stdout + result.stderr
     }
-    const said: readonly (readonly [string, string])[] = [
+    const cases: readonly (readonly [string, string])[] = [
       [
         'create table t (id serial primary key, name text not null, n int default 3)',
         'CREATE TABLE\n',
@@ -110,7 +112,7 @@ describe('postgres', () => {
         '        List of relations\n Schema | Name | Type  |  Owner   \n--------+------+-------+----------\n public | t    | table | postgres\n(1 row)\n\n',
       ],
     ]
-    for (const [line, answer] of said) expect([line, sql('-c', line)]).toEqual([line, answer])
+    for (const [line, expected] of cases) expect([line, sql('-c', line)]).toEqual([line, expected])
     expect(sql('-tAc', 'select 1')).toBe('1\n')
     expect(sql('-d', 'nope', '-c', 'select 1')).toContain(
       'FATAL:  database "nope" does not exist\n',
@@ -126,11 +128,11 @@ describe('mysql', () => {
   it('runs statements from its client, and keeps its data across a restart', () => {
     const c = newComputer('mysql', '8.4')
     const variables = { MYSQL_ROOT_PASSWORD: 'p', MYSQL_DATABASE: 'shop' }
-    const server = c.boot(undefined, { ...long, variables })
+    const server = c.boot(undefined, { ...slowStart, variables })
     expect(server.stderr).toContain('/usr/sbin/mysqld: ready for connections.')
     const sql = (text: string) => {
-      const ran = c.run(['mysql', '-uroot', '-pp', 'shop', '-e', text])
-      return ran.stdout + ran.stderr.replace(/^mysql: \[Warning\].*\n/, '')
+      const result = c.run(['mysql', '-uroot', '-pp', 'shop', '-e', text])
+      return result.stdout + result.stderr.replace(/^mysql: \[Warning\].*\n/, '')
     }
     expect(sql('create table t (id int auto_increment primary key, name varchar(20))')).toBe('')
     expect(sql("insert into t (name) values ('a'), ('b'); select * from t")).toBe(
@@ -146,7 +148,7 @@ describe('mysql', () => {
     server.process?.signal('TERM')
     c.advance(seconds(5))
     expect(server.code).toBe(0)
-    c.boot(undefined, { ...long, variables })
+    c.boot(undefined, { ...slowStart, variables })
     expect(sql('select count(*) from t')).toBe('count(*)\n2\n')
   })
 

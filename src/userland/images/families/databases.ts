@@ -2,7 +2,7 @@ import type { FileList } from '../../files/build'
 import { newDirectory, newLink, newProgram } from '../../files/node'
 import { programsIn } from '../bases/base'
 import { debian } from '../bases/debian'
-import { baseOf, type Contents, image, images, type Tag } from '../define'
+import { baseOf, type ImageContents, type ImageTag, image, images } from '../define'
 import { healthcheck, mysqlAdmin, mysqlClient } from '../mysql/client'
 import { type MysqlProduct, mysqlEntrypoint, mysqlServer } from '../mysql/server'
 import { pgIsReady, psql } from '../postgres/psql'
@@ -10,24 +10,24 @@ import { postgres, postgresEntrypoint } from '../postgres/server'
 import { redisCli } from '../redis/cli'
 import { redisEntrypoint, redisServer } from '../redis/server'
 
-const entry = { 'usr/local/bin/docker-entrypoint.sh': newProgram('entrypoint') }
-const own = { uid: 999, gid: 999 }
+const entrypointFile = { 'usr/local/bin/docker-entrypoint.sh': newProgram('entrypoint') }
+const databaseOwner = { uid: 999, gid: 999 }
 
-function postgresContents(tag: Tag): Contents {
+function postgresContents(tag: ImageTag): ImageContents {
   const major = tag.version.split('.')[0] as string
-  const folder =
+  const dataDirectory =
     Number(major) >= 18 ? `/var/lib/postgresql/${major}/docker` : '/var/lib/postgresql/data'
   const bin = `usr/lib/postgresql/${major}/bin`
   return {
     on: baseOf(tag),
     files: {
-      ...entry,
+      ...entrypointFile,
       ...programsIn(bin, 'postgres psql pg_isready'),
       'docker-entrypoint-initdb.d': newDirectory(),
       'usr/bin/psql': newLink(`/${bin}/psql`),
       'usr/bin/pg_isready': newLink(`/${bin}/pg_isready`),
-      'var/lib/postgresql': newDirectory({ ...own, mode: 0o1777 }),
-      'run/postgresql': newDirectory({ ...own, mode: 0o3777 }),
+      'var/lib/postgresql': newDirectory({ ...databaseOwner, mode: 0o1777 }),
+      'run/postgresql': newDirectory({ ...databaseOwner, mode: 0o3777 }),
     },
     users: ['postgres:x:999:999::/var/lib/postgresql:/bin/bash'],
     entrypoint: ['docker-entrypoint.sh'],
@@ -40,19 +40,19 @@ function postgresContents(tag: Tag): Contents {
       LANG: 'en_US.utf8',
       PG_MAJOR: major,
       PG_VERSION: `${tag.version}-1.pgdg13+1`,
-      PGDATA: folder,
+      PGDATA: dataDirectory,
     },
     programs: { entrypoint: postgresEntrypoint, postgres, psql, pg_isready: pgIsReady },
   }
 }
 
-export function redisContents(tag: Tag): Contents {
+export function redisContents(tag: ImageTag): ImageContents {
   return {
     on: baseOf(tag),
     files: {
-      ...entry,
+      ...entrypointFile,
       ...programsIn('usr/local/bin', 'redis-server redis-cli'),
-      data: newDirectory(own),
+      data: newDirectory(databaseOwner),
     },
     users: ['redis:x:999:999::/home/redis:/bin/sh'],
     entrypoint: ['docker-entrypoint.sh'],
@@ -70,15 +70,15 @@ export function redisContents(tag: Tag): Contents {
 }
 
 const mysqlFiles: FileList = {
-  ...entry,
+  ...entrypointFile,
   'docker-entrypoint-initdb.d': newDirectory(),
   'etc/mysql/my.cnf':
     '[mysqld]\nskip-name-resolve\ndatadir=/var/lib/mysql\nsocket=/var/run/mysqld/mysqld.sock\n',
-  'run/mysqld': newDirectory({ ...own, mode: 0o1777 }),
-  'var/lib/mysql': newDirectory({ ...own, mode: 0o1777 }),
+  'run/mysqld': newDirectory({ ...databaseOwner, mode: 0o1777 }),
+  'var/lib/mysql': newDirectory({ ...databaseOwner, mode: 0o1777 }),
 }
 
-function mysqlContents(name: MysqlProduct['name'], tag: Tag): Contents {
+function mysqlContents(name: MysqlProduct['name'], tag: ImageTag): ImageContents {
   const isMysql = name === 'MySQL'
   const product = { name, version: tag.version, daemon: isMysql ? 'mysqld' : 'mariadbd' }
   const names = isMysql ? 'mysql mysqladmin mysqldump' : 'mariadb mariadb-admin mariadb-dump'

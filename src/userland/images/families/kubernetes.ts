@@ -40,7 +40,7 @@ function* effectiveUser(process: Process): Task<number> {
  * Defines the `kitten` or `nautilus` image, in which agnhost serves one picture. Rolling update
  * tests switch between the two.
  */
-function picture(name: string) {
+function pictureImage(name: string) {
   return image(`registry.k8s.io/e2e-test-images/${name}`, 53.5, {
     on: alpine(),
     files: {
@@ -69,8 +69,8 @@ export const kubernetesImages = [
       programs: { agnhost },
     },
   ),
-  picture('kitten'),
-  picture('nautilus'),
+  pictureImage('kitten'),
+  pictureImage('nautilus'),
   image('registry.k8s.io/e2e-test-images/nonewprivs', 2.2, {
     on: alpine(),
     files: { nnp: newProgram('nnp', { mode: 0o6755 }) },

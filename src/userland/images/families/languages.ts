@@ -1,6 +1,6 @@
 import { newLink, newProgram } from '../../files/node'
 import { programsIn } from '../bases/base'
-import { baseOf, type Contents, image, images, type Tag } from '../define'
+import { baseOf, type ImageContents, type ImageTag, image, images } from '../define'
 import { interpreter } from '../languages/interpreter'
 import { packageManager } from '../languages/npm'
 import { perlOf } from '../languages/perl'
@@ -13,12 +13,14 @@ import { printer } from '../servers/printer'
  * Returns the build tools and network clients of a full Debian-based language image. Slim and
  * Alpine variants have none of them.
  */
-function toolsOf(tag: Tag) {
-  const isSmall = tag.has('slim') || tag.text.includes('alpine')
-  return isSmall ? {} : programsIn('usr/bin', 'curl wget git make gcc openssl ps top free', 'gnu/')
+function toolsOf(tag: ImageTag) {
+  const isMinimal = tag.has('slim') || tag.text.includes('alpine')
+  return isMinimal
+    ? {}
+    : programsIn('usr/bin', 'curl wget git make gcc openssl ps top free', 'gnu/')
 }
 
-function python(tag: Tag): Contents {
+function python(tag: ImageTag): ImageContents {
   const { version } = tag
   const program = interpreter({
     language: 'python',
@@ -52,7 +54,7 @@ function python(tag: Tag): Contents {
   }
 }
 
-function node(tag: Tag): Contents {
+function node(tag: ImageTag): ImageContents {
   const { version } = tag
   const program = interpreter({
     language: 'node',
@@ -86,7 +88,7 @@ function node(tag: Tag): Contents {
   }
 }
 
-const ruby = (tag: Tag): Contents => ({
+const ruby = (tag: ImageTag): ImageContents => ({
   on: baseOf(tag),
   files: { ...toolsOf(tag), ...programsIn('usr/local/bin', 'ruby irb gem bundle') },
   cmd: ['irb'],
@@ -106,7 +108,7 @@ const ruby = (tag: Tag): Contents => ({
   ),
 })
 
-const perl = (tag: Tag): Contents => ({
+const perl = (tag: ImageTag): ImageContents => ({
   on: baseOf(tag),
   files: {
     ...toolsOf(tag),
@@ -127,9 +129,9 @@ function compiler(
   name: string,
   tools: string,
   cmd: readonly string[],
-  version: (tag: Tag) => string,
+  version: (tag: ImageTag) => string,
 ) {
-  return (tag: Tag): Contents => {
+  return (tag: ImageTag): ImageContents => {
     const names = tools.split(' ')
     const [first = name] = names
     return {

@@ -1,37 +1,43 @@
 import { alpine } from '../bases/alpine'
-import { foldersOf, programsIn } from '../bases/base'
+import { emptyDirectories, programsIn } from '../bases/base'
 import { busybox } from '../bases/busybox'
 import { distroless } from '../bases/distroless'
-import { type Contents, images } from '../define'
+import { type ImageContents, images } from '../define'
 import { type Routes, routed } from '../servers/go'
 import { jsonAnswer, textAnswer } from '../servers/http'
 import { plainServer } from '../servers/plain'
 
-interface Monitor {
+interface MonitorOptions {
   readonly path: string
   readonly ports: readonly number[]
   readonly routes?: Routes
   readonly started?: string
   readonly memoryMiB?: number
   readonly startMillis?: number
-  readonly contents?: Partial<Contents>
+  readonly contents?: Partial<ImageContents>
 }
 
 const metrics = (text: string) => () =>
   textAnswer(text, 200, { 'Content-Type': 'text/plain; version=0.0.4; charset=utf-8' })
-const up = metrics('# HELP up Whether it serves.\n# TYPE up gauge\nup 1\n')
+const upMetric = metrics('# HELP up Whether it serves.\n# TYPE up gauge\nup 1\n')
 const ok = () => textAnswer('ok')
 
 /**
  * Defines a placeholder for a monitoring server, which serves `/metrics` and the provided routes.
  */
-function monitor({ path, ports, routes = {}, contents = {}, ...rest }: Monitor): Contents {
+function monitor({
+  path,
+  ports,
+  routes = {},
+  contents = {},
+  ...rest
+}: MonitorOptions): ImageContents {
   const name = path.split('/').at(-1) as string
-  const folder = path.slice(1, -name.length - 1)
-  const service = () => ({ http: routed({ '/metrics': up, ...routes }), talk: () => '' })
+  const directory = path.slice(1, -name.length - 1)
+  const service = () => ({ http: routed({ '/metrics': upMetric, ...routes }), talk: () => '' })
   return {
     on: distroless,
-    files: programsIn(folder, name),
+    files: programsIn(directory, name),
     entrypoint: [path],
     ports,
     programs: { [name]: plainServer({ name, ports, service, ...rest }) },
@@ -77,7 +83,7 @@ export const monitoringImages = [
           ...programsIn('bin', 'prometheus promtool'),
           'etc/prometheus/prometheus.yml':
             'global:\n  scrape_interval: 15s\nscrape_configs:\n  - job_name: "prometheus"\n    static_configs:\n      - targets: ["localhost:9090"]\n',
-          ...foldersOf('prometheus'),
+          ...emptyDirectories('prometheus'),
         },
       },
     }),

@@ -13,8 +13,8 @@ function computerOf(
   const found = findImage('docker.io/library/nginx', tag)
   if (!found.ok) throw new Error(found.missing)
   const c = new ImageComputer(found.image, networkPrograms, network)
-  const own = c.computer.files.for({ uid: 0, gid: 0 })
-  for (const [path, text] of Object.entries(files)) own.write(path, text)
+  const rootFiles = c.computer.files.for({ uid: 0, gid: 0 })
+  for (const [path, text] of Object.entries(files)) rootFiles.write(path, text)
   return c
 }
 
@@ -106,7 +106,7 @@ describe('nginx', () => {
       'api got /x',
     ],
     ['server { location / { proxy_pass http://api:90; } }', 'localhost/', '502 Bad Gateway'],
-  ])('responds according to the configuration %s', (text, args, answer) => {
+  ])('responds according to the configuration %s', (text, args, expected) => {
     const api = new LocalNetwork('10.0.0.9')
     api.listen(82, 1, {
       name: 'api',
@@ -114,7 +114,7 @@ describe('nginx', () => {
     })
     const c = computerOf('1.27', site(text), new LocalNetwork('10.0.0.1', { api }))
     c.boot()
-    expect(c.run(['curl', '-s', ...args.split(' ')]).stdout).toContain(answer)
+    expect(c.run(['curl', '-s', ...args.split(' ')]).stdout).toContain(expected)
   })
 
   it.each([
@@ -133,12 +133,12 @@ describe('nginx', () => {
       'server { listen 443 ssl; }',
       'no "ssl_certificate" is defined for the "listen ... ssl" directive',
     ],
-  ])('refuses to start with the invalid configuration %s', (text, why) => {
+  ])('refuses to start with the invalid configuration %s', (text, message) => {
     const c = computerOf('1.27', site(text))
     const nginx = c.boot()
     expect(nginx.code).toBe(1)
-    expect(nginx.stderr).toContain(`[emerg] 1#1: ${why}`)
-    expect(nginx.stderr).toContain(`nginx: [emerg] ${why}`)
+    expect(nginx.stderr).toContain(`[emerg] 1#1: ${message}`)
+    expect(nginx.stderr).toContain(`nginx: [emerg] ${message}`)
   })
 
   it('exits if its port stays in use', () => {

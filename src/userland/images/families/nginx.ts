@@ -1,18 +1,18 @@
 // The official nginx image, its mirrors and its unprivileged variant.
 import { programsIn } from '../bases/base'
 import { debian } from '../bases/debian'
-import { baseOf, image, images, type Tag } from '../define'
+import { baseOf, type ImageTag, image, images } from '../define'
 import { nginxEntrypoint } from '../nginx/entrypoint'
 import { nginxFiles, nginxUser, unprivilegedFiles } from '../nginx/files'
 import { nginxOf } from '../nginx/nginx'
 
-function contents(tag: Tag) {
+function contents(tag: ImageTag) {
   const on = baseOf(tag, debian(tag.version < '1.29' ? 'bookworm' : 'trixie'))
-  const isSmall = on.name.startsWith('alpine')
-  const taken = isSmall ? { taken: 'Address in use' } : {}
+  const isAlpine = on.name.startsWith('alpine')
+  const muslOptions = isAlpine ? { taken: 'Address in use' } : {}
   return {
     on,
-    ...(isSmall ? { megabytes: 20.5 } : {}),
+    ...(isAlpine ? { megabytes: 20.5 } : {}),
     files: {
       ...nginxFiles(),
       ...programsIn('usr/bin', 'curl envsubst', 'gnu/'),
@@ -25,7 +25,7 @@ function contents(tag: Tag) {
     stopSignal: 'SIGQUIT',
     variables: { NGINX_VERSION: tag.version, PKG_RELEASE: '1', DYNPKG_RELEASE: '1' },
     programs: {
-      nginx: nginxOf({ version: tag.version, ...taken }),
+      nginx: nginxOf({ version: tag.version, ...muslOptions }),
       'nginx-entrypoint': nginxEntrypoint,
     },
   }
@@ -43,14 +43,14 @@ export const nginxImages = [
     'nginxinc/nginx-unprivileged',
     72.1,
     (tag) => {
-      const usual = contents(tag)
+      const official = contents(tag)
       const nginx = nginxOf({ version: tag.version, temporary: '/tmp', pid: '/tmp/nginx.pid' })
       return {
-        ...usual,
-        files: { ...usual.files, ...nginxFiles(8080), ...unprivilegedFiles },
+        ...official,
+        files: { ...official.files, ...nginxFiles(8080), ...unprivilegedFiles },
         ports: [8080],
         user: '101',
-        programs: { ...usual.programs, nginx },
+        programs: { ...official.programs, nginx },
       }
     },
     { version: '1.29.4' },

@@ -5,7 +5,7 @@ import { alpine } from '../bases/alpine'
 import { scratch } from '../bases/base'
 import { debian } from '../bases/debian'
 import { distroless } from '../bases/distroless'
-import { type Contents, image, images, type Tag } from '../define'
+import { type ImageContents, type ImageTag, image, images } from '../define'
 import { nginxEntrypoint } from '../nginx/entrypoint'
 import { nginxFiles, nginxUser } from '../nginx/files'
 import { nginxOf } from '../nginx/nginx'
@@ -16,7 +16,7 @@ import { redisContents } from './databases'
 import { php } from './web'
 
 /** Defines an image that contains a single program, which is also its entrypoint. */
-function one(path: string, program: Program, more: Partial<Contents> = {}): Contents {
+function one(path: string, program: Program, more: Partial<ImageContents> = {}): ImageContents {
   const name = path.split('/').at(-1) as string
   return {
     on: scratch,
@@ -84,7 +84,7 @@ const echoserver = textServer({
   },
 })
 
-const helloApp = (tag: Tag) =>
+const helloApp = (tag: ImageTag) =>
   textServer({
     port: 8080,
     portVariable: 'PORT',
@@ -94,7 +94,7 @@ const helloApp = (tag: Tag) =>
       `Hello, world!\nVersion: ${tag.text === '2.0' ? '2.0.0' : '1.0.0'}\nHostname: ${hostname}\n`,
   })
 
-const bootcamp = (tag: Tag) =>
+const bootcamp = (tag: ImageTag) =>
   textServer({
     port: 8080,
     memoryMiB: 20,
@@ -106,7 +106,7 @@ const bootcamp = (tag: Tag) =>
       `Hello Kubernetes bootcamp! | Running on: ${hostname} | v=${tag.text.replace(/^v/, '') || '1'}\n`,
   })
 
-const podinfo = (tag: Tag) =>
+const podinfo = (tag: ImageTag) =>
   textServer({
     port: 9898,
     portFlag: 'port',
@@ -179,7 +179,7 @@ const node = (text: (visit: Visit) => string, port = 80, variable = 'PORT') =>
  * Defines an nginx image that responds to every request with `page`. The page can use nginx
  * variables such as `$hostname`.
  */
-function demo(tag: Tag, page: string): Contents {
+function demo(tag: ImageTag, page: string): ImageContents {
   const files = nginxFiles()
   return {
     on: alpine(),
@@ -203,7 +203,7 @@ const hello =
  * Returns the guestbook tutorial's names for the Redis primary and replica, which depend on the
  * image's version.
  */
-const guestbookRoles = ({ text }: Tag) =>
+const guestbookRoles = ({ text }: ImageTag) =>
   /^v[1-4]$/.test(text) ? (['master', 'slave'] as const) : (['leader', 'follower'] as const)
 
 const copyOf = (host: string) => ['redis-server', '--replicaof', host, '6379']

@@ -4,7 +4,7 @@ import { alpine } from '../bases/alpine'
 import { programsIn } from '../bases/base'
 import { busybox, busyboxMusl } from '../bases/busybox'
 import { debian, debianCodenames, ubuntu } from '../bases/debian'
-import { image, images, type Tag } from '../define'
+import { type ImageTag, image, images } from '../define'
 import { goOnAs } from '../servers/execute'
 
 const ubuntuNames: { readonly [codename: string]: string } = {
@@ -15,7 +15,7 @@ const ubuntuNames: { readonly [codename: string]: string } = {
   questing: '25.10',
 }
 
-const busyboxContents = (tag: Tag) => ({
+const busyboxContents = (tag: ImageTag) => ({
   on: tag.has('musl') ? busyboxMusl : busybox,
   ...(tag.has('musl') ? { megabytes: 0.9 } : {}),
   cmd: ['sh'],

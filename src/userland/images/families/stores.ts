@@ -1,9 +1,9 @@
 import { newDirectory, newProgram } from '../../files/node'
 import type { Program } from '../../shell/process'
-import { foldersOf, programsIn } from '../bases/base'
+import { emptyDirectories, programsIn } from '../bases/base'
 import { debian, ubuntu } from '../bases/debian'
 import { distroless } from '../bases/distroless'
-import { baseOf, type Contents, image, images } from '../define'
+import { baseOf, type ImageContents, image, images } from '../define'
 import { mongod, mongosh } from '../mongo/programs'
 import { entrypointOf } from '../servers/entrypoint'
 import { etcd, etcdctl } from '../servers/etcd'
@@ -16,14 +16,14 @@ import { searchIndex } from '../servers/search'
 
 interface Store extends PlainServer {
   readonly tools?: { readonly [name: string]: Program }
-  readonly contents?: Partial<Contents>
+  readonly contents?: Partial<ImageContents>
 }
 
 /**
  * Defines an image that starts one server through an entrypoint script and may include command-line
  * tools.
  */
-function store(about: Store): Contents {
+function store(about: Store): ImageContents {
   const { name, tools = {}, contents = {}, ports } = about
   const { files, programs, ...rest } = contents
   return {
@@ -60,7 +60,7 @@ const kafka = store({
   startMillis: 3_000,
   memoryMiB: 350,
   started: 'INFO [KafkaRaftServer nodeId=1] Kafka Server started (kafka.server.KafkaRaftServer)\n',
-  contents: { files: foldersOf('opt/kafka/bin opt/kafka/config') },
+  contents: { files: emptyDirectories('opt/kafka/bin opt/kafka/config') },
 })
 
 /** Images of message queues, caches and data stores, other than those in `databaseImages`. */
@@ -217,7 +217,7 @@ export const storeImages = [
           '/minio/health/ready': () => textAnswer(''),
         }),
       }),
-      contents: { cmd: ['minio'], files: foldersOf('data') },
+      contents: { cmd: ['minio'], files: emptyDirectories('data') },
     }),
   ),
   image(

@@ -1,9 +1,9 @@
 import { newProgram } from '../../files/node'
 import { alpine } from '../bases/alpine'
-import { foldersOf, programsIn } from '../bases/base'
+import { emptyDirectories, programsIn } from '../bases/base'
 import { debian } from '../bases/debian'
 import { distroless } from '../bases/distroless'
-import { type Contents, image, images } from '../define'
+import { type ImageContents, image, images } from '../define'
 import { entrypointOf } from '../servers/entrypoint'
 import { goOnAs } from '../servers/execute'
 import { routed } from '../servers/go'
@@ -18,7 +18,7 @@ const networkTools =
  * Defines an image for a command-line tool that can print its version but is otherwise not
  * simulated.
  */
-function tool(path: string, version: string, more: Partial<Contents> = {}): Contents {
+function tool(path: string, version: string, more: Partial<ImageContents> = {}): ImageContents {
   const name = path.split('/').at(-1) as string
   return {
     on: alpine(),
@@ -84,7 +84,7 @@ export const toolImages = [
     25,
     tool('/usr/bin/git', 'git version 2.49.1\n', {
       folder: '/git',
-      files: { ...programsIn('usr/bin', 'git'), ...foldersOf('git') },
+      files: { ...programsIn('usr/bin', 'git'), ...emptyDirectories('git') },
     }),
   ),
   ...images('registry.k8s.io/git-sync/git-sync', 40, tool('/git-sync', '4.5.0\n')),

@@ -4,10 +4,10 @@ import { httpdOf } from '../apache/httpd'
 import type { PhpScript } from '../apache/script'
 import { wordpressScripts } from '../apache/wordpress'
 import { alpine } from '../bases/alpine'
-import { foldersOf, programsIn, scratch } from '../bases/base'
+import { emptyDirectories, programsIn, scratch } from '../bases/base'
 import { debian } from '../bases/debian'
 import { caddyOf } from '../caddy/caddy'
-import { baseOf, type Contents, image, images, type Tag } from '../define'
+import { baseOf, type ImageContents, type ImageTag, image, images } from '../define'
 import { interpreter } from '../languages/interpreter'
 import { entrypointOf } from '../servers/entrypoint'
 import { goOnAs } from '../servers/execute'
@@ -16,7 +16,7 @@ import { textServer } from '../servers/small'
 
 const apacheRoot = 'usr/local/apache2'
 
-function httpd(tag: Tag): Contents {
+function httpd(tag: ImageTag): ImageContents {
   const about = {
     version: tag.version,
     system: 'Unix',
@@ -29,7 +29,7 @@ function httpd(tag: Tag): Contents {
     files: {
       [`${apacheRoot}/conf/httpd.conf`]: `ServerRoot "/${apacheRoot}"\nListen 80\nUser www-data\nGroup www-data\nServerAdmin you@example.com\nDocumentRoot "/${apacheRoot}/htdocs"\n<Directory "/${apacheRoot}/htdocs">\n    Options Indexes FollowSymLinks\n    AllowOverride None\n    Require all granted\n</Directory>\nErrorLog /proc/self/fd/2\nLogLevel warn\nCustomLog /proc/self/fd/1 common\n`,
       [`${apacheRoot}/htdocs/index.html`]: '<html><body><h1>It works!</h1></body></html>\n',
-      ...foldersOf(`${apacheRoot}/logs ${apacheRoot}/cgi-bin`),
+      ...emptyDirectories(`${apacheRoot}/logs ${apacheRoot}/cgi-bin`),
       ...programsIn(`${apacheRoot}/bin`, 'httpd apachectl htpasswd ab'),
       'usr/local/bin/httpd-foreground': newProgram('httpd-foreground'),
     },
@@ -55,10 +55,10 @@ function httpd(tag: Tag): Contents {
  * empty, and PHP's interactive shell otherwise.
  */
 export function php(
-  tag: Tag,
+  tag: ImageTag,
   files: FileList = {},
   scripts: { readonly [path: string]: PhpScript } = {},
-): Contents {
+): ImageContents {
   const isServer = tag.has('apache') || Object.keys(files).length > 0
   const about = {
     version: '2.4.65',
@@ -143,7 +143,7 @@ export const webImages = [
       'usr/bin/caddy': newProgram('caddy'),
       'usr/share/caddy/index.html':
         '<!DOCTYPE html>\n<html>\n<head>\n<title>Caddy works!</title>\n</head>\n<body>\n<h1>Congratulations!</h1>\n<p>Your web server is working.</p>\n</body>\n</html>\n',
-      ...foldersOf('config data srv'),
+      ...emptyDirectories('config data srv'),
     },
     cmd: ['caddy', 'run', '--config', '/etc/caddy/Caddyfile', '--adapter', 'caddyfile'],
     folder: '/srv',
@@ -177,7 +177,7 @@ export const webImages = [
     files: {
       ...programsIn('usr/local/sbin', 'haproxy'),
       'usr/local/bin/docker-entrypoint.sh': newProgram('entrypoint'),
-      ...foldersOf('usr/local/etc/haproxy'),
+      ...emptyDirectories('usr/local/etc/haproxy'),
     },
     entrypoint: ['docker-entrypoint.sh'],
     cmd: ['haproxy', '-f', '/usr/local/etc/haproxy/haproxy.cfg'],
@@ -220,7 +220,7 @@ export const webImages = [
     files: {
       ...programsIn('usr/local/tomcat/bin', 'catalina.sh startup.sh'),
       ...programsIn('opt/java/openjdk/bin', 'java'),
-      ...foldersOf(
+      ...emptyDirectories(
         'usr/local/tomcat/webapps usr/local/tomcat/webapps.dist/ROOT usr/local/tomcat/conf usr/local/tomcat/logs',
       ),
     },
