@@ -143,7 +143,7 @@ export class RunningContainer implements ComputerOwner, Example {
   }
 
   get source(): Source | undefined {
-    if (this.#place.image.told) return 'described'
+    if (this.#place.image.isUserDescribed) return 'described'
     return this.#isGuess ? 'guessed' : undefined
   }
 

@@ -205,7 +205,7 @@ export class Containerd implements Process, Cri {
   #sourceOf({ id, config, generic }: ContainerStatus): Source | undefined {
     const running = this.#shim.container(id)
     if (running) return running.source
-    if (this.#images.manifest(config.image)?.image.told) return 'described'
+    if (this.#images.manifest(config.image)?.image.isUserDescribed) return 'described'
     return generic ? 'guessed' : undefined
   }
 

@@ -96,7 +96,7 @@ export function isGuessed(
   config: ContainerConfig,
   userland: () => Userland,
 ): boolean {
-  if (!image.guess || image.told) return false
+  if (!image.guess || image.isUserDescribed) return false
   const launch = firstLaunch(image, config, (name) => userland().findProgram(image, name))
   return launch.ok && launch.isGuess
 }

@@ -84,7 +84,7 @@ function withProgram(manifest: ImageManifest, { program, images }: Told): ImageM
   let known = images.get(image)
   if (!known) {
     const programs = { ...image.programs, [toldName]: describedProgram(program) }
-    known = { ...image, programs, told: true }
+    known = { ...image, programs, isUserDescribed: true }
     images.set(image, known)
   }
   return { ...manifest, image: known }

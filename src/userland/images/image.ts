@@ -70,5 +70,5 @@ export interface Image {
    * Whether the user has described the image's behavior. If so, the described program runs wherever
    * `guess` would.
    */
-  readonly told?: boolean
+  readonly isUserDescribed?: boolean
 }

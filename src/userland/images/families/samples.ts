@@ -16,23 +16,27 @@ import { redisContents } from './databases'
 import { php } from './web'
 
 /** Defines an image that contains a single program, which is also its entrypoint. */
-function one(path: string, program: Program, more: Partial<ImageContents> = {}): ImageContents {
+function singleProgram(
+  path: string,
+  program: Program,
+  overrides: Partial<ImageContents> = {},
+): ImageContents {
   const name = path.split('/').at(-1) as string
   return {
     on: scratch,
     files: { [path.replace(/^\//, '')]: newProgram(name) },
     entrypoint: [path],
     programs: { [name]: program },
-    ...more,
+    ...overrides,
   }
 }
 
-const method = ({ request }: Visit) => `${request.method} ${request.path} HTTP/1.1`
-const headersOf = ({ request }: Visit, sign = ': ') =>
+const requestLine = ({ request }: Visit) => `${request.method} ${request.path} HTTP/1.1`
+const formatHeaders = ({ request }: Visit, separator = ': ') =>
   Object.entries(request.headers)
     .map(
       ([name, value]) =>
-        `${name.replace(/(^|-)([a-z])/g, (_, a: string, b: string) => a + b.toUpperCase())}${sign}${value}\n`,
+        `${name.replace(/(^|-)([a-z])/g, (_, a: string, b: string) => a + b.toUpperCase())}${separator}${value}\n`,
     )
     .join('')
 
@@ -41,8 +45,8 @@ const whoami = textServer({
   portFlag: 'port',
   portVariable: 'WHOAMI_PORT_NUMBER',
   started: 'Starting up on port PORT',
-  text: (visit) => {
-    const { hostname, address, variables, request } = visit
+  text: (context) => {
+    const { hostname, address, variables, request } = context
     const path = pathOf(request)
     if (path === '/health') return textAnswer('')
     if (path === '/api')
@@ -53,8 +57,8 @@ const whoami = textServer({
         method: request.method,
       })
     const name = variables.get('WHOAMI_NAME')
-    const first = name ? `Name: ${name}\n` : ''
-    return `${first}Hostname: ${hostname}\nIP: 127.0.0.1\nIP: ::1\nIP: ${address}\nRemoteAddr: ${remote(visit)}\n${method(visit)}\n${headersOf(visit)}\n`
+    const nameLine = name ? `Name: ${name}\n` : ''
+    return `${nameLine}Hostname: ${hostname}\nIP: 127.0.0.1\nIP: ::1\nIP: ${address}\nRemoteAddr: ${remote(context)}\n${requestLine(context)}\n${formatHeaders(context)}\n`
   },
 })
 
@@ -73,8 +77,8 @@ const httpEcho = textServer({
 
 const echoserver = textServer({
   port: 8080,
-  text: (visit) => {
-    const { hostname, variables, address, from, request } = visit
+  text: (context) => {
+    const { hostname, variables, address, from, request } = context
     const info = (name: string) => variables.get(name) ?? ''
     const pod = info('POD_NAME')
       ? `Pod Information:\n\tnode name:\t${info('NODE_NAME')}\n\tpod name:\t${info('POD_NAME')}\n\tpod namespace:\t${info('POD_NAMESPACE')}\n\tpod IP:\t${info('POD_IP') || address}\n`
@@ -165,7 +169,7 @@ const httpbin = textServer({
   },
 })
 
-const node = (text: (visit: Visit) => string, port = 80, variable = 'PORT') =>
+const nodeJsonServer = (text: (context: Visit) => string, port = 80, variable = 'PORT') =>
   textServer({
     port,
     portVariable: variable,
@@ -179,7 +183,7 @@ const node = (text: (visit: Visit) => string, port = 80, variable = 'PORT') =>
  * Defines an nginx image that responds to every request with `page`. The page can use nginx
  * variables such as `$hostname`.
  */
-function demo(tag: ImageTag, page: string): ImageContents {
+function nginxDemo(tag: ImageTag, page: string): ImageContents {
   const files = nginxFiles()
   return {
     on: alpine(),
@@ -196,7 +200,7 @@ function demo(tag: ImageTag, page: string): ImageContents {
   }
 }
 
-const hello =
+const helloPage =
   'Server address: $server_addr:$server_port\\nServer name: $hostname\\nDate: $time_local\\nURI: $request_uri\\nRequest ID: $request_id\\n'
 
 /**
@@ -206,7 +210,7 @@ const hello =
 const guestbookRoles = ({ text }: ImageTag) =>
   /^v[1-4]$/.test(text) ? (['master', 'slave'] as const) : (['leader', 'follower'] as const)
 
-const copyOf = (host: string) => ['redis-server', '--replicaof', host, '6379']
+const replicaCommand = (host: string) => ['redis-server', '--replicaof', host, '6379']
 
 const guestbookFiles = {
   'var/www/html/index.html':
@@ -219,16 +223,21 @@ export const sampleImages = [
   ...images(
     'traefik/whoami containous/whoami jwilder/whoami',
     2.9,
-    one('/whoami', whoami, { ports: [80] }),
+    singleProgram('/whoami', whoami, { ports: [80] }),
   ),
-  image('hashicorp/http-echo', 4.5, one('/http-echo', httpEcho, { user: '65532', ports: [5678] }), {
-    tags: /^(latest|alpine|0\.\d(\.\d)?|1\.0(\.0)?)$/,
-  }),
+  image(
+    'hashicorp/http-echo',
+    4.5,
+    singleProgram('/http-echo', httpEcho, { user: '65532', ports: [5678] }),
+    {
+      tags: /^(latest|alpine|0\.\d(\.\d)?|1\.0(\.0)?)$/,
+    },
+  ),
   ...images(
     'registry.k8s.io/echoserver k8s.gcr.io/echoserver registry.k8s.io/e2e-test-images/echoserver gcr.io/google_containers/echoserver gcr.io/google-containers/echoserver kicbase/echo-server',
     45,
     (tag) =>
-      one('/usr/local/bin/run.sh', echoserver, {
+      singleProgram('/usr/local/bin/run.sh', echoserver, {
         on: debian(),
         entrypoint: [],
         cmd: ['/usr/local/bin/run.sh'],
@@ -239,28 +248,33 @@ export const sampleImages = [
   image(
     'gcr.io/google-samples/hello-app',
     11.5,
-    (tag) => one('/hello-app', helloApp(tag), { on: distroless, user: '65532' }),
+    (tag) => singleProgram('/hello-app', helloApp(tag), { on: distroless, user: '65532' }),
     { tags: /^(1\.0|2\.0|latest)$/ },
   ),
   ...images(
     'us-docker.pkg.dev/google-samples/containers/gke/hello-app',
     11.5,
-    (tag) => one('/hello-app', helloApp(tag), { on: distroless, user: '65532' }),
+    (tag) => singleProgram('/hello-app', helloApp(tag), { on: distroless, user: '65532' }),
     { tags: /^(1\.0|2\.0|latest)$/ },
   ),
   ...images(
     'gcr.io/google-samples/kubernetes-bootcamp docker.io/jocatalin/kubernetes-bootcamp',
     84,
-    (tag) => one('/bin/server.js', bootcamp(tag), { on: debian('stretch'), ports: [8080] }),
+    (tag) =>
+      singleProgram('/bin/server.js', bootcamp(tag), { on: debian('stretch'), ports: [8080] }),
     { tags: /^(v?[123]|latest)$/ },
   ),
   image(
     'gcr.io/google-samples/node-hello',
     260,
-    one('/server.js', textServer({ port: 8080, memoryMiB: 25, text: () => 'Hello Kubernetes!' }), {
-      on: debian('stretch'),
-      ports: [8080],
-    }),
+    singleProgram(
+      '/server.js',
+      textServer({ port: 8080, memoryMiB: 25, text: () => 'Hello Kubernetes!' }),
+      {
+        on: debian('stretch'),
+        ports: [8080],
+      },
+    ),
   ),
   ...images(
     'gcr.io/google-samples/gb-frontend gcr.io/google_samples/gb-frontend us-docker.pkg.dev/google-samples/containers/gke/gb-frontend',
@@ -271,37 +285,37 @@ export const sampleImages = [
   ...images(
     'gcr.io/google-samples/gb-redis-follower us-docker.pkg.dev/google-samples/containers/gke/gb-redis-follower',
     41,
-    (tag) => ({ ...redisContents(tag), cmd: copyOf('redis-leader') }),
+    (tag) => ({ ...redisContents(tag), cmd: replicaCommand('redis-leader') }),
     { version: '6.2.16' },
   ),
   ...images(
     'gcr.io/google-samples/gb-redisslave gcr.io/google_samples/gb-redisslave',
     41,
-    (tag) => ({ ...redisContents(tag), cmd: copyOf('redis-master') }),
+    (tag) => ({ ...redisContents(tag), cmd: replicaCommand('redis-master') }),
     { version: '6.0.5' },
   ),
   image('gcr.io/google-samples/hello-frontend', 70, (tag) =>
-    demo(tag, '{\\"message\\":\\"Hello\\"}\\n'),
+    nginxDemo(tag, '{\\"message\\":\\"Hello\\"}\\n'),
   ),
   image(
     'gcr.io/google-samples/hello-go-gke',
     4,
-    one('/hello', textServer({ port: 80, text: () => jsonAnswer({ message: 'Hello' }) })),
+    singleProgram('/hello', textServer({ port: 80, text: () => jsonAnswer({ message: 'Hello' }) })),
   ),
-  ...images('nginxdemos/hello nginxdemos/nginx-hello', 21.3, (tag) => demo(tag, hello), {
+  ...images('nginxdemos/hello nginxdemos/nginx-hello', 21.3, (tag) => nginxDemo(tag, helloPage), {
     version: '1.29.4',
   }),
   ...images(
     'kennethreitz/httpbin docker.io/kong/httpbin mccutchen/go-httpbin ghcr.io/mccutchen/go-httpbin',
     187,
-    one('/bin/gunicorn', httpbin, { on: debian(), ports: [80] }),
+    singleProgram('/bin/gunicorn', httpbin, { on: debian(), ports: [80] }),
   ),
   image(
     'ealen/echo-server',
     38,
-    one(
+    singleProgram(
       '/bin/node',
-      node(({ hostname, request, from }) =>
+      nodeJsonServer(({ hostname, request, from }) =>
         JSON.stringify({
           host: { hostname, ip: from },
           http: { method: request.method, originalUrl: request.path },
@@ -314,9 +328,9 @@ export const sampleImages = [
   image(
     'mendhak/http-https-echo',
     46,
-    one(
+    singleProgram(
       '/bin/node',
-      node(
+      nodeJsonServer(
         ({ hostname, request, from }) =>
           JSON.stringify(
             {
@@ -339,14 +353,14 @@ export const sampleImages = [
   image(
     'jmalloc/echo-server',
     3.2,
-    one(
+    singleProgram(
       '/bin/echo-server',
       textServer({
         port: 8080,
         portVariable: 'PORT',
         started: 'Echo server listening on port PORT.',
-        text: (visit) =>
-          `Request served by ${visit.hostname}\n\n${method(visit)}\n\nHost: ${visit.request.headers.host ?? ''}\n${headersOf(visit)}`,
+        text: (context) =>
+          `Request served by ${context.hostname}\n\n${requestLine(context)}\n\nHost: ${context.request.headers.host ?? ''}\n${formatHeaders(context)}`,
       }),
       { ports: [8080] },
     ),
@@ -355,7 +369,7 @@ export const sampleImages = [
     'ghcr.io/stefanprodan/podinfo stefanprodan/podinfo',
     21.6,
     (tag) =>
-      one('/home/app/podinfo', podinfo(tag), {
+      singleProgram('/home/app/podinfo', podinfo(tag), {
         on: alpine(),
         entrypoint: [],
         cmd: ['./podinfo'],
@@ -369,7 +383,7 @@ export const sampleImages = [
   image(
     'paulbouwer/hello-kubernetes',
     45,
-    one(
+    singleProgram(
       '/bin/node',
       textServer({
         port: 8080,
@@ -383,7 +397,7 @@ export const sampleImages = [
     ),
   ),
   image('luksa/kubia', 250, (tag) =>
-    one(
+    singleProgram(
       '/app.js',
       textServer({
         port: 8080,
@@ -396,26 +410,26 @@ export const sampleImages = [
       { on: debian('stretch') },
     ),
   ),
-  image('docker/getting-started', 18, (tag) => demo(tag, '<title>Getting Started</title>\\n')),
+  image('docker/getting-started', 18, (tag) => nginxDemo(tag, '<title>Getting Started</title>\\n')),
   image('docker.io/tutum/hello-world', 7, (tag) =>
-    demo(tag, '<h1>Hello world!</h1>\\n<h3>My hostname is $hostname</h3>\\n'),
+    nginxDemo(tag, '<h1>Hello world!</h1>\\n<h3>My hostname is $hostname</h3>\\n'),
   ),
   image('dockercloud/hello-world', 7, (tag) =>
-    demo(tag, '<h1>Hello world!</h1>\\n<h3>My hostname is $hostname</h3>\\n'),
+    nginxDemo(tag, '<h1>Hello world!</h1>\\n<h3>My hostname is $hostname</h3>\\n'),
   ),
   ...images(
     'registry.k8s.io/test-webserver k8s.gcr.io/test-webserver',
     1.4,
-    one('/test-webserver', textServer({ port: 80, text: () => 'test' })),
+    singleProgram('/test-webserver', textServer({ port: 80, text: () => 'test' })),
   ),
   ...images(
     'polinux/stress progrium/stress',
     4,
-    one('/usr/local/bin/stress', stress, {
+    singleProgram('/usr/local/bin/stress', stress, {
       on: alpine(),
       entrypoint: [],
       cmd: ['stress', '--help'],
     }),
   ),
-  image('vish/stress', 1.6, one('/stress', stress)),
+  image('vish/stress', 1.6, singleProgram('/stress', stress)),
 ]

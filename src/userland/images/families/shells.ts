@@ -7,7 +7,7 @@ import { debian, debianCodenames, ubuntu } from '../bases/debian'
 import { type ImageTag, image, images } from '../define'
 import { goOnAs } from '../servers/execute'
 
-const ubuntuNames: { readonly [codename: string]: string } = {
+const ubuntuVersions: { readonly [codename: string]: string } = {
   bionic: '18.04',
   focal: '20.04',
   jammy: '22.04',
@@ -20,10 +20,10 @@ const busyboxContents = (tag: ImageTag) => ({
   ...(tag.has('musl') ? { megabytes: 0.9 } : {}),
   cmd: ['sh'],
   // BusyBox before 1.29 has a different `nslookup`, and many tutorials pin 1.28 for its output.
-  ...(isOld(tag.version) ? { programs: { nslookup: oldNslookup } } : {}),
+  ...(hasOldNslookup(tag.version) ? { programs: { nslookup: oldNslookup } } : {}),
 })
 
-function isOld(version: string): boolean {
+function hasOldNslookup(version: string): boolean {
   const [major = 1, minor = 0] = version.split('.').map(Number)
   return major === 1 && minor > 0 && minor < 29
 }
@@ -41,17 +41,17 @@ export const shellImages = [
     cmd: ['/bin/sh'],
   })),
   image('debian', 48.5, (tag) => {
-    const numbers: { readonly [major: string]: string } = {
+    const codenamesByMajor: { readonly [major: string]: string } = {
       10: 'buster',
       11: 'bullseye',
       12: 'bookworm',
     }
-    const named = debianCodenames.find((name) => tag.text.includes(name))
-    const codename = named ?? numbers[/^\d+/.exec(tag.text)?.[0] ?? '']
+    const codenameInTag = debianCodenames.find((name) => tag.text.includes(name))
+    const codename = codenameInTag ?? codenamesByMajor[/^\d+/.exec(tag.text)?.[0] ?? '']
     return { on: debian(codename), cmd: ['bash'], ...(tag.has('slim') ? { megabytes: 29.8 } : {}) }
   }),
   image('ubuntu', 29.7, ({ text }) => ({
-    on: ubuntu(ubuntuNames[text.split('-')[0] ?? ''] ?? /^\d+\.\d+/.exec(text)?.[0]),
+    on: ubuntu(ubuntuVersions[text.split('-')[0] ?? ''] ?? /^\d+\.\d+/.exec(text)?.[0]),
     cmd: ['/bin/bash'],
   })),
   image('bash', 6.4, {

@@ -14,7 +14,7 @@ import { type PlainServer, plainServer } from '../servers/plain'
 import { printer } from '../servers/printer'
 import { searchIndex } from '../servers/search'
 
-interface Store extends PlainServer {
+interface StoreOptions extends PlainServer {
   readonly tools?: { readonly [name: string]: Program }
   readonly contents?: Partial<ImageContents>
 }
@@ -23,8 +23,8 @@ interface Store extends PlainServer {
  * Defines an image that starts one server through an entrypoint script and may include command-line
  * tools.
  */
-function store(about: Store): ImageContents {
-  const { name, tools = {}, contents = {}, ports } = about
+function store(options: StoreOptions): ImageContents {
+  const { name, tools = {}, contents = {}, ports } = options
   const { files, programs, ...rest } = contents
   return {
     on: debian(),
@@ -36,7 +36,12 @@ function store(about: Store): ImageContents {
     entrypoint: ['docker-entrypoint.sh'],
     cmd: [name],
     ports,
-    programs: { entrypoint: entrypointOf(name), [name]: plainServer(about), ...tools, ...programs },
+    programs: {
+      entrypoint: entrypointOf(name),
+      [name]: plainServer(options),
+      ...tools,
+      ...programs,
+    },
     ...rest,
   }
 }
@@ -45,11 +50,16 @@ function store(about: Store): ImageContents {
  * Creates a health check tool that succeeds if its server's port is open in the pod, and fails with
  * `code` otherwise.
  */
-function pinger(port: number, up: string, down: string, code = 1): Program {
+function healthCheckTool(
+  port: number,
+  successMessage: string,
+  failureMessage: string,
+  code = 1,
+): Program {
   return function* (process) {
     const isUp = process.computer.network.sockets.some((socket) => socket.port === port)
-    if (isUp) yield* process.print(up)
-    else yield* process.errors.write(down)
+    if (isUp) yield* process.print(successMessage)
+    else yield* process.errors.write(failureMessage)
     return isUp ? 0 : code
   }
 }
@@ -103,13 +113,13 @@ export const storeImages = [
       memoryMiB: 100,
       started: ' completed with 4 plugins.\nServer startup complete; 4 plugins started.\n',
       tools: {
-        'rabbitmq-diagnostics': pinger(
+        'rabbitmq-diagnostics': healthCheckTool(
           5672,
           'Will ping rabbit@localhost. This only checks if the OS process is running and registered with epmd. Timeout: 60000 ms.\nPing succeeded\n',
           'Error:\nFailed to connect and authenticate to rabbit@localhost in 60000 ms\n',
           69,
         ),
-        rabbitmqctl: pinger(
+        rabbitmqctl: healthCheckTool(
           5672,
           'Status of node rabbit@localhost ...\n',
           'Error: unable to perform an operation on node rabbit@localhost.\n',
@@ -230,7 +240,7 @@ export const storeImages = [
       memoryMiB: 900,
       started: 'INFO  [main] CassandraDaemon.java:780 - Startup complete\n',
       tools: {
-        nodetool: pinger(
+        nodetool: healthCheckTool(
           9042,
           'UN  127.0.0.1  100 KiB  16  100.0%\n',
           "nodetool: Failed to connect to '127.0.0.1:7199'\n",

@@ -18,14 +18,18 @@ const networkTools =
  * Defines an image for a command-line tool that can print its version but is otherwise not
  * simulated.
  */
-function tool(path: string, version: string, more: Partial<ImageContents> = {}): ImageContents {
+function tool(
+  path: string,
+  version: string,
+  overrides: Partial<ImageContents> = {},
+): ImageContents {
   const name = path.split('/').at(-1) as string
   return {
     on: alpine(),
     files: programsIn(path.slice(1, -name.length - 1), name),
     entrypoint: [path],
     programs: { [name]: printer(version) },
-    ...more,
+    ...overrides,
   }
 }
 

@@ -17,7 +17,7 @@ import { textServer } from '../servers/small'
 const apacheRoot = 'usr/local/apache2'
 
 function httpd(tag: ImageTag): ImageContents {
-  const about = {
+  const apacheOptions = {
     version: tag.version,
     system: 'Unix',
     root: `/${apacheRoot}/htdocs`,
@@ -43,7 +43,7 @@ function httpd(tag: ImageTag): ImageContents {
       PATH: `/${apacheRoot}/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin`,
     },
     programs: {
-      httpd: httpdOf(about),
+      httpd: httpdOf(apacheOptions),
       'httpd-foreground': (process) =>
         goOnAs(process, ['httpd', '-DFOREGROUND', ...process.args.slice(1)]),
     },
@@ -60,7 +60,7 @@ export function php(
   scripts: { readonly [path: string]: PhpScript } = {},
 ): ImageContents {
   const isServer = tag.has('apache') || Object.keys(files).length > 0
-  const about = {
+  const apacheOptions = {
     version: '2.4.65',
     system: 'Debian',
     root: '/var/www/html',
@@ -98,7 +98,7 @@ export function php(
     variables: { PHP_VERSION: tag.version, APACHE_CONFDIR: '/etc/apache2' },
     programs: {
       php: program,
-      apache2: httpdOf(about),
+      apache2: httpdOf(apacheOptions),
       'apache2-foreground': (process) => goOnAs(process, ['apache2', '-DFOREGROUND']),
       'docker-php-entrypoint': entrypointOf('php'),
     },
@@ -106,7 +106,7 @@ export function php(
 }
 
 /** Creates a server that prints `text` and exits if its configuration file is missing. */
-function needsFile(name: string, path: string, text: string, ports: readonly number[]) {
+function serverRequiringFile(name: string, path: string, text: string, ports: readonly number[]) {
   return plainServer({ name, ports, needs: [[path, text]], memoryMiB: 20 })
 }
 
@@ -186,7 +186,7 @@ export const webImages = [
     stopSignal: 'SIGUSR1',
     programs: {
       entrypoint: entrypointOf('haproxy'),
-      haproxy: needsFile(
+      haproxy: serverRequiringFile(
         'haproxy',
         '/usr/local/etc/haproxy/haproxy.cfg',
         '[ALERT]    (1) : config : Cannot open configuration file/directory /usr/local/etc/haproxy/haproxy.cfg : No such file or directory\n',

@@ -10,13 +10,13 @@ import { requestApiServer } from '../agnhost/in-cluster'
 import { GoFlags } from '../servers/go'
 import { isoTime } from '../servers/times'
 
-const century = 36_500
-const authority: readonly Attribute[] = [['O', 'nil1']]
-const holder: readonly Attribute[] = [['O', 'nil2']]
+const validityDays = 36_500
+const caSubject: readonly Attribute[] = [['O', 'nil1']]
+const serverSubject: readonly Attribute[] = [['O', 'nil2']]
 
 type Level = 'info' | 'fatal'
 
-interface Asked {
+interface ApiResponse {
   readonly status: number
   readonly value: { readonly [field: string]: unknown }
 }
@@ -57,23 +57,23 @@ Available Commands:
   version     Prints the CLI version information
 `
 
-function* say(process: Process, level: Level, source: string, msg: string, err?: string) {
+function* log(process: Process, level: Level, source: string, msg: string, err?: string) {
   const time = isoTime(process.computer.now(), 0).replace('.Z', 'Z')
   const line = { ...(err === undefined ? {} : { err }), level, msg, source, time }
   yield* process.errors.write(`${JSON.stringify(line)}\n`)
 }
 
 /** Calls the API server and parses the response. Returns an error message if the request fails. */
-function* ask(
+function* callApi(
   process: Process,
   path: string,
   write?: Parameters<typeof requestApiServer>[2],
-): Task<Asked | string> {
+): Task<ApiResponse | string> {
   const outcome = yield* wait(requestApiServer(process, path, write))
   if (!outcome.ok) return `Get "https://kubernetes.default.svc${path}": dial tcp: ${outcome.fault}`
   const { status, body } = outcome.value
   const text = textOf(body)
-  if (status < 300) return { status, value: JSON.parse(text) as Asked['value'] }
+  if (status < 300) return { status, value: JSON.parse(text) as ApiResponse['value'] }
   const isJson = text.startsWith('{')
   const message = isJson ? (JSON.parse(text) as { readonly message?: string }).message : text
   return message ?? `the server answered ${status}`
@@ -83,42 +83,42 @@ function* ask(
  * Reads the base64-encoded CA from the Secret. Returns undefined if the Secret doesn't exist, and
  * an exit code after a fatal error.
  */
-function* readAuthority(process: Process, flags: GoFlags): Task<string | undefined | number> {
+function* readCa(process: Process, flags: GoFlags): Task<string | undefined | number> {
   const [namespace, name] = [flags.text('namespace'), flags.text('secret-name')]
-  const found = yield* ask(process, `/api/v1/namespaces/${namespace}/secrets/${name}`)
+  const found = yield* callApi(process, `/api/v1/namespaces/${namespace}/secrets/${name}`)
   if (typeof found === 'string') {
     if (found.includes('not found')) {
-      yield* say(process, 'info', 'k8s/k8s.go:229', 'no secret found', found)
+      yield* log(process, 'info', 'k8s/k8s.go:229', 'no secret found', found)
       return undefined
     }
-    yield* say(process, 'fatal', 'k8s/k8s.go:232', 'error getting secret', found)
+    yield* log(process, 'fatal', 'k8s/k8s.go:232', 'error getting secret', found)
     return 1
   }
   const { ca } = (found.value.data ?? {}) as { readonly ca?: string }
   if (ca !== undefined) return ca
-  yield* say(process, 'fatal', 'k8s/k8s.go:237', "got secret, but it did not contain a 'ca' key")
+  yield* log(process, 'fatal', 'k8s/k8s.go:237', "got secret, but it did not contain a 'ca' key")
   return 1
 }
 
 function* create(process: Process, flags: GoFlags): Task<number> {
-  const present = yield* readAuthority(process, flags)
-  if (typeof present === 'number') return present
-  if (present !== undefined) {
-    yield* say(process, 'info', 'cmd/create.go:34', 'secret already exists')
+  const existingCa = yield* readCa(process, flags)
+  if (typeof existingCa === 'number') return existingCa
+  if (existingCa !== undefined) {
+    yield* log(process, 'info', 'cmd/create.go:34', 'secret already exists')
     return 0
   }
-  yield* say(process, 'info', 'cmd/create.go:28', 'creating new secret')
+  yield* log(process, 'info', 'cmd/create.go:28', 'creating new secret')
   const { computer } = process
-  const draw = (bound: number) => computer.random(bound)
-  const ownKey = pem('PRIVATE KEY', newKey(draw))
-  const key = pem('PRIVATE KEY', newKey(draw))
-  const signer = readKey(ownKey) as RsaKey
+  const random = (bound: number) => computer.random(bound)
+  const caKey = pem('PRIVATE KEY', newKey(random))
+  const key = pem('PRIVATE KEY', newKey(random))
+  const signer = readKey(caKey) as RsaKey
   const hosts = flags.text('host').split(',')
   const names = hosts.map((host) => `${/^[\d.]+$/.test(host) ? 'IP' : 'DNS'}:${host}`)
-  const common = { issuer: authority, signer, from: computer.now(), days: century }
+  const common = { issuer: caSubject, signer, from: computer.now(), days: validityDays }
   const ca = newCertificate({
     ...common,
-    subject: authority,
+    subject: caSubject,
     key: publicKey(signer),
     serial: '\x01',
     isAuthority: true,
@@ -126,7 +126,7 @@ function* create(process: Process, flags: GoFlags): Task<number> {
   })
   const cert = newCertificate({
     ...common,
-    subject: holder,
+    subject: serverSubject,
     key: publicKey(readKey(key) as RsaKey),
     serial: '\x02',
     isAuthority: false,
@@ -138,26 +138,26 @@ function* create(process: Process, flags: GoFlags): Task<number> {
     [flags.text('cert-name', 'cert')]: encodeBase64(pem('CERTIFICATE', cert)),
     [flags.text('key-name', 'key')]: encodeBase64(key),
   }
-  const saved = yield* ask(process, `/api/v1/namespaces/${namespace}/secrets`, {
+  const saved = yield* callApi(process, `/api/v1/namespaces/${namespace}/secrets`, {
     method: 'POST',
     object: { apiVersion: 'v1', kind: 'Secret', metadata: { name, namespace }, data },
   })
   if (typeof saved !== 'string') return 0
-  yield* say(process, 'fatal', 'k8s/k8s.go:256', 'failed creating secret', saved)
+  yield* log(process, 'fatal', 'k8s/k8s.go:256', 'failed creating secret', saved)
   return 1
 }
 
-interface Hook {
+interface Webhook {
   readonly clientConfig: object
   readonly failurePolicy?: string
 }
 
 function* patch(process: Process, flags: GoFlags): Task<number> {
   const [namespace, secret] = [flags.text('namespace'), flags.text('secret-name')]
-  const caBundle = yield* readAuthority(process, flags)
+  const caBundle = yield* readCa(process, flags)
   if (typeof caBundle === 'number') return caBundle
   if (caBundle === undefined) {
-    yield* say(process, 'fatal', 'cmd/patch.go:105', `no secret with '${secret}' in '${namespace}'`)
+    yield* log(process, 'fatal', 'cmd/patch.go:105', `no secret with '${secret}' in '${namespace}'`)
     return 1
   }
   const [validating, mutating] = ['patch-validating', 'patch-mutating'].map((flag) =>
@@ -165,31 +165,31 @@ function* patch(process: Process, flags: GoFlags): Task<number> {
   )
   const name = flags.text('webhook-name')
   const failurePolicy = flags.text('patch-failure-policy')
-  const what = `mutating=${mutating}, validating=${validating}, failurePolicy=${failurePolicy}`
-  const about = `patching webhook configurations '${name}' ${what}`
-  yield* say(process, 'info', 'k8s/k8s.go:118', about)
+  const details = `mutating=${mutating}, validating=${validating}, failurePolicy=${failurePolicy}`
+  const message = `patching webhook configurations '${name}' ${details}`
+  yield* log(process, 'info', 'k8s/k8s.go:118', message)
   const kinds = [...(validating ? ['validating'] : []), ...(mutating ? ['mutating'] : [])]
   for (const kind of kinds) {
     const path = `/apis/admissionregistration.k8s.io/v1/${kind}webhookconfigurations/${name}`
-    const found = yield* ask(process, path)
+    const found = yield* callApi(process, path)
     if (typeof found === 'string') {
       const source = 'cmd/patch.go:103'
-      yield* say(process, 'fatal', source, `failed getting ${kind} webhook`, found)
+      yield* log(process, 'fatal', source, `failed getting ${kind} webhook`, found)
       return 1
     }
-    const webhooks = ((found.value.webhooks ?? []) as readonly Hook[]).map((hook) => ({
+    const webhooks = ((found.value.webhooks ?? []) as readonly Webhook[]).map((hook) => ({
       ...hook,
       clientConfig: { ...hook.clientConfig, caBundle },
       ...(failurePolicy === '' ? {} : { failurePolicy }),
     }))
     const object = { ...found.value, webhooks }
-    const written = yield* ask(process, path, { method: 'PUT', object })
+    const written = yield* callApi(process, path, { method: 'PUT', object })
     if (typeof written === 'string') {
       const source = 'cmd/patch.go:103'
-      yield* say(process, 'fatal', source, `failed patching ${kind} webhook`, written)
+      yield* log(process, 'fatal', source, `failed patching ${kind} webhook`, written)
       return 1
     }
   }
-  yield* say(process, 'info', 'k8s/k8s.go:138', 'Patched hook(s)')
+  yield* log(process, 'info', 'k8s/k8s.go:138', 'Patched hook(s)')
   return 0
 }

@@ -5,7 +5,7 @@ import type { Process, Program } from '../../shell/process'
 import { goOnAs } from '../servers/execute'
 import { guess, toldName } from '../servers/guess'
 
-interface Package {
+interface PackageJson {
   readonly name?: string
   readonly version?: string
   readonly scripts?: { readonly [name: string]: string }
@@ -13,7 +13,7 @@ interface Package {
   readonly devDependencies?: object
 }
 
-const installs = /^(i|install|ci|add|update)$/
+const installCommands = /^(i|install|ci|add|update)$/
 
 /**
  * Creates `npm` or `yarn`. Both run the scripts in `package.json`, and only pretend to install
@@ -21,19 +21,19 @@ const installs = /^(i|install|ci|add|update)$/
  */
 export function packageManager(name: 'npm' | 'yarn', version: string): Program {
   return function* (process) {
-    const words = process.args.slice(1).filter((arg) => !arg.startsWith('-'))
+    const positional = process.args.slice(1).filter((arg) => !arg.startsWith('-'))
     if (/^(-v|--version)$/.test(process.args[1] ?? '')) {
       yield* process.print(`${version}\n`)
       return 0
     }
-    const [verb = name === 'yarn' ? 'install' : '', ...rest] = words
-    const about = readPackage(process)
-    if (typeof about === 'string') return yield* fail(process, name, about)
-    if (installs.test(verb)) return yield* install(process, about)
+    const [verb = name === 'yarn' ? 'install' : '', ...rest] = positional
+    const manifest = readPackage(process)
+    if (typeof manifest === 'string') return yield* fail(process, name, manifest)
+    if (installCommands.test(verb)) return yield* install(process, manifest)
     const isRun = /^(run|run-script)$/.test(verb)
     const script = isRun ? (rest[0] ?? '') : verb
-    const command = about.scripts?.[script] ?? usualScript(process, script)
-    if (command !== undefined) return yield* runScript(process, about, script, command)
+    const command = manifest.scripts?.[script] ?? defaultScript(process, script)
+    if (command !== undefined) return yield* runScript(process, manifest, script, command)
     if (isRun || /^(start|test|stop|restart)$/.test(script)) {
       return yield* fail(process, name, `Missing script: "${script}"`)
     }
@@ -45,12 +45,12 @@ export function packageManager(name: 'npm' | 'yarn', version: string): Program {
  * Returns npm's default for a script: without a `start` script, `npm start` runs `server.js`.
  * Undefined if there is no default.
  */
-function usualScript({ files }: Process, script: string): string | undefined {
+function defaultScript({ files }: Process, script: string): string | undefined {
   return script === 'start' && files.exists('server.js') ? 'node server.js' : undefined
 }
 
 /** Reads `package.json`. Returns an error message if the file is missing or invalid. */
-function readPackage({ files }: Process): Package | string {
+function readPackage({ files }: Process): PackageJson | string {
   const read = files.read('package.json')
   if (!read.ok) return `Could not read package.json: Error: ENOENT: no such file or directory`
   try {
@@ -61,13 +61,13 @@ function readPackage({ files }: Process): Package | string {
   }
 }
 
-function* fail(process: Process, name: string, why: string): Task<number> {
-  yield* process.errors.write(name === 'npm' ? `npm error ${why}\n` : `error ${why}\n`)
+function* fail(process: Process, name: string, reason: string): Task<number> {
+  yield* process.errors.write(name === 'npm' ? `npm error ${reason}\n` : `error ${reason}\n`)
   return 1
 }
 
-function* install(process: Process, about: Package): Task<number> {
-  const packages = { ...about.dependencies, ...about.devDependencies }
+function* install(process: Process, manifest: PackageJson): Task<number> {
+  const packages = { ...manifest.dependencies, ...manifest.devDependencies }
   const count = Object.keys(packages).length
   yield* wait(process.computer.sleep(seconds(2)))
   yield* process.print(`\nadded ${count} packages in 2s\n`)
@@ -80,7 +80,7 @@ function* install(process: Process, about: Package): Task<number> {
  */
 function* runScript(
   process: Process,
-  { name = 'app', version = '1.0.0' }: Package,
+  { name = 'app', version = '1.0.0' }: PackageJson,
   script: string,
   command: string,
 ): Task<number> {

@@ -7,7 +7,7 @@ import { versionOf } from '../packages/contents'
 import { install } from '../packages/install'
 import { serveScript } from './script-server'
 
-const folder = '/usr/local/bin'
+const binDirectory = '/usr/local/bin'
 /** The default port of each Python web server. */
 const serverPorts: { readonly [program: string]: number } = {
   fastapi: 8000,
@@ -21,7 +21,7 @@ const serverPorts: { readonly [program: string]: number } = {
  * The executable that each Python package installs, for packages whose executable has a different
  * name or is not simulated.
  */
-const programs: { readonly [name: string]: string } = {
+const packageExecutables: { readonly [name: string]: string } = {
   alembic: 'alembic',
   black: 'black',
   celery: 'celery',
@@ -51,43 +51,44 @@ export function* pip(process: Process): Task<number> {
   if (verb !== 'install') return 0
   const names: string[] = []
   for (let i = 0; i < rest.length; i++) {
-    const word = rest[i] as string
-    if (/^(-r|--requirement)$/.test(word)) {
+    const arg = rest[i] as string
+    if (/^(-r|--requirement)$/.test(arg)) {
       const path = rest[++i] ?? ''
       const read = process.files.read(path)
       if (!read.ok) {
-        const why = `[Errno 2] No such file or directory: '${path}'`
-        yield* process.errors.write(`ERROR: Could not open requirements file: ${why}\n`)
+        const reason = `[Errno 2] No such file or directory: '${path}'`
+        yield* process.errors.write(`ERROR: Could not open requirements file: ${reason}\n`)
         return 1
       }
-      names.push(...requirementsIn(textOf(read.value)))
-    } else if (!word.startsWith('-') && !/[/\\]|^\.$/.test(word)) names.push(nameOf(word))
+      names.push(...parseRequirements(textOf(read.value)))
+    } else if (!arg.startsWith('-') && !/[/\\]|^\.$/.test(arg)) names.push(packageNameOf(arg))
   }
   yield* wait(process.computer.sleep(seconds(2)))
   for (const name of names) {
-    const program = programs[name] ?? (Object.hasOwn(serverPorts, name) ? name : undefined)
+    const program =
+      packageExecutables[name] ?? (Object.hasOwn(serverPorts, name) ? name : undefined)
     if (program !== undefined) addProgram(process, program)
   }
-  const all = names.map((name) => `${name}-${versionOf(name)}`).join(' ')
-  if (names.length > 0) yield* process.print(`Successfully installed ${all}\n`)
+  const installed = names.map((name) => `${name}-${versionOf(name)}`).join(' ')
+  if (names.length > 0) yield* process.print(`Successfully installed ${installed}\n`)
   return 0
 }
 
-function requirementsIn(text: string): string[] {
+function parseRequirements(text: string): string[] {
   const lines = text.split('\n').map((line) => line.replace(/#.*/, '').trim())
-  return lines.filter((line) => line !== '' && !line.startsWith('-')).map(nameOf)
+  return lines.filter((line) => line !== '' && !line.startsWith('-')).map(packageNameOf)
 }
 
 /**
  * Returns the normalized package name of a requirement: `uvicorn` for `uvicorn[standard]>=0.30`.
  */
-function nameOf(requirement: string): string {
+function packageNameOf(requirement: string): string {
   return (/^[\w.-]+/.exec(requirement)?.[0] ?? requirement).toLowerCase().replaceAll('_', '-')
 }
 
 function addProgram(process: Process, program: string): void {
-  if (Object.hasOwn(serverPorts, program)) install(process, [program], folder, '')
-  else process.files.write(`${folder}/${program}`, newProgram('guess').content, 0o755)
+  if (Object.hasOwn(serverPorts, program)) install(process, [program], binDirectory, '')
+  else process.files.write(`${binDirectory}/${program}`, newProgram('guess').content, 0o755)
 }
 
 /**
@@ -96,13 +97,13 @@ function addProgram(process: Process, program: string): void {
  */
 function* pythonServer(process: Process): Task<number> {
   const name = process.args[0]?.split('/').at(-1) ?? ''
-  const words = process.args.slice(1)
+  const args = process.args.slice(1)
   const { files, variables } = process
-  const flag = /(?:^|\s)(?:-b|--bind|--listen|--port|-p)[\s=]*(?:\S*:)?(\d+)(?=\s|$)/
-  const port = Number(flag.exec(words.join(' '))?.[1] ?? variables.get('PORT') ?? 0)
-  const target = words.find((word) => /^[A-Za-z_][\w.]*:\w+(\(\))?$/.test(word))
-  const named = target ?? words.findLast((word) => /^[A-Za-z_][\w./]*$/.test(word)) ?? ''
-  const module = named.replace(/(\.py)?(:.*)?$/, '').replaceAll('.', '/')
+  const portFlag = /(?:^|\s)(?:-b|--bind|--listen|--port|-p)[\s=]*(?:\S*:)?(\d+)(?=\s|$)/
+  const port = Number(portFlag.exec(args.join(' '))?.[1] ?? variables.get('PORT') ?? 0)
+  const target = args.find((arg) => /^[A-Za-z_][\w.]*:\w+(\(\))?$/.test(arg))
+  const moduleArg = target ?? args.findLast((arg) => /^[A-Za-z_][\w./]*$/.test(arg)) ?? ''
+  const module = moduleArg.replace(/(\.py)?(:.*)?$/, '').replaceAll('.', '/')
   const app = (variables.get('FLASK_APP') ?? '').replace(/(\.py)?(:\w+)?$/, '')
   const paths = [module, app, 'app', 'main', 'wsgi'].map((one) => `${one}.py`)
   const found = paths.map((path) => files.read(path)).find((read) => read.ok)

@@ -4,21 +4,21 @@ import { guess, toldName } from '../servers/guess'
 import { textAnswer } from '../servers/http'
 import { begin, Server } from '../servers/server'
 
-const ports = [
+const portPatterns = [
   /\.listen\(\s*(\d+)/,
   /\blisten\(\s*(?:PORT|port)/,
   /\bport\s*[=:]\s*(?:\w+(?:\.\w+)*\s*\|\|\s*)?(\d{2,5})/i,
   /HTTPServer\(\(['"][^'"]*['"],\s*(\d+)/,
   /ListenAndServe\(\s*["'`][^"'`]*:(\d+)/,
 ]
-const answers = [
+const responsePatterns = [
   /\bres(?:ponse)?\.(?:end|send|write)\(\s*(['"`])([\s\S]*?)\1/,
   /wfile\.write\(\s*b(['"])([\s\S]*?)\1/,
   /\breturn\s+f?(['"])([\s\S]*?)\1/,
   /Fprint(?:f|ln)?\(\w+,\s*(["`])([\s\S]*?)\1/,
 ]
 /** Matches source code that responds with an object as JSON. */
-const objects =
+const jsonResponsePattern =
   /(?:\breturn\s+(?:jsonify\(\s*)?|\bres(?:ponse)?\.(?:json|send)\(\s*)(\{[^{}]*\}|\w+=[^()]*\))/
 
 /**
@@ -26,19 +26,19 @@ const objects =
  * port and its first response are extracted from the source code. Otherwise `guess` runs, as for
  * any unknown program.
  */
-export function* serveScript(process: Process, code: string, given = 0): Task<number> {
+export function* serveScript(process: Process, code: string, explicitPort = 0): Task<number> {
   if (process.computer.program(toldName)) return yield* guess(process)
-  const told = ports.map((pattern) => pattern.exec(code)?.[1]).find((found) => found)
-  const port = given || Number(told ?? 0)
-  const text = answerIn(code)
+  const portInCode = portPatterns.map((pattern) => pattern.exec(code)?.[1]).find((found) => found)
+  const port = explicitPort || Number(portInCode ?? 0)
+  const text = extractResponse(code)
   if (!(port > 0) || text === undefined) return yield* guess(process)
   const { hostname } = process.computer
-  const shown = text
+  const body = text
     .replace(/\\n/g, '\n')
     .replace(/\$\{[^}]*hostname[^}]*\}|\{[^}]*hostname[^}]*\}/gi, hostname)
   yield* begin(process, 20, 300)
   const server = new Server(process)
-  if (!server.listen(port, { name: 'script', http: () => textAnswer(shown) })) {
+  if (!server.listen(port, { name: 'script', http: () => textAnswer(body) })) {
     yield* process.errors.write(`Error: listen EADDRINUSE: address already in use :::${port}\n`)
     return 1
   }
@@ -48,19 +48,19 @@ export function* serveScript(process: Process, code: string, given = 0): Task<nu
 }
 
 /** Extracts a response body from a script's source code. Undefined if no pattern matches. */
-function answerIn(code: string): string | undefined {
-  const object = objects.exec(code)
-  const found = answers.map((pattern) => pattern.exec(code)).filter((one) => one !== null)
+function extractResponse(code: string): string | undefined {
+  const object = jsonResponsePattern.exec(code)
+  const found = responsePatterns.map((pattern) => pattern.exec(code)).filter((one) => one !== null)
   const [first] = found.sort((a, b) => a.index - b.index)
-  if (object && (!first || object.index < first.index)) return jsonOf(object[1] as string)
-  return answers.map((pattern) => pattern.exec(code)?.[2]).find((one) => one !== undefined)
+  if (object && (!first || object.index < first.index)) return literalToJson(object[1] as string)
+  return responsePatterns.map((pattern) => pattern.exec(code)?.[2]).find((one) => one !== undefined)
 }
 
 /**
  * Converts `{'hello': 'world'}`, `{ hello: "world" }` or `hello='world')` to JSON. Returns the
  * input unchanged if the conversion fails.
  */
-function jsonOf(text: string): string {
+function literalToJson(text: string): string {
   const inner = text.replace(/^\{|[})]$/g, '').replace(/,\s*$/, '')
   const quoted = inner
     .replace(/'([^']*)'/g, (_, value: string) => JSON.stringify(value))

@@ -7,19 +7,22 @@ import type { Process } from '../../shell/process'
 type Language = 'python' | 'node' | 'ruby' | 'php' | 'perl'
 
 /** One statement of a simple script. */
-type Step =
+type Statement =
   | { readonly kind: 'print'; readonly text: (process: Process) => string }
   | { readonly kind: 'sleep'; readonly seconds: number }
   | { readonly kind: 'exit'; readonly code: number }
-  | { readonly kind: 'forever'; readonly steps: readonly Step[] }
+  | { readonly kind: 'forever'; readonly steps: readonly Statement[] }
 
-const stepsMax = 1_000
+const statementsMax = 1_000
 
 /**
  * Parses a script that only prints, sleeps, loops forever and exits, as many scripts in examples
  * do. Undefined for any other script.
  */
-export function readSteps(code: string, language: Language): readonly Step[] | undefined {
+export function parseSimpleScript(
+  code: string,
+  language: Language,
+): readonly Statement[] | undefined {
   const lines = code
     .split('\n')
     .flatMap((line) =>
@@ -31,16 +34,16 @@ export function readSteps(code: string, language: Language): readonly Step[] | u
     )
     .map((line) => line.replace(/\s+(#|\/\/)\s.*$/, '').trimEnd())
     .filter((line) => line.trim() !== '' && !/^\s*(#|\/\/|<\?php|\?>)/.test(line))
-  const steps: Step[] = []
-  for (let i = 0; i < lines.length && i < stepsMax; i++) {
+  const steps: Statement[] = []
+  for (let i = 0; i < lines.length && i < statementsMax; i++) {
     const line = lines[i] as string
     if (/^\s*while\s*(True|1|\(?true\)?|\(1\))\s*[:{]?\s*$/.test(line)) {
       const rest = lines.slice(i + 1).filter((one) => !/^\s*(\}|end)\s*$/.test(one))
-      const inner = readSteps(rest.map((one) => one.trimStart()).join('\n'), language)
+      const inner = parseSimpleScript(rest.map((one) => one.trimStart()).join('\n'), language)
       return inner && inner.length > 0 ? [...steps, { kind: 'forever', steps: inner }] : undefined
     }
     if (/^\s/.test(line)) return undefined
-    const step = readStep(line.replace(/;$/, ''), language)
+    const step = parseStatement(line.replace(/;$/, ''), language)
     if (!step) return undefined
     if (step !== 'nothing') steps.push(step)
   }
@@ -51,28 +54,28 @@ export function readSteps(code: string, language: Language): readonly Step[] | u
  * Parses one statement. Returns `nothing` for an import, and undefined for an unsupported
  * statement.
  */
-function readStep(line: string, language: Language): Step | 'nothing' | undefined {
+function parseStatement(line: string, language: Language): Statement | 'nothing' | undefined {
   if (/^(import|from|require|use|const \w+ = require)\b/.test(line)) return 'nothing'
-  const printed = /^(?:print|console\.log|puts|echo|say)(?:\s*\(([\s\S]*)\)|\s+([\s\S]+))$/.exec(
+  const printMatch = /^(?:print|console\.log|puts|echo|say)(?:\s*\(([\s\S]*)\)|\s+([\s\S]+))$/.exec(
     line,
   )
-  if (printed) {
-    const text = readText(printed[1] ?? printed[2] ?? '', language)
+  if (printMatch) {
+    const text = parsePrintArgument(printMatch[1] ?? printMatch[2] ?? '', language)
     if (!text) return undefined
     const end = language === 'php' || language === 'perl' ? '' : '\n'
     return { kind: 'print', text: (process) => text(process) + end }
   }
-  const slept = /^(?:time\.sleep|sleep)\s*\(?\s*([\d.]+)\s*\)?$/.exec(line)
-  if (slept) return { kind: 'sleep', seconds: Number(slept[1]) }
-  const ended = /^(?:sys\.exit|process\.exit|exit|quit)\s*\(?\s*(\d*)\s*\)?$/.exec(line)
-  return ended ? { kind: 'exit', code: Number(ended[1] || 0) } : undefined
+  const sleepMatch = /^(?:time\.sleep|sleep)\s*\(?\s*([\d.]+)\s*\)?$/.exec(line)
+  if (sleepMatch) return { kind: 'sleep', seconds: Number(sleepMatch[1]) }
+  const exitMatch = /^(?:sys\.exit|process\.exit|exit|quit)\s*\(?\s*(\d*)\s*\)?$/.exec(line)
+  return exitMatch ? { kind: 'exit', code: Number(exitMatch[1] || 0) } : undefined
 }
 
 /**
  * Parses the argument of a print statement: string literals, numbers, environment variables and the
  * hostname, joined by `+` or commas. Undefined for any other expression.
  */
-function readText(
+function parsePrintArgument(
   expression: string,
   language: Language,
 ): ((process: Process) => string) | undefined {
@@ -80,46 +83,50 @@ function readText(
     expression.match(
       /(?:'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`[^`$]*`|\([^()]*\)|\[[^\]]*\]|[^'"`+,()[\]])+|[+,]/g,
     ) ?? []
-  const texts: ((process: Process) => string)[] = []
+  const evaluators: ((process: Process) => string)[] = []
   for (const part of parts) {
-    const word = part.trim()
-    if (word === ',') texts.push(() => (language === 'php' ? '' : ' '))
-    if (word === '+' || word === ',' || word === '') continue
+    const token = part.trim()
+    if (token === ',') evaluators.push(() => (language === 'php' ? '' : ' '))
+    if (token === '+' || token === ',' || token === '') continue
     const [, quoted] =
-      /^(?:'((?:[^'\\]|\\.)*)'|"((?:[^"\\]|\\.)*)"|`([^`]*)`)$/.exec(word)?.map((one) => one) ?? []
-    const text = /^['"`]/.test(word) && /^(['"`])[\s\S]*\1$/.test(word) ? word.slice(1, -1) : quoted
+      /^(?:'((?:[^'\\]|\\.)*)'|"((?:[^"\\]|\\.)*)"|`([^`]*)`)$/.exec(token)?.map((one) => one) ?? []
+    const text =
+      /^['"`]/.test(token) && /^(['"`])[\s\S]*\1$/.test(token) ? token.slice(1, -1) : quoted
     const variable =
-      /(?:environ(?:\.get)?\s*[[(]|getenv\(|process\.env\.?\[?|ENV\[)['"]?(\w+)/.exec(word)?.[1]
+      /(?:environ(?:\.get)?\s*[[(]|getenv\(|process\.env\.?\[?|ENV\[)['"]?(\w+)/.exec(token)?.[1]
     if (text !== undefined && !/[$#]\{?\w/.test(text)) {
-      const shown = text.replace(
+      const unescaped = text.replace(
         /\\([nt'"\\])/g,
-        (_, sign: string) => ({ n: '\n', t: '\t' })[sign] ?? sign,
+        (_, char: string) => ({ n: '\n', t: '\t' })[char] ?? char,
       )
-      texts.push(() => shown)
-    } else if (/^-?\d+(\.\d+)?$/.test(word)) texts.push(() => word)
-    else if (variable) texts.push(({ variables }) => variables.get(variable) ?? 'None')
-    else if (/gethostname\(\)|hostname\(\)/.test(word))
-      texts.push(({ computer }) => computer.hostname)
+      evaluators.push(() => unescaped)
+    } else if (/^-?\d+(\.\d+)?$/.test(token)) evaluators.push(() => token)
+    else if (variable) evaluators.push(({ variables }) => variables.get(variable) ?? 'None')
+    else if (/gethostname\(\)|hostname\(\)/.test(token))
+      evaluators.push(({ computer }) => computer.hostname)
     else return undefined
   }
-  return (process) => texts.map((text) => text(process)).join('')
+  return (process) => evaluators.map((text) => text(process)).join('')
 }
 
 /**
  * Runs a script's statements. Returns the code of an exit statement, or undefined if the script
  * ends without one.
  */
-export function* runSteps(process: Process, steps: readonly Step[]): Task<number | undefined> {
+export function* runStatements(
+  process: Process,
+  steps: readonly Statement[],
+): Task<number | undefined> {
   for (const step of steps) {
     if (step.kind === 'print') yield* process.print(step.text(process))
     else if (step.kind === 'sleep') yield* wait(process.computer.sleep(seconds(step.seconds)))
     else if (step.kind === 'exit') return step.code
     else {
       for (;;) {
-        const code = yield* runSteps(process, step.steps)
+        const code = yield* runStatements(process, step.steps)
         if (code !== undefined) return code
-        const rest = process.busy(100)
-        if (rest) yield* wait(rest)
+        const yielded = process.busy(100)
+        if (yielded) yield* wait(yielded)
       }
     }
   }

@@ -1,15 +1,15 @@
 // The subset of `mongosh` commands that the simulated MongoDB server evaluates.
-import { changed, type Document, type Json, matches, readValues } from './documents'
+import { applyUpdate, type Document, type Json, matches, parseShellValues } from './documents'
 
 export type Databases = { [name: string]: { [collection: string]: Document[] } }
 
 /** The result of a mongosh command: a value to format, a string to print verbatim, or an error. */
-export type Answer =
+export type MongoResult =
   | { readonly value: Json }
   | { readonly text: string }
   | { readonly error: string }
 
-export interface Place {
+export interface MongoContext {
   readonly databases: Databases
   database: string
   /** Generates an ObjectId: 24 hexadecimal digits. */
@@ -19,54 +19,56 @@ export interface Place {
   readonly hostname: string
 }
 
-const value = (given: Json): Answer => ({ value: given })
+const valueResult = (json: Json): MongoResult => ({ value: json })
 /** The number of documents that mongosh prints for a `find` without a limit. */
-const manyShown = 20
+const defaultBatchSize = 20
 
 /** Evaluates one line of mongosh input. */
-export function run(place: Place, line: string): Answer {
+export function runMongoCommand(context: MongoContext, line: string): MongoResult {
   const text = line.trim().replace(/;$/, '')
   const use = /^use\s+(\S+)$/.exec(text)?.[1]
   if (use) {
-    place.database = use
+    context.database = use
     return { text: `switched to db ${use}\n` }
   }
   if (/^show\s+(dbs|databases)$/.test(text)) {
-    const names = [...new Set(['admin', 'config', 'local', ...Object.keys(place.databases)])].sort()
+    const names = [
+      ...new Set(['admin', 'config', 'local', ...Object.keys(context.databases)]),
+    ].sort()
     return { text: names.map((name) => `${name.padEnd(8)} 40.00 KiB\n`).join('') }
   }
-  const own = place.databases[place.database] ?? {}
+  const collections = context.databases[context.database] ?? {}
   if (/^show\s+(collections|tables)$/.test(text)) {
     return {
-      text: Object.keys(own)
+      text: Object.keys(collections)
         .sort()
         .map((name) => `${name}\n`)
         .join(''),
     }
   }
-  if (text === 'db') return { text: `${place.database}\n` }
+  if (text === 'db') return { text: `${context.database}\n` }
   if (/^db\.version\(\)$/.test(text)) return { text: '8.0.15\n' }
   if (/^db\.(runCommand|adminCommand)\(/.test(text)) {
     return /hello|isMaster/i.test(text)
-      ? value({ isWritablePrimary: true, ok: 1 })
-      : value({ ok: 1 })
+      ? valueResult({ isWritablePrimary: true, ok: 1 })
+      : valueResult({ ok: 1 })
   }
-  if (/^db\.(createUser|auth|grantRolesToUser|dropUser)\(/.test(text)) return value({ ok: 1 })
+  if (/^db\.(createUser|auth|grantRolesToUser|dropUser)\(/.test(text)) return valueResult({ ok: 1 })
   if (/^db\.dropDatabase\(\)$/.test(text)) {
-    delete place.databases[place.database]
-    return value({ ok: 1, dropped: place.database })
+    delete context.databases[context.database]
+    return valueResult({ ok: 1, dropped: context.database })
   }
-  if (/^rs\./.test(text)) return replicaSet(place, text)
+  if (/^rs\./.test(text)) return replicaSet(context, text)
   const created = /^db\.createCollection\(\s*['"]([^'"]+)/.exec(text)?.[1]
   if (created) {
-    collectionOf(place, created)
-    return value({ ok: 1 })
+    collectionOf(context, created)
+    return valueResult({ ok: 1 })
   }
   const call =
     /^db(?:\.getCollection\(['"]([^'"]+)['"]\)|\.([\w$.-]+?)|\[['"]([^'"]+)['"]\])\.(\w+)\(([\s\S]*?)\)((?:\.\w+\([^()]*\))*)$/.exec(
       text,
     )
-  if (call) return inCollection(place, call)
+  if (call) return runCollectionMethod(context, call)
   const printed = /^print\(\s*(['"])([\s\S]*)\1\s*\)$/.exec(text)?.[2]
   if (printed !== undefined) return { text: `${printed}\n` }
   if (/^[\d\s+*/().-]+$/.test(text)) return { error: 'simulated: sums are not worked out here' }
@@ -76,48 +78,48 @@ export function run(place: Place, line: string): Answer {
   }
 }
 
-function replicaSet({ replicaSet: name, hostname }: Place, text: string): Answer {
+function replicaSet({ replicaSet: name, hostname }: MongoContext, text: string): MongoResult {
   if (!name)
     return { error: 'MongoServerError: This node was not started with replication enabled.' }
-  if (text.startsWith('rs.initiate')) return value({ ok: 1 })
-  return value({
+  if (text.startsWith('rs.initiate')) return valueResult({ ok: 1 })
+  return valueResult({
     set: name,
     members: [{ _id: 0, name: `${hostname}:27017`, stateStr: 'PRIMARY' }],
     ok: 1,
   })
 }
 
-function collectionOf({ databases, database }: Place, name: string): Document[] {
-  const own = databases[database] ?? {}
-  databases[database] = own
-  const documents = own[name] ?? []
-  own[name] = documents
+function collectionOf({ databases, database }: MongoContext, name: string): Document[] {
+  const collections = databases[database] ?? {}
+  databases[database] = collections
+  const documents = collections[name] ?? []
+  collections[name] = documents
   return documents
 }
 
-function inCollection(place: Place, call: RegExpExecArray): Answer {
+function runCollectionMethod(context: MongoContext, call: RegExpExecArray): MongoResult {
   const [, quoted, plain, indexed, verb = '', argText = '', chain = ''] = call
   const name = quoted ?? plain ?? indexed ?? ''
   let args: readonly Json[]
   try {
-    args = readValues(argText)
-  } catch (fault) {
-    return { error: `SyntaxError: ${(fault as Error).message}` }
+    args = parseShellValues(argText)
+  } catch (error) {
+    return { error: `SyntaxError: ${(error as Error).message}` }
   }
   const [first = {}, second = {}] = args as readonly Document[]
-  const found = () =>
-    (place.databases[place.database]?.[name] ?? []).filter((one) => matches(one, first))
+  const findMatches = () =>
+    (context.databases[context.database]?.[name] ?? []).filter((one) => matches(one, first))
   const insert = (documents: readonly Document[]) => {
-    const made = documents.map((one) => ({ _id: one._id ?? place.newId(), ...one }))
-    collectionOf(place, name).push(...made)
-    return made
+    const inserted = documents.map((one) => ({ _id: one._id ?? context.newId(), ...one }))
+    collectionOf(context, name).push(...inserted)
+    return inserted
   }
-  const replace = (isMany: boolean): Answer => {
-    const meant = isMany ? found() : found().slice(0, 1)
-    const all = collectionOf(place, name)
-    for (const one of meant) all[all.indexOf(one)] = changed(one, second)
-    const count = meant.length
-    return value({
+  const replace = (isMany: boolean): MongoResult => {
+    const matched = isMany ? findMatches() : findMatches().slice(0, 1)
+    const all = collectionOf(context, name)
+    for (const one of matched) all[all.indexOf(one)] = applyUpdate(one, second)
+    const count = matched.length
+    return valueResult({
       acknowledged: true,
       insertedId: null,
       matchedCount: count,
@@ -125,38 +127,38 @@ function inCollection(place: Place, call: RegExpExecArray): Answer {
       upsertedCount: 0,
     })
   }
-  const remove = (isMany: boolean): Answer => {
-    const meant = isMany ? found() : found().slice(0, 1)
-    const all = collectionOf(place, name)
-    for (const one of meant) all.splice(all.indexOf(one), 1)
-    return value({ acknowledged: true, deletedCount: meant.length })
+  const remove = (isMany: boolean): MongoResult => {
+    const matched = isMany ? findMatches() : findMatches().slice(0, 1)
+    const all = collectionOf(context, name)
+    for (const one of matched) all.splice(all.indexOf(one), 1)
+    return valueResult({ acknowledged: true, deletedCount: matched.length })
   }
   switch (verb) {
     case 'insertOne':
-      return value({ acknowledged: true, insertedId: insert([first])[0]?._id ?? null })
+      return valueResult({ acknowledged: true, insertedId: insert([first])[0]?._id ?? null })
     case 'insertMany': {
-      const made = insert(args[0] as unknown as readonly Document[])
-      return value({
+      const inserted = insert(args[0] as unknown as readonly Document[])
+      return valueResult({
         acknowledged: true,
-        insertedIds: Object.fromEntries(made.map((one, i) => [String(i), one._id ?? null])),
+        insertedIds: Object.fromEntries(inserted.map((one, i) => [String(i), one._id ?? null])),
       })
     }
     case 'insert':
     case 'save':
       insert(Array.isArray(args[0]) ? (args[0] as unknown as readonly Document[]) : [first])
-      return value({ acknowledged: true })
+      return valueResult({ acknowledged: true })
     case 'find': {
-      const limit = Number(/\.limit\((\d+)\)/.exec(chain)?.[1] ?? manyShown)
-      if (/\.count\(\)/.test(chain)) return value(found().length)
-      const documents = found().slice(0, limit)
-      return documents.length === 0 ? { text: '\n' } : value(documents)
+      const limit = Number(/\.limit\((\d+)\)/.exec(chain)?.[1] ?? defaultBatchSize)
+      if (/\.count\(\)/.test(chain)) return valueResult(findMatches().length)
+      const documents = findMatches().slice(0, limit)
+      return documents.length === 0 ? { text: '\n' } : valueResult(documents)
     }
     case 'findOne':
-      return value(found()[0] ?? null)
+      return valueResult(findMatches()[0] ?? null)
     case 'countDocuments':
     case 'estimatedDocumentCount':
     case 'count':
-      return value(found().length)
+      return valueResult(findMatches().length)
     case 'updateOne':
       return replace(false)
     case 'updateMany':
@@ -166,8 +168,8 @@ function inCollection(place: Place, call: RegExpExecArray): Answer {
     case 'deleteMany':
       return remove(true)
     case 'drop':
-      delete place.databases[place.database]?.[name]
-      return value(true)
+      delete context.databases[context.database]?.[name]
+      return valueResult(true)
     case 'createIndex':
       return { text: `${Object.keys(first).join('_')}_1\n` }
     default:

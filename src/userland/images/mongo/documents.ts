@@ -13,38 +13,40 @@ export type Document = { readonly [key: string]: Json }
  * Parses comma-separated mongosh literals such as `{ name: 'a', n: 1 }`, in which quotes are
  * optional. Throws a `SyntaxError` for invalid input.
  */
-export function readValues(text: string): readonly Json[] {
-  let at = 0
-  const skip = () => {
-    while (/\s/.test(text[at] ?? '')) at++
+export function parseShellValues(text: string): readonly Json[] {
+  let position = 0
+  const skipWhitespace = () => {
+    while (/\s/.test(text[position] ?? '')) position++
   }
   const fail = (): never => {
-    throw new SyntaxError(`Unexpected token (1:${at})`)
+    throw new SyntaxError(`Unexpected token (1:${position})`)
   }
-  const take = (sign: string): boolean => {
-    skip()
-    if (text[at] !== sign) return false
-    at++
+  const take = (char: string): boolean => {
+    skipWhitespace()
+    if (text[position] !== char) return false
+    position++
     return true
   }
-  const word = (): string => {
-    skip()
-    const found = /^(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([\w$.-]+))/.exec(text.slice(at))
+  const parseToken = (): string => {
+    skipWhitespace()
+    const found = /^(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([\w$.-]+))/.exec(
+      text.slice(position),
+    )
     if (!found) return fail()
-    at += found[0].length
+    position += found[0].length
     return found[1] ?? found[2] ?? (found[3] as string)
   }
-  const value = (): Json => {
-    skip()
+  const parseValue = (): Json => {
+    skipWhitespace()
     if (take('{')) {
       const entries: [string, Json][] = []
       while (!take('}')) {
-        const key = word()
+        const key = parseToken()
         if (!take(':')) fail()
-        entries.push([key, value()])
-        if (!take(',') && text[at] !== '}') {
-          skip()
-          if (text[at] !== '}') fail()
+        entries.push([key, parseValue()])
+        if (!take(',') && text[position] !== '}') {
+          skipWhitespace()
+          if (text[position] !== '}') fail()
         }
       }
       return Object.fromEntries(entries)
@@ -52,39 +54,39 @@ export function readValues(text: string): readonly Json[] {
     if (take('[')) {
       const items: Json[] = []
       while (!take(']')) {
-        items.push(value())
+        items.push(parseValue())
         if (!take(',')) {
-          skip()
-          if (text[at] !== ']') fail()
+          skipWhitespace()
+          if (text[position] !== ']') fail()
         }
       }
       return items
     }
     const call =
       /^(?:new\s+)?(?:ObjectId|ISODate|Date|NumberInt|NumberLong)\(\s*['"]?([^'")]*)['"]?\s*\)/.exec(
-        text.slice(at),
+        text.slice(position),
       )
     if (call) {
-      at += call[0].length
+      position += call[0].length
       return call[1] ?? ''
     }
-    const isQuoted = text[at] === '"' || text[at] === "'"
-    const found = word()
+    const isQuoted = text[position] === '"' || text[position] === "'"
+    const found = parseToken()
     if (isQuoted) return found
     if (found === 'true' || found === 'false') return found === 'true'
     if (found === 'null') return null
     return Number.isNaN(Number(found)) ? found : Number(found)
   }
   const values: Json[] = []
-  for (skip(); at < text.length; skip()) {
-    values.push(value())
+  for (skipWhitespace(); position < text.length; skipWhitespace()) {
+    values.push(parseValue())
     if (!take(',')) break
   }
   return values
 }
 
 /** Formats a value as mongosh prints it, on several lines if it is long. */
-export function shown(value: Json, indent = ''): string {
+export function formatShellValue(value: Json, indent = ''): string {
   if (typeof value === 'string') {
     return /^[0-9a-f]{24}$/.test(value)
       ? `ObjectId('${value}')`
@@ -94,45 +96,48 @@ export function shown(value: Json, indent = ''): string {
   const inner = `${indent}  `
   const isList = Array.isArray(value)
   const parts = isList
-    ? (value as readonly Json[]).map((item) => shown(item, inner))
+    ? (value as readonly Json[]).map((item) => formatShellValue(item, inner))
     : Object.entries(value).map(
-        ([key, item]) => `${/^[\w$]+$/.test(key) ? key : `'${key}'`}: ${shown(item, inner)}`,
+        ([key, item]) =>
+          `${/^[\w$]+$/.test(key) ? key : `'${key}'`}: ${formatShellValue(item, inner)}`,
       )
   const [open, close] = isList ? ['[', ']'] : ['{', '}']
   if (parts.length === 0) return open + close
-  const short = `${open} ${parts.join(', ')} ${close}`
-  return short.length + indent.length <= 72 && !short.includes('\n')
-    ? short
+  const singleLine = `${open} ${parts.join(', ')} ${close}`
+  return singleLine.length + indent.length <= 72 && !singleLine.includes('\n')
+    ? singleLine
     : `${open}\n${parts.map((part) => inner + part).join(',\n')}\n${indent}${close}`
 }
 
-const tests: { readonly [operator: string]: (value: Json | undefined, given: Json) => boolean } = {
-  $eq: (value, given) => JSON.stringify(value) === JSON.stringify(given),
-  $exists: (value, given) => (value !== undefined) === given,
-  $gt: (value, given) => value !== undefined && (value as number) > (given as number),
-  $gte: (value, given) => value !== undefined && (value as number) >= (given as number),
-  $in: (value, given) => (given as readonly Json[]).some((one) => one === value),
-  $lt: (value, given) => value !== undefined && (value as number) < (given as number),
-  $lte: (value, given) => value !== undefined && (value as number) <= (given as number),
-  $ne: (value, given) => value !== given,
+const queryOperators: {
+  readonly [operator: string]: (value: Json | undefined, operand: Json) => boolean
+} = {
+  $eq: (value, operand) => JSON.stringify(value) === JSON.stringify(operand),
+  $exists: (value, operand) => (value !== undefined) === operand,
+  $gt: (value, operand) => value !== undefined && (value as number) > (operand as number),
+  $gte: (value, operand) => value !== undefined && (value as number) >= (operand as number),
+  $in: (value, operand) => (operand as readonly Json[]).some((one) => one === value),
+  $lt: (value, operand) => value !== undefined && (value as number) < (operand as number),
+  $lte: (value, operand) => value !== undefined && (value as number) <= (operand as number),
+  $ne: (value, operand) => value !== operand,
 }
 
-function at(document: Document, path: string): Json | undefined {
+function valueAtPath(document: Document, path: string): Json | undefined {
   let value: Json | undefined = document
   for (const step of path.split('.')) value = (value as Document | undefined)?.[step]
   return value
 }
 
 export function matches(document: Document, query: Document): boolean {
-  return Object.entries(query).every(([path, wanted]) => {
-    const value = at(document, path)
-    const isTest =
-      typeof wanted === 'object' &&
-      wanted !== null &&
-      Object.keys(wanted).some((key) => key.startsWith('$'))
-    if (!isTest) return JSON.stringify(value) === JSON.stringify(wanted)
-    return Object.entries(wanted as Document).every(
-      ([name, given]) => tests[name]?.(value, given) ?? true,
+  return Object.entries(query).every(([path, condition]) => {
+    const value = valueAtPath(document, path)
+    const hasOperators =
+      typeof condition === 'object' &&
+      condition !== null &&
+      Object.keys(condition).some((key) => key.startsWith('$'))
+    if (!hasOperators) return JSON.stringify(value) === JSON.stringify(condition)
+    return Object.entries(condition as Document).every(
+      ([name, operand]) => queryOperators[name]?.(value, operand) ?? true,
     )
   })
 }
@@ -140,7 +145,7 @@ export function matches(document: Document, query: Document): boolean {
 /**
  * Returns a copy of the document with the `$set`, `$inc`, `$unset` and `$push` operators applied.
  */
-export function changed(document: Document, update: Document): Document {
+export function applyUpdate(document: Document, update: Document): Document {
   const {
     $set = {},
     $inc = {},

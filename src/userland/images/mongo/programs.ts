@@ -7,8 +7,8 @@ import { lines } from '../servers/lines'
 import { secretOf } from '../servers/secret'
 import { begin, Server } from '../servers/server'
 import { isoTime } from '../servers/times'
-import { type Answer, type Databases, run } from './commands'
-import { shown } from './documents'
+import { type Databases, type MongoResult, runMongoCommand } from './commands'
+import { formatShellValue } from './documents'
 
 export interface MongoQuestion {
   readonly database: string
@@ -17,7 +17,7 @@ export interface MongoQuestion {
   readonly password: string | undefined
 }
 
-export type MongoReply = Answer & { readonly database: string }
+export type MongoReply = MongoResult & { readonly database: string }
 
 const folder = '/data/db'
 const file = `${folder}/collections`
@@ -66,7 +66,7 @@ export function* mongod(process: Process): Task<number> {
         replicaSet: args.includes('--replSet') ? value('--replSet') : undefined,
         hostname: computer.hostname,
       }
-      const answer = run(place, question.line)
+      const answer = runMongoCommand(place, question.line)
       files.write(file, bytesOf(JSON.stringify(databases)))
       return JSON.stringify({ ...answer, database: place.database })
     },
@@ -130,7 +130,7 @@ export function* mongosh(process: Process): Task<number> {
       yield* process.errors.write(`${reply.error}\n`)
       return false
     }
-    yield* process.print('text' in reply ? reply.text : `${shown(reply.value)}\n`)
+    yield* process.print('text' in reply ? reply.text : `${formatShellValue(reply.value)}\n`)
     return true
   }
   const code = value('--eval')
