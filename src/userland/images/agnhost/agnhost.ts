@@ -25,7 +25,7 @@ import {
   porter,
   serveHostname,
   testWebserver,
-} from './small'
+} from './subcommands'
 import { conversionWebhook, webhook } from './webhook'
 
 const subcommands: {
