@@ -4,13 +4,15 @@ import type { Micros } from '../../sim/time'
 interface Entry {
   readonly severity: 'I' | 'W' | 'E'
   readonly source: string
-  /** Structured messages are quoted, and pairs follow them. */
+  /**
+   * The text after klog's header. A structured message is quoted and followed by key-value pairs.
+   */
   readonly text: string
 }
 
 const info = (source: string, text: string): Entry => ({ severity: 'I', source, text })
 
-/** How components of Kubernetes tell what they note here, by the kind of the note. */
+/** The klog line that a real Kubernetes component writes for each kind of trace note. */
 const entries: { readonly [kind: string]: (detail: string) => Entry } = {
   'program.version': (version) => info('server.go:147', `"Starting" version="${version}"`),
   'apiserver.ready': () => info('secure_serving.go:211', 'Serving securely on [::]:6443'),
@@ -29,8 +31,8 @@ const entries: { readonly [kind: string]: (detail: string) => Entry } = {
 }
 
 /**
- * One line of a control-plane program's log: klog's form, or for etcd the JSON of zap. `program.output`
- * is what it writes by itself, but for the time.
+ * Formats a trace note as a line in a control-plane component's log: klog's format, or zap's JSON
+ * for etcd. A `program.output` note is already formatted, and only gets its timestamp.
  */
 export function componentLine(program: string, at: Micros, kind: string, detail: string): string {
   const time = formatMicroTime(at)

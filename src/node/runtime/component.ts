@@ -5,13 +5,16 @@ import { componentLine } from './component-log'
 import type { LineText } from './container-logs'
 import type { ContainerConfig, SandboxConfig } from './cri'
 
-/** Starts the real process of a control-plane container. */
+/** Creates the simulation kernel process that implements a control-plane container. */
 export type ProcessProgramFactory = (
   container: ContainerConfig,
   pod: SandboxConfig,
 ) => ProcessFactory
 
-/** What such a process answers over HTTP. Without one, 200 while it runs. */
+/**
+ * The HTTP handler of a control-plane component. A component without one responds 200 while it
+ * runs.
+ */
 export type ProcessService = (
   env: ProcessEnv,
   request: HttpRequest,
@@ -26,7 +29,7 @@ interface ComponentPlace {
   readonly log: (line: LineText) => void
 }
 
-/** Where they listen on the machine. */
+/** The ports that each component listens on, in the machine's network. */
 const portsOf: { readonly [name: string]: readonly number[] } = {
   'kube-apiserver': [6443],
   'kube-controller-manager': [10_257],
@@ -36,7 +39,10 @@ const portsOf: { readonly [name: string]: readonly number[] } = {
   etcd: [2379, 2380, 2381],
 }
 
-/** A program of the control plane: a real process of the machine, in a container. */
+/**
+ * A control-plane component or kube-proxy in a container. It runs as a simulation kernel process of
+ * the machine, not as a program of the image.
+ */
 export class Component {
   readonly exited: Future<number>
   readonly #place: ComponentPlace
@@ -44,8 +50,8 @@ export class Component {
   readonly #ports: readonly number[]
 
   /**
-   * The process is named after its program; one that an earlier runtime left behind goes first. What only
-   * cleans up serves nothing, and runs beside it.
+   * Starts the process under its program's name, after killing any that an earlier runtime left
+   * behind. A `--cleanup` run gets its own name, so that it can run next to the main process.
    */
   constructor(name: string, place: ComponentPlace) {
     this.#place = place
@@ -58,7 +64,7 @@ export class Component {
     const old = env.host.process(own)
     if (old?.status === 'running') old.kill()
     const program = place.factory(config, pod)
-    // What it notes goes to its container's log too.
+    // Copy the process's trace notes to the container's log.
     const tell = (kind: string, detail: string) => {
       const at = env.clock.wall()
       log(() => componentLine(name, at, kind, detail))

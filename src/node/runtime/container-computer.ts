@@ -14,31 +14,38 @@ import { ContainerNetwork, type NetworkOwner } from './container-network'
 import type { ContainerConfig, ContainerLimits, GivenFiles } from './cri'
 import type { QuietStart } from './quiet-start'
 
-/** What a worker has. */
+/** The hardware of a worker machine, as programs in a container see it. */
 const machineMemoryBytes = 8 * 2 ** 30
 const machineDiskBytes = 40 * 2 ** 30
 const machineCpus = 4
 /**
- * What is taken in small steps is text that a program really keeps, and the page with it: with more
- * than this, the machine counts as full.
+ * The limit on memory that programs allocate in amounts under `blockBytes`. Such allocations are
+ * real strings in the browser's memory, so exceeding the limit counts as out of memory.
  */
 const keptBytesMax = 64 * 2 ** 20
 const blockBytes = 2 ** 20
 
 export interface ComputerOwner extends NetworkOwner {
   memoryIsFull(): void
+  /** Records that a generic substitute has run in place of an unknown program. */
   noteGuess(): void
 }
 
-/** A time that is lived through again. */
+/**
+ * The clock of a container that is replaying its startup: its sleeps return immediately until it
+ * has caught up.
+ */
 export interface Again {
-  /** Wall clock. */
+  /** The wall-clock time that the replay has reached. */
   readonly now: Micros
-  /** Until the present. */
+  /** The time remaining until the replay reaches the present. */
   readonly left: Micros
 }
 
-/** A container as its programs see it. Whatever nobody looks at is not made. */
+/**
+ * The operating system that a container's programs see. Its file system, process table and network
+ * are created lazily.
+ */
 export class ContainerComputer implements Computer {
   readonly #place: ContainerPlace
   readonly #owner: ComputerOwner
@@ -51,18 +58,21 @@ export class ContainerComputer implements Computer {
   #keptBytes = 0
   #hasDrawn = false
   #again: Again | undefined
-  /** It has told a program its name: a script may do something else for every name. */
+  /** Whether a program has read the hostname. If so, its behavior may differ from pod to pod. */
   #isNamed = false
-  /** Where its programs have found what not every container has. */
+  /**
+   * The accessed mounts whose contents differ between containers: `/etc` files and config volumes.
+   * Undefined if none.
+   */
   #seen: Set<string> | undefined
-  /** When its programs last waited for nothing but the time. */
+  /** When a program last woke from a sleep, on the monotonic clock. */
   #workedAt: Micros = 0
   /** The message of the last exception in one of its processes. Undefined if there was none. */
   crashMessage: string | undefined
 
   /**
-   * `owner` is told when its programs hold more memory than they may. What its programs did `again`
-   * they do at once, up to the present.
+   * `owner` is notified when the programs exceed their memory limit. With `replay`, the programs
+   * fast-forward from their original start time to the present.
    */
   constructor(place: ContainerPlace, owner: ComputerOwner, again?: Again) {
     this.#place = place
@@ -78,7 +88,7 @@ export class ContainerComputer implements Computer {
 
   get declared(): ContainerDeclaration {
     const { image, ports, isTask = false } = this.#config
-    // What the image says of itself is truer than what a pod says of it.
+    // For an image that the user built, its EXPOSE ports are more reliable than the pod's `ports`.
     const { ports: exposed = [], built } = this.#place.image
     if (built && exposed.length > 0) return { image, ports: exposed, isTask }
     return { image, ports: ports.map(({ containerPort }) => containerPort), isTask }
@@ -122,7 +132,10 @@ export class ContainerComputer implements Computer {
     this.#config = { ...this.#config, ...limits }
   }
 
-  /** A mounted folder has other files now. */
+  /**
+   * Replaces the files of the config volume that is mounted at `path`. subPath mounts are not
+   * updated.
+   */
   renewFolder(path: string, given: GivenFiles): void {
     const mounts = this.#config.mounts?.map((mount) =>
       mount.path === path && mount.part === undefined ? { ...mount, given } : mount,
@@ -135,7 +148,7 @@ export class ContainerComputer implements Computer {
     return this.#seen
   }
 
-  /** What was made of its files; undefined when nobody has looked yet. */
+  /** The container's file system, without creating it. Undefined if nothing has accessed it yet. */
   get seenFiles(): FileSystem | undefined {
     return this.#files
   }
@@ -182,8 +195,9 @@ export class ContainerComputer implements Computer {
   }
 
   /**
-   * Whether its one program does nothing but wait for others to ask, and has come to that by itself: it
-   * would come to the same again, from what no other container can change.
+   * Whether the container can be discarded and replayed later: its only process waits for a first
+   * request, and it has not used randomness, outbound requests or a hostPath, so a replay would
+   * reach the same state.
    */
   get isResting(): boolean {
     const { all } = this.processes
@@ -196,8 +210,9 @@ export class ContainerComputer implements Computer {
   }
 
   /**
-   * How every container like this one begins, which began at `start`; undefined when this one does not
-   * rest, or did not come to that in one go, or when another may do something else.
+   * Returns the startup profile of this container, which started at `start`. Undefined unless it is
+   * idle, opened all its ports in its last step, and read nothing pod-specific such as its hostname
+   * or address.
    */
   quietStart(start: Micros): QuietStart | undefined {
     const { opened, hasSeenAddress = false } = this.#network ?? {}
@@ -209,7 +224,7 @@ export class ContainerComputer implements Computer {
     return { after: opened.last - start, ports, seen: this.#seen ?? new Set() }
   }
 
-  /** What was done again is done: time goes on. */
+  /** Ends the replay, so that the programs follow the simulation's clock again. */
   goOn(): void {
     this.#again = undefined
   }
@@ -270,7 +285,7 @@ export class ContainerComputer implements Computer {
       this.#owner.memoryIsFull()
   }
 
-  /** The first process has ended: nothing goes on without it. */
+  /** Kills all processes and closes all sockets, after the init process has exited. */
   end(): void {
     for (const timer of this.#sleeps ?? []) timer.cancel()
     this.#sleeps = undefined

@@ -10,27 +10,29 @@ import { systemMounts } from '../../userland/shell/system-files'
 import type { ContainerConfig, GivenFiles, Mount as GivenMount } from './cri'
 import { givenFolder } from './given-folder'
 
-/** What a container's files are made of. */
+/** The inputs from which a container's file system is assembled. */
 export interface FilesSource {
   readonly computer: Computer
   readonly image: () => Directory
   readonly config: ContainerConfig
-  /** Where its first process begins: made if need be. */
+  /** The working directory of the init process, which is created if it is missing. */
   readonly folder: string
-  /** The text of `/etc/resolv.conf`. */
+  /** The contents of the container's `/etc/resolv.conf`. */
   readonly resolver: string
-  /** The machine's own files, of which it sees what is mounted. */
+  /** Returns the node's file system, for hostPath and emptyDir mounts. */
   readonly machine: () => FileSystem
-  /** The files of another image; undefined when it is not on the machine. */
+  /**
+   * Returns the files of an image, for image volumes. Undefined if the image is not on the node.
+   */
   readonly imageFiles: (name: string) => Directory | undefined
-  /** Somebody looks at what not every container has like this. */
+  /** Called on the first access to a mount whose contents differ between containers. */
   readonly onLook: (path: string) => void
 }
 
-/** What a container may write into its own layer. */
+/** The maximum size of a container's writable layer, in bytes. */
 const layerBytesMax = 128 * 2 ** 20
 const disk = '/dev/sda1'
-/** Where something is mounted in every container. */
+/** The directories that are mount points in every container. */
 const usualFolders = ['/proc', '/dev', '/sys', '/var/run/secrets/kubernetes.io/serviceaccount']
 const usualFiles = ['/etc/hosts', '/etc/hostname', '/etc/resolv.conf']
 
@@ -44,8 +46,8 @@ function preparedImage(image: Directory): Directory {
 }
 
 /**
- * What the processes of a container see: the image, the kernel's own files and the pod's volumes. A
- * thousand containers have this: what is mounted is made when somebody looks there.
+ * Builds a container's file system from its image, `/proc`, `/dev`, `/sys` and the pod's volumes.
+ * Mounted trees are created lazily, because a cluster can have thousands of containers.
  */
 export function containerFiles(source: FilesSource): FileSystem {
   const { config, computer, resolver } = source
@@ -62,7 +64,8 @@ export function containerFiles(source: FilesSource): FileSystem {
     system.mount(new LateMount(`/etc/${name}`, own, { part: [name], source: disk }))
   }
   if (config.terminationLog) {
-    // What is in /dev is not made for that.
+    // Don't create a mount point under /dev, because that would force the lazy /dev tree to be
+    // built.
     const path = config.terminationLog
     const at = path.startsWith('/dev/') ? path : makePath(files, path, true)
     const log = later(() => new FileTree(treeOf({ log: newFile('', { mode: 0o666 }) })))
@@ -77,7 +80,7 @@ export function containerFiles(source: FilesSource): FileSystem {
 
 const depthOf = ({ path }: GivenMount) => path.split('/').length
 
-/** A mount whose tree is made when a path leads there. */
+/** A mount whose file tree is created on first access. */
 class LateMount implements Mount {
   readonly at: string
   readonly part?: readonly string[]
@@ -140,7 +143,7 @@ function mountVolume(from: FilesSource, system: FileSystem, mount: GivenMount): 
     return
   }
   if (hostPath === undefined) {
-    // A volume that nobody can make yet: an empty folder of its own.
+    // A volume type that isn't simulated is mounted as a private empty directory.
     const empty = new FileTree(newDirectory({ mode: 0o777 }), layerBytesMax)
     system.mount({ at: makePath(files, path), tree: empty, readOnly, source: disk })
     return
@@ -151,7 +154,7 @@ function mountVolume(from: FilesSource, system: FileSystem, mount: GivenMount): 
   const { mount: own, segments, node } = found.value
   const at = makePath(files, path, node !== undefined && node.type !== 'folder')
   system.mount({ at, tree: own.tree, part: segments, readOnly, source: own.source ?? disk })
-  // What the machine has mounted further down comes along.
+  // Include the node's mounts below the hostPath, as a recursive bind mount does.
   const below = `${hostPath}/`
   for (const inner of machine.mounts) {
     if (inner.at === '' || !inner.at.startsWith(below)) continue
@@ -164,7 +167,7 @@ function mountVolume(from: FilesSource, system: FileSystem, mount: GivenMount): 
   }
 }
 
-/** Files that have changed take the place of those that a folder shows. */
+/** Replaces the files of the config volume that is mounted at `path`. */
 export function renewGiven(system: FileSystem, path: string, given: GivenFiles, now: number): void {
   const found = system.for(root).find(path)
   if (found.ok) found.value.mount.tree.replace(givenFolder(given, true, now))

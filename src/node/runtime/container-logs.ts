@@ -2,7 +2,9 @@ import type { ProcessEnv } from '../../sim/process'
 import type { Micros } from '../../sim/time'
 import type { LogFollower, LogLine } from './cri'
 
-/** What a line says, or how to tell it: most lines are never read. */
+/**
+ * The text of a log line, or a function that formats it lazily, because most lines are never read.
+ */
 export type LineText = string | (() => string)
 
 class UntoldLine implements LogLine {
@@ -19,10 +21,10 @@ class UntoldLine implements LogLine {
   }
 }
 
-/** Kept of one container when its log is cut, and what makes it be cut. */
+/** A container's log is truncated to about `linesKept` lines when it exceeds `linesMax`. */
 const linesKept = 500
 const linesMax = 1_000
-/** Kept of all running containers of a machine. */
+/** The maximum number of log lines across all running containers of a machine. */
 const machineLinesMax = 4_000
 
 function lineOf(at: Micros, text: LineText, isPartial: boolean): LogLine {
@@ -34,8 +36,8 @@ const stateName = 'container-logs'
 const logFiles = 'containerd/log/'
 
 /**
- * What containers wrote, as files that rotate. Lines live in the machine's page cache: the runtime's
- * death does not touch them; a power cut takes those of containers that had not ended yet.
+ * Stores the logs of a machine's containers, with rotation. The logs of running containers are in
+ * the machine's page cache: they survive a restart of the runtime, but not a power loss.
  */
 export class ContainerLogs {
   readonly #env: ProcessEnv
@@ -46,7 +48,10 @@ export class ContainerLogs {
   /** The lines that followers have yet to receive. Undefined outside of `batch`. */
   #batch: { readonly id: string; readonly lines: LogLine[] } | undefined
 
-  /** `tell` makes a container say what it has not said yet. */
+  /**
+   * `materialize` is called before a log is read, so that a container whose startup was deferred
+   * can write its lines.
+   */
   constructor(env: ProcessEnv, tell: (id: string) => void) {
     this.#env = env
     this.#tell = tell
@@ -57,7 +62,7 @@ export class ContainerLogs {
     for (const lines of this.#cache.values()) this.#count += lines.length
   }
 
-  /** Of a container that has begun and not ended. */
+  /** Appends a line to a running container's log. Lines for any other container are dropped. */
   write(id: string, text: LineText, isPartial = false, at = this.#env.clock.wall()): void {
     const lines = this.#cache.get(id)
     if (!lines) return
@@ -69,7 +74,10 @@ export class ContainerLogs {
     else if (this.isFollowed(id)) this.#publish(id, [line])
   }
 
-  /** Followers receive the lines that `write` adds to the log at once, instead of one by one. */
+  /**
+   * Calls `write`, and sends all the lines that it logs to followers together instead of one by
+   * one.
+   */
   batch(id: string, write: () => void): void {
     const lines: LogLine[] = []
     if (this.isFollowed(id)) this.#batch = { id, lines }
@@ -82,19 +90,22 @@ export class ContainerLogs {
     for (const follower of [...(this.#followers.get(id) ?? [])]) follower.lines(lines)
   }
 
-  /** Oldest first; undefined when there is no log of such a container. */
+  /** Returns a container's log lines, oldest first. Undefined if it has no log. */
   read(id: string): readonly LogLine[] | undefined {
     this.#tell(id)
     const lines = this.#cache.get(id)
     return lines ?? (this.#env.disk.read(logFiles + id) as readonly LogLine[] | undefined)
   }
 
-  /** The container runs from now on: it has a log, if an empty one. */
+  /** Creates an empty log for a container that is starting. */
   begin(id: string): void {
     if (!this.#cache.has(id)) this.#cache.set(id, [])
   }
 
-  /** The container has ended: its log is written out with the next sync. */
+  /**
+   * Moves the log of an exited container to the disk, where the next sync persists it, and notifies
+   * its followers.
+   */
   finish(id: string): void {
     const lines = this.#cache.get(id)
     if (!lines) return
@@ -110,7 +121,10 @@ export class ContainerLogs {
     this.#env.disk.remove(logFiles + id)
   }
 
-  /** Until the container ends. Returns the way to stop. */
+  /**
+   * Sends new lines to a follower until the container exits. Returns a function that stops
+   * following.
+   */
   follow(id: string, follower: LogFollower): () => void {
     this.#tell(id)
     const followers = this.#followers.get(id) ?? new Set()
@@ -136,7 +150,7 @@ export class ContainerLogs {
     this.#count -= count
   }
 
-  /** Halves the longest log. */
+  /** Drops the older half of the machine's longest log. */
   #cutLongest(): void {
     let longest: LogLine[] = []
     for (const lines of this.#cache.values()) if (lines.length > longest.length) longest = lines

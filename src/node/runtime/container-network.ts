@@ -35,17 +35,20 @@ export interface NetworkPlace extends NamePlace {
 const loopMessage =
   'kubarium: dropped a request that servers forward in a loop. Check where this one sends its requests.'
 
-/** The pod's network as the programs of one container see it. */
+/** The pod's network, as the programs of one container see it. */
 export class ContainerNetwork implements Network {
   readonly #place: NetworkPlace
   #names: NameClient | undefined
   /** The chain of the request that a program is handling. Undefined if there is none. */
   #chain: RequestChain | undefined
-  /** Its programs have asked somebody else. */
+  /** Whether a program has sent a request or resolved a name. */
   hasAsked = false
-  /** They have asked for its address. */
+  /** Whether a program has read the pod's IP address. */
   hasSeenAddress = false
-  /** When its first port was opened, and its last one. */
+  /**
+   * When the container opened its first and its latest port, on the monotonic clock. Undefined if
+   * it has opened none.
+   */
   opened: { readonly first: Micros; readonly last: Micros } | undefined
 
   constructor(place: NetworkPlace) {
@@ -127,7 +130,9 @@ export class ContainerNetwork implements Network {
     )
   }
 
-  /** Of one process, or of all in this container. */
+  /**
+   * Closes the listening sockets of one process, or of the whole container if `pid` is undefined.
+   */
   closeAll(pid?: number): void {
     this.#place.sockets.close(
       (listener) =>
@@ -146,7 +151,10 @@ export class ContainerNetwork implements Network {
     return result
   }
 
-  /** Runs a program's callback as part of a chain. After an exception, `fallback` makes the result. */
+  /**
+   * Runs a program's callback as part of a request chain. If it throws, the container crashes and
+   * `fallback` provides the result.
+   */
   #run<T>(chain: RequestChain | undefined, callback: () => T, fallback: (message: string) => T): T {
     const outer = this.#chain
     this.#chain = chain
@@ -177,7 +185,10 @@ export class ContainerNetwork implements Network {
     return guarded
   }
 
-  /** Resolves a future later, so that the program's callbacks continue the current chain. */
+  /**
+   * Returns a function that resolves a future within the current request chain, so that the
+   * program's callbacks continue that chain.
+   */
   #resolver<T>(future: Future<T>): (value: T) => void {
     const chain = this.#chain
     return (value) =>
@@ -225,7 +236,10 @@ const internalError = (message: string): HttpResponse => ({
 
 const textOfAnswer = ({ body }: HttpOutcome) => textOf(body)
 
-/** Packets are bytes, whatever is in them. */
+/**
+ * Whether a message is a UDP or DNS packet, whose body is raw bytes and is not converted to or from
+ * UTF-8.
+ */
 const isPacket = ({ protocol }: ProtocolMessage) => protocol === 'udp' || protocol === 'dns'
 
 const faults: readonly (readonly [RegExp, NetworkError])[] = [
@@ -239,11 +253,16 @@ function faultOf(error: string): NetworkError {
   return faults.find(([pattern]) => pattern.test(error))?.[1] ?? 'unreachable'
 }
 
-/** What an HTTP server in Go says to who doesn't speak HTTP, before it hangs up. */
+/**
+ * The response of Go's HTTP server to input that isn't HTTP, sent before it closes the connection.
+ */
 const notHttp =
   'HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain; charset=utf-8\r\nConnection: close\r\n\r\n400 Bad Request'
 
-/** What a service answers to a question, if it understands it. */
+/**
+ * Passes a payload to a listening service and returns its response. Undefined if the service
+ * doesn't speak the payload's protocol.
+ */
 export function answerOf(
   service: PortService,
   { http, talk }: NetworkPayload,

@@ -4,10 +4,12 @@ import type { Shim } from './shim'
 
 const sandboxFiles = 'containerd/sandbox/'
 const containerFiles = 'containerd/container/'
-/** What containerd reports for a task that it did not see ending. */
+/** The exit code that containerd reports for a task whose exit it did not observe. */
 const exitUnknown = 255
 
-/** As the last write left them; whoever asks needs no runtime. */
+/**
+ * Reads the container records from the machine's disk, which works even while the runtime is down.
+ */
 export function containersOnDisk({ disk }: ProcessEnv): readonly ContainerStatus[] {
   return disk
     .list(containerFiles)
@@ -20,15 +22,21 @@ export function sandboxOnDisk({ disk }: ProcessEnv, id: string): SandboxStatus |
 
 const none: PodRuntimeStatus = { sandboxes: [], containers: [] }
 
-/** Sandboxes and containers by id and by pod, written through to the disk. */
+/**
+ * The runtime's records of sandboxes and containers, indexed by ID and by pod, and written through
+ * to disk. The sandbox and container stores of containerd's CRI plugin.
+ */
 export class ContainerRecords {
   readonly #env: ProcessEnv
   readonly #sandboxes = new Map<string, SandboxStatus>()
   readonly #containers = new Map<string, ContainerStatus>()
-  /** Another one after each change of something of the pod. */
+  /**
+   * The sandboxes and containers of each pod, by UID. An entry is replaced on every change, never
+   * mutated.
+   */
   readonly #pods = new Map<string, PodRuntimeStatus>()
 
-  /** Counts changes. */
+  /** A counter that increases on every change to a sandbox or container record. */
   version = 0
 
   constructor(env: ProcessEnv) {
@@ -36,8 +44,8 @@ export class ContainerRecords {
   }
 
   /**
-   * Reads the disk. What the last run has left to the shim goes on, and its containers are returned;
-   * whatever else ran is over.
+   * Loads the records from disk when the runtime starts. Returns the IDs of the containers that the
+   * shim still has; all others are marked as exited.
    */
   recover(shim: Pick<Shim, 'container' | 'hasSandbox'>): string[] {
     const { disk } = this.#env
@@ -97,7 +105,8 @@ export class ContainerRecords {
     this.#containers.set(id, status)
     this.#pods.set(podUid, { sandboxes, containers: withOne(containers, status) })
     this.#write(containerFiles + id, status)
-    // It is started at once: both reach the disk together.
+    // A created container is started right away, so skip the sync: the next one persists both
+    // writes.
     if (status.state !== 'created') this.#env.disk.sync()
   }
 
@@ -121,7 +130,7 @@ export class ContainerRecords {
     this.#env.disk.remove(containerFiles + id)
   }
 
-  /** What is left of a pod, if anything. */
+  /** Stores a pod's remaining records, or deletes its entry if there are none. */
   #keep(uid: string, pod: PodRuntimeStatus): void {
     this.version++
     if (pod.sandboxes.length + pod.containers.length > 0) this.#pods.set(uid, pod)
@@ -134,7 +143,10 @@ export class ContainerRecords {
   }
 }
 
-/** The list with a new entry at its end, or in the place of what it was before. */
+/**
+ * Returns a copy of the list in which the entry replaces the one with the same ID, or else is
+ * appended.
+ */
 function withOne<T extends { readonly id: string }>(list: readonly T[], entry: T): readonly T[] {
   const at = list.findIndex(({ id }) => id === entry.id)
   return at < 0 ? list.concat(entry) : list.with(at, entry)

@@ -22,12 +22,18 @@ interface Accounts {
   readonly groups: readonly Group[]
 }
 
-/** Whom the first process of a container belongs to, or why nobody knows. */
+/**
+ * The user and home directory of a container's processes, or the error if the user doesn't exist.
+ */
 export type Owner =
   | { readonly ok: true; readonly user: User; readonly home: string }
   | { readonly ok: false; readonly error: string }
 
-/** The pod's word, then the image's; names and further groups are in the image's own files. */
+/**
+ * Resolves a container's user from the security context, or else from the image's USER. Names and
+ * supplementary groups come from the image's `/etc/passwd` and `/etc/group`, as in containerd's
+ * `WithUser`.
+ */
 export function ownerOf(config: ContainerConfig, image: Image): Owner {
   return ownerIn(accountsOf(image), config, image.user)
 }
@@ -46,7 +52,7 @@ function ownerIn(
   const named = groups.find(({ name, gid }) => name === group || String(gid) === group)?.gid
   const gid = user.gid ?? named ?? (group === '' ? (account?.gid ?? 0) : Number(group))
   const own = groups.filter(({ members }) => account && members.includes(account.name))
-  // The kernel sorts them.
+  // Linux keeps supplementary groups sorted.
   const groupIds = [...new Set([gid, ...own.map((one) => one.gid), ...user.groups])]
   const isBound = capabilities?.drop?.some((name) => /^(ALL|(CAP_)?DAC_OVERRIDE)$/i.test(name))
   const rights = {

@@ -38,10 +38,13 @@ export interface ContainerExit {
   readonly message?: string | undefined
 }
 
-/** What all containers of a machine share. */
+/** The services that all containers of a machine share. */
 export interface ContainerHost {
   readonly env: Pick<ProcessEnv, 'clock' | 'random' | 'spawn' | 'note' | 'reportProgramError'>
-  /** Where real processes begin; undefined where there are none. */
+  /**
+   * The environment in which native programs start as simulation kernel processes. Undefined while
+   * profiling a startup.
+   */
   readonly machine: ProcessEnv | undefined
   readonly network: Pick<PodNetworkPlugin, 'ask' | 'otherFamily'>
   readonly machineFiles: () => FileSystem
@@ -50,7 +53,10 @@ export interface ContainerHost {
   readonly starts: Pick<QuietStarts, 'find' | 'learnFrom'>
 }
 
-/** Real processes behind an image. */
+/**
+ * The native programs of an image: those that run as simulation kernel processes, such as
+ * kube-apiserver or CoreDNS.
+ */
 export interface RealPrograms {
   readonly processProgram: ProcessProgramFactory | undefined
   readonly processService: ProcessService | undefined
@@ -63,15 +69,18 @@ export interface ContainerPlace {
   readonly config: ContainerConfig
   readonly image: Image
   readonly imageFiles: (name: string) => Directory | undefined
-  /** Undefined for nearly all images. */
+  /** The image's native programs. Undefined for nearly all images, which have none. */
   readonly real: RealPrograms | undefined
   readonly sandbox: SandboxStatus
   readonly sockets: Sockets
-  /** The processes that it belongs to; missing: it has its own. */
+  /** Returns the PID namespace that the container joins. Undefined if it has its own. */
   readonly numbers: (() => PidNamespace) | undefined
 }
 
-/** Whence it is known what a container does, where its program is not known itself. */
+/**
+ * Where a container's behavior comes from when its program isn't simulated: the user's description,
+ * or a generic guess.
+ */
 export type Source = 'described' | 'guessed'
 
 type Begun =
@@ -92,30 +101,44 @@ type State =
   | { readonly kind: 'idle'; readonly computer?: undefined }
 
 const logLineMax = 4_096
-/** By then most servers have begun. */
+/**
+ * How long after its start a container is checked for being idle. Most servers have finished
+ * starting by then.
+ */
 const restAfter: Micros = seconds(5)
 const execOutputMax = 10_240
 const exitKilled = 137
-/** As after SIGSEGV. */
+/** The exit code after an exception in a simulated program: 128 + SIGSEGV. */
 const exitCrashed = 139
 const exitTimedOut = 124
 const exitNoProgram = 255
 const tooMany = 'resource temporarily unavailable'
 
-/** A running container: its first process, and whatever that one or an exec starts in it. */
+/**
+ * A running container: its init process, and all processes that the init process or an exec starts.
+ * The counterpart of a containerd task.
+ */
 export class RunningContainer implements ComputerOwner, Example {
   readonly exited = new Future<ContainerExit>()
-  /** Wall clock; 0 while it runs. */
+  /** The wall-clock time at which the container exited; 0 while it runs. */
   endedAt: Micros = 0
   #place: ContainerPlace
   #state: State
   #startedAt: Micros = 0
-  /** The same moment, since the simulation began. */
+  /**
+   * The container's start time on the monotonic clock. `#startedAt` is the wall-clock equivalent.
+   */
   #begunAt: Micros = 0
   #quietStart: QuietStart | undefined
-  /** Folders that have changed since. */
+  /**
+   * Config volume updates that arrived while the container was deferred or idle, by mount path.
+   * They are applied when it wakes.
+   */
   #renewed: Map<string, GivenFiles> | undefined
-  /** Somebody has run a command in it, and may have left something. */
+  /**
+   * Whether an exec or another container has entered this one. A replay would lose their changes,
+   * so its programs are never discarded.
+   */
   #isVisited = false
   #isGuess = false
   #component: Component | undefined
@@ -123,7 +146,7 @@ export class RunningContainer implements ComputerOwner, Example {
   #first: RunningProcess | undefined
   #streams: OpenStreams | undefined
   #attached: Set<OpenSession> | undefined
-  /** What has no end of line yet. */
+  /** The incomplete last lines of stdout and stderr, which are not logged yet. */
   #line = ''
   #errorLine = ''
 
@@ -132,7 +155,9 @@ export class RunningContainer implements ComputerOwner, Example {
     this.#state = { kind: 'running', computer: new ContainerComputer(place, this) }
   }
 
-  /** Undefined while the container is deferred or idle. */
+  /**
+   * The container's computer, without waking it. Undefined while the container is deferred or idle.
+   */
   get #own(): ContainerComputer | undefined {
     return this.#state.computer
   }
@@ -170,7 +195,10 @@ export class RunningContainer implements ComputerOwner, Example {
     return message
   }
 
-  /** Its programs begin again, and come at once to where they were. */
+  /**
+   * Starts the programs of a deferred or idle container, and fast-forwards them from the original
+   * start time to the present.
+   */
   wake(): void {
     if (this.#own || this.exited.done) return
     const { sockets, host } = this.#place
@@ -181,12 +209,16 @@ export class RunningContainer implements ComputerOwner, Example {
     this.#launch()
     this.#state = { kind: 'running', computer }
     computer.goOn()
-    // What a program has read when it began was the older text.
+    // Apply volume updates after the replay, because the programs originally started with the older
+    // files.
     for (const [path, given] of this.#renewed ?? []) computer.renewFolder(path, given)
     this.#renewed = undefined
   }
 
-  /** Thousands of servers wait to be asked: until then they need not be there. */
+  /**
+   * Discards the programs of an idle container to save memory. Its ports stay open, and the first
+   * request wakes it.
+   */
   #rest(): void {
     if (this.exited.done || this.#isVisited || !this.#own?.isResting) return
     this.#quietStart = this.quietStart
@@ -204,12 +236,18 @@ export class RunningContainer implements ComputerOwner, Example {
     return this.#quietStart ?? (isUsual ? this.#own?.quietStart(this.#begunAt) : undefined)
   }
 
-  /** The mounted folders into which it has looked. */
+  /**
+   * The container-specific mounts that its programs have accessed. Undefined if none, or while it
+   * is deferred or idle.
+   */
   get seen(): ReadonlySet<string> | undefined {
     return this.#own?.seen
   }
 
-  /** Begins as others like it did, with nobody there to do it. */
+  /**
+   * Starts the container without running its programs: only opens its ports, at the time that the
+   * startup profile specifies.
+   */
   #startAtRest({ after, ports }: QuietStart): void {
     const { host, sockets, sandbox, id } = this.#place
     const { id: sandboxId, ip: address } = sandbox
@@ -226,12 +264,12 @@ export class RunningContainer implements ComputerOwner, Example {
     host.env.clock.after(after, open, 'container.ports')
   }
 
-  /** Somebody reads its log. */
+  /** Runs a deferred startup, because the container's log is about to be read. */
   tell(): void {
     if (this.#state.kind === 'deferred' && this.#state.arePortsOpen) this.wake()
   }
 
-  /** Starts the first process; what cannot start says why. */
+  /** Starts the container's init process. Returns an error message, or undefined on success. */
   start(): string | undefined {
     const { image, config, real, host, numbers } = this.#place
     const { env, starts } = host
@@ -244,14 +282,16 @@ export class RunningContainer implements ComputerOwner, Example {
     if (machine && real?.processProgram) {
       const [command = ''] = argv
       const name = command.slice(command.lastIndexOf('/') + 1)
-      // Any other command is looked for in the image.
+      // Only a command named after the image is the native component. Any other command is looked
+      // up in the image's files.
       if (config.image.includes(`/${name}:`)) {
         this.#startComponent(machine, name, real.processProgram)
         return undefined
       }
     }
     const canRest = !config.stdin && !config.tty
-    // Others see the processes of a pod that shares them.
+    // A container that shares its PID namespace can't defer its startup, because other containers
+    // see its processes.
     const known = canRest && !numbers ? starts.find(image, config) : undefined
     if (known) {
       this.#startAtRest(known)
@@ -339,7 +379,7 @@ export class RunningContainer implements ComputerOwner, Example {
     return undefined
   }
 
-  /** What it left in its termination log. */
+  /** The contents of the container's termination log; empty if it wrote none. */
   get terminationLog(): string {
     const { terminationLog } = this.#place.config
     const files = this.#own?.seenFiles?.for(root)
@@ -347,19 +387,19 @@ export class RunningContainer implements ComputerOwner, Example {
     return read?.ok ? textOf(read.value) : ''
   }
 
-  /** In its own layer. */
+  /** The bytes that the container has written to its writable layer. */
   get writtenBytes(): number {
     const files = this.#own?.seenFiles
     return files?.mounts.find(({ at }) => at === '')?.tree.written ?? 0
   }
 
-  /** It may take more, or less, from now on. */
+  /** Applies new resource limits to the running container. */
   update(limits: ContainerLimits): void {
     this.#place = { ...this.#place, config: { ...this.#place.config, ...limits } }
     this.#own?.update(limits)
   }
 
-  /** A mounted folder has other files now. */
+  /** Replaces the files of the config volume that is mounted at `path`. */
   renewFolder(path: string, given: GivenFiles): void {
     if (this.#own) this.#own.renewFolder(path, given)
     else {
@@ -385,18 +425,21 @@ export class RunningContainer implements ComputerOwner, Example {
     this.#end({ code: exitKilled })
   }
 
-  /** The real process that it holds, if it is one of the control plane's. */
+  /** The control-plane component that runs in this container. Undefined for other containers. */
   get component(): Component | undefined {
     return this.#component
   }
 
-  /** For a container that is to see its processes. */
+  /**
+   * The container's PID namespace, for another container to join. Reading it wakes the container
+   * and keeps it from going idle.
+   */
   get numbers(): PidNamespace {
     this.#isVisited = true
     return this.#computer.processes.pidNamespace
   }
 
-  /** Runs a command beside the first process. */
+  /** Starts a command in the container, next to its init process. */
   begin(request: ExecRequest, screen: Screen): Begun {
     const { image, config } = this.#place
     const owner = ownerOf(config, image)
@@ -406,7 +449,8 @@ export class RunningContainer implements ComputerOwner, Example {
     this.#isVisited = true
     const { processes } = this.#computer
     const streams = new OpenStreams(request, () => processes, screen)
-    // Nobody knows what an unknown program checks: all is well.
+    // An exec of an unknown program succeeds, because it is usually a health check whose result
+    // can't be simulated.
     const value = launch.isGuess ? { ...launch.value, program: succeeds } : launch.value
     const process = processes.start(new FirstStart(this.#processPlace(owner), value, streams))
     if (!process) return { ok: false, why: `fork/exec: ${tooMany}` }
@@ -414,12 +458,17 @@ export class RunningContainer implements ComputerOwner, Example {
     return { ok: true, process, streams }
   }
 
-  /** What may stand at the end of a line that is typed in its latest shell. */
+  /**
+   * Returns the tab-completion context for a line in the container's newest shell. Undefined if no
+   * shell is open.
+   */
   typedPlace(line: string): CompletionContext | undefined {
     return this.#own && this.#place.host.userland().completeLine(this.#own, line)
   }
 
-  /** The same for who only wants to know how it ends. */
+  /**
+   * Runs a command without stdin, and resolves with its exit code and output. The CRI's `ExecSync`.
+   */
   exec(command: readonly string[], timeout: Micros): Future<ExecResult> {
     const result = new Future<ExecResult>()
     let output = ''
@@ -448,7 +497,10 @@ export class RunningContainer implements ComputerOwner, Example {
     return result
   }
 
-  /** The same for who listens and types; a text says why it cannot start. */
+  /**
+   * Runs a command with interactive streams, like the CRI's `Exec`. Returns an error message if it
+   * cannot start.
+   */
   open(request: ExecRequest): OpenSession | string {
     const session: OpenSession = new OpenSession(
       () => streams,
@@ -476,7 +528,7 @@ export class RunningContainer implements ComputerOwner, Example {
     return session
   }
 
-  /** What the first process writes: to the log, and to whoever is attached. */
+  /** Writes the init process's output to the container's log and to attached clients. */
   show(stream: StreamName, bytes: Bytes): void {
     if (this.#state.kind === 'replaying') return
     if (this.#attached) for (const session of this.#attached) session.show(stream, bytes)
@@ -509,11 +561,11 @@ export class RunningContainer implements ComputerOwner, Example {
     host.logs.write(id, textOf(rest).replace(/\r$/, ''), false, this.#own?.now())
   }
 
-  /** Logs the beginning of a line that is too long for one piece, and gives the rest. */
+  /** Logs the start of an overlong line as a partial line, and returns the rest. */
   #logPart(line: Bytes): Bytes {
     const { id, host } = this.#place
     let end = logLineMax
-    // The bytes of a character stay together.
+    // Don't split a multi-byte UTF-8 character.
     while ((line.charCodeAt(end) & 0xc0) === 0x80 && end > logLineMax - 3) end--
     host.logs.write(id, textOf(line.slice(0, end)), true, this.#own?.now())
     return line.slice(end)
@@ -533,7 +585,7 @@ export class RunningContainer implements ComputerOwner, Example {
   }
 }
 
-// biome-ignore lint/correctness/useYield: it has nothing to do
+// biome-ignore lint/correctness/useYield: the program exits immediately
 function* succeeds(): Task<number> {
   return 0
 }

@@ -44,35 +44,45 @@ import { SandboxPort } from './sandbox-port'
 import { type Shim, type ShimOptions, shim, shimName } from './shim'
 
 export interface ContainerdOptions extends ShimOptions {
-  /** Real processes behind images, by repository: `registry.k8s.io/kube-apiserver`. */
+  /**
+   * The native programs of control-plane images, by repository, such as
+   * `registry.k8s.io/kube-apiserver`.
+   */
   readonly processPrograms?: { readonly [repository: string]: ProcessProgramFactory }
   readonly processServices?: { readonly [repository: string]: ProcessService }
-  /** The same for those that run in any pod, in its own network. */
+  /**
+   * The native programs that can run in any pod and use the pod's network, such as CoreDNS, by
+   * repository.
+   */
   readonly podPrograms?: { readonly [repository: string]: PodProgram }
-  /** Names of images that the machine was installed with. */
+  /** The names of the images that are preinstalled on the machine. */
   readonly preloadedImages?: readonly string[]
   readonly pullSpeed?: PullSpeed
-  /** containerd unless given. */
+  /** The runtime to imitate: containerd (the default), CRI-O or Docker. */
   readonly kind?: RuntimeKind
-  /** What the user has told of images; missing: nothing. */
+  /** The images that the user has built or described. Defaults to none. */
   readonly ownImages?: OwnImages
 }
 
-/** The names of the one low-level runtime that is installed: its own, and none at all. */
+/** The valid runtime handlers: `runc`, the only OCI runtime installed, and the empty default. */
 const handlers: ReadonlySet<string> = new Set(['', 'runc'])
 const notRunning = 'container is in CONTAINER_EXITED state'
 const podCidrFile = 'containerd/pod-cidr'
 
-/** As from a registry's mirror in the same data centre: nginx takes 0.6 s. */
+/**
+ * The default pull speed, like that of a registry mirror in the same data center: nginx takes 0.6
+ * s.
+ */
 const defaultSpeed: PullSpeed = {
   downloadBytesPerSecond: 250_000_000,
   unpackBytesPerSecond: 250_000_000,
 }
 
 /**
- * The container runtime of a machine. Its containers run in a shim and survive its death as well as
- * the kubelet's; they end with the machine's power. What existed is on disk: what the shim does not
- * have any more is found as exited with 255, reason `Unknown`, as containerd does after a reboot.
+ * Creates a machine's container runtime: containerd with its CRI plugin. Containers run in a shim,
+ * so they survive a restart of the runtime or the kubelet, but not a power loss. On startup, a
+ * container that is recorded on disk but missing from the shim is reported as exited with 255 and
+ * reason `Unknown`, as containerd does after a reboot.
  */
 export function containerd(options: ContainerdOptions): ProcessFactory {
   return (env) => new Containerd(env, options)
@@ -86,7 +96,7 @@ export class Containerd implements Process, Cri {
   readonly #records: ContainerRecords
   #shim: Shim
   #listener: ((event: RuntimeEvent) => void) | undefined
-  /** What the pod asks to have in its `/etc/hosts`. */
+  /** Returns the `hostAliases` lines of a sandbox's `/etc/hosts`. */
   readonly #aliases = (sandboxId: string): string => {
     const { hosts = '' } = this.#records.containersOf(sandboxId)[0]?.config ?? {}
     return hosts.split(aliasesBegin)[1] ?? ''
@@ -122,7 +132,9 @@ export class Containerd implements Process, Cri {
     this.#env.host.provide(criServiceName, this)
   }
 
-  /** The shim that an earlier run has left, or a new one. */
+  /**
+   * Returns the shim that is still running from an earlier runtime process, or starts a new one.
+   */
   #findShim(): Shim {
     const { host } = this.#env
     const found = host.process(shimName)
@@ -131,7 +143,10 @@ export class Containerd implements Process, Cri {
     return process.program as Shim
   }
 
-  /** What runs in the shim goes on; whatever else ran when the last run ended is over. */
+  /**
+   * Restores the pod CIDR and the container records from disk, and watches the containers that
+   * survived in the shim.
+   */
   #takeOver(): void {
     const cidr = this.#env.disk.read(podCidrFile)?.[0]
     if (typeof cidr === 'string' && !this.#network.ready) this.#network.configure(cidr)
@@ -140,7 +155,10 @@ export class Containerd implements Process, Cri {
     }
   }
 
-  /** With the shim its containers are gone, and the pods' networks. */
+  /**
+   * Handles the death of the shim, which took all containers and pod networks with it: starts a new
+   * shim and notifies the kubelet.
+   */
   #shimEnded(): void {
     this.#shim = this.#findShim()
     this.#takeOver()
@@ -158,12 +176,12 @@ export class Containerd implements Process, Cri {
     }
   }
 
-  /** Image pulls under way: another list after each change. */
+  /** The image pulls in progress. The array is replaced on every change. */
   get pulls(): readonly ImagePull[] {
     return this.#images.pulls
   }
 
-  /** Counts the changes of sandboxes and containers. */
+  /** A counter that increases on every change to a sandbox or container. */
   get podsVersion(): number {
     return this.#records.version
   }
@@ -179,7 +197,7 @@ export class Containerd implements Process, Cri {
 
   updatePodCidr(podCidr: string): void {
     if (podCidr === '' || this.#env.disk.read(podCidrFile)?.[0] === podCidr) return
-    // It reaches the disk with the first pod that needs it.
+    // No sync here: the pod CIDR is persisted together with the first sandbox that uses it.
     this.#env.disk.put(podCidrFile, [podCidr])
     this.#network.configure(podCidr)
   }
@@ -196,7 +214,10 @@ export class Containerd implements Process, Cri {
     return this.#records.container(id)
   }
 
-  /** Whence it is known what a container does, by the container's name. */
+  /**
+   * Returns, by container name, whether each container of a pod runs a described or a guessed
+   * program. Undefined for a simulated program.
+   */
   sourcesOf(podUid: string): ReadonlyMap<string, Source | undefined> {
     const { containers } = this.#records.pod(podUid)
     return new Map(containers.map((status) => [status.config.name, this.#sourceOf(status)]))
@@ -314,7 +335,7 @@ export class Containerd implements Process, Cri {
       if (error) {
         this.#shim.forget(id, sandbox.id)
         const fault = this.#kind.startError(id, error)
-        // It has never run: `startedAt` stays at the beginning of time.
+        // The container never ran, so `startedAt` stays at the Unix epoch.
         this.#records.putContainer({ ...status, ...fault, finishedAt: now, state: 'exited' })
         return failure(fault.message)
       }
@@ -332,7 +353,7 @@ export class Containerd implements Process, Cri {
     this.#env.whenDone(running.exited, (exit) => this.#ended(id, running, exit))
   }
 
-  /** A container that has been started and has not ended. */
+  /** Returns the container with this ID if it has started and not exited. */
   #running(id: string): RunningContainer | undefined {
     const container = this.#shim.container(id)
     return container?.exited.done ? undefined : container
@@ -485,7 +506,7 @@ export class Containerd implements Process, Cri {
     this.#listener = listener
   }
 
-  /** Uids of the pods of this name of which something is here, oldest first. */
+  /** Returns the UIDs of the pods with this name that have a sandbox on this node, oldest first. */
   uidsOf(namespace: string, name: string): string[] {
     return this.#records.podUids().filter((uid) => {
       const config = this.#records.pod(uid).sandboxes.at(-1)?.config
@@ -493,7 +514,10 @@ export class Containerd implements Process, Cri {
     })
   }
 
-  /** SIGKILL from outside: the lab's way to make a container crash. False when none runs. */
+  /**
+   * Sends SIGKILL to a pod's container, for the lab's crash command. Returns false if no such
+   * container is running.
+   */
   crashContainer(namespace: string, pod: string, container: string | undefined): boolean {
     for (const uid of this.uidsOf(namespace, pod)) {
       for (const { id, config } of this.#records.pod(uid).containers) {
@@ -506,7 +530,10 @@ export class Containerd implements Process, Cri {
     return false
   }
 
-  /** What may stand at the end of a line in the latest shell of a container; only looked at. */
+  /**
+   * Returns the tab-completion context for a line in a container's newest shell, without changing
+   * any state. Undefined if no shell is open.
+   */
   typedPlace(uid: string, container: string, line: string): CompletionContext | undefined {
     const found = this.#records
       .pod(uid)
@@ -514,7 +541,10 @@ export class Containerd implements Process, Cri {
     return found && this.#running(found.id)?.typedPlace(line)
   }
 
-  /** Only the control plane's own pods become processes of the machine. */
+  /**
+   * Returns the native programs of an image, or undefined. Control-plane programs run only in
+   * hostNetwork pods in kube-system.
+   */
   #realPrograms(pod: SandboxConfig, image: string): RealPrograms | undefined {
     const { processPrograms, processServices, podPrograms } = this.#options
     const repository = repositoryOf(parseImageName(image))
