@@ -152,7 +152,7 @@ function completeInContainer(
 ): Inspection | undefined {
   const { namespace, name } = splitKey(pod)
   const place = placeOf(sim, namespace, name, undefined)
-  const typed = place && runtimeOf(place.machine)?.typedPlace(place.uid, container, line)
+  const typed = place && runtimeOf(place.machine)?.completionContext(place.uid, container, line)
   return typed && { kind: 'completion', from: typed.from, words: typed.candidates }
 }
 

@@ -1,6 +1,10 @@
 import { systemdOf } from '../cli/login/systemd'
 import { datapathPort, datapathServiceName } from '../node/network/datapath'
-import { answerOf, ContainerNetwork, type NetworkPlace } from '../node/runtime/container-network'
+import {
+  ContainerNetwork,
+  type ContainerNetworkDeps,
+  dispatchPayload,
+} from '../node/runtime/container-network'
 import type { ProcessEnv } from '../sim/process'
 import { Future } from '../sim/task'
 import type { Micros } from '../sim/time'
@@ -14,9 +18,9 @@ const loopback = /^(localhost|127\.\d+\.\d+\.\d+|\[?::1\]?)$/
  */
 export class LoopbackNetwork extends ContainerNetwork {
   readonly #env: ProcessEnv
-  readonly #place: NetworkPlace
+  readonly #place: ContainerNetworkDeps
 
-  constructor(env: ProcessEnv, place: NetworkPlace) {
+  constructor(env: ProcessEnv, place: ContainerNetworkDeps) {
     super(place)
     this.#env = env
     this.#place = place
@@ -52,7 +56,7 @@ export class LoopbackNetwork extends ContainerNetwork {
     const service = this.#place.sockets.service(port, 'tcp', this.#place.sandboxId)
     if (!service && this.#hasKernel) return super.http(host, port, request, timeout)
     const result = new Future<NetworkResult<HttpResponse>>()
-    const answer = service && answerOf(service, { http: request }, '127.0.0.1')
+    const answer = service && dispatchPayload(service, { http: request }, '127.0.0.1')
     if (!service) result.resolve({ ok: false, fault: 'refused' })
     else if (!answer) result.resolve({ ok: false, fault: 'reset' })
     else if (answer instanceof Future) {

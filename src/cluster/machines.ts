@@ -239,7 +239,7 @@ function nodeUnits(blueprint: Blueprint, node: NodeSpec): Unit[] {
     },
     podPrograms: blueprint.podPrograms,
     preloadedImages: preloadedImages(isMaster, isRented),
-    ownImages: images,
+    userImages: images,
   })
   const agent = kubelet({
     server: apiServer,

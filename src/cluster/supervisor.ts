@@ -5,7 +5,7 @@ import {
   systemdName,
   type UnitState,
 } from '../cli/login/systemd'
-import { componentLine } from '../node/runtime/component-log'
+import { formatComponentLine } from '../node/runtime/component-log'
 import type {
   NoteListener,
   Process,
@@ -151,6 +151,6 @@ class NotedLine implements JournalLine {
   }
 
   get text(): string {
-    return componentLine(this.unit, this.at, this.#kind, this.#detail)
+    return formatComponentLine(this.unit, this.at, this.#kind, this.#detail)
   }
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { seconds } from '../../sim/time'
-import { componentLine } from './component-log'
+import { formatComponentLine } from './component-log'
 
 const at = seconds(1_790_000_000) + 42
 
@@ -30,5 +30,5 @@ it.each([
     '{"level":"info","ts":"2026-09-21T14:13:20.000042Z","caller":"etcdserver/server.go","msg":"master-1 became leader at term 2"}',
   ],
 ])('%s logs %s as the real component does', (program, kind, detail, line) => {
-  expect(componentLine(program, at, kind, detail)).toBe(line)
+  expect(formatComponentLine(program, at, kind, detail)).toBe(line)
 })

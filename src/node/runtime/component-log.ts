@@ -34,7 +34,12 @@ const entries: { readonly [kind: string]: (detail: string) => Entry } = {
  * Formats a trace note as a line in a control-plane component's log: klog's format, or zap's JSON
  * for etcd. A `program.output` note is already formatted, and only gets its timestamp.
  */
-export function componentLine(program: string, at: Micros, kind: string, detail: string): string {
+export function formatComponentLine(
+  program: string,
+  at: Micros,
+  kind: string,
+  detail: string,
+): string {
   const time = formatMicroTime(at)
   const [, month, day, clock] = /-(\d\d)-(\d\d)T(.{15})/.exec(time) ?? []
   if (kind === 'program.output') {

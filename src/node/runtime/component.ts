@@ -1,7 +1,7 @@
 import type { ProcessEnv, ProcessFactory, ProcessHandle } from '../../sim/process'
 import type { Future } from '../../sim/task'
 import type { HttpRequest, HttpResponse, PortService } from '../../userland/net/network'
-import { componentLine } from './component-log'
+import { formatComponentLine } from './component-log'
 import type { LineText } from './container-logs'
 import type { ContainerConfig, SandboxConfig } from './cri'
 
@@ -20,17 +20,17 @@ export type ProcessService = (
   request: HttpRequest,
 ) => Future<HttpResponse> | HttpResponse
 
-interface ComponentPlace {
+interface ComponentOptions {
   readonly env: ProcessEnv
   readonly config: ContainerConfig
   readonly pod: SandboxConfig
   readonly factory: ProcessProgramFactory
-  readonly answer: ProcessService | undefined
+  readonly httpHandler: ProcessService | undefined
   readonly log: (line: LineText) => void
 }
 
 /** The ports that each component listens on, in the machine's network. */
-const portsOf: { readonly [name: string]: readonly number[] } = {
+const componentPorts: { readonly [name: string]: readonly number[] } = {
   'kube-apiserver': [6443],
   'kube-controller-manager': [10_257],
   'kube-scheduler': [10_259],
@@ -45,7 +45,7 @@ const portsOf: { readonly [name: string]: readonly number[] } = {
  */
 export class Component {
   readonly exited: Future<number>
-  readonly #place: ComponentPlace
+  readonly #options: ComponentOptions
   readonly #process: ProcessHandle
   readonly #ports: readonly number[]
 
@@ -53,23 +53,23 @@ export class Component {
    * Starts the process under its program's name, after killing any that an earlier runtime left
    * behind. A `--cleanup` run gets its own name, so that it can run next to the main process.
    */
-  constructor(name: string, place: ComponentPlace) {
-    this.#place = place
-    const { env, config, pod, log } = place
+  constructor(name: string, options: ComponentOptions) {
+    this.#options = options
+    const { env, config, pod, log } = options
     const declared = config.ports.map(({ containerPort }) => containerPort)
-    this.#ports = [...(portsOf[name] ?? []), ...declared]
+    this.#ports = [...(componentPorts[name] ?? []), ...declared]
     const { command = [], args = [] } = config
     const cleansUp = [...command, ...args].some((word) => word.startsWith('--cleanup'))
-    const own = cleansUp ? `${name}-cleanup` : name
-    const old = env.host.process(own)
+    const processName = cleansUp ? `${name}-cleanup` : name
+    const old = env.host.process(processName)
     if (old?.status === 'running') old.kill()
-    const program = place.factory(config, pod)
+    const program = options.factory(config, pod)
     // Copy the process's trace notes to the container's log.
-    const tell = (kind: string, detail: string) => {
+    const logNote = (kind: string, detail: string) => {
       const at = env.clock.wall()
-      log(() => componentLine(name, at, kind, detail))
+      log(() => formatComponentLine(name, at, kind, detail))
     }
-    this.#process = env.host.start(own, program, tell)
+    this.#process = env.host.start(processName, program, logNote)
     this.exited = this.#process.exited
   }
 
@@ -92,8 +92,8 @@ export class Component {
   readonly service: PortService = {
     name: 'component',
     http: (request) => {
-      const { answer, env } = this.#place
-      return answer?.(env, request) ?? { status: 200, body: 'ok' }
+      const { httpHandler, env } = this.#options
+      return httpHandler?.(env, request) ?? { status: 200, body: 'ok' }
     },
   }
 }

@@ -8,8 +8,8 @@ import type { Computer, ContainerDeclaration, Program } from '../../userland/she
 import { ProcessTable } from '../../userland/shell/process-table'
 import type { RunningProcess } from '../../userland/shell/running-process'
 import { capabilitiesOf } from './capabilities'
-import type { ContainerPlace } from './container'
-import { containerFiles, renewGiven } from './container-files'
+import type { ContainerOptions } from './container'
+import { containerFiles, updateConfigVolume } from './container-files'
 import { ContainerNetwork, type NetworkOwner } from './container-network'
 import type { ContainerConfig, ContainerLimits, GivenFiles } from './cri'
 import type { QuietStart } from './quiet-start'
@@ -22,7 +22,7 @@ const machineCpus = 4
  * The limit on memory that programs allocate in amounts under `blockBytes`. Such allocations are
  * real strings in the browser's memory, so exceeding the limit counts as out of memory.
  */
-const keptBytesMax = 64 * 2 ** 20
+const retainedBytesMax = 64 * 2 ** 20
 const blockBytes = 2 ** 20
 
 export interface ComputerOwner extends NetworkOwner {
@@ -35,7 +35,7 @@ export interface ComputerOwner extends NetworkOwner {
  * The clock of a container that is replaying its startup: its sleeps return immediately until it
  * has caught up.
  */
-export interface Again {
+export interface Replay {
   /** The wall-clock time that the replay has reached. */
   readonly now: Micros
   /** The time remaining until the replay reaches the present. */
@@ -47,7 +47,7 @@ export interface Again {
  * are created lazily.
  */
 export class ContainerComputer implements Computer {
-  readonly #place: ContainerPlace
+  readonly #options: ContainerOptions
   readonly #owner: ComputerOwner
   #config: ContainerConfig
   #files: FileSystem | undefined
@@ -55,18 +55,18 @@ export class ContainerComputer implements Computer {
   #network: ContainerNetwork | undefined
   #sleeps: Set<Timer> | undefined
   #heldBytes = 0
-  #keptBytes = 0
-  #hasDrawn = false
-  #again: Again | undefined
+  #retainedBytes = 0
+  #hasUsedRandom = false
+  #replay: Replay | undefined
   /** Whether a program has read the hostname. If so, its behavior may differ from pod to pod. */
-  #isNamed = false
+  #hasReadHostname = false
   /**
    * The accessed mounts whose contents differ between containers: `/etc` files and config volumes.
    * Undefined if none.
    */
-  #seen: Set<string> | undefined
+  #accessedMounts: Set<string> | undefined
   /** When a program last woke from a sleep, on the monotonic clock. */
-  #workedAt: Micros = 0
+  #lastWakeAt: Micros = 0
   /** The message of the last exception in one of its processes. Undefined if there was none. */
   crashMessage: string | undefined
 
@@ -74,29 +74,29 @@ export class ContainerComputer implements Computer {
    * `owner` is notified when the programs exceed their memory limit. With `replay`, the programs
    * fast-forward from their original start time to the present.
    */
-  constructor(place: ContainerPlace, owner: ComputerOwner, again?: Again) {
-    this.#place = place
-    this.#config = place.config
+  constructor(options: ContainerOptions, owner: ComputerOwner, replay?: Replay) {
+    this.#options = options
+    this.#config = options.config
     this.#owner = owner
-    this.#again = again
+    this.#replay = replay
   }
 
   get hostname(): string {
-    this.#isNamed = true
-    return this.#place.sandbox.config.hostname
+    this.#hasReadHostname = true
+    return this.#options.sandbox.config.hostname
   }
 
   get declared(): ContainerDeclaration {
     const { image, ports, isTask = false } = this.#config
     // For an image that the user built, its EXPOSE ports are more reliable than the pod's `ports`.
-    const { ports: exposed = [], built } = this.#place.image
+    const { ports: exposed = [], built } = this.#options.image
     if (built && exposed.length > 0) return { image, ports: exposed, isTask }
     return { image, ports: ports.map(({ containerPort }) => containerPort), isTask }
   }
 
   get hardware(): Hardware {
     const { memoryLimitBytes, cpuLimitMillis, cpuRequestMillis = 0, sysctls } = this.#config
-    const { clock } = this.#place.host.env
+    const { clock } = this.#options.host.env
     return {
       kernel: '6.12.48+deb13-amd64',
       architecture: 'x86_64',
@@ -122,9 +122,9 @@ export class ContainerComputer implements Computer {
     if (this.#processes) return this.#processes
     const run = (process: RunningProcess) => {
       process.exited.onDone(() => this.#network?.closeAll(process.pid))
-      this.#place.host.env.spawn(process.run())
+      this.#options.host.env.spawn(process.run())
     }
-    this.#processes = new ProcessTable(this, run, this.#place.numbers?.())
+    this.#processes = new ProcessTable(this, run, this.#options.pidNamespace?.())
     return this.#processes
   }
 
@@ -136,38 +136,38 @@ export class ContainerComputer implements Computer {
    * Replaces the files of the config volume that is mounted at `path`. subPath mounts are not
    * updated.
    */
-  renewFolder(path: string, given: GivenFiles): void {
+  updateVolume(path: string, configVolume: GivenFiles): void {
     const mounts = this.#config.mounts?.map((mount) =>
-      mount.path === path && mount.part === undefined ? { ...mount, given } : mount,
+      mount.path === path && mount.part === undefined ? { ...mount, given: configVolume } : mount,
     )
     this.#config = { ...this.#config, ...(mounts ? { mounts } : {}) }
-    if (this.#files) renewGiven(this.#files, path, given, this.now())
+    if (this.#files) updateConfigVolume(this.#files, path, configVolume, this.now())
   }
 
-  get seen(): ReadonlySet<string> | undefined {
-    return this.#seen
+  get accessedMounts(): ReadonlySet<string> | undefined {
+    return this.#accessedMounts
   }
 
   /** The container's file system, without creating it. Undefined if nothing has accessed it yet. */
-  get seenFiles(): FileSystem | undefined {
+  get filesIfCreated(): FileSystem | undefined {
     return this.#files
   }
 
   get files(): FileSystem {
     if (this.#files) return this.#files
-    const { sandbox, image, imageFiles, host } = this.#place
+    const { sandbox, image, imageFiles, host } = this.#options
     const config = this.#config
     this.#files = containerFiles({
       computer: this,
       image: image.files,
       config,
       folder: config.workingDir ?? image.folder ?? '/',
-      resolver: sandbox.config.resolver ?? '',
+      resolvConf: sandbox.config.resolver ?? '',
       machine: host.machineFiles,
       imageFiles,
-      onLook: (path) => {
-        this.#seen ??= new Set()
-        this.#seen.add(path)
+      onMountAccess: (path) => {
+        this.#accessedMounts ??= new Set()
+        this.#accessedMounts.add(path)
       },
     })
     return this.#files
@@ -175,7 +175,7 @@ export class ContainerComputer implements Computer {
 
   get network(): ContainerNetwork {
     if (this.#network) return this.#network
-    const { sandbox, host, sockets } = this.#place
+    const { sandbox, host, sockets } = this.#options
     this.#network = new ContainerNetwork({
       address: sandbox.ip,
       sandboxId: sandbox.id,
@@ -183,13 +183,13 @@ export class ContainerComputer implements Computer {
       sockets,
       owner: this.#owner,
       now: () => host.env.clock.monotonic(),
-      hosts: () => this.#text('/etc/hosts'),
-      resolver: () => this.#text('/etc/resolv.conf'),
+      hosts: () => this.#readFile('/etc/hosts'),
+      resolver: () => this.#readFile('/etc/resolv.conf'),
     })
     return this.#network
   }
 
-  #text(path: string): string {
+  #readFile(path: string): string {
     const read = this.files.for(root).read(path)
     return read.ok ? read.value : ''
   }
@@ -199,14 +199,19 @@ export class ContainerComputer implements Computer {
    * request, and it has not used randomness, outbound requests or a hostPath, so a replay would
    * reach the same state.
    */
-  get isResting(): boolean {
+  get isIdle(): boolean {
     const { all } = this.processes
-    const { sockets } = this.#place
-    const own = sockets.all.filter((listener) => listener.owner === this.#owner)
-    const isNew = own.length > 0 && own.every(({ isKnown }) => !isKnown)
-    const isAlone = all.length === 1 && (this.#sleeps?.size ?? 0) === 0
-    const isApart = !this.#hasDrawn && !this.#network?.hasAsked
-    return isNew && isAlone && isApart && !this.#config.mounts?.some(({ hostPath }) => hostPath)
+    const { sockets } = this.#options
+    const listeners = sockets.all.filter((listener) => listener.owner === this.#owner)
+    const awaitsFirstRequest = listeners.length > 0 && listeners.every(({ isKnown }) => !isKnown)
+    const hasNoOtherWork = all.length === 1 && (this.#sleeps?.size ?? 0) === 0
+    const isDeterministic = !this.#hasUsedRandom && !this.#network?.hasSentRequests
+    return (
+      awaitsFirstRequest &&
+      hasNoOtherWork &&
+      isDeterministic &&
+      !this.#config.mounts?.some(({ hostPath }) => hostPath)
+    )
   }
 
   /**
@@ -214,40 +219,46 @@ export class ContainerComputer implements Computer {
    * idle, opened all its ports in its last step, and read nothing pod-specific such as its hostname
    * or address.
    */
-  quietStart(start: Micros): QuietStart | undefined {
-    const { opened, hasSeenAddress = false } = this.#network ?? {}
-    if (!opened || opened.first !== opened.last || opened.last !== this.#workedAt) return undefined
-    if (this.#isNamed || hasSeenAddress || this.#seen?.has('/etc') || !this.isResting)
+  startupProfile(start: Micros): QuietStart | undefined {
+    const { opened, hasReadAddress = false } = this.#network ?? {}
+    if (!opened || opened.first !== opened.last || opened.last !== this.#lastWakeAt)
       return undefined
-    const own = this.#place.sockets.all.filter(({ owner }) => owner === this.#owner)
-    const ports = own.map(({ port, protocol, pid }) => ({ port, protocol, pid }))
-    return { after: opened.last - start, ports, seen: this.#seen ?? new Set() }
+    if (
+      this.#hasReadHostname ||
+      hasReadAddress ||
+      this.#accessedMounts?.has('/etc') ||
+      !this.isIdle
+    )
+      return undefined
+    const listeners = this.#options.sockets.all.filter(({ owner }) => owner === this.#owner)
+    const ports = listeners.map(({ port, protocol, pid }) => ({ port, protocol, pid }))
+    return { after: opened.last - start, ports, seen: this.#accessedMounts ?? new Set() }
   }
 
   /** Ends the replay, so that the programs follow the simulation's clock again. */
-  goOn(): void {
-    this.#again = undefined
+  endReplay(): void {
+    this.#replay = undefined
   }
 
   now(): Micros {
-    return this.#again?.now ?? this.#place.host.env.clock.wall()
+    return this.#replay?.now ?? this.#options.host.env.clock.wall()
   }
 
   sleep(delay: Micros): Future<void> {
     const future = new Future<void>()
-    const { clock } = this.#place.host.env
-    const { now, left } = this.#again ?? { now: 0, left: 0 }
-    if (this.#again && delay <= left) {
-      this.#again = { now: now + delay, left: left - delay }
+    const { clock } = this.#options.host.env
+    const { now, left } = this.#replay ?? { now: 0, left: 0 }
+    if (this.#replay && delay <= left) {
+      this.#replay = { now: now + delay, left: left - delay }
       future.resolve()
       return future
     }
-    this.goOn()
+    this.endReplay()
     this.#sleeps ??= new Set()
     const sleeps = this.#sleeps
     const wake = () => {
       sleeps.delete(timer)
-      this.#workedAt = clock.monotonic()
+      this.#lastWakeAt = clock.monotonic()
       try {
         future.resolve()
       } catch (error) {
@@ -260,12 +271,12 @@ export class ContainerComputer implements Computer {
   }
 
   random(bound: number): number {
-    this.#hasDrawn = true
-    return this.#place.host.env.random.below(bound)
+    this.#hasUsedRandom = true
+    return this.#options.host.env.random.below(bound)
   }
 
   program(name: string): Program | undefined {
-    return this.#place.host.userland().findProgram(this.#place.image, name)
+    return this.#options.host.userland().findProgram(this.#options.image, name)
   }
 
   noteGuess(): void {
@@ -273,15 +284,15 @@ export class ContainerComputer implements Computer {
   }
 
   onException(name: string, error: unknown): string {
-    this.crashMessage = this.#place.host.env.reportProgramError(name, error)
+    this.crashMessage = this.#options.host.env.reportProgramError(name, error)
     return this.crashMessage
   }
 
   chargeMemory(bytes: number): void {
     this.#heldBytes = Math.max(0, this.#heldBytes + bytes)
-    if (Math.abs(bytes) < blockBytes) this.#keptBytes = Math.max(0, this.#keptBytes + bytes)
+    if (Math.abs(bytes) < blockBytes) this.#retainedBytes = Math.max(0, this.#retainedBytes + bytes)
     const { memoryLimitBytes = machineMemoryBytes } = this.#config
-    if (this.#heldBytes > memoryLimitBytes || this.#keptBytes > keptBytesMax)
+    if (this.#heldBytes > memoryLimitBytes || this.#retainedBytes > retainedBytesMax)
       this.#owner.memoryIsFull()
   }
 

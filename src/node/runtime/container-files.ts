@@ -18,7 +18,7 @@ export interface FilesSource {
   /** The working directory of the init process, which is created if it is missing. */
   readonly folder: string
   /** The contents of the container's `/etc/resolv.conf`. */
-  readonly resolver: string
+  readonly resolvConf: string
   /** Returns the node's file system, for hostPath and emptyDir mounts. */
   readonly machine: () => FileSystem
   /**
@@ -26,22 +26,27 @@ export interface FilesSource {
    */
   readonly imageFiles: (name: string) => Directory | undefined
   /** Called on the first access to a mount whose contents differ between containers. */
-  readonly onLook: (path: string) => void
+  readonly onMountAccess: (path: string) => void
 }
 
 /** The maximum size of a container's writable layer, in bytes. */
 const layerBytesMax = 128 * 2 ** 20
 const disk = '/dev/sda1'
 /** The directories that are mount points in every container. */
-const usualFolders = ['/proc', '/dev', '/sys', '/var/run/secrets/kubernetes.io/serviceaccount']
-const usualFiles = ['/etc/hosts', '/etc/hostname', '/etc/resolv.conf']
+const mountPointDirectories = [
+  '/proc',
+  '/dev',
+  '/sys',
+  '/var/run/secrets/kubernetes.io/serviceaccount',
+]
+const mountPointFiles = ['/etc/hosts', '/etc/hostname', '/etc/resolv.conf']
 
 /** The image's file tree, with the mount points that every container has. */
 function preparedImage(image: Directory): Directory {
   const tree = new FileTree(image)
   const files = new FileSystem([{ at: '', tree }], () => 0).for(root)
-  for (const path of usualFolders) makePath(files, path)
-  for (const path of usualFiles) makePath(files, path, true)
+  for (const path of mountPointDirectories) makePath(files, path)
+  for (const path of mountPointFiles) makePath(files, path, true)
   return tree.root
 }
 
@@ -50,26 +55,28 @@ function preparedImage(image: Directory): Directory {
  * Mounted trees are created lazily, because a cluster can have thousands of containers.
  */
 export function containerFiles(source: FilesSource): FileSystem {
-  const { config, computer, resolver } = source
+  const { config, computer, resolvConf } = source
   const tree = new FileTree(preparedImage(source.image()), layerBytesMax)
   const system = new FileSystem([{ at: '', tree, source: 'overlay' }], () => computer.now())
   const files = system.for(root)
   for (const mount of kernelMounts(computer, config.privileged === true)) system.mount(mount)
-  const own = later(() => {
-    source.onLook('/etc')
-    const given = { hosts: config.hosts ?? '', hostname: `${computer.hostname}\n` }
-    return new FileTree(treeOf({ ...given, 'resolv.conf': resolver }, undefined, computer.now()))
+  const etcFiles = lazy(() => {
+    source.onMountAccess('/etc')
+    const contents = { hosts: config.hosts ?? '', hostname: `${computer.hostname}\n` }
+    return new FileTree(
+      treeOf({ ...contents, 'resolv.conf': resolvConf }, undefined, computer.now()),
+    )
   })
   for (const name of ['hosts', 'hostname', 'resolv.conf']) {
-    system.mount(new LateMount(`/etc/${name}`, own, { part: [name], source: disk }))
+    system.mount(new LazyMount(`/etc/${name}`, etcFiles, { part: [name], source: disk }))
   }
   if (config.terminationLog) {
     // Don't create a mount point under /dev, because that would force the lazy /dev tree to be
     // built.
     const path = config.terminationLog
     const at = path.startsWith('/dev/') ? path : makePath(files, path, true)
-    const log = later(() => new FileTree(treeOf({ log: newFile('', { mode: 0o666 }) })))
-    system.mount(new LateMount(at, log, { part: ['log'], source: disk }))
+    const log = lazy(() => new FileTree(treeOf({ log: newFile('', { mode: 0o666 }) })))
+    system.mount(new LazyMount(at, log, { part: ['log'], source: disk }))
   }
   if (source.folder !== '/') makePath(files, source.folder)
   const mounts = [...(config.mounts ?? [])].sort((a, b) => depthOf(a) - depthOf(b))
@@ -81,7 +88,7 @@ export function containerFiles(source: FilesSource): FileSystem {
 const depthOf = ({ path }: GivenMount) => path.split('/').length
 
 /** A mount whose file tree is created on first access. */
-class LateMount implements Mount {
+class LazyMount implements Mount {
   readonly at: string
   readonly part?: readonly string[]
   readonly readOnly?: boolean
@@ -99,26 +106,26 @@ class LateMount implements Mount {
   }
 }
 
-function later<T extends object>(make: () => T): () => T {
-  let made: T | undefined
+function lazy<T extends object>(make: () => T): () => T {
+  let value: T | undefined
   return () => {
-    made ??= make()
-    return made
+    value ??= make()
+    return value
   }
 }
 
-function kernelMounts(computer: Computer, mayTune: boolean): readonly Mount[] {
-  const all = later(() => systemMounts(computer, mayTune))
-  const late = (at: string, source: string, readOnly = false) => {
+function kernelMounts(computer: Computer, isPrivileged: boolean): readonly Mount[] {
+  const all = lazy(() => systemMounts(computer, isPrivileged))
+  const lazyMount = (at: string, source: string, readOnly = false) => {
     const tree = () => all().find((mount) => mount.at === at)?.tree ?? new FileTree()
-    return new LateMount(at, tree, { source, readOnly })
+    return new LazyMount(at, tree, { source, readOnly })
   }
-  const readOnly = !mayTune
+  const readOnly = !isPrivileged
   return [
-    late('/proc', 'proc'),
-    late('/proc/sys', 'proc', readOnly),
-    late('/dev', 'tmpfs'),
-    late('/sys', 'sysfs', readOnly),
+    lazyMount('/proc', 'proc'),
+    lazyMount('/proc/sys', 'proc', readOnly),
+    lazyMount('/dev', 'tmpfs'),
+    lazyMount('/sys', 'sysfs', readOnly),
   ]
 }
 
@@ -127,19 +134,25 @@ function mountVolume(from: FilesSource, system: FileSystem, mount: GivenMount): 
   const files = system.for(root)
   if (image !== undefined) {
     const tree = new FileTree(from.imageFiles(image) ?? newDirectory())
-    const steps = stepsOf(part)
-    const at = makePath(files, path, tree.node(steps)?.type === 'file')
-    system.mount({ at, tree, part: steps, readOnly: true, source: 'overlay' })
+    const subPathSegments = segmentsOf(part)
+    const at = makePath(files, path, tree.node(subPathSegments)?.type === 'file')
+    system.mount({ at, tree, part: subPathSegments, readOnly: true, source: 'overlay' })
     return
   }
   if (given) {
-    const steps = stepsOf(part)
-    const tree = later(() => {
-      from.onLook(path)
+    const subPathSegments = segmentsOf(part)
+    const tree = lazy(() => {
+      from.onMountAccess(path)
       return new FileTree(givenFolder(given, part === undefined, from.computer.now()))
     })
-    const at = makePath(files, path, part !== undefined && tree().node(steps)?.type === 'file')
-    system.mount(new LateMount(at, tree, { part: steps, readOnly: true, source: 'tmpfs' }))
+    const at = makePath(
+      files,
+      path,
+      part !== undefined && tree().node(subPathSegments)?.type === 'file',
+    )
+    system.mount(
+      new LazyMount(at, tree, { part: subPathSegments, readOnly: true, source: 'tmpfs' }),
+    )
     return
   }
   if (hostPath === undefined) {
@@ -151,9 +164,15 @@ function mountVolume(from: FilesSource, system: FileSystem, mount: GivenMount): 
   const machine = from.machine()
   const found = machine.for(root).find(hostPath || '/')
   if (!found.ok) return
-  const { mount: own, segments, node } = found.value
+  const { mount: hostMount, segments, node } = found.value
   const at = makePath(files, path, node !== undefined && node.type !== 'folder')
-  system.mount({ at, tree: own.tree, part: segments, readOnly, source: own.source ?? disk })
+  system.mount({
+    at,
+    tree: hostMount.tree,
+    part: segments,
+    readOnly,
+    source: hostMount.source ?? disk,
+  })
   // Include the node's mounts below the hostPath, as a recursive bind mount does.
   const below = `${hostPath}/`
   for (const inner of machine.mounts) {
@@ -168,9 +187,15 @@ function mountVolume(from: FilesSource, system: FileSystem, mount: GivenMount): 
 }
 
 /** Replaces the files of the config volume that is mounted at `path`. */
-export function renewGiven(system: FileSystem, path: string, given: GivenFiles, now: number): void {
+export function updateConfigVolume(
+  system: FileSystem,
+  path: string,
+  configVolume: GivenFiles,
+  now: number,
+): void {
   const found = system.for(root).find(path)
-  if (found.ok) found.value.mount.tree.replace(givenFolder(given, true, now))
+  if (found.ok) found.value.mount.tree.replace(givenFolder(configVolume, true, now))
 }
 
-const stepsOf = (part = '') => part.split('/').filter((step) => step !== '' && step !== '.')
+const segmentsOf = (part = '') =>
+  part.split('/').filter((segment) => segment !== '' && segment !== '.')

@@ -7,17 +7,17 @@ import type { LogFollower, LogLine } from './cri'
  */
 export type LineText = string | (() => string)
 
-class UntoldLine implements LogLine {
+class LazyLine implements LogLine {
   readonly at: Micros
-  readonly #tell: () => string
+  readonly #format: () => string
 
-  constructor(at: Micros, tell: () => string) {
+  constructor(at: Micros, format: () => string) {
     this.at = at
-    this.#tell = tell
+    this.#format = format
   }
 
   get text(): string {
-    return this.#tell()
+    return this.#format()
   }
 }
 
@@ -28,7 +28,7 @@ const linesMax = 1_000
 const machineLinesMax = 4_000
 
 function lineOf(at: Micros, text: LineText, isPartial: boolean): LogLine {
-  if (typeof text !== 'string') return new UntoldLine(at, text)
+  if (typeof text !== 'string') return new LazyLine(at, text)
   return isPartial ? { at, text, isPartial } : { at, text }
 }
 
@@ -41,7 +41,7 @@ const logFiles = 'containerd/log/'
  */
 export class ContainerLogs {
   readonly #env: ProcessEnv
-  readonly #tell: (id: string) => void
+  readonly #materialize: (id: string) => void
   readonly #cache: Map<string, LogLine[]>
   readonly #followers = new Map<string, Set<LogFollower>>()
   #count = 0
@@ -52,9 +52,9 @@ export class ContainerLogs {
    * `materialize` is called before a log is read, so that a container whose startup was deferred
    * can write its lines.
    */
-  constructor(env: ProcessEnv, tell: (id: string) => void) {
+  constructor(env: ProcessEnv, materialize: (id: string) => void) {
     this.#env = env
-    this.#tell = tell
+    this.#materialize = materialize
     const { kernelState } = env.host
     const cached = kernelState.get(stateName) as Map<string, LogLine[]> | undefined
     this.#cache = cached ?? new Map()
@@ -68,8 +68,8 @@ export class ContainerLogs {
     if (!lines) return
     const line = lineOf(at, text, isPartial)
     lines.push(line)
-    if (lines.length > linesMax) this.#cut(lines, linesMax - linesKept)
-    if (++this.#count > machineLinesMax) this.#cutLongest()
+    if (lines.length > linesMax) this.#truncate(lines, linesMax - linesKept)
+    if (++this.#count > machineLinesMax) this.#truncateLongest()
     if (this.#batch?.id === id) this.#batch.lines.push(line)
     else if (this.isFollowed(id)) this.#publish(id, [line])
   }
@@ -92,13 +92,13 @@ export class ContainerLogs {
 
   /** Returns a container's log lines, oldest first. Undefined if it has no log. */
   read(id: string): readonly LogLine[] | undefined {
-    this.#tell(id)
+    this.#materialize(id)
     const lines = this.#cache.get(id)
     return lines ?? (this.#env.disk.read(logFiles + id) as readonly LogLine[] | undefined)
   }
 
   /** Creates an empty log for a container that is starting. */
-  begin(id: string): void {
+  create(id: string): void {
     if (!this.#cache.has(id)) this.#cache.set(id, [])
   }
 
@@ -126,7 +126,7 @@ export class ContainerLogs {
    * following.
    */
   follow(id: string, follower: LogFollower): () => void {
-    this.#tell(id)
+    this.#materialize(id)
     const followers = this.#followers.get(id) ?? new Set()
     this.#followers.set(id, followers)
     followers.add(follower)
@@ -145,15 +145,15 @@ export class ContainerLogs {
     this.#cache.delete(id)
   }
 
-  #cut(lines: LogLine[], count: number): void {
+  #truncate(lines: LogLine[], count: number): void {
     lines.splice(0, count)
     this.#count -= count
   }
 
   /** Drops the older half of the machine's longest log. */
-  #cutLongest(): void {
+  #truncateLongest(): void {
     let longest: LogLine[] = []
     for (const lines of this.#cache.values()) if (lines.length > longest.length) longest = lines
-    this.#cut(longest, Math.ceil(longest.length / 2))
+    this.#truncate(longest, Math.ceil(longest.length / 2))
   }
 }

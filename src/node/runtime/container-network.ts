@@ -25,7 +25,7 @@ export interface NetworkOwner extends PortOwner {
   crash(error: unknown): string
 }
 
-export interface NetworkPlace extends NamePlace {
+export interface ContainerNetworkDeps extends NamePlace {
   readonly plugin: Pick<PodNetworkPlugin, 'ask' | 'otherFamily'>
   readonly sandboxId: string
   readonly sockets: Sockets
@@ -37,50 +37,50 @@ const loopMessage =
 
 /** The pod's network, as the programs of one container see it. */
 export class ContainerNetwork implements Network {
-  readonly #place: NetworkPlace
-  #names: NameClient | undefined
+  readonly #deps: ContainerNetworkDeps
+  #dns: NameClient | undefined
   /** The chain of the request that a program is handling. Undefined if there is none. */
   #chain: RequestChain | undefined
   /** Whether a program has sent a request or resolved a name. */
-  hasAsked = false
+  hasSentRequests = false
   /** Whether a program has read the pod's IP address. */
-  hasSeenAddress = false
+  hasReadAddress = false
   /**
    * When the container opened its first and its latest port, on the monotonic clock. Undefined if
    * it has opened none.
    */
   opened: { readonly first: Micros; readonly last: Micros } | undefined
 
-  constructor(place: NetworkPlace) {
-    this.#place = place
+  constructor(deps: ContainerNetworkDeps) {
+    this.#deps = deps
   }
 
   get address(): string {
-    this.hasSeenAddress = true
-    return this.#place.address
+    this.hasReadAddress = true
+    return this.#deps.address
   }
 
   get address6(): string | undefined {
-    return this.#place.plugin.otherFamily(this.address)
+    return this.#deps.plugin.otherFamily(this.address)
   }
 
   get sockets(): readonly Socket[] {
-    return this.#place.sockets.all
+    return this.#deps.sockets.all
   }
 
   resolve(name: string, timeout: Micros): Future<NetworkResult<readonly string[]>> {
-    this.hasAsked = true
-    this.#names ??= new NameClient({
-      ...this.#place,
-      isDual: this.#place.plugin.otherFamily(this.#place.address) !== undefined,
+    this.hasSentRequests = true
+    this.#dns ??= new NameClient({
+      ...this.#deps,
+      isDual: this.#deps.plugin.otherFamily(this.#deps.address) !== undefined,
     })
     const result = new Future<NetworkResult<readonly string[]>>()
-    this.#names.resolve(name, timeout).onDone(this.#resolver(result))
+    this.#dns.resolve(name, timeout).onDone(this.#resolveInChain(result))
     return result
   }
 
   connect(host: string, port: number, timeout: Micros): Future<NetworkResult<undefined>> {
-    return this.#ask(host, port, {}, timeout, () => undefined)
+    return this.#send(host, port, {}, timeout, () => undefined)
   }
 
   http(
@@ -89,7 +89,7 @@ export class ContainerNetwork implements Network {
     request: HttpRequest,
     timeout: Micros,
   ): Future<NetworkResult<HttpResponse>> {
-    const read = ({ status, headers, certificate, body }: HttpOutcome): HttpResponse => ({
+    const convert = ({ status, headers, certificate, body }: HttpOutcome): HttpResponse => ({
       status,
       body,
       ...(headers ? { headers } : {}),
@@ -97,7 +97,7 @@ export class ContainerNetwork implements Network {
     })
     const chain = this.#extendChain(request.chain)
     if (!chain) return this.#dropLoop('reset')
-    return this.#ask(host, port, { http: { ...request, chain } }, timeout, read)
+    return this.#send(host, port, { http: { ...request, chain } }, timeout, convert)
   }
 
   talk(
@@ -106,27 +106,27 @@ export class ContainerNetwork implements Network {
     talk: ProtocolMessage,
     timeout: Micros,
   ): Future<NetworkResult<string>> {
-    const read = isPacket(talk) ? ({ body }: HttpOutcome) => body : textOfAnswer
+    const convert = isPacket(talk) ? ({ body }: HttpOutcome) => body : bodyText
     const chain = this.#extendChain(talk.chain)
     if (!chain) return this.#dropLoop(isPacket(talk) ? 'timeout' : 'reset')
-    return this.#ask(host, port, { talk: { ...talk, chain } }, timeout, read)
+    return this.#send(host, port, { talk: { ...talk, chain } }, timeout, convert)
   }
 
   listen(port: number, pid: number, handlers: PortService): boolean {
     const service = this.#guard(handlers)
-    const { address, sandboxId, sockets, owner } = this.#place
+    const { address, sandboxId, sockets, owner } = this.#deps
     const { protocol = 'tcp' } = service
-    const last = this.#place.now()
+    const last = this.#deps.now()
     this.opened = { first: this.opened?.first ?? last, last }
     return sockets.open({ protocol, address, port, pid, service, owner, sandboxId })
   }
 
   close(port: number, protocol: Protocol = 'tcp'): void {
-    this.#place.sockets.close(
+    this.#deps.sockets.close(
       (listener) =>
         listener.port === port &&
         listener.protocol === protocol &&
-        listener.owner === this.#place.owner,
+        listener.owner === this.#deps.owner,
     )
   }
 
@@ -134,9 +134,9 @@ export class ContainerNetwork implements Network {
    * Closes the listening sockets of one process, or of the whole container if `pid` is undefined.
    */
   closeAll(pid?: number): void {
-    this.#place.sockets.close(
+    this.#deps.sockets.close(
       (listener) =>
-        listener.owner === this.#place.owner && (pid === undefined || listener.pid === pid),
+        listener.owner === this.#deps.owner && (pid === undefined || listener.pid === pid),
     )
   }
 
@@ -145,7 +145,7 @@ export class ContainerNetwork implements Network {
   }
 
   #dropLoop<T>(fault: NetworkError): Future<NetworkResult<T>> {
-    this.#place.owner.log(loopMessage)
+    this.#deps.owner.log(loopMessage)
     const result = new Future<NetworkResult<T>>()
     result.resolve({ ok: false, fault })
     return result
@@ -161,7 +161,7 @@ export class ContainerNetwork implements Network {
     try {
       return callback()
     } catch (error) {
-      return fallback(this.#place.owner.crash(error))
+      return fallback(this.#deps.owner.crash(error))
     } finally {
       this.#chain = outer
     }
@@ -189,7 +189,7 @@ export class ContainerNetwork implements Network {
    * Returns a function that resolves a future within the current request chain, so that the
    * program's callbacks continue that chain.
    */
-  #resolver<T>(future: Future<T>): (value: T) => void {
+  #resolveInChain<T>(future: Future<T>): (value: T) => void {
     const chain = this.#chain
     return (value) =>
       this.#run(
@@ -199,29 +199,29 @@ export class ContainerNetwork implements Network {
       )
   }
 
-  #ask<T>(
+  #send<T>(
     host: string,
     port: number,
-    question: NetworkPayload,
+    payload: NetworkPayload,
     timeout: Micros,
-    read: (outcome: HttpOutcome) => T,
+    convert: (outcome: HttpOutcome) => T,
   ): Future<NetworkResult<T>> {
     const result = new Future<NetworkResult<T>>()
-    this.hasAsked = true
-    const resolve = this.#resolver(result)
-    const { plugin, now } = this.#place
+    this.hasSentRequests = true
+    const resolve = this.#resolveInChain(result)
+    const { plugin, now } = this.#deps
     const until = now() + timeout
-    const ask = (address: string) => {
+    const sendTo = (address: string) => {
       const left = Math.max(0, until - now())
-      plugin.ask(this.address, { host: address, port }, question, left).onDone((outcome) => {
-        if (outcome.error === undefined) resolve({ ok: true, value: read(outcome) })
-        else resolve({ ok: false, fault: faultOf(outcome.error) })
+      plugin.ask(this.address, { host: address, port }, payload, left).onDone((outcome) => {
+        if (outcome.error === undefined) resolve({ ok: true, value: convert(outcome) })
+        else resolve({ ok: false, fault: classifyError(outcome.error) })
       })
     }
-    if (host === 'localhost' || host.includes(':') || parseIpv4(host) !== undefined) ask(host)
+    if (host === 'localhost' || host.includes(':') || parseIpv4(host) !== undefined) sendTo(host)
     else {
       this.resolve(host, timeout).onDone((found) => {
-        if (found.ok) ask(found.value[0] as string)
+        if (found.ok) sendTo(found.value[0] as string)
         else resolve(found)
       })
     }
@@ -234,7 +234,7 @@ const internalError = (message: string): HttpResponse => ({
   body: bytesOf(`${message}\n`),
 })
 
-const textOfAnswer = ({ body }: HttpOutcome) => textOf(body)
+const bodyText = ({ body }: HttpOutcome) => textOf(body)
 
 /**
  * Whether a message is a UDP or DNS packet, whose body is raw bytes and is not converted to or from
@@ -242,45 +242,45 @@ const textOfAnswer = ({ body }: HttpOutcome) => textOf(body)
  */
 const isPacket = ({ protocol }: ProtocolMessage) => protocol === 'udp' || protocol === 'dns'
 
-const faults: readonly (readonly [RegExp, NetworkError])[] = [
+const errorPatterns: readonly (readonly [RegExp, NetworkError])[] = [
   [/refused/, 'refused'],
   [/timed out/, 'timeout'],
   [/reset|Empty reply/, 'reset'],
   [/resolve host/, 'name'],
 ]
 
-function faultOf(error: string): NetworkError {
-  return faults.find(([pattern]) => pattern.test(error))?.[1] ?? 'unreachable'
+function classifyError(error: string): NetworkError {
+  return errorPatterns.find(([pattern]) => pattern.test(error))?.[1] ?? 'unreachable'
 }
 
 /**
  * The response of Go's HTTP server to input that isn't HTTP, sent before it closes the connection.
  */
-const notHttp =
+const notHttpResponse =
   'HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain; charset=utf-8\r\nConnection: close\r\n\r\n400 Bad Request'
 
 /**
  * Passes a payload to a listening service and returns its response. Undefined if the service
  * doesn't speak the payload's protocol.
  */
-export function answerOf(
+export function dispatchPayload(
   service: PortService,
   { http, talk }: NetworkPayload,
   from: string,
 ): Future<HttpResponse> | HttpResponse | undefined {
   if (http) return service.http?.(http, from)
   if (!talk) return { status: 200, body: '' }
-  const said = service.talk?.(talk, from)
-  const answer = (text: string): HttpResponse => {
+  const reply = service.talk?.(talk, from)
+  const toResponse = (text: string): HttpResponse => {
     return { status: 200, body: isPacket(talk) ? text : bytesOf(text) }
   }
-  if (said === undefined) {
+  if (reply === undefined) {
     return service.http && talk.protocol === 'text' && talk.text !== ''
-      ? answer(notHttp)
+      ? toResponse(notHttpResponse)
       : undefined
   }
-  if (typeof said === 'string') return answer(said)
-  const later = new Future<HttpResponse>()
-  said.onDone((text) => later.resolve(answer(text)))
-  return later
+  if (typeof reply === 'string') return toResponse(reply)
+  const response = new Future<HttpResponse>()
+  reply.onDone((text) => response.resolve(toResponse(text)))
+  return response
 }

@@ -20,7 +20,7 @@ export function sandboxOnDisk({ disk }: ProcessEnv, id: string): SandboxStatus |
   return disk.read(sandboxFiles + id)?.[0] as SandboxStatus | undefined
 }
 
-const none: PodRuntimeStatus = { sandboxes: [], containers: [] }
+const emptyPod: PodRuntimeStatus = { sandboxes: [], containers: [] }
 
 /**
  * The runtime's records of sandboxes and containers, indexed by ID and by pod, and written through
@@ -73,7 +73,7 @@ export class ContainerRecords {
   }
 
   pod(uid: string): PodRuntimeStatus {
-    return this.#pods.get(uid) ?? none
+    return this.#pods.get(uid) ?? emptyPod
   }
 
   sandbox(id: string): SandboxStatus | undefined {
@@ -94,7 +94,7 @@ export class ContainerRecords {
     const { id, config } = status
     const { sandboxes, containers } = this.pod(config.uid)
     this.#sandboxes.set(id, status)
-    this.#pods.set(config.uid, { sandboxes: withOne(sandboxes, status), containers })
+    this.#pods.set(config.uid, { sandboxes: upsert(sandboxes, status), containers })
     this.#write(sandboxFiles + id, status)
     this.#env.disk.sync()
   }
@@ -103,7 +103,7 @@ export class ContainerRecords {
     const { id, podUid } = status
     const { sandboxes, containers } = this.pod(podUid)
     this.#containers.set(id, status)
-    this.#pods.set(podUid, { sandboxes, containers: withOne(containers, status) })
+    this.#pods.set(podUid, { sandboxes, containers: upsert(containers, status) })
     this.#write(containerFiles + id, status)
     // A created container is started right away, so skip the sync: the next one persists both
     // writes.
@@ -116,7 +116,7 @@ export class ContainerRecords {
     this.#sandboxes.delete(id)
     const { uid } = status.config
     const { sandboxes, containers } = this.pod(uid)
-    this.#keep(uid, { sandboxes: sandboxes.filter((other) => other.id !== id), containers })
+    this.#updatePod(uid, { sandboxes: sandboxes.filter((other) => other.id !== id), containers })
     this.#env.disk.remove(sandboxFiles + id)
   }
 
@@ -125,13 +125,13 @@ export class ContainerRecords {
     if (!status) return
     this.#containers.delete(id)
     const { sandboxes, containers } = this.pod(status.podUid)
-    const left = containers.filter((other) => other.id !== id)
-    this.#keep(status.podUid, { sandboxes, containers: left })
+    const remaining = containers.filter((other) => other.id !== id)
+    this.#updatePod(status.podUid, { sandboxes, containers: remaining })
     this.#env.disk.remove(containerFiles + id)
   }
 
   /** Stores a pod's remaining records, or deletes its entry if there are none. */
-  #keep(uid: string, pod: PodRuntimeStatus): void {
+  #updatePod(uid: string, pod: PodRuntimeStatus): void {
     this.version++
     if (pod.sandboxes.length + pod.containers.length > 0) this.#pods.set(uid, pod)
     else this.#pods.delete(uid)
@@ -147,7 +147,7 @@ export class ContainerRecords {
  * Returns a copy of the list in which the entry replaces the one with the same ID, or else is
  * appended.
  */
-function withOne<T extends { readonly id: string }>(list: readonly T[], entry: T): readonly T[] {
+function upsert<T extends { readonly id: string }>(list: readonly T[], entry: T): readonly T[] {
   const at = list.findIndex(({ id }) => id === entry.id)
   return at < 0 ? list.concat(entry) : list.with(at, entry)
 }

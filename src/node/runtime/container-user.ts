@@ -25,7 +25,7 @@ interface Accounts {
 /**
  * The user and home directory of a container's processes, or the error if the user doesn't exist.
  */
-export type Owner =
+export type ResolvedUser =
   | { readonly ok: true; readonly user: User; readonly home: string }
   | { readonly ok: false; readonly error: string }
 
@@ -34,35 +34,38 @@ export type Owner =
  * supplementary groups come from the image's `/etc/passwd` and `/etc/group`, as in containerd's
  * `WithUser`.
  */
-export function ownerOf(config: ContainerConfig, image: Image): Owner {
-  return ownerIn(accountsOf(image), config, image.user)
+export function resolveContainerUser(config: ContainerConfig, image: Image): ResolvedUser {
+  return resolveInAccounts(accountsOf(image), config, image.user)
 }
 
-function ownerIn(
+function resolveInAccounts(
   { accounts, groups }: Accounts,
   { user = { groups: [] }, capabilities }: ContainerConfig,
   imageUser = '',
-): Owner {
-  const [given = '', group = ''] = user.uid === undefined ? imageUser.split(':') : []
-  const wanted = user.uid === undefined ? given || '0' : String(user.uid)
-  const account = accounts.find(({ name, uid }) => name === wanted || String(uid) === wanted)
-  if (!account && !/^\d+$/.test(wanted)) {
-    return { ok: false, error: `unable to find user ${wanted}: no matching entries in passwd file` }
+): ResolvedUser {
+  const [fromImage = '', group = ''] = user.uid === undefined ? imageUser.split(':') : []
+  const requested = user.uid === undefined ? fromImage || '0' : String(user.uid)
+  const account = accounts.find(({ name, uid }) => name === requested || String(uid) === requested)
+  if (!account && !/^\d+$/.test(requested)) {
+    return {
+      ok: false,
+      error: `unable to find user ${requested}: no matching entries in passwd file`,
+    }
   }
   const named = groups.find(({ name, gid }) => name === group || String(gid) === group)?.gid
   const gid = user.gid ?? named ?? (group === '' ? (account?.gid ?? 0) : Number(group))
-  const own = groups.filter(({ members }) => account && members.includes(account.name))
+  const memberships = groups.filter(({ members }) => account && members.includes(account.name))
   // Linux keeps supplementary groups sorted.
-  const groupIds = [...new Set([gid, ...own.map((one) => one.gid), ...user.groups])]
+  const groupIds = [...new Set([gid, ...memberships.map((one) => one.gid), ...user.groups])]
   const isBound = capabilities?.drop?.some((name) => /^(ALL|(CAP_)?DAC_OVERRIDE)$/i.test(name))
-  const rights = {
+  const credentials = {
     groups: groupIds.sort((a, b) => a - b),
     ...(isBound ? { isBound } : {}),
   }
   return {
     ok: true,
     home: account?.home ?? '/',
-    user: { uid: account?.uid ?? Number(wanted), gid, ...rights },
+    user: { uid: account?.uid ?? Number(requested), gid, ...credentials },
   }
 }
 

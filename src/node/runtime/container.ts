@@ -14,7 +14,7 @@ import { argvOf } from './command'
 import { Component, type ProcessProgramFactory, type ProcessService } from './component'
 import { type ComputerOwner, ContainerComputer } from './container-computer'
 import type { ContainerLogs, LineText } from './container-logs'
-import { type Owner, ownerOf } from './container-user'
+import { type ResolvedUser, resolveContainerUser } from './container-user'
 import type {
   ContainerConfig,
   ContainerLimits,
@@ -50,40 +50,40 @@ export interface ContainerHost {
   readonly machineFiles: () => FileSystem
   readonly userland: () => Userland
   readonly logs: Pick<ContainerLogs, 'write' | 'batch' | 'isFollowed'>
-  readonly starts: Pick<QuietStarts, 'find' | 'learnFrom'>
+  readonly startupProfiles: Pick<QuietStarts, 'find' | 'learnFrom'>
 }
 
 /**
  * The native programs of an image: those that run as simulation kernel processes, such as
  * kube-apiserver or CoreDNS.
  */
-export interface RealPrograms {
+export interface NativePrograms {
   readonly processProgram: ProcessProgramFactory | undefined
   readonly processService: ProcessService | undefined
   readonly podProgram: PodProgram | undefined
 }
 
-export interface ContainerPlace {
+export interface ContainerOptions {
   readonly host: ContainerHost
   readonly id: string
   readonly config: ContainerConfig
   readonly image: Image
   readonly imageFiles: (name: string) => Directory | undefined
   /** The image's native programs. Undefined for nearly all images, which have none. */
-  readonly real: RealPrograms | undefined
+  readonly native: NativePrograms | undefined
   readonly sandbox: SandboxStatus
   readonly sockets: Sockets
   /** Returns the PID namespace that the container joins. Undefined if it has its own. */
-  readonly numbers: (() => PidNamespace) | undefined
+  readonly pidNamespace: (() => PidNamespace) | undefined
 }
 
 /**
  * Where a container's behavior comes from when its program isn't simulated: the user's description,
  * or a generic guess.
  */
-export type Source = 'described' | 'guessed'
+export type BehaviorSource = 'described' | 'guessed'
 
-type Begun =
+type ExecStart =
   | { readonly ok: true; readonly process: RunningProcess; readonly streams: OpenStreams }
   | { readonly ok: false; readonly why: string }
 
@@ -105,14 +105,14 @@ const logLineMax = 4_096
  * How long after its start a container is checked for being idle. Most servers have finished
  * starting by then.
  */
-const restAfter: Micros = seconds(5)
+const idleCheckDelay: Micros = seconds(5)
 const execOutputMax = 10_240
 const exitKilled = 137
 /** The exit code after an exception in a simulated program: 128 + SIGSEGV. */
 const exitCrashed = 139
 const exitTimedOut = 124
 const exitNoProgram = 255
-const tooMany = 'resource temporarily unavailable'
+const forkError = 'resource temporarily unavailable'
 
 /**
  * A running container: its init process, and all processes that the init process or an exec starts.
@@ -122,53 +122,53 @@ export class RunningContainer implements ComputerOwner, Example {
   readonly exited = new Future<ContainerExit>()
   /** The wall-clock time at which the container exited; 0 while it runs. */
   endedAt: Micros = 0
-  #place: ContainerPlace
+  #options: ContainerOptions
   #state: State
   #startedAt: Micros = 0
   /**
    * The container's start time on the monotonic clock. `#startedAt` is the wall-clock equivalent.
    */
-  #begunAt: Micros = 0
-  #quietStart: QuietStart | undefined
+  #startedAtMonotonic: Micros = 0
+  #startupProfile: QuietStart | undefined
   /**
    * Config volume updates that arrived while the container was deferred or idle, by mount path.
    * They are applied when it wakes.
    */
-  #renewed: Map<string, GivenFiles> | undefined
+  #pendingVolumeUpdates: Map<string, GivenFiles> | undefined
   /**
    * Whether an exec or another container has entered this one. A replay would lose their changes,
    * so its programs are never discarded.
    */
-  #isVisited = false
+  #wasEntered = false
   #isGuess = false
   #component: Component | undefined
   #podProcess: PodProcess | undefined
-  #first: RunningProcess | undefined
+  #initProcess: RunningProcess | undefined
   #streams: OpenStreams | undefined
   #attached: Set<OpenSession> | undefined
   /** The incomplete last lines of stdout and stderr, which are not logged yet. */
   #line = ''
   #errorLine = ''
 
-  constructor(place: ContainerPlace) {
-    this.#place = place
-    this.#state = { kind: 'running', computer: new ContainerComputer(place, this) }
+  constructor(options: ContainerOptions) {
+    this.#options = options
+    this.#state = { kind: 'running', computer: new ContainerComputer(options, this) }
   }
 
   /**
    * The container's computer, without waking it. Undefined while the container is deferred or idle.
    */
-  get #own(): ContainerComputer | undefined {
+  get #loadedComputer(): ContainerComputer | undefined {
     return this.#state.computer
   }
 
   get #computer(): ContainerComputer {
-    if (!this.#own) this.wake()
-    return this.#own as ContainerComputer
+    if (!this.#loadedComputer) this.wake()
+    return this.#loadedComputer as ContainerComputer
   }
 
-  get source(): Source | undefined {
-    if (this.#place.image.isUserDescribed) return 'described'
+  get source(): BehaviorSource | undefined {
+    if (this.#options.image.isUserDescribed) return 'described'
     return this.#isGuess ? 'guessed' : undefined
   }
 
@@ -181,12 +181,12 @@ export class RunningContainer implements ComputerOwner, Example {
   }
 
   log(line: string): void {
-    this.#place.host.logs.write(this.#place.id, line)
+    this.#options.host.logs.write(this.#options.id, line)
   }
 
   crash(error: unknown): string {
-    const { host, image, config } = this.#place
-    const name = this.#first?.args[0] ?? argvOf(image, config)[0] ?? config.image
+    const { host, image, config } = this.#options
+    const name = this.#initProcess?.args[0] ?? argvOf(image, config)[0] ?? config.image
     const message = host.env.reportProgramError(name, error)
     if (this.exited.done) return message
     this.log(message)
@@ -200,64 +200,68 @@ export class RunningContainer implements ComputerOwner, Example {
    * start time to the present.
    */
   wake(): void {
-    if (this.#own || this.exited.done) return
-    const { sockets, host } = this.#place
+    if (this.#loadedComputer || this.exited.done) return
+    const { sockets, host } = this.#options
     sockets.close(({ owner }) => owner === this)
-    const left = host.env.clock.monotonic() - this.#begunAt
-    const computer = new ContainerComputer(this.#place, this, { now: this.#startedAt, left })
+    const left = host.env.clock.monotonic() - this.#startedAtMonotonic
+    const computer = new ContainerComputer(this.#options, this, { now: this.#startedAt, left })
     this.#state = { kind: this.#state.kind === 'idle' ? 'replaying' : 'running', computer }
     this.#launch()
     this.#state = { kind: 'running', computer }
-    computer.goOn()
+    computer.endReplay()
     // Apply volume updates after the replay, because the programs originally started with the older
     // files.
-    for (const [path, given] of this.#renewed ?? []) computer.renewFolder(path, given)
-    this.#renewed = undefined
+    for (const [path, configVolume] of this.#pendingVolumeUpdates ?? [])
+      computer.updateVolume(path, configVolume)
+    this.#pendingVolumeUpdates = undefined
   }
 
   /**
    * Discards the programs of an idle container to save memory. Its ports stay open, and the first
    * request wakes it.
    */
-  #rest(): void {
-    if (this.exited.done || this.#isVisited || !this.#own?.isResting) return
-    this.#quietStart = this.quietStart
-    this.#place.sockets.rest(this)
+  #discardIfIdle(): void {
+    if (this.exited.done || this.#wasEntered || !this.#loadedComputer?.isIdle) return
+    this.#startupProfile = this.startupProfile
+    this.#options.sockets.rest(this)
     this.#state = { kind: 'idle' }
-    this.#first = undefined
+    this.#initProcess = undefined
   }
 
   get config(): ContainerConfig {
-    return this.#place.config
+    return this.#options.config
   }
 
-  get quietStart(): QuietStart | undefined {
-    const isUsual = !this.#isVisited && !this.#isGuess
-    return this.#quietStart ?? (isUsual ? this.#own?.quietStart(this.#begunAt) : undefined)
+  get startupProfile(): QuietStart | undefined {
+    const isReusable = !this.#wasEntered && !this.#isGuess
+    return (
+      this.#startupProfile ??
+      (isReusable ? this.#loadedComputer?.startupProfile(this.#startedAtMonotonic) : undefined)
+    )
   }
 
   /**
    * The container-specific mounts that its programs have accessed. Undefined if none, or while it
    * is deferred or idle.
    */
-  get seen(): ReadonlySet<string> | undefined {
-    return this.#own?.seen
+  get accessedMounts(): ReadonlySet<string> | undefined {
+    return this.#loadedComputer?.accessedMounts
   }
 
   /**
    * Starts the container without running its programs: only opens its ports, at the time that the
    * startup profile specifies.
    */
-  #startAtRest({ after, ports }: QuietStart): void {
-    const { host, sockets, sandbox, id } = this.#place
+  #startDeferred({ after, ports }: QuietStart): void {
+    const { host, sockets, sandbox, id } = this.#options
     const { id: sandboxId, ip: address } = sandbox
     this.#state = { kind: 'deferred', arePortsOpen: false }
     const open = () => {
       if (this.#state.kind !== 'deferred' || this.exited.done) return
-      const own = ports.map(({ port, protocol, pid }) => {
+      const listeners = ports.map(({ port, protocol, pid }) => {
         return { protocol, address, port, pid, owner: this, sandboxId }
       })
-      const arePortsOpen = sockets.openAtRest(own)
+      const arePortsOpen = sockets.openAtRest(listeners)
       this.#state = { kind: 'deferred', arePortsOpen }
       if (!arePortsOpen || host.logs.isFollowed(id)) this.wake()
     }
@@ -265,51 +269,51 @@ export class RunningContainer implements ComputerOwner, Example {
   }
 
   /** Runs a deferred startup, because the container's log is about to be read. */
-  tell(): void {
+  materializeLog(): void {
     if (this.#state.kind === 'deferred' && this.#state.arePortsOpen) this.wake()
   }
 
   /** Starts the container's init process. Returns an error message, or undefined on success. */
   start(): string | undefined {
-    const { image, config, real, host, numbers } = this.#place
-    const { env, starts } = host
+    const { image, config, native, host, pidNamespace } = this.#options
+    const { env, startupProfiles } = host
     this.#startedAt = env.clock.wall()
-    this.#begunAt = env.clock.monotonic()
+    this.#startedAtMonotonic = env.clock.monotonic()
     const argv = argvOf(image, config)
     const { machine } = host
-    const args = real?.podProgram && argsFor(real.podProgram, argv)
-    if (machine && args) return this.#startPodProgram(machine, real.podProgram, args)
-    if (machine && real?.processProgram) {
+    const args = native?.podProgram && argsFor(native.podProgram, argv)
+    if (machine && args) return this.#startPodProgram(machine, native.podProgram, args)
+    if (machine && native?.processProgram) {
       const [command = ''] = argv
       const name = command.slice(command.lastIndexOf('/') + 1)
       // Only a command named after the image is the native component. Any other command is looked
       // up in the image's files.
       if (config.image.includes(`/${name}:`)) {
-        this.#startComponent(machine, name, real.processProgram)
+        this.#startComponent(machine, name, native.processProgram)
         return undefined
       }
     }
-    const canRest = !config.stdin && !config.tty
+    const canIdle = !config.stdin && !config.tty
     // A container that shares its PID namespace can't defer its startup, because other containers
     // see its processes.
-    const known = canRest && !numbers ? starts.find(image, config) : undefined
-    if (known) {
-      this.#startAtRest(known)
+    const profile = canIdle && !pidNamespace ? startupProfiles.find(image, config) : undefined
+    if (profile) {
+      this.#startDeferred(profile)
       return undefined
     }
     const error = this.#launch()
-    if (error || !canRest) return error
-    starts.learnFrom(image, this)
-    env.clock.after(restAfter, () => this.#rest(), 'container.rest')
+    if (error || !canIdle) return error
+    startupProfiles.learnFrom(image, this)
+    env.clock.after(idleCheckDelay, () => this.#discardIfIdle(), 'container.rest')
     return undefined
   }
 
   #launch(): string | undefined {
-    const { image, config, host } = this.#place
+    const { image, config, host } = this.#options
     const args = argvOf(image, config)
-    const owner = ownerOf(config, image)
+    const owner = resolveContainerUser(config, image)
     if (!owner.ok) return owner.error
-    const launch = launchOf(this.#launchPlace(owner), args)
+    const launch = launchOf(this.#launchContext(owner), args)
     if (!launch.ok && !launch.isBroken) return launch.why
     if (!launch.ok) {
       this.show('stderr', `${launch.why}\n`)
@@ -319,23 +323,26 @@ export class RunningContainer implements ComputerOwner, Example {
     if (config.stdin || config.tty) {
       this.#streams = new OpenStreams(config, () => this.#computer.processes, this)
     }
-    const start = new FirstStart(this.#processPlace(owner), launch.value, this.#streams)
+    const start = new FirstStart(this.#processContext(owner), launch.value, this.#streams)
     const process = this.#computer.processes.start(start)
-    this.#first = process
+    this.#initProcess = process
     if (process) this.#streams?.begin(process.pid)
     process?.exited.onDone((code) => {
-      this.#end({ code, message: code === exitCrashed ? this.#own?.crashMessage : undefined })
+      this.#end({
+        code,
+        message: code === exitCrashed ? this.#loadedComputer?.crashMessage : undefined,
+      })
     })
     return undefined
   }
 
-  #launchPlace({ user }: Owner & { ok: true }) {
-    const { image, config } = this.#place
-    return { computer: this.#computer, image, config, user, folder: this.#folder }
+  #launchContext({ user }: ResolvedUser & { ok: true }) {
+    const { image, config } = this.#options
+    return { computer: this.#computer, image, config, user, folder: this.#workingDir }
   }
 
-  #processPlace(owner: Owner & { ok: true }): ProcessPlace {
-    const { image, config, sandbox } = this.#place
+  #processContext(owner: ResolvedUser & { ok: true }): ProcessPlace {
+    const { image, config, sandbox } = this.#options
     const { hostname } = sandbox.config
     return {
       container: this,
@@ -344,21 +351,21 @@ export class RunningContainer implements ComputerOwner, Example {
       image,
       config,
       owner,
-      folder: this.#folder,
+      folder: this.#workingDir,
     }
   }
 
-  get #folder(): string {
-    const { image, config } = this.#place
+  get #workingDir(): string {
+    const { image, config } = this.#options
     return config.workingDir ?? image.folder ?? '/'
   }
 
   #startComponent(env: ProcessEnv, name: string, factory: ProcessProgramFactory): void {
-    const { host, config, sandbox, real, id } = this.#place
+    const { host, config, sandbox, native, id } = this.#options
     const log = (line: LineText) => host.logs.write(id, line)
-    const answer = real?.processService
-    const place = { env, config, pod: sandbox.config, answer, log, factory }
-    this.#component = new Component(name, place)
+    const httpHandler = native?.processService
+    const options = { env, config, pod: sandbox.config, httpHandler, log, factory }
+    this.#component = new Component(name, options)
     this.#component.exited.onDone((code) => this.#end({ code }))
   }
 
@@ -367,55 +374,55 @@ export class RunningContainer implements ComputerOwner, Example {
     program: PodProgram,
     args: readonly string[],
   ): string | undefined {
-    const { host, config: container, image, sandbox, id } = this.#place
-    const owner = ownerOf(container, image)
+    const { host, config: container, image, sandbox, id } = this.#options
+    const owner = resolveContainerUser(container, image)
     if (!owner.ok) return owner.error
     const { network, files } = this.#computer
     const print = (line: LineText) => host.logs.write(id, line)
     const pod = sandbox.config
-    const place = { pod, container, args, network, files: files.for(owner.user), print }
-    this.#podProcess = new PodProcess(env, program, place, (error) => this.crash(error))
+    const context = { pod, container, args, network, files: files.for(owner.user), print }
+    this.#podProcess = new PodProcess(env, program, context, (error) => this.crash(error))
     this.#podProcess.exited.onDone((code) => this.#end({ code }))
     return undefined
   }
 
   /** The contents of the container's termination log; empty if it wrote none. */
   get terminationLog(): string {
-    const { terminationLog } = this.#place.config
-    const files = this.#own?.seenFiles?.for(root)
+    const { terminationLog } = this.#options.config
+    const files = this.#loadedComputer?.filesIfCreated?.for(root)
     const read = files && terminationLog ? files.read(terminationLog) : undefined
     return read?.ok ? textOf(read.value) : ''
   }
 
   /** The bytes that the container has written to its writable layer. */
   get writtenBytes(): number {
-    const files = this.#own?.seenFiles
+    const files = this.#loadedComputer?.filesIfCreated
     return files?.mounts.find(({ at }) => at === '')?.tree.written ?? 0
   }
 
   /** Applies new resource limits to the running container. */
   update(limits: ContainerLimits): void {
-    this.#place = { ...this.#place, config: { ...this.#place.config, ...limits } }
-    this.#own?.update(limits)
+    this.#options = { ...this.#options, config: { ...this.#options.config, ...limits } }
+    this.#loadedComputer?.update(limits)
   }
 
   /** Replaces the files of the config volume that is mounted at `path`. */
-  renewFolder(path: string, given: GivenFiles): void {
-    if (this.#own) this.#own.renewFolder(path, given)
+  updateVolume(path: string, configVolume: GivenFiles): void {
+    if (this.#loadedComputer) this.#loadedComputer.updateVolume(path, configVolume)
     else {
-      this.#renewed ??= new Map()
-      this.#renewed.set(path, given)
+      this.#pendingVolumeUpdates ??= new Map()
+      this.#pendingVolumeUpdates.set(path, configVolume)
     }
   }
 
   terminate(): void {
-    const { config, image } = this.#place
+    const { config, image } = this.#options
     const signal = signalNamed(config.stopSignal ?? image.stopSignal ?? 'TERM') ?? 'TERM'
-    const held = this.#component ?? this.#podProcess
-    if (held) held.terminate()
+    const nativeProcess = this.#component ?? this.#podProcess
+    if (nativeProcess) nativeProcess.terminate()
     else {
       this.wake()
-      this.#first?.signal(signal)
+      this.#initProcess?.signal(signal)
     }
   }
 
@@ -434,26 +441,26 @@ export class RunningContainer implements ComputerOwner, Example {
    * The container's PID namespace, for another container to join. Reading it wakes the container
    * and keeps it from going idle.
    */
-  get numbers(): PidNamespace {
-    this.#isVisited = true
+  get pidNamespace(): PidNamespace {
+    this.#wasEntered = true
     return this.#computer.processes.pidNamespace
   }
 
   /** Starts a command in the container, next to its init process. */
-  begin(request: ExecRequest, screen: Screen): Begun {
-    const { image, config } = this.#place
-    const owner = ownerOf(config, image)
+  startExec(request: ExecRequest, sink: Screen): ExecStart {
+    const { image, config } = this.#options
+    const owner = resolveContainerUser(config, image)
     if (!owner.ok) return { ok: false, why: owner.error }
-    const launch = launchOf(this.#launchPlace(owner), request.command)
+    const launch = launchOf(this.#launchContext(owner), request.command)
     if (!launch.ok) return { ok: false, why: launch.why }
-    this.#isVisited = true
+    this.#wasEntered = true
     const { processes } = this.#computer
-    const streams = new OpenStreams(request, () => processes, screen)
+    const streams = new OpenStreams(request, () => processes, sink)
     // An exec of an unknown program succeeds, because it is usually a health check whose result
     // can't be simulated.
     const value = launch.isGuess ? { ...launch.value, program: succeeds } : launch.value
-    const process = processes.start(new FirstStart(this.#processPlace(owner), value, streams))
-    if (!process) return { ok: false, why: `fork/exec: ${tooMany}` }
+    const process = processes.start(new FirstStart(this.#processContext(owner), value, streams))
+    if (!process) return { ok: false, why: `fork/exec: ${forkError}` }
     streams.begin(process.pid)
     return { ok: true, process, streams }
   }
@@ -462,8 +469,10 @@ export class RunningContainer implements ComputerOwner, Example {
    * Returns the tab-completion context for a line in the container's newest shell. Undefined if no
    * shell is open.
    */
-  typedPlace(line: string): CompletionContext | undefined {
-    return this.#own && this.#place.host.userland().completeLine(this.#own, line)
+  completionContext(line: string): CompletionContext | undefined {
+    return (
+      this.#loadedComputer && this.#options.host.userland().completeLine(this.#loadedComputer, line)
+    )
   }
 
   /**
@@ -472,7 +481,7 @@ export class RunningContainer implements ComputerOwner, Example {
   exec(command: readonly string[], timeout: Micros): Future<ExecResult> {
     const result = new Future<ExecResult>()
     let output = ''
-    const begun = this.begin(
+    const started = this.startExec(
       { command, stdin: false, tty: false },
       {
         show: (_, bytes) => {
@@ -480,16 +489,16 @@ export class RunningContainer implements ComputerOwner, Example {
         },
       },
     )
-    if (!begun.ok) {
-      result.resolve({ exitCode: 126, output: '', error: begun.why })
+    if (!started.ok) {
+      result.resolve({ exitCode: 126, output: '', error: started.why })
       return result
     }
-    const { process } = begun
+    const { process } = started
     const stop = () => {
       result.resolve({ exitCode: exitTimedOut, output: '' })
       process.kill()
     }
-    const timer = this.#place.host.env.clock.after(timeout, stop, 'exec.timeout')
+    const timer = this.#options.host.env.clock.after(timeout, stop, 'exec.timeout')
     process.exited.onDone((exitCode) => {
       timer.cancel()
       result.resolve({ exitCode, output: textOf(output).trimEnd() })
@@ -506,10 +515,10 @@ export class RunningContainer implements ComputerOwner, Example {
       () => streams,
       () => streams?.hangUp(),
     )
-    const begun = this.begin(request, session)
-    if (!begun.ok) return begun.why
-    const { streams } = begun
-    begun.process.exited.onDone((code) => session.exited.resolve(code))
+    const started = this.startExec(request, session)
+    if (!started.ok) return started.why
+    const { streams } = started
+    started.process.exited.onDone((code) => session.exited.resolve(code))
     return session
   }
 
@@ -520,7 +529,7 @@ export class RunningContainer implements ComputerOwner, Example {
       () => this.#streams,
       () => {
         attached.delete(session)
-        if (this.#place.config.stdinOnce) this.#streams?.closeInput()
+        if (this.#options.config.stdinOnce) this.#streams?.closeInput()
       },
     )
     attached.add(session)
@@ -532,12 +541,12 @@ export class RunningContainer implements ComputerOwner, Example {
   show(stream: StreamName, bytes: Bytes): void {
     if (this.#state.kind === 'replaying') return
     if (this.#attached) for (const session of this.#attached) session.show(stream, bytes)
-    const { id, host } = this.#place
+    const { id, host } = this.#options
     host.logs.batch(id, () => this.#logOutput(stream, bytes))
   }
 
   throttle(bytes: Bytes): Future<void> | undefined {
-    return this.#own?.processes.current?.busyWriting(bytes)
+    return this.#loadedComputer?.processes.current?.busyWriting(bytes)
   }
 
   #logOutput(stream: StreamName, bytes: Bytes): void {
@@ -555,32 +564,32 @@ export class RunningContainer implements ComputerOwner, Example {
   }
 
   #log(line: Bytes): void {
-    const { id, host } = this.#place
+    const { id, host } = this.#options
     let rest = line
     while (rest.length > logLineMax) rest = this.#logPart(rest)
-    host.logs.write(id, textOf(rest).replace(/\r$/, ''), false, this.#own?.now())
+    host.logs.write(id, textOf(rest).replace(/\r$/, ''), false, this.#loadedComputer?.now())
   }
 
   /** Logs the start of an overlong line as a partial line, and returns the rest. */
   #logPart(line: Bytes): Bytes {
-    const { id, host } = this.#place
+    const { id, host } = this.#options
     let end = logLineMax
     // Don't split a multi-byte UTF-8 character.
     while ((line.charCodeAt(end) & 0xc0) === 0x80 && end > logLineMax - 3) end--
-    host.logs.write(id, textOf(line.slice(0, end)), true, this.#own?.now())
+    host.logs.write(id, textOf(line.slice(0, end)), true, this.#loadedComputer?.now())
     return line.slice(end)
   }
 
   #end(exit: ContainerExit): void {
     if (this.exited.done || this.endedAt > 0) return
     if (this.#state.kind === 'deferred') this.wake()
-    const { id, host } = this.#place
+    const { id, host } = this.#options
     this.endedAt = host.env.clock.wall()
     for (const line of [this.#line, this.#errorLine]) {
       if (line !== '') host.logs.write(id, textOf(line), true)
     }
-    this.#own?.end()
-    this.#place.sockets.close(({ owner }) => owner === this)
+    this.#loadedComputer?.end()
+    this.#options.sockets.close(({ owner }) => owner === this)
     this.exited.resolve(exit)
   }
 }

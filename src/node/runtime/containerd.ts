@@ -5,7 +5,7 @@ import { type Bytes, textOf } from '../../userland/files/bytes'
 import type { PortService } from '../../userland/net/network'
 import type { CompletionContext } from '../../userland/shell/language/typing/completion-context'
 import type { ProcessProgramFactory, ProcessService } from './component'
-import type { ContainerExit, RealPrograms, RunningContainer, Source } from './container'
+import type { BehaviorSource, ContainerExit, NativePrograms, RunningContainer } from './container'
 import type { ContainerLogs } from './container-logs'
 import { ContainerRecords } from './container-records'
 import {
@@ -61,7 +61,7 @@ export interface ContainerdOptions extends ShimOptions {
   /** The runtime to imitate: containerd (the default), CRI-O or Docker. */
   readonly kind?: RuntimeKind
   /** The images that the user has built or described. Defaults to none. */
-  readonly ownImages?: OwnImages
+  readonly userImages?: OwnImages
 }
 
 /** The valid runtime handlers: `runc`, the only OCI runtime installed, and the empty default. */
@@ -107,9 +107,9 @@ export class Containerd implements Process, Cri {
   constructor(env: ProcessEnv, options: ContainerdOptions) {
     this.#env = env
     this.#options = options
-    const { pullSpeed = defaultSpeed, ownImages = new OwnImages(options.userland) } = options
+    const { pullSpeed = defaultSpeed, userImages = new OwnImages(options.userland) } = options
     this.#kind = options.kind ?? runtimeKinds.containerd
-    this.#images = new ImageStore(env, pullSpeed, ownImages, this.#kind)
+    this.#images = new ImageStore(env, pullSpeed, userImages, this.#kind)
     this.#records = new ContainerRecords(env)
     this.#shim = this.#findShim()
   }
@@ -128,7 +128,7 @@ export class Containerd implements Process, Cri {
 
   start(): void {
     this.#images.preload(this.#options.preloadedImages ?? [])
-    this.#takeOver()
+    this.#recover()
     this.#env.host.provide(criServiceName, this)
   }
 
@@ -139,7 +139,7 @@ export class Containerd implements Process, Cri {
     const { host } = this.#env
     const found = host.process(shimName)
     const process = found?.status === 'running' ? found : host.start(shimName, shim(this.#options))
-    this.#env.whenDone(process.exited, () => this.#shimEnded())
+    this.#env.whenDone(process.exited, () => this.#onShimExit())
     return process.program as Shim
   }
 
@@ -147,7 +147,7 @@ export class Containerd implements Process, Cri {
    * Restores the pod CIDR and the container records from disk, and watches the containers that
    * survived in the shim.
    */
-  #takeOver(): void {
+  #recover(): void {
     const cidr = this.#env.disk.read(podCidrFile)?.[0]
     if (typeof cidr === 'string' && !this.#network.ready) this.#network.configure(cidr)
     for (const id of this.#records.recover(this.#shim)) {
@@ -159,9 +159,9 @@ export class Containerd implements Process, Cri {
    * Handles the death of the shim, which took all containers and pod networks with it: starts a new
    * shim and notifies the kubelet.
    */
-  #shimEnded(): void {
+  #onShimExit(): void {
     this.#shim = this.#findShim()
-    this.#takeOver()
+    this.#recover()
     for (const podUid of this.#records.podUids()) this.#listener?.({ podUid })
   }
 
@@ -218,12 +218,12 @@ export class Containerd implements Process, Cri {
    * Returns, by container name, whether each container of a pod runs a described or a guessed
    * program. Undefined for a simulated program.
    */
-  sourcesOf(podUid: string): ReadonlyMap<string, Source | undefined> {
+  sourcesOf(podUid: string): ReadonlyMap<string, BehaviorSource | undefined> {
     const { containers } = this.#records.pod(podUid)
     return new Map(containers.map((status) => [status.config.name, this.#sourceOf(status)]))
   }
 
-  #sourceOf({ id, config, generic }: ContainerStatus): Source | undefined {
+  #sourceOf({ id, config, generic }: ContainerStatus): BehaviorSource | undefined {
     const running = this.#shim.container(id)
     if (running) return running.source
     if (this.#images.manifest(config.image)?.image.isUserDescribed) return 'described'
@@ -231,7 +231,7 @@ export class Containerd implements Process, Cri {
   }
 
   runPodSandbox(config: SandboxConfig): Future<CriResult<SandboxStatus>> {
-    return this.#later(this.#env.random.between(118, 122), () => {
+    return this.#withLatency(this.#env.random.between(118, 122), () => {
       if (!handlers.has(config.handler ?? '')) {
         const why = `no runtime for "${config.handler}" is configured`
         return failure(`rpc error: code = Unknown desc = failed to get sandbox runtime: ${why}`)
@@ -259,7 +259,7 @@ export class Containerd implements Process, Cri {
     for (const { id: containerId } of this.#records.containersOf(id)) {
       this.#running(containerId)?.kill()
     }
-    return this.#later(this.#env.random.between(29, 31), () => {
+    return this.#withLatency(this.#env.random.between(29, 31), () => {
       const sandbox = this.#records.sandbox(id)
       this.#shim.closeSandbox(id)
       this.#network.detach(id)
@@ -277,7 +277,7 @@ export class Containerd implements Process, Cri {
   }
 
   createContainer(sandboxId: string, config: ContainerConfig): Future<CriResult<ContainerStatus>> {
-    return this.#later(this.#env.random.between(19, 21), () => {
+    return this.#withLatency(this.#env.random.between(19, 21), () => {
       const sandbox = this.#records.sandbox(sandboxId)
       if (!sandbox?.ready) {
         return failure(`rpc error: code = Unknown desc = sandbox "${sandboxId}" is not running`)
@@ -288,10 +288,10 @@ export class Containerd implements Process, Cri {
           `rpc error: code = NotFound desc = failed to resolve image "${config.image}": not found`,
         )
       }
-      const unseen = imageMountProblem(config, (name) => this.#images.manifest(name)?.image)
-      if (unseen !== undefined) return failure(unseen)
-      const broken = this.#kind.createError && startProblem(manifest.image, config)
-      if (broken) return failure(this.#kind.createError?.(broken) ?? broken)
+      const mountError = imageMountProblem(config, (name) => this.#images.manifest(name)?.image)
+      if (mountError !== undefined) return failure(mountError)
+      const launchError = this.#kind.createError && startProblem(manifest.image, config)
+      if (launchError) return failure(this.#kind.createError?.(launchError) ?? launchError)
       const imageName = this.#images.status(config.image)?.names[0] ?? config.image
       const status: ContainerStatus = {
         id: newId(this.#env.random),
@@ -315,7 +315,7 @@ export class Containerd implements Process, Cri {
   }
 
   startContainer(id: string): Future<CriResult<undefined>> {
-    return this.#later(this.#env.random.between(29, 31), () => {
+    return this.#withLatency(this.#env.random.between(29, 31), () => {
       const status = this.#records.container(id)
       const sandbox = status && this.#records.sandbox(status.sandboxId)
       const manifest = status && this.#images.manifest(status.config.image)
@@ -326,18 +326,18 @@ export class Containerd implements Process, Cri {
       }
       const { config } = status
       const { image } = manifest
-      const real = this.#realPrograms(sandbox.config, config.image)
-      const order = { config, image, imageFiles: this.#imageFiles, real }
-      const running = this.#shim.create(id, sandbox, order)
+      const native = this.#nativePrograms(sandbox.config, config.image)
+      const request = { config, image, imageFiles: this.#imageFiles, native }
+      const running = this.#shim.create(id, sandbox, request)
       const now = this.#env.clock.wall()
-      this.#logs.begin(id)
+      this.#logs.create(id)
       const error = running.start()
       if (error) {
         this.#shim.forget(id, sandbox.id)
-        const fault = this.#kind.startError(id, error)
+        const startFailure = this.#kind.startError(id, error)
         // The container never ran, so `startedAt` stays at the Unix epoch.
-        this.#records.putContainer({ ...status, ...fault, finishedAt: now, state: 'exited' })
-        return failure(fault.message)
+        this.#records.putContainer({ ...status, ...startFailure, finishedAt: now, state: 'exited' })
+        return failure(startFailure.message)
       }
       this.#records.putContainer({ ...status, state: 'running', startedAt: now })
       this.#env.note(
@@ -350,7 +350,7 @@ export class Containerd implements Process, Cri {
   }
 
   #watch(id: string, running: RunningContainer): void {
-    this.#env.whenDone(running.exited, (exit) => this.#ended(id, running, exit))
+    this.#env.whenDone(running.exited, (exit) => this.#onExit(id, running, exit))
   }
 
   /** Returns the container with this ID if it has started and not exited. */
@@ -391,8 +391,8 @@ export class Containerd implements Process, Cri {
     this.#records.putContainer({ ...status, config: { ...status.config, ...limits } })
   }
 
-  renewFolder(id: string, path: string, given: GivenFiles): void {
-    this.#running(id)?.renewFolder(path, given)
+  renewFolder(id: string, path: string, response: GivenFiles): void {
+    this.#running(id)?.updateVolume(path, response)
   }
 
   exec(id: string, command: readonly string[], timeout: Micros): Future<ExecResult> {
@@ -449,13 +449,13 @@ export class Containerd implements Process, Cri {
     timeout: Micros,
   ): Future<PodHttpResult> {
     const result = new Future<PodHttpResult>()
-    const question = { http: { method, path, headers, body: '' } }
-    const tell = ({ status, body }: { readonly status: number; readonly body: Bytes }) =>
+    const payload = { http: { method, path, headers, body: '' } }
+    const respond = ({ status, body }: { readonly status: number; readonly body: Bytes }) =>
       result.resolve({ ok: true, status, body: textOf(body) })
     const { ip } = this.#env.self
     if (address !== undefined && address !== this.#records.sandbox(sandboxId)?.ip) {
-      this.#network.ask(ip, { host: address, port }, question, timeout).onDone((outcome) => {
-        if (outcome.status > 0) tell(outcome)
+      this.#network.ask(ip, { host: address, port }, payload, timeout).onDone((outcome) => {
+        if (outcome.status > 0) respond(outcome)
         else
           result.resolve({
             ok: false,
@@ -468,16 +468,17 @@ export class Containerd implements Process, Cri {
       result.resolve({ ok: false, error: 'refused' })
       return result
     }
-    const answer = this.#shim.answer(sandboxId, port, question, ip)
+    const result2 = this.#shim.answer(sandboxId, port, payload, ip)
     const { clock } = this.#env
-    if (answer instanceof Future) {
-      const give = () => result.resolve({ ok: false, error: 'timeout' })
-      const timer = clock.after(timeout, give, 'pod.http')
-      answer.onDone((given) => {
+    if (result2 instanceof Future) {
+      const timeOut = () => result.resolve({ ok: false, error: 'timeout' })
+      const timer = clock.after(timeout, timeOut, 'pod.http')
+      result2.onDone((response) => {
         timer.cancel()
-        tell(given)
+        respond(response)
       })
-    } else if (answer) clock.after(Math.min(timeout, millis(1)), () => tell(answer), 'pod.http')
+    } else if (result2)
+      clock.after(Math.min(timeout, millis(1)), () => respond(result2), 'pod.http')
     else clock.after(timeout, () => result.resolve({ ok: false, error: 'timeout' }), 'pod.http')
     return result
   }
@@ -534,18 +535,18 @@ export class Containerd implements Process, Cri {
    * Returns the tab-completion context for a line in a container's newest shell, without changing
    * any state. Undefined if no shell is open.
    */
-  typedPlace(uid: string, container: string, line: string): CompletionContext | undefined {
+  completionContext(uid: string, container: string, line: string): CompletionContext | undefined {
     const found = this.#records
       .pod(uid)
       .containers.findLast(({ id, config }) => config.name === container && this.#running(id))
-    return found && this.#running(found.id)?.typedPlace(line)
+    return found && this.#running(found.id)?.completionContext(line)
   }
 
   /**
    * Returns the native programs of an image, or undefined. Control-plane programs run only in
    * hostNetwork pods in kube-system.
    */
-  #realPrograms(pod: SandboxConfig, image: string): RealPrograms | undefined {
+  #nativePrograms(pod: SandboxConfig, image: string): NativePrograms | undefined {
     const { processPrograms, processServices, podPrograms } = this.#options
     const repository = repositoryOf(parseImageName(image))
     const mayBeProcess = pod.hostNetwork && pod.namespace === 'kube-system'
@@ -555,7 +556,7 @@ export class Containerd implements Process, Cri {
     return { processProgram, processService: processServices?.[repository], podProgram }
   }
 
-  #ended(id: string, running: RunningContainer, exit: ContainerExit): void {
+  #onExit(id: string, running: RunningContainer, exit: ContainerExit): void {
     const { code: exitCode, reason, message } = exit
     const { terminationLog } = running
     const status = this.#records.container(id)
@@ -587,7 +588,7 @@ export class Containerd implements Process, Cri {
     this.#records.removeContainer(id)
   }
 
-  #later<T>(delayMillis: number, action: () => CriResult<T>): Future<CriResult<T>> {
+  #withLatency<T>(delayMillis: number, action: () => CriResult<T>): Future<CriResult<T>> {
     const result = new Future<CriResult<T>>()
     this.#env.clock.after(millis(delayMillis), () => result.resolve(action()), 'cri.work')
     return result

@@ -6,7 +6,7 @@ import type { ProcessStartOptions } from '../../userland/shell/process-table'
 import { type Input, noInput, type Output } from '../../userland/shell/streams'
 import { environmentOf } from './command'
 import type { ContainerComputer } from './container-computer'
-import type { Owner } from './container-user'
+import type { ResolvedUser } from './container-user'
 import type { ContainerConfig } from './cri'
 import { type OpenStreams, type Screen, ScreenOutput } from './session'
 
@@ -17,7 +17,7 @@ export interface ProcessPlace {
   readonly hostname: string
   readonly image: Image
   readonly config: ContainerConfig
-  readonly owner: Owner & { readonly ok: true }
+  readonly owner: ResolvedUser & { readonly ok: true }
   readonly folder: string
 }
 

@@ -1,7 +1,7 @@
 import { findReleaseImage } from '../../userland/images/families/release'
 import { pauseProgram } from '../../userland/images/servers/small'
 import { noInput, outputTo } from '../../userland/shell/streams'
-import type { ContainerPlace } from './container'
+import type { ContainerOptions } from './container'
 import { ContainerComputer } from './container-computer'
 import type { ContainerConfig } from './cri'
 
@@ -20,7 +20,7 @@ const nowhere = outputTo(() => {})
 
 /** The first process of a pod whose containers see each other's: it does nothing, and holds them. */
 export class PauseComputer extends ContainerComputer {
-  constructor(place: ContainerPlace) {
+  constructor(place: ContainerOptions) {
     const image = findReleaseImage('registry.k8s.io/pause', '3.10.1') ?? place.image
     const crash = (error: unknown) => place.host.env.reportProgramError('pause', error)
     super({ ...place, config, image }, { ...nobody, crash })

@@ -17,7 +17,7 @@ export interface QuietStart {
 export interface Example {
   readonly config: ContainerConfig
   /** Undefined as long as it has not come to rest, or if it knows which of many it is. */
-  readonly quietStart: QuietStart | undefined
+  readonly startupProfile: QuietStart | undefined
 }
 
 /**
@@ -35,7 +35,7 @@ export class QuietStarts {
 
   find(image: Image, config: ContainerConfig): QuietStart | undefined {
     const example = this.#examples.get(image)
-    const start = example?.quietStart
+    const start = example?.startupProfile
     if (start && isLike(example.config, config, start.seen)) return start
     return this.#rehearse(image, config)
   }

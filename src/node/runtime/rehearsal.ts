@@ -72,12 +72,12 @@ function rehearse(image: Image, config: ContainerConfig, userland: () => Userlan
     sandbox,
     sockets: new Sockets(),
     imageFiles: () => undefined,
-    real: undefined,
-    numbers: undefined,
+    native: undefined,
+    pidNamespace: undefined,
   })
   const hasBegun = container.start() === undefined
-  const start = hasBegun && stage.play() ? container.quietStart : undefined
-  return { config, seen: container.seen ?? nobody, start }
+  const start = hasBegun && stage.play() ? container.startupProfile : undefined
+  return { config, seen: container.accessedMounts ?? nobody, start }
 }
 
 interface Scene {
@@ -96,7 +96,7 @@ class Stage implements ContainerHost {
     batch: (_id: string, write: () => void) => write(),
     isFollowed: () => false,
   }
-  readonly starts = { find: () => undefined, learnFrom: () => {} }
+  readonly startupProfiles = { find: () => undefined, learnFrom: () => {} }
   readonly network = { ask: () => new Future<never>(), otherFamily: () => undefined }
   readonly machineFiles = () => new FileSystem([], () => this.#now)
   readonly env: ContainerHost['env'] = {

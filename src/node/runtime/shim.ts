@@ -9,9 +9,9 @@ import {
   transportOf,
 } from '../../userland/net/network'
 import type { Component } from './component'
-import { type ContainerHost, type ContainerPlace, RunningContainer } from './container'
+import { type ContainerHost, type ContainerOptions, RunningContainer } from './container'
 import { ContainerLogs } from './container-logs'
-import { answerOf } from './container-network'
+import { dispatchPayload } from './container-network'
 import type { SandboxStatus } from './cri'
 import { showLogs } from './log-files'
 import { machineSystem } from './machine-system'
@@ -27,7 +27,7 @@ export const shimName = 'containerd-shim'
 const shutdownGrace: Micros = seconds(10)
 
 /** What the runtime says of a container; the rest of its place is known here. */
-export type ContainerOrder = Pick<ContainerPlace, 'config' | 'image' | 'imageFiles' | 'real'>
+export type ContainerOrder = Pick<ContainerOptions, 'config' | 'image' | 'imageFiles' | 'native'>
 
 export interface ShimOptions {
   readonly network: (env: ProcessEnv) => PodNetworkPlugin
@@ -64,7 +64,7 @@ export class Shim implements Process {
   constructor(env: ProcessEnv, network: PodNetworkPlugin, userland: () => Userland) {
     this.#env = env
     this.network = network
-    this.logs = new ContainerLogs(env, (id) => this.#containers.get(id)?.tell())
+    this.logs = new ContainerLogs(env, (id) => this.#containers.get(id)?.materializeLog())
     installSystem(env.host, machineSystem)
     const { logs } = this
     const files = () => {
@@ -79,7 +79,7 @@ export class Shim implements Process {
       machineFiles: files,
       userland,
       logs,
-      starts: new QuietStarts((image, config) => rehearsedStart(image, config, userland)),
+      startupProfiles: new QuietStarts((image, config) => rehearsedStart(image, config, userland)),
     }
   }
 
@@ -119,31 +119,34 @@ export class Shim implements Process {
   /** A container of this sandbox, not started yet. */
   create(id: string, sandbox: SandboxStatus, order: ContainerOrder): RunningContainer {
     const found = this.#sandboxes.get(sandbox.id)
-    const { config, image, imageFiles, real } = order
+    const { config, image, imageFiles, native } = order
     // Every container keeps this.
-    const place: ContainerPlace = {
+    const place: ContainerOptions = {
       host: this.#host,
       id,
       config,
       image,
       imageFiles,
-      real,
+      native,
       sandbox,
       sockets: found?.sockets ?? new Sockets(),
-      numbers: undefined,
+      pidNamespace: undefined,
     }
-    const numbers = this.#numbersFor(place, found)
-    const container = new RunningContainer(numbers ? { ...place, numbers } : place)
+    const pidNamespace = this.#numbersFor(place, found)
+    const container = new RunningContainer(pidNamespace ? { ...place, pidNamespace } : place)
     this.#containers.set(id, container)
     if (found) found.containers = found.containers.concat(container)
     return container
   }
 
   /** Those of another container, or of a pod whose containers share theirs; undefined: its own. */
-  #numbersFor(place: ContainerPlace, found: Sandbox | undefined): ContainerPlace['numbers'] {
+  #numbersFor(
+    place: ContainerOptions,
+    found: Sandbox | undefined,
+  ): ContainerOptions['pidNamespace'] {
     const { config, sandbox } = place
     const target = config.target && this.#containers.get(config.target)
-    if (target) return () => target.numbers
+    if (target) return () => target.pidNamespace
     if (!sandbox.config.sharesProcesses || !found) return undefined
     return () => {
       found.pause ??= new PauseComputer(place)
@@ -179,7 +182,7 @@ export class Shim implements Process {
   ): Future<HttpResponse> | HttpResponse | undefined {
     const protocol = transportOf(question)
     const service = this.service(sandboxId, port, protocol)
-    return service && answerOf(service, question, from)
+    return service && dispatchPayload(service, question, from)
   }
 
   /** What listens at a port of a sandbox. */

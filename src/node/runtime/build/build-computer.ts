@@ -49,10 +49,10 @@ export class BuildComputer implements Computer {
       image: image.files,
       config: emptyConfig,
       folder: '/',
-      resolver: '',
+      resolvConf: '',
       machine: () => new FileSystem([], () => 0),
       imageFiles: () => undefined,
-      onLook: () => {},
+      onMountAccess: () => {},
     })
     this.processes = new ProcessTable(this, (process) => void env.spawn(process.run()))
   }

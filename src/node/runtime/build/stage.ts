@@ -2,7 +2,7 @@ import type { Directory } from '../../../userland/files/node'
 import type { User } from '../../../userland/files/user'
 import type { Image } from '../../../userland/images/image'
 import { guess } from '../../../userland/images/servers/guess'
-import { ownerOf } from '../container-user'
+import { resolveContainerUser } from '../container-user'
 import { emptyConfig } from './build-computer'
 
 /** A warning about a Dockerfile line that the build handled differently than Docker would. */
@@ -65,7 +65,10 @@ export class BuildStage {
    */
   user(name = this.image.user): { readonly user: User; readonly home: string } | string {
     const { user: _, ...others } = this.image
-    const owner = ownerOf(emptyConfig, name === undefined ? others : { ...others, user: name })
+    const owner = resolveContainerUser(
+      emptyConfig,
+      name === undefined ? others : { ...others, user: name },
+    )
     return owner.ok ? owner : owner.error
   }
 }
