@@ -6,12 +6,15 @@ import type { Connection } from './virtual-servers'
 
 interface Flow {
   readonly backend: Backend
-  /** What IPVS noted of it. */
+  /** The IPVS connection entry of the flow. Undefined in the other proxy modes. */
   readonly connection: Connection | undefined
   readonly until: Micros
 }
 
-/** A program that has connected says at once what it wants. */
+/**
+ * How long the flow of a bare connection attempt waits for its first message, which a client sends
+ * right after it connects.
+ */
 const speaksWithin = seconds(1)
 const silenceMax = minutes(15)
 const flowsMax = 4096
@@ -19,13 +22,16 @@ const flowsMax = 4096
 const isBare = ({ http, talk }: NetworkPayload): boolean => http === undefined && talk === undefined
 
 /**
- * The kernel's connection tracking. What programs say over one connection comes in several messages:
- * the first decides where all of them go.
+ * The Linux kernel's conntrack table. One simulated TCP connection can carry several messages, and
+ * all of them must reach the backend that was chosen for the first.
  */
 export class Conntrack {
   readonly #flows = new Map<string, Flow>()
 
-  /** The connection that a packet belongs to, if it is known. */
+  /**
+   * Returns the flow that a packet belongs to. Undefined if the packet starts a new connection, or
+   * if its flow has expired.
+   */
   find(packet: Packet, now: Micros): Flow | undefined {
     if (this.#flows.size === 0 || isBare(packet.question)) return undefined
     const [own, begun] = [sessionOf(packet), keyOf(packet)]
@@ -46,7 +52,10 @@ export class Conntrack {
 
 const keyOf = ({ source, ip, port }: Packet): string => `${source} ${ip}:${port}`
 
-/** Undefined where each message is a connection of its own. */
+/**
+ * Returns the flow key of a message in a TCP session. Undefined for messages that are each a
+ * separate connection, such as HTTP requests and UDP datagrams.
+ */
 function sessionOf(packet: Packet): string | undefined {
   const { question } = packet
   const session = question.talk?.session

@@ -24,41 +24,49 @@ import { Translator } from './translator'
 import { parseUrl, requestFor } from './url'
 import type { Way } from './way'
 
-/** Pod traffic between machines travels to this port, as in a VXLAN overlay. */
+/** The port to which pod traffic between machines is sent: VXLAN's, as in an overlay network. */
 export const datapathPort = 4789
 export const datapathServiceName = machineHttpName
 
-/** How one simulated HTTP request ended. `status` 0: no answer; `error` says why, as curl does. */
+/**
+ * The result of one simulated request. If there was no response, `status` is 0 and `error` has the
+ * reason in curl's wording.
+ */
 export interface HttpOutcome {
   readonly status: number
   readonly headers?: HttpResponse['headers']
   readonly certificate?: HttpResponse['certificate']
-  /** Each character is a byte. */
+  /** The response body, with one character per byte. */
   readonly body: string
-  /** `namespace/name` of the pod that answered. */
+  /** The pod that responded, as `namespace/name`. */
   readonly pod?: string
   readonly node?: string
   readonly error?: string
   readonly latencyMicros: Micros
 }
 
-/** Who asks: a pod by its address, the machine itself, or somebody on the internet. */
+/**
+ * The sender of a request: a pod (by its address), the machine itself, or a client on the internet.
+ */
 export type HttpSource = { readonly ip: string } | 'node' | 'internet'
 
-/** Who is asked, by name or address. */
+/** The destination of a request. `host` is a name or an IP address. */
 export interface Target {
   readonly host: string
   readonly port: number
 }
 
-/** A question, and how it is sent. */
+/** A request's payload, timeout and optional trace. */
 interface Sending {
   readonly question: NetworkPayload
   readonly patience: Micros
   readonly way?: Way
 }
 
-/** What another machine is to ask for. */
+/**
+ * A request that a machine outside the cluster hands to a gateway node, which resolves the target
+ * and sends the request on.
+ */
 interface Tunnelled extends Sending {
   readonly tunnelled: Target
 }
@@ -66,14 +74,16 @@ interface Tunnelled extends Sending {
 const failed = (error: string): Reply => ({ type: 'failed', error })
 const refused = failed('Connection refused')
 const connectTimeout: Micros = seconds(5)
-/** Nothing is heard of a server for so long: TCP gives up. */
+/**
+ * The longest time to wait for a response. After this much silence, TCP would drop the connection.
+ */
 const silenceMax: Micros = minutes(15)
-/** Three gateways that keep silent fit into one connect time-out. */
+/** The timeout for probing a gateway node. Three unanswered probes fit within `connectTimeout`. */
 const gatewayTimeout: Micros = millis(1_500)
 const gatewayTriesMax = 3
 const greeting = 'gateway'
 const serveTime: Micros = millis(1)
-/** The way to the site's name server and back. */
+/** The round-trip time to the site's name server. */
 const siteTime: Micros = micros(500)
 
 const failureTexts: Record<CallFailure, string> = {
@@ -85,23 +95,26 @@ const failureTexts: Record<CallFailure, string> = {
 
 export interface DatapathOptions {
   /**
-   * For a machine outside the cluster: addresses of nodes through which names and addresses of the
-   * cluster are reached, as through a tunnel. Tried in turn. Without it such names do not resolve.
+   * For a machine outside the cluster: the addresses of the nodes through which it tunnels to
+   * cluster names and addresses, tried in turn. If undefined, cluster names don't resolve.
    */
   readonly gateways?: () => readonly string[]
-  /** Whether a machine of the cluster has this address. */
+  /** Whether an IP address belongs to a machine of the cluster. */
   readonly isMachine?: (ip: string) => boolean
-  /** The machine's address of IPv6; missing: it has none. */
+  /** The machine's IPv6 address. Undefined if it has none. */
   readonly ip6?: string
-  /** The site's routers, for a node of the cluster: it tells them its name and address. */
+  /**
+   * The site's shared route table, in which a node of the cluster registers its name and address.
+   */
   readonly routes?: RouteTable
-  /** Missing: there is no internet. */
+  /** The public addresses and DNS names. Undefined if the machine has no internet access. */
   readonly publicAddresses?: PublicAddresses
 }
 
 /**
- * The packet path of a machine's kernel. It knows no API: rules, routes, policies and pods are what
- * kube-proxy and the network plugin left in the kernel. Runs from boot to power-off.
+ * The packet path of a machine's Linux kernel, which runs from boot to power-off. It never contacts
+ * the API server: it uses only the Service rules, routes, policies and pods that kube-proxy and the
+ * network plugin have written.
  */
 export function datapath(options: DatapathOptions = {}): ProcessFactory {
   return (env) => new Datapath(env, options)
@@ -155,7 +168,9 @@ export class Datapath implements Process, MachineHttp {
     }
   }
 
-  /** An HTTP GET from a pod of this machine, from the machine itself, or from the internet. */
+  /**
+   * Sends an HTTP GET from a pod on this machine, from the machine itself, or from the internet.
+   */
   request(from: HttpSource, url: string): Future<HttpOutcome> {
     const parsed = parseUrl(url)
     if (parsed) return this.send(from, parsed, { http: requestFor(parsed) }, connectTimeout)
@@ -164,7 +179,10 @@ export class Datapath implements Process, MachineHttp {
     return result
   }
 
-  /** The same for any question to a server. A request that somebody follows brings its way along. */
+  /**
+   * Sends any payload to a server. Hops are recorded in `labTrace` if the lab sends the request
+   * itself, or else in the trace that the HTTP request carries, if any.
+   */
   send(
     from: HttpSource,
     target: Target,
@@ -182,14 +200,16 @@ export class Datapath implements Process, MachineHttp {
         result.resolve({ ...given, ...(pod === undefined ? {} : { pod }), node, latencyMicros })
       } else result.resolve({ status: 0, body: '', error: reply.error, latencyMicros })
     }
-    // A server may think for long, but whether it is there shows soon.
+    // A server may take long to respond, but a bare connection attempt gets only the connect
+    // timeout.
     const isAsked = question.http !== undefined || question.talk !== undefined
     const patience = Math.min(timeout, isAsked ? silenceMax : connectTimeout)
     const silence = () => {
       way?.giveUp()
       finish(failed(failureTexts.timeout))
     }
-    // Who follows a request sees whether a program has it, and waits for that one only.
+    // A lab request times out at the connect timeout, unless its trace shows that a server has
+    // received it.
     const first = ownWay && question.http ? Math.min(patience, connectTimeout) : patience
     const check = () => {
       if (first === patience || !way?.isTaken) silence()
@@ -207,7 +227,8 @@ export class Datapath implements Process, MachineHttp {
     const { question, patience, way } = sending
     const source = typeof from === 'string' ? this.#env.self.ip : from.ip
     const pod = this.#kernel.pods.get(source)
-    // A pod's own loopback: its containers share it.
+    // Loopback addresses lead to the sending pod itself, whose containers share a network
+    // namespace.
     const isLoopback = host === 'localhost' || host.startsWith('127.') || host === loopback6
     const own = source === this.#env.self.ip ? loopback : source
     const ip =
@@ -248,20 +269,26 @@ export class Datapath implements Process, MachineHttp {
     return this.#env.self.machine
   }
 
-  /** By which address a pod or the machine asks another one; undefined: it has none of that family. */
+  /**
+   * Returns the sender's address in the IP family of the destination `ip`. Undefined if the pod or
+   * machine has no address of that family.
+   */
   #addressFor(ip: string, source: string): string | undefined {
     if (!ip.includes(':') || ip === loopback6) return source
     const { ip6, otherFamily } = this.#kernel
     return source === this.#env.self.ip ? ip6 : otherFamily.get(source)
   }
 
-  /** By which address the machine itself asks another one. */
+  /** Returns this machine's source address for packets to `ip`. */
   #ownAddressFor(ip: string): string {
     const { self } = this.#env
     return this.#addressFor(ip, self.ip) ?? self.ip
   }
 
-  /** True for an address that this machine has no way to. */
+  /**
+   * Whether this machine has neither a route to an address nor any Service rules that could apply
+   * to it.
+   */
   #isFar(ip: string): boolean {
     const { routes, rules } = this.#kernel
     if (this.#isOwn(ip) || routes.hasMachine(machineIpOf(ip))) return false
@@ -277,7 +304,10 @@ export class Datapath implements Process, MachineHttp {
     return ip
   }
 
-  /** Straight to the machine that has the address; the cluster's routers know `externalIPs`. */
+  /**
+   * Sends a request from the internet to the machine that owns the address. A packet for any other
+   * address goes to a gateway node, whose rules may match it as one of a Service's `externalIPs`.
+   */
   #fromInternet({ host, port }: Target, sending: Sending): Future<Reply> {
     const { publicAddresses, gateways } = this.#options
     const { way } = sending
@@ -314,7 +344,7 @@ export class Datapath implements Process, MachineHttp {
     const result = new Future<Reply>()
     const { network } = this.#env
     const to = `${gateway}:${datapathPort}`
-    // A request is sent once: whether a gateway is there has to be known before.
+    // Probe the gateway first, because the request itself must not be sent twice.
     network.call(to, greeting, gatewayTimeout, 'net.gateway').onDone((there) => {
       if (there.ok) {
         network.call(to, request, request.patience, 'http.tunnel').onDone((answer) => {
@@ -328,7 +358,10 @@ export class Datapath implements Process, MachineHttp {
     return result
   }
 
-  /** For a computer beside the cluster, as if it were a shell here. */
+  /**
+   * Handles a request tunneled from a machine outside the cluster, as if a shell on this node had
+   * sent it.
+   */
   #comeIn(message: Tunnelled, { machine }: Peer): Future<Reply> {
     message.way?.add({ type: 'wire', machine, to: this.#name })
     return this.#begin('guest', message.tunnelled, message)
@@ -379,7 +412,10 @@ export class Datapath implements Process, MachineHttp {
     return soon(failed(failureTexts['no route']))
   }
 
-  /** The name server of the site is no machine of the lab: each one has a way to it. */
+  /**
+   * Answers a query to the site's name server. That server is not a simulated machine, and is
+   * reachable from every machine.
+   */
   #askSite({ port, question: { talk } }: Packet): Future<Reply> {
     const reply = new Future<Reply>()
     const { publicAddresses } = this.#options
@@ -393,7 +429,10 @@ export class Datapath implements Process, MachineHttp {
     return reply
   }
 
-  /** Out of the cluster and in again, as everybody else. */
+  /**
+   * Sends a packet to a public address: it leaves the cluster and re-enters like any packet from
+   * the internet.
+   */
   #sendOut(machine: string, { sender: _, ...packet }: Packet): Future<Reply> {
     const source = this.#ownAddressFor(packet.ip)
     return this.#send(machine, { ...packet, source, translated: false, foreign: 'routed' })
@@ -408,7 +447,10 @@ export class Datapath implements Process, MachineHttp {
     return ip === this.#kernel.ip6 || ip === loopback6
   }
 
-  /** To a port of the machine: one that leads to a pod, or of whoever shares its network. */
+  /**
+   * Delivers a packet to a port of this machine: a `hostPort`, a `hostNetwork` pod, or a Service's
+   * `healthCheckNodePort`.
+   */
   #toMachine(packet: Packet): Future<Reply> {
     const { port, question, way } = packet
     const target = this.#hostPort(packet)
@@ -447,14 +489,17 @@ export class Datapath implements Process, MachineHttp {
     return this.#kernel.routes.hasMachine(ip) || this.#kernel.routes.size === 0
   }
 
-  /** Passes on what came to an address that a balancer on this machine has published. */
+  /**
+   * Passes a packet from the internet to the load balancer on this machine that published the
+   * destination address.
+   */
   #balance(packet: Packet): Future<Reply> {
     const { source, ip, port, question, foreign, way } = packet
     const balancer = this.#env.host.find<Balancer>(balancerServiceName)
     const arrival = { source, address: ip, port, protocol: transportOf(question), question }
     const choice = foreign === 'stray' ? undefined : balancer?.choose(arrival)
     if (choice === undefined) {
-      // Nobody has the address, or it leads into the cluster: routers outside drop it.
+      // The address is unassigned or internal to the cluster, so internet routers drop the packet.
       way?.addInstead({ type: 'route', machine: 'internet', address: ip, fault: 'inside only' })
       return silence()
     }
@@ -470,7 +515,8 @@ export class Datapath implements Process, MachineHttp {
       source: choice.keepsSource ? source : this.#ownAddressFor(choice.ip),
       ip: choice.ip,
       port: choice.port,
-      // A pod is asked as it is; a node has rules for what comes in.
+      // A packet for a pod needs no NAT; a packet for a node goes through that node's Service
+      // rules.
       translated: choice.via !== undefined,
     })
   }
@@ -495,7 +541,10 @@ export class Datapath implements Process, MachineHttp {
     return result
   }
 
-  /** The other end sees this machine's address, so that answers come back through it. */
+  /**
+   * Masquerades (SNAT): replaces the source with this machine's address, so that replies return
+   * through this machine.
+   */
   #masked(packet: Packet): Packet {
     const { source: from, ip, way } = packet
     const to = this.#ownAddressFor(ip)
@@ -532,14 +581,17 @@ export class Datapath implements Process, MachineHttp {
   }
 }
 
-/** By which the site's wires know a machine: its IPv4 address, whichever it was asked by. */
+/**
+ * Returns a machine's IPv4 address for either of its addresses. The simulated network identifies
+ * machines by IPv4 address only.
+ */
 const machineIpOf = (ip: string): string => (ip.includes(':') ? (machineOfIpv6(ip) ?? ip) : ip)
 
 function isTunnelled(message: unknown): message is Tunnelled {
   return (message as Partial<Tunnelled>).tunnelled !== undefined
 }
 
-/** Nobody answers. */
+/** Returns a reply that never resolves, for a dropped packet. */
 const silence = (): Future<Reply> => new Future<Reply>()
 
 function soon(reply: Reply): Future<Reply> {

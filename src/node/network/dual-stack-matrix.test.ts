@@ -6,8 +6,9 @@ import { policyOf } from './policies'
 import { serviceRules } from './rules'
 import { podPort, type TestNode, type TestPod, World } from './testing/world'
 
-// The connectivity matrix of a dual-stack cluster: who answers by which family, and which sources a
-// policy lets in. KUBARIUM_CASES=2000 plays more cases, KUBARIUM_SEED others.
+// The connectivity matrix of a dual-stack cluster: which pods respond over each IP family, and
+// which sources a NetworkPolicy allows. KUBARIUM_CASES=2000 runs more cases, and KUBARIUM_SEED
+// selects different ones.
 
 const cases = Number(process.env.KUBARIUM_CASES ?? 250)
 const random = randomStream(Number(process.env.KUBARIUM_SEED ?? 1), 'dual-stack matrix')
@@ -20,7 +21,7 @@ type Family = keyof typeof clusterIps
 const addressOf = (place: TestPod | TestNode, family: Family) =>
   family === 'IPv4' ? place.ip : place.ip6
 
-/** Whole networks, and those of the nodes' pods. */
+/** The CIDRs for `ipBlock` peers: entire networks, and the pod CIDRs of the nodes. */
 const blocks = [
   '0.0.0.0/0',
   '::/0',
@@ -32,13 +33,13 @@ const blocks = [
 interface Case {
   readonly from: TestPod | TestNode
   readonly kind: 'pod IP' | 'cluster IP' | 'node port'
-  /** Of the request. */
+  /** The IP family of the request. */
   readonly family: Family
   readonly families: readonly Family[]
   readonly isLocal: boolean
   readonly pods: readonly { readonly pod: TestPod; readonly isReady: boolean }[]
   readonly node: TestNode
-  /** Who may come to the pods; missing: everybody. */
+  /** The `ipBlock` CIDR that may connect to the pods. Undefined if there is no policy. */
   readonly block?: string
 }
 
@@ -112,7 +113,10 @@ function install({ families, isLocal, pods, block }: Case): void {
   }
 }
 
-/** By the beginning of the text: these blocks end where a part of an address does. */
+/**
+ * Whether a CIDR contains an address. Comparing string prefixes is enough, because all test CIDRs
+ * end at an octet or group boundary.
+ */
 function isWithin(block: string, address: string): boolean {
   if (block.endsWith('/0')) return address.includes(':') === block.includes(':')
   const start = block.replace(/(\.0)*\/\d+$/, '.').replace(/::\.$/, ':')
@@ -137,7 +141,7 @@ function reference({ from, kind, family, families, isLocal, pods, block }: Case)
 }
 
 it(
-  `connects by both families as the reference says in ${cases} random cases`,
+  `matches the reference model over both IP families in ${cases} random cases`,
   () => {
     const seen = new Set<string>()
     for (let i = 0; i < cases; i++) {
@@ -166,7 +170,7 @@ it(
       if (typeof expected === 'string') expect(`${error} ${pod}`, told).toMatch(expected)
       else {
         expect(expected, `${told}: ${error}`).toContain(pod)
-        // Whoever is asked sees an address of the same family.
+        // The server sees a source address of the request's IP family.
         expect(body.includes(':'), `${told}: from ${body}`).toBe(family === 'IPv6')
       }
       seen.add(`${kind} ${family} ${typeof expected === 'string' ? expected : 'answered'}`)

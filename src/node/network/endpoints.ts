@@ -8,7 +8,7 @@ export interface Backend {
   readonly endpoint: Endpoint
 }
 
-/** Where a node is: what endpoints are chosen by. */
+/** A node's name and zone, which topology-aware routing selects endpoints by. */
 export interface Place {
   readonly node: string
   readonly zone?: string
@@ -17,12 +17,15 @@ export interface Place {
 type Groups = ReadonlyMap<string, readonly Backend[]>
 
 /**
- * What lies behind one port of a service: the same for all nodes, each of which takes its part of it
- * by its place. Parts are made when a node first asks.
+ * The endpoints of one Service port, shared by all nodes. Each node selects a subset by its
+ * topology, as in kube-proxy's `CategorizeEndpoints`. The subsets are computed lazily.
  */
 export class PortEndpoints {
   readonly ready: readonly Backend[]
-  /** Those that still serve while they terminate: asked when nobody is ready. */
+  /**
+   * The endpoints that are terminating but still serving. They get traffic only if no endpoint is
+   * ready.
+   */
   readonly leaving: readonly Backend[]
   #byNode: Groups | undefined
   #hints: { readonly nodes: Groups | undefined; readonly zones: Groups | undefined } | undefined
@@ -40,7 +43,10 @@ export class PortEndpoints {
     return this.ready.length > 0 || this.leaving.length > 0
   }
 
-  /** For a node under the policy `Cluster`: those that hints give it, when they give it any. */
+  /**
+   * Returns a node's endpoints under the `Cluster` traffic policy: those hinted for the node, else
+   * those hinted for its zone, else all.
+   */
   near({ node, zone = '' }: Place): readonly Backend[] {
     if (this.ready.length === 0) return this.leaving
     this.#hints ??= {
@@ -50,7 +56,7 @@ export class PortEndpoints {
     return this.#hints.nodes?.get(node) ?? this.#hints.zones?.get(zone) ?? this.ready
   }
 
-  /** Under the policy `Local`: those on the node. */
+  /** Returns a node's endpoints under the `Local` traffic policy: those that run on the node. */
   on(node: string): readonly Backend[] {
     this.#byNode ??= grouped(this.ready, this.leaving)
     return this.#byNode.get(node) ?? none
@@ -83,7 +89,10 @@ function collect(
   return found.sort((a, b) => (a.ip < b.ip ? -1 : a.ip > b.ip ? 1 : a.port - b.port))
 }
 
-/** Hints count only when every ready endpoint has some. */
+/**
+ * Groups backends by their topology hints. Undefined unless every backend has a hint, because
+ * partial hints are ignored.
+ */
 function hinted(
   backends: readonly Backend[],
   hintsOf: (endpoint: Endpoint) => readonly { readonly name: string }[] | undefined,
@@ -97,7 +106,9 @@ function hinted(
   return groups
 }
 
-/** By node; there, too, those that leave count only where nobody is ready. */
+/**
+ * Groups backends by node. A node gets its terminating backends only if it has no ready backends.
+ */
 function grouped(ready: readonly Backend[], leaving: readonly Backend[]): Groups {
   const groups = new Map<string, Backend[]>()
   for (const backend of ready) put(groups, backend.endpoint.nodeName ?? '', backend)

@@ -4,26 +4,26 @@ import type { CallFailure, Peer, Service, StreamEnd } from '../../sim/network'
 import type { ProcessEnv } from '../../sim/process'
 import { type Micros, seconds } from '../../sim/time'
 
-/** No request is held longer than this. */
+/** The timeout of a request forwarded to a backend. */
 const callTimeout: Micros = seconds(300)
 
-/** Who gets a client's connection. */
+/** Selects the backend for each client connection. */
 export interface Routes<B> {
-  /** A healthy backend other than `not`. */
+  /** Returns a healthy backend other than `excluded`, or undefined if there is none. */
   choose(peer: Peer, not: B | undefined): B | undefined
-  /** The client's connection was refused there. */
+  /** Called when a backend has refused a client's stream. */
   leave(peer: Peer, backend: B): void
 }
 
 /**
- * Carries requests and streams to backends and their answers back. A request that never reached a
- * backend is tried once more at another one; a GET also when its connection was reset.
+ * Proxies requests and streams to backends. A refused request or stream is retried once on another
+ * backend; a GET is also retried after any other connection failure except a timeout.
  */
 export class Forwarder<B extends { readonly address: string }> implements Service {
   readonly #env: ProcessEnv
   readonly #port: number
   readonly #routes: Routes<B>
-  /** Break off what runs over a backend. */
+  /** For each backend, the callbacks that abort its in-flight requests and streams. */
   readonly #breakers = new Map<B, Set<() => void>>()
 
   constructor(env: ProcessEnv, port: number, routes: Routes<B>) {
@@ -86,7 +86,10 @@ export class Forwarder<B extends { readonly address: string }> implements Servic
     })
   }
 
-  /** What a client sees of a broken connection: no status, the reason in Go's words. */
+  /**
+   * Builds the response that a client gets for a failed connection: status 0, with Go's error
+   * message.
+   */
   #failure(request: WireRequest, failure: CallFailure): object {
     const address = `${this.#env.self.machine}:${this.#port}`
     return { status: 0, body: networkFailureStatus(request.request, address, failure) }

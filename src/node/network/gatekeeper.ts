@@ -4,8 +4,9 @@ import { type Packet, protocolNameOf } from './packet'
 import type { Direction, Party, PodIdentity } from './policies'
 
 /**
- * Enforces network policies on a machine. A pod that is asked answers for both ends: the overlay tells
- * who sent the packet, so that the sender's egress rules can be judged where both pods are known.
+ * Enforces NetworkPolicies on a machine, as a network plugin's data plane does. The destination's
+ * machine evaluates both ends of a pod-to-pod connection: the overlay carries the sender's
+ * identity, so its egress rules can be evaluated where both pods are known.
  */
 export class Gatekeeper {
   readonly #env: ProcessEnv
@@ -16,7 +17,10 @@ export class Gatekeeper {
     this.#kernel = kernel
   }
 
-  /** Whether a packet may enter a pod of this machine. */
+  /**
+   * Whether the sender's egress policies and the pod's ingress policies allow a packet to reach a
+   * pod on this machine.
+   */
   admits(pod: PodPort, packet: Packet): boolean {
     const { policies } = this.#kernel
     if (!policies.isActive) return true
@@ -24,14 +28,17 @@ export class Gatekeeper {
     const target = policies.identity(pod)
     if (sender && isSame(sender, target)) return true
     if (sender && !this.#judge('egress', sender, { ip, pod: target }, packet, target)) return false
-    // A machine can always reach its own pods: the kubelet's probes must get through.
+    // A node can always reach its own pods, so that the kubelet's probes get through.
     const isOwn = source === this.#env.self.ip || source === this.#kernel.ip6
     if (isOwn && !sender && !packet.isGuest) return true
     const peer = sender && masquerade !== 'done' ? { ip: source, pod: sender } : { ip: source }
     return this.#judge('ingress', target, peer, packet, target)
   }
 
-  /** Whether a pod of this machine may ask something that is no pod. */
+  /**
+   * Whether egress policies allow a pod on this machine to send a packet to a destination that is
+   * not a pod.
+   */
   lets(packet: Packet): boolean {
     const { sender, ip } = packet
     if (!sender || !this.#kernel.policies.isActive) return true

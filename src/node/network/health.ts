@@ -1,6 +1,9 @@
 import type { HttpResponse } from '../../userland/net/network'
 
-/** What kube-proxy tells balancers at a service's `healthCheckNodePort`. */
+/**
+ * Builds kube-proxy's response to a load balancer's health check on a Service's
+ * `healthCheckNodePort`. The counterpart of kube-proxy's `ServiceHealthServer`.
+ */
 export function healthAnswer(service: string, localEndpoints: number): HttpResponse {
   const [namespace, name] = service.split('/')
   const told = { service: { namespace, name }, localEndpoints, serviceProxyHealthy: true }

@@ -9,20 +9,28 @@ import { RouteTable } from './route-table'
 import { RuleTable } from './rule-table'
 import { VirtualServers } from './virtual-servers'
 
-/** Where a pod looks for names: the text of its `/etc/resolv.conf`, and its `hostAliases`. */
+/**
+ * A pod's name resolution settings: the contents of its `/etc/resolv.conf`, and its `hostAliases`.
+ */
 export interface PodNames {
   readonly resolver: string
   aliases(): string
 }
 
-/** What is behind a pod's address. The shape is the runtime's own (see its pod network). */
+/**
+ * The pod behind an IP address. This interface must match the `PodPort` that the container runtime
+ * declares.
+ */
 export interface PodPort {
   readonly namespace: string
   readonly name: string
-  /** As they were when it started. */
+  /** The pod's labels at the time when it started. */
   readonly labels?: Labels
   listens(port: number, protocol: Transport): boolean
-  /** Undefined: connected, but the question is not understood. */
+  /**
+   * Delivers a payload to the server on a port. Undefined if the server accepts the connection but
+   * doesn't understand the protocol.
+   */
   answer(
     port: number,
     question: NetworkPayload,
@@ -32,47 +40,52 @@ export interface PodPort {
 }
 
 /**
- * The network state of a machine's kernel: it survives the processes that wrote it and is lost with
- * the machine's power.
+ * The network state in a machine's Linux kernel. It outlives the processes that wrote it, and is
+ * lost at power-off.
  */
 export interface KernelNetwork {
-  /** Pods in the pod network, by address. */
+  /** The pods attached to the pod network, by IP address. */
   readonly pods: Map<string, PodPort>
-  /** The address of the other family, by each address of a pod that has two. */
+  /** Maps each address of a dual-stack pod to its address in the other IP family. */
   readonly otherFamily: Map<string, string>
-  /** The machine's own address of IPv6, where it has one. */
+  /** The machine's IPv6 address. Undefined if it has none. */
   ip6?: string
-  /** Pods that share the machine's own network, by sandbox. */
+  /** The `hostNetwork` pods, by sandbox ID. */
   readonly hostPods: Map<string, PodPort>
-  /** Ports of the machine that lead to a pod. */
+  /** The `hostPort` mappings to pod addresses, keyed by `hostPortKey`. */
   readonly hostPorts: Map<string, { readonly ip: string; readonly port: number }>
   readonly rules: RuleTable
-  /** By which its kube-proxy has written the rules. */
+  /** The settings of the kube-proxy that wrote `rules`. */
   proxy: ProxySettings
-  /** Hears that somebody has taken all rules away. */
+  /** Called after `kube-proxy --cleanup` has flushed all Service rules. */
   onFlushed?: () => void
-  /** What a kube-proxy left behind when another mode was chosen, until somebody cleans up. */
+  /**
+   * The rules that kube-proxy's previous mode left behind. They remain until they are cleaned up.
+   */
   left?: { readonly mode: ProxyMode; readonly rules: RuleTable } | undefined
-  /** Of IPVS. */
+  /** The IPVS state: connections, counters and scheduler positions. */
   servers: VirtualServers
-  /** Shared by all nodes where the composition root has one table for them. */
+  /** The route table. In a cluster, all nodes share one instance. */
   routes: RouteTable
   readonly policies: PolicyTable
-  /** The node's name and zone, as its Node object tells them. */
+  /** The node's name and zone, which kube-proxy copies from the Node object. */
   place: Place
-  /** The node is about to be deleted: balancers shall send it nothing new. */
+  /**
+   * Whether the node is about to be deleted. If so, kube-proxy's `/healthz` fails, so that load
+   * balancers send it no new connections.
+   */
   isLeaving?: boolean
 }
 
 export interface HostPort {
   readonly hostPort: number
-  /** Missing: any address of the machine. */
+  /** The host address to bind to. Undefined means all of the machine's addresses. */
   readonly hostIp?: string
-  /** Missing: TCP. */
+  /** The transport protocol. Undefined means TCP. */
   readonly protocol?: 'udp' | 'sctp'
 }
 
-/** Under which a port of the machine is found in `hostPorts`. */
+/** Returns the key of a host port in `KernelNetwork.hostPorts`. */
 export const hostPortKey = ({
   hostIp = '',
   hostPort,
@@ -83,7 +96,10 @@ export const hostPortKey = ({
   readonly protocol?: Transport
 }): string => `${hostIp}:${hostPort}/${protocol}`
 
-/** The rules by which IPVS works, those that another mode has left behind included. */
+/**
+ * Returns the rules programmed into IPVS: the current rules in IPVS mode, or those left over from
+ * it. Undefined if there are neither.
+ */
 export function virtualRules({ proxy, rules, left }: KernelNetwork): RuleTable | undefined {
   if (proxy.mode === 'ipvs') return rules
   return left?.mode === 'ipvs' ? left.rules : undefined

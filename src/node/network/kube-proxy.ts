@@ -18,28 +18,31 @@ import { serviceRules } from './rules'
 import { VirtualServers } from './virtual-servers'
 
 export interface KubeProxyOptions {
-  /** `host:port` of the API server or the balancer before it. */
+  /** The `host:port` of the API server, or of the load balancer in front of it. */
   readonly server: string
   readonly nodeName: string
-  /** Missing: as usual. */
+  /** The proxy mode and its options. Undefined means `defaultProxySettings`. */
   readonly settings?: ProxySettings
 }
 
 const serviceIndex = 'service'
-/** Whose value is another proxy's name leaves a service to that one. */
+/** kube-proxy ignores Services with this label, which assigns them to another service proxy. */
 const otherProxyLabel = 'service.kubernetes.io/service-proxy-name'
 const zoneLabel = 'topology.kubernetes.io/zone'
 const deprecation =
   "The ipvs proxier is now deprecated and may be removed in a future release. Please use 'nftables' instead."
-/** `syncPeriod` of its configuration, as kubeadm leaves it. */
+/**
+ * How often kube-proxy checks whether its rules were flushed: the default `syncPeriod` in kubeadm's
+ * configuration.
+ */
 const monitorPeriod: Micros = seconds(30)
-/** By it the cluster autoscaler says that a node will be gone in a moment. */
+/** The taint that the cluster autoscaler puts on a node that it is about to delete. */
 const leavingTaint = 'ToBeDeletedByClusterAutoscaler'
 
 /**
- * The node's service proxy. Watches Services, EndpointSlices and its own Node, and keeps the kernel's
- * rules in line; the kernel goes on with the last ones when this process dies. Network policies are
- * written here too, for want of a network daemon of their own.
+ * kube-proxy: watches Services, EndpointSlices and its own Node, and syncs the Service rules in the
+ * Linux kernel. The last rules stay in effect if the process dies. It also hosts the NetworkPolicy
+ * agent, because there is no separate network plugin daemon.
  */
 export function kubeProxy(options: KubeProxyOptions): ProcessFactory {
   return (env) => new KubeProxy(env, options)
@@ -110,8 +113,9 @@ export class KubeProxy implements Process {
   }
 
   /**
-   * Rules of nftables go at once when another mode begins, and make room for none but their own. The
-   * other two modes leave what they wrote to one another, and to whoever runs `--cleanup`.
+   * Removes the previous mode's rules when switching to or from nftables, like kube-proxy's
+   * `platformCleanup`. The iptables and IPVS modes leave each other's rules in place until
+   * `kube-proxy --cleanup` runs.
    */
   #cleanUp(): void {
     const { proxy, rules } = this.#kernel
@@ -124,7 +128,9 @@ export class KubeProxy implements Process {
     if (rules.isEmpty || proxy.mode === mode) this.#kernel.proxy = this.#settings
   }
 
-  /** From here on the machine works by this mode. */
+  /**
+   * Makes this process's mode the active one, and retains the previous mode's rules as leftovers.
+   */
   #takeOver(): void {
     const { proxy, rules } = this.#kernel
     if (proxy === this.#settings) return
@@ -132,7 +138,10 @@ export class KubeProxy implements Process {
     this.#kernel.proxy = this.#settings
   }
 
-  /** It looks for a chain of its own every so often, and writes all anew where that is gone. */
+  /**
+   * Schedules a full resync after the rules were flushed. Real kube-proxy notices a flush when it
+   * next polls for its canary chain.
+   */
   #restoreLater(): void {
     const { clock } = this.#env
     const restore = () => {
@@ -153,6 +162,7 @@ export class KubeProxy implements Process {
     this.#sync()
   }
 
+  /** Marks a Service as changed and schedules a sync, at most once per `minSyncPeriod`. */
   #touch(key: string): void {
     this.#dirty.add(key)
     if (!this.#synced || this.#scheduled) return
@@ -163,6 +173,10 @@ export class KubeProxy implements Process {
     clock.after(Math.max(0, next), () => this.#sync(), 'proxy.sync')
   }
 
+  /**
+   * kube-proxy's `syncProxyRules`: rewrites the rules of the Services that have changed since the
+   * last sync.
+   */
   #sync(): void {
     this.#scheduled = false
     this.#lastSync = this.#env.clock.monotonic()
@@ -178,7 +192,10 @@ export class KubeProxy implements Process {
     this.#dirty.clear()
   }
 
-  /** Endpoints are chosen by where the node itself is. */
+  /**
+   * Copies the Node's zone and deletion state to the Linux kernel state, for endpoint selection and
+   * health checks.
+   */
   #locate({ metadata: { name, labels, deletionTimestamp }, spec }: Node): void {
     const isTainted = spec?.taints?.some(({ key }) => key === leavingTaint) === true
     this.#kernel.isLeaving = isTainted || deletionTimestamp !== undefined

@@ -6,14 +6,17 @@ import { type Micros, millis, seconds } from '../../sim/time'
 import { Forwarder } from './forwarder'
 
 export interface LoadBalancerOptions {
-  /** `host:port` of each API server. */
+  /** The `host:port` of each API server. */
   readonly backends: readonly string[]
   readonly listen?: number
   readonly healthPath?: string
   readonly healthInterval?: Micros
 }
 
-/** HAProxy's `inter`, `downinter` and `fastinter`: a backend that has failed once is asked again soon. */
+/**
+ * The health check intervals: HAProxy's `inter`, `downinter` and `fastinter`. A backend that has
+ * failed one check is rechecked at the fast interval.
+ */
 const intervalDefault: Micros = seconds(4)
 const downInterval: Micros = seconds(2)
 const fastInterval: Micros = millis(500)
@@ -30,9 +33,10 @@ interface Backend {
 }
 
 /**
- * A balancer of connections before the API servers. A client (a process of a machine) stays with one
- * healthy backend, the one with the fewest clients when it came. A backend that fails two health
- * checks in a row loses its clients: what is under way is reset, and the next request goes elsewhere.
+ * The TCP load balancer in front of the API servers, modeled on HAProxy. Each client (a process on
+ * a machine) sticks to the healthy backend that had the fewest clients when it first connected.
+ * After two consecutive failed health checks, a backend's in-flight requests are reset and its
+ * clients move elsewhere.
  */
 export function loadBalancer(options: LoadBalancerOptions): ProcessFactory {
   return (env) => new LoadBalancer(env, options)
@@ -43,10 +47,13 @@ export class LoadBalancer implements Process {
   readonly #options: LoadBalancerOptions
   readonly #backends: readonly Backend[]
   readonly #assigned = new Map<string, Backend>()
-  /** The names of clients by the peer that the network tells: requests are many. */
+  /**
+   * Caches each client's `machine/process` name, keyed weakly by its `Peer`, to avoid building the
+   * string on every request.
+   */
   readonly #names = new WeakMap<Peer, string>()
   readonly #requests: Forwarder<Backend>
-  /** Carries those who only look, beside the run. */
+  /** Forwards the read-only requests that run on the mirror, where they can't affect the run. */
   readonly #looks: Forwarder<Backend>
 
   constructor(env: ProcessEnv, options: LoadBalancerOptions) {
@@ -102,7 +109,10 @@ export class LoadBalancer implements Process {
     })
   }
 
-  /** It may be down or not, or no other would do. */
+  /**
+   * Whether to check a backend at the fast interval: it is healthy but failed its last check, or no
+   * backend is healthy at all.
+   */
   #isInDoubt({ healthy, failures }: Backend): boolean {
     if (healthy) return failures > 0
     return !this.#backends.some((other) => other.healthy)
@@ -142,7 +152,10 @@ export class LoadBalancer implements Process {
     return best
   }
 
-  /** Where the client is, or else where fewest are. */
+  /**
+   * Returns the client's current backend if it is usable, or else the healthy backend with the
+   * fewest clients.
+   */
   #best(peer: Peer, not: Backend | undefined): Backend | undefined {
     const present = this.#assigned.get(this.#nameOf(peer))
     if (present?.healthy && present !== not) return present
@@ -154,7 +167,10 @@ export class LoadBalancer implements Process {
     return best
   }
 
-  /** The client's connection was refused: another backend gets it, this one not twice. */
+  /**
+   * Moves a client to another backend after its connection was refused. If there is no other, the
+   * client is left unassigned.
+   */
   #leave(peer: Peer, backend: Backend): void {
     const other = this.#choose(peer, backend)
     if (!other) this.#assigned.delete(this.#nameOf(peer))

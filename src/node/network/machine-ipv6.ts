@@ -1,13 +1,19 @@
-/** The site's network of IPv6. Where it is used, a machine has the end of its IPv4 address in it. */
+/**
+ * The site's IPv6 prefix. A machine's IPv6 address is this prefix followed by the last two bytes of
+ * its IPv4 address.
+ */
 const prefix = 'fd00:192:168::'
 
-/** `192.168.1.2` has `fd00:192:168::102`. */
+/** Returns a machine's IPv6 address: `192.168.1.2` becomes `fd00:192:168::102`. */
 export function ipv6OfMachine(ip: string): string {
   const [, , high = 0, low = 0] = ip.split('.').map(Number)
   return `${prefix}${(high * 256 + low).toString(16)}`
 }
 
-/** The other way round; undefined for what is no machine's address. */
+/**
+ * Returns the IPv4 address of the machine with this IPv6 address. Undefined if it is not a
+ * machine's address.
+ */
 export function machineOfIpv6(address: string): string | undefined {
   if (!address.startsWith(prefix)) return undefined
   const end = address.slice(prefix.length)

@@ -9,8 +9,9 @@ import { type ProxyMode, usualSettings } from './proxy-settings'
 import { serviceRules } from './rules'
 import { podPort, type TestNode, type TestPod, World } from './testing/world'
 
-// The connectivity matrix: random clusters and requests against a short reference of who may answer.
-// KUBARIUM_CASES=2000 plays more of them, KUBARIUM_SEED others.
+// The connectivity matrix: checks random Services and requests against a small reference model of
+// which pods may respond. KUBARIUM_CASES=2000 runs more cases, and KUBARIUM_SEED selects different
+// ones.
 
 const cases = Number(process.env.KUBARIUM_CASES ?? 250)
 const random = randomStream(Number(process.env.KUBARIUM_SEED ?? 1), 'matrix')
@@ -18,7 +19,7 @@ const pick = <T>(list: readonly T[]): T => list[random.below(list.length)] as T
 const chance = (percent: number) => random.below(100) < percent
 
 const world = new World()
-/** The node on which the proxies of Ingresses and Gateways run. */
+/** The node on which the Ingress and Gateway proxies run. */
 const entry = world.nodes[1] as TestNode
 const proxies = new ProxyPods(world, entry)
 const balancerIp = '203.0.113.7'
@@ -61,11 +62,11 @@ interface Case {
   readonly internal: 'Cluster' | 'Local'
   readonly external: 'Cluster' | 'Local'
   readonly isHinted: boolean
-  /** Of the pod IP and the host port. */
+  /** The pod that the `pod IP` and `host port` cases connect to. */
   readonly target: TestPod
-  /** Of the node port, the host port and the ingress controller, which are asked there. */
+  /** The node that the `node port`, `host port` and `ingress` cases connect to. */
   readonly node: TestNode
-  /** Who answers for the balancer's address. */
+  /** The node that announces the load balancer's address. */
   readonly speaker: TestNode
 }
 
@@ -99,7 +100,7 @@ function randomCase(): Case {
   }
 }
 
-/** Tells all nodes of the services, as kube-proxy would. */
+/** Writes the Service rules to every node, as kube-proxy would. */
 function install(given: Case): void {
   const { pods, protocol, internal, external, isHinted, target } = given
   const ports = [{ port: 80, nodePort, protocol: protocol.toUpperCase() }]
@@ -163,7 +164,10 @@ function install(given: Case): void {
 
 type Expected = readonly string[] | 'refused' | 'timed out' | 'resolve' | 'no endpoint'
 
-/** Who may answer, said as briefly as the documentation does. */
+/**
+ * The reference model: returns the pods that may respond, or the expected failure, according to the
+ * Kubernetes documentation.
+ */
 function reference(given: Case, mode: ProxyMode): Expected {
   const { from, kind, protocol, pods, target, node, speaker } = given
   const { internal, external, isHinted } = given
@@ -182,7 +186,7 @@ function reference(given: Case, mode: ProxyMode): Expected {
     if (found) return names(found)
     return usable.length === 0 ? 'refused' : 'timed out'
   }
-  // IPVS has one list of servers for an address, and those elsewhere in it when none is here.
+  // IPVS has one server list per address, which falls back to remote endpoints if none is local.
   const virtual = (at: TestNode, isAnswered: boolean): Expected => {
     const found = local(at)
     return found === 'timed out' && isAnswered ? cluster(at) : found
@@ -191,7 +195,8 @@ function reference(given: Case, mode: ProxyMode): Expected {
   if (kind === 'host port') return node === target.node ? names([target]) : 'refused'
   if (kind === 'ingress' || kind === 'gateway') {
     if (kind === 'ingress' && node !== entry) return 'refused'
-    // Only with IPVS do nodes have a Gateway's address. Elsewhere what no rule takes is lost.
+    // Only in IPVS mode do nodes own a Gateway's address. In other modes, unmatched packets are
+    // dropped.
     if (protocol !== 'tcp') return kind === 'gateway' && !isVirtual ? 'timed out' : 'refused'
     return of('ready').length > 0 ? names(of('ready')) : 'no endpoint'
   }
@@ -234,20 +239,20 @@ const addresses: { readonly [kind in Kind]: (given: Case) => readonly [string, n
 }
 
 it.each(['iptables', 'ipvs', 'nftables'] as const)(
-  `connects as the reference says in ${cases} random cases, in mode %s`,
+  `matches the reference model in ${cases} random cases, in mode %s`,
   (mode) => {
     for (const { kernel } of world.nodes) kernel.proxy = { ...usualSettings, mode }
     const seen = new Set<string>()
     for (let i = 0; i < cases; i++) {
       const given = randomCase()
       install(given)
-      // Routers lead an external IP to a node of their choice: to this one.
+      // Routers may send an external IP to any node; this test routes it to the speaker.
       const machine = given.speaker.name
       for (const ip of [balancerIp, externalIp, gatewayIp])
         world.publicAddresses.publish(ip, { machine })
       const [host, port] = addresses[given.kind](given)
       const answer = world.ask(given.from, host, port, given.protocol)
-      // A proxy hands on which pod it asked.
+      // The response header that names the pod also survives a proxy.
       const pod = answer.headers?.pod && `default/${answer.headers.pod}`
       const error = answer.status === 503 ? 'no endpoint' : (answer.error ?? '')
       const expected = reference(given, mode)

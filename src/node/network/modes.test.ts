@@ -10,10 +10,10 @@ import { podPort, type TestPod, World } from './testing/world'
 
 const clusterIp = '10.96.0.9'
 const nodePort = 30_080
-/** `ping` asks there. */
+/** The port number that stands for an ICMP echo request (`ping`). */
 const echo = 0
 
-describe('what differs by the mode of kube-proxy', () => {
+describe('differences between kube-proxy modes', () => {
   let world: World
   let pods: readonly TestPod[]
   beforeEach(() => {
@@ -58,13 +58,16 @@ describe('what differs by the mode of kube-proxy', () => {
     ['iptables', 'No route to host', 'No route to host', 'No route to host'],
     ['ipvs', 'Connection refused', 'Connection refused', 'No route to host'],
     ['nftables', 'Connection timed out', 'Connection refused', 'Connection timed out'],
-  ] as const)('%s: an echo, a wrong port, an address of nobody', (mode, ping, wrong, nobody) => {
-    const range = parseRange('10.96.0.0/16')
-    install({ mode, serviceRanges: range ? [range] : [] })
-    expect(ask(clusterIp, echo).error).toBe(ping)
-    expect(ask(clusterIp, 81).error).toBe(wrong)
-    expect(ask('10.96.7.7', 80).error).toBe(nobody)
-  })
+  ] as const)(
+    '%s: errors for a ping, a wrong port and an unassigned cluster IP',
+    (mode, ping, wrong, nobody) => {
+      const range = parseRange('10.96.0.0/16')
+      install({ mode, serviceRanges: range ? [range] : [] })
+      expect(ask(clusterIp, echo).error).toBe(ping)
+      expect(ask(clusterIp, 81).error).toBe(wrong)
+      expect(ask('10.96.7.7', 80).error).toBe(nobody)
+    },
+  )
 
   it.each([
     [{ mode: 'iptables' }, true, true],
@@ -83,7 +86,7 @@ describe('what differs by the mode of kube-proxy', () => {
   const asked = (count: number) =>
     Array.from({ length: count }, () => ask().pod?.slice(-1)).join('')
 
-  it('lets IPVS choose as its scheduler does', () => {
+  it('selects endpoints with the configured IPVS scheduler', () => {
     install({ mode: 'ipvs' })
     expect(asked(6)).toBe('012012')
     install({ mode: 'ipvs', scheduler: 'sh' })
@@ -95,7 +98,7 @@ describe('what differs by the mode of kube-proxy', () => {
   })
 
   it.each(['lc', 'wlc', 'sed', 'nq', 'lblc'])(
-    '%s sends others past a server that still thinks',
+    '%s routes new connections around a server with a pending request',
     (scheduler) => {
       install({ mode: 'ipvs', scheduler })
       const [slow] = pods as [TestPod]
@@ -107,24 +110,25 @@ describe('what differs by the mode of kube-proxy', () => {
       const { namespace, name } = slow
       slow.node.kernel.pods.set(slow.ip, { namespace, name, listens: () => true, answer })
       const answers = Array.from({ length: 6 }, () => ask().status)
-      // The first server is asked first, and whoever keeps to it leaves when others have nothing to do.
+      // The first server gets the first request. lblc stays with it until it is overloaded and
+      // another server is idle.
       expect(requests).toBe(scheduler === 'lblc' ? 2 : 1)
       expect(answers.filter((status) => status === 200)).toHaveLength(6 - requests)
     },
   )
 
-  it('keeps a client apart for each address in IPVS', () => {
+  it('tracks session affinity separately for each virtual address in IPVS mode', () => {
     const affinity = { sessionAffinity: 'ClientIP' }
     install({ mode: 'ipvs' }, affinity)
     const first = ask().pod
     for (let i = 0; i < 3; i++) expect(ask().pod).toBe(first)
-    // By the port of the node the same client is somebody new, and the next server's turn.
+    // Through the node port, the same client has no affinity yet and is scheduled again.
     const other = world.ask(client(), node().ip, nodePort).pod
     expect(world.ask(client(), node().ip, nodePort).pod).toBe(other)
     expect(node().kernel.rules.affinity.size).toBe(2)
   })
 
-  it('refuses in IPVS where the policy Local drops, unless the Service is for the outside, too', () => {
+  it('rejects instead of dropping in IPVS mode without a local endpoint, and falls back if the Service is exposed', () => {
     const inside = { internalTrafficPolicy: 'Local', ports: [{ port: 80 }] }
     install({ mode: 'iptables' }, inside, [1])
     expect(ask().error).toBe('Connection timed out')
@@ -134,7 +138,7 @@ describe('what differs by the mode of kube-proxy', () => {
     expect(ask().pod).toBe('default/web-1')
   })
 
-  it('counts what IPVS has led to a server', () => {
+  it('counts the connections and bytes that IPVS forwards to a server', () => {
     install({ mode: 'ipvs' }, {}, [1])
     ask()
     ask()

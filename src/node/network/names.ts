@@ -4,8 +4,9 @@ import type { KernelNetwork } from './kernel'
 import { addressesOf } from './service-names'
 
 /**
- * Names in the lab's own requests, from a machine or from outside: found in the node's rules and
- * routes, whether the cluster has a name server or not. Pods ask theirs.
+ * Resolves names for the lab's requests from a machine or from outside the cluster. It uses the
+ * node's Service rules and routes, and therefore works without cluster DNS. Pods query their own
+ * name servers instead.
  */
 export class MachineNames {
   readonly #kernel: KernelNetwork
@@ -14,7 +15,9 @@ export class MachineNames {
     this.#kernel = kernel
   }
 
-  /** One of its addresses. */
+  /**
+   * Resolves a host to one of its addresses, chosen at random. Undefined if the name is unknown.
+   */
   one(host: string, namespace: string, random: Random): string | undefined {
     if (parseAddress(host) !== undefined) return canonicalAddress(host)
     const { rules, routes } = this.#kernel

@@ -149,7 +149,7 @@ describe('traffic between pods', () => {
     })
   })
 
-  it('fails as in life', () => {
+  it('fails with the same errors as a real network', () => {
     const { api, workers } = cluster()
     const [one, two] = workers as [Machine, Machine]
     const pods = [runWeb(api, 'b', 'worker-2')]
@@ -163,7 +163,7 @@ describe('traffic between pods', () => {
     expect(ask(api, one, 'node', address).error).toBe('Connection timed out')
   })
 
-  it('keeps a client at its backend, and keeps rules without kube-proxy', () => {
+  it('maintains session affinity and Service rules after kube-proxy is killed', () => {
     const { api, workers } = cluster()
     const [one] = workers as [Machine, Machine]
     const pods = [runWeb(api, 'a', 'worker-1'), runWeb(api, 'b', 'worker-2')]
@@ -176,7 +176,7 @@ describe('traffic between pods', () => {
 })
 
 describe('the load balancer', () => {
-  it('leads clients away from a dead master, and back to life', () => {
+  it('routes around a failed master, and marks it healthy again after it restarts', () => {
     const api = apiFixture({ masters: 3 })
     const balancer = api.sim.addMachine({
       id: 'lb-1',

@@ -3,7 +3,7 @@ import { type HttpResponse, type NetworkPayload, transportOf } from '../../userl
 import type { PodIdentity } from './policies'
 import type { Way } from './way'
 
-/** A request on its way through the cluster's network. */
+/** A request in transit through the cluster's network. One packet carries the entire request. */
 export interface Packet {
   readonly source: string
   readonly ip: string
@@ -11,25 +11,35 @@ export interface Packet {
   /** The source that the server sees, if a pod sent the packet to its own loopback address. */
   readonly loopback?: string
   readonly question: NetworkPayload
-  /** How long the sender waits for an answer. */
+  /** How long the sender waits for a response. */
   readonly patience: Micros
-  /** The destination was rewritten already: no service rule applies twice. */
+  /**
+   * Whether DNAT has already rewritten the destination, in which case Service rules are not applied
+   * again.
+   */
   readonly translated: boolean
   /**
-   * From the internet: it reaches only what is exposed. `stray`: no machine has the address, and it
-   * came to a node, which may know it as one of the `externalIPs` of a Service.
+   * Set if the packet comes from the internet, and can therefore reach only exposed addresses.
+   * `stray` means that no machine owns the address and the packet was sent to some node, whose
+   * rules may match it as one of a Service's `externalIPs`.
    */
   readonly foreign?: 'routed' | 'stray'
-  /** By way of this machine, from a computer beside the cluster. */
+  /**
+   * Set if this node sends the packet on behalf of a machine outside the cluster, which tunneled
+   * the request here.
+   */
   readonly isGuest?: true
-  /** The pod that sent it, as a plugin's overlay tells the other end. */
+  /**
+   * The identity of the sending pod, which a network plugin's overlay carries to the destination
+   * node.
+   */
   readonly sender?: PodIdentity
   /**
-   * The sender's address gives way to a machine's: `due` when it leaves this machine or arrives, `done`
-   * when another machine did it.
+   * The state of source NAT. `due`: the source must be replaced with this machine's address when
+   * the packet leaves or is delivered. `done`: another machine has replaced it.
    */
   readonly masquerade?: 'due' | 'done'
-  /** Of a request whose way somebody wants to see. */
+  /** The trace in which hops are recorded. Undefined unless the request is traced. */
   readonly way?: Way
 }
 
@@ -37,13 +47,13 @@ export type Reply =
   | {
       readonly type: 'answer'
       readonly given: HttpResponse
-      /** Missing: the machine itself. */
+      /** The pod that responded, as `namespace/name`. Undefined if the machine itself responded. */
       readonly pod?: string
       readonly node: string
     }
   | { readonly type: 'failed'; readonly error: string }
 
-/** The transport as API objects spell it. */
+/** Returns a payload's transport protocol as the Kubernetes API spells it. */
 export const protocolNameOf = (question: NetworkPayload): 'TCP' | 'UDP' | 'SCTP' =>
   names[transportOf(question)]
 

@@ -12,19 +12,25 @@ import {
   type PodPort,
 } from './kernel'
 
-/** One of each family that the node has a range of. */
+/** A pod's addresses: one for each IP family in which the node has a pod CIDR. */
 type Addresses = readonly [ip: string, secondIp?: string]
 
-/** More addresses than any node has pods: a range of IPv6 has far more. */
+/**
+ * Caps the part of a pod CIDR that is allocated from. It exceeds any node's pod count, but an IPv6
+ * range is far larger.
+ */
 const offsetMax = 2 ** 24
-/** The first two addresses of a range are the network's and the bridge's. */
+/**
+ * The offset of the first pod address. The first two addresses of a range are the network's and the
+ * bridge's.
+ */
 const firstUsable = 2
 
 /**
- * The CNI plugin of a node (bridge and host-local in one): addresses from the node's pod range, the
- * next free one after the last given, so that an address is not used again at once. Where there is a
- * range of the other family, a pod has the same place in both. The routers are told of the ranges, as
- * daemons that speak BGP do.
+ * A node's CNI plugin, combining `bridge`, `host-local` and `portmap`. It allocates the next free
+ * address after the last one allocated, so that an address isn't reused at once. A dual-stack pod
+ * has the same offset in both ranges. The ranges are advertised to the site's routers, as a BGP
+ * daemon would do.
  */
 export class PodNetwork {
   readonly #env: ProcessEnv
@@ -111,7 +117,7 @@ export class PodNetwork {
     this.#portsOf.clear()
   }
 
-  /** What a pod's program asks a server. */
+  /** Sends a request from a program in a pod to a server. */
   ask(fromIp: string, to: Target, question: NetworkPayload, timeout: Micros): Future<HttpOutcome> {
     const datapath = this.#datapath
     if (datapath) return datapath.send({ ip: fromIp }, to, question, timeout)

@@ -20,7 +20,10 @@ function door(port: number, protocol = 'TCP'): Door {
   return { port, protocol, named: (name) => (name === 'http' ? 8080 : undefined) }
 }
 
-/** `open`: no policy isolates the pod; else who allows the connection, or `dropped`. */
+/**
+ * Returns `open` if no policy isolates the pod, else the policy that allows the connection, else
+ * `dropped`.
+ */
 function verdict(
   specs: readonly NetworkPolicySpec[],
   peer: Party,
@@ -46,7 +49,7 @@ describe('network policies', () => {
   const guest = at('10.244.2.2', stranger)
   const machine = at('192.168.1.9')
 
-  it('isolate only the pods they select, in the directions they name', () => {
+  it('isolate only the pods that they select, and only in their policy types', () => {
     expect(verdict([], friend)).toBe('open')
     expect(verdict([{ podSelector: selector('db') }], friend)).toBe('open')
     expect(verdict([{}], friend)).toBe('dropped')
@@ -58,12 +61,16 @@ describe('network policies', () => {
   })
 
   it.each([
-    ['pods of the own namespace', { podSelector: selector('client') }, [true, false, false]],
-    ['all pods of the own namespace', { podSelector: {} }, [true, false, false]],
+    [
+      'selected pods in the same namespace',
+      { podSelector: selector('client') },
+      [true, false, false],
+    ],
+    ['all pods in the same namespace', { podSelector: {} }, [true, false, false]],
     ['namespaces', { namespaceSelector: { matchLabels: { team: 'blue' } } }, [false, true, false]],
     ['all pods anywhere', { namespaceSelector: {} }, [true, true, false]],
     [
-      'pods in namespaces: both must fit',
+      'only pods that match both selectors',
       { namespaceSelector: { matchLabels: { team: 'blue' } }, podSelector: selector('web') },
       [false, false, false],
     ],
@@ -92,7 +99,7 @@ describe('network policies', () => {
     [{ port: 'http' }, door(8080), true],
     [{ port: 'http' }, door(80), false],
     [{ port: 'https' }, door(443), false],
-  ])('allow the port %j: %#', (port, to, passes) => {
+  ])('match the port rule %j (case %#)', (port, to, passes) => {
     expect(verdict([{ ingress: [{ ports: [port] }] }], friend, to)).toBe(
       passes ? 'shop/p0' : 'dropped',
     )

@@ -1,3 +1,4 @@
+// Compiles and evaluates NetworkPolicies, independently of any node's state.
 import type {
   IPBlock,
   NetworkPolicy,
@@ -12,14 +13,14 @@ import {
   selectorRequirements,
 } from '../../api/machinery/selectors'
 
-/** A pod, as far as policies look at it. */
+/** The attributes of a pod that NetworkPolicies select on. */
 export interface PodIdentity {
   readonly namespace: string
   readonly name: string
   readonly labels: Labels
 }
 
-/** One end of a connection. Without a pod: a machine, or something outside the cluster. */
+/** One end of a connection. `pod` is undefined for a machine or an address outside the cluster. */
 export interface Party {
   readonly ip: string
   readonly pod?: PodIdentity
@@ -27,34 +28,38 @@ export interface Party {
 
 export type Direction = 'ingress' | 'egress'
 
-/** What is asked at the pod that is connected to. */
+/** The destination port of a connection, which the `ports` of a policy rule are matched against. */
 export interface Door {
   readonly port: number
-  /** `TCP`, `UDP` or `SCTP`. */
+  /** The transport protocol: `TCP`, `UDP` or `SCTP`. */
   readonly protocol: string
-  /** Number of a port that a container of that pod declares by name. */
+  /**
+   * Resolves a named container port of the destination pod. Undefined if the pod has no such port.
+   */
   readonly named: (name: string, protocol: string) => number | undefined
 }
 
-/** What the policies that isolate a pod say of a connection. Keys are `namespace/name`. */
+/**
+ * The result of evaluating the policies that isolate a pod. Policies are given as `namespace/name`.
+ */
 export interface PolicyVerdict {
   readonly isolatedBy: readonly string[]
-  /** Missing: none of them allows it. */
+  /** The first policy that allows the connection. Undefined if none does. */
   readonly allowedBy?: string
 }
 
 interface Rule {
-  /** Missing: everybody. */
+  /** The peers that the rule allows. Undefined allows all peers. */
   readonly peers?: readonly Peer[]
-  /** Missing: all ports. */
+  /** The ports that the rule allows. Undefined allows all ports. */
   readonly ports?: readonly NetworkPolicyPort[]
 }
 
 interface Peer {
   readonly block?: { readonly range: AddressRange; readonly except: readonly AddressRange[] }
-  /** Missing: those of the policy's own namespace. */
+  /** The namespace selector. Undefined selects the policy's own namespace. */
   readonly namespaces?: Requirements
-  /** Missing: all. */
+  /** The pod selector. Undefined selects all pods. */
   readonly pods?: Requirements
 }
 
@@ -62,7 +67,9 @@ export interface Policy {
   readonly key: string
   readonly namespace: string
   readonly selects: Requirements
-  /** Missing: the policy does not isolate in that direction. */
+  /**
+   * The rules for each direction. Undefined if the policy doesn't isolate pods in that direction.
+   */
   readonly ingress?: readonly Rule[]
   readonly egress?: readonly Rule[]
 }
@@ -107,8 +114,8 @@ function blockOf({ cidr, except = [] }: IPBlock): NonNullable<Peer['block']> {
 }
 
 /**
- * Whether the policies of `subject`'s namespace let it have a connection. Undefined: none of them
- * isolates it in that direction, so that everything passes.
+ * Evaluates a connection of `subject` against the policies of its namespace. Undefined if no policy
+ * isolates the pod in that direction, in which case all traffic is allowed.
  */
 export function judge(
   policies: readonly Policy[],

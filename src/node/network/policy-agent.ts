@@ -15,8 +15,8 @@ interface Sources {
 }
 
 /**
- * Keeps the kernel's network policies in line with the API, as the agent of a network plugin does on
- * each node. It watches pods of its node and namespaces only while there is a policy.
+ * Syncs NetworkPolicies from the API server into the node's policy table, like a network plugin's
+ * node agent. It watches namespaces and the node's pods only while at least one policy exists.
  */
 export class PolicyAgent {
   readonly #env: ProcessEnv
@@ -51,7 +51,7 @@ export class PolicyAgent {
     if (this.#table.keys().length > 0) this.#env.spawn(this.#forget())
   }
 
-  /** Policies that went while no agent ran. */
+  /** Removes the policies that were deleted while no agent was running. */
   *#forget(): Task<void> {
     yield* wait(this.#policies.hasSynced)
     for (const key of this.#table.keys()) {

@@ -5,7 +5,8 @@ import { randomStream } from '../../sim/random'
 import { policyOf } from './policies'
 import { podPort, type TestNode, type TestPod, World } from './testing/world'
 
-// Random policies and connections against a reference that reads the policies as the API describes them.
+// Checks random policies and connections against a reference model that follows the NetworkPolicy
+// API documentation.
 
 const cases = Number(process.env.KUBARIUM_CASES ?? 250)
 const random = randomStream(Number(process.env.KUBARIUM_SEED ?? 1), 'policies')
@@ -99,7 +100,7 @@ function fits(peer: NetworkPolicyPeer, end: End, namespace: string): boolean {
   return !podSelector || selects(podSelector, end.labels)
 }
 
-/** Whether a pod's policies let it have the other end, at `podPort` over TCP. */
+/** Whether a pod's policies allow a TCP connection on `podPort` from or to the other end. */
 function allows(policies: readonly NetworkPolicy[], pod: TestPod, other: End, way: 'in' | 'out') {
   const type = way === 'in' ? 'Ingress' : 'Egress'
   const isolating = policies.filter(({ metadata, spec }) => {
@@ -131,7 +132,7 @@ function reference(policies: readonly NetworkPolicy[], from: End, to: TestPod): 
 }
 
 it(
-  `lets through what the reference does in ${cases} random cases`,
+  `allows the same connections as the reference model in ${cases} random cases`,
   () => {
     for (const node of world.nodes) {
       for (const namespace of names) {

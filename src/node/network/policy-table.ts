@@ -9,26 +9,29 @@ import {
   type PolicyVerdict,
 } from './policies'
 
-/** What the node knows of those whom policies name. */
+/** The informer caches that provide the labels and named ports for evaluating policies. */
 export interface KnownObjects {
-  /** Pods of this node, by `namespace/name`. */
+  /** The pods on this node, by `namespace/name`. */
   readonly pods: { get(key: string): Pod | undefined }
   readonly namespaces: { get(name: string): Namespace | undefined }
 }
 
 const none: readonly Policy[] = []
 
-/** The network policies that a node's kernel enforces. */
+/** The NetworkPolicies that a node's Linux kernel enforces. */
 export class PolicyTable {
   readonly #byNamespace = new Map<string, readonly Policy[]>()
   #known: KnownObjects | undefined
 
-  /** False: everything passes, and nothing needs to be asked. */
+  /**
+   * Whether any policy is being enforced. If false, all traffic is allowed and evaluation can be
+   * skipped.
+   */
   get isActive(): boolean {
     return this.#known !== undefined && this.#byNamespace.size > 0
   }
 
-  /** From here on policies are enforced. */
+  /** Starts enforcing policies with these caches, or stops enforcing if `objects` is undefined. */
   know(objects: KnownObjects | undefined): void {
     this.#known = objects
   }
@@ -49,7 +52,9 @@ export class PolicyTable {
     return [...this.#byNamespace.values()].flatMap((policies) => policies.map(({ key }) => key))
   }
 
-  /** A pod of this node with the labels that it has now. */
+  /**
+   * Returns the identity of a pod on this node, with its current labels if the pod is in the cache.
+   */
   identity(pod: Omit<PodIdentity, 'labels'> & { readonly labels?: Labels }): PodIdentity {
     const { namespace, name, labels = {} } = pod
     const known = this.#known?.pods.get(`${namespace}/${name}`)
@@ -57,8 +62,8 @@ export class PolicyTable {
   }
 
   /**
-   * What the policies of `subject` say. `door` is the port of `target`, one of this node's pods, or of
-   * something that is no pod.
+   * Evaluates a connection against the policies that select `subject`. `destination.target` is the
+   * destination pod on this node, or undefined if the destination is not a pod.
    */
   judge(
     direction: Direction,

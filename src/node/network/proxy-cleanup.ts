@@ -6,7 +6,7 @@ import { VirtualServers } from './virtual-servers'
 
 const workTime = millis(200)
 
-/** `kube-proxy --cleanup`: takes away what all modes have written, and ends. */
+/** `kube-proxy --cleanup`: removes the rules of all proxy modes, and exits. */
 export const proxyCleanup: ProcessFactory = (env) => ({
   start: () => {
     const kernel = kernelNetwork(env.host)

@@ -7,7 +7,10 @@ const plain = { 'Content-Type': 'text/plain; charset=utf-8' }
 const metricsPort = ':10249'
 const notFound: HttpResponse = { status: 404, headers: plain, body: '404 page not found\n' }
 
-/** What a machine's kube-proxy tells those who ask it: balancers, and people who look for its mode. */
+/**
+ * kube-proxy's HTTP endpoints: `/healthz` and `/livez` for health checks (its `ProxyHealthServer`),
+ * and `/proxyMode`.
+ */
 export function proxyDoor(env: ProcessEnv, { path, headers }: HttpRequest): HttpResponse {
   const [asked = ''] = path.split('?')
   const { proxy, isLeaving = false } = kernelNetwork(env.host)

@@ -3,22 +3,28 @@ import { type Micros, seconds } from '../../sim/time'
 
 export type ProxyMode = 'iptables' | 'ipvs' | 'nftables'
 
-/** What a kube-proxy was told, as far as the rules of its machine depend on it. */
+/** The parts of `KubeProxyConfiguration` that affect a node's Service rules. */
 export interface ProxySettings {
   readonly mode: ProxyMode
-  /** By which IPVS chooses; the other modes leave it to chance. */
+  /** The IPVS scheduler, such as `rr`. The other modes choose endpoints at random. */
   readonly scheduler: string
-  /** At most one pass over the rules in this time. */
+  /** The minimum time between two syncs of the rules: `minSyncPeriod`. */
   readonly syncPeriodMin: Micros
-  /** Ranges of the machine's addresses at which ports of Services are open. Missing: all. */
+  /**
+   * The CIDRs of the machine's addresses on which NodePorts are open. Undefined means all
+   * addresses.
+   */
   readonly nodePortAddresses?: readonly string[]
-  /** Whether they are open at 127.0.0.1, too: iptables mode alone can do that. */
+  /**
+   * Whether NodePorts are also open on 127.0.0.1 (`localhostNodePorts`). Only iptables mode
+   * supports this.
+   */
   readonly hasLocalNodePorts: boolean
-  /** Where cluster IPs are from. */
+  /** The Service CIDRs, from which cluster IPs are allocated. */
   readonly serviceRanges?: readonly AddressRange[]
 }
 
-/** The machine's first address, whichever it is. */
+/** The `nodePortAddresses` value that stands for the node's primary addresses. */
 export const primaryAddress = 'primary'
 
 export const usualSettings: ProxySettings = {
@@ -31,10 +37,10 @@ export const usualSettings: ProxySettings = {
 export const loopback = '127.0.0.1'
 export const loopback6 = '::1'
 
-/** Whether a Service's port is open at one of the machine's addresses. */
+/** Whether NodePorts are open on one of the machine's addresses. */
 export function opensNodePorts(settings: ProxySettings, ip: string): boolean {
   const { mode, nodePortAddresses, hasLocalNodePorts } = settings
-  // The kernel has no way from there to other machines.
+  // Linux can't route packets from the IPv6 loopback address to other machines.
   if (ip === loopback6) return false
   if (ip === loopback && (mode !== 'iptables' || !hasLocalNodePorts)) return false
   if (!nodePortAddresses) return true

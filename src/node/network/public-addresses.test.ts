@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { PublicAddresses } from './public-addresses'
 
-it('who no longer answers for an address leaves it to the next one', () => {
+it('ignores a withdrawal from a machine that no longer owns the address', () => {
   const addresses = new PublicAddresses()
   addresses.publish('192.0.2.1', { machine: 'worker-1' })
   addresses.publish('192.0.2.1', { machine: 'worker-2' })

@@ -2,32 +2,38 @@ import { canonicalAddress, parseAddress } from '../../api/machinery/address-rang
 import { parseIpv4 } from '../../api/machinery/ipv4'
 import type { NetworkPayload, Transport } from '../../userland/net/network'
 
-/** Somebody on the internet. */
+/** The source address of a client on the internet. */
 export const internetIp = '198.51.100.7'
 export const internetIp6 = '2001:db8:198:51::7'
 
-/** Who gets what is sent to a public address. */
+/** The machine that receives the traffic for a public address. */
 export interface PublicRoute {
-  /** Name or address of the machine. */
+  /** The machine's name or IP address. */
   readonly machine: string
-  /** What the machine itself calls the address, where a provider translates one to one. */
+  /**
+   * The machine's private address, if a cloud provider maps the public address to it by one-to-one
+   * NAT.
+   */
   readonly inside?: string
 }
 
 /**
- * The addresses and names that the internet knows, besides the nodes' own addresses. One table for
- * the whole simulation: the composition root hands it to every process that needs it.
+ * The addresses and DNS names that are reachable from the internet, besides the nodes' own
+ * addresses. All processes of a simulation share one instance.
  */
 export class PublicAddresses {
   readonly #routes = new Map<string, PublicRoute>()
   readonly #names = new Map<string, string>()
 
-  /** From now on packets for `address` go to that machine. */
+  /** Routes packets for `address` to a machine, replacing any earlier route. */
   publish(address: string, route: PublicRoute): void {
     this.#routes.set(address, route)
   }
 
-  /** With a machine: only if packets still go to that one. */
+  /**
+   * Removes the route for an address. If `machine` is given, only a route to that machine is
+   * removed.
+   */
   withdraw(address: string, machine?: string): void {
     const isOthers = machine !== undefined && this.#routes.get(address)?.machine !== machine
     if (!isOthers) this.#routes.delete(address)
@@ -37,13 +43,16 @@ export class PublicAddresses {
     return this.#routes.get(address)
   }
 
-  /** A record in the public DNS; without an address it is taken out. */
+  /** Sets a record in the public DNS, or removes it if `address` is undefined. */
   name(host: string, address: string | undefined): void {
     if (address === undefined) this.#names.delete(host)
     else this.#names.set(host, address)
   }
 
-  /** Also names that hold their address, such as `shop.203.0.113.7.nip.io`. */
+  /**
+   * Resolves a public name, including wildcard DNS names that embed an address, such as
+   * `shop.203.0.113.7.nip.io`. Undefined if the name is unknown.
+   */
   resolve(host: string): string | undefined {
     if (parseAddress(host) !== undefined) return canonicalAddress(host)
     const [, held = ''] =
@@ -53,32 +62,44 @@ export class PublicAddresses {
   }
 }
 
-/** Under which a process provides its `Balancer` to its machine's kernel; one for each machine. */
+/**
+ * The name under which a process registers its `Balancer` with its machine. A machine has at most
+ * one.
+ */
 export const balancerServiceName = 'balancer'
 
-/** A connection, or a packet of UDP, that has come to a published address. */
+/** A connection or UDP datagram that has arrived at a published address. */
 export interface Arrival {
   readonly source: string
   readonly address: string
   readonly port: number
   readonly protocol: Transport
-  /** For balancers that read HTTP. */
+  /** The request's payload, for load balancers that route by HTTP. */
   readonly question: NetworkPayload
 }
 
-/** Where it goes on. */
+/** The backend to which a load balancer forwards a connection. */
 export interface Onward {
-  /** A node, to be asked at a port of its own, or a pod. */
+  /** The address of a node (with a NodePort in `port`) or of a pod. */
   readonly ip: string
   readonly port: number
-  /** Of a pod: the address of the machine it runs on. */
+  /** The address of the machine that the target pod runs on. Undefined if the target is a node. */
   readonly via?: string
-  /** Servers see the client's address; else the balancer's. */
+  /**
+   * Whether the client's source address is preserved. Otherwise the server sees the load balancer's
+   * address.
+   */
   readonly keepsSource?: boolean
 }
 
-/** Takes what comes to the addresses that were published for its machine. */
+/**
+ * A load balancer, which handles the traffic for the public addresses that are routed to its
+ * machine.
+ */
 export interface Balancer {
-  /** Undefined: the address is none of its own. */
+  /**
+   * Chooses the backend for a connection. Undefined if the address doesn't belong to this load
+   * balancer.
+   */
   choose(arrival: Arrival): Onward | 'refused' | 'dropped' | undefined
 }

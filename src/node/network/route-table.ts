@@ -6,23 +6,26 @@ interface Route {
 }
 
 /**
- * Where the machines and their pods are: names, addresses, and pod range → machine. One table for all
- * nodes, as the routers of their site have it. Each node tells its own part, so that a machine that
- * comes costs the others nothing.
+ * The routing table of the site's routers: each node's name, machine address and pod CIDRs. All
+ * nodes share one table and register only their own entry, so adding a node costs the other nodes
+ * nothing.
  */
 export class RouteTable {
   readonly #byNode = new Map<string, Route>()
-  /** Numbers for ranges of IPv4, large ones for IPv6. */
+  /**
+   * Machine addresses by the size and then the first address of a pod CIDR. The keys are numbers
+   * for IPv4 and bigints for IPv6.
+   */
   readonly #bySize = new Map<number | bigint, Map<number | bigint, string>>()
-  /** Nodes by their machine's address. */
+  /** Node names by machine address. */
   readonly #machines = new Map<string, string>()
 
-  /** A machine that is there, with pods or without. */
+  /** Registers a node without pod CIDRs, unless it is already registered. */
   join(node: string, machineIp: string): void {
     if (!this.#byNode.has(node)) this.set(node, machineIp, [])
   }
 
-  /** The ranges replace those that the node had. */
+  /** Sets a node's machine address and pod CIDRs, replacing its earlier routes. */
   set(node: string, machineIp: string, podCidrs: readonly string[]): void {
     this.leave(node)
     const cidrs = podCidrs.map(parseRange).filter((cidr) => cidr !== undefined)
@@ -38,7 +41,10 @@ export class RouteTable {
     }
   }
 
-  /** The machine is gone, and nothing leads to its pods. A range that another node has by now stays. */
+  /**
+   * Removes a node and the routes to its pods. A CIDR that has since been assigned to another node
+   * keeps its route.
+   */
   leave(node: string): void {
     const route = this.#byNode.get(node)
     if (!route) return
@@ -54,12 +60,12 @@ export class RouteTable {
     return this.#byNode.size
   }
 
-  /** The machine's address of a node. */
+  /** Returns the machine address of a node, or undefined if the node is unknown. */
   nodeIp(node: string): string | undefined {
     return this.#byNode.get(node)?.machineIp
   }
 
-  /** The node with this machine's address. */
+  /** Returns the name of the node with this machine address, or undefined if there is none. */
   nodeAt(ip: string): string | undefined {
     return this.#machines.get(ip)
   }
@@ -68,7 +74,9 @@ export class RouteTable {
     return this.#machines.has(ip)
   }
 
-  /** The machine behind which a pod address lies. */
+  /**
+   * Returns the address of the machine whose pod CIDR contains `ip`, or undefined if there is none.
+   */
   machineOf(ip: string): string | undefined {
     const value = parseAddress(ip)
     if (value === undefined) return undefined
@@ -80,7 +88,10 @@ export class RouteTable {
   }
 }
 
-/** The first address of a range of that size; -1, which begins none, for a size of the other family. */
+/**
+ * Returns the first address of the range of `size` addresses that contains `value`. Returns -1,
+ * which matches no range, if their IP families differ.
+ */
 function baseOf(value: number | bigint, size: number | bigint): number | bigint {
   if (typeof value === 'number') {
     return typeof size === 'number' ? Math.floor(value / size) * size : -1

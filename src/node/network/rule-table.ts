@@ -9,22 +9,31 @@ import {
   type ServiceRules,
 } from './rules'
 
-/** One address of a service as the lab shows it. */
+/** One address of a Service with its endpoints, as reported to the lab. */
 interface ShownRule {
   readonly service: string
   readonly address: string
   readonly endpoints: readonly string[]
 }
 
-/** The node's service rules, kept by service so that one change touches one service. */
+/**
+ * A node's Service rules: what kube-proxy programs into iptables, IPVS or nftables. They are stored
+ * per Service, so that a change rewrites only that Service's rules.
+ */
 export class RuleTable {
   readonly #services = new Map<string, ServiceRules>()
   readonly #destinations = new Map<string, Destination>()
-  /** Services by the port at which their balancers ask for the node's health. */
+  /** Service keys by `healthCheckNodePort`. */
   readonly #healthPorts = new Map<number, string>()
-  /** How many rules are for an address; counted from when somebody first asks. */
+  /**
+   * The number of rules for each IP address. Built lazily on the first call to `has`, and
+   * maintained from then on.
+   */
   #addresses: Map<string, number> | undefined
-  /** `service:port|client` → the backend it stays with. */
+  /**
+   * The session affinity table: maps a Service port and a client address to the client's backend
+   * and an expiry time.
+   */
   readonly affinity = new Map<string, { readonly backend: string; readonly until: number }>()
 
   set(service: string, rules: ServiceRules): void {
@@ -53,7 +62,7 @@ export class RuleTable {
     this.affinity.clear()
   }
 
-  /** The same rules, which later changes here leave alone. */
+  /** Returns a copy that later changes to this table don't affect. */
   copy(): RuleTable {
     const copy = new RuleTable()
     for (const [service, rules] of this.#services) copy.set(service, rules)
@@ -68,17 +77,23 @@ export class RuleTable {
     return [...this.#services.keys()]
   }
 
-  /** Rules for a service's own address. */
+  /** Looks up the rule for a Service's cluster IP, external IP or load balancer IP. */
   byAddress(ip: string, port: number, protocol: string): Destination | undefined {
     return this.#destinations.get(ruleKey(ip, port, protocol))
   }
 
-  /** `ip`: the address of the node that is asked. */
+  /**
+   * Looks up the rule for a NodePort. `ip` is the node address that the packet was sent to, and
+   * selects the IP family.
+   */
   byNodePort(port: number, protocol: string, ip = ''): Destination | undefined {
     return this.#destinations.get(ruleKey(ip.includes(':') ? '::' : '', port, protocol))
   }
 
-  /** Whether a service has this address, whatever the port; `reach`: as such a one. */
+  /**
+   * Whether any Service has this IP address, on any port. `reach` restricts the check to one kind
+   * of address.
+   */
   has(ip: string, reach?: Destination['reach']): boolean {
     if (!this.#addresses) {
       this.#addresses = new Map()
@@ -87,28 +102,30 @@ export class RuleTable {
     return this.#addresses.has(reach ? `${reach} ${ip}` : ip)
   }
 
-  /** The service about whose endpoints this port of the node tells. */
+  /**
+   * Returns the Service whose `healthCheckNodePort` is this port, or undefined if there is none.
+   */
   byHealthPort(port: number): string | undefined {
     return this.#healthPorts.get(port)
   }
 
-  /** Those that services have, but for the machine's own. */
+  /** Returns the IP addresses of all Services, except for the machine's own address. */
   addresses(machineIp: string): readonly string[] {
     const all = [...this.#destinations].map(([key]) => addressOf(key))
     return [...new Set(all)].filter((ip) => ip !== '' && ip !== machineIp)
   }
 
-  /** All such ports, each with its service. */
+  /** Returns every `healthCheckNodePort` with its Service. */
   healthPorts(): Iterable<readonly [port: number, service: string]> {
     return this.#healthPorts
   }
 
-  /** What lies behind a service, whichever its port. */
+  /** Returns the endpoints of a Service's first port. Undefined if the Service has no rules. */
   endpoints(service: string): Destination['endpoints'] | undefined {
     return this.#services.get(service)?.destinations[0]?.[1].endpoints
   }
 
-  /** What `namespace/name` resolves to. */
+  /** Returns what the DNS name of a Service, given as `namespace/name`, resolves to. */
   name(service: string): ServiceName | undefined {
     return this.#services.get(service)?.name
   }
@@ -117,7 +134,9 @@ export class RuleTable {
     return this.#services.get(service)?.slices ?? []
   }
 
-  /** All rules of a family, each with the address that it is for; none for a port of the node. */
+  /**
+   * Yields all rules of an IP family, each with its address. The address is empty for a NodePort.
+   */
   *destinations(family: Family = 'IPv4'): Generator<Destination & { readonly address: string }> {
     for (const [key, destination] of this.#destinations) {
       if (isForIpv6(key) === (family === 'IPv6')) yield { ...destination, address: addressOf(key) }
@@ -136,7 +155,7 @@ export class RuleTable {
     }
   }
 
-  /** The table as data. */
+  /** Returns the rules as plain data, for `inspect`. */
   list(): readonly ShownRule[] {
     return [...this.#destinations].map(([address, { service, endpoints }]) => ({
       service,

@@ -16,7 +16,10 @@ function service(spec: Service['spec'], name = 'web'): Service {
   }
 }
 
-/** `10.244.1.2@n1`, with `!` for not ready and `~` for serving while terminating. */
+/**
+ * Builds an EndpointSlice from entries such as `10.244.1.2@n1`. The suffix `!` means not ready, and
+ * `~` means terminating but serving.
+ */
 function slice(text: string): EndpointSlice {
   return {
     metadata: { name: 's' },
@@ -37,7 +40,7 @@ function slice(text: string): EndpointSlice {
 const texts = (backends: readonly { ip: string; port: number }[]) =>
   backends.map(({ ip, port }) => `${ip}:${port}`).join(' ')
 
-/** What node n1 in zone a finds behind the cluster IP. */
+/** Returns the backends that node n1, in zone a, selects for the cluster IP. */
 function found(slices: readonly EndpointSlice[], spec: object = {}): string {
   const [, destination] = serviceRules(service(spec), slices).destinations[0] ?? []
   if (!destination) return 'nothing'
@@ -92,11 +95,11 @@ describe('service rules', () => {
     ],
     ['all when its zone has none', [['b'], ['c']], '10.1.0.1:8080 10.1.0.2:8080'],
     ['all when a hint is missing', [['a'], []], '10.1.0.1:8080 10.1.0.2:8080'],
-  ] as const)('follows topology hints to %s', (_, marks, backends) => {
+  ] as const)('follow topology hints to %s', (_, marks, backends) => {
     expect(found([hinted(marks)])).toBe(backends)
   })
 
-  it('tells ports of one name apart by their protocol, and leaves IPv6 alone', () => {
+  it('distinguishes ports with the same name by protocol, and ignores slices of another IP family', () => {
     const ports = [
       { name: 'dns', port: 53, protocol: 'UDP' },
       { name: 'dns', port: 5353, protocol: 'TCP' },
@@ -107,13 +110,13 @@ describe('service rules', () => {
     expect(found([{ ...both, addressType: 'IPv6' }], spec)).toBe('')
   })
 
-  it('is made once for all nodes', () => {
+  it('are cached and shared by all nodes', () => {
     const [one, slices] = [service({}), [slice('10.1.0.1@n1')]]
     expect(serviceRules(one, slices)).toBe(serviceRules(one, [...slices]))
     expect(serviceRules(one, [slice('')])).not.toBe(serviceRules(one, slices))
   })
 
-  it('has a rule for each address of a service, a balancer in between excepted', () => {
+  it('cover each address of a Service, except a load balancer IP with ipMode Proxy', () => {
     const balanced: Service = {
       ...service({
         externalIPs: ['192.0.2.1'],
@@ -135,7 +138,7 @@ describe('service rules', () => {
     expect(healthPort).toBe(30_999)
   })
 
-  it('changes one service without touching another', () => {
+  it('can be deleted for one Service without affecting another', () => {
     const table = new RuleTable()
     const slices = [slice('10.1.0.1@n1')]
     table.set('default/a', serviceRules(service({ clusterIP: '10.96.0.1' }, 'a'), slices))
@@ -146,7 +149,7 @@ describe('service rules', () => {
     expect(table.byNodePort(30080, 'TCP')?.service).toBe('default/b')
   })
 
-  it('resolves names as a pod does', () => {
+  it('resolve names with the search domains of a pod', () => {
     const table = new RuleTable()
     const slices = [slice('10.1.0.1@n1 10.1.0.2@n2')]
     table.set('default/web', serviceRules(service({}), slices))
@@ -170,7 +173,7 @@ describe('service rules', () => {
     expect(addressesOf(table, 'web.svc.cluster.local', 'default')).toEqual([])
   })
 
-  it('names ports, and the pods behind a service', () => {
+  it('resolve the names of endpoints and pods', () => {
     const table = new RuleTable()
     const port = { name: 'http', port: 80 }
     const endpoints = [{ addresses: ['10.1.0.1'], hostname: 'db-0' }, { addresses: ['10.1.0.2'] }]
@@ -186,7 +189,7 @@ describe('service rules', () => {
 })
 
 describe('addresses', () => {
-  it('reads and prints them, and knows ranges', () => {
+  it('are parsed, formatted and routed by CIDR', () => {
     expect(formatIpv4(parseIpv4('203.0.113.255') ?? 0)).toBe('203.0.113.255')
     expect(parseIpv4('256.1.1.1')).toBeUndefined()
     expect(parseCidr('10.244.3.7/24')).toEqual({ first: parseIpv4('10.244.3.0'), size: 256 })
@@ -215,13 +218,13 @@ describe('addresses', () => {
     ['http://web:99999', undefined],
     ['ftp://web', undefined],
     ['http://', undefined],
-  ])('parses %s', (text, expected) => {
+  ])('are parsed from the URL %s', (text, expected) => {
     const url = parseUrl(text)
     expect(url && `${url.host} ${url.port} ${url.path}`).toBe(expected)
   })
 })
 
-it('keeps a port for packets apart from the same port for connections', () => {
+it('has separate rules for TCP and UDP on the same port', () => {
   const table = new RuleTable()
   const ports = [
     { name: 'web', port: 53, nodePort: 30_053 },

@@ -3,48 +3,59 @@ import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import { type AddressRange, parseRange, withPort } from '../../api/machinery/address-range'
 import { PortEndpoints } from './endpoints'
 
-/** How somebody came to a service. */
+/** The kind of address through which a client reaches a Service. */
 export type Reach = 'clusterIP' | 'externalIP' | 'balancer' | 'nodePort'
 
-/** Where connections to one address of a service go. */
+/** The rule for one address and port of a Service: where its connections are sent. */
 export interface Destination {
-  /** `namespace/name`. */
+  /** The Service, as `namespace/name`. */
   readonly service: string
   readonly port: ServicePort
   readonly reach: Reach
   readonly endpoints: PortEndpoints
-  /** Only to endpoints on the node that is asked. */
+  /**
+   * Whether the traffic policy is `Local`, which restricts connections to endpoints on the
+   * receiving node.
+   */
   readonly isLocal: boolean
-  /** Whether the service has addresses or ports for the outside. */
+  /**
+   * Whether the Service port is externally accessible: through a NodePort, an external IP or a load
+   * balancer IP.
+   */
   readonly isExposed: boolean
-  /** Seconds that a client keeps its backend; 0: no affinity. */
+  /** The `ClientIP` session affinity timeout, in seconds. 0 means no affinity. */
   readonly affinitySeconds: number
-  /** Who may use a load balancer's address; missing: everybody. */
+  /**
+   * The `loadBalancerSourceRanges` that may connect to a load balancer IP. Undefined allows all
+   * sources.
+   */
   readonly allowed?: readonly AddressRange[]
 }
 
-/** The rules of one service: the same data on every node. */
+/** The rules of one Service, which are the same on every node. */
 export interface ServiceRules {
-  /** By the key that `RuleTable` finds them under. */
+  /** The rule for each address and port, paired with its `ruleKey`. */
   readonly destinations: readonly (readonly [key: string, destination: Destination])[]
   readonly name: ServiceName
   readonly slices: readonly EndpointSlice[]
-  /** Where a load balancer asks a node whether it has an endpoint. */
+  /**
+   * The `healthCheckNodePort`, on which load balancers check whether a node has a local endpoint.
+   */
   readonly healthPort?: number
 }
 
-/** What the service's DNS name stands for. */
+/** What a Service's DNS name resolves to. */
 export interface ServiceName {
-  /** Cluster IP, or the addresses of a headless service. */
+  /** The cluster IP, or the ready endpoint addresses of a headless Service. */
   readonly addresses: readonly string[]
   readonly externalName?: string
 }
 
-/** Under which a packet finds its rule. Without an address: a port of the node; `::`: of its IPv6. */
+/** Returns the lookup key of a rule. For a NodePort, the address is empty (IPv4) or `::` (IPv6). */
 export const ruleKey = (address: string, port: number, protocol: string): string =>
   `${withPort(address, port)}/${protocol}`
 
-/** The family of a rule's address. */
+/** Whether a rule key is for an IPv6 address. */
 export const isForIpv6 = (key: string): boolean => key.startsWith('[')
 
 export function addressOf(key: string): string {
@@ -61,7 +72,10 @@ export function addressOf(key: string): string {
  */
 const serviceRulesCache = new WeakMap<Service, ServiceRules>()
 
-/** The rules of one service. What a node makes of them depends on its kube-proxy's mode. */
+/**
+ * Computes the rules of one Service, like the per-Service loop in kube-proxy's `syncProxyRules`.
+ * How a node applies them depends on its proxy mode.
+ */
 export function serviceRules(service: Service, slices: readonly EndpointSlice[]): ServiceRules {
   const last = serviceRulesCache.get(service)
   if (last?.slices.length === slices.length && last.slices.every((slice, i) => slice === slices[i]))
@@ -90,7 +104,10 @@ function makeRules(service: Service, slices: readonly EndpointSlice[]): ServiceR
   }
 }
 
-/** Those of one family: each has endpoints and outer addresses of its own. */
+/**
+ * Builds the rules of one Service port for the IP family of `clusterIp`. Each family has its own
+ * endpoints and external addresses.
+ */
 function destinationsOf(
   { metadata, spec, status }: Service,
   clusterIp: string,
@@ -102,7 +119,7 @@ function destinationsOf(
   const isSame = (ip: string) => ip.includes(':') === isSix
   const externalIPs = (spec.externalIPs ?? []).filter(isSame)
   const balancers = (status?.loadBalancer?.ingress ?? []).flatMap(({ ip, ipMode }) =>
-    // A balancer that wants to see all of its traffic is asked itself.
+    // An IP with `ipMode: Proxy` gets no rule, so that its traffic goes through the load balancer.
     ip && ipMode !== 'Proxy' && isSame(ip) ? [ip] : [],
   )
   const common = {
@@ -138,7 +155,10 @@ function destinationsOf(
   return found
 }
 
-/** Those of IPv4, where there are some. */
+/**
+ * Returns a headless Service's ready addresses: from its IPv4 slices, or from its IPv6 slices if it
+ * has no others.
+ */
 function headlessAddresses(slices: readonly EndpointSlice[]): string[] {
   const addresses = new Set<string>()
   const usual = slices.filter(({ addressType }) => addressType !== 'IPv6')

@@ -3,12 +3,12 @@ import type { RuleTable } from './rule-table'
 const clusterDomain = 'cluster.local'
 const services = `.svc.${clusterDomain}`
 const podName = /^(\d+)-(\d+)-(\d+)-(\d+)\.[^.]+\.pod\.cluster\.local$/
-/** ExternalNames may point at one another. */
+/** The maximum length of a chain of ExternalName Services, which may form a loop. */
 const aliasesMax = 8
 
 /**
- * Addresses of a name by a node's own rules: `web`, `web.default`, `web-0.web`,
- * `web.default.svc.cluster.local`. Empty when there is no such name.
+ * Resolves a name such as `web`, `web.default`, `web-0.web` or `web.default.svc.cluster.local` from
+ * a node's Service rules, without DNS. Empty if the name doesn't exist.
  */
 export function addressesOf(rules: RuleTable, host: string, namespace: string): readonly string[] {
   for (const name of wholeNames(host, namespace)) {
@@ -18,7 +18,10 @@ export function addressesOf(rules: RuleTable, host: string, namespace: string): 
   return []
 }
 
-/** A dot at the end: nothing is added to the name. */
+/**
+ * Expands a name with a pod's search domains. A name with a trailing dot is already fully
+ * qualified.
+ */
 function wholeNames(host: string, namespace: string): readonly string[] {
   if (host.endsWith('.')) return [host.slice(0, -1)]
   const domains = [`${namespace}${services}`, services.slice(1), clusterDomain]
@@ -40,7 +43,10 @@ function find(rules: RuleTable, name: string, depth: number): readonly string[] 
   return depth < aliasesMax ? find(rules, externalName, depth + 1) : []
 }
 
-/** Endpoints are called by their hostname; those without one by their address. */
+/**
+ * Returns the addresses of a Service's ready endpoints with this DNS label: their hostname, or else
+ * their address with dashes.
+ */
 function endpoints(rules: RuleTable, service: string, host: string): readonly string[] {
   return rules
     .slices(service)

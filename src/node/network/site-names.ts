@@ -6,11 +6,14 @@ import {
   headerBits,
 } from '../../userland/dns/message'
 
-/** The name server that every machine's own `/etc/resolv.conf` names. */
+/**
+ * The address of the site's name server, which is outside the cluster and is listed in every
+ * machine's `/etc/resolv.conf`.
+ */
 export const siteServer = '192.168.0.1'
 
 const ttl = 300
-/** Who says that a name does not exist anywhere. */
+/** The root zone's SOA record, which goes in the authority section of NXDOMAIN responses. */
 const rootZone: DnsRecord = {
   name: '.',
   type: 'SOA',
@@ -18,10 +21,13 @@ const rootZone: DnsRecord = {
   data: 'a.root-servers.net. nstld.verisign-grs.com. 2026042200 1800 900 604800 86400',
 }
 
-/** The address of a machine, or what a name of the internet leads to. */
+/** Resolves a machine name or a public name to its address. Undefined if the name is unknown. */
 type Find = (name: string) => string | undefined
 
-/** Knows nothing of the cluster. Undefined: that was no question. */
+/**
+ * Answers DNS queries as the site's name server, which has no cluster names. Undefined if the
+ * packet is malformed.
+ */
 export function siteAnswer(packet: string, find: Find): string | undefined {
   return decodeMessages(packet)
     ?.map((question) => encodeMessage(answerTo(question, find)))

@@ -7,7 +7,7 @@ import { podPort, type TestPod, World } from './testing/world'
 const clusterIp = '10.96.0.9'
 const balancerIp = '203.0.113.7'
 
-describe('what the rules of a Service do with a connection', () => {
+describe('Service NAT', () => {
   let world: World
   let pods: readonly TestPod[]
   beforeEach(() => {
@@ -23,7 +23,10 @@ describe('what the rules of a Service do with a connection', () => {
     )
   })
 
-  /** With endpoints on these nodes, counted from 0. */
+  /**
+   * Installs the Service's rules on all nodes, with endpoints on the nodes whose indexes are in
+   * `on`.
+   */
   function install(spec: object, on: readonly number[]): void {
     const service: Service = {
       metadata: { name: 'web', namespace: 'default' },
@@ -45,12 +48,12 @@ describe('what the rules of a Service do with a connection', () => {
   const node = (i: number) => world.nodes[i] as World['nodes'][number]
   const pod = (i: number) => pods[i] as TestPod
 
-  it('keeps a client at its pod while it comes again in time', () => {
+  it('sends a client to the same pod until its session affinity times out', () => {
     const sessionAffinityConfig = { clientIP: { timeoutSeconds: 10 } }
     install({ sessionAffinity: 'ClientIP', sessionAffinityConfig }, [0, 1, 2])
     const ask = () => world.ask(pod(0), clusterIp, 80).pod
     const first = ask()
-    // Each request takes 6 s here: the time begins anew with each.
+    // Each request takes 6 s of virtual time, and resets the 10 s affinity timeout.
     for (let i = 0; i < 8; i++) expect(ask()).toBe(first)
     const others = new Set<string | undefined>()
     for (let i = 0; i < 12; i++) {
@@ -60,7 +63,7 @@ describe('what the rules of a Service do with a connection', () => {
     expect(others.size).toBeGreaterThan(1)
   })
 
-  it("lets only loadBalancerSourceRanges use a balancer's address", () => {
+  it('allows only loadBalancerSourceRanges to connect to a load balancer IP', () => {
     install({ loadBalancerSourceRanges: ['198.51.100.0/24'] }, [1])
     world.publicAddresses.publish(balancerIp, { machine: 'n1' })
     expect(world.ask('internet', balancerIp, 80).pod).toBe('default/web-1')
@@ -68,20 +71,20 @@ describe('what the rules of a Service do with a connection', () => {
     expect(world.ask(pod(0), clusterIp, 80).status).toBe(200)
   })
 
-  it('tells servers the address of the client only where it can be kept', () => {
+  it("preserves the client's source address unless the connection must be masqueraded", () => {
     install({}, [1])
     const seenBy = (from: TestPod | 'internet', host: string, port: number) =>
       world.ask(from, host, port).body
     expect(seenBy(pod(0), clusterIp, 80)).toBe(pod(0).ip)
     expect(seenBy('internet', node(0).ip, 30_080)).toBe(node(0).ip)
-    // To itself by way of the Service.
+    // Hairpin traffic: the pod reaches itself through the Service.
     expect(seenBy(pod(1), clusterIp, 80)).toBe(node(1).ip)
     install({ externalTrafficPolicy: 'Local' }, [1])
     expect(seenBy('internet', node(1).ip, 30_080)).toBe('198.51.100.7')
     expect(world.ask('internet', node(0).ip, 30_080).error).toBe('Connection timed out')
   })
 
-  it('tells balancers at healthCheckNodePort whether a node has an endpoint', () => {
+  it('reports on healthCheckNodePort whether a node has a local endpoint', () => {
     const spec = { type: 'LoadBalancer', externalTrafficPolicy: 'Local' }
     install({ ...spec, healthCheckNodePort: 30_999 }, [1])
     world.runProxy()

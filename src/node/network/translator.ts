@@ -12,15 +12,21 @@ import { type Destination, ruleKey } from './rules'
 import { type Connection, serverText } from './virtual-servers'
 
 const affinityMax = 4096
-/** What asks there is no connection but an ICMP echo: `ping`. */
+/** The port number that stands for an ICMP echo request (`ping`). */
 const echoPort = 0
 
-/** What the rules that kube-proxy left in a kernel do with a packet. */
+/**
+ * Applies kube-proxy's Service rules to packets, as netfilter or IPVS does: selects an endpoint,
+ * rewrites the destination (DNAT) and marks the packet for masquerading.
+ */
 export class Translator {
   readonly #env: ProcessEnv
   readonly #kernel: KernelNetwork
   readonly #conntrack = new Conntrack()
-  /** What IPVS noted of the packet that was translated last. */
+  /**
+   * The IPVS connection entry of the most recently translated packet. Undefined if IPVS did not
+   * forward it.
+   */
   opened: Connection | undefined
 
   constructor(env: ProcessEnv, kernel: KernelNetwork) {
@@ -28,7 +34,10 @@ export class Translator {
     this.#kernel = kernel
   }
 
-  /** The packet with a new destination, or as it was when no rule is about it. */
+  /**
+   * Returns the packet with its destination rewritten to an endpoint, or unchanged if no rule
+   * matches. `isOwn` is true if the destination is an address of this machine.
+   */
   translate(packet: Packet, isOwn: boolean): Packet | 'refused' | 'dropped' {
     const { rules, proxy } = this.#kernel
     this.opened = undefined
@@ -60,7 +69,7 @@ export class Translator {
       ...(isKept ? { isKept } : {}),
     })
     if (fault || !backend) {
-      // IPVS refuses for an address without servers, whatever the reason.
+      // IPVS rejects connections to a cluster IP without real servers, whatever the reason.
       const isRefused = proxy.mode === 'ipvs' && destination.reach === 'clusterIP'
       return fault === 'no endpoints' || isRefused ? 'refused' : 'dropped'
     }
@@ -78,17 +87,20 @@ export class Translator {
     }
   }
 
-  /** How many endpoints of a service are on this node. */
+  /** Returns the number of a Service's endpoints on this node. */
   localEndpoints(service: string): number {
     return this.#kernel.rules.endpoints(service)?.on(this.#kernel.place.node).length ?? 0
   }
 
-  /** To an address of a service, but no port of it, or to one that no service has. */
+  /**
+   * Handles a packet that matches no rule. It may still be for a Service IP on a wrong port, or for
+   * an unassigned IP in the Service CIDR.
+   */
   #unserved(packet: Packet): Packet | 'refused' | 'dropped' {
     const { proxy, rules } = this.#kernel
     const { ip, port, way } = packet
     const { machine } = this.#env.self
-    // The machine has them itself, on the device that IPVS needs.
+    // In IPVS mode, Service IPs are bound to the machine's `kube-ipvs0` interface.
     const isOwn = virtualRules(this.#kernel)?.has(ip) === true
     if (isOwn || (proxy.mode === 'nftables' && rules.has(ip, 'clusterIP'))) {
       way?.add({ type: 'server', machine, port, fault: 'refused' })
@@ -101,12 +113,16 @@ export class Translator {
     return 'dropped'
   }
 
-  /** Pods and the machine itself come to an external address as if from inside. */
+  /**
+   * Whether a packet comes from inside the cluster: from a pod or from this machine.
+   * `externalTrafficPolicy: Local` doesn't apply to such packets.
+   */
   #isInside({ source, isGuest }: Packet, { reach }: Destination): boolean {
     if (isGuest) return reach !== 'nodePort'
     const { ip6, pods, proxy, routes } = this.#kernel
     if (source === this.#env.self.ip || source === ip6 || pods.has(source)) return true
-    // IPVS leads pods of other machines on, too, but the answers don't find back to them.
+    // IPVS would forward packets from pods on other machines too, but the replies wouldn't reach
+    // them.
     return proxy.mode !== 'ipvs' && routes.machineOf(source) !== undefined
   }
 
@@ -119,7 +135,8 @@ export class Translator {
       const isShortened = isOutside && this.#isInside(packet, destination)
       return isShortened ? endpoints.near(place) : endpoints.on(place.node)
     }
-    // An address has one list of servers for everybody: those elsewhere only where none is here.
+    // IPVS has one server list per address for all clients. It has remote endpoints only if none is
+    // local.
     const here = endpoints.on(place.node)
     if (here.length > 0) return here
     const isAnswered = isOutside ? this.#isInside(packet, destination) : isExposed
@@ -142,7 +159,7 @@ export class Translator {
         ? servers.choose(proxy.scheduler, backends, { key: virtual, client, address: ip, now })
         : (backends[this.#env.random.below(backends.length)] as Backend)
     if (affinitySeconds === 0) return [anyone(), false]
-    // IPVS remembers clients for each address of a service, the others for all of them together.
+    // IPVS tracks affinity per virtual address; the other modes track it per Service port.
     const key = isVirtual ? `${virtual}|${client}` : `${service}:${port.name ?? ''}|${client}`
     const last = affinity.get(key)
     const kept =
@@ -150,7 +167,8 @@ export class Translator {
         ? backends.find((backend) => serverText(backend) === last.backend)
         : undefined
     const backend = kept ?? anyone()
-    // The time begins anew with each connection; who was there longest ago is forgotten first.
+    // Each connection resets the timeout. If the table is full, the least recently used entry is
+    // evicted.
     affinity.delete(key)
     if (affinity.size >= affinityMax) affinity.delete(affinity.keys().next().value ?? '')
     const until = now + seconds(affinitySeconds)
@@ -186,7 +204,10 @@ function faultOf(
   return endpoints.hasSome ? 'none here' : 'no endpoints'
 }
 
-/** Whether the internet has no way to an address that the node knows. */
+/**
+ * Whether a packet from the internet is for a Service address that the node has a rule for, but
+ * that is not routed from outside.
+ */
 const isHidden = ({ reach }: Destination, { foreign }: Packet): boolean =>
   (foreign !== undefined && reach === 'clusterIP') || (foreign === 'stray' && reach === 'balancer')
 

@@ -4,23 +4,26 @@ export interface ParsedUrl {
   readonly host: string
   readonly port: number
   readonly path: string
-  /** Host and port as written: the Host header. */
+  /** The host and port as written in the URL, for the Host header. */
   readonly authority: string
-  /** `https`. */
+  /** Whether the scheme is `https`. */
   readonly isSecure: boolean
 }
 
-/** Who asks by a URL and does not say who it is. */
+/** The User-Agent of requests that are built from a URL alone. */
 const usualAgent = 'curl/8.17.0'
 
-/** What goes to a server for a URL: a GET. */
+/** Builds the GET request for a URL. */
 export function requestFor({ authority, path, host, isSecure }: ParsedUrl): HttpRequest {
   const headers = { host: authority, 'user-agent': usualAgent, accept: '*/*' }
   const request = { method: 'GET', path, headers, body: '' }
   return isSecure ? { ...request, tls: host } : request
 }
 
-/** `http://web.default:8080/path`, `http://[fd00::1]/`; the scheme may be left out. */
+/**
+ * Parses a URL such as `http://web.default:8080/path` or `http://[fd00::1]/`. The scheme defaults
+ * to `http`. Undefined if the URL is invalid.
+ */
 export function parseUrl(text: string): ParsedUrl | undefined {
   const match =
     /^(?:(https?):\/\/)?([A-Za-z0-9._-]+|\[[\da-fA-F:]+\])(?::(\d{1,5}))?(\/[^\s#?]*)?(\?[^\s#]*)?$/.exec(

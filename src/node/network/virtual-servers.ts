@@ -3,18 +3,20 @@ import { type Micros, minutes } from '../../sim/time'
 import type { Transport } from '../../userland/net/network'
 import type { Backend } from './endpoints'
 
-/** What IPVS noted of a connection that it led to a server. Addresses have their ports. */
+/** An entry in the IPVS connection table. `client`, `virtual` and `server` are `address:port`. */
 export interface Connection {
   readonly protocol: Transport
   readonly client: string
   readonly virtual: string
   readonly server: string
   readonly began: Micros
-  /** Missing: it is still open. */
+  /** When the connection was closed. Undefined while it is open. */
   ended?: Micros | undefined
 }
 
-/** Of all connections that a server ever got by way of one address. */
+/**
+ * The cumulative counters of one real server behind one virtual address, as in `ipvsadm --stats`.
+ */
 export interface Totals {
   connections: number
   requests: number
@@ -25,7 +27,9 @@ export interface Totals {
 
 const noTotals: Totals = { connections: 0, requests: 0, answers: 0, bytesIn: 0, bytesOut: 0 }
 const connectionsMax = 4096
-/** Nothing is heard of an open connection for so long: it is forgotten. */
+/**
+ * The IPVS default timeouts for an open TCP connection, a closed TCP connection and a UDP entry.
+ */
 const silenceMax = minutes(15)
 const afterClose = minutes(2)
 const afterPacket = minutes(5)
@@ -37,22 +41,25 @@ export const schedulers = ['rr', 'wrr', 'lc', 'wlc', 'lblc', 'lblcr', 'sh', 'dh'
 export const serverText = ({ ip, port }: Pick<Backend, 'ip' | 'port'>): string => withPort(ip, port)
 
 interface Asked {
-  /** `10.96.0.10:53/UDP`. */
+  /** The key of the virtual service, such as `10.96.0.10:53/UDP`. */
   readonly key: string
   readonly client: string
   readonly address: string
   readonly now: Micros
 }
 
-/** The kernel's IP Virtual Server: connections, and who gets the next one. All weights are 1. */
+/**
+ * The Linux kernel's IP Virtual Server (IPVS): its connection table and schedulers. All real
+ * servers have weight 1.
+ */
 export class VirtualServers {
-  /** The server that each address led to last. */
+  /** The real server that was chosen last, by virtual service key. */
   readonly #last = new Map<string, string>()
   readonly #totals = new Map<string, Totals>()
   #connections: Connection[] = []
   #port = 0
 
-  /** `backends` is not empty. */
+  /** Chooses a real server with the named IPVS scheduler. `backends` must not be empty. */
   choose(scheduler: string, backends: readonly Backend[], asked: Asked): Backend {
     const { key, client, address } = asked
     const first = backends[0] as Backend
@@ -63,7 +70,8 @@ export class VirtualServers {
       case 'dh':
         return at(bucketOf(address))
       case 'mh':
-        // Whoever leaves or comes moves nobody else's clients.
+        // Rendezvous hashing stands in for Maglev: adding or removing a server moves only its own
+        // clients.
         return least(backends, (backend) => -hash(`${client} ${serverText(backend)}`))
       case 'lc':
       case 'wlc':
@@ -102,7 +110,7 @@ export class VirtualServers {
       const known = this.#connections.filter((each) => expiryOf(each) > now)
       this.#connections = known.slice(-connectionsMax / 2)
     }
-    // Nobody tells the client's port: each connection has one of its own.
+    // Packets carry no source port, so each connection is assigned the next ephemeral port.
     const port = firstPort + (this.#port++ % portCount)
     const connection: Connection = { ...made, client: withPort(client, port) }
     this.#connections.push(connection)
@@ -117,7 +125,7 @@ export class VirtualServers {
     return connection
   }
 
-  /** Something more is said over a connection. */
+  /** Counts a request on a connection, and marks the connection as open. */
   count(connection: Connection, bytes: number): void {
     connection.ended = undefined
     const totals = this.#totals.get(totalsKey(connection))
@@ -134,7 +142,7 @@ export class VirtualServers {
     totals.bytesOut += bytes
   }
 
-  /** Those that the kernel still knows. */
+  /** Returns the connection entries that have not expired. */
   connections(now: Micros): readonly Connection[] {
     return this.#connections.filter((connection) => expiryOf(connection) > now)
   }
@@ -153,7 +161,9 @@ export interface Load {
   readonly inactive: number
 }
 
-/** Open and closed connections by server. Packets that need no connection count as closed ones. */
+/**
+ * Counts the active and inactive connections of each real server. UDP entries count as inactive.
+ */
 export function loadsOf(connections: readonly Connection[]): ReadonlyMap<string, Load> {
   const loads = new Map<string, Load>()
   for (const { server, protocol, ended } of connections) {
@@ -167,7 +177,7 @@ export function loadsOf(connections: readonly Connection[]): ReadonlyMap<string,
   return loads
 }
 
-/** When the kernel forgets it. */
+/** Returns the time at which a connection entry expires. */
 export function expiryOf({ protocol, began, ended }: Connection): Micros {
   if (protocol === 'udp') return began + afterPacket
   return ended === undefined ? began + silenceMax : ended + afterClose
@@ -178,7 +188,10 @@ const keyOf = ({ virtual, protocol }: Pick<Connection, 'protocol' | 'virtual'>):
 const totalsKey = (of: Pick<Connection, 'protocol' | 'virtual' | 'server'>): string =>
   `${keyOf(of)} ${of.server}`
 
-/** An open connection weighs as much as 256 closed ones. */
+/**
+ * The load measure of IPVS's least-connection schedulers: an active connection weighs as much as
+ * 256 inactive ones.
+ */
 const overhead = (loads: ReadonlyMap<string, Load>) => (backend: Backend) => {
   const { active = 0, inactive = 0 } = loads.get(serverText(backend)) ?? {}
   return active * 256 + inactive
@@ -193,7 +206,7 @@ function least(backends: readonly Backend[], weigh: (backend: Backend) => number
   return best
 }
 
-/** FNV-1a. */
+/** Hashes a string with 32-bit FNV-1a. */
 function hash(text: string): number {
   let value = 0x811c9dc5
   for (let i = 0; i < text.length; i++) {
@@ -202,5 +215,8 @@ function hash(text: string): number {
   return value >>> 0
 }
 
-/** Servers fill a table of 256 places in turn; an address always leads to the same place. */
+/**
+ * Maps an address to one of the 256 buckets of the `sh` and `dh` schedulers. Servers are assigned
+ * to the buckets in turn.
+ */
 const bucketOf = (address: string): number => hash(address) >>> 24

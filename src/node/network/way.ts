@@ -1,18 +1,18 @@
 import type { BalancerHop, Hop, PolicyHop, RouteHop, ServerHop, Witness } from '../../lab/hops'
 
 /**
- * Writes down the way of one request. It travels with the packet, as the eyes of the lab: no machine
- * reads it. Ordinary packets have none.
+ * Records the hops of one request for the lab. The trace travels with the packet, but never affects
+ * how machines handle it. Untraced packets have none.
  */
 export class Way implements Witness {
-  /** A way in it is that of a try by a proxy. */
+  /** The hops recorded so far. A nested trace holds the hops of one attempt by a proxy. */
   readonly #parts: (Hop | Way)[] = []
-  /** What is told when nothing more is heard. */
+  /** The hop to record if the request times out before any other hop is recorded. */
   #pending: Hop | undefined
-  /** Who has the request, and has not answered yet. */
+  /** The server that has received the request and has not responded yet. */
   #server: ServerHop | undefined
 
-  /** In order. Of tries that went alike, one is told. */
+  /** All hops in order. Consecutive proxy attempts with identical hops are reported only once. */
   get hops(): readonly Hop[] {
     let before = ''
     return this.#parts.flatMap((part) => {
@@ -36,12 +36,12 @@ export class Way implements Witness {
     return way
   }
 
-  /** From now on silence means this. */
+  /** Sets the hop to record if the request times out before the next hop. */
   expect(hop: Hop): void {
     this.#pending = hop
   }
 
-  /** A program has the request. */
+  /** Records that a server has received the request. */
   take(server: ServerHop): void {
     this.#server = server
   }
@@ -50,13 +50,16 @@ export class Way implements Witness {
     return this.#server !== undefined
   }
 
-  /** It has answered, if anybody still waits for that. */
+  /** Records the server's response, unless the sender has already timed out. */
   answer(status: number): void {
     if (this.#server) this.add({ ...this.#server, status })
     this.#server = undefined
   }
 
-  /** The sender waits no longer. */
+  /**
+   * Records that the sender has timed out, and attributes it to the server or the link that had the
+   * request.
+   */
   giveUp(): void {
     const end: Hop | undefined = this.#server ? { ...this.#server, fault: 'silent' } : this.#pending
     if (end && !this.isBroken) this.add(end)
@@ -64,8 +67,9 @@ export class Way implements Witness {
   }
 
   /**
-   * The sender's own policies are judged at the other end and belong to its machine: what they drop
-   * never leaves it.
+   * Records an egress policy hop on the sender's machine, although the destination's machine
+   * evaluated it. If the policy dropped the packet, the later hops are removed, because it would
+   * never have left the sender.
    */
   addAtSender(hop: PolicyHop): void {
     const at = this.#parts.findLastIndex((part) => !(part instanceof Way) && part.type === 'wire')
@@ -78,14 +82,19 @@ export class Way implements Witness {
     }
   }
 
-  /** Says more than that it came to a machine: nobody took it there, or a balancer did. */
+  /**
+   * Records a route or load balancer hop in place of the preceding link hop, which showed only that
+   * the packet reached a machine.
+   */
   addInstead(hop: RouteHop | BalancerHop): void {
     const last = this.#parts.at(-1)
     if (last && !(last instanceof Way) && last.type === 'wire') this.#parts.pop()
     this.add(hop)
   }
 
-  /** Nothing more is heard of a request that was dropped somewhere. */
+  /**
+   * Whether a hop with a fault has been recorded, which already explains why there is no response.
+   */
   get isBroken(): boolean {
     return this.#parts.some((part) => !(part instanceof Way) && 'fault' in part)
   }

@@ -31,7 +31,10 @@ export interface TestPod {
 export const podPort = 8080
 const zones = ['a', 'a', 'b']
 
-/** Machines with nothing but their kernels: tests write what kube-proxy and the plugin would. */
+/**
+ * A test network of machines that run only the datapath. Tests write the state that kube-proxy and
+ * the network plugin would write.
+ */
 export class World {
   readonly publicAddresses = new PublicAddresses()
   readonly nodes: readonly TestNode[]
@@ -66,7 +69,7 @@ export class World {
     return machine
   }
 
-  /** A pod whose server listens at `podPort`. */
+  /** Adds a pod with a server on `podPort`, which responds with the client's source address. */
   addPod(wanted: Omit<TestPod, 'ip' | 'ip6'>): TestPod {
     const { name, namespace, labels, node, protocol } = wanted
     const [range, place] = [this.nodes.indexOf(node) + 1, this.pods.length + 2]
@@ -86,12 +89,12 @@ export class World {
     return pod
   }
 
-  /** Lets so many seconds pass. */
+  /** Advances virtual time by this many seconds. */
   wait(time: number): void {
     this.#sim.runUntil(this.#sim.now + seconds(time))
   }
 
-  /** A process that does nothing but run under kube-proxy's name. */
+  /** Starts an idle process named `kube-proxy` on each node, so that health check ports respond. */
   runProxy(): void {
     for (const { name } of this.nodes) {
       this.#sim.inject('test', () => {
@@ -101,7 +104,7 @@ export class World {
     }
   }
 
-  /** What a process on a node works with. */
+  /** Starts an idle process on a node, and returns its `ProcessEnv`. */
   run({ name }: TestNode, process: string): ProcessEnv {
     let found: ProcessEnv | undefined
     this.#sim.inject('test', () => {
@@ -126,7 +129,10 @@ export class World {
     this.pods.length = 0
   }
 
-  /** Lets policies be enforced: all nodes know these pods and namespaces. */
+  /**
+   * Enables NetworkPolicy enforcement by giving every node the current pods and these namespace
+   * labels.
+   */
   know(namespaces: { readonly [name: string]: { readonly [name: string]: string } }): void {
     const pods = new Map(
       this.pods.map(({ namespace, name, labels }) => {
