@@ -14,7 +14,7 @@ import { loadBalancer } from '../node/network/load-balancer'
 import { ipv6OfMachine } from '../node/network/machine-ipv6'
 import { PodNetwork } from '../node/network/pod-network'
 import { proxyCleanup } from '../node/network/proxy-cleanup'
-import { proxyDoor } from '../node/network/proxy-door'
+import { kubeProxyHealthz } from '../node/network/proxy-door'
 import type { PublicAddresses } from '../node/network/public-addresses'
 import type { RouteTable } from '../node/network/route-table'
 import type { ProcessProgramFactory } from '../node/runtime/component'
@@ -235,7 +235,7 @@ function nodeUnits(blueprint: Blueprint, node: NodeSpec): Unit[] {
     processPrograms,
     processServices: {
       [componentImages['kube-apiserver']]: apiDoor,
-      [componentImages['kube-proxy']]: proxyDoor,
+      [componentImages['kube-proxy']]: kubeProxyHealthz,
     },
     podPrograms: blueprint.podPrograms,
     preloadedImages: preloadedImages(isMaster, isRented),

@@ -113,7 +113,7 @@ describe('who asks from the internet', () => {
         return balancer
       })
       publicAddresses.publish(publicIp, { machine: 'worker-1' })
-      publicAddresses.name('shop.example.com', publicIp)
+      publicAddresses.setDnsRecord('shop.example.com', publicIp)
     })
     for (const host of [publicIp, 'shop.example.com', `shop.${publicIp}.nip.io`]) {
       expect(lab.ask('internet', `http://${host}`).pod).toBe('default/web')

@@ -5,7 +5,7 @@ import type { Hop } from '../lab/hops'
 import { type Datapath, datapathServiceName, type HttpSource } from '../node/network/datapath'
 import { kernelNetwork, type PodNames } from '../node/network/kernel'
 import { type ParsedUrl, parseUrl, requestFor } from '../node/network/url'
-import { Way } from '../node/network/way'
+import { RequestTrace } from '../node/network/way'
 import { NameClient } from '../node/runtime/name-client'
 import type { Machine } from '../sim/machine'
 import type { Simulation } from '../sim/simulation'
@@ -104,7 +104,7 @@ export function sendTraffic(
   if (!datapath) return unanswered(`${from} has no power`)
   const to = parseUrl(url)
   if (!to) return unanswered(`URL rejected: ${url}`)
-  const way = new Way()
+  const way = new RequestTrace()
   const response = new Future<TrafficResponse>()
   new Sending(place, datapath, { sender, to, way, patience }).run().onDone((outcome) => {
     const { hops } = way
@@ -117,7 +117,7 @@ export function sendTraffic(
 interface Wanted {
   readonly sender: Sender
   readonly to: ParsedUrl
-  readonly way: Way
+  readonly way: RequestTrace
   readonly patience: Micros
 }
 
@@ -204,7 +204,7 @@ function resolve(
   { machine: { id: machine }, source, names }: Sender,
   name: string,
 ): Future<Resolved> {
-  const toServer = new Way()
+  const toServer = new RequestTrace()
   const client = new NameClient({
     address: typeof source === 'string' ? '' : source.ip,
     plugin: {

@@ -9,7 +9,7 @@ import type { EndpointSlice } from '../api/generated/discovery-v1'
 import type { Gateway, HTTPRoute } from '../api/generated/gateway-v1'
 import type { Ingress } from '../api/generated/networking-v1'
 import type { PodPort } from '../node/network/kernel'
-import { podPort, type TestNode, type World } from '../node/network/testing/world'
+import { podPort, type TestNetwork, type TestNode } from '../node/network/testing/world'
 import type { ProcessEnv } from '../sim/process'
 import { Future } from '../sim/task'
 import type { Micros } from '../sim/time'
@@ -52,13 +52,13 @@ const route = {
  * all that comes to either is for the Service `web`.
  */
 export class ProxyPods {
-  readonly #world: World
+  readonly #world: TestNetwork
   readonly #node: TestNode
   readonly #env: ProcessEnv
   readonly #nginx: Nginx
   readonly #gate: GatewayProxy
 
-  constructor(world: World, node: TestNode) {
+  constructor(world: TestNetwork, node: TestNode) {
     this.#world = world
     this.#node = node
     this.#env = world.run(node, 'proxies')

@@ -3,12 +3,12 @@ import { parseGoDuration } from '../../api/machinery/go-duration'
 import { goQuote } from '../../api/machinery/go-text'
 import { parseYaml } from '../../api/machinery/yaml-text'
 import {
+  defaultProxySettings,
   type ProxyMode,
   type ProxySettings,
   primaryAddress,
-  usualSettings,
 } from '../../node/network/proxy-settings'
-import { schedulers } from '../../node/network/virtual-servers'
+import { ipvsSchedulers } from '../../node/network/virtual-servers'
 import type { ReadFile } from './command'
 import type { Flags } from './flags'
 import { commandFailed, type Refusal } from './refusal'
@@ -61,7 +61,7 @@ function fieldsOfFlags(flags: Flags): Fields {
 }
 
 function settingsOf(fields: Fields): ProxySettings | Refusal {
-  const mode = textOf(fields.mode) || usualSettings.mode
+  const mode = textOf(fields.mode) || defaultProxySettings.mode
   if (!modes.includes(mode)) {
     const valid = `must be ${modes.join(', ')} or blank (blank means the best-available proxy [currently iptables])`
     return invalid('Mode.ProxyMode', mode, valid)
@@ -80,11 +80,11 @@ function settingsOf(fields: Fields): ProxySettings | Refusal {
       ? 'json: cannot unmarshal number into Go value of type string'
       : parseGoDuration(textOf(minSyncPeriod) || '0s')
   if (typeof period === 'string') return commandFailed(`failed complete: ${period}`)
-  const scheduler = textOf(fieldsOf(fields.ipvs).scheduler) || usualSettings.scheduler
-  if (mode === 'ipvs' && !schedulers.includes(scheduler)) {
+  const scheduler = textOf(fieldsOf(fields.ipvs).scheduler) || defaultProxySettings.scheduler
+  if (mode === 'ipvs' && !ipvsSchedulers.includes(scheduler)) {
     return commandFailed("can't use the IPVS proxier: no such file or directory")
   }
-  const usual = mode === 'ipvs' ? 0 : usualSettings.syncPeriodMin
+  const usual = mode === 'ipvs' ? 0 : defaultProxySettings.syncPeriodMin
   const nodePortAddresses =
     addresses.length > 0 ? addresses : mode === 'nftables' ? [primaryAddress] : undefined
   return {

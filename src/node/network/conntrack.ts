@@ -2,12 +2,12 @@ import { type Micros, minutes, seconds } from '../../sim/time'
 import { type NetworkPayload, transportOf } from '../../userland/net/network'
 import type { Backend } from './endpoints'
 import type { Packet } from './packet'
-import type { Connection } from './virtual-servers'
+import type { IpvsConnection } from './virtual-servers'
 
 interface Flow {
   readonly backend: Backend
   /** The IPVS connection entry of the flow. Undefined in the other proxy modes. */
-  readonly connection: Connection | undefined
+  readonly connection: IpvsConnection | undefined
   readonly until: Micros
 }
 
@@ -15,11 +15,12 @@ interface Flow {
  * How long the flow of a bare connection attempt waits for its first message, which a client sends
  * right after it connects.
  */
-const speaksWithin = seconds(1)
-const silenceMax = minutes(15)
+const firstMessageTimeout = seconds(1)
+const idleTimeout = minutes(15)
 const flowsMax = 4096
 
-const isBare = ({ http, talk }: NetworkPayload): boolean => http === undefined && talk === undefined
+const isConnectOnly = ({ http, talk }: NetworkPayload): boolean =>
+  http === undefined && talk === undefined
 
 /**
  * The Linux kernel's conntrack table. One simulated TCP connection can carry several messages, and
@@ -33,20 +34,23 @@ export class Conntrack {
    * if its flow has expired.
    */
   find(packet: Packet, now: Micros): Flow | undefined {
-    if (this.#flows.size === 0 || isBare(packet.question)) return undefined
-    const [own, begun] = [sessionOf(packet), keyOf(packet)]
-    const flow = (own && this.#flows.get(own)) || this.#flows.get(begun)
-    this.#flows.delete(begun)
+    if (this.#flows.size === 0 || isConnectOnly(packet.payload)) return undefined
+    const [sessionKey, connectKey] = [sessionKeyOf(packet), keyOf(packet)]
+    const flow = (sessionKey && this.#flows.get(sessionKey)) || this.#flows.get(connectKey)
+    this.#flows.delete(connectKey)
     return flow && flow.until > now ? flow : undefined
   }
 
-  note(packet: Packet, now: Micros, made: Omit<Flow, 'until'>): void {
-    const bare = isBare(packet.question)
-    const key = bare ? keyOf(packet) : sessionOf(packet)
+  track(packet: Packet, now: Micros, flow: Omit<Flow, 'until'>): void {
+    const connectOnly = isConnectOnly(packet.payload)
+    const key = connectOnly ? keyOf(packet) : sessionKeyOf(packet)
     if (key === undefined) return
     this.#flows.delete(key)
     if (this.#flows.size >= flowsMax) this.#flows.delete(this.#flows.keys().next().value ?? '')
-    this.#flows.set(key, { ...made, until: now + (bare ? speaksWithin : silenceMax) })
+    this.#flows.set(key, {
+      ...flow,
+      until: now + (connectOnly ? firstMessageTimeout : idleTimeout),
+    })
   }
 }
 
@@ -56,8 +60,8 @@ const keyOf = ({ source, ip, port }: Packet): string => `${source} ${ip}:${port}
  * Returns the flow key of a message in a TCP session. Undefined for messages that are each a
  * separate connection, such as HTTP requests and UDP datagrams.
  */
-function sessionOf(packet: Packet): string | undefined {
-  const { question } = packet
-  const session = question.talk?.session
-  return session && transportOf(question) === 'tcp' ? `${keyOf(packet)} ${session}` : undefined
+function sessionKeyOf(packet: Packet): string | undefined {
+  const { payload } = packet
+  const session = payload.talk?.session
+  return session && transportOf(payload) === 'tcp' ? `${keyOf(packet)} ${session}` : undefined
 }

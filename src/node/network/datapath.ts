@@ -4,11 +4,11 @@ import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { Future } from '../../sim/task'
 import { type Micros, micros, millis, minutes, seconds } from '../../sim/time'
 import { type HttpResponse, type NetworkPayload, transportOf } from '../../userland/net/network'
-import { Gatekeeper } from './gatekeeper'
-import { healthAnswer } from './health'
+import { NetworkPolicyEnforcer } from './gatekeeper'
+import { serviceHealthResponse } from './health'
 import { hostPortKey, type KernelNetwork, kernelNetwork, type PodPort } from './kernel'
 import { machineOfIpv6 } from './machine-ipv6'
-import { MachineNames } from './names'
+import { MachineResolver } from './names'
 import type { Packet, Reply } from './packet'
 import { loopback, loopback6 } from './proxy-settings'
 import {
@@ -19,10 +19,10 @@ import {
   type PublicAddresses,
 } from './public-addresses'
 import type { RouteTable } from './route-table'
-import { siteAnswer, siteServer } from './site-names'
-import { Translator } from './translator'
+import { answerSiteDns, siteNameServer } from './site-names'
+import { ServiceNat } from './translator'
 import { parseUrl, requestFor } from './url'
-import type { Way } from './way'
+import type { RequestTrace } from './way'
 
 /** The port to which pod traffic between machines is sent: VXLAN's, as in an overlay network. */
 export const datapathPort = 4789
@@ -57,18 +57,18 @@ export interface Target {
 }
 
 /** A request's payload, timeout and optional trace. */
-interface Sending {
-  readonly question: NetworkPayload
-  readonly patience: Micros
-  readonly way?: Way
+interface OutgoingRequest {
+  readonly payload: NetworkPayload
+  readonly timeout: Micros
+  readonly way?: RequestTrace
 }
 
 /**
  * A request that a machine outside the cluster hands to a gateway node, which resolves the target
  * and sends the request on.
  */
-interface Tunnelled extends Sending {
-  readonly tunnelled: Target
+interface TunnelRequest extends OutgoingRequest {
+  readonly tunnelTarget: Target
 }
 
 const failed = (error: string): Reply => ({ type: 'failed', error })
@@ -77,16 +77,16 @@ const connectTimeout: Micros = seconds(5)
 /**
  * The longest time to wait for a response. After this much silence, TCP would drop the connection.
  */
-const silenceMax: Micros = minutes(15)
+const responseTimeoutMax: Micros = minutes(15)
 /** The timeout for probing a gateway node. Three unanswered probes fit within `connectTimeout`. */
 const gatewayTimeout: Micros = millis(1_500)
 const gatewayTriesMax = 3
-const greeting = 'gateway'
+const gatewayProbe = 'gateway'
 const serveTime: Micros = millis(1)
 /** The round-trip time to the site's name server. */
-const siteTime: Micros = micros(500)
+const siteDnsLatency: Micros = micros(500)
 
-const failureTexts: Record<CallFailure, string> = {
+const failureMessages: Record<CallFailure, string> = {
   refused: 'Connection refused',
   reset: 'Connection reset by peer',
   timeout: 'Connection timed out',
@@ -124,10 +124,10 @@ export class Datapath implements Process, MachineHttp {
   readonly #env: ProcessEnv
   readonly #options: DatapathOptions
   readonly #kernel: KernelNetwork
-  readonly #translator: Translator
-  readonly #gatekeeper: Gatekeeper
-  readonly names: MachineNames
-  #turn = 0
+  readonly #serviceNat: ServiceNat
+  readonly #policyEnforcer: NetworkPolicyEnforcer
+  readonly names: MachineResolver
+  #gatewayIndex = 0
 
   constructor(env: ProcessEnv, options: DatapathOptions) {
     this.#env = env
@@ -138,23 +138,23 @@ export class Datapath implements Process, MachineHttp {
       this.#kernel.routes = options.routes
       options.routes.join(env.self.machine, env.self.ip)
     }
-    this.#translator = new Translator(env, this.#kernel)
-    this.#gatekeeper = new Gatekeeper(env, this.#kernel)
-    this.names = new MachineNames(this.#kernel)
+    this.#serviceNat = new ServiceNat(env, this.#kernel)
+    this.#policyEnforcer = new NetworkPolicyEnforcer(env, this.#kernel)
+    this.names = new MachineResolver(this.#kernel)
   }
 
   start(): void {
     this.#env.host.provide(datapathServiceName, this)
     this.#env.network.listen(datapathPort, {
       onCall: (message, reply, peer) => {
-        if (message === greeting) {
-          reply(greeting)
+        if (message === gatewayProbe) {
+          reply(gatewayProbe)
           return
         }
-        const answer = isTunnelled(message)
-          ? this.#comeIn(message, peer)
-          : this.#arrive(message as Packet, peer)
-        answer.onDone(reply)
+        const pending = isTunnelRequest(message)
+          ? this.#receiveTunnelRequest(message, peer)
+          : this.#receivePacket(message as Packet, peer)
+        pending.onDone(reply)
       },
     })
   }
@@ -186,80 +186,92 @@ export class Datapath implements Process, MachineHttp {
   send(
     from: HttpSource,
     target: Target,
-    question: NetworkPayload,
+    payload: NetworkPayload,
     timeout: Micros,
-    ownWay?: Way,
+    labTrace?: RequestTrace,
   ): Future<HttpOutcome> {
-    const way = ownWay ?? (question.http?.way as Way | undefined)
+    const way = labTrace ?? (payload.http?.way as RequestTrace | undefined)
     const result = new Future<HttpOutcome>()
-    const began = this.#env.clock.monotonic()
+    const startedAt = this.#env.clock.monotonic()
     const finish = (reply: Reply) => {
-      const latencyMicros = this.#env.clock.monotonic() - began
+      const latencyMicros = this.#env.clock.monotonic() - startedAt
       if (reply.type === 'answer') {
-        const { given, pod, node } = reply
-        result.resolve({ ...given, ...(pod === undefined ? {} : { pod }), node, latencyMicros })
+        const { response, pod, node } = reply
+        result.resolve({ ...response, ...(pod === undefined ? {} : { pod }), node, latencyMicros })
       } else result.resolve({ status: 0, body: '', error: reply.error, latencyMicros })
     }
     // A server may take long to respond, but a bare connection attempt gets only the connect
     // timeout.
-    const isAsked = question.http !== undefined || question.talk !== undefined
-    const patience = Math.min(timeout, isAsked ? silenceMax : connectTimeout)
-    const silence = () => {
-      way?.giveUp()
-      finish(failed(failureTexts.timeout))
+    const expectsResponse = payload.http !== undefined || payload.talk !== undefined
+    const effectiveTimeout = Math.min(
+      timeout,
+      expectsResponse ? responseTimeoutMax : connectTimeout,
+    )
+    const onTimeout = () => {
+      way?.recordTimeout()
+      finish(failed(failureMessages.timeout))
     }
     // A lab request times out at the connect timeout, unless its trace shows that a server has
     // received it.
-    const first = ownWay && question.http ? Math.min(patience, connectTimeout) : patience
+    const firstTimeout =
+      labTrace && payload.http ? Math.min(effectiveTimeout, connectTimeout) : effectiveTimeout
     const check = () => {
-      if (first === patience || !way?.isTaken) silence()
-      else timer = this.#env.clock.after(patience - first, silence, 'http.timeout')
+      if (firstTimeout === effectiveTimeout || !way?.isAwaitingResponse) onTimeout()
+      else timer = this.#env.clock.after(effectiveTimeout - firstTimeout, onTimeout, 'http.timeout')
     }
-    let timer = this.#env.clock.after(first, check, 'http.timeout')
+    let timer = this.#env.clock.after(firstTimeout, check, 'http.timeout')
     result.onDone(() => timer.cancel())
-    this.#begin(from, target, { question, patience, ...(way ? { way } : {}) }).onDone(finish)
+    this.#startRequest(from, target, {
+      payload,
+      timeout: effectiveTimeout,
+      ...(way ? { way } : {}),
+    }).onDone(finish)
     return result
   }
 
-  #begin(from: HttpSource | 'guest', target: Target, sending: Sending): Future<Reply> {
-    if (from === 'internet') return this.#fromInternet(target, sending)
+  #startRequest(
+    from: HttpSource | 'guest',
+    target: Target,
+    outgoing: OutgoingRequest,
+  ): Future<Reply> {
+    if (from === 'internet') return this.#fromInternet(target, outgoing)
     const { host, port } = target
-    const { question, patience, way } = sending
+    const { payload, timeout, way } = outgoing
     const source = typeof from === 'string' ? this.#env.self.ip : from.ip
     const pod = this.#kernel.pods.get(source)
     // Loopback addresses lead to the sending pod itself, whose containers share a network
     // namespace.
     const isLoopback = host === 'localhost' || host.startsWith('127.') || host === loopback6
-    const own = source === this.#env.self.ip ? loopback : source
+    const loopbackTarget = source === this.#env.self.ip ? loopback : source
     const ip =
       isLoopback && typeof from !== 'string'
-        ? own
+        ? loopbackTarget
         : this.#resolve(host, pod?.namespace ?? 'default', way)
-    if (ip === undefined || this.#isFar(ip)) {
+    if (ip === undefined || this.#isUnroutable(ip)) {
       if (this.#options.gateways) {
-        const tunnelled: Tunnelled = { tunnelled: target, question, patience }
-        const request = way ? { ...tunnelled, way } : tunnelled
+        const tunnelRequest: TunnelRequest = { tunnelTarget: target, payload, timeout }
+        const request = way ? { ...tunnelRequest, way } : tunnelRequest
         return this.#throughGateway(request, this.#options.gateways(), 0)
       }
       if (ip === undefined) {
         way?.add({ type: 'name', machine: this.#name, name: host, addresses: [], fault: 'unknown' })
-        return soon(failed(`Could not resolve host: ${host}`))
+        return immediateReply(failed(`Could not resolve host: ${host}`))
       }
     }
-    const sender = this.#addressFor(ip as string, source)
+    const sender = this.#sourceAddressFor(ip as string, source)
     if (sender === undefined) {
       way?.add({ type: 'route', machine: this.#name, address: ip as string, fault: 'no route' })
-      return soon(failed('Network is unreachable'))
+      return immediateReply(failed('Network is unreachable'))
     }
     return this.#forward({
       source: sender,
       ip: ip as string,
       port,
-      question,
-      patience,
+      payload,
+      timeout,
       translated: false,
       ...(pod ? { sender: this.#kernel.policies.identity(pod) } : {}),
-      ...(from === 'guest' ? { isGuest: true } : {}),
+      ...(from === 'guest' ? { isFromTunnel: true } : {}),
       ...(isLoopback && pod ? { loopback: host === loopback6 ? loopback6 : loopback } : {}),
       ...(way ? { way } : {}),
     })
@@ -273,7 +285,7 @@ export class Datapath implements Process, MachineHttp {
    * Returns the sender's address in the IP family of the destination `ip`. Undefined if the pod or
    * machine has no address of that family.
    */
-  #addressFor(ip: string, source: string): string | undefined {
+  #sourceAddressFor(ip: string, source: string): string | undefined {
     if (!ip.includes(':') || ip === loopback6) return source
     const { ip6, otherFamily } = this.#kernel
     return source === this.#env.self.ip ? ip6 : otherFamily.get(source)
@@ -282,22 +294,22 @@ export class Datapath implements Process, MachineHttp {
   /** Returns this machine's source address for packets to `ip`. */
   #ownAddressFor(ip: string): string {
     const { self } = this.#env
-    return this.#addressFor(ip, self.ip) ?? self.ip
+    return this.#sourceAddressFor(ip, self.ip) ?? self.ip
   }
 
   /**
    * Whether this machine has neither a route to an address nor any Service rules that could apply
    * to it.
    */
-  #isFar(ip: string): boolean {
+  #isUnroutable(ip: string): boolean {
     const { routes, rules } = this.#kernel
     if (this.#isOwn(ip) || routes.hasMachine(machineIpOf(ip))) return false
     return routes.machineOf(ip) === undefined && rules.isEmpty
   }
 
-  #resolve(host: string, namespace: string, way: Way | undefined): string | undefined {
+  #resolve(host: string, namespace: string, way: RequestTrace | undefined): string | undefined {
     if (host === 'localhost') return loopback
-    const ip = this.names.one(host, namespace, this.#env.random)
+    const ip = this.names.resolve(host, namespace, this.#env.random)
     if (ip !== undefined && ip !== host) {
       way?.add({ type: 'name', machine: this.#name, name: host, addresses: [ip] })
     }
@@ -308,52 +320,54 @@ export class Datapath implements Process, MachineHttp {
    * Sends a request from the internet to the machine that owns the address. A packet for any other
    * address goes to a gateway node, whose rules may match it as one of a Service's `externalIPs`.
    */
-  #fromInternet({ host, port }: Target, sending: Sending): Future<Reply> {
+  #fromInternet({ host, port }: Target, outgoing: OutgoingRequest): Future<Reply> {
     const { publicAddresses, gateways } = this.#options
-    const { way } = sending
+    const { way } = outgoing
     const ip = publicAddresses?.resolve(host)
     const machine = 'internet'
     if (ip === undefined) {
       way?.add({ type: 'name', machine, name: host, addresses: [], fault: 'unknown' })
-      return soon(failed(`Could not resolve host: ${host}`))
+      return immediateReply(failed(`Could not resolve host: ${host}`))
     }
     if (ip !== host) way?.add({ type: 'name', machine, name: host, addresses: [ip] })
     const source = ip.includes(':') ? internetIp6 : internetIp
     const packet: Packet = {
-      ...sending,
+      ...outgoing,
       source,
       ip,
       port,
       translated: false,
-      foreign: 'routed',
+      fromInternet: 'routed',
     }
     const route = publicAddresses?.routeOf(ip)
     if (route) return this.#send(route.machine, { ...packet, ip: route.inside ?? ip })
     const machineIp = machineIpOf(ip)
     if (this.#options.isMachine?.(machineIp)) return this.#send(machineIp, packet)
-    return this.#throughGateway({ ...packet, foreign: 'stray' }, gateways?.() ?? [], 0)
+    return this.#throughGateway({ ...packet, fromInternet: 'stray' }, gateways?.() ?? [], 0)
   }
 
   #throughGateway(
-    request: Tunnelled | Packet,
+    request: TunnelRequest | Packet,
     gateways: readonly string[],
     tries: number,
   ): Future<Reply> {
-    const gateway = gateways[this.#turn++ % Math.max(1, gateways.length)]
-    if (gateway === undefined) return soon(failed(failureTexts['no route']))
+    const gateway = gateways[this.#gatewayIndex++ % Math.max(1, gateways.length)]
+    if (gateway === undefined) return immediateReply(failed(failureMessages['no route']))
     const result = new Future<Reply>()
     const { network } = this.#env
     const to = `${gateway}:${datapathPort}`
     // Probe the gateway first, because the request itself must not be sent twice.
-    network.call(to, greeting, gatewayTimeout, 'net.gateway').onDone((there) => {
-      if (there.ok) {
-        network.call(to, request, request.patience, 'http.tunnel').onDone((answer) => {
-          const reply = answer.ok ? (answer.value as Reply) : failed(failureTexts[answer.error])
+    network.call(to, gatewayProbe, gatewayTimeout, 'net.gateway').onDone((probe) => {
+      if (probe.ok) {
+        network.call(to, request, request.timeout, 'http.tunnel').onDone((outcome) => {
+          const reply = outcome.ok
+            ? (outcome.value as Reply)
+            : failed(failureMessages[outcome.error])
           result.resolve(reply)
         })
       } else if (tries + 1 < Math.min(gateways.length, gatewayTriesMax)) {
         this.#throughGateway(request, gateways, tries + 1).onDone((reply) => result.resolve(reply))
-      } else result.resolve(failed(failureTexts[there.error]))
+      } else result.resolve(failed(failureMessages[probe.error]))
     })
     return result
   }
@@ -362,13 +376,13 @@ export class Datapath implements Process, MachineHttp {
    * Handles a request tunneled from a machine outside the cluster, as if a shell on this node had
    * sent it.
    */
-  #comeIn(message: Tunnelled, { machine }: Peer): Future<Reply> {
+  #receiveTunnelRequest(message: TunnelRequest, { machine }: Peer): Future<Reply> {
     message.way?.add({ type: 'wire', machine, to: this.#name })
-    return this.#begin('guest', message.tunnelled, message)
+    return this.#startRequest('guest', message.tunnelTarget, message)
   }
 
-  #arrive(packet: Packet, { machine }: Peer): Future<Reply> {
-    const from = packet.foreign ? 'internet' : machine
+  #receivePacket(packet: Packet, { machine }: Peer): Future<Reply> {
+    const from = packet.fromInternet ? 'internet' : machine
     packet.way?.add({ type: 'wire', machine: from, to: this.#name })
     return this.#forward(packet)
   }
@@ -376,14 +390,14 @@ export class Datapath implements Process, MachineHttp {
   #forward(packet: Packet): Future<Reply> {
     const translated = packet.translated
       ? packet
-      : this.#translator.translate(packet, this.#isOwn(packet.ip))
-    if (translated === 'refused') return soon(refused)
-    if (translated === 'dropped') return silence()
-    const connection = this.#translator.opened
+      : this.#serviceNat.translate(packet, this.#isOwn(packet.ip))
+    if (translated === 'refused') return immediateReply(refused)
+    if (translated === 'dropped') return noReply()
+    const connection = this.#serviceNat.lastIpvsConnection
     if (packet.translated || !connection) return this.#deliver(translated)
     const reply = this.#deliver(translated)
-    reply.onDone((given) => {
-      const bytes = given.type === 'answer' ? given.given.body.length : 0
+    reply.onDone((result) => {
+      const bytes = result.type === 'answer' ? result.response.body.length : 0
       this.#kernel.servers.close(connection, this.#env.clock.monotonic(), bytes)
     })
     return reply
@@ -392,13 +406,14 @@ export class Datapath implements Process, MachineHttp {
   #deliver(translated: Packet): Future<Reply> {
     const { ip, port, way } = translated
     const isOwn = this.#isOwn(ip)
-    if (translated.foreign && !isOwn) return this.#balance(translated)
+    if (translated.fromInternet && !isOwn) return this.#balance(translated)
     const pod = this.#kernel.pods.get(ip)
-    if (pod) return this.#enter(pod, port, translated)
-    if (isOwn) return this.#toMachine(translated)
+    if (pod) return this.#deliverToPod(pod, port, translated)
+    if (isOwn) return this.#deliverToHost(translated)
     const podMachine = this.#kernel.routes.machineOf(ip)
-    if (podMachine === undefined && !this.#gatekeeper.lets(translated)) return silence()
-    if (ip === siteServer) return this.#askSite(translated)
+    if (podMachine === undefined && !this.#policyEnforcer.allowsToNonPod(translated))
+      return noReply()
+    if (ip === siteNameServer) return this.#querySiteDns(translated)
     const host = machineIpOf(ip)
     const machine = podMachine ?? (this.#isMachine(host) ? host : undefined)
     if (machine !== undefined && machine !== this.#env.self.ip) {
@@ -407,25 +422,26 @@ export class Datapath implements Process, MachineHttp {
       return this.#send(machine, outward)
     }
     const route = this.#options.publicAddresses?.routeOf(ip)
-    if (route) return this.#sendOut(route.machine, { ...translated, ip: route.inside ?? ip })
+    if (route)
+      return this.#sendViaInternet(route.machine, { ...translated, ip: route.inside ?? ip })
     way?.add({ type: 'route', machine: this.#name, address: ip, fault: 'no route' })
-    return soon(failed(failureTexts['no route']))
+    return immediateReply(failed(failureMessages['no route']))
   }
 
   /**
    * Answers a query to the site's name server. That server is not a simulated machine, and is
    * reachable from every machine.
    */
-  #askSite({ port, question: { talk } }: Packet): Future<Reply> {
+  #querySiteDns({ port, payload: { talk } }: Packet): Future<Reply> {
     const reply = new Future<Reply>()
     const { publicAddresses } = this.#options
     const find = (name: string) =>
       this.#kernel.routes.nodeIp(name) ?? publicAddresses?.resolve(name)
-    const body = port === 53 && talk ? siteAnswer(talk.text, find) : undefined
+    const body = port === 53 && talk ? answerSiteDns(talk.text, find) : undefined
     if (body === undefined) return reply
-    const given = { status: 200, body }
-    const answer = () => reply.resolve({ type: 'answer', given, node: this.#name })
-    this.#env.clock.after(siteTime, answer, 'dns.site')
+    const response = { status: 200, body }
+    const sendReply = () => reply.resolve({ type: 'answer', response, node: this.#name })
+    this.#env.clock.after(siteDnsLatency, sendReply, 'dns.site')
     return reply
   }
 
@@ -433,13 +449,15 @@ export class Datapath implements Process, MachineHttp {
    * Sends a packet to a public address: it leaves the cluster and re-enters like any packet from
    * the internet.
    */
-  #sendOut(machine: string, { sender: _, ...packet }: Packet): Future<Reply> {
+  #sendViaInternet(machine: string, { sender: _, ...packet }: Packet): Future<Reply> {
     const source = this.#ownAddressFor(packet.ip)
-    return this.#send(machine, { ...packet, source, translated: false, foreign: 'routed' })
+    return this.#send(machine, { ...packet, source, translated: false, fromInternet: 'routed' })
   }
 
-  #enter(pod: PodPort, port: number, packet: Packet): Future<Reply> {
-    return this.#gatekeeper.admits(pod, packet) ? this.#serve(pod, port, packet) : silence()
+  #deliverToPod(pod: PodPort, port: number, packet: Packet): Future<Reply> {
+    return this.#policyEnforcer.allowsToPod(pod, packet)
+      ? this.#serve(pod, port, packet)
+      : noReply()
   }
 
   #isOwn(ip: string): boolean {
@@ -451,33 +469,33 @@ export class Datapath implements Process, MachineHttp {
    * Delivers a packet to a port of this machine: a `hostPort`, a `hostNetwork` pod, or a Service's
    * `healthCheckNodePort`.
    */
-  #toMachine(packet: Packet): Future<Reply> {
-    const { port, question, way } = packet
+  #deliverToHost(packet: Packet): Future<Reply> {
+    const { port, payload, way } = packet
     const target = this.#hostPort(packet)
     if (target) {
       const to = `${target.ip}:${target.port}`
       way?.add({ type: 'hostPort', machine: this.#name, port, to })
-      const { foreign: _, ...inside } = packet
+      const { fromInternet: _, ...inside } = packet
       return this.#forward({ ...inside, ip: target.ip, port: target.port, translated: true })
     }
     for (const hostPod of this.#kernel.hostPods.values()) {
-      if (hostPod.listens(port, transportOf(question))) return this.#serve(hostPod, port, packet)
+      if (hostPod.listens(port, transportOf(payload))) return this.#serve(hostPod, port, packet)
     }
     const service = this.#kernel.rules.byHealthPort(port)
     const isProxied = this.#env.host.process('kube-proxy')?.status === 'running'
     if (service !== undefined && isProxied) {
-      const given = healthAnswer(service, this.#translator.localEndpoints(service))
+      const response = serviceHealthResponse(service, this.#serviceNat.localEndpoints(service))
       way?.add({ type: 'server', machine: this.#name, port })
-      return soon({ type: 'answer', given, node: this.#name })
+      return immediateReply({ type: 'answer', response, node: this.#name })
     }
     way?.add({ type: 'server', machine: this.#name, port, fault: 'refused' })
-    return soon(refused)
+    return immediateReply(refused)
   }
 
-  #hostPort({ ip: hostIp, port: hostPort, question }: Packet) {
+  #hostPort({ ip: hostIp, port: hostPort, payload }: Packet) {
     const { hostPorts } = this.#kernel
     if (hostPorts.size === 0) return undefined
-    const protocol = transportOf(question)
+    const protocol = transportOf(payload)
     return (
       hostPorts.get(hostPortKey({ hostIp, hostPort, protocol })) ??
       hostPorts.get(hostPortKey({ hostPort, protocol }))
@@ -494,22 +512,27 @@ export class Datapath implements Process, MachineHttp {
    * destination address.
    */
   #balance(packet: Packet): Future<Reply> {
-    const { source, ip, port, question, foreign, way } = packet
+    const { source, ip, port, payload, fromInternet, way } = packet
     const balancer = this.#env.host.find<Balancer>(balancerServiceName)
-    const arrival = { source, address: ip, port, protocol: transportOf(question), question }
-    const choice = foreign === 'stray' ? undefined : balancer?.choose(arrival)
+    const arrival = { source, address: ip, port, protocol: transportOf(payload), payload }
+    const choice = fromInternet === 'stray' ? undefined : balancer?.choose(arrival)
     if (choice === undefined) {
       // The address is unassigned or internal to the cluster, so internet routers drop the packet.
-      way?.addInstead({ type: 'route', machine: 'internet', address: ip, fault: 'inside only' })
-      return silence()
+      way?.replaceLastLink({
+        type: 'route',
+        machine: 'internet',
+        address: ip,
+        fault: 'inside only',
+      })
+      return noReply()
     }
     const hop = { type: 'balancer', machine: this.#name, address: `${ip}:${port}` } as const
     if (typeof choice === 'string') {
-      way?.addInstead({ ...hop, fault: choice })
-      return choice === 'refused' ? soon(refused) : silence()
+      way?.replaceLastLink({ ...hop, fault: choice })
+      return choice === 'refused' ? immediateReply(refused) : noReply()
     }
-    way?.addInstead({ ...hop, to: `${choice.ip}:${choice.port}` })
-    const { foreign: _, ...inside } = packet
+    way?.replaceLastLink({ ...hop, to: `${choice.ip}:${choice.port}` })
+    const { fromInternet: _, ...inside } = packet
     return this.#send(choice.via ?? machineIpOf(choice.ip), {
       ...inside,
       source: choice.keepsSource ? source : this.#ownAddressFor(choice.ip),
@@ -524,19 +547,19 @@ export class Datapath implements Process, MachineHttp {
   #send(machine: string, packet: Packet): Future<Reply> {
     const result = new Future<Reply>()
     const to = `${machine}:${datapathPort}`
-    const { way, patience } = packet
-    const sent = packet.masquerade === 'due' ? this.#masked(packet) : packet
+    const { way, timeout } = packet
+    const sent = packet.masquerade === 'due' ? this.#masquerade(packet) : packet
     const node = this.#kernel.routes.nodeAt(machine) ?? machine
-    const wire = { type: 'wire', machine: this.#name, to: node } as const
-    way?.expect({ ...wire, fault: 'timeout' })
-    this.#env.network.call(to, sent, patience, 'http.request').onDone((answer) => {
-      if (answer.ok) {
-        result.resolve(answer.value as Reply)
+    const linkHop = { type: 'wire', machine: this.#name, to: node } as const
+    way?.setTimeoutHop({ ...linkHop, fault: 'timeout' })
+    this.#env.network.call(to, sent, timeout, 'http.request').onDone((outcome) => {
+      if (outcome.ok) {
+        result.resolve(outcome.value as Reply)
         return
       }
-      if (answer.error === 'timeout') way?.giveUp()
-      else if (!way?.isBroken) way?.add({ ...wire, fault: answer.error })
-      result.resolve(failed(failureTexts[answer.error]))
+      if (outcome.error === 'timeout') way?.recordTimeout()
+      else if (!way?.hasFault) way?.add({ ...linkHop, fault: outcome.error })
+      result.resolve(failed(failureMessages[outcome.error]))
     })
     return result
   }
@@ -545,7 +568,7 @@ export class Datapath implements Process, MachineHttp {
    * Masquerades (SNAT): replaces the source with this machine's address, so that replies return
    * through this machine.
    */
-  #masked(packet: Packet): Packet {
+  #masquerade(packet: Packet): Packet {
     const { source: from, ip, way } = packet
     const to = this.#ownAddressFor(ip)
     if (from !== to) way?.add({ type: 'source', machine: this.#name, from, to })
@@ -553,25 +576,25 @@ export class Datapath implements Process, MachineHttp {
   }
 
   #serve(pod: PodPort, port: number, packet: Packet): Future<Reply> {
-    const { question, way } = packet
+    const { payload, way } = packet
     const name = `${pod.namespace}/${pod.name}`
     const hop = { type: 'server', machine: this.#name, pod: name, port } as const
-    if (!pod.listens(port, transportOf(question))) {
+    if (!pod.listens(port, transportOf(payload))) {
       way?.add({ ...hop, fault: 'refused' })
-      return soon(refused)
+      return immediateReply(refused)
     }
     const result = new Future<Reply>()
-    const { source } = packet.masquerade === 'due' ? this.#masked(packet) : packet
-    way?.take(hop)
-    const http = way && question.http && { ...question.http, way }
-    const answer = pod.answer(port, http ? { http } : question, packet.loopback ?? source)
-    const reply = (given: HttpResponse) => {
-      way?.answer(given.status)
-      const send = () => result.resolve({ type: 'answer', given, pod: name, node: this.#name })
+    const { source } = packet.masquerade === 'due' ? this.#masquerade(packet) : packet
+    way?.recordReceived(hop)
+    const http = way && payload.http && { ...payload.http, way }
+    const handled = pod.answer(port, http ? { http } : payload, packet.loopback ?? source)
+    const reply = (response: HttpResponse) => {
+      way?.recordResponse(response.status)
+      const send = () => result.resolve({ type: 'answer', response, pod: name, node: this.#name })
       this.#env.clock.after(serveTime, send, 'http.serve')
     }
-    if (answer instanceof Future) answer.onDone(reply)
-    else if (answer) reply(answer)
+    if (handled instanceof Future) handled.onDone(reply)
+    else if (handled) reply(handled)
     else {
       way?.add({ ...hop, fault: 'closed' })
       const close = () => result.resolve(failed('Empty reply from server'))
@@ -587,14 +610,14 @@ export class Datapath implements Process, MachineHttp {
  */
 const machineIpOf = (ip: string): string => (ip.includes(':') ? (machineOfIpv6(ip) ?? ip) : ip)
 
-function isTunnelled(message: unknown): message is Tunnelled {
-  return (message as Partial<Tunnelled>).tunnelled !== undefined
+function isTunnelRequest(message: unknown): message is TunnelRequest {
+  return (message as Partial<TunnelRequest>).tunnelTarget !== undefined
 }
 
 /** Returns a reply that never resolves, for a dropped packet. */
-const silence = (): Future<Reply> => new Future<Reply>()
+const noReply = (): Future<Reply> => new Future<Reply>()
 
-function soon(reply: Reply): Future<Reply> {
+function immediateReply(reply: Reply): Future<Reply> {
   const future = new Future<Reply>()
   future.resolve(reply)
   return future

@@ -4,7 +4,7 @@ import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import { randomStream } from '../../sim/random'
 import { policyOf } from './policies'
 import { serviceRules } from './rules'
-import { podPort, type TestNode, type TestPod, World } from './testing/world'
+import { podPort, TestNetwork, type TestNode, type TestPod } from './testing/world'
 
 // The connectivity matrix of a dual-stack cluster: which pods respond over each IP family, and
 // which sources a NetworkPolicy allows. KUBARIUM_CASES=2000 runs more cases, and KUBARIUM_SEED
@@ -14,12 +14,12 @@ const cases = Number(process.env.KUBARIUM_CASES ?? 250)
 const random = randomStream(Number(process.env.KUBARIUM_SEED ?? 1), 'dual-stack matrix')
 const pick = <T>(list: readonly T[]): T => list[random.below(list.length)] as T
 
-const world = new World()
+const network = new TestNetwork()
 const nodePort = 30_080
 const clusterIps = { IPv4: '10.96.0.9', IPv6: 'fd00:10:96::9' }
 type Family = keyof typeof clusterIps
-const addressOf = (place: TestPod | TestNode, family: Family) =>
-  family === 'IPv4' ? place.ip : place.ip6
+const addressOf = (host: TestPod | TestNode, family: Family) =>
+  family === 'IPv4' ? host.ip : host.ip6
 
 /** The CIDRs for `ipBlock` peers: entire networks, and the pod CIDRs of the nodes. */
 const blocks = [
@@ -44,21 +44,21 @@ interface Case {
 }
 
 function randomCase(): Case {
-  world.removePods()
+  network.removePods()
   const addPod = (name: string, role: string) =>
-    world.addPod({
+    network.addPod({
       namespace: 'default',
       name,
       labels: { role },
       protocol: 'tcp',
-      node: pick(world.nodes),
+      node: pick(network.nodes),
     })
   const client = addPod('client', 'client')
   const count = 1 + random.below(3)
   const kind = pick(['pod IP', 'cluster IP', 'node port'] as const)
-  const isGuarded = kind === 'pod IP' && random.below(2) === 0
+  const hasPolicy = kind === 'pod IP' && random.below(2) === 0
   return {
-    from: isGuarded ? client : pick([client, ...world.nodes]),
+    from: hasPolicy ? client : pick([client, ...network.nodes]),
     kind,
     family: pick(['IPv4', 'IPv6']),
     families: pick([['IPv4'], ['IPv6'], ['IPv4', 'IPv6'], ['IPv6', 'IPv4']] as const),
@@ -66,8 +66,8 @@ function randomCase(): Case {
     pods: Array.from({ length: count }, (_, i) => {
       return { pod: addPod(`web-${i}`, 'web'), isReady: random.below(4) > 0 }
     }),
-    node: pick(world.nodes),
-    ...(isGuarded ? { block: pick(blocks) } : {}),
+    node: pick(network.nodes),
+    ...(hasPolicy ? { block: pick(blocks) } : {}),
   }
 }
 
@@ -105,8 +105,8 @@ function install({ families, isLocal, pods, block }: Case): void {
       ingress: [{ from: [{ ipBlock: { cidr: block ?? '' } }] }],
     },
   }
-  world.know({ default: {} })
-  for (const { kernel } of world.nodes) {
+  network.enablePolicies({ default: {} })
+  for (const { kernel } of network.nodes) {
     kernel.rules.set('default/web', serviceRules(web, slices))
     if (block) kernel.policies.set(policyOf(policy))
     else kernel.policies.delete('default/guard')
@@ -135,8 +135,8 @@ function reference({ from, kind, family, families, isLocal, pods, block }: Case)
   if (!families.includes(family)) return kind === 'node port' ? 'refused' : 'timed out'
   if (ready.length === 0) return 'refused'
   if (kind === 'node port' || !isLocal) return names(ready)
-  const own = 'node' in from ? from.node : from
-  const here = ready.filter(({ node }) => node === own)
+  const sourceNode = 'node' in from ? from.node : from
+  const here = ready.filter(({ node }) => node === sourceNode)
   return here.length > 0 ? names(here) : 'timed out'
 }
 
@@ -145,18 +145,18 @@ it(
   () => {
     const seen = new Set<string>()
     for (let i = 0; i < cases; i++) {
-      const given = randomCase()
-      install(given)
-      const { from, kind, family, families, pods, node, block, isLocal } = given
+      const testCase = randomCase()
+      install(testCase)
+      const { from, kind, family, families, pods, node, block, isLocal } = testCase
       if (kind === 'cluster IP' && !families.includes(family)) continue
       const [host, port] = {
         'pod IP': [addressOf((pods[0] as Case['pods'][number]).pod, family), podPort] as const,
         'cluster IP': [clusterIps[family], 80] as const,
         'node port': [addressOf(node, family), nodePort] as const,
       }[kind]
-      const { pod, error = '', body } = world.ask(from, host, port)
-      const expected = reference(given)
-      const told = JSON.stringify({
+      const { pod, error = '', body } = network.request(from, host, port)
+      const expected = reference(testCase)
+      const description = JSON.stringify({
         kind,
         host,
         port,
@@ -167,11 +167,11 @@ it(
         at: node.name,
         pods: pods.map((each) => `${each.pod.name}@${each.pod.node.name} ${each.isReady}`),
       })
-      if (typeof expected === 'string') expect(`${error} ${pod}`, told).toMatch(expected)
+      if (typeof expected === 'string') expect(`${error} ${pod}`, description).toMatch(expected)
       else {
-        expect(expected, `${told}: ${error}`).toContain(pod)
+        expect(expected, `${description}: ${error}`).toContain(pod)
         // The server sees a source address of the request's IP family.
-        expect(body.includes(':'), `${told}: from ${body}`).toBe(family === 'IPv6')
+        expect(body.includes(':'), `${description}: from ${body}`).toBe(family === 'IPv6')
       }
       seen.add(`${kind} ${family} ${typeof expected === 'string' ? expected : 'answered'}`)
     }

@@ -9,7 +9,7 @@ export interface Backend {
 }
 
 /** A node's name and zone, which topology-aware routing selects endpoints by. */
-export interface Place {
+export interface NodeTopology {
   readonly node: string
   readonly zone?: string
 }
@@ -26,39 +26,39 @@ export class PortEndpoints {
    * The endpoints that are terminating but still serving. They get traffic only if no endpoint is
    * ready.
    */
-  readonly leaving: readonly Backend[]
+  readonly terminating: readonly Backend[]
   #byNode: Groups | undefined
   #hints: { readonly nodes: Groups | undefined; readonly zones: Groups | undefined } | undefined
 
   constructor(port: ServicePort, all: readonly EndpointSlice[], family: Family = 'IPv4') {
     const slices = all.filter(({ addressType = 'IPv4' }) => addressType === family)
     this.ready = collect(port, slices, ({ conditions }) => conditions?.ready !== false)
-    this.leaving = collect(port, slices, ({ conditions }) => {
+    this.terminating = collect(port, slices, ({ conditions }) => {
       if (conditions?.ready !== false) return false
       return conditions.terminating === true && conditions.serving !== false
     })
   }
 
-  get hasSome(): boolean {
-    return this.ready.length > 0 || this.leaving.length > 0
+  get hasEndpoints(): boolean {
+    return this.ready.length > 0 || this.terminating.length > 0
   }
 
   /**
    * Returns a node's endpoints under the `Cluster` traffic policy: those hinted for the node, else
    * those hinted for its zone, else all.
    */
-  near({ node, zone = '' }: Place): readonly Backend[] {
-    if (this.ready.length === 0) return this.leaving
+  clusterEndpoints({ node, zone = '' }: NodeTopology): readonly Backend[] {
+    if (this.ready.length === 0) return this.terminating
     this.#hints ??= {
-      nodes: hinted(this.ready, ({ hints }) => hints?.forNodes),
-      zones: hinted(this.ready, ({ hints }) => hints?.forZones),
+      nodes: groupByHint(this.ready, ({ hints }) => hints?.forNodes),
+      zones: groupByHint(this.ready, ({ hints }) => hints?.forZones),
     }
     return this.#hints.nodes?.get(node) ?? this.#hints.zones?.get(zone) ?? this.ready
   }
 
   /** Returns a node's endpoints under the `Local` traffic policy: those that run on the node. */
-  on(node: string): readonly Backend[] {
-    this.#byNode ??= grouped(this.ready, this.leaving)
+  localEndpoints(node: string): readonly Backend[] {
+    this.#byNode ??= groupByNode(this.ready, this.terminating)
     return this.#byNode.get(node) ?? none
   }
 }
@@ -93,7 +93,7 @@ function collect(
  * Groups backends by their topology hints. Undefined unless every backend has a hint, because
  * partial hints are ignored.
  */
-function hinted(
+function groupByHint(
   backends: readonly Backend[],
   hintsOf: (endpoint: Endpoint) => readonly { readonly name: string }[] | undefined,
 ): Groups | undefined {
@@ -101,7 +101,7 @@ function hinted(
   for (const backend of backends) {
     const hints = hintsOf(backend.endpoint) ?? []
     if (hints.length === 0) return undefined
-    for (const { name } of hints) put(groups, name, backend)
+    for (const { name } of hints) addToGroup(groups, name, backend)
   }
   return groups
 }
@@ -109,16 +109,16 @@ function hinted(
 /**
  * Groups backends by node. A node gets its terminating backends only if it has no ready backends.
  */
-function grouped(ready: readonly Backend[], leaving: readonly Backend[]): Groups {
+function groupByNode(ready: readonly Backend[], terminating: readonly Backend[]): Groups {
   const groups = new Map<string, Backend[]>()
-  for (const backend of ready) put(groups, backend.endpoint.nodeName ?? '', backend)
-  const last = new Map<string, Backend[]>()
-  for (const backend of leaving) put(last, backend.endpoint.nodeName ?? '', backend)
-  for (const [node, backends] of last) if (!groups.has(node)) groups.set(node, backends)
+  for (const backend of ready) addToGroup(groups, backend.endpoint.nodeName ?? '', backend)
+  const fallbacks = new Map<string, Backend[]>()
+  for (const backend of terminating) addToGroup(fallbacks, backend.endpoint.nodeName ?? '', backend)
+  for (const [node, backends] of fallbacks) if (!groups.has(node)) groups.set(node, backends)
   return groups
 }
 
-function put(groups: Map<string, Backend[]>, name: string, backend: Backend): void {
+function addToGroup(groups: Map<string, Backend[]>, name: string, backend: Backend): void {
   const group = groups.get(name)
   if (group) group.push(backend)
   else groups.set(name, [backend])

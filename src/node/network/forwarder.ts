@@ -8,11 +8,11 @@ import { type Micros, seconds } from '../../sim/time'
 const callTimeout: Micros = seconds(300)
 
 /** Selects the backend for each client connection. */
-export interface Routes<B> {
+export interface BackendSelector<B> {
   /** Returns a healthy backend other than `excluded`, or undefined if there is none. */
-  choose(peer: Peer, not: B | undefined): B | undefined
+  choose(peer: Peer, excluded: B | undefined): B | undefined
   /** Called when a backend has refused a client's stream. */
-  leave(peer: Peer, backend: B): void
+  onRefused(peer: Peer, backend: B): void
 }
 
 /**
@@ -22,25 +22,25 @@ export interface Routes<B> {
 export class Forwarder<B extends { readonly address: string }> implements Service {
   readonly #env: ProcessEnv
   readonly #port: number
-  readonly #routes: Routes<B>
+  readonly #selector: BackendSelector<B>
   /** For each backend, the callbacks that abort its in-flight requests and streams. */
-  readonly #breakers = new Map<B, Set<() => void>>()
+  readonly #abortCallbacks = new Map<B, Set<() => void>>()
 
-  constructor(env: ProcessEnv, port: number, routes: Routes<B>) {
+  constructor(env: ProcessEnv, port: number, selector: BackendSelector<B>) {
     this.#env = env
     this.#port = port
-    this.#routes = routes
+    this.#selector = selector
   }
 
   connections(backend: B): number {
-    return this.#breakers.get(backend)?.size ?? 0
+    return this.#abortCallbacks.get(backend)?.size ?? 0
   }
 
-  breakOff(backend: B): void {
-    const breakers = this.#breakers.get(backend)
-    if (!breakers) return
-    for (const stop of [...breakers]) stop()
-    breakers.clear()
+  resetConnections(backend: B): void {
+    const aborts = this.#abortCallbacks.get(backend)
+    if (!aborts) return
+    for (const stop of [...aborts]) stop()
+    aborts.clear()
   }
 
   onCall(request: unknown, reply: (response: unknown) => void, peer: Peer): void {
@@ -55,33 +55,34 @@ export class Forwarder<B extends { readonly address: string }> implements Servic
     request: WireRequest,
     reply: (response: unknown) => void,
     peer: Peer,
-    not: B | undefined,
+    excluded: B | undefined,
   ): void {
-    const backend = this.#routes.choose(peer, not)
+    const backend = this.#selector.choose(peer, excluded)
     const fail = (failure: CallFailure) => reply(this.#failure(request, failure))
     if (!backend) {
       fail('refused')
       return
     }
-    let over = false
-    const breakers = this.#breakersOf(backend)
-    const broken = (failure: CallFailure) => {
-      if (over) return
-      over = true
-      breakers.delete(onBreak)
-      const safe = failure === 'refused' || request.request.method === 'GET'
-      if (!not && safe && failure !== 'timeout') this.#forward(request, reply, peer, backend)
+    let isDone = false
+    const aborts = this.#abortCallbacksOf(backend)
+    const onFailure = (failure: CallFailure) => {
+      if (isDone) return
+      isDone = true
+      aborts.delete(abort)
+      const isRetryable = failure === 'refused' || request.request.method === 'GET'
+      if (!excluded && isRetryable && failure !== 'timeout')
+        this.#forward(request, reply, peer, backend)
       else fail(failure)
     }
-    const onBreak = () => broken('reset')
-    breakers.add(onBreak)
+    const abort = () => onFailure('reset')
+    aborts.add(abort)
     const call = this.#env.network.call(backend.address, request, callTimeout, 'api.request')
-    call.onDone((answer) => {
-      if (!answer.ok) broken(answer.error)
-      else if (!over) {
-        over = true
-        breakers.delete(onBreak)
-        reply(answer.value)
+    call.onDone((result) => {
+      if (!result.ok) onFailure(result.error)
+      else if (!isDone) {
+        isDone = true
+        aborts.delete(abort)
+        reply(result.value)
       }
     })
   }
@@ -95,44 +96,44 @@ export class Forwarder<B extends { readonly address: string }> implements Servic
     return { status: 0, body: networkFailureStatus(request.request, address, failure) }
   }
 
-  #stream(request: WireRequest, client: StreamEnd, peer: Peer, not: B | undefined): void {
-    const backend = this.#routes.choose(peer, not)
+  #stream(request: WireRequest, client: StreamEnd, peer: Peer, excluded: B | undefined): void {
+    const backend = this.#selector.choose(peer, excluded)
     if (!backend) {
       client.close()
       return
     }
     const server = this.#env.network.stream(backend.address, request, streamKind(request))
-    const breakers = this.#breakersOf(backend)
-    let answered = false
+    const aborts = this.#abortCallbacksOf(backend)
+    let hasResponded = false
     const stop = () => {
       server.close()
       client.close()
     }
-    breakers.add(stop)
+    aborts.add(stop)
     server.onMessage = (message) => {
-      answered = true
+      hasResponded = true
       client.send(message)
     }
     server.onClose = (reason) => {
-      breakers.delete(stop)
-      if (reason === 'refused' && !answered && !not) {
-        this.#routes.leave(peer, backend)
+      aborts.delete(stop)
+      if (reason === 'refused' && !hasResponded && !excluded) {
+        this.#selector.onRefused(peer, backend)
         this.#stream(request, client, peer, backend)
       } else client.close()
     }
     client.onMessage = (message) => server.send(message)
     client.onClose = () => {
-      breakers.delete(stop)
+      aborts.delete(stop)
       server.close()
     }
   }
 
-  #breakersOf(backend: B): Set<() => void> {
-    let breakers = this.#breakers.get(backend)
-    if (!breakers) {
-      breakers = new Set()
-      this.#breakers.set(backend, breakers)
+  #abortCallbacksOf(backend: B): Set<() => void> {
+    let aborts = this.#abortCallbacks.get(backend)
+    if (!aborts) {
+      aborts = new Set()
+      this.#abortCallbacks.set(backend, aborts)
     }
-    return breakers
+    return aborts
   }
 }

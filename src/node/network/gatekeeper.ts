@@ -1,14 +1,14 @@
 import type { ProcessEnv } from '../../sim/process'
 import type { KernelNetwork, PodPort } from './kernel'
 import { type Packet, protocolNameOf } from './packet'
-import type { Direction, Party, PodIdentity } from './policies'
+import type { ConnectionEnd, Direction, PodIdentity } from './policies'
 
 /**
  * Enforces NetworkPolicies on a machine, as a network plugin's data plane does. The destination's
  * machine evaluates both ends of a pod-to-pod connection: the overlay carries the sender's
  * identity, so its egress rules can be evaluated where both pods are known.
  */
-export class Gatekeeper {
+export class NetworkPolicyEnforcer {
   readonly #env: ProcessEnv
   readonly #kernel: KernelNetwork
 
@@ -21,39 +21,40 @@ export class Gatekeeper {
    * Whether the sender's egress policies and the pod's ingress policies allow a packet to reach a
    * pod on this machine.
    */
-  admits(pod: PodPort, packet: Packet): boolean {
+  allowsToPod(pod: PodPort, packet: Packet): boolean {
     const { policies } = this.#kernel
     if (!policies.isActive) return true
     const { source, ip, sender, masquerade } = packet
     const target = policies.identity(pod)
-    if (sender && isSame(sender, target)) return true
-    if (sender && !this.#judge('egress', sender, { ip, pod: target }, packet, target)) return false
+    if (sender && isSamePod(sender, target)) return true
+    if (sender && !this.#evaluate('egress', sender, { ip, pod: target }, packet, target))
+      return false
     // A node can always reach its own pods, so that the kubelet's probes get through.
-    const isOwn = source === this.#env.self.ip || source === this.#kernel.ip6
-    if (isOwn && !sender && !packet.isGuest) return true
+    const isFromNode = source === this.#env.self.ip || source === this.#kernel.ip6
+    if (isFromNode && !sender && !packet.isFromTunnel) return true
     const peer = sender && masquerade !== 'done' ? { ip: source, pod: sender } : { ip: source }
-    return this.#judge('ingress', target, peer, packet, target)
+    return this.#evaluate('ingress', target, peer, packet, target)
   }
 
   /**
    * Whether egress policies allow a pod on this machine to send a packet to a destination that is
    * not a pod.
    */
-  lets(packet: Packet): boolean {
+  allowsToNonPod(packet: Packet): boolean {
     const { sender, ip } = packet
     if (!sender || !this.#kernel.policies.isActive) return true
-    return this.#judge('egress', sender, { ip }, packet, undefined)
+    return this.#evaluate('egress', sender, { ip }, packet, undefined)
   }
 
-  #judge(
+  #evaluate(
     direction: Direction,
     subject: PodIdentity,
-    peer: Party,
-    { port, question, way }: Packet,
+    peer: ConnectionEnd,
+    { port, payload, way }: Packet,
     target: PodIdentity | undefined,
   ): boolean {
-    const door = { port, protocol: protocolNameOf(question), ...(target ? { target } : {}) }
-    const verdict = this.#kernel.policies.judge(direction, subject, peer, door)
+    const destination = { port, protocol: protocolNameOf(payload), ...(target ? { target } : {}) }
+    const verdict = this.#kernel.policies.evaluate(direction, subject, peer, destination)
     if (!verdict) return true
     const { isolatedBy, allowedBy } = verdict
     const hop = {
@@ -74,5 +75,5 @@ export class Gatekeeper {
 
 const keyOf = ({ namespace, name }: PodIdentity): string => `${namespace}/${name}`
 
-const isSame = (a: PodIdentity, b: PodIdentity): boolean =>
+const isSamePod = (a: PodIdentity, b: PodIdentity): boolean =>
   a.name === b.name && a.namespace === b.namespace

@@ -4,9 +4,9 @@ import type { HttpResponse } from '../../userland/net/network'
  * Builds kube-proxy's response to a load balancer's health check on a Service's
  * `healthCheckNodePort`. The counterpart of kube-proxy's `ServiceHealthServer`.
  */
-export function healthAnswer(service: string, localEndpoints: number): HttpResponse {
+export function serviceHealthResponse(service: string, localEndpoints: number): HttpResponse {
   const [namespace, name] = service.split('/')
-  const told = { service: { namespace, name }, localEndpoints, serviceProxyHealthy: true }
+  const report = { service: { namespace, name }, localEndpoints, serviceProxyHealthy: true }
   return {
     status: localEndpoints > 0 ? 200 : 503,
     headers: {
@@ -14,6 +14,6 @@ export function healthAnswer(service: string, localEndpoints: number): HttpRespo
       'x-content-type-options': 'nosniff',
       'x-load-balancing-endpoint-weight': String(localEndpoints),
     },
-    body: JSON.stringify(told, undefined, '\t'),
+    body: JSON.stringify(report, undefined, '\t'),
   }
 }

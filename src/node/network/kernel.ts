@@ -2,9 +2,9 @@ import type { Labels } from '../../api/machinery/selectors'
 import type { MachineHost } from '../../sim/process'
 import type { Future } from '../../sim/task'
 import type { HttpResponse, NetworkPayload, Transport } from '../../userland/net/network'
-import type { Place } from './endpoints'
+import type { NodeTopology } from './endpoints'
 import { PolicyTable } from './policy-table'
-import { type ProxyMode, type ProxySettings, usualSettings } from './proxy-settings'
+import { defaultProxySettings, type ProxyMode, type ProxySettings } from './proxy-settings'
 import { RouteTable } from './route-table'
 import { RuleTable } from './rule-table'
 import { VirtualServers } from './virtual-servers'
@@ -33,7 +33,7 @@ export interface PodPort {
    */
   answer(
     port: number,
-    question: NetworkPayload,
+    payload: NetworkPayload,
     from: string,
   ): Future<HttpResponse> | HttpResponse | undefined
   readonly names?: PodNames
@@ -62,19 +62,19 @@ export interface KernelNetwork {
   /**
    * The rules that kube-proxy's previous mode left behind. They remain until they are cleaned up.
    */
-  left?: { readonly mode: ProxyMode; readonly rules: RuleTable } | undefined
+  leftover?: { readonly mode: ProxyMode; readonly rules: RuleTable } | undefined
   /** The IPVS state: connections, counters and scheduler positions. */
   servers: VirtualServers
   /** The route table. In a cluster, all nodes share one instance. */
   routes: RouteTable
   readonly policies: PolicyTable
   /** The node's name and zone, which kube-proxy copies from the Node object. */
-  place: Place
+  topology: NodeTopology
   /**
    * Whether the node is about to be deleted. If so, kube-proxy's `/healthz` fails, so that load
    * balancers send it no new connections.
    */
-  isLeaving?: boolean
+  isNodeDeleting?: boolean
 }
 
 export interface HostPort {
@@ -100,9 +100,9 @@ export const hostPortKey = ({
  * Returns the rules programmed into IPVS: the current rules in IPVS mode, or those left over from
  * it. Undefined if there are neither.
  */
-export function virtualRules({ proxy, rules, left }: KernelNetwork): RuleTable | undefined {
+export function ipvsRules({ proxy, rules, leftover }: KernelNetwork): RuleTable | undefined {
   if (proxy.mode === 'ipvs') return rules
-  return left?.mode === 'ipvs' ? left.rules : undefined
+  return leftover?.mode === 'ipvs' ? leftover.rules : undefined
 }
 
 const stateName = 'network'
@@ -116,11 +116,11 @@ export function kernelNetwork(host: MachineHost): KernelNetwork {
       hostPods: new Map(),
       hostPorts: new Map(),
       rules: new RuleTable(),
-      proxy: usualSettings,
+      proxy: defaultProxySettings,
       servers: new VirtualServers(),
       routes: new RouteTable(),
       policies: new PolicyTable(),
-      place: { node: '' },
+      topology: { node: '' },
     }
     host.kernelState.set(stateName, state)
   }

@@ -13,7 +13,7 @@ import type { Task } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 import { type KernelNetwork, kernelNetwork } from './kernel'
 import { PolicyAgent } from './policy-agent'
-import { type ProxySettings, usualSettings } from './proxy-settings'
+import { defaultProxySettings, type ProxySettings } from './proxy-settings'
 import { serviceRules } from './rules'
 import { VirtualServers } from './virtual-servers'
 
@@ -37,7 +37,7 @@ const deprecation =
  */
 const monitorPeriod: Micros = seconds(30)
 /** The taint that the cluster autoscaler puts on a node that it is about to delete. */
-const leavingTaint = 'ToBeDeletedByClusterAutoscaler'
+const toBeDeletedTaint = 'ToBeDeletedByClusterAutoscaler'
 
 /**
  * kube-proxy: watches Services, EndpointSlices and its own Node, and syncs the Service rules in the
@@ -67,7 +67,7 @@ export class KubeProxy implements Process {
   constructor(env: ProcessEnv, options: KubeProxyOptions) {
     this.#env = env
     this.#options = options
-    this.#settings = options.settings ?? usualSettings
+    this.#settings = options.settings ?? defaultProxySettings
     this.#kernel = kernelNetwork(env.host)
     this.#client = new ApiClient(env, {
       server: options.server,
@@ -83,10 +83,10 @@ export class KubeProxy implements Process {
   start(): void {
     this.#startedAt = this.#env.clock.monotonic()
     const { mode } = this.#settings
-    const say = (text: string) => this.#env.note('program.output', text)
-    say(`I server_linux.go:194] "Using ${mode} Proxier"`)
+    const log = (text: string) => this.#env.note('program.output', text)
+    log(`I server_linux.go:194] "Using ${mode} Proxier"`)
     if (mode === 'ipvs') {
-      say(`E server_linux.go:196] "${deprecation}"`)
+      log(`E server_linux.go:196] "${deprecation}"`)
       const { nodeName: name } = this.#options
       const recorder = new EventRecorder(this.#env, this.#client, 'kube-proxy', name)
       const node = { apiVersion: 'v1', kind: 'Node', metadata: { name, uid: name } }
@@ -94,14 +94,14 @@ export class KubeProxy implements Process {
     }
     this.#cleanUp()
     this.#slices.addIndex(serviceIndex, (slice) => owningServiceKey(slice))
-    const service = (object: Service) => this.#touch(keyOf(object))
+    const service = (object: Service) => this.#enqueue(keyOf(object))
     this.#services.addHandler({ onAdd: service, onUpdate: service, onDelete: service })
-    const slice = (object: EndpointSlice) => this.#touch(owningServiceKey(object))
+    const slice = (object: EndpointSlice) => this.#enqueue(owningServiceKey(object))
     this.#slices.addHandler({ onAdd: slice, onUpdate: slice, onDelete: slice })
-    const locate = (object: Node) => this.#locate(object)
+    const onNode = (object: Node) => this.#onNode(object)
     const fieldSelector = `metadata.name=${this.#options.nodeName}`
     const nodes = this.#informers.for<Node>(NODES, { fieldSelector }).store
-    nodes.addHandler({ onAdd: locate, onUpdate: locate, onDelete: () => {} })
+    nodes.addHandler({ onAdd: onNode, onUpdate: onNode, onDelete: () => {} })
     this.#informers.start()
     this.#policies.start()
     this.#env.spawn(this.#firstSync())
@@ -122,7 +122,7 @@ export class KubeProxy implements Process {
     const { mode } = this.#settings
     if (proxy.mode !== mode && (proxy.mode === 'nftables' || mode === 'nftables')) {
       rules.clear()
-      this.#kernel.left = undefined
+      this.#kernel.leftover = undefined
       this.#kernel.servers = new VirtualServers()
     }
     if (rules.isEmpty || proxy.mode === mode) this.#kernel.proxy = this.#settings
@@ -131,10 +131,10 @@ export class KubeProxy implements Process {
   /**
    * Makes this process's mode the active one, and retains the previous mode's rules as leftovers.
    */
-  #takeOver(): void {
+  #activateMode(): void {
     const { proxy, rules } = this.#kernel
     if (proxy === this.#settings) return
-    this.#kernel.left = { mode: proxy.mode, rules: rules.copy() }
+    this.#kernel.leftover = { mode: proxy.mode, rules: rules.copy() }
     this.#kernel.proxy = this.#settings
   }
 
@@ -142,42 +142,42 @@ export class KubeProxy implements Process {
    * Schedules a full resync after the rules were flushed. Real kube-proxy notices a flush when it
    * next polls for its canary chain.
    */
-  #restoreLater(): void {
+  #scheduleResync(): void {
     const { clock } = this.#env
-    const restore = () => {
+    const resync = () => {
       for (const service of this.#services.values()) this.#dirty.add(keyOf(service))
       this.#kernel.proxy = this.#settings
-      this.#sync()
+      this.#syncProxyRules()
     }
     const next = monitorPeriod - ((clock.monotonic() - this.#startedAt) % monitorPeriod)
-    clock.after(next, restore, 'proxy.sync')
+    clock.after(next, resync, 'proxy.sync')
   }
 
   *#firstSync(): Task<void> {
     yield* this.#informers.waitForCacheSync()
-    this.#kernel.onFlushed = () => this.#restoreLater()
+    this.#kernel.onFlushed = () => this.#scheduleResync()
     for (const key of this.#kernel.rules.services()) this.#dirty.add(key)
     this.#synced = true
-    this.#takeOver()
-    this.#sync()
+    this.#activateMode()
+    this.#syncProxyRules()
   }
 
   /** Marks a Service as changed and schedules a sync, at most once per `minSyncPeriod`. */
-  #touch(key: string): void {
+  #enqueue(key: string): void {
     this.#dirty.add(key)
     if (!this.#synced || this.#scheduled) return
     this.#scheduled = true
     const { clock } = this.#env
     const { syncPeriodMin } = this.#settings
     const next = this.#lastSync < 0 ? 0 : this.#lastSync + syncPeriodMin - clock.monotonic()
-    clock.after(Math.max(0, next), () => this.#sync(), 'proxy.sync')
+    clock.after(Math.max(0, next), () => this.#syncProxyRules(), 'proxy.sync')
   }
 
   /**
    * kube-proxy's `syncProxyRules`: rewrites the rules of the Services that have changed since the
    * last sync.
    */
-  #sync(): void {
+  #syncProxyRules(): void {
     this.#scheduled = false
     this.#lastSync = this.#env.clock.monotonic()
     for (const key of this.#dirty) {
@@ -196,10 +196,10 @@ export class KubeProxy implements Process {
    * Copies the Node's zone and deletion state to the Linux kernel state, for endpoint selection and
    * health checks.
    */
-  #locate({ metadata: { name, labels, deletionTimestamp }, spec }: Node): void {
-    const isTainted = spec?.taints?.some(({ key }) => key === leavingTaint) === true
-    this.#kernel.isLeaving = isTainted || deletionTimestamp !== undefined
+  #onNode({ metadata: { name, labels, deletionTimestamp }, spec }: Node): void {
+    const isTainted = spec?.taints?.some(({ key }) => key === toBeDeletedTaint) === true
+    this.#kernel.isNodeDeleting = isTainted || deletionTimestamp !== undefined
     const zone = labels?.[zoneLabel]
-    this.#kernel.place = { node: name, ...(zone ? { zone } : {}) }
+    this.#kernel.topology = { node: name, ...(zone ? { zone } : {}) }
   }
 }

@@ -17,13 +17,13 @@ export interface LoadBalancerOptions {
  * The health check intervals: HAProxy's `inter`, `downinter` and `fastinter`. A backend that has
  * failed one check is rechecked at the fast interval.
  */
-const intervalDefault: Micros = seconds(4)
+const defaultInterval: Micros = seconds(4)
 const downInterval: Micros = seconds(2)
 const fastInterval: Micros = millis(500)
 const healthTimeout: Micros = seconds(1)
 const failuresToDown = 2
 
-const nobody: Identity = { user: 'system:anonymous', groups: ['system:unauthenticated'] }
+const anonymous: Identity = { user: 'system:anonymous', groups: ['system:unauthenticated'] }
 
 interface Backend {
   readonly address: string
@@ -51,10 +51,10 @@ export class LoadBalancer implements Process {
    * Caches each client's `machine/process` name, keyed weakly by its `Peer`, to avoid building the
    * string on every request.
    */
-  readonly #names = new WeakMap<Peer, string>()
+  readonly #clientNameCache = new WeakMap<Peer, string>()
   readonly #requests: Forwarder<Backend>
   /** Forwards the read-only requests that run on the mirror, where they can't affect the run. */
-  readonly #looks: Forwarder<Backend>
+  readonly #readOnlyRequests: Forwarder<Backend>
 
   constructor(env: ProcessEnv, options: LoadBalancerOptions) {
     this.#env = env
@@ -67,19 +67,19 @@ export class LoadBalancer implements Process {
     }))
     const { listen = apiServerPort } = options
     this.#requests = new Forwarder(env, listen, {
-      choose: (peer, not) => this.#choose(peer, not),
-      leave: (peer, backend) => this.#leave(peer, backend),
+      choose: (peer, excluded) => this.#choose(peer, excluded),
+      onRefused: (peer, backend) => this.#reassign(peer, backend),
     })
-    this.#looks = new Forwarder(env.mirror, listen, {
-      choose: (peer, not) => this.#best(peer, not),
-      leave: () => {},
+    this.#readOnlyRequests = new Forwarder(env.mirror, listen, {
+      choose: (peer, excluded) => this.#best(peer, excluded),
+      onRefused: () => {},
     })
   }
 
   start(): void {
     const { listen = apiServerPort } = this.#options
     this.#env.network.listen(listen, this.#requests)
-    this.#env.mirror.network.listen(listen, this.#looks)
+    this.#env.mirror.network.listen(listen, this.#readOnlyRequests)
     for (const backend of this.#backends) this.#check(backend)
   }
 
@@ -93,14 +93,14 @@ export class LoadBalancer implements Process {
   }
 
   #check(backend: Backend): void {
-    const { healthPath = '/readyz', healthInterval = intervalDefault } = this.#options
-    const probe: WireRequest = { request: { method: 'GET', path: healthPath }, identity: nobody }
+    const { healthPath = '/readyz', healthInterval = defaultInterval } = this.#options
+    const probe: WireRequest = { request: { method: 'GET', path: healthPath }, identity: anonymous }
     const { network, clock } = this.#env
-    network.call(backend.address, probe, healthTimeout, 'lb.health').onDone((answer) => {
-      const status = answer.ok ? (answer.value as { readonly status?: number }).status : 0
-      if (status === 200) this.#up(backend)
-      else if (++backend.failures >= failuresToDown) this.#down(backend)
-      const next = this.#isInDoubt(backend)
+    network.call(backend.address, probe, healthTimeout, 'lb.health').onDone((result) => {
+      const status = result.ok ? (result.value as { readonly status?: number }).status : 0
+      if (status === 200) this.#markUp(backend)
+      else if (++backend.failures >= failuresToDown) this.#markDown(backend)
+      const next = this.#needsFastCheck(backend)
         ? fastInterval
         : backend.healthy
           ? healthInterval
@@ -113,25 +113,25 @@ export class LoadBalancer implements Process {
    * Whether to check a backend at the fast interval: it is healthy but failed its last check, or no
    * backend is healthy at all.
    */
-  #isInDoubt({ healthy, failures }: Backend): boolean {
+  #needsFastCheck({ healthy, failures }: Backend): boolean {
     if (healthy) return failures > 0
     return !this.#backends.some((other) => other.healthy)
   }
 
-  #up(backend: Backend): void {
+  #markUp(backend: Backend): void {
     backend.failures = 0
     if (backend.healthy) return
     backend.healthy = true
     this.#env.note('lb.up', backend.address)
   }
 
-  #down(backend: Backend): void {
+  #markDown(backend: Backend): void {
     if (!backend.healthy) return
     backend.healthy = false
     this.#env.note('lb.down', backend.address)
     this.#release(backend)
-    this.#requests.breakOff(backend)
-    this.#looks.breakOff(backend)
+    this.#requests.resetConnections(backend)
+    this.#readOnlyRequests.resetConnections(backend)
   }
 
   #release(backend: Backend): void {
@@ -141,12 +141,12 @@ export class LoadBalancer implements Process {
     backend.clients = 0
   }
 
-  #choose(peer: Peer, not: Backend | undefined): Backend | undefined {
-    const best = this.#best(peer, not)
+  #choose(peer: Peer, excluded: Backend | undefined): Backend | undefined {
+    const best = this.#best(peer, excluded)
     const client = this.#nameOf(peer)
-    const present = this.#assigned.get(client)
-    if (!best || best === present) return best
-    if (present) present.clients--
+    const current = this.#assigned.get(client)
+    if (!best || best === current) return best
+    if (current) current.clients--
     best.clients++
     this.#assigned.set(client, best)
     return best
@@ -156,12 +156,12 @@ export class LoadBalancer implements Process {
    * Returns the client's current backend if it is usable, or else the healthy backend with the
    * fewest clients.
    */
-  #best(peer: Peer, not: Backend | undefined): Backend | undefined {
-    const present = this.#assigned.get(this.#nameOf(peer))
-    if (present?.healthy && present !== not) return present
+  #best(peer: Peer, excluded: Backend | undefined): Backend | undefined {
+    const current = this.#assigned.get(this.#nameOf(peer))
+    if (current?.healthy && current !== excluded) return current
     let best: Backend | undefined
     for (const backend of this.#backends) {
-      if (!backend.healthy || backend === not) continue
+      if (!backend.healthy || backend === excluded) continue
       if (!best || backend.clients < best.clients) best = backend
     }
     return best
@@ -171,16 +171,16 @@ export class LoadBalancer implements Process {
    * Moves a client to another backend after its connection was refused. If there is no other, the
    * client is left unassigned.
    */
-  #leave(peer: Peer, backend: Backend): void {
+  #reassign(peer: Peer, backend: Backend): void {
     const other = this.#choose(peer, backend)
     if (!other) this.#assigned.delete(this.#nameOf(peer))
   }
 
   #nameOf(peer: Peer): string {
-    let name = this.#names.get(peer)
+    let name = this.#clientNameCache.get(peer)
     if (name === undefined) {
       name = `${peer.machine}/${peer.process}`
-      this.#names.set(peer, name)
+      this.#clientNameCache.set(peer, name)
     }
     return name
   }

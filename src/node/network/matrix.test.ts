@@ -5,9 +5,9 @@ import { randomStream } from '../../sim/random'
 import { ProxyPods } from '../../testing/proxy-pods'
 import type { Transport } from '../../userland/net/network'
 import { hostPortKey } from './kernel'
-import { type ProxyMode, usualSettings } from './proxy-settings'
+import { defaultProxySettings, type ProxyMode } from './proxy-settings'
 import { serviceRules } from './rules'
-import { podPort, type TestNode, type TestPod, World } from './testing/world'
+import { podPort, TestNetwork, type TestNode, type TestPod } from './testing/world'
 
 // The connectivity matrix: checks random Services and requests against a small reference model of
 // which pods may respond. KUBARIUM_CASES=2000 runs more cases, and KUBARIUM_SEED selects different
@@ -16,12 +16,12 @@ import { podPort, type TestNode, type TestPod, World } from './testing/world'
 const cases = Number(process.env.KUBARIUM_CASES ?? 250)
 const random = randomStream(Number(process.env.KUBARIUM_SEED ?? 1), 'matrix')
 const pick = <T>(list: readonly T[]): T => list[random.below(list.length)] as T
-const chance = (percent: number) => random.below(100) < percent
+const randomPercent = (percent: number) => random.below(100) < percent
 
-const world = new World()
+const network = new TestNetwork()
 /** The node on which the Ingress and Gateway proxies run. */
-const entry = world.nodes[1] as TestNode
-const proxies = new ProxyPods(world, entry)
+const entry = network.nodes[1] as TestNode
+const proxies = new ProxyPods(network, entry)
 const balancerIp = '203.0.113.7'
 const externalIp = '192.0.2.80'
 const clusterIp = '10.96.0.9'
@@ -71,38 +71,38 @@ interface Case {
 }
 
 function randomCase(): Case {
-  world.removePods()
+  network.removePods()
   const protocol = pick(['tcp', 'udp', 'sctp'] as const)
   const pods = Array.from({ length: 1 + random.below(4) }, (_, i) => ({
-    pod: world.addPod({
+    pod: network.addPod({
       namespace: 'default',
       name: `web-${i}`,
       labels: {},
       protocol,
-      node: pick(world.nodes),
+      node: pick(network.nodes),
     }),
     state: pick(['ready', 'ready', 'not ready', 'terminating'] as const),
   }))
-  const node = pick(world.nodes)
+  const node = pick(network.nodes)
   const labels = {}
-  const client = world.addPod({ namespace: 'default', name: 'client', labels, node, protocol })
+  const client = network.addPod({ namespace: 'default', name: 'client', labels, node, protocol })
   return {
-    from: pick([client, pick(world.nodes), 'internet'] as const),
+    from: pick([client, pick(network.nodes), 'internet'] as const),
     kind: pick(kinds),
     protocol,
     pods,
-    internal: chance(70) ? 'Cluster' : 'Local',
-    external: chance(50) ? 'Cluster' : 'Local',
-    isHinted: chance(50),
+    internal: randomPercent(70) ? 'Cluster' : 'Local',
+    external: randomPercent(50) ? 'Cluster' : 'Local',
+    isHinted: randomPercent(50),
     target: pick(pods).pod,
-    node: pick(world.nodes),
-    speaker: pick(world.nodes),
+    node: pick(network.nodes),
+    speaker: pick(network.nodes),
   }
 }
 
 /** Writes the Service rules to every node, as kube-proxy would. */
-function install(given: Case): void {
-  const { pods, protocol, internal, external, isHinted, target } = given
+function install(testCase: Case): void {
+  const { pods, protocol, internal, external, isHinted, target } = testCase
   const ports = [{ port: 80, nodePort, protocol: protocol.toUpperCase() }]
   const web: Service = {
     metadata: { name: 'web', namespace: 'default' },
@@ -144,7 +144,7 @@ function install(given: Case): void {
     spec: { clusterIP: '10.96.0.10', externalIPs: [gatewayIp], ports: [{ port: 80 }] },
     status: {},
   }
-  const front: EndpointSlice = {
+  const gatewaySlice: EndpointSlice = {
     metadata: { name: 'gate-1' },
     addressType: 'IPv4',
     ports: [{ name: '', port: podPort, protocol: 'TCP' }],
@@ -154,8 +154,8 @@ function install(given: Case): void {
   entry.kernel.hostPorts.set(hostPortKey({ hostPort: 80 }), toIngress)
   const key = hostPortKey({ hostPort, ...(protocol === 'tcp' ? {} : { protocol }) })
   target.node.kernel.hostPorts.set(key, { ip: target.ip, port: podPort })
-  for (const { kernel } of world.nodes) {
-    kernel.rules.set('default/gate', serviceRules(gate, [front]))
+  for (const { kernel } of network.nodes) {
+    kernel.rules.set('default/gate', serviceRules(gate, [gatewaySlice]))
     kernel.rules.set('default/web', serviceRules(web, [slice]))
     kernel.rules.set('default/headless', serviceRules(headless, [slice]))
     kernel.rules.set('default/alias', serviceRules(alias, []))
@@ -168,9 +168,9 @@ type Expected = readonly string[] | 'refused' | 'timed out' | 'resolve' | 'no en
  * The reference model: returns the pods that may respond, or the expected failure, according to the
  * Kubernetes documentation.
  */
-function reference(given: Case, mode: ProxyMode): Expected {
-  const { from, kind, protocol, pods, target, node, speaker } = given
-  const { internal, external, isHinted } = given
+function reference(testCase: Case, mode: ProxyMode): Expected {
+  const { from, kind, protocol, pods, target, node, speaker } = testCase
+  const { internal, external, isHinted } = testCase
   const of = (state: State) => pods.filter((each) => each.state === state).map(({ pod }) => pod)
   const usable = of('ready').length > 0 ? of('ready') : of('terminating')
   const names = (list: readonly TestPod[]) => list.map(({ name }) => `default/${name}`)
@@ -187,17 +187,17 @@ function reference(given: Case, mode: ProxyMode): Expected {
     return usable.length === 0 ? 'refused' : 'timed out'
   }
   // IPVS has one server list per address, which falls back to remote endpoints if none is local.
-  const virtual = (at: TestNode, isAnswered: boolean): Expected => {
+  const ipvs = (at: TestNode, canFallBack: boolean): Expected => {
     const found = local(at)
-    return found === 'timed out' && isAnswered ? cluster(at) : found
+    return found === 'timed out' && canFallBack ? cluster(at) : found
   }
-  const isVirtual = mode === 'ipvs'
+  const isIpvs = mode === 'ipvs'
   if (kind === 'host port') return node === target.node ? names([target]) : 'refused'
   if (kind === 'ingress' || kind === 'gateway') {
     if (kind === 'ingress' && node !== entry) return 'refused'
     // Only in IPVS mode do nodes own a Gateway's address. In other modes, unmatched packets are
     // dropped.
-    if (protocol !== 'tcp') return kind === 'gateway' && !isVirtual ? 'timed out' : 'refused'
+    if (protocol !== 'tcp') return kind === 'gateway' && !isIpvs ? 'timed out' : 'refused'
     return of('ready').length > 0 ? names(of('ready')) : 'no endpoint'
   }
   if (from === 'internet') {
@@ -206,7 +206,7 @@ function reference(given: Case, mode: ProxyMode): Expected {
     const entry = kind === 'node port' ? node : speaker
     return external === 'Local' ? local(entry) : cluster(entry)
   }
-  const own = 'node' in from ? from.node : from
+  const sourceNode = 'node' in from ? from.node : from
   switch (kind) {
     case 'pod IP':
       return names([target])
@@ -214,18 +214,18 @@ function reference(given: Case, mode: ProxyMode): Expected {
       return of('ready').length > 0 ? names(of('ready')) : 'resolve'
     case 'cluster IP':
     case 'external name':
-      return internal === 'Local' ? virtual(own, isVirtual) : cluster(own)
+      return internal === 'Local' ? ipvs(sourceNode, isIpvs) : cluster(sourceNode)
     case 'node port': {
-      if (isVirtual && external === 'Local') return virtual(node, own === node)
+      if (isIpvs && external === 'Local') return ipvs(node, sourceNode === node)
       const isInside = 'node' in from || from === node
       return external === 'Local' && !isInside ? local(node) : cluster(node)
     }
     default:
-      return isVirtual && external === 'Local' ? virtual(own, true) : cluster(own)
+      return isIpvs && external === 'Local' ? ipvs(sourceNode, true) : cluster(sourceNode)
   }
 }
 
-const addresses: { readonly [kind in Kind]: (given: Case) => readonly [string, number] } = {
+const addresses: { readonly [kind in Kind]: (testCase: Case) => readonly [string, number] } = {
   'pod IP': ({ target }) => [target.ip, podPort],
   'cluster IP': () => [clusterIp, 80],
   'node port': ({ node }) => [node.ip, nodePort],
@@ -241,35 +241,35 @@ const addresses: { readonly [kind in Kind]: (given: Case) => readonly [string, n
 it.each(['iptables', 'ipvs', 'nftables'] as const)(
   `matches the reference model in ${cases} random cases, in mode %s`,
   (mode) => {
-    for (const { kernel } of world.nodes) kernel.proxy = { ...usualSettings, mode }
+    for (const { kernel } of network.nodes) kernel.proxy = { ...defaultProxySettings, mode }
     const seen = new Set<string>()
     for (let i = 0; i < cases; i++) {
-      const given = randomCase()
-      install(given)
+      const testCase = randomCase()
+      install(testCase)
       // Routers may send an external IP to any node; this test routes it to the speaker.
-      const machine = given.speaker.name
+      const machine = testCase.speaker.name
       for (const ip of [balancerIp, externalIp, gatewayIp])
-        world.publicAddresses.publish(ip, { machine })
-      const [host, port] = addresses[given.kind](given)
-      const answer = world.ask(given.from, host, port, given.protocol)
+        network.publicAddresses.publish(ip, { machine })
+      const [host, port] = addresses[testCase.kind](testCase)
+      const response = network.request(testCase.from, host, port, testCase.protocol)
       // The response header that names the pod also survives a proxy.
-      const pod = answer.headers?.pod && `default/${answer.headers.pod}`
-      const error = answer.status === 503 ? 'no endpoint' : (answer.error ?? '')
-      const expected = reference(given, mode)
-      const { kind, from, protocol, internal, external, isHinted } = given
-      const told = {
+      const pod = response.headers?.pod && `default/${response.headers.pod}`
+      const error = response.status === 503 ? 'no endpoint' : (response.error ?? '')
+      const expected = reference(testCase, mode)
+      const { kind, from, protocol, internal, external, isHinted } = testCase
+      const description = {
         kind,
         protocol,
         internal,
         external,
         isHinted,
         from: typeof from === 'string' ? from : from.name,
-        pods: given.pods.map((each) => `${each.pod.name}@${each.pod.node.name} ${each.state}`),
-        at: `${given.node.name}, speaker ${machine}`,
+        pods: testCase.pods.map((each) => `${each.pod.name}@${each.pod.node.name} ${each.state}`),
+        at: `${testCase.node.name}, speaker ${machine}`,
       }
       if (typeof expected === 'string')
-        expect(`${error} ${pod}`, JSON.stringify(told)).toMatch(expected)
-      else expect(expected, `${JSON.stringify(told)}: ${error}`).toContain(pod)
+        expect(`${error} ${pod}`, JSON.stringify(description)).toMatch(expected)
+      else expect(expected, `${JSON.stringify(description)}: ${error}`).toContain(pod)
       seen.add(`${kind} ${typeof expected === 'string' ? expected : 'answered'}`)
     }
     if (cases >= 250) expect(seen.size).toBeGreaterThan(15)

@@ -4,22 +4,22 @@ import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import { parseRange } from '../../api/machinery/address-range'
 import { Future } from '../../sim/task'
 import type { HttpResponse } from '../../userland/net/network'
-import { type ProxySettings, usualSettings } from './proxy-settings'
+import { defaultProxySettings, type ProxySettings } from './proxy-settings'
 import { serviceRules } from './rules'
-import { podPort, type TestPod, World } from './testing/world'
+import { podPort, TestNetwork, type TestPod } from './testing/world'
 
 const clusterIp = '10.96.0.9'
 const nodePort = 30_080
 /** The port number that stands for an ICMP echo request (`ping`). */
-const echo = 0
+const echoPort = 0
 
 describe('differences between kube-proxy modes', () => {
-  let world: World
+  let network: TestNetwork
   let pods: readonly TestPod[]
   beforeEach(() => {
-    world = new World()
-    pods = world.nodes.map((node, i) =>
-      world.addPod({
+    network = new TestNetwork()
+    pods = network.nodes.map((node, i) =>
+      network.addPod({
         namespace: 'default',
         name: `web-${i}`,
         labels: {},
@@ -29,7 +29,7 @@ describe('differences between kube-proxy modes', () => {
     )
   })
   const client = () => pods[0] as TestPod
-  const node = () => world.nodes[0] as World['nodes'][number]
+  const node = () => network.nodes[0] as TestNetwork['nodes'][number]
 
   function install(settings: Partial<ProxySettings>, spec: object = {}, on = [0, 1, 2]): void {
     const service: Service = {
@@ -43,16 +43,16 @@ describe('differences between kube-proxy modes', () => {
       ports: [{ name: '', port: podPort }],
       endpoints: on.map((i) => ({
         addresses: [pods[i]?.ip as string],
-        nodeName: world.nodes[i]?.name as string,
+        nodeName: network.nodes[i]?.name as string,
       })),
     }
     const rules = serviceRules(service, [slice])
-    for (const { kernel } of world.nodes) {
+    for (const { kernel } of network.nodes) {
       kernel.rules.set('default/web', rules)
-      kernel.proxy = { ...usualSettings, ...settings }
+      kernel.proxy = { ...defaultProxySettings, ...settings }
     }
   }
-  const ask = (host = clusterIp, port = 80) => world.ask(client(), host, port)
+  const request = (host = clusterIp, port = 80) => network.request(client(), host, port)
 
   it.each([
     ['iptables', 'No route to host', 'No route to host', 'No route to host'],
@@ -60,12 +60,12 @@ describe('differences between kube-proxy modes', () => {
     ['nftables', 'Connection timed out', 'Connection refused', 'Connection timed out'],
   ] as const)(
     '%s: errors for a ping, a wrong port and an unassigned cluster IP',
-    (mode, ping, wrong, nobody) => {
+    (mode, ping, wrong, unassigned) => {
       const range = parseRange('10.96.0.0/16')
       install({ mode, serviceRanges: range ? [range] : [] })
-      expect(ask(clusterIp, echo).error).toBe(ping)
-      expect(ask(clusterIp, 81).error).toBe(wrong)
-      expect(ask('10.96.7.7', 80).error).toBe(nobody)
+      expect(request(clusterIp, echoPort).error).toBe(ping)
+      expect(request(clusterIp, 81).error).toBe(wrong)
+      expect(request('10.96.7.7', 80).error).toBe(unassigned)
     },
   )
 
@@ -76,25 +76,25 @@ describe('differences between kube-proxy modes', () => {
     [{ mode: 'iptables', nodePortAddresses: ['127.0.0.0/8'] }, false, true],
     [{ mode: 'ipvs' }, true, false],
     [{ mode: 'nftables', nodePortAddresses: ['primary'] }, true, false],
-  ] as const)('%j: node ports at the address of the node: %s, at localhost: %s', (...given) => {
-    const [settings, isOpen, isLocal] = given
+  ] as const)('%j: node ports at the address of the node: %s, at localhost: %s', (...args) => {
+    const [settings, isOpen, isLocal] = args
     install(settings)
-    const at = (host: string) => world.ask(node(), host, nodePort).status === 200
+    const at = (host: string) => network.request(node(), host, nodePort).status === 200
     expect([at(node().ip), at('localhost'), at('127.0.0.1')]).toEqual([isOpen, isLocal, isLocal])
   })
 
-  const asked = (count: number) =>
-    Array.from({ length: count }, () => ask().pod?.slice(-1)).join('')
+  const backendSequence = (count: number) =>
+    Array.from({ length: count }, () => request().pod?.slice(-1)).join('')
 
   it('selects endpoints with the configured IPVS scheduler', () => {
     install({ mode: 'ipvs' })
-    expect(asked(6)).toBe('012012')
+    expect(backendSequence(6)).toBe('012012')
     install({ mode: 'ipvs', scheduler: 'sh' })
-    expect(asked(4)).toMatch(/^(.)\1{3}$/)
+    expect(backendSequence(4)).toMatch(/^(.)\1{3}$/)
     install({ mode: 'ipvs', scheduler: 'mh' })
-    expect(asked(4)).toMatch(/^(.)\1{3}$/)
+    expect(backendSequence(4)).toMatch(/^(.)\1{3}$/)
     install({ mode: 'ipvs', scheduler: 'dh' })
-    expect(asked(2)).toMatch(/^(.)\1$/)
+    expect(backendSequence(2)).toMatch(/^(.)\1$/)
   })
 
   it.each(['lc', 'wlc', 'sed', 'nq', 'lblc'])(
@@ -109,39 +109,39 @@ describe('differences between kube-proxy modes', () => {
       }
       const { namespace, name } = slow
       slow.node.kernel.pods.set(slow.ip, { namespace, name, listens: () => true, answer })
-      const answers = Array.from({ length: 6 }, () => ask().status)
+      const statuses = Array.from({ length: 6 }, () => request().status)
       // The first server gets the first request. lblc stays with it until it is overloaded and
       // another server is idle.
       expect(requests).toBe(scheduler === 'lblc' ? 2 : 1)
-      expect(answers.filter((status) => status === 200)).toHaveLength(6 - requests)
+      expect(statuses.filter((status) => status === 200)).toHaveLength(6 - requests)
     },
   )
 
   it('tracks session affinity separately for each virtual address in IPVS mode', () => {
     const affinity = { sessionAffinity: 'ClientIP' }
     install({ mode: 'ipvs' }, affinity)
-    const first = ask().pod
-    for (let i = 0; i < 3; i++) expect(ask().pod).toBe(first)
+    const first = request().pod
+    for (let i = 0; i < 3; i++) expect(request().pod).toBe(first)
     // Through the node port, the same client has no affinity yet and is scheduled again.
-    const other = world.ask(client(), node().ip, nodePort).pod
-    expect(world.ask(client(), node().ip, nodePort).pod).toBe(other)
+    const other = network.request(client(), node().ip, nodePort).pod
+    expect(network.request(client(), node().ip, nodePort).pod).toBe(other)
     expect(node().kernel.rules.affinity.size).toBe(2)
   })
 
   it('rejects instead of dropping in IPVS mode without a local endpoint, and falls back if the Service is exposed', () => {
     const inside = { internalTrafficPolicy: 'Local', ports: [{ port: 80 }] }
     install({ mode: 'iptables' }, inside, [1])
-    expect(ask().error).toBe('Connection timed out')
+    expect(request().error).toBe('Connection timed out')
     install({ mode: 'ipvs' }, inside, [1])
-    expect(ask().error).toBe('Connection refused')
+    expect(request().error).toBe('Connection refused')
     install({ mode: 'ipvs' }, { internalTrafficPolicy: 'Local' }, [1])
-    expect(ask().pod).toBe('default/web-1')
+    expect(request().pod).toBe('default/web-1')
   })
 
   it('counts the connections and bytes that IPVS forwards to a server', () => {
     install({ mode: 'ipvs' }, {}, [1])
-    ask()
-    ask()
+    request()
+    request()
     const { servers } = node().kernel
     const server = `${pods[1]?.ip}:${podPort}`
     const virtual = `${clusterIp}:80`

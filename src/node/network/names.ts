@@ -1,14 +1,14 @@
 import { canonicalAddress, parseAddress } from '../../api/machinery/address-range'
 import type { Random } from '../../sim/random'
 import type { KernelNetwork } from './kernel'
-import { addressesOf } from './service-names'
+import { resolveClusterName } from './service-names'
 
 /**
  * Resolves names for the lab's requests from a machine or from outside the cluster. It uses the
  * node's Service rules and routes, and therefore works without cluster DNS. Pods query their own
  * name servers instead.
  */
-export class MachineNames {
+export class MachineResolver {
   readonly #kernel: KernelNetwork
 
   constructor(kernel: KernelNetwork) {
@@ -18,10 +18,10 @@ export class MachineNames {
   /**
    * Resolves a host to one of its addresses, chosen at random. Undefined if the name is unknown.
    */
-  one(host: string, namespace: string, random: Random): string | undefined {
+  resolve(host: string, namespace: string, random: Random): string | undefined {
     if (parseAddress(host) !== undefined) return canonicalAddress(host)
     const { rules, routes } = this.#kernel
-    const addresses = addressesOf(rules, host, namespace)
+    const addresses = resolveClusterName(rules, host, namespace)
     if (addresses.length > 0) return addresses[random.below(addresses.length)]
     return routes.nodeIp(host)
   }

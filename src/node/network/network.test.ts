@@ -85,12 +85,12 @@ function runWeb(api: ApiFixture, name: string, nodeName: string): Pod {
   return get<Pod>(api, PODS, name) as Pod
 }
 
-function expose(api: ApiFixture, pods: readonly Pod[], more: object = {}): Service {
+function expose(api: ApiFixture, pods: readonly Pod[], spec: object = {}): Service {
   create(api, SERVICES, {
     apiVersion: 'v1',
     kind: 'Service',
     metadata: { name: 'web', namespace: 'default' },
-    spec: { type: 'NodePort', selector: { app: 'web' }, ports: [{ port: 80 }], ...more },
+    spec: { type: 'NodePort', selector: { app: 'web' }, ports: [{ port: 80 }], ...spec },
   })
   create(api, ENDPOINTSLICES, {
     apiVersion: 'discovery.k8s.io/v1',
@@ -112,16 +112,16 @@ function expose(api: ApiFixture, pods: readonly Pod[], more: object = {}): Servi
   return get<Service>(api, SERVICES, 'web') as Service
 }
 
-function ask(api: ApiFixture, machine: Machine, from: 'node' | { ip: string }, url: string) {
-  let answer: HttpOutcome | undefined
+function request(api: ApiFixture, machine: Machine, from: 'node' | { ip: string }, url: string) {
+  let result: HttpOutcome | undefined
   api.sim.inject('test.http', () => {
     const path = machine.host(machine.bootOwner).find<Datapath>(datapathServiceName)
     path?.request(from, url).onDone((outcome) => {
-      answer = outcome
+      result = outcome
     })
   })
-  api.until(() => answer !== undefined)
-  return answer as unknown as HttpOutcome
+  api.until(() => result !== undefined)
+  return result as unknown as HttpOutcome
 }
 
 describe('traffic between pods', () => {
@@ -133,16 +133,18 @@ describe('traffic between pods', () => {
     const ip = pods[0]?.status?.podIP as string
     const port = service.spec?.ports?.[0]?.nodePort
     const seen = new Set<string | undefined>()
-    for (let i = 0; i < 20; i++) seen.add(ask(api, one, { ip }, 'http://web').pod)
+    for (let i = 0; i < 20; i++) seen.add(request(api, one, { ip }, 'http://web').pod)
     expect(seen).toEqual(new Set(['default/a', 'default/b']))
     for (const url of ['http://web.default', 'http://web.default.svc.cluster.local/x']) {
-      expect(ask(api, two, { ip: pods[1]?.status?.podIP as string }, url).pod).toMatch(/^default/)
+      expect(request(api, two, { ip: pods[1]?.status?.podIP as string }, url).pod).toMatch(
+        /^default/,
+      )
     }
-    expect(ask(api, two, 'node', `http://${service.spec?.clusterIP}`).status).toBe(200)
-    expect(ask(api, outside, 'node', `http://10.0.2.1:${port}`).status).toBe(200)
-    expect(ask(api, outside, 'node', `http://worker-2:${port}`).status).toBe(200)
-    expect(ask(api, outside, 'node', 'http://web.default').body).toContain('Welcome to nginx!')
-    expect(ask(api, one, { ip }, `http://${pods[1]?.status?.podIP}/`)).toMatchObject({
+    expect(request(api, two, 'node', `http://${service.spec?.clusterIP}`).status).toBe(200)
+    expect(request(api, outside, 'node', `http://10.0.2.1:${port}`).status).toBe(200)
+    expect(request(api, outside, 'node', `http://worker-2:${port}`).status).toBe(200)
+    expect(request(api, outside, 'node', 'http://web.default').body).toContain('Welcome to nginx!')
+    expect(request(api, one, { ip }, `http://${pods[1]?.status?.podIP}/`)).toMatchObject({
       pod: 'default/b',
       node: 'worker-2',
       status: 200,
@@ -154,13 +156,15 @@ describe('traffic between pods', () => {
     const [one, two] = workers as [Machine, Machine]
     const pods = [runWeb(api, 'b', 'worker-2')]
     const address = `http://${pods[0]?.status?.podIP}`
-    expect(ask(api, one, 'node', 'http://nothing').error).toBe('Could not resolve host: nothing')
-    expect(ask(api, one, 'node', `${address}:81`).error).toBe('Connection refused')
-    expect(ask(api, one, 'node', 'http://203.0.113.9').error).toBe('No route to host')
+    expect(request(api, one, 'node', 'http://nothing').error).toBe(
+      'Could not resolve host: nothing',
+    )
+    expect(request(api, one, 'node', `${address}:81`).error).toBe('Connection refused')
+    expect(request(api, one, 'node', 'http://203.0.113.9').error).toBe('No route to host')
     expose(api, [])
-    expect(ask(api, one, 'node', 'http://web').error).toBe('Connection refused')
+    expect(request(api, one, 'node', 'http://web').error).toBe('Connection refused')
     api.sim.inject('test', () => two.powerOff('abrupt'))
-    expect(ask(api, one, 'node', address).error).toBe('Connection timed out')
+    expect(request(api, one, 'node', address).error).toBe('Connection timed out')
   })
 
   it('maintains session affinity and Service rules after kube-proxy is killed', () => {
@@ -170,7 +174,7 @@ describe('traffic between pods', () => {
     expose(api, pods, { sessionAffinity: 'ClientIP' })
     api.sim.inject('test', () => one.process('kube-proxy')?.kill())
     const seen = new Set<string | undefined>()
-    for (let i = 0; i < 10; i++) seen.add(ask(api, one, 'node', 'http://web').pod)
+    for (let i = 0; i < 10; i++) seen.add(request(api, one, 'node', 'http://web').pod)
     expect(seen.size).toBe(1)
   })
 })
@@ -189,8 +193,8 @@ describe('the load balancer', () => {
     })
     balancer.powerOn()
     const healthy = () => {
-      const picture = balancer.process('load-balancer')?.program.inspect?.()
-      const { backends } = (picture ?? { backends: [] }) as {
+      const state = balancer.process('load-balancer')?.program.inspect?.()
+      const { backends } = (state ?? { backends: [] }) as {
         backends: { healthy: boolean; clients: number }[]
       }
       return backends.filter((backend) => backend.healthy).length

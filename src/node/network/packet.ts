@@ -1,7 +1,7 @@
 import type { Micros } from '../../sim/time'
 import { type HttpResponse, type NetworkPayload, transportOf } from '../../userland/net/network'
 import type { PodIdentity } from './policies'
-import type { Way } from './way'
+import type { RequestTrace } from './way'
 
 /** A request in transit through the cluster's network. One packet carries the entire request. */
 export interface Packet {
@@ -10,9 +10,9 @@ export interface Packet {
   readonly port: number
   /** The source that the server sees, if a pod sent the packet to its own loopback address. */
   readonly loopback?: string
-  readonly question: NetworkPayload
+  readonly payload: NetworkPayload
   /** How long the sender waits for a response. */
-  readonly patience: Micros
+  readonly timeout: Micros
   /**
    * Whether DNAT has already rewritten the destination, in which case Service rules are not applied
    * again.
@@ -23,12 +23,12 @@ export interface Packet {
    * `stray` means that no machine owns the address and the packet was sent to some node, whose
    * rules may match it as one of a Service's `externalIPs`.
    */
-  readonly foreign?: 'routed' | 'stray'
+  readonly fromInternet?: 'routed' | 'stray'
   /**
    * Set if this node sends the packet on behalf of a machine outside the cluster, which tunneled
    * the request here.
    */
-  readonly isGuest?: true
+  readonly isFromTunnel?: true
   /**
    * The identity of the sending pod, which a network plugin's overlay carries to the destination
    * node.
@@ -40,13 +40,13 @@ export interface Packet {
    */
   readonly masquerade?: 'due' | 'done'
   /** The trace in which hops are recorded. Undefined unless the request is traced. */
-  readonly way?: Way
+  readonly way?: RequestTrace
 }
 
 export type Reply =
   | {
       readonly type: 'answer'
-      readonly given: HttpResponse
+      readonly response: HttpResponse
       /** The pod that responded, as `namespace/name`. Undefined if the machine itself responded. */
       readonly pod?: string
       readonly node: string
@@ -54,7 +54,7 @@ export type Reply =
   | { readonly type: 'failed'; readonly error: string }
 
 /** Returns a payload's transport protocol as the Kubernetes API spells it. */
-export const protocolNameOf = (question: NetworkPayload): 'TCP' | 'UDP' | 'SCTP' =>
-  names[transportOf(question)]
+export const protocolNameOf = (payload: NetworkPayload): 'TCP' | 'UDP' | 'SCTP' =>
+  names[transportOf(payload)]
 
 const names = { tcp: 'TCP', udp: 'UDP', sctp: 'SCTP' } as const

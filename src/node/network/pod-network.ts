@@ -118,12 +118,12 @@ export class PodNetwork {
   }
 
   /** Sends a request from a program in a pod to a server. */
-  ask(fromIp: string, to: Target, question: NetworkPayload, timeout: Micros): Future<HttpOutcome> {
+  ask(fromIp: string, to: Target, payload: NetworkPayload, timeout: Micros): Future<HttpOutcome> {
     const datapath = this.#datapath
-    if (datapath) return datapath.send({ ip: fromIp }, to, question, timeout)
-    const none = new Future<HttpOutcome>()
-    none.resolve({ status: 0, body: '', error: 'Network is unreachable', latencyMicros: 0 })
-    return none
+    if (datapath) return datapath.send({ ip: fromIp }, to, payload, timeout)
+    const unreachable = new Future<HttpOutcome>()
+    unreachable.resolve({ status: 0, body: '', error: 'Network is unreachable', latencyMicros: 0 })
+    return unreachable
   }
 
   get #datapath(): Datapath | undefined {

@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import type { NetworkPolicySpec } from '../../api/generated/networking-v1'
-import { type Door, judge, type Party, type PodIdentity, policyOf } from './policies'
+import {
+  type ConnectionEnd,
+  evaluatePolicies,
+  type PodIdentity,
+  type PolicyPort,
+  policyOf,
+} from './policies'
 
 const pod = (namespace: string, labels: { [name: string]: string }): PodIdentity => ({
   namespace,
@@ -9,15 +15,18 @@ const pod = (namespace: string, labels: { [name: string]: string }): PodIdentity
 })
 const web = pod('shop', { app: 'web' })
 const client = pod('shop', { app: 'client' })
-const stranger = pod('other', { app: 'client' })
-const at = (ip: string, from?: PodIdentity): Party => ({ ip, ...(from ? { pod: from } : {}) })
+const otherClient = pod('other', { app: 'client' })
+const at = (ip: string, from?: PodIdentity): ConnectionEnd => ({
+  ip,
+  ...(from ? { pod: from } : {}),
+})
 const namespaces: { readonly [name: string]: { readonly [name: string]: string } } = {
   shop: { 'kubernetes.io/metadata.name': 'shop' },
   other: { 'kubernetes.io/metadata.name': 'other', team: 'blue' },
 }
 
-function door(port: number, protocol = 'TCP'): Door {
-  return { port, protocol, named: (name) => (name === 'http' ? 8080 : undefined) }
+function policyPort(port: number, protocol = 'TCP'): PolicyPort {
+  return { port, protocol, resolveNamedPort: (name) => (name === 'http' ? 8080 : undefined) }
 }
 
 /**
@@ -26,38 +35,38 @@ function door(port: number, protocol = 'TCP'): Door {
  */
 function verdict(
   specs: readonly NetworkPolicySpec[],
-  peer: Party,
-  to: Door = door(80),
+  peer: ConnectionEnd,
+  to: PolicyPort = policyPort(80),
   direction: 'ingress' | 'egress' = 'ingress',
 ): string {
   const policies = specs.map((spec, i) =>
     policyOf({ metadata: { name: `p${i}`, namespace: 'shop' }, spec }),
   )
-  const judged = judge(
+  const result = evaluatePolicies(
     policies,
     direction,
-    { subject: web, peer, door: to },
+    { subject: web, peer, destination: to },
     (name) => namespaces[name],
   )
-  return judged ? (judged.allowedBy ?? 'dropped') : 'open'
+  return result ? (result.allowedBy ?? 'dropped') : 'open'
 }
 
 const selector = (app: string) => ({ matchLabels: { app } })
 
 describe('network policies', () => {
-  const friend = at('10.244.1.2', client)
-  const guest = at('10.244.2.2', stranger)
+  const sameNamespace = at('10.244.1.2', client)
+  const otherNamespace = at('10.244.2.2', otherClient)
   const machine = at('192.168.1.9')
 
   it('isolate only the pods that they select, and only in their policy types', () => {
-    expect(verdict([], friend)).toBe('open')
-    expect(verdict([{ podSelector: selector('db') }], friend)).toBe('open')
-    expect(verdict([{}], friend)).toBe('dropped')
-    expect(verdict([{}], friend, door(80), 'egress')).toBe('open')
-    expect(verdict([{ policyTypes: ['Egress'] }], friend)).toBe('open')
-    expect(verdict([{ egress: [{}] }], friend)).toBe('dropped')
-    expect(verdict([{ egress: [{}] }], friend, door(80), 'egress')).toBe('shop/p0')
-    expect(verdict([{}, { ingress: [{}] }], friend)).toBe('shop/p1')
+    expect(verdict([], sameNamespace)).toBe('open')
+    expect(verdict([{ podSelector: selector('db') }], sameNamespace)).toBe('open')
+    expect(verdict([{}], sameNamespace)).toBe('dropped')
+    expect(verdict([{}], sameNamespace, policyPort(80), 'egress')).toBe('open')
+    expect(verdict([{ policyTypes: ['Egress'] }], sameNamespace)).toBe('open')
+    expect(verdict([{ egress: [{}] }], sameNamespace)).toBe('dropped')
+    expect(verdict([{ egress: [{}] }], sameNamespace, policyPort(80), 'egress')).toBe('shop/p0')
+    expect(verdict([{}, { ingress: [{}] }], sameNamespace)).toBe('shop/p1')
   })
 
   it.each([
@@ -83,24 +92,26 @@ describe('network policies', () => {
     ],
   ])('allow %s', (_, peer, passes) => {
     const specs = [{ ingress: [{ from: [peer] }] }]
-    const allowed = [friend, guest, machine].map((each) => verdict(specs, each) === 'shop/p0')
+    const allowed = [sameNamespace, otherNamespace, machine].map(
+      (each) => verdict(specs, each) === 'shop/p0',
+    )
     expect(allowed).toEqual(passes)
   })
 
   it.each([
-    [{ port: 80 }, door(80), true],
-    [{ port: 80 }, door(81), false],
-    [{ port: 80 }, door(80, 'UDP'), false],
-    [{ port: 53, protocol: 'UDP' }, door(53, 'UDP'), true],
-    [{ protocol: 'UDP' }, door(9, 'UDP'), true],
-    [{ protocol: 'UDP' }, door(9), false],
-    [{ port: 8000, endPort: 9000 }, door(8080), true],
-    [{ port: 8000, endPort: 9000 }, door(9001), false],
-    [{ port: 'http' }, door(8080), true],
-    [{ port: 'http' }, door(80), false],
-    [{ port: 'https' }, door(443), false],
+    [{ port: 80 }, policyPort(80), true],
+    [{ port: 80 }, policyPort(81), false],
+    [{ port: 80 }, policyPort(80, 'UDP'), false],
+    [{ port: 53, protocol: 'UDP' }, policyPort(53, 'UDP'), true],
+    [{ protocol: 'UDP' }, policyPort(9, 'UDP'), true],
+    [{ protocol: 'UDP' }, policyPort(9), false],
+    [{ port: 8000, endPort: 9000 }, policyPort(8080), true],
+    [{ port: 8000, endPort: 9000 }, policyPort(9001), false],
+    [{ port: 'http' }, policyPort(8080), true],
+    [{ port: 'http' }, policyPort(80), false],
+    [{ port: 'https' }, policyPort(443), false],
   ])('match the port rule %j (case %#)', (port, to, passes) => {
-    expect(verdict([{ ingress: [{ ports: [port] }] }], friend, to)).toBe(
+    expect(verdict([{ ingress: [{ ports: [port] }] }], sameNamespace, to)).toBe(
       passes ? 'shop/p0' : 'dropped',
     )
   })

@@ -21,7 +21,7 @@ export interface PodIdentity {
 }
 
 /** One end of a connection. `pod` is undefined for a machine or an address outside the cluster. */
-export interface Party {
+export interface ConnectionEnd {
   readonly ip: string
   readonly pod?: PodIdentity
 }
@@ -29,14 +29,14 @@ export interface Party {
 export type Direction = 'ingress' | 'egress'
 
 /** The destination port of a connection, which the `ports` of a policy rule are matched against. */
-export interface Door {
+export interface PolicyPort {
   readonly port: number
   /** The transport protocol: `TCP`, `UDP` or `SCTP`. */
   readonly protocol: string
   /**
    * Resolves a named container port of the destination pod. Undefined if the pod has no such port.
    */
-  readonly named: (name: string, protocol: string) => number | undefined
+  readonly resolveNamedPort: (name: string, protocol: string) => number | undefined
 }
 
 /**
@@ -66,7 +66,7 @@ interface Peer {
 export interface Policy {
   readonly key: string
   readonly namespace: string
-  readonly selects: Requirements
+  readonly podSelector: Requirements
   /**
    * The rules for each direction. Undefined if the policy doesn't isolate pods in that direction.
    */
@@ -81,7 +81,7 @@ export function policyOf({ metadata, spec }: NetworkPolicy): Policy {
   return {
     key: `${namespace}/${name}`,
     namespace,
-    selects: selectorRequirements(spec.podSelector ?? {}) ?? [],
+    podSelector: selectorRequirements(spec.podSelector ?? {}) ?? [],
     ...(types.includes('Ingress')
       ? { ingress: ingress.map(({ from, ports }) => ruleOf(from, ports)) }
       : {}),
@@ -117,22 +117,27 @@ function blockOf({ cidr, except = [] }: IPBlock): NonNullable<Peer['block']> {
  * Evaluates a connection of `subject` against the policies of its namespace. Undefined if no policy
  * isolates the pod in that direction, in which case all traffic is allowed.
  */
-export function judge(
+export function evaluatePolicies(
   policies: readonly Policy[],
   direction: Direction,
-  connection: { readonly subject: PodIdentity; readonly peer: Party; readonly door: Door },
+  connection: {
+    readonly subject: PodIdentity
+    readonly peer: ConnectionEnd
+    readonly destination: PolicyPort
+  },
   namespaceLabels: (namespace: string) => Labels | undefined,
 ): PolicyVerdict | undefined {
   const isolating = policies.filter(
-    (policy) => policy[direction] && matchesLabels(policy.selects, connection.subject.labels),
+    (policy) => policy[direction] && matchesLabels(policy.podSelector, connection.subject.labels),
   )
   if (isolating.length === 0) return undefined
-  const { peer, door } = connection
+  const { peer, destination } = connection
   const allowing = isolating.find((policy) =>
     policy[direction]?.some(
       ({ peers, ports }) =>
-        (!ports || ports.some((port) => opens(port, door))) &&
-        (!peers || peers.some((each) => includes(each, peer, policy.namespace, namespaceLabels))),
+        (!ports || ports.some((port) => matchesPort(port, destination))) &&
+        (!peers ||
+          peers.some((each) => matchesPeer(each, peer, policy.namespace, namespaceLabels))),
     ),
   )
   return {
@@ -141,25 +146,28 @@ export function judge(
   }
 }
 
-function opens({ protocol = 'TCP', port, endPort }: NetworkPolicyPort, door: Door): boolean {
-  if (protocol !== door.protocol) return false
+function matchesPort(
+  { protocol = 'TCP', port, endPort }: NetworkPolicyPort,
+  destination: PolicyPort,
+): boolean {
+  if (protocol !== destination.protocol) return false
   if (port === undefined) return true
-  const first = typeof port === 'number' ? port : door.named(port, protocol)
+  const first = typeof port === 'number' ? port : destination.resolveNamedPort(port, protocol)
   if (first === undefined) return false
-  return door.port >= first && door.port <= (endPort ?? first)
+  return destination.port >= first && destination.port <= (endPort ?? first)
 }
 
-function includes(
+function matchesPeer(
   { block, namespaces, pods }: Peer,
-  { ip, pod }: Party,
+  { ip, pod }: ConnectionEnd,
   ownNamespace: string,
   namespaceLabels: (namespace: string) => Labels | undefined,
 ): boolean {
   if (block)
     return isInRange(block.range, ip) && !block.except.some((range) => isInRange(range, ip))
   if (!pod) return false
-  const isMeant = namespaces
+  const matchesNamespace = namespaces
     ? matchesLabels(namespaces, namespaceLabels(pod.namespace) ?? {})
     : pod.namespace === ownNamespace
-  return isMeant && (!pods || matchesLabels(pods, pod.labels))
+  return matchesNamespace && (!pods || matchesLabels(pods, pod.labels))
 }

@@ -37,29 +37,29 @@ export class PolicyAgent {
   start(): void {
     const put = (object: NetworkPolicy) => {
       this.#table.set(policyOf(object))
-      if (!this.#sources) this.#env.spawn(this.#enforce())
+      if (!this.#sources) this.#env.spawn(this.#startEnforcing())
     }
     this.#policies.store.addHandler({
       onAdd: put,
       onUpdate: put,
       onDelete: (object) => {
         this.#table.delete(keyOf(object))
-        if (this.#policies.store.size === 0) this.#rest()
+        if (this.#policies.store.size === 0) this.#stopEnforcing()
       },
     })
     this.#policies.start()
-    if (this.#table.keys().length > 0) this.#env.spawn(this.#forget())
+    if (this.#table.keys().length > 0) this.#env.spawn(this.#removeStalePolicies())
   }
 
   /** Removes the policies that were deleted while no agent was running. */
-  *#forget(): Task<void> {
+  *#removeStalePolicies(): Task<void> {
     yield* wait(this.#policies.hasSynced)
     for (const key of this.#table.keys()) {
       if (!this.#policies.store.get(key)) this.#table.delete(key)
     }
   }
 
-  *#enforce(): Task<void> {
+  *#startEnforcing(): Task<void> {
     const sources: Sources = {
       pods: new Informer(this.#env, this.#client, PODS, {
         fieldSelector: `spec.nodeName=${this.#node}`,
@@ -72,13 +72,13 @@ export class PolicyAgent {
     yield* wait(sources.pods.hasSynced)
     yield* wait(sources.namespaces.hasSynced)
     if (this.#sources !== sources) return
-    this.#table.know({ pods: sources.pods.store, namespaces: sources.namespaces.store })
+    this.#table.setSources({ pods: sources.pods.store, namespaces: sources.namespaces.store })
   }
 
-  #rest(): void {
+  #stopEnforcing(): void {
     this.#sources?.pods.stop()
     this.#sources?.namespaces.stop()
     this.#sources = undefined
-    this.#table.know(undefined)
+    this.#table.setSources(undefined)
   }
 }

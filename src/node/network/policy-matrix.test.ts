@@ -3,7 +3,7 @@ import type { LabelSelector } from '../../api/generated/meta-v1'
 import type { NetworkPolicy, NetworkPolicyPeer } from '../../api/generated/networking-v1'
 import { randomStream } from '../../sim/random'
 import { policyOf } from './policies'
-import { podPort, type TestNode, type TestPod, World } from './testing/world'
+import { podPort, TestNetwork, type TestNode, type TestPod } from './testing/world'
 
 // Checks random policies and connections against a reference model that follows the NetworkPolicy
 // API documentation.
@@ -11,9 +11,9 @@ import { podPort, type TestNode, type TestPod, World } from './testing/world'
 const cases = Number(process.env.KUBARIUM_CASES ?? 250)
 const random = randomStream(Number(process.env.KUBARIUM_SEED ?? 1), 'policies')
 const pick = <T>(list: readonly T[]): T => list[random.below(list.length)] as T
-const chance = (percent: number) => random.below(100) < percent
+const randomPercent = (percent: number) => random.below(100) < percent
 
-const world = new World()
+const network = new TestNetwork()
 const namespaces = { shop: { team: 'red' }, bank: { team: 'blue' } } as const
 type Namespace = keyof typeof namespaces
 const names = Object.keys(namespaces) as Namespace[]
@@ -28,12 +28,12 @@ const selector = (key: string, values: readonly string[]): LabelSelector =>
   ])
 
 function randomPeer(): NetworkPolicyPeer {
-  if (chance(30)) {
-    const except = chance(50) ? { except: [pick(blocks.slice(0, 1))] } : {}
+  if (randomPercent(30)) {
+    const except = randomPercent(50) ? { except: [pick(blocks.slice(0, 1))] } : {}
     return { ipBlock: { cidr: pick(blocks), ...except } }
   }
-  const pods = chance(70) ? { podSelector: selector('app', apps) } : {}
-  const isNamed = chance(50) || !('podSelector' in pods)
+  const pods = randomPercent(70) ? { podSelector: selector('app', apps) } : {}
+  const isNamed = randomPercent(50) || !('podSelector' in pods)
   return { ...pods, ...(isNamed ? { namespaceSelector: selector('team', ['red', 'blue']) } : {}) }
 }
 
@@ -86,7 +86,7 @@ function contains(cidr: string, ip: string): boolean {
 type End = TestPod | TestNode
 const isPod = (end: End): end is TestPod => 'node' in end
 
-function fits(peer: NetworkPolicyPeer, end: End, namespace: string): boolean {
+function matchesPeer(peer: NetworkPolicyPeer, end: End, namespace: string): boolean {
   const { ipBlock, podSelector, namespaceSelector } = peer
   if (ipBlock) {
     const { cidr, except = [] } = ipBlock
@@ -101,17 +101,22 @@ function fits(peer: NetworkPolicyPeer, end: End, namespace: string): boolean {
 }
 
 /** Whether a pod's policies allow a TCP connection on `podPort` from or to the other end. */
-function allows(policies: readonly NetworkPolicy[], pod: TestPod, other: End, way: 'in' | 'out') {
-  const type = way === 'in' ? 'Ingress' : 'Egress'
+function allows(
+  policies: readonly NetworkPolicy[],
+  pod: TestPod,
+  other: End,
+  direction: 'in' | 'out',
+) {
+  const type = direction === 'in' ? 'Ingress' : 'Egress'
   const isolating = policies.filter(({ metadata, spec }) => {
     const types = spec.policyTypes ?? (spec.egress?.length ? ['Ingress', 'Egress'] : ['Ingress'])
-    const isMeant = metadata.namespace === pod.namespace && types.includes(type)
-    return isMeant && selects(spec.podSelector ?? {}, pod.labels)
+    const applies = metadata.namespace === pod.namespace && types.includes(type)
+    return applies && selects(spec.podSelector ?? {}, pod.labels)
   })
   if (isolating.length === 0) return true
   return isolating.some(({ metadata: { namespace = '' }, spec }) => {
     const rules =
-      way === 'in'
+      direction === 'in'
         ? spec.ingress?.map(({ from, ports }) => ({ peers: from, ports }))
         : spec.egress?.map(({ to, ports }) => ({ peers: to, ports }))
     return rules?.some(({ peers = [], ports = [] }) => {
@@ -120,7 +125,9 @@ function allows(policies: readonly NetworkPolicy[], pod: TestPod, other: End, wa
           protocol === 'TCP' && (port === 'http' || port === podPort || endPort !== undefined),
       )
       const isPort = ports.length === 0 || hasPort
-      return isPort && (peers.length === 0 || peers.some((peer) => fits(peer, other, namespace)))
+      return (
+        isPort && (peers.length === 0 || peers.some((peer) => matchesPeer(peer, other, namespace)))
+      )
     })
   })
 }
@@ -134,34 +141,34 @@ function reference(policies: readonly NetworkPolicy[], from: End, to: TestPod): 
 it(
   `allows the same connections as the reference model in ${cases} random cases`,
   () => {
-    for (const node of world.nodes) {
+    for (const node of network.nodes) {
       for (const namespace of names) {
         for (const app of apps) {
           const name = `${app}-${node.name}`
-          world.addPod({ name, namespace, node, labels: { app }, protocol: 'tcp' })
+          network.addPod({ name, namespace, node, labels: { app }, protocol: 'tcp' })
         }
       }
     }
-    world.know(namespaces)
-    let answered = 0
+    network.enablePolicies(namespaces)
+    let allowedCount = 0
     for (let i = 0; i < cases; i++) {
       const policies = Array.from({ length: 1 + random.below(3) }, (_, at) =>
         randomPolicy(`p${at}`),
       )
-      for (const { kernel } of world.nodes) {
+      for (const { kernel } of network.nodes) {
         for (const key of kernel.policies.keys()) kernel.policies.delete(key)
         for (const policy of policies) kernel.policies.set(policyOf(policy))
       }
-      const from = chance(80) ? pick(world.pods) : pick(world.nodes)
-      const to = pick(world.pods)
-      const { status, error } = world.ask(from, to.ip, podPort)
-      const told = `${from.name} (${isPod(from) && from.namespace}) to ${to.namespace}/${to.name}`
+      const from = randomPercent(80) ? pick(network.pods) : pick(network.nodes)
+      const to = pick(network.pods)
+      const { status, error } = network.request(from, to.ip, podPort)
+      const description = `${from.name} (${isPod(from) && from.namespace}) to ${to.namespace}/${to.name}`
       const passes = reference(policies, from, to)
-      expect(status, `${told}: ${error} ${JSON.stringify(policies)}`).toBe(passes ? 200 : 0)
-      if (passes) answered++
+      expect(status, `${description}: ${error} ${JSON.stringify(policies)}`).toBe(passes ? 200 : 0)
+      if (passes) allowedCount++
     }
-    expect(answered).toBeGreaterThan(cases / 5)
-    expect(answered).toBeLessThan(cases * 0.9)
+    expect(allowedCount).toBeGreaterThan(cases / 5)
+    expect(allowedCount).toBeLessThan(cases * 0.9)
   },
   60_000 + cases * 100,
 )

@@ -1,16 +1,16 @@
 import type { Namespace, Pod } from '../../api/generated/core-v1'
 import type { Labels } from '../../api/machinery/selectors'
 import {
+  type ConnectionEnd,
   type Direction,
-  judge,
-  type Party,
+  evaluatePolicies,
   type PodIdentity,
   type Policy,
   type PolicyVerdict,
 } from './policies'
 
 /** The informer caches that provide the labels and named ports for evaluating policies. */
-export interface KnownObjects {
+export interface PolicySources {
   /** The pods on this node, by `namespace/name`. */
   readonly pods: { get(key: string): Pod | undefined }
   readonly namespaces: { get(name: string): Namespace | undefined }
@@ -21,19 +21,19 @@ const none: readonly Policy[] = []
 /** The NetworkPolicies that a node's Linux kernel enforces. */
 export class PolicyTable {
   readonly #byNamespace = new Map<string, readonly Policy[]>()
-  #known: KnownObjects | undefined
+  #sources: PolicySources | undefined
 
   /**
    * Whether any policy is being enforced. If false, all traffic is allowed and evaluation can be
    * skipped.
    */
   get isActive(): boolean {
-    return this.#known !== undefined && this.#byNamespace.size > 0
+    return this.#sources !== undefined && this.#byNamespace.size > 0
   }
 
   /** Starts enforcing policies with these caches, or stops enforcing if `objects` is undefined. */
-  know(objects: KnownObjects | undefined): void {
-    this.#known = objects
+  setSources(objects: PolicySources | undefined): void {
+    this.#sources = objects
   }
 
   set(policy: Policy): void {
@@ -57,37 +57,46 @@ export class PolicyTable {
    */
   identity(pod: Omit<PodIdentity, 'labels'> & { readonly labels?: Labels }): PodIdentity {
     const { namespace, name, labels = {} } = pod
-    const known = this.#known?.pods.get(`${namespace}/${name}`)
-    return { namespace, name, labels: known?.metadata.labels ?? labels }
+    const cached = this.#sources?.pods.get(`${namespace}/${name}`)
+    return { namespace, name, labels: cached?.metadata.labels ?? labels }
   }
 
   /**
    * Evaluates a connection against the policies that select `subject`. `destination.target` is the
    * destination pod on this node, or undefined if the destination is not a pod.
    */
-  judge(
+  evaluate(
     direction: Direction,
     subject: PodIdentity,
-    peer: Party,
-    door: { readonly port: number; readonly protocol: string; readonly target?: PodIdentity },
+    peer: ConnectionEnd,
+    destination: {
+      readonly port: number
+      readonly protocol: string
+      readonly target?: PodIdentity
+    },
   ): PolicyVerdict | undefined {
     const policies = this.#byNamespace.get(subject.namespace) ?? none
     if (policies.length === 0) return undefined
-    const { port, protocol, target } = door
-    const named = (name: string, wanted: string) => target && this.#port(target, name, wanted)
-    return judge(
+    const { port, protocol, target } = destination
+    const resolveNamedPort = (name: string, portOrProtocol: string) =>
+      target && this.#resolveNamedPort(target, name, portOrProtocol)
+    return evaluatePolicies(
       policies,
       direction,
-      { subject, peer, door: { port, protocol, named } },
-      (name) => this.#known?.namespaces.get(name)?.metadata.labels,
+      { subject, peer, destination: { port, protocol, resolveNamedPort } },
+      (name) => this.#sources?.namespaces.get(name)?.metadata.labels,
     )
   }
 
-  #port({ namespace, name }: PodIdentity, wanted: string, protocol: string): number | undefined {
-    const pod = this.#known?.pods.get(`${namespace}/${name}`)
+  #resolveNamedPort(
+    { namespace, name }: PodIdentity,
+    portOrProtocol: string,
+    protocol: string,
+  ): number | undefined {
+    const pod = this.#sources?.pods.get(`${namespace}/${name}`)
     const ports = [...(pod?.spec.initContainers ?? []), ...(pod?.spec.containers ?? [])]
       .flatMap((container) => container.ports ?? [])
-      .filter((port) => port.name === wanted && (port.protocol ?? 'TCP') === protocol)
+      .filter((port) => port.name === portOrProtocol && (port.protocol ?? 'TCP') === protocol)
     return ports[0]?.containerPort
   }
 

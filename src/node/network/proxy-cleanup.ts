@@ -1,20 +1,20 @@
 import type { ProcessFactory } from '../../sim/process'
 import { millis } from '../../sim/time'
 import { kernelNetwork } from './kernel'
-import { usualSettings } from './proxy-settings'
+import { defaultProxySettings } from './proxy-settings'
 import { VirtualServers } from './virtual-servers'
 
-const workTime = millis(200)
+const cleanupDuration = millis(200)
 
 /** `kube-proxy --cleanup`: removes the rules of all proxy modes, and exits. */
 export const proxyCleanup: ProcessFactory = (env) => ({
   start: () => {
     const kernel = kernelNetwork(env.host)
     kernel.rules.clear()
-    kernel.left = undefined
-    kernel.proxy = usualSettings
+    kernel.leftover = undefined
+    kernel.proxy = defaultProxySettings
     kernel.servers = new VirtualServers()
     kernel.onFlushed?.()
-    env.clock.after(workTime, () => env.exit(0), 'proxy.cleanup')
+    env.clock.after(cleanupDuration, () => env.exit(0), 'proxy.cleanup')
   },
 })

@@ -3,25 +3,30 @@ import type { ProcessEnv } from '../../sim/process'
 import type { HttpRequest, HttpResponse } from '../../userland/net/network'
 import { kernelNetwork } from './kernel'
 
-const plain = { 'Content-Type': 'text/plain; charset=utf-8' }
+const plainTextHeaders = { 'Content-Type': 'text/plain; charset=utf-8' }
 const metricsPort = ':10249'
-const notFound: HttpResponse = { status: 404, headers: plain, body: '404 page not found\n' }
+const notFound: HttpResponse = {
+  status: 404,
+  headers: plainTextHeaders,
+  body: '404 page not found\n',
+}
 
 /**
  * kube-proxy's HTTP endpoints: `/healthz` and `/livez` for health checks (its `ProxyHealthServer`),
  * and `/proxyMode`.
  */
-export function proxyDoor(env: ProcessEnv, { path, headers }: HttpRequest): HttpResponse {
-  const [asked = ''] = path.split('?')
-  const { proxy, isLeaving = false } = kernelNetwork(env.host)
-  if (asked === '/proxyMode') return { status: 200, headers: plain, body: proxy.mode }
-  if (asked !== '/healthz' && asked !== '/livez') return notFound
-  if (headers.host?.endsWith(metricsPort)) return { status: 200, headers: plain, body: 'ok' }
+export function kubeProxyHealthz(env: ProcessEnv, { path, headers }: HttpRequest): HttpResponse {
+  const [pathname = ''] = path.split('?')
+  const { proxy, isNodeDeleting = false } = kernelNetwork(env.host)
+  if (pathname === '/proxyMode') return { status: 200, headers: plainTextHeaders, body: proxy.mode }
+  if (pathname !== '/healthz' && pathname !== '/livez') return notFound
+  if (headers.host?.endsWith(metricsPort))
+    return { status: 200, headers: plainTextHeaders, body: 'ok' }
   const now = formatMicroTime(env.clock.wall()).replace('T', ' ').replace('Z', ' +0000 UTC')
-  const isAsked = asked === '/healthz'
-  const eligible = isAsked ? `, "nodeEligible": ${!isLeaving}` : ''
+  const isHealthz = pathname === '/healthz'
+  const eligible = isHealthz ? `, "nodeEligible": ${!isNodeDeleting}` : ''
   return {
-    status: isAsked && isLeaving ? 503 : 200,
+    status: isHealthz && isNodeDeleting ? 503 : 200,
     headers: { 'Content-Type': 'application/json', 'X-Content-Type-Options': 'nosniff' },
     body: `{"lastUpdated": "${now}","currentTime": "${now}"${eligible}}`,
   }

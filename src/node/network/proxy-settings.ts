@@ -27,7 +27,7 @@ export interface ProxySettings {
 /** The `nodePortAddresses` value that stands for the node's primary addresses. */
 export const primaryAddress = 'primary'
 
-export const usualSettings: ProxySettings = {
+export const defaultProxySettings: ProxySettings = {
   mode: 'iptables',
   scheduler: 'rr',
   syncPeriodMin: seconds(1),

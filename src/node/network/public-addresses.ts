@@ -35,8 +35,8 @@ export class PublicAddresses {
    * removed.
    */
   withdraw(address: string, machine?: string): void {
-    const isOthers = machine !== undefined && this.#routes.get(address)?.machine !== machine
-    if (!isOthers) this.#routes.delete(address)
+    const belongsToOther = machine !== undefined && this.#routes.get(address)?.machine !== machine
+    if (!belongsToOther) this.#routes.delete(address)
   }
 
   routeOf(address: string): PublicRoute | undefined {
@@ -44,7 +44,7 @@ export class PublicAddresses {
   }
 
   /** Sets a record in the public DNS, or removes it if `address` is undefined. */
-  name(host: string, address: string | undefined): void {
+  setDnsRecord(host: string, address: string | undefined): void {
     if (address === undefined) this.#names.delete(host)
     else this.#names.set(host, address)
   }
@@ -55,9 +55,9 @@ export class PublicAddresses {
    */
   resolve(host: string): string | undefined {
     if (parseAddress(host) !== undefined) return canonicalAddress(host)
-    const [, held = ''] =
+    const [, embedded = ''] =
       /(?:^|[.-])(\d+[.-]\d+[.-]\d+[.-]\d+)\.(?:nip|sslip)\.io$/.exec(host) ?? []
-    const address = held.replaceAll('-', '.')
+    const address = embedded.replaceAll('-', '.')
     return this.#names.get(host) ?? (parseIpv4(address) === undefined ? undefined : address)
   }
 }
@@ -69,17 +69,17 @@ export class PublicAddresses {
 export const balancerServiceName = 'balancer'
 
 /** A connection or UDP datagram that has arrived at a published address. */
-export interface Arrival {
+export interface IncomingConnection {
   readonly source: string
   readonly address: string
   readonly port: number
   readonly protocol: Transport
   /** The request's payload, for load balancers that route by HTTP. */
-  readonly question: NetworkPayload
+  readonly payload: NetworkPayload
 }
 
 /** The backend to which a load balancer forwards a connection. */
-export interface Onward {
+export interface BalancerTarget {
   /** The address of a node (with a NodePort in `port`) or of a pod. */
   readonly ip: string
   readonly port: number
@@ -101,5 +101,5 @@ export interface Balancer {
    * Chooses the backend for a connection. Undefined if the address doesn't belong to this load
    * balancer.
    */
-  choose(arrival: Arrival): Onward | 'refused' | 'dropped' | undefined
+  choose(connection: IncomingConnection): BalancerTarget | 'refused' | 'dropped' | undefined
 }

@@ -10,7 +10,7 @@ import {
 } from './rules'
 
 /** One address of a Service with its endpoints, as reported to the lab. */
-interface ShownRule {
+interface RuleSummary {
   readonly service: string
   readonly address: string
   readonly endpoints: readonly string[]
@@ -156,11 +156,11 @@ export class RuleTable {
   }
 
   /** Returns the rules as plain data, for `inspect`. */
-  list(): readonly ShownRule[] {
+  list(): readonly RuleSummary[] {
     return [...this.#destinations].map(([address, { service, endpoints }]) => ({
       service,
       address,
-      endpoints: endpoints.near({ node: '' }).map(({ ip, port }) => withPort(ip, port)),
+      endpoints: endpoints.clusterEndpoints({ node: '' }).map(({ ip, port }) => withPort(ip, port)),
     }))
   }
 }

@@ -5,7 +5,7 @@ import { formatIpv4, parseCidr, parseIpv4 } from '../../api/machinery/ipv4'
 import { RouteTable } from './route-table'
 import { RuleTable } from './rule-table'
 import { serviceRules } from './rules'
-import { addressesOf } from './service-names'
+import { resolveClusterName } from './service-names'
 import { parseUrl } from './url'
 
 function service(spec: Service['spec'], name = 'web'): Service {
@@ -37,15 +37,19 @@ function slice(text: string): EndpointSlice {
   }
 }
 
-const texts = (backends: readonly { ip: string; port: number }[]) =>
+const formatBackends = (backends: readonly { ip: string; port: number }[]) =>
   backends.map(({ ip, port }) => `${ip}:${port}`).join(' ')
 
 /** Returns the backends that node n1, in zone a, selects for the cluster IP. */
-function found(slices: readonly EndpointSlice[], spec: object = {}): string {
+function selectedBackends(slices: readonly EndpointSlice[], spec: object = {}): string {
   const [, destination] = serviceRules(service(spec), slices).destinations[0] ?? []
   if (!destination) return 'nothing'
   const { endpoints, isLocal } = destination
-  return texts(isLocal ? endpoints.on('n1') : endpoints.near({ node: 'n1', zone: 'a' }))
+  return formatBackends(
+    isLocal
+      ? endpoints.localEndpoints('n1')
+      : endpoints.clusterEndpoints({ node: 'n1', zone: 'a' }),
+  )
 }
 
 describe('service rules', () => {
@@ -60,7 +64,7 @@ describe('service rules', () => {
     ['10.1.0.1@n1~ 10.1.0.2@n2', { internalTrafficPolicy: 'Local' }, '10.1.0.1:8080'],
     ['10.1.0.2@n2', { internalTrafficPolicy: 'Local' }, ''],
   ])('NW1 [%s] %j: [%s]', (endpoints, spec, backends) => {
-    expect(found([slice(endpoints)], spec)).toBe(backends)
+    expect(selectedBackends([slice(endpoints)], spec)).toBe(backends)
   })
 
   const hinted = (marks: readonly (readonly [zone?: string, node?: string])[]): EndpointSlice => ({
@@ -96,7 +100,7 @@ describe('service rules', () => {
     ['all when its zone has none', [['b'], ['c']], '10.1.0.1:8080 10.1.0.2:8080'],
     ['all when a hint is missing', [['a'], []], '10.1.0.1:8080 10.1.0.2:8080'],
   ] as const)('follow topology hints to %s', (_, marks, backends) => {
-    expect(found([hinted(marks)])).toBe(backends)
+    expect(selectedBackends([hinted(marks)])).toBe(backends)
   })
 
   it('distinguishes ports with the same name by protocol, and ignores slices of another IP family', () => {
@@ -106,8 +110,8 @@ describe('service rules', () => {
     ]
     const both = { ...slice('10.1.0.1@n1'), ports }
     const spec = { ports: [{ name: 'dns', port: 53, protocol: 'TCP' }] }
-    expect(found([both], spec)).toBe('10.1.0.1:5353')
-    expect(found([{ ...both, addressType: 'IPv6' }], spec)).toBe('')
+    expect(selectedBackends([both], spec)).toBe('10.1.0.1:5353')
+    expect(selectedBackends([{ ...both, addressType: 'IPv6' }], spec)).toBe('')
   })
 
   it('are cached and shared by all nodes', () => {
@@ -161,16 +165,16 @@ describe('service rules', () => {
       'other/loop',
       serviceRules(service({ type, clusterIP: '', externalName: 'loop.other' }), []),
     )
-    expect(addressesOf(table, 'web', 'default')).toEqual(['10.96.0.9'])
-    expect(addressesOf(table, 'web', 'other')).toEqual([])
-    expect(addressesOf(table, 'web.default.svc', 'other')).toEqual(['10.96.0.9'])
-    expect(addressesOf(table, 'db.default', 'other')).toEqual(['10.1.0.1', '10.1.0.2'])
-    expect(addressesOf(table, 'alias', 'other')).toEqual(['10.96.0.9'])
-    expect(addressesOf(table, 'loop', 'other')).toEqual([])
-    const whole = 'web.default.svc.cluster.local'
-    expect(addressesOf(table, `${whole}.`, 'other')).toEqual(['10.96.0.9'])
-    expect(addressesOf(table, 'web.default.', 'default')).toEqual([])
-    expect(addressesOf(table, 'web.svc.cluster.local', 'default')).toEqual([])
+    expect(resolveClusterName(table, 'web', 'default')).toEqual(['10.96.0.9'])
+    expect(resolveClusterName(table, 'web', 'other')).toEqual([])
+    expect(resolveClusterName(table, 'web.default.svc', 'other')).toEqual(['10.96.0.9'])
+    expect(resolveClusterName(table, 'db.default', 'other')).toEqual(['10.1.0.1', '10.1.0.2'])
+    expect(resolveClusterName(table, 'alias', 'other')).toEqual(['10.96.0.9'])
+    expect(resolveClusterName(table, 'loop', 'other')).toEqual([])
+    const fqdn = 'web.default.svc.cluster.local'
+    expect(resolveClusterName(table, `${fqdn}.`, 'other')).toEqual(['10.96.0.9'])
+    expect(resolveClusterName(table, 'web.default.', 'default')).toEqual([])
+    expect(resolveClusterName(table, 'web.svc.cluster.local', 'default')).toEqual([])
   })
 
   it('resolve the names of endpoints and pods', () => {
@@ -180,7 +184,7 @@ describe('service rules', () => {
     const slices = [{ ...slice(''), endpoints, ports: [{ name: 'http', port: 8080 }] }]
     table.set('a/web', serviceRules(service({ ports: [port] }), slices))
     table.set('a/db', serviceRules(service({ clusterIP: 'None', ports: [port] }), slices))
-    const find = (name: string) => addressesOf(table, name, 'a')
+    const find = (name: string) => resolveClusterName(table, name, 'a')
     expect(find('db-0.db')).toEqual(['10.1.0.1'])
     expect(find('10-1-0-2.db.a.svc.cluster.local')).toEqual(['10.1.0.2'])
     expect(find('db-1.db')).toEqual([])

@@ -4,14 +4,14 @@ import { type AddressRange, parseRange, withPort } from '../../api/machinery/add
 import { PortEndpoints } from './endpoints'
 
 /** The kind of address through which a client reaches a Service. */
-export type Reach = 'clusterIP' | 'externalIP' | 'balancer' | 'nodePort'
+export type ServiceAddressKind = 'clusterIP' | 'externalIP' | 'balancer' | 'nodePort'
 
 /** The rule for one address and port of a Service: where its connections are sent. */
 export interface Destination {
   /** The Service, as `namespace/name`. */
   readonly service: string
   readonly port: ServicePort
-  readonly reach: Reach
+  readonly reach: ServiceAddressKind
   readonly endpoints: PortEndpoints
   /**
    * Whether the traffic policy is `Local`, which restricts connections to endpoints on the
@@ -80,12 +80,12 @@ export function serviceRules(service: Service, slices: readonly EndpointSlice[])
   const last = serviceRulesCache.get(service)
   if (last?.slices.length === slices.length && last.slices.every((slice, i) => slice === slices[i]))
     return last
-  const rules = makeRules(service, slices)
+  const rules = buildRules(service, slices)
   serviceRulesCache.set(service, rules)
   return rules
 }
 
-function makeRules(service: Service, slices: readonly EndpointSlice[]): ServiceRules {
+function buildRules(service: Service, slices: readonly EndpointSlice[]): ServiceRules {
   const { spec = {} } = service
   const { clusterIP = '', clusterIPs = [clusterIP], type, externalName } = spec
   const isAlias = type === 'ExternalName' && externalName !== undefined
@@ -115,17 +115,17 @@ function destinationsOf(
   slices: readonly EndpointSlice[],
 ): [string, Destination][] {
   const { protocol = 'TCP' } = port
-  const isSix = clusterIp.includes(':')
-  const isSame = (ip: string) => ip.includes(':') === isSix
-  const externalIPs = (spec.externalIPs ?? []).filter(isSame)
+  const isIpv6 = clusterIp.includes(':')
+  const isSameFamily = (ip: string) => ip.includes(':') === isIpv6
+  const externalIPs = (spec.externalIPs ?? []).filter(isSameFamily)
   const balancers = (status?.loadBalancer?.ingress ?? []).flatMap(({ ip, ipMode }) =>
     // An IP with `ipMode: Proxy` gets no rule, so that its traffic goes through the load balancer.
-    ip && ipMode !== 'Proxy' && isSame(ip) ? [ip] : [],
+    ip && ipMode !== 'Proxy' && isSameFamily(ip) ? [ip] : [],
   )
   const common = {
     service: `${metadata.namespace}/${metadata.name}`,
     port,
-    endpoints: new PortEndpoints(port, slices, isSix ? 'IPv6' : 'IPv4'),
+    endpoints: new PortEndpoints(port, slices, isIpv6 ? 'IPv6' : 'IPv4'),
     affinitySeconds:
       spec.sessionAffinity === 'ClientIP'
         ? (spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? 10_800)
@@ -149,7 +149,7 @@ function destinationsOf(
     found.push([ruleKey(ip, port.port, protocol), { ...outside, ...allowed, reach: 'balancer' }])
   }
   if (port.nodePort) {
-    const any = isSix ? '::' : ''
+    const any = isIpv6 ? '::' : ''
     found.push([ruleKey(any, port.nodePort, protocol), { ...outside, reach: 'nodePort' }])
   }
   return found
@@ -161,8 +161,8 @@ function destinationsOf(
  */
 function headlessAddresses(slices: readonly EndpointSlice[]): string[] {
   const addresses = new Set<string>()
-  const usual = slices.filter(({ addressType }) => addressType !== 'IPv6')
-  for (const slice of usual.length > 0 ? usual : slices) {
+  const ipv4Slices = slices.filter(({ addressType }) => addressType !== 'IPv6')
+  for (const slice of ipv4Slices.length > 0 ? ipv4Slices : slices) {
     for (const endpoint of slice.endpoints ?? []) {
       if (endpoint.conditions?.ready !== false) addresses.add(endpoint.addresses[0] ?? '')
     }

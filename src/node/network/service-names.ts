@@ -1,7 +1,7 @@
 import type { RuleTable } from './rule-table'
 
 const clusterDomain = 'cluster.local'
-const services = `.svc.${clusterDomain}`
+const serviceSuffix = `.svc.${clusterDomain}`
 const podName = /^(\d+)-(\d+)-(\d+)-(\d+)\.[^.]+\.pod\.cluster\.local$/
 /** The maximum length of a chain of ExternalName Services, which may form a loop. */
 const aliasesMax = 8
@@ -10,8 +10,12 @@ const aliasesMax = 8
  * Resolves a name such as `web`, `web.default`, `web-0.web` or `web.default.svc.cluster.local` from
  * a node's Service rules, without DNS. Empty if the name doesn't exist.
  */
-export function addressesOf(rules: RuleTable, host: string, namespace: string): readonly string[] {
-  for (const name of wholeNames(host, namespace)) {
+export function resolveClusterName(
+  rules: RuleTable,
+  host: string,
+  namespace: string,
+): readonly string[] {
+  for (const name of searchCandidates(host, namespace)) {
     const found = find(rules, name, 0)
     if (found.length > 0) return found
   }
@@ -22,17 +26,17 @@ export function addressesOf(rules: RuleTable, host: string, namespace: string): 
  * Expands a name with a pod's search domains. A name with a trailing dot is already fully
  * qualified.
  */
-function wholeNames(host: string, namespace: string): readonly string[] {
+function searchCandidates(host: string, namespace: string): readonly string[] {
   if (host.endsWith('.')) return [host.slice(0, -1)]
-  const domains = [`${namespace}${services}`, services.slice(1), clusterDomain]
+  const domains = [`${namespace}${serviceSuffix}`, serviceSuffix.slice(1), clusterDomain]
   return [...domains.map((domain) => `${host}.${domain}`), host]
 }
 
 function find(rules: RuleTable, name: string, depth: number): readonly string[] {
   const [, ...pod] = podName.exec(name) ?? []
   if (pod.length > 0) return [pod.join('.')]
-  if (!name.endsWith(services)) return []
-  const parts = name.slice(0, -services.length).split('.')
+  if (!name.endsWith(serviceSuffix)) return []
+  const parts = name.slice(0, -serviceSuffix.length).split('.')
   const [service = '', namespace = ''] = parts.slice(-2)
   const key = `${namespace}/${service}`
   const found = rules.name(key)

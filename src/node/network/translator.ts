@@ -5,11 +5,11 @@ import { seconds } from '../../sim/time'
 import { transportOf } from '../../userland/net/network'
 import { Conntrack } from './conntrack'
 import type { Backend } from './endpoints'
-import { type KernelNetwork, virtualRules } from './kernel'
+import { ipvsRules, type KernelNetwork } from './kernel'
 import { type Packet, protocolNameOf } from './packet'
 import { opensNodePorts } from './proxy-settings'
 import { type Destination, ruleKey } from './rules'
-import { type Connection, serverText } from './virtual-servers'
+import { type IpvsConnection, serverAddress } from './virtual-servers'
 
 const affinityMax = 4096
 /** The port number that stands for an ICMP echo request (`ping`). */
@@ -19,7 +19,7 @@ const echoPort = 0
  * Applies kube-proxy's Service rules to packets, as netfilter or IPVS does: selects an endpoint,
  * rewrites the destination (DNAT) and marks the packet for masquerading.
  */
-export class Translator {
+export class ServiceNat {
   readonly #env: ProcessEnv
   readonly #kernel: KernelNetwork
   readonly #conntrack = new Conntrack()
@@ -27,7 +27,7 @@ export class Translator {
    * The IPVS connection entry of the most recently translated packet. Undefined if IPVS did not
    * forward it.
    */
-  opened: Connection | undefined
+  lastIpvsConnection: IpvsConnection | undefined
 
   constructor(env: ProcessEnv, kernel: KernelNetwork) {
     this.#env = env
@@ -40,21 +40,25 @@ export class Translator {
    */
   translate(packet: Packet, isOwn: boolean): Packet | 'refused' | 'dropped' {
     const { rules, proxy } = this.#kernel
-    this.opened = undefined
+    this.lastIpvsConnection = undefined
     if (rules.isEmpty) return packet
-    const { ip, port, question } = packet
-    const protocol = protocolNameOf(question)
+    const { ip, port, payload } = packet
+    const protocol = protocolNameOf(payload)
     const isNodePort = isOwn && opensNodePorts(proxy, ip)
     const destination =
       rules.byAddress(ip, port, protocol) ??
       (isNodePort ? rules.byNodePort(port, protocol, ip) : undefined)
-    if (!destination) return isOwn || packet.foreign === 'stray' ? packet : this.#unserved(packet)
-    if (isHidden(destination, packet)) return packet
+    if (!destination)
+      return isOwn || packet.fromInternet === 'stray' ? packet : this.#handleUnmatched(packet)
+    if (isUnreachableFromInternet(destination, packet)) return packet
     const backends = this.#backends(destination, packet)
     const now = this.#env.clock.monotonic()
     const flow = this.#conntrack.find(packet, now)
-    const known = flow && backends.find((each) => serverText(each) === serverText(flow.backend))
-    const [backend, isKept] = known ? [known, false] : this.#choose(destination, backends, packet)
+    const tracked =
+      flow && backends.find((each) => serverAddress(each) === serverAddress(flow.backend))
+    const [backend, byAffinity] = tracked
+      ? [tracked, false]
+      : this.#choose(destination, backends, packet)
     const fault = faultOf(destination, packet.source, backend)
     packet.way?.add({
       type: 'service',
@@ -65,43 +69,46 @@ export class Translator {
       endpoints: backends.map(nameOf),
       ...(fault || !backend
         ? { fault: fault ?? 'no endpoints' }
-        : { chosen: nameOf(backend), to: serverText(backend) }),
-      ...(isKept ? { isKept } : {}),
+        : { chosen: nameOf(backend), to: serverAddress(backend) }),
+      ...(byAffinity ? { isKept: byAffinity } : {}),
     })
     if (fault || !backend) {
       // IPVS rejects connections to a cluster IP without real servers, whatever the reason.
       const isRefused = proxy.mode === 'ipvs' && destination.reach === 'clusterIP'
       return fault === 'no endpoints' || isRefused ? 'refused' : 'dropped'
     }
-    if (proxy.mode === 'ipvs') this.#open(packet, backend, known && flow.connection)
-    this.#conntrack.note(packet, now, { backend, connection: this.opened })
-    const { foreign: _, ...inside } = packet
-    const isMasked =
+    if (proxy.mode === 'ipvs')
+      this.#trackIpvsConnection(packet, backend, tracked && flow.connection)
+    this.#conntrack.track(packet, now, { backend, connection: this.lastIpvsConnection })
+    const { fromInternet: _, ...inside } = packet
+    const needsMasquerade =
       backend.ip === packet.source || (destination.reach !== 'clusterIP' && !destination.isLocal)
     return {
       ...inside,
       ip: backend.ip,
       port: backend.port,
       translated: true,
-      ...(isMasked ? { masquerade: 'due' as const } : {}),
+      ...(needsMasquerade ? { masquerade: 'due' as const } : {}),
     }
   }
 
   /** Returns the number of a Service's endpoints on this node. */
   localEndpoints(service: string): number {
-    return this.#kernel.rules.endpoints(service)?.on(this.#kernel.place.node).length ?? 0
+    return (
+      this.#kernel.rules.endpoints(service)?.localEndpoints(this.#kernel.topology.node).length ?? 0
+    )
   }
 
   /**
    * Handles a packet that matches no rule. It may still be for a Service IP on a wrong port, or for
    * an unassigned IP in the Service CIDR.
    */
-  #unserved(packet: Packet): Packet | 'refused' | 'dropped' {
+  #handleUnmatched(packet: Packet): Packet | 'refused' | 'dropped' {
     const { proxy, rules } = this.#kernel
     const { ip, port, way } = packet
     const { machine } = this.#env.self
     // In IPVS mode, Service IPs are bound to the machine's `kube-ipvs0` interface.
-    const isOwn = virtualRules(this.#kernel)?.has(ip) === true
+    const isOwn = ipvsRules(this.#kernel)?.has(ip) === true
     if (isOwn || (proxy.mode === 'nftables' && rules.has(ip, 'clusterIP'))) {
       way?.add({ type: 'server', machine, port, fault: 'refused' })
       return isOwn || port !== echoPort ? 'refused' : 'dropped'
@@ -117,8 +124,8 @@ export class Translator {
    * Whether a packet comes from inside the cluster: from a pod or from this machine.
    * `externalTrafficPolicy: Local` doesn't apply to such packets.
    */
-  #isInside({ source, isGuest }: Packet, { reach }: Destination): boolean {
-    if (isGuest) return reach !== 'nodePort'
+  #isFromCluster({ source, isFromTunnel }: Packet, { reach }: Destination): boolean {
+    if (isFromTunnel) return reach !== 'nodePort'
     const { ip6, pods, proxy, routes } = this.#kernel
     if (source === this.#env.self.ip || source === ip6 || pods.has(source)) return true
     // IPVS would forward packets from pods on other machines too, but the replies wouldn't reach
@@ -128,69 +135,71 @@ export class Translator {
 
   #backends(destination: Destination, packet: Packet): readonly Backend[] {
     const { endpoints, isLocal, reach, isExposed } = destination
-    const { place, proxy } = this.#kernel
-    if (!isLocal) return endpoints.near(place)
-    const isOutside = reach !== 'clusterIP'
+    const { topology, proxy } = this.#kernel
+    if (!isLocal) return endpoints.clusterEndpoints(topology)
+    const isExternal = reach !== 'clusterIP'
     if (proxy.mode !== 'ipvs') {
-      const isShortened = isOutside && this.#isInside(packet, destination)
-      return isShortened ? endpoints.near(place) : endpoints.on(place.node)
+      const isShortCircuited = isExternal && this.#isFromCluster(packet, destination)
+      return isShortCircuited
+        ? endpoints.clusterEndpoints(topology)
+        : endpoints.localEndpoints(topology.node)
     }
     // IPVS has one server list per address for all clients. It has remote endpoints only if none is
     // local.
-    const here = endpoints.on(place.node)
-    if (here.length > 0) return here
-    const isAnswered = isOutside ? this.#isInside(packet, destination) : isExposed
-    return isAnswered ? endpoints.near(place) : here
+    const local = endpoints.localEndpoints(topology.node)
+    if (local.length > 0) return local
+    const canFallBack = isExternal ? this.#isFromCluster(packet, destination) : isExposed
+    return canFallBack ? endpoints.clusterEndpoints(topology) : local
   }
 
   #choose(
     { service, port, affinitySeconds }: Destination,
     backends: readonly Backend[],
-    { source: client, ip, port: asked, question }: Packet,
-  ): readonly [backend: Backend | undefined, isKept: boolean] {
+    { source: client, ip, port: virtualPort, payload }: Packet,
+  ): readonly [backend: Backend | undefined, byAffinity: boolean] {
     if (backends.length === 0) return [undefined, false]
     const { rules, proxy, servers } = this.#kernel
     const { affinity } = rules
     const now = this.#env.clock.monotonic()
-    const isVirtual = proxy.mode === 'ipvs'
-    const virtual = isVirtual ? ruleKey(ip, asked, protocolNameOf(question)) : ''
-    const anyone = () =>
-      isVirtual
+    const isIpvs = proxy.mode === 'ipvs'
+    const virtual = isIpvs ? ruleKey(ip, virtualPort, protocolNameOf(payload)) : ''
+    const pickBackend = () =>
+      isIpvs
         ? servers.choose(proxy.scheduler, backends, { key: virtual, client, address: ip, now })
         : (backends[this.#env.random.below(backends.length)] as Backend)
-    if (affinitySeconds === 0) return [anyone(), false]
+    if (affinitySeconds === 0) return [pickBackend(), false]
     // IPVS tracks affinity per virtual address; the other modes track it per Service port.
-    const key = isVirtual ? `${virtual}|${client}` : `${service}:${port.name ?? ''}|${client}`
+    const key = isIpvs ? `${virtual}|${client}` : `${service}:${port.name ?? ''}|${client}`
     const last = affinity.get(key)
-    const kept =
+    const sticky =
       last && last.until > now
-        ? backends.find((backend) => serverText(backend) === last.backend)
+        ? backends.find((backend) => serverAddress(backend) === last.backend)
         : undefined
-    const backend = kept ?? anyone()
+    const backend = sticky ?? pickBackend()
     // Each connection resets the timeout. If the table is full, the least recently used entry is
     // evicted.
     affinity.delete(key)
     if (affinity.size >= affinityMax) affinity.delete(affinity.keys().next().value ?? '')
     const until = now + seconds(affinitySeconds)
-    affinity.set(key, { backend: serverText(backend), until })
-    return [backend, kept !== undefined]
+    affinity.set(key, { backend: serverAddress(backend), until })
+    return [backend, sticky !== undefined]
   }
 
-  #open(
-    { source, ip, port, question }: Packet,
+  #trackIpvsConnection(
+    { source, ip, port, payload }: Packet,
     backend: Backend,
-    known: Connection | undefined,
+    existing: IpvsConnection | undefined,
   ): void {
-    const made = {
-      protocol: transportOf(question),
+    const connection = {
+      protocol: transportOf(payload),
       virtual: withPort(ip, port),
-      server: serverText(backend),
-      began: this.#env.clock.monotonic(),
+      server: serverAddress(backend),
+      startedAt: this.#env.clock.monotonic(),
     }
-    const bytes = (question.http?.body ?? question.talk?.text ?? '').length
+    const bytes = (payload.http?.body ?? payload.talk?.text ?? '').length
     const { servers } = this.#kernel
-    this.opened = known ?? servers.open(made, source)
-    servers.count(this.opened, bytes)
+    this.lastIpvsConnection = existing ?? servers.open(connection, source)
+    servers.count(this.lastIpvsConnection, bytes)
   }
 }
 
@@ -201,15 +210,16 @@ function faultOf(
 ): ServiceHop['fault'] {
   if (allowed && !allowed.some((range) => isInRange(range, source))) return 'not allowed'
   if (backend) return undefined
-  return endpoints.hasSome ? 'none here' : 'no endpoints'
+  return endpoints.hasEndpoints ? 'none here' : 'no endpoints'
 }
 
 /**
  * Whether a packet from the internet is for a Service address that the node has a rule for, but
  * that is not routed from outside.
  */
-const isHidden = ({ reach }: Destination, { foreign }: Packet): boolean =>
-  (foreign !== undefined && reach === 'clusterIP') || (foreign === 'stray' && reach === 'balancer')
+const isUnreachableFromInternet = ({ reach }: Destination, { fromInternet }: Packet): boolean =>
+  (fromInternet !== undefined && reach === 'clusterIP') ||
+  (fromInternet === 'stray' && reach === 'balancer')
 
 function nameOf({ ip, port, endpoint }: Backend): string {
   const { kind, namespace, name } = endpoint.targetRef ?? {}

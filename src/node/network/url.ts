@@ -11,11 +11,11 @@ export interface ParsedUrl {
 }
 
 /** The User-Agent of requests that are built from a URL alone. */
-const usualAgent = 'curl/8.17.0'
+const defaultUserAgent = 'curl/8.17.0'
 
 /** Builds the GET request for a URL. */
 export function requestFor({ authority, path, host, isSecure }: ParsedUrl): HttpRequest {
-  const headers = { host: authority, 'user-agent': usualAgent, accept: '*/*' }
+  const headers = { host: authority, 'user-agent': defaultUserAgent, accept: '*/*' }
   const request = { method: 'GET', path, headers, body: '' }
   return isSecure ? { ...request, tls: host } : request
 }
@@ -35,6 +35,6 @@ export function parseUrl(text: string): ParsedUrl | undefined {
   if (number < 1 || number > 65_535) return undefined
   const authority = port === undefined ? host : `${host}:${port}`
   const isSecure = scheme === 'https'
-  const bare = host.replace(/^\[|\]$/g, '').toLowerCase()
-  return { host: bare, port: number, path: path + query, authority, isSecure }
+  const hostname = host.replace(/^\[|\]$/g, '').toLowerCase()
+  return { host: hostname, port: number, path: path + query, authority, isSecure }
 }

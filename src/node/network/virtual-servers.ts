@@ -4,20 +4,20 @@ import type { Transport } from '../../userland/net/network'
 import type { Backend } from './endpoints'
 
 /** An entry in the IPVS connection table. `client`, `virtual` and `server` are `address:port`. */
-export interface Connection {
+export interface IpvsConnection {
   readonly protocol: Transport
   readonly client: string
   readonly virtual: string
   readonly server: string
-  readonly began: Micros
+  readonly startedAt: Micros
   /** When the connection was closed. Undefined while it is open. */
-  ended?: Micros | undefined
+  closedAt?: Micros | undefined
 }
 
 /**
  * The cumulative counters of one real server behind one virtual address, as in `ipvsadm --stats`.
  */
-export interface Totals {
+export interface IpvsTotals {
   connections: number
   requests: number
   answers: number
@@ -25,22 +25,35 @@ export interface Totals {
   bytesOut: number
 }
 
-const noTotals: Totals = { connections: 0, requests: 0, answers: 0, bytesIn: 0, bytesOut: 0 }
+const noTotals: IpvsTotals = { connections: 0, requests: 0, answers: 0, bytesIn: 0, bytesOut: 0 }
 const connectionsMax = 4096
 /**
  * The IPVS default timeouts for an open TCP connection, a closed TCP connection and a UDP entry.
  */
-const silenceMax = minutes(15)
-const afterClose = minutes(2)
-const afterPacket = minutes(5)
+const tcpTimeout = minutes(15)
+const tcpFinTimeout = minutes(2)
+const udpTimeout = minutes(5)
 const firstPort = 32_768
 const portCount = 28_232
 
-export const schedulers = ['rr', 'wrr', 'lc', 'wlc', 'lblc', 'lblcr', 'sh', 'dh', 'sed', 'nq', 'mh']
+export const ipvsSchedulers = [
+  'rr',
+  'wrr',
+  'lc',
+  'wlc',
+  'lblc',
+  'lblcr',
+  'sh',
+  'dh',
+  'sed',
+  'nq',
+  'mh',
+]
 
-export const serverText = ({ ip, port }: Pick<Backend, 'ip' | 'port'>): string => withPort(ip, port)
+export const serverAddress = ({ ip, port }: Pick<Backend, 'ip' | 'port'>): string =>
+  withPort(ip, port)
 
-interface Asked {
+interface SchedulingRequest {
   /** The key of the virtual service, such as `10.96.0.10:53/UDP`. */
   readonly key: string
   readonly client: string
@@ -55,13 +68,13 @@ interface Asked {
 export class VirtualServers {
   /** The real server that was chosen last, by virtual service key. */
   readonly #last = new Map<string, string>()
-  readonly #totals = new Map<string, Totals>()
-  #connections: Connection[] = []
+  readonly #totals = new Map<string, IpvsTotals>()
+  #connections: IpvsConnection[] = []
   #port = 0
 
   /** Chooses a real server with the named IPVS scheduler. `backends` must not be empty. */
-  choose(scheduler: string, backends: readonly Backend[], asked: Asked): Backend {
-    const { key, client, address } = asked
+  choose(scheduler: string, backends: readonly Backend[], request: SchedulingRequest): Backend {
+    const { key, client, address } = request
     const first = backends[0] as Backend
     const at = (index: number) => backends[index % backends.length] as Backend
     switch (scheduler) {
@@ -72,47 +85,47 @@ export class VirtualServers {
       case 'mh':
         // Rendezvous hashing stands in for Maglev: adding or removing a server moves only its own
         // clients.
-        return least(backends, (backend) => -hash(`${client} ${serverText(backend)}`))
+        return minBy(backends, (backend) => -hash(`${client} ${serverAddress(backend)}`))
       case 'lc':
       case 'wlc':
       case 'sed':
       case 'nq': {
-        const load = this.#loads(asked)
-        if (scheduler === 'lc' || scheduler === 'wlc') return least(backends, overhead(load))
-        const active = (backend: Backend) => load.get(serverText(backend))?.active ?? 0
+        const load = this.#loads(request)
+        if (scheduler === 'lc' || scheduler === 'wlc') return minBy(backends, overhead(load))
+        const active = (backend: Backend) => load.get(serverAddress(backend))?.active ?? 0
         const idle = scheduler === 'nq' && backends.find((backend) => active(backend) === 0)
-        return idle || least(backends, active)
+        return idle || minBy(backends, active)
       }
       case 'lblc':
       case 'lblcr': {
-        const load = this.#loads(asked)
-        const present = backends.find((backend) => serverText(backend) === this.#last.get(key))
-        const active = (backend: Backend) => load.get(serverText(backend))?.active ?? 0
+        const load = this.#loads(request)
+        const current = backends.find((backend) => serverAddress(backend) === this.#last.get(key))
+        const active = (backend: Backend) => load.get(serverAddress(backend))?.active ?? 0
         const isOverloaded =
-          present && active(present) > 1 && backends.some((backend) => active(backend) === 0)
-        const chosen = present && !isOverloaded ? present : least(backends, overhead(load))
-        this.#last.set(key, serverText(chosen))
+          current && active(current) > 1 && backends.some((backend) => active(backend) === 0)
+        const chosen = current && !isOverloaded ? current : minBy(backends, overhead(load))
+        this.#last.set(key, serverAddress(chosen))
         return chosen
       }
       default: {
         const last = this.#last.get(key)
-        const before = backends.findIndex((backend) => serverText(backend) === last)
+        const before = backends.findIndex((backend) => serverAddress(backend) === last)
         const next = before < 0 ? first : at(before + 1)
-        this.#last.set(key, serverText(next))
+        this.#last.set(key, serverAddress(next))
         return next
       }
     }
   }
 
-  open(made: Omit<Connection, 'client' | 'ended'>, client: string): Connection {
-    const { began: now } = made
+  open(fields: Omit<IpvsConnection, 'client' | 'closedAt'>, client: string): IpvsConnection {
+    const { startedAt: now } = fields
     if (this.#connections.length >= connectionsMax) {
-      const known = this.#connections.filter((each) => expiryOf(each) > now)
-      this.#connections = known.slice(-connectionsMax / 2)
+      const unexpired = this.#connections.filter((each) => expiryOf(each) > now)
+      this.#connections = unexpired.slice(-connectionsMax / 2)
     }
     // Packets carry no source port, so each connection is assigned the next ephemeral port.
     const port = firstPort + (this.#port++ % portCount)
-    const connection: Connection = { ...made, client: withPort(client, port) }
+    const connection: IpvsConnection = { ...fields, client: withPort(client, port) }
     this.#connections.push(connection)
     const key = totalsKey(connection)
     const totals = this.#totals.get(key) ?? { ...noTotals }
@@ -126,16 +139,16 @@ export class VirtualServers {
   }
 
   /** Counts a request on a connection, and marks the connection as open. */
-  count(connection: Connection, bytes: number): void {
-    connection.ended = undefined
+  count(connection: IpvsConnection, bytes: number): void {
+    connection.closedAt = undefined
     const totals = this.#totals.get(totalsKey(connection))
     if (!totals) return
     totals.requests++
     totals.bytesIn += bytes
   }
 
-  close(connection: Connection, now: Micros, bytes: number): void {
-    connection.ended = now
+  close(connection: IpvsConnection, now: Micros, bytes: number): void {
+    connection.closedAt = now
     const totals = this.#totals.get(totalsKey(connection))
     if (!totals) return
     totals.answers++
@@ -143,15 +156,15 @@ export class VirtualServers {
   }
 
   /** Returns the connection entries that have not expired. */
-  connections(now: Micros): readonly Connection[] {
+  connections(now: Micros): readonly IpvsConnection[] {
     return this.#connections.filter((connection) => expiryOf(connection) > now)
   }
 
-  totals(of: Pick<Connection, 'protocol' | 'virtual' | 'server'>): Readonly<Totals> {
+  totals(of: Pick<IpvsConnection, 'protocol' | 'virtual' | 'server'>): Readonly<IpvsTotals> {
     return this.#totals.get(totalsKey(of)) ?? noTotals
   }
 
-  #loads({ key, now }: Asked): ReadonlyMap<string, Load> {
+  #loads({ key, now }: SchedulingRequest): ReadonlyMap<string, Load> {
     return loadsOf(this.connections(now).filter((each) => keyOf(each) === key))
   }
 }
@@ -164,11 +177,11 @@ export interface Load {
 /**
  * Counts the active and inactive connections of each real server. UDP entries count as inactive.
  */
-export function loadsOf(connections: readonly Connection[]): ReadonlyMap<string, Load> {
+export function loadsOf(connections: readonly IpvsConnection[]): ReadonlyMap<string, Load> {
   const loads = new Map<string, Load>()
-  for (const { server, protocol, ended } of connections) {
+  for (const { server, protocol, closedAt } of connections) {
     const { active, inactive } = loads.get(server) ?? { active: 0, inactive: 0 }
-    const isActive = protocol !== 'udp' && ended === undefined
+    const isActive = protocol !== 'udp' && closedAt === undefined
     loads.set(server, {
       active: active + (isActive ? 1 : 0),
       inactive: inactive + (isActive ? 0 : 1),
@@ -178,14 +191,14 @@ export function loadsOf(connections: readonly Connection[]): ReadonlyMap<string,
 }
 
 /** Returns the time at which a connection entry expires. */
-export function expiryOf({ protocol, began, ended }: Connection): Micros {
-  if (protocol === 'udp') return began + afterPacket
-  return ended === undefined ? began + silenceMax : ended + afterClose
+export function expiryOf({ protocol, startedAt, closedAt }: IpvsConnection): Micros {
+  if (protocol === 'udp') return startedAt + udpTimeout
+  return closedAt === undefined ? startedAt + tcpTimeout : closedAt + tcpFinTimeout
 }
 
-const keyOf = ({ virtual, protocol }: Pick<Connection, 'protocol' | 'virtual'>): string =>
+const keyOf = ({ virtual, protocol }: Pick<IpvsConnection, 'protocol' | 'virtual'>): string =>
   `${virtual}/${protocol.toUpperCase()}`
-const totalsKey = (of: Pick<Connection, 'protocol' | 'virtual' | 'server'>): string =>
+const totalsKey = (of: Pick<IpvsConnection, 'protocol' | 'virtual' | 'server'>): string =>
   `${keyOf(of)} ${of.server}`
 
 /**
@@ -193,11 +206,11 @@ const totalsKey = (of: Pick<Connection, 'protocol' | 'virtual' | 'server'>): str
  * 256 inactive ones.
  */
 const overhead = (loads: ReadonlyMap<string, Load>) => (backend: Backend) => {
-  const { active = 0, inactive = 0 } = loads.get(serverText(backend)) ?? {}
+  const { active = 0, inactive = 0 } = loads.get(serverAddress(backend)) ?? {}
   return active * 256 + inactive
 }
 
-function least(backends: readonly Backend[], weigh: (backend: Backend) => number): Backend {
+function minBy(backends: readonly Backend[], weigh: (backend: Backend) => number): Backend {
   let [best, lowest] = [backends[0] as Backend, Number.POSITIVE_INFINITY]
   for (const backend of backends) {
     const weight = weigh(backend)

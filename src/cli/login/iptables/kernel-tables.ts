@@ -20,7 +20,7 @@ export interface Around {
  */
 export function kernelTables(around: Around): readonly Table[] {
   const kernel = kernelNetwork(around.host)
-  const { rules, hostPorts, proxy, left } = kernel
+  const { rules, hostPorts, proxy, leftover } = kernel
   const mangle = new Chains('PREROUTING', 'INPUT', 'FORWARD', 'OUTPUT', 'POSTROUTING')
   const filter = new Chains('INPUT', 'FORWARD', 'OUTPUT')
   const nat = new Chains('PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING')
@@ -28,9 +28,9 @@ export function kernelTables(around: Around): readonly Table[] {
   mangle.add('KUBE-IPTABLES-HINT')
   const write = (mode: ProxyMode, table: RuleTable) => {
     if (mode === 'nftables' || table.isEmpty) return
-    const ports = servicePortsOf(table, kernel.place, around.nodeIp)
+    const ports = servicePortsOf(table, kernel.topology, around.nodeIp)
     const to = { nat, filter, podRange: around.podRange }
-    if (mode === 'ipvs') writeVirtual(kernelSets(kernel.place, table, around.nodeIp), to)
+    if (mode === 'ipvs') writeVirtual(kernelSets(kernel.topology, table, around.nodeIp), to)
     else {
       mangle.add('KUBE-PROXY-CANARY')
       writeServices(ports, to)
@@ -41,7 +41,7 @@ export function kernelTables(around: Around): readonly Table[] {
     }
   }
   // Both modes write into some of the same chains: what was left in those is gone.
-  if (left) write(left.mode, left.rules)
+  if (leftover) write(leftover.mode, leftover.rules)
   write(proxy.mode, rules)
   const isSix = around.nodeIp.includes(':')
   addKubeletRules(filter, isSix)

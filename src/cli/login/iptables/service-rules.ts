@@ -1,5 +1,5 @@
 import type { Backend } from '../../../node/network/endpoints'
-import { serverText } from '../../../node/network/virtual-servers'
+import { serverAddress } from '../../../node/network/virtual-servers'
 import { hashOf } from '../proxy/hashed-name'
 import type { ServicePortView } from '../proxy/service-ports'
 import {
@@ -220,7 +220,7 @@ function addFirewall(view: ServicePortView, nat: Chains): void {
 }
 
 const endpointChain = ({ name, protocol }: ServicePortView, backend: Backend): string =>
-  `KUBE-SEP-${hashOf(`${name}${protocol}${serverText(backend)}`, 16)}`
+  `KUBE-SEP-${hashOf(`${name}${protocol}${serverAddress(backend)}`, 16)}`
 
 function addShares(
   view: ServicePortView,
@@ -231,7 +231,7 @@ function addShares(
   const { name, affinitySeconds: time } = view
   const each = backends.map((backend) => ({
     target: endpointChain(view, backend),
-    said: comment(`${name} -> ${serverText(backend)}`),
+    said: comment(`${name} -> ${serverAddress(backend)}`),
   }))
   if (time > 0) {
     const kept = each.map(({ target, said }): Rule => {
@@ -253,7 +253,7 @@ function addShares(
 function addEndpoint(view: ServicePortView, nat: Chains, backend: Backend): void {
   const { name, protocol, affinitySeconds } = view
   const chain = endpointChain(view, backend)
-  const to = serverText(backend)
+  const to = serverAddress(backend)
   const remember: Match = {
     saved: `-m recent --set --name ${chain} --mask 255.255.255.255 --rsource`,
     listed: `recent: SET name: ${chain} side: source mask: 255.255.255.255`,

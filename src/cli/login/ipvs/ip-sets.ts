@@ -1,4 +1,4 @@
-import type { Place } from '../../../node/network/endpoints'
+import type { NodeTopology } from '../../../node/network/endpoints'
 import type { RuleTable } from '../../../node/network/rule-table'
 import { type ServicePortView, servicePortsOf } from '../proxy/service-ports'
 
@@ -21,7 +21,11 @@ interface Around {
 }
 
 /** The sets of a machine whose rules these are. */
-export function kernelSets(place: Place, rules: RuleTable, nodeIp: string): readonly IpSet[] {
+export function kernelSets(
+  place: NodeTopology,
+  rules: RuleTable,
+  nodeIp: string,
+): readonly IpSet[] {
   const healthPorts = [...rules.healthPorts()].map(([port]) => port)
   const ports = servicePortsOf(rules, place, nodeIp)
   const around = { node: place.node, nodeIp, healthPorts, bound: rules.addresses(nodeIp) }

@@ -1,4 +1,4 @@
-import { kernelNetwork, virtualRules } from '../../../node/network/kernel'
+import { ipvsRules, kernelNetwork } from '../../../node/network/kernel'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Program } from '../../../userland/shell/process'
 import { kernelTables } from '../iptables/kernel-tables'
@@ -30,8 +30,8 @@ export function ipset(env: ProcessEnv, podRange: string): Program {
     }
     const wanted = verb === asked ? name : verb || undefined
     const kernel = kernelNetwork(env.host)
-    const rules = virtualRules(kernel)
-    const sets = rules ? kernelSets(kernel.place, rules, env.self.ip) : []
+    const rules = ipvsRules(kernel)
+    const sets = rules ? kernelSets(kernel.topology, rules, env.self.ip) : []
     const shown = sets.filter((set) => wanted === undefined || set.name === wanted)
     if (wanted !== undefined && shown.length === 0) {
       return yield* fail('The set with the given name does not exist')

@@ -1,12 +1,12 @@
 import { withPort } from '../../../api/machinery/address-range'
-import { kernelNetwork, virtualRules } from '../../../node/network/kernel'
+import { ipvsRules, kernelNetwork } from '../../../node/network/kernel'
 import { opensNodePorts } from '../../../node/network/proxy-settings'
 import {
-  type Connection,
   expiryOf,
+  type IpvsConnection,
+  type IpvsTotals,
   loadsOf,
-  serverText,
-  type Totals,
+  serverAddress,
 } from '../../../node/network/virtual-servers'
 import type { ProcessEnv } from '../../../sim/process'
 import { type Micros, seconds } from '../../../sim/time'
@@ -41,16 +41,16 @@ export function ipvsadm(env: ProcessEnv, nodeIps: readonly string[]): Program {
       yield* process.print(connectionText(connections, now))
       return 0
     }
-    const rules = virtualRules(kernel)
+    const rules = ipvsRules(kernel)
     const services = nodeIps.flatMap((nodeIp) => {
-      const ports = rules ? servicePortsOf(rules, kernel.place, nodeIp) : []
+      const ports = rules ? servicePortsOf(rules, kernel.topology, nodeIp) : []
       return virtualServices(ports, nodeIp, opensNodePorts(kernel.proxy, nodeIp))
     })
     if (words.includes('--stats')) {
       const totals = (service: VirtualService, server: string) => {
         const { ip, port, protocol } = service
         return kernel.servers.totals({
-          protocol: protocol as Connection['protocol'],
+          protocol: protocol as IpvsConnection['protocol'],
           virtual: withPort(ip, port),
           server,
         })
@@ -68,9 +68,9 @@ export function ipvsadm(env: ProcessEnv, nodeIps: readonly string[]): Program {
       const flags = time > 0 ? ` persistent ${time}` : ''
       const head = `${protocol.toUpperCase().padEnd(4)} ${withPort(ip, port)} ${kernel.proxy.scheduler}${flags}\n`
       const each = servers.map((server) => {
-        const { active = 0, inactive = 0 } = loads.get(serverText(server)) ?? {}
+        const { active = 0, inactive = 0 } = loads.get(serverAddress(server)) ?? {}
         const counts = `${`${active}`.padEnd(10)} ${`${inactive}`.padEnd(10)}`
-        return `  -> ${serverText(server).padEnd(28)} Masq    1      ${counts}\n`
+        return `  -> ${serverAddress(server).padEnd(28)} Masq    1      ${counts}\n`
       })
       return head + each.join('')
     })
@@ -84,7 +84,7 @@ export function ipvsadm(env: ProcessEnv, nodeIps: readonly string[]): Program {
 /** Each request is one packet here, and so is each answer. */
 function statisticsText(
   services: readonly VirtualService[],
-  totalsOf: (service: VirtualService, server: string) => Readonly<Totals>,
+  totalsOf: (service: VirtualService, server: string) => Readonly<IpvsTotals>,
 ): string {
   const columns = (counts: readonly (number | string)[]) =>
     counts.map((count) => ` ${`${count}`.padStart(8)}`).join('')
@@ -92,7 +92,7 @@ function statisticsText(
   const rows = services.map((service) => {
     const { protocol, ip, port, servers } = service
     const each = servers.map((server) => {
-      const text = serverText(server)
+      const text = serverAddress(server)
       const { connections, requests, answers, bytesIn, bytesOut } = totalsOf(service, text)
       return { text, counts: [connections, requests, answers, bytesIn, bytesOut] }
     })
@@ -106,12 +106,12 @@ function statisticsText(
   return `${title}${'Prot LocalAddress:Port'.padEnd(33)}${names}\n  -> RemoteAddress:Port\n${rows.join('')}`
 }
 
-function connectionText(connections: readonly Connection[], now: Micros): string {
+function connectionText(connections: readonly IpvsConnection[], now: Micros): string {
   const rows = connections.map((connection) => {
-    const { protocol, client, virtual, server, ended } = connection
+    const { protocol, client, virtual, server, closedAt } = connection
     const left = Math.floor((expiryOf(connection) - now) / seconds(1))
     const expire = [Math.floor(left / 60), left % 60].map((part) => `${part}`.padStart(2, '0'))
-    const state = protocol === 'udp' ? 'UDP' : ended === undefined ? 'ESTABLISHED' : 'TIME_WAIT'
+    const state = protocol === 'udp' ? 'UDP' : closedAt === undefined ? 'ESTABLISHED' : 'TIME_WAIT'
     const [from, to] = [client.padEnd(18), virtual.padEnd(18)]
     const kind = protocol.toUpperCase().padEnd(3)
     return `${kind} ${expire.join(':')}  ${state.padEnd(11)} ${from} ${to} ${server}\n`

@@ -1,7 +1,7 @@
 import { formatAddressRange } from '../../../api/machinery/address-range'
 import type { Backend } from '../../../node/network/endpoints'
 import type { KernelNetwork } from '../../../node/network/kernel'
-import { serverText } from '../../../node/network/virtual-servers'
+import { serverAddress } from '../../../node/network/virtual-servers'
 import { type Micros, seconds } from '../../../sim/time'
 import { type ServicePortView, servicePortsOf } from '../proxy/service-ports'
 import { endpointChain, portChain } from './names'
@@ -24,9 +24,9 @@ const hook = (type: string, at: string, priority: string) =>
 
 /** What kube-proxy writes in nftables mode; nothing in another. */
 export function proxyTable(kernel: KernelNetwork, around: Around): NftTable | undefined {
-  const { proxy, rules, place } = kernel
+  const { proxy, rules, topology } = kernel
   if (proxy.mode !== 'nftables') return undefined
-  const ports = servicePortsOf(rules, place, around.nodeIp)
+  const ports = servicePortsOf(rules, topology, around.nodeIp)
   const chain = (name: string, ...lines: readonly string[]): NftObject => ({
     kind: 'chain',
     name,
@@ -132,7 +132,7 @@ function setsOf(
     const start = `${service}:${portName}|`
     return reachable.map((backend): NftObject => {
       const clients = [...rules.affinity]
-        .filter(([key, to]) => key.startsWith(start) && to.backend === serverText(backend))
+        .filter(([key, to]) => key.startsWith(start) && to.backend === serverAddress(backend))
         .filter(([, { until }]) => until > now)
         .map(([key, { until }]) => {
           const left = Math.ceil((until - now) / seconds(1))
@@ -286,7 +286,7 @@ function chainsOf(view: ServicePortView, podRange: string): readonly NftObject[]
     put(`endpoint-${end}`, [
       `ip saddr ${backend.ip} ${mark}`,
       ...(affinitySeconds > 0 ? [`update @affinity-${end} { ip saddr }`] : []),
-      `meta l4proto ${protocol} dnat to ${serverText(backend)}`,
+      `meta l4proto ${protocol} dnat to ${serverAddress(backend)}`,
     ])
   }
   return found

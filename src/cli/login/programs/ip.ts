@@ -1,6 +1,6 @@
 import { addressAt, parseRange } from '../../../api/machinery/address-range'
 import { formatIpv4, parseCidr } from '../../../api/machinery/ipv4'
-import { type KernelNetwork, kernelNetwork, virtualRules } from '../../../node/network/kernel'
+import { ipvsRules, type KernelNetwork, kernelNetwork } from '../../../node/network/kernel'
 import { programs } from '../../../node/runtime/programs'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Program } from '../../../userland/shell/process'
@@ -23,7 +23,7 @@ export function ip(env: ProcessEnv, { podRange, gateway, ipv6 }: RouteOptions): 
       .filter((word) => !word.startsWith('-'))
     if (isAddress.test(object) || isLink.test(object)) {
       const wanted = process.args.slice(2).find((word) => /^(lo|eth0|kube-ipvs0)$/.test(word))
-      const rules = virtualRules(kernelNetwork(env.host))
+      const rules = ipvsRules(kernelNetwork(env.host))
       if (wanted === device && !rules) {
         yield* process.errors.write(`Device "${device}" does not exist.\n`)
         return 1

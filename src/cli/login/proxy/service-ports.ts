@@ -1,6 +1,6 @@
 import type { ServicePort } from '../../../api/generated/core-v1'
 import { formatAddressRange, isInRange } from '../../../api/machinery/address-range'
-import type { Backend, Place } from '../../../node/network/endpoints'
+import type { Backend, NodeTopology } from '../../../node/network/endpoints'
 import type { RuleTable } from '../../../node/network/rule-table'
 import type { Destination } from '../../../node/network/rules'
 
@@ -47,7 +47,7 @@ const none: readonly Backend[] = []
 /** What a node's rules say, port by port, in the order in which they came: those of its address' family. */
 export function servicePortsOf(
   rules: RuleTable,
-  place: Place,
+  place: NodeTopology,
   nodeIp: string,
 ): readonly ServicePortView[] {
   const byPort = new Map<ServicePort, Addressed[]>()
@@ -59,7 +59,7 @@ export function servicePortsOf(
   return [...byPort.values()].map((all) => viewOf(all, place, nodeIp))
 }
 
-function viewOf(all: readonly Addressed[], place: Place, nodeIp: string): ServicePortView {
+function viewOf(all: readonly Addressed[], place: NodeTopology, nodeIp: string): ServicePortView {
   const [first] = all as [Addressed]
   const { service, port, endpoints, affinitySeconds, isExposed } = first
   const addresses = (reach: Destination['reach']) =>
@@ -69,8 +69,8 @@ function viewOf(all: readonly Addressed[], place: Place, nodeIp: string): Servic
   const [isInsideLocal, isOutsideLocal] = [isLocal(true), isLocal(false)]
   const allowed = all.flatMap((each) => (each.reach === 'balancer' ? (each.allowed ?? []) : []))
   const ranges = new Map(allowed.map((range) => [formatAddressRange(range), range]))
-  const cluster = !isInsideLocal || isExposed ? endpoints.near(place) : none
-  const local = isInsideLocal || isOutsideLocal ? endpoints.on(place.node) : none
+  const cluster = !isInsideLocal || isExposed ? endpoints.clusterEndpoints(place) : none
+  const local = isInsideLocal || isOutsideLocal ? endpoints.localEndpoints(place.node) : none
   return {
     name: port.name ? `${service}:${port.name}` : service,
     service,
@@ -90,7 +90,7 @@ function viewOf(all: readonly Addressed[], place: Place, nodeIp: string): Servic
     isExposed,
     cluster,
     local,
-    hasEndpoints: endpoints.hasSome,
+    hasEndpoints: endpoints.hasEndpoints,
     reachable: [...new Set([...cluster, ...local])],
   }
 }

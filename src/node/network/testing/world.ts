@@ -35,7 +35,7 @@ const zones = ['a', 'a', 'b']
  * A test network of machines that run only the datapath. Tests write the state that kube-proxy and
  * the network plugin would write.
  */
-export class World {
+export class TestNetwork {
   readonly publicAddresses = new PublicAddresses()
   readonly nodes: readonly TestNode[]
   readonly pods: TestPod[] = []
@@ -52,7 +52,7 @@ export class World {
       return { name, ip, ip6, zone, kernel: kernelNetwork(machine.host(machine.bootOwner)) }
     })
     for (const [i, { kernel, name, ip, zone }] of this.nodes.entries()) {
-      kernel.place = { node: name, zone }
+      kernel.topology = { node: name, zone }
       routes.set(name, ip, [`10.244.${i + 1}.0/24`, `fd00:10:244:${i + 1}::/64`])
     }
     const gateways = () => this.nodes.map(({ ip }) => ip)
@@ -70,21 +70,21 @@ export class World {
   }
 
   /** Adds a pod with a server on `podPort`, which responds with the client's source address. */
-  addPod(wanted: Omit<TestPod, 'ip' | 'ip6'>): TestPod {
-    const { name, namespace, labels, node, protocol } = wanted
-    const [range, place] = [this.nodes.indexOf(node) + 1, this.pods.length + 2]
-    const ip = `10.244.${range}.${place}`
-    const ip6 = `fd00:10:244:${range}::${place.toString(16)}`
+  addPod(spec: Omit<TestPod, 'ip' | 'ip6'>): TestPod {
+    const { name, namespace, labels, node, protocol } = spec
+    const [range, offset] = [this.nodes.indexOf(node) + 1, this.pods.length + 2]
+    const ip = `10.244.${range}.${offset}`
+    const ip6 = `fd00:10:244:${range}::${offset.toString(16)}`
     node.kernel.otherFamily.set(ip, ip6)
     const port: PodPort = {
       name,
       namespace,
       labels,
-      listens: (port, asked) => port === podPort && asked === protocol,
-      answer: (_port, _question, from) => ({ status: 200, headers: { pod: name }, body: from }),
+      listens: (port, transport) => port === podPort && transport === protocol,
+      answer: (_port, _payload, from) => ({ status: 200, headers: { pod: name }, body: from }),
     }
     for (const address of [ip, ip6]) node.kernel.pods.set(address, port)
-    const pod = { ...wanted, ip, ip6 }
+    const pod = { ...spec, ip, ip6 }
     this.pods.push(pod)
     return pod
   }
@@ -106,14 +106,14 @@ export class World {
 
   /** Starts an idle process on a node, and returns its `ProcessEnv`. */
   run({ name }: TestNode, process: string): ProcessEnv {
-    let found: ProcessEnv | undefined
+    let getNamespace: ProcessEnv | undefined
     this.#sim.inject('test', () => {
       this.#machines.get(name)?.start(process, (env) => {
-        found = env
+        getNamespace = env
         return { start: () => {} }
       })
     })
-    return found as unknown as ProcessEnv
+    return getNamespace as unknown as ProcessEnv
   }
 
   datapathOf({ name }: { readonly name: string }): Datapath {
@@ -133,7 +133,9 @@ export class World {
    * Enables NetworkPolicy enforcement by giving every node the current pods and these namespace
    * labels.
    */
-  know(namespaces: { readonly [name: string]: { readonly [name: string]: string } }): void {
+  enablePolicies(namespaces: {
+    readonly [name: string]: { readonly [name: string]: string }
+  }): void {
     const pods = new Map(
       this.pods.map(({ namespace, name, labels }) => {
         const ports = [{ name: 'http', containerPort: podPort }]
@@ -144,29 +146,29 @@ export class World {
         ]
       }),
     )
-    const found = (name: string) => ({ metadata: { name, labels: namespaces[name] ?? {} } })
-    const known = { pods, namespaces: { get: found as never } }
-    for (const { kernel } of this.nodes) kernel.policies.know(known)
+    const getNamespace = (name: string) => ({ metadata: { name, labels: namespaces[name] ?? {} } })
+    const sources = { pods, namespaces: { get: getNamespace as never } }
+    for (const { kernel } of this.nodes) kernel.policies.setSources(sources)
   }
 
-  ask(
+  request(
     from: TestPod | TestNode | 'internet',
     host: string,
     port: number,
     protocol: Transport = 'tcp',
   ): HttpOutcome {
     const headers = { host }
-    const question: NetworkPayload =
+    const payload: NetworkPayload =
       protocol !== 'tcp'
         ? { talk: { protocol, session: '', text: 'x' } }
         : { http: { method: 'GET', path: '/', headers, body: '' } }
     const isPod = typeof from === 'object' && 'node' in from
     const source = from === 'internet' ? from : isPod ? { ip: from.ip } : 'node'
-    const place = from === 'internet' ? 'outside' : isPod ? from.node.name : from.name
+    const machineName = from === 'internet' ? 'outside' : isPod ? from.node.name : from.name
     let outcome: HttpOutcome | undefined
     this.#sim.inject('test', () => {
-      const path = this.datapathOf({ name: place })
-      path.send(source, { host, port }, question, seconds(5)).onDone((value) => {
+      const path = this.datapathOf({ name: machineName })
+      path.send(source, { host, port }, payload, seconds(5)).onDone((value) => {
         outcome = value
       })
     })
