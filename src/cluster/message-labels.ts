@@ -78,16 +78,16 @@ function etcdLabel(request: EtcdRequest): string {
 
 /** What goes between machines for a pod or by a gateway: see the network's datapath. */
 function trafficLabel(content: unknown): string {
-  const { question, tunnelled, ip, port } = content as {
-    readonly question?: NetworkPayload
-    readonly tunnelled?: { readonly host: string; readonly port: number }
+  const { payload, tunnelTarget, ip, port } = content as {
+    readonly payload?: NetworkPayload
+    readonly tunnelTarget?: { readonly host: string; readonly port: number }
     readonly ip?: string
     readonly port?: number
   }
-  const { http, talk } = question ?? {}
+  const { http, talk } = payload ?? {}
   const path = http?.path === '/' ? '' : http?.path
-  if (http) return `${http.method} ${tunnelled ? 'http://' : ''}${http.headers.host}${path}`
-  return `${talk?.protocol ?? 'TCP'} ${tunnelled?.host ?? ip}:${tunnelled?.port ?? port}`
+  if (http) return `${http.method} ${tunnelTarget ? 'http://' : ''}${http.headers.host}${path}`
+  return `${talk?.protocol ?? 'TCP'} ${tunnelTarget?.host ?? ip}:${tunnelTarget?.port ?? port}`
 }
 
 /** The answer to a call, told with what was asked. */
