@@ -4,12 +4,11 @@ import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { Future } from '../../sim/task'
 import { type Micros, micros, millis, minutes, seconds } from '../../sim/time'
 import { type HttpResponse, type NetworkPayload, transportOf } from '../../userland/net/network'
-import { NetworkPolicyEnforcer } from './gatekeeper'
-import { serviceHealthResponse } from './health'
 import { hostPortKey, type KernelNetwork, kernelNetwork, type PodPort } from './kernel'
 import { machineOfIpv6 } from './machine-ipv6'
-import { MachineResolver } from './names'
+import { MachineResolver } from './machine-resolver'
 import type { Packet, Reply } from './packet'
+import { NetworkPolicyEnforcer } from './policy-enforcer'
 import { loopback, loopback6 } from './proxy-settings'
 import {
   type Balancer,
@@ -18,11 +17,12 @@ import {
   internetIp6,
   type PublicAddresses,
 } from './public-addresses'
+import type { RequestTrace } from './request-trace'
 import type { RouteTable } from './route-table'
-import { answerSiteDns, siteNameServer } from './site-names'
-import { ServiceNat } from './translator'
+import { serviceHealthResponse } from './service-health'
+import { ServiceNat } from './service-nat'
+import { answerSiteDns, siteNameServer } from './site-dns'
 import { parseUrl, requestFor } from './url'
-import type { RequestTrace } from './way'
 
 /** The port to which pod traffic between machines is sent: VXLAN's, as in an overlay network. */
 export const datapathPort = 4789

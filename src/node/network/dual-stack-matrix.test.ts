@@ -4,7 +4,7 @@ import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import { randomStream } from '../../sim/random'
 import { policyOf } from './policies'
 import { serviceRules } from './rules'
-import { podPort, TestNetwork, type TestNode, type TestPod } from './testing/world'
+import { podPort, TestNetwork, type TestNode, type TestPod } from './testing/test-network'
 
 // The connectivity matrix of a dual-stack cluster: which pods respond over each IP family, and
 // which sources a NetworkPolicy allows. KUBARIUM_CASES=2000 runs more cases, and KUBARIUM_SEED

@@ -7,7 +7,7 @@ import type { Transport } from '../../userland/net/network'
 import { hostPortKey } from './kernel'
 import { defaultProxySettings, type ProxyMode } from './proxy-settings'
 import { serviceRules } from './rules'
-import { podPort, TestNetwork, type TestNode, type TestPod } from './testing/world'
+import { podPort, TestNetwork, type TestNode, type TestPod } from './testing/test-network'
 
 // The connectivity matrix: checks random Services and requests against a small reference model of
 // which pods may respond. KUBARIUM_CASES=2000 runs more cases, and KUBARIUM_SEED selects different

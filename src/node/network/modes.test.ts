@@ -6,7 +6,7 @@ import { Future } from '../../sim/task'
 import type { HttpResponse } from '../../userland/net/network'
 import { defaultProxySettings, type ProxySettings } from './proxy-settings'
 import { serviceRules } from './rules'
-import { podPort, TestNetwork, type TestPod } from './testing/world'
+import { podPort, TestNetwork, type TestPod } from './testing/test-network'
 
 const clusterIp = '10.96.0.9'
 const nodePort = 30_080

@@ -1,7 +1,7 @@
 import type { Micros } from '../../sim/time'
 import { type HttpResponse, type NetworkPayload, transportOf } from '../../userland/net/network'
 import type { PodIdentity } from './policies'
-import type { RequestTrace } from './way'
+import type { RequestTrace } from './request-trace'
 
 /** A request in transit through the cluster's network. One packet carries the entire request. */
 export interface Packet {

@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import type { Service } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import { serviceRules } from './rules'
-import { podPort, TestNetwork, type TestPod } from './testing/world'
+import { podPort, TestNetwork, type TestPod } from './testing/test-network'
 
 const clusterIp = '10.96.0.9'
 const balancerIp = '203.0.113.7'
