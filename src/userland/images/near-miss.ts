@@ -1,6 +1,7 @@
 /**
- * Whether one name is the other with one letter changed, added or left out, or with two neighbours
- * swapped. Digits do not count: `app1` and `app2` are two things.
+ * Whether `name` is a typo of `intended`: one character is changed, added or removed, or two
+ * adjacent characters are swapped. A difference in digits is not a typo, so `app1` and `app2` are
+ * distinct names.
  */
 export function isNearMiss(name: string, meant: string): boolean {
   if (name === meant || Math.abs(name.length - meant.length) > 1) return false

@@ -12,14 +12,17 @@ const port = 8081
 const patience = seconds(30)
 const connectMax = seconds(5)
 
-/** What a connection string says, as far as one server needs it. */
+/** Parses the credentials and the first host of a MongoDB connection string. */
 function readUrl(url: string) {
   const [, user, password, host = 'mongo', given = '27017'] =
     /^mongodb(?:\+srv)?:\/\/(?:([^:@/]*):([^@/]*)@)?([^:/?,]+)(?::(\d+))?/.exec(url) ?? []
   return { user, password, host, port: Number(given) }
 }
 
-/** A page for the databases of a MongoDB. It waits for the server, and ends without one. */
+/**
+ * mongo-express, a web UI for MongoDB. It waits for the MongoDB server at startup, and exits if it
+ * can't connect.
+ */
 export function* mongoExpress(process: Process): Task<number> {
   const { computer, variables } = process
   const url = secretOf(process, 'ME_CONFIG_MONGODB_URL')
@@ -83,7 +86,10 @@ export function* mongoExpress(process: Process): Task<number> {
   return yield* server.run()
 }
 
-/** Name and password as a browser sends them; undefined when nobody is asked for them. */
+/**
+ * Returns the base64-encoded credentials that HTTP basic authentication requires. Undefined if
+ * authentication is disabled.
+ */
 function loginOf(process: Process): string | undefined {
   const isOn =
     secretOf(process, 'ME_CONFIG_BASICAUTH_ENABLED') || secretOf(process, 'ME_CONFIG_BASICAUTH')

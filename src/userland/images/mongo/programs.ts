@@ -10,6 +10,7 @@ import { isoTime } from '../servers/times'
 import { type Databases, type MongoResult, runMongoCommand } from './commands'
 import { formatShellValue } from './documents'
 
+/** A client's request to the simulated MongoDB server, sent as JSON. */
 export interface MongoQuestion {
   readonly database: string
   readonly line: string
@@ -22,6 +23,9 @@ export type MongoReply = MongoResult & { readonly database: string }
 const folder = '/data/db'
 const file = `${folder}/collections`
 
+/**
+ * The MongoDB server. It evaluates mongosh input itself, and stores all databases in one JSON file.
+ */
 export function* mongod(process: Process): Task<number> {
   const { computer, files, args, pid } = process
   const value = (name: string) => args[args.indexOf(name) + 1]
@@ -84,6 +88,7 @@ export function* mongod(process: Process): Task<number> {
   return yield* server.run()
 }
 
+/** The MongoDB shell: sends each line to the server and prints the reply. */
 export function* mongosh(process: Process): Task<number> {
   const args = process.args.slice(1)
   const value = (...names: readonly string[]) => {
@@ -135,7 +140,7 @@ export function* mongosh(process: Process): Task<number> {
   }
   const code = value('--eval')
   if (code !== undefined) {
-    // Of several statements, only the last one's value is shown.
+    // With `--eval`, mongosh prints only the value of the last statement.
     const statements = code.split(/;(?![^{(]*[)}])/).filter((one) => one.trim() !== '')
     for (const [i, statement] of statements.entries()) {
       const reply = yield* ask(statement)

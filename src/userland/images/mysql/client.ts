@@ -76,7 +76,7 @@ function readSettings({
 const warning = (name: string) =>
   `${name}: [Warning] Using a password on the command line interface can be insecure.\n`
 
-/** The client of MySQL, which MariaDB has under a name of its own. */
+/** The `mysql` command-line client, which MariaDB ships as `mariadb`. */
 export function* mysqlClient(process: Process): Task<number> {
   const name = process.args[0]?.split('/').at(-1) ?? 'mysql'
   if (/^(-V|--version)$/.test(process.args[1] ?? '')) {
@@ -102,6 +102,10 @@ class Client {
     this.#settings = settings
   }
 
+  /**
+   * Sends SQL to the server. Undefined if the connection or the login failed, after printing the
+   * error.
+   */
   *#ask(sql: string): Task<SqlAnswer | undefined> {
     const { host, port, user, password, database } = this.#settings
     const question: SqlQuestion = { user, password, database, sql }
@@ -170,7 +174,8 @@ class Client {
         yield* this.#process.print(tag === 'Database changed' ? `${tag}\n` : count + time)
       return
     }
-    // A column without a name is called as it was written.
+    // MySQL names an unaliased column after its expression's source text, which follows the NUL in
+    // the name.
     const names = columns.map((name) => name.split('\0').at(-1) as string)
     if (terminal || isTable) {
       if (rows.length > 0) yield* this.#process.print(mysqlTable({ columns: names, rows }, cell))
@@ -221,7 +226,10 @@ function faultText(reason: Cause, database: string, line: number): string {
   }
 }
 
-/** `mysqladmin ping`, as probes ask it. */
+/**
+ * `mysqladmin`, which probes run as `mysqladmin ping`. It only checks that the server accepts
+ * connections.
+ */
 export function* mysqlAdmin(process: Process): Task<number> {
   const { host, port, rest } = readSettings(process)
   const name = process.args[0]?.split('/').at(-1)
@@ -243,7 +251,7 @@ export function* mysqlAdmin(process: Process): Task<number> {
   return 0
 }
 
-/** MariaDB's own check for probes. */
+/** MariaDB's `healthcheck.sh` for probes: succeeds if the local server accepts connections. */
 export function* healthcheck(process: Process): Task<number> {
   const outcome = yield* wait(process.computer.network.connect('127.0.0.1', 3306, seconds(5)))
   return outcome.ok ? 0 : 1

@@ -7,11 +7,11 @@ import { begin, Server } from '../servers/server'
 import { isoTime, plainTime } from '../servers/times'
 import { SqlData, type SqlQuestion } from '../sql/server'
 
-/** What MySQL and MariaDB call things. */
+/** The names and version that distinguish a MySQL server from a MariaDB server. */
 export interface MysqlProduct {
   readonly name: 'MySQL' | 'MariaDB'
   readonly version: string
-  /** `mysqld`, `mariadbd`. */
+  /** The name of the server binary: `mysqld` or `mariadbd`. */
   readonly daemon: string
 }
 
@@ -19,7 +19,10 @@ const folder = '/var/lib/mysql'
 const scripts = '/docker-entrypoint-initdb.d'
 export const mysqlUser = { uid: 999, gid: 999 }
 
-/** Makes the data folder when it is empty, then runs the command. */
+/**
+ * The `docker-entrypoint.sh` of the MySQL and MariaDB images: initializes the data directory if it
+ * has no database, then executes the command.
+ */
 export function mysqlEntrypoint({ name, version, daemon }: MysqlProduct): Program {
   return function* (process) {
     const { args, files, computer, variables } = process
@@ -92,6 +95,7 @@ function dataOf(process: Process, version: string, database: string): SqlData {
   return new SqlData(process, `${folder}/ibdata1`, { isMysql: true, version, names })
 }
 
+/** Creates the `mysqld` or `mariadbd` server program. */
 export function mysqlServer({ name, version, daemon }: MysqlProduct): Program {
   return function* (process) {
     const { computer, args, files } = process

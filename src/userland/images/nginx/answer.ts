@@ -1,3 +1,5 @@
+// nginx's request processing phases (`ngx_http_core_run_phases`): rewrite, location lookup, access
+// control and content.
 import { decodeBase64 } from '../../../api/machinery/base64'
 import { Future } from '../../../sim/task'
 import { verifyPassword } from '../../codecs/apr1'
@@ -12,10 +14,13 @@ import { absolute } from './site'
 import { filePath, origin, staticAnswer, typeOf } from './static'
 import type { Directive } from './syntax'
 
-/** Rewriting may begin again so often. */
+/** The maximum number of internal redirects for one request: nginx's `NGX_HTTP_MAX_URI_CHANGES`. */
 const roundsMax = 10
 
-/** Goes through server and location as nginx does, and gives the answer with its headers. */
+/**
+ * Processes a request through its `server` and `location` blocks, and returns the response with its
+ * final headers.
+ */
 export function answer(exchange: Exchange): Answering {
   const routed = catchMatchLimit(exchange, () => route(exchange, 0))
   return afterwards(routed, (given) => {
@@ -38,6 +43,7 @@ export function matchLimitPage(exchange: Exchange, error: MatchLimitError): Http
   return statusPage(exchange, 500)
 }
 
+/** Passes a response to `next`, immediately or once its future resolves. */
 export function afterwards(
   answering: Answering,
   next: (answer: HttpResponse) => Answering,
@@ -77,7 +83,10 @@ function route(exchange: Exchange, round: number): Answering {
   return refusal(exchange) ?? content(exchange, own, round)
 }
 
-/** An exact path first, then patterns in their order, unless the longest prefix forbids them. */
+/**
+ * Selects a location, like nginx's `ngx_http_core_find_location`: an exact match, then the first
+ * matching regex, then the longest prefix. A longest prefix with `^~` skips the regexes.
+ */
 function locationFor({ uri }: Exchange, within: readonly Directive[]): Directive | undefined {
   const locations = within.filter(({ name }) => name === 'location')
   const exact = locations.find(({ args }) => args[0] === '=' && args[1] === uri)
@@ -95,7 +104,10 @@ function locationFor({ uri }: Exchange, within: readonly Directive[]): Directive
   return pattern ?? longest
 }
 
-/** `set`, `if`, `rewrite` and `return`, in their order. */
+/**
+ * Runs the `set`, `if`, `rewrite` and `return` directives in order. Returns a response, `again` to
+ * repeat the location lookup, or undefined to continue.
+ */
 function rewrite(
   exchange: Exchange,
   directives: readonly Directive[],
@@ -128,7 +140,10 @@ function rewrite(
   return undefined
 }
 
-/** `($request_method = POST)`, `($http_user_agent ~* curl)`, `(-f $request_filename)`. */
+/**
+ * Evaluates the condition of an `if` directive, such as `($request_method = POST)`,
+ * `($http_user_agent ~* curl)` or `(-f $request_filename)`.
+ */
 function holds(exchange: Exchange, args: readonly string[]): boolean {
   const text = args.join(' ').replace(/^\(\s*|\s*\)$/g, '')
   const [, left = '', sign, right = ''] = /^(\S+)(?:\s+(!?=|!?~\*?)\s*(.*))?$/.exec(text) ?? []
@@ -143,7 +158,10 @@ function holds(exchange: Exchange, args: readonly string[]): boolean {
   return isSame !== sign.startsWith('!')
 }
 
-/** `return 200 "text"`, `return 301 https://…`, `return 404`. */
+/**
+ * Builds the response of a `return` directive, such as `return 200 "text"`, `return 301 https://…`
+ * or `return 404`.
+ */
 function returned(exchange: Exchange, [first = '', text]: readonly string[]): HttpResponse {
   const status = /^\d{3}$/.test(first) ? Number(first) : 302
   const value = exchange.expand(status === 302 && text === undefined ? first : (text ?? ''))
@@ -156,7 +174,10 @@ function returned(exchange: Exchange, [first = '', text]: readonly string[]): Ht
   return { status, headers: { 'Content-Type': type }, body: bytesOf(value) }
 }
 
-/** `allow`, `deny` and `auth_basic`. */
+/**
+ * Applies the `allow`, `deny` and `auth_basic` directives. Returns a 401 or 403 response, or
+ * undefined if access is granted.
+ */
 function refusal(exchange: Exchange): HttpResponse | undefined {
   const rules = exchange.scopes.findLast((scope) => scope.some(isRule))?.filter(isRule) ?? []
   const rule = rules.find(({ args }) => args[0] === 'all' || covers(args[0] ?? '', exchange.from))
@@ -169,7 +190,7 @@ function refusal(exchange: Exchange): HttpResponse | undefined {
   return statusPage(exchange, 401, { 'WWW-Authenticate': `Basic realm="${realm}"` })
 }
 
-/** By the file that `auth_basic_user_file` names. */
+/** Checks a request's basic authentication credentials against the `auth_basic_user_file`. */
 function isKnown(exchange: Exchange): boolean {
   const given = /^Basic (.*)$/.exec(exchange.request.headers.authorization ?? '')?.[1]
   const path = absolute(exchange.setting('auth_basic_user_file')?.[0] ?? '')
@@ -214,7 +235,10 @@ function content(exchange: Exchange, own: readonly Directive[], round: number): 
   return staticAnswer(exchange)
 }
 
-/** The first that exists is served; the last one is where it ends. */
+/**
+ * Implements `try_files`. Rewrites the URI to the first file that exists and returns undefined. If
+ * none exists, responds with the fallback in the last argument.
+ */
 function tryFiles(exchange: Exchange, { args }: Directive, round: number): Answering | undefined {
   for (const candidate of args.slice(0, -1)) {
     const uri = exchange.expand(candidate)
@@ -258,7 +282,10 @@ function stubStatus({ worker }: Exchange): HttpResponse {
   return { status: 200, headers: { 'Content-Type': 'text/plain' }, body }
 }
 
-/** `error_page 404 /404.html;`. */
+/**
+ * Replaces an error response with the page from a matching directive such as `error_page 404
+ * /404.html;`.
+ */
 function errorPage(exchange: Exchange, given: HttpResponse): Answering {
   const { status } = given
   if (status < 400) return given
@@ -269,7 +296,7 @@ function errorPage(exchange: Exchange, given: HttpResponse): Answering {
   if (/^https?:/.test(target)) return returned(exchange, ['302', target])
   const shown = target.startsWith('@') ? named(exchange, target, 1) : pageAt(exchange, target)
   return afterwards(shown, (page) => {
-    // The page is missing as well: what nginx says by itself is left.
+    // If the custom error page fails too, keep the original error response.
     if (page.status >= 400) return given
     const meant = changed === '=' ? page.status : changed ? Number(changed.slice(1)) : status
     return { ...page, status: meant }
@@ -284,6 +311,7 @@ function pageAt(exchange: Exchange, target: string): Answering {
   return route(exchange, 1)
 }
 
+/** The status codes to which `add_header` applies without the `always` parameter. */
 const usualStatuses = new Set([200, 201, 204, 206, 301, 302, 303, 304, 307, 308])
 
 function withHeaders(exchange: Exchange, given: HttpResponse): HttpResponse {

@@ -8,7 +8,10 @@ const scripts = '/docker-entrypoint.d'
 const site = '/etc/nginx/conf.d/default.conf'
 const templates = '/etc/nginx/templates'
 
-/** Prepares the configuration for nginx, then runs the command. */
+/**
+ * The nginx image's `docker-entrypoint.sh`: runs the scripts in `/docker-entrypoint.d`, then
+ * executes the command.
+ */
 export function* nginxEntrypoint(process: Process): Task<number> {
   const { args, files, errors, computer, variables } = process
   const command = args.slice(1)
@@ -52,6 +55,10 @@ export function* nginxEntrypoint(process: Process): Task<number> {
 
 type Step = (process: Process, say: (text: string) => Task<void>) => Task<void>
 
+/**
+ * Implementations of the scripts that the image ships in `/docker-entrypoint.d`, keyed by file
+ * name.
+ */
 const prepare: { readonly [script: string]: Step } = {
   *'10-listen-on-ipv6-by-default.sh'({ files }, say) {
     const name = '10-listen-on-ipv6-by-default.sh'
@@ -79,7 +86,8 @@ const prepare: { readonly [script: string]: Step } = {
       const read = files.read(from)
       if (!read.ok) continue
       yield* say(`20-envsubst-on-templates.sh: Running envsubst on ${from} to ${to}`)
-      // Only what the environment has: nginx has variables of its own.
+      // Substitute only the variables that are set in the environment, so that nginx's own
+      // variables stay intact.
       const text = read.value.replace(/\$(?:\{(\w+)\}|(\w+))/g, (whole, a: string, b: string) => {
         return variables.get(a ?? b) ?? whole
       })

@@ -10,7 +10,7 @@ import type { Directive } from './syntax'
 
 type LogLevel = 'error' | 'alert'
 
-/** A running nginx, as its answers need it. */
+/** The state of a running nginx that request handling needs. */
 export interface Worker {
   readonly version: string
   readonly hostname: string
@@ -19,15 +19,15 @@ export interface Worker {
   readonly network: Network
   now(): Micros
   complain(text: string, level: LogLevel): void
-  /** Which server of an upstream was asked last. */
+  /** The round-robin counter of each upstream, keyed by the upstream's name. */
   readonly turns: Map<string, number>
-  /** Requests so far. */
+  /** The number of requests that nginx has received. */
   served: number
 }
 
 export type Answering = HttpResponse | Future<HttpResponse>
 
-/** One request on its way through the configuration. */
+/** The state of one request while nginx processes it: nginx's `ngx_http_request_t`. */
 export class Exchange {
   readonly worker: Worker
   readonly site: Site
@@ -35,14 +35,25 @@ export class Exchange {
   readonly request: HttpRequest
   readonly from: string
   readonly port: number
+  /** The request's sequence number, which the error log shows as the connection number. */
   readonly number: number
-  /** The path as it is now: rewriting changes it. */
+  /** The request's current path (`$uri`), which rewrites change. */
   uri: string
   args: string
-  /** From the outermost block to the one that answers. */
+  /**
+   * The directives of the blocks that apply to the request, from the outermost block to the
+   * innermost.
+   */
   scopes: readonly (readonly Directive[])[]
-  /** The location that answers, as it is written. */
+  /**
+   * The prefix of the matched location. Empty if no location has matched, or if the location has a
+   * modifier.
+   */
   location = ''
+  /**
+   * The values of the variables that `set` has assigned or a `map` has computed, keyed by name
+   * without the `$`.
+   */
   readonly set = new Map<string, string>()
   /** The variables whose `map` is being evaluated. */
   readonly #evaluating = new Set<string>()
@@ -66,7 +77,10 @@ export class Exchange {
     this.scopes = [site.http, server.directives]
   }
 
-  /** The innermost block that has the directive decides. */
+  /**
+   * Returns a directive's arguments from the innermost block that has the directive. Undefined if
+   * no block has it.
+   */
   setting(name: string): readonly string[] | undefined {
     for (let i = this.scopes.length - 1; i >= 0; i--) {
       const scope = this.scopes[i] as readonly Directive[]
@@ -78,6 +92,7 @@ export class Exchange {
     return undefined
   }
 
+  /** Returns every occurrence of a directive in the innermost block that has the directive. */
   settings(name: string): readonly Directive[] {
     for (let i = this.scopes.length - 1; i >= 0; i--) {
       const found = (this.scopes[i] as readonly Directive[]).filter((at) => at.name === name)
@@ -86,7 +101,7 @@ export class Exchange {
     return []
   }
 
-  /** Puts in what `$name` and `${name}` stand for. */
+  /** Expands the nginx variables in a string, written as `$name` or `${name}`. */
   expand(text: string): string {
     if (!text.includes('$')) return text
     return text.replace(/\$(?:\{(\w+)\}|(\w+))/g, (_, a: string, b: string) =>
@@ -168,7 +183,10 @@ export class Exchange {
     }
   }
 
-  /** `map $http_host $backend { … }`. */
+  /**
+   * Evaluates a variable that a block such as `map $http_host $backend { … }` defines. Undefined if
+   * no `map` defines it.
+   */
   #mapped(name: string): string | undefined {
     const map = this.site.http.find((at) => at.name === 'map' && at.args[1] === `$${name}`)
     if (!map) return undefined

@@ -1,3 +1,4 @@
+// The files of the official nginx image.
 import type { FileList } from '../../files/build'
 import { newDirectory, newFile, newLink, newProgram } from '../../files/node'
 
@@ -73,7 +74,10 @@ types {
 }
 `
 
-/** The length of the real page: people know it from their access logs. */
+/**
+ * The size of nginx's real welcome page, which users recognize in access logs. The simulated page
+ * is padded to it.
+ */
 const welcomeBytes = 615
 const welcomeHead = `<!DOCTYPE html>
 <html>
@@ -134,7 +138,7 @@ export function nginxFiles(port = 80): FileList {
 
 export const nginxUser = 'nginx:x:101:101:nginx user:/nonexistent:/bin/false'
 
-/** What `nginxinc/nginx-unprivileged` has in the place of some of them. */
+/** The files that `nginxinc/nginx-unprivileged` overrides in the official image. */
 export const unprivilegedFiles: FileList = {
   'etc/nginx/nginx.conf': configuration
     .replace('user  nginx;\n', '')

@@ -1,11 +1,14 @@
+// Validates the names, contexts and argument counts of directives, like nginx's `ngx_conf_handler`.
 import { Pcre, prefixedPattern } from './pcre'
 import { type Directive, faultAt } from './syntax'
 
-/** Where directives may stand. */
+/** A configuration context: the kind of block that a directive appears in. */
 export type Context = 'main' | 'events' | 'http' | 'server' | 'location' | 'if' | 'upstream'
 
+/** The directives that are allowed in `http`, `server`, `location` and `if` blocks. */
 const everywhere = `add_header add_trailer charset error_page expires gzip limit_rate limit_rate_after
   root sendfile ssi access_log source_charset override_charset`
+/** The directives that are allowed in `http`, `server` and `location` blocks. */
 const served = `absolute_redirect add_after_body add_before_body addition_types aio aio_write allow
   ancient_browser auth_basic auth_basic_user_file auth_delay auth_request auth_request_set autoindex
   autoindex_exact_size autoindex_format autoindex_localtime charset_types chunked_transfer_encoding
@@ -27,6 +30,7 @@ const served = `absolute_redirect add_after_body add_before_body addition_types 
   subrequest_output_buffer_size tcp_nodelay tcp_nopush types types_hash_bucket_size
   types_hash_max_size uninitialized_variable_warn userid userid_domain userid_expires userid_name
   userid_path`
+/** The directives that are allowed in `http` and `server` blocks. */
 const serverWide = `client_header_buffer_size client_header_timeout connection_pool_size http2
   http2_max_concurrent_streams http2_recv_timeout http3 ignore_invalid_headers
   large_client_header_buffers merge_slashes request_pool_size ssl ssl_buffer_size ssl_certificate
@@ -62,11 +66,14 @@ const byContext: { readonly [context in Context]: ReadonlySet<string> } = {
     least_conn random resolver resolver_timeout server state zone`),
 }
 
-/** What the modules that pass requests on have in common. */
+/**
+ * Matches the directives that nginx's upstream modules (proxy, FastCGI, gRPC and others) have in
+ * common.
+ */
 const passing =
   /^(proxy|fastcgi|uwsgi|scgi|grpc|memcached)_(bind|buffer_size|buffering|buffers|busy_buffers_size|cache(_\w+)?|connect_timeout|cookie_\w+|force_ranges|headers_hash_\w+|hide_header|http_version|ignore_client_abort|ignore_headers|index|intercept_errors|keep_conn|limit_rate|max_temp_file_size|method|next_upstream(_timeout|_tries)?|no_cache|param|pass_header|pass_request_body|pass_request_headers|read_timeout|redirect|request_buffering|send_timeout|set_body|set_header|socket_keepalive|ssl_\w+|store|store_access|temp_file_write_size|temp_path|catch_stderr|modifier1|modifier2)$/
 
-/** How many words some directives take: at least, and at most. */
+/** The minimum and maximum number of arguments of some directives. */
 const counts: { readonly [name: string]: readonly [least: number, most: number] } = {
   alias: [1, 1],
   default_type: [1, 1],
@@ -96,7 +103,10 @@ const once = new Set([
 ])
 const inner = new Set<string>(['events', 'http', 'server', 'location', 'if', 'upstream'])
 
-/** Complains as nginx does: the first thing that is wrong. */
+/**
+ * Validates a block's directives recursively, and throws nginx's error for the first invalid
+ * directive.
+ */
 export function checkBlock(directives: readonly Directive[], context: Context): void {
   const seen = new Set<string>()
   for (const directive of directives) {

@@ -1,3 +1,4 @@
+// The `nginx` binary: its command line, its master process and signals, and its access log.
 import { type Task, wait } from '../../../sim/task'
 import { millis, seconds } from '../../../sim/time'
 import { textOf } from '../../files/bytes'
@@ -17,19 +18,23 @@ import { ConfigurationFault, type Directive } from './syntax'
 const usualFile = '/etc/nginx/nginx.conf'
 const pidFile = '/run/nginx.pid'
 const temporaryFolder = '/var/cache/nginx'
-/** Whom its workers run as. */
+/** The user that nginx's worker processes run as if the master process is root. */
 const nginxUser = { uid: 101, gid: 101 }
 const tries = 5
 
-/** What differs between images that are built on nginx. */
+/** The settings that differ between the images that contain nginx. */
 export interface NginxVariant {
   readonly version: string
-  /** Where it keeps what is too large for its memory. */
+  /**
+   * The directory for nginx's temporary files, such as large request bodies. Defaults to
+   * `/var/cache/nginx`.
+   */
   readonly temporary?: string
+  /** The path of the PID file. Defaults to `/run/nginx.pid`. */
   readonly pid?: string
-  /** How its C library says that a port is taken. */
+  /** The message of the image's C library for `EADDRINUSE`. Defaults to glibc's message. */
   readonly taken?: string
-  /** Its configuration says that it stays, whatever its flags are. */
+  /** Whether nginx stays in the foreground even without `daemon off`. */
   readonly isForeground?: boolean
 }
 
@@ -74,6 +79,7 @@ Options:
 `
 }
 
+/** Parses nginx's command-line flags. Returns an error message if they are invalid. */
 function readFlags(args: readonly string[]): Map<string, string> | string {
   const flags = new Map<string, string>()
   for (let i = 0; i < args.length; i++) {
@@ -124,7 +130,10 @@ function* signalMaster(process: Process, name: string, variant: NginxVariant): T
   return 0
 }
 
-/** A line of the error log, which goes to `stderr`; grave ones are said twice. */
+/**
+ * Writes an error log line to stderr. With `alsoToConsole`, repeats it as `nginx: [level] …`, as
+ * nginx does for startup problems.
+ */
 function* tell(process: Process, level: string, text: string, twice = false): Task<void> {
   const { pid, computer } = process
   const line = `${slashTime(computer.now())} [${level}] ${pid}#${pid}: ${text}\n`
@@ -176,7 +185,9 @@ function* start(
   return 0
 }
 
-/** Undefined when the configuration does not hold, which has then been said. */
+/**
+ * Loads and validates the nginx configuration. Undefined if it is invalid, after logging the error.
+ */
 function* load(process: Process, path: string, globals: string): Task<Site | undefined> {
   let site: Site
   try {
@@ -297,7 +308,10 @@ function startLines(version: string, pid: number): readonly string[] {
   ]
 }
 
-/** Why it may not write what it must write before it serves. */
+/**
+ * Returns nginx's error message if it can't write its temporary directory or its PID file.
+ * Undefined if both are writable.
+ */
 function missingRight({ files }: Process, variant: NginxVariant): string | undefined {
   const { temporary = temporaryFolder, pid = pidFile } = variant
   const whyNot = (path: string) => {
@@ -345,7 +359,10 @@ function respond({ server, worker, site, port }: Door, request: HttpRequest, fro
   })
 }
 
-/** By the name that was asked for: the same, a pattern, or the first server of the port. */
+/**
+ * Selects the `server` block for a Host header, like nginx's `ngx_http_find_virtual_server`: an
+ * exact name, then a wildcard or regex, then the port's default server.
+ */
 function serverFor(site: Site, port: number, host: string): SiteServer {
   const name = host.replace(/:\d+$/, '').toLowerCase()
   const here = site.servers.filter(({ listens }) => listens.some((at) => at.port === port))
@@ -386,7 +403,7 @@ function logAccess(server: Server, exchange: Exchange, status: number, bytes: nu
   writeLog(server, path, `${line}\n`)
 }
 
-/** Texts and names of variables in turn. */
+/** Splits a log format into an array that alternates between literal strings and variable names. */
 const splitFormat = (text: string): readonly string[] => text.split(/\$\{?(\w+)\}?/)
 
 const combinedParts = splitFormat(combined)

@@ -1,8 +1,12 @@
+// nginx's built-in status pages (`ngx_http_special_response.c`).
 import type { HttpResponse } from '../../net/network'
 import { reasonPhrases } from '../../net/statuses'
 import type { Exchange } from './exchange'
 
-/** Its own words where they are not the usual ones. */
+/**
+ * The page titles that nginx uses for some status codes, in preference to the standard reason
+ * phrases.
+ */
 const titles: { readonly [status: number]: string } = {
   302: 'Found',
   400: 'Bad Request',
@@ -13,7 +17,10 @@ const titles: { readonly [status: number]: string } = {
   504: 'Gateway Time-out',
 }
 
-/** The page that nginx makes by itself. */
+/**
+ * Builds nginx's built-in page for a status code. The footer omits the version if `server_tokens`
+ * is off.
+ */
 export function statusPage(
   exchange: Exchange,
   status: number,
@@ -23,7 +30,10 @@ export function statusPage(
   return nginxPage(status, hides ? 'nginx' : `nginx/${exchange.worker.version}`, headers)
 }
 
-/** The same by the name that the server gives itself. */
+/**
+ * Builds nginx's built-in page for a status code, with `product` (such as `nginx/1.27.5`) as the
+ * footer.
+ */
 export function nginxPage(
   status: number,
   product: string,

@@ -6,7 +6,7 @@ const matchLimitCode = -47
 /** A match ran into PCRE's match limit. nginx logs the message as an alert and responds with 500. */
 export class MatchLimitError extends Error {}
 
-/** A regular expression of nginx's configuration: nginx's `ngx_http_regex_t`. */
+/** A regular expression in nginx's configuration: nginx's `ngx_http_regex_t`. */
 export class Pcre {
   readonly #source: string
   readonly #expression: Expression | undefined
@@ -24,7 +24,10 @@ export class Pcre {
     }
   }
 
-  /** Undefined if the text doesn't match. Throws `MatchLimitError`. */
+  /**
+   * Matches the regular expression against a string. Undefined if it doesn't match. Throws
+   * `MatchLimitError` if it exceeds the match limit.
+   */
   exec(text: string): Captures | undefined {
     const result = this.#expression?.execWithMatchLimit(text)
     if (result !== 'match limit') return result
@@ -34,7 +37,10 @@ export class Pcre {
   }
 }
 
-/** The pattern of `~regex` or `~*regex`, in a `map` or a `server_name`. Undefined for other words. */
+/**
+ * Compiles an argument of the form `~regex` or `~*regex`, from a `map` or a `server_name`.
+ * Undefined if the argument is not a regex.
+ */
 export function prefixedPattern(word: string): Pcre | undefined {
   const ignoreCase = word.startsWith('~*')
   return word.startsWith('~') ? new Pcre(word.slice(ignoreCase ? 2 : 1), ignoreCase) : undefined
