@@ -1,3 +1,4 @@
+// nginx's `ngx_http_proxy_module`, with weighted round-robin across the servers of an upstream.
 import { Future } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { HttpRequest, HttpResponse } from '../../net/network'
@@ -9,6 +10,7 @@ interface Target {
   readonly port: number
 }
 
+/** nginx's log message and response status for each network error. */
 const faults = {
   refused: ['connect() failed (111: Connection refused) while connecting to upstream', 502],
   reset: [
@@ -21,7 +23,7 @@ const faults = {
   again: ['could not be resolved (110: Operation timed out)', 502],
 } as const
 
-/** `proxy_pass`: asks the servers of the upstream in turn until one answers. */
+/** Implements `proxy_pass`: tries the upstream's servers in order until one responds. */
 export function passOn(exchange: Exchange, url: string): Future<HttpResponse> {
   const [, scheme = 'http', authority = '', path] =
     /^(https?):\/\/([^/]+)(\/.*)?$/.exec(exchange.expand(url)) ?? []
@@ -54,7 +56,10 @@ export function passOn(exchange: Exchange, url: string): Future<HttpResponse> {
   return answer
 }
 
-/** The servers behind a name, the one whose turn it is first. */
+/**
+ * Returns the servers to try for a host or upstream name: first in round-robin order, then the
+ * backup servers.
+ */
 function targetsOf(exchange: Exchange, authority: string, usualPort: number): readonly Target[] {
   const upstream = exchange.site.http.find(
     ({ name, args }) => name === 'upstream' && args[0] === authority,
@@ -89,7 +94,9 @@ function targetOf(authority: string, usualPort: number): Target {
   return { host, port: port ? Number(port) : usualPort }
 }
 
-/** A path in `proxy_pass` takes the place of the location's. */
+/**
+ * Builds the request to the upstream server. A path in `proxy_pass` replaces the location's prefix.
+ */
 function passedRequest(
   exchange: Exchange,
   authority: string,

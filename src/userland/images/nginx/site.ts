@@ -1,3 +1,5 @@
+// Loads an nginx configuration: resolves `include` directives, validates the result and collects
+// its `server` blocks.
 import { textOf } from '../../files/bytes'
 import { errorText } from '../../files/errno'
 import type { UserFiles } from '../../files/file-system'
@@ -11,7 +13,7 @@ import {
   readConfiguration,
 } from './syntax'
 
-/** A `server` block, with the addresses where it listens. */
+/** An nginx `server` block, with its `listen` ports and its server names. */
 export interface SiteServer {
   readonly directives: readonly Directive[]
   readonly listens: readonly Listen[]
@@ -24,21 +26,26 @@ export interface Listen {
   readonly isDefault: boolean
 }
 
-/** A whole configuration that holds: shared by all containers that have the same one. */
+/** A complete, validated nginx configuration. */
 export interface Site {
   readonly main: readonly Directive[]
   readonly http: readonly Directive[]
   readonly servers: readonly SiteServer[]
   readonly ports: readonly { readonly port: number; readonly tls: boolean }[]
-  /** What must be found at the start, with the directive that names it. */
+  /**
+   * The upstream hosts that must resolve when nginx starts, each with the directive that names it.
+   */
   readonly hosts: readonly { readonly host: string; readonly at: Directive }[]
-  /** All files that were read, as `nginx -T` shows them. */
+  /** All configuration files that were read, as `nginx -T` prints them. */
   readonly sources: readonly { readonly path: string; readonly text: string }[]
 }
 
 const folder = '/etc/nginx/'
 
-/** Reads the files and what they include; throws what is wrong with them. */
+/**
+ * Reads a configuration file and its includes, after the directives from `-g` in `globals`. Throws
+ * `NginxConfigError` if the configuration is invalid.
+ */
 export function loadSite(files: UserFiles, path: string, globals: string): Site {
   const sources: { path: string; text: string }[] = []
   const main = [
@@ -52,7 +59,7 @@ type Sources = { path: string; text: string }[]
 
 interface Reading {
   readonly sources: Sources
-  /** How many blocks and includes enclose the directives. */
+  /** The number of blocks and includes that enclose the directives being read. */
   readonly depth: number
 }
 
@@ -92,11 +99,15 @@ function included(
   })
 }
 
+/** Resolves a relative path against nginx's prefix, `/etc/nginx/`. */
 export function absolute(path: string): string {
   return path.startsWith('/') ? path : folder + path
 }
 
-/** Files that a pattern such as `conf.d/*.conf` names; a path without one is itself. */
+/**
+ * Returns the files that match a glob such as `conf.d/*.conf`. A path without wildcards is returned
+ * as is.
+ */
 function matching(files: UserFiles, path: string): readonly string[] {
   if (!/[*?[]/.test(path)) return [path]
   const slash = path.lastIndexOf('/')
@@ -159,7 +170,7 @@ function serverOf({ block = [] }: Directive): SiteServer {
   const given = block.filter(({ name }) => name === 'listen').map(listenOf)
   const ports = new Set<number>()
   for (const [at, listen] of given) {
-    // The same port once more, for IPv6, is no second one.
+    // An IPv6 `listen` directive on the same port as an IPv4 one is not a duplicate.
     if (ports.has(listen.port) && !at.args[0]?.startsWith('[')) {
       faultAt(`a duplicate listen 0.0.0.0:${listen.port}`, at)
     }

@@ -1,3 +1,4 @@
+// nginx's static, index and autoindex modules.
 import { bytesOf } from '../../files/bytes'
 import type { FileResult } from '../../files/errno'
 import type { FileNode } from '../../files/node'
@@ -8,7 +9,10 @@ import type { Exchange } from './exchange'
 import { statusPage } from './pages'
 import { absolute } from './site'
 
-/** Where the path leads on the disk: below `root`, or `alias` in the place of the location. */
+/**
+ * Maps a URI to a file path, like nginx's `ngx_http_map_uri_to_path`: appends the URI to `root`, or
+ * replaces the location's prefix with `alias`.
+ */
 export function filePath(exchange: Exchange, uri = exchange.uri): string {
   const own = exchange.scopes.at(-1) ?? []
   const alias = own.find((at) => at.name === 'alias')?.args[0]
@@ -18,7 +22,7 @@ export function filePath(exchange: Exchange, uri = exchange.uri): string {
   return absolute(exchange.expand(root)) + uri
 }
 
-/** Answers with the file that lies there. */
+/** Responds with the file or the directory index that the request's URI maps to. */
 export function staticAnswer(exchange: Exchange): HttpResponse {
   if (exchange.uri.endsWith('/')) return folderAnswer(exchange)
   const path = filePath(exchange)
@@ -52,7 +56,7 @@ function fileAnswer(exchange: Exchange, path: string, found: FileResult<FileNode
   }
 }
 
-/** `http://host:port`, for redirects. */
+/** Returns the request's origin, such as `http://host:8080`, for use in redirects. */
 export function origin(exchange: Exchange): string {
   const isUsual = exchange.port === (exchange.request.tls === undefined ? 80 : 443)
   const port =

@@ -1,4 +1,6 @@
-/** One directive of a configuration: `listen 80;`, or `server { … }` with a block. */
+/**
+ * One directive of an nginx configuration, such as `listen 80;`, or `server { … }` with a block.
+ */
 export interface Directive {
   readonly name: string
   readonly args: readonly string[]
@@ -7,14 +9,17 @@ export interface Directive {
   readonly block?: readonly Directive[]
 }
 
-/** What nginx says of a configuration that it does not take. */
+/** An invalid nginx configuration. The message is nginx's own. */
 export class ConfigurationFault extends Error {}
 
 export function faultAt(text: string, { file, line }: { file: string; line: number }): never {
   throw new ConfigurationFault(`${text} in ${file}:${line}`)
 }
 
-/** How deep blocks and includes may be nested: the functions that read them are recursive. */
+/**
+ * The maximum nesting depth of blocks and includes. It bounds the recursion of the functions that
+ * read them.
+ */
 export const nestingMax = 100
 
 interface Token {
@@ -25,7 +30,10 @@ interface Token {
 
 const escapes: { readonly [sign: string]: string } = { t: '\t', r: '\r', n: '\n' }
 
-/** Words, quoted words, and the signs `{`, `}` and `;`. */
+/**
+ * Splits an nginx configuration into bare strings, quoted strings and the punctuation `{`, `}` and
+ * `;`.
+ */
 function tokensOf(text: string, file: string): readonly Token[] {
   const tokens: Token[] = []
   const pattern =
@@ -47,7 +55,10 @@ function tokensOf(text: string, file: string): readonly Token[] {
   return tokens
 }
 
-/** Reads directives as they stand, whatever they mean. */
+/**
+ * Parses the syntax of a configuration file, like nginx's `ngx_conf_parse`. Doesn't validate the
+ * directives or resolve includes.
+ */
 export function readConfiguration(text: string, file: string): readonly Directive[] {
   const tokens = tokensOf(text, file)
   const lastLine = text.split('\n').length

@@ -5,10 +5,13 @@ import type { Process } from '../../shell/process'
 import { programsOf, versionOf } from './contents'
 import { install } from './install'
 
+/**
+ * Matches the programs that Alpine already has as BusyBox applets, which `apk add` leaves in place.
+ */
 const busyboxHas =
   /^(vi|less|nc|ip|ps|top|free|kill|pgrep|pkill|uptime|watch|w|arp|ifconfig|route|netstat|traceroute|tree|unzip)$/
 
-/** Alpine's packages: they add the programs that people install them for. */
+/** Alpine's package manager, `apk`. Installing a package adds only its best-known programs. */
 export function* apk(process: Process): Task<number> {
   const { args, files, computer } = process
   const [verb, ...names] = args.slice(1).filter((arg) => !arg.startsWith('-'))

@@ -5,11 +5,12 @@ import { lines } from '../servers/lines'
 import { programsOf, versionOf } from './contents'
 import { install } from './install'
 
+/** The package index that `apt-get update` writes. No package can be installed without it. */
 const lists = '/var/lib/apt/lists/deb.debian.org_debian_dists_stable_main_binary-amd64_Packages'
 const reading =
   'Reading package lists...\nBuilding dependency tree...\nReading state information...\n'
 
-/** `apt-get` and `apt`: packages add the programs that people install them for. */
+/** Debian's `apt-get` and `apt`. Installing a package adds only its best-known programs. */
 export function* aptGet(process: Process): Task<number> {
   const { args, files, computer } = process
   const [verb, ...names] = args.slice(1).filter((arg) => !arg.startsWith('-'))

@@ -5,7 +5,7 @@ import { redisCli } from '../redis/cli'
 import { envsubst, htpasswd } from '../servers/filters'
 import { stress } from '../servers/stress'
 
-/** What a package may add to an image that has none of it. */
+/** The programs that installing a package can add to any Alpine or Debian image. */
 export const clients = {
   envsubst,
   htpasswd,

@@ -1,4 +1,7 @@
-/** What packages of Debian and Alpine bring: their programs, by the name of the package. */
+/**
+ * The programs that Debian and Alpine packages install. Each key is a space-separated list of
+ * package names.
+ */
 const programs: { readonly [names: string]: string } = {
   'apache2-utils': 'ab htpasswd',
   bash: 'bash',
@@ -32,7 +35,7 @@ const programs: { readonly [names: string]: string } = {
   wget: 'wget',
 }
 
-/** Those that people add for what is not looked at here. */
+/** The packages that can be installed but add no programs in the simulation. */
 const others = `apt-transport-https apt-utils autoconf automake bc build-base build-essential
   ca-certificates cmake coreutils cron dialog file findutils g++ gcc gettext gnupg gnupg2 grep iperf iperf3
   iptables libpq-dev libssl-dev linux-headers locales lsb-release make musl-dev nodejs npm openssh
@@ -45,12 +48,12 @@ for (const [names, list] of Object.entries(programs)) {
   for (const name of names.split(' ')) packages.set(name, list.split(' '))
 }
 
-/** Undefined for a package that nobody has. */
+/** Returns the programs that a package installs. Undefined if the package doesn't exist. */
 export function programsOf(name: string): readonly string[] | undefined {
   return packages.get(name.replace(/[=~<>].*$/, ''))
 }
 
-/** Some version: the same for the same package. */
+/** Returns a made-up version for a package, derived from its name so that it is stable. */
 export function versionOf(name: string): string {
   const number = [...name].reduce((sum, char) => sum + char.charCodeAt(0), 0)
   return `${1 + (number % 9)}.${number % 23}.${number % 7}`

@@ -1,7 +1,10 @@
 import { newProgram } from '../../files/node'
 import type { Process } from '../../shell/process'
 
-/** Puts the programs of a package into the container; false when there is no right or no room. */
+/**
+ * Adds a package's programs to a directory of the container. Returns false if the user is not root,
+ * the root file system is read-only, or the directory is missing.
+ */
 export function install(
   { files, computer }: Process,
   names: readonly string[],

@@ -9,7 +9,7 @@ function newComputer(name: string, tag: string) {
   return new ImageComputer(found.image, networkPrograms)
 }
 
-it('apt-get installs what it has a list of', () => {
+it('apt-get needs root and an update, and installs a package only in its own container', () => {
   const c = newComputer('debian', '12-slim')
   expect(c.run(['curl', '--version']).code).toBe(127)
   expect(c.run(['apt-get', 'install', '-y', 'curl'])).toMatchObject({
@@ -25,7 +25,7 @@ it('apt-get installs what it has a list of', () => {
   expect(c.run(['apt-get', 'update'], { user: { uid: 5, gid: 5 } }).code).toBe(100)
 })
 
-it('apk adds programs', () => {
+it("apk installs a package's programs, and rejects an unknown package", () => {
   const c = newComputer('alpine', '3.20')
   expect(c.run(['apk', 'add', '--no-cache', 'curl']).stdout).toContain('(1/1) Installing curl (')
   expect(c.run(['curl', '--version']).code).toBe(0)

@@ -1,3 +1,4 @@
+// PostgreSQL's client programs, `psql` and `pg_isready`.
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Process } from '../../shell/process'
@@ -23,7 +24,10 @@ interface Settings {
 
 const withValue = 'hpUdcfFPRTvoL'
 
-/** Undefined when the version or the help was asked for. */
+/**
+ * Parses psql's arguments and its `PG*` environment variables. Undefined for `--version`, after
+ * printing the version.
+ */
 function* readSettings(process: Process): Task<Settings | undefined> {
   const { variables, args } = process
   const user = variables.get('PGUSER') ?? (process.files.user.uid === 0 ? 'root' : 'postgres')
@@ -156,7 +160,10 @@ class Psql {
     }
   }
 
-  /** Undefined when the server does not let us in, which has then been told. */
+  /**
+   * Sends SQL to the server. Undefined if the connection or the login failed, after printing the
+   * error.
+   */
   *#ask(sql: string): Task<SqlAnswer | undefined> {
     const { host, port, user, database, password } = this.#settings
     const isLocal = host === '' || host.startsWith('/')
@@ -204,6 +211,10 @@ class Psql {
     return yield* fail(this.#process, `${place} failed: ${why}`)
   }
 
+  /**
+   * Runs SQL or a meta-command. Returns psql's exit code: 1 after an error, and 2 after a
+   * connection failure.
+   */
   *#do(command: string): Task<number> {
     if (command.startsWith('\\')) return yield* this.#meta(command)
     const answer = yield* this.#ask(command)

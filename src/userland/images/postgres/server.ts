@@ -23,7 +23,10 @@ const missingPassword = `Error: Database is uninitialized and superuser password
        https://www.postgresql.org/docs/current/auth-trust.html
 `
 
-/** Makes the data folder when it is empty, then runs the command. */
+/**
+ * The postgres image's `docker-entrypoint.sh`: initializes the data directory if it has no
+ * database, then executes the command.
+ */
 export function* postgresEntrypoint(process: Process): Task<number> {
   const { args, variables, files } = process
   const given = args.slice(1)
@@ -116,6 +119,10 @@ function versionText(variables: ReadonlyMap<string, string>): string {
   return `PostgreSQL ${version} (Debian ${version}-1.pgdg13+1) on x86_64-pc-linux-gnu, compiled by gcc (Debian 14.2.0-19) 14.2.0, 64-bit`
 }
 
+/**
+ * The PostgreSQL server program. Connections from within the pod are trusted, and others need the
+ * password.
+ */
 export function* postgres(process: Process): Task<number> {
   const { computer, variables, files, pid, args } = process
   const folder = variables.get('PGDATA') ?? '/var/lib/postgresql/data'

@@ -15,6 +15,7 @@ interface Target {
   isRaw: boolean
 }
 
+/** `redis-cli`: runs the command in its arguments, or reads commands from stdin. */
 export function* redisCli(process: Process): Task<number> {
   const { variables } = process
   const target: Target = {
@@ -71,6 +72,10 @@ class Client {
     return `${this.#target.host}:${this.#target.port}`
   }
 
+  /**
+   * Sends a command, after `AUTH` and `SELECT` on first use. Returns `gone` if the connection
+   * fails, after printing the error.
+   */
   *say(words: readonly string[]): Task<Reply | 'gone'> {
     const { password, database } = this.#target
     if (!this.#hasBegun) {
@@ -104,7 +109,7 @@ class Client {
     return 'gone'
   }
 
-  /** Line by line, with a prompt where somebody sits. */
+  /** Runs commands from stdin, line by line. Prints a prompt if stdin is a terminal. */
   *converse(): Task<number> {
     const { terminal, input } = this.#process
     const prompt = terminal ? `${this.#place}> ` : ''

@@ -1,4 +1,9 @@
-/** What Redis answers: a text without quotes, an error, a number, a value, nothing, or a list. */
+// RESP, the Redis serialization protocol, and `redis-cli`'s formatting of replies.
+
+/**
+ * A Redis reply: a simple string (`ok`), an error, an integer, a bulk string, nil (undefined) or an
+ * array.
+ */
 export type Reply =
   | { readonly ok: string }
   | { readonly error: string }
@@ -7,7 +12,7 @@ export type Reply =
   | undefined
   | readonly Reply[]
 
-/** As it goes over the wire, which `nc` shows. */
+/** Encodes a reply as RESP, which a user can see with `nc`. */
 export function encode(reply: Reply): string {
   if (reply === undefined) return '$-1\r\n'
   if (typeof reply === 'number') return `:${reply}\r\n`
@@ -36,7 +41,10 @@ export function decode(text: string): Reply {
   return next()
 }
 
-/** The words of a command as clients send it; undefined while some of it is missing. */
+/**
+ * Parses a command that is encoded as a RESP array of bulk strings. Undefined if the command is
+ * still incomplete.
+ */
 export function commandIn(text: string): string[] | undefined {
   const [head = '', count] = /^\*(\d+)\r\n/.exec(text) ?? []
   const words: string[] = []
@@ -51,7 +59,9 @@ export function commandIn(text: string): string[] | undefined {
   return head === '' ? undefined : words
 }
 
-/** As `redis-cli` prints it to a terminal; elsewhere it leaves all signs away. */
+/**
+ * Formats a reply as `redis-cli` prints it: with types and quotes on a terminal, and raw otherwise.
+ */
 export function shown(reply: Reply, isTerminal: boolean, indent = ''): string {
   if (!isTerminal) return plain(reply)
   if (reply === undefined) return '(nil)\n'
@@ -84,7 +94,7 @@ function escaped(text: string): string {
   )
 }
 
-/** Words as people type them: quotes keep spaces. */
+/** Splits an inline command into arguments, like Redis's `sdssplitargs`. Quotes preserve spaces. */
 export function wordsOf(line: string): string[] {
   const words = line.match(/"(?:[^"\\]|\\.)*"|'[^']*'|\S+/g) ?? []
   return words.map((word) => {

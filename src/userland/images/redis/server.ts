@@ -9,7 +9,10 @@ import { dayFirstTime } from '../servers/times'
 import { commandIn, encode, type Reply, wordsOf } from './resp'
 import { isWriting, Store } from './store'
 
-/** A client that sends a longer command is told off. */
+/**
+ * The maximum size in bytes of a buffered, incomplete command. A longer command gets a protocol
+ * error.
+ */
 const commandMax = 1_048_576
 
 const head = 'REDIS0012'
@@ -27,7 +30,11 @@ const usual: { readonly [name: string]: string } = {
   timeout: '0',
 }
 
-/** Flags take the place of what the configuration's file says; `2mb` is a number. */
+/**
+ * Reads redis-server's settings from its configuration file and then from its flags, which take
+ * precedence. Sizes such as `2mb` are converted to bytes. Returns an error message if the file
+ * can't be read.
+ */
 function settingsOf(process: Process): Map<string, string> | string {
   const settings = new Map(Object.entries(usual))
   const put = ([name = '', ...values]: readonly string[]) => {
@@ -83,7 +90,7 @@ export function redisServer(version: string) {
     const server = new Server(process)
     const redis = new Redis(server, settings, version)
     const port = Number(settings.get('port'))
-    /** Commands that come line by line, by their clients. */
+    /** The incomplete RESP command that each client has sent so far, keyed by session. */
     const begun = new Map<string, string>()
     const isFree = server.listen(port, {
       name: 'redis',
@@ -135,14 +142,14 @@ export function redisServer(version: string) {
   }
 }
 
-/** A server with its data, and what each of its clients has said of itself. */
+/** A Redis server: its data, its settings and the state of each client. */
 class Redis {
   readonly #server: Server
   readonly #settings: Map<string, string>
   readonly #version: string
   readonly #store: Store
   readonly #began: number
-  /** By session: its database, and whether it has told the password. */
+  /** Each client's selected database and authentication state, keyed by session. */
   readonly #clients = new Map<string, { database: number; isKnown: boolean }>()
   readonly #replicas = new Set<string>()
   onShutdown = () => {}
@@ -170,6 +177,7 @@ class Redis {
     return this.#server.process.files.write(this.#file, head + this.#store.dump()).ok
   }
 
+  /** Runs a client's command and returns the RESP reply: Redis's `processCommand`. */
   answer(session: string, words: readonly string[]): string | Future<string> {
     const [name = '', ...args] = words
     if (name === '') return ''
@@ -192,7 +200,7 @@ class Redis {
     return encode(reply)
   }
 
-  /** What a replica has is what its primary has: it is asked for it. */
+  /** Forwards a read to the primary. A simulated replica has no copy of the data. */
   #fromPrimary(primary: string, words: readonly string[]): Future<string> {
     const [host = '', port] = primary.split(' ')
     const reply = new Future<string>()
@@ -206,7 +214,10 @@ class Redis {
     return reply
   }
 
-  /** What is about the server and not its data; `none` for all else. */
+  /**
+   * Runs a command that concerns the server or the connection, such as `AUTH` or `INFO`. Returns
+   * `none` for data commands.
+   */
   #own(name: string, args: readonly string[], client: { isKnown: boolean }): Reply | 'none' {
     const password = this.#settings.get('requirepass')
     if (name === 'auth') {
@@ -316,7 +327,10 @@ const clientsMax = 1_000
 
 const redisUser = { uid: 999, gid: 999 }
 
-/** Flags alone are the server's; it does not run as root. */
+/**
+ * The redis image's `docker-entrypoint.sh`: passes flags or a `.conf` file to `redis-server`, and
+ * switches from root to the `redis` user.
+ */
 export function* redisEntrypoint(process: Process): Task<number> {
   const { args, files } = process
   const given = args.slice(1)
