@@ -4,12 +4,12 @@ import type { Reply } from './resp'
 
 type Value = string | string[] | Map<string, string> | Set<string> | SortedSet
 
-/** Members with their scores. */
+/** A Redis sorted set: maps each member to its score. */
 class SortedSet extends Map<string, number> {}
 
 interface Entry {
   value: Value
-  /** By the wall clock. */
+  /** The wall-clock time at which the key expires. Undefined if it never expires. */
   until?: Micros | undefined
 }
 
@@ -25,12 +25,12 @@ class WrongType extends Error {}
 
 type Command = (store: Store, args: readonly string[]) => Reply
 
-/** The data of one server. */
+/** The keyspace of one Redis server, with all its numbered databases. */
 export class Store {
   readonly #databases: Map<string, Entry>[] = []
   readonly now: () => Micros
   database = 0
-  /** Counts what was written. */
+  /** The number of write commands that have run, like Redis's `server.dirty`. */
   changes = 0
 
   constructor(now: () => Micros) {
@@ -46,7 +46,10 @@ export class Store {
     return entries
   }
 
-  /** What is there and has not expired. */
+  /**
+   * Returns a key's entry in the selected database. Undefined if the key is missing or has expired,
+   * in which case it is deleted.
+   */
   find(key: string): Entry | undefined {
     const entry = this.entries.get(key)
     if (entry?.until === undefined || entry.until > this.now()) return entry
@@ -58,7 +61,10 @@ export class Store {
     return [...this.entries.keys()].filter((key) => this.find(key))
   }
 
-  /** The value if it is of the kind; a new one when there is none. */
+  /**
+   * Returns a key's value, and creates an empty one if the key is missing. Throws `WrongType` if
+   * the value has another type.
+   */
   of<T extends Value>(key: string, kind: new () => T): T {
     const entry = this.find(key)
     if (entry && !(entry.value instanceof kind)) throw new WrongType()
@@ -78,7 +84,7 @@ export class Store {
     this.entries.set(key, { value, until })
   }
 
-  /** Empty lists and sets are no keys. */
+  /** Deletes a key if its list, set or hash is empty, as Redis does. */
   tidy(key: string): void {
     const value = this.entries.get(key)?.value
     const size = Array.isArray(value) ? value.length : typeof value === 'object' ? value.size : 1
@@ -113,7 +119,7 @@ export class Store {
     }
   }
 
-  /** As it is kept in a file. */
+  /** Serializes all databases as JSON, for the dump file. */
   dump(): string {
     return JSON.stringify(
       this.#databases.map((entries) =>
@@ -170,7 +176,10 @@ function add(store: Store, key: string, by: number): Reply {
   return sum
 }
 
-/** From `first` to `last`, both included; negative ones count from the end. */
+/**
+ * Returns the elements from index `first` to `last`, inclusive. Negative indexes count from the
+ * end.
+ */
 function part<T>(list: readonly T[], first: string, last: string): T[] {
   const at = (text: string) => (Number(text) < 0 ? list.length + Number(text) : Number(text))
   return list.slice(Math.max(0, at(first)), at(last) + 1)
@@ -196,7 +205,10 @@ const pairs = (args: readonly string[]) =>
 
 const many = Number.POSITIVE_INFINITY
 
-/** How many words each takes, what it does, and whether it writes. */
+/**
+ * The Redis data commands, each with its minimum and maximum argument count, its handler, and
+ * whether it writes.
+ */
 const commands: {
   readonly [name: string]: readonly [least: number, most: number, run: Command, writes?: true]
 } = {

@@ -1,7 +1,10 @@
 import { formatDistinguishedName, parseCertificate } from '../../codecs/x509'
 import type { Certificate } from '../../net/network'
 
-/** What a server shows over TLS: the certificate of its file, or one that it made for itself. */
+/**
+ * Returns the certificate that a server presents over TLS: the one in its PEM file, or a
+ * self-signed one if the file can't be parsed.
+ */
 export function certificateIn(pem: string, hostname: string): Certificate {
   const read = parseCertificate(pem)
   if (!read) {

@@ -5,17 +5,23 @@ import type { Process, Program } from '../../shell/process'
 import { pathOf, textAnswer } from './http'
 import { begin, Server } from './server'
 
-/** What somebody told of a program that is not known here. */
+/** The user's description of how an unknown image behaves, from the `describeImage` lab command. */
 export interface ToldProgram {
   readonly ports: readonly number[]
-  /** By path; the longest one that a request's begins with counts. */
+  /**
+   * The HTTP responses, keyed by path. The longest path that is a prefix of the request's path
+   * wins.
+   */
   readonly answers: {
     readonly [path: string]: { readonly status?: number; readonly text?: string }
   }
   readonly startMicros: Micros
-  /** Printed once it listens. */
+  /** The text that the program prints once it is listening. */
   readonly logs: string
-  /** Missing: it runs until it is told to end. */
+  /**
+   * How long the program runs before it exits with `exitCode`. If undefined, it runs until it
+   * receives a signal.
+   */
   readonly runMicros?: Micros
   readonly exitCode: number
   readonly memoryBytes: number
@@ -23,7 +29,7 @@ export interface ToldProgram {
 
 const mebibyte = 2 ** 20
 
-/** Does what was told of it, and nothing else. */
+/** Creates a program that behaves exactly as the user described it. */
 export function describedProgram(told: ToldProgram): Program {
   const { ports, startMicros, memoryBytes, runMicros, exitCode } = told
   return function* (process) {
@@ -70,7 +76,10 @@ function isWithin(asked: string, path: string): boolean {
   return asked === path || asked.startsWith(path.endsWith('/') ? path : `${path}/`)
 }
 
-/** `$HOSTNAME` and `${HOSTNAME}`; what the container has no value for stays as it is. */
+/**
+ * Expands environment variables such as `$HOSTNAME` and `${HOSTNAME}`. References to unset
+ * variables stay unchanged.
+ */
 function withVariables(text: string, { variables }: Process): string {
   return text.replace(
     /\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\})/g,

@@ -3,8 +3,8 @@ import type { Program } from '../../shell/process'
 import { goOnAs } from './execute'
 
 /**
- * The usual script before a program: what is a command is run, and all else are words for the image's
- * own program.
+ * Creates a typical `docker-entrypoint.sh`. If the first argument is an executable, the script runs
+ * it. Otherwise it passes all arguments to the program `name`.
  */
 export function entrypointOf(name: string, ...first: readonly string[]): Program {
   return (process) => {

@@ -7,7 +7,10 @@ import { isoTime } from './times'
 
 const version = '3.6.5'
 
-/** A store of keys for `etcdctl`. */
+/**
+ * A minimal `etcd` binary for users' pods: an in-memory key-value store for `etcdctl`. It is
+ * unrelated to the cluster's own etcd.
+ */
 export function* etcd(process: Process): Task<number> {
   const { computer, args } = process
   if (args.includes('--version')) {

@@ -5,7 +5,10 @@ import { findExecutable } from '../../shell/execute'
 import type { Process, ProcessImage } from '../../shell/process'
 import { noInput, outputTo } from '../../shell/streams'
 
-/** Goes on as the command, as `exec "$@"` at the end of an entrypoint does, perhaps as somebody else. */
+/**
+ * Replaces the process with a command, like `exec "$@"` at the end of an entrypoint script. With
+ * `user`, the command runs as that user.
+ */
 export function* goOnAs(process: Process, args: readonly string[], user?: User): Task<number> {
   const { computer, variables, input, output, errors } = process
   const files = user ? process.files.copy(user) : process.files
@@ -19,7 +22,9 @@ export function* goOnAs(process: Process, args: readonly string[], user?: User):
   return found.code
 }
 
-/** Runs a command as a child, with this process's own streams, and waits for its end. */
+/**
+ * Runs a command as a child process that inherits the standard streams, and returns its exit code.
+ */
 export function* runChild(process: Process, args: readonly string[]): Task<number> {
   const { computer, files, variables, input, output, errors, pid } = process
   const found = findExecutable(computer, files, variables, args)
@@ -38,7 +43,10 @@ export function* runChild(process: Process, args: readonly string[]): Task<numbe
   return child.exited.value as number
 }
 
-/** Runs a command apart from this process, and gives all that it printed. */
+/**
+ * Runs a command as a child process, and resolves with its combined stdout and stderr and its exit
+ * code.
+ */
 export function captured(
   process: Process,
   args: readonly string[],

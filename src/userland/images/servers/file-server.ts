@@ -5,7 +5,7 @@ import { goNotFound, pathOf, textAnswer } from './http'
 import { mimeType } from './mime'
 import { httpTime } from './times'
 
-/** Serves a folder as `http.FileServer` of Go does. */
+/** Creates a handler that serves a directory, like Go's `http.FileServer`. */
 export function fileServer(files: UserFiles, root: string) {
   return (request: HttpRequest): HttpResponse => {
     const path = pathOf(request)

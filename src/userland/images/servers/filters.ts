@@ -5,7 +5,10 @@ import { bytesOf } from '../../files/bytes'
 import type { Process } from '../../shell/process'
 import { readAll } from '../../shell/streams'
 
-/** Puts variables of the environment into what it reads; with a list, only those. */
+/**
+ * GNU `envsubst`: substitutes environment variables in stdin. If an argument lists variables, only
+ * those are substituted.
+ */
 export function* envsubst(process: Process): Task<number> {
   const { args, variables, input } = process
   const wanted = args[1] === undefined ? undefined : new Set(args[1].match(/\w+/g))
@@ -19,7 +22,10 @@ export function* envsubst(process: Process): Task<number> {
   return 0
 }
 
-/** `htpasswd -nb user password`, or `-bc file user password`. */
+/**
+ * Apache's `htpasswd`, in the forms `htpasswd -nb user password` and `htpasswd -bc file user
+ * password`.
+ */
 export function* htpasswd(process: Process): Task<number> {
   const { args, files, computer } = process
   const flags = args.filter((arg) => /^-\w+$/.test(arg)).join('')

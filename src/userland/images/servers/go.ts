@@ -1,3 +1,5 @@
+// Helpers that imitate Go's standard library (`flag`, `net/http`, `log` and `net`) for simulated Go
+// programs.
 import type { Future, Task } from '../../../sim/task'
 import type { HttpRequest, HttpResponse, NetworkError } from '../../net/network'
 import type { Process } from '../../shell/process'
@@ -5,9 +7,13 @@ import { goNotFound, pathOf } from './http'
 import type { Server } from './server'
 import { slashTime } from './times'
 
-/** Flags as programs in Go take them: `-name=value`, `--name value`, and `--name` for what is true. */
+/**
+ * Parses flags like Go's `flag` package: `-name=value` or `--name value`. The boolean flags that
+ * `switches` lists take no separate value.
+ */
 export class GoFlags {
   readonly #given = new Map<string, string>()
+  /** The positional arguments. */
   readonly rest: string[] = []
 
   constructor(args: readonly string[], switches = '') {
@@ -26,6 +32,7 @@ export class GoFlags {
     return this.#given.get(name) ?? usual
   }
 
+  /** Returns the trailing digits of a flag's value as a number, so that `:8080` yields 8080. */
   number(name: string, usual: number): number {
     const value = Number(/\d+$/.exec(this.text(name))?.[0])
     return Number.isNaN(value) || !this.#given.has(name) ? usual : value
@@ -38,16 +45,20 @@ export class GoFlags {
 
 export interface Asked {
   readonly request: HttpRequest
-  /** The address that asks. */
+  /** The client's IP address. */
   readonly from: string
   readonly path: string
 }
 
-/** Answers by path; one that ends with a slash takes all below it, as Go's own server has it. */
+/**
+ * HTTP handlers keyed by path. A path that ends with a slash also matches everything under it, as
+ * in Go's `http.ServeMux`.
+ */
 export type Routes = {
   readonly [path: string]: (asked: Asked) => HttpResponse | Future<HttpResponse>
 }
 
+/** Creates an HTTP handler that dispatches by path, and responds with 404 if no route matches. */
 export function routed(routes: Routes) {
   const folders = Object.keys(routes)
     .filter((path) => path.endsWith('/'))
@@ -59,18 +70,19 @@ export function routed(routes: Routes) {
   }
 }
 
-/** A line of Go's `log`. */
+/** Writes a timestamped line to stderr, like Go's `log.Print`. */
 export function goLog(server: Server, text: string): void {
   server.complain(`${slashTime(server.process.computer.now())} ${text}\n`)
 }
 
-/** What Go says of a port that another has. */
+/** Prints Go's error for a port that is already in use, and returns exit code 1. */
 export function* bindFault(process: Process, port: number): Task<number> {
   const time = slashTime(process.computer.now())
   yield* process.errors.write(`${time} listen tcp :${port}: bind: address already in use\n`)
   return 1
 }
 
+/** Formats a network error as Go's `net.Dial` reports it. */
 export function dialFault(fault: NetworkError, host: string, port: number, address = host): string {
   const place = `dial tcp ${address}:${port}`
   if (fault === 'name') return `dial tcp: lookup ${host}: no such host`

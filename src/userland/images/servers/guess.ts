@@ -6,15 +6,19 @@ import { begin, Server } from './server'
 import { slashTime } from './times'
 
 const taskSeconds = 5
-/** Where programs listen that do not say it: those that are free are taken. */
+/**
+ * The ports that a guessed server tries if neither the pod nor `PORT` names one. Ports that are in
+ * use are skipped.
+ */
 const usualPorts = [80, 3000, 4000, 5000, 8000, 8080, 9000]
 
-/** The program that the user told of, among those of an image. */
+/** The key of the user-described program in an image's `programs`. */
 export const toldName = 'told'
 
 /**
- * Runs in the place of a program that nobody described: a server on the ports that the pod declares,
- * or work that comes to its end. It says of itself that it is a guess.
+ * Stands in for an unknown program, unless the user has described it. Runs as a generic server on
+ * the pod's declared ports, or as a short batch job that succeeds. Its output states that it is
+ * simulated.
  */
 export function* guess(process: Process): Task<number> {
   const { computer } = process

@@ -3,7 +3,7 @@ import type { HttpRequest, HttpResponse } from '../../net/network'
 
 type Headers = { readonly [name: string]: string }
 
-/** By how a page begins, Go's servers know it from a text. */
+/** Matches the start of an HTML document, like Go's `http.DetectContentType`. */
 const page =
   /^\s*<(!doctype html|html|head|script|iframe|h1|div|font|table|a|style|title|b|body|br|p|!--)[\s>]/i
 
@@ -18,17 +18,17 @@ export function jsonAnswer(value: unknown, status = 200): HttpResponse {
   return { status, headers, body: bytesOf(JSON.stringify(value)) }
 }
 
-/** What Go's own server says of a path that nobody serves. */
+/** The response of Go's `http.NotFound`, for a path without a handler. */
 export const goNotFound: HttpResponse = textAnswer('404 page not found\n', 404, {
   'X-Content-Type-Options': 'nosniff',
 })
 
-/** The path as it was meant, without its query. */
+/** Returns a request's percent-decoded path, without the query string. */
 export function pathOf(request: HttpRequest): string {
   return unescaped(request.path.split('?')[0] ?? '/')
 }
 
-/** The first value of each name in the query, or in a form that was sent. */
+/** Returns the first value of each parameter in a request's form body and query string. */
 export function queryOf(request: HttpRequest): Map<string, string> {
   const [, ...rest] = request.path.split('?')
   const isForm = request.headers['content-type']?.startsWith('application/x-www-form-urlencoded')
@@ -43,7 +43,7 @@ export function queryOf(request: HttpRequest): Map<string, string> {
   return values
 }
 
-/** `%20` and the like become text; what is no escape stays. */
+/** Decodes percent-escapes such as `%20`. Invalid escapes stay unchanged. */
 function unescaped(text: string): string {
   if (!text.includes('%')) return text
   return textOf(
@@ -53,7 +53,10 @@ function unescaped(text: string): string {
   )
 }
 
-/** A port of the client's: nobody can ask for it, but many logs show it. */
+/**
+ * Makes up an ephemeral source port for a client. The simulated network doesn't expose one, but
+ * many servers log it.
+ */
 export function clientPort(from: string, count: number): number {
   return 32_768 + ((from.length * 7919 + count * 2) % 28_232)
 }

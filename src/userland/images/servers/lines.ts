@@ -2,7 +2,10 @@ import type { Task } from '../../../sim/task'
 import { textOf } from '../../files/bytes'
 import type { Input } from '../../shell/streams'
 
-/** Gives one line after the other, without its end; undefined when there are no more. */
+/**
+ * Returns a function that reads the input's next line, without its line ending. That function
+ * returns undefined at end of input.
+ */
 export function lines(input: Input): () => Task<string | undefined> {
   let rest = ''
   let isOver = false

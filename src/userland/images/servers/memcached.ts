@@ -8,11 +8,14 @@ const secondsMax = 2_592_000
 interface Item {
   readonly flags: string
   readonly value: string
-  /** By the wall clock; missing: for ever. */
+  /** The wall-clock time at which the item expires. Undefined if it never expires. */
   readonly until: number | undefined
 }
 
-/** Speaks memcached's text protocol, as `nc` and `telnet` send it line by line. */
+/**
+ * A memcached server that implements the text protocol, one line at a time, as `nc` and `telnet`
+ * send it.
+ */
 export function* memcached(process: Process): Task<number> {
   const { args, computer } = process
   if (/^(-V|--version)$/.test(args[1] ?? '')) {
@@ -22,7 +25,10 @@ export function* memcached(process: Process): Task<number> {
   const port = Number(args[args.indexOf('-p') + 1]) || 11_211
   yield* begin(process, 8, 20)
   const items = new Map<string, Item>()
-  /** A line that announces a value, by session: the value is the next one. */
+  /**
+   * The storage command (such as `set`) that is waiting for its value on the next line, keyed by
+   * session.
+   */
   const awaited = new Map<string, readonly string[]>()
   const find = (key: string) => {
     const item = items.get(key)

@@ -19,7 +19,10 @@ const types: { readonly [ending: string]: string } = {
   zip: 'application/zip',
 }
 
-/** By the end of the name; undefined when that tells nothing. */
+/**
+ * Returns the MIME type for a path's file extension. Undefined if the extension is missing or
+ * unknown.
+ */
 export function mimeType(path: string): string | undefined {
   return types[/\.(\w+)$/.exec(path)?.[1]?.toLowerCase() ?? '']
 }

@@ -9,18 +9,30 @@ export interface PlainServer {
   readonly ports: readonly number[]
   readonly memoryMiB?: number
   readonly startMillis?: number
-  /** Written to `stderr` when it is up. */
+  /** The message that the server writes to stderr once it is listening. */
   readonly started?: string
-  /** Files that it must find, and what it says without one. */
+  /**
+   * The files that the server requires, each with the error that it prints if the file is missing.
+   */
   readonly needs?: readonly (readonly [path: string, text: string])[]
-  /** Variables without which it ends, and what it says then. */
+  /**
+   * The environment variables that the server requires, each with the error that it prints if the
+   * variable is unset.
+   */
   readonly wants?: readonly (readonly [name: string, text: string])[]
+  /** The exit code after a termination signal. Defaults to 0. */
   readonly exitCode?: number
-  /** What it answers; else it only accepts connections. */
+  /**
+   * Creates the handlers for the server's ports. By default the server accepts connections and
+   * responds to HTTP with 404.
+   */
   readonly service?: (process: Process) => Omit<PortService, 'name'>
 }
 
-/** A server of which only its ports, its words and its needs are described. */
+/**
+ * Creates a placeholder server that is defined only by its ports, its messages and its startup
+ * requirements.
+ */
 export function plainServer(about: PlainServer): Program {
   const { name, ports, memoryMiB = 20, startMillis = 200, started, needs = [], wants = [] } = about
   return function* (process) {

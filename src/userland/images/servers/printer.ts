@@ -2,8 +2,9 @@ import type { Program } from '../../shell/process'
 import { guess, toldName } from './guess'
 
 /**
- * A tool of which only the version is known. With `runs`, it runs programs, and one that it is given is
- * guessed; else it says that what it does is not simulated.
+ * Creates a tool that can only print its version. For other arguments it reports that it is not
+ * simulated. With `runsPrograms`, as for `java`, it guesses the behavior of the program that it was
+ * asked to run.
  */
 export function printer(version: string, runs = false): Program {
   return function* (process) {

@@ -4,7 +4,10 @@ import { jsonAnswer, pathOf, textAnswer } from './http'
 
 type Fields = { readonly [name: string]: unknown }
 
-/** Elasticsearch's API, as far as an index or two: documents are put, got, found and deleted. */
+/**
+ * Creates a handler for a small subset of Elasticsearch's REST API: creating indices, and indexing,
+ * getting, listing and deleting documents.
+ */
 export function searchIndex(version: string, hostname: string, cluster: string) {
   const indices = new Map<string, Map<string, Fields>>()
   let count = 0

@@ -1,6 +1,9 @@
 import type { Process } from '../../shell/process'
 
-/** A variable, or the content of the file that `NAME_FILE` names. */
+/**
+ * Returns the environment variable `name`, or else the content of the file that `<name>_FILE`
+ * names. Empty if neither is set.
+ */
 export function secretOf({ variables, files }: Process, name: string): string {
   const path = variables.get(`${name}_FILE`)
   const read = path === undefined ? undefined : files.read(path)

@@ -11,8 +11,8 @@ type Event =
   | { readonly kind: 'do'; readonly work: () => Task<void> }
 
 /**
- * A process that answers others until something ends it. Answers are given as questions come; what
- * is printed with them is written by the process itself, in its own time.
+ * The main loop of a server process. Request handlers run as requests arrive and can't block, so
+ * their output and any slow work are queued, and the process runs that queue in order.
  */
 export class Server {
   readonly process: Process
@@ -23,7 +23,7 @@ export class Server {
     this.process = process
   }
 
-  /** False when another has the port. */
+  /** Listens on a port. Returns false if the port is already in use. */
   listen(port: number, service: PortService): boolean {
     const { computer, pid } = this.process
     if (!computer.network.listen(port, pid, service)) return false
@@ -39,7 +39,10 @@ export class Server {
     this.#events.send({ kind: 'complain', bytes: bytesOf(text) })
   }
 
-  /** What takes time: it is done one after the other, apart from the answers. */
+  /**
+   * Queues work that takes time. Queued work runs sequentially in the main loop, outside the
+   * request handlers.
+   */
   do(work: () => Task<void>): void {
     this.#events.send({ kind: 'do', work })
   }
@@ -48,7 +51,10 @@ export class Server {
     this.#events.send({ kind: 'end', code })
   }
 
-  /** Ends with the code when one of the signals comes, after the time that it needs for that. */
+  /**
+   * Makes the server exit with `code` when it receives one of the signals, after a shutdown delay
+   * of `afterMillis`.
+   */
   endBy(signals: readonly Signal[], code: number, afterMillis = 0, tell?: () => void): void {
     for (const signal of signals) {
       this.process.handle(signal, () => {
@@ -62,7 +68,9 @@ export class Server {
     }
   }
 
-  /** Serves until the end; gives the exit code. */
+  /**
+   * Runs the server's main loop until it exits, then closes its ports and returns the exit code.
+   */
   *run(): Task<number> {
     try {
       for (;;) {
@@ -85,7 +93,10 @@ export class Server {
   }
 }
 
-/** Holds memory and takes the time that a program needs until it is up. */
+/**
+ * Simulates a program's startup: charges its memory to the container and waits for its startup
+ * time.
+ */
 export function* begin(process: Process, memoryMiB: number, startMillis: number): Task<void> {
   process.computer.chargeMemory(memoryMiB * 1_048_576)
   yield* wait(process.computer.sleep(millis(startMillis)))

@@ -6,7 +6,7 @@ import { clientPort, textAnswer } from './http'
 import { begin, Server } from './server'
 import { slashTime } from './times'
 
-/** Waits for its end. */
+/** The Kubernetes `pause` binary: sleeps until it receives SIGINT or SIGTERM. */
 export function* pauseProgram(process: Process): Task<number> {
   const server = new Server(process)
   server.endBy(['INT', 'TERM'], 0, 0, () =>
@@ -15,7 +15,10 @@ export function* pauseProgram(process: Process): Task<number> {
   return yield* server.run()
 }
 
-/** What a small server's text may tell. */
+/**
+ * The request and the server's details, from which a `textServer` builds its response and its log
+ * line.
+ */
 export interface Visit {
   readonly hostname: string
   readonly address: string
@@ -28,22 +31,35 @@ export interface Visit {
 
 export interface TextServer {
   readonly port: number
-  /** Of a flag, or of a variable, that gives another port. */
+  /**
+   * The name of a flag that overrides the default port. It takes precedence over the environment
+   * variable `portVariable`.
+   */
   readonly portFlag?: string
   readonly portVariable?: string
+  /** Returns the response body, or a complete response. */
   readonly text: (visit: Visit) => string | HttpResponse
+  /** The `Content-Type` of a body that `text` returns. By default it is detected from the body. */
   readonly type?: string
-  /** What it says when it serves; `PORT` stands for the port. */
+  /**
+   * The message that the server logs once it is listening. `PORT` is replaced with the port number.
+   */
   readonly started?: string
-  /** What it says of each request, after the time. */
+  /** Formats the access log line for a request, without the timestamp. */
   readonly access?: (visit: Visit) => string
   readonly memoryMiB?: number
   readonly startMillis?: number
-  /** It ends with 0 when it is asked to; else as Go's runtime does. */
+  /**
+   * Whether the server exits with 0 on SIGTERM or SIGINT. Otherwise it exits with 2, like a Go
+   * program that doesn't handle them.
+   */
   readonly isGraceful?: boolean
 }
 
-/** A server that answers every path in one way: what most examples are. */
+/**
+ * Creates an HTTP server with a single handler for all paths, which is enough for most sample
+ * images.
+ */
 export function textServer(about: TextServer): Program {
   return function* (process) {
     const { computer, variables } = process
@@ -65,13 +81,14 @@ export function textServer(about: TextServer): Program {
     }
     if (!server.listen(port, { name: 'server', http })) return yield* bindFault(process, port)
     if (about.started) server.complain(`${time()} ${about.started.replace('PORT', String(port))}\n`)
-    // Go's runtime ends by these signals even as the first process.
+    // Go's runtime installs its own handlers, so SIGTERM and SIGINT terminate the program even as
+    // PID 1.
     server.endBy(['TERM', 'INT'], about.isGraceful ? 0 : 2, 5)
     return yield* server.run()
   }
 }
 
-/** `10.0.0.1:43210`. */
+/** Returns the client's address with a made-up port, such as `10.0.0.1:43210`. */
 export function remote({ from, request }: Visit): string {
   return `${from}:${clientPort(from, request.path.length)}`
 }

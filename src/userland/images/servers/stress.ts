@@ -12,7 +12,10 @@ const units: { readonly [unit: string]: number } = {
 }
 const usualBytes = 256 * 1_048_576
 
-/** `stress --vm 1 --vm-bytes 250M`, and vish's with `-mem-total 100Mi`: takes what it is told. */
+/**
+ * The `stress` tool (`stress --vm 1 --vm-bytes 250M`) and its `vish/stress` variant (`-mem-total
+ * 100Mi`). Allocates the requested memory, and holds it until a timeout or a signal.
+ */
 export function* stress(process: Process): Task<number> {
   const args = process.args.slice(1)
   const value = (pattern: RegExp) => {

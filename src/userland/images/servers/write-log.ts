@@ -2,8 +2,8 @@ import { bytesOf } from '../../files/bytes'
 import type { Server } from './server'
 
 /**
- * Adds lines to a log file. Images make it a link to what the container prints; a volume in its place
- * makes it a file that others can read.
+ * Appends to a log file. Images usually symlink the file to stdout or stderr. If a volume is
+ * mounted over its directory, it is a regular file that other containers can read.
  */
 export function writeLog(server: Server, path: string, text: string): void {
   const { files } = server.process

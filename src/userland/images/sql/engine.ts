@@ -1,10 +1,11 @@
+// A small in-memory SQL engine that the simulated PostgreSQL, MySQL and MariaDB servers share.
 import { refuse } from './fault'
 import { Parser } from './parser'
 import { select } from './select'
 import { type Column, type Databases, newDatabase, type Result, type Table } from './tables'
 import { Expressions, type Row, type Surroundings, type Value } from './values'
 
-/** One client's view of the data. */
+/** A client's SQL session: the server's databases, and which of them is selected. */
 export interface Session extends Surroundings {
   database: string
   readonly databases: Databases
@@ -12,11 +13,11 @@ export interface Session extends Surroundings {
 
 const nothing: Row = new Map()
 
-/** Good SQL, but more than a table or two needs. */
+/** Matches the first keyword of statements that are valid SQL but are not simulated. */
 const notHere =
   /^(analyze|call|checkpoint|cluster|comment|copy|declare|do|execute|explain|listen|lock|merge|notify|optimize|prepare|reindex|replace|revoke|savepoint|vacuum|with)$/
 
-/** Does what a statement says; throws what is wrong with it. */
+/** Executes one SQL statement. Throws `SqlError` if the statement is invalid or fails. */
 export function execute(session: Session, sql: string): Result {
   const parser = new Parser(sql, !session.isMysql)
   const verb = parser.next()

@@ -1,4 +1,7 @@
-/** What is wrong with a statement, in words that each server has of its own. */
+/**
+ * The reason why a SQL statement failed. Each client formats it as its own database's error
+ * message.
+ */
 export type Cause =
   | { readonly kind: 'syntax'; readonly near: string; readonly rest: string; readonly at: number }
   | { readonly kind: 'no table' | 'no column'; readonly name: string; readonly at: number }

@@ -1,7 +1,7 @@
 import { refuse } from './fault'
 import { type Token, tokensOf } from './tokens'
 
-/** Goes through the words of one statement. */
+/** A cursor over the tokens of one SQL statement. */
 export class Parser {
   readonly sql: string
   readonly #tokens: readonly Token[]
@@ -22,7 +22,9 @@ export class Parser {
     return token
   }
 
-  /** Steps over all these words if they come next. */
+  /**
+   * Consumes the keywords or symbols if all of them come next, in order. Returns whether they did.
+   */
   take(...words: readonly string[]): boolean {
     const isNext = words.every((word, i) => {
       const token = this.#tokens[this.#at + i]
@@ -51,7 +53,10 @@ export class Parser {
     return refuse({ kind: 'syntax', near: raw, rest: this.sql.slice(at), at })
   }
 
-  /** Passes over what changes nothing here, up to one of the words, outside of brackets. */
+  /**
+   * Skips tokens up to the first of `ends` that is outside parentheses, and returns the skipped
+   * source text.
+   */
   skipTo(...ends: readonly string[]): string {
     const from = this.peek.at
     let to = from

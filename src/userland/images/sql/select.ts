@@ -12,13 +12,17 @@ import {
 type Find = (name: string, at: number) => Table
 
 interface Field {
+  /**
+   * The column's name. For an unaliased expression, it is PostgreSQL's name and MySQL's name,
+   * separated by a NUL.
+   */
   readonly name: string
   readonly value: Expression
 }
 
 const ends = ['from', 'where', 'group', 'order', 'limit', 'offset', 'having', 'union']
 
-/** `SELECT`, with joins, groups, an order and a limit. */
+/** Parses and executes a `SELECT`, with joins, `GROUP BY`, `HAVING`, `ORDER BY` and `LIMIT`. */
 export function select(about: Surroundings, parser: Parser, find: Find): Result {
   const isDistinct = parser.take('distinct')
   const expressions = new Expressions(parser, about)
@@ -41,7 +45,7 @@ export function select(about: Surroundings, parser: Parser, find: Find): Result 
   let output = kept.map((group) => {
     const row = group[0] ?? new Map<string, Value>()
     const values = fields.map(({ value }) => value(row, group))
-    // An order may name what the statement itself has named.
+    // `ORDER BY` can refer to the aliases in the select list.
     const seen = new Map([
       ...row,
       ...fields.map(({ name }, i) => [name, values[i] as Value] as const),
@@ -169,7 +173,10 @@ function allOf(names: readonly string[]): readonly Field[] {
   }))
 }
 
-/** Without keys, every row stands for itself, unless a function wants to see all of them. */
+/**
+ * Groups rows by the `GROUP BY` keys. Without keys, each row is its own group, unless an aggregate
+ * function makes all rows one group.
+ */
 function groupsOf(
   rows: readonly Row[],
   keys: readonly Expression[],

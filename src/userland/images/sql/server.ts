@@ -6,7 +6,9 @@ import { type Cause, SqlFault } from './fault'
 import { type Databases, dump, newDatabase, type Result, restore } from './tables'
 import { statementsOf } from './tokens'
 
-/** What a client asks, as text. */
+/**
+ * A SQL client's request, sent as JSON: the credentials, the database and the statements to run.
+ */
 export interface SqlQuestion {
   readonly user: string
   readonly password: string | undefined
@@ -14,19 +16,23 @@ export interface SqlQuestion {
   readonly sql: string
 }
 
-/** What comes of each statement, up to the first that fails. */
+/** A SQL server's response: the result of each statement, up to the first that fails. */
 export interface SqlAnswer {
   readonly results: readonly Result[]
+  /** The reason why a statement failed. Undefined if all statements succeeded. */
   readonly fault?: Cause
-  /** The statement that failed, and which it was. */
+  /** The text of the statement that failed. `line` is its line number in the request. */
   readonly statement?: string
   readonly line?: number
   readonly database: string
-  /** The client is not let in. */
+  /**
+   * The reason why the server rejected the connection, such as a wrong password. Undefined if it
+   * accepted the connection.
+   */
   readonly refused?: string
 }
 
-/** The data of a server of SQL, kept in a file of its data folder. */
+/** The databases of a SQL server, persisted in one file in its data directory. */
 export class SqlData {
   readonly #process: Process
   readonly #file: string

@@ -13,7 +13,7 @@ function widths({ columns, rows }: Sheet, cell: (value: Value) => string): numbe
   )
 }
 
-/** As psql draws it. */
+/** Formats a result set in psql's aligned format. */
 export function psqlTable(sheet: Sheet, cell: (value: Value) => string, title = ''): string {
   const { columns, rows } = sheet
   const wide = widths(sheet, cell)
@@ -42,7 +42,7 @@ export function psqlTable(sheet: Sheet, cell: (value: Value) => string, title = 
   return `${above}${head}\n${line}\n${body.map((row) => `${row}\n`).join('')}${count}\n\n`
 }
 
-/** As the client of MySQL draws it for people. */
+/** Formats a result set as the bordered table that the `mysql` client prints on a terminal. */
 export function mysqlTable(sheet: Sheet, cell: (value: Value) => string): string {
   const wide = widths(sheet, cell)
   const line = `+${wide.map((width) => '-'.repeat(width + 2)).join('+')}+\n`

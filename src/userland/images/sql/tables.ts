@@ -1,13 +1,16 @@
 import type { Value } from './values'
 
+/** A table column. Its fields are serialized by name into the database's data file. */
 export interface Column {
   readonly name: string
-  /** As it was written, in small letters. */
+  /** The column's SQL type as it was declared, in lowercase. */
   readonly type: string
   readonly isKey: boolean
+  /** Whether the column is `NOT NULL`. */
   readonly isNeeded: boolean
-  /** It gives numbers to rows that bring none. */
+  /** Whether the column auto-increments (`SERIAL`, `AUTO_INCREMENT` or `GENERATED`). */
   readonly counts: boolean
+  /** Evaluates the column's `DEFAULT` expression. Undefined if the column has none. */
   readonly initial?: () => Value
 }
 
@@ -15,15 +18,16 @@ export interface Table {
   readonly name: string
   readonly columns: Column[]
   rows: Value[][]
-  /** The last number that was given. */
+  /** The table's latest auto-increment value. */
   last: number
 }
 
 export type Databases = Map<string, Map<string, Table>>
 
 export interface Result {
-  /** `INSERT 0 1`. */
+  /** PostgreSQL's command tag for the statement, such as `INSERT 0 1`. */
   readonly tag: string
+  /** The number of affected rows. */
   readonly changed: number
   readonly columns?: readonly string[]
   readonly rows?: readonly (readonly Value[])[]
