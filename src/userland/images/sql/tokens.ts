@@ -1,7 +1,10 @@
-/** A word, a sign or a value of a statement, and where it stands. */
+/**
+ * A token of a SQL statement (a keyword or identifier, a literal or a symbol), with its offset in
+ * the statement.
+ */
 export interface Token {
   readonly kind: 'word' | 'text' | 'number' | 'sign' | 'end'
-  /** Words in small letters, unless they were quoted. */
+  /** The token's text without quotes. Unquoted keywords and identifiers are lowercased. */
   readonly text: string
   readonly raw: string
   readonly at: number
@@ -10,7 +13,10 @@ export interface Token {
 const pattern =
   /\s+|--[^\n]*|#[^\n]*|\/\*[\s\S]*?\*\/|('(?:[^']|'')*')|("[^"]*"|`[^`]*`)|(\d+(?:\.\d+)?)|([A-Za-z_][\w$]*(?:\.[A-Za-z_][\w$]*)?(?:\.\*)?)|(<>|!=|<=|>=|::|\|\||[^\s\w])/g
 
-/** `isAnsi`: double quotes are for names, and not for text as MySQL has it. */
+/**
+ * Splits a SQL statement into tokens. With `isAnsi`, double quotes delimit identifiers. Otherwise
+ * they delimit strings, as in MySQL.
+ */
 export function tokensOf(sql: string, isAnsi: boolean): readonly Token[] {
   const tokens: Token[] = []
   for (const match of sql.matchAll(pattern)) {
@@ -27,7 +33,7 @@ export function tokensOf(sql: string, isAnsi: boolean): readonly Token[] {
   return [...tokens, { kind: 'end', text: '', raw: '', at: sql.length }]
 }
 
-/** The statements of a text, without the semicolons between them. */
+/** Splits a SQL script into its statements, without the separating semicolons. */
 export function statementsOf(sql: string): readonly string[] {
   const parts = sql.match(/(?:'(?:[^']|'')*'|"[^"]*"|--[^\n]*|\$\$[\s\S]*?\$\$|[^;'"])+/g) ?? []
   return parts

@@ -4,17 +4,24 @@ import type { Parser } from './parser'
 
 export type Value = string | number | boolean | null
 
-/** Values by the names that a statement may use for them: `id`, and `t.id`. */
+/**
+ * A row's values, keyed by every name that a statement can use for a column, such as `id` and
+ * `t.id`.
+ */
 export type Row = ReadonlyMap<string, Value>
 
-/** What an expression gives for a row; for a group, functions such as `count` see all its rows. */
+/**
+ * A compiled SQL expression, which computes a value for a row. Aggregate functions such as `count`
+ * use all rows of the row's group.
+ */
 export type Expression = (row: Row, group: readonly Row[]) => Value
 
+/** The server and session values that SQL functions such as `version()` and `user()` return. */
 export interface Surroundings {
   readonly version: string
   readonly user: string
   readonly database: string
-  /** `2026-01-01 00:00:00`. */
+  /** Returns the current time, formatted as `2026-01-01 00:00:00`. */
   readonly now: () => string
   readonly isMysql: boolean
 }
@@ -90,11 +97,11 @@ const comparisons: { readonly [sign: string]: (order: number) => boolean } = {
   '>=': (order) => order >= 0,
 }
 
-/** Reads an expression; what binds least is read first. */
+/** A recursive descent parser for SQL expressions, with one method for each precedence level. */
 export class Expressions {
   readonly #parser: Parser
   readonly #about: Surroundings
-  /** A function over a group was read. */
+  /** Whether any parsed expression contains an aggregate function. */
   hasAggregate = false
 
   constructor(parser: Parser, about: Surroundings) {
