@@ -97,12 +97,12 @@ export function answerLabel(topic: Topic | undefined, sent: string, content: unk
   const { kind } = topic ?? {}
   const value = result.value as Partial<ApiResponse & EtcdResult<unknown> & { type: string }>
   if (kind === 'api' || kind === 'probe' || kind === 'traffic') {
-    const { given, type, error } = value as {
-      readonly given?: { readonly status: number }
+    const { response, type, error } = value as {
+      readonly response?: { readonly status: number }
       readonly type?: string
       readonly error?: string
     }
-    const status = given?.status ?? value.status
+    const status = response?.status ?? value.status
     return withTopic(
       status === undefined || type === 'failed' ? (error ?? 'no answer') : `${status}`,
       topic,
