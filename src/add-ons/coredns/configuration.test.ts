@@ -60,7 +60,7 @@ function server(text: string) {
     said: logs,
     asked: upstreamQueries,
     starts: startupHooks,
-    ask: query,
+    query,
     /** Returns the answer records as one string, or the response code if there are none. */
     resolve: (name: string, type?: string) => {
       const { answers, code } = query(name, type)
@@ -134,7 +134,7 @@ describe('plugins', () => {
   })
 
   it('file answers from a zone file', () => {
-    const { resolve, ask } = server('. {\n file /db corp.example\n forward . 1.1.1.1\n}')
+    const { resolve, query } = server('. {\n file /db corp.example\n forward . 1.1.1.1\n}')
     expect(resolve('www.corp.example.')).toBe(
       'www.corp.example. web.corp.example., web.corp.example. 10.3.0.2, web.corp.example. 10.3.0.3',
     )
@@ -142,7 +142,7 @@ describe('plugins', () => {
     expect(resolve('shop.apps.corp.example.')).toBe('shop.apps.corp.example. 10.3.0.9')
     expect(resolve('apps.corp.example.')).toBe('NOERROR')
     expect(resolve('gone.corp.example.')).toBe('NXDOMAIN')
-    expect(ask('ns.corp.example.').answers[0]?.ttl).toBe(60)
+    expect(query('ns.corp.example.').answers[0]?.ttl).toBe(60)
     expect(resolve('corp.example.', 'SOA')).toBe(
       'corp.example. ns.corp.example. admin.corp.example. 7 7200 3600 1209600 300',
     )
@@ -150,27 +150,27 @@ describe('plugins', () => {
   })
 
   it('cache stores responses until their TTL expires, except in disabled zones', () => {
-    const { ask, asked, advance } = server(`. {
+    const { query, asked, advance } = server(`. {
       cache 30 {
         disable success off.far
       }
       forward . 1.1.1.1
     }`)
-    expect(ask('a.far.').answers[0]?.ttl).toBe(30)
+    expect(query('a.far.').answers[0]?.ttl).toBe(30)
     advance(seconds(10))
-    expect(ask('a.far.').answers[0]?.ttl).toBe(20)
+    expect(query('a.far.').answers[0]?.ttl).toBe(20)
     expect(asked).toHaveLength(1)
     advance(seconds(21))
-    ask('a.far.')
-    ask('b.off.far.')
-    ask('b.off.far.')
+    query('a.far.')
+    query('b.off.far.')
+    query('b.off.far.')
     expect(asked).toHaveLength(4)
   })
 
   it('log and errors write log lines for queries', () => {
-    const { ask, said } = server('. {\n log\n errors\n forward . 1.1.1.1\n}')
-    ask('a.far.')
-    ask('dead.')
+    const { query, said } = server('. {\n log\n errors\n forward . 1.1.1.1\n}')
+    query('a.far.')
+    query('dead.')
     expect(said[0]).toMatch(
       /^INFO 10.244.0.5:4000 - 7 "A IN a.far. udp 40 false 512" NOERROR qr,rd,ra 44 0.0\d+s$/,
     )

@@ -26,7 +26,7 @@ interface Limits {
   readonly maxTtl: number
   readonly minTtl: number
   /** Zones whose responses are never cached. */
-  readonly off: readonly string[]
+  readonly disabledZones: readonly string[]
 }
 
 type Kind = 'success' | 'denial'
@@ -62,13 +62,13 @@ function settingsOf({ args, block }: Directive, keys: readonly ZoneKey[]) {
       capacity: defaultCapacity,
       maxTtl: hasTtl ? Number(first) : 3_600,
       minTtl: 5,
-      off: [],
+      disabledZones: [],
     },
     denial: {
       capacity: defaultCapacity,
       maxTtl: hasTtl ? Number(first) : 1_800,
       minTtl: 5,
-      off: [],
+      disabledZones: [],
     },
   }
   for (const option of block) {
@@ -82,14 +82,17 @@ function settingsOf({ args, block }: Directive, keys: readonly ZoneKey[]) {
         capacity: capacity ?? current.capacity,
         maxTtl: maxTtl ?? current.maxTtl,
         minTtl: minTtl ?? current.minTtl,
-        off: current.off,
+        disabledZones: current.disabledZones,
       }
     } else if (name === 'disable') {
       const [kind, ...zones] = values
       if (kind !== 'success' && kind !== 'denial') {
         throw new CorefileError(`cache type for disable must be "success" or "denial"`)
       }
-      limits[kind] = { ...limits[kind], off: zones.length > 0 ? zonesOf(zones, []) : ['.'] }
+      limits[kind] = {
+        ...limits[kind],
+        disabledZones: zones.length > 0 ? zonesOf(zones, []) : ['.'],
+      }
     } else if (!ignoredOptions.test(name)) unknownProperty(option)
   }
   return { zones: zonesOf(hasTtl ? args.slice(1) : args, keys), limits }
@@ -124,7 +127,7 @@ class ResponseCache {
   add({ name, type }: Query, reply: Reply): Reply {
     const isFailure = reply.code === 'SERVFAIL'
     const kind = reply.code === 'NOERROR' && reply.answers.length > 0 ? 'success' : 'denial'
-    const { capacity, maxTtl, minTtl, off: disabledZones } = this.#limits[kind]
+    const { capacity, maxTtl, minTtl, disabledZones } = this.#limits[kind]
     const ttl = ttlOf(reply, kind)
     const isCacheable = isFailure || (ttl !== undefined && /^(NOERROR|NXDOMAIN)$/.test(reply.code))
     if (!isCacheable || zoneOf(name, disabledZones) !== undefined) return reply

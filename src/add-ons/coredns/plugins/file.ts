@@ -94,7 +94,7 @@ class Zone {
   answer(query: Query, depth: number, fallback?: Handler): ReplyOrFuture {
     this.#reloadIfChanged()
     const { name, type } = query
-    const records = this.#of(name)
+    const records = this.#recordsFor(name)
     const authority = this.#records.filter((one) => one.type === 'SOA')
     if (records.length === 0) {
       const isEmptyNonTerminal = this.#records.some((one) => one.name.endsWith(`.${name}`))
@@ -113,7 +113,7 @@ class Zone {
   }
 
   /** Returns the records of a name, or else those of the closest matching wildcard. */
-  #of(name: string): readonly DnsRecord[] {
+  #recordsFor(name: string): readonly DnsRecord[] {
     const records = this.#records.filter((one) => one.name === name)
     if (records.length > 0) return records
     for (let at = name.indexOf('.'); at >= 0; at = name.indexOf('.', at + 1)) {

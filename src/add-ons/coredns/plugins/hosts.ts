@@ -31,7 +31,7 @@ export const hosts: Plugin = (lines, { keys, deps }, next) => {
   const line = onlyDirective(lines)
   const [file = defaultHostsFile, ...zoneArgs] = line.args
   const zones = zonesOf(zoneArgs, keys)
-  const { ttl, hasReverse, passesOn: fallthroughZones, own: inlineLines } = optionsOf(line)
+  const { ttl, hasReverse, fallthroughZones, inlineLines } = optionsOf(line)
   const inline = parseHosts(inlineLines.join('\n'))
   if (deps.read(file) === undefined)
     deps.log('WARNING', `plugin/hosts: File does not exist: ${file}`)
@@ -71,7 +71,7 @@ function optionsOf({ block }: Directive) {
     else if (name === '{') wrongArgCount(option)
     else inlineLines.push([name, ...args].join(' '))
   }
-  return { ttl, hasReverse, passesOn: fallthroughZones, own: inlineLines }
+  return { ttl, hasReverse, fallthroughZones, inlineLines }
 }
 
 function ttlOf({ args, last }: Statement): number {

@@ -39,7 +39,7 @@ interface RequestContext {
   readonly isSecure: boolean
   /** The endpoints tried so far, for the access log. */
   readonly triedEndpoints: string[]
-  readonly teller?: GatewayHopRecorder
+  readonly recorder?: GatewayHopRecorder
 }
 
 const triesMax = 3
@@ -78,8 +78,8 @@ export class GatewayProxy {
     const name = request.tls ?? hostOf(request.headers.host)
     const routes = selectListener(this.listenerRoutes.get(gateway) ?? [], port, name)
     const isSecure = routes?.listener.listener.protocol === 'HTTPS'
-    const teller = this.#recorderFor(incoming)
-    if (!routes) teller?.recordNoListener(port, 404)
+    const recorder = this.#recorderFor(incoming)
+    if (!routes) recorder?.recordNoListener(port, 404)
     // Reject TLS on a port without an HTTPS listener, and plain HTTP on an HTTPS listener.
     if (isSecure !== (request.tls !== undefined)) {
       return request.tls === undefined && routes
@@ -89,7 +89,7 @@ export class GatewayProxy {
     const startedAt = clock.monotonic()
     const candidate = routes && findMatch(routes, request)
     const triedEndpoints: string[] = []
-    if (routes && !candidate) teller?.recordNoRoute(404)
+    if (routes && !candidate) recorder?.recordNoRoute(404)
     const response =
       candidate === undefined
         ? plainTextResponse(404, 'no route matches')
@@ -97,7 +97,7 @@ export class GatewayProxy {
             port,
             isSecure,
             triedEndpoints,
-            ...(teller && { teller }),
+            ...(recorder && { recorder }),
           })
     const route = candidate?.route.object.metadata
     const durationMs = Math.round((clock.monotonic() - startedAt) / 1_000)
@@ -139,9 +139,9 @@ export class GatewayProxy {
     { request, from }: GatewayRequest,
     context: RequestContext,
   ): Task<HttpResponse> {
-    const { teller, triedEndpoints, ...listener } = context
+    const { recorder, triedEndpoints, ...listener } = context
     const respondDirectly = (response: HttpResponse) => {
-      teller?.recordMatch(candidate, undefined, { response })
+      recorder?.recordMatch(candidate, undefined, { response })
       return response
     }
     const { filters = [], backendRefs = [], timeouts } = candidate.rule
@@ -160,15 +160,15 @@ export class GatewayProxy {
     const target = this.#endpointsOf(candidate, backend)
     if (!target) {
       const error = this.snapshot && validateBackendRef(candidate.route, backend, this.snapshot)
-      teller?.recordMatch(candidate, service, {
+      recorder?.recordMatch(candidate, service, {
         reason: error?.message ?? `Service ${service} has no such port`,
       })
       return plainTextResponse(500, 'invalid backend')
     }
-    teller?.recordMatch(candidate, service)
+    recorder?.recordMatch(candidate, service)
     const upstream = { service, port: String(backend.port ?? ''), endpoints: target }
     if (target.length === 0) {
-      teller?.recordAttempt(upstream)
+      recorder?.recordAttempt(upstream)
       return plainTextResponse(503, 'no ready endpoint')
     }
     const all = [...filters, ...(backend.filters ?? [])]
@@ -195,7 +195,7 @@ export class GatewayProxy {
     backend: Backend,
     request: HttpRequest,
     read: Micros,
-    { triedEndpoints, teller }: RequestContext,
+    { triedEndpoints, recorder }: RequestContext,
   ): Task<HttpResponse> {
     const { endpoints } = backend
     const { network, env } = this.#deps
@@ -203,7 +203,9 @@ export class GatewayProxy {
     for (let count = 0; ; count++) {
       const endpoint = endpoints[count % endpoints.length] as Endpoint
       triedEndpoints.push(withPort(endpoint.host, endpoint.port))
-      const traced = teller ? { ...request, way: teller.recordAttempt(backend, endpoint) } : request
+      const traced = recorder
+        ? { ...request, way: recorder.recordAttempt(backend, endpoint) }
+        : request
       const outcome = yield* forward({ network, clock: env.clock }, endpoint, traced, timeouts)
       if (outcome.ok) {
         const { status, headers, body } = outcome.value
@@ -211,7 +213,7 @@ export class GatewayProxy {
       }
       const status = outcome.fault === 'timeout' ? 504 : 502
       if (status === 502 && count + 1 < triesMax) continue
-      teller?.recordGiveUp(count + 1, status)
+      recorder?.recordGiveUp(count + 1, status)
       return status === 504
         ? plainTextResponse(status, 'upstream request timeout')
         : plainTextResponse(status, `upstream connect error: ${outcome.fault}`)

@@ -30,14 +30,14 @@ const booleanFlags = new Set(
 export class Flags {
   readonly #values = new Map<string, string>()
   /** The usage error, or undefined if the command line is valid. */
-  readonly fault: string | undefined
+  readonly error: string | undefined
 
   constructor(args: readonly string[]) {
     for (let at = 0; at < args.length; at++) {
       const [, name = '', , value] = /^--?([^=]+)(=([\s\S]*))?$/.exec(args[at] as string) ?? []
       if (name === '') continue
       if (!supportedFlags.has(name)) {
-        this.fault = `unknown flag: --${name}`
+        this.error = `unknown flag: --${name}`
         return
       }
       this.#values.set(name, value ?? (booleanFlags.has(name) ? 'true' : (args[++at] ?? '')))

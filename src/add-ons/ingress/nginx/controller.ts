@@ -130,8 +130,8 @@ class IngressNginx implements Process {
 
   start(): void {
     for (const line of banner.split('\n')) this.#context.print(line)
-    if (this.#flags.fault !== undefined) {
-      this.#context.print(this.#flags.fault)
+    if (this.#flags.error !== undefined) {
+      this.#context.print(this.#flags.error)
       this.#env.exit(2)
       return
     }

@@ -82,12 +82,12 @@ export class Nginx {
     this.#balancer = new Balancer(deps.env.random)
   }
 
-  answer(visit: NginxRequest): Future<HttpResponse> {
-    return this.#deps.env.spawn(this.#handle(visit))
+  answer(incoming: NginxRequest): Future<HttpResponse> {
+    return this.#deps.env.spawn(this.#handle(incoming))
   }
 
-  *#handle(visit: NginxRequest): Task<HttpResponse> {
-    const { request, isSecure } = visit
+  *#handle(incoming: NginxRequest): Task<HttpResponse> {
+    const { request, isSecure } = incoming
     if (isSecure !== (request.tls !== undefined)) {
       // The HTTP port can't handle TLS, and plain HTTP on the HTTPS port gets nginx's 400 page.
       return isSecure ? statusPage(400) : { status: 400, body: '' }
@@ -96,20 +96,20 @@ export class Nginx {
     const startedAt = clock.monotonic()
     const number = ++this.#served
     const id = Array.from({ length: 4 }, () => random.next32().toString(16).padStart(8, '0'))
-    const tried: UpstreamAttempts = { endpoints: [], statuses: [], alternative: '', bytes: 0 }
+    const attempts: UpstreamAttempts = { endpoints: [], statuses: [], alternative: '', bytes: 0 }
     const { server, location, error } = routeOf(this.config, request)
     const { way } = request
-    const teller = way && new NginxHopRecorder(this.#deps.recorderOptions, request, way)
-    if (isSecure) teller?.recordCertificate(server)
+    const recorder = way && new NginxHopRecorder(this.#deps.recorderOptions, request, way)
+    if (isSecure) recorder?.recordCertificate(server)
     const context = {
-      visit,
+      incoming,
       server,
       location,
       number,
       id: id.join(''),
-      tried,
+      attempts,
       host: server.host,
-      ...(teller ? { teller } : {}),
+      ...(recorder ? { recorder } : {}),
     }
     let response: HttpResponse
     try {
@@ -123,55 +123,55 @@ export class Nginx {
     if (!(server.host === defaultServerName && location.isDefault)) {
       this.#logAccess(context, { ...response, body }, clock.monotonic() - startedAt)
     }
-    return this.#finishResponse(visit, location.settings, { ...response, body })
+    return this.#finishResponse(incoming, location.settings, { ...response, body })
   }
 
   *#respond(context: RequestContext, hasTls: boolean): Task<HttpResponse> {
-    const { visit, location, server, teller } = context
-    const { request } = visit
+    const { incoming, location, server, recorder } = context
+    const { request } = incoming
     const host = hostOf(request.headers.host)
     const redirectHost = this.config.wwwRedirects.get(host)
     if (redirectHost) {
-      const scheme = visit.isSecure ? 'https' : 'http'
+      const scheme = incoming.isSecure ? 'https' : 'http'
       const response = statusPage(308, { Location: `${scheme}://${redirectHost}${request.path}` })
       const target = this.config.servers.get(redirectHost) ?? server
       const ingressLocation = target.locations.find(({ ingress }) => ingress !== undefined)
-      teller?.recordLocation(target, ingressLocation ?? location, undefined, response)
+      recorder?.recordLocation(target, ingressLocation ?? location, undefined, response)
       return response
     }
     if (context.host === defaultServerName && /^\/healthz(\?|$)/.test(request.path))
       return statusPage(200)
     const upstream = this.config.upstreams.get(location.upstream ?? '')
     const hasNoEndpoints = upstream?.endpoints.length === 0 && !upstream.alternative
-    const guardResponse = guard(visit, {
+    const guardResponse = guard(incoming, {
       settings: location.settings,
       hasTls: hasTls && context.host !== defaultServerName,
       hasNoEndpoints,
       users: (auth) => this.#deps.users(auth),
       checkRateLimit: (perMinute) =>
-        this.#checkRateLimit(`${visit.from} ${context.host}${location.path}`, perMinute),
+        this.#checkRateLimit(`${incoming.from} ${context.host}${location.path}`, perMinute),
     })
     const isUnavailable = hasNoEndpoints && guardResponse?.status === 503
-    teller?.recordLocation(server, location, upstream, isUnavailable ? undefined : guardResponse)
-    if (isUnavailable && !upstream.missing) teller?.recordAttempt(upstream)
+    recorder?.recordLocation(server, location, upstream, isUnavailable ? undefined : guardResponse)
+    if (isUnavailable && !upstream.missing) recorder?.recordAttempt(upstream)
     if (guardResponse) return guardResponse
     if (!upstream) return statusPage(404)
     const unixSeconds = Math.floor(this.#deps.env.clock.wall() / 1_000) / 1_000
     const choice = this.#balancer.choose(this.config.upstreams, upstream, request, unixSeconds)
-    if (choice.upstream !== upstream) context.tried.alternative = choice.upstream.name
+    if (choice.upstream !== upstream) context.attempts.alternative = choice.upstream.name
     if (choice.endpoints.length === 0) {
-      teller?.recordAttempt(choice.upstream)
+      recorder?.recordAttempt(choice.upstream)
       return statusPage(503)
     }
     const response = yield* this.#proxy(context, choice)
     const { affinity } = choice.upstream
     if (!affinity || choice.cookie === undefined) return response
-    const isOnlyTls = affinity.secure ?? visit.isSecure
+    const isSecureCookie = affinity.secure ?? incoming.isSecure
     const cookie = [
       `${affinity.cookie}=${choice.cookie}`,
       `Path=${affinity.path ?? location.rulePath}`,
       ...affinity.attributes,
-      ...(isOnlyTls ? ['Secure'] : []),
+      ...(isSecureCookie ? ['Secure'] : []),
       'HttpOnly',
     ]
     return { ...response, headers: { 'Set-Cookie': cookie.join('; '), ...response.headers } }
@@ -182,7 +182,7 @@ export class Nginx {
    * `proxy_next_upstream`.
    */
   *#proxy(context: RequestContext, { upstream, endpoints }: BalancerChoice): Task<HttpResponse> {
-    const { visit, location, tried, teller } = context
+    const { incoming, location, attempts, recorder } = context
     const { settings } = location
     const request = upstreamRequest(context)
     const timeouts = {
@@ -192,25 +192,25 @@ export class Nginx {
     const { network, env } = this.#deps
     for (let count = 0; ; count++) {
       const endpoint = endpoints[count % endpoints.length] as Endpoint
-      tried.endpoints.push(withPort(endpoint.host, endpoint.port))
-      const traced = teller
-        ? { ...request, way: teller.recordAttempt(upstream, endpoint) }
+      attempts.endpoints.push(withPort(endpoint.host, endpoint.port))
+      const traced = recorder
+        ? { ...request, way: recorder.recordAttempt(upstream, endpoint) }
         : request
       const sent = yield* forward({ network, clock: env.clock }, endpoint, traced, timeouts)
       const outcome = checkTlsHandshake(sent, request)
       if (outcome.ok) {
         const { status, headers, body } = outcome.value
-        tried.statuses.push(String(status))
-        tried.bytes = body.length
+        attempts.statuses.push(String(status))
+        attempts.bytes = body.length
         const isHidden = (name: string) => /^(server|x-pad|x-accel-.*)$/i.test(name)
         return { status, headers: forwardableHeaders(headers, isHidden), body }
       }
       const [text, status] = upstreamErrors[outcome.fault]
-      tried.statuses.push(String(status))
+      attempts.statuses.push(String(status))
       this.#logError(context, text, endpoint)
-      const isSafe = outcome.fault !== 'reset' || idempotentMethods.test(visit.request.method)
+      const isSafe = outcome.fault !== 'reset' || idempotentMethods.test(incoming.request.method)
       if (!isSafe || count + 1 === triesMax) {
-        teller?.recordGiveUp(count + 1, status)
+        recorder?.recordGiveUp(count + 1, status)
         return statusPage(status)
       }
     }
@@ -251,25 +251,25 @@ export class Nginx {
   }
 
   #logAccess(
-    { visit, location, id, tried }: RequestContext,
+    { incoming, location, id, attempts }: RequestContext,
     response: HttpResponse,
     duration: number,
   ): void {
-    const { request, from } = visit
+    const { request, from } = incoming
     const { method, path, headers, body } = request
     const time = accessTime(this.#deps.env.clock.wall())
     const secondsTaken = (duration / 1_000_000).toFixed(3)
     const lines = [`${method} ${path} HTTP/1.1`, ...Object.entries(headers).map(([a, b]) => a + b)]
     const length = lines.reduce((sum, line) => sum + line.length + 4, body.length)
-    const wasProxied = tried.endpoints.length > 0
+    const wasProxied = attempts.endpoints.length > 0
     const user = /^Basic\s+/i.test(headers.authorization ?? '') ? 'user' : '-'
     const parts = [
       `${from} - ${location.settings.auth ? user : '-'} [${time}] "${method} ${path} HTTP/1.1"`,
       `${response.status} ${response.body.length}`,
       `"${headers.referer ?? '-'}" "${headers['user-agent'] ?? '-'}" ${length} ${secondsTaken}`,
-      `[${location.upstream ?? 'upstream-default-backend'}] [${tried.alternative}]`,
-      wasProxied ? `${tried.endpoints.join(', ')} ${tried.bytes} ${secondsTaken}` : '- - -',
-      `${wasProxied ? tried.statuses.join(', ') : '-'} ${id}`,
+      `[${location.upstream ?? 'upstream-default-backend'}] [${attempts.alternative}]`,
+      wasProxied ? `${attempts.endpoints.join(', ')} ${attempts.bytes} ${secondsTaken}` : '- - -',
+      `${wasProxied ? attempts.statuses.join(', ') : '-'} ${id}`,
     ]
     this.#deps.print(parts.join(' '))
   }
@@ -280,9 +280,14 @@ export class Nginx {
   }
 
   /** Writes a line to nginx's error log. `to` is undefined if no endpoint was chosen. */
-  #logError(about: RequestContext, text: string, to: Endpoint | undefined, level = 'error'): void {
-    const { visit, number, host, location } = about
-    const { request, from } = visit
+  #logError(
+    context: RequestContext,
+    text: string,
+    to: Endpoint | undefined,
+    level = 'error',
+  ): void {
+    const { incoming, number, host, location } = context
+    const { request, from } = incoming
     const scheme = location.settings.protocol === 'HTTPS' ? 'https' : 'http'
     const details = [
       `client: ${from}`,
@@ -297,23 +302,23 @@ export class Nginx {
 }
 
 interface RequestContext {
-  readonly visit: NginxRequest
+  readonly incoming: NginxRequest
   readonly server: Server
-  readonly teller?: NginxHopRecorder
+  readonly recorder?: NginxHopRecorder
   readonly location: Location
   /** The `server_name` of the server that handles the request. */
   readonly host: string
   readonly number: number
   readonly id: string
-  readonly tried: UpstreamAttempts
+  readonly attempts: UpstreamAttempts
 }
 
 /**
  * Builds the request that is sent to the endpoint, with the rewritten path and the `X-Forwarded-*`
  * headers.
  */
-function upstreamRequest({ visit, location, id }: RequestContext): HttpRequest {
-  const { request, from, isSecure } = visit
+function upstreamRequest({ incoming, location, id }: RequestContext): HttpRequest {
+  const { request, from, isSecure } = incoming
   const { settings } = location
   const { connection: _, ...headers } = request.headers
   const scheme = isSecure ? 'https' : 'http'
@@ -351,6 +356,6 @@ function checkTlsHandshake(
   outcome: NetworkResult<HttpResponse>,
   { tls }: HttpRequest,
 ): NetworkResult<HttpResponse> {
-  const isBroken = outcome.ok && tls !== undefined && !outcome.value.certificate
-  return isBroken ? { ok: false, fault: 'reset' } : outcome
+  const handshakeFailed = outcome.ok && tls !== undefined && !outcome.value.certificate
+  return handshakeFailed ? { ok: false, fault: 'reset' } : outcome
 }
