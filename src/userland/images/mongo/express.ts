@@ -6,17 +6,17 @@ import type { Process } from '../../shell/process'
 import { jsonAnswer, pathOf, textAnswer } from '../servers/http'
 import { secretOf } from '../servers/secret'
 import { begin, Server } from '../servers/server'
-import type { MongoQuestion, MongoReply } from './programs'
+import type { MongoReply, MongoRequest } from './programs'
 
 const port = 8081
-const patience = seconds(30)
-const connectMax = seconds(5)
+const queryTimeout = seconds(30)
+const connectTimeout = seconds(5)
 
 /** Parses the credentials and the first host of a MongoDB connection string. */
-function readUrl(url: string) {
-  const [, user, password, host = 'mongo', given = '27017'] =
+function parseConnectionString(url: string) {
+  const [, user, password, host = 'mongo', portText = '27017'] =
     /^mongodb(?:\+srv)?:\/\/(?:([^:@/]*):([^@/]*)@)?([^:/?,]+)(?::(\d+))?/.exec(url) ?? []
-  return { user, password, host, port: Number(given) }
+  return { user, password, host, port: Number(portText) }
 }
 
 /**
@@ -26,57 +26,60 @@ function readUrl(url: string) {
 export function* mongoExpress(process: Process): Task<number> {
   const { computer, variables } = process
   const url = secretOf(process, 'ME_CONFIG_MONGODB_URL')
-  const mongo = readUrl(url)
-  const place = `${mongo.host}:${mongo.port}`
-  yield* process.print(`Waiting for ${place}...\n`)
+  const mongo = parseConnectionString(url)
+  const address = `${mongo.host}:${mongo.port}`
+  yield* process.print(`Waiting for ${address}...\n`)
   const triesMax = Number(variables.get('ME_CONFIG_CONNECT_RETRIES')) || 10
   for (let tries = 1; ; ) {
-    const found = yield* wait(computer.network.connect(mongo.host, mongo.port, connectMax))
+    const found = yield* wait(computer.network.connect(mongo.host, mongo.port, connectTimeout))
     if (found.ok || tries >= triesMax) break
     yield* wait(computer.sleep(seconds(1)))
-    yield* process.print(`retrying to connect to ${place} (${++tries}/${triesMax})\n`)
+    yield* process.print(`retrying to connect to ${address} (${++tries}/${triesMax})\n`)
   }
   yield* begin(process, 60, 800)
   yield* process.print(
     'No custom config.js found, loading config.default.js\nWelcome to mongo-express\n------------------------\n\n\n',
   )
-  const ask = (line: string) => {
+  const query = (line: string) => {
     const { user, password } = mongo
-    const question: MongoQuestion = { database: 'admin', line, user, password }
-    const talk = { protocol: 'mongodb', session: '', text: JSON.stringify(question) }
-    return computer.network.talk(mongo.host, mongo.port, talk, patience)
+    const request: MongoRequest = { database: 'admin', line, user, password }
+    const talk = { protocol: 'mongodb', session: '', text: JSON.stringify(request) }
+    return computer.network.talk(mongo.host, mongo.port, talk, queryTimeout)
   }
-  const first = yield* wait(ask('show dbs'))
-  const told = first.ok ? (JSON.parse(first.value) as MongoReply) : undefined
-  if (!told || 'error' in told) {
-    const shown = url.replace(/(:\/\/.*?:).*?@/, '$1****@')
-    const why = told && 'error' in told ? told.error : `MongoServerSelectionError: ${place}`
+  const first = yield* wait(query('show dbs'))
+  const firstReply = first.ok ? (JSON.parse(first.value) as MongoReply) : undefined
+  if (!firstReply || 'error' in firstReply) {
+    const redactedUrl = url.replace(/(:\/\/.*?:).*?@/, '$1****@')
+    const reason =
+      firstReply && 'error' in firstReply
+        ? firstReply.error
+        : `MongoServerSelectionError: ${address}`
     yield* process.errors.write(
-      `Could not connect to database using connectionString: ${shown}"\n${why}\n`,
+      `Could not connect to database using connectionString: ${redactedUrl}"\n${reason}\n`,
     )
     return 1
   }
   const server = new Server(process)
-  const login = loginOf(process)
-  const page = (): Future<HttpResponse> => {
-    const answer = new Future<HttpResponse>()
-    ask('show dbs').onDone((outcome) => {
+  const credentials = basicAuthCredentials(process)
+  const serveHomePage = (): Future<HttpResponse> => {
+    const response = new Future<HttpResponse>()
+    query('show dbs').onDone((outcome) => {
       const reply = outcome.ok ? (JSON.parse(outcome.value) as MongoReply) : undefined
-      answer.resolve(reply && 'text' in reply ? homePage(reply.text) : textAnswer('', 500))
+      response.resolve(reply && 'text' in reply ? homePage(reply.text) : textAnswer('', 500))
     })
-    return answer
+    return response
   }
-  const isFree = server.listen(port, {
+  const isBound = server.listen(port, {
     name: 'mongo-express',
     http: (request) => {
       const path = pathOf(request)
       if (path === '/status') return jsonAnswer({ status: 'ok' })
-      if (login !== undefined && request.headers.authorization !== `Basic ${login}`)
+      if (credentials !== undefined && request.headers.authorization !== `Basic ${credentials}`)
         return textAnswer('Unauthorized', 401, { 'WWW-Authenticate': 'Basic' })
-      return path === '/' ? page() : textAnswer(`Cannot ${request.method} ${path}\n`, 404)
+      return path === '/' ? serveHomePage() : textAnswer(`Cannot ${request.method} ${path}\n`, 404)
     },
   })
-  if (!isFree) {
+  if (!isBound) {
     yield* process.errors.write(`Address http://0.0.0.0:${port} already in use!\n`)
     return 1
   }
@@ -90,10 +93,10 @@ export function* mongoExpress(process: Process): Task<number> {
  * Returns the base64-encoded credentials that HTTP basic authentication requires. Undefined if
  * authentication is disabled.
  */
-function loginOf(process: Process): string | undefined {
-  const isOn =
+function basicAuthCredentials(process: Process): string | undefined {
+  const enabled =
     secretOf(process, 'ME_CONFIG_BASICAUTH_ENABLED') || secretOf(process, 'ME_CONFIG_BASICAUTH')
-  if (isOn.toLowerCase() === 'false') return undefined
+  if (enabled.toLowerCase() === 'false') return undefined
   const user = secretOf(process, 'ME_CONFIG_BASICAUTH_USERNAME') || 'admin'
   return encodeBase64(`${user}:${secretOf(process, 'ME_CONFIG_BASICAUTH_PASSWORD') || 'pass'}`)
 }

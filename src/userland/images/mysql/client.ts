@@ -9,36 +9,36 @@ import { mysqlTable } from '../sql/table-text'
 import type { Result } from '../sql/tables'
 import type { Value } from '../sql/values'
 
-interface Settings {
+interface ClientOptions {
   host: string
   port: number
   user: string
   password: string | undefined
   database: string
   sql: string | undefined
-  isBare: boolean
-  isTable: boolean
+  omitsColumnNames: boolean
+  forcesTable: boolean
 }
 
-function readSettings({
+function parseOptions({
   args,
   variables,
-}: Process): Settings & { readonly rest: readonly string[] } {
-  const settings: Settings = {
+}: Process): ClientOptions & { readonly rest: readonly string[] } {
+  const options: ClientOptions = {
     host: '',
     port: 3306,
     user: 'root',
     password: variables.get('MYSQL_PWD'),
     database: '',
     sql: undefined,
-    isBare: false,
-    isTable: false,
+    omitsColumnNames: false,
+    forcesTable: false,
   }
-  const words: string[] = []
+  const positional: string[] = []
   const rest = args.slice(1).toReversed()
-  for (let word = rest.pop(); word !== undefined; word = rest.pop()) {
-    const [, long, value] = /^--([\w-]+)(?:=([\s\S]*))?$/.exec(word) ?? []
-    const letter = long
+  for (let arg = rest.pop(); arg !== undefined; arg = rest.pop()) {
+    const [, long, value] = /^--([\w-]+)(?:=([\s\S]*))?$/.exec(arg) ?? []
+    const flag = long
       ? {
           host: 'h',
           port: 'P',
@@ -50,30 +50,30 @@ function readSettings({
           silent: 's',
           'skip-column-names': 'N',
         }[long]
-      : word.startsWith('-')
-        ? word[1]
+      : arg.startsWith('-')
+        ? arg[1]
         : undefined
-    if (letter === undefined) {
-      if (!long) words.push(word)
+    if (flag === undefined) {
+      if (!long) positional.push(arg)
       continue
     }
-    const attached = long ? value : word.slice(2) || undefined
-    if (letter === 'p') settings.password = attached ?? settings.password ?? ''
-    else if (letter === 't') settings.isTable = true
-    else if (letter === 'N' || letter === 's') settings.isBare = true
-    else if ('hPuDe'.includes(letter)) {
-      const given = attached ?? rest.pop() ?? ''
-      if (letter === 'h') settings.host = given
-      if (letter === 'P') settings.port = Number(given)
-      if (letter === 'u') settings.user = given
-      if (letter === 'D') settings.database = given
-      if (letter === 'e') settings.sql = given
+    const attached = long ? value : arg.slice(2) || undefined
+    if (flag === 'p') options.password = attached ?? options.password ?? ''
+    else if (flag === 't') options.forcesTable = true
+    else if (flag === 'N' || flag === 's') options.omitsColumnNames = true
+    else if ('hPuDe'.includes(flag)) {
+      const flagValue = attached ?? rest.pop() ?? ''
+      if (flag === 'h') options.host = flagValue
+      if (flag === 'P') options.port = Number(flagValue)
+      if (flag === 'u') options.user = flagValue
+      if (flag === 'D') options.database = flagValue
+      if (flag === 'e') options.sql = flagValue
     }
   }
-  return { ...settings, rest: words }
+  return { ...options, rest: positional }
 }
 
-const warning = (name: string) =>
+const passwordWarning = (name: string) =>
   `${name}: [Warning] Using a password on the command line interface can be insecure.\n`
 
 /** The `mysql` command-line client, which MariaDB ships as `mariadb`. */
@@ -83,90 +83,90 @@ export function* mysqlClient(process: Process): Task<number> {
     yield* process.print(`${name}  Ver 8.4.3 for Linux on x86_64 (MySQL Community Server - GPL)\n`)
     return 0
   }
-  const settings = readSettings(process)
-  const database = settings.database || settings.rest[0] || ''
-  const isTyped = process.args.some((arg) => /^(-p.|--password=)/.test(arg))
-  if (isTyped && name === 'mysql') yield* process.errors.write(warning(name))
-  const client = new Client(process, { ...settings, database })
-  if (settings.sql !== undefined) return yield* client.do(settings.sql)
-  if (!process.terminal) return yield* client.do(yield* readAll(process.input))
-  return yield* client.converse()
+  const options = parseOptions(process)
+  const database = options.database || options.rest[0] || ''
+  const hasPasswordArg = process.args.some((arg) => /^(-p.|--password=)/.test(arg))
+  if (hasPasswordArg && name === 'mysql') yield* process.errors.write(passwordWarning(name))
+  const client = new MysqlClient(process, { ...options, database })
+  if (options.sql !== undefined) return yield* client.execute(options.sql)
+  if (!process.terminal) return yield* client.execute(yield* readAll(process.input))
+  return yield* client.runRepl()
 }
 
-class Client {
+class MysqlClient {
   readonly #process: Process
-  readonly #settings: Settings
+  readonly #options: ClientOptions
 
-  constructor(process: Process, settings: Settings) {
+  constructor(process: Process, options: ClientOptions) {
     this.#process = process
-    this.#settings = settings
+    this.#options = options
   }
 
   /**
    * Sends SQL to the server. Undefined if the connection or the login failed, after printing the
    * error.
    */
-  *#ask(sql: string): Task<SqlAnswer | undefined> {
-    const { host, port, user, password, database } = this.#settings
-    const question: SqlQuestion = { user, password, database, sql }
-    const talk = { protocol: 'mysql', session: '', text: JSON.stringify(question) }
+  *#query(sql: string): Task<SqlAnswer | undefined> {
+    const { host, port, user, password, database } = this.#options
+    const request: SqlQuestion = { user, password, database, sql }
+    const talk = { protocol: 'mysql', session: '', text: JSON.stringify(request) }
     const isLocal = host === '' || host === 'localhost'
     const { network } = this.#process.computer
     const outcome = yield* wait(
       network.talk(isLocal ? '127.0.0.1' : host, port, talk, seconds(130)),
     )
-    const answer =
+    const response =
       outcome.ok && outcome.value !== '' ? (JSON.parse(outcome.value) as SqlAnswer) : undefined
-    if (answer && answer.refused === undefined) {
-      this.#settings.database = answer.database
-      return answer
+    if (response && response.refused === undefined) {
+      this.#options.database = response.database
+      return response
     }
-    const number = !outcome.ok && outcome.fault === 'timeout' ? 110 : 111
-    const why = answer?.refused
-      ? answer.refused
+    const errno = !outcome.ok && outcome.fault === 'timeout' ? 110 : 111
+    const reason = response?.refused
+      ? response.refused
       : isLocal
         ? "2002 (HY000): Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (2)"
         : !outcome.ok && /name|again/.test(outcome.fault)
           ? `2005 (HY000): Unknown MySQL server host '${host}' (${outcome.fault === 'name' ? -2 : -3})`
-          : `2003 (HY000): Can't connect to MySQL server on '${host}:${port}' (${number})`
-    yield* this.#process.errors.write(`ERROR ${why}\n`)
+          : `2003 (HY000): Can't connect to MySQL server on '${host}:${port}' (${errno})`
+    yield* this.#process.errors.write(`ERROR ${reason}\n`)
     return undefined
   }
 
-  *do(sql: string): Task<number> {
-    const answer = yield* this.#ask(sql.replace(/\\G/g, ';'))
-    if (!answer) return 1
-    for (const result of answer.results) yield* this.#tell(result)
-    if (!answer.fault) return 0
-    const text = faultText(answer.fault, this.#settings.database, answer.line ?? 1)
-    const place = this.#process.terminal ? '' : ` at line ${answer.line}`
-    yield* this.#process.errors.write(`ERROR ${text.replace(': ', `${place}: `)}\n`)
+  *execute(sql: string): Task<number> {
+    const response = yield* this.#query(sql.replace(/\\G/g, ';'))
+    if (!response) return 1
+    for (const result of response.results) yield* this.#printResult(result)
+    if (!response.fault) return 0
+    const text = formatError(response.fault, this.#options.database, response.line ?? 1)
+    const lineSuffix = this.#process.terminal ? '' : ` at line ${response.line}`
+    yield* this.#process.errors.write(`ERROR ${text.replace(': ', `${lineSuffix}: `)}\n`)
     return 1
   }
 
-  *converse(): Task<number> {
-    if (!(yield* this.#ask(''))) return 1
+  *runRepl(): Task<number> {
+    if (!(yield* this.#query(''))) return 1
     yield* this.#process.print(
       "Welcome to the MySQL monitor.  Commands end with ; or \\g.\nYour MySQL connection id is 8\nServer version: 8.4.3 MySQL Community Server - GPL\n\nType 'help;' or '\\h' for help. Type '\\c' to clear the current input statement.\n\n",
     )
-    const next = lines(this.#process.input)
-    for (let begun = ''; ; ) {
-      yield* this.#process.print(begun === '' ? 'mysql> ' : '    -> ')
-      const line = yield* next()
+    const readLine = lines(this.#process.input)
+    for (let pending = ''; ; ) {
+      yield* this.#process.print(pending === '' ? 'mysql> ' : '    -> ')
+      const line = yield* readLine()
       if (line === undefined || /^\s*(exit|quit|\\q)\s*;?\s*$/i.test(line)) {
         yield* this.#process.print('Bye\n')
         return 0
       }
-      begun += `${line}\n`
-      if (!/(;|\\G|\\g)\s*$/.test(begun) && !/^\s*use\s+\w+\s*$/i.test(begun)) continue
-      yield* this.do(begun)
-      begun = ''
+      pending += `${line}\n`
+      if (!/(;|\\G|\\g)\s*$/.test(pending) && !/^\s*use\s+\w+\s*$/i.test(pending)) continue
+      yield* this.execute(pending)
+      pending = ''
     }
   }
 
-  *#tell({ tag, changed, columns, rows = [] }: Result): Task<void> {
+  *#printResult({ tag, changed, columns, rows = [] }: Result): Task<void> {
     const { terminal } = this.#process
-    const { isBare, isTable } = this.#settings
+    const { omitsColumnNames, forcesTable } = this.#options
     const time = terminal ? ' (0.00 sec)\n\n' : ''
     if (!columns) {
       const count = `Query OK, ${changed} row${changed === 1 ? '' : 's'} affected`
@@ -177,8 +177,9 @@ class Client {
     // MySQL names an unaliased column after its expression's source text, which follows the NUL in
     // the name.
     const names = columns.map((name) => name.split('\0').at(-1) as string)
-    if (terminal || isTable) {
-      if (rows.length > 0) yield* this.#process.print(mysqlTable({ columns: names, rows }, cell))
+    if (terminal || forcesTable) {
+      if (rows.length > 0)
+        yield* this.#process.print(mysqlTable({ columns: names, rows }, formatCell))
       if (terminal) {
         const count =
           rows.length === 0
@@ -188,18 +189,18 @@ class Client {
       }
       return
     }
-    const all = isBare ? rows : [names, ...rows]
+    const all = omitsColumnNames ? rows : [names, ...rows]
     if (rows.length > 0)
-      yield* this.#process.print(all.map((row) => `${row.map(cell).join('\t')}\n`).join(''))
+      yield* this.#process.print(all.map((row) => `${row.map(formatCell).join('\t')}\n`).join(''))
   }
 }
 
-function cell(value: Value): string {
+function formatCell(value: Value): string {
   if (typeof value === 'boolean') return value ? '1' : '0'
   return value === null ? 'NULL' : String(value)
 }
 
-function faultText(reason: Cause, database: string, line: number): string {
+function formatError(reason: Cause, database: string, line: number): string {
   switch (reason.kind) {
     case 'syntax':
       return `1064 (42000): You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near '${reason.rest}' at line ${line}`
@@ -231,18 +232,18 @@ function faultText(reason: Cause, database: string, line: number): string {
  * connections.
  */
 export function* mysqlAdmin(process: Process): Task<number> {
-  const { host, port, rest } = readSettings(process)
+  const { host, port, rest } = parseOptions(process)
   const name = process.args[0]?.split('/').at(-1)
   const isLocal = host === '' || host === 'localhost'
   const outcome = yield* wait(
     process.computer.network.connect(isLocal ? '127.0.0.1' : host, port, seconds(5)),
   )
   if (!outcome.ok) {
-    const why = isLocal
+    const reason = isLocal
       ? "Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (2)"
       : `Can't connect to MySQL server on '${host}:${port}' (111)`
     yield* process.errors.write(
-      `${name}: connect to server at '${host || 'localhost'}' failed\nerror: '${why}'\n`,
+      `${name}: connect to server at '${host || 'localhost'}' failed\nerror: '${reason}'\n`,
     )
     return 1
   }

@@ -15,8 +15,8 @@ export interface MysqlProduct {
   readonly daemon: string
 }
 
-const folder = '/var/lib/mysql'
-const scripts = '/docker-entrypoint-initdb.d'
+const dataDirectory = '/var/lib/mysql'
+const initScriptDirectory = '/docker-entrypoint-initdb.d'
 export const mysqlUser = { uid: 999, gid: 999 }
 
 /**
@@ -26,73 +26,77 @@ export const mysqlUser = { uid: 999, gid: 999 }
 export function mysqlEntrypoint({ name, version, daemon }: MysqlProduct): Program {
   return function* (process) {
     const { args, files, computer, variables } = process
-    const given = args.slice(1)
-    const command = given[0]?.startsWith('-') || given.length === 0 ? [daemon, ...given] : given
+    const commandArgs = args.slice(1)
+    const command =
+      commandArgs[0]?.startsWith('-') || commandArgs.length === 0
+        ? [daemon, ...commandArgs]
+        : commandArgs
     if (!/^(mysqld|mariadbd)$/.test(command[0] ?? '')) return yield* goOnAs(process, command)
-    const note = (text: string, level = 'Note') =>
+    const log = (text: string, level = 'Note') =>
       process.errors.write(`${plainTime(computer.now())}+00:00 [${level}] [Entrypoint]: ${text}\n`)
-    yield* note(`Entrypoint script for ${name} Server ${version} started.`)
+    yield* log(`Entrypoint script for ${name} Server ${version} started.`)
     if (files.user.uid === 0) {
-      yield* note("Switching to dedicated user 'mysql'")
-      files.changeOwner(folder, mysqlUser.uid, mysqlUser.gid)
+      yield* log("Switching to dedicated user 'mysql'")
+      files.changeOwner(dataDirectory, mysqlUser.uid, mysqlUser.gid)
       return yield* goOnAs(process, [args[0] as string, ...command], mysqlUser)
     }
-    if (files.exists(`${folder}/mysql`)) return yield* goOnAs(process, command)
+    if (files.exists(`${dataDirectory}/mysql`)) return yield* goOnAs(process, command)
     const prefix = name === 'MySQL' ? ['MYSQL'] : ['MARIADB', 'MYSQL']
-    const one = (text: string) =>
+    const setting = (text: string) =>
       prefix.map((each) => secretOf(process, `${each}_${text}`)).find((value) => value !== '') ?? ''
-    const isGiven =
-      one('ROOT_PASSWORD') ||
-      one('ALLOW_EMPTY_PASSWORD') ||
-      one('ALLOW_EMPTY_ROOT_PASSWORD') ||
-      one('RANDOM_ROOT_PASSWORD')
-    if (!isGiven) {
-      const empty = name === 'MySQL' ? 'ALLOW_EMPTY_PASSWORD' : 'ALLOW_EMPTY_ROOT_PASSWORD'
-      const options = ['ROOT_PASSWORD', empty, 'RANDOM_ROOT_PASSWORD'].map(
+    const hasPasswordOption =
+      setting('ROOT_PASSWORD') ||
+      setting('ALLOW_EMPTY_PASSWORD') ||
+      setting('ALLOW_EMPTY_ROOT_PASSWORD') ||
+      setting('RANDOM_ROOT_PASSWORD')
+    if (!hasPasswordOption) {
+      const allowEmptyOption =
+        name === 'MySQL' ? 'ALLOW_EMPTY_PASSWORD' : 'ALLOW_EMPTY_ROOT_PASSWORD'
+      const options = ['ROOT_PASSWORD', allowEmptyOption, 'RANDOM_ROOT_PASSWORD'].map(
         (option) => `    - ${prefix[0]}_${option}\n`,
       )
-      yield* note('Database is uninitialized and password option is not specified', 'ERROR')
+      yield* log('Database is uninitialized and password option is not specified', 'ERROR')
       yield* process.errors.write(
         `    You need to specify one of the following as an environment variable:\n${options.join('')}`,
       )
       return 1
     }
-    yield* note('Initializing database files')
-    if (!files.makeDirectory(`${folder}/mysql`).ok) {
+    yield* log('Initializing database files')
+    if (!files.makeDirectory(`${dataDirectory}/mysql`).ok) {
       yield* process.errors.write(
-        `mkdir: cannot create directory '${folder}/mysql': Permission denied\n`,
+        `mkdir: cannot create directory '${dataDirectory}/mysql': Permission denied\n`,
       )
       return 1
     }
     yield* wait(computer.sleep(millis(6_000)))
-    yield* note('Database files initialized')
-    const database = one('DATABASE')
-    const data = dataOf(process, version, database)
+    yield* log('Database files initialized')
+    const database = setting('DATABASE')
+    const data = openData(process, version, database)
     data.save()
-    if (database) yield* note(`Creating database ${database}`)
-    if (one('USER')) yield* note(`Creating user ${one('USER')}`)
-    const found = files.list(scripts)
+    if (database) yield* log(`Creating database ${database}`)
+    if (setting('USER')) yield* log(`Creating user ${setting('USER')}`)
+    const found = files.list(initScriptDirectory)
     for (const script of found.ok ? found.value : []) {
-      const path = `${scripts}/${script}`
-      yield* note(`/usr/local/bin/docker-entrypoint.sh: running ${path}`)
+      const path = `${initScriptDirectory}/${script}`
+      yield* log(`/usr/local/bin/docker-entrypoint.sh: running ${path}`)
       if (script.endsWith('.sh')) yield* runChild(process, ['bash', path])
       const read = script.endsWith('.sql') ? files.read(path) : undefined
       if (!read?.ok) continue
-      const answer = data.run({ user: 'root', database, sql: read.value })
-      if (!answer.fault) continue
-      yield* process.errors.write(`ERROR at line ${answer.line}: ${answer.statement}\n`)
+      const response = data.run({ user: 'root', database, sql: read.value })
+      if (!response.fault) continue
+      yield* process.errors.write(`ERROR at line ${response.line}: ${response.statement}\n`)
       return 1
     }
     variables.delete('MYSQL_RANDOM_ROOT_PASSWORD')
-    yield* note(`${name} init process done. Ready for start up.`)
+    yield* log(`${name} init process done. Ready for start up.`)
     return yield* goOnAs(process, command)
   }
 }
 
-function dataOf(process: Process, version: string, database: string): SqlData {
-  const own = ['information_schema', 'mysql', 'performance_schema', 'sys']
-  const names = database === '' ? own : [...own, database]
-  return new SqlData(process, `${folder}/ibdata1`, { isMysql: true, version, names })
+function openData(process: Process, version: string, database: string): SqlData {
+  const systemDatabases = ['information_schema', 'mysql', 'performance_schema', 'sys']
+  const names = database === '' ? systemDatabases : [...systemDatabases, database]
+  return new SqlData(process, `${dataDirectory}/ibdata1`, { isMysql: true, version, names })
 }
 
 /** Creates the `mysqld` or `mariadbd` server program. */
@@ -124,21 +128,22 @@ export function mysqlServer({ name, version, daemon }: MysqlProduct): Program {
       ),
     )
     yield* begin(process, 200, 1_500)
-    const one = (text: string) =>
+    const setting = (text: string) =>
       secretOf(process, `MYSQL_${text}`) || secretOf(process, `MARIADB_${text}`)
-    const passwords = new Map([['root', one('ROOT_PASSWORD')]])
-    if (one('USER')) passwords.set(one('USER'), one('PASSWORD'))
-    const data = dataOf(process, version, '')
+    const passwords = new Map([['root', setting('ROOT_PASSWORD')]])
+    if (setting('USER')) passwords.set(setting('USER'), setting('PASSWORD'))
+    const data = openData(process, version, '')
     const server = new Server(process)
-    const isFree = server.listen(port, {
+    const isBound = server.listen(port, {
       name: daemon,
       talk: ({ protocol, text }, from) => {
         if (protocol !== 'mysql') return ''
-        const question = JSON.parse(text) as SqlQuestion
-        const { user, password = '', database } = question
-        const place = from === computer.network.address || from === '127.0.0.1' ? 'localhost' : from
+        const request = JSON.parse(text) as SqlQuestion
+        const { user, password = '', database } = request
+        const clientHost =
+          from === computer.network.address || from === '127.0.0.1' ? 'localhost' : from
         if (passwords.get(user) !== password) {
-          const refused = `1045 (28000): Access denied for user '${user}'@'${place}' (using password: ${password === '' ? 'NO' : 'YES'})`
+          const refused = `1045 (28000): Access denied for user '${user}'@'${clientHost}' (using password: ${password === '' ? 'NO' : 'YES'})`
           return JSON.stringify({ results: [], database, refused })
         }
         if (database !== '' && !data.databases.has(database)) {
@@ -148,10 +153,10 @@ export function mysqlServer({ name, version, daemon }: MysqlProduct): Program {
             refused: `1049 (42000): Unknown database '${database}'`,
           })
         }
-        return JSON.stringify(data.run(question))
+        return JSON.stringify(data.run(request))
       },
     })
-    if (!isFree) {
+    if (!isBound) {
       yield* process.errors.write(
         log('ERROR', "Can't start server: Bind on TCP/IP port: Address already in use") +
           log('ERROR', `Do you already have another ${daemon} server running on port: ${port} ?`) +

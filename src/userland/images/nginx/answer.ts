@@ -6,7 +6,7 @@ import { verifyPassword } from '../../codecs/apr1'
 import { bytesOf, textOf } from '../../files/bytes'
 import type { HttpResponse } from '../../net/network'
 import { httpTime } from '../servers/times'
-import type { Answering, Exchange } from './exchange'
+import type { Exchange, PendingResponse } from './exchange'
 import { statusPage } from './pages'
 import { MatchLimitError, Pcre } from './pcre'
 import { passOn } from './proxy'
@@ -15,21 +15,21 @@ import { filePath, origin, staticAnswer, typeOf } from './static'
 import type { Directive } from './syntax'
 
 /** The maximum number of internal redirects for one request: nginx's `NGX_HTTP_MAX_URI_CHANGES`. */
-const roundsMax = 10
+const redirectsMax = 10
 
 /**
  * Processes a request through its `server` and `location` blocks, and returns the response with its
  * final headers.
  */
-export function answer(exchange: Exchange): Answering {
+export function handleNginxRequest(exchange: Exchange): PendingResponse {
   const routed = catchMatchLimit(exchange, () => route(exchange, 0))
-  return afterwards(routed, (given) => {
-    const page = catchMatchLimit(exchange, () => errorPage(exchange, given))
-    return afterwards(page, (shown) => withHeaders(exchange, shown))
+  return thenResponse(routed, (response) => {
+    const page = catchMatchLimit(exchange, () => applyErrorPage(exchange, response))
+    return thenResponse(page, (finalResponse) => withHeaders(exchange, finalResponse))
   })
 }
 
-function catchMatchLimit(exchange: Exchange, respond: () => Answering): Answering {
+function catchMatchLimit(exchange: Exchange, respond: () => PendingResponse): PendingResponse {
   try {
     return respond()
   } catch (error) {
@@ -39,18 +39,18 @@ function catchMatchLimit(exchange: Exchange, respond: () => Answering): Answerin
 }
 
 export function matchLimitPage(exchange: Exchange, error: MatchLimitError): HttpResponse {
-  exchange.complain(error.message, 'alert')
+  exchange.logError(error.message, 'alert')
   return statusPage(exchange, 500)
 }
 
 /** Passes a response to `next`, immediately or once its future resolves. */
-export function afterwards(
-  answering: Answering,
-  next: (answer: HttpResponse) => Answering,
-): Answering {
-  if (!(answering instanceof Future)) return next(answering)
+export function thenResponse(
+  pending: PendingResponse,
+  next: (response: HttpResponse) => PendingResponse,
+): PendingResponse {
+  if (!(pending instanceof Future)) return next(pending)
   const last = new Future<HttpResponse>()
-  answering.onDone((value) => {
+  pending.onDone((value) => {
     const following = next(value)
     if (following instanceof Future) following.onDone((end) => last.resolve(end))
     else last.resolve(following)
@@ -58,48 +58,51 @@ export function afterwards(
   return last
 }
 
-function route(exchange: Exchange, round: number): Answering {
-  if (round > roundsMax) {
-    exchange.complain('rewrite or internal redirection cycle')
+function route(exchange: Exchange, redirects: number): PendingResponse {
+  if (redirects > redirectsMax) {
+    exchange.logError('rewrite or internal redirection cycle')
     return statusPage(exchange, 500)
   }
   const { site, server } = exchange
   exchange.scopes = [site.http, server.directives]
-  if (round === 0) {
-    const early = rewrite(exchange, server.directives)
-    if (early && early !== 'again') return early
+  if (redirects === 0) {
+    const serverResponse = rewrite(exchange, server.directives)
+    if (serverResponse && serverResponse !== 'again') return serverResponse
   }
   for (let within = server.directives; ; ) {
-    const found = locationFor(exchange, within)
+    const found = findLocation(exchange, within)
     if (!found) break
     exchange.scopes = [...exchange.scopes, found.block ?? []]
     exchange.location = found.args.length === 1 ? (found.args[0] as string) : ''
     within = found.block ?? []
   }
-  const own = exchange.scopes.length > 2 ? (exchange.scopes.at(-1) as readonly Directive[]) : []
-  const rewritten = rewrite(exchange, own)
-  if (rewritten === 'again') return route(exchange, round + 1)
+  const locationDirectives =
+    exchange.scopes.length > 2 ? (exchange.scopes.at(-1) as readonly Directive[]) : []
+  const rewritten = rewrite(exchange, locationDirectives)
+  if (rewritten === 'again') return route(exchange, redirects + 1)
   if (rewritten) return rewritten
-  return refusal(exchange) ?? content(exchange, own, round)
+  return checkAccess(exchange) ?? serveContent(exchange, locationDirectives, redirects)
 }
 
 /**
  * Selects a location, like nginx's `ngx_http_core_find_location`: an exact match, then the first
  * matching regex, then the longest prefix. A longest prefix with `^~` skips the regexes.
  */
-function locationFor({ uri }: Exchange, within: readonly Directive[]): Directive | undefined {
+function findLocation({ uri }: Exchange, within: readonly Directive[]): Directive | undefined {
   const locations = within.filter(({ name }) => name === 'location')
   const exact = locations.find(({ args }) => args[0] === '=' && args[1] === uri)
   if (exact) return exact
-  const prefixes = locations.filter(({ args: [sign = '', path = sign] }) => {
-    return (sign === '^~' || path === sign) && !sign.startsWith('@') && uri.startsWith(path)
+  const prefixes = locations.filter(({ args: [modifier = '', path = modifier] }) => {
+    return (
+      (modifier === '^~' || path === modifier) && !modifier.startsWith('@') && uri.startsWith(path)
+    )
   })
   const longest = prefixes.sort(
     (a, b) => (b.args.at(-1) as string).length - (a.args.at(-1) as string).length,
   )[0]
   if (longest?.args[0] === '^~') return longest
-  const pattern = locations.find(({ args: [sign, text = ''] }) => {
-    return (sign === '~' || sign === '~*') && new Pcre(text, sign === '~*').exec(uri)
+  const pattern = locations.find(({ args: [modifier, text = ''] }) => {
+    return (modifier === '~' || modifier === '~*') && new Pcre(text, modifier === '~*').exec(uri)
   })
   return pattern ?? longest
 }
@@ -111,15 +114,15 @@ function locationFor({ uri }: Exchange, within: readonly Directive[]): Directive
 function rewrite(
   exchange: Exchange,
   directives: readonly Directive[],
-): Answering | 'again' | undefined {
+): PendingResponse | 'again' | undefined {
   for (const { name, args, block } of directives) {
     if (name === 'set') exchange.set.set((args[0] ?? '').slice(1), exchange.expand(args[1] ?? ''))
-    else if (name === 'return') return returned(exchange, args)
+    else if (name === 'return') return returnResponse(exchange, args)
     else if (name === 'break') return undefined
-    else if (name === 'if' && holds(exchange, args)) {
+    else if (name === 'if' && evaluateCondition(exchange, args)) {
       exchange.scopes = [...exchange.scopes, block ?? []]
-      const answered = rewrite(exchange, block ?? [])
-      if (answered) return answered
+      const response = rewrite(exchange, block ?? [])
+      if (response) return response
     } else if (name === 'rewrite') {
       const [text = '', replacement = '', flag] = args
       const match = new Pcre(text, false).exec(exchange.uri)?.groups
@@ -127,7 +130,7 @@ function rewrite(
       const filled = replacement.replace(/\$(\d)/g, (_, n: string) => match[Number(n)] ?? '')
       const target = exchange.expand(filled)
       if (/^https?:/.test(target) || flag === 'redirect' || flag === 'permanent') {
-        return returned(exchange, [flag === 'permanent' ? '301' : '302', target])
+        return returnResponse(exchange, [flag === 'permanent' ? '301' : '302', target])
       }
       const [path = '/', ...query] = target.split('?')
       exchange.uri = path
@@ -144,25 +147,25 @@ function rewrite(
  * Evaluates the condition of an `if` directive, such as `($request_method = POST)`,
  * `($http_user_agent ~* curl)` or `(-f $request_filename)`.
  */
-function holds(exchange: Exchange, args: readonly string[]): boolean {
+function evaluateCondition(exchange: Exchange, args: readonly string[]): boolean {
   const text = args.join(' ').replace(/^\(\s*|\s*\)$/g, '')
-  const [, left = '', sign, right = ''] = /^(\S+)(?:\s+(!?=|!?~\*?)\s*(.*))?$/.exec(text) ?? []
+  const [, left = '', operator, right = ''] = /^(\S+)(?:\s+(!?=|!?~\*?)\s*(.*))?$/.exec(text) ?? []
   const file = /^(!?)-([fde])\s+(.*)$/.exec(text)
   if (file)
     return exchange.worker.files.exists(exchange.expand(file[3] ?? '')) !== (file[1] === '!')
   const value = exchange.expand(left)
-  if (!sign) return value !== '' && value !== '0'
-  const isSame = sign.includes('=')
+  if (!operator) return value !== '' && value !== '0'
+  const isMatch = operator.includes('=')
     ? value === exchange.expand(right)
-    : new Pcre(right, sign.endsWith('*')).exec(value) !== undefined
-  return isSame !== sign.startsWith('!')
+    : new Pcre(right, operator.endsWith('*')).exec(value) !== undefined
+  return isMatch !== operator.startsWith('!')
 }
 
 /**
  * Builds the response of a `return` directive, such as `return 200 "text"`, `return 301 https://…`
  * or `return 404`.
  */
-function returned(exchange: Exchange, [first = '', text]: readonly string[]): HttpResponse {
+function returnResponse(exchange: Exchange, [first = '', text]: readonly string[]): HttpResponse {
   const status = /^\d{3}$/.test(first) ? Number(first) : 302
   const value = exchange.expand(status === 302 && text === undefined ? first : (text ?? ''))
   if ([301, 302, 303, 307, 308].includes(status)) {
@@ -178,60 +181,68 @@ function returned(exchange: Exchange, [first = '', text]: readonly string[]): Ht
  * Applies the `allow`, `deny` and `auth_basic` directives. Returns a 401 or 403 response, or
  * undefined if access is granted.
  */
-function refusal(exchange: Exchange): HttpResponse | undefined {
-  const rules = exchange.scopes.findLast((scope) => scope.some(isRule))?.filter(isRule) ?? []
-  const rule = rules.find(({ args }) => args[0] === 'all' || covers(args[0] ?? '', exchange.from))
+function checkAccess(exchange: Exchange): HttpResponse | undefined {
+  const rules =
+    exchange.scopes.findLast((scope) => scope.some(isAccessRule))?.filter(isAccessRule) ?? []
+  const rule = rules.find(
+    ({ args }) => args[0] === 'all' || cidrContains(args[0] ?? '', exchange.from),
+  )
   if (rule?.name === 'deny') {
-    exchange.complain('access forbidden by rule')
+    exchange.logError('access forbidden by rule')
     return statusPage(exchange, 403)
   }
   const realm = exchange.setting('auth_basic')?.[0]
-  if (realm === undefined || realm === 'off' || isKnown(exchange)) return undefined
+  if (realm === undefined || realm === 'off' || isAuthenticated(exchange)) return undefined
   return statusPage(exchange, 401, { 'WWW-Authenticate': `Basic realm="${realm}"` })
 }
 
 /** Checks a request's basic authentication credentials against the `auth_basic_user_file`. */
-function isKnown(exchange: Exchange): boolean {
-  const given = /^Basic (.*)$/.exec(exchange.request.headers.authorization ?? '')?.[1]
+function isAuthenticated(exchange: Exchange): boolean {
+  const credentials = /^Basic (.*)$/.exec(exchange.request.headers.authorization ?? '')?.[1]
   const path = absolute(exchange.setting('auth_basic_user_file')?.[0] ?? '')
   const read = exchange.worker.files.read(path)
-  if (given === undefined || !read.ok) return false
-  const [, user = '', password = ''] = /^([^:]*):([\s\S]*)$/.exec(textOf(decodeBase64(given))) ?? []
+  if (credentials === undefined || !read.ok) return false
+  const [, user = '', password = ''] =
+    /^([^:]*):([\s\S]*)$/.exec(textOf(decodeBase64(credentials))) ?? []
   const line = read.value.split('\n').find((one) => one.startsWith(`${user}:`))
-  if (line === undefined) exchange.complain(`user "${user}" was not found in "${path}"`)
+  if (line === undefined) exchange.logError(`user "${user}" was not found in "${path}"`)
   else if (verifyPassword(password, line.slice(user.length + 1).trim())) return true
-  else exchange.complain(`user "${user}": password mismatch`)
+  else exchange.logError(`user "${user}": password mismatch`)
   return false
 }
 
-function isRule({ name }: Directive): boolean {
+function isAccessRule({ name }: Directive): boolean {
   return name === 'allow' || name === 'deny'
 }
 
-function covers(range: string, address: string): boolean {
+function cidrContains(range: string, address: string): boolean {
   const [base = '', bits = '32'] = range.split('/')
   const shift = 32 - Number(bits)
-  const [a, b] = [numberOf(base), numberOf(address)]
+  const [a, b] = [parseIpv4(base), parseIpv4(address)]
   return Math.floor(a / 2 ** shift) === Math.floor(b / 2 ** shift)
 }
 
-function numberOf(address: string): number {
+function parseIpv4(address: string): number {
   return address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0)
 }
 
-function content(exchange: Exchange, own: readonly Directive[], round: number): Answering {
-  const tried =
-    own.find(({ name }) => name === 'try_files') ??
-    (own.length === 0 ? exchange.settings('try_files')[0] : undefined)
-  if (tried) {
-    const answered = tryFiles(exchange, tried, round)
-    if (answered) return answered
+function serveContent(
+  exchange: Exchange,
+  locationDirectives: readonly Directive[],
+  redirects: number,
+): PendingResponse {
+  const tryFilesDirective =
+    locationDirectives.find(({ name }) => name === 'try_files') ??
+    (locationDirectives.length === 0 ? exchange.settings('try_files')[0] : undefined)
+  if (tryFilesDirective) {
+    const response = tryFiles(exchange, tryFilesDirective, redirects)
+    if (response) return response
   }
-  const pass = own.find(({ name }) => name === 'proxy_pass')
+  const pass = locationDirectives.find(({ name }) => name === 'proxy_pass')
   if (pass) return passOn(exchange, pass.args[0] as string)
-  const script = own.find(({ name }) => name === 'fastcgi_pass')
+  const script = locationDirectives.find(({ name }) => name === 'fastcgi_pass')
   if (script) return passOn(exchange, `http://${script.args[0]}`)
-  if (own.some(({ name }) => name === 'stub_status')) return stubStatus(exchange)
+  if (locationDirectives.some(({ name }) => name === 'stub_status')) return stubStatus(exchange)
   return staticAnswer(exchange)
 }
 
@@ -239,7 +250,11 @@ function content(exchange: Exchange, own: readonly Directive[], round: number): 
  * Implements `try_files`. Rewrites the URI to the first file that exists and returns undefined. If
  * none exists, responds with the fallback in the last argument.
  */
-function tryFiles(exchange: Exchange, { args }: Directive, round: number): Answering | undefined {
+function tryFiles(
+  exchange: Exchange,
+  { args }: Directive,
+  redirects: number,
+): PendingResponse | undefined {
   for (const candidate of args.slice(0, -1)) {
     const uri = exchange.expand(candidate)
     const found = exchange.worker.files.stat(filePath(exchange, uri))
@@ -250,16 +265,16 @@ function tryFiles(exchange: Exchange, { args }: Directive, round: number): Answe
   }
   const last = args.at(-1) ?? ''
   if (last.startsWith('=')) return statusPage(exchange, Number(last.slice(1)))
-  if (last.startsWith('@')) return named(exchange, last, round + 1)
+  if (last.startsWith('@')) return serveNamedLocation(exchange, last, redirects + 1)
   const [path = '/', query] = exchange.expand(last).split('?')
   exchange.uri = path
   if (query !== undefined) exchange.args = query
-  return route(exchange, round + 1)
+  return route(exchange, redirects + 1)
 }
 
-function named(exchange: Exchange, name: string, round: number): Answering {
-  if (round > roundsMax) {
-    exchange.complain(
+function serveNamedLocation(exchange: Exchange, name: string, redirects: number): PendingResponse {
+  if (redirects > redirectsMax) {
+    exchange.logError(
       `rewrite or internal redirection cycle while redirect to named location "${name}"`,
     )
     return statusPage(exchange, 500)
@@ -267,18 +282,18 @@ function named(exchange: Exchange, name: string, round: number): Answering {
   const { site, server } = exchange
   const found = server.directives.find((at) => at.name === 'location' && at.args[0] === name)
   if (!found?.block) {
-    exchange.complain(`could not find named location "${name}"`)
+    exchange.logError(`could not find named location "${name}"`)
     return statusPage(exchange, 500)
   }
   exchange.scopes = [site.http, server.directives, found.block]
   const rewritten = rewrite(exchange, found.block)
   if (rewritten && rewritten !== 'again') return rewritten
-  return content(exchange, found.block, round)
+  return serveContent(exchange, found.block, redirects)
 }
 
 function stubStatus({ worker }: Exchange): HttpResponse {
-  const { served } = worker
-  const body = `Active connections: 1 \nserver accepts handled requests\n ${served} ${served} ${served} \nReading: 0 Writing: 1 Waiting: 0 \n`
+  const { requestCount } = worker
+  const body = `Active connections: 1 \nserver accepts handled requests\n ${requestCount} ${requestCount} ${requestCount} \nReading: 0 Writing: 1 Waiting: 0 \n`
   return { status: 200, headers: { 'Content-Type': 'text/plain' }, body }
 }
 
@@ -286,54 +301,61 @@ function stubStatus({ worker }: Exchange): HttpResponse {
  * Replaces an error response with the page from a matching directive such as `error_page 404
  * /404.html;`.
  */
-function errorPage(exchange: Exchange, given: HttpResponse): Answering {
-  const { status } = given
-  if (status < 400) return given
+function applyErrorPage(exchange: Exchange, original: HttpResponse): PendingResponse {
+  const { status } = original
+  if (status < 400) return original
   const rule = exchange.settings('error_page').find(({ args }) => args.includes(String(status)))
   const target = rule?.args.at(-1)
-  if (!rule || !target) return given
-  const changed = rule.args.find((arg) => arg.startsWith('='))
-  if (/^https?:/.test(target)) return returned(exchange, ['302', target])
-  const shown = target.startsWith('@') ? named(exchange, target, 1) : pageAt(exchange, target)
-  return afterwards(shown, (page) => {
+  if (!rule || !target) return original
+  const statusOverride = rule.args.find((arg) => arg.startsWith('='))
+  if (/^https?:/.test(target)) return returnResponse(exchange, ['302', target])
+  const customPage = target.startsWith('@')
+    ? serveNamedLocation(exchange, target, 1)
+    : redirectInternally(exchange, target)
+  return thenResponse(customPage, (page) => {
     // If the custom error page fails too, keep the original error response.
-    if (page.status >= 400) return given
-    const meant = changed === '=' ? page.status : changed ? Number(changed.slice(1)) : status
-    return { ...page, status: meant }
+    if (page.status >= 400) return original
+    const finalStatus =
+      statusOverride === '='
+        ? page.status
+        : statusOverride
+          ? Number(statusOverride.slice(1))
+          : status
+    return { ...page, status: finalStatus }
   })
 }
 
-function pageAt(exchange: Exchange, target: string): Answering {
+function redirectInternally(exchange: Exchange, target: string): PendingResponse {
   exchange.uri = exchange.expand(target)
   const { request } = exchange
-  const asked = request.method === 'HEAD' ? request : { ...request, method: 'GET' }
-  Object.assign(exchange, { request: asked })
+  const pageRequest = request.method === 'HEAD' ? request : { ...request, method: 'GET' }
+  Object.assign(exchange, { request: pageRequest })
   return route(exchange, 1)
 }
 
 /** The status codes to which `add_header` applies without the `always` parameter. */
-const usualStatuses = new Set([200, 201, 204, 206, 301, 302, 303, 304, 307, 308])
+const addHeaderStatuses = new Set([200, 201, 204, 206, 301, 302, 303, 304, 307, 308])
 
-function withHeaders(exchange: Exchange, given: HttpResponse): HttpResponse {
+function withHeaders(exchange: Exchange, response: HttpResponse): HttpResponse {
   const { worker, request } = exchange
   const added = exchange
     .settings('add_header')
     .flatMap(({ args: [name = '', value = '', always] }) => {
-      return usualStatuses.has(given.status) || always
+      return addHeaderStatuses.has(response.status) || always
         ? [[name, exchange.expand(value)] as const]
         : []
     })
-  const hides = exchange.setting('server_tokens')?.[0] === 'off'
-  const { 'Content-Type': type, 'Last-Modified': modified, ...others } = given.headers ?? {}
+  const hidesVersion = exchange.setting('server_tokens')?.[0] === 'off'
+  const { 'Content-Type': type, 'Last-Modified': modified, ...others } = response.headers ?? {}
   const headers: { [name: string]: string } = {
-    Server: hides ? 'nginx' : `nginx/${worker.version}`,
+    Server: hidesVersion ? 'nginx' : `nginx/${worker.version}`,
     Date: httpTime(worker.now()),
   }
   if (type) headers['Content-Type'] = type
-  if (given.status !== 204 && given.status !== 304)
-    headers['Content-Length'] = String(given.body.length)
+  if (response.status !== 204 && response.status !== 304)
+    headers['Content-Length'] = String(response.body.length)
   if (modified) headers['Last-Modified'] = modified
   const rest = { Connection: 'keep-alive', ...others, ...Object.fromEntries(added) }
-  const body = request.method === 'HEAD' ? '' : given.body
-  return { status: given.status, headers: { ...headers, ...rest }, body }
+  const body = request.method === 'HEAD' ? '' : response.body
+  return { status: response.status, headers: { ...headers, ...rest }, body }
 }

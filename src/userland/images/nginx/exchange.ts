@@ -11,25 +11,25 @@ import type { Directive } from './syntax'
 type LogLevel = 'error' | 'alert'
 
 /** The state of a running nginx that request handling needs. */
-export interface Worker {
+export interface NginxWorker {
   readonly version: string
   readonly hostname: string
   readonly pid: number
   readonly files: UserFiles
   readonly network: Network
   now(): Micros
-  complain(text: string, level: LogLevel): void
+  logError(text: string, level: LogLevel): void
   /** The round-robin counter of each upstream, keyed by the upstream's name. */
-  readonly turns: Map<string, number>
+  readonly roundRobinCounters: Map<string, number>
   /** The number of requests that nginx has received. */
-  served: number
+  requestCount: number
 }
 
-export type Answering = HttpResponse | Future<HttpResponse>
+export type PendingResponse = HttpResponse | Future<HttpResponse>
 
 /** The state of one request while nginx processes it: nginx's `ngx_http_request_t`. */
 export class Exchange {
-  readonly worker: Worker
+  readonly worker: NginxWorker
   readonly site: Site
   readonly server: SiteServer
   readonly request: HttpRequest
@@ -59,20 +59,20 @@ export class Exchange {
   readonly #evaluating = new Set<string>()
 
   constructor(
-    worker: Worker,
+    worker: NginxWorker,
     site: Site,
     server: SiteServer,
-    asked: { request: HttpRequest; from: string; port: number },
+    incoming: { request: HttpRequest; from: string; port: number },
   ) {
     this.worker = worker
     this.site = site
     this.server = server
-    this.request = asked.request
-    this.from = asked.from
-    this.port = asked.port
-    this.number = ++worker.served
-    const [path = '/', ...query] = asked.request.path.split('?')
-    this.uri = decoded(path)
+    this.request = incoming.request
+    this.from = incoming.from
+    this.port = incoming.port
+    this.number = ++worker.requestCount
+    const [path = '/', ...query] = incoming.request.path.split('?')
+    this.uri = decodePath(path)
     this.args = query.join('?')
     this.scopes = [site.http, server.directives]
   }
@@ -110,8 +110,8 @@ export class Exchange {
   }
 
   variable(name: string): string {
-    const own = this.set.get(name) ?? this.#mapped(name)
-    if (own !== undefined) return own
+    const userDefined = this.set.get(name) ?? this.#evaluateMap(name)
+    if (userDefined !== undefined) return userDefined
     const { request, worker } = this
     if (name.startsWith('http_')) return request.headers[name.slice(5).replaceAll('_', '-')] ?? ''
     if (name.startsWith('arg_'))
@@ -187,11 +187,11 @@ export class Exchange {
    * Evaluates a variable that a block such as `map $http_host $backend { … }` defines. Undefined if
    * no `map` defines it.
    */
-  #mapped(name: string): string | undefined {
+  #evaluateMap(name: string): string | undefined {
     const map = this.site.http.find((at) => at.name === 'map' && at.args[1] === `$${name}`)
     if (!map) return undefined
     if (this.#evaluating.has(name)) {
-      this.complain(`cycle while evaluating variable "${name}"`)
+      this.logError(`cycle while evaluating variable "${name}"`)
       return ''
     }
     this.#evaluating.add(name)
@@ -214,26 +214,26 @@ export class Exchange {
       return prefixedPattern(name)?.exec(value) !== undefined
     } catch (error) {
       if (!(error instanceof MatchLimitError)) throw error
-      this.complain(error.message, 'alert')
+      this.logError(error.message, 'alert')
       return false
     }
   }
 
-  complain(text: string, level: LogLevel = 'error'): void {
+  logError(text: string, level: LogLevel = 'error'): void {
     const { request, server } = this
-    const about = [
+    const details = [
       `client: ${this.from}`,
       `server: ${server.names[0] ?? ''}`,
       `request: "${request.method} ${request.path} HTTP/1.1"`,
     ]
-    this.worker.complain(
-      `*${this.number} ${text}, ${about.join(', ')}, host: "${request.headers.host ?? ''}"`,
+    this.worker.logError(
+      `*${this.number} ${text}, ${details.join(', ')}, host: "${request.headers.host ?? ''}"`,
       level,
     )
   }
 }
 
-function decoded(path: string): string {
+function decodePath(path: string): string {
   if (!path.includes('%')) return path
   return (
     queryOf({

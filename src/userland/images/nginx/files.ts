@@ -36,7 +36,7 @@ http {
 }
 `
 
-export const usualSite = (port = 80) => `server {
+export const defaultSiteConfig = (port = 80) => `server {
     listen       ${port};
     listen  [::]:${port};
     server_name  localhost;
@@ -102,7 +102,7 @@ put them into /usr/share/nginx/html or change the configuration.</p>
 
 const welcome = `${welcomeHead}${' '.repeat(welcomeBytes - 1 - welcomeHead.length)}\n`
 
-const failed = `<!DOCTYPE html>
+const serverErrorPage = `<!DOCTYPE html>
 <html>
 <head>
 <title>Error</title>
@@ -121,14 +121,14 @@ export function nginxFiles(port = 80): FileList {
     'docker-entrypoint.d/20-envsubst-on-templates.sh': newProgram('true'),
     'docker-entrypoint.d/30-tune-worker-processes.sh': newProgram('true'),
     'docker-entrypoint.sh': newProgram('nginx-entrypoint'),
-    'etc/nginx/conf.d/default.conf': usualSite(port),
+    'etc/nginx/conf.d/default.conf': defaultSiteConfig(port),
     'etc/nginx/fastcgi_params': 'fastcgi_param  QUERY_STRING       $query_string;\n',
     'etc/nginx/mime.types': mimeTypes,
     'etc/nginx/modules': newLink('/usr/lib/nginx/modules'),
     'etc/nginx/nginx.conf': configuration,
     'run/nginx.pid': '1\n',
     'usr/sbin/nginx': newProgram('nginx'),
-    'usr/share/nginx/html/50x.html': failed,
+    'usr/share/nginx/html/50x.html': serverErrorPage,
     'usr/share/nginx/html/index.html': welcome,
     'var/cache/nginx': newDirectory(),
     'var/log/nginx/access.log': newLink('/dev/stdout'),

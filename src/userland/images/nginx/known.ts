@@ -3,13 +3,20 @@ import { Pcre, prefixedPattern } from './pcre'
 import { type Directive, faultAt } from './syntax'
 
 /** A configuration context: the kind of block that a directive appears in. */
-export type Context = 'main' | 'events' | 'http' | 'server' | 'location' | 'if' | 'upstream'
+export type DirectiveContext =
+  | 'main'
+  | 'events'
+  | 'http'
+  | 'server'
+  | 'location'
+  | 'if'
+  | 'upstream'
 
 /** The directives that are allowed in `http`, `server`, `location` and `if` blocks. */
-const everywhere = `add_header add_trailer charset error_page expires gzip limit_rate limit_rate_after
+const commonDirectives = `add_header add_trailer charset error_page expires gzip limit_rate limit_rate_after
   root sendfile ssi access_log source_charset override_charset`
 /** The directives that are allowed in `http`, `server` and `location` blocks. */
-const served = `absolute_redirect add_after_body add_before_body addition_types aio aio_write allow
+const locationLevelDirectives = `absolute_redirect add_after_body add_before_body addition_types aio aio_write allow
   ancient_browser auth_basic auth_basic_user_file auth_delay auth_request auth_request_set autoindex
   autoindex_exact_size autoindex_format autoindex_localtime charset_types chunked_transfer_encoding
   client_body_buffer_size client_body_in_file_only client_body_in_single_buffer client_body_temp_path
@@ -31,7 +38,7 @@ const served = `absolute_redirect add_after_body add_before_body addition_types 
   types_hash_max_size uninitialized_variable_warn userid userid_domain userid_expires userid_name
   userid_path`
 /** The directives that are allowed in `http` and `server` blocks. */
-const serverWide = `client_header_buffer_size client_header_timeout connection_pool_size http2
+const serverLevelDirectives = `client_header_buffer_size client_header_timeout connection_pool_size http2
   http2_max_concurrent_streams http2_recv_timeout http3 ignore_invalid_headers
   large_client_header_buffers merge_slashes request_pool_size ssl ssl_buffer_size ssl_certificate
   ssl_certificate_key ssl_ciphers ssl_client_certificate ssl_conf_command ssl_crl ssl_dhparam
@@ -39,30 +46,30 @@ const serverWide = `client_header_buffer_size client_header_timeout connection_p
   ssl_reject_handshake ssl_session_cache ssl_session_ticket_key ssl_session_tickets
   ssl_session_timeout ssl_stapling ssl_stapling_file ssl_stapling_responder ssl_stapling_verify
   ssl_trusted_certificate ssl_verify_client ssl_verify_depth underscores_in_headers`
-const passes = 'fastcgi_pass grpc_pass memcached_pass proxy_pass scgi_pass uwsgi_pass'
+const passDirectives = 'fastcgi_pass grpc_pass memcached_pass proxy_pass scgi_pass uwsgi_pass'
 
-const byContext: { readonly [context in Context]: ReadonlySet<string> } = {
-  main: words(`daemon debug_points env error_log events http include load_module lock_file mail
+const byContext: { readonly [context in DirectiveContext]: ReadonlySet<string> } = {
+  main: nameSet(`daemon debug_points env error_log events http include load_module lock_file mail
     master_process pcre_jit pid ssl_engine stream thread_pool timer_resolution user
     worker_cpu_affinity worker_priority worker_processes worker_rlimit_core worker_rlimit_nofile
     worker_shutdown_timeout working_directory`),
-  events: words(`accept_mutex accept_mutex_delay debug_connection include multi_accept use
+  events: nameSet(`accept_mutex accept_mutex_delay debug_connection include multi_accept use
     worker_aio_requests worker_connections`),
-  http: words(`${everywhere} ${served} ${serverWide} charset_map geo geoip_city geoip_country include
+  http: nameSet(`${commonDirectives} ${locationLevelDirectives} ${serverLevelDirectives} charset_map geo geoip_city geoip_country include
     limit_conn_zone limit_req_zone log_format map map_hash_bucket_size map_hash_max_size
     server server_names_hash_bucket_size server_names_hash_max_size split_clients upstream
     variables_hash_bucket_size variables_hash_max_size proxy_cache_path fastcgi_cache_path
     uwsgi_cache_path scgi_cache_path`),
   server:
-    words(`${everywhere} ${served} ${serverWide} break if include listen location return rewrite
+    nameSet(`${commonDirectives} ${locationLevelDirectives} ${serverLevelDirectives} break if include listen location return rewrite
     server_name set stub_status try_files valid_referers`),
   location:
-    words(`${everywhere} ${served} ${passes} alias break empty_gif fastcgi_split_path_info flv if
+    nameSet(`${commonDirectives} ${locationLevelDirectives} ${passDirectives} alias break empty_gif fastcgi_split_path_info flv if
     include internal limit_except location mp4 random_index return rewrite secure_link_secret set
     stub_status try_files valid_referers`),
-  if: words(`${everywhere} ${passes} break return rewrite set`),
+  if: nameSet(`${commonDirectives} ${passDirectives} break return rewrite set`),
   upstream:
-    words(`hash include ip_hash keepalive keepalive_requests keepalive_time keepalive_timeout
+    nameSet(`hash include ip_hash keepalive keepalive_requests keepalive_time keepalive_timeout
     least_conn random resolver resolver_timeout server state zone`),
 }
 
@@ -70,11 +77,11 @@ const byContext: { readonly [context in Context]: ReadonlySet<string> } = {
  * Matches the directives that nginx's upstream modules (proxy, FastCGI, gRPC and others) have in
  * common.
  */
-const passing =
+const upstreamModuleDirective =
   /^(proxy|fastcgi|uwsgi|scgi|grpc|memcached)_(bind|buffer_size|buffering|buffers|busy_buffers_size|cache(_\w+)?|connect_timeout|cookie_\w+|force_ranges|headers_hash_\w+|hide_header|http_version|ignore_client_abort|ignore_headers|index|intercept_errors|keep_conn|limit_rate|max_temp_file_size|method|next_upstream(_timeout|_tries)?|no_cache|param|pass_header|pass_request_body|pass_request_headers|read_timeout|redirect|request_buffering|send_timeout|set_body|set_header|socket_keepalive|ssl_\w+|store|store_access|temp_file_write_size|temp_path|catch_stderr|modifier1|modifier2)$/
 
 /** The minimum and maximum number of arguments of some directives. */
-const counts: { readonly [name: string]: readonly [least: number, most: number] } = {
+const argumentCounts: { readonly [name: string]: readonly [min: number, max: number] } = {
   alias: [1, 1],
   default_type: [1, 1],
   events: [0, 0],
@@ -92,7 +99,7 @@ const counts: { readonly [name: string]: readonly [least: number, most: number] 
   worker_processes: [1, 2],
 }
 
-const once = new Set([
+const singleUseDirectives = new Set([
   'root',
   'alias',
   'default_type',
@@ -101,19 +108,23 @@ const once = new Set([
   'pid',
   'proxy_pass',
 ])
-const inner = new Set<string>(['events', 'http', 'server', 'location', 'if', 'upstream'])
+const blockContexts = new Set<string>(['events', 'http', 'server', 'location', 'if', 'upstream'])
 
 /**
  * Validates a block's directives recursively, and throws nginx's error for the first invalid
  * directive.
  */
-export function checkBlock(directives: readonly Directive[], context: Context): void {
+export function validateBlock(directives: readonly Directive[], context: DirectiveContext): void {
   const seen = new Set<string>()
   for (const directive of directives) {
     const { name, args, block } = directive
-    if (!byContext[context].has(name) && !(passing.test(name) && isServed(context))) {
+    if (
+      !byContext[context].has(name) &&
+      !(upstreamModuleDirective.test(name) && isHttpContext(context))
+    ) {
       const isKnown =
-        Object.values(byContext).some((names) => names.has(name)) || passing.test(name)
+        Object.values(byContext).some((names) => names.has(name)) ||
+        upstreamModuleDirective.test(name)
       faultAt(
         isKnown ? `"${name}" directive is not allowed here` : `unknown directive "${name}"`,
         directive,
@@ -122,19 +133,23 @@ export function checkBlock(directives: readonly Directive[], context: Context): 
     const isUpstreamServer = name === 'server' && context === 'upstream'
     const isBlock =
       !isUpstreamServer &&
-      (inner.has(name) ||
+      (blockContexts.has(name) ||
         /^(types|map|geo|split_clients|limit_except|charset_map|mail|stream)$/.test(name))
     if (isBlock && !block) faultAt(`directive "${name}" has no opening "{"`, directive)
     if (!isBlock && block) faultAt(`directive "${name}" is not terminated by ";"`, directive)
-    const [least, most] = counts[name] ?? [isBlock ? 0 : flags.has(name) ? 0 : 1, 99]
-    if (args.length < least || args.length > most) {
+    const [min, max] = argumentCounts[name] ?? [
+      isBlock ? 0 : argumentlessDirectives.has(name) ? 0 : 1,
+      99,
+    ]
+    if (args.length < min || args.length > max) {
       faultAt(`invalid number of arguments in "${name}" directive`, directive)
     }
-    if (once.has(name) && seen.has(name)) faultAt(`"${name}" directive is duplicate`, directive)
+    if (singleUseDirectives.has(name) && seen.has(name))
+      faultAt(`"${name}" directive is duplicate`, directive)
     seen.add(name)
     const invalid = patternsOf(directive).find((pattern) => pattern?.error)
     if (invalid?.error) faultAt(invalid.error, directive)
-    if (block && isBlock && inner.has(name)) checkBlock(block, name as Context)
+    if (block && isBlock && blockContexts.has(name)) validateBlock(block, name as DirectiveContext)
   }
 }
 
@@ -146,14 +161,14 @@ function patternsOf({ name, args, block = [] }: Directive): readonly (Pcre | und
   return name === 'map' ? block.map((row) => prefixedPattern(row.name)) : []
 }
 
-const flags = new Set(
-  words('break ip_hash least_conn random internal stub_status empty_gif flv mp4'),
+const argumentlessDirectives = new Set(
+  nameSet('break ip_hash least_conn random internal stub_status empty_gif flv mp4'),
 )
 
-function isServed(context: Context): boolean {
+function isHttpContext(context: DirectiveContext): boolean {
   return context === 'http' || context === 'server' || context === 'location'
 }
 
-function words(text: string): ReadonlySet<string> {
+function nameSet(text: string): ReadonlySet<string> {
   return new Set(text.trim().split(/\s+/))
 }

@@ -9,18 +9,18 @@ import { certificateIn } from '../servers/certificate'
 import { begin, Server } from '../servers/server'
 import { slashTime } from '../servers/times'
 import { writeLog } from '../servers/write-log'
-import { afterwards, answer, matchLimitPage } from './answer'
-import { type Answering, Exchange, type Worker } from './exchange'
+import { handleNginxRequest, matchLimitPage, thenResponse } from './answer'
+import { Exchange, type NginxWorker, type PendingResponse } from './exchange'
 import { MatchLimitError, prefixedPattern } from './pcre'
 import { loadSite, type Site, type SiteServer } from './site'
 import { ConfigurationFault, type Directive } from './syntax'
 
-const usualFile = '/etc/nginx/nginx.conf'
+const defaultConfigPath = '/etc/nginx/nginx.conf'
 const pidFile = '/run/nginx.pid'
-const temporaryFolder = '/var/cache/nginx'
+const defaultTempDirectory = '/var/cache/nginx'
 /** The user that nginx's worker processes run as if the master process is root. */
 const nginxUser = { uid: 101, gid: 101 }
-const tries = 5
+const bindAttempts = 5
 
 /** The settings that differ between the images that contain nginx. */
 export interface NginxVariant {
@@ -41,7 +41,7 @@ export interface NginxVariant {
 export function nginxOf(variant: NginxVariant): Program {
   return function* nginx(process) {
     const { version } = variant
-    const flags = readFlags(process.args.slice(1))
+    const flags = parseFlags(process.args.slice(1))
     if (typeof flags === 'string') {
       yield* process.errors.write(`nginx: ${flags}\n`)
       return 1
@@ -80,28 +80,28 @@ Options:
 }
 
 /** Parses nginx's command-line flags. Returns an error message if they are invalid. */
-function readFlags(args: readonly string[]): Map<string, string> | string {
+function parseFlags(args: readonly string[]): Map<string, string> | string {
   const flags = new Map<string, string>()
   for (let i = 0; i < args.length; i++) {
     const arg = args[i] as string
     if (!arg.startsWith('-') || arg === '-') return `invalid option: "${arg}"`
     for (let at = 1; at < arg.length; at++) {
-      const letter = arg[at] as string
-      if ('?hvVtTq'.includes(letter)) {
-        flags.set(letter, '')
+      const flag = arg[at] as string
+      if ('?hvVtTq'.includes(flag)) {
+        flags.set(flag, '')
         continue
       }
-      if (!'specg'.includes(letter) || letter === ' ') return `invalid option: "${letter}"`
+      if (!'specg'.includes(flag) || flag === ' ') return `invalid option: "${flag}"`
       const value = arg.slice(at + 1) || args[++i]
-      if (value === undefined) return `option "-${letter}" requires ${needs[letter]}`
-      flags.set(letter, value)
+      if (value === undefined) return `option "-${flag}" requires ${argumentKinds[flag]}`
+      flags.set(flag, value)
       break
     }
   }
   return flags
 }
 
-const needs: { readonly [letter: string]: string } = {
+const argumentKinds: { readonly [flag: string]: string } = {
   s: 'parameter',
   p: 'directory name',
   e: 'file name',
@@ -122,10 +122,10 @@ function* signalMaster(process: Process, name: string, variant: NginxVariant): T
   )
   if (!masters[0]) {
     const path = variant.pid ?? pidFile
-    yield* tell(process, 'error', `open() "${path}" failed (2: No such file or directory)`, true)
+    yield* log(process, 'error', `open() "${path}" failed (2: No such file or directory)`, true)
     return 1
   }
-  yield* tell(process, 'notice', 'signal process started')
+  yield* log(process, 'notice', 'signal process started')
   masters[0].signal(signal)
   return 0
 }
@@ -134,10 +134,10 @@ function* signalMaster(process: Process, name: string, variant: NginxVariant): T
  * Writes an error log line to stderr. With `alsoToConsole`, repeats it as `nginx: [level] …`, as
  * nginx does for startup problems.
  */
-function* tell(process: Process, level: string, text: string, twice = false): Task<void> {
+function* log(process: Process, level: string, text: string, alsoToConsole = false): Task<void> {
   const { pid, computer } = process
   const line = `${slashTime(computer.now())} [${level}] ${pid}#${pid}: ${text}\n`
-  yield* process.errors.write(line + (twice ? `nginx: [${level}] ${text}\n` : ''))
+  yield* process.errors.write(line + (alsoToConsole ? `nginx: [${level}] ${text}\n` : ''))
 }
 
 function* start(
@@ -145,7 +145,7 @@ function* start(
   flags: ReadonlyMap<string, string>,
   variant: NginxVariant,
 ): Task<number> {
-  const path = flags.get('c') ?? usualFile
+  const path = flags.get('c') ?? defaultConfigPath
   const isTest = flags.has('t') || flags.has('T')
   const site = yield* load(process, path, flags.get('g') ?? '')
   if (!site) {
@@ -192,28 +192,28 @@ function* load(process: Process, path: string, globals: string): Task<Site | und
   let site: Site
   try {
     site = loadSite(process.files, path, globals)
-  } catch (fault) {
-    if (!(fault instanceof ConfigurationFault)) throw fault
-    yield* tell(process, 'emerg', fault.message, true)
+  } catch (error) {
+    if (!(error instanceof ConfigurationFault)) throw error
+    yield* log(process, 'emerg', error.message, true)
     return undefined
   }
   const user = site.main.find(({ name }) => name === 'user')
   if (user && process.files.user.uid !== 0) {
     const text = `the "user" directive makes sense only if the master process runs with super-user privileges, ignored in ${user.file}:${user.line}`
-    yield* tell(process, 'warn', text, true)
+    yield* log(process, 'warn', text, true)
   }
   for (const { host, at } of site.hosts) {
     const found = yield* wait(process.computer.network.resolve(host, seconds(5)))
     if (found.ok && found.value.length > 0) continue
     const text = `host not found in upstream "${host}" in ${at.file}:${at.line}`
-    yield* tell(process, 'emerg', text, true)
+    yield* log(process, 'emerg', text, true)
     return undefined
   }
   for (const { args } of certificates(site)) {
     const file = args[0] as string
     if (process.files.exists(file)) continue
     const text = `cannot load certificate "${file}": BIO_new_file() failed (SSL: error:80000002:system library::No such file or directory:calling fopen(${file}, r) error:10000080:BIO routines::no such file)`
-    yield* tell(process, 'emerg', text, true)
+    yield* log(process, 'emerg', text, true)
     return undefined
   }
   return site
@@ -226,21 +226,21 @@ function certificates({ http, servers }: Site): readonly Directive[] {
 
 function* serve(
   process: Process,
-  first: Site,
+  initialSite: Site,
   path: string,
   globals: string,
   variant: NginxVariant,
 ): Task<number> {
   const { computer, files, pid } = process
   yield* begin(process, 4, 40)
-  const obstacle = missingRight(process, variant)
-  if (obstacle) {
-    yield* tell(process, 'emerg', obstacle, true)
+  const permissionError = checkWriteAccess(process, variant)
+  if (permissionError) {
+    yield* log(process, 'emerg', permissionError, true)
     return 1
   }
   const server = new Server(process)
-  let site = first
-  const worker: Worker = {
+  let site = initialSite
+  const worker: NginxWorker = {
     version: variant.version,
     get hostname() {
       return computer.hostname
@@ -249,14 +249,14 @@ function* serve(
     files: files.user.uid === 0 ? files.copy(nginxUser) : files.copy(),
     network: computer.network,
     now: () => computer.now(),
-    complain: (text, level) => {
-      const about = `${slashTime(computer.now())} [${level}] ${pid + 28}#${pid + 28}: ${text}\n`
-      writeLog(server, '/var/log/nginx/error.log', about)
+    logError: (text, level) => {
+      const line = `${slashTime(computer.now())} [${level}] ${pid + 28}#${pid + 28}: ${text}\n`
+      writeLog(server, '/var/log/nginx/error.log', line)
     },
-    turns: new Map(),
-    served: 0,
+    roundRobinCounters: new Map(),
+    requestCount: 0,
   }
-  const open = () =>
+  const listenOnAllPorts = () =>
     site.ports.find(
       ({ port }) =>
         !server.listen(port, {
@@ -264,34 +264,34 @@ function* serve(
           http: (request, from) => respond({ server, worker, site, port }, request, from),
         }),
     )
-  for (let count = 1; ; count++) {
-    const taken = open()
-    if (!taken) break
+  for (let attempt = 1; ; attempt++) {
+    const portInUse = listenOnAllPorts()
+    if (!portInUse) break
     server.close()
-    const why = variant.taken ?? 'Address already in use'
-    yield* tell(process, 'emerg', `bind() to 0.0.0.0:${taken.port} failed (98: ${why})`, true)
-    if (count === tries) {
-      yield* tell(process, 'emerg', 'still could not bind()', true)
+    const reason = variant.taken ?? 'Address already in use'
+    yield* log(process, 'emerg', `bind() to 0.0.0.0:${portInUse.port} failed (98: ${reason})`, true)
+    if (attempt === bindAttempts) {
+      yield* log(process, 'emerg', 'still could not bind()', true)
       return 1
     }
-    yield* tell(process, 'notice', 'try again to bind() after 500ms')
+    yield* log(process, 'notice', 'try again to bind() after 500ms')
     yield* wait(computer.sleep(millis(500)))
   }
   if (pid !== 1) files.write(variant.pid ?? pidFile, `${pid}\n`)
-  for (const text of startLines(variant.version, pid)) yield* tell(process, 'notice', text)
-  const note = (text: string) => server.do(() => tell(process, 'notice', text))
-  server.endBy(['TERM', 'INT'], 0, 30, () => note('signal 15 (SIGTERM) received, exiting'))
-  server.endBy(['QUIT'], 0, 60, () => note('signal 3 (SIGQUIT) received, shutting down'))
-  process.handle('USR1', () => note('signal 10 (SIGUSR1) received, reopening logs'))
+  for (const text of startLines(variant.version, pid)) yield* log(process, 'notice', text)
+  const logNotice = (text: string) => server.do(() => log(process, 'notice', text))
+  server.endBy(['TERM', 'INT'], 0, 30, () => logNotice('signal 15 (SIGTERM) received, exiting'))
+  server.endBy(['QUIT'], 0, 60, () => logNotice('signal 3 (SIGQUIT) received, shutting down'))
+  process.handle('USR1', () => logNotice('signal 10 (SIGUSR1) received, reopening logs'))
   process.handle('HUP', () => {
     server.do(function* () {
-      yield* tell(process, 'notice', 'signal 1 (SIGHUP) received, reconfiguring')
-      yield* tell(process, 'notice', 'reconfiguring')
+      yield* log(process, 'notice', 'signal 1 (SIGHUP) received, reconfiguring')
+      yield* log(process, 'notice', 'reconfiguring')
       const next = yield* load(process, path, globals)
       if (!next) return
       server.close()
       site = next
-      open()
+      listenOnAllPorts()
     })
   })
   return yield* server.run()
@@ -312,48 +312,57 @@ function startLines(version: string, pid: number): readonly string[] {
  * Returns nginx's error message if it can't write its temporary directory or its PID file.
  * Undefined if both are writable.
  */
-function missingRight({ files }: Process, variant: NginxVariant): string | undefined {
-  const { temporary = temporaryFolder, pid = pidFile } = variant
-  const whyNot = (path: string) => {
+function checkWriteAccess({ files }: Process, variant: NginxVariant): string | undefined {
+  const { temporary = defaultTempDirectory, pid = pidFile } = variant
+  const writeErrorOf = (path: string) => {
     if (files.canAccess(path, writeAccess)) return undefined
     const found = files.find(path)
     return found.ok && found.value.mount.readOnly
       ? '30: Read-only file system'
       : '13: Permission denied'
   }
-  const noCache = whyNot(temporary)
-  if (noCache) return `mkdir() "${temporary}/client_temp" failed (${noCache})`
-  const noPid = whyNot(pid.slice(0, pid.lastIndexOf('/')))
-  return noPid && `open() "${pid}" failed (${noPid})`
+  const tempError = writeErrorOf(temporary)
+  if (tempError) return `mkdir() "${temporary}/client_temp" failed (${tempError})`
+  const pidError = writeErrorOf(pid.slice(0, pid.lastIndexOf('/')))
+  return pidError && `open() "${pid}" failed (${pidError})`
 }
 
-interface Door {
+interface ListenerContext {
   readonly server: Server
-  readonly worker: Worker
+  readonly worker: NginxWorker
   readonly site: Site
   readonly port: number
 }
 
-function respond({ server, worker, site, port }: Door, request: HttpRequest, from: string) {
-  const asked = { request, from, port }
+function respond(
+  { server, worker, site, port }: ListenerContext,
+  request: HttpRequest,
+  from: string,
+) {
+  const incoming = { request, from, port }
   let exchange: Exchange
-  let response: Answering
+  let response: PendingResponse
   try {
-    exchange = new Exchange(worker, site, serverFor(site, port, request.headers.host ?? ''), asked)
-    response = answer(exchange)
+    exchange = new Exchange(
+      worker,
+      site,
+      findServer(site, port, request.headers.host ?? ''),
+      incoming,
+    )
+    response = handleNginxRequest(exchange)
   } catch (error) {
     if (!(error instanceof MatchLimitError)) throw error
-    exchange = new Exchange(worker, site, defaultServer(site, port), asked)
+    exchange = new Exchange(worker, site, defaultServer(site, port), incoming)
     response = matchLimitPage(exchange, error)
   }
   const listen = exchange.server.listens.find((other) => other.port === port)
-  return afterwards(response, (given) => {
-    logAccess(server, exchange, given.status, given.body.length)
-    if (!listen?.tls) return given
+  return thenResponse(response, (finalResponse) => {
+    logAccess(server, exchange, finalResponse.status, finalResponse.body.length)
+    if (!listen?.tls) return finalResponse
     const file = exchange.setting('ssl_certificate')?.[0] ?? ''
     const read = server.process.files.read(file)
     return {
-      ...given,
+      ...finalResponse,
       certificate: certificateIn(read.ok ? textOf(read.value) : '', worker.hostname),
     }
   })
@@ -363,27 +372,29 @@ function respond({ server, worker, site, port }: Door, request: HttpRequest, fro
  * Selects the `server` block for a Host header, like nginx's `ngx_http_find_virtual_server`: an
  * exact name, then a wildcard or regex, then the port's default server.
  */
-function serverFor(site: Site, port: number, host: string): SiteServer {
+function findServer(site: Site, port: number, host: string): SiteServer {
   const name = host.replace(/:\d+$/, '').toLowerCase()
-  const here = site.servers.filter(({ listens }) => listens.some((at) => at.port === port))
+  const candidates = site.servers.filter(({ listens }) => listens.some((at) => at.port === port))
   const matches = (pattern: string) =>
     pattern.startsWith('*.')
       ? name.endsWith(pattern.slice(1))
       : prefixedPattern(pattern)?.exec(name)
   return (
-    here.find(({ names }) => names.includes(name)) ??
-    here.find(({ names }) => names.some(matches)) ??
+    candidates.find(({ names }) => names.includes(name)) ??
+    candidates.find(({ names }) => names.some(matches)) ??
     defaultServer(site, port)
   )
 }
 
 function defaultServer({ servers }: Site, port: number): SiteServer {
-  const here = servers.filter(({ listens }) => listens.some((at) => at.port === port))
-  const marked = here.find(({ listens }) => listens.some((at) => at.port === port && at.isDefault))
-  return (marked ?? here[0]) as SiteServer
+  const candidates = servers.filter(({ listens }) => listens.some((at) => at.port === port))
+  const markedDefault = candidates.find(({ listens }) =>
+    listens.some((at) => at.port === port && at.isDefault),
+  )
+  return (markedDefault ?? candidates[0]) as SiteServer
 }
 
-const combined =
+const combinedFormat =
   '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent"'
 
 function logAccess(server: Server, exchange: Exchange, status: number, bytes: number): void {
@@ -406,10 +417,10 @@ function logAccess(server: Server, exchange: Exchange, status: number, bytes: nu
 /** Splits a log format into an array that alternates between literal strings and variable names. */
 const splitFormat = (text: string): readonly string[] => text.split(/\$\{?(\w+)\}?/)
 
-const combinedParts = splitFormat(combined)
+const combinedParts = splitFormat(combinedFormat)
 
 /** Splits a `log_format` directive into its literal parts and variables. */
 function partsOf(format: Directive): readonly string[] {
-  const texts = format.args.slice(1).filter((arg) => !arg.startsWith('escape='))
-  return splitFormat(texts.join(''))
+  const strings = format.args.slice(1).filter((arg) => !arg.startsWith('escape='))
+  return splitFormat(strings.join(''))
 }

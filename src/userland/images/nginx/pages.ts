@@ -26,8 +26,8 @@ export function statusPage(
   status: number,
   headers: { readonly [name: string]: string } = {},
 ): HttpResponse {
-  const hides = exchange.setting('server_tokens')?.[0] === 'off'
-  return nginxPage(status, hides ? 'nginx' : `nginx/${exchange.worker.version}`, headers)
+  const hidesVersion = exchange.setting('server_tokens')?.[0] === 'off'
+  return nginxPage(status, hidesVersion ? 'nginx' : `nginx/${exchange.worker.version}`, headers)
 }
 
 /**
@@ -50,7 +50,7 @@ export function nginxPage(
     '</html>',
     '',
   ].join('\r\n')
-  const hasPage = status >= 300 && titleless.every((other) => other !== status)
+  const hasPage = status >= 300 && bodilessStatuses.every((other) => other !== status)
   return {
     status,
     headers: { 'Content-Type': 'text/html', ...headers },
@@ -58,4 +58,4 @@ export function nginxPage(
   }
 }
 
-const titleless = [304, 444, 499]
+const bodilessStatuses = [304, 444, 499]

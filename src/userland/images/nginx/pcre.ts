@@ -41,7 +41,7 @@ export class Pcre {
  * Compiles an argument of the form `~regex` or `~*regex`, from a `map` or a `server_name`.
  * Undefined if the argument is not a regex.
  */
-export function prefixedPattern(word: string): Pcre | undefined {
-  const ignoreCase = word.startsWith('~*')
-  return word.startsWith('~') ? new Pcre(word.slice(ignoreCase ? 2 : 1), ignoreCase) : undefined
+export function prefixedPattern(arg: string): Pcre | undefined {
+  const ignoreCase = arg.startsWith('~*')
+  return arg.startsWith('~') ? new Pcre(arg.slice(ignoreCase ? 2 : 1), ignoreCase) : undefined
 }

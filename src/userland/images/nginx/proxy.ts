@@ -47,7 +47,7 @@ export function passOn(exchange: Exchange, url: string): Future<HttpResponse> {
       }
       const [text, status] = faults[outcome.fault]
       const where = `upstream: "${scheme}://${host}:${port}${request.path}"`
-      exchange.complain(/name|again/.test(outcome.fault) ? `${host} ${text}` : `${text}, ${where}`)
+      exchange.logError(/name|again/.test(outcome.fault) ? `${host} ${text}` : `${text}, ${where}`)
       if (position + 1 < targets.length) ask(position + 1)
       else answer.resolve(statusPage(exchange, status))
     })
@@ -75,9 +75,9 @@ function targetsOf(exchange: Exchange, authority: string, usualPort: number): re
     )
     return Array<Target>(Math.min(weight, 100)).fill(targetOf(args[0] as string, usualPort))
   })
-  const { turns } = exchange.worker
-  const turn = (turns.get(authority) ?? -1) + 1
-  turns.set(authority, turn)
+  const { roundRobinCounters } = exchange.worker
+  const turn = (roundRobinCounters.get(authority) ?? -1) + 1
+  roundRobinCounters.set(authority, turn)
   const first = turn % Math.max(1, weighted.length)
   const backups = servers.filter(({ args }) => args.includes('backup'))
   const inTurn = [...weighted.slice(first), ...weighted.slice(0, first)]

@@ -4,7 +4,7 @@ import { textOf } from '../../files/bytes'
 import { errorText } from '../../files/errno'
 import type { UserFiles } from '../../files/file-system'
 import { globMatcher } from '../../regex/glob'
-import { checkBlock } from './known'
+import { validateBlock } from './known'
 import {
   ConfigurationFault,
   type Directive,
@@ -120,7 +120,7 @@ function matching(files: UserFiles, path: string): readonly string[] {
 }
 
 function siteOf(main: readonly Directive[], sources: Sources): Site {
-  checkBlock(main, 'main')
+  validateBlock(main, 'main')
   const http = main.find(({ name }) => name === 'http')?.block ?? []
   const upstreams = http.filter(({ name }) => name === 'upstream')
   for (const upstream of upstreams) {

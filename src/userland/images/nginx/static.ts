@@ -39,7 +39,7 @@ function fileAnswer(exchange: Exchange, path: string, found: FileResult<FileNode
   if (!found.ok || !read.ok) {
     const isSecret = (found.ok ? undefined : found.error) === 'EACCES' || found.ok
     const why = isSecret ? '13: Permission denied' : '2: No such file or directory'
-    exchange.complain(`open() "${path}" failed (${why})`)
+    exchange.logError(`open() "${path}" failed (${why})`)
     return statusPage(exchange, isSecret ? 403 : 404)
   }
   const { modified } = found.value
@@ -80,7 +80,7 @@ function folderAnswer(exchange: Exchange): HttpResponse {
     const found = worker.files.stat(place)
     if (!found.ok) continue
     if (target === uri) {
-      exchange.complain('rewrite or internal redirection cycle')
+      exchange.logError('rewrite or internal redirection cycle')
       return statusPage(exchange, 500)
     }
     exchange.uri = target
@@ -88,11 +88,11 @@ function folderAnswer(exchange: Exchange): HttpResponse {
   }
   const listed = worker.files.list(path)
   if (!listed.ok) {
-    exchange.complain(`"${path}index.html" is not found (2: No such file or directory)`)
+    exchange.logError(`"${path}index.html" is not found (2: No such file or directory)`)
     return statusPage(exchange, 404)
   }
   if (exchange.setting('autoindex')?.[0] !== 'on') {
-    exchange.complain(`directory index of "${path}" is forbidden`)
+    exchange.logError(`directory index of "${path}" is forbidden`)
     return statusPage(exchange, 403)
   }
   return {
