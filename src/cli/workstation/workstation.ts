@@ -6,7 +6,7 @@ import { newDirectory, newFile, newProgram } from '../../userland/files/node'
 import type { User } from '../../userland/files/user'
 import { programsIn } from '../../userland/images/bases/base'
 import { debian } from '../../userland/images/bases/debian'
-import { programsOf } from '../../userland/images/packages/contents'
+import { packagePrograms } from '../../userland/images/packages/contents'
 import type { Network } from '../../userland/net/network'
 import type { Terminal } from '../../userland/shell/process'
 import { HostComputer } from '../login/host-computer'
@@ -53,7 +53,7 @@ const packages =
 
 function installed(server: string): FileList {
   const { passwd = '', group = '' } = debian()
-  const names = packages.split(' ').flatMap((name) => programsOf(name) ?? [])
+  const names = packages.split(' ').flatMap((name) => packagePrograms(name) ?? [])
   const known = names.filter((name) => Object.hasOwn(programs, name))
   return {
     ...programsIn('usr/bin', known.join(' '), 'gnu/'),

@@ -1,7 +1,7 @@
 import { Future } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { HttpResponse } from '../../net/network'
-import { decode } from '../redis/resp'
+import { decodeResp } from '../redis/resp'
 import { queryOf } from '../servers/http'
 import { formatPhpSocketError, type PhpScript, phpPage } from './script'
 
@@ -35,7 +35,7 @@ export const guestbookOf =
         response.resolve(fatal(`Connection\\ConnectionException: ${reason}`))
         return
       }
-      const reply = decode(outcome.value)
+      const reply = decodeResp(outcome.value)
       const isError = typeof reply === 'object' && 'error' in reply
       if (isError) response.resolve(fatal(`Response\\ServerException: ${reply.error}`))
       else {

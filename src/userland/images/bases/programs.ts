@@ -2,7 +2,7 @@ import type { Program } from '../../shell/process'
 import { perl } from '../languages/perl'
 import { apk } from '../packages/apk'
 import { aptGet } from '../packages/apt'
-import { clients } from '../packages/clients'
+import { installablePrograms } from '../packages/clients'
 import { busyboxProgram } from './applets'
 import type { BaseSystem } from './base'
 
@@ -13,7 +13,7 @@ import type { BaseSystem } from './base'
 export const basePrograms: {
   readonly [system in BaseSystem]: { readonly [name: string]: Program }
 } = {
-  alpine: { apk, busybox: busyboxProgram, ...clients },
+  alpine: { apk, busybox: busyboxProgram, ...installablePrograms },
   busybox: { busybox: busyboxProgram },
-  debian: { 'apt-get': aptGet, apt: aptGet, perl, ...clients },
+  debian: { 'apt-get': aptGet, apt: aptGet, perl, ...installablePrograms },
 }

@@ -3,8 +3,8 @@ import { seconds } from '../../../sim/time'
 import { textOf } from '../../files/bytes'
 import { newProgram } from '../../files/node'
 import type { Process } from '../../shell/process'
-import { versionOf } from '../packages/contents'
-import { install } from '../packages/install'
+import { packageVersion } from '../packages/contents'
+import { installPrograms } from '../packages/install'
 import { serveScript } from './script-server'
 
 const binDirectory = '/usr/local/bin'
@@ -69,7 +69,7 @@ export function* pip(process: Process): Task<number> {
       packageExecutables[name] ?? (Object.hasOwn(serverPorts, name) ? name : undefined)
     if (program !== undefined) addProgram(process, program)
   }
-  const installed = names.map((name) => `${name}-${versionOf(name)}`).join(' ')
+  const installed = names.map((name) => `${name}-${packageVersion(name)}`).join(' ')
   if (names.length > 0) yield* process.print(`Successfully installed ${installed}\n`)
   return 0
 }
@@ -87,7 +87,7 @@ function packageNameOf(requirement: string): string {
 }
 
 function addProgram(process: Process, program: string): void {
-  if (Object.hasOwn(serverPorts, program)) install(process, [program], binDirectory, '')
+  if (Object.hasOwn(serverPorts, program)) installPrograms(process, [program], binDirectory, '')
   else process.files.write(`${binDirectory}/${program}`, newProgram('guess').content, 0o755)
 }
 

@@ -9,9 +9,9 @@ import { httpTime } from '../servers/times'
 import type { Exchange, PendingResponse } from './exchange'
 import { statusPage } from './pages'
 import { MatchLimitError, Pcre } from './pcre'
-import { passOn } from './proxy'
-import { absolute } from './site'
-import { filePath, origin, staticAnswer, typeOf } from './static'
+import { proxyPass } from './proxy'
+import { resolveNginxPath } from './site'
+import { contentTypeOf, filePath, origin, serveStatic } from './static'
 import type { Directive } from './syntax'
 
 /** The maximum number of internal redirects for one request: nginx's `NGX_HTTP_MAX_URI_CHANGES`. */
@@ -173,7 +173,7 @@ function returnResponse(exchange: Exchange, [first = '', text]: readonly string[
     return statusPage(exchange, status, { Location: target })
   }
   if (text === undefined) return statusPage(exchange, status)
-  const type = typeOf(exchange, exchange.uri)
+  const type = contentTypeOf(exchange, exchange.uri)
   return { status, headers: { 'Content-Type': type }, body: bytesOf(value) }
 }
 
@@ -199,7 +199,7 @@ function checkAccess(exchange: Exchange): HttpResponse | undefined {
 /** Checks a request's basic authentication credentials against the `auth_basic_user_file`. */
 function isAuthenticated(exchange: Exchange): boolean {
   const credentials = /^Basic (.*)$/.exec(exchange.request.headers.authorization ?? '')?.[1]
-  const path = absolute(exchange.setting('auth_basic_user_file')?.[0] ?? '')
+  const path = resolveNginxPath(exchange.setting('auth_basic_user_file')?.[0] ?? '')
   const read = exchange.worker.files.read(path)
   if (credentials === undefined || !read.ok) return false
   const [, user = '', password = ''] =
@@ -239,11 +239,11 @@ function serveContent(
     if (response) return response
   }
   const pass = locationDirectives.find(({ name }) => name === 'proxy_pass')
-  if (pass) return passOn(exchange, pass.args[0] as string)
+  if (pass) return proxyPass(exchange, pass.args[0] as string)
   const script = locationDirectives.find(({ name }) => name === 'fastcgi_pass')
-  if (script) return passOn(exchange, `http://${script.args[0]}`)
+  if (script) return proxyPass(exchange, `http://${script.args[0]}`)
   if (locationDirectives.some(({ name }) => name === 'stub_status')) return stubStatus(exchange)
-  return staticAnswer(exchange)
+  return serveStatic(exchange)
 }
 
 /**

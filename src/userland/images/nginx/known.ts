@@ -1,6 +1,6 @@
 // Validates the names, contexts and argument counts of directives, like nginx's `ngx_conf_handler`.
 import { Pcre, prefixedPattern } from './pcre'
-import { type Directive, faultAt } from './syntax'
+import { type Directive, throwConfigError } from './syntax'
 
 /** A configuration context: the kind of block that a directive appears in. */
 export type DirectiveContext =
@@ -125,7 +125,7 @@ export function validateBlock(directives: readonly Directive[], context: Directi
       const isKnown =
         Object.values(byContext).some((names) => names.has(name)) ||
         upstreamModuleDirective.test(name)
-      faultAt(
+      throwConfigError(
         isKnown ? `"${name}" directive is not allowed here` : `unknown directive "${name}"`,
         directive,
       )
@@ -135,20 +135,21 @@ export function validateBlock(directives: readonly Directive[], context: Directi
       !isUpstreamServer &&
       (blockContexts.has(name) ||
         /^(types|map|geo|split_clients|limit_except|charset_map|mail|stream)$/.test(name))
-    if (isBlock && !block) faultAt(`directive "${name}" has no opening "{"`, directive)
-    if (!isBlock && block) faultAt(`directive "${name}" is not terminated by ";"`, directive)
+    if (isBlock && !block) throwConfigError(`directive "${name}" has no opening "{"`, directive)
+    if (!isBlock && block)
+      throwConfigError(`directive "${name}" is not terminated by ";"`, directive)
     const [min, max] = argumentCounts[name] ?? [
       isBlock ? 0 : argumentlessDirectives.has(name) ? 0 : 1,
       99,
     ]
     if (args.length < min || args.length > max) {
-      faultAt(`invalid number of arguments in "${name}" directive`, directive)
+      throwConfigError(`invalid number of arguments in "${name}" directive`, directive)
     }
     if (singleUseDirectives.has(name) && seen.has(name))
-      faultAt(`"${name}" directive is duplicate`, directive)
+      throwConfigError(`"${name}" directive is duplicate`, directive)
     seen.add(name)
     const invalid = patternsOf(directive).find((pattern) => pattern?.error)
-    if (invalid?.error) faultAt(invalid.error, directive)
+    if (invalid?.error) throwConfigError(invalid.error, directive)
     if (block && isBlock && blockContexts.has(name)) validateBlock(block, name as DirectiveContext)
   }
 }

@@ -13,7 +13,7 @@ import { handleNginxRequest, matchLimitPage, thenResponse } from './answer'
 import { Exchange, type NginxWorker, type PendingResponse } from './exchange'
 import { MatchLimitError, prefixedPattern } from './pcre'
 import { loadSite, type Site, type SiteServer } from './site'
-import { ConfigurationFault, type Directive } from './syntax'
+import { type Directive, NginxConfigError } from './syntax'
 
 const defaultConfigPath = '/etc/nginx/nginx.conf'
 const pidFile = '/run/nginx.pid'
@@ -193,7 +193,7 @@ function* load(process: Process, path: string, globals: string): Task<Site | und
   try {
     site = loadSite(process.files, path, globals)
   } catch (error) {
-    if (!(error instanceof ConfigurationFault)) throw error
+    if (!(error instanceof NginxConfigError)) throw error
     yield* log(process, 'emerg', error.message, true)
     return undefined
   }

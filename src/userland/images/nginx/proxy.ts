@@ -11,7 +11,7 @@ interface Target {
 }
 
 /** nginx's log message and response status for each network error. */
-const faults = {
+const upstreamErrors = {
   refused: ['connect() failed (111: Connection refused) while connecting to upstream', 502],
   reset: [
     'upstream prematurely closed connection while reading response header from upstream',
@@ -24,80 +24,82 @@ const faults = {
 } as const
 
 /** Implements `proxy_pass`: tries the upstream's servers in order until one responds. */
-export function passOn(exchange: Exchange, url: string): Future<HttpResponse> {
+export function proxyPass(exchange: Exchange, url: string): Future<HttpResponse> {
   const [, scheme = 'http', authority = '', path] =
     /^(https?):\/\/([^/]+)(\/.*)?$/.exec(exchange.expand(url)) ?? []
   const targets = targetsOf(exchange, authority, scheme === 'https' ? 443 : 80)
-  const request = passedRequest(exchange, authority, path, scheme === 'https')
-  const answer = new Future<HttpResponse>()
-  const patience = timeOf(exchange.setting('proxy_connect_timeout')?.[0] ?? '60s')
-  const ask = (position: number): void => {
+  const request = buildUpstreamRequest(exchange, authority, path, scheme === 'https')
+  const response = new Future<HttpResponse>()
+  const connectTimeout = parseNginxDuration(exchange.setting('proxy_connect_timeout')?.[0] ?? '60s')
+  const tryTarget = (position: number): void => {
     const target = targets[position]
     if (!target) {
-      answer.resolve(statusPage(exchange, 502))
+      response.resolve(statusPage(exchange, 502))
       return
     }
     const { host, port } = target
     const { way } = exchange.request
-    const told = way ? { ...request, way: way.next() } : request
-    exchange.worker.network.http(host, port, told, patience).onDone((outcome) => {
+    const tracedRequest = way ? { ...request, way: way.next() } : request
+    exchange.worker.network.http(host, port, tracedRequest, connectTimeout).onDone((outcome) => {
       if (outcome.ok) {
-        answer.resolve(passedAnswer(exchange, outcome.value))
+        response.resolve(filterUpstreamResponse(exchange, outcome.value))
         return
       }
-      const [text, status] = faults[outcome.fault]
-      const where = `upstream: "${scheme}://${host}:${port}${request.path}"`
-      exchange.logError(/name|again/.test(outcome.fault) ? `${host} ${text}` : `${text}, ${where}`)
-      if (position + 1 < targets.length) ask(position + 1)
-      else answer.resolve(statusPage(exchange, status))
+      const [text, status] = upstreamErrors[outcome.fault]
+      const upstreamDetail = `upstream: "${scheme}://${host}:${port}${request.path}"`
+      exchange.logError(
+        /name|again/.test(outcome.fault) ? `${host} ${text}` : `${text}, ${upstreamDetail}`,
+      )
+      if (position + 1 < targets.length) tryTarget(position + 1)
+      else response.resolve(statusPage(exchange, status))
     })
   }
-  ask(0)
-  return answer
+  tryTarget(0)
+  return response
 }
 
 /**
  * Returns the servers to try for a host or upstream name: first in round-robin order, then the
  * backup servers.
  */
-function targetsOf(exchange: Exchange, authority: string, usualPort: number): readonly Target[] {
+function targetsOf(exchange: Exchange, authority: string, defaultPort: number): readonly Target[] {
   const upstream = exchange.site.http.find(
     ({ name, args }) => name === 'upstream' && args[0] === authority,
   )
-  if (!upstream) return [targetOf(authority, usualPort)]
+  if (!upstream) return [targetOf(authority, defaultPort)]
   const servers = (upstream.block ?? []).filter(
     ({ name, args }) => name === 'server' && !args.includes('down'),
   )
-  const usual = servers.filter(({ args }) => !args.includes('backup'))
-  const weighted = usual.flatMap(({ args }) => {
+  const primaries = servers.filter(({ args }) => !args.includes('backup'))
+  const weighted = primaries.flatMap(({ args }) => {
     const weight = Number(
       /^weight=(\d+)$/.exec(args.find((arg) => arg.startsWith('weight=')) ?? '')?.[1] ?? 1,
     )
-    return Array<Target>(Math.min(weight, 100)).fill(targetOf(args[0] as string, usualPort))
+    return Array<Target>(Math.min(weight, 100)).fill(targetOf(args[0] as string, defaultPort))
   })
   const { roundRobinCounters } = exchange.worker
   const turn = (roundRobinCounters.get(authority) ?? -1) + 1
   roundRobinCounters.set(authority, turn)
   const first = turn % Math.max(1, weighted.length)
   const backups = servers.filter(({ args }) => args.includes('backup'))
-  const inTurn = [...weighted.slice(first), ...weighted.slice(0, first)]
-  const all = [...inTurn, ...backups.map(({ args }) => targetOf(args[0] as string, usualPort))]
-  return all.filter((target, i) => all.findIndex((other) => isSame(other, target)) === i)
+  const rotated = [...weighted.slice(first), ...weighted.slice(0, first)]
+  const all = [...rotated, ...backups.map(({ args }) => targetOf(args[0] as string, defaultPort))]
+  return all.filter((target, i) => all.findIndex((other) => isSameTarget(other, target)) === i)
 }
 
-function isSame(a: Target, b: Target): boolean {
+function isSameTarget(a: Target, b: Target): boolean {
   return a.host === b.host && a.port === b.port
 }
 
-function targetOf(authority: string, usualPort: number): Target {
+function targetOf(authority: string, defaultPort: number): Target {
   const [host = '', port] = authority.split(':')
-  return { host, port: port ? Number(port) : usualPort }
+  return { host, port: port ? Number(port) : defaultPort }
 }
 
 /**
  * Builds the request to the upstream server. A path in `proxy_pass` replaces the location's prefix.
  */
-function passedRequest(
+function buildUpstreamRequest(
   exchange: Exchange,
   authority: string,
   path: string | undefined,
@@ -105,7 +107,7 @@ function passedRequest(
 ): HttpRequest {
   const { request, uri, args, location } = exchange
   const query = args === '' ? '' : `?${args}`
-  const passed = path === undefined ? uri : path + uri.slice(location.length)
+  const upstreamPath = path === undefined ? uri : path + uri.slice(location.length)
   const headers: { [name: string]: string } = { ...request.headers, host: authority }
   headers.connection = 'close'
   for (const { args: pair } of exchange.settings('proxy_set_header')) {
@@ -114,20 +116,26 @@ function passedRequest(
     if (value === '') delete headers[name]
     else headers[name] = value.replace('$proxy_host', authority)
   }
-  const plain = { method: request.method, path: passed + query, headers, body: request.body }
+  const plain = { method: request.method, path: upstreamPath + query, headers, body: request.body }
   return isSecure ? { ...plain, tls: authority } : plain
 }
 
-function passedAnswer(exchange: Exchange, answer: HttpResponse): HttpResponse {
-  if (answer.status >= 400 && exchange.setting('proxy_intercept_errors')?.[0] === 'on') {
-    return statusPage(exchange, answer.status)
+function filterUpstreamResponse(exchange: Exchange, response: HttpResponse): HttpResponse {
+  if (response.status >= 400 && exchange.setting('proxy_intercept_errors')?.[0] === 'on') {
+    return statusPage(exchange, response.status)
   }
   const hidden = /^(server|date|connection|content-length|transfer-encoding)$/i
-  const kept = Object.entries(answer.headers ?? {}).filter(([name]) => !hidden.test(name))
-  return { status: answer.status, headers: Object.fromEntries(kept), body: answer.body }
+  const forwardedHeaders = Object.entries(response.headers ?? {}).filter(
+    ([name]) => !hidden.test(name),
+  )
+  return {
+    status: response.status,
+    headers: Object.fromEntries(forwardedHeaders),
+    body: response.body,
+  }
 }
 
-function timeOf(text: string): number {
+function parseNginxDuration(text: string): number {
   const [, number = '60', unit = 's'] = /^(\d+)(ms|s|m|h)?$/.exec(text) ?? []
   const factor = { ms: 0.001, s: 1, m: 60, h: 3_600 }[unit] ?? 1
   return seconds(Number(number) * factor)

@@ -6,11 +6,11 @@ import type { UserFiles } from '../../files/file-system'
 import { globMatcher } from '../../regex/glob'
 import { validateBlock } from './known'
 import {
-  ConfigurationFault,
   type Directive,
-  faultAt,
+  NginxConfigError,
   nestingMax,
-  readConfiguration,
+  parseNginxConfig,
+  throwConfigError,
 } from './syntax'
 
 /** An nginx `server` block, with its `listen` ports and its server names. */
@@ -40,7 +40,7 @@ export interface Site {
   readonly sources: readonly { readonly path: string; readonly text: string }[]
 }
 
-const folder = '/etc/nginx/'
+const prefixDirectory = '/etc/nginx/'
 
 /**
  * Reads a configuration file and its includes, after the directives from `-g` in `globals`. Throws
@@ -49,15 +49,15 @@ const folder = '/etc/nginx/'
 export function loadSite(files: UserFiles, path: string, globals: string): Site {
   const sources: { path: string; text: string }[] = []
   const main = [
-    ...readConfiguration(globals, 'command line').map((directive) => ({ ...directive, line: 0 })),
+    ...parseNginxConfig(globals, 'command line').map((directive) => ({ ...directive, line: 0 })),
     ...readFile(files, path, undefined, { sources, depth: 0 }),
   ]
-  return siteOf(main, sources)
+  return buildSite(main, sources)
 }
 
 type Sources = { path: string; text: string }[]
 
-interface Reading {
+interface IncludeContext {
   readonly sources: Sources
   /** The number of blocks and includes that enclose the directives being read. */
   readonly depth: number
@@ -67,48 +67,49 @@ function readFile(
   files: UserFiles,
   path: string,
   at: Directive | undefined,
-  { sources, depth }: Reading,
+  { sources, depth }: IncludeContext,
 ): readonly Directive[] {
   // nginx keeps every enclosing file open, so a file that includes itself runs out of descriptors.
-  if (at && depth > nestingMax) faultAt(`open() "${path}" failed (24: Too many open files)`, at)
+  if (at && depth > nestingMax)
+    throwConfigError(`open() "${path}" failed (24: Too many open files)`, at)
   const read = files.read(path)
   if (!read.ok) {
-    const number = { ENOENT: 2, EACCES: 13, EISDIR: 21 }[read.error as 'ENOENT'] ?? 2
-    const text = `open() "${path}" failed (${number}: ${errorText(read.error)})`
-    if (at) faultAt(text, at)
-    throw new ConfigurationFault(text)
+    const errno = { ENOENT: 2, EACCES: 13, EISDIR: 21 }[read.error as 'ENOENT'] ?? 2
+    const text = `open() "${path}" failed (${errno}: ${errorText(read.error)})`
+    if (at) throwConfigError(text, at)
+    throw new NginxConfigError(text)
   }
   const text = textOf(read.value)
   if (!sources.some((source) => source.path === path)) sources.push({ path, text })
-  return included(files, readConfiguration(text, path), { sources, depth })
+  return expandIncludes(files, parseNginxConfig(text, path), { sources, depth })
 }
 
-function included(
+function expandIncludes(
   files: UserFiles,
   directives: readonly Directive[],
-  { sources, depth }: Reading,
+  { sources, depth }: IncludeContext,
 ): readonly Directive[] {
   const inner = { sources, depth: depth + 1 }
   return directives.flatMap((directive) => {
     const { name, args, block } = directive
     if (name === 'include' && args.length === 1) {
-      const paths = matching(files, absolute(args[0] as string))
+      const paths = expandGlob(files, resolveNginxPath(args[0] as string))
       return paths.flatMap((path) => readFile(files, path, directive, inner))
     }
-    return block ? { ...directive, block: included(files, block, inner) } : directive
+    return block ? { ...directive, block: expandIncludes(files, block, inner) } : directive
   })
 }
 
 /** Resolves a relative path against nginx's prefix, `/etc/nginx/`. */
-export function absolute(path: string): string {
-  return path.startsWith('/') ? path : folder + path
+export function resolveNginxPath(path: string): string {
+  return path.startsWith('/') ? path : prefixDirectory + path
 }
 
 /**
  * Returns the files that match a glob such as `conf.d/*.conf`. A path without wildcards is returned
  * as is.
  */
-function matching(files: UserFiles, path: string): readonly string[] {
+function expandGlob(files: UserFiles, path: string): readonly string[] {
   if (!/[*?[]/.test(path)) return [path]
   const slash = path.lastIndexOf('/')
   const listed = files.list(path.slice(0, slash) || '/')
@@ -119,30 +120,30 @@ function matching(files: UserFiles, path: string): readonly string[] {
     .map((name) => `${path.slice(0, slash)}/${name}`)
 }
 
-function siteOf(main: readonly Directive[], sources: Sources): Site {
+function buildSite(main: readonly Directive[], sources: Sources): Site {
   validateBlock(main, 'main')
   const http = main.find(({ name }) => name === 'http')?.block ?? []
   const upstreams = http.filter(({ name }) => name === 'upstream')
   for (const upstream of upstreams) {
     if (!upstream.block?.some(({ name }) => name === 'server')) {
-      faultAt('no servers are inside upstream', upstream)
+      throwConfigError('no servers are inside upstream', upstream)
     }
   }
-  const servers = http.filter(({ name }) => name === 'server').map(serverOf)
+  const servers = http.filter(({ name }) => name === 'server').map(parseServer)
   if (!main.some(({ name }) => name === 'events')) {
-    throw new ConfigurationFault('no "events" section in configuration')
+    throw new NginxConfigError('no "events" section in configuration')
   }
   const ports = new Map<number, boolean>()
   for (const { listens } of servers) {
     for (const { port, tls } of listens) ports.set(port, tls || (ports.get(port) ?? false))
   }
-  const named = new Set(upstreams.map(({ args }) => args[0]))
+  const upstreamNames = new Set(upstreams.map(({ args }) => args[0]))
   const hosts = [
     ...upstreams.flatMap(({ block = [] }) =>
       block.flatMap((at) => (at.name === 'server' ? hostOf(at, `http://${at.args[0]}`) : [])),
     ),
-    ...http.flatMap(passesIn).flatMap((at) => hostOf(at, at.args[0] as string)),
-  ].filter(({ host }) => !named.has(host))
+    ...http.flatMap(findPassDirectives).flatMap((at) => hostOf(at, at.args[0] as string)),
+  ].filter(({ host }) => !upstreamNames.has(host))
   return {
     main,
     http,
@@ -153,31 +154,33 @@ function siteOf(main: readonly Directive[], sources: Sources): Site {
   }
 }
 
-function passesIn(directive: Directive): readonly Directive[] {
+function findPassDirectives(directive: Directive): readonly Directive[] {
   const { name, block = [] } = directive
-  return name === 'proxy_pass' || name === 'fastcgi_pass' ? [directive] : block.flatMap(passesIn)
+  return name === 'proxy_pass' || name === 'fastcgi_pass'
+    ? [directive]
+    : block.flatMap(findPassDirectives)
 }
 
 function hostOf(at: Directive, url: string) {
   if (url.includes('$') || url.includes('unix:')) return []
-  const isWeb = /^https?:\/\//.test(url)
-  if (at.name === 'proxy_pass' && !isWeb) faultAt('invalid URL prefix', at)
+  const isHttpUrl = /^https?:\/\//.test(url)
+  if (at.name === 'proxy_pass' && !isHttpUrl) throwConfigError('invalid URL prefix', at)
   const host = url.replace(/^\w+:\/\//, '').split(/[:/]/)[0] ?? ''
   return /^[\d.]+$/.test(host) || host === '' ? [] : [{ host, at }]
 }
 
-function serverOf({ block = [] }: Directive): SiteServer {
-  const given = block.filter(({ name }) => name === 'listen').map(listenOf)
+function parseServer({ block = [] }: Directive): SiteServer {
+  const declaredListens = block.filter(({ name }) => name === 'listen').map(parseListen)
   const ports = new Set<number>()
-  for (const [at, listen] of given) {
+  for (const [at, listen] of declaredListens) {
     // An IPv6 `listen` directive on the same port as an IPv4 one is not a duplicate.
     if (ports.has(listen.port) && !at.args[0]?.startsWith('[')) {
-      faultAt(`a duplicate listen 0.0.0.0:${listen.port}`, at)
+      throwConfigError(`a duplicate listen 0.0.0.0:${listen.port}`, at)
     }
     if (!at.args[0]?.startsWith('[')) ports.add(listen.port)
     const hasCertificate = block.some(({ name }) => name === 'ssl_certificate')
     if (listen.tls && !hasCertificate) {
-      faultAt('no "ssl_certificate" is defined for the "listen ... ssl" directive', at)
+      throwConfigError('no "ssl_certificate" is defined for the "listen ... ssl" directive', at)
     }
   }
   const locations = new Set<string>()
@@ -185,30 +188,31 @@ function serverOf({ block = [] }: Directive): SiteServer {
     if (at.name !== 'location') continue
     const key = at.args.join(' ')
     if (at.args.length === 2 && !/^(=|~|~\*|\^~)$/.test(at.args[0] as string)) {
-      faultAt(`invalid location modifier "${at.args[0]}"`, at)
+      throwConfigError(`invalid location modifier "${at.args[0]}"`, at)
     }
-    if (locations.has(key)) faultAt(`duplicate location "${at.args.at(-1)}"`, at)
+    if (locations.has(key)) throwConfigError(`duplicate location "${at.args.at(-1)}"`, at)
     locations.add(key)
   }
   return {
     directives: block,
-    listens: given.length > 0 ? given.map(([, listen]) => listen) : [usualListen],
+    listens:
+      declaredListens.length > 0 ? declaredListens.map(([, listen]) => listen) : [defaultListen],
     names: block.filter(({ name }) => name === 'server_name').flatMap(({ args }) => args),
   }
 }
 
-const usualListen: Listen = { port: 80, tls: false, isDefault: false }
+const defaultListen: Listen = { port: 80, tls: false, isDefault: false }
 
-function listenOf(at: Directive): readonly [Directive, Listen] {
+function parseListen(at: Directive): readonly [Directive, Listen] {
   const [address = '', ...options] = at.args
   const text = /^\d+$/.test(address) ? address : (/:(\d+)$/.exec(address)?.[1] ?? '80')
-  const isHost = /^(\d+|\[[\da-f:]*\](:\d+)?|[\d.*]+(:\d+)?|localhost(:\d+)?|unix:.*)$/.test(
-    address,
-  )
-  if (!isHost) faultAt(`host not found in "${address}" of the "listen" directive`, at)
+  const isValidAddress =
+    /^(\d+|\[[\da-f:]*\](:\d+)?|[\d.*]+(:\d+)?|localhost(:\d+)?|unix:.*)$/.test(address)
+  if (!isValidAddress)
+    throwConfigError(`host not found in "${address}" of the "listen" directive`, at)
   const port = Number(text)
   if (port < 1 || port > 65_535)
-    faultAt(`invalid port in "${address}" of the "listen" directive`, at)
+    throwConfigError(`invalid port in "${address}" of the "listen" directive`, at)
   const isDefault = options.includes('default_server') || options.includes('default')
   return [at, { port, tls: options.includes('ssl'), isDefault }]
 }

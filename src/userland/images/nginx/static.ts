@@ -7,29 +7,29 @@ import { mimeType } from '../servers/mime'
 import { accessTime, httpTime } from '../servers/times'
 import type { Exchange } from './exchange'
 import { statusPage } from './pages'
-import { absolute } from './site'
+import { resolveNginxPath } from './site'
 
 /**
  * Maps a URI to a file path, like nginx's `ngx_http_map_uri_to_path`: appends the URI to `root`, or
  * replaces the location's prefix with `alias`.
  */
 export function filePath(exchange: Exchange, uri = exchange.uri): string {
-  const own = exchange.scopes.at(-1) ?? []
-  const alias = own.find((at) => at.name === 'alias')?.args[0]
+  const locationDirectives = exchange.scopes.at(-1) ?? []
+  const alias = locationDirectives.find((at) => at.name === 'alias')?.args[0]
   if (alias !== undefined)
-    return absolute(exchange.expand(alias)) + uri.slice(exchange.location.length)
+    return resolveNginxPath(exchange.expand(alias)) + uri.slice(exchange.location.length)
   const root = exchange.setting('root')?.[0] ?? 'html'
-  return absolute(exchange.expand(root)) + uri
+  return resolveNginxPath(exchange.expand(root)) + uri
 }
 
 /** Responds with the file or the directory index that the request's URI maps to. */
-export function staticAnswer(exchange: Exchange): HttpResponse {
-  if (exchange.uri.endsWith('/')) return folderAnswer(exchange)
+export function serveStatic(exchange: Exchange): HttpResponse {
+  if (exchange.uri.endsWith('/')) return serveDirectory(exchange)
   const path = filePath(exchange)
-  return fileAnswer(exchange, path, exchange.worker.files.stat(path))
+  return serveFile(exchange, path, exchange.worker.files.stat(path))
 }
 
-function fileAnswer(exchange: Exchange, path: string, found: FileResult<FileNode>): HttpResponse {
+function serveFile(exchange: Exchange, path: string, found: FileResult<FileNode>): HttpResponse {
   const { request, worker, uri } = exchange
   if (request.method !== 'GET' && request.method !== 'HEAD') return statusPage(exchange, 405)
   if (found.ok && found.value.type === 'folder') {
@@ -37,17 +37,17 @@ function fileAnswer(exchange: Exchange, path: string, found: FileResult<FileNode
   }
   const read = worker.files.read(path)
   if (!found.ok || !read.ok) {
-    const isSecret = (found.ok ? undefined : found.error) === 'EACCES' || found.ok
-    const why = isSecret ? '13: Permission denied' : '2: No such file or directory'
-    exchange.logError(`open() "${path}" failed (${why})`)
-    return statusPage(exchange, isSecret ? 403 : 404)
+    const isForbidden = (found.ok ? undefined : found.error) === 'EACCES' || found.ok
+    const reason = isForbidden ? '13: Permission denied' : '2: No such file or directory'
+    exchange.logError(`open() "${path}" failed (${reason})`)
+    return statusPage(exchange, isForbidden ? 403 : 404)
   }
   const { modified } = found.value
   const seconds = Math.floor(modified / 1_000_000)
   return {
     status: 200,
     headers: {
-      'Content-Type': typeOf(exchange, uri),
+      'Content-Type': contentTypeOf(exchange, uri),
       'Last-Modified': httpTime(modified),
       ETag: `"${seconds.toString(16)}-${read.value.length.toString(16)}"`,
       'Accept-Ranges': 'bytes',
@@ -58,33 +58,33 @@ function fileAnswer(exchange: Exchange, path: string, found: FileResult<FileNode
 
 /** Returns the request's origin, such as `http://host:8080`, for use in redirects. */
 export function origin(exchange: Exchange): string {
-  const isUsual = exchange.port === (exchange.request.tls === undefined ? 80 : 443)
+  const isDefaultPort = exchange.port === (exchange.request.tls === undefined ? 80 : 443)
   const port =
-    isUsual || exchange.setting('port_in_redirect')?.[0] === 'off' ? '' : `:${exchange.port}`
+    isDefaultPort || exchange.setting('port_in_redirect')?.[0] === 'off' ? '' : `:${exchange.port}`
   return `${exchange.variable('scheme')}://${exchange.variable('host')}${port}`
 }
 
-export function typeOf(exchange: Exchange, uri: string): string {
+export function contentTypeOf(exchange: Exchange, uri: string): string {
   const charset = exchange.setting('charset')?.[0]
   const type = mimeType(uri) ?? exchange.setting('default_type')?.[0] ?? 'text/plain'
   return charset && type.startsWith('text/') ? `${type}; charset=${charset}` : type
 }
 
-function folderAnswer(exchange: Exchange): HttpResponse {
+function serveDirectory(exchange: Exchange): HttpResponse {
   const { worker, uri } = exchange
   const path = filePath(exchange)
   for (const name of exchange.setting('index') ?? ['index.html']) {
     const file = exchange.expand(name)
     const target = file.startsWith('/') ? file : uri + file
-    const place = filePath(exchange, target)
-    const found = worker.files.stat(place)
+    const indexPath = filePath(exchange, target)
+    const found = worker.files.stat(indexPath)
     if (!found.ok) continue
     if (target === uri) {
       exchange.logError('rewrite or internal redirection cycle')
       return statusPage(exchange, 500)
     }
     exchange.uri = target
-    return target.endsWith('/') ? folderAnswer(exchange) : fileAnswer(exchange, place, found)
+    return target.endsWith('/') ? serveDirectory(exchange) : serveFile(exchange, indexPath, found)
   }
   const listed = worker.files.list(path)
   if (!listed.ok) {
@@ -98,20 +98,20 @@ function folderAnswer(exchange: Exchange): HttpResponse {
   return {
     status: 200,
     headers: { 'Content-Type': 'text/html' },
-    body: bytesOf(listing(exchange, path, listed.value)),
+    body: bytesOf(renderAutoindex(exchange, path, listed.value)),
   }
 }
 
-function listing(exchange: Exchange, path: string, names: readonly string[]): string {
+function renderAutoindex(exchange: Exchange, path: string, names: readonly string[]): string {
   const rows = names.map((name) => {
     const found = exchange.worker.files.stat(`${path}${name}`)
     const node = found.ok ? found.value : undefined
-    const isFolder = node?.type === 'folder'
-    const shown = name + (isFolder ? '/' : '')
+    const isDirectory = node?.type === 'folder'
+    const label = name + (isDirectory ? '/' : '')
     const [day = '', clock = ''] = accessTime(node?.modified ?? 0).split(/:(.*)/)
     const time = `${day.replaceAll('/', '-')} ${clock.slice(0, 5)}`
     const size = node?.type === 'file' ? String(node.content.length) : '-'
-    return `<a href="${shown}">${shown}</a>${' '.repeat(Math.max(1, 51 - shown.length))}${time}${size.padStart(20)}`
+    return `<a href="${label}">${label}</a>${' '.repeat(Math.max(1, 51 - label.length))}${time}${size.padStart(20)}`
   })
   const title = `Index of ${exchange.uri}`
   return [

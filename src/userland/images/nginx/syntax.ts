@@ -10,10 +10,13 @@ export interface Directive {
 }
 
 /** An invalid nginx configuration. The message is nginx's own. */
-export class ConfigurationFault extends Error {}
+export class NginxConfigError extends Error {}
 
-export function faultAt(text: string, { file, line }: { file: string; line: number }): never {
-  throw new ConfigurationFault(`${text} in ${file}:${line}`)
+export function throwConfigError(
+  text: string,
+  { file, line }: { file: string; line: number },
+): never {
+  throw new NginxConfigError(`${text} in ${file}:${line}`)
 }
 
 /**
@@ -28,28 +31,28 @@ interface Token {
   readonly line: number
 }
 
-const escapes: { readonly [sign: string]: string } = { t: '\t', r: '\r', n: '\n' }
+const escapes: { readonly [char: string]: string } = { t: '\t', r: '\r', n: '\n' }
 
 /**
  * Splits an nginx configuration into bare strings, quoted strings and the punctuation `{`, `}` and
  * `;`.
  */
-function tokensOf(text: string, file: string): readonly Token[] {
+function tokenize(text: string, file: string): readonly Token[] {
   const tokens: Token[] = []
   const pattern =
     /(\n)|[ \t\r]+|#[^\n]*|([{};])|("(?:[^"\\]|\\[\s\S])*"|'(?:[^'\\]|\\[\s\S])*')|((?:\$\{\w+\}|\\[\s\S]|[^\s;{"'])(?:\$\{\w+\}|\\[\s\S]|[^\s;{])*)|([\s\S])/g
   let line = 1
-  for (const [whole, newline, sign, quoted, word] of text.matchAll(pattern)) {
+  for (const [match, newline, char, quoted, word] of text.matchAll(pattern)) {
     if (newline) line++
-    else if (sign) tokens.push({ text: sign, isQuoted: false, line })
+    else if (char) tokens.push({ text: char, isQuoted: false, line })
     else if (quoted) {
-      const text = quoted.slice(1, -1).replace(/\\([trn"'\\])/g, (_, sign) => escapes[sign] ?? sign)
+      const text = quoted.slice(1, -1).replace(/\\([trn"'\\])/g, (_, char) => escapes[char] ?? char)
       tokens.push({ text, isQuoted: true, line })
       line += quoted.split('\n').length - 1
     } else if (word) tokens.push({ text: word, isQuoted: false, line })
-    else if (/["']/.test(whole)) {
+    else if (/["']/.test(match)) {
       const last = text.split('\n').length
-      faultAt('unexpected end of file, expecting ";" or "}"', { file, line: last })
+      throwConfigError('unexpected end of file, expecting ";" or "}"', { file, line: last })
     }
   }
   return tokens
@@ -59,38 +62,40 @@ function tokensOf(text: string, file: string): readonly Token[] {
  * Parses the syntax of a configuration file, like nginx's `ngx_conf_parse`. Doesn't validate the
  * directives or resolve includes.
  */
-export function readConfiguration(text: string, file: string): readonly Directive[] {
-  const tokens = tokensOf(text, file)
+export function parseNginxConfig(text: string, file: string): readonly Directive[] {
+  const tokens = tokenize(text, file)
   const lastLine = text.split('\n').length
   let at = 0
-  const readBlock = (depth: number): readonly Directive[] => {
-    const isOuter = depth === 0
+  const parseBlock = (depth: number): readonly Directive[] => {
+    const isTopLevel = depth === 0
     const directives: Directive[] = []
-    let words: Token[] = []
+    let pendingTokens: Token[] = []
     for (;;) {
       const token = tokens[at++]
       if (!token) {
-        const where = { file, line: lastLine }
-        if (words.length > 0) faultAt('unexpected end of file, expecting ";" or "}"', where)
-        if (!isOuter) faultAt('unexpected end of file, expecting "}"', where)
+        const location = { file, line: lastLine }
+        if (pendingTokens.length > 0)
+          throwConfigError('unexpected end of file, expecting ";" or "}"', location)
+        if (!isTopLevel) throwConfigError('unexpected end of file, expecting "}"', location)
         return directives
       }
-      const { text: sign, line } = token
-      if (token.isQuoted || !/^[{};]$/.test(sign)) {
-        words.push(token)
+      const { text: char, line } = token
+      if (token.isQuoted || !/^[{};]$/.test(char)) {
+        pendingTokens.push(token)
         continue
       }
-      if (sign === '}') {
-        if (words.length > 0 || isOuter) faultAt('unexpected "}"', { file, line })
+      if (char === '}') {
+        if (pendingTokens.length > 0 || isTopLevel)
+          throwConfigError('unexpected "}"', { file, line })
         return directives
       }
-      const [first, ...rest] = words
-      if (!first) return faultAt(`unexpected "${sign}"`, { file, line })
+      const [first, ...rest] = pendingTokens
+      if (!first) return throwConfigError(`unexpected "${char}"`, { file, line })
       const directive = { name: first.text, args: rest.map((word) => word.text), file, line }
-      words = []
-      if (depth > nestingMax) faultAt('blocks are nested too deeply', directive)
-      directives.push(sign === '{' ? { ...directive, block: readBlock(depth + 1) } : directive)
+      pendingTokens = []
+      if (depth > nestingMax) throwConfigError('blocks are nested too deeply', directive)
+      directives.push(char === '{' ? { ...directive, block: parseBlock(depth + 1) } : directive)
     }
   }
-  return readBlock(0)
+  return parseBlock(0)
 }

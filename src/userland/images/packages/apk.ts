@@ -2,13 +2,13 @@ import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { textOf } from '../../files/bytes'
 import type { Process } from '../../shell/process'
-import { programsOf, versionOf } from './contents'
-import { install } from './install'
+import { packagePrograms, packageVersion } from './contents'
+import { installPrograms } from './install'
 
 /**
  * Matches the programs that Alpine already has as BusyBox applets, which `apk add` leaves in place.
  */
-const busyboxHas =
+const busyboxApplet =
   /^(vi|less|nc|ip|ps|top|free|kill|pgrep|pkill|uptime|watch|w|arp|ifconfig|route|netstat|traceroute|tree|unzip)$/
 
 /** Alpine's package manager, `apk`. Installing a package adds only its best-known programs. */
@@ -24,7 +24,7 @@ export function* apk(process: Process): Task<number> {
     .split('.')
     .slice(0, 2)
     .join('.')
-  const fetched = ['main', 'community']
+  const fetchOutput = ['main', 'community']
     .map(
       (part) =>
         `fetch https://dl-cdn.alpinelinux.org/alpine/v${release}/${part}/x86_64/APKINDEX.tar.gz\n`,
@@ -45,7 +45,7 @@ export function* apk(process: Process): Task<number> {
   if (verb === 'update' || verb === 'upgrade') {
     yield* wait(computer.sleep(seconds(1)))
     yield* process.print(
-      `${fetched}${verb === 'update' ? `v${release}.0\nOK: 25000 distinct packages available\n` : 'OK: 8 MiB in 16 packages\n'}`,
+      `${fetchOutput}${verb === 'update' ? `v${release}.0\nOK: 25000 distinct packages available\n` : 'OK: 8 MiB in 16 packages\n'}`,
     )
     return 0
   }
@@ -58,8 +58,8 @@ export function* apk(process: Process): Task<number> {
     return 0
   }
   yield* wait(computer.sleep(seconds(1)))
-  yield* process.print(fetched)
-  const missing = names.filter((name) => programsOf(name) === undefined)
+  yield* process.print(fetchOutput)
+  const missing = names.filter((name) => packagePrograms(name) === undefined)
   if (missing.length > 0) {
     const text = missing
       .map((name) => `  ${name} (no such package):\n    required by: world[${name}]\n`)
@@ -68,9 +68,11 @@ export function* apk(process: Process): Task<number> {
     return missing.length
   }
   for (const [i, name] of names.entries()) {
-    yield* process.print(`(${i + 1}/${names.length}) Installing ${name} (${versionOf(name)}-r0)\n`)
-    const programs = (programsOf(name) ?? []).filter((one) => !busyboxHas.test(one))
-    if (install(process, programs, '/usr/bin', 'gnu/')) continue
+    yield* process.print(
+      `(${i + 1}/${names.length}) Installing ${name} (${packageVersion(name)}-r0)\n`,
+    )
+    const programs = (packagePrograms(name) ?? []).filter((one) => !busyboxApplet.test(one))
+    if (installPrograms(process, programs, '/usr/bin', 'gnu/')) continue
     yield* process.errors.write('ERROR: Unable to write to the database: Read-only file system\n')
     return 1
   }

@@ -2,21 +2,22 @@ import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Process } from '../../shell/process'
 import { lines } from '../servers/lines'
-import { programsOf, versionOf } from './contents'
-import { install } from './install'
+import { packagePrograms, packageVersion } from './contents'
+import { installPrograms } from './install'
 
 /** The package index that `apt-get update` writes. No package can be installed without it. */
-const lists = '/var/lib/apt/lists/deb.debian.org_debian_dists_stable_main_binary-amd64_Packages'
-const reading =
+const packageIndexPath =
+  '/var/lib/apt/lists/deb.debian.org_debian_dists_stable_main_binary-amd64_Packages'
+const readingListsOutput =
   'Reading package lists...\nBuilding dependency tree...\nReading state information...\n'
 
 /** Debian's `apt-get` and `apt`. Installing a package adds only its best-known programs. */
 export function* aptGet(process: Process): Task<number> {
   const { args, files, computer } = process
   const [verb, ...names] = args.slice(1).filter((arg) => !arg.startsWith('-'))
-  const isSure = args.some((arg) => /^(-\w*y\w*|--yes|--assume-yes)$/.test(arg))
+  const assumesYes = args.some((arg) => /^(-\w*y\w*|--yes|--assume-yes)$/.test(arg))
   const isQuiet = args.some((arg) => /^-q+$/.test(arg))
-  const say = (text: string) => process.print(isQuiet ? '' : text)
+  const printUnlessQuiet = (text: string) => process.print(isQuiet ? '' : text)
   if (
     verb === undefined ||
     !/^(update|upgrade|install|remove|purge|clean|autoremove|dist-upgrade|show|list|search)$/.test(
@@ -40,23 +41,27 @@ export function* aptGet(process: Process): Task<number> {
   }
   if (verb === 'update') {
     yield* wait(computer.sleep(seconds(2)))
-    if (!files.write(lists, '').ok) {
+    if (!files.write(packageIndexPath, '').ok) {
       yield* process.errors.write(
         'E: List directory /var/lib/apt/lists/partial is missing. - Acquire (30: Read-only file system)\n',
       )
       return 100
     }
-    yield* say(
+    yield* printUnlessQuiet(
       'Get:1 http://deb.debian.org/debian stable InRelease [140 kB]\nGet:2 http://deb.debian.org/debian stable/main amd64 Packages [9670 kB]\nFetched 9810 kB in 2s (4905 kB/s)\nReading package lists...\n',
     )
     return 0
   }
   if (verb !== 'install') {
-    yield* say(`${reading}0 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.\n`)
+    yield* printUnlessQuiet(
+      `${readingListsOutput}0 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.\n`,
+    )
     return 0
   }
-  yield* say(reading)
-  const missing = names.filter((name) => !files.exists(lists) || programsOf(name) === undefined)
+  yield* printUnlessQuiet(readingListsOutput)
+  const missing = names.filter(
+    (name) => !files.exists(packageIndexPath) || packagePrograms(name) === undefined,
+  )
   if (missing.length > 0) {
     yield* process.errors.write(
       missing.map((name) => `E: Unable to locate package ${name}\n`).join(''),
@@ -64,8 +69,10 @@ export function* aptGet(process: Process): Task<number> {
     return 100
   }
   const count = `0 upgraded, ${names.length} newly installed, 0 to remove and 0 not upgraded.\n`
-  yield* say(`The following NEW packages will be installed:\n  ${names.join(' ')}\n${count}`)
-  if (!isSure) {
+  yield* printUnlessQuiet(
+    `The following NEW packages will be installed:\n  ${names.join(' ')}\n${count}`,
+  )
+  if (!assumesYes) {
     yield* process.print('Do you want to continue? [Y/n] ')
     const answer = process.terminal ? yield* lines(process.input)() : undefined
     if (answer === undefined || /^n/i.test(answer)) {
@@ -75,11 +82,11 @@ export function* aptGet(process: Process): Task<number> {
   }
   yield* wait(computer.sleep(seconds(2 + names.length)))
   for (const name of names) {
-    if (!install(process, programsOf(name) ?? [], '/usr/bin', 'gnu/')) {
+    if (!installPrograms(process, packagePrograms(name) ?? [], '/usr/bin', 'gnu/')) {
       yield* process.errors.write('E: Unable to write to /var/cache/apt/\n')
       return 100
     }
-    yield* say(`Setting up ${name} (${versionOf(name)}) ...\n`)
+    yield* printUnlessQuiet(`Setting up ${name} (${packageVersion(name)}) ...\n`)
   }
   return 0
 }

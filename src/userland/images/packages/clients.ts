@@ -6,7 +6,7 @@ import { envsubst, htpasswd } from '../servers/filters'
 import { stress } from '../servers/stress'
 
 /** The programs that installing a package can add to any Alpine or Debian image. */
-export const clients = {
+export const installablePrograms = {
   envsubst,
   htpasswd,
   mongosh,

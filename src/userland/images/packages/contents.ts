@@ -36,25 +36,25 @@ const programs: { readonly [names: string]: string } = {
 }
 
 /** The packages that can be installed but add no programs in the simulation. */
-const others = `apt-transport-https apt-utils autoconf automake bc build-base build-essential
+const emptyPackages = `apt-transport-https apt-utils autoconf automake bc build-base build-essential
   ca-certificates cmake coreutils cron dialog file findutils g++ gcc gettext gnupg gnupg2 grep iperf iperf3
   iptables libpq-dev libssl-dev linux-headers locales lsb-release make musl-dev nodejs npm openssh
   openssh-client openssh-server perl php pkg-config py3-pip python3 python3-pip python3-venv rsync
   screen sed shadow software-properties-common strace supervisor tar tini tmux tzdata xz-utils zsh`
 
 const packages = new Map<string, readonly string[]>()
-for (const name of others.trim().split(/\s+/)) packages.set(name, [])
+for (const name of emptyPackages.trim().split(/\s+/)) packages.set(name, [])
 for (const [names, list] of Object.entries(programs)) {
   for (const name of names.split(' ')) packages.set(name, list.split(' '))
 }
 
 /** Returns the programs that a package installs. Undefined if the package doesn't exist. */
-export function programsOf(name: string): readonly string[] | undefined {
+export function packagePrograms(name: string): readonly string[] | undefined {
   return packages.get(name.replace(/[=~<>].*$/, ''))
 }
 
 /** Returns a made-up version for a package, derived from its name so that it is stable. */
-export function versionOf(name: string): string {
-  const number = [...name].reduce((sum, char) => sum + char.charCodeAt(0), 0)
-  return `${1 + (number % 9)}.${number % 23}.${number % 7}`
+export function packageVersion(name: string): string {
+  const checksum = [...name].reduce((sum, char) => sum + char.charCodeAt(0), 0)
+  return `${1 + (checksum % 9)}.${checksum % 23}.${checksum % 7}`
 }

@@ -9,41 +9,41 @@ import { psqlTable } from '../sql/table-text'
 import type { Result } from '../sql/tables'
 import type { Value } from '../sql/values'
 
-interface Settings {
+interface PsqlOptions {
   host: string
   port: number
   user: string
   database: string
   password: string | undefined
-  isBare: boolean
-  isPlain: boolean
+  isTuplesOnly: boolean
+  isUnaligned: boolean
   isExpanded: boolean
   isQuiet: boolean
   readonly commands: string[]
 }
 
-const withValue = 'hpUdcfFPRTvoL'
+const flagsWithValue = 'hpUdcfFPRTvoL'
 
 /**
  * Parses psql's arguments and its `PG*` environment variables. Undefined for `--version`, after
  * printing the version.
  */
-function* readSettings(process: Process): Task<Settings | undefined> {
+function* parseOptions(process: Process): Task<PsqlOptions | undefined> {
   const { variables, args } = process
   const user = variables.get('PGUSER') ?? (process.files.user.uid === 0 ? 'root' : 'postgres')
-  const settings: Settings = {
+  const options: PsqlOptions = {
     host: variables.get('PGHOST') ?? '',
     port: Number(variables.get('PGPORT') ?? 5432),
     user,
     database: variables.get('PGDATABASE') ?? '',
     password: variables.get('PGPASSWORD'),
-    isBare: false,
-    isPlain: false,
+    isTuplesOnly: false,
+    isUnaligned: false,
     isExpanded: false,
     isQuiet: false,
     commands: [],
   }
-  const long: { readonly [name: string]: string } = {
+  const shortFlagByName: { readonly [name: string]: string } = {
     host: 'h',
     port: 'p',
     username: 'U',
@@ -53,110 +53,114 @@ function* readSettings(process: Process): Task<Settings | undefined> {
     'tuples-only': 't',
     'no-align': 'A',
   }
-  const words: string[] = []
+  const positional: string[] = []
   const rest = args.slice(1).toReversed()
-  for (let word = rest.pop(); word !== undefined; word = rest.pop()) {
-    const [, name, value] = /^--([\w-]+)(?:=([\s\S]*))?$/.exec(word) ?? []
-    if (name === 'version' || word === '-V') {
+  for (let arg = rest.pop(); arg !== undefined; arg = rest.pop()) {
+    const [, name, value] = /^--([\w-]+)(?:=([\s\S]*))?$/.exec(arg) ?? []
+    if (name === 'version' || arg === '-V') {
       yield* process.print(
         `psql (PostgreSQL) ${variables.get('PG_VERSION')?.split('-')[0] ?? '17.6'}\n`,
       )
       return undefined
     }
-    const letters = name ? (long[name] ?? '') : word.startsWith('-') ? word.slice(1) : undefined
-    if (letters === undefined) {
-      words.push(word)
+    const flags = name
+      ? (shortFlagByName[name] ?? '')
+      : arg.startsWith('-')
+        ? arg.slice(1)
+        : undefined
+    if (flags === undefined) {
+      positional.push(arg)
       continue
     }
-    for (let i = 0; i < letters.length; i++) {
-      const letter = letters[i] as string
-      if (!withValue.includes(letter)) {
-        if (letter === 't') settings.isBare = true
-        if (letter === 'A') settings.isPlain = true
-        if (letter === 'x') settings.isExpanded = true
-        if (letter === 'q') settings.isQuiet = true
+    for (let i = 0; i < flags.length; i++) {
+      const flag = flags[i] as string
+      if (!flagsWithValue.includes(flag)) {
+        if (flag === 't') options.isTuplesOnly = true
+        if (flag === 'A') options.isUnaligned = true
+        if (flag === 'x') options.isExpanded = true
+        if (flag === 'q') options.isQuiet = true
         continue
       }
-      const given = value ?? (letters.slice(i + 1) || rest.pop() || '')
-      if (letter === 'h') settings.host = given
-      if (letter === 'p') settings.port = Number(given)
-      if (letter === 'U') settings.user = given
-      if (letter === 'd') words.unshift(given)
-      if (letter === 'c') settings.commands.push(given)
-      if (letter === 'f') {
-        const read = process.files.read(given)
-        settings.commands.push(read.ok ? read.value : '')
+      const flagValue = value ?? (flags.slice(i + 1) || rest.pop() || '')
+      if (flag === 'h') options.host = flagValue
+      if (flag === 'p') options.port = Number(flagValue)
+      if (flag === 'U') options.user = flagValue
+      if (flag === 'd') positional.unshift(flagValue)
+      if (flag === 'c') options.commands.push(flagValue)
+      if (flag === 'f') {
+        const read = process.files.read(flagValue)
+        options.commands.push(read.ok ? read.value : '')
       }
       break
     }
   }
-  const [database, name] = words
+  const [database, name] = positional
   const url =
     /^postgres(?:ql)?:\/\/(?:([^:@/]*)(?::([^@/]*))?@)?([^:/]*)(?::(\d+))?(?:\/([^?]*))?/.exec(
       database ?? '',
     )
   if (url) {
-    settings.user = url[1] || settings.user
-    settings.password = url[2] ?? settings.password
-    settings.host = url[3] || settings.host
-    settings.port = Number(url[4] ?? settings.port)
-    settings.database = url[5] ?? ''
-  } else if (database) settings.database = database
-  if (name) settings.user = name
-  settings.database ||= settings.user
-  return settings
+    options.user = url[1] || options.user
+    options.password = url[2] ?? options.password
+    options.host = url[3] || options.host
+    options.port = Number(url[4] ?? options.port)
+    options.database = url[5] ?? ''
+  } else if (database) options.database = database
+  if (name) options.user = name
+  options.database ||= options.user
+  return options
 }
 
 export function* psql(process: Process): Task<number> {
-  const settings = yield* readSettings(process)
-  if (!settings) return 0
-  return yield* new Psql(process, settings).run()
+  const options = yield* parseOptions(process)
+  if (!options) return 0
+  return yield* new Psql(process, options).run()
 }
 
 class Psql {
   readonly #process: Process
-  readonly #settings: Settings
+  readonly #options: PsqlOptions
 
-  constructor(process: Process, settings: Settings) {
+  constructor(process: Process, options: PsqlOptions) {
     this.#process = process
-    this.#settings = settings
+    this.#options = options
   }
 
   *run(): Task<number> {
-    const { commands } = this.#settings
+    const { commands } = this.#options
     if (commands.length > 0) {
       let code = 0
       for (const command of commands) {
-        code = yield* this.#do(command)
+        code = yield* this.#execute(command)
         if (code === 2) return 2
       }
       return code
     }
-    return yield* this.#converse()
+    return yield* this.#runRepl()
   }
 
-  *#converse(): Task<number> {
+  *#runRepl(): Task<number> {
     const { terminal, input } = this.#process
-    const answer = yield* this.#ask('')
-    if (!answer) return 2
+    const response = yield* this.#query('')
+    if (!response) return 2
     if (terminal) {
       const version = this.#process.variables.get('PG_VERSION')?.split('-')[0] ?? '17.6'
       yield* this.#process.print(`psql (${version})\nType "help" for help.\n\n`)
     }
-    const next = lines(input)
-    let begun = ''
+    const readLine = lines(input)
+    let pending = ''
     for (;;) {
-      const { database } = this.#settings
-      if (terminal) yield* this.#process.print(`${database}${begun === '' ? '=' : '-'}# `)
-      const line = yield* next()
+      const { database } = this.#options
+      if (terminal) yield* this.#process.print(`${database}${pending === '' ? '=' : '-'}# `)
+      const line = yield* readLine()
       if (line === undefined || /^\s*(\\q|quit|exit)\s*;?\s*$/.test(line)) return 0
-      if (/^\s*\\/.test(line)) yield* this.#do(line.trim())
+      if (/^\s*\\/.test(line)) yield* this.#execute(line.trim())
       else {
-        begun += `${line}\n`
-        if (!/;\s*$/.test(begun)) continue
-        if ((yield* this.#do(begun)) === 2) return 2
+        pending += `${line}\n`
+        if (!/;\s*$/.test(pending)) continue
+        if ((yield* this.#execute(pending)) === 2) return 2
       }
-      begun = ''
+      pending = ''
     }
   }
 
@@ -164,34 +168,36 @@ class Psql {
    * Sends SQL to the server. Undefined if the connection or the login failed, after printing the
    * error.
    */
-  *#ask(sql: string): Task<SqlAnswer | undefined> {
-    const { host, port, user, database, password } = this.#settings
+  *#query(sql: string): Task<SqlAnswer | undefined> {
+    const { host, port, user, database, password } = this.#options
     const isLocal = host === '' || host.startsWith('/')
     const socket = `${host || '/var/run/postgresql'}/.s.PGSQL.${port}`
-    const question: SqlQuestion = { user, database, password, sql }
+    const request: SqlQuestion = { user, database, password, sql }
     const target = isLocal ? '127.0.0.1' : host
     const { network } = this.#process.computer
     const found = yield* wait(network.resolve(target, seconds(5)))
     const address = found.ok ? found.value[0] : undefined
-    const place = isLocal
+    const connection = isLocal
       ? `connection to server on socket "${socket}"`
       : `connection to server at "${host}"${address === host ? '' : ` (${address})`}, port ${port}`
     const fail = function* (process: Process, text: string): Task<undefined> {
       yield* process.errors.write(`psql: error: ${text}\n`)
       return undefined
     }
-    const isLost = !found.ok && found.fault !== 'name'
-    const unknown = isLost ? 'Temporary failure in name resolution' : 'Name or service not known'
+    const isTemporaryFailure = !found.ok && found.fault !== 'name'
+    const resolveError = isTemporaryFailure
+      ? 'Temporary failure in name resolution'
+      : 'Name or service not known'
     if (address === undefined) {
       return yield* fail(
         this.#process,
-        `could not translate host name "${host}" to address: ${unknown}`,
+        `could not translate host name "${host}" to address: ${resolveError}`,
       )
     }
-    const talk = { protocol: 'postgres', session: '', text: JSON.stringify(question) }
+    const talk = { protocol: 'postgres', session: '', text: JSON.stringify(request) }
     const outcome = yield* wait(network.talk(address, port, talk, seconds(130)))
     if (!outcome.ok || outcome.value === '') {
-      const why =
+      const reason =
         !outcome.ok && outcome.fault === 'timeout'
           ? 'Connection timed out'
           : isLocal
@@ -200,37 +206,40 @@ class Psql {
       const hint = isLocal
         ? 'locally and accepting connections on that socket'
         : 'on that host and accepting TCP/IP connections'
-      return yield* fail(this.#process, `${place} failed: ${why}\n\tIs the server running ${hint}?`)
+      return yield* fail(
+        this.#process,
+        `${connection} failed: ${reason}\n\tIs the server running ${hint}?`,
+      )
     }
-    const answer = JSON.parse(outcome.value) as SqlAnswer
-    if (answer.refused === undefined) return answer
-    const why =
-      answer.refused === 'password'
+    const response = JSON.parse(outcome.value) as SqlAnswer
+    if (response.refused === undefined) return response
+    const reason =
+      response.refused === 'password'
         ? 'fe_sendauth: no password supplied'
-        : `FATAL:  ${answer.refused}`
-    return yield* fail(this.#process, `${place} failed: ${why}`)
+        : `FATAL:  ${response.refused}`
+    return yield* fail(this.#process, `${connection} failed: ${reason}`)
   }
 
   /**
    * Runs SQL or a meta-command. Returns psql's exit code: 1 after an error, and 2 after a
    * connection failure.
    */
-  *#do(command: string): Task<number> {
-    if (command.startsWith('\\')) return yield* this.#meta(command)
-    const answer = yield* this.#ask(command)
-    if (!answer) return 2
-    for (const result of answer.results) yield* this.#tell(result)
-    if (!answer.fault) return 0
-    yield* this.#process.errors.write(faultText(answer.fault, answer.statement ?? ''))
+  *#execute(command: string): Task<number> {
+    if (command.startsWith('\\')) return yield* this.#runMetaCommand(command)
+    const response = yield* this.#query(command)
+    if (!response) return 2
+    for (const result of response.results) yield* this.#printResult(result)
+    if (!response.fault) return 0
+    yield* this.#process.errors.write(formatError(response.fault, response.statement ?? ''))
     return 1
   }
 
-  *#tell({ tag, columns, rows = [], notice }: Result): Task<void> {
-    const { isBare, isPlain, isExpanded, isQuiet } = this.#settings
+  *#printResult({ tag, columns, rows = [], notice }: Result): Task<void> {
+    const { isTuplesOnly, isUnaligned, isExpanded, isQuiet } = this.#options
     if (notice) yield* this.#process.errors.write(`NOTICE:  ${notice}\n`)
     if (columns) {
       const names = columns.map((name) => name.split('\0')[0] as string)
-      const cells = rows.map((row) => row.map(cell))
+      const cells = rows.map((row) => row.map(formatCell))
       if (isExpanded) {
         const width = Math.max(...names.map((name) => name.length))
         const records = cells.map(
@@ -238,45 +247,45 @@ class Psql {
             `-[ RECORD ${i + 1} ]\n${row.map((value, at) => `${names[at]?.padEnd(width)} | ${value}\n`).join('')}`,
         )
         yield* this.#process.print(`${records.join('')}\n`)
-      } else if (isPlain) {
-        const head = isBare ? '' : `${names.join('|')}\n`
-        const foot = isBare ? '' : `(${rows.length} row${rows.length === 1 ? '' : 's'})\n`
+      } else if (isUnaligned) {
+        const head = isTuplesOnly ? '' : `${names.join('|')}\n`
+        const foot = isTuplesOnly ? '' : `(${rows.length} row${rows.length === 1 ? '' : 's'})\n`
         yield* this.#process.print(head + cells.map((row) => `${row.join('|')}\n`).join('') + foot)
       } else {
-        const text = psqlTable({ columns: names, rows }, cell)
+        const text = psqlTable({ columns: names, rows }, formatCell)
         yield* this.#process.print(
-          isBare ? `${text.split('\n').slice(2, -3).join('\n')}\n\n` : text,
+          isTuplesOnly ? `${text.split('\n').slice(2, -3).join('\n')}\n\n` : text,
         )
       }
     }
     if (!/^(SELECT|SHOW|DESCRIBE)/.test(tag) && !isQuiet) yield* this.#process.print(`${tag}\n`)
   }
 
-  *#meta(command: string): Task<number> {
+  *#runMetaCommand(command: string): Task<number> {
     const [name = '', arg] = command.trim().split(/\s+/)
-    const settings = this.#settings
-    const { user, database, host, port } = settings
+    const options = this.#options
+    const { user, database, host, port } = options
     if (name === '\\q') return 0
     if (name === '\\x') {
-      settings.isExpanded = !settings.isExpanded
-      yield* this.#process.print(`Expanded display is ${settings.isExpanded ? 'on' : 'off'}.\n`)
+      options.isExpanded = !options.isExpanded
+      yield* this.#process.print(`Expanded display is ${options.isExpanded ? 'on' : 'off'}.\n`)
       return 0
     }
     if (name === '\\c' || name === '\\connect') {
-      const before = settings.database
-      settings.database = arg ?? before
-      const answer = yield* this.#ask('')
-      if (answer)
+      const before = options.database
+      options.database = arg ?? before
+      const response = yield* this.#query('')
+      if (response)
         yield* this.#process.print(
-          `You are now connected to database "${settings.database}" as user "${user}".\n`,
+          `You are now connected to database "${options.database}" as user "${user}".\n`,
         )
-      else settings.database = before
-      return answer ? 0 : 2
+      else options.database = before
+      return response ? 0 : 2
     }
     if (name === '\\conninfo') {
-      const place = host === '' ? 'via socket in "/var/run/postgresql"' : `on host "${host}"`
+      const via = host === '' ? 'via socket in "/var/run/postgresql"' : `on host "${host}"`
       yield* this.#process.print(
-        `You are connected to database "${database}" as user "${user}" ${place} at port "${port}".\n`,
+        `You are connected to database "${database}" as user "${user}" ${via} at port "${port}".\n`,
       )
       return 0
     }
@@ -284,16 +293,16 @@ class Psql {
       const all = 'Superuser, Create role, Create DB, Replication, Bypass RLS'
       const text = psqlTable(
         { columns: ['Role name', 'Attributes'], rows: [[user, all]] },
-        cell,
+        formatCell,
         'List of roles',
       )
       yield* this.#process.print(text.replace(/\(1 row\)\n/, ''))
       return 0
     }
     if (name === '\\l' || name === '\\list') {
-      const answer = yield* this.#ask('show databases')
-      if (!answer) return 2
-      const rows = (answer.results[0]?.rows ?? []).map(([one = '']) => [
+      const response = yield* this.#query('show databases')
+      if (!response) return 2
+      const rows = (response.results[0]?.rows ?? []).map(([one = '']) => [
         one,
         user,
         'UTF8',
@@ -315,13 +324,13 @@ class Psql {
         'ICU Rules',
         'Access privileges',
       ]
-      yield* this.#process.print(psqlTable({ columns, rows }, cell, 'List of databases'))
+      yield* this.#process.print(psqlTable({ columns, rows }, formatCell, 'List of databases'))
       return 0
     }
     if (/^\\d(t\+?)?$/.test(name) && arg === undefined) {
-      const answer = yield* this.#ask('show tables')
-      if (!answer) return 2
-      const rows = (answer.results[0]?.rows ?? []).map(([one = '']) => [
+      const response = yield* this.#query('show tables')
+      if (!response) return 2
+      const rows = (response.results[0]?.rows ?? []).map(([one = '']) => [
         'public',
         one,
         'table',
@@ -332,7 +341,7 @@ class Psql {
         yield* this.#process.print(
           psqlTable(
             { columns: ['Schema', 'Name', 'Type', 'Owner'], rows },
-            cell,
+            formatCell,
             'List of relations',
           ),
         )
@@ -344,21 +353,21 @@ class Psql {
   }
 
   *#describe(name: string): Task<number> {
-    const answer = yield* this.#ask(`describe ${name}`)
-    if (!answer) return 2
-    if (answer.fault) {
+    const response = yield* this.#query(`describe ${name}`)
+    if (!response) return 2
+    if (response.fault) {
       yield* this.#process.errors.write(`Did not find any relation named "${name}".\n`)
       return 1
     }
-    const fields = answer.results[0]?.rows ?? []
-    const rows = fields.map(([column = '', type, isFree, , initial, extra]) => {
-      const counts = extra ? `nextval('${name}_${column}_seq'::regclass)` : initial
+    const fields = response.results[0]?.rows ?? []
+    const rows = fields.map(([column = '', type, nullable, , initial, extra]) => {
+      const defaultValue = extra ? `nextval('${name}_${column}_seq'::regclass)` : initial
       return [
         column,
         typeName(String(type)),
         null,
-        isFree === 'NO' ? 'not null' : null,
-        counts ?? null,
+        nullable === 'NO' ? 'not null' : null,
+        defaultValue ?? null,
       ] as Value[]
     })
     const columns = ['Column', 'Type', 'Collation', 'Nullable', 'Default']
@@ -374,7 +383,7 @@ class Psql {
   }
 }
 
-function cell(value: Value): string {
+function formatCell(value: Value): string {
   if (typeof value === 'boolean') return value ? 't' : 'f'
   return value === null ? '' : String(value)
 }
@@ -390,27 +399,27 @@ function typeName(type: string): string {
   return names[type] ?? type.replace(/^varchar/, 'character varying')
 }
 
-function faultText(reason: Cause, statement: string): string {
-  const pointed = (text: string, at: number) => {
+function formatError(reason: Cause, statement: string): string {
+  const withCaret = (text: string, at: number) => {
     const before = statement.slice(0, at)
-    const number = before.split('\n').length
-    const line = statement.split('\n')[number - 1] ?? ''
-    const head = `LINE ${number}: `
+    const lineNumber = before.split('\n').length
+    const line = statement.split('\n')[lineNumber - 1] ?? ''
+    const head = `LINE ${lineNumber}: `
     const column = at - (before.lastIndexOf('\n') + 1)
     return `ERROR:  ${text}\n${head}${line}\n${' '.repeat(head.length + column)}^\n`
   }
   switch (reason.kind) {
     case 'syntax':
-      return pointed(
+      return withCaret(
         reason.near === ''
           ? 'syntax error at end of input'
           : `syntax error at or near "${reason.near}"`,
         reason.at,
       )
     case 'no table':
-      return pointed(`relation "${reason.name}" does not exist`, reason.at)
+      return withCaret(`relation "${reason.name}" does not exist`, reason.at)
     case 'no column':
-      return pointed(`column "${reason.name}" does not exist`, reason.at)
+      return withCaret(`column "${reason.name}" does not exist`, reason.at)
     case 'no table to drop':
       return `ERROR:  table "${reason.name}" does not exist\n`
     case 'table exists':
@@ -432,15 +441,15 @@ function faultText(reason: Cause, statement: string): string {
 
 export function* pgIsReady(process: Process): Task<number> {
   const args = process.args.slice(1)
-  const value = (...names: readonly string[]) =>
+  const flagValue = (...names: readonly string[]) =>
     args[args.findIndex((arg) => names.includes(arg)) + 1]
-  const has = (...names: readonly string[]) => args.some((arg) => names.includes(arg))
-  const host = has('-h', '--host') ? (value('-h', '--host') ?? '') : ''
-  const port = Number(has('-p', '--port') ? value('-p', '--port') : 5432)
+  const hasFlag = (...names: readonly string[]) => args.some((arg) => names.includes(arg))
+  const host = hasFlag('-h', '--host') ? (flagValue('-h', '--host') ?? '') : ''
+  const port = Number(hasFlag('-p', '--port') ? flagValue('-p', '--port') : 5432)
   const target = host === '' || host.startsWith('/') ? '127.0.0.1' : host
   const outcome = yield* wait(process.computer.network.connect(target, port, seconds(3)))
-  const place = `${host || '/var/run/postgresql'}:${port}`
-  if (!has('-q'))
-    yield* process.print(`${place} - ${outcome.ok ? 'accepting connections' : 'no response'}\n`)
+  const address = `${host || '/var/run/postgresql'}:${port}`
+  if (!hasFlag('-q'))
+    yield* process.print(`${address} - ${outcome.ok ? 'accepting connections' : 'no response'}\n`)
   return outcome.ok ? 0 : 2
 }

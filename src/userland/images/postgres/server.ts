@@ -8,8 +8,8 @@ import { begin, Server } from '../servers/server'
 import { fraction, plainTime } from '../servers/times'
 import { SqlData, type SqlQuestion } from '../sql/server'
 
-const scripts = '/docker-entrypoint-initdb.d'
-const socket = '/var/run/postgresql'
+const initScriptDirectory = '/docker-entrypoint-initdb.d'
+const socketDirectory = '/var/run/postgresql'
 const postgresUser = { uid: 999, gid: 999 }
 
 const missingPassword = `Error: Database is uninitialized and superuser password is not specified.
@@ -29,17 +29,20 @@ const missingPassword = `Error: Database is uninitialized and superuser password
  */
 export function* postgresEntrypoint(process: Process): Task<number> {
   const { args, variables, files } = process
-  const given = args.slice(1)
-  const command = given[0]?.startsWith('-') || given.length === 0 ? ['postgres', ...given] : given
+  const commandArgs = args.slice(1)
+  const command =
+    commandArgs[0]?.startsWith('-') || commandArgs.length === 0
+      ? ['postgres', ...commandArgs]
+      : commandArgs
   if (command[0] !== 'postgres') return yield* goOnAs(process, command)
-  const folder = variables.get('PGDATA') ?? '/var/lib/postgresql/data'
+  const dataDirectory = variables.get('PGDATA') ?? '/var/lib/postgresql/data'
   if (files.user.uid === 0) {
-    const folders = folder.split('/').slice(1)
-    for (const i of folders.keys()) files.makeDirectory(`/${folders.slice(0, i + 1).join('/')}`)
-    files.changeOwner(folder, postgresUser.uid, postgresUser.gid)
+    const segments = dataDirectory.split('/').slice(1)
+    for (const i of segments.keys()) files.makeDirectory(`/${segments.slice(0, i + 1).join('/')}`)
+    files.changeOwner(dataDirectory, postgresUser.uid, postgresUser.gid)
     return yield* goOnAs(process, [args[0] as string, ...command], postgresUser)
   }
-  if (files.exists(`${folder}/PG_VERSION`)) {
+  if (files.exists(`${dataDirectory}/PG_VERSION`)) {
     yield* process.print(
       '\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n',
     )
@@ -53,46 +56,46 @@ export function* postgresEntrypoint(process: Process): Task<number> {
   yield* process.print(
     'The files belonging to this database system will be owned by user "postgres".\nThis user must also own the server process.\n\n',
   )
-  if (!files.canAccess(folder, writeAccess)) {
+  if (!files.canAccess(dataDirectory, writeAccess)) {
     yield* process.errors.write(
-      `initdb: error: could not change permissions of directory "${folder}": Operation not permitted\n`,
+      `initdb: error: could not change permissions of directory "${dataDirectory}": Operation not permitted\n`,
     )
     return 1
   }
-  const listed = files.list(folder)
+  const listed = files.list(dataDirectory)
   if (listed.ok && listed.value.length > 0) {
     yield* process.errors.write(
-      `initdb: error: directory "${folder}" exists but is not empty\ninitdb: hint: If you want to create a new database system, either remove or empty the directory "${folder}" or run initdb with an argument other than "${folder}".\n`,
+      `initdb: error: directory "${dataDirectory}" exists but is not empty\ninitdb: hint: If you want to create a new database system, either remove or empty the directory "${dataDirectory}" or run initdb with an argument other than "${dataDirectory}".\n`,
     )
     return 1
   }
   yield* wait(process.computer.sleep(millis(1_500)))
-  files.changeMode(folder, 0o700)
-  files.write(`${folder}/PG_VERSION`, `${variables.get('PG_MAJOR') ?? '17'}\n`)
+  files.changeMode(dataDirectory, 0o700)
+  files.write(`${dataDirectory}/PG_VERSION`, `${variables.get('PG_MAJOR') ?? '17'}\n`)
   files.write(
-    `${folder}/postgresql.conf`,
+    `${dataDirectory}/postgresql.conf`,
     "listen_addresses = '*'\nmax_connections = 100\nshared_buffers = 128MB\n",
   )
   files.write(
-    `${folder}/pg_hba.conf`,
+    `${dataDirectory}/pg_hba.conf`,
     'local   all   all                 trust\nhost    all   all   127.0.0.1/32  trust\nhost    all   all   all           scram-sha-256\n',
   )
-  files.makeDirectory(`${folder}/base`)
+  files.makeDirectory(`${dataDirectory}/base`)
   yield* process.print(
     'Success. You can now start the database server using:\n\n    pg_ctl -D /var/lib/postgresql/data -l logfile start\n\n',
   )
   const user = variables.get('POSTGRES_USER') || 'postgres'
   const database = variables.get('POSTGRES_DB') || user
   const version = versionText(variables)
-  const data = new SqlData(process, `${folder}/base/tables`, {
+  const data = new SqlData(process, `${dataDirectory}/base/tables`, {
     isMysql: false,
     version,
     names: ['postgres', 'template0', 'template1', database],
   })
   data.save()
-  const found = files.list(scripts)
+  const found = files.list(initScriptDirectory)
   for (const name of found.ok ? found.value : []) {
-    const path = `${scripts}/${name}`
+    const path = `${initScriptDirectory}/${name}`
     if (!/\.(sql|sh)$/.test(name)) {
       yield* process.print(`/usr/local/bin/docker-entrypoint.sh: ignoring ${path}\n`)
       continue
@@ -103,10 +106,10 @@ export function* postgresEntrypoint(process: Process): Task<number> {
       continue
     }
     const read = files.read(path)
-    const answer = data.run({ user, database, sql: read.ok ? read.value : '' })
-    yield* process.print(`${answer.results.map(({ tag }) => `${tag}\n`).join('')}\n`)
-    if (answer.fault) {
-      yield* process.errors.write(`psql:${path}:${answer.line}: ERROR:  ${answer.statement}\n`)
+    const response = data.run({ user, database, sql: read.ok ? read.value : '' })
+    yield* process.print(`${response.results.map(({ tag }) => `${tag}\n`).join('')}\n`)
+    if (response.fault) {
+      yield* process.errors.write(`psql:${path}:${response.line}: ERROR:  ${response.statement}\n`)
       return 3
     }
   }
@@ -125,7 +128,7 @@ function versionText(variables: ReadonlyMap<string, string>): string {
  */
 export function* postgres(process: Process): Task<number> {
   const { computer, variables, files, pid, args } = process
-  const folder = variables.get('PGDATA') ?? '/var/lib/postgresql/data'
+  const dataDirectory = variables.get('PGDATA') ?? '/var/lib/postgresql/data'
   const log = (level: string, text: string) => {
     const wall = computer.now()
     return `${plainTime(wall)}.${fraction(wall, 3)} UTC [${pid}] ${level}:  ${text}\n`
@@ -141,9 +144,9 @@ export function* postgres(process: Process): Task<number> {
     )
     return 1
   }
-  if (!files.exists(`${folder}/PG_VERSION`)) {
+  if (!files.exists(`${dataDirectory}/PG_VERSION`)) {
     yield* process.errors.write(
-      `postgres: could not access the server configuration file "${folder}/postgresql.conf": No such file or directory\n`,
+      `postgres: could not access the server configuration file "${dataDirectory}/postgresql.conf": No such file or directory\n`,
     )
     return 2
   }
@@ -154,37 +157,37 @@ export function* postgres(process: Process): Task<number> {
   const server = new Server(process)
   const user = variables.get('POSTGRES_USER') || 'postgres'
   const password = secretOf(process, 'POSTGRES_PASSWORD')
-  const isOpen = variables.get('POSTGRES_HOST_AUTH_METHOD') === 'trust'
-  const data = new SqlData(process, `${folder}/base/tables`, {
+  const trustsAll = variables.get('POSTGRES_HOST_AUTH_METHOD') === 'trust'
+  const data = new SqlData(process, `${dataDirectory}/base/tables`, {
     isMysql: false,
     version,
     names: ['postgres', 'template0', 'template1'],
   })
   yield* process.errors.write(log('LOG', `starting ${version}`))
-  const isFree = server.listen(port, {
+  const isBound = server.listen(port, {
     name: 'postgres',
     talk: ({ protocol, text }, from) => {
       if (protocol !== 'postgres') return ''
-      const question = JSON.parse(text) as SqlQuestion
-      const refuse = (why: string) => {
-        server.complain(log('FATAL', why))
-        return JSON.stringify({ results: [], database: question.database, refused: why })
+      const request = JSON.parse(text) as SqlQuestion
+      const reject = (reason: string) => {
+        server.complain(log('FATAL', reason))
+        return JSON.stringify({ results: [], database: request.database, refused: reason })
       }
       const isLocal = from === computer.network.address || from.startsWith('127.')
-      if (!isLocal && !isOpen) {
-        if (question.password === undefined)
+      if (!isLocal && !trustsAll) {
+        if (request.password === undefined)
           return JSON.stringify({ results: [], database: '', refused: 'password' })
-        if (question.password !== password || question.user !== user) {
-          return refuse(`password authentication failed for user "${question.user}"`)
+        if (request.password !== password || request.user !== user) {
+          return reject(`password authentication failed for user "${request.user}"`)
         }
       }
-      if (question.user !== user) return refuse(`role "${question.user}" does not exist`)
-      if (!data.databases.has(question.database))
-        return refuse(`database "${question.database}" does not exist`)
-      return JSON.stringify(data.run(question))
+      if (request.user !== user) return reject(`role "${request.user}" does not exist`)
+      if (!data.databases.has(request.database))
+        return reject(`database "${request.database}" does not exist`)
+      return JSON.stringify(data.run(request))
     },
   })
-  if (!isFree) {
+  if (!isBound) {
     yield* process.errors.write(
       log('LOG', 'could not bind IPv4 address "0.0.0.0": Address already in use') +
         log(
@@ -196,27 +199,30 @@ export function* postgres(process: Process): Task<number> {
     )
     return 1
   }
-  if (!files.canAccess(socket, writeAccess)) {
-    const found = files.find(socket)
-    const why =
+  if (!files.canAccess(socketDirectory, writeAccess)) {
+    const found = files.find(socketDirectory)
+    const reason =
       found.ok && found.value.mount.readOnly ? 'Read-only file system' : 'Permission denied'
     yield* process.errors.write(
-      log('FATAL', `could not create lock file "${socket}/.s.PGSQL.${port}.lock": ${why}`),
+      log(
+        'FATAL',
+        `could not create lock file "${socketDirectory}/.s.PGSQL.${port}.lock": ${reason}`,
+      ),
     )
     server.close()
     return 1
   }
   const lines = [
     `listening on IPv4 address "0.0.0.0", port ${port}`,
-    `listening on Unix socket "${socket}/.s.PGSQL.${port}"`,
+    `listening on Unix socket "${socketDirectory}/.s.PGSQL.${port}"`,
     'database system is ready to accept connections',
   ]
   yield* process.errors.write(lines.map((line) => log('LOG', line)).join(''))
-  const stop = (kind: string) => () =>
+  const logShutdown = (kind: string) => () =>
     server.complain(
       log('LOG', `received ${kind} shutdown request`) + log('LOG', 'database system is shut down'),
     )
-  server.endBy(['INT'], 0, 200, stop('fast'))
-  server.endBy(['TERM'], 0, 200, stop('smart'))
+  server.endBy(['INT'], 0, 200, logShutdown('fast'))
+  server.endBy(['TERM'], 0, 200, logShutdown('smart'))
   return yield* server.run()
 }

@@ -2,12 +2,12 @@ import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Process } from '../../shell/process'
 import { lines } from '../servers/lines'
-import { decode, type Reply, shown, wordsOf } from './resp'
+import { decodeResp, formatReply, type Reply, splitRedisArgs } from './resp'
 
-const unsafe =
+const passwordWarning =
   "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n"
 
-interface Target {
+interface CliOptions {
   host: string
   port: number
   password: string | undefined
@@ -18,7 +18,7 @@ interface Target {
 /** `redis-cli`: runs the command in its arguments, or reads commands from stdin. */
 export function* redisCli(process: Process): Task<number> {
   const { variables } = process
-  const target: Target = {
+  const options: CliOptions = {
     host: '127.0.0.1',
     port: 6379,
     password: undefined,
@@ -26,76 +26,77 @@ export function* redisCli(process: Process): Task<number> {
     isRaw: false,
   }
   const args = process.args.slice(1)
-  let isWarned = true
+  let warnsAboutPassword = true
   while (args[0]?.startsWith('-') && args[0] !== '-') {
     const flag = args.shift() as string
-    if (flag === '-h') target.host = args.shift() ?? ''
-    else if (flag === '-p') target.port = Number(args.shift())
-    else if (flag === '-a' || flag === '--pass') target.password = args.shift()
-    else if (flag === '-n') target.database = args.shift()
-    else if (flag === '--raw') target.isRaw = true
-    else if (flag === '--no-auth-warning') isWarned = false
+    if (flag === '-h') options.host = args.shift() ?? ''
+    else if (flag === '-p') options.port = Number(args.shift())
+    else if (flag === '-a' || flag === '--pass') options.password = args.shift()
+    else if (flag === '-n') options.database = args.shift()
+    else if (flag === '--raw') options.isRaw = true
+    else if (flag === '--no-auth-warning') warnsAboutPassword = false
     else if (flag === '-v' || flag === '--version') {
       yield* process.print('redis-cli 8.4.0\n')
       return 0
     } else if (flag === '--user' || flag === '-i' || flag === '-r') args.shift()
   }
-  if (target.password !== undefined && isWarned) yield* process.errors.write(unsafe)
-  target.password ??= variables.get('REDISCLI_AUTH')
-  const client = new Client(process, target)
+  if (options.password !== undefined && warnsAboutPassword)
+    yield* process.errors.write(passwordWarning)
+  options.password ??= variables.get('REDISCLI_AUTH')
+  const client = new RedisClient(process, options)
   if (args.length > 0) {
-    const reply = yield* client.say(args)
+    const reply = yield* client.runCommand(args)
     if (reply === 'gone') return 1
-    yield* process.print(shown(reply, client.isPretty))
+    yield* process.print(formatReply(reply, client.isPretty))
     return 0
   }
-  return yield* client.converse()
+  return yield* client.runRepl()
 }
 
-class Client {
+class RedisClient {
   readonly #process: Process
-  readonly #target: Target
+  readonly #options: CliOptions
   readonly #session: string
-  #hasBegun = false
+  #isInitialized = false
 
-  constructor(process: Process, target: Target) {
+  constructor(process: Process, options: CliOptions) {
     this.#process = process
-    this.#target = target
+    this.#options = options
     this.#session = `${process.computer.hostname}-${process.pid}-${process.computer.random(1 << 30)}`
   }
 
   get isPretty(): boolean {
-    return this.#process.terminal !== undefined && !this.#target.isRaw
+    return this.#process.terminal !== undefined && !this.#options.isRaw
   }
 
-  get #place(): string {
-    return `${this.#target.host}:${this.#target.port}`
+  get #address(): string {
+    return `${this.#options.host}:${this.#options.port}`
   }
 
   /**
    * Sends a command, after `AUTH` and `SELECT` on first use. Returns `gone` if the connection
    * fails, after printing the error.
    */
-  *say(words: readonly string[]): Task<Reply | 'gone'> {
-    const { password, database } = this.#target
-    if (!this.#hasBegun) {
-      this.#hasBegun = true
+  *runCommand(argv: readonly string[]): Task<Reply | 'gone'> {
+    const { password, database } = this.#options
+    if (!this.#isInitialized) {
+      this.#isInitialized = true
       if (password !== undefined) {
-        const reply = yield* this.#ask(['auth', password])
-        const isRefused = typeof reply === 'object' && reply !== undefined && 'error' in reply
-        if (isRefused) yield* this.#process.errors.write(`AUTH failed: ${reply.error}\n`)
+        const reply = yield* this.#send(['auth', password])
+        const isError = typeof reply === 'object' && reply !== undefined && 'error' in reply
+        if (isError) yield* this.#process.errors.write(`AUTH failed: ${reply.error}\n`)
       }
-      if (database !== undefined) yield* this.#ask(['select', database])
+      if (database !== undefined) yield* this.#send(['select', database])
     }
-    return yield* this.#ask(words)
+    return yield* this.#send(argv)
   }
 
-  *#ask(words: readonly string[]): Task<Reply | 'gone'> {
-    const { host, port } = this.#target
-    const talk = { protocol: 'redis', session: this.#session, text: JSON.stringify(words) }
+  *#send(argv: readonly string[]): Task<Reply | 'gone'> {
+    const { host, port } = this.#options
+    const talk = { protocol: 'redis', session: this.#session, text: JSON.stringify(argv) }
     const outcome = yield* wait(this.#process.computer.network.talk(host, port, talk, seconds(30)))
-    if (outcome.ok) return outcome.value === '' ? { ok: '' } : decode(outcome.value)
-    const why = {
+    if (outcome.ok) return outcome.value === '' ? { ok: '' } : decodeResp(outcome.value)
+    const messages = {
       refused: 'Connection refused',
       timeout: 'Connection timed out',
       reset: 'Connection reset by peer',
@@ -104,24 +105,24 @@ class Client {
       again: 'Temporary failure in name resolution',
     }
     yield* this.#process.errors.write(
-      `Could not connect to Redis at ${this.#place}: ${why[outcome.fault]}\n`,
+      `Could not connect to Redis at ${this.#address}: ${messages[outcome.fault]}\n`,
     )
     return 'gone'
   }
 
   /** Runs commands from stdin, line by line. Prints a prompt if stdin is a terminal. */
-  *converse(): Task<number> {
+  *runRepl(): Task<number> {
     const { terminal, input } = this.#process
-    const prompt = terminal ? `${this.#place}> ` : ''
-    const next = lines(input)
+    const prompt = terminal ? `${this.#address}> ` : ''
+    const readLine = lines(input)
     for (;;) {
       if (prompt) yield* this.#process.print(prompt)
-      const line = yield* next()
+      const line = yield* readLine()
       if (line === undefined || /^\s*(exit|quit)\s*$/i.test(line)) return 0
-      const words = wordsOf(line)
-      if (words.length === 0) continue
-      const reply = yield* this.say(words)
-      if (reply !== 'gone') yield* this.#process.print(shown(reply, this.isPretty))
+      const argv = splitRedisArgs(line)
+      if (argv.length === 0) continue
+      const reply = yield* this.runCommand(argv)
+      if (reply !== 'gone') yield* this.#process.print(formatReply(reply, this.isPretty))
       else if (!terminal) return 1
     }
   }

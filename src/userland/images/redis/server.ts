@@ -6,17 +6,17 @@ import type { Process } from '../../shell/process'
 import { goOnAs } from '../servers/execute'
 import { begin, Server } from '../servers/server'
 import { dayFirstTime } from '../servers/times'
-import { commandIn, encode, type Reply, wordsOf } from './resp'
+import { encodeResp, parseRespCommand, type Reply, splitRedisArgs } from './resp'
 import { isWriting, Store } from './store'
 
 /**
  * The maximum size in bytes of a buffered, incomplete command. A longer command gets a protocol
  * error.
  */
-const commandMax = 1_048_576
+const commandBytesMax = 1_048_576
 
-const head = 'REDIS0012'
-const usual: { readonly [name: string]: string } = {
+const rdbMagic = 'REDIS0012'
+const defaultSettings: { readonly [name: string]: string } = {
   appendonly: 'no',
   bind: '* -::*',
   databases: '16',
@@ -35,8 +35,8 @@ const usual: { readonly [name: string]: string } = {
  * precedence. Sizes such as `2mb` are converted to bytes. Returns an error message if the file
  * can't be read.
  */
-function settingsOf(process: Process): Map<string, string> | string {
-  const settings = new Map(Object.entries(usual))
+function readSettings(process: Process): Map<string, string> | string {
+  const settings = new Map(Object.entries(defaultSettings))
   const put = ([name = '', ...values]: readonly string[]) => {
     const value = values.join(' ')
     const [, number, unit] = /^(\d+)(k|m|g)b?$/i.exec(value) ?? []
@@ -50,13 +50,13 @@ function settingsOf(process: Process): Map<string, string> | string {
     const read = process.files.read(path)
     if (!read.ok) return `Fatal error, can't open config file '${path}': No such file or directory`
     for (const line of textOf(read.value).split('\n')) {
-      if (/^\s*[\w-]+\s/.test(line)) put(wordsOf(line))
+      if (/^\s*[\w-]+\s/.test(line)) put(splitRedisArgs(line))
     }
   }
   for (let at = 0; at < args.length; ) {
-    const words = [(args[at++] as string).replace(/^--/, '')]
-    while (at < args.length && !args[at]?.startsWith('--')) words.push(args[at++] as string)
-    put(words.flatMap((word) => word.split(' ')))
+    const argv = [(args[at++] as string).replace(/^--/, '')]
+    while (at < args.length && !args[at]?.startsWith('--')) argv.push(args[at++] as string)
+    put(argv.flatMap((word) => word.split(' ')))
   }
   return settings
 }
@@ -69,64 +69,64 @@ export function redisServer(version: string) {
       )
       return 0
     }
-    const settings = settingsOf(process)
+    const settings = readSettings(process)
     const { computer, pid } = process
-    const line = (sign: string, text: string, role = 'M') =>
-      `${pid}:${role} ${dayFirstTime(computer.now())} ${sign} ${text}\n`
-    yield* process.print(line('*', 'oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo', 'C'))
+    const logLine = (level: string, text: string, role = 'M') =>
+      `${pid}:${role} ${dayFirstTime(computer.now())} ${level} ${text}\n`
+    yield* process.print(logLine('*', 'oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo', 'C'))
     yield* process.print(
-      line(
+      logLine(
         '*',
         `Redis version=${version}, bits=64, commit=00000000, modified=0, pid=${pid}, just started`,
         'C',
       ),
     )
     if (typeof settings === 'string') {
-      yield* process.print(line('#', settings, 'C'))
+      yield* process.print(logLine('#', settings, 'C'))
       return 1
     }
-    yield* process.print(line('*', 'Configuration loaded', 'C'))
+    yield* process.print(logLine('*', 'Configuration loaded', 'C'))
     yield* begin(process, 8, 100)
     const server = new Server(process)
     const redis = new Redis(server, settings, version)
     const port = Number(settings.get('port'))
     /** The incomplete RESP command that each client has sent so far, keyed by session. */
-    const begun = new Map<string, string>()
-    const isFree = server.listen(port, {
+    const partialCommands = new Map<string, string>()
+    const isBound = server.listen(port, {
       name: 'redis',
       talk: ({ protocol, session, text }) => {
-        if (protocol === 'redis') return redis.answer(session, JSON.parse(text) as string[])
-        const whole = (begun.get(session) ?? '') + text
-        begun.delete(session)
-        if (!whole.startsWith('*')) return redis.answer(session, wordsOf(text))
-        const words = commandIn(whole)
-        if (words) return redis.answer(session, words)
-        if (whole.length > commandMax) return '-ERR Protocol error: invalid bulk length\r\n'
-        begun.set(session, whole)
+        if (protocol === 'redis') return redis.processCommand(session, JSON.parse(text) as string[])
+        const buffered = (partialCommands.get(session) ?? '') + text
+        partialCommands.delete(session)
+        if (!buffered.startsWith('*')) return redis.processCommand(session, splitRedisArgs(text))
+        const argv = parseRespCommand(buffered)
+        if (argv) return redis.processCommand(session, argv)
+        if (buffered.length > commandBytesMax) return '-ERR Protocol error: invalid bulk length\r\n'
+        partialCommands.set(session, buffered)
         return ''
       },
     })
-    if (!isFree) {
+    if (!isBound) {
       yield* process.print(
-        line(
+        logLine(
           '#',
           `Warning: Could not create server TCP listening socket *:${port}: bind: Address already in use`,
         ),
       )
-      yield* process.print(line('#', `Failed listening on port ${port} (tcp), aborting.`))
+      yield* process.print(logLine('#', `Failed listening on port ${port} (tcp), aborting.`))
       return 1
     }
-    yield* process.print(line('*', `Running mode=standalone, port=${port}.`))
-    yield* process.print(line('*', 'Server initialized'))
+    yield* process.print(logLine('*', `Running mode=standalone, port=${port}.`))
+    yield* process.print(logLine('*', 'Server initialized'))
     redis.load()
-    yield* process.print(line('*', 'Ready to accept connections tcp'))
+    yield* process.print(logLine('*', 'Ready to accept connections tcp'))
     const stop = () => {
-      server.print(line('*', 'User requested shutdown...'))
+      server.print(logLine('*', 'User requested shutdown...'))
       if (settings.get('save') !== '""' && settings.get('save') !== '') {
-        server.print(line('*', 'Saving the final RDB snapshot before exiting.'))
-        if (redis.save()) server.print(line('*', 'DB saved on disk'))
+        server.print(logLine('*', 'Saving the final RDB snapshot before exiting.'))
+        if (redis.save()) server.print(logLine('*', 'DB saved on disk'))
       }
-      server.print(line('#', 'Redis is now ready to exit, bye bye...'))
+      server.print(logLine('#', 'Redis is now ready to exit, bye bye...'))
     }
     redis.onShutdown = () => {
       stop()
@@ -148,9 +148,9 @@ class Redis {
   readonly #settings: Map<string, string>
   readonly #version: string
   readonly #store: Store
-  readonly #began: number
+  readonly #startedAt: number
   /** Each client's selected database and authentication state, keyed by session. */
-  readonly #clients = new Map<string, { database: number; isKnown: boolean }>()
+  readonly #clients = new Map<string, { database: number; isAuthenticated: boolean }>()
   readonly #replicas = new Set<string>()
   onShutdown = () => {}
 
@@ -159,7 +159,7 @@ class Redis {
     this.#server = server
     this.#settings = settings
     this.#version = version
-    this.#began = computer.now()
+    this.#startedAt = computer.now()
     this.#store = new Store(() => computer.now())
   }
 
@@ -169,47 +169,47 @@ class Redis {
 
   load(): void {
     const read = this.#server.process.files.read(this.#file)
-    if (read.ok && read.value.startsWith(head))
-      this.#store.restore(textOf(read.value.slice(head.length)))
+    if (read.ok && read.value.startsWith(rdbMagic))
+      this.#store.restore(textOf(read.value.slice(rdbMagic.length)))
   }
 
   save(): boolean {
-    return this.#server.process.files.write(this.#file, head + this.#store.dump()).ok
+    return this.#server.process.files.write(this.#file, rdbMagic + this.#store.dump()).ok
   }
 
   /** Runs a client's command and returns the RESP reply: Redis's `processCommand`. */
-  answer(session: string, words: readonly string[]): string | Future<string> {
-    const [name = '', ...args] = words
+  processCommand(session: string, argv: readonly string[]): string | Future<string> {
+    const [name = '', ...args] = argv
     if (name === '') return ''
-    const client = this.#clients.get(session) ?? { database: 0, isKnown: false }
+    const client = this.#clients.get(session) ?? { database: 0, isAuthenticated: false }
     if (session !== '') this.#clients.set(session, client)
     if (this.#clients.size > clientsMax) this.#clients.clear()
-    const own = this.#own(name.toLowerCase(), args, client)
-    if (own !== 'none') return encode(own)
+    const serverReply = this.#runServerCommand(name.toLowerCase(), args, client)
+    if (serverReply !== 'none') return encodeResp(serverReply)
     const primary = this.#settings.get('replicaof')
     if (primary && primary !== 'no one') {
       if (isWriting(name))
-        return encode({ error: "READONLY You can't write against a read only replica." })
-      return this.#fromPrimary(primary, words)
+        return encodeResp({ error: "READONLY You can't write against a read only replica." })
+      return this.#readFromPrimary(primary, argv)
     }
     const { changes } = this.#store
     this.#store.database = client.database
     const reply = this.#store.run(name, args)
     client.database = this.#store.database
     if (this.#store.changes !== changes && this.#settings.get('appendonly') === 'yes') this.save()
-    return encode(reply)
+    return encodeResp(reply)
   }
 
   /** Forwards a read to the primary. A simulated replica has no copy of the data. */
-  #fromPrimary(primary: string, words: readonly string[]): Future<string> {
+  #readFromPrimary(primary: string, argv: readonly string[]): Future<string> {
     const [host = '', port] = primary.split(' ')
     const reply = new Future<string>()
-    const talk = { protocol: 'redis', session: '', text: JSON.stringify(words) }
+    const talk = { protocol: 'redis', session: '', text: JSON.stringify(argv) }
     const { network } = this.#server.process.computer
     network.talk(host, Number(port) || 6379, talk, seconds(5)).onDone((outcome) => {
       const down =
         "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'."
-      reply.resolve(outcome.ok ? outcome.value : encode({ error: down }))
+      reply.resolve(outcome.ok ? outcome.value : encodeResp({ error: down }))
     })
     return reply
   }
@@ -218,7 +218,11 @@ class Redis {
    * Runs a command that concerns the server or the connection, such as `AUTH` or `INFO`. Returns
    * `none` for data commands.
    */
-  #own(name: string, args: readonly string[], client: { isKnown: boolean }): Reply | 'none' {
+  #runServerCommand(
+    name: string,
+    args: readonly string[],
+    client: { isAuthenticated: boolean },
+  ): Reply | 'none' {
     const password = this.#settings.get('requirepass')
     if (name === 'auth') {
       if (!password) {
@@ -227,12 +231,12 @@ class Redis {
             'ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?',
         }
       }
-      client.isKnown = args.at(-1) === password
-      return client.isKnown
+      client.isAuthenticated = args.at(-1) === password
+      return client.isAuthenticated
         ? { ok: 'OK' }
         : { error: 'WRONGPASS invalid username-password pair or user is disabled.' }
     }
-    if (password && !client.isKnown) return { error: 'NOAUTH Authentication required.' }
+    if (password && !client.isAuthenticated) return { error: 'NOAUTH Authentication required.' }
     switch (name) {
       case 'ping':
         return args[0] ?? { ok: 'PONG' }
@@ -279,7 +283,7 @@ class Redis {
 
   #info(section: string | undefined): string {
     const primary = this.#settings.get('replicaof')?.split(' ')
-    const uptime = Math.floor((this.#store.now() - this.#began) / 1_000_000)
+    const uptime = Math.floor((this.#store.now() - this.#startedAt) / 1_000_000)
     const replication = primary?.[0]
       ? [
           'role:slave',
@@ -333,9 +337,10 @@ const redisUser = { uid: 999, gid: 999 }
  */
 export function* redisEntrypoint(process: Process): Task<number> {
   const { args, files } = process
-  const given = args.slice(1)
-  const isOwn = given[0]?.startsWith('-') || given[0]?.endsWith('.conf') || given.length === 0
-  const command = isOwn ? ['redis-server', ...given] : given
+  const commandArgs = args.slice(1)
+  const isServerArgs =
+    commandArgs[0]?.startsWith('-') || commandArgs[0]?.endsWith('.conf') || commandArgs.length === 0
+  const command = isServerArgs ? ['redis-server', ...commandArgs] : commandArgs
   if (command[0] !== 'redis-server' || files.user.uid !== 0) return yield* goOnAs(process, command)
   files.changeOwner('.', redisUser.uid, redisUser.gid)
   return yield* goOnAs(process, command, redisUser)
