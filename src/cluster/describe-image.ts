@@ -4,7 +4,7 @@ import { parseDuration } from '../lab/duration'
 import type { ImageNames } from '../lab/own-image'
 import type { OwnImages } from '../node/runtime/own-images'
 import { millis } from '../sim/time'
-import type { ToldProgram } from '../userland/images/servers/described'
+import type { ProgramDescription } from '../userland/images/servers/described'
 
 const usualStart = millis(200)
 const usualMemoryBytes = 16 * 2 ** 20
@@ -23,7 +23,7 @@ export function describeImage(
   return images.describe(imageNames(command), toldProgram(command))
 }
 
-function toldProgram(command: Extract<LabCommand, { type: 'describeImage' }>): ToldProgram {
+function toldProgram(command: Extract<LabCommand, { type: 'describeImage' }>): ProgramDescription {
   const { ports = [], answers = {}, logs = '', exitCode, startsIn, runsFor, memory } = command
   const bytes = memory === undefined ? undefined : parseQuantity(memory)
   // An exit code alone: it ends as soon as it has begun.

@@ -7,7 +7,7 @@ import { ENDPOINTSLICES, SECRETS, SERVICES } from '../../api/resources'
 import type { InformerSet } from '../../client/informer'
 import type { Reflector } from '../../client/reflector'
 import { parseCertificate } from '../../userland/codecs/x509'
-import { certificateIn } from '../../userland/images/servers/certificate'
+import { serverCertificate } from '../../userland/images/servers/certificate'
 import type { Certificate } from '../../userland/net/network'
 import type { ServiceLookup } from './endpoints'
 
@@ -73,6 +73,6 @@ export class ReferencedObjects implements ServiceLookup {
    */
   certificate(key: string): Certificate | undefined {
     const pem = this.secret(key)?.['tls.crt'] ?? ''
-    return parseCertificate(pem) && certificateIn(pem, '')
+    return parseCertificate(pem) && serverCertificate(pem, '')
   }
 }

@@ -1,7 +1,7 @@
 import { guessedImage } from '../../userland/images/guess'
 import type { Image } from '../../userland/images/image'
-import { describedProgram, type ToldProgram } from '../../userland/images/servers/described'
-import { toldName } from '../../userland/images/servers/guess'
+import { describedProgram, type ProgramDescription } from '../../userland/images/servers/described'
+import { describedProgramName } from '../../userland/images/servers/guess'
 import { digestOf, fullImageName, type ImageName, parseImageName, repositoryOf } from './image-name'
 import { type ImageManifest, manifestOf, type Resolution, resolveImage } from './registry'
 import type { Userland } from './userland'
@@ -10,7 +10,7 @@ import type { Userland } from './userland'
 const toldBytes = 12_000_000
 
 interface Told {
-  readonly program: ToldProgram
+  readonly program: ProgramDescription
   /** Each image that got this program, so that its containers share one. */
   readonly images: WeakMap<Image, Image>
 }
@@ -32,7 +32,7 @@ export class OwnImages {
   }
 
   /** Returns why it cannot be described, if so. */
-  describe(names: readonly string[], program: ToldProgram): string | undefined {
+  describe(names: readonly string[], program: ProgramDescription): string | undefined {
     const parsed = names.map(parseImageName)
     for (const name of parsed) {
       const found = this.resolve(name)
@@ -83,7 +83,7 @@ function withProgram(manifest: ImageManifest, { program, images }: Told): ImageM
   const { image } = manifest
   let known = images.get(image)
   if (!known) {
-    const programs = { ...image.programs, [toldName]: describedProgram(program) }
+    const programs = { ...image.programs, [describedProgramName]: describedProgram(program) }
     known = { ...image, programs, isUserDescribed: true }
     images.set(image, known)
   }

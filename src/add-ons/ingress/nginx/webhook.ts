@@ -1,7 +1,7 @@
 import type { Ingress } from '../../../api/generated/networking-v1'
 import { textOf } from '../../../userland/files/bytes'
-import { certificateIn } from '../../../userland/images/servers/certificate'
-import { jsonAnswer, textAnswer } from '../../../userland/images/servers/http'
+import { serverCertificate } from '../../../userland/images/servers/certificate'
+import { jsonResponse, textResponse } from '../../../userland/images/servers/http'
 import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
 import type { ClassConfig } from './classes'
 
@@ -63,18 +63,18 @@ export function handleAdmissionReview(
   others: readonly Ingress[],
   config: ClassConfig,
 ): HttpResponse {
-  const certificate = certificateIn(pem, 'ingress-nginx-controller-admission')
+  const certificate = serverCertificate(pem, 'ingress-nginx-controller-admission')
   let review: Review
   try {
     review = JSON.parse(textOf(request.body)) as Review
   } catch {
-    return { ...textAnswer('Failed to decode request body\n', 400), certificate }
+    return { ...textResponse('Failed to decode request body\n', 400), certificate }
   }
   const { uid = '', object } = review.request ?? {}
   const error = object ? checkOverlap(object, others, config) : undefined
   const status = { message: error, reason: 'BadRequest', code: 400 }
   const response = { uid, allowed: error === undefined, ...(error === undefined ? {} : { status }) }
-  const httpResponse = jsonAnswer({
+  const httpResponse = jsonResponse({
     apiVersion: review.apiVersion,
     kind: 'AdmissionReview',
     response,

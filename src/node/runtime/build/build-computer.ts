@@ -6,7 +6,7 @@ import { makePath } from '../../../userland/files/make-path'
 import { newProgram } from '../../../userland/files/node'
 import type { FileTree } from '../../../userland/files/tree'
 import type { Image } from '../../../userland/images/image'
-import { toldName } from '../../../userland/images/servers/guess'
+import { describedProgramName } from '../../../userland/images/servers/guess'
 import type { Network, NetworkResult } from '../../../userland/net/network'
 import type { Computer, Process, Program } from '../../../userland/shell/process'
 import { ProcessTable } from '../../../userland/shell/process-table'
@@ -75,7 +75,7 @@ export class BuildComputer implements Computer {
   }
 
   program(name: string): Program {
-    const found = name === toldName ? undefined : findProgram(this.#image, name)
+    const found = name === describedProgramName ? undefined : findProgram(this.#image, name)
     return found ?? ((process) => this.#runUnknownTool(process))
   }
 

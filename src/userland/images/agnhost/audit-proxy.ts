@@ -2,8 +2,8 @@ import type { Task } from '../../../sim/task'
 import { textOf } from '../../files/bytes'
 import type { HttpRequest } from '../../net/network'
 import type { Process } from '../../shell/process'
-import { bindFault, goLog } from '../servers/go'
-import { textAnswer } from '../servers/http'
+import { goLog, reportBindError } from '../servers/go'
+import { textResponse } from '../servers/http'
 import { Server } from '../servers/server'
 
 const auditApiVersion = 'audit.k8s.io/v1'
@@ -15,13 +15,14 @@ export function* auditProxy(process: Process): Task<number> {
     const events = parseEventList(textOf(body))
     if (!events) {
       goLog(server, `failed decoding buf: ${textOf(body)}, apiVersion: ${auditApiVersion}`)
-      return textAnswer('', 500)
+      return textResponse('', 500)
     }
     for (const event of events)
       server.print(`${JSON.stringify({ kind: 'Event', apiVersion: auditApiVersion, ...event })}\n`)
-    return textAnswer('')
+    return textResponse('')
   }
-  if (!server.listen(8080, { name: 'audit-proxy', http })) return yield* bindFault(process, 8080)
+  if (!server.listen(8080, { name: 'audit-proxy', http }))
+    return yield* reportBindError(process, 8080)
   return yield* server.run()
 }
 

@@ -3,8 +3,8 @@ import { seconds } from '../../../sim/time'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { resolverOf } from '../../shell/programs/network/addresses'
-import { bindFault, dialFault, GoFlags } from '../servers/go'
-import { pathOf, queryOf, textAnswer } from '../servers/http'
+import { formatDialError, GoFlags, reportBindError } from '../servers/go'
+import { pathOf, queryOf, textResponse } from '../servers/http'
 import { Server } from '../servers/server'
 
 const requestTimeout = seconds(30)
@@ -47,7 +47,8 @@ const consumptions: { readonly [path: string]: Consumption } = {
   },
 }
 
-const errorResponse = (text: string, status = 400): HttpResponse => textAnswer(`${text}\n`, status)
+const errorResponse = (text: string, status = 400): HttpResponse =>
+  textResponse(`${text}\n`, status)
 
 /**
  * `agnhost resource-consumer-controller`: splits a requested load into several requests to the
@@ -66,7 +67,7 @@ export function* consumerController(process: Process, args: readonly string[]): 
   const server = new Server(process)
   const http = (request: HttpRequest) => distributeLoad(process, request, target)
   if (!server.listen(port, { name: 'consumer-controller', http }))
-    return yield* bindFault(process, port)
+    return yield* reportBindError(process, port)
   return yield* server.run()
 }
 
@@ -99,7 +100,7 @@ function distributeLoad(
   const response = new Future<HttpResponse>()
   let pending = amounts.length
   const finish = () => {
-    if (pending === 0) response.resolve(textAnswer(text))
+    if (pending === 0) response.resolve(textResponse(text))
   }
   finish()
   for (const part of amounts) {
@@ -110,7 +111,7 @@ function distributeLoad(
       .onDone((outcome) => {
         text += outcome.ok
           ? `${consumption.formatResult(part, metric)}\n`
-          : `Failed to connect to consumer: Post "http://${host}:${port}${path}": ${dialFault(outcome.fault, host, port)}\n`
+          : `Failed to connect to consumer: Post "http://${host}:${port}${path}": ${formatDialError(outcome.fault, host, port)}\n`
         pending--
         finish()
       })

@@ -2,8 +2,8 @@ import { Future, type Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
-import { bindFault, dialFault, GoFlags, goLog, routed } from '../servers/go'
-import { jsonAnswer, queryOf, textAnswer } from '../servers/http'
+import { formatDialError, GoFlags, goLog, reportBindError, serveMux } from '../servers/go'
+import { jsonResponse, queryOf, textResponse } from '../servers/http'
 import { Server } from '../servers/server'
 
 const requestTimeout = seconds(5)
@@ -37,7 +37,7 @@ export function* guestbook(process: Process, args: readonly string[]): Task<numb
       .http(host, backendPort, newGetRequest(path, `${host}:${backendPort}`), requestTimeout)
       .onDone((outcome) => {
         if (outcome.ok) callback(outcome.value.body, '')
-        else callback(undefined, dialFault(outcome.fault, host, backendPort))
+        else callback(undefined, formatDialError(outcome.fault, host, backendPort))
       })
   }
 
@@ -59,16 +59,16 @@ export function* guestbook(process: Process, args: readonly string[]): Task<numb
       )
       if (computer.now() - startedAt > seconds(registerTimeoutSeconds)) {
         goLog(server, 'Timed out while registering to primary.')
-        server.end(1)
+        server.exit(1)
       } else computer.sleep(seconds(retrySeconds)).onDone(() => register(startedAt))
     })
   }
 
-  const handler = routed({
+  const handler = serveMux({
     '/get': ({ request }) => {
       const key = queryOf(request).get('key') ?? ''
       goLog(server, `GET /get?key=${key}`)
-      return jsonAnswer({ data: key === '' ? store : (store[key] ?? '') })
+      return jsonResponse({ data: key === '' ? store : (store[key] ?? '') })
     },
     '/guestbook': ({ request }) => {
       const query = queryOf(request)
@@ -76,15 +76,15 @@ export function* guestbook(process: Process, args: readonly string[]): Task<numb
       const [key, value] = [query.get('key') ?? '', query.get('value') ?? '']
       goLog(server, `GET /guestbook?cmd=${command}&key=${key}&value=${value}`)
       if (command !== 'get' && command !== 'set')
-        return textAnswer(`unsupported cmd: '${command}'\n`, 400)
-      if (command === 'set' && key === '') return textAnswer('cannot set with empty key.\n', 400)
+        return textResponse(`unsupported cmd: '${command}'\n`, 400)
+      if (command === 'set' && key === '') return textResponse('cannot set with empty key.\n', 400)
       const response = new Future<HttpResponse>()
       const host = command === 'get' ? 'agnhost-replica' : 'agnhost-primary'
       sendGet(host, `/${command}?key=${key}&value=${value}`, (text, errorMessage) => {
         response.resolve(
           text === undefined
-            ? textAnswer(`encountered error: ${errorMessage}\n`, 417)
-            : textAnswer(text),
+            ? textResponse(`encountered error: ${errorMessage}\n`, 417)
+            : textResponse(text),
         )
       })
       return response
@@ -94,26 +94,26 @@ export function* guestbook(process: Process, args: readonly string[]): Task<numb
       goLog(server, `GET /register?host=${host}`)
       replicas.push(host)
       goLog(server, `Node '${host}' registered.`)
-      return jsonAnswer({ data: store })
+      return jsonResponse({ data: store })
     },
     '/set': ({ request }) => {
       const query = queryOf(request)
       const [key, value] = [query.get('key') ?? '', query.get('value') ?? '']
       goLog(server, `GET /set?key=${key}&value=${value}`)
-      if (key === '') return textAnswer('cannot set with empty key.\n', 400)
+      if (key === '') return textResponse('cannot set with empty key.\n', 400)
       store[key] = value
       const response = new Future<HttpResponse>()
       const propagate = (position: number): void => {
         const replica = replicas[position]
         if (replica === undefined) {
-          response.resolve(jsonAnswer({ message: 'Updated' }))
+          response.resolve(jsonResponse({ message: 'Updated' }))
           return
         }
         sendGet(replica, `/set?key=${key}&value=${value}`, (text, errorMessage) => {
           if (text !== undefined) propagate(position + 1)
           else
             response.resolve(
-              textAnswer(
+              textResponse(
                 `encountered error while propagating to replica '${replica}': ${errorMessage}\n`,
                 417,
               ),
@@ -125,7 +125,7 @@ export function* guestbook(process: Process, args: readonly string[]): Task<numb
     },
   })
   if (!server.listen(port, { name: 'guestbook', http: handler }))
-    return yield* bindFault(process, port)
+    return yield* reportBindError(process, port)
   if (primary !== '') register(process.computer.now())
   return yield* server.run()
 }

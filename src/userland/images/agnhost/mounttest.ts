@@ -100,7 +100,7 @@ function* printContent(process: Process, path: string): Task<number> {
 function* pollContent(process: Process, path: string, flags: GoFlags): Task<number> {
   const { computer, files } = process
   const deadline = computer.now() + seconds(flags.number('retry_time', 180))
-  const stopsOnMatch = flags.is('break_on_expected_content', true)
+  const stopsOnMatch = flags.boolean('break_on_expected_content', true)
   let code = 0
   while (computer.now() < deadline) {
     const read = files.read(path)

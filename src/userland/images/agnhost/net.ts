@@ -3,8 +3,8 @@ import { seconds } from '../../../sim/time'
 import { textOf } from '../../files/bytes'
 import type { HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
-import { bindFault, dialFault, GoFlags, goLog } from '../servers/go'
-import { goNotFound, pathOf, textAnswer } from '../servers/http'
+import { formatDialError, GoFlags, goLog, reportBindError } from '../servers/go'
+import { goNotFound, pathOf, textResponse } from '../servers/http'
 import { Server } from '../servers/server'
 
 /** The connect timeout if none is set: about the time after which Linux stops retrying a SYN. */
@@ -64,7 +64,7 @@ const runners: { readonly [name: string]: Runner } = {
     const { computer } = process
     const timeout = TimeoutSeconds > 0 ? seconds(TimeoutSeconds) : defaultConnectTimeout
     const connection = yield* wait(computer.network.connect(host, port, timeout))
-    if (!connection.ok) return dialFault(connection.fault, host, port)
+    if (!connection.ok) return formatDialError(connection.fault, host, port)
     logLine('Connected to server')
     const talk = { protocol: 'text', session: `net ${process.pid}`, text: '' }
     const reply = yield* wait(computer.network.talk(host, port, talk, timeout))
@@ -104,15 +104,15 @@ export function* net(process: Process, args: readonly string[]): Task<number> {
   const server = new Server(process)
   if (serve === '' && runner === '') {
     goLog(server, 'Must set either --runner or --serve, see --help')
-    server.end(1)
+    server.exit(1)
     return yield* server.run()
   }
   if (serve === '') {
-    server.do(function* () {
+    server.enqueue(function* () {
       const { log, error } = yield* execute(server, runner, flags.text('options'))
       if (error !== undefined) goLog(server, `Error: ${error}`)
       server.print(`output:\n\n${log}`)
-      server.end(error === undefined ? 0 : 1)
+      server.exit(error === undefined ? 0 : 1)
     })
     return yield* server.run()
   }
@@ -124,14 +124,16 @@ export function* net(process: Process, args: readonly string[]): Task<number> {
       const [, run, name = ''] = pathOf(request).split('/')
       if (run !== 'run') return goNotFound
       const response = new Future<HttpResponse>()
-      server.do(function* () {
+      server.enqueue(function* () {
         const { log, error } = yield* execute(server, name, textOf(request.body))
         const text = error === undefined ? 'ok' : `Error from runner: ${error}`
-        response.resolve(textAnswer(`${text}\noutput:\n\n${log}`, error === undefined ? 200 : 500))
+        response.resolve(
+          textResponse(`${text}\noutput:\n\n${log}`, error === undefined ? 200 : 500),
+        )
       })
       return response
     },
   })
-  if (!isBound) return yield* bindFault(process, port)
+  if (!isBound) return yield* reportBindError(process, port)
   return yield* server.run()
 }

@@ -3,10 +3,17 @@ import { Future, type Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { HttpResponse, Network, NetworkResult } from '../../net/network'
 import type { Process } from '../../shell/process'
-import { certificateIn } from '../servers/certificate'
-import { captured } from '../servers/execute'
-import { bindFault, dialFault, GoFlags, goLog, type Routes, routed } from '../servers/go'
-import { clientPort, jsonAnswer, queryOf, textAnswer } from '../servers/http'
+import { serverCertificate } from '../servers/certificate'
+import { runAndCapture } from '../servers/execute'
+import {
+  formatDialError,
+  GoFlags,
+  goLog,
+  type Routes,
+  reportBindError,
+  serveMux,
+} from '../servers/go'
+import { clientPort, jsonResponse, queryOf, textResponse } from '../servers/http'
 import { Server } from '../servers/server'
 import { plainTime } from '../servers/times'
 
@@ -23,7 +30,7 @@ export function* netexec(process: Process, args: readonly string[]): Task<number
   const port = flags.number('http-port', 8080)
   const udpPort = flags.text('udp-port') === '-1' ? 0 : flags.number('udp-port', 8081)
   const server = new Server(process)
-  const handler = routed(routesOf(server))
+  const handler = serveMux(routesOf(server))
   const override = flags.text('http-override')
   const certificate = flags.text('tls-cert-file')
   const certificateFile = certificate === '' ? undefined : files.read(certificate)
@@ -37,14 +44,14 @@ export function* netexec(process: Process, args: readonly string[]): Task<number
       if (!certificateFile || response instanceof Future) return response
       return {
         ...response,
-        certificate: certificateIn(
+        certificate: serverCertificate(
           certificateFile.ok ? certificateFile.value : '',
           computer.hostname,
         ),
       }
     },
   })
-  if (!isBound) return yield* bindFault(process, port)
+  if (!isBound) return yield* reportBindError(process, port)
   const sctpPort = flags.number('sctp-port', -1)
   for (const [protocol, number] of [
     ['udp', udpPort],
@@ -71,23 +78,23 @@ function routesOf(server: Server): Routes {
   let count = 0
   const hostname = (path: string) => () => {
     goLog(server, `GET ${path}`)
-    return textAnswer(computer.hostname)
+    return textResponse(computer.hostname)
   }
   return {
     '/': () => {
       goLog(server, 'GET /')
-      return textAnswer(`NOW: ${plainTime(computer.now())}.000000000 +0000 UTC m=+1.000000000`)
+      return textResponse(`NOW: ${plainTime(computer.now())}.000000000 +0000 UTC m=+1.000000000`)
     },
     '/clientip': ({ from }) => {
       goLog(server, 'GET /clientip')
-      return textAnswer(`${from}:${clientPort(from, ++count)}`)
+      return textResponse(`${from}:${clientPort(from, ++count)}`)
     },
     '/dial': ({ request }) => handleDial(server, queryOf(request)),
     '/echo': ({ request }) => {
       const query = queryOf(request)
       const [message, code] = [query.get('msg') ?? '', query.get('code') ?? '']
       goLog(server, `GET /echo?msg=${message}&code=${code}`)
-      return textAnswer(message, code === '' ? 200 : Number(code) || 200)
+      return textResponse(message, code === '' ? 200 : Number(code) || 200)
     },
     '/exit': ({ request }) => handleExit(server, queryOf(request)),
     '/healthz': () => {
@@ -100,23 +107,23 @@ function routesOf(server: Server): Routes {
       const query = queryOf(request)
       const [location, code] = [query.get('location') ?? '', query.get('code') ?? '']
       goLog(server, `GET /redirect?location=${location}&code=${code}`)
-      return textAnswer('', Number(code) || 302, { Location: location })
+      return textResponse('', Number(code) || 302, { Location: location })
     },
     '/shell': ({ request }) => handleShell(server, queryOf(request)),
     '/shutdown': () => {
       goLog(server, 'GET /shutdown')
-      server.end(0)
-      return textAnswer('')
+      server.exit(0)
+      return textResponse('')
     },
     '/upload': ({ request }) => {
       goLog(server, 'GET /upload')
       const [, content] = /\r\n\r\n([\s\S]*)\r\n--/.exec(request.body) ?? []
-      if (content === undefined) return jsonAnswer({ error: 'Unable to upload file.' })
+      if (content === undefined) return jsonResponse({ error: 'Unable to upload file.' })
       const path = `/uploads/upload${computer.random(1_000_000_000)}`
       process.files.makeDirectory('/uploads')
       return process.files.write(path, content, 0o777).ok
-        ? jsonAnswer({ output: path })
-        : jsonAnswer({ error: 'Unable to open file for write' })
+        ? jsonResponse({ output: path })
+        : jsonResponse({ error: 'Unable to open file for write' })
     },
   }
 }
@@ -125,14 +132,14 @@ function handleShell(server: Server, query: ReadonlyMap<string, string>): Future
   const command = query.get('shellCommand') || query.get('cmd') || ''
   goLog(server, `GET /shell?cmd=${command}`)
   const response = new Future<HttpResponse>()
-  captured(server.process, ['/bin/sh', '-c', command]).onDone(({ output, code }) => {
+  runAndCapture(server.process, ['/bin/sh', '-c', command]).onDone(({ output, code }) => {
     const result = {
       ...(code === 0 ? {} : { error: `exit status ${code}` }),
       ...(output === '' ? {} : { output }),
     }
     const entries = Object.entries(result).map(([name, value]) => `${name}:${value}`)
     goLog(server, `Output: map[${entries.join(' ')}]`)
-    response.resolve(jsonAnswer(result))
+    response.resolve(jsonResponse(result))
   })
   return response
 }
@@ -149,8 +156,8 @@ function handleExit(server: Server, query: ReadonlyMap<string, string>): HttpRes
   )
   server.process.computer
     .sleep(parseDurationOrZero(wait))
-    .onDone(() => server.end(Number(code) || 0))
-  return textAnswer('')
+    .onDone(() => server.exit(Number(code) || 0))
+  return textResponse('')
 }
 
 /**
@@ -181,9 +188,9 @@ function handleDial(
     server,
     `GET /dial?host=${host}&protocol=${protocol}&port=${value('port')}&request=${request}&tries=${value('tries')}`,
   )
-  if (request === '') return textAnswer('request parameter not specified. <nil>\n', 400)
+  if (request === '') return textResponse('request parameter not specified. <nil>\n', 400)
   if (!/^(http|udp|sctp|)$/.test(protocol))
-    return textAnswer(`unsupported protocol. ${protocol}\n`, 400)
+    return textResponse(`unsupported protocol. ${protocol}\n`, 400)
   const tries = Math.min(triesMax, value('tries') === '' ? 1 : Number(value('tries')))
   const response = new Future<HttpResponse>()
   const responses: string[] = []
@@ -192,7 +199,7 @@ function handleDial(
   const attempt = (remaining: number): void => {
     if (remaining <= 0) {
       response.resolve(
-        jsonAnswer({
+        jsonResponse({
           ...(errors.length > 0 ? { errors } : {}),
           ...(responses.length > 0 ? { responses } : {}),
         }),
@@ -205,7 +212,7 @@ function handleDial(
         errors.push("reading from udp connection failed. err:'read udp: i/o timeout'")
       else
         errors.push(
-          `Get "http://${host}:${port}/${request}": ${dialFault(outcome.fault, host, port)}`,
+          `Get "http://${host}:${port}/${request}": ${formatDialError(outcome.fault, host, port)}`,
         )
       attempt(remaining - 1)
     })

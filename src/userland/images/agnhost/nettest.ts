@@ -3,8 +3,8 @@ import { type Micros, minutes, seconds } from '../../../sim/time'
 import { textOf } from '../../files/bytes'
 import type { HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
-import { bindFault, GoFlags, goLog, routed } from '../servers/go'
-import { textAnswer } from '../servers/http'
+import { GoFlags, goLog, reportBindError, serveMux } from '../servers/go'
+import { textResponse } from '../servers/http'
 import { Server } from '../servers/server'
 import { readServiceAccountToken, requestApiServer } from './in-cluster'
 
@@ -47,22 +47,22 @@ export function* nettest(process: Process, args: readonly string[]): Task<number
     StillContactingPeers: true,
   }
   const hasEnoughPeers = (counts: Counts | null) => Object.keys(counts ?? {}).length >= peers
-  const http = routed({
+  const http = serveMux({
     '/quit': () => {
-      server.end(0)
-      return textAnswer('')
+      server.exit(0)
+      return textResponse('')
     },
-    '/read': () => textAnswer(JSON.stringify(state, null, '\t')),
+    '/read': () => textResponse(JSON.stringify(state, null, '\t')),
     '/status': () => {
-      if (hasEnoughPeers(state.Sent) && hasEnoughPeers(state.Received)) return textAnswer('pass')
-      return textAnswer(state.StillContactingPeers ? 'running' : 'fail')
+      if (hasEnoughPeers(state.Sent) && hasEnoughPeers(state.Received)) return textResponse('pass')
+      return textResponse(state.StillContactingPeers ? 'running' : 'fail')
     },
     '/write': ({ request }) => handleWrite(state, textOf(request.body)),
   })
-  if (!server.listen(port, { name: 'nettest', http })) return yield* bindFault(process, port)
+  if (!server.listen(port, { name: 'nettest', http })) return yield* reportBindError(process, port)
   const delay = flags.number('delay-shutdown', 0)
   if (delay > 0) {
-    server.endBy(['TERM'], 0, delay * 1_000, () =>
+    server.exitOnSignal(['TERM'], 0, delay * 1_000, () =>
       goLog(server, `Sleeping ${delay} seconds before exit ...`),
     )
   }
@@ -70,8 +70,8 @@ export function* nettest(process: Process, args: readonly string[]): Task<number
     const reason =
       'open /var/run/secrets/kubernetes.io/serviceaccount/token: no such file or directory'
     goLog(server, `Unable to create config; error: ${reason}\n`)
-    server.end(1)
-  } else server.do(() => contactOthers(server, state, { service, peers }))
+    server.exit(1)
+  } else server.enqueue(() => contactOthers(server, state, { service, peers }))
   return yield* server.run()
 }
 
@@ -88,7 +88,7 @@ function handleWrite(state: State, body: string): HttpResponse {
     const message = `${state.Hostname}: Got request with no source`
     state.Errors = [...(state.Errors ?? []), message]
   }
-  return textAnswer(`${JSON.stringify({ Hostname: state.Hostname })}\n`)
+  return textResponse(`${JSON.stringify({ Hostname: state.Hostname })}\n`)
 }
 
 interface PeerOptions {
@@ -110,7 +110,7 @@ function* contactOthers(server: Server, state: State, { service, peers }: PeerOp
     if (version.ok && version.value.status === 200) break
     if (computer.now() > deadline) {
       yield* process.errors.write('Unable to contact Kubernetes\n')
-      server.end(1)
+      server.exit(1)
       return
     }
     yield* wait(computer.sleep(retryInterval))

@@ -5,8 +5,8 @@ import { textOf } from '../../files/bytes'
 import type { Process } from '../../shell/process'
 import { resolverOf } from '../../shell/programs/network/addresses'
 import { fileServer } from '../servers/file-server'
-import { bindFault, dialFault, GoFlags, goLog, routed } from '../servers/go'
-import { clientPort, queryOf, textAnswer } from '../servers/http'
+import { formatDialError, GoFlags, goLog, reportBindError, serveMux } from '../servers/go'
+import { clientPort, queryOf, textResponse } from '../servers/http'
 import { Server } from '../servers/server'
 import { klogTime } from '../servers/times'
 import { readServiceAccountToken, requestApiServer } from './in-cluster'
@@ -35,7 +35,7 @@ export const connect: Subcommand = function* (process, args) {
   if (outcome.ok) return 0
   if (outcome.fault === 'timeout') return yield* fail('TIMEOUT')
   if (outcome.fault === 'refused') return yield* fail('REFUSED')
-  return yield* fail(`OTHER: ${dialFault(outcome.fault, host, Number(port))}`)
+  return yield* fail(`OTHER: ${formatDialError(outcome.fault, host, Number(port))}`)
 }
 
 export const dnsSuffix: Subcommand = function* (process) {
@@ -70,8 +70,8 @@ export const entrypointTester: Subcommand = function* (process) {
 export const pause: Subcommand = function* (process) {
   yield* process.print('Paused\n')
   const server = new Server(process)
-  server.endBy(['INT'], 1)
-  server.endBy(['TERM'], 2)
+  server.exitOnSignal(['INT'], 1)
+  server.exitOnSignal(['TERM'], 2)
   return yield* server.run()
 }
 
@@ -119,28 +119,28 @@ export const liveness: Subcommand = function* (process) {
   const server = new Server(process)
   const startedAt = computer.now()
   const age = () => (computer.now() - startedAt) / 1_000_000
-  const http = routed({
+  const http = serveMux({
     '/healthz': () =>
-      age() > healthySeconds ? textAnswer(`error: ${age()}`, 500) : textAnswer('ok'),
+      age() > healthySeconds ? textResponse(`error: ${age()}`, 500) : textResponse('ok'),
     '/redirect': ({ request }) => {
       const location = queryOf(request).get('loc') ?? ''
-      return textAnswer(`<a href="${location}">Found</a>.\n\n`, 302, { Location: location })
+      return textResponse(`<a href="${location}">Found</a>.\n\n`, 302, { Location: location })
     },
-    '/started': () => textAnswer(`${age()}s`),
+    '/started': () => textResponse(`${age()}s`),
   })
-  if (!server.listen(8080, { name: 'liveness', http })) return yield* bindFault(process, 8080)
+  if (!server.listen(8080, { name: 'liveness', http })) return yield* reportBindError(process, 8080)
   return yield* server.run()
 }
 
 export const serveHostname: Subcommand = function* (process, args) {
   const flags = new GoFlags(args, 'tcp udp http close')
   const port = flags.number('port', 9376)
-  const [tcp, udp] = [flags.is('tcp'), flags.is('udp')]
+  const [tcp, udp] = [flags.boolean('tcp'), flags.boolean('udp')]
   const server = new Server(process)
   const { hostname } = process.computer
-  if (flags.is('http', true) && (tcp || udp)) {
+  if (flags.boolean('http', true) && (tcp || udp)) {
     goLog(server, "Can't server TCP/UDP mode and HTTP mode at the same time")
-    server.end(1)
+    server.exit(1)
     return yield* server.run()
   }
   let count = 0
@@ -158,17 +158,17 @@ export const serveHostname: Subcommand = function* (process, args) {
       name: 'serve-hostname',
       http: (_, from) => {
         logRequest(tcp ? 'TCP' : 'HTTP', from)
-        return textAnswer(hostname)
+        return textResponse(hostname)
       },
       talk: (_, from) => {
         logRequest('TCP', from)
         return hostname
       },
     })
-    if (!isBound) return yield* bindFault(process, port)
+    if (!isBound) return yield* reportBindError(process, port)
   }
   goLog(server, `Serving on port ${port}.`)
-  server.endBy(['TERM'], 0, 1, () =>
+  server.exitOnSignal(['TERM'], 0, 1, () =>
     goLog(server, 'Shutting down after receiving signal: terminated.'),
   )
   return yield* server.run()
@@ -200,8 +200,8 @@ export const porter: Subcommand = function* (process, args) {
     server.listen(port, {
       name: 'porter',
       http: ({ method }) => {
-        const response = textAnswer(
-          flags.is('json-response') ? JSON.stringify({ Method: method, Body: value }) : value,
+        const response = textResponse(
+          flags.boolean('json-response') ? JSON.stringify({ Method: method, Body: value }) : value,
         )
         return kind === 'TLS_PORT' ? { ...response, certificate } : response
       },
@@ -214,14 +214,16 @@ export const testWebserver: Subcommand = function* (process, args) {
   const port = new GoFlags(args).number('port', 80)
   const server = new Server(process)
   const http = fileServer(process.files, '/')
-  if (!server.listen(port, { name: 'test-webserver', http })) return yield* bindFault(process, port)
+  if (!server.listen(port, { name: 'test-webserver', http }))
+    return yield* reportBindError(process, port)
   return yield* server.run()
 }
 
 export const fakeGitServer: Subcommand = function* (process) {
   const server = new Server(process)
-  const http = () => textAnswer('I am a fake git server')
-  if (!server.listen(8000, { name: 'fake-gitserver', http })) return yield* bindFault(process, 8000)
+  const http = () => textResponse('I am a fake git server')
+  if (!server.listen(8000, { name: 'fake-gitserver', http }))
+    return yield* reportBindError(process, 8000)
   return yield* server.run()
 }
 
@@ -244,12 +246,12 @@ export const grpcHealthChecking: Subcommand = function* (process, args) {
   const force = (value: boolean) => () => {
     goLog(server, `Mark as ${value ? 'healthy' : 'unhealthy'}`)
     forcedHealth = value
-    return textAnswer(`${(computer.now() - startedAt) / 1_000_000}s`)
+    return textResponse(`${(computer.now() - startedAt) / 1_000_000}s`)
   }
   goLog(server, `Http server starting to listen on :${httpPort}`)
   server.listen(httpPort, {
     name: 'grpc-health-checking',
-    http: routed({ '/make-not-serving': force(false), '/make-serving': force(true) }),
+    http: serveMux({ '/make-not-serving': force(false), '/make-serving': force(true) }),
   })
   const isBound = server.listen(port, {
     name: 'grpc-health-checking',
@@ -259,7 +261,7 @@ export const grpcHealthChecking: Subcommand = function* (process, args) {
       return isHealthy() ? 'SERVING' : 'NOT_SERVING'
     },
   })
-  if (!isBound) return yield* bindFault(process, port)
+  if (!isBound) return yield* reportBindError(process, port)
   goLog(server, `gRPC server starting to listen on :${port}`)
   return yield* server.run()
 }

@@ -6,9 +6,9 @@ import { seconds } from '../../../sim/time'
 import { textOf } from '../../files/bytes'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
-import { certificateIn } from '../servers/certificate'
-import { bindFault, GoFlags, type Routes, routed } from '../servers/go'
-import { jsonAnswer, textAnswer } from '../servers/http'
+import { serverCertificate } from '../servers/certificate'
+import { GoFlags, type Routes, reportBindError, serveMux } from '../servers/go'
+import { jsonResponse, textResponse } from '../servers/http'
 import { Server } from '../servers/server'
 
 /** The fields of an API object that the test webhooks read. */
@@ -151,14 +151,14 @@ function serveAdmission(
   try {
     review = JSON.parse(textOf(request.body))
   } catch {
-    return textAnswer("Request could not be decoded: couldn't get version/kind\n", 400)
+    return textResponse("Request could not be decoded: couldn't get version/kind\n", 400)
   }
-  if (!review.request) return textAnswer(`Unsupported group version kind: ${review.kind}\n`, 400)
+  if (!review.request) return textResponse(`Unsupported group version kind: ${review.kind}\n`, 400)
   const verdict = admit(review.request)
   if (!verdict) return neverResponds
   const { patch, ...rest } = verdict
   const change = patch ? { patch: encodeBase64(JSON.stringify(patch)), patchType: 'JSONPatch' } : {}
-  return jsonAnswer({
+  return jsonResponse({
     kind: 'AdmissionReview',
     apiVersion: review.apiVersion,
     response: { uid: review.request.uid, ...rest, ...change },
@@ -203,16 +203,19 @@ export function* webhook(process: Process, args: readonly string[]): Task<number
     '/mutating-pods-sidecar': routeFor((review) => addSidecar(review, flags.text('sidecar-image'))),
     '/pods': routeFor(admitPod),
     '/pods/attach': routeFor(admitAttach),
-    '/readyz': () => textAnswer('ok'),
+    '/readyz': () => textResponse('ok'),
   })
 }
 
 /** Serves the routes over TLS, with the certificate from `--tls-cert-file`. */
 function* serveTls(process: Process, flags: GoFlags, port: number, routes: Routes): Task<number> {
   const server = new Server(process)
-  const handler = routed(routes)
+  const handler = serveMux(routes)
   const file = process.files.read(flags.text('tls-cert-file'))
-  const certificate = certificateIn(file.ok ? textOf(file.value) : '', process.computer.hostname)
+  const certificate = serverCertificate(
+    file.ok ? textOf(file.value) : '',
+    process.computer.hostname,
+  )
   const isBound = server.listen(port, {
     name: 'webhook',
     http: (request, from) => {
@@ -223,7 +226,7 @@ function* serveTls(process: Process, flags: GoFlags, port: number, routes: Route
       return withCertificate
     },
   })
-  if (!isBound) return yield* bindFault(process, port)
+  if (!isBound) return yield* reportBindError(process, port)
   return yield* server.run()
 }
 
@@ -271,8 +274,8 @@ export function* conversionWebhook(process: Process, args: readonly string[]): T
       const response = failure
         ? { uid, convertedObjects: [], result: { status: 'Failure', message: failure } }
         : { uid, convertedObjects: results, result: { status: 'Success' } }
-      return jsonAnswer({ kind: 'ConversionReview', apiVersion: review.apiVersion, response })
+      return jsonResponse({ kind: 'ConversionReview', apiVersion: review.apiVersion, response })
     },
-    '/readyz': () => textAnswer('ok'),
+    '/readyz': () => textResponse('ok'),
   })
 }

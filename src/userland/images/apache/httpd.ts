@@ -5,7 +5,7 @@ import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Process, Program } from '../../shell/process'
 import { pathOf } from '../servers/http'
 import { mimeType } from '../servers/mime'
-import { begin, Server } from '../servers/server'
+import { Server, simulateStartup } from '../servers/server'
 import { accessTime, apacheTime, httpTime } from '../servers/times'
 import { renderPhpPage } from './php'
 import type { PhpScript } from './script'
@@ -76,7 +76,7 @@ export function httpdOf(options: ApacheOptions): Program {
       )
       return 1
     }
-    yield* begin(process, 8, 60)
+    yield* simulateStartup(process, 8, 60)
     if (!setting('ServerName')) yield* process.errors.write(name + name)
     const port = Number(/\d+$/.exec(setting('Listen') ?? '80')?.[0] ?? 80)
     const root = setting('DocumentRoot') ?? options.root
@@ -134,9 +134,9 @@ export function httpdOf(options: ApacheOptions): Program {
         log('core:notice', `AH00094: Command line: '${args.join(' ')}'`),
     )
     const logShutdown = (signal: string) => () =>
-      server.complain(log('mpm_event:notice', `AH00${signal}, shutting down`))
-    server.endBy(['TERM'], 0, 50, logShutdown('491: caught SIGTERM'))
-    server.endBy(['WINCH'], 0, 50, logShutdown('492: caught SIGWINCH'))
+      server.printError(log('mpm_event:notice', `AH00${signal}, shutting down`))
+    server.exitOnSignal(['TERM'], 0, 50, logShutdown('491: caught SIGTERM'))
+    server.exitOnSignal(['WINCH'], 0, 50, logShutdown('492: caught SIGWINCH'))
     return yield* server.run()
   }
 }

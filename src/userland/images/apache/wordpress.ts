@@ -2,8 +2,8 @@ import { Future } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
-import { secretOf } from '../servers/secret'
-import type { SqlAnswer, SqlQuestion } from '../sql/server'
+import { readEnvOrFile } from '../servers/secret'
+import type { SqlRequest, SqlResponse } from '../sql/server'
 import { type PhpScript, phpPage } from './script'
 
 const databaseTimeout = seconds(60)
@@ -28,7 +28,7 @@ const withDatabase =
   (respond: (host: string) => HttpResponse): PhpScript =>
   (process, { headers }) => {
     const [host = '', port = '3306'] = databaseSetting(process, 'HOST', 'mysql').split(':')
-    const request: SqlQuestion = {
+    const request: SqlRequest = {
       user: databaseSetting(process, 'USER', 'example username'),
       password: databaseSetting(process, 'PASSWORD', 'example password'),
       database: databaseSetting(process, 'NAME', 'wordpress'),
@@ -39,7 +39,7 @@ const withDatabase =
     const { network } = process.computer
     network.talk(host, Number(port), talk, databaseTimeout).onDone((outcome) => {
       const reply = outcome.ok && outcome.value !== '' ? outcome.value : undefined
-      const { refused } = reply ? (JSON.parse(reply) as SqlAnswer) : { refused: 'no answer' }
+      const { refused } = reply ? (JSON.parse(reply) as SqlResponse) : { refused: 'no answer' }
       response.resolve(
         refused === undefined ? respond(headers.host ?? 'localhost') : databaseErrorPage,
       )
@@ -48,7 +48,7 @@ const withDatabase =
   }
 
 const databaseSetting = (process: Process, name: string, defaultValue: string) =>
-  secretOf(process, `WORDPRESS_DB_${name}`) || defaultValue
+  readEnvOrFile(process, `WORDPRESS_DB_${name}`) || defaultValue
 
 /**
  * Redirects to the installation page, as every page does on a WordPress site that is not installed

@@ -4,7 +4,7 @@ import { textOf } from '../../files/bytes'
 import type { HttpResponse } from '../../net/network'
 import type { Program } from '../../shell/process'
 import { fileServer } from '../servers/file-server'
-import { begin, Server } from '../servers/server'
+import { Server, simulateStartup } from '../servers/server'
 
 interface Site {
   readonly port: number
@@ -62,7 +62,7 @@ export function caddyOf(version: string): Program {
       )
       return 1
     }
-    yield* begin(process, 12, 60)
+    yield* simulateStartup(process, 12, 60)
     yield* process.errors.write(log('info', '', 'using config from file'))
     const server = new Server(process)
     for (const site of parseCaddyfile(textOf(read.value))) {
@@ -105,8 +105,8 @@ export function caddyOf(version: string): Program {
       return 1
     }
     yield* process.errors.write(log('info', '', 'serving initial configuration'))
-    server.endBy(['TERM', 'INT'], 0, 20, () =>
-      server.complain(log('info', '', 'shutting down apps, then terminating')),
+    server.exitOnSignal(['TERM', 'INT'], 0, 20, () =>
+      server.printError(log('info', '', 'shutting down apps, then terminating')),
     )
     return yield* server.run()
   }

@@ -6,8 +6,8 @@ import { distroless } from '../bases/distroless'
 import { type ImageContents, image, images } from '../define'
 import { mongoExpress } from '../mongo/express'
 import { entrypointOf } from '../servers/entrypoint'
-import { routed } from '../servers/go'
-import { textAnswer } from '../servers/http'
+import { serveMux } from '../servers/go'
+import { textResponse } from '../servers/http'
 import { plainServer } from '../servers/plain'
 
 interface ApplicationOptions {
@@ -30,7 +30,7 @@ function application(
 ): ImageContents {
   const service = () => ({
     http: () =>
-      textAnswer(
+      textResponse(
         `<!DOCTYPE html>\n<html>\n<head>\n<title>${title}</title>\n</head>\n</html>\n`,
         200,
         { 'Content-Type': 'text/html; charset=utf-8' },
@@ -56,14 +56,14 @@ function application(
 /** Defines a placeholder for a controller: a server with only health and metrics endpoints. */
 function controller(path: string, ports: readonly number[], started: string): ImageContents {
   const name = path.split('/').at(-1) as string
-  const ok = () => textAnswer('ok')
-  const http = routed({
+  const ok = () => textResponse('ok')
+  const http = serveMux({
     '/healthz': ok,
     '/livez': ok,
     '/readyz': ok,
     '/health': ok,
     '/ready': ok,
-    '/metrics': () => textAnswer(''),
+    '/metrics': () => textResponse(''),
   })
   return {
     on: distroless,

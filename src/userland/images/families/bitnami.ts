@@ -43,7 +43,7 @@ const serverImage = (
   name: string,
   port: number,
   memoryMiB: number,
-  wants: readonly (readonly [string, string])[] = [],
+  requiredVariables: readonly (readonly [string, string])[] = [],
 ) =>
   bitnami(name, name, {
     ports: [port],
@@ -53,7 +53,7 @@ const serverImage = (
         ports: [port],
         memoryMiB,
         startMillis: 1_500,
-        wants,
+        requiredVariables,
         started: `${name} started\n`,
       }),
     },

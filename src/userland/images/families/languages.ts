@@ -7,7 +7,7 @@ import { perlOf } from '../languages/perl'
 import { pip, pythonPrograms } from '../languages/pip'
 import { entrypointOf } from '../servers/entrypoint'
 import { guess } from '../servers/guess'
-import { printer } from '../servers/printer'
+import { versionOnlyTool } from '../servers/printer'
 
 /**
  * Returns the build tools and network clients of a full Debian-based language image. Slim and
@@ -138,7 +138,9 @@ function compiler(
       on: baseOf(tag),
       files: { ...toolsOf(tag), ...programsIn('usr/local/bin', tools) },
       cmd,
-      programs: Object.fromEntries(names.map((one) => [one, printer(version(tag), one === first)])),
+      programs: Object.fromEntries(
+        names.map((one) => [one, versionOnlyTool(version(tag), one === first)]),
+      ),
     }
   }
 }

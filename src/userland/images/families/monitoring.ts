@@ -3,8 +3,8 @@ import { emptyDirectories, programsIn } from '../bases/base'
 import { busybox } from '../bases/busybox'
 import { distroless } from '../bases/distroless'
 import { type ImageContents, images } from '../define'
-import { type Routes, routed } from '../servers/go'
-import { jsonAnswer, textAnswer } from '../servers/http'
+import { type Routes, serveMux } from '../servers/go'
+import { jsonResponse, textResponse } from '../servers/http'
 import { plainServer } from '../servers/plain'
 
 interface MonitorOptions {
@@ -18,9 +18,9 @@ interface MonitorOptions {
 }
 
 const metrics = (text: string) => () =>
-  textAnswer(text, 200, { 'Content-Type': 'text/plain; version=0.0.4; charset=utf-8' })
+  textResponse(text, 200, { 'Content-Type': 'text/plain; version=0.0.4; charset=utf-8' })
 const upMetric = metrics('# HELP up Whether it serves.\n# TYPE up gauge\nup 1\n')
-const ok = () => textAnswer('ok')
+const ok = () => textResponse('ok')
 
 /**
  * Defines a placeholder for a monitoring server, which serves `/metrics` and the provided routes.
@@ -34,7 +34,7 @@ function monitor({
 }: MonitorOptions): ImageContents {
   const name = path.split('/').at(-1) as string
   const directory = path.slice(1, -name.length - 1)
-  const service = () => ({ http: routed({ '/metrics': upMetric, ...routes }), talk: () => '' })
+  const service = () => ({ http: serveMux({ '/metrics': upMetric, ...routes }), talk: () => '' })
   return {
     on: distroless,
     files: programsIn(directory, name),
@@ -54,7 +54,7 @@ node_memory_MemTotal_bytes 8.589934592e+09
 `)
 
 const redirect = (to: string) => () =>
-  textAnswer(`<a href="${to}">Found</a>.\n\n`, 302, { Location: to })
+  textResponse(`<a href="${to}">Found</a>.\n\n`, 302, { Location: to })
 
 /** Images for monitoring, tracing and log shipping. */
 export const monitoringImages = [
@@ -69,12 +69,12 @@ export const monitoringImages = [
       started: 'level=INFO source=main.go:1213 msg="Server is ready to receive web requests."\n',
       routes: {
         '/': redirect('/query'),
-        '/-/healthy': () => textAnswer('Prometheus Server is Healthy.\n'),
-        '/-/ready': () => textAnswer('Prometheus Server is Ready.\n'),
+        '/-/healthy': () => textResponse('Prometheus Server is Healthy.\n'),
+        '/-/ready': () => textResponse('Prometheus Server is Ready.\n'),
         '/api/v1/query': () =>
-          jsonAnswer({ status: 'success', data: { resultType: 'vector', result: [] } }),
+          jsonResponse({ status: 'success', data: { resultType: 'vector', result: [] } }),
         '/query': () =>
-          textAnswer('<title>Prometheus Time Series Collection and Processing Server</title>\n'),
+          textResponse('<title>Prometheus Time Series Collection and Processing Server</title>\n'),
       },
       contents: {
         on: busybox,
@@ -96,7 +96,10 @@ export const monitoringImages = [
       ports: [9100],
       memoryMiB: 12,
       started: 'level=INFO source=node_exporter.go:217 msg="Listening on" address=[::]:9100\n',
-      routes: { '/': () => textAnswer('<title>Node Exporter</title>\n'), '/metrics': nodeMetrics },
+      routes: {
+        '/': () => textResponse('<title>Node Exporter</title>\n'),
+        '/metrics': nodeMetrics,
+      },
       contents: { on: busybox, user: 'nobody' },
     }),
   ),
@@ -127,9 +130,9 @@ export const monitoringImages = [
       path: '/kube-state-metrics',
       ports: [8080, 8081],
       routes: {
-        '/healthz': () => textAnswer('OK'),
-        '/livez': () => textAnswer('OK'),
-        '/readyz': () => textAnswer('OK'),
+        '/healthz': () => textResponse('OK'),
+        '/livez': () => textResponse('OK'),
+        '/readyz': () => textResponse('OK'),
       },
     }),
   ),
@@ -165,8 +168,8 @@ export const monitoringImages = [
         'logger=http.server level=info msg="HTTP Server Listen" address=[::]:3000 protocol=http subUrl= socket=\n',
       routes: {
         '/': redirect('/login'),
-        '/api/health': () => jsonAnswer({ database: 'ok', version: '12.3.0', commit: 'unknown' }),
-        '/login': () => textAnswer('<title>Grafana</title>\n'),
+        '/api/health': () => jsonResponse({ database: 'ok', version: '12.3.0', commit: 'unknown' }),
+        '/login': () => textResponse('<title>Grafana</title>\n'),
       },
       contents: {
         on: alpine(),
@@ -182,7 +185,7 @@ export const monitoringImages = [
       path: '/usr/bin/loki',
       ports: [3100],
       memoryMiB: 60,
-      routes: { '/ready': () => textAnswer('ready\n') },
+      routes: { '/ready': () => textResponse('ready\n') },
     }),
   ),
   ...images(
@@ -191,13 +194,13 @@ export const monitoringImages = [
     monitor({
       path: '/usr/bin/promtail',
       ports: [9080],
-      routes: { '/ready': () => textAnswer('Ready') },
+      routes: { '/ready': () => textResponse('Ready') },
     }),
   ),
   ...images(
     'grafana/tempo grafana/mimir',
     40,
-    monitor({ path: '/tempo', ports: [3200], routes: { '/ready': () => textAnswer('ready\n') } }),
+    monitor({ path: '/tempo', ports: [3200], routes: { '/ready': () => textResponse('ready\n') } }),
   ),
   ...images(
     'jaegertracing/all-in-one',
@@ -205,7 +208,7 @@ export const monitoringImages = [
     monitor({
       path: '/go/bin/all-in-one-linux',
       ports: [16_686, 4317, 4318, 14_269],
-      routes: { '/': () => textAnswer('<title>Jaeger UI</title>\n') },
+      routes: { '/': () => textResponse('<title>Jaeger UI</title>\n') },
     }),
   ),
   ...images(

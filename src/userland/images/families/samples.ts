@@ -9,8 +9,8 @@ import { type ImageContents, type ImageTag, image, images } from '../define'
 import { nginxEntrypoint } from '../nginx/entrypoint'
 import { nginxFiles, nginxUser } from '../nginx/files'
 import { nginxOf } from '../nginx/nginx'
-import { jsonAnswer, pathOf, queryOf, textAnswer } from '../servers/http'
-import { remote, textServer, type Visit } from '../servers/small'
+import { jsonResponse, pathOf, queryOf, textResponse } from '../servers/http'
+import { remoteAddress, type TextServerContext, textServer } from '../servers/small'
 import { stress } from '../servers/stress'
 import { redisContents } from './databases'
 import { php } from './web'
@@ -31,8 +31,8 @@ function singleProgram(
   }
 }
 
-const requestLine = ({ request }: Visit) => `${request.method} ${request.path} HTTP/1.1`
-const formatHeaders = ({ request }: Visit, separator = ': ') =>
+const requestLine = ({ request }: TextServerContext) => `${request.method} ${request.path} HTTP/1.1`
+const formatHeaders = ({ request }: TextServerContext, separator = ': ') =>
   Object.entries(request.headers)
     .map(
       ([name, value]) =>
@@ -48,9 +48,9 @@ const whoami = textServer({
   text: (context) => {
     const { hostname, address, variables, request } = context
     const path = pathOf(request)
-    if (path === '/health') return textAnswer('')
+    if (path === '/health') return textResponse('')
     if (path === '/api')
-      return jsonAnswer({
+      return jsonResponse({
         hostname,
         ip: ['127.0.0.1', address],
         url: request.path,
@@ -58,7 +58,7 @@ const whoami = textServer({
       })
     const name = variables.get('WHOAMI_NAME')
     const nameLine = name ? `Name: ${name}\n` : ''
-    return `${nameLine}Hostname: ${hostname}\nIP: 127.0.0.1\nIP: ::1\nIP: ${address}\nRemoteAddr: ${remote(context)}\n${requestLine(context)}\n${formatHeaders(context)}\n`
+    return `${nameLine}Hostname: ${hostname}\nIP: 127.0.0.1\nIP: ::1\nIP: ${address}\nRemoteAddr: ${remoteAddress(context)}\n${requestLine(context)}\n${formatHeaders(context)}\n`
   },
 })
 
@@ -71,7 +71,7 @@ const httpEcho = textServer({
     `[INFO] ${request.headers.host ?? `:${port}`} ${from}:40000 "${request.method} ${request.path} HTTP/1.1" 200 12 "${request.headers['user-agent'] ?? ''}" 20µs`,
   text: ({ request, flags, variables }) =>
     pathOf(request) === '/health'
-      ? jsonAnswer({ status: 'ok' })
+      ? jsonResponse({ status: 'ok' })
       : `${flags.text('text', variables.get('ECHO_TEXT') ?? 'hello-world')}\n`,
 })
 
@@ -118,16 +118,16 @@ const podinfo = (tag: ImageTag) =>
     memoryMiB: 16,
     text: ({ hostname, request, variables }) => {
       const path = pathOf(request)
-      if (/^\/(healthz|readyz)/.test(path)) return jsonAnswer({ status: 'OK' })
-      if (path === '/version') return jsonAnswer({ commit: 'unknown', version: tag.version })
+      if (/^\/(healthz|readyz)/.test(path)) return jsonResponse({ status: 'OK' })
+      if (path === '/version') return jsonResponse({ commit: 'unknown', version: tag.version })
       if (path === '/env')
-        return jsonAnswer([...variables].map(([name, value]) => `${name}=${value}`))
-      if (path === '/echo') return textAnswer(request.body)
+        return jsonResponse([...variables].map(([name, value]) => `${name}=${value}`))
+      if (path === '/echo') return textResponse(request.body)
       const status = /^\/status\/(\d{3})$/.exec(path)?.[1]
-      if (status) return jsonAnswer({ status: Number(status) }, Number(status))
+      if (status) return jsonResponse({ status: Number(status) }, Number(status))
       const message =
         variables.get('PODINFO_UI_MESSAGE') ?? `greetings from podinfo v${tag.version}`
-      return jsonAnswer({
+      return jsonResponse({
         hostname,
         version: tag.version,
         revision: 'unknown',
@@ -149,17 +149,17 @@ const httpbin = textServer({
     const path = pathOf(request)
     const headers = Object.fromEntries(Object.entries(request.headers))
     const status = /^\/status\/(\d{3})/.exec(path)?.[1]
-    if (status) return textAnswer('', Number(status))
-    if (path === '/ip') return jsonAnswer({ origin: from })
-    if (path === '/headers') return jsonAnswer({ headers })
+    if (status) return textResponse('', Number(status))
+    if (path === '/ip') return jsonResponse({ origin: from })
+    if (path === '/headers') return jsonResponse({ headers })
     if (path === '/user-agent')
-      return jsonAnswer({ 'user-agent': request.headers['user-agent'] ?? '' })
+      return jsonResponse({ 'user-agent': request.headers['user-agent'] ?? '' })
     const isEcho = /^\/(get|post|put|delete|patch|anything)/.test(path)
     if (!isEcho)
       return path === '/'
-        ? textAnswer('<title>httpbin.org</title>\n')
-        : textAnswer('404 Not Found\n', 404)
-    return jsonAnswer({
+        ? textResponse('<title>httpbin.org</title>\n')
+        : textResponse('404 Not Found\n', 404)
+    return jsonResponse({
       args: Object.fromEntries(queryOf(request)),
       data: request.body,
       headers,
@@ -169,7 +169,11 @@ const httpbin = textServer({
   },
 })
 
-const nodeJsonServer = (text: (context: Visit) => string, port = 80, variable = 'PORT') =>
+const nodeJsonServer = (
+  text: (context: TextServerContext) => string,
+  port = 80,
+  variable = 'PORT',
+) =>
   textServer({
     port,
     portVariable: variable,
@@ -300,7 +304,10 @@ export const sampleImages = [
   image(
     'gcr.io/google-samples/hello-go-gke',
     4,
-    singleProgram('/hello', textServer({ port: 80, text: () => jsonAnswer({ message: 'Hello' }) })),
+    singleProgram(
+      '/hello',
+      textServer({ port: 80, text: () => jsonResponse({ message: 'Hello' }) }),
+    ),
   ),
   ...images('nginxdemos/hello nginxdemos/nginx-hello', 21.3, (tag) => nginxDemo(tag, helloPage), {
     version: '1.29.4',

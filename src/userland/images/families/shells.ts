@@ -5,7 +5,7 @@ import { programsIn } from '../bases/base'
 import { busybox, busyboxMusl } from '../bases/busybox'
 import { debian, debianCodenames, ubuntu } from '../bases/debian'
 import { type ImageTag, image, images } from '../define'
-import { goOnAs } from '../servers/execute'
+import { replaceProcess } from '../servers/execute'
 
 const ubuntuVersions: { readonly [codename: string]: string } = {
   bionic: '18.04',
@@ -66,7 +66,7 @@ export const shellImages = [
       // If the first argument is a flag, the entrypoint passes all arguments to bash.
       'bash-entrypoint': (process) => {
         const command = process.args.slice(1)
-        return goOnAs(process, command[0]?.startsWith('-') ? ['bash', ...command] : command)
+        return replaceProcess(process, command[0]?.startsWith('-') ? ['bash', ...command] : command)
       },
     },
   }),

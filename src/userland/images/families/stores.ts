@@ -7,14 +7,14 @@ import { baseOf, type ImageContents, image, images } from '../define'
 import { mongod, mongosh } from '../mongo/programs'
 import { entrypointOf } from '../servers/entrypoint'
 import { etcd, etcdctl } from '../servers/etcd'
-import { routed } from '../servers/go'
-import { jsonAnswer, textAnswer } from '../servers/http'
+import { serveMux } from '../servers/go'
+import { jsonResponse, textResponse } from '../servers/http'
 import { memcached } from '../servers/memcached'
-import { type PlainServer, plainServer } from '../servers/plain'
-import { printer } from '../servers/printer'
-import { searchIndex } from '../servers/search'
+import { type PlainServerOptions, plainServer } from '../servers/plain'
+import { versionOnlyTool } from '../servers/printer'
+import { elasticsearchHandler } from '../servers/search'
 
-interface StoreOptions extends PlainServer {
+interface StoreOptions extends PlainServerOptions {
   readonly tools?: { readonly [name: string]: Program }
   readonly contents?: Partial<ImageContents>
 }
@@ -159,9 +159,9 @@ export const storeImages = [
       memoryMiB: 12,
       started: '[1] [INF] Server is ready\n',
       service: () => ({
-        http: routed({
-          '/healthz': () => jsonAnswer({ status: 'ok' }),
-          '/varz': () => jsonAnswer({ server_id: 'nats', port: 4222 }),
+        http: serveMux({
+          '/healthz': () => jsonResponse({ status: 'ok' }),
+          '/varz': () => jsonResponse({ server_id: 'nats', port: 4222 }),
         }),
         talk: ({ text }) => (/^PING/i.test(text) ? 'PONG\r\n' : ''),
       }),
@@ -185,7 +185,7 @@ export const storeImages = [
         memoryMiB: 900,
         started: '{"log.level":"INFO","message":"started","service.name":"ES_ECS"}\n',
         service: ({ computer, variables }) => ({
-          http: searchIndex(
+          http: elasticsearchHandler(
             version,
             computer.hostname,
             variables.get('cluster.name') ?? 'docker-cluster',
@@ -202,7 +202,7 @@ export const storeImages = [
       ports: [5601],
       startMillis: 8_000,
       memoryMiB: 400,
-      service: () => ({ http: () => textAnswer('', 302, { Location: '/app/home' }) }),
+      service: () => ({ http: () => textResponse('', 302, { Location: '/app/home' }) }),
     }),
   ),
   ...images(
@@ -221,10 +221,10 @@ export const storeImages = [
       started:
         'MinIO Object Storage Server\nAPI: http://0.0.0.0:9000\nWebUI: http://0.0.0.0:9001\n',
       service: () => ({
-        http: routed({
-          '/': () => textAnswer('<Error><Code>AccessDenied</Code></Error>', 403),
-          '/minio/health/live': () => textAnswer(''),
-          '/minio/health/ready': () => textAnswer(''),
+        http: serveMux({
+          '/': () => textResponse('<Error><Code>AccessDenied</Code></Error>', 403),
+          '/minio/health/live': () => textResponse(''),
+          '/minio/health/ready': () => textResponse(''),
         }),
       }),
       contents: { cmd: ['minio'], files: emptyDirectories('data') },
@@ -245,7 +245,7 @@ export const storeImages = [
           'UN  127.0.0.1  100 KiB  16  100.0%\n',
           "nodetool: Failed to connect to '127.0.0.1:7199'\n",
         ),
-        cqlsh: printer('cqlsh 6.2.0\n'),
+        cqlsh: versionOnlyTool('cqlsh 6.2.0\n'),
       },
     }),
   ),
@@ -262,9 +262,9 @@ export const storeImages = [
       ports: [8086],
       memoryMiB: 60,
       service: () => ({
-        http: routed({
-          '/health': () => jsonAnswer({ name: 'influxdb', status: 'pass' }),
-          '/ping': () => textAnswer('', 204),
+        http: serveMux({
+          '/health': () => jsonResponse({ name: 'influxdb', status: 'pass' }),
+          '/ping': () => textResponse('', 204),
         }),
       }),
     }),
@@ -276,8 +276,8 @@ export const storeImages = [
       name: 'couchdb',
       ports: [5984],
       memoryMiB: 60,
-      service: () => ({ http: () => jsonAnswer({ couchdb: 'Welcome', version: '3.5.1' }) }),
-      wants: [
+      service: () => ({ http: () => jsonResponse({ couchdb: 'Welcome', version: '3.5.1' }) }),
+      requiredVariables: [
         [
           'COUCHDB_USER',
           '*************************************************************\nERROR: CouchDB 3.0+ will no longer run in "Admin Party"\n       mode. You *MUST* specify an admin user and password.\n*************************************************************\n',
@@ -310,9 +310,9 @@ export const storeImages = [
       memoryMiB: 60,
       started: '==> Vault server started! Log data will stream in below:\n',
       service: () => ({
-        http: routed({
+        http: serveMux({
           '/v1/sys/health': () =>
-            jsonAnswer({ initialized: true, sealed: false, standby: false, version: '1.21.1' }),
+            jsonResponse({ initialized: true, sealed: false, standby: false, version: '1.21.1' }),
         }),
       }),
     }),
@@ -326,7 +326,7 @@ export const storeImages = [
       memoryMiB: 40,
       started: '==> Consul agent running!\n',
       service: () => ({
-        http: routed({ '/v1/status/leader': () => jsonAnswer('127.0.0.1:8300') }),
+        http: serveMux({ '/v1/status/leader': () => jsonResponse('127.0.0.1:8300') }),
       }),
     }),
   ),

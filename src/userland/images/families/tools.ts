@@ -5,11 +5,11 @@ import { debian } from '../bases/debian'
 import { distroless } from '../bases/distroless'
 import { type ImageContents, image, images } from '../define'
 import { entrypointOf } from '../servers/entrypoint'
-import { goOnAs } from '../servers/execute'
-import { routed } from '../servers/go'
-import { jsonAnswer, textAnswer } from '../servers/http'
+import { replaceProcess } from '../servers/execute'
+import { serveMux } from '../servers/go'
+import { jsonResponse, textResponse } from '../servers/http'
 import { plainServer } from '../servers/plain'
-import { printer } from '../servers/printer'
+import { versionOnlyTool } from '../servers/printer'
 
 const networkTools =
   'curl wget nc dig host nslookup ping traceroute telnet ip ss netstat ifconfig route arp openssl jq bash'
@@ -28,7 +28,7 @@ function tool(
     on: alpine(),
     files: programsIn(path.slice(1, -name.length - 1), name),
     entrypoint: [path],
-    programs: { [name]: printer(version) },
+    programs: { [name]: versionOnlyTool(version) },
     ...overrides,
   }
 }
@@ -59,7 +59,7 @@ export const toolImages = [
     on: alpine(),
     files: { ...programsIn('usr/bin', `${networkTools} tcpdump iperf3 nmap zsh vim git`, 'gnu/') },
     cmd: ['zsh'],
-    programs: { zsh: (process) => goOnAs(process, ['bash', ...process.args.slice(1)]) },
+    programs: { zsh: (process) => replaceProcess(process, ['bash', ...process.args.slice(1)]) },
   }),
   ...images(
     'registry.k8s.io/e2e-test-images/jessie-dnsutils gcr.io/kubernetes-e2e-test-images/dnsutils registry.k8s.io/e2e-test-images/dnsutils tutum/dnsutils gcr.io/kubernetes-e2e-test-images/jessie-dnsutils',
@@ -172,7 +172,7 @@ export const toolImages = [
         ports: [5000],
         started: 'level=info msg="listening on [::]:5000"\n',
         service: () => ({
-          http: routed({ '/v2/': () => jsonAnswer({}), '/': () => textAnswer('') }),
+          http: serveMux({ '/v2/': () => jsonResponse({}), '/': () => textResponse('') }),
         }),
       }),
     },

@@ -10,7 +10,7 @@ import { caddyOf } from '../caddy/caddy'
 import { baseOf, type ImageContents, type ImageTag, image, images } from '../define'
 import { interpreter } from '../languages/interpreter'
 import { entrypointOf } from '../servers/entrypoint'
-import { goOnAs } from '../servers/execute'
+import { replaceProcess } from '../servers/execute'
 import { plainServer } from '../servers/plain'
 import { textServer } from '../servers/small'
 
@@ -45,7 +45,7 @@ function httpd(tag: ImageTag): ImageContents {
     programs: {
       httpd: httpdOf(apacheOptions),
       'httpd-foreground': (process) =>
-        goOnAs(process, ['httpd', '-DFOREGROUND', ...process.args.slice(1)]),
+        replaceProcess(process, ['httpd', '-DFOREGROUND', ...process.args.slice(1)]),
     },
   }
 }
@@ -99,7 +99,7 @@ export function php(
     programs: {
       php: program,
       apache2: httpdOf(apacheOptions),
-      'apache2-foreground': (process) => goOnAs(process, ['apache2', '-DFOREGROUND']),
+      'apache2-foreground': (process) => replaceProcess(process, ['apache2', '-DFOREGROUND']),
       'docker-php-entrypoint': entrypointOf('php'),
     },
   }
@@ -107,7 +107,7 @@ export function php(
 
 /** Creates a server that prints `text` and exits if its configuration file is missing. */
 function serverRequiringFile(name: string, path: string, text: string, ports: readonly number[]) {
-  return plainServer({ name, ports, needs: [[path, text]], memoryMiB: 20 })
+  return plainServer({ name, ports, requiredFiles: [[path, text]], memoryMiB: 20 })
 }
 
 /** Images of web servers and proxies other than nginx, and Docker's `hello-world`. */

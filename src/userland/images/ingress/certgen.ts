@@ -161,7 +161,7 @@ function* patch(process: Process, flags: GoFlags): Task<number> {
     return 1
   }
   const [validating, mutating] = ['patch-validating', 'patch-mutating'].map((flag) =>
-    flags.is(flag, true),
+    flags.boolean(flag, true),
   )
   const name = flags.text('webhook-name')
   const failurePolicy = flags.text('patch-failure-policy')

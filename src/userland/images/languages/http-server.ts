@@ -4,7 +4,7 @@ import type { HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { pathOf } from '../servers/http'
 import { mimeType } from '../servers/mime'
-import { begin, Server } from '../servers/server'
+import { Server, simulateStartup } from '../servers/server'
 import { accessTime, httpTime } from '../servers/times'
 
 /**
@@ -17,7 +17,7 @@ export function* pythonHttpServer(process: Process, args: readonly string[]): Ta
   const hasFlag = (...names: readonly string[]) => args.some((arg) => names.includes(arg))
   const port = Number(args.find((arg) => /^\d+$/.test(arg)) ?? 8000)
   if (hasFlag('-d', '--directory')) files.cwd = flagValue('-d', '--directory') ?? files.cwd
-  yield* begin(process, 12, 150)
+  yield* simulateStartup(process, 12, 150)
   const server = new Server(process)
   const isBound = server.listen(port, {
     name: 'python3',
@@ -25,7 +25,7 @@ export function* pythonHttpServer(process: Process, args: readonly string[]): Ta
       const path = pathOf(request)
       const response = servePath(process, request.method, path)
       const time = accessTime(computer.now()).replace(/:(\d\d:\d\d:\d\d) .*/, ' $1')
-      const log = (text: string) => server.complain(`${from} - - [${time}] ${text}\n`)
+      const log = (text: string) => server.printError(`${from} - - [${time}] ${text}\n`)
       if (response.status === 404) log('code 404, message File not found')
       log(`"${request.method} ${request.path} HTTP/1.1" ${response.status} -`)
       const headers = {
@@ -48,7 +48,7 @@ export function* pythonHttpServer(process: Process, args: readonly string[]): Ta
     yield* process.print(`Serving HTTP on 0.0.0.0 port ${port} (http://0.0.0.0:${port}/) ...\n`)
   process.handle('INT', () => {
     server.print('\nKeyboard interrupt received, exiting.\n')
-    server.end(0)
+    server.exit(0)
   })
   return yield* server.run()
 }

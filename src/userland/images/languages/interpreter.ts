@@ -2,7 +2,7 @@ import type { Task } from '../../../sim/task'
 import { textOf } from '../../files/bytes'
 import type { Process, Program } from '../../shell/process'
 import { readAll } from '../../shell/streams'
-import { lines } from '../servers/lines'
+import { newLineReader } from '../servers/lines'
 import { pythonHttpServer } from './http-server'
 import { piScriptOutput } from './pi'
 import { serveScript } from './script-server'
@@ -76,7 +76,7 @@ function* runRepl(
     return code.trim() === '' ? 0 : yield* runCode(process, code, language)
   }
   yield* process.print(banner)
-  const readLine = lines(process.input)
+  const readLine = newLineReader(process.input)
   for (;;) {
     yield* process.print(prompt)
     const line = yield* readLine()

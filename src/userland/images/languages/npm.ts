@@ -2,8 +2,8 @@ import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { textOf } from '../../files/bytes'
 import type { Process, Program } from '../../shell/process'
-import { goOnAs } from '../servers/execute'
-import { guess, toldName } from '../servers/guess'
+import { replaceProcess } from '../servers/execute'
+import { describedProgramName, guess } from '../servers/guess'
 
 interface PackageJson {
   readonly name?: string
@@ -84,7 +84,7 @@ function* runScript(
   script: string,
   command: string,
 ): Task<number> {
-  if (process.computer.program(toldName)) return yield* guess(process)
+  if (process.computer.program(describedProgramName)) return yield* guess(process)
   yield* process.print(`\n> ${name}@${version} ${script}\n> ${command}\n\n`)
-  return yield* goOnAs(process, ['/bin/sh', '-c', command])
+  return yield* replaceProcess(process, ['/bin/sh', '-c', command])
 }

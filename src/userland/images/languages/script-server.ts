@@ -1,8 +1,8 @@
 import type { Task } from '../../../sim/task'
 import type { Process } from '../../shell/process'
-import { guess, toldName } from '../servers/guess'
-import { textAnswer } from '../servers/http'
-import { begin, Server } from '../servers/server'
+import { describedProgramName, guess } from '../servers/guess'
+import { textResponse } from '../servers/http'
+import { Server, simulateStartup } from '../servers/server'
 
 const portPatterns = [
   /\.listen\(\s*(\d+)/,
@@ -27,7 +27,7 @@ const jsonResponsePattern =
  * any unknown program.
  */
 export function* serveScript(process: Process, code: string, explicitPort = 0): Task<number> {
-  if (process.computer.program(toldName)) return yield* guess(process)
+  if (process.computer.program(describedProgramName)) return yield* guess(process)
   const portInCode = portPatterns.map((pattern) => pattern.exec(code)?.[1]).find((found) => found)
   const port = explicitPort || Number(portInCode ?? 0)
   const text = extractResponse(code)
@@ -36,14 +36,14 @@ export function* serveScript(process: Process, code: string, explicitPort = 0): 
   const body = text
     .replace(/\\n/g, '\n')
     .replace(/\$\{[^}]*hostname[^}]*\}|\{[^}]*hostname[^}]*\}/gi, hostname)
-  yield* begin(process, 20, 300)
+  yield* simulateStartup(process, 20, 300)
   const server = new Server(process)
-  if (!server.listen(port, { name: 'script', http: () => textAnswer(body) })) {
+  if (!server.listen(port, { name: 'script', http: () => textResponse(body) })) {
     yield* process.errors.write(`Error: listen EADDRINUSE: address already in use :::${port}\n`)
     return 1
   }
   yield* process.print(`simulated from its text: a server on port ${port}\n`)
-  server.endBy(['INT'], 130)
+  server.exitOnSignal(['INT'], 130)
   return yield* server.run()
 }
 

@@ -3,9 +3,9 @@ import { Future, type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
-import { jsonAnswer, pathOf, textAnswer } from '../servers/http'
-import { secretOf } from '../servers/secret'
-import { begin, Server } from '../servers/server'
+import { jsonResponse, pathOf, textResponse } from '../servers/http'
+import { readEnvOrFile } from '../servers/secret'
+import { Server, simulateStartup } from '../servers/server'
 import type { MongoReply, MongoRequest } from './programs'
 
 const port = 8081
@@ -25,7 +25,7 @@ function parseConnectionString(url: string) {
  */
 export function* mongoExpress(process: Process): Task<number> {
   const { computer, variables } = process
-  const url = secretOf(process, 'ME_CONFIG_MONGODB_URL')
+  const url = readEnvOrFile(process, 'ME_CONFIG_MONGODB_URL')
   const mongo = parseConnectionString(url)
   const address = `${mongo.host}:${mongo.port}`
   yield* process.print(`Waiting for ${address}...\n`)
@@ -36,7 +36,7 @@ export function* mongoExpress(process: Process): Task<number> {
     yield* wait(computer.sleep(seconds(1)))
     yield* process.print(`retrying to connect to ${address} (${++tries}/${triesMax})\n`)
   }
-  yield* begin(process, 60, 800)
+  yield* simulateStartup(process, 60, 800)
   yield* process.print(
     'No custom config.js found, loading config.default.js\nWelcome to mongo-express\n------------------------\n\n\n',
   )
@@ -65,7 +65,7 @@ export function* mongoExpress(process: Process): Task<number> {
     const response = new Future<HttpResponse>()
     query('show dbs').onDone((outcome) => {
       const reply = outcome.ok ? (JSON.parse(outcome.value) as MongoReply) : undefined
-      response.resolve(reply && 'text' in reply ? homePage(reply.text) : textAnswer('', 500))
+      response.resolve(reply && 'text' in reply ? homePage(reply.text) : textResponse('', 500))
     })
     return response
   }
@@ -73,10 +73,12 @@ export function* mongoExpress(process: Process): Task<number> {
     name: 'mongo-express',
     http: (request) => {
       const path = pathOf(request)
-      if (path === '/status') return jsonAnswer({ status: 'ok' })
+      if (path === '/status') return jsonResponse({ status: 'ok' })
       if (credentials !== undefined && request.headers.authorization !== `Basic ${credentials}`)
-        return textAnswer('Unauthorized', 401, { 'WWW-Authenticate': 'Basic' })
-      return path === '/' ? serveHomePage() : textAnswer(`Cannot ${request.method} ${path}\n`, 404)
+        return textResponse('Unauthorized', 401, { 'WWW-Authenticate': 'Basic' })
+      return path === '/'
+        ? serveHomePage()
+        : textResponse(`Cannot ${request.method} ${path}\n`, 404)
     },
   })
   if (!isBound) {
@@ -85,7 +87,7 @@ export function* mongoExpress(process: Process): Task<number> {
   }
   yield* process.print(`Mongo Express server listening at http://0.0.0.0:${port}\n`)
   yield* process.errors.write('Server is open to allow connections from anyone (0.0.0.0)\n')
-  server.endBy(['TERM', 'INT'], 0)
+  server.exitOnSignal(['TERM', 'INT'], 0)
   return yield* server.run()
 }
 
@@ -95,17 +97,18 @@ export function* mongoExpress(process: Process): Task<number> {
  */
 function basicAuthCredentials(process: Process): string | undefined {
   const enabled =
-    secretOf(process, 'ME_CONFIG_BASICAUTH_ENABLED') || secretOf(process, 'ME_CONFIG_BASICAUTH')
+    readEnvOrFile(process, 'ME_CONFIG_BASICAUTH_ENABLED') ||
+    readEnvOrFile(process, 'ME_CONFIG_BASICAUTH')
   if (enabled.toLowerCase() === 'false') return undefined
-  const user = secretOf(process, 'ME_CONFIG_BASICAUTH_USERNAME') || 'admin'
-  return encodeBase64(`${user}:${secretOf(process, 'ME_CONFIG_BASICAUTH_PASSWORD') || 'pass'}`)
+  const user = readEnvOrFile(process, 'ME_CONFIG_BASICAUTH_USERNAME') || 'admin'
+  return encodeBase64(`${user}:${readEnvOrFile(process, 'ME_CONFIG_BASICAUTH_PASSWORD') || 'pass'}`)
 }
 
 function homePage(databases: string): HttpResponse {
   const names = databases.match(/^\S+/gm) ?? []
   const rows = names.map((name) => `<li><a href="/db/${name}/">${name}</a></li>\n`).join('')
   const type = { 'Content-Type': 'text/html; charset=utf-8' }
-  return textAnswer(
+  return textResponse(
     `<!DOCTYPE html>\n<html>\n<head>\n<title>Home - Mongo Express</title>\n</head>\n<body>\n<h4>Databases</h4>\n<ul>\n${rows}</ul>\n</body>\n</html>\n`,
     200,
     type,

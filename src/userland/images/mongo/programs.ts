@@ -3,9 +3,9 @@ import { seconds } from '../../../sim/time'
 import { bytesOf, textOf } from '../../files/bytes'
 import type { Process } from '../../shell/process'
 import { readAll } from '../../shell/streams'
-import { lines } from '../servers/lines'
-import { secretOf } from '../servers/secret'
-import { begin, Server } from '../servers/server'
+import { newLineReader } from '../servers/lines'
+import { readEnvOrFile } from '../servers/secret'
+import { Server, simulateStartup } from '../servers/server'
 import { isoTime } from '../servers/times'
 import { type Databases, type MongoResult, runMongoCommand } from './commands'
 import { formatShellValue } from './documents'
@@ -32,14 +32,14 @@ export function* mongod(process: Process): Task<number> {
   const port = args.includes('--port') ? Number(flagValue('--port')) : 27_017
   const logLine = (text: string, attr: object = {}) =>
     `${JSON.stringify({ t: { $date: isoTime(computer.now()).replace('Z', '+00:00') }, s: 'I', c: 'NETWORK', id: 23_016, ctx: 'listener', msg: text, attr })}\n`
-  yield* begin(process, 80, 1_500)
+  yield* simulateStartup(process, 80, 1_500)
   yield* process.print(
     logLine('MongoDB starting', { pid, port, dbPath: dataDirectory, host: computer.hostname }),
   )
   const read = files.read(dataFile)
   const databases: Databases = read.ok ? (JSON.parse(textOf(read.value)) as Databases) : {}
-  const user = secretOf(process, 'MONGO_INITDB_ROOT_USERNAME')
-  const password = secretOf(process, 'MONGO_INITDB_ROOT_PASSWORD')
+  const user = readEnvOrFile(process, 'MONGO_INITDB_ROOT_USERNAME')
+  const password = readEnvOrFile(process, 'MONGO_INITDB_ROOT_PASSWORD')
   let count = 0
   const newId = () => {
     const time = Math.floor(computer.now() / 1_000_000)
@@ -83,7 +83,7 @@ export function* mongod(process: Process): Task<number> {
     return 48
   }
   yield* process.print(logLine('Waiting for connections', { port, ssl: 'off' }))
-  server.endBy(['TERM', 'INT'], 0, 100, () =>
+  server.exitOnSignal(['TERM', 'INT'], 0, 100, () =>
     server.print(logLine('Received signal', { signal: 15, error: 'Terminated' })),
   )
   return yield* server.run()
@@ -161,7 +161,7 @@ export function* mongosh(process: Process): Task<number> {
   yield* process.print(
     `Current Mongosh Log ID:\t0\nConnecting to:\t\tmongodb://${host}:${port}/?directConnection=true\nUsing MongoDB:\t\t8.0.15\nUsing Mongosh:\t\t2.5.9\n\n`,
   )
-  const readLine = lines(process.input)
+  const readLine = newLineReader(process.input)
   for (;;) {
     yield* process.print(`${database}> `)
     const line = yield* readLine()

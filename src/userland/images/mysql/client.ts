@@ -2,9 +2,9 @@ import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Process } from '../../shell/process'
 import { readAll } from '../../shell/streams'
-import { lines } from '../servers/lines'
-import type { Cause } from '../sql/fault'
-import type { SqlAnswer, SqlQuestion } from '../sql/server'
+import { newLineReader } from '../servers/lines'
+import type { SqlErrorReason } from '../sql/fault'
+import type { SqlRequest, SqlResponse } from '../sql/server'
 import { mysqlTable } from '../sql/table-text'
 import type { Result } from '../sql/tables'
 import type { Value } from '../sql/values'
@@ -106,9 +106,9 @@ class MysqlClient {
    * Sends SQL to the server. Undefined if the connection or the login failed, after printing the
    * error.
    */
-  *#query(sql: string): Task<SqlAnswer | undefined> {
+  *#query(sql: string): Task<SqlResponse | undefined> {
     const { host, port, user, password, database } = this.#options
-    const request: SqlQuestion = { user, password, database, sql }
+    const request: SqlRequest = { user, password, database, sql }
     const talk = { protocol: 'mysql', session: '', text: JSON.stringify(request) }
     const isLocal = host === '' || host === 'localhost'
     const { network } = this.#process.computer
@@ -116,7 +116,7 @@ class MysqlClient {
       network.talk(isLocal ? '127.0.0.1' : host, port, talk, seconds(130)),
     )
     const response =
-      outcome.ok && outcome.value !== '' ? (JSON.parse(outcome.value) as SqlAnswer) : undefined
+      outcome.ok && outcome.value !== '' ? (JSON.parse(outcome.value) as SqlResponse) : undefined
     if (response && response.refused === undefined) {
       this.#options.database = response.database
       return response
@@ -149,7 +149,7 @@ class MysqlClient {
     yield* this.#process.print(
       "Welcome to the MySQL monitor.  Commands end with ; or \\g.\nYour MySQL connection id is 8\nServer version: 8.4.3 MySQL Community Server - GPL\n\nType 'help;' or '\\h' for help. Type '\\c' to clear the current input statement.\n\n",
     )
-    const readLine = lines(this.#process.input)
+    const readLine = newLineReader(this.#process.input)
     for (let pending = ''; ; ) {
       yield* this.#process.print(pending === '' ? 'mysql> ' : '    -> ')
       const line = yield* readLine()
@@ -200,7 +200,7 @@ function formatCell(value: Value): string {
   return value === null ? 'NULL' : String(value)
 }
 
-function formatError(reason: Cause, database: string, line: number): string {
+function formatError(reason: SqlErrorReason, database: string, line: number): string {
   switch (reason.kind) {
     case 'syntax':
       return `1064 (42000): You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near '${reason.rest}' at line ${line}`

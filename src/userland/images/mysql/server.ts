@@ -1,11 +1,11 @@
 import { wait } from '../../../sim/task'
 import { millis } from '../../../sim/time'
 import type { Process, Program } from '../../shell/process'
-import { goOnAs, runChild } from '../servers/execute'
-import { secretOf } from '../servers/secret'
-import { begin, Server } from '../servers/server'
+import { replaceProcess, runChild } from '../servers/execute'
+import { readEnvOrFile } from '../servers/secret'
+import { Server, simulateStartup } from '../servers/server'
 import { isoTime, plainTime } from '../servers/times'
-import { SqlData, type SqlQuestion } from '../sql/server'
+import { SqlData, type SqlRequest } from '../sql/server'
 
 /** The names and version that distinguish a MySQL server from a MariaDB server. */
 export interface MysqlProduct {
@@ -31,19 +31,22 @@ export function mysqlEntrypoint({ name, version, daemon }: MysqlProduct): Progra
       commandArgs[0]?.startsWith('-') || commandArgs.length === 0
         ? [daemon, ...commandArgs]
         : commandArgs
-    if (!/^(mysqld|mariadbd)$/.test(command[0] ?? '')) return yield* goOnAs(process, command)
+    if (!/^(mysqld|mariadbd)$/.test(command[0] ?? ''))
+      return yield* replaceProcess(process, command)
     const log = (text: string, level = 'Note') =>
       process.errors.write(`${plainTime(computer.now())}+00:00 [${level}] [Entrypoint]: ${text}\n`)
     yield* log(`Entrypoint script for ${name} Server ${version} started.`)
     if (files.user.uid === 0) {
       yield* log("Switching to dedicated user 'mysql'")
       files.changeOwner(dataDirectory, mysqlUser.uid, mysqlUser.gid)
-      return yield* goOnAs(process, [args[0] as string, ...command], mysqlUser)
+      return yield* replaceProcess(process, [args[0] as string, ...command], mysqlUser)
     }
-    if (files.exists(`${dataDirectory}/mysql`)) return yield* goOnAs(process, command)
+    if (files.exists(`${dataDirectory}/mysql`)) return yield* replaceProcess(process, command)
     const prefix = name === 'MySQL' ? ['MYSQL'] : ['MARIADB', 'MYSQL']
     const setting = (text: string) =>
-      prefix.map((each) => secretOf(process, `${each}_${text}`)).find((value) => value !== '') ?? ''
+      prefix
+        .map((each) => readEnvOrFile(process, `${each}_${text}`))
+        .find((value) => value !== '') ?? ''
     const hasPasswordOption =
       setting('ROOT_PASSWORD') ||
       setting('ALLOW_EMPTY_PASSWORD') ||
@@ -89,7 +92,7 @@ export function mysqlEntrypoint({ name, version, daemon }: MysqlProduct): Progra
     }
     variables.delete('MYSQL_RANDOM_ROOT_PASSWORD')
     yield* log(`${name} init process done. Ready for start up.`)
-    return yield* goOnAs(process, command)
+    return yield* replaceProcess(process, command)
   }
 }
 
@@ -127,9 +130,9 @@ export function mysqlServer({ name, version, daemon }: MysqlProduct): Program {
         `/usr/sbin/${daemon} (${daemon} ${version}) starting as process ${process.pid}`,
       ),
     )
-    yield* begin(process, 200, 1_500)
+    yield* simulateStartup(process, 200, 1_500)
     const setting = (text: string) =>
-      secretOf(process, `MYSQL_${text}`) || secretOf(process, `MARIADB_${text}`)
+      readEnvOrFile(process, `MYSQL_${text}`) || readEnvOrFile(process, `MARIADB_${text}`)
     const passwords = new Map([['root', setting('ROOT_PASSWORD')]])
     if (setting('USER')) passwords.set(setting('USER'), setting('PASSWORD'))
     const data = openData(process, version, '')
@@ -138,7 +141,7 @@ export function mysqlServer({ name, version, daemon }: MysqlProduct): Program {
       name: daemon,
       talk: ({ protocol, text }, from) => {
         if (protocol !== 'mysql') return ''
-        const request = JSON.parse(text) as SqlQuestion
+        const request = JSON.parse(text) as SqlRequest
         const { user, password = '', database } = request
         const clientHost =
           from === computer.network.address || from === '127.0.0.1' ? 'localhost' : from
@@ -166,8 +169,8 @@ export function mysqlServer({ name, version, daemon }: MysqlProduct): Program {
     }
     const ready = `/usr/sbin/${daemon}: ready for connections. Version: '${version}'  socket: '/var/run/mysqld/mysqld.sock'  port: ${port}  ${name} Community Server - GPL.`
     yield* process.errors.write(log('System', ready))
-    server.endBy(['TERM'], 0, 1_000, () =>
-      server.complain(
+    server.exitOnSignal(['TERM'], 0, 1_000, () =>
+      server.printError(
         log(
           'System',
           `Received SHUTDOWN from user <via user signal>. Shutting down ${daemon} (Version: ${version}).`,

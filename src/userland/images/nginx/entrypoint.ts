@@ -2,7 +2,7 @@ import { type Task, wait } from '../../../sim/task'
 import { millis } from '../../../sim/time'
 import { writeAccess } from '../../files/user'
 import type { Process } from '../../shell/process'
-import { goOnAs, runChild } from '../servers/execute'
+import { replaceProcess, runChild } from '../servers/execute'
 
 const scriptDirectory = '/docker-entrypoint.d'
 const defaultConfPath = '/etc/nginx/conf.d/default.conf'
@@ -52,7 +52,7 @@ export function* nginxEntrypoint(process: Process): Task<number> {
     yield* errors.write('/docker-entrypoint.sh: exec: : not found\n')
     return 127
   }
-  return yield* goOnAs(process, command)
+  return yield* replaceProcess(process, command)
 }
 
 type EntrypointScript = (process: Process, log: (text: string) => Task<void>) => Task<void>

@@ -5,8 +5,8 @@ import { textOf } from '../../files/bytes'
 import { writeAccess } from '../../files/user'
 import type { HttpRequest } from '../../net/network'
 import type { Process, Program } from '../../shell/process'
-import { certificateIn } from '../servers/certificate'
-import { begin, Server } from '../servers/server'
+import { serverCertificate } from '../servers/certificate'
+import { Server, simulateStartup } from '../servers/server'
 import { slashTime } from '../servers/times'
 import { writeLog } from '../servers/write-log'
 import { handleNginxRequest, matchLimitPage, thenResponse } from './answer'
@@ -232,7 +232,7 @@ function* serve(
   variant: NginxVariant,
 ): Task<number> {
   const { computer, files, pid } = process
-  yield* begin(process, 4, 40)
+  yield* simulateStartup(process, 4, 40)
   const permissionError = checkWriteAccess(process, variant)
   if (permissionError) {
     yield* log(process, 'emerg', permissionError, true)
@@ -279,12 +279,16 @@ function* serve(
   }
   if (pid !== 1) files.write(variant.pid ?? pidFile, `${pid}\n`)
   for (const text of startLines(variant.version, pid)) yield* log(process, 'notice', text)
-  const logNotice = (text: string) => server.do(() => log(process, 'notice', text))
-  server.endBy(['TERM', 'INT'], 0, 30, () => logNotice('signal 15 (SIGTERM) received, exiting'))
-  server.endBy(['QUIT'], 0, 60, () => logNotice('signal 3 (SIGQUIT) received, shutting down'))
+  const logNotice = (text: string) => server.enqueue(() => log(process, 'notice', text))
+  server.exitOnSignal(['TERM', 'INT'], 0, 30, () =>
+    logNotice('signal 15 (SIGTERM) received, exiting'),
+  )
+  server.exitOnSignal(['QUIT'], 0, 60, () =>
+    logNotice('signal 3 (SIGQUIT) received, shutting down'),
+  )
   process.handle('USR1', () => logNotice('signal 10 (SIGUSR1) received, reopening logs'))
   process.handle('HUP', () => {
-    server.do(function* () {
+    server.enqueue(function* () {
       yield* log(process, 'notice', 'signal 1 (SIGHUP) received, reconfiguring')
       yield* log(process, 'notice', 'reconfiguring')
       const next = yield* load(process, path, globals)
@@ -363,7 +367,7 @@ function respond(
     const read = server.process.files.read(file)
     return {
       ...finalResponse,
-      certificate: certificateIn(read.ok ? textOf(read.value) : '', worker.hostname),
+      certificate: serverCertificate(read.ok ? textOf(read.value) : '', worker.hostname),
     }
   })
 }

@@ -1,7 +1,7 @@
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Process } from '../../shell/process'
-import { lines } from '../servers/lines'
+import { newLineReader } from '../servers/lines'
 import { packagePrograms, packageVersion } from './contents'
 import { installPrograms } from './install'
 
@@ -74,7 +74,7 @@ export function* aptGet(process: Process): Task<number> {
   )
   if (!assumesYes) {
     yield* process.print('Do you want to continue? [Y/n] ')
-    const answer = process.terminal ? yield* lines(process.input)() : undefined
+    const answer = process.terminal ? yield* newLineReader(process.input)() : undefined
     if (answer === undefined || /^n/i.test(answer)) {
       yield* process.print('Abort.\n')
       return 1

@@ -2,9 +2,9 @@
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Process } from '../../shell/process'
-import { lines } from '../servers/lines'
-import type { Cause } from '../sql/fault'
-import type { SqlAnswer, SqlQuestion } from '../sql/server'
+import { newLineReader } from '../servers/lines'
+import type { SqlErrorReason } from '../sql/fault'
+import type { SqlRequest, SqlResponse } from '../sql/server'
 import { psqlTable } from '../sql/table-text'
 import type { Result } from '../sql/tables'
 import type { Value } from '../sql/values'
@@ -147,7 +147,7 @@ class Psql {
       const version = this.#process.variables.get('PG_VERSION')?.split('-')[0] ?? '17.6'
       yield* this.#process.print(`psql (${version})\nType "help" for help.\n\n`)
     }
-    const readLine = lines(input)
+    const readLine = newLineReader(input)
     let pending = ''
     for (;;) {
       const { database } = this.#options
@@ -168,11 +168,11 @@ class Psql {
    * Sends SQL to the server. Undefined if the connection or the login failed, after printing the
    * error.
    */
-  *#query(sql: string): Task<SqlAnswer | undefined> {
+  *#query(sql: string): Task<SqlResponse | undefined> {
     const { host, port, user, database, password } = this.#options
     const isLocal = host === '' || host.startsWith('/')
     const socket = `${host || '/var/run/postgresql'}/.s.PGSQL.${port}`
-    const request: SqlQuestion = { user, database, password, sql }
+    const request: SqlRequest = { user, database, password, sql }
     const target = isLocal ? '127.0.0.1' : host
     const { network } = this.#process.computer
     const found = yield* wait(network.resolve(target, seconds(5)))
@@ -211,7 +211,7 @@ class Psql {
         `${connection} failed: ${reason}\n\tIs the server running ${hint}?`,
       )
     }
-    const response = JSON.parse(outcome.value) as SqlAnswer
+    const response = JSON.parse(outcome.value) as SqlResponse
     if (response.refused === undefined) return response
     const reason =
       response.refused === 'password'
@@ -399,7 +399,7 @@ function typeName(type: string): string {
   return names[type] ?? type.replace(/^varchar/, 'character varying')
 }
 
-function formatError(reason: Cause, statement: string): string {
+function formatError(reason: SqlErrorReason, statement: string): string {
   const withCaret = (text: string, at: number) => {
     const before = statement.slice(0, at)
     const lineNumber = before.split('\n').length

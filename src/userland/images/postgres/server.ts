@@ -2,11 +2,11 @@ import { type Task, wait } from '../../../sim/task'
 import { millis } from '../../../sim/time'
 import { writeAccess } from '../../files/user'
 import type { Process } from '../../shell/process'
-import { goOnAs, runChild } from '../servers/execute'
-import { secretOf } from '../servers/secret'
-import { begin, Server } from '../servers/server'
+import { replaceProcess, runChild } from '../servers/execute'
+import { readEnvOrFile } from '../servers/secret'
+import { Server, simulateStartup } from '../servers/server'
 import { fraction, plainTime } from '../servers/times'
-import { SqlData, type SqlQuestion } from '../sql/server'
+import { SqlData, type SqlRequest } from '../sql/server'
 
 const initScriptDirectory = '/docker-entrypoint-initdb.d'
 const socketDirectory = '/var/run/postgresql'
@@ -34,21 +34,21 @@ export function* postgresEntrypoint(process: Process): Task<number> {
     commandArgs[0]?.startsWith('-') || commandArgs.length === 0
       ? ['postgres', ...commandArgs]
       : commandArgs
-  if (command[0] !== 'postgres') return yield* goOnAs(process, command)
+  if (command[0] !== 'postgres') return yield* replaceProcess(process, command)
   const dataDirectory = variables.get('PGDATA') ?? '/var/lib/postgresql/data'
   if (files.user.uid === 0) {
     const segments = dataDirectory.split('/').slice(1)
     for (const i of segments.keys()) files.makeDirectory(`/${segments.slice(0, i + 1).join('/')}`)
     files.changeOwner(dataDirectory, postgresUser.uid, postgresUser.gid)
-    return yield* goOnAs(process, [args[0] as string, ...command], postgresUser)
+    return yield* replaceProcess(process, [args[0] as string, ...command], postgresUser)
   }
   if (files.exists(`${dataDirectory}/PG_VERSION`)) {
     yield* process.print(
       '\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n',
     )
-    return yield* goOnAs(process, command)
+    return yield* replaceProcess(process, command)
   }
-  const password = secretOf(process, 'POSTGRES_PASSWORD')
+  const password = readEnvOrFile(process, 'POSTGRES_PASSWORD')
   if (password === '' && variables.get('POSTGRES_HOST_AUTH_METHOD') !== 'trust') {
     yield* process.errors.write(missingPassword)
     return 1
@@ -114,7 +114,7 @@ export function* postgresEntrypoint(process: Process): Task<number> {
     }
   }
   yield* process.print('\nPostgreSQL init process complete; ready for start up.\n\n')
-  return yield* goOnAs(process, command)
+  return yield* replaceProcess(process, command)
 }
 
 function versionText(variables: ReadonlyMap<string, string>): string {
@@ -153,10 +153,10 @@ export function* postgres(process: Process): Task<number> {
   const flag = args.indexOf('-p')
   const port =
     flag > 0 ? Number(args[flag + 1]) : Number(/port=(\d+)/.exec(args.join(' '))?.[1] ?? 5432)
-  yield* begin(process, 40, 150)
+  yield* simulateStartup(process, 40, 150)
   const server = new Server(process)
   const user = variables.get('POSTGRES_USER') || 'postgres'
-  const password = secretOf(process, 'POSTGRES_PASSWORD')
+  const password = readEnvOrFile(process, 'POSTGRES_PASSWORD')
   const trustsAll = variables.get('POSTGRES_HOST_AUTH_METHOD') === 'trust'
   const data = new SqlData(process, `${dataDirectory}/base/tables`, {
     isMysql: false,
@@ -168,9 +168,9 @@ export function* postgres(process: Process): Task<number> {
     name: 'postgres',
     talk: ({ protocol, text }, from) => {
       if (protocol !== 'postgres') return ''
-      const request = JSON.parse(text) as SqlQuestion
+      const request = JSON.parse(text) as SqlRequest
       const reject = (reason: string) => {
-        server.complain(log('FATAL', reason))
+        server.printError(log('FATAL', reason))
         return JSON.stringify({ results: [], database: request.database, refused: reason })
       }
       const isLocal = from === computer.network.address || from.startsWith('127.')
@@ -219,10 +219,10 @@ export function* postgres(process: Process): Task<number> {
   ]
   yield* process.errors.write(lines.map((line) => log('LOG', line)).join(''))
   const logShutdown = (kind: string) => () =>
-    server.complain(
+    server.printError(
       log('LOG', `received ${kind} shutdown request`) + log('LOG', 'database system is shut down'),
     )
-  server.endBy(['INT'], 0, 200, logShutdown('fast'))
-  server.endBy(['TERM'], 0, 200, logShutdown('smart'))
+  server.exitOnSignal(['INT'], 0, 200, logShutdown('fast'))
+  server.exitOnSignal(['TERM'], 0, 200, logShutdown('smart'))
   return yield* server.run()
 }

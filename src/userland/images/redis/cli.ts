@@ -1,7 +1,7 @@
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Process } from '../../shell/process'
-import { lines } from '../servers/lines'
+import { newLineReader } from '../servers/lines'
 import { decodeResp, formatReply, type Reply, splitRedisArgs } from './resp'
 
 const passwordWarning =
@@ -114,7 +114,7 @@ class RedisClient {
   *runRepl(): Task<number> {
     const { terminal, input } = this.#process
     const prompt = terminal ? `${this.#address}> ` : ''
-    const readLine = lines(input)
+    const readLine = newLineReader(input)
     for (;;) {
       if (prompt) yield* this.#process.print(prompt)
       const line = yield* readLine()

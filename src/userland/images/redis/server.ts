@@ -3,11 +3,11 @@ import { seconds } from '../../../sim/time'
 import { textOf } from '../../files/bytes'
 import { globMatcher } from '../../regex/glob'
 import type { Process } from '../../shell/process'
-import { goOnAs } from '../servers/execute'
-import { begin, Server } from '../servers/server'
+import { replaceProcess } from '../servers/execute'
+import { Server, simulateStartup } from '../servers/server'
 import { dayFirstTime } from '../servers/times'
 import { encodeResp, parseRespCommand, type Reply, splitRedisArgs } from './resp'
-import { isWriting, Store } from './store'
+import { isWriteCommand, RedisStore } from './store'
 
 /**
  * The maximum size in bytes of a buffered, incomplete command. A longer command gets a protocol
@@ -86,7 +86,7 @@ export function redisServer(version: string) {
       return 1
     }
     yield* process.print(logLine('*', 'Configuration loaded', 'C'))
-    yield* begin(process, 8, 100)
+    yield* simulateStartup(process, 8, 100)
     const server = new Server(process)
     const redis = new Redis(server, settings, version)
     const port = Number(settings.get('port'))
@@ -130,9 +130,9 @@ export function redisServer(version: string) {
     }
     redis.onShutdown = () => {
       stop()
-      server.end(0)
+      server.exit(0)
     }
-    server.endBy(['TERM', 'INT'], 0, 10, () => {
+    server.exitOnSignal(['TERM', 'INT'], 0, 10, () => {
       server.print(
         `${pid}:signal-handler (${Math.floor(computer.now() / 1_000_000)}) Received SIGTERM scheduling shutdown...\n`,
       )
@@ -147,7 +147,7 @@ class Redis {
   readonly #server: Server
   readonly #settings: Map<string, string>
   readonly #version: string
-  readonly #store: Store
+  readonly #store: RedisStore
   readonly #startedAt: number
   /** Each client's selected database and authentication state, keyed by session. */
   readonly #clients = new Map<string, { database: number; isAuthenticated: boolean }>()
@@ -160,7 +160,7 @@ class Redis {
     this.#settings = settings
     this.#version = version
     this.#startedAt = computer.now()
-    this.#store = new Store(() => computer.now())
+    this.#store = new RedisStore(() => computer.now())
   }
 
   get #file(): string {
@@ -188,7 +188,7 @@ class Redis {
     if (serverReply !== 'none') return encodeResp(serverReply)
     const primary = this.#settings.get('replicaof')
     if (primary && primary !== 'no one') {
-      if (isWriting(name))
+      if (isWriteCommand(name))
         return encodeResp({ error: "READONLY You can't write against a read only replica." })
       return this.#readFromPrimary(primary, argv)
     }
@@ -341,7 +341,8 @@ export function* redisEntrypoint(process: Process): Task<number> {
   const isServerArgs =
     commandArgs[0]?.startsWith('-') || commandArgs[0]?.endsWith('.conf') || commandArgs.length === 0
   const command = isServerArgs ? ['redis-server', ...commandArgs] : commandArgs
-  if (command[0] !== 'redis-server' || files.user.uid !== 0) return yield* goOnAs(process, command)
+  if (command[0] !== 'redis-server' || files.user.uid !== 0)
+    return yield* replaceProcess(process, command)
   files.changeOwner('.', redisUser.uid, redisUser.gid)
-  return yield* goOnAs(process, command, redisUser)
+  return yield* replaceProcess(process, command, redisUser)
 }

@@ -18,15 +18,15 @@ const ok: Reply = { ok: 'OK' }
 const wrongType: Reply = {
   error: 'WRONGTYPE Operation against a key holding the wrong kind of value',
 }
-const noInteger: Reply = { error: 'ERR value is not an integer or out of range' }
-const noSyntax: Reply = { error: 'ERR syntax error' }
+const notIntegerError: Reply = { error: 'ERR value is not an integer or out of range' }
+const syntaxError: Reply = { error: 'ERR syntax error' }
 
 class WrongType extends Error {}
 
-type Command = (store: Store, args: readonly string[]) => Reply
+type Command = (store: RedisStore, args: readonly string[]) => Reply
 
 /** The keyspace of one Redis server, with all its numbered databases. */
-export class Store {
+export class RedisStore {
   readonly #databases: Map<string, Entry>[] = []
   readonly now: () => Micros
   database = 0
@@ -65,7 +65,7 @@ export class Store {
    * Returns a key's value, and creates an empty one if the key is missing. Throws `WrongType` if
    * the value has another type.
    */
-  of<T extends Value>(key: string, kind: new () => T): T {
+  getOrCreate<T extends Value>(key: string, kind: new () => T): T {
     const entry = this.find(key)
     if (entry && !(entry.value instanceof kind)) throw new WrongType()
     if (entry) return entry.value as T
@@ -74,48 +74,48 @@ export class Store {
     return value
   }
 
-  text(key: string): string | undefined {
+  getString(key: string): string | undefined {
     const value = this.find(key)?.value
     if (value !== undefined && typeof value !== 'string') throw new WrongType()
     return value
   }
 
-  put(key: string, value: Value, until?: Micros): void {
-    this.entries.set(key, { value, until })
+  put(key: string, value: Value, expiresAt?: Micros): void {
+    this.entries.set(key, { value, until: expiresAt })
   }
 
   /** Deletes a key if its list, set or hash is empty, as Redis does. */
-  tidy(key: string): void {
+  deleteIfEmpty(key: string): void {
     const value = this.entries.get(key)?.value
     const size = Array.isArray(value) ? value.length : typeof value === 'object' ? value.size : 1
     if (size === 0) this.entries.delete(key)
   }
 
-  clear(isAll: boolean): void {
-    if (isAll) this.#databases.length = 0
+  clear(allDatabases: boolean): void {
+    if (allDatabases) this.#databases.length = 0
     else this.entries.clear()
   }
 
   run(name: string, args: readonly string[]): Reply {
-    const known = commands[name.toLowerCase()]
-    if (!known) {
-      const shown = args.map((arg) => `'${arg}' `).join('')
-      return { error: `ERR unknown command '${name}', with args beginning with: ${shown}` }
+    const definition = commands[name.toLowerCase()]
+    if (!definition) {
+      const quotedArgs = args.map((arg) => `'${arg}' `).join('')
+      return { error: `ERR unknown command '${name}', with args beginning with: ${quotedArgs}` }
     }
-    const [least, most, command, writes] = known
-    if (args.length < least || args.length > most) {
+    const [minArgs, maxArgs, command, writes] = definition
+    if (args.length < minArgs || args.length > maxArgs) {
       return { error: `ERR wrong number of arguments for '${name.toLowerCase()}' command` }
     }
     try {
       const reply = command(this, args)
       if (writes) {
         this.changes++
-        this.tidy(args[0] ?? '')
+        this.deleteIfEmpty(args[0] ?? '')
       }
       return reply
-    } catch (fault) {
-      if (fault instanceof WrongType) return wrongType
-      throw fault
+    } catch (error) {
+      if (error instanceof WrongType) return wrongType
+      throw error
     }
   }
 
@@ -123,20 +123,23 @@ export class Store {
   dump(): string {
     return JSON.stringify(
       this.#databases.map((entries) =>
-        [...(entries ?? [])].map(([key, { value, until }]) => {
+        [...(entries ?? [])].map(([key, { value, until: expiresAt }]) => {
           const kind = kindOf(value)
-          return [key, kind, typeof value === 'string' ? value : [...value], until ?? 0]
+          return [key, kind, typeof value === 'string' ? value : [...value], expiresAt ?? 0]
         }),
       ),
     )
   }
 
-  restore(text: string): void {
-    const databases = JSON.parse(text) as (readonly [string, string, unknown, number])[][]
+  restore(getString: string): void {
+    const databases = JSON.parse(getString) as (readonly [string, string, unknown, number])[][]
     databases.forEach((entries, i) => {
       this.#databases[i] = new Map(
-        (entries ?? []).map(([key, kind, value, until]) => {
-          return [key, { value: restored(kind, value), ...(until ? { until } : {}) }]
+        (entries ?? []).map(([key, kind, value, expiresAt]) => {
+          return [
+            key,
+            { value: restoreValue(kind, value), ...(expiresAt ? { until: expiresAt } : {}) },
+          ]
         }),
       )
     })
@@ -150,7 +153,7 @@ function kindOf(value: Value): string {
   return value instanceof Set ? 'set' : 'hash'
 }
 
-function restored(kind: string, value: unknown): Value {
+function restoreValue(kind: string, value: unknown): Value {
   if (kind === 'hash') return new Map(value as [string, string][])
   if (kind === 'set') return new Set(value as string[])
   if (kind === 'zset') return new SortedSet(value as [string, number][])
@@ -159,18 +162,18 @@ function restored(kind: string, value: unknown): Value {
 
 class List extends Array<string> {}
 
-function listOf(store: Store, key: string): string[] {
+function listOf(store: RedisStore, key: string): string[] {
   const value = store.find(key)?.value
   if (value !== undefined && !Array.isArray(value)) throw new WrongType()
   if (value) return value
-  const made: string[] = new List()
-  store.put(key, made)
-  return made
+  const created: string[] = new List()
+  store.put(key, created)
+  return created
 }
 
-function add(store: Store, key: string, by: number): Reply {
-  const before = store.text(key) ?? '0'
-  if (!/^-?\d+$/.test(before) || Number.isNaN(by)) return noInteger
+function increment(store: RedisStore, key: string, by: number): Reply {
+  const before = store.getString(key) ?? '0'
+  if (!/^-?\d+$/.test(before) || Number.isNaN(by)) return notIntegerError
   const sum = Number(before) + by
   store.put(key, String(sum), store.find(key)?.until)
   return sum
@@ -180,21 +183,22 @@ function add(store: Store, key: string, by: number): Reply {
  * Returns the elements from index `first` to `last`, inclusive. Negative indexes count from the
  * end.
  */
-function part<T>(list: readonly T[], first: string, last: string): T[] {
+function sliceInclusive<T>(list: readonly T[], first: string, last: string): T[] {
   const at = (text: string) => (Number(text) < 0 ? list.length + Number(text) : Number(text))
   return list.slice(Math.max(0, at(first)), at(last) + 1)
 }
 
 const set: Command = (store, [key = '', value = '', ...options]) => {
-  const words = options.map((word) => word.toLowerCase())
+  const keywords = options.map((word) => word.toLowerCase())
   const exists = store.find(key) !== undefined
-  const before = words.includes('get') ? store.text(key) : undefined
-  if ((words.includes('nx') && exists) || (words.includes('xx') && !exists)) return undefined
-  const at = words.findIndex((word) => word === 'ex' || word === 'px')
-  const time = at < 0 ? undefined : Number(words[at + 1]) * (words[at] === 'ex' ? 1_000_000 : 1_000)
-  if (time !== undefined && !(time > 0)) return noSyntax
+  const before = keywords.includes('get') ? store.getString(key) : undefined
+  if ((keywords.includes('nx') && exists) || (keywords.includes('xx') && !exists)) return undefined
+  const at = keywords.findIndex((word) => word === 'ex' || word === 'px')
+  const time =
+    at < 0 ? undefined : Number(keywords[at + 1]) * (keywords[at] === 'ex' ? 1_000_000 : 1_000)
+  if (time !== undefined && !(time > 0)) return syntaxError
   store.put(key, value, time === undefined ? undefined : store.now() + time)
-  return words.includes('get') ? before : ok
+  return keywords.includes('get') ? before : ok
 }
 
 const pairs = (args: readonly string[]) =>
@@ -203,31 +207,36 @@ const pairs = (args: readonly string[]) =>
     (_, i) => [args[i * 2], args[i * 2 + 1]] as [string, string],
   )
 
-const many = Number.POSITIVE_INFINITY
+const unlimited = Number.POSITIVE_INFINITY
 
 /**
  * The Redis data commands, each with its minimum and maximum argument count, its handler, and
  * whether it writes.
  */
 const commands: {
-  readonly [name: string]: readonly [least: number, most: number, run: Command, writes?: true]
+  readonly [name: string]: readonly [minArgs: number, maxArgs: number, run: Command, writes?: true]
 } = {
   append: [
     2,
     2,
     (s, [k = '', v = '']) => {
-      const text = (s.text(k) ?? '') + v
+      const text = (s.getString(k) ?? '') + v
       s.put(k, text)
       return text.length
     },
     true,
   ],
   dbsize: [0, 0, (s) => s.keys.length],
-  decr: [1, 1, (s, [k = '']) => add(s, k, -1), true],
-  decrby: [2, 2, (s, [k = '', n]) => add(s, k, -Number(n)), true],
-  del: [1, many, (s, keys) => keys.filter((k) => s.find(k) && s.entries.delete(k)).length, true],
+  decr: [1, 1, (s, [k = '']) => increment(s, k, -1), true],
+  decrby: [2, 2, (s, [k = '', n]) => increment(s, k, -Number(n)), true],
+  del: [
+    1,
+    unlimited,
+    (s, keys) => keys.filter((k) => s.find(k) && s.entries.delete(k)).length,
+    true,
+  ],
   echo: [1, 1, (_, [text]) => text],
-  exists: [1, many, (s, keys) => keys.filter((k) => s.find(k)).length],
+  exists: [1, unlimited, (s, keys) => keys.filter((k) => s.find(k)).length],
   expire: [
     2,
     3,
@@ -257,12 +266,12 @@ const commands: {
     },
     true,
   ],
-  get: [1, 1, (s, [k = '']) => s.text(k)],
+  get: [1, 1, (s, [k = '']) => s.getString(k)],
   getset: [
     2,
     2,
     (s, [k = '', v = '']) => {
-      const before = s.text(k)
+      const before = s.getString(k)
       s.put(k, v)
       return before
     },
@@ -270,34 +279,34 @@ const commands: {
   ],
   hdel: [
     2,
-    many,
+    unlimited,
     (s, [k = '', ...fields]) => {
-      const h = s.of<Map<string, string>>(k, Map)
+      const h = s.getOrCreate<Map<string, string>>(k, Map)
       return fields.filter((f) => h.delete(f)).length
     },
     true,
   ],
-  hexists: [2, 2, (s, [k = '', f = '']) => (hash(s, k).has(f) ? 1 : 0)],
-  hget: [2, 2, (s, [k = '', f = '']) => hash(s, k).get(f)],
-  hgetall: [1, 1, (s, [k = '']) => [...hash(s, k)].flat()],
+  hexists: [2, 2, (s, [k = '', f = '']) => (readHash(s, k).has(f) ? 1 : 0)],
+  hget: [2, 2, (s, [k = '', f = '']) => readHash(s, k).get(f)],
+  hgetall: [1, 1, (s, [k = '']) => [...readHash(s, k)].flat()],
   hincrby: [
     3,
     3,
     (s, [k = '', f = '', n]) => {
-      const h = s.of<Map<string, string>>(k, Map)
+      const h = s.getOrCreate<Map<string, string>>(k, Map)
       const sum = Number(h.get(f) ?? 0) + Number(n)
       h.set(f, String(sum))
       return sum
     },
     true,
   ],
-  hkeys: [1, 1, (s, [k = '']) => [...hash(s, k).keys()]],
-  hlen: [1, 1, (s, [k = '']) => hash(s, k).size],
+  hkeys: [1, 1, (s, [k = '']) => [...readHash(s, k).keys()]],
+  hlen: [1, 1, (s, [k = '']) => readHash(s, k).size],
   hmset: [
     3,
-    many,
+    unlimited,
     (s, [k = '', ...rest]) => {
-      const h = s.of<Map<string, string>>(k, Map)
+      const h = s.getOrCreate<Map<string, string>>(k, Map)
       for (const [f, v] of pairs(rest)) h.set(f, v)
       return ok
     },
@@ -305,25 +314,25 @@ const commands: {
   ],
   hset: [
     3,
-    many,
+    unlimited,
     (s, [k = '', ...rest]) => {
-      const h = s.of<Map<string, string>>(k, Map)
+      const h = s.getOrCreate<Map<string, string>>(k, Map)
       const before = h.size
       for (const [f, v] of pairs(rest)) h.set(f, v)
       return h.size - before
     },
     true,
   ],
-  hvals: [1, 1, (s, [k = '']) => [...hash(s, k).values()]],
-  incr: [1, 1, (s, [k = '']) => add(s, k, 1), true],
-  incrby: [2, 2, (s, [k = '', n]) => add(s, k, Number(n)), true],
+  hvals: [1, 1, (s, [k = '']) => [...readHash(s, k).values()]],
+  incr: [1, 1, (s, [k = '']) => increment(s, k, 1), true],
+  incrby: [2, 2, (s, [k = '', n]) => increment(s, k, Number(n)), true],
   keys: [1, 1, (s, [text = '*']) => s.keys.filter(globMatcher(text))],
   lindex: [2, 2, (s, [k = '', n]) => (s.find(k) ? listOf(s, k).at(Number(n)) : undefined)],
   llen: [1, 1, (s, [k = '']) => (s.find(k) ? listOf(s, k).length : 0)],
   lpop: [1, 2, (s, [k = '']) => listOf(s, k).shift(), true],
   lpush: [
     2,
-    many,
+    unlimited,
     (s, [k = '', ...values]) => {
       const l = listOf(s, k)
       l.unshift(...values.toReversed())
@@ -331,11 +340,15 @@ const commands: {
     },
     true,
   ],
-  lrange: [3, 3, (s, [k = '', a = '0', b = '-1']) => (s.find(k) ? part(listOf(s, k), a, b) : [])],
-  mget: [1, many, (s, keys) => keys.map((k) => s.text(k))],
+  lrange: [
+    3,
+    3,
+    (s, [k = '', a = '0', b = '-1']) => (s.find(k) ? sliceInclusive(listOf(s, k), a, b) : []),
+  ],
+  mget: [1, unlimited, (s, keys) => keys.map((k) => s.getString(k))],
   mset: [
     2,
-    many,
+    unlimited,
     (s, args) => {
       for (const [k, v] of pairs(args)) s.put(k, v)
       return ok
@@ -367,20 +380,20 @@ const commands: {
     true,
   ],
   rpop: [1, 2, (s, [k = '']) => listOf(s, k).pop(), true],
-  rpush: [2, many, (s, [k = '', ...values]) => listOf(s, k).push(...values), true],
+  rpush: [2, unlimited, (s, [k = '', ...values]) => listOf(s, k).push(...values), true],
   sadd: [
     2,
-    many,
+    unlimited,
     (s, [k = '', ...members]) => {
-      const all = s.of<Set<string>>(k, Set)
+      const all = s.getOrCreate<Set<string>>(k, Set)
       const before = all.size
       for (const m of members) all.add(m)
       return all.size - before
     },
     true,
   ],
-  scan: [1, many, (s) => ['0', s.keys]],
-  scard: [1, 1, (s, [k = '']) => (s.find(k) ? s.of<Set<string>>(k, Set).size : 0)],
+  scan: [1, unlimited, (s) => ['0', s.keys]],
+  scard: [1, 1, (s, [k = '']) => (s.find(k) ? s.getOrCreate<Set<string>>(k, Set).size : 0)],
   select: [
     1,
     1,
@@ -391,22 +404,23 @@ const commands: {
       return ok
     },
   ],
-  set: [2, many, set, true],
+  set: [2, unlimited, set, true],
   setex: [3, 3, (s, [k = '', n = '', v = '']) => set(s, [k, v, 'ex', n]), true],
   setnx: [2, 2, (s, [k = '', v = '']) => (set(s, [k, v, 'nx']) === undefined ? 0 : 1), true],
   sismember: [
     2,
     2,
-    (s, [k = '', m = '']) => (s.find(k) && s.of<Set<string>>(k, Set).has(m) ? 1 : 0),
+    (s, [k = '', m = '']) => (s.find(k) && s.getOrCreate<Set<string>>(k, Set).has(m) ? 1 : 0),
   ],
-  smembers: [1, 1, (s, [k = '']) => (s.find(k) ? [...s.of<Set<string>>(k, Set)] : [])],
+  smembers: [1, 1, (s, [k = '']) => (s.find(k) ? [...s.getOrCreate<Set<string>>(k, Set)] : [])],
   srem: [
     2,
-    many,
-    (s, [k = '', ...members]) => members.filter((m) => s.of<Set<string>>(k, Set).delete(m)).length,
+    unlimited,
+    (s, [k = '', ...members]) =>
+      members.filter((m) => s.getOrCreate<Set<string>>(k, Set).delete(m)).length,
     true,
   ],
-  strlen: [1, 1, (s, [k = '']) => (s.text(k) ?? '').length],
+  strlen: [1, 1, (s, [k = '']) => (s.getString(k) ?? '').length],
   ttl: [
     1,
     1,
@@ -425,59 +439,61 @@ const commands: {
   ],
   zadd: [
     3,
-    many,
+    unlimited,
     (s, [k = '', ...rest]) => {
-      const z = s.of(k, SortedSet)
+      const z = s.getOrCreate(k, SortedSet)
       const before = z.size
       for (const [score, m] of pairs(rest)) z.set(m, Number(score))
       return z.size - before
     },
     true,
   ],
-  zcard: [1, 1, (s, [k = '']) => (s.find(k) ? s.of(k, SortedSet).size : 0)],
+  zcard: [1, 1, (s, [k = '']) => (s.find(k) ? s.getOrCreate(k, SortedSet).size : 0)],
   zincrby: [
     3,
     3,
     (s, [k = '', n, m = '']) => {
-      const z = s.of(k, SortedSet)
+      const z = s.getOrCreate(k, SortedSet)
       const sum = (z.get(m) ?? 0) + Number(n)
       z.set(m, sum)
       return String(sum)
     },
     true,
   ],
-  zrange: [3, 4, (s, args) => ranked(s, args, false)],
-  zrevrange: [3, 4, (s, args) => ranked(s, args, true)],
+  zrange: [3, 4, (s, args) => rangeByRank(s, args, false)],
+  zrevrange: [3, 4, (s, args) => rangeByRank(s, args, true)],
   zscore: [
     2,
     2,
     (s, [k = '', m = '']) => {
-      const score = s.find(k) && s.of(k, SortedSet).get(m)
+      const score = s.find(k) && s.getOrCreate(k, SortedSet).get(m)
       return score === undefined ? undefined : String(score)
     },
   ],
 }
 
-const none: ReadonlyMap<string, string> = new Map()
+const emptyHash: ReadonlyMap<string, string> = new Map()
 
-function hash(store: Store, key: string): ReadonlyMap<string, string> {
+function readHash(store: RedisStore, key: string): ReadonlyMap<string, string> {
   const value = store.find(key)?.value
-  if (value === undefined) return none
+  if (value === undefined) return emptyHash
   if (!(value instanceof Map) || value instanceof SortedSet) throw new WrongType()
   return value
 }
 
-function ranked(
-  store: Store,
+function rangeByRank(
+  store: RedisStore,
   [key = '', first = '0', last = '-1', scores]: readonly string[],
-  isDown: boolean,
+  isReversed: boolean,
 ): Reply {
   if (!store.find(key)) return []
-  const members = [...store.of(key, SortedSet)].sort(([a, x], [b, y]) => x - y || (a < b ? -1 : 1))
-  const shown = part(isDown ? members.reverse() : members, first, last)
-  return shown.flatMap(([member, score]) => (scores ? [member, String(score)] : [member]))
+  const members = [...store.getOrCreate(key, SortedSet)].sort(
+    ([a, x], [b, y]) => x - y || (a < b ? -1 : 1),
+  )
+  const selected = sliceInclusive(isReversed ? members.reverse() : members, first, last)
+  return selected.flatMap(([member, score]) => (scores ? [member, String(score)] : [member]))
 }
 
-export function isWriting(name: string): boolean {
+export function isWriteCommand(name: string): boolean {
   return commands[name.toLowerCase()]?.[3] === true
 }

@@ -2,11 +2,11 @@ import type { Task } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Process, Program } from '../../shell/process'
-import { pathOf, textAnswer } from './http'
-import { begin, Server } from './server'
+import { pathOf, textResponse } from './http'
+import { Server, simulateStartup } from './server'
 
 /** The user's description of how an unknown image behaves, from the `describeImage` lab command. */
-export interface ToldProgram {
+export interface ProgramDescription {
   readonly ports: readonly number[]
   /**
    * The HTTP responses, keyed by path. The longest path that is a prefix of the request's path
@@ -30,23 +30,23 @@ export interface ToldProgram {
 const mebibyte = 2 ** 20
 
 /** Creates a program that behaves exactly as the user described it. */
-export function describedProgram(told: ToldProgram): Program {
-  const { ports, startMicros, memoryBytes, runMicros, exitCode } = told
+export function describedProgram(description: ProgramDescription): Program {
+  const { ports, startMicros, memoryBytes, runMicros, exitCode } = description
   return function* (process) {
     const { computer } = process
-    yield* begin(process, memoryBytes / mebibyte, startMicros / 1_000)
+    yield* simulateStartup(process, memoryBytes / mebibyte, startMicros / 1_000)
     const server = new Server(process)
     for (const port of ports) {
-      const http = (request: HttpRequest) => answerOf(told, process, request, port)
+      const http = (request: HttpRequest) => respond(description, process, request, port)
       if (server.listen(port, { name: process.args[0] ?? 'server', http, talk: () => '' })) continue
       server.close()
       yield* process.errors.write(`listen tcp :${port}: bind: address already in use\n`)
       return 1
     }
-    yield* printLines(process, withVariables(told.logs, process))
-    server.endBy(['TERM', 'INT'], 0, 50)
+    yield* printLines(process, expandVariables(description.logs, process))
+    server.exitOnSignal(['TERM', 'INT'], 0, 50)
     if (runMicros !== undefined) {
-      computer.sleep(runMicros).onDone(() => server.end(exitCode))
+      computer.sleep(runMicros).onDone(() => server.exit(exitCode))
     }
     return yield* server.run()
   }
@@ -56,33 +56,35 @@ function* printLines(process: Process, text: string): Task<void> {
   if (text !== '') yield* process.print(text.endsWith('\n') ? text : `${text}\n`)
 }
 
-function answerOf(
-  { answers }: ToldProgram,
+function respond(
+  { answers }: ProgramDescription,
   process: Process,
   request: HttpRequest,
   port: number,
 ): HttpResponse {
-  const asked = pathOf(request)
+  const requestPath = pathOf(request)
   const paths = Object.keys(answers)
-  const [path] = paths.filter((one) => isWithin(asked, one)).sort((a, b) => b.length - a.length)
-  if (path === undefined && paths.length > 0) return textAnswer('404 page not found\n', 404)
+  const [path] = paths
+    .filter((one) => isWithin(requestPath, one))
+    .sort((a, b) => b.length - a.length)
+  if (path === undefined && paths.length > 0) return textResponse('404 page not found\n', 404)
   const { status, text } = answers[path ?? ''] ?? {}
   const { hostname, declared } = process.computer
-  const usual = `${declared?.image ?? ''}\n${hostname}, port ${port}\n`
-  return textAnswer(text === undefined ? usual : withVariables(text, process), status)
+  const defaultBody = `${declared?.image ?? ''}\n${hostname}, port ${port}\n`
+  return textResponse(text === undefined ? defaultBody : expandVariables(text, process), status)
 }
 
-function isWithin(asked: string, path: string): boolean {
-  return asked === path || asked.startsWith(path.endsWith('/') ? path : `${path}/`)
+function isWithin(requestPath: string, path: string): boolean {
+  return requestPath === path || requestPath.startsWith(path.endsWith('/') ? path : `${path}/`)
 }
 
 /**
  * Expands environment variables such as `$HOSTNAME` and `${HOSTNAME}`. References to unset
  * variables stay unchanged.
  */
-function withVariables(text: string, { variables }: Process): string {
+function expandVariables(text: string, { variables }: Process): string {
   return text.replace(
     /\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\})/g,
-    (whole, name?: string, braced?: string) => variables.get(name ?? braced ?? '') ?? whole,
+    (match, name?: string, braced?: string) => variables.get(name ?? braced ?? '') ?? match,
   )
 }

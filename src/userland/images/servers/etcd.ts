@@ -1,8 +1,8 @@
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Process } from '../../shell/process'
-import { jsonAnswer, pathOf, textAnswer } from './http'
-import { begin, Server } from './server'
+import { jsonResponse, pathOf, textResponse } from './http'
+import { Server, simulateStartup } from './server'
 import { isoTime } from './times'
 
 const version = '3.6.5'
@@ -19,56 +19,56 @@ export function* etcd(process: Process): Task<number> {
     )
     return 0
   }
-  const line = (msg: string, more: object = {}) =>
-    `${JSON.stringify({ level: 'info', ts: isoTime(computer.now(), 6), caller: 'embed/etcd.go:140', msg, ...more })}\n`
-  yield* begin(process, 20, 300)
+  const logLine = (msg: string, fields: object = {}) =>
+    `${JSON.stringify({ level: 'info', ts: isoTime(computer.now(), 6), caller: 'embed/etcd.go:140', msg, ...fields })}\n`
+  yield* simulateStartup(process, 20, 300)
   const entries = new Map<string, string>()
   const server = new Server(process)
   const http = (request: { path: string }) => {
     const path = pathOf({ ...request, method: 'GET', headers: {}, body: '' })
-    if (path === '/health') return jsonAnswer({ health: 'true', reason: '' })
+    if (path === '/health') return jsonResponse({ health: 'true', reason: '' })
     return path === '/version'
-      ? jsonAnswer({ etcdserver: version, etcdcluster: '3.6.0' })
-      : textAnswer('404 page not found\n', 404)
+      ? jsonResponse({ etcdserver: version, etcdcluster: '3.6.0' })
+      : textResponse('404 page not found\n', 404)
   }
-  const isFree = server.listen(2379, {
+  const isBound = server.listen(2379, {
     name: 'etcd',
     http,
     talk: ({ text }) => {
       const [verb = '', key = '', value = '', isPrefix] = JSON.parse(text) as string[]
-      const meant = [...entries]
+      const matched = [...entries]
         .filter(([name]) => (isPrefix ? name.startsWith(key) : name === key))
         .sort(([a], [b]) => (a < b ? -1 : 1))
       if (verb === 'put') entries.set(key, value)
-      if (verb === 'del') for (const [name] of meant) entries.delete(name)
-      return JSON.stringify(verb === 'put' ? [] : meant)
+      if (verb === 'del') for (const [name] of matched) entries.delete(name)
+      return JSON.stringify(verb === 'put' ? [] : matched)
     },
   })
-  if (!isFree) {
-    yield* process.errors.write(line('listen tcp 127.0.0.1:2379: bind: address already in use'))
+  if (!isBound) {
+    yield* process.errors.write(logLine('listen tcp 127.0.0.1:2379: bind: address already in use'))
     return 1
   }
   yield* process.errors.write(
-    line('ready to serve client requests') +
-      line('serving client traffic insecurely; this is strongly discouraged!', {
+    logLine('ready to serve client requests') +
+      logLine('serving client traffic insecurely; this is strongly discouraged!', {
         address: '0.0.0.0:2379',
       }),
   )
-  server.endBy(['TERM', 'INT'], 0, 50, () =>
-    server.complain(line('received signal; shutting down', { signal: 'terminated' })),
+  server.exitOnSignal(['TERM', 'INT'], 0, 50, () =>
+    server.printError(logLine('received signal; shutting down', { signal: 'terminated' })),
   )
   return yield* server.run()
 }
 
 export function* etcdctl(process: Process): Task<number> {
-  const words = process.args.slice(1).filter((arg) => !arg.startsWith('--'))
+  const positional = process.args.slice(1).filter((arg) => !arg.startsWith('--'))
   const flags = process.args.filter((arg) => arg.startsWith('--'))
-  const given =
+  const endpoints =
     flags.find((flag) => flag.startsWith('--endpoints='))?.slice(12) ??
     process.variables.get('ETCDCTL_ENDPOINTS') ??
     '127.0.0.1:2379'
-  const [host = '', port] = given.replace(/^https?:\/\//, '').split(/[:,]/)
-  const [verb = '', key = '', value = ''] = words
+  const [host = '', port] = endpoints.replace(/^https?:\/\//, '').split(/[:,]/)
+  const [verb = '', key = '', value = ''] = positional
   if (verb === 'version') {
     yield* process.print(`etcdctl version: ${version}\nAPI version: 3.6\n`)
     return 0
@@ -90,20 +90,20 @@ export function* etcdctl(process: Process): Task<number> {
   if (verb === 'put') yield* process.print('OK\n')
   else if (verb === 'del') yield* process.print(`${found.length}\n`)
   else if (verb === 'get') {
-    const isBare = flags.includes('--print-value-only')
+    const valuesOnly = flags.includes('--print-value-only')
     const keysOnly = flags.includes('--keys-only')
     yield* process.print(
       found
         .map(([name, one]) =>
-          isBare ? `${one}\n` : keysOnly ? `${name}\n\n` : `${name}\n${one}\n`,
+          valuesOnly ? `${one}\n` : keysOnly ? `${name}\n\n` : `${name}\n${one}\n`,
         )
         .join(''),
     )
   } else if (verb === 'endpoint') {
     yield* process.print(
       key === 'health'
-        ? `${given} is healthy: successfully committed proposal: took = 1.2ms\n`
-        : `${given}, 8e9e05c52164694d, ${version}, 20 kB, true, false, 2, 4, 4, \n`,
+        ? `${endpoints} is healthy: successfully committed proposal: took = 1.2ms\n`
+        : `${endpoints}, 8e9e05c52164694d, ${version}, 20 kB, true, false, 2, 4, 4, \n`,
     )
   } else if (verb === 'member')
     yield* process.print(

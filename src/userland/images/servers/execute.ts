@@ -9,7 +9,11 @@ import { noInput, outputTo } from '../../shell/streams'
  * Replaces the process with a command, like `exec "$@"` at the end of an entrypoint script. With
  * `user`, the command runs as that user.
  */
-export function* goOnAs(process: Process, args: readonly string[], user?: User): Task<number> {
+export function* replaceProcess(
+  process: Process,
+  args: readonly string[],
+  user?: User,
+): Task<number> {
   const { computer, variables, input, output, errors } = process
   const files = user ? process.files.copy(user) : process.files
   const found = findExecutable(computer, files, variables, args)
@@ -47,7 +51,7 @@ export function* runChild(process: Process, args: readonly string[]): Task<numbe
  * Runs a command as a child process, and resolves with its combined stdout and stderr and its exit
  * code.
  */
-export function captured(
+export function runAndCapture(
   process: Process,
   args: readonly string[],
 ): Future<{ readonly output: string; readonly code: number }> {

@@ -1,7 +1,7 @@
 import { bytesOf } from '../../files/bytes'
 import type { UserFiles } from '../../files/file-system'
 import type { HttpRequest, HttpResponse } from '../../net/network'
-import { goNotFound, pathOf, textAnswer } from './http'
+import { goNotFound, pathOf, textResponse } from './http'
 import { mimeType } from './mime'
 import { httpTime } from './times'
 
@@ -9,22 +9,24 @@ import { httpTime } from './times'
 export function fileServer(files: UserFiles, root: string) {
   return (request: HttpRequest): HttpResponse => {
     const path = pathOf(request)
-    const full = `${root}${path}`.replace(/\/+/g, '/')
-    if (path.endsWith('/index.html')) return textAnswer('', 301, { Location: './' })
-    const found = files.stat(full.replace(/(.)\/$/, '$1'))
-    if (!found.ok) return found.error === 'EACCES' ? textAnswer('403 Forbidden\n', 403) : goNotFound
+    const fullPath = `${root}${path}`.replace(/\/+/g, '/')
+    if (path.endsWith('/index.html')) return textResponse('', 301, { Location: './' })
+    const found = files.stat(fullPath.replace(/(.)\/$/, '$1'))
+    if (!found.ok)
+      return found.error === 'EACCES' ? textResponse('403 Forbidden\n', 403) : goNotFound
     if (found.value.type !== 'folder') {
-      const read = files.read(full)
+      const read = files.read(fullPath)
       return read.ok
-        ? fileAnswer(path, read.value, found.value.modified)
-        : textAnswer('403 Forbidden\n', 403)
+        ? fileResponse(path, read.value, found.value.modified)
+        : textResponse('403 Forbidden\n', 403)
     }
-    if (!path.endsWith('/')) return textAnswer('', 301, { Location: `${path.split('/').at(-1)}/` })
-    const index = files.read(`${full}index.html`)
-    if (index.ok) return fileAnswer('index.html', index.value, found.value.modified)
-    const listed = files.list(full)
+    if (!path.endsWith('/'))
+      return textResponse('', 301, { Location: `${path.split('/').at(-1)}/` })
+    const index = files.read(`${fullPath}index.html`)
+    if (index.ok) return fileResponse('index.html', index.value, found.value.modified)
+    const listed = files.list(fullPath)
     const names = (listed.ok ? listed.value : []).map((name) => {
-      const node = files.stat(`${full}${name}`)
+      const node = files.stat(`${fullPath}${name}`)
       return name + (node.ok && node.value.type === 'folder' ? '/' : '')
     })
     const lines = names.map((name) => `<a href="${encodeURI(name)}">${name}</a>\n`)
@@ -39,13 +41,13 @@ export function fileServer(files: UserFiles, root: string) {
   }
 }
 
-function fileAnswer(name: string, body: string, modified: number): HttpResponse {
+function fileResponse(name: string, body: string, modified: number): HttpResponse {
   const type = mimeType(name)
-  const text = type === undefined || type.startsWith('text/') ? '; charset=utf-8' : ''
+  const charset = type === undefined || type.startsWith('text/') ? '; charset=utf-8' : ''
   const headers = {
     'Accept-Ranges': 'bytes',
     'Content-Length': String(body.length),
-    'Content-Type': `${type ?? 'text/plain'}${text}`,
+    'Content-Type': `${type ?? 'text/plain'}${charset}`,
     'Last-Modified': httpTime(modified),
   }
   return { status: 200, headers, body }

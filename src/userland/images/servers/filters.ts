@@ -11,12 +11,12 @@ import { readAll } from '../../shell/streams'
  */
 export function* envsubst(process: Process): Task<number> {
   const { args, variables, input } = process
-  const wanted = args[1] === undefined ? undefined : new Set(args[1].match(/\w+/g))
+  const selected = args[1] === undefined ? undefined : new Set(args[1].match(/\w+/g))
   const text = yield* readAll(input)
   yield* process.write(
-    text.replace(/\$(?:\{(\w+)\}|(\w+))/g, (whole, a: string | undefined, b: string) => {
+    text.replace(/\$(?:\{(\w+)\}|(\w+))/g, (match, a: string | undefined, b: string) => {
       const name = a ?? b
-      return wanted && !wanted.has(name) ? whole : bytesOf(variables.get(name) ?? '')
+      return selected && !selected.has(name) ? match : bytesOf(variables.get(name) ?? '')
     }),
   )
   return 0
@@ -29,17 +29,17 @@ export function* envsubst(process: Process): Task<number> {
 export function* htpasswd(process: Process): Task<number> {
   const { args, files, computer } = process
   const flags = args.filter((arg) => /^-\w+$/.test(arg)).join('')
-  const words = args.slice(1).filter((arg) => !/^-\w+$/.test(arg))
-  const path = flags.includes('n') ? undefined : words.shift()
-  const [user, password] = words
+  const positional = args.slice(1).filter((arg) => !/^-\w+$/.test(arg))
+  const path = flags.includes('n') ? undefined : positional.shift()
+  const [user, password] = positional
   if (user === undefined || password === undefined) {
     yield* process.errors.write(
       'Usage:\n\thtpasswd [-cimB25dpsDv] [-C cost] [-r rounds] passwordfile username\n\thtpasswd -n[imB25dps] [-C cost] [-r rounds] username\n',
     )
     return 2
   }
-  const bytes = Array.from({ length: 6 }, () => String.fromCharCode(computer.random(256))).join('')
-  const line = `${user}:${hashPassword(password, encodeBase64(bytes).replaceAll('+', '.'))}\n`
+  const salt = Array.from({ length: 6 }, () => String.fromCharCode(computer.random(256))).join('')
+  const line = `${user}:${hashPassword(password, encodeBase64(salt).replaceAll('+', '.'))}\n`
   if (path === undefined) {
     yield* process.print(`${line}\n`)
     return 0

@@ -12,7 +12,7 @@ import { slashTime } from './times'
  * `switches` lists take no separate value.
  */
 export class GoFlags {
-  readonly #given = new Map<string, string>()
+  readonly #values = new Map<string, string>()
   /** The positional arguments. */
   readonly rest: string[] = []
 
@@ -22,28 +22,28 @@ export class GoFlags {
       const arg = args[i] as string
       const [, name, value] = /^--?([\w.-]+)(?:=([\s\S]*))?$/.exec(arg) ?? []
       if (name === undefined) this.rest.push(arg)
-      else if (value !== undefined) this.#given.set(name, value)
-      else if (isSwitch.has(name)) this.#given.set(name, 'true')
-      else this.#given.set(name, args[++i] ?? '')
+      else if (value !== undefined) this.#values.set(name, value)
+      else if (isSwitch.has(name)) this.#values.set(name, 'true')
+      else this.#values.set(name, args[++i] ?? '')
     }
   }
 
-  text(name: string, usual = ''): string {
-    return this.#given.get(name) ?? usual
+  text(name: string, defaultValue = ''): string {
+    return this.#values.get(name) ?? defaultValue
   }
 
   /** Returns the trailing digits of a flag's value as a number, so that `:8080` yields 8080. */
-  number(name: string, usual: number): number {
+  number(name: string, defaultValue: number): number {
     const value = Number(/\d+$/.exec(this.text(name))?.[0])
-    return Number.isNaN(value) || !this.#given.has(name) ? usual : value
+    return Number.isNaN(value) || !this.#values.has(name) ? defaultValue : value
   }
 
-  is(name: string, usual = false): boolean {
-    return this.#given.has(name) ? this.text(name) === 'true' : usual
+  boolean(name: string, defaultValue = false): boolean {
+    return this.#values.has(name) ? this.text(name) === 'true' : defaultValue
   }
 }
 
-export interface Asked {
+export interface RouteContext {
   readonly request: HttpRequest
   /** The client's IP address. */
   readonly from: string
@@ -55,43 +55,48 @@ export interface Asked {
  * in Go's `http.ServeMux`.
  */
 export type Routes = {
-  readonly [path: string]: (asked: Asked) => HttpResponse | Future<HttpResponse>
+  readonly [path: string]: (context: RouteContext) => HttpResponse | Future<HttpResponse>
 }
 
 /** Creates an HTTP handler that dispatches by path, and responds with 404 if no route matches. */
-export function routed(routes: Routes) {
-  const folders = Object.keys(routes)
+export function serveMux(routes: Routes) {
+  const subtrees = Object.keys(routes)
     .filter((path) => path.endsWith('/'))
     .sort((a, b) => b.length - a.length)
   return (request: HttpRequest, from: string) => {
     const path = pathOf(request)
-    const route = routes[path] ?? routes[folders.find((folder) => path.startsWith(folder)) ?? '']
+    const route = routes[path] ?? routes[subtrees.find((subtree) => path.startsWith(subtree)) ?? '']
     return route ? route({ request, from, path }) : goNotFound
   }
 }
 
 /** Writes a timestamped line to stderr, like Go's `log.Print`. */
 export function goLog(server: Server, text: string): void {
-  server.complain(`${slashTime(server.process.computer.now())} ${text}\n`)
+  server.printError(`${slashTime(server.process.computer.now())} ${text}\n`)
 }
 
 /** Prints Go's error for a port that is already in use, and returns exit code 1. */
-export function* bindFault(process: Process, port: number): Task<number> {
+export function* reportBindError(process: Process, port: number): Task<number> {
   const time = slashTime(process.computer.now())
   yield* process.errors.write(`${time} listen tcp :${port}: bind: address already in use\n`)
   return 1
 }
 
 /** Formats a network error as Go's `net.Dial` reports it. */
-export function dialFault(fault: NetworkError, host: string, port: number, address = host): string {
-  const place = `dial tcp ${address}:${port}`
-  if (fault === 'name') return `dial tcp: lookup ${host}: no such host`
-  if (fault === 'again') return `dial tcp: lookup ${host}: i/o timeout`
-  const why = {
+export function formatDialError(
+  error: NetworkError,
+  host: string,
+  port: number,
+  address = host,
+): string {
+  const prefix = `dial tcp ${address}:${port}`
+  if (error === 'name') return `dial tcp: lookup ${host}: no such host`
+  if (error === 'again') return `dial tcp: lookup ${host}: i/o timeout`
+  const messages = {
     refused: 'connect: connection refused',
     reset: 'read: connection reset by peer',
     unreachable: 'connect: no route to host',
     timeout: 'i/o timeout',
   }
-  return `${place}: ${why[fault]}`
+  return `${prefix}: ${messages[error]}`
 }

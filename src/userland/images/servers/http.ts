@@ -4,28 +4,28 @@ import type { HttpRequest, HttpResponse } from '../../net/network'
 type Headers = { readonly [name: string]: string }
 
 /** Matches the start of an HTML document, like Go's `http.DetectContentType`. */
-const page =
+const htmlPrefix =
   /^\s*<(!doctype html|html|head|script|iframe|h1|div|font|table|a|style|title|b|body|br|p|!--)[\s>]/i
 
-export function textAnswer(body: string, status = 200, headers: Headers = {}): HttpResponse {
-  const kind = page.test(body) ? 'html' : 'plain'
+export function textResponse(body: string, status = 200, headers: Headers = {}): HttpResponse {
+  const kind = htmlPrefix.test(body) ? 'html' : 'plain'
   const type = { 'Content-Type': `text/${kind}; charset=utf-8` }
   return { status, headers: { ...type, ...headers }, body: bytesOf(body) }
 }
 
-export function jsonAnswer(value: unknown, status = 200): HttpResponse {
+export function jsonResponse(value: unknown, status = 200): HttpResponse {
   const headers = { 'Content-Type': 'application/json' }
   return { status, headers, body: bytesOf(JSON.stringify(value)) }
 }
 
 /** The response of Go's `http.NotFound`, for a path without a handler. */
-export const goNotFound: HttpResponse = textAnswer('404 page not found\n', 404, {
+export const goNotFound: HttpResponse = textResponse('404 page not found\n', 404, {
   'X-Content-Type-Options': 'nosniff',
 })
 
 /** Returns a request's percent-decoded path, without the query string. */
 export function pathOf(request: HttpRequest): string {
-  return unescaped(request.path.split('?')[0] ?? '/')
+  return percentDecode(request.path.split('?')[0] ?? '/')
 }
 
 /** Returns the first value of each parameter in a request's form body and query string. */
@@ -37,14 +37,14 @@ export function queryOf(request: HttpRequest): Map<string, string> {
   for (const part of parts) {
     if (part === '') continue
     const [name = '', ...value] = part.split('=')
-    const key = unescaped(name.replaceAll('+', ' '))
-    if (!values.has(key)) values.set(key, unescaped(value.join('=').replaceAll('+', ' ')))
+    const key = percentDecode(name.replaceAll('+', ' '))
+    if (!values.has(key)) values.set(key, percentDecode(value.join('=').replaceAll('+', ' ')))
   }
   return values
 }
 
 /** Decodes percent-escapes such as `%20`. Invalid escapes stay unchanged. */
-function unescaped(text: string): string {
+function percentDecode(text: string): string {
   if (!text.includes('%')) return text
   return textOf(
     text.replace(/%([0-9A-Fa-f]{2})/g, (_, hex: string) =>

@@ -6,19 +6,19 @@ import type { Input } from '../../shell/streams'
  * Returns a function that reads the input's next line, without its line ending. That function
  * returns undefined at end of input.
  */
-export function lines(input: Input): () => Task<string | undefined> {
-  let rest = ''
-  let isOver = false
+export function newLineReader(input: Input): () => Task<string | undefined> {
+  let buffer = ''
+  let isEof = false
   return function* () {
-    while (!rest.includes('\n') && !isOver) {
-      const part = yield* input.read()
-      if (part === '') isOver = true
-      rest += part
+    while (!buffer.includes('\n') && !isEof) {
+      const chunk = yield* input.read()
+      if (chunk === '') isEof = true
+      buffer += chunk
     }
-    if (rest === '') return undefined
-    const end = rest.indexOf('\n')
-    const line = end < 0 ? rest : rest.slice(0, end)
-    rest = end < 0 ? '' : rest.slice(end + 1)
+    if (buffer === '') return undefined
+    const end = buffer.indexOf('\n')
+    const line = end < 0 ? buffer : buffer.slice(0, end)
+    buffer = end < 0 ? '' : buffer.slice(end + 1)
     return textOf(line.replace(/\r$/, ''))
   }
 }

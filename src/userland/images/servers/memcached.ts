@@ -1,15 +1,15 @@
 import type { Task } from '../../../sim/task'
 import type { Process } from '../../shell/process'
-import { begin, Server } from './server'
+import { Server, simulateStartup } from './server'
 
 const version = '1.6.39'
-const secondsMax = 2_592_000
+const ttlSecondsMax = 2_592_000
 
 interface Item {
   readonly flags: string
   readonly value: string
   /** The wall-clock time at which the item expires. Undefined if it never expires. */
-  readonly until: number | undefined
+  readonly expiresAt: number | undefined
 }
 
 /**
@@ -23,63 +23,69 @@ export function* memcached(process: Process): Task<number> {
     return 0
   }
   const port = Number(args[args.indexOf('-p') + 1]) || 11_211
-  yield* begin(process, 8, 20)
+  yield* simulateStartup(process, 8, 20)
   const items = new Map<string, Item>()
   /**
    * The storage command (such as `set`) that is waiting for its value on the next line, keyed by
    * session.
    */
-  const awaited = new Map<string, readonly string[]>()
+  const pendingCommands = new Map<string, readonly string[]>()
   const find = (key: string) => {
     const item = items.get(key)
-    if (item?.until !== undefined && item.until <= computer.now()) items.delete(key)
+    if (item?.expiresAt !== undefined && item.expiresAt <= computer.now()) items.delete(key)
     return items.get(key)
   }
   const server = new Server(process)
-  const isFree = server.listen(port, {
+  const isBound = server.listen(port, {
     name: 'memcached',
     talk: ({ session, text }) => {
       const line = text.replace(/\r?\n$/, '')
-      const begun = awaited.get(session)
-      if (begun) {
-        awaited.delete(session)
-        const [verb, key = '', flags = '0', time = '0'] = begun
-        const isThere = find(key) !== undefined
-        if ((verb === 'add' && isThere) || (verb === 'replace' && !isThere)) return 'NOT_STORED\r\n'
-        const left = Math.min(Number(time), secondsMax)
+      const pending = pendingCommands.get(session)
+      if (pending) {
+        pendingCommands.delete(session)
+        const [verb, key = '', flags = '0', time = '0'] = pending
+        const exists = find(key) !== undefined
+        if ((verb === 'add' && exists) || (verb === 'replace' && !exists)) return 'NOT_STORED\r\n'
+        const ttlSeconds = Math.min(Number(time), ttlSecondsMax)
         items.set(key, {
           flags,
           value: line,
-          until: left > 0 ? computer.now() + left * 1_000_000 : undefined,
+          expiresAt: ttlSeconds > 0 ? computer.now() + ttlSeconds * 1_000_000 : undefined,
         })
         return 'STORED\r\n'
       }
-      return answer(line, { items, find, expect: (words) => void awaited.set(session, words) })
+      return runCommand(line, {
+        items,
+        find,
+        awaitValue: (tokens) => void pendingCommands.set(session, tokens),
+      })
     },
   })
-  if (!isFree) {
+  if (!isBound) {
     yield* process.errors.write(
       'bind(): Address already in use\nfailed to listen on TCP port 11211: Address already in use\n',
     )
     return 71
   }
-  server.endBy(['TERM', 'INT'], 0, 10, () => server.complain('Signal handled: Terminated.\n'))
+  server.exitOnSignal(['TERM', 'INT'], 0, 10, () =>
+    server.printError('Signal handled: Terminated.\n'),
+  )
   return yield* server.run()
 }
 
-interface Cache {
+interface CommandContext {
   readonly items: Map<string, Item>
   readonly find: (key: string) => Item | undefined
-  readonly expect: (words: readonly string[]) => void
+  readonly awaitValue: (tokens: readonly string[]) => void
 }
 
-function answer(line: string, { items, find, expect }: Cache): string {
-  const words = line.split(/\s+/)
-  const [verb, key = '', by] = words
+function runCommand(line: string, { items, find, awaitValue }: CommandContext): string {
+  const tokens = line.split(/\s+/)
+  const [verb, key = '', delta] = tokens
   switch (verb) {
     case 'get':
     case 'gets': {
-      const found = words.slice(1).flatMap((name) => {
+      const found = tokens.slice(1).flatMap((name) => {
         const item = find(name)
         return item ? `VALUE ${name} ${item.flags} ${item.value.length}\r\n${item.value}\r\n` : []
       })
@@ -88,8 +94,8 @@ function answer(line: string, { items, find, expect }: Cache): string {
     case 'set':
     case 'add':
     case 'replace':
-      if (words.length < 5) return 'ERROR\r\n'
-      expect(words)
+      if (tokens.length < 5) return 'ERROR\r\n'
+      awaitValue(tokens)
       return ''
     case 'delete':
       return items.delete(key) ? 'DELETED\r\n' : 'NOT_FOUND\r\n'
@@ -98,7 +104,7 @@ function answer(line: string, { items, find, expect }: Cache): string {
       const item = find(key)
       if (!item) return 'NOT_FOUND\r\n'
       const value = String(
-        Math.max(0, Number(item.value) + Number(by) * (verb === 'incr' ? 1 : -1)),
+        Math.max(0, Number(item.value) + Number(delta) * (verb === 'incr' ? 1 : -1)),
       )
       items.set(key, { ...item, value })
       return `${value}\r\n`

@@ -1,4 +1,4 @@
-const types: { readonly [ending: string]: string } = {
+const types: { readonly [extension: string]: string } = {
   css: 'text/css',
   csv: 'text/csv',
   gif: 'image/gif',

@@ -1,10 +1,10 @@
 import type { PortService } from '../../net/network'
 import type { Process, Program } from '../../shell/process'
-import { bindFault } from './go'
-import { textAnswer } from './http'
-import { begin, Server } from './server'
+import { reportBindError } from './go'
+import { textResponse } from './http'
+import { Server, simulateStartup } from './server'
 
-export interface PlainServer {
+export interface PlainServerOptions {
   readonly name: string
   readonly ports: readonly number[]
   readonly memoryMiB?: number
@@ -14,12 +14,12 @@ export interface PlainServer {
   /**
    * The files that the server requires, each with the error that it prints if the file is missing.
    */
-  readonly needs?: readonly (readonly [path: string, text: string])[]
+  readonly requiredFiles?: readonly (readonly [path: string, text: string])[]
   /**
    * The environment variables that the server requires, each with the error that it prints if the
    * variable is unset.
    */
-  readonly wants?: readonly (readonly [name: string, text: string])[]
+  readonly requiredVariables?: readonly (readonly [name: string, text: string])[]
   /** The exit code after a termination signal. Defaults to 0. */
   readonly exitCode?: number
   /**
@@ -33,27 +33,40 @@ export interface PlainServer {
  * Creates a placeholder server that is defined only by its ports, its messages and its startup
  * requirements.
  */
-export function plainServer(about: PlainServer): Program {
-  const { name, ports, memoryMiB = 20, startMillis = 200, started, needs = [], wants = [] } = about
+export function plainServer(options: PlainServerOptions): Program {
+  const {
+    name,
+    ports,
+    memoryMiB = 20,
+    startMillis = 200,
+    started,
+    requiredFiles = [],
+    requiredVariables = [],
+  } = options
   return function* (process) {
     const { files, variables } = process
-    yield* begin(process, memoryMiB, startMillis)
-    const lack =
-      needs.find(([path]) => !files.exists(path)) ??
-      wants.find(([variable]) => !variables.get(variable) && !variables.get(`${variable}_FILE`))
-    if (lack) {
-      yield* process.errors.write(lack[1])
+    yield* simulateStartup(process, memoryMiB, startMillis)
+    const missing =
+      requiredFiles.find(([path]) => !files.exists(path)) ??
+      requiredVariables.find(
+        ([variable]) => !variables.get(variable) && !variables.get(`${variable}_FILE`),
+      )
+    if (missing) {
+      yield* process.errors.write(missing[1])
       return 1
     }
     const server = new Server(process)
-    const service = about.service?.(process) ?? { http: () => textAnswer('', 404), talk: () => '' }
+    const service = options.service?.(process) ?? {
+      http: () => textResponse('', 404),
+      talk: () => '',
+    }
     for (const port of ports) {
       if (server.listen(port, { name, ...service })) continue
       server.close()
-      return yield* bindFault(process, port)
+      return yield* reportBindError(process, port)
     }
     if (started) yield* process.errors.write(started)
-    server.endBy(['TERM', 'INT', 'QUIT', 'USR1'], about.exitCode ?? 0, 100)
+    server.exitOnSignal(['TERM', 'INT', 'QUIT', 'USR1'], options.exitCode ?? 0, 100)
     return yield* server.run()
   }
 }

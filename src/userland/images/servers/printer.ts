@@ -1,12 +1,12 @@
 import type { Program } from '../../shell/process'
-import { guess, toldName } from './guess'
+import { describedProgramName, guess } from './guess'
 
 /**
  * Creates a tool that can only print its version. For other arguments it reports that it is not
  * simulated. With `runsPrograms`, as for `java`, it guesses the behavior of the program that it was
  * asked to run.
  */
-export function printer(version: string, runs = false): Program {
+export function versionOnlyTool(version: string, runsPrograms = false): Program {
   return function* (process) {
     const [, first] = process.args
     if (first === undefined && !process.terminal) return 0
@@ -14,7 +14,7 @@ export function printer(version: string, runs = false): Program {
       yield* process.print(version)
       return 0
     }
-    if (runs || process.computer.program(toldName)) return yield* guess(process)
+    if (runsPrograms || process.computer.program(describedProgramName)) return yield* guess(process)
     const name = process.args[0]?.split('/').at(-1)
     yield* process.errors.write(`${name}: simulated: what this tool does is not known here\n`)
     return 0

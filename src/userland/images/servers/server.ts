@@ -5,7 +5,7 @@ import type { PortService, Transport } from '../../net/network'
 import type { Process } from '../../shell/process'
 import type { Signal } from '../../shell/signals'
 
-type Event =
+type ServerEvent =
   | { readonly kind: 'print' | 'complain'; readonly bytes: Bytes }
   | { readonly kind: 'end'; readonly code: number }
   | { readonly kind: 'do'; readonly work: () => Task<void> }
@@ -16,7 +16,7 @@ type Event =
  */
 export class Server {
   readonly process: Process
-  readonly #events = new Channel<Event>()
+  readonly #events = new Channel<ServerEvent>()
   readonly #ports: { readonly port: number; readonly protocol: Transport | undefined }[] = []
 
   constructor(process: Process) {
@@ -35,7 +35,7 @@ export class Server {
     this.#events.send({ kind: 'print', bytes: bytesOf(text) })
   }
 
-  complain(text: string): void {
+  printError(text: string): void {
     this.#events.send({ kind: 'complain', bytes: bytesOf(text) })
   }
 
@@ -43,11 +43,11 @@ export class Server {
    * Queues work that takes time. Queued work runs sequentially in the main loop, outside the
    * request handlers.
    */
-  do(work: () => Task<void>): void {
+  enqueue(work: () => Task<void>): void {
     this.#events.send({ kind: 'do', work })
   }
 
-  end(code: number): void {
+  exit(code: number): void {
     this.#events.send({ kind: 'end', code })
   }
 
@@ -55,14 +55,19 @@ export class Server {
    * Makes the server exit with `code` when it receives one of the signals, after a shutdown delay
    * of `afterMillis`.
    */
-  endBy(signals: readonly Signal[], code: number, afterMillis = 0, tell?: () => void): void {
+  exitOnSignal(
+    signals: readonly Signal[],
+    code: number,
+    afterMillis = 0,
+    onSignal?: () => void,
+  ): void {
     for (const signal of signals) {
       this.process.handle(signal, () => {
-        tell?.()
-        if (afterMillis === 0) this.end(code)
+        onSignal?.()
+        if (afterMillis === 0) this.exit(code)
         else {
           const { computer } = this.process
-          computer.sleep(millis(afterMillis)).onDone(() => this.end(code))
+          computer.sleep(millis(afterMillis)).onDone(() => this.exit(code))
         }
       })
     }
@@ -97,7 +102,11 @@ export class Server {
  * Simulates a program's startup: charges its memory to the container and waits for its startup
  * time.
  */
-export function* begin(process: Process, memoryMiB: number, startMillis: number): Task<void> {
+export function* simulateStartup(
+  process: Process,
+  memoryMiB: number,
+  startMillis: number,
+): Task<void> {
   process.computer.chargeMemory(memoryMiB * 1_048_576)
   yield* wait(process.computer.sleep(millis(startMillis)))
 }

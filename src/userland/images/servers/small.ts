@@ -1,16 +1,16 @@
 import type { Task } from '../../../sim/task'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Process, Program } from '../../shell/process'
-import { bindFault, GoFlags } from './go'
-import { clientPort, textAnswer } from './http'
-import { begin, Server } from './server'
+import { GoFlags, reportBindError } from './go'
+import { clientPort, textResponse } from './http'
+import { Server, simulateStartup } from './server'
 import { slashTime } from './times'
 
 /** The Kubernetes `pause` binary: sleeps until it receives SIGINT or SIGTERM. */
 export function* pauseProgram(process: Process): Task<number> {
   const server = new Server(process)
-  server.endBy(['INT', 'TERM'], 0, 0, () =>
-    server.complain('Shutting down, got signal: Terminated\n'),
+  server.exitOnSignal(['INT', 'TERM'], 0, 0, () =>
+    server.printError('Shutting down, got signal: Terminated\n'),
   )
   return yield* server.run()
 }
@@ -19,7 +19,7 @@ export function* pauseProgram(process: Process): Task<number> {
  * The request and the server's details, from which a `textServer` builds its response and its log
  * line.
  */
-export interface Visit {
+export interface TextServerContext {
   readonly hostname: string
   readonly address: string
   readonly port: number
@@ -29,7 +29,7 @@ export interface Visit {
   readonly flags: GoFlags
 }
 
-export interface TextServer {
+export interface TextServerOptions {
   readonly port: number
   /**
    * The name of a flag that overrides the default port. It takes precedence over the environment
@@ -38,7 +38,7 @@ export interface TextServer {
   readonly portFlag?: string
   readonly portVariable?: string
   /** Returns the response body, or a complete response. */
-  readonly text: (visit: Visit) => string | HttpResponse
+  readonly text: (context: TextServerContext) => string | HttpResponse
   /** The `Content-Type` of a body that `text` returns. By default it is detected from the body. */
   readonly type?: string
   /**
@@ -46,7 +46,7 @@ export interface TextServer {
    */
   readonly started?: string
   /** Formats the access log line for a request, without the timestamp. */
-  readonly access?: (visit: Visit) => string
+  readonly access?: (context: TextServerContext) => string
   readonly memoryMiB?: number
   readonly startMillis?: number
   /**
@@ -60,35 +60,36 @@ export interface TextServer {
  * Creates an HTTP server with a single handler for all paths, which is enough for most sample
  * images.
  */
-export function textServer(about: TextServer): Program {
+export function textServer(options: TextServerOptions): Program {
   return function* (process) {
     const { computer, variables } = process
     const flags = new GoFlags(process.args.slice(1))
-    const given = about.portVariable ? Number(variables.get(about.portVariable)) : 0
-    const port = about.portFlag
-      ? flags.number(about.portFlag, given || about.port)
-      : given || about.port
-    yield* begin(process, about.memoryMiB ?? 4, about.startMillis ?? 20)
+    const envPort = options.portVariable ? Number(variables.get(options.portVariable)) : 0
+    const port = options.portFlag
+      ? flags.number(options.portFlag, envPort || options.port)
+      : envPort || options.port
+    yield* simulateStartup(process, options.memoryMiB ?? 4, options.startMillis ?? 20)
     const server = new Server(process)
     const { hostname, network } = computer
     const time = () => slashTime(computer.now())
     const http = (request: HttpRequest, from: string) => {
-      const visit = { hostname, address: network.address, port, from, request, variables, flags }
-      if (about.access) server.complain(`${time()} ${about.access(visit)}\n`)
-      const text = about.text(visit)
-      const type: { [name: string]: string } = about.type ? { 'Content-Type': about.type } : {}
-      return typeof text === 'string' ? textAnswer(text, 200, type) : text
+      const context = { hostname, address: network.address, port, from, request, variables, flags }
+      if (options.access) server.printError(`${time()} ${options.access(context)}\n`)
+      const text = options.text(context)
+      const type: { [name: string]: string } = options.type ? { 'Content-Type': options.type } : {}
+      return typeof text === 'string' ? textResponse(text, 200, type) : text
     }
-    if (!server.listen(port, { name: 'server', http })) return yield* bindFault(process, port)
-    if (about.started) server.complain(`${time()} ${about.started.replace('PORT', String(port))}\n`)
+    if (!server.listen(port, { name: 'server', http })) return yield* reportBindError(process, port)
+    if (options.started)
+      server.printError(`${time()} ${options.started.replace('PORT', String(port))}\n`)
     // Go's runtime installs its own handlers, so SIGTERM and SIGINT terminate the program even as
     // PID 1.
-    server.endBy(['TERM', 'INT'], about.isGraceful ? 0 : 2, 5)
+    server.exitOnSignal(['TERM', 'INT'], options.isGraceful ? 0 : 2, 5)
     return yield* server.run()
   }
 }
 
 /** Returns the client's address with a made-up port, such as `10.0.0.1:43210`. */
-export function remote({ from, request }: Visit): string {
+export function remoteAddress({ from, request }: TextServerContext): string {
   return `${from}:${clientPort(from, request.path.length)}`
 }

@@ -11,7 +11,7 @@ export function writeLog(server: Server, path: string, text: string): void {
   const node = found.ok ? found.value.node : undefined
   const target = node?.type === 'link' ? node.target : path
   if (/^\/(dev\/stdout|proc\/(self|1)\/fd\/1)$/.test(target)) server.print(text)
-  else if (/^\/(dev\/stderr|proc\/(self|1)\/fd\/2)$/.test(target)) server.complain(text)
+  else if (/^\/(dev\/stderr|proc\/(self|1)\/fd\/2)$/.test(target)) server.printError(text)
   else {
     const opened = files.open(path, 'append')
     if (opened.ok) opened.value.write(bytesOf(text))

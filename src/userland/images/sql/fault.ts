@@ -2,7 +2,7 @@
  * The reason why a SQL statement failed. Each client formats it as its own database's error
  * message.
  */
-export type Cause =
+export type SqlErrorReason =
   | { readonly kind: 'syntax'; readonly near: string; readonly rest: string; readonly at: number }
   | { readonly kind: 'no table' | 'no column'; readonly name: string; readonly at: number }
   | { readonly kind: 'no table to drop' | 'table exists'; readonly name: string }
@@ -17,15 +17,15 @@ export type Cause =
     }
   | { readonly kind: 'other'; readonly text: string }
 
-export class SqlFault extends Error {
-  readonly reason: Cause
+export class SqlError extends Error {
+  readonly reason: SqlErrorReason
 
-  constructor(reason: Cause) {
+  constructor(reason: SqlErrorReason) {
     super(reason.kind)
     this.reason = reason
   }
 }
 
-export function refuse(reason: Cause): never {
-  throw new SqlFault(reason)
+export function throwSqlError(reason: SqlErrorReason): never {
+  throw new SqlError(reason)
 }

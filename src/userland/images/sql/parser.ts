@@ -1,11 +1,11 @@
-import { refuse } from './fault'
+import { throwSqlError } from './fault'
 import { type Token, tokensOf } from './tokens'
 
 /** A cursor over the tokens of one SQL statement. */
-export class Parser {
+export class SqlParser {
   readonly sql: string
   readonly #tokens: readonly Token[]
-  #at = 0
+  #position = 0
 
   constructor(sql: string, isAnsi: boolean) {
     this.sql = sql
@@ -13,44 +13,44 @@ export class Parser {
   }
 
   get peek(): Token {
-    return this.#tokens[this.#at] as Token
+    return this.#tokens[this.#position] as Token
   }
 
   next(): Token {
     const token = this.peek
-    if (token.kind !== 'end') this.#at++
+    if (token.kind !== 'end') this.#position++
     return token
   }
 
   /**
    * Consumes the keywords or symbols if all of them come next, in order. Returns whether they did.
    */
-  take(...words: readonly string[]): boolean {
-    const isNext = words.every((word, i) => {
-      const token = this.#tokens[this.#at + i]
-      return token !== undefined && token.text === word && token.kind !== 'text'
+  take(...keywords: readonly string[]): boolean {
+    const isNext = keywords.every((keyword, i) => {
+      const token = this.#tokens[this.#position + i]
+      return token !== undefined && token.text === keyword && token.kind !== 'text'
     })
-    if (isNext) this.#at += words.length
+    if (isNext) this.#position += keywords.length
     return isNext
   }
 
-  expect(...words: readonly string[]): void {
-    for (const word of words) if (!this.take(word)) this.fault(this.peek)
+  expect(...keywords: readonly string[]): void {
+    for (const keyword of keywords) if (!this.take(keyword)) this.throwSyntaxError(this.peek)
   }
 
   name(): string {
     const token = this.next()
-    return token.kind === 'word' ? token.text : this.fault(token)
+    return token.kind === 'word' ? token.text : this.throwSyntaxError(token)
   }
 
-  list<T>(read: () => T): readonly T[] {
-    const items = [read()]
-    while (this.take(',')) items.push(read())
+  list<T>(parseItem: () => T): readonly T[] {
+    const items = [parseItem()]
+    while (this.take(',')) items.push(parseItem())
     return items
   }
 
-  fault({ raw, at }: Token): never {
-    return refuse({ kind: 'syntax', near: raw, rest: this.sql.slice(at), at })
+  throwSyntaxError({ raw, at }: Token): never {
+    return throwSqlError({ kind: 'syntax', near: raw, rest: this.sql.slice(at), at })
   }
 
   /**

@@ -1,4 +1,4 @@
-import type { Parser } from './parser'
+import type { SqlParser } from './parser'
 import type { Result, Table } from './tables'
 import {
   compare,
@@ -9,7 +9,7 @@ import {
   type Value,
 } from './values'
 
-type Find = (name: string, at: number) => Table
+type TableLookup = (name: string, at: number) => Table
 
 interface Field {
   /**
@@ -20,29 +20,31 @@ interface Field {
   readonly value: Expression
 }
 
-const ends = ['from', 'where', 'group', 'order', 'limit', 'offset', 'having', 'union']
+const clauseKeywords = ['from', 'where', 'group', 'order', 'limit', 'offset', 'having', 'union']
 
 /** Parses and executes a `SELECT`, with joins, `GROUP BY`, `HAVING`, `ORDER BY` and `LIMIT`. */
-export function select(about: Surroundings, parser: Parser, find: Find): Result {
+export function select(context: Surroundings, parser: SqlParser, findTable: TableLookup): Result {
   const isDistinct = parser.take('distinct')
-  const expressions = new Expressions(parser, about)
-  const wanted = parser.list(() => readField(parser, expressions))
+  const expressions = new Expressions(parser, context)
+  const selectList = parser.list(() => parseField(parser, expressions))
   const source = parser.take('from')
-    ? readSource(parser, about, find)
+    ? parseFrom(parser, context, findTable)
     : { names: [], rows: [new Map()] }
   let rows: readonly Row[] = source.rows
   if (parser.take('where')) {
-    const test = new Expressions(parser, about).read()
+    const test = new Expressions(parser, context).read()
     rows = rows.filter((row) => Boolean(test(row, [])))
   }
   const keys = parser.take('group', 'by')
-    ? parser.list(() => new Expressions(parser, about).read())
+    ? parser.list(() => new Expressions(parser, context).read())
     : []
-  const fields = wanted.flatMap((field) => (field === '*' ? allOf(source.names) : field))
-  const groups = groupsOf(rows, keys, expressions.hasAggregate)
-  const having = parser.take('having') ? new Expressions(parser, about).read() : undefined
-  const kept = having ? groups.filter((group) => having(group[0] ?? new Map(), group)) : groups
-  let output = kept.map((group) => {
+  const fields = selectList.flatMap((field) => (field === '*' ? expandStar(source.names) : field))
+  const groups = groupRows(rows, keys, expressions.hasAggregate)
+  const having = parser.take('having') ? new Expressions(parser, context).read() : undefined
+  const matchingGroups = having
+    ? groups.filter((group) => having(group[0] ?? new Map(), group))
+    : groups
+  let output = matchingGroups.map((group) => {
     const row = group[0] ?? new Map<string, Value>()
     const values = fields.map(({ value }) => value(row, group))
     // `ORDER BY` can refer to the aliases in the select list.
@@ -55,18 +57,18 @@ export function select(about: Surroundings, parser: Parser, find: Find): Result 
   if (parser.take('order', 'by')) {
     const orders = parser.list(() => {
       const { kind, text } = parser.peek
-      const value = new Expressions(parser, about).read()
-      const isDown = parser.take('desc')
+      const value = new Expressions(parser, context).read()
+      const isDescending = parser.take('desc')
       parser.take('asc')
-      return { value, isDown, place: kind === 'number' ? Number(text) : 0 }
+      return { value, isDown: isDescending, place: kind === 'number' ? Number(text) : 0 }
     })
     output = output.toSorted((a, b) => {
-      for (const { value, isDown, place } of orders) {
+      for (const { value, isDown: isDescending, place: position } of orders) {
         const [x, y] = [a, b].map(
-          (one) => (place > 0 ? one.values[place - 1] : value(one.seen, one.group)) ?? null,
+          (one) => (position > 0 ? one.values[position - 1] : value(one.seen, one.group)) ?? null,
         )
         const order = compare(x as Value, y as Value)
-        if (order !== 0) return isDown ? -order : order
+        if (order !== 0) return isDescending ? -order : order
       }
       return 0
     })
@@ -79,35 +81,37 @@ export function select(about: Surroundings, parser: Parser, find: Find): Result 
   const limit = parser.take('limit') ? Number(parser.next().text) : values.length
   const offset = parser.take('offset') ? Number(parser.next().text) : 0
   parser.take(';')
-  if (parser.peek.kind !== 'end') parser.fault(parser.peek)
-  const shown = values.slice(offset, offset + limit)
+  if (parser.peek.kind !== 'end') parser.throwSyntaxError(parser.peek)
+  const resultRows = values.slice(offset, offset + limit)
   return {
-    tag: `SELECT ${shown.length}`,
+    tag: `SELECT ${resultRows.length}`,
     changed: 0,
     columns: fields.map(({ name }) => name),
-    rows: shown,
+    rows: resultRows,
   }
 }
 
-function readField(parser: Parser, expressions: Expressions): Field | '*' {
+function parseField(parser: SqlParser, expressions: Expressions): Field | '*' {
   if (parser.take('*') || /\.\*$/.test(parser.peek.text)) {
     if (/\.\*$/.test(parser.peek.text)) parser.next()
     return '*'
   }
   const first = parser.peek
   const value = expressions.read()
-  const written = parser.sql.slice(first.at, parser.peek.at).trim()
-  const isName = first.kind === 'word' && /^[\w.]+$/.test(written)
-  const called = /^(\w+)\s*\(/.exec(written)?.[1]?.toLowerCase()
-  const usual = isName ? (first.text.split('.').at(-1) as string) : (called ?? '?column?')
-  const isNamed =
-    parser.take('as') || (parser.peek.kind === 'word' && !ends.includes(parser.peek.text))
+  const sourceText = parser.sql.slice(first.at, parser.peek.at).trim()
+  const isColumnName = first.kind === 'word' && /^[\w.]+$/.test(sourceText)
+  const functionName = /^(\w+)\s*\(/.exec(sourceText)?.[1]?.toLowerCase()
+  const defaultName = isColumnName
+    ? (first.text.split('.').at(-1) as string)
+    : (functionName ?? '?column?')
+  const hasAlias =
+    parser.take('as') || (parser.peek.kind === 'word' && !clauseKeywords.includes(parser.peek.text))
   return {
-    name: isNamed
+    name: hasAlias
       ? parser.next().text
-      : usual === '?column?' || called
-        ? `${usual}\0${written}`
-        : usual,
+      : defaultName === '?column?' || functionName
+        ? `${defaultName}\0${sourceText}`
+        : defaultName,
     value,
   }
 }
@@ -117,16 +121,16 @@ interface Source {
   readonly rows: readonly Row[]
 }
 
-function readTable(parser: Parser, find: Find): Source {
+function parseTable(parser: SqlParser, findTable: TableLookup): Source {
   const { at } = parser.peek
   const name = parser.name()
-  const table = find(name, at)
-  const isNamed =
+  const table = findTable(name, at)
+  const hasAlias =
     parser.take('as') ||
     (parser.peek.kind === 'word' &&
       !/^(join|inner|left|on|cross)$/.test(parser.peek.text) &&
-      !ends.includes(parser.peek.text))
-  const alias = isNamed ? parser.name() : (name.split('.').at(-1) as string)
+      !clauseKeywords.includes(parser.peek.text))
+  const alias = hasAlias ? parser.name() : (name.split('.').at(-1) as string)
   const rows = table.rows.map((row) => {
     const entries = table.columns.flatMap((column, i): [string, Value][] => {
       const value = row[i] ?? null
@@ -140,16 +144,16 @@ function readTable(parser: Parser, find: Find): Source {
   return { names: table.columns.map((column) => `${alias}.${column.name}`), rows }
 }
 
-function readSource(parser: Parser, about: Surroundings, find: Find): Source {
-  let source = readTable(parser, find)
+function parseFrom(parser: SqlParser, context: Surroundings, findTable: TableLookup): Source {
+  let source = parseTable(parser, findTable)
   for (;;) {
     const isLeft = parser.take('left')
     if (isLeft) parser.take('outer')
     else parser.take('inner')
     const isCross = parser.take(',')
     if (!isCross && !parser.take('join')) return source
-    const other = readTable(parser, find)
-    const test = parser.take('on') ? new Expressions(parser, about).read() : () => true
+    const other = parseTable(parser, findTable)
+    const test = parser.take('on') ? new Expressions(parser, context).read() : () => true
     const empty: Row = new Map(
       other.names.flatMap((name) => [
         [name, null],
@@ -159,14 +163,14 @@ function readSource(parser: Parser, about: Surroundings, find: Find): Source {
     const rows = source.rows.flatMap((row) => {
       const joined = other.rows
         .map((second) => new Map([...second, ...row]))
-        .filter((both) => test(both, []))
+        .filter((combined) => test(combined, []))
       return joined.length === 0 && isLeft ? [new Map([...empty, ...row])] : joined
     })
     source = { names: [...source.names, ...other.names], rows }
   }
 }
 
-function allOf(names: readonly string[]): readonly Field[] {
+function expandStar(names: readonly string[]): readonly Field[] {
   return names.map((name) => ({
     name: name.split('.')[1] as string,
     value: (row) => row.get(name) ?? null,
@@ -177,7 +181,7 @@ function allOf(names: readonly string[]): readonly Field[] {
  * Groups rows by the `GROUP BY` keys. Without keys, each row is its own group, unless an aggregate
  * function makes all rows one group.
  */
-function groupsOf(
+function groupRows(
   rows: readonly Row[],
   keys: readonly Expression[],
   hasAggregate: boolean,

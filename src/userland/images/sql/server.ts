@@ -1,15 +1,15 @@
 import { bytesOf, textOf } from '../../files/bytes'
 import type { Process } from '../../shell/process'
 import { plainTime } from '../servers/times'
-import { execute, type Session } from './engine'
-import { type Cause, SqlFault } from './fault'
+import { execute, type SqlSession } from './engine'
+import { SqlError, type SqlErrorReason } from './fault'
 import { type Databases, dump, newDatabase, type Result, restore } from './tables'
 import { statementsOf } from './tokens'
 
 /**
  * A SQL client's request, sent as JSON: the credentials, the database and the statements to run.
  */
-export interface SqlQuestion {
+export interface SqlRequest {
   readonly user: string
   readonly password: string | undefined
   readonly database: string
@@ -17,10 +17,10 @@ export interface SqlQuestion {
 }
 
 /** A SQL server's response: the result of each statement, up to the first that fails. */
-export interface SqlAnswer {
+export interface SqlResponse {
   readonly results: readonly Result[]
   /** The reason why a statement failed. Undefined if all statements succeeded. */
-  readonly fault?: Cause
+  readonly fault?: SqlErrorReason
   /** The text of the statement that failed. `line` is its line number in the request. */
   readonly statement?: string
   readonly line?: number
@@ -43,26 +43,26 @@ export class SqlData {
   constructor(
     process: Process,
     file: string,
-    about: { isMysql: boolean; version: string; names: readonly string[] },
+    options: { isMysql: boolean; version: string; names: readonly string[] },
   ) {
     this.#process = process
     this.#file = file
-    this.#isMysql = about.isMysql
-    this.#version = about.version
+    this.#isMysql = options.isMysql
+    this.#version = options.version
     const read = process.files.read(file)
     this.databases =
       read.ok && read.value !== ''
         ? restore(textOf(read.value))
-        : new Map(about.names.map((name) => [name, newDatabase()]))
+        : new Map(options.names.map((name) => [name, newDatabase()]))
   }
 
   save(): void {
     this.#process.files.write(this.#file, bytesOf(dump(this.databases)))
   }
 
-  run({ user, database, sql }: Omit<SqlQuestion, 'password'>): SqlAnswer {
+  run({ user, database, sql }: Omit<SqlRequest, 'password'>): SqlResponse {
     const { computer } = this.#process
-    const session: Session = {
+    const session: SqlSession = {
       user,
       database,
       databases: this.databases,
@@ -71,15 +71,15 @@ export class SqlData {
       now: () => plainTime(computer.now()),
     }
     const results: Result[] = []
-    let at = 0
+    let offset = 0
     for (const statement of statementsOf(sql)) {
-      at = sql.indexOf(statement, at)
+      offset = sql.indexOf(statement, offset)
       try {
         results.push(execute(session, statement))
-      } catch (fault) {
-        if (!(fault instanceof SqlFault)) throw fault
-        const line = sql.slice(0, at).split('\n').length
-        return { results, fault: fault.reason, statement, line, database: session.database }
+      } catch (error) {
+        if (!(error instanceof SqlError)) throw error
+        const line = sql.slice(0, offset).split('\n').length
+        return { results, fault: error.reason, statement, line, database: session.database }
       }
     }
     if (results.some(({ tag }) => !/^(SELECT|SHOW|DESCRIBE)/.test(tag))) this.save()

@@ -39,7 +39,7 @@ export function newDatabase(): Map<string, Table> {
 }
 
 export function dump(databases: Databases): string {
-  const plain = [...databases].map(([name, tables]) => [
+  const serialized = [...databases].map(([name, tables]) => [
     name,
     [...tables.values()].map((table) => ({
       ...table,
@@ -49,25 +49,25 @@ export function dump(databases: Databases): string {
       }),
     })),
   ])
-  return JSON.stringify(plain)
+  return JSON.stringify(serialized)
 }
 
-type Kept = readonly [
+type SerializedDatabase = readonly [
   string,
   readonly (Omit<Table, 'columns'> & { columns: (Column & { value?: Value })[] })[],
 ]
 
 export function restore(text: string): Databases {
-  const plain = JSON.parse(text) as readonly Kept[]
+  const serialized = JSON.parse(text) as readonly SerializedDatabase[]
   return new Map(
-    plain.map(([name, tables]) => {
-      const own = tables.map((table): [string, Table] => {
+    serialized.map(([name, tables]) => {
+      const entries = tables.map((table): [string, Table] => {
         const columns = table.columns.map(({ value, ...column }) =>
           value === undefined ? column : { ...column, initial: () => value },
         )
         return [table.name, { ...table, columns }]
       })
-      return [name, new Map(own)]
+      return [name, new Map(entries)]
     }),
   )
 }

@@ -1,6 +1,6 @@
 import { likeMatcher } from '../../regex/glob'
-import { refuse } from './fault'
-import type { Parser } from './parser'
+import { throwSqlError } from './fault'
+import type { SqlParser } from './parser'
 
 export type Value = string | number | boolean | null
 
@@ -99,12 +99,12 @@ const comparisons: { readonly [sign: string]: (order: number) => boolean } = {
 
 /** A recursive descent parser for SQL expressions, with one method for each precedence level. */
 export class Expressions {
-  readonly #parser: Parser
+  readonly #parser: SqlParser
   readonly #about: Surroundings
   /** Whether any parsed expression contains an aggregate function. */
   hasAggregate = false
 
-  constructor(parser: Parser, about: Surroundings) {
+  constructor(parser: SqlParser, about: Surroundings) {
     this.#parser = parser
     this.#about = about
   }
@@ -204,7 +204,9 @@ export class Expressions {
         const [x, y] = [Number(a(row, group)), Number(b(row, group))]
         if (sign === '*') return x * y
         if (y === 0)
-          return this.#about.isMysql ? null : refuse({ kind: 'other', text: 'division by zero' })
+          return this.#about.isMysql
+            ? null
+            : throwSqlError({ kind: 'other', text: 'division by zero' })
         if (sign === '%') return x % y
         const isWhole = Number.isInteger(x) && Number.isInteger(y) && !this.#about.isMysql
         return isWhole ? Math.trunc(x / y) : x / y
@@ -226,7 +228,7 @@ export class Expressions {
     return value
   }
 
-  #plain(token: Parser['peek']): Expression {
+  #plain(token: SqlParser['peek']): Expression {
     const parser = this.#parser
     const { kind, text: name, at } = token
     if (kind === 'text') return () => name
@@ -245,7 +247,7 @@ export class Expressions {
       return () =>
         variable === 'version' ? this.#about.version : variable === 'hostname' ? 'localhost' : ''
     }
-    if (kind !== 'word') return parser.fault(token)
+    if (kind !== 'word') return parser.throwSyntaxError(token)
     if (name === 'null' || name === 'default') return () => null
     if (name === 'true' || name === 'false') return () => name === 'true'
     const constant = Object.hasOwn(constants, name) ? constants[name] : undefined
@@ -255,11 +257,11 @@ export class Expressions {
     if (parser.take('(')) return this.#call(name, token)
     return (row) => {
       const value = row.get(name) ?? row.get(name.split('.').at(-1) as string)
-      return value === undefined ? refuse({ kind: 'no column', name, at }) : value
+      return value === undefined ? throwSqlError({ kind: 'no column', name, at }) : value
     }
   }
 
-  #call(name: string, token: Parser['peek']): Expression {
+  #call(name: string, token: SqlParser['peek']): Expression {
     const parser = this.#parser
     const isAll = parser.take('*')
     parser.take('distinct')
@@ -275,7 +277,7 @@ export class Expressions {
       const text = this.#about.isMysql
         ? `FUNCTION ${name} does not exist`
         : `function ${name}() does not exist`
-      return refuse({ kind: 'other', text: token ? text : text })
+      return throwSqlError({ kind: 'other', text: token ? text : text })
     }
     return (row, group) =>
       known(
