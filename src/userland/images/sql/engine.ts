@@ -3,10 +3,10 @@ import { throwSqlError } from './fault'
 import { SqlParser } from './parser'
 import { select } from './select'
 import { type Column, type Databases, newDatabase, type Result, type Table } from './tables'
-import { Expressions, type Row, type Surroundings, type Value } from './values'
+import { ExpressionParser, type Row, type SqlContext, type Value } from './values'
 
 /** A client's SQL session: the server's databases, and which of them is selected. */
-export interface SqlSession extends Surroundings {
+export interface SqlSession extends SqlContext {
   database: string
   readonly databases: Databases
 }
@@ -95,7 +95,7 @@ const handlers: { readonly [keyword: string]: StatementHandler } = {
       const { at } = parser.peek
       const column = columnIndex(table, parser.name(), at)
       parser.expect('=')
-      return { column, value: new Expressions(parser, session).read() }
+      return { column, value: new ExpressionParser(parser, session).parse() }
     })
     const matchesWhere = parseWhere(session, parser)
     const matched = table.rows.filter((row) => matchesWhere(toNamedRow(table, row)))
@@ -144,7 +144,7 @@ function toNamedRow(table: Table, row: readonly Value[]): Row {
 
 function parseWhere(session: SqlSession, parser: SqlParser): (row: Row) => boolean {
   if (!parser.take('where')) return () => true
-  const test = new Expressions(parser, session).read()
+  const test = new ExpressionParser(parser, session).parse()
   return (row) => Boolean(test(row, []))
 }
 
@@ -214,7 +214,7 @@ function parseColumn(session: SqlSession, parser: SqlParser): Column {
     else if (parser.take('primary', 'key'))
       Object.assign(constraints, { isKey: true, isNeeded: true })
     else if (parser.take('default')) {
-      const value = new Expressions(parser, session).read()
+      const value = new ExpressionParser(parser, session).parse()
       initial = () => value(emptyRow, [])
     } else if (parser.take('auto_increment')) constraints.counts = true
     else if (parser.take('generated')) {
@@ -240,7 +240,7 @@ function insert(session: SqlSession, parser: SqlParser): Result {
   if (!parser.take('values')) parser.expect('value')
   const rows = parser.list(() => {
     parser.expect('(')
-    const values = parser.list(() => new Expressions(parser, session).read()(emptyRow, []))
+    const values = parser.list(() => new ExpressionParser(parser, session).parse()(emptyRow, []))
     parser.expect(')')
     return buildRow(table, columnIndexes, values, session)
   })

@@ -1,5 +1,5 @@
 import { throwSqlError } from './fault'
-import { type Token, tokensOf } from './tokens'
+import { type Token, tokenizeSql } from './tokens'
 
 /** A cursor over the tokens of one SQL statement. */
 export class SqlParser {
@@ -9,7 +9,7 @@ export class SqlParser {
 
   constructor(sql: string, isAnsi: boolean) {
     this.sql = sql
-    this.#tokens = tokensOf(sql, isAnsi)
+    this.#tokens = tokenizeSql(sql, isAnsi)
   }
 
   get peek(): Token {

@@ -3,9 +3,9 @@ import type { Result, Table } from './tables'
 import {
   compare,
   type Expression,
-  Expressions,
+  ExpressionParser,
   type Row,
-  type Surroundings,
+  type SqlContext,
   type Value,
 } from './values'
 
@@ -23,24 +23,24 @@ interface Field {
 const clauseKeywords = ['from', 'where', 'group', 'order', 'limit', 'offset', 'having', 'union']
 
 /** Parses and executes a `SELECT`, with joins, `GROUP BY`, `HAVING`, `ORDER BY` and `LIMIT`. */
-export function select(context: Surroundings, parser: SqlParser, findTable: TableLookup): Result {
+export function select(context: SqlContext, parser: SqlParser, findTable: TableLookup): Result {
   const isDistinct = parser.take('distinct')
-  const expressions = new Expressions(parser, context)
+  const expressions = new ExpressionParser(parser, context)
   const selectList = parser.list(() => parseField(parser, expressions))
   const source = parser.take('from')
     ? parseFrom(parser, context, findTable)
     : { names: [], rows: [new Map()] }
   let rows: readonly Row[] = source.rows
   if (parser.take('where')) {
-    const test = new Expressions(parser, context).read()
+    const test = new ExpressionParser(parser, context).parse()
     rows = rows.filter((row) => Boolean(test(row, [])))
   }
   const keys = parser.take('group', 'by')
-    ? parser.list(() => new Expressions(parser, context).read())
+    ? parser.list(() => new ExpressionParser(parser, context).parse())
     : []
   const fields = selectList.flatMap((field) => (field === '*' ? expandStar(source.names) : field))
   const groups = groupRows(rows, keys, expressions.hasAggregate)
-  const having = parser.take('having') ? new Expressions(parser, context).read() : undefined
+  const having = parser.take('having') ? new ExpressionParser(parser, context).parse() : undefined
   const matchingGroups = having
     ? groups.filter((group) => having(group[0] ?? new Map(), group))
     : groups
@@ -57,7 +57,7 @@ export function select(context: Surroundings, parser: SqlParser, findTable: Tabl
   if (parser.take('order', 'by')) {
     const orders = parser.list(() => {
       const { kind, text } = parser.peek
-      const value = new Expressions(parser, context).read()
+      const value = new ExpressionParser(parser, context).parse()
       const isDescending = parser.take('desc')
       parser.take('asc')
       return { value, isDown: isDescending, place: kind === 'number' ? Number(text) : 0 }
@@ -91,13 +91,13 @@ export function select(context: Surroundings, parser: SqlParser, findTable: Tabl
   }
 }
 
-function parseField(parser: SqlParser, expressions: Expressions): Field | '*' {
+function parseField(parser: SqlParser, expressions: ExpressionParser): Field | '*' {
   if (parser.take('*') || /\.\*$/.test(parser.peek.text)) {
     if (/\.\*$/.test(parser.peek.text)) parser.next()
     return '*'
   }
   const first = parser.peek
-  const value = expressions.read()
+  const value = expressions.parse()
   const sourceText = parser.sql.slice(first.at, parser.peek.at).trim()
   const isColumnName = first.kind === 'word' && /^[\w.]+$/.test(sourceText)
   const functionName = /^(\w+)\s*\(/.exec(sourceText)?.[1]?.toLowerCase()
@@ -144,7 +144,7 @@ function parseTable(parser: SqlParser, findTable: TableLookup): Source {
   return { names: table.columns.map((column) => `${alias}.${column.name}`), rows }
 }
 
-function parseFrom(parser: SqlParser, context: Surroundings, findTable: TableLookup): Source {
+function parseFrom(parser: SqlParser, context: SqlContext, findTable: TableLookup): Source {
   let source = parseTable(parser, findTable)
   for (;;) {
     const isLeft = parser.take('left')
@@ -153,7 +153,7 @@ function parseFrom(parser: SqlParser, context: Surroundings, findTable: TableLoo
     const isCross = parser.take(',')
     if (!isCross && !parser.take('join')) return source
     const other = parseTable(parser, findTable)
-    const test = parser.take('on') ? new Expressions(parser, context).read() : () => true
+    const test = parser.take('on') ? new ExpressionParser(parser, context).parse() : () => true
     const empty: Row = new Map(
       other.names.flatMap((name) => [
         [name, null],

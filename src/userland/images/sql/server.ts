@@ -4,7 +4,7 @@ import { plainTime } from '../servers/times'
 import { execute, type SqlSession } from './engine'
 import { SqlError, type SqlErrorReason } from './fault'
 import { type Databases, dump, newDatabase, type Result, restore } from './tables'
-import { statementsOf } from './tokens'
+import { splitStatements } from './tokens'
 
 /**
  * A SQL client's request, sent as JSON: the credentials, the database and the statements to run.
@@ -72,7 +72,7 @@ export class SqlData {
     }
     const results: Result[] = []
     let offset = 0
-    for (const statement of statementsOf(sql)) {
+    for (const statement of splitStatements(sql)) {
       offset = sql.indexOf(statement, offset)
       try {
         results.push(execute(session, statement))

@@ -17,24 +17,24 @@ const pattern =
  * Splits a SQL statement into tokens. With `isAnsi`, double quotes delimit identifiers. Otherwise
  * they delimit strings, as in MySQL.
  */
-export function tokensOf(sql: string, isAnsi: boolean): readonly Token[] {
+export function tokenizeSql(sql: string, isAnsi: boolean): readonly Token[] {
   const tokens: Token[] = []
   for (const match of sql.matchAll(pattern)) {
-    const [raw, text, quoted, number, word, sign] = match
+    const [raw, text, quoted, number, word, symbol] = match
     const at = match.index
     if (text) tokens.push({ kind: 'text', text: text.slice(1, -1).replaceAll("''", "'"), raw, at })
     else if (quoted) {
-      const isName = isAnsi || quoted.startsWith('`')
-      tokens.push({ kind: isName ? 'word' : 'text', text: quoted.slice(1, -1), raw, at })
+      const isIdentifier = isAnsi || quoted.startsWith('`')
+      tokens.push({ kind: isIdentifier ? 'word' : 'text', text: quoted.slice(1, -1), raw, at })
     } else if (number) tokens.push({ kind: 'number', text: number, raw, at })
     else if (word) tokens.push({ kind: 'word', text: word.toLowerCase(), raw, at })
-    else if (sign) tokens.push({ kind: 'sign', text: sign, raw, at })
+    else if (symbol) tokens.push({ kind: 'sign', text: symbol, raw, at })
   }
   return [...tokens, { kind: 'end', text: '', raw: '', at: sql.length }]
 }
 
 /** Splits a SQL script into its statements, without the separating semicolons. */
-export function statementsOf(sql: string): readonly string[] {
+export function splitStatements(sql: string): readonly string[] {
   const parts = sql.match(/(?:'(?:[^']|'')*'|"[^"]*"|--[^\n]*|\$\$[\s\S]*?\$\$|[^;'"])+/g) ?? []
   return parts
     .map((part) => part.trim())

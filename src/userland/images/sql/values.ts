@@ -17,7 +17,7 @@ export type Row = ReadonlyMap<string, Value>
 export type Expression = (row: Row, group: readonly Row[]) => Value
 
 /** The server and session values that SQL functions such as `version()` and `user()` return. */
-export interface Surroundings {
+export interface SqlContext {
   readonly version: string
   readonly user: string
   readonly database: string
@@ -26,12 +26,12 @@ export interface Surroundings {
   readonly isMysql: boolean
 }
 
-type Call = (values: readonly Value[], about: Surroundings) => Value
+type SqlFunction = (values: readonly Value[], context: SqlContext) => Value
 
 const text = (value: Value | undefined) =>
   value === null || value === undefined ? '' : String(value)
 
-const functions: { readonly [name: string]: Call } = {
+const functions: { readonly [name: string]: SqlFunction } = {
   abs: ([a]) => Math.abs(Number(a)),
   char_length: ([a]) => text(a).length,
   coalesce: (values) => values.find((value) => value !== null) ?? null,
@@ -83,11 +83,11 @@ export function compare(a: Value, b: Value): number {
   return String(a) < String(b) ? -1 : String(a) > String(b) ? 1 : 0
 }
 
-function like(value: Value, shape: Value, isLoose: boolean): boolean {
-  return likeMatcher(text(shape), isLoose)(text(value))
+function like(value: Value, pattern: Value, ignoresCase: boolean): boolean {
+  return likeMatcher(text(pattern), ignoresCase)(text(value))
 }
 
-const comparisons: { readonly [sign: string]: (order: number) => boolean } = {
+const comparisons: { readonly [operator: string]: (order: number) => boolean } = {
   '=': (order) => order === 0,
   '<>': (order) => order !== 0,
   '!=': (order) => order !== 0,
@@ -98,18 +98,18 @@ const comparisons: { readonly [sign: string]: (order: number) => boolean } = {
 }
 
 /** A recursive descent parser for SQL expressions, with one method for each precedence level. */
-export class Expressions {
+export class ExpressionParser {
   readonly #parser: SqlParser
-  readonly #about: Surroundings
+  readonly #context: SqlContext
   /** Whether any parsed expression contains an aggregate function. */
   hasAggregate = false
 
-  constructor(parser: SqlParser, about: Surroundings) {
+  constructor(parser: SqlParser, context: SqlContext) {
     this.#parser = parser
-    this.#about = about
+    this.#context = context
   }
 
-  read(): Expression {
+  parse(): Expression {
     let left = this.#and()
     while (this.#parser.take('or')) {
       const [a, b] = [left, this.#and()]
@@ -137,23 +137,25 @@ export class Expressions {
     const parser = this.#parser
     const left = this.#sum()
     if (parser.take('is')) {
-      const isNot = parser.take('not')
+      const isNegated = parser.take('not')
       parser.expect('null')
-      return (row, group) => (left(row, group) === null) !== isNot
+      return (row, group) => (left(row, group) === null) !== isNegated
     }
-    const isNot = parser.take('not')
-    const negated = (test: Expression): Expression =>
-      isNot ? (row, group) => !test(row, group) : test
-    const isLoose = parser.peek.text === 'ilike' || this.#about.isMysql
+    const isNegated = parser.take('not')
+    const negateIfNeeded = (test: Expression): Expression =>
+      isNegated ? (row, group) => !test(row, group) : test
+    const ignoresCase = parser.peek.text === 'ilike' || this.#context.isMysql
     if (parser.take('like') || parser.take('ilike')) {
-      const shape = this.#sum()
-      return negated((row, group) => like(left(row, group), shape(row, group), isLoose))
+      const pattern = this.#sum()
+      return negateIfNeeded((row, group) =>
+        like(left(row, group), pattern(row, group), ignoresCase),
+      )
     }
     if (parser.take('in')) {
       parser.expect('(')
-      const list = parser.list(() => this.read())
+      const list = parser.list(() => this.parse())
       parser.expect(')')
-      return negated((row, group) =>
+      return negateIfNeeded((row, group) =>
         list.some((one) => compare(left(row, group), one(row, group)) === 0),
       )
     }
@@ -161,7 +163,7 @@ export class Expressions {
       const low = this.#sum()
       parser.expect('and')
       const high = this.#sum()
-      return negated((row, group) => {
+      return negateIfNeeded((row, group) => {
         const value = left(row, group)
         return compare(value, low(row, group)) >= 0 && compare(value, high(row, group)) <= 0
       })
@@ -179,16 +181,16 @@ export class Expressions {
   #sum(): Expression {
     let left = this.#product()
     for (;;) {
-      const sign = this.#parser.peek.text
-      if (!/^(\+|-|\|\|)$/.test(sign)) return left
+      const operator = this.#parser.peek.text
+      if (!/^(\+|-|\|\|)$/.test(operator)) return left
       this.#parser.next()
       const [a, b] = [left, this.#product()]
       left = (row, group) => {
         const [x, y] = [a(row, group), b(row, group)]
         if (x === null || y === null) return null
-        return sign === '||'
+        return operator === '||'
           ? text(x) + text(y)
-          : Number(x) + (sign === '+' ? Number(y) : -Number(y))
+          : Number(x) + (operator === '+' ? Number(y) : -Number(y))
       }
     }
   }
@@ -196,20 +198,21 @@ export class Expressions {
   #product(): Expression {
     let left = this.#atom()
     for (;;) {
-      const sign = this.#parser.peek.text
-      if (!/^[*/%]$/.test(sign)) return left
+      const operator = this.#parser.peek.text
+      if (!/^[*/%]$/.test(operator)) return left
       this.#parser.next()
       const [a, b] = [left, this.#atom()]
       left = (row, group) => {
         const [x, y] = [Number(a(row, group)), Number(b(row, group))]
-        if (sign === '*') return x * y
+        if (operator === '*') return x * y
         if (y === 0)
-          return this.#about.isMysql
+          return this.#context.isMysql
             ? null
             : throwSqlError({ kind: 'other', text: 'division by zero' })
-        if (sign === '%') return x % y
-        const isWhole = Number.isInteger(x) && Number.isInteger(y) && !this.#about.isMysql
-        return isWhole ? Math.trunc(x / y) : x / y
+        if (operator === '%') return x % y
+        const isIntegerDivision =
+          Number.isInteger(x) && Number.isInteger(y) && !this.#context.isMysql
+        return isIntegerDivision ? Math.trunc(x / y) : x / y
       }
     }
   }
@@ -217,7 +220,7 @@ export class Expressions {
   #atom(): Expression {
     const parser = this.#parser
     const token = parser.next()
-    let value = this.#plain(token)
+    let value = this.#primary(token)
     while (parser.take('::')) {
       const type = parser.name()
       const inner = value
@@ -228,7 +231,7 @@ export class Expressions {
     return value
   }
 
-  #plain(token: SqlParser['peek']): Expression {
+  #primary(token: SqlParser['peek']): Expression {
     const parser = this.#parser
     const { kind, text: name, at } = token
     if (kind === 'text') return () => name
@@ -238,21 +241,21 @@ export class Expressions {
       return (row, group) => -Number(inner(row, group))
     }
     if (name === '(') {
-      const inner = this.read()
+      const inner = this.parse()
       parser.expect(')')
       return inner
     }
     if (name === '@' && parser.take('@')) {
       const variable = parser.name()
       return () =>
-        variable === 'version' ? this.#about.version : variable === 'hostname' ? 'localhost' : ''
+        variable === 'version' ? this.#context.version : variable === 'hostname' ? 'localhost' : ''
     }
     if (kind !== 'word') return parser.throwSyntaxError(token)
     if (name === 'null' || name === 'default') return () => null
     if (name === 'true' || name === 'false') return () => name === 'true'
     const constant = Object.hasOwn(constants, name) ? constants[name] : undefined
     if (constant && parser.peek.text !== '(') {
-      return constant === 'user' ? () => this.#about.user : () => this.#about.now()
+      return constant === 'user' ? () => this.#context.user : () => this.#context.now()
     }
     if (parser.take('(')) return this.#call(name, token)
     return (row) => {
@@ -263,26 +266,26 @@ export class Expressions {
 
   #call(name: string, token: SqlParser['peek']): Expression {
     const parser = this.#parser
-    const isAll = parser.take('*')
+    const isStar = parser.take('*')
     parser.take('distinct')
-    const args = isAll || parser.peek.text === ')' ? [] : parser.list(() => this.read())
+    const args = isStar || parser.peek.text === ')' ? [] : parser.list(() => this.parse())
     parser.expect(')')
-    const over = aggregate(name, args[0])
-    if (over) {
+    const aggregated = aggregate(name, args[0])
+    if (aggregated) {
       this.hasAggregate = true
-      return over
+      return aggregated
     }
-    const known = Object.hasOwn(functions, name) ? functions[name] : undefined
-    if (!known) {
-      const text = this.#about.isMysql
+    const sqlFunction = Object.hasOwn(functions, name) ? functions[name] : undefined
+    if (!sqlFunction) {
+      const text = this.#context.isMysql
         ? `FUNCTION ${name} does not exist`
         : `function ${name}() does not exist`
       return throwSqlError({ kind: 'other', text: token ? text : text })
     }
     return (row, group) =>
-      known(
+      sqlFunction(
         args.map((arg) => arg(row, group)),
-        this.#about,
+        this.#context,
       )
   }
 }
