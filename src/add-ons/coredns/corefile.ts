@@ -163,12 +163,12 @@ class Parser {
 
   /** Consumes the tokens up to the end of the line or the next brace. */
   #statement(): Statement {
-    const words: string[] = []
+    const values: string[] = []
     do {
-      words.push(this.#expandVariables((this.#token as Token).text))
+      values.push(this.#expandVariables((this.#token as Token).text))
       this.#position++
     } while (this.#token && !this.#token.isFirst && !/^[{}]$/.test(this.#token.text))
-    const [name = '', ...args] = words
+    const [name = '', ...args] = values
     return { name, args, last: this.#last }
   }
 
