@@ -18,8 +18,8 @@ interface Consumption {
   readonly amountParameter: string
   /** The name of the query parameter for the amount of each request to a consumer. */
   readonly portionParameter: string
-  readonly formatPlan: (count: number, portionParameter: number, remainder: number) => string
-  readonly formatResult: (amountParameter: number, metric: string) => string
+  readonly formatPlan: (count: number, portion: number, remainder: number) => string
+  readonly formatResult: (amount: number, metric: string) => string
 }
 
 const planFormatter = (unit: string) => (count: number, portion: number, remainder: number) =>

@@ -15,9 +15,9 @@ import { Server } from '../servers/server'
 interface ReviewedObject {
   readonly metadata?: {
     readonly name?: string
-    readonly labels?: { readonly [testKey: string]: string }
+    readonly labels?: { readonly [key: string]: string }
   }
-  readonly data?: { readonly [testKey: string]: string }
+  readonly data?: { readonly [key: string]: string }
   readonly spec?: {
     readonly containers?: readonly { readonly name: string }[]
     readonly initContainers?: readonly { readonly name: string }[]
