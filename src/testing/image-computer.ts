@@ -23,7 +23,7 @@ export class ImageComputer extends TestComputer {
   /** Starts what a pod would, with its `args` in the place of the image's; then a second passes. */
   boot(args: readonly string[] = this.image.cmd, options: RunOptions = {}): Started {
     const variables = { ...this.image.variables, ...options.variables }
-    const folder = this.image.folder ?? '/'
+    const folder = this.image.workingDir ?? '/'
     const started = this.start([...this.image.entrypoint, ...args], {
       folder,
       ...options,

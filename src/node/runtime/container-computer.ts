@@ -161,7 +161,7 @@ export class ContainerComputer implements Computer {
       computer: this,
       image: image.files,
       config,
-      folder: config.workingDir ?? image.folder ?? '/',
+      folder: config.workingDir ?? image.workingDir ?? '/',
       resolvConf: sandbox.config.resolver ?? '',
       machine: host.machineFiles,
       imageFiles,

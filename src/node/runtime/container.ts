@@ -357,7 +357,7 @@ export class RunningContainer implements ComputerOwner, Example {
 
   get #workingDir(): string {
     const { image, config } = this.#options
-    return config.workingDir ?? image.folder ?? '/'
+    return config.workingDir ?? image.workingDir ?? '/'
   }
 
   #startComponent(env: ProcessEnv, name: string, factory: ProcessProgramFactory): void {

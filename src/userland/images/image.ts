@@ -32,7 +32,7 @@ export interface Image {
   /** The image's `USER`: a name or a UID, optionally followed by `:group`. Defaults to root. */
   readonly user?: string
   /** The image's `WORKDIR`. Defaults to `/`. */
-  readonly folder?: string
+  readonly workingDir?: string
   /** The image's environment variables (`ENV`), including `PATH`. */
   readonly variables?: { readonly [name: string]: string }
   /** The ports that the image declares with `EXPOSE`. */

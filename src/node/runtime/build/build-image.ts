@@ -215,7 +215,7 @@ function checkStart(image: Image): string | undefined {
   )
   const computer = { program: (name: string) => findProgram(image, name), files }
   const user = { uid: 0, gid: 0 }
-  const context = { computer, image, config: emptyConfig, user, folder: image.folder ?? '/' }
+  const context = { computer, image, config: emptyConfig, user, folder: image.workingDir ?? '/' }
   const launch = launchOf(context, unwrapShellForm(args))
   return launch.ok ? undefined : `${launch.why}.`
 }

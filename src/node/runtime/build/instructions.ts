@@ -118,10 +118,10 @@ export const instructions: { readonly [name: string]: InstructionHandler } = {
     const [path = '/'] = splitDockerfileWords(text, stage.variables)
     const tree = new FileTree(stage.image.files())
     const files = new FileSystem([{ at: '', tree }], () => 0).for(root)
-    const folder =
+    const workingDir =
       makePath(files, absolute(stage.workingDir === '/' ? '' : stage.workingDir, path)) || '/'
     stage.setFiles(tree.root, 0)
-    stage.update({ folder })
+    stage.update({ workingDir })
     return undefined
   },
 }

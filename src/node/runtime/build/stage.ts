@@ -56,7 +56,7 @@ export class BuildStage {
   }
 
   get workingDir(): string {
-    return this.image.folder ?? '/'
+    return this.image.workingDir ?? '/'
   }
 
   /**

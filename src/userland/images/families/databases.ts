@@ -59,7 +59,7 @@ export function redisContents(tag: ImageTag): ImageContents {
     cmd: ['redis-server'],
     ports: [6379],
     volumes: ['/data'],
-    folder: '/data',
+    workingDir: '/data',
     variables: { REDIS_VERSION: tag.version },
     programs: {
       entrypoint: redisEntrypoint,

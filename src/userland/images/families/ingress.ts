@@ -41,7 +41,7 @@ export const ingressImages = [
       entrypoint: ['/usr/bin/dumb-init', '--'],
       cmd: ['/nginx-ingress-controller'],
       user: 'www-data',
-      folder: '/etc/nginx',
+      workingDir: '/etc/nginx',
       programs: { nginx: nginxOf({ version: '1.27.1' }), 'wait-shutdown': waitShutdown },
     },
     { version: '1.15.1' },

@@ -380,7 +380,7 @@ export const sampleImages = [
         on: alpine(),
         entrypoint: [],
         cmd: ['./podinfo'],
-        folder: '/home/app',
+        workingDir: '/home/app',
         user: 'app',
         users: ['app:x:100:101::/home/app:/sbin/nologin'],
         ports: [9898],

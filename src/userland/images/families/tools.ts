@@ -42,7 +42,7 @@ export const toolImages = [
     cmd: ['curl'],
     user: 'curl_user',
     users: ['curl_user:x:100:101::/home/curl_user:/sbin/nologin'],
-    folder: '/home/curl_user',
+    workingDir: '/home/curl_user',
     programs: { entrypoint: entrypointOf('curl') },
   }),
   ...images('alpine/curl appropriate/curl', 6, {
@@ -87,7 +87,7 @@ export const toolImages = [
     'alpine/git bitnami/git',
     25,
     tool('/usr/bin/git', 'git version 2.49.1\n', {
-      folder: '/git',
+      workingDir: '/git',
       files: { ...programsIn('usr/bin', 'git'), ...emptyDirectories('git') },
     }),
   ),

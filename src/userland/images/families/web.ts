@@ -34,7 +34,7 @@ function httpd(tag: ImageTag): ImageContents {
       'usr/local/bin/httpd-foreground': newProgram('httpd-foreground'),
     },
     cmd: ['httpd-foreground'],
-    folder: `/${apacheRoot}`,
+    workingDir: `/${apacheRoot}`,
     ports: [80],
     stopSignal: 'SIGWINCH',
     variables: {
@@ -93,7 +93,7 @@ export function php(
     },
     entrypoint: ['docker-php-entrypoint'],
     cmd: isServer ? ['apache2-foreground'] : ['php', '-a'],
-    folder: isServer ? '/var/www/html' : '/',
+    workingDir: isServer ? '/var/www/html' : '/',
     ...(isServer ? { ports: [80], stopSignal: 'SIGWINCH' } : {}),
     variables: { PHP_VERSION: tag.version, APACHE_CONFDIR: '/etc/apache2' },
     programs: {
@@ -146,7 +146,7 @@ export const webImages = [
       ...emptyDirectories('config data srv'),
     },
     cmd: ['caddy', 'run', '--config', '/etc/caddy/Caddyfile', '--adapter', 'caddyfile'],
-    folder: '/srv',
+    workingDir: '/srv',
     ports: [80, 443, 2019],
     programs: { caddy: caddyOf(tag.version) },
   })),
@@ -225,7 +225,7 @@ export const webImages = [
       ),
     },
     cmd: ['catalina.sh', 'run'],
-    folder: '/usr/local/tomcat',
+    workingDir: '/usr/local/tomcat',
     ports: [8080],
     variables: {
       CATALINA_HOME: '/usr/local/tomcat',
