@@ -4,7 +4,7 @@ import { textOf } from '../../files/bytes'
 import { errorText } from '../../files/errno'
 import type { UserFiles } from '../../files/file-system'
 import { globMatcher } from '../../regex/glob'
-import { validateBlock } from './known'
+import { validateBlock } from './directives'
 import {
   type Directive,
   NginxConfigError,
