@@ -7,7 +7,7 @@ import { perlOf } from '../languages/perl'
 import { pip, pythonPrograms } from '../languages/pip'
 import { entrypointOf } from '../servers/entrypoint'
 import { guess } from '../servers/guess'
-import { versionOnlyTool } from '../servers/printer'
+import { versionOnlyTool } from '../servers/version-only-tool'
 
 /**
  * Returns the build tools and network clients of a full Debian-based language image. Slim and

@@ -5,14 +5,14 @@ import { debian, ubuntu } from '../bases/debian'
 import { distroless } from '../bases/distroless'
 import { baseOf, type ImageContents, image, images } from '../define'
 import { mongod, mongosh } from '../mongo/programs'
+import { elasticsearchHandler } from '../servers/elasticsearch'
 import { entrypointOf } from '../servers/entrypoint'
 import { etcd, etcdctl } from '../servers/etcd'
 import { serveMux } from '../servers/go'
 import { jsonResponse, textResponse } from '../servers/http'
 import { memcached } from '../servers/memcached'
 import { type PlainServerOptions, plainServer } from '../servers/plain'
-import { versionOnlyTool } from '../servers/printer'
-import { elasticsearchHandler } from '../servers/search'
+import { versionOnlyTool } from '../servers/version-only-tool'
 
 interface StoreOptions extends PlainServerOptions {
   readonly tools?: { readonly [name: string]: Program }

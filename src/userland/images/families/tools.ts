@@ -9,7 +9,7 @@ import { replaceProcess } from '../servers/execute'
 import { serveMux } from '../servers/go'
 import { jsonResponse, textResponse } from '../servers/http'
 import { plainServer } from '../servers/plain'
-import { versionOnlyTool } from '../servers/printer'
+import { versionOnlyTool } from '../servers/version-only-tool'
 
 const networkTools =
   'curl wget nc dig host nslookup ping traceroute telnet ip ss netstat ifconfig route arp openssl jq bash'

@@ -1,5 +1,5 @@
 // A small in-memory SQL engine that the simulated PostgreSQL, MySQL and MariaDB servers share.
-import { throwSqlError } from './fault'
+import { throwSqlError } from './error'
 import { SqlParser } from './parser'
 import { select } from './select'
 import { type Column, type Databases, newDatabase, type Result, type Table } from './tables'

@@ -1,4 +1,4 @@
-import { throwSqlError } from './fault'
+import { throwSqlError } from './error'
 import { type Token, tokenizeSql } from './tokens'
 
 /** A cursor over the tokens of one SQL statement. */

@@ -2,7 +2,7 @@ import { bytesOf, textOf } from '../../files/bytes'
 import type { Process } from '../../shell/process'
 import { plainTime } from '../servers/times'
 import { execute, type SqlSession } from './engine'
-import { SqlError, type SqlErrorReason } from './fault'
+import { SqlError, type SqlErrorReason } from './error'
 import { type Databases, dump, newDatabase, type Result, restore } from './tables'
 import { splitStatements } from './tokens'
 

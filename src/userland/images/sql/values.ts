@@ -1,5 +1,5 @@
 import { likeMatcher } from '../../regex/glob'
-import { throwSqlError } from './fault'
+import { throwSqlError } from './error'
 import type { SqlParser } from './parser'
 
 export type Value = string | number | boolean | null
