@@ -1,3 +1,4 @@
+// The `base64` command of GNU coreutils and busybox.
 import { decodeBase64, encodeBase64 } from '../../../../api/machinery/base64'
 import type { Task } from '../../../../sim/task'
 import { reportUsageError } from '../../options'
@@ -39,6 +40,10 @@ export function* base64(process: Process): Task<number> {
   return 0
 }
 
+/**
+ * Writes `text` wrapped at `width` columns, starting at `column`. Returns the column where it ends.
+ * A width of 0 disables wrapping.
+ */
 function* wrap(
   process: Process,
   text: string,

@@ -1,3 +1,4 @@
+// The `awk` command. The `gnu` style behaves like mawk, Debian's awk, and the other like busybox's.
 import type { Task } from '../../../../../sim/task'
 import { bytesOf } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
@@ -70,14 +71,16 @@ export const awk = remembering(function* awk(process, memory) {
   return machine.exitCode ?? (machine.hasFailed ? (isBusybox ? 1 : 2) : 0)
 })
 
-/** What mawk adds to what went wrong on the way: where it was. */
+/**
+ * Returns the input position (FILENAME, FNR, NR) that mawk appends to a "run time error" message.
+ */
 function placeOf({ message }: Error, variables: Variables): string {
   if (!message.startsWith('run time error')) return ''
   const [file, own, all] = (['FILENAME', 'FNR', 'NR'] as const).map((name) => variables.text(name))
   return `\n\tFILENAME="${file}" FNR=${own} NR=${all}`
 }
 
-/** Undefined after a complaint. */
+/** Parses and compiles an awk program. Returns undefined after printing a syntax error. */
 function* codeOf(process: Process, source: string): Task<Code | undefined> {
   const isBusybox = process.style === 'busybox'
   try {

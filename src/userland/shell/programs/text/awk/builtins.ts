@@ -1,12 +1,19 @@
+// Helpers for awk's built-in string, math and random number functions.
 import type { Bytes } from '../../../../files/bytes'
 import { Expression, type Match } from '../../../../regex/expression'
 import { knownExpression } from './fields'
 
+/**
+ * Returns `value` as a regular expression. A string is compiled, as awk does for dynamic regexes.
+ */
 export function patternOf(value: Expression | Bytes): Expression {
   return value instanceof Expression ? value : knownExpression(value)
 }
 
-/** The text with matches replaced (`&` is the match, `\&` itself), and how many there were. */
+/**
+ * Implements `sub`, `gsub` and `gensub`: returns the new string and the number of replacements. In
+ * `replacement`, `&` is the match and `\&` is a literal ampersand.
+ */
 export function replaceIn(
   text: Bytes,
   pattern: Expression,
@@ -52,14 +59,13 @@ function filled(replacement: Bytes, text: Bytes, match: Match, hasGroups: boolea
   })
 }
 
-/** As awk counts: from 1, rounded; what would begin before the text begins with it. */
+/** awk's `substr`. Positions are 1-based and rounded, and a start below 1 is treated as 1. */
 export function partOf(text: Bytes, start: number, length: number): Bytes {
   const begin = Math.max(1, round(start))
   const end = length === Number.POSITIVE_INFINITY ? text.length + 1 : round(begin + round(length))
   return text.slice(begin - 1, Math.max(0, end - 1))
 }
 
-/** Halves go to the even neighbour. */
 function round(value: number): number {
   const whole = Math.round(value)
   return Math.abs(value % 1) === 0.5 && whole % 2 !== 0 ? whole - 1 : whole
@@ -84,7 +90,7 @@ const pairs: { readonly [name: string]: (a: number, b: number) => number } = {
   rshift: (a, b) => Math.trunc(a / 2 ** Math.trunc(b)),
 }
 
-/** Undefined: there is no such function of numbers. */
+/** Calls a math or bitwise builtin by name. Returns undefined if there is no such function. */
 export function calculate(name: string, values: readonly number[]): number | undefined {
   const [first = 0, second = 0] = values
   return mathematics[name]?.(first) ?? pairs[name]?.(first, second)
@@ -92,7 +98,9 @@ export function calculate(name: string, values: readonly number[]): number | und
 
 const modulus = 2 ** 31 - 1
 
-/** A row of random numbers that a seed repeats. */
+/**
+ * The generator behind awk's `rand` and `srand` (MINSTD). The same seed gives the same sequence.
+ */
 export class AwkRandom {
   #state = 1
   seed = 0
@@ -100,11 +108,11 @@ export class AwkRandom {
   begin(seed: number): void {
     this.seed = seed
     this.#state = (Math.abs(Math.trunc(seed)) % (modulus - 1)) + 1
-    // The first numbers of near seeds are near each other.
+    // Discard the first few numbers, which are similar for similar seeds.
     for (let i = 0; i < 5; i++) this.next()
   }
 
-  /** At least 0, less than 1. */
+  /** Returns the next random number, at least 0 and less than 1. */
   next(): number {
     this.#state = (this.#state * 48_271) % modulus
     return (this.#state - 1) / (modulus - 1)

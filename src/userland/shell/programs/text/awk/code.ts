@@ -1,19 +1,33 @@
+// The bytecode that the awk compiler emits and the interpreter runs.
 import type { Expression } from '../../../../regex/expression'
 import type { Binary } from './syntax'
 import type { Scalar } from './value'
 
-/** Variables of a call are counted from its first argument, all others have places of their own. */
+/** Where a variable is stored: the index of a function parameter, or an index into the globals. */
 export interface Slot {
   readonly scope: 'global' | 'local'
   readonly number: number
 }
 
+/**
+ * A branch to the instruction at index `to`. `go if` and `go unless` pop their condition. `each`
+ * pushes the next key of a for-in loop, or jumps if there is none. `go unless read` jumps if the
+ * last `getline`, `sub` or `gsub` produced no string.
+ */
 export interface Jump {
   readonly do: 'go' | 'go if' | 'go unless' | 'each' | 'go unless read'
   to: number
 }
 
-/** What the machine does. Each takes its values from the stack and leaves its result there. */
+/**
+ * An instruction of awk's stack-based interpreter. It pops its operands and pushes its result. The
+ * less obvious opcodes are:
+ * - `twin`: duplicate the top of the stack.
+ * - `keys`: join array subscripts with SUBSEP.
+ * - `step`: `++` or `--`.
+ * - `join`: concatenate two strings.
+ * - `walk`: push an iterator over an array's keys.
+ */
 export type Instruction =
   | { readonly do: 'push'; readonly value: Scalar | Expression }
   | { readonly do: 'load' | 'array'; readonly slot: Slot }
@@ -39,7 +53,10 @@ export type Instruction =
   | { readonly do: 'walk' }
   | { readonly do: 'delete'; readonly isWhole: boolean }
   | { readonly do: 'getline'; readonly from: 'main' | 'file' | 'command'; readonly isKept: boolean }
-  /** The text that was read or made last, and how that went. */
+  /**
+   * `read` pushes the string that the last `getline`, `sub` or `gsub` produced, and `status` pushes
+   * that call's return value.
+   */
   | { readonly do: 'read' | 'status' }
   | { readonly do: 'builtin'; readonly name: string; readonly count: number }
   | { readonly do: 'call'; readonly routine: CompiledRoutine; readonly count: number }
@@ -56,17 +73,21 @@ export type Instruction =
 export interface CompiledRoutine {
   readonly name: string
   readonly parameters: readonly string[]
-  /** Where it begins; known when all is compiled. */
+  /** The index of the function's first instruction. Set when its body is compiled. */
   at: number
 }
 
-/** Instructions, and where the parts of the program begin among them. */
+/**
+ * A compiled awk program. `begin`, `main` and `end` are the instruction indexes at which the BEGIN,
+ * per-record and END rules start.
+ */
 export interface Code {
   readonly instructions: readonly Instruction[]
   readonly begin: number
   readonly main: number
   readonly end: number
-  /** Whether records are read at all. */
+  /** False if the program has only BEGIN rules, in which case awk does not read its input. */
   readonly readsRecords: boolean
+  /** The slot index of each global variable, by name. */
   readonly globals: ReadonlyMap<string, number>
 }

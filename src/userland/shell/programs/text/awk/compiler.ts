@@ -11,7 +11,7 @@ import {
   type Target,
 } from './syntax'
 
-/** The machine knows these by their places. */
+/** awk's special variables. They take the first global slots, in this order. */
 export const specialNames = [
   'NF',
   'NR',
@@ -31,6 +31,9 @@ export const specialNames = [
   'ARGV',
 ] as const
 
+/**
+ * The jumps emitted for a loop's `break` and `continue` statements, to be patched after its body.
+ */
 interface Loop {
   readonly breaks: Jump[]
   readonly continues: Jump[]
@@ -38,12 +41,12 @@ interface Loop {
 
 const escapes = { n: '\n', t: '\t', r: '\r', f: '\f', v: '\v', a: '\x07', '/': '/', '"': '"' }
 
-/** What awk takes for a regular expression. */
+/** Compiles a regular expression in awk's dialect: POSIX ERE plus C-style escapes. */
 export function expressionOf(source: string): Expression {
   return new Expression(textOf(source), { kind: 'extended', isAwk: true, escapes })
 }
 
-/** Which argument of a builtin is an array. */
+/** The index of the argument that can be an array, by builtin. */
 const arrayArguments: { readonly [name: string]: number } = { split: 1, length: 0 }
 
 const argumentsMin: { readonly [name: string]: number } = {
@@ -61,11 +64,15 @@ const argumentsMin: { readonly [name: string]: number } = {
   toupper: 1,
 }
 
+/** Compiles an awk syntax tree to bytecode. */
 export class Compiler {
   readonly #instructions: Instruction[] = []
   readonly #globals = new Map<string, number>()
   readonly #routines = new Map<string, CompiledRoutine>()
-  /** Names that are arrays: `name` of all, or `routine/parameter`. */
+  /**
+   * The variables that are used as arrays, as `name` for a global and `function/name` for a
+   * parameter.
+   */
   readonly #arrays = new Set<string>()
   readonly #program: Program
   readonly #lastLine: number
@@ -117,6 +124,7 @@ export class Compiler {
     return this.#add({ do: kind, to: 0 })
   }
 
+  /** Makes `jumps` target the next instruction to be emitted. */
   #here(...jumps: readonly Jump[]): void {
     for (const jump of jumps) jump.to = this.#instructions.length
   }
@@ -130,7 +138,10 @@ export class Compiler {
     return { scope: 'global', number: this.#globals.size - 1 }
   }
 
-  /** A parameter is an array when it is used as one, or handed on to where it is. */
+  /**
+   * Infers which variables are arrays: those used as an array, or passed to a parameter that is.
+   * Repeats until no new array is found.
+   */
   #findArrays(): void {
     const { routines, rules } = this.#program
     let size = -1
@@ -144,7 +155,7 @@ export class Compiler {
     }
   }
 
-  /** Looks at whatever a part of the program has within it. */
+  /** Walks a syntax subtree and records every variable that it uses as an array. */
   #mark(part: unknown): void {
     if (typeof part !== 'object' || part === null) return
     const node = part as Partial<Extract<Expr, { is: 'call' }>> & { readonly array?: string }
@@ -181,6 +192,10 @@ export class Compiler {
     this.#here(...jumps)
   }
 
+  /**
+   * Compiles a range pattern, `first, last`. Appends the jump that skips the rule's action to
+   * `jumps`.
+   */
   #range(first: Expr, last: Expr, jumps: Jump[]): void {
     const number = this.#ranges++
     this.#add({ do: 'in range', number })
@@ -294,7 +309,7 @@ export class Compiler {
     this.#here(...loop.continues)
     this.#jump('go').to = begin
     this.#here(exit, ...loop.breaks)
-    // The keys that were walked over.
+    // Pop the loop's key iterator.
     this.#add({ do: 'drop' })
   }
 
@@ -303,7 +318,9 @@ export class Compiler {
     this.#add({ do: 'keys', count: keys.length })
   }
 
-  /** What has to lie on the stack before a value is stored. */
+  /**
+   * Pushes the operands that identify an lvalue: a field's index, or an element's array and key.
+   */
   #place(target: Target): void {
     if (target.is === 'field') this.#expression(target.index)
     if (target.is !== 'element') return
@@ -330,7 +347,7 @@ export class Compiler {
         this.#add({ do: 'push', value: expression.value })
         break
       case 'regex':
-        // By itself it asks whether the record matches.
+        // A bare `/regex/` means `$0 ~ /regex/`.
         this.#add({ do: 'push', value: 0 })
         this.#add({ do: 'load field' })
         this.#add({ do: 'push', value: expressionOf(expression.source) })
@@ -407,7 +424,10 @@ export class Compiler {
     }
   }
 
-  /** A regular expression, or a text that is taken for one. */
+  /**
+   * Compiles an operand that can be a regex. A regex literal is pushed as is, not matched against
+   * `$0`.
+   */
   #pattern(expression: Expr): void {
     if (expression.is === 'regex') {
       this.#add({ do: 'push', value: expressionOf(expression.source) })
@@ -470,7 +490,7 @@ export class Compiler {
       this.#add({ do: 'drop' })
       const end = this.#jump('go')
       this.#here(none)
-      // Nothing is stored: what was laid down for it goes.
+      // Nothing was replaced: pop the lvalue's operands, which were pushed for the store.
       const left = { name: 0, field: 1, element: 2 }[place.is]
       for (let i = 0; i < left; i++) this.#add({ do: 'drop' })
       this.#here(end)

@@ -21,7 +21,11 @@ export function knownExpression(source: string): Expression {
   return expression
 }
 
-/** Splits by FS: a blank means runs of them, another character itself, all else an expression. */
+/**
+ * Splits a string into fields by the rules for FS. A space matches any run of whitespace, `''`
+ * splits into characters, another single character matches itself, and anything else is a regex. In
+ * paragraph mode, newlines also separate fields.
+ */
 export function splitBy(text: Bytes, separator: string | Expression, isParagraph = false): Bytes[] {
   if (text === '') return []
   if (separator === ' ') return text.match(/[^ \t\n]+/g) ?? []
@@ -50,6 +54,10 @@ export function splitBy(text: Bytes, separator: string | Expression, isParagraph
   return isParagraph ? parts.flatMap((part) => part.split('\n')) : parts
 }
 
+/**
+ * The current values of FS (`input`), OFS (`output`) and CONVFMT (`format`), and whether RS is
+ * empty.
+ */
 interface Separators {
   readonly input: string
   readonly output: string
@@ -59,12 +67,15 @@ interface Separators {
 
 const fieldsMax = 1 << 20
 
-/** The record and its fields: what changes in one of them shows in the other. */
+/** The current record, `$0`, and its fields. A change to either side updates the other lazily. */
 export class Fields {
   readonly #separators: () => Separators
   #text: Bytes = ''
   #parts: Scalar[] = []
-  /** Whether the record is behind its fields, or the fields behind their record. */
+  /**
+   * Which side is out of date: the record (`text`) or its fields (`parts`). Undefined if neither
+   * is.
+   */
   #isBehind: 'text' | 'parts' | undefined
 
   constructor(separators: () => Separators) {
@@ -81,7 +92,7 @@ export class Fields {
     return this.#parts.length
   }
 
-  /** Shorter: fields go; longer: empty ones come. */
+  /** Assigns to NF, which drops the extra fields or appends empty ones. */
   set count(count: number) {
     this.#split()
     const length = Math.min(Math.max(0, Math.trunc(count)), fieldsMax)

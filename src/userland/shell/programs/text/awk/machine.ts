@@ -17,7 +17,7 @@ import type { Binary } from './syntax'
 import { type AwkArray, compare, Given, isTrue, numberOf, type Scalar, textOfValue } from './value'
 import type { Variables } from './variables'
 
-/** The keys that a loop goes over. */
+/** The state of a `for (key in array)` loop: a snapshot of the keys and the next index. */
 interface Walk {
   readonly keys: readonly string[]
   at: number
@@ -32,11 +32,12 @@ interface Frame {
 
 const depthMax = 10_000
 const textMax = 1 << 28
-/** So many instructions take the time of one step. */
+/** The number of awk instructions that cost one CPU step. */
 const instructionsOfStep = 2
+/** The interpreter charges CPU time after this many instructions. */
 const instructionsMax = 4_096
 
-/** Runs a compiled script. */
+/** Runs the bytecode of an awk program. */
 export class Machine {
   readonly #process: Process
   readonly #memory: Memory
@@ -48,13 +49,16 @@ export class Machine {
   readonly #openRanges = new Set<number>()
   #stack: Held[] = []
   #frames: Frame[] = []
-  /** What `getline`, `sub` and `gsub` have made, and what they answer. */
+  /**
+   * The string that the last `getline`, `sub` or `gsub` produced. `#status` is that call's return
+   * value.
+   */
   #made: Scalar
   #status = 0
   #grown = 0
-  /** Instructions since the last rest; long texts count as many. */
+  /** Instructions run since CPU time was last charged. Work on a long string counts as many. */
   #worked = 0
-  /** Undefined until `exit`. */
+  /** awk's exit code. Undefined until the program runs `exit`. */
   exitCode: number | undefined
 
   constructor(process: Process, code: Code, on: { variables: Variables; memory: Memory }) {
@@ -66,6 +70,7 @@ export class Machine {
     this.#streams = new AwkStreams(process)
   }
 
+  /** Whether an input file could not be opened. */
   get hasFailed(): boolean {
     return this.#input.hasFailed
   }
@@ -92,7 +97,7 @@ export class Machine {
   }
 
   #textOf(value: Held): Bytes {
-    // An array where a text should be is as good as nothing.
+    // An array that is used as a string converts to the empty string.
     if (value instanceof Map) return ''
     return typeof value === 'string'
       ? value
@@ -122,7 +127,9 @@ export class Machine {
     return array
   }
 
-  /** Runs the instructions from a place on until their end, `next` or `exit`. */
+  /**
+   * Runs instructions from index `start` until the end of the rules, `next`, `nextfile` or `exit`.
+   */
   *#part(begin: number): Task<void> {
     this.#stack = []
     this.#frames = []
@@ -204,7 +211,7 @@ export class Machine {
     this.#frames.push({ locals, back })
   }
 
-  /** What neither waits nor jumps. */
+  /** Runs an instruction that neither blocks nor jumps. */
   #step(instruction: Instruction): void {
     const stack = this.#stack
     switch (instruction.do) {
@@ -227,7 +234,7 @@ export class Machine {
       case 'load element': {
         const key = this.#popText()
         const array = this.#pop() as AwkArray
-        // To ask for an element makes it.
+        // In awk, referencing an array element creates it.
         if (!array.has(key)) this.#put(array, key, undefined)
         stack.push(array.get(key))
         break
@@ -250,7 +257,8 @@ export class Machine {
         const right = this.#popText()
         const text = this.#popText() + right
         if (text.length > textMax) throw new AwkFault('out of memory')
-        // A text that doubles again and again is seen before it is stored.
+        // Charge memory for a long result before it is stored, to catch a string that keeps
+        // doubling.
         if (text.length > grownMax) this.#grown += text.length / 64
         stack.push(text)
         break
@@ -489,6 +497,7 @@ export class Machine {
     return parts.length
   }
 
+  /** Evaluates a builtin that does not block and only needs scalar arguments. */
   #answer(name: string, args: readonly Scalar[]): Scalar {
     const { computer } = this.#process
     const text = (i: number) => this.#textOf(args[i])
@@ -528,8 +537,9 @@ export class Machine {
   }
 }
 
-/** After so many bytes more or less the computer is told. */
+/** The interpreter charges memory once its usage has changed by more than this many bytes. */
 const grownMax = 1 << 16
+/** The estimated memory overhead of one array element. */
 const elementBytes = 64
-/** So many bytes (2 to this power) are looked through in the time of one instruction. */
+/** Scanning 2 to this power bytes of a string costs as much as one instruction. */
 const bytesOfInstruction = 2

@@ -7,7 +7,9 @@ import { AwkFault } from './fault'
 import { Records } from './records'
 import type { Variables } from './variables'
 
-/** The records of all files that the command line names, or of the standard input. */
+/**
+ * awk's main input: the records of the files in ARGV, or of standard input if ARGV names no file.
+ */
 export class MainInput {
   readonly #process: Process
   readonly #variables: Variables
@@ -21,6 +23,7 @@ export class MainInput {
     this.#variables = variables
   }
 
+  /** Returns the next record and increments NR and FNR. Undefined after the last file. */
   *next(): Task<Bytes | undefined> {
     for (;;) {
       const record = this.#records && (yield* this.#records.next(this.#variables.text('RS')))
@@ -33,12 +36,15 @@ export class MainInput {
     }
   }
 
-  /** What is left of the file is passed over. */
+  /** Skips the rest of the current file, for `nextfile`. */
   skipFile(): void {
     this.#records = undefined
   }
 
-  /** An argument may be an assignment instead of a name. */
+  /**
+   * Opens the next input file, applying any `NAME=VALUE` arguments before it. Returns false if no
+   * file is left.
+   */
   *#nextFile(): Task<boolean> {
     const variables = this.#variables
     this.#records = undefined
@@ -60,7 +66,7 @@ export class MainInput {
     const name = textOf(word)
     const input = openQuietly(this.#process, name)
     if (typeof input === 'string') {
-      // Mawk gives up; busybox goes on to the next.
+      // mawk exits when it cannot open a file. busybox continues with the next file.
       const why = errorText(input)
       if (this.#process.style === 'gnu') throw new AwkFault(`cannot open ${name} (${why})`)
       yield* this.#process.reportError(`${name}: ${why}`)

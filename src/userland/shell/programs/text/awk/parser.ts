@@ -11,17 +11,21 @@ import {
 } from './syntax'
 import { type Token, Tokens } from './tokens'
 
-/** What an expression may not have, for it would mean something else where it stands. */
+/**
+ * Where an expression appears. In some positions an operator has another meaning and ends the
+ * expression.
+ */
 interface Place {
-  /** Behind `print`, `>` is the way into a file. */
+  /** In the arguments of `print` and `printf`, `>` and `|` redirect the output. */
   readonly isPrinted?: boolean
-  /** In `for (x in y)`. */
+  /** In `for (x in y)`, `in` belongs to the loop and is not the membership operator. */
   readonly isLoopHead?: boolean
 }
 
 const comparisons = new Set(['<', '<=', '==', '!=', '>', '>='])
 const assignments = new Set(['=', '+=', '-=', '*=', '/=', '%=', '^='])
 
+/** A recursive descent parser for awk. Throws `AwkSyntaxError`. */
 export class Parser {
   readonly #tokens: Tokens
 
@@ -50,6 +54,9 @@ export class Parser {
     return (is === 'operator' || is === 'word') && texts.includes(text)
   }
 
+  /**
+   * Consumes the current token if it is the operator or keyword `text`, and returns whether it did.
+   */
   #takes(text: string): boolean {
     if (!this.#sees(text)) return false
     this.#tokens.next()
@@ -112,7 +119,7 @@ export class Parser {
     }
   }
 
-  /** One statement and what ends it. */
+  /** Parses one statement and its terminator. */
   #statement(): Statement {
     if (this.#sees('{')) return this.#block()
     if (this.#takes(';')) return { is: 'block', body: [] }
@@ -216,7 +223,7 @@ export class Parser {
         this.#skipLines()
         all.push(this.#expression({ isPrinted: true }))
       }
-      // `print (a, b)`: the parentheses are around all there is.
+      // In `print (a, b)`, the parentheses enclose the whole argument list.
       items = first.is === 'group' && all.length === 1 ? first.items : all
     }
     if (!this.#sees('>', '>>', '|')) return { items, redirection: undefined }
@@ -224,7 +231,7 @@ export class Parser {
     return { items, redirection: { to, target: this.#joined({ isPrinted: true }, true) } }
   }
 
-  /** Expressions up to a closing bracket. */
+  /** Parses comma-separated expressions up to and including the closing bracket `close`. */
   #list(close: string): Expr[] {
     const items: Expr[] = []
     this.#skipLines()
@@ -296,12 +303,12 @@ export class Parser {
     return { is: 'binary', operator: text as Binary, left, right: this.#joined(place) }
   }
 
-  /** Texts one behind the other, and what a command says: `"date" | getline`. */
+  /** Parses string concatenation, and reading from a command: `"date" | getline`. */
   #joined(place: Place, isName = false): Expr {
     let left = this.#sum()
     for (;;) {
       if (!isName && this.#sees('|')) {
-        // A `|` behind `print` leads to a command, unless `getline` follows it.
+        // In the arguments of `print`, `|` starts an output redirection, which the caller parses.
         if (place.isPrinted) return left
         this.#tokens.next()
         if (!this.#takes('getline')) this.#fail()
@@ -385,6 +392,7 @@ export class Parser {
     }
   }
 
+  /** Parses a field reference, a parenthesized list or `getline`. */
   #special(token: Token): Expr {
     if (token.text === '$' && token.is === 'operator') {
       const index = this.#sees('-', '+', '!') ? this.#unary() : this.#fieldIndex()
@@ -406,7 +414,7 @@ export class Parser {
     return this.#fail(token)
   }
 
-  /** `$i++` counts the field up, `$++i` the variable. */
+  /** Parses the operand of `$`. `$i++` increments the field, and `$++i` increments the variable. */
   #fieldIndex(): Expr {
     return this.#sees('++', '--') ? this.#postfix() : this.#primary()
   }

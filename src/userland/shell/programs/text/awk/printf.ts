@@ -6,7 +6,10 @@ import { Given, numberOf, type Scalar, textOfValue } from './value'
 
 const directive = /%([-+ #0]*)(\*|\d+)?(?:\.(\*|\d+)?)?([a-zA-Z%])/g
 
-/** Fills a format with values. What is missing is empty or 0, or too much for mawk. */
+/**
+ * awk's `sprintf`. A missing argument counts as `''` or 0, or is an error if `isStrict` is set, as
+ * in mawk. `numberFormat` is CONVFMT.
+ */
 export function printed(
   format: Bytes,
   values: readonly Scalar[],
@@ -40,7 +43,7 @@ export function printed(
   )
 }
 
-/** The character of a number, or the first of a text. */
+/** Formats `%c`: a number is a character code, and a string contributes its first byte. */
 function character(value: Scalar): Bytes {
   if (typeof value === 'number') {
     return value < 256

@@ -6,7 +6,7 @@ import type { Process } from '../../../process'
 import type { Input } from '../../../streams'
 import { expressionOf } from './compiler'
 
-/** An input by its records: what separates them may change on the way. */
+/** Splits an input stream into awk records. The separator can change between records. */
 export class Records {
   readonly #process: Process
   readonly #input: Input
@@ -19,7 +19,10 @@ export class Records {
     this.#input = input
   }
 
-  /** By RS: a character, `''` for paragraphs, or an expression. */
+  /**
+   * Returns the next record, or undefined at the end of the input. `separator` is RS: a single
+   * character, `''` for paragraph mode, or a regex.
+   */
   *next(separator: string): Task<Bytes | undefined> {
     const rest = this.#process.busy()
     if (rest) yield* wait(rest)
@@ -34,7 +37,8 @@ export class Records {
       const found = expression?.search(this.#buffer, this.#at)
       const begin = expression ? (found?.[0] ?? -1) : this.#buffer.indexOf(separator, from)
       const end = expression ? (found?.[1] ?? -1) : begin + 1
-      // What reaches the end of what is known may go on behind it.
+      // A regex match that reaches the end of the buffer could continue in the next chunk, so it is
+      // accepted only at the end of the input.
       if (
         begin >= 0 &&
         end > begin &&
@@ -50,7 +54,7 @@ export class Records {
     if (this.#at >= this.#buffer.length) return undefined
     const last = this.#buffer.slice(this.#at)
     this.#at = this.#buffer.length
-    // The last line has its end, whatever separates the records.
+    // If the separator is a regex, strip the final newline from the last record.
     return expression ? last.replace(/\n$/, '') : last
   }
 
@@ -62,6 +66,7 @@ export class Records {
     return record?.replace(/\n+$/, '')
   }
 
+  /** Appends the next chunk of input to the buffer. Returns false at the end of the input. */
   *#more(): Task<boolean> {
     const part = this.#isEnded ? '' : yield* this.#input.read()
     if (part === '') this.#isEnded = true

@@ -17,12 +17,15 @@ interface Read {
   readonly end: () => Task<number>
 }
 
-// biome-ignore lint/correctness/useYield: a file needs no waiting for
+// biome-ignore lint/correctness/useYield: closing a file never blocks
 function* ended(): Task<number> {
   return 0
 }
 
-/** The files and commands that a script reads from and writes to, open until they are closed. */
+/**
+ * The files and commands that an awk program redirects to or reads with `getline`, by name. Each
+ * stays open until `close` or the end of the program.
+ */
 export class AwkStreams {
   readonly #process: Process
   readonly #written = new Map<string, Written>()
@@ -67,7 +70,10 @@ export class AwkStreams {
     return { write, end: ended }
   }
 
-  /** Undefined: there is no such file. */
+  /**
+   * Returns the reader for a file or command, opening it on first use. Undefined if the file cannot
+   * be opened.
+   */
   reader(from: 'file' | 'command', name: string): Records | undefined {
     const known = this.#read.get(name)
     if (known) return known.records
@@ -83,7 +89,7 @@ export class AwkStreams {
     return this.#read.get(name)?.records
   }
 
-  /** -1: it was not open. */
+  /** awk's `close`. Returns a command's exit code, 0 for a file, or -1 if `name` is not open. */
   *close(name: string): Task<number> {
     const streams = [this.#written.get(name), this.#read.get(name)]
     this.#written.delete(name)

@@ -1,4 +1,6 @@
-/** A place that can be given a value. */
+// The syntax tree of an awk program.
+
+/** An expression that can be assigned to: a variable, an array element or a field. */
 export type Target =
   | { readonly is: 'name'; readonly name: string }
   | { readonly is: 'element'; readonly array: string; readonly keys: readonly Expr[] }
@@ -6,6 +8,7 @@ export type Target =
 
 export type Binary = '+' | '-' | '*' | '/' | '%' | '^' | '<' | '<=' | '==' | '!=' | '>' | '>='
 
+/** An awk expression. `step` is `++` or `--`, `join` is concatenation, and `choice` is `?:`. */
 export type Expr =
   | Target
   | { readonly is: 'number'; readonly value: number }
@@ -38,7 +41,7 @@ export type Expr =
       readonly source: Expr | undefined
       readonly target: Target | undefined
     }
-  /** `(a, b)`: only before `in`, and behind `print`. */
+  /** A parenthesized list, `(a, b)`. It is valid only before `in` and after `print` or `printf`. */
   | { readonly is: 'group'; readonly items: readonly Expr[] }
 
 export interface Redirection {
@@ -46,6 +49,7 @@ export interface Redirection {
   readonly target: Expr
 }
 
+/** An awk statement. `each` is `for (name in array)`. */
 export type Statement =
   | { readonly is: 'block'; readonly body: readonly Statement[] }
   | { readonly is: 'expression'; readonly expression: Expr }
@@ -71,12 +75,13 @@ export type Statement =
   | { readonly is: 'next' | 'nextfile' | 'break' | 'continue' }
 
 export interface Rule {
-  /** Missing: for every record. Two: from one to the other. */
+  /** The rule's pattern. An empty list matches every record, and two expressions form a range. */
   readonly pattern: 'BEGIN' | 'END' | readonly Expr[]
-  /** Missing: print. */
+  /** The rule's action. Undefined means the default action, which prints the record. */
   readonly action: Statement | undefined
 }
 
+/** A user-defined awk function. */
 export interface Routine {
   readonly name: string
   readonly parameters: readonly string[]
@@ -88,7 +93,7 @@ export interface Program {
   readonly routines: readonly Routine[]
 }
 
-/** A script that makes no sense: what is in the way, and in which line. */
+/** A syntax error in an awk program, with its line number. `message` is in mawk's wording. */
 export class BadProgram extends Error {
   readonly line: number
   readonly busybox: string

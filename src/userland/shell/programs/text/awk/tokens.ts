@@ -6,7 +6,7 @@ export interface Token {
     | 'string'
     | 'regex'
     | 'name'
-    /** A name with `(` right behind it. */
+    /** A call to a user-defined function: a name directly followed by `(`. */
     | 'call'
     | 'builtin'
     | 'word'
@@ -27,7 +27,7 @@ export const builtins = new Set(
     ' ',
   ),
 )
-/** What busybox's awk has beside them. */
+/** The additional built-in functions of busybox's awk. */
 export const busyboxBuiltins = new Set('and compl gensub lshift or rshift xor'.split(' '))
 
 const escapes: { readonly [letter: string]: string } = {
@@ -42,7 +42,10 @@ const escapes: { readonly [letter: string]: string } = {
   '"': '"',
 }
 
-/** What a text between quotes stands for. An unknown escape stays, or loses its backslash. */
+/**
+ * Expands the escape sequences in an awk string. An unknown escape keeps its backslash only if
+ * `keepsUnknown` is set.
+ */
 export function unescaped(text: string, keepsUnknown: boolean): string {
   return text.replace(
     /\\(?:([0-7]{1,3})|x([\da-fA-F]{1,2})|(\r?\n)|(.)|$)/gs,
@@ -58,7 +61,10 @@ export function unescaped(text: string, keepsUnknown: boolean): string {
 const operators = /\*\*=|\*\*|\+\+|--|&&|\|\||[-+*/%^=!<>]=|>>|!~|[-+*/%^!<>=~?:,;|(){}[\]$]/y
 const number = /(?:0[xX][\da-fA-F]+|(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?)/y
 
-/** The words of a script, one after the other: whether `/` divides or begins an expression, the parser knows. */
+/**
+ * Tokenizes an awk program on demand, because only the parser can decide whether `/` is a division
+ * or starts a regex.
+ */
 export class Tokens {
   readonly #source: string
   readonly #isBusybox: boolean
@@ -78,11 +84,12 @@ export class Tokens {
     return token
   }
 
-  /** Reads on from a `/` as from the begin of a regular expression. */
+  /** Rescans from the current `/` token as a regex literal, and returns the regex's source. */
   regex(): string {
     const begin = this.#at - this.current.text.length + 1
     this.#at = begin
-    // One piece at a time: a single pattern for the whole would backtrack exponentially over brackets.
+    // Scan piece by piece: a single pattern for the whole literal would backtrack exponentially on
+    // bracket expressions.
     while (this.#source[this.#at] !== '/') {
       const piece = this.#take(/\\.|\[\^?\]?(?:\[:\w+:\]|\\.|(?!\[:\w+:\])[^\]\n\\])*\]|[^\\\n]/sy)
       if (piece === undefined) throw new BadProgram('regular expression not terminated', this.#line)

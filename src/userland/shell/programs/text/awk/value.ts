@@ -1,6 +1,9 @@
 import { formatNumber } from '../format'
 
-/** A text from outside: it counts as a number where it looks like one. */
+/**
+ * A string that comes from input, such as a field. awk treats it as a number if it looks like one.
+ * POSIX calls this a numeric string, and gawk a strnum.
+ */
 export class Given {
   readonly text: string
 
@@ -9,16 +12,16 @@ export class Given {
   }
 }
 
-/** Undefined: nobody has given it a value; it is 0 and `''`. */
+/** An awk value. Undefined is the uninitialized value, which acts as both 0 and `''`. */
 export type Scalar = number | string | Given | undefined
 export type AwkArray = Map<string, Scalar>
 
 const decimal = /^[ \t\n\r\f\v]*[-+]?(?:\d+\.?\d*(?:[eE][-+]?\d+)?|\.\d+(?:[eE][-+]?\d+)?)/
 const wholly = /^[ \t\n\r\f\v]*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?[ \t\n\r\f\v]*$/
 
-/** The number that a text begins with, or 0. */
+/** Returns the number that a string starts with, or 0. */
 function leading(text: string): number {
-  // Most texts are plain digits.
+  // Fast path: most strings here are plain decimal numbers.
   const plain = text === '' ? 0 : Number(text)
   if (!Number.isNaN(plain) && !/[xXbBoO]/.test(text)) return plain
   return Number(decimal.exec(text)?.[0] ?? 0)
@@ -30,7 +33,9 @@ export function numberOf(value: Scalar): number {
   return leading(typeof value === 'string' ? value : value.text)
 }
 
-/** `format` is CONVFMT or OFMT; whole numbers do not need it. */
+/**
+ * Converts an awk value to a string. `format` is CONVFMT or OFMT, and does not apply to integers.
+ */
 export function textOfValue(value: Scalar, format: string): string {
   if (typeof value === 'string') return value
   if (value === undefined) return ''
@@ -58,7 +63,7 @@ const looksNumeric = (value: Scalar) =>
   value === undefined ||
   (value instanceof Given && wholly.test(value.text))
 
-/** By number where both are numbers or look like them, else by their bytes. */
+/** Compares two awk values as numbers if both are numeric, and as byte strings otherwise. */
 export function compare(a: Scalar, b: Scalar, format: string): number {
   if (looksNumeric(a) && looksNumeric(b)) return numberOf(a) - numberOf(b)
   const [one, other] = [textOfValue(a, format), textOfValue(b, format)]

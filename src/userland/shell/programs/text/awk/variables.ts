@@ -28,11 +28,11 @@ const initial: { readonly [name in Special]?: Scalar } = {
 const arrayOf = (words: readonly string[]): AwkArray =>
   new Map(words.map((word, i) => [String(i), new Given(bytesOf(word))]))
 
-/** The variables that are no function's own, those with a meaning among them. */
+/** The global variables of an awk program, including special variables such as NR and FS. */
 export class Variables {
   readonly #names: Code['globals']
   readonly #values: (Scalar | AwkArray)[]
-  /** The record; NF counts its fields. */
+  /** The current record and its fields. NF is read from and written to this object. */
   readonly fields = new Fields(() => ({
     input: this.text('FS'),
     output: this.text('OFS'),
@@ -61,7 +61,10 @@ export class Variables {
     else this.#values[place] = value
   }
 
-  /** `-v NAME=VALUE`, and the same between the files. */
+  /**
+   * Applies `-v NAME=VALUE` or a `NAME=VALUE` operand. Ignores a variable that the program never
+   * uses.
+   */
   assign(name: string, value: Bytes): void {
     const place = this.#names.get(name)
     if (place !== undefined) this.store(place, new Given(value))
@@ -75,12 +78,11 @@ export class Variables {
     return textOfValue(this.#values[placeOf[name]] as Scalar, '%.6g')
   }
 
-  /** One record more. */
   count(name: 'NR' | 'FNR'): void {
     this.put(name, numberOf(this.#values[placeOf[name]] as Scalar) + 1)
   }
 
-  /** What the command line says at a place; undefined behind its end. */
+  /** Returns `ARGV[index]`, or undefined if `index` is not below ARGC. */
   argument(number: number): Bytes | undefined {
     if (number >= numberOf(this.#values[placeOf.ARGC] as Scalar)) return undefined
     return textOfValue((this.#values[placeOf.ARGV] as AwkArray).get(String(number)), '')
