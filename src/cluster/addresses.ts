@@ -1,8 +1,9 @@
+// The host names and IP addresses of a cluster's machines.
 import { flavorOf } from '../add-ons/cloud/provider/manners'
 import { formatIpv4, parseCidr } from '../api/machinery/ipv4'
 import type { ClusterSpec } from '../lab/spec'
 
-/** The balancer before the API servers, as kubeadm's controlPlaneEndpoint. */
+/** The load balancer in front of the API servers: kubeadm's `controlPlaneEndpoint`. */
 export const balancerName = 'lb-1'
 export const balancerIp = '192.168.0.10'
 export const outsideName = 'outside'
@@ -12,24 +13,33 @@ export const masterName = (number: number): string => `master-${number}`
 export const masterIp = (number: number): string => `192.168.0.${10 + number}`
 const etcdIpBase = 30
 
-/** Of the cluster's name servers: the tenth of the Services' range. */
+/** The cluster IP of the DNS Service: the tenth address of the Service CIDR, as in kubeadm. */
 export const dnsAddress = ({ serviceCidr }: ClusterSpec): string =>
   formatIpv4((parseCidr(serviceCidr)?.first ?? 0) + 10)
 
-/** Machines that came and went have used their numbers up: this many addresses there are. */
+/**
+ * The highest worker number that has an IP address. Removed workers count too, because numbers are
+ * never reused.
+ */
 export const workerNumberMax = 63_000
 
-/** 250 workers to a /24, from 192.168.1.0 on. */
+/** The IP address of a worker. Each /24 holds 250 workers, starting at 192.168.1.0/24. */
 export function workerIp(number: number): string {
   const index = number - 1
   return `192.168.${1 + Math.floor(index / 250)}.${1 + (index % 250)}`
 }
 
-/** Of the first workers of a cluster in a cloud, whether this one is not the provider's. */
+/**
+ * Whether one of a cloud cluster's initial workers is an on-premises machine. The last `ownWorkers`
+ * of them are.
+ */
 export const isOwnWorker = ({ workers, ownWorkers }: ClusterSpec, number: number): boolean =>
   number <= workers && number > workers - ownWorkers
 
-/** As its provider names it, by its group; your own machines are called what they are. */
+/**
+ * The name that the provider gives a worker in a node group. On-premises workers use
+ * `ownWorkerName` instead.
+ */
 export function workerName(spec: ClusterSpec, number: number, group?: string): string {
   const manner = flavorOf(spec)
   const { region } = spec
@@ -47,13 +57,16 @@ export function masterNames(spec: ClusterSpec): string[] {
   return Array.from({ length: spec.masters }, (_, index) => masterName(index + 1))
 }
 
-/** A machine with an etcd member. */
+/** A machine that runs an etcd member. */
 export interface EtcdHost {
   readonly name: string
   readonly ip: string
 }
 
-/** Where etcd's members run, by their ids from 1: on the masters, or on machines of their own. */
+/**
+ * The machines that run etcd, in order of member id (from 1): the masters for stacked etcd, or
+ * dedicated machines for external etcd.
+ */
 export function etcdHosts({ masters, etcdMachines }: ClusterSpec): readonly EtcdHost[] {
   return Array.from({ length: etcdMachines || masters }, (_, index) => {
     const number = index + 1

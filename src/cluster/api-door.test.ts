@@ -4,7 +4,7 @@ import { Future } from '../sim/task'
 import type { HttpRequest } from '../userland/net/network'
 import { apiDoor } from './api-door'
 
-/** An API server that shows what it was asked. */
+/** A fake environment whose API server echoes each request. */
 const env = {
   network: {
     call: (_: string, asked: unknown) => {
@@ -17,14 +17,14 @@ const env = {
 
 const request: HttpRequest = { method: 'GET', path: '/api/v1/pods?limit=1', headers: {}, body: '' }
 
-it('wants TLS', () => {
+it('rejects a request without TLS', () => {
   expect(apiDoor(env, request)).toMatchObject({ status: 400 })
 })
 
-it('hands on who asks, and for what', () => {
+it("forwards the request's path, query and bearer token", () => {
   const headers = { authorization: 'Bearer abc' }
   const answer = apiDoor(env, { ...request, headers, tls: 'kubernetes.default.svc' })
-  if (!(answer instanceof Future)) throw new Error('answered too soon')
+  if (!(answer instanceof Future)) throw new Error('expected an asynchronous response')
   expect(JSON.parse(answer.value?.body ?? '')).toMatchObject({
     identity: { user: 'system:anonymous' },
     request: { path: '/api/v1/pods', query: { limit: '1' }, token: 'abc' },

@@ -12,11 +12,15 @@ const anonymous = { user: 'system:anonymous', groups: ['system:unauthenticated']
 
 const names = ['kubernetes', 'kubernetes.default', 'kubernetes.default.svc']
 
-/** What the API server shows to those who come over TLS: pods have its authority's certificate. */
+/**
+ * The API server's serving certificate. It is signed by the cluster CA, which pods find in their
+ * service account volume.
+ */
 const certificateFor = (host: string) => ({
   subject: 'CN = kube-apiserver',
   issuer: 'CN = kubernetes',
-  // Its addresses are in it too: whoever came by one found it.
+  // The real certificate lists the API server's IP addresses, so include the address that the
+  // client connected to.
   names: [
     ...names,
     'kubernetes.default.svc.cluster.local',
@@ -25,7 +29,10 @@ const certificateFor = (host: string) => ({
   authority: rootCa,
 })
 
-/** The API server of this machine, as programs in pods ask it over HTTP. */
+/**
+ * Handles an HTTP request from a program such as curl by forwarding it to the API server on this
+ * machine.
+ */
 export function apiDoor(
   env: ProcessEnv,
   request: HttpRequest,
@@ -34,7 +41,8 @@ export function apiDoor(
     return { status: 400, body: 'Client sent an HTTP request to an HTTPS server.\n' }
   }
   const certificate = certificateFor(request.tls)
-  // Probes ask whether the process is there: it is, or nobody would answer.
+  // Health checks always succeed: this handler is reachable only while the API server's process
+  // runs.
   if (/^\/(healthz|livez|readyz)\b/.test(request.path)) {
     return {
       status: 200,
@@ -65,7 +73,7 @@ function apiRequest({ method, path, headers, body }: HttpRequest): ApiRequest {
   return {
     method: (method === 'HEAD' ? 'GET' : method) as ApiRequest['method'],
     path: decoded(address),
-    // A watch would never come to its end.
+    // Drop `watch` and `follow`: this handler can't stream, so the response would never arrive.
     query: Object.fromEntries(query.filter(([name]) => name !== 'watch' && name !== 'follow')),
     contentType:
       headers['content-type']?.replace(
@@ -86,7 +94,7 @@ function decoded(text: string): string {
   }
 }
 
-/** Readable, as the API server writes for curl. */
+/** Converts an API response to HTTP. JSON is indented, as the API server does for curl. */
 function answerOf({ status, body }: ApiResponse): HttpResponse {
   const isText = typeof body === 'string'
   const type = isText ? 'text/plain; charset=utf-8' : 'application/json'

@@ -8,7 +8,10 @@ import { commandFailed } from './control-plane/refusal'
 
 export const autoscalerImage = 'registry.k8s.io/autoscaling/cluster-autoscaler'
 
-/** The cluster autoscaler as its flags want it; it asks the scheduler's own rules. */
+/**
+ * Configures the cluster autoscaler from its flags, and lets it simulate scheduling with the
+ * scheduler's filters.
+ */
 export function autoscaler(server: string): Configured {
   return (flags) => {
     const groups = flags.list('nodes').map((text) => /^(\d+):(\d+):(.+)$/.exec(text))

@@ -26,7 +26,10 @@ app.get('/', (req, res) => res.send('Hello from Express'))
 app.listen(3000)
 `
 
-/** What people write first, the port where it listens, and what it answers. */
+/**
+ * Typical first Dockerfiles, each with its files, the port that its server listens on, and the
+ * expected response.
+ */
 const learners: readonly (readonly [string, string, Files, number, string])[] = [
   [
     'a page in nginx',
@@ -74,7 +77,7 @@ CMD [ "npm", "start" ]`,
     'Hello from Express',
   ],
   [
-    'Go in two stages, whose program nobody knows',
+    'Go in two stages, with an unknown program',
     `ARG GO=1.25
 FROM golang:\${GO} AS build
 COPY <<-END main.go
@@ -92,7 +95,7 @@ ENTRYPOINT ["/app"]`,
 ]
 
 describe('a Dockerfile', () => {
-  it.each(learners)('of %s gives an image that runs', (_, dockerfile, files, port, answer) => {
+  it.each(learners)('for %s builds an image that runs', (_, dockerfile, files, port, answer) => {
     const c = scenario({ seed: 5, masters: 1, workers: 1 })
     c.boot()
     expect(build(c, 'my-app:1.0', dockerfile, files)).toEqual({ notes: [] })
@@ -122,13 +125,13 @@ describe('a Dockerfile', () => {
     ['FROM alpine\nRUN wget https://example.com', 2, /A build has no network here/],
     ['FROM alpine\nEXPOSE web', 2, /EXPOSE needs port numbers/],
     ['FROM alpine\nRUN <<EOF\nls', 2, /has no end. Add a line with EOF/],
-  ])('%j is refused with the line and what to do', (dockerfile, line, text) => {
+  ])('%j is rejected with the line number and a hint', (dockerfile, line, text) => {
     expect(build(c, 'my-app', dockerfile)).toEqual({
       fault: { line, text: expect.stringMatching(text) },
     })
   })
 
-  it('says aloud what it takes otherwise than Docker would', () => {
+  it('gets a note for each instruction that has no effect or is likely a mistake', () => {
     const dockerfile = `FROM alpine
 LABEL a=b
 HEALTHCHECK CMD true

@@ -8,12 +8,16 @@ import { imageNames } from './describe-image'
 
 export type BuildCommand = Extract<LabCommand, { type: 'buildImage' }>
 
-/** What a build says, or why it failed. */
+/** The result of an image build: its warnings (`notes`), or the error that stopped it (`fault`). */
 export interface BuildReport {
   readonly fault?: LineNote
   readonly notes?: readonly LineNote[]
 }
 
+/**
+ * Builds an image from the user's Dockerfile, like `docker build`, and makes it available to every
+ * node.
+ */
 export function* buildOwnImage(
   env: ProcessEnv,
   images: OwnImages,

@@ -3,24 +3,36 @@ import type { Process, ProcessEnv } from '../sim/process'
 import { type Task, wait } from '../sim/task'
 import { type Micros, seconds } from '../sim/time'
 
-/** Of its process, on the machine that stands for the provider. */
+/** The name of the `HostedMasterRepair` process, which runs on the provider's machine. */
 export const caretakerName = 'caretaker'
 
-/** From a master's loss to new power: it is noticed, and a new machine gets the old disk. */
+/**
+ * The minimum time from a master's power loss to its restart. It stands for detecting the failure
+ * and attaching the old disk to a new machine.
+ */
 const repairBase: Micros = seconds(120)
 const repairSpread: Micros = seconds(60)
-/** What it takes to put a new release on a master, and to be sure of it. */
+/**
+ * The time to install a new release on a master. `soakTime` is the wait before the upgrade moves on
+ * to the next master.
+ */
 const installTime: Micros = seconds(20)
 const trialTime: Micros = seconds(20)
 const lookEvery: Micros = seconds(1)
 
-/** Who looks after masters that a provider runs: brings back lost ones, and installs new releases. */
+/**
+ * Maintains the masters of a managed offering (GKE, EKS or AKS): restarts lost masters and performs
+ * rolling upgrades.
+ */
 export class Caretaker implements Process {
   readonly #env: ProcessEnv
   readonly #masters: () => readonly Machine[]
   readonly #repairs = new Set<string>()
   #isUpgrading = false
-  /** Off for its new release: it gets power when that is there. */
+  /**
+   * The master that is powered off for an upgrade, which a repair must not restart. Undefined if
+   * there is none.
+   */
   #installing: string | undefined
 
   constructor(env: ProcessEnv, masters: () => readonly Machine[]) {
@@ -30,7 +42,7 @@ export class Caretaker implements Process {
 
   start(): void {}
 
-  /** A master has lost its power, or will soon. */
+  /** Schedules the repair of a master that has lost power or is shutting down. */
   lost({ id }: Machine): void {
     if (this.#repairs.has(id)) return
     this.#repairs.add(id)
@@ -39,7 +51,8 @@ export class Caretaker implements Process {
       this.#repairs.delete(id)
       const master = this.#masters().find((one) => one.id === id)
       if (!master || id === this.#installing) return
-      // On again meanwhile, and just going off once more: that is another loss.
+      // The master was powered on in the meantime and is shutting down again, so schedule another
+      // repair.
       if (master.power === 'shutting-down') this.lost(master)
       if (master.power !== 'off') return
       this.#env.note('cloud.repair', id)
@@ -49,8 +62,9 @@ export class Caretaker implements Process {
   }
 
   /**
-   * One master after the other, each only when all have power, so that several never miss more than one.
-   * `install` puts the release there.
+   * Starts a rolling upgrade, in which `install` puts the new release on each master in turn. Each
+   * step waits until all masters have power, so that the upgrade never takes down a second master.
+   * Returns an error message if an upgrade is already running.
    */
   upgrade(install: (master: Machine) => void): string | undefined {
     if (this.#isUpgrading) return 'the provider is upgrading the masters already'

@@ -18,7 +18,7 @@ import { groupsOf } from './node-groups'
 import { isWorker, nextWorker } from './workers'
 
 const providerIp = '192.168.255.1'
-/** From the order of an instance to its running units. */
+/** The minimum time from ordering an instance until its systemd units start. */
 const deliveryBase: Micros = seconds(25)
 const deliverySpread: Micros = seconds(15)
 
@@ -35,7 +35,10 @@ export type CloudCommand = Extract<
   }
 >
 
-/** The provider around a cluster: its machine, and what the cluster's owner has there. */
+/**
+ * A cluster's cloud provider. It creates the provider's machine and the user's account, and applies
+ * the lab's cloud commands.
+ */
 export class Cloud {
   readonly #sim: Simulation
   readonly #blueprint: Blueprint
@@ -79,7 +82,7 @@ export class Cloud {
     })
   }
 
-  /** The same object while nothing has changed. */
+  /** The provider's state for the page. Returns the same object as long as nothing has changed. */
   state(machines: readonly MachineState[]): ProviderState | undefined {
     const { version } = this.#account
     if (this.#last?.machines === machines && this.#last.version === version) return this.#last.state
@@ -89,7 +92,10 @@ export class Cloud {
     return state
   }
 
-  /** Masters that the provider runs come back by themselves. */
+  /**
+   * Notifies the provider that a machine lost power. A managed offering restarts its masters
+   * automatically.
+   */
   powerLost(machine: Machine): void {
     if (machine.spec.role === 'master') this.#caretaker?.lost(machine)
   }
@@ -99,7 +105,7 @@ export class Cloud {
     return process?.program as Caretaker | undefined
   }
 
-  /** Why the worker cannot be had, if so. */
+  /** Adds a worker instance outside any node group. Returns an error message on failure. */
   buy(wish: WorkerWish): string | undefined {
     const fault = this.#account.checkInstanceQuota(wish.cpu ?? this.#blueprint.spec.workerCpu)
     if (fault !== undefined) return fault.message
@@ -107,7 +113,10 @@ export class Cloud {
     return typeof ordered === 'string' ? ordered : undefined
   }
 
-  /** Carries out what is clicked at the provider's console, which works when its API does not. */
+  /**
+   * Applies an action from the provider's console, which works even while the provider's API fails.
+   * Returns an error message on failure.
+   */
   perform(command: CloudCommand): string | undefined {
     if (command.type === 'setCloudApi') {
       this.#account.api = command.state

@@ -42,26 +42,29 @@ import { isWorker } from './workers'
 
 type CompletionRequest = Extract<InspectRequest, { readonly shell: string }>
 
-/** Workers join a control plane that is there, its Nodes too: before, their kubelets would ask in vain. */
+/**
+ * How long after the masters the workers power on. By then the control plane is up and its Nodes
+ * are registered, so the workers' kubelets don't send requests that would fail.
+ */
 const joinMicros: Micros = millis(3_900)
 
 export interface ClusterOptions extends Partial<Pick<Blueprint, 'podsMax'>> {
-  /** Everything sent is frozen, so that a process that changes it is caught. */
+  /** Deep-freezes every message that is sent, to catch a process that mutates one. */
   readonly freezes?: boolean
   /** An exception in a simulated program ends only that program, instead of the simulation. */
   readonly catchesProgramErrors?: boolean | undefined
 }
 
 /**
- * A whole cluster in one simulation: the only place that knows every component. What is done to it
- * from outside must be called inside `sim.inject`; what only looks, inside `sim.look`.
+ * A complete cluster in one simulation, and the only place that knows every component. Call methods
+ * that change the cluster inside `sim.inject`, and read-only requests inside `sim.runReadOnly`.
  */
 export class Cluster {
   readonly spec: ClusterSpec
   readonly sim: Simulation
   readonly tap: MessageTap
   readonly actions: UserActions
-  /** What finer truth somebody looks at. */
+  /** The optional details that the page has subscribed to, such as each machine's pods. */
   observation: Observation = {}
   readonly #blueprint: Blueprint
   readonly #readiness: Readiness
@@ -108,23 +111,28 @@ export class Cluster {
     this.sim.runUntil(outsideBootMicros)
   }
 
-  /** Through which processes expose an address to the internet. */
+  /** The registry in which processes publish addresses that the simulated internet can reach. */
   get publicAddresses(): PublicAddresses {
     return this.#blueprint.publicAddresses
   }
 
-  /** The user's own computer: it has booted before anything can be asked of the cluster. */
+  /**
+   * The API client on the user's computer, which has booted by the time the constructor returns.
+   */
   get outside(): Outside {
     return this.sim.machine(outsideName)?.process(outsideName)?.program as Outside
   }
 
-  /** A text says why nobody can type there. */
+  /**
+   * Types a line into a shell on the user's computer. Returns an error message for any other
+   * machine.
+   */
   type({ machine = laptopName, session, line }: TypedLine): Future<TypedAnswer> | string {
     if (machine !== laptopName) return `there is no shell on "${machine}"`
     return this.actions.trackRunning(this.#laptop.type(session, line))
   }
 
-  /** Sends a request that is an input of the run. */
+  /** Sends an API request as an input of the run, and records it as a user action. */
   send<T>(request: ApiRequest): Future<ApiResponse<T>> {
     const { actions } = this
     const response = actions.trackRunning(
@@ -136,7 +144,9 @@ export class Cluster {
     return response
   }
 
-  /** To a program in a pod, or to a shell beside the cluster. */
+  /**
+   * Opens a bidirectional connection to a program in a pod, or to a shell on the user's computer.
+   */
   connect(request: ApiRequest, hear: (frame: ConnectionFrame) => void): Connection {
     if (request.path === shellPath) {
       return request.command ? this.#laptop.run(request, hear) : this.#laptop.open(request, hear)
@@ -152,7 +162,7 @@ export class Cluster {
     })
   }
 
-  /** What the user's actions have come to. */
+  /** The net effect of the user's actions on objects, machines and files. */
   outcome(pending: FinalState['pending']): Outcome & { readonly state: FinalState } {
     const { objects, changes, deleted } = this.actions.writes.describe()
     const machines = this.#machineHistory.describe(this.#machineStates())
@@ -161,12 +171,12 @@ export class Cluster {
     return { objects, state: { changes, deleted, machines, files, failed, pending } }
   }
 
-  /** The bytes of a file in the user's home folder. Undefined if there is no such file. */
+  /** The bytes of a file in the user's home directory. Undefined if there is no such file. */
   readHomeFile(path: string): string | undefined {
     return this.#laptop.read(path)
   }
 
-  /** A key for each rollout, starting pod and joining machine. */
+  /** Returns a key for each rollout in progress, each starting pod and each joining machine. */
   pendingObjects(): readonly string[] {
     return this.#readiness.pending()
   }
@@ -183,18 +193,21 @@ export class Cluster {
     return this.#laptopProcess.laptop
   }
 
-  /** Of the newest transaction that any etcd member has applied: each write of the API adds one. */
+  /** The highest revision that any etcd member has applied. Each API write increments it. */
   get revision(): number {
     return newestMember(this.sim, this.spec)?.revision ?? 0
   }
 
-  /** Keys that were changed after a revision; none when that is too long ago. */
+  /**
+   * The etcd keys that changed after a revision. Empty if etcd no longer has the history since that
+   * revision.
+   */
   writtenSince(revision: number): string[] {
     const changes = newestMember(this.sim, this.spec)?.changesSince(revision) ?? []
     return changes.map(({ kv }) => kv.key)
   }
 
-  /** All that the API stores. */
+  /** All API objects, read directly from etcd. */
   objects(): readonly KubeObject[] {
     const stored = newestMember(this.sim, this.spec)?.peek('/registry/') ?? []
     return stored.map(({ value }) => value as KubeObject).filter((object) => object.metadata?.uid)
@@ -204,7 +217,7 @@ export class Cluster {
     return this.sim.machine(name)
   }
 
-  /** Every machine is registered and Ready, and the control plane has its leaders. */
+  /** Whether every node is registered and Ready, and the control plane has elected its leaders. */
   ready(): boolean {
     return this.#readiness.ready()
   }
@@ -218,22 +231,34 @@ export class Cluster {
     return deployments.length > 0
   }
 
-  /** What it begins with has been made. */
+  /**
+   * Whether kubeadm has finished installing the ingress add-ons. Always true in a cluster without
+   * them.
+   */
   hasAddOns(): boolean {
     return this.#readiness.hasAddOns()
   }
 
-  /** A judge of rest whose verdict depends on what happens from now on alone. */
+  /**
+   * Creates a detector of when the cluster has settled. Its result depends only on what happens
+   * after this call.
+   */
   judge(): { settled(): boolean } {
     return new Readiness(this.sim, this.spec)
   }
 
-  /** Nothing is under way any more: what the API says is what the machines do. */
+  /**
+   * Whether the cluster has converged: nothing is in progress, and the API objects match the
+   * machines' actual state.
+   */
   settled(): boolean {
     return this.#readiness.settled()
   }
 
-  /** Carries out a command that acts on the physics; returns why it could not, if so. */
+  /**
+   * Applies a lab command to the machines, the network or the provider. Returns an error message on
+   * failure.
+   */
   perform(command: LabCommand): string | undefined {
     const error = this.#perform(command)
     this.actions.recordResult(labelOf(command), error)
@@ -248,7 +273,7 @@ export class Cluster {
     return perform({ sim: this.sim, blueprint: this.#blueprint, cloud: this.#cloud }, command)
   }
 
-  /** Builds an image on the user's own computer, from where every machine gets it. */
+  /** Builds an image on the user's computer, and makes it available to every node. */
   build(command: BuildCommand): Future<BuildReport> {
     const { env } = this.outside
     const { extras, images } = this.#blueprint
@@ -257,17 +282,25 @@ export class Cluster {
     return this.actions.trackRunning(report)
   }
 
-  /** A text says why the request could not be sent. */
+  /**
+   * Sends a test HTTP request. Returns an error message if `from` names no machine or running pod.
+   */
   request(from: string, url: string): Future<TrafficResponse> | string {
     return sendTraffic({ sim: this.sim, gates: this.#gates }, from, url)
   }
 
-  /** What Tab offers: only looked at. Undefined when no such shell is open. */
+  /**
+   * Returns the Tab completions for a line in a shell, without affecting the run. Undefined if no
+   * such shell is open.
+   */
   complete(request: CompletionRequest): Future<CompletionInspection> | undefined {
     return this.#laptop.complete(request.shell, request.line)
   }
 
-  /** A look inside a machine or a pod; undefined when there is no such thing. */
+  /**
+   * Returns the internal state of a machine or a pod, or the user's files. Undefined if the machine
+   * or pod doesn't exist.
+   */
   inspect(request: Exclude<InspectRequest, CompletionRequest>): Inspection | undefined {
     if (request.kind === 'files') return this.#laptop.homeFiles()
     return inspect(this.sim, this.spec, request)

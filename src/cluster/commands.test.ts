@@ -5,7 +5,7 @@ import { type ClusterSpec, defaultSpec } from '../lab/spec'
 import { seconds } from '../sim/time'
 import { createCluster } from './create-cluster'
 
-/** A cluster, and a way to do something to it from outside. */
+/** Creates a cluster, with helpers to apply a lab command and to read a machine's state. */
 function lab(changes: Partial<ClusterSpec> = {}) {
   const cluster = createCluster({ ...defaultSpec, ...changes })
   const perform = (command: LabCommand): string | undefined => {
@@ -33,14 +33,14 @@ const refused: readonly [LabCommand, RegExp][] = [
   [{ type: 'crashContainer', pod: 'nobody' }, /no running container of pod "default\/nobody"/],
 ]
 
-describe('a command to the physics', () => {
-  it.each(refused)('%j is refused with a reason', (command, reason) => {
+describe('a lab command', () => {
+  it.each(refused)('%j is rejected with a reason', (command, reason) => {
     const { cluster, perform } = lab()
     expect(perform(command)).toMatch(reason)
     expect(cluster.outside).toBeDefined()
   })
 
-  it('addWorker makes a machine of the size and in the zone asked for', () => {
+  it('addWorker creates a machine with the requested size and zone', () => {
     const { perform, machine } = lab()
     expect(perform({ type: 'addWorker', cpu: '16', zone: 'z' })).toBeUndefined()
     expect(machine('worker-4')).toMatchObject({
@@ -51,7 +51,7 @@ describe('a command to the physics', () => {
     })
   })
 
-  it('removeWorker takes the machine and its wires away; its name never comes back', () => {
+  it('removeWorker removes the machine and its links, and its name is never reused', () => {
     const { cluster, perform, machine } = lab()
     perform({ type: 'isolate', machine: 'worker-3' })
     expect(machine('worker-2')?.links).toHaveLength(1)
@@ -65,14 +65,14 @@ describe('a command to the physics', () => {
     expect(machine('worker-4')?.power).toBe('on')
   })
 
-  it('removeWorker removes them all', () => {
+  it('removeWorker can remove every worker', () => {
     const { cluster, perform } = lab({ workers: 2 })
     for (const machine of ['worker-1', 'worker-2']) perform({ type: 'removeWorker', machine })
     cluster.sim.runUntil(seconds(20))
     expect(cluster.ready()).toBe(true)
   })
 
-  it('removeWorker takes the way to its pods with it', () => {
+  it("removeWorker removes the route to the worker's pods", () => {
     const { cluster, perform } = lab({ workers: 2 })
     const { sim } = cluster
     const served = () =>
@@ -136,7 +136,7 @@ describe('a command to the physics', () => {
       [{ to: 'master-1', state: 'slow', extraLatencyMicros: 200_000, lossPermille: 5 }],
     ],
     [
-      'a slow wire that is cut',
+      'a slow link that is cut',
       [
         { type: 'slowLinks', machine: 'master-2', latency: '1s' },
         { type: 'cutLink', from: 'master-1', to: 'master-2' },
@@ -148,7 +148,7 @@ describe('a command to the physics', () => {
       }),
     ],
     [
-      'a wire no longer slow, still cut',
+      'a link that is no longer slow but still cut',
       [
         { type: 'cutLink', from: 'master-1', to: 'master-2' },
         { type: 'slowLinks', machine: 'master-1', latency: '1s' },
@@ -167,14 +167,14 @@ describe('a command to the physics', () => {
       [],
       [],
     ],
-  ])('%s shows on the wires', (_, commands, ofFirst, ofSecond) => {
+  ])('%s shows in the state of the links', (_, commands, ofFirst, ofSecond) => {
     const { perform, machine } = lab({ masters: 2, workers: 1 })
     for (const command of commands) expect(perform(command)).toBeUndefined()
     expect(machine('master-1')?.links).toEqual(ofFirst)
     expect(machine('master-2')?.links).toEqual(ofSecond)
   })
 
-  it('a lone master has no peers to be cut off from', () => {
+  it('isolating a single master from its peers is an error', () => {
     const { perform } = lab({ masters: 1 })
     expect(perform({ type: 'isolate', machine: 'master-1', from: 'peers' })).toMatch(/no peers/)
   })

@@ -17,7 +17,10 @@ const cut = (fault: LinkFault | undefined): LinkFault => ({ ...fault, cut: true 
 
 type Direction = 'both' | 'in' | 'out'
 
-/** Changes the fault of every wire between a machine and others, those that go `direction`. */
+/**
+ * Applies `change` to the fault of each link between `machine` and `others` that runs in
+ * `direction`.
+ */
 function changeLinks(
   machine: Machine,
   others: readonly Machine[],
@@ -63,7 +66,10 @@ function addWorker(lab: Lab, wish: WorkerWish): string | undefined {
   return undefined
 }
 
-/** Workers only: the rest is what every other machine's configuration names. */
+/**
+ * Removes a worker. Other machines can't be removed, because the configuration of the remaining
+ * machines refers to them.
+ */
 function removeWorker(machine: Machine): string | undefined {
   if (!isWorker(machine)) {
     return `"${machine.id}" is not a worker: only workers can be removed; power it off instead`
@@ -85,7 +91,10 @@ function slowLinks(
 }
 
 type Clocked = 'speed' | 'advance' | 'advanceTo' | 'settle' | 'step'
-/** Those that take a while, and the clock's own. */
+/**
+ * The command types that `perform` doesn't handle: clock controls, and commands that run over time
+ * or on the user's computer.
+ */
 type Timed =
   | Clocked
   | 'request'
@@ -96,7 +105,10 @@ type Timed =
   | 'buildImage'
 type Physical = Exclude<LabCommand, { type: Timed }>
 
-/** Names of machines in a command that do not exist, as a sentence. */
+/**
+ * Returns an error message for the first name that is no machine's. Undefined if all the machines
+ * exist.
+ */
 function unknownMachine(sim: Simulation, names: readonly string[]): string | undefined {
   const missing = names.find((name) => !sim.machine(name))
   if (missing === undefined) return undefined
@@ -114,20 +126,26 @@ type Ending = Extract<LabCommand, { type: 'powerOff' | 'crashProcess' | 'restart
 const ends = (command: LabCommand): command is Ending =>
   command.type === 'powerOff' || command.type === 'crashProcess' || command.type === 'restart'
 
-/** The user's own computer must live: everything asked of the cluster enters there. */
+/**
+ * Whether a command would stop the user's computer. That isn't allowed, because all of the user's
+ * requests are sent from there.
+ */
 const endsOutside = (command: LabCommand): boolean =>
   ends(command) && [outsideName, outsideIp].includes(command.machine)
 
 const noCloud = 'this cluster has no provider: start one with a cloud'
 
-/** What commands act on. */
+/** The parts of a cluster that lab commands act on. */
 interface Lab {
   readonly sim: Simulation
   readonly blueprint: Blueprint
   readonly cloud: Cloud | undefined
 }
 
-/** Acts on the physics. Returns why the command could not be carried out, if so. */
+/**
+ * Applies a lab command to the machines, the network or the provider. Returns an error message on
+ * failure.
+ */
 export function perform(lab: Lab, command: LabCommand): string | undefined {
   const { sim, blueprint, cloud } = lab
   const unknown = unknownMachine(sim, machinesIn(command as Physical))

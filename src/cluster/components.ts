@@ -1,3 +1,4 @@
+// Creates the control plane's components from the command-line flags in their manifests.
 import { cloudControllerManager } from '../add-ons/cloud/manager/cloud-controller-manager'
 import { parseRange } from '../api/machinery/address-range'
 import { type HealthResponse, healthPorts } from '../client/healthz'
@@ -27,17 +28,20 @@ import { etcdServers } from './control-plane/manifests'
 import { commandFailed, noStorage } from './control-plane/refusal'
 import { rootCa } from './control-plane/root-ca'
 
-/** As kubeadm's controller-manager.conf and scheduler.conf: the API server of the same machine. */
+/**
+ * The API server on the same machine, which kubeadm's controller-manager.conf and scheduler.conf
+ * point to.
+ */
 const localApiServer = 'localhost:6443'
 
 const usualNodePorts = '30000-32767'
 const usualPort = 6443
 const cloudManagerPort = 10_258
 const etcdPort = 2379
-/** So long an API server tries to find its storage. */
+/** How long an API server tries to reach etcd before it exits. */
 const storageTimeout = seconds(20)
 
-/** Lets a program say at a port of its machine that it lives. */
+/** Wraps a component so that it responds to health checks on a port of its machine. */
 function withHealth(port: number, program: ProcessFactory): ProcessFactory {
   const healthy: HealthResponse = { status: 200, body: 'ok' }
   return (env) => {
@@ -54,7 +58,7 @@ export interface ControlPlaneOptions {
   readonly podsMax?: number | undefined
 }
 
-/** The control plane's programs on the given master (from 1), for the flags of their manifests. */
+/** The factories of the control plane components on a master, which is numbered from 1. */
 export function masterComponents(
   options: ControlPlaneOptions,
   master: number,
@@ -90,7 +94,7 @@ const cloudManager: Configured = (flags) => {
   )
 }
 
-/** The member with this id, from 1. */
+/** The factory of the etcd member with the given id, which starts at 1. */
 export function etcdComponent(spec: ClusterSpec, member: number): Configured {
   const peers = etcdHosts(spec).map(({ name }, index) => ({ id: index + 1, name, host: name }))
   return (flags) => {
@@ -147,7 +151,10 @@ function apiserver(
   }
 }
 
-/** What an API server says of the networks that it cannot use for Services. */
+/**
+ * Validates --service-cluster-ip-range. Returns kube-apiserver's error message, or undefined if the
+ * value is valid.
+ */
 function serviceRangeFault(text: string): string | undefined {
   const ranges = text.split(',')
   const flag = '--service-cluster-ip-range'
@@ -160,7 +167,10 @@ function serviceRangeFault(text: string): string | undefined {
     : undefined
 }
 
-/** The machines at whose etcd an API server may ask: only its client port speaks with it, over TLS. */
+/**
+ * Parses --etcd-servers into host names. Only HTTPS URLs with etcd's client port are kept, because
+ * no others could connect.
+ */
 function storageHosts(servers: string): string[] {
   return servers.split(',').flatMap((server) => {
     const [, host = '', port] = /^https:\/\/([^:/]+):(\d+)\/?$/.exec(server) ?? []

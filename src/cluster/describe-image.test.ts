@@ -20,20 +20,21 @@ const told: LabCommand = {
 const waiting = (c: Scenario) =>
   podsOf(c, 'web').map((pod) => pod.status?.containerStatuses?.[0]?.state?.waiting?.reason)
 
-it('an image that no registry has runs once it is described, and does what was told', () => {
+it('an image that no registry has runs once it is described, and behaves as described', () => {
   const c = scenario({ seed: 3 })
   c.boot()
   c.apply(webDeployment('web', 2, image))
   c.until('it fails', () => waiting(c).includes('ImagePullBackOff'))
   c.perform(told)
   c.until('it runs', () => availablePods(c, 'web').length === 2, minutes(3))
-  // Nothing tells when it listens: it has no probe.
+  // Wait for the servers to listen: without a readiness probe, the pods are Ready earlier.
   c.advance(seconds(3))
   const ask = (path: string) => c.request('outside', `http://web.default${path}`)
   expect(ask('/some/path').body).toMatch(/^hello from web-/)
   expect(ask('/healthz/deep')).toMatchObject({ status: 503, body: 'no' })
 
-  // What is said later holds for containers that begin later, on machines that have the image too.
+  // A new description applies to containers that start afterwards, even on nodes that already have
+  // the image.
   c.perform({ type: 'describeImage', image, ports: [80], logs: 'no license', exitCode: 3 })
   expect(ask('/').body).toMatch(/^hello from/)
   for (const pod of podsOf(c, 'web')) {
@@ -44,7 +45,7 @@ it('an image that no registry has runs once it is described, and does what was t
   expect(status?.lastState?.terminated).toMatchObject({ exitCode: 3 })
 })
 
-it('only what is not known here can be described', () => {
+it('only unknown images can be described', () => {
   const c = scenario({ seed: 3 })
   const refuse = (name: string) =>
     c.inject('test', () => c.cluster.perform({ type: 'describeImage', image: name }))
@@ -55,7 +56,7 @@ it('only what is not known here can be described', () => {
   expect(refuse('acme/shop')).toBeUndefined()
 })
 
-it('a described image is on every machine: a pod need not be allowed to pull it', () => {
+it('a described image is present on every node, so it works with imagePullPolicy: Never', () => {
   const c = scenario({ seed: 3 })
   c.boot()
   const container = { name: 'job', image: 'my-job', imagePullPolicy: 'Never' }

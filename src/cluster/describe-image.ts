@@ -9,13 +9,18 @@ import type { ProgramDescription } from '../userland/images/servers/described'
 const usualStart = millis(200)
 const usualMemoryBytes = 16 * 2 ** 20
 
-/** The name as it was given, then the same with each further tag. */
+/**
+ * The names that a command gives to an image: `image` itself, then its repository with each
+ * additional tag.
+ */
 export function imageNames({ image, tags = [] }: ImageNames): readonly string[] {
   const repository = image.replace(/:[^:/]+$/, '')
   return [image, ...tags.map((tag) => `${repository}:${tag}`)]
 }
 
-/** Returns why the image cannot be described, if so. */
+/**
+ * Registers the user's description of how an image behaves. Returns an error message on failure.
+ */
 export function describeImage(
   images: OwnImages,
   command: Extract<LabCommand, { type: 'describeImage' }>,
@@ -26,7 +31,7 @@ export function describeImage(
 function toldProgram(command: Extract<LabCommand, { type: 'describeImage' }>): ProgramDescription {
   const { ports = [], answers = {}, logs = '', exitCode, startsIn, runsFor, memory } = command
   const bytes = memory === undefined ? undefined : parseQuantity(memory)
-  // An exit code alone: it ends as soon as it has begun.
+  // With an exit code but no `runsFor`, the program exits as soon as it has started.
   const ending = exitCode === undefined ? undefined : 0
   const runMicros = runsFor === undefined ? ending : parseDuration(runsFor)
   return {

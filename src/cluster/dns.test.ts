@@ -22,12 +22,15 @@ beforeAll(() => {
   type('kubectl expose deployment web --port=80 --name=web')
   type('kubectl expose deployment web --port=80 --name=each --cluster-ip=None')
   type('kubectl create service externalname alias --external-name=web.default.svc.cluster.local')
-  c.until('all runs', () => availablePods(c, 'web').length === 2 && serversOf(c).every(isReady))
+  c.until(
+    'all pods are ready',
+    () => availablePods(c, 'web').length === 2 && serversOf(c).every(isReady),
+  )
   c.advance(seconds(5))
 }, 120_000)
 
-describe("the cluster's name servers", () => {
-  it('are there as kubeadm installs them, and apart', () => {
+describe("the cluster's CoreDNS pods", () => {
+  it('are installed as by kubeadm, and run on different nodes', () => {
     const pods = serversOf(c)
     expect(pods).toHaveLength(2)
     expect(new Set(pods.map(({ spec }) => spec.nodeName)).size).toBe(2)
@@ -38,7 +41,7 @@ describe("the cluster's name servers", () => {
       /^maxprocs.*\n\.:53\n\[INFO\] plugin\/reload: Running configuration SHA512 = [\da-f]{128}\nCoreDNS-1\.\d+\.\d+\nlinux\/amd64, go/,
     )
     expect(inPod('curl -s kube-dns.kube-system:9153/metrics').stdout).toContain('build_info')
-    // Either may have been asked for that name.
+    // Either pod may have received the DNS query, so read the metrics of both.
     const metrics = pods.map(({ status }) => inPod(`curl -s ${status.podIP}:9153/metrics`).stdout)
     expect(metrics.join('')).toContain('coredns_dns_requests_total')
   })
@@ -61,11 +64,11 @@ describe("the cluster's name servers", () => {
     ['host web', /^web\.default\.svc\.cluster\.local has address 10\.96/],
     ['curl -s web.default', /Welcome to nginx/],
     ['ping -c 1 none', /^$/],
-  ])('answer %s', (line, answer) => {
+  ])('answer the queries of %s', (line, answer) => {
     expect(inPod(line).stdout).toMatch(answer)
   })
 
-  it('read a changed Corefile after a while, and keep to the old one when it is broken', () => {
+  it('reload a changed Corefile, and keep the old one if the new one is invalid', () => {
     const { data } = c.get(CONFIGMAPS, 'kube-system/coredns') ?? c.fail('no ConfigMap')
     const change = (from: string, to: string) => {
       const Corefile = data?.Corefile?.replace(from, to) ?? ''
@@ -92,20 +95,23 @@ describe("the cluster's name servers", () => {
       /coredns-\S+ +0\/1 +(CrashLoopBackOff|Error)/,
     )
     change('errors', 'errors')
-    c.until('they have recovered', () => serversOf(c).every(isReady), minutes(10))
+    c.until('the CoreDNS pods have recovered', () => serversOf(c).every(isReady), minutes(10))
   })
 
-  it('are missed when there is none, and nothing but names', () => {
+  it('break only name resolution when they are scaled to zero', () => {
     const ip = inPod('dig +short web.default.svc.cluster.local').stdout.trim()
     c.patch(DEPLOYMENTS, 'kube-system/coredns', { spec: { replicas: 0 } })
-    c.until('they are gone', () => serversOf(c).length === 0)
+    c.until('the CoreDNS pods are deleted', () => serversOf(c).length === 0)
     c.advance(seconds(3))
     expect(inPod('dig web').stdout).toContain(';; no servers could be reached')
     expect(inPod('ping -c 1 web').stderr).toContain('web: Temporary failure in name resolution')
     expect(inPod('curl -sS web').stderr).toContain('curl: (6) Could not resolve host: web')
     expect(inPod(`curl -s ${ip}`).stdout).toContain('Welcome to nginx')
     c.patch(DEPLOYMENTS, 'kube-system/coredns', { spec: { replicas: 2 } })
-    c.until('they are back', () => serversOf(c).length === 2 && serversOf(c).every(isReady))
+    c.until(
+      'the CoreDNS pods are ready',
+      () => serversOf(c).length === 2 && serversOf(c).every(isReady),
+    )
     c.advance(seconds(3))
     expect(inPod('curl -s web').stdout).toContain('Welcome to nginx')
   })
@@ -152,7 +158,7 @@ describe('a pod', () => {
       { dnsPolicy: 'None', dnsConfig: { nameservers: ['10.96.0.10'] } },
       /Address: 10.96/,
     ],
-  ])('%s asks as it wants to', (name, command, spec, answer) => {
+  ])('%s resolves names according to its DNS settings', (name, command, spec, answer) => {
     const web = inPod('dig +short web.default.svc.cluster.local').stdout.trim()
     expect(run(name, command, JSON.parse(JSON.stringify(spec).replace('WEB', web)))).toMatch(answer)
   })

@@ -26,7 +26,10 @@ beforeAll(() => {
   type('kubectl run client --image=nicolaka/netshoot --restart=Never -- sleep 99999')
   type('kubectl create deployment web --image=nginx --replicas=2')
   type('kubectl expose deployment web --port=80 --name=web')
-  c.until('all runs', () => availablePods(c, 'web').length === 2 && c.list(PODS).every(isReady))
+  c.until(
+    'all pods are ready',
+    () => availablePods(c, 'web').length === 2 && c.list(PODS).every(isReady),
+  )
   c.advance(seconds(5))
 }, 120_000)
 
@@ -49,7 +52,7 @@ describe('a dual-stack cluster', () => {
     expect(new Set(nodes.map(({ spec }) => spec.podCIDRs?.[1])).size).toBe(3)
   })
 
-  it('gives pods two addresses, which their programs know', () => {
+  it('gives pods two addresses, which are visible inside their containers', () => {
     const pod = c.list(PODS).find(({ metadata }) => metadata.name === 'client')
     const [ip = '', ip6 = ''] = pod?.status.podIPs?.map((one) => one.ip) ?? []
     expect(ip).toBe(pod?.status.podIP)
@@ -60,7 +63,7 @@ describe('a dual-stack cluster', () => {
     expect(inPod('ip addr')).toMatch(new RegExp(`inet ${ip}/24 [^]*inet6 ${ip6}/64`))
   })
 
-  it('carries requests between pods by both', () => {
+  it('routes traffic between pods over both families', () => {
     const pods = availablePods(c, 'web')
     expect(new Set(pods.map(({ spec }) => spec.nodeName)).size).toBe(2)
     for (const { status } of pods) {
@@ -73,7 +76,7 @@ describe('a dual-stack cluster', () => {
     expect(inPod(`ping -c 1 ${node?.status.addresses?.[1]?.address}`)).toContain('1 received')
   })
 
-  it('makes Services of one family unless they ask for two', () => {
+  it('creates single-stack Services unless they request both families', () => {
     expect(spec('web', 'ipFamilies')).toBe('["IPv4"]')
     expect(spec('web', 'ipFamilyPolicy')).toBe('SingleStack')
     type(`kubectl patch service web -p '{"spec":{"ipFamilyPolicy":"PreferDualStack"}}'`)
@@ -89,7 +92,7 @@ describe('a dual-stack cluster', () => {
     expect(type('kubectl get endpoints web').stdout).not.toContain('fd00')
   })
 
-  it('leads to Services by both families', () => {
+  it('routes traffic to Services over both families', () => {
     type('kubectl expose deployment web --port=80 --name=open --type=NodePort')
     type(`kubectl patch service open -p '{"spec":{"ipFamilyPolicy":"RequireDualStack"}}'`)
     c.advance(seconds(5))
@@ -110,7 +113,7 @@ describe('a dual-stack cluster', () => {
     expect(described).toContain(`IPs:                      ${ip},${ip6}\n`)
   })
 
-  it('is reached from the internet by both addresses of a node', () => {
+  it('is reachable from the internet at both addresses of a node', () => {
     const port = spec('open', 'ports[0].nodePort')
     const [node] = c.list(NODES) as readonly Node[]
     const [own, own6] = node?.status.addresses ?? []
@@ -127,7 +130,7 @@ describe('a dual-stack cluster', () => {
     ['getent ahosts open', /^10\.96\.\S+ +STREAM open\n(.*\n){2}fd00:10:96::\S+ +STREAM/],
     ['getent ahostsv6 open', /^fd00:10:96::\S+ +STREAM/],
     ['host open', /has address 10\.96.*\n.*has IPv6 address fd00:10:96::/],
-  ])('answers %s', (line, expected) => {
+  ])('answers the DNS queries of %s', (line, expected) => {
     if (!type('kubectl get service each').stdout) {
       type('kubectl expose deployment web --port=80 --name=each --cluster-ip=None')
       type(`kubectl patch service each -p '{"spec":{"ipFamilyPolicy":"PreferDualStack"}}'`)
@@ -136,13 +139,13 @@ describe('a dual-stack cluster', () => {
     expect(inPod(line)).toMatch(expected)
   })
 
-  it('has an object for each network and address of Services', () => {
+  it('has a ServiceCIDR with both ranges, and an IPAddress for an IPv6 cluster IP', () => {
     const [, ip6 = ''] = JSON.parse(spec('open', 'clusterIPs'))
     expect(type('kubectl get servicecidrs').stdout).toMatch(/ 10\.96\.0\.0\/16,fd00:10:96::\/112 /)
     expect(type(`kubectl get ipaddress ${ip6}`).stdout).toContain('services/default/open')
   })
 
-  it('tells a container both addresses of its pod', () => {
+  it('exposes both pod addresses through the downward API', () => {
     apply({
       apiVersion: 'v1',
       kind: 'Pod',
@@ -164,7 +167,7 @@ describe('a dual-stack cluster', () => {
     )
   })
 
-  it('leads to a Service of IPv6 alone, whose endpoints were written by hand', () => {
+  it('routes to an IPv6-only Service with manually created Endpoints', () => {
     const [pod] = availablePods(c, 'web')
     const metadata = { name: 'by-hand' }
     const ports = [{ port: 80 }]
@@ -176,7 +179,7 @@ describe('a dual-stack cluster', () => {
     expect(inPod('getent hosts by-hand')).toMatch(/^fd00:10:96::/)
   })
 
-  it('lets in by a policy whom its ranges name', () => {
+  it("applies a NetworkPolicy's ipBlock to its own family only", () => {
     const ingress = [{ from: [{ ipBlock: { cidr: 'fd00:10:244::/56' } }] }]
     apply({
       apiVersion: 'networking.k8s.io/v1',
@@ -191,7 +194,7 @@ describe('a dual-stack cluster', () => {
     c.advance(seconds(5))
   })
 
-  it('shows both families at the shell of a machine', () => {
+  it("shows both families in a machine's addresses, routes and iptables rules", () => {
     const at = (line: string) => type(`ssh worker-1\n${line}\nexit`).stdout
     const [, ip6 = ''] = JSON.parse(spec('open', 'clusterIPs'))
     expect(at('ip addr show eth0')).toContain('inet6 fd00:192:168::101/64 scope global')
@@ -210,7 +213,7 @@ describe('a dual-stack cluster', () => {
       'nft list table ip6 kube-proxy',
       (ip: string) => `${ip} . tcp . 80 : goto service`,
     ],
-  ])('knows both families in mode %s, too', (mode, program, shown) => {
+  ])("supports both families in kube-proxy's %s mode", (mode, program, shown) => {
     const get = 'kubectl -n kube-system get configmap kube-proxy -o yaml'
     type(`${get} | sed 's/mode: .*$/mode: ${mode}/' | kubectl apply -f -`)
     type('kubectl -n kube-system rollout restart daemonset kube-proxy')
@@ -220,14 +223,14 @@ describe('a dual-stack cluster', () => {
     expect(inPod(`curl -s -g http://[${ip6}]/`)).toContain('Welcome to nginx')
   })
 
-  it('knows whose an address of IPv6 is', () => {
+  it('resolves an IPv6 address in a reverse lookup', () => {
     const [, ip6 = ''] = JSON.parse(spec('open', 'clusterIPs'))
     expect(inPod(`dig +short -x ${ip6}`)).toBe('open.default.svc.cluster.local.\n')
     expect(inPod(`nslookup ${ip6}`)).toContain('ip6.arpa\tname = open.default.svc.cluster.local.')
   })
 })
 
-it('keeps both addresses of a node that a cloud rents out', () => {
+it("a cloud instance's Node keeps both of its addresses", () => {
   const lab = scenario({ masters: 1, workers: 2, hosted: true, provider: 'cloud', dualStack: true })
   lab.boot()
   lab.advance(seconds(60))

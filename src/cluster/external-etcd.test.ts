@@ -14,7 +14,7 @@ const create = (c: Scenario, name: string) =>
     body: { apiVersion: 'v1', kind: 'Namespace', metadata: { name } },
   }).ok
 
-it('etcd runs on machines of its own, and masters without one', () => {
+it('external etcd runs on dedicated machines, and the masters run no members', () => {
   const c = scenario(external)
   c.boot()
   expect(c.state.etcd.map(({ machine }) => machine)).toEqual(['etcd-1', 'etcd-2', 'etcd-3'])
@@ -33,12 +33,12 @@ it('etcd runs on machines of its own, and masters without one', () => {
   expect(type('ssh etcd-1 systemctl is-active etcd').stdout).toBe('active\n')
 })
 
-it('loses one member of three without loss, and a second one with its quorum', () => {
+it('external etcd tolerates the loss of one member of three, and loses quorum with the second', () => {
   const c = scenario(external)
   c.boot()
   const leader = c.expectLeader()
   c.machine(leader).powerOff('abrupt')
-  c.until('writes go on', () => create(c, 'first'), minutes(1))
+  c.until('writes succeed', () => create(c, 'first'), minutes(1))
   c.settle()
   const next = c.expectLeader()
   expect(next).not.toBe(leader)
@@ -47,12 +47,12 @@ it('loses one member of three without loss, and a second one with its quorum', (
   expect(create(c, 'second')).toBe(false)
   c.settle()
   c.machine(next).powerOn()
-  c.until('writes go on again', () => create(c, 'third'), minutes(2))
+  c.until('writes succeed again', () => create(c, 'third'), minutes(2))
 })
 
-it('goes on when all masters but one are off', () => {
+it('with external etcd, writes succeed when all masters but one are off', () => {
   const c = scenario({ ...external, masters: 3 })
   c.boot()
   for (const master of ['master-1', 'master-2']) c.machine(master).powerOff('abrupt')
-  c.until('writes go on', () => create(c, 'first'), minutes(1))
+  c.until('writes succeed', () => create(c, 'first'), minutes(1))
 })

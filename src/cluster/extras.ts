@@ -1,5 +1,6 @@
-// The root of the engine's second script: all that a cluster doesn't need until its nodes are Ready.
-// The rest of the engine imports only the type, and `Session` loads the value with `import()`.
+// The entry point of the engine's second script: the code that a cluster doesn't need until its
+// nodes are Ready. The rest of the engine imports only the type, and `Session` loads the value with
+// `import()`.
 import { metallbController } from '../add-ons/cloud/metallb/controller'
 import { metallbSpeaker } from '../add-ons/cloud/metallb/speaker'
 import { coreDns } from '../add-ons/coredns/coredns'
@@ -12,10 +13,10 @@ import { Laptop } from './laptop'
 import { loginOptions } from './login-options'
 
 export const extras = {
-  // What runs in containers.
+  // The programs that run in containers, and the image builder.
   userland,
   buildOwnImage,
-  // Add-ons.
+  // The add-ons that run in pods: DNS, ingress, the Gateway API and MetalLB.
   coreDns,
   gatewayController,
   ingressNginx,

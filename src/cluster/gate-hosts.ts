@@ -12,16 +12,19 @@ import type { PublicAddresses } from '../node/network/public-addresses'
 import type { Simulation } from '../sim/simulation'
 import { newestMember } from './physical-state'
 
-/** All that the API stores of a kind. */
+/** Lists all objects of a resource, directly from etcd. */
 type Stored = <T extends KubeObject>(ref: ResourceRef<T>) => readonly T[]
 
-/** What a name hop tells of an Ingress or a Gateway, and the address that a DNS record would have. */
+/**
+ * The Ingress or Gateway that serves a host, as shown in a request trace, and the address that the
+ * host's DNS record would have.
+ */
 export type GateHost = Pick<NameHop, 'gate' | 'className' | 'fault'> & { readonly address?: string }
 
 /**
- * Who wants requests for a host. Only public DNS would lead there, and the lab has nobody who enters
- * records: its own requests find the way by the objects. What was found is good until something is
- * written.
+ * Finds the Ingress or Gateway that serves a host name. The lab has no public DNS records for such
+ * hosts, so its test requests take the address from the objects' status. Results are cached by host
+ * until the next etcd write.
  */
 export class GateHosts {
   readonly #spec: ClusterSpec
@@ -36,11 +39,15 @@ export class GateHosts {
     this.#publicNames = publicNames
   }
 
-  /** What public DNS says. */
+  /** Looks up a host in the simulated public DNS. Undefined if it has no record. */
   address(host: string): string | undefined {
     return this.#publicNames.resolve(host)
   }
 
+  /**
+   * Finds the Ingress or Gateway for a host, preferring one with an address. Undefined if none
+   * matches or no etcd member runs.
+   */
   find(host: string): GateHost | undefined {
     const member = newestMember(this.#sim, this.#spec)
     if (!member) return undefined

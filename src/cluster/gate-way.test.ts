@@ -56,7 +56,7 @@ spec:
 
 const way = ({ hops = [] }: TrafficResponse) => hops.map(hopText)
 
-it('leads from the internet through the balancer of a cloud', () => {
+it("a request from the internet reaches an Ingress through the cloud's load balancer", () => {
   const c = scenario({ masters: 1, workers: 1, ingress: true, provider: 'cloud' })
   c.boot()
   c.apply(
@@ -71,7 +71,7 @@ it('leads from the internet through the balancer of a cloud', () => {
   expect(answer).toMatchObject({ status: 200, body: 'tea\n' })
 }, 60_000)
 
-describe('the way through an ingress controller', () => {
+describe('the trace of a request through an ingress controller', () => {
   let c: Scenario
   beforeAll(() => {
     c = scenario({ masters: 1, workers: 2, ingress: true })
@@ -86,13 +86,13 @@ describe('the way through an ingress controller', () => {
     )
     c.until('the pod runs', () => c.get(PODS, 'default/tea')?.status?.phase === 'Running')
     c.until(
-      'the Gateway has one',
+      'the Gateway has an address',
       () => !!c.get(GATEWAYS, 'default/site')?.status?.addresses?.length,
     )
     c.advance(seconds(5))
   }, 60_000)
 
-  it('leads from the host by its rule to the pod, and back', () => {
+  it('shows the host lookup, the matching rule, the pod and the response', () => {
     const answer = c.request('internet', 'http://menu.example.com/tea/green')
     expect(answer).toMatchObject({ status: 200, body: 'tea\n' })
     expect(way(answer)).toEqual([
@@ -141,13 +141,13 @@ describe('the way through an ingress controller', () => {
       /^Secret safe-tls has no certificate for safe\.example\.com, so the controller showed its own/,
       'Create Secret safe-tls',
     ],
-  ])('tells why %s is not answered as one hopes', (url, text, mend) => {
+  ])('explains why %s fails or is redirected', (url, text, mend) => {
     const answer = c.request('outside', url)
     expect(way(answer)).toContainEqual(expect.stringMatching(text))
     expect(answer.mend).toMatch(mend)
   })
 
-  it('names an Ingress of another class that wants what came to the controller', () => {
+  it('names a matching Ingress that the controller ignores because of its class', () => {
     const [node] = c.list(PODS, 'ingress-nginx')
     const host = `x.${node?.status?.hostIP}.nip.io`
     expect(c.request('internet', `http://${host}/tea`).mend).toMatch(
@@ -160,13 +160,13 @@ describe('the way through an ingress controller', () => {
     expect(ignored.mend).toBe('Set ingressClassName of Ingress wild to nginx.')
   })
 
-  it('leads through a Gateway by its route', () => {
+  it('shows the matching route of a Gateway', () => {
     const answer = c.request('internet', 'http://gate.example.com/tea')
     expect(answer).toMatchObject({ status: 200, body: 'tea\n' })
     expect(way(answer)).toContain(
       'Rule gate.example.com/tea of HTTPRoute tea leads to Service tea.',
     )
-    // Of a Gateway, a wildcard covers any number of labels.
+    // In the Gateway API, a wildcard host name matches any number of labels.
     const deep = c.request('internet', 'http://a.b.wide.example.com/tea')
     expect(deep).toMatchObject({ status: 200, body: 'tea\n' })
     const lost = c.request('internet', 'http://gate.example.com/coffee')
@@ -175,7 +175,7 @@ describe('the way through an ingress controller', () => {
     )
   })
 
-  it('waits for the controller, which gives up where a policy drops what it asks', () => {
+  it('shows the controller timing out when a NetworkPolicy drops its requests', () => {
     c.apply(`
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -3,7 +3,10 @@ import { defaultSpec } from '../lab/spec'
 import { seconds } from '../sim/time'
 import { createCluster } from './create-cluster'
 
-/** Events until so many workers are Ready and have had a minute together. */
+/**
+ * Counts the simulation events of a cluster with this many workers, from boot to the end of its
+ * first minute.
+ */
 function eventsWith(workers: number): number {
   const cluster = createCluster({ ...defaultSpec, masters: 1, workers })
   const { sim } = cluster
@@ -12,8 +15,8 @@ function eventsWith(workers: number): number {
   return sim.eventsHandled
 }
 
-describe('a cluster that grows', () => {
-  it('costs as much for each worker, however many there are', () => {
+describe('the cost of simulating a cluster', () => {
+  it('grows linearly with the number of workers', () => {
     const [few, some, many] = [10, 40, 100].map(eventsWith) as [number, number, number]
     const [first, later] = [(some - few) / 30, (many - some) / 60]
     expect(later / first).toBeLessThan(1.1)

@@ -7,7 +7,10 @@ import { gatePod, type Manifests } from './gate-pod'
 const name = 'cluster-autoscaler'
 const labels = { app: name }
 
-/** The cluster autoscaler as its own examples install it: beside the control plane. */
+/**
+ * The manifests of the cluster autoscaler. As in its upstream examples, it runs on a control plane
+ * node.
+ */
 export function autoscalerAddOn(spec: ClusterSpec): Manifests {
   const metadata = { name, namespace: 'kube-system', labels }
   return [

@@ -1,11 +1,15 @@
+// The parts that the manifests of several add-ons share.
 import type { PolicyRule } from '../../api/generated/rbac-v1'
 import type { ResourceRef } from '../../api/object'
 import { CLUSTERROLEBINDINGS, CLUSTERROLES, NAMESPACES, SERVICEACCOUNTS } from '../../api/resources'
 
-/** Objects with where they are created, in that order. */
+/** The objects of an add-on, each with its API resource, in creation order. */
 export type Manifests = readonly (readonly [ResourceRef, object])[]
 
-/** A namespace with a service account, both of one name, and what the account may do. */
+/**
+ * The manifests of a namespace, a service account, a ClusterRole with `rules` and its binding, all
+ * called `name`.
+ */
 export function rights(name: string, rules: readonly PolicyRule[]): Manifests {
   const apiGroup = 'rbac.authorization.k8s.io'
   const metadata = { name }
@@ -28,9 +32,9 @@ const controlPlane = 'node-role.kubernetes.io/control-plane'
 const soon = { operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 30 }
 
 /**
- * Where a pod that lets requests in runs: beside the control plane, so that workers have all their room
- * for what the user makes; on a worker where the masters are no Nodes. It moves soon when its machine
- * is lost.
+ * The pod spec fields that schedule an add-on. The pod runs on a master, which leaves the workers'
+ * capacity to the user, or on a worker if the control plane is hosted. It is evicted from a lost
+ * node after 30 seconds.
  */
 export function gatePod(serviceAccountName: string, hosted: boolean) {
   return {

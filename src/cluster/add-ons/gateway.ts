@@ -6,7 +6,10 @@ import { gatePod, type Manifests, rights } from './gate-pod'
 const name = 'gateway-system'
 const controller = 'gateway-controller'
 const labels = { 'app.kubernetes.io/name': controller }
-/** Of the network that the masters are in: each Gateway gets one of them. */
+/**
+ * The range from which each Gateway gets its address when there are no load balancers. It is part
+ * of the masters' network.
+ */
 const addressPool = '192.168.0.128/25'
 
 const kinds = [
@@ -17,7 +20,10 @@ const kinds = [
   ['ReferenceGrant', 'referencegrants', 'refgrant'],
 ] as const
 
-/** With these the API server serves the kinds; what it knows of them is built in. */
+/**
+ * The Gateway API's CustomResourceDefinitions. Creating them makes the API server serve the kinds,
+ * but their schemas are built in.
+ */
 export const gatewayDefinitions = kinds.map(([kind, plural, short]) => {
   const singular = kind.toLowerCase()
   const schema = {
@@ -52,7 +58,7 @@ export const gatewayDefinitions = kinds.map(([kind, plural, short]) => {
   }
 })
 
-/** A class of the Gateway API, and the controller that serves it. */
+/** The manifests of the `kubarium` GatewayClass and of its controller. */
 export function gatewayAddOn({ hosted, provider }: ClusterSpec): Manifests {
   const all = ['get', 'list', 'watch']
   return [
@@ -90,7 +96,8 @@ export function gatewayAddOn({ hosted, provider }: ClusterSpec): Manifests {
                 {
                   name: 'controller',
                   image: 'kubarium/gateway-controller:v1.0.0',
-                  // A provider has balancers, with addresses of their own.
+                  // With a cloud provider or MetalLB, Gateways get their addresses from load
+                  // balancers instead.
                   args: provider === 'none' ? [`--address-pool=${addressPool}`] : [],
                 },
               ],

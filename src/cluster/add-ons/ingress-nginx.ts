@@ -16,8 +16,9 @@ const ports = [
 ]
 
 /**
- * In a cloud, Ingresses have the address of its balancer. That leaves masters out: only where the pod
- * runs on a worker may other nodes be passed over, so that it sees the client's address.
+ * The ingress controller's Service, of type LoadBalancer if there is a cloud provider or MetalLB.
+ * Load balancers exclude masters, so `externalTrafficPolicy: Local`, which preserves client
+ * addresses, is set only if the controller runs on a worker.
  */
 const service = (isBalanced: boolean, isOnWorker: boolean): Manifests[number] => [
   SERVICES,
@@ -33,8 +34,9 @@ const service = (isBalanced: boolean, isOnWorker: boolean): Manifests[number] =>
 ]
 
 /**
- * ingress-nginx with the default class, but without its webhook. In a cloud it is behind a balancer;
- * elsewhere it listens at ports 80 and 443 of its machine, which Ingresses have as their address.
+ * The manifests of ingress-nginx and its default IngressClass, without the admission webhook. The
+ * controller runs behind a load balancer if there is one. Otherwise it uses host ports 80 and 443,
+ * and Ingresses get its node's address.
  */
 export function ingressNginxAddOn({ hosted, provider }: ClusterSpec): Manifests {
   const isBalanced = provider !== 'none'

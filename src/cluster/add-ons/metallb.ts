@@ -13,7 +13,7 @@ const { namespace } = poolConfigMap
 const version = 'v0.15.2'
 const labelsOf = (component: string) => ({ app: 'metallb', component })
 
-/** Of the machines' own network, where none of them ever is. */
+/** MetalLB's address pool: ranges of the machines' network that no machine uses. */
 const ranges = ['192.168.254.0/24', 'fd00:192:168:254::/120']
 
 function configOf({ dualStack }: ClusterSpec): string {
@@ -25,7 +25,10 @@ function configOf({ dualStack }: ClusterSpec): string {
 ${addresses.join('')}`
 }
 
-/** MetalLB with a pool of addresses: its controller gives them away, its speakers answer for them. */
+/**
+ * The manifests of MetalLB in layer 2 mode: the address pool, the controller that assigns
+ * addresses, and the speakers that announce them.
+ */
 export function metallbAddOn(spec: ClusterSpec): Manifests {
   const account = (name: string) => [SERVICEACCOUNTS, { metadata: { name, namespace } }] as const
   const workload = (component: string, pod: object) => {

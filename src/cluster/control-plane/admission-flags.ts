@@ -2,7 +2,7 @@ import type { PluginOverrides } from '../../api/kinds/pipeline'
 import { goQuote } from '../../api/machinery/go-text'
 import type { Flags } from './flags'
 
-/** All that kube-apiserver has. */
+/** The names of all admission plugins in kube-apiserver (`AllOrderedPlugins`). */
 const plugins = new Set(
   `AlwaysAdmit AlwaysDeny AlwaysPullImages CertificateApproval CertificateSigning
   CertificateSubjectRestriction ClusterTrustBundleAttest DefaultIngressClass DefaultStorageClass
@@ -15,7 +15,10 @@ const plugins = new Set(
   ValidatingAdmissionWebhook`.split(/\s+/),
 )
 
-/** What kube-apiserver says of the first plugin that it does not know. */
+/**
+ * Returns kube-apiserver's error for the first unknown admission plugin in the flags. Undefined if
+ * all are known.
+ */
 export function admissionFault(flags: Flags): string | undefined {
   for (const flag of ['enable-admission-plugins', 'disable-admission-plugins']) {
     const unknown = flags.list(flag).find((name) => !plugins.has(name))
@@ -24,7 +27,10 @@ export function admissionFault(flags: Flags): string | undefined {
   return undefined
 }
 
-/** Those that change what a server does here; undefined when all is as usual. */
+/**
+ * The admission plugins that the flags enable and disable. Undefined if the flags change nothing
+ * that is simulated.
+ */
 export function switchedPlugins(flags: Flags): PluginOverrides | undefined {
   const on = new Set(flags.list('enable-admission-plugins'))
   const off = new Set(flags.list('disable-admission-plugins'))

@@ -3,7 +3,7 @@ import { seconds } from '../../sim/time'
 import { scenario } from '../../testing/scenario/scenario'
 import { workstationAt } from '../../testing/workstation/workstation'
 
-it('an API server that does not start can be found out and mended by hand', () => {
+it('an API server that fails to start can be diagnosed and repaired over ssh', () => {
   const lab = scenario({ workers: 1 })
   lab.boot()
   const { type } = workstationAt(lab)

@@ -2,19 +2,28 @@ import type { ClientLimit } from '../../client/rate-limit'
 import type { ClusterSpec } from '../../lab/spec'
 import type { Flags } from './flags'
 
-/** By default controllers give some 20 Nodes a second what they need: more would wait for minutes. */
+/**
+ * Above this many workers, the components get a higher API rate limit. At the default limit,
+ * controllers handle about 20 new Nodes a second, so a large cluster would take minutes to start.
+ */
 const usualWorkersMax = 250
 const large: ClientLimit = { qps: 500, burst: 500 }
-/** What client-go takes a zero for. */
+/** The rate limit that client-go uses when QPS or burst is zero (`DefaultQPS`, `DefaultBurst`). */
 const unset: ClientLimit = { qps: 5, burst: 10 }
 
 const isLarge = ({ workers }: ClusterSpec): boolean => workers > usualWorkersMax
 
-/** What the operators of large clusters add to the controller manager's and the scheduler's flags. */
+/**
+ * The rate limit flags that operators of large clusters add to kube-controller-manager and
+ * kube-scheduler.
+ */
 export const largeClusterFlags = (spec: ClusterSpec): readonly string[] =>
   isLarge(spec) ? [`kube-api-burst=${large.burst}`, `kube-api-qps=${large.qps}`] : []
 
-/** How fast a program may ask the API, by its flags. A provider's own programs have none. */
+/**
+ * A component's API rate limit, from --kube-api-qps and --kube-api-burst. Hosted components have no
+ * such flags, and get the higher limit automatically in a large cluster.
+ */
 export function clientLimit(flags: Flags, spec: ClusterSpec, usual: ClientLimit): ClientLimit {
   const { qps, burst } = spec.hosted && isLarge(spec) ? large : usual
   return {

@@ -10,17 +10,26 @@ import { type Flags, parseFlags } from './flags'
 import { missingFile } from './needed-files'
 import type { Refusal } from './refusal'
 
-/** The text of a file that the program's container has mounted. */
+/**
+ * Reads a file that is mounted into a component's container. Returns undefined if there is no such
+ * file.
+ */
 export type ReadFile = (path: string) => string | undefined
 
-/** The program as its flags want it, and the files that they name. */
+/**
+ * Creates a component's process from its flags and the files that they name, or returns why it
+ * can't start.
+ */
 export type Configured = (flags: Flags, read: ReadFile) => ProcessFactory | Refusal
 
 const startUp: Micros = millis(200)
-/** Of these on, a program tells the flags that it was given. */
+/** The `--v` level from which a component logs its flags at startup. */
 const flagsVerbosity = 1
 
-/** What a container's command and arguments make of a program. */
+/**
+ * Turns a component into a container program that parses the container's command and arguments. Bad
+ * flags or missing files make it log the real binary's error and exit.
+ */
 export function commandOf(name: string, configured: Configured): ProcessProgramFactory {
   return (container) => {
     const words = [...(container.command ?? [name]), ...(container.args ?? [])]
@@ -59,7 +68,7 @@ function tellFlags(env: ProcessEnv, flags: Flags): void {
   }
 }
 
-/** Whether a file of the machine is mounted into the container at that path. */
+/** Whether a file is visible at `path` inside the container, through one of its mounts. */
 function isSeen(env: ProcessEnv, container: ContainerConfig, path: string): boolean {
   const nearest = nearestMount(container, path)
   if (nearest?.hostPath === undefined) return nearest !== undefined

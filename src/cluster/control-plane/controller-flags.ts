@@ -4,7 +4,10 @@ import { type ClusterSpec, podNetworksOf } from '../../lab/spec'
 import { clientLimit } from './client-limit'
 import type { Flags } from './flags'
 
-/** Short names from before v1.28, which still stand in many manifests. */
+/**
+ * The short controller names from before v1.28, which many manifests still use, mapped to the
+ * current names.
+ */
 const aliases: { readonly [alias: string]: string } = {
   attachdetach: 'persistentvolume-attach-detach-controller',
   bootstrapsigner: 'bootstrap-signer-controller',
@@ -62,7 +65,10 @@ const nameOf = (word: string) => {
   return aliases[bare] ?? bare
 }
 
-/** What a controller manager says of the first controller that it does not know. */
+/**
+ * Returns the controller manager's error for the first unknown name in --controllers. Undefined if
+ * all are known.
+ */
 export function controllerFault(
   flags: Flags,
   names: ReadonlySet<string> = known,
@@ -79,18 +85,24 @@ const cloudControllers = new Set([
   'service-lb-controller',
 ])
 
-/** The same of a cloud-controller-manager. */
+/** Validates the --controllers flag of the cloud-controller-manager. */
 export const cloudControllerFault = (flags: Flags): string | undefined =>
   controllerFault(flags, cloudControllers)
 
-/** Which of its controllers do not run. */
+/**
+ * Returns a predicate for the cloud controllers that --controllers or --configure-cloud-routes
+ * disables.
+ */
 export function cloudControllerIsOff(flags: Flags): (controller: string) => boolean {
   const isListedOff = isOff(flags.list('controllers'))
   const hasRoutes = flags.text('configure-cloud-routes') !== 'false'
   return (name) => isListedOff(name) || (name === 'node-route-controller' && !hasRoutes)
 }
 
-/** What its flags change in the controllers; what they do not name stays as it is by default. */
+/**
+ * The controller settings that kube-controller-manager's flags specify. Settings without a flag are
+ * omitted, and keep their defaults.
+ */
 export function controllerSettings(flags: Flags, spec: ClusterSpec): Partial<ControllerSettings> {
   const hasRanges = flags.text('allocate-node-cidrs') !== 'false'
   const networks = hasRanges ? (flags.text('cluster-cidr') ?? podNetworksOf(spec)) : ''

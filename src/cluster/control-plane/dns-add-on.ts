@@ -1,9 +1,10 @@
+// The objects that `kubeadm init phase addon coredns` creates.
 import { componentImage } from './images'
 
 const namespace = 'kube-system'
 const labels = { 'k8s-app': 'kube-dns' }
 
-/** What kubeadm writes; `coredns` reads it, and reads it again when it has changed. */
+/** kubeadm's default Corefile. CoreDNS reloads it when it changes. */
 const corefile = `.:53 {
     errors
     health {
@@ -58,7 +59,10 @@ export const dnsRoleBinding = {
   subjects: [{ kind: 'ServiceAccount', name: 'coredns', namespace }],
 }
 
-/** Where every pod asks: the tenth address of the Services' range. */
+/**
+ * The kube-dns Service, to which pods send their DNS queries. Its cluster IP is the tenth address
+ * of the Service CIDR.
+ */
 export const dnsService = (clusterIP: string) => ({
   apiVersion: 'v1',
   kind: 'Service',
@@ -122,7 +126,7 @@ const container = {
   },
 }
 
-/** The cluster's name servers, as kubeadm installs them. */
+/** The CoreDNS Deployment, as kubeadm installs it. */
 export const dnsDeployment = {
   apiVersion: 'apps/v1',
   kind: 'Deployment',

@@ -3,10 +3,13 @@ import { goQuote } from '../../api/machinery/go-text'
 import { parseIpv4 } from '../../api/machinery/ipv4'
 import { type FlagKind, knownFlags } from './known-flags'
 
-/** Of the cluster autoscaler: each one tells of another group. */
+/**
+ * The only flag whose values accumulate when it is repeated: the cluster autoscaler's --nodes,
+ * given once for each node group.
+ */
 const repeated = 'nodes'
 
-/** What the command line of a program says; the last one of equal flags counts. */
+/** The parsed command-line flags of a component. If a flag is repeated, its last value wins. */
 export class Flags {
   readonly #values: ReadonlyMap<string, string>
 
@@ -23,7 +26,7 @@ export class Flags {
     return text === undefined ? undefined : Number(text)
   }
 
-  /** Microseconds. */
+  /** Parses a flag as a Go duration, in microseconds. Undefined if the flag is absent. */
   duration(name: string): number | undefined {
     const parsed = parseGoDuration(this.#values.get(name) ?? '')
     return typeof parsed === 'number' ? parsed : undefined
@@ -58,7 +61,10 @@ function kindsOf(program: string): ReadonlyMap<string, FlagKind> {
   return new Map([...named, ...(program === 'etcd' ? [] : common)])
 }
 
-/** Reads the words after the program's name as Go's flag libraries do, with their messages. */
+/**
+ * Parses a component's arguments as pflag does, or as Go's `flag` package does for etcd, with the
+ * same error messages.
+ */
 export function parseFlags(program: string, words: readonly string[]): ParsedFlags {
   const known = kindsOf(program)
   const isEtcd = program === 'etcd'
@@ -110,7 +116,9 @@ export function parseFlags(program: string, words: readonly string[]): ParsedFla
 
 const booleans = /^(1|t|T|TRUE|true|True|0|f|F|FALSE|false|False)$/
 
-/** Why a text is no value of that kind, in the words of Go's libraries. */
+/**
+ * Returns Go's parse error for a flag's value. Undefined if the value is valid for the flag's kind.
+ */
 function faultOf(kind: FlagKind, name: string, text: string): string | undefined {
   const notParsed = (what: string) => `strconv.${what}: parsing ${goQuote(text)}: invalid syntax`
   switch (kind) {

@@ -1,10 +1,13 @@
 export const kubernetesVersion = 'v1.36.3'
-/** What a provider upgrades its masters to. */
+/** The version to which a managed offering upgrades its masters. */
 export const nextVersion = 'v1.36.4'
 
 const otherTags: { readonly [name: string]: string } = { etcd: '3.6.6-0', coredns: 'v1.14.2' }
 
-/** The repositories that stand for the cluster's own programs. */
+/**
+ * The image repository of each cluster component. A container with one of these images runs the
+ * simulated component.
+ */
 export const componentImages = {
   etcd: 'registry.k8s.io/etcd',
   'kube-apiserver': 'registry.k8s.io/kube-apiserver',
@@ -16,10 +19,12 @@ export const componentImages = {
 } as const
 
 export type ComponentName = keyof typeof componentImages
-/** Those that each master has. */
+/** The components that run on masters only. */
 export type MasterComponent = Exclude<ComponentName, 'kube-proxy' | 'coredns'>
 
-/** In the order of their start; the last one only where there is a cloud. */
+/**
+ * A master's components, in start order. The cloud-controller-manager is included only in a cloud.
+ */
 export function masterComponentNames(hasCloud: boolean): readonly MasterComponent[] {
   const usual = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const
   return hasCloud ? [...usual, 'cloud-controller-manager'] : usual
@@ -31,14 +36,14 @@ export function componentImage(name: ComponentName): string {
 
 const pauseImage = 'registry.k8s.io/pause:3.10.1'
 
-/** What kubeadm needs for a master, in its order. */
+/** The images that `kubeadm config images list` prints, in the same order. */
 export function releaseImages(): readonly string[] {
   const servers = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const
   const first = [...servers, 'kube-proxy', 'coredns'] as const
   return [...first.map(componentImage), pauseImage, componentImage('etcd')]
 }
 
-/** What `kubeadm config images pull` brings before the first boot. */
+/** The images that a node has before its first boot, as after `kubeadm config images pull`. */
 export function preloadedImages(isMaster: boolean, hasCloud: boolean): string[] {
   const own: readonly ComponentName[] = isMaster
     ? [...masterComponentNames(hasCloud), 'coredns']

@@ -7,7 +7,7 @@ import { kubeconfig } from './kubeconfig'
 import { masterManifests } from './manifests'
 import { rootCa } from './root-ca'
 
-/** Those of /etc/kubernetes/pki, each with a key beside it. */
+/** The certificate authorities in /etc/kubernetes/pki. Each has a .crt and a .key file. */
 const authorities = ['ca', 'front-proxy-ca', 'etcd/ca']
 const certificates = [
   'apiserver',
@@ -23,7 +23,10 @@ const accounts = [
   ['scheduler.conf', 'system:kube-scheduler'],
 ] as const
 
-/** What `kubeadm init` and `kubeadm join --control-plane` leave on a master's disk. */
+/**
+ * The files that `kubeadm init` and `kubeadm join --control-plane` write on a master, in the phases
+ * `certs`, `kubeconfig`, `etcd` and `control-plane`.
+ */
 export function masterFiles(spec: ClusterSpec, master: number): FileList {
   const files: [string, FileList[string]][] = []
   const modified = installedAt(spec)
@@ -37,7 +40,7 @@ export function masterFiles(spec: ClusterSpec, master: number): FileList {
   const hasMember = spec.etcdMachines === 0
   for (const name of [...authorities, ...certificates, ...(hasMember ? memberCertificates : [])]) {
     add(`pki/${name}.crt`, name === 'ca' ? rootCa : pem('CERTIFICATE', name), false)
-    // Who signs for members that run elsewhere keeps the key.
+    // With external etcd, masters don't get the etcd CA key.
     if (hasMember || name !== 'etcd/ca') add(`pki/${name}.key`, pem('RSA PRIVATE KEY', name))
   }
   add('pki/sa.pub', pem('PUBLIC KEY', 'sa'))
@@ -46,15 +49,18 @@ export function masterFiles(spec: ClusterSpec, master: number): FileList {
   if (spec.provider === 'cloud') {
     add('cloud-controller-manager.conf', kubeconfig('system:cloud-controller-manager'))
   }
-  // What `kubeadm init` asks its user to copy.
+  // The copy of admin.conf that `kubeadm init` instructs the user to make.
   files.push(['root/.kube/config', newFile(kubeconfig('kubernetes-admin'), secret)])
   return Object.fromEntries(files)
 }
 
-/** When the first machines were set up, by the wall clock. */
+/** The wall-clock time at which the cluster's initial machines were installed. */
 export const installedAt = ({ epochMs }: ClusterSpec): Micros => millis(epochMs)
 
-/** There is no TLS on simulated wires: the text only says what it stands for. */
+/**
+ * Builds a placeholder PEM file whose content only describes it. Nothing is encrypted on simulated
+ * links.
+ */
 function pem(type: string, name: string): string {
   const text = `Simulated ${type.toLowerCase()} ${name} of Kubarium`
   return `-----BEGIN ${type}-----\n${encodeBase64(text)}\n-----END ${type}-----\n`

@@ -1,7 +1,10 @@
-/** What a flag takes. A boolean needs nothing after it. */
+/** The type of a flag's value. A boolean flag needs no argument. */
 export type FlagKind = 'boolean' | 'integer' | 'decimal' | 'duration' | 'address' | 'text'
 
-/** The flags that each program of the control plane knows, by what they take. */
+/**
+ * The flags that each component accepts, as whitespace-separated names grouped by the type of their
+ * value.
+ */
 export const knownFlags: {
   readonly [program: string]: { readonly [kind in FlagKind]?: string }
 } = {

@@ -1,6 +1,9 @@
 import { balancerName } from '../addresses'
 
-/** What kubeadm writes for somebody who is to reach the API servers. */
+/**
+ * The kubeconfig that kubeadm writes for a user. It points to the load balancer in front of the API
+ * servers.
+ */
 export function kubeconfig(user: string): string {
   return `apiVersion: v1
 clusters:

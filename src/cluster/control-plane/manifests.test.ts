@@ -11,7 +11,7 @@ import { masterManifests } from './manifests'
 
 const fileOf = (program: string) => `/etc/kubernetes/manifests/${program}.yaml`
 
-/** Changes what is written on a master's disk. */
+/** Edits a component's static pod manifest on a master's disk. */
 function edit(c: Scenario, master: string, program: string, change: (text: string) => string) {
   const machine = c.cluster.machine(master)
   if (!machine) throw new Error(`no machine ${master}`)
@@ -29,7 +29,7 @@ function podOf(c: Scenario, name: string): Pod | undefined {
   return c.cluster.objects().find(({ metadata }) => metadata.name === name) as Pod | undefined
 }
 
-/** What the newest container of a pod of the control plane has written. */
+/** The log lines of the newest container of a control plane pod. */
 function logOf(c: Scenario, master: string, program: string): string[] {
   const runtime = c.cluster.machine(master)?.process('containerd')?.program as Containerd
   const uids = runtime.uidsOf('kube-system', `${program}-${master}`)
@@ -40,14 +40,14 @@ function logOf(c: Scenario, master: string, program: string): string[] {
 const stateOf = (c: Scenario, master: string, program: string) =>
   c.cluster.machine(master)?.process(program)?.status
 
-describe("the control plane's manifests", () => {
-  it('are read quickly', () => {
+describe("the control plane's static pod manifests", () => {
+  it('can be parsed by the fast YAML parser', () => {
     for (const text of Object.values(masterManifests(defaultSpec, 1))) {
       expect(parsePlainYaml(text)).toMatchObject({ kind: 'Pod' })
     }
   })
 
-  it('end a program by a wrong flag, and bring it back when they are mended', () => {
+  it('crash a component if a flag is unknown, and restore it once they are fixed', () => {
     const c = scenario({ workers: 1 })
     c.boot()
     c.settle()
@@ -68,7 +68,7 @@ describe("the control plane's manifests", () => {
     c.settle()
   })
 
-  it('switch admission plugins', () => {
+  it('enable and disable admission plugins', () => {
     const c = scenario({ masters: 1, workers: 1 })
     c.boot()
     edit(c, 'master-1', 'kube-apiserver', (text) =>
@@ -89,7 +89,7 @@ spec: {containers: [{name: c, image: "nginx:1.27"}]}
     expect(spec.volumes).toBeUndefined()
   })
 
-  it('are told to whoever reads the journal, when they are broken', () => {
+  it('cause a kubelet error in the systemd journal when they are malformed', () => {
     const c = scenario({ masters: 1, workers: 0 })
     c.boot()
     edit(c, 'master-1', 'kube-scheduler', (text) => text.replace('kind: Pod', 'kind Pod'))
@@ -109,7 +109,7 @@ spec: {containers: [{name: c, image: "nginx:1.27"}]}
     ['kube-controller-manager', '--controllers=foo', 'is not in the list of known controllers'],
     ['kube-scheduler', '--kubeconfig=/etc/kubernetes/schduler.conf', 'command failed'],
     ['etcd', '--data=/x', 'flag provided but not defined: -data'],
-  ])('%s ends by %s', (program, flag, message) => {
+  ])('%s exits because of %s', (program, flag, message) => {
     const c = scenario({ workers: 1 })
     c.boot()
     edit(c, 'master-3', program, (text) => {
@@ -118,7 +118,7 @@ spec: {containers: [{name: c, image: "nginx:1.27"}]}
       return withFlag(program, flag)(others.join('\n'))
     })
     const says = () => logOf(c, 'master-3', program).join('\n').includes(message)
-    c.until('the program says why it ended', says, minutes(1))
+    c.until('the component logs why it exited', says, minutes(1))
     expect(stateOf(c, 'master-3', program)).not.toBe('running')
   })
 })

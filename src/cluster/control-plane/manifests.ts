@@ -10,7 +10,7 @@ interface Component {
   readonly requests: { readonly [resource: string]: string }
   readonly annotation?: string
   readonly volumes: readonly Volume[]
-  /** Volumes that the program writes to. */
+  /** The names of the volumes that are mounted read-write. All others are read-only. */
   readonly written?: readonly string[]
 }
 
@@ -24,7 +24,10 @@ const certificates: readonly Volume[] = [
   ['usr-share-ca-certificates', '/usr/share/ca-certificates', folder],
 ]
 
-/** What kubeadm writes to /etc/kubernetes/manifests of a master, by the name of the program. */
+/**
+ * The static pod manifests in a master's /etc/kubernetes/manifests, by component. kubeadm writes
+ * them in its phases `etcd` and `control-plane`.
+ */
 export function masterManifests(
   spec: ClusterSpec,
   master: number,
@@ -43,7 +46,10 @@ export function masterManifests(
   return Object.fromEntries(texts)
 }
 
-/** --etcd-servers: the member beside it, or all those elsewhere, each master beginning with another. */
+/**
+ * The value of --etcd-servers: the local member, or with external etcd all members, rotated so that
+ * each master starts with a different one.
+ */
 export function etcdServers(spec: ClusterSpec, master: number): string {
   if (spec.etcdMachines === 0) return 'https://127.0.0.1:2379'
   const urls = etcdHosts(spec).map(({ ip }) => `https://${ip}:2379`)

@@ -1,7 +1,7 @@
 import type { Flags } from './flags'
 import { commandFailed, noStorage, type Refusal } from './refusal'
 
-/** What a program says before the path of a file that it needs and does not find. */
+/** The prefixes that components log before the path of a missing file. */
 const open = 'open '
 const stat = 'stat '
 const authentication = 'failed to get delegated authentication kubeconfig: '
@@ -36,7 +36,10 @@ const etcdClientFiles = ['etcd-cafile', 'etcd-certfile', 'etcd-keyfile']
 const memberFiles = ['cert-file', 'key-file', 'trusted-ca-file']
 const notFound = 'no such file or directory'
 
-/** The first file of a program's flags that is not there, as the end that it brings. */
+/**
+ * Checks the files that a component's flags name, and returns the startup failure for the first
+ * missing one. Undefined if all exist.
+ */
 export function missingFile(
   program: string,
   flags: Flags,

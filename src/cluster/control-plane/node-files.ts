@@ -12,11 +12,14 @@ interface NodeOnDisk {
   readonly name: string
   readonly runtime?: RuntimeName
   readonly provider: ProviderName
-  /** By the wall clock. */
+  /** The wall-clock time of the installation, which becomes the files' modification time. */
   readonly installedAt: Micros
 }
 
-/** What every Node has beside its system: the kubelet's configuration and the runtime's socket. */
+/**
+ * The files that every node has besides its OS: the kubelet's configuration (kubeadm's
+ * `kubelet-start` phase), the systemd journal and the container runtime's socket.
+ */
 export function nodeFiles(
   { name, runtime = 'containerd', provider, installedAt: modified }: NodeOnDisk,
   journal: () => string,
@@ -35,7 +38,7 @@ export function nodeFiles(
 containerRuntimeEndpoint: unix://${socket}
 kind: KubeletConfiguration
 `,
-    // `/var/run` leads to `/run`.
+    // `/var/run` is a symlink to `/run`, so the socket is created there.
     [socket.replace(/^\/(var\/)?/, '')]: newDevice(
       { read: () => '', write: () => {} },
       { mode: 0o660 },
@@ -43,10 +46,13 @@ kind: KubeletConfiguration
   }
 }
 
-/** Options that no configuration file takes. */
+/**
+ * The content of kubeadm-flags.env in a cloud. `--cloud-provider` has no equivalent in the
+ * kubelet's configuration file.
+ */
 const externalProvider = 'KUBELET_KUBEADM_ARGS="--cloud-provider=external"\n'
 
-/** Read at each start of the kubelet. */
+/** The kubelet's configuration file, which the kubelet reads each time it starts. */
 const configuration = `apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
 staticPodPath: /etc/kubernetes/manifests

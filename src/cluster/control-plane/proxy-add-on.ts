@@ -1,3 +1,4 @@
+// The objects that `kubeadm init phase addon kube-proxy` creates.
 import { type ClusterSpec, podNetworksOf } from '../../lab/spec'
 import { componentImage } from './images'
 
@@ -5,7 +6,10 @@ const metadata = { name: 'kube-proxy', namespace: 'kube-system' }
 const labels = { 'k8s-app': 'kube-proxy' }
 const folder = '/var/lib/kube-proxy'
 
-/** Nulls and zeros: what kube-proxy does by itself. */
+/**
+ * kubeadm's default KubeProxyConfiguration. For null, zero and empty values, kube-proxy uses its
+ * defaults.
+ */
 const configuration = (clusterCidr: string) => `apiVersion: kubeproxy.config.k8s.io/v1alpha1
 bindAddress: 0.0.0.0
 bindAddressHardFail: false
@@ -90,7 +94,7 @@ users:
     tokenFile: ${account}/token
 `
 
-/** What kubeadm writes; each kube-proxy reads it once, when it starts. */
+/** The kube-proxy ConfigMap. Each kube-proxy reads it only at startup. */
 export const proxyConfiguration = (spec: ClusterSpec) => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',
@@ -98,7 +102,7 @@ export const proxyConfiguration = (spec: ClusterSpec) => ({
   data: { 'config.conf': configuration(podNetworksOf(spec)), 'kubeconfig.conf': kubeconfig },
 })
 
-/** The add-on that kubeadm installs on every node, master or worker, whatever its taints. */
+/** The kube-proxy DaemonSet. It tolerates all taints, so that it runs on masters too. */
 export const proxyDaemonSet = {
   apiVersion: 'apps/v1',
   kind: 'DaemonSet',

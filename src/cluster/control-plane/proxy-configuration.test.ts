@@ -13,7 +13,7 @@ const flags = (...words: readonly string[]): Flags => {
   return parsed.flags
 }
 
-/** With lines of the usual file changed. */
+/** Parses kubeadm's default configuration after applying the given replacements. */
 function read(...changes: readonly (readonly [from: string, to: string])[]) {
   const text = changes.reduce((before, [from, to]) => {
     expect(before).toContain(from)
@@ -22,8 +22,8 @@ function read(...changes: readonly (readonly [from: string, to: string])[]) {
   return proxySettings(flags('--config=/c'), (path) => (path === '/c' ? text : undefined))
 }
 
-describe('what a kube-proxy is told', () => {
-  it('does as usual where kubeadm says nothing', () => {
+describe("kube-proxy's configuration", () => {
+  it('uses the defaults for the fields that kubeadm leaves empty', () => {
     expect(read()).toEqual({
       mode: 'iptables',
       scheduler: 'rr',
@@ -35,11 +35,11 @@ describe('what a kube-proxy is told', () => {
   it.each([
     ['nftables', { nodePortAddresses: ['primary'], syncPeriodMin: seconds(1) }],
     ['ipvs', { syncPeriodMin: 0 }],
-  ])('knows what %s mode does by itself', (mode, more) => {
+  ])('applies the defaults of %s mode', (mode, more) => {
     expect(read(['mode: ""', `mode: ${mode}`])).toMatchObject({ mode, ...more })
   })
 
-  it('reads more of the file', () => {
+  it('reads the mode, scheduler, sync period and node port settings from the file', () => {
     const found = read(
       ['mode: ""', 'mode: "ipvs"'],
       ['scheduler: ""', 'scheduler: lc'],
@@ -56,7 +56,7 @@ describe('what a kube-proxy is told', () => {
     })
   })
 
-  it('reads flags where there is no file', () => {
+  it('falls back to flags if there is no configuration file', () => {
     const given = flags('--proxy-mode=ipvs', '--ipvs-scheduler=sh', '--nodeport-addresses=primary')
     expect(proxySettings(given, () => undefined)).toMatchObject({
       mode: 'ipvs',
@@ -76,11 +76,11 @@ describe('what a kube-proxy is told', () => {
     ],
     [['minSyncPeriod: 0s', 'minSyncPeriod: 5'], 'cannot unmarshal number'],
     [['minSyncPeriod: 0s', 'minSyncPeriod: "5"'], 'time: missing unit in duration'],
-  ] as const)('ends for %j, and says why', (change, why) => {
+  ] as const)('makes kube-proxy exit with an error for %j', (change, why) => {
     expect(read(change)).toMatchObject({ exitCode: 1, output: expect.stringContaining(why) })
   })
 
-  it('ends by a scheduler that the kernel lacks, and without its file', () => {
+  it('makes kube-proxy exit if the IPVS scheduler is unknown or the file is missing', () => {
     const missing = "can't use the IPVS proxier: no such file or directory"
     expect(read(['mode: ""', 'mode: ipvs'], ['scheduler: ""', 'scheduler: best'])).toMatchObject({
       output: expect.stringContaining(missing),

@@ -20,7 +20,10 @@ const fieldsOf = (value: unknown): Fields =>
   typeof value === 'object' && value !== null ? (value as Fields) : {}
 const textOf = (value: unknown): string => (typeof value === 'string' ? value : '')
 
-/** What a kube-proxy shall do: as its configuration file says or, without one, its flags. */
+/**
+ * Reads and validates kube-proxy's settings from its KubeProxyConfiguration file, or from its flags
+ * if it has no --config.
+ */
 export function proxySettings(flags: Flags, read: ReadFile): ProxySettings | Refusal {
   const path = flags.text('config')
   if (!path) return settingsOf(fieldsOfFlags(flags))
@@ -47,7 +50,7 @@ function settingsIn(text: string): ProxySettings | Refusal {
   return settingsOf(fields)
 }
 
-/** The same fields as in a file. */
+/** Converts kube-proxy's flags to the equivalent fields of its configuration file. */
 function fieldsOfFlags(flags: Flags): Fields {
   const addresses = flags.list('nodeport-addresses')
   const period = (mode: string) => ({ minSyncPeriod: flags.text(`${mode}-min-sync-period`) })

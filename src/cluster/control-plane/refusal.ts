@@ -1,25 +1,25 @@
 import { goQuote } from '../../api/machinery/go-text'
 import type { Micros } from '../../sim/time'
 
-/** Why a program of the control plane does not begin. */
+/** Describes how a cluster component fails at startup. */
 export interface Refusal {
-  /** What it writes last. */
+  /** The last line that the component logs. */
   readonly output: string
   readonly exitCode: number
-  /** How long it tries before that. */
+  /** How long the component runs before it exits. Undefined for the default of 200 ms. */
   readonly after?: Micros
 }
 
-/** What klog's Fatal ends with. */
+/** The exit code of `klog.Fatal`. */
 const exitFatal = 255
 
-/** Written by whatever went wrong after the flags were read. */
+/** The generic failure of a Kubernetes component whose flags were parsed successfully. */
 export const commandFailed = (error: string): Refusal => ({
   output: `E run.go:72] "command failed" err=${goQuote(error)}`,
   exitCode: 1,
 })
 
-/** An API server that cannot reach any etcd. */
+/** The failure of an API server that can't reach any etcd member. */
 export const noStorage = (why: string): Refusal => ({
   output: `F instance.go:232] Error creating leases: error creating storage factory: ${why}`,
   exitCode: exitFatal,
