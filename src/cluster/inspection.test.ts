@@ -18,7 +18,7 @@ const look = (c: Scenario, name: string) =>
 
 const main = (c: Scenario, name: string) => look(c, name)?.containers[0]
 
-describe('a look inside a machine', () => {
+describe('inspecting a machine', () => {
   it('shows its processes, its disk and its images', () => {
     const c = scenario({ masters: 1, workers: 1 })
     c.boot()
@@ -37,7 +37,7 @@ describe('a look inside a machine', () => {
     expect(c.cluster.inspect({ kind: 'machine', machine: 'worker-7' })).toBeUndefined()
   })
 
-  it('shows the log, the vote and what a leader knows of its followers', () => {
+  it("shows etcd's Raft log, the vote and the leader's progress for each follower", () => {
     const c = scenario({ seed: 3 })
     c.boot()
     const leader = c.expectLeader()
@@ -58,8 +58,8 @@ describe('a look inside a machine', () => {
   })
 })
 
-describe('a look inside a pod', () => {
-  it('counts the probe that fails towards its threshold', () => {
+describe('inspecting a pod', () => {
+  it("shows a probe's consecutive failures and its threshold", () => {
     const c = scenario({ masters: 1, workers: 1 })
     c.boot()
     const readinessProbe = { exec: { command: ['cat', '/tmp/ok'] }, periodSeconds: 5 }
@@ -94,8 +94,8 @@ describe('a look inside a pod', () => {
 
   it.each<[string, object]>([
     ['a crash', { command: ['sh', '-c', 'exit 1'] }],
-    ['an image that is none', { image: 'registry.invalid/none:1' }],
-  ])('tells when it is tried again after %s', (_, container) => {
+    ['a failed image pull', { image: 'registry.invalid/none:1' }],
+  ])('shows when the backoff ends after %s', (_, container) => {
     const c = scenario({ masters: 1, workers: 1 })
     c.boot()
     c.apply(podOf('failing', container))
@@ -108,11 +108,11 @@ describe('a look inside a pod', () => {
     c.until('it is tried again', () => main(c, 'failing')?.backOffUntil !== until, seconds(2))
   })
 
-  it('says why no node would have it, and knows no pod that is none', () => {
+  it('shows why no node fits, and returns undefined for an unknown pod', () => {
     const c = scenario({ masters: 1, workers: 2 })
     c.boot()
     c.apply(podOf('huge', { resources: { requests: { cpu: '64' } } }))
-    c.until('it is refused', () => look(c, 'huge')?.decision !== undefined)
+    c.until('the scheduler has rejected the pod', () => look(c, 'huge')?.decision !== undefined)
     const found = look(c, 'huge')
     expect(found).toMatchObject({ containers: [], decision: { nodes: 3, feasible: 0 } })
     expect(found?.machine).toBeUndefined()

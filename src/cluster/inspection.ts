@@ -1,3 +1,4 @@
+// Reads the internal state of machines and pods for the page, without affecting the run.
 import type { Pod } from '../api/generated/core-v1'
 import { splitKey } from '../api/object'
 import type { MemberInspection } from '../control-plane/etcd/inspection'
@@ -21,7 +22,7 @@ import type { Simulation } from '../sim/simulation'
 import { etcdHosts } from './addresses'
 import { memberOf, newestMember } from './physical-state'
 
-/** The program of a process of a machine, while it runs. */
+/** The program object of a machine's process. Undefined unless the process is running. */
 function programOf<T>(machine: Machine, name: string): T | undefined {
   const process = machine.process(name)
   return process?.status === 'running' ? (process.program as T) : undefined
@@ -78,7 +79,7 @@ function inspectMachine(sim: Simulation, spec: ClusterSpec, machine: Machine): M
   }
 }
 
-/** The last decision of the scheduler that leads. */
+/** The most recent decision about a pod (`namespace/name`) among all running schedulers. */
 function decisionAbout(sim: Simulation, pod: string): SchedulingDecision | undefined {
   let latest: DecisionReport | undefined
   for (const machine of sim.machines) {
@@ -95,7 +96,10 @@ interface Place {
   readonly uid: string
 }
 
-/** Where a pod of this name really is: the one of that uid first, else whatever is left of one. */
+/**
+ * Finds the machine whose container runtime has a pod of this name. Prefers the pod with the given
+ * UID, and falls back to a leftover pod with the same name.
+ */
 function placeOf(
   sim: Simulation,
   namespace: string,
@@ -109,7 +113,10 @@ function placeOf(
   return places.find(({ uid }) => uid === wanted) ?? places.at(-1)
 }
 
-/** As the kubelet knows them; while it is down, as the runtime has them. */
+/**
+ * The pod's containers as the kubelet reports them, or as the container runtime does while the
+ * kubelet is down.
+ */
 function containersAt({ machine, uid }: Place): readonly ContainerInspection[] {
   const sources = runtimeOf(machine)?.sourcesOf(uid) ?? new Map()
   const known = programOf<Kubelet>(machine, 'kubelet')?.containerSummaries(uid)
@@ -139,7 +146,10 @@ function inspectPod(
   }
 }
 
-/** A static pod's uid on its machine is what its mirror names. */
+/**
+ * The UID under which a pod runs on its machine. For a mirror pod, that is the static pod's UID
+ * from the `config.hash` annotation.
+ */
 function uidIn(pod: Pod | undefined): string | undefined {
   return pod?.metadata.annotations?.['kubernetes.io/config.hash'] ?? pod?.metadata.uid
 }
@@ -156,7 +166,10 @@ function completeInContainer(
   return typed && { kind: 'completion', from: typed.from, words: typed.candidates }
 }
 
-/** A look inside a machine or a pod; undefined when there is no such thing. */
+/**
+ * Returns the internal state of a machine or a pod, or the Tab completions in a container.
+ * Undefined if the target doesn't exist.
+ */
 export function inspect(
   sim: Simulation,
   spec: ClusterSpec,

@@ -4,7 +4,7 @@ import type { WireRequest } from '../client/wire'
 import { seconds } from '../sim/time'
 import { scenario } from '../testing/scenario/scenario'
 
-it('workers join when there is a control plane, and nothing is made twice', () => {
+it('workers join after the control plane is up, and no object is created twice', () => {
   const c = scenario({ masters: 1, workers: 2 })
   const asked = new Map<string, number>()
   c.sim.links.tap = ({ from, kind, payload }) => {
@@ -28,7 +28,7 @@ it('workers join when there is a control plane, and nothing is made twice', () =
   }
 })
 
-it('a node that joins is told Ready, and nothing worse', () => {
+it('a joining node records only healthy events, including NodeReady', () => {
   const c = scenario({ masters: 1, workers: 1 })
   c.boot()
   c.advance(seconds(5))

@@ -7,13 +7,13 @@ const nameService = '/api/v1/namespaces/kube-system/services/kube-dns'
 
 const has = (c: Scenario, path: string) => c.answer({ method: 'GET', path }).status === 200
 
-/** Fails when the first master's set-up goes on for good. */
+/** Waits until kubeadm has exited on the first master, and fails the test if it never does. */
 function awaitSetUp(c: Scenario): void {
   const master = c.sim.machine('master-1')
   c.until('kubeadm is done', () => master?.process('kubeadm')?.status === 'exited')
 }
 
-it('a master is set up once: a restart brings nothing back that was deleted', () => {
+it("kubeadm runs only once: a restart doesn't recreate deleted objects", () => {
   const c = scenario({ masters: 1, workers: 1 })
   c.boot()
   awaitSetUp(c)
@@ -24,12 +24,12 @@ it('a master is set up once: a restart brings nothing back that was deleted', ()
   expect(has(c, configuration)).toBe(false)
 })
 
-it('a master whose set-up was cut short ends it, past all that is there already', () => {
+it('an interrupted kubeadm run completes after a restart, skipping existing objects', () => {
   const c = scenario({ masters: 1, workers: 1 })
   c.boot()
   awaitSetUp(c)
   expect(has(c, nameService)).toBe(true)
-  // As if the power had gone before the disk knew that it was done.
+  // Simulate a power loss before kubeadm's completion marker reached the disk.
   c.sim.machine('master-1')?.disk.remove('kubeadm/done')
   c.machine('master-1').restart()
   c.advance(minutes(1))

@@ -54,7 +54,10 @@ const inKubeSystem = (kind: string, name: string) => ({
   metadata: { name, namespace: 'kube-system' },
 })
 
-/** What one master does through its own API server, again and again until it is done. */
+/**
+ * The kubeadm phases that call the API: `upload-config`, `mark-control-plane` and `addon`. Each
+ * uses the master's local API server and retries until it succeeds.
+ */
 class Kubeadm {
   readonly #env: ProcessEnv
   readonly #client: ApiClient
@@ -86,7 +89,7 @@ class Kubeadm {
     yield* this.#create(DAEMONSETS, proxyDaemonSet)
   }
 
-  /** What lets requests in from outside. */
+  /** Installs ingress-nginx and the Gateway API, if the cluster spec enables them. */
   *installIngress(spec: ClusterSpec): Task<void> {
     if (!spec.ingress) return
     yield* this.#awaitNetwork(spec)
@@ -95,9 +98,9 @@ class Kubeadm {
     for (const [ref, manifest] of manifests) yield* this.#create(ref, manifest)
   }
 
-  /** What buys nodes, or gives Services addresses where nobody rents out machines. */
+  /** Installs the cluster autoscaler or MetalLB, depending on the provider. */
   *installForProvider(spec: ClusterSpec): Task<void> {
-    // A managed offering has its autoscaler beside its masters.
+    // A hosted control plane runs the autoscaler on its masters, not in a pod.
     const isOwnCloud = spec.provider === 'cloud' && !spec.hosted
     const manifests = [
       ...(isOwnCloud ? autoscalerAddOn(spec) : []),
@@ -107,8 +110,8 @@ class Kubeadm {
   }
 
   /**
-   * Waits until all nodes have joined, so that the name servers run apart, and go on without the masters.
-   * kubeadm's manual has CoreDNS restarted for that.
+   * Waits until all nodes are Ready, so that the CoreDNS pods are spread over different nodes and
+   * survive the loss of the masters. With real kubeadm, the user has to restart CoreDNS for that.
    */
   awaitNodes(spec: ClusterSpec): Task<void> {
     const client = this.#client
@@ -118,7 +121,7 @@ class Kubeadm {
     })
   }
 
-  /** Waits until Services can be reached from every node: the cluster is up. */
+  /** Waits until kube-proxy is ready on every node, so that Services are reachable. */
   #awaitNetwork(spec: ClusterSpec): Task<void> {
     const client = this.#client
     return this.#untilAsMany(spec, function* () {
@@ -127,7 +130,10 @@ class Kubeadm {
     })
   }
 
-  /** Until as many are there as the cluster has nodes, but not for ever: one may never join. */
+  /**
+   * Polls until `count` reaches the number of nodes. Gives up after a timeout, because a node may
+   * never join.
+   */
   *#untilAsMany({ hosted, masters, workers }: ClusterSpec, count: () => Task<number>): Task<void> {
     const { clock } = this.#env
     const until = clock.monotonic() + joinPatience
@@ -150,13 +156,17 @@ class Kubeadm {
   *#create(ref: ResourceRef<KubeObject>, object: object): Task<void> {
     for (;;) {
       const created = yield* this.#client.create(ref, object)
-      // A Service that is there already holds the address that this one asks for.
+      // Recreating an existing Service fails as Invalid rather than AlreadyExists, because its
+      // cluster IP is already allocated.
       if (created.ok || isAlreadyExists(created.error) || isInvalid(created.error)) return
       yield* this.#later()
     }
   }
 
-  /** `kubectl apply --server-side`: who applies a newer version in that way meets no conflict. */
+  /**
+   * Applies a CustomResourceDefinition as `kubectl apply --server-side` would, so that a user who
+   * applies a newer version that way gets no conflict.
+   */
   *#define(definition: { readonly metadata: { readonly name: string } }): Task<void> {
     const request = {
       method: 'PATCH',
@@ -181,7 +191,10 @@ class Kubeadm {
   }
 }
 
-/** What is done once for a machine, whatever becomes of it later: its disk remembers. */
+/**
+ * Creates a process that runs `work` once in a machine's lifetime. A marker file on disk prevents a
+ * second run after a restart.
+ */
 function job(work: (kubeadm: Kubeadm) => Task<void>): ProcessFactory {
   return (env) => ({
     start: () => {
@@ -204,7 +217,10 @@ function* installOthers(kubeadm: Kubeadm, spec: ClusterSpec): Task<void> {
   yield* kubeadm.installIngress(spec)
 }
 
-/** `kubeadm init`, as far as it speaks to the API: marks the node, records, installs add-ons. */
+/**
+ * The API phases of `kubeadm init`: installs the add-ons, uploads the configuration and labels the
+ * node as a control plane node.
+ */
 export function initialise(nodeName: string, spec: ClusterSpec): ProcessFactory {
   return job(function* (kubeadm) {
     yield* kubeadm.installProxy(spec)
@@ -214,12 +230,12 @@ export function initialise(nodeName: string, spec: ClusterSpec): ProcessFactory 
   })
 }
 
-/** `kubeadm join --control-plane`: marks the node. */
+/** The API phase of `kubeadm join --control-plane`: labels the node as a control plane node. */
 export function joinControlPlane(nodeName: string): ProcessFactory {
   return job((kubeadm) => kubeadm.markControlPlane(nodeName))
 }
 
-/** What a managed offering installs where its masters are no Nodes. */
+/** Installs the add-ons of a hosted control plane, whose masters aren't Nodes. */
 export function installAddOns(spec: ClusterSpec): ProcessFactory {
   return job(function* (kubeadm) {
     yield* kubeadm.installProxy(spec)

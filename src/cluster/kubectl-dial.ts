@@ -5,14 +5,17 @@ import { seconds } from '../sim/time'
 import { administrator } from './outside'
 import type { UserActions } from './user-actions/user-actions'
 
-/** Longer than any request may take at the server. */
+/** The client timeout, which is longer than the API server's own request timeout. */
 const requestTimeout = seconds(70)
 const userAgent = 'kubectl/v1.36.3 (linux/amd64) kubernetes/7b29fb0'
 
-/** `https://lb-1:6443/` is at `lb-1:6443`. */
+/** Extracts `host:port` from a server URL such as `https://lb-1:6443/`. */
 const hostOf = (url: string) => url.replace(/^https?:\/\//, '').replace(/\/.*$/, '')
 
-/** How kubectl reaches a server from the machine that it runs on. `actions` records what it writes. */
+/**
+ * Connects kubectl to an API server from the machine that it runs on. If `actions` is given, it
+ * records kubectl's writes.
+ */
 export function kubectlDial(env: ProcessEnv, actions?: UserActions): Dial {
   return ({ url }) => {
     const server = hostOf(url)

@@ -4,7 +4,10 @@ import type { Laptop } from './laptop'
 
 export const laptopName = 'laptop'
 
-/** The process of the user's own computer. It starts before the extras, which contain its `Laptop`. */
+/**
+ * The process that holds the `Laptop` on the user's computer. It creates the `Laptop` lazily,
+ * because it starts before the extras are loaded.
+ */
 export class LaptopProcess implements Process {
   readonly #create: () => Laptop
   #laptop: Laptop | undefined
@@ -15,13 +18,16 @@ export class LaptopProcess implements Process {
 
   start(): void {}
 
-  /** Created on first use. */
+  /** The `Laptop`, which is created on first use. */
   get laptop(): Laptop {
     this.#laptop ??= this.#create()
     return this.#laptop
   }
 
-  /** See `Laptop.describeFiles`. A run can be saved while it boots, so this needs no extras. */
+  /**
+   * Lists the files that the user's commands wrote. Doesn't need the extras, because a run can be
+   * saved while it boots.
+   */
   describeFiles(): readonly HomeFile[] {
     return this.#laptop?.describeFiles() ?? []
   }

@@ -33,16 +33,16 @@ function* asInspection(completed: ReturnType<TerminalShell['complete']>) {
   return { kind: 'completion' as const, ...(yield* completed) }
 }
 
-/** The shells and programs of the user's own computer, made when somebody first types. */
+/** The shells and programs on the user's computer. Each shell is created on first use. */
 export class Laptop {
   readonly #env: ProcessEnv
   readonly #server: string
   readonly #shells = new Map<string, TypedShell>()
-  /** Those that somebody sees, by the names that they were opened with. */
+  /** The open interactive shells, by the name that the page gave each when it opened it. */
   readonly #terminals = new Map<string, TerminalShell>()
   #workstation: Workstation | undefined
   readonly #actions: UserActions
-  /** What the page last wrote, by path. */
+  /** The content that the page last uploaded to each file, by path. */
   readonly #uploaded = new Map<string, string>()
 
   constructor(env: ProcessEnv, server: string, actions: UserActions) {
@@ -64,7 +64,7 @@ export class Laptop {
     return answer
   }
 
-  /** Puts a file into the home folder. */
+  /** Writes a file in the user's home directory. Returns an error message on failure. */
   write(path: string, text: string): string | undefined {
     const content = bytesOf(text)
     this.#uploaded.set(path, content)
@@ -72,19 +72,25 @@ export class Laptop {
     return written.ok ? undefined : `${path}: ${errorText(written.error)}`
   }
 
-  /** Undefined if there is no such file. */
+  /** Reads a file in the user's home directory. Undefined if there is no such file. */
   read(path: string): string | undefined {
     const content = this.#workstation?.files.for(owner, home).read(path)
     return content?.ok ? content.value : undefined
   }
 
-  /** The files that commands wrote in the home folder. Those from the page are in the journal. */
+  /**
+   * Lists the files that commands wrote in the home directory. Files that the page uploaded are
+   * omitted, because the run's journal has them.
+   */
   describeFiles(): readonly HomeFile[] {
     const files = this.#workstation?.files.for(owner, home)
     return files ? listFiles(files, (path, content) => this.#uploaded.get(path) !== content) : []
   }
 
-  /** What lies in the home folder; nothing before somebody has used the computer. */
+  /**
+   * Lists the home directory, with the content of the files that the editor can open. Empty until
+   * the computer is first used.
+   */
   homeFiles(): FilesInspection {
     const files = this.#workstation?.files.for(owner, home)
     const names = files?.list('.')
@@ -99,7 +105,7 @@ export class Laptop {
     }
   }
 
-  /** A shell on a terminal, for somebody who sees it. */
+  /** Opens an interactive shell on a terminal. */
   open({ query }: Pick<ApiRequest, 'query'>, hear: (frame: ConnectionFrame) => void): Connection {
     const computer = this.workstation
     const outputs = new OutputBatcher(this.#env, hear)
@@ -140,7 +146,10 @@ export class Laptop {
     }
   }
 
-  /** What Tab offers in one of them. */
+  /**
+   * Returns the Tab completions for a line in an interactive shell. Undefined if no shell with that
+   * name is open.
+   */
   complete(shell: string, line: string): Future<CompletionInspection> | undefined {
     const { mirror } = this.#env
     const completed = this.#terminals.get(shell)?.complete(line, {
@@ -150,7 +159,9 @@ export class Laptop {
     return completed && mirror.spawn(asInspection(completed))
   }
 
-  /** One program, for somebody who wants to know what it says and how it ends. */
+  /**
+   * Runs a single program without a terminal, and streams its output and exit code to the caller.
+   */
   run(request: ApiRequest, hear: (frame: ConnectionFrame) => void): Connection {
     const computer = this.workstation
     const outputs = new OutputBatcher(this.#env, hear)

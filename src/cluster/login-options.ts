@@ -12,7 +12,10 @@ import { machineNetwork } from './machine-network'
 import { administrator } from './outside'
 import type { UserActions } from './user-actions/user-actions'
 
-/** What people find who log in to a machine. Only Nodes were made by kubeadm. */
+/**
+ * The programs and network facts for an ssh session on a machine. kubeadm is installed only on
+ * Nodes.
+ */
 export function loginOptions(
   { spec, actions }: { readonly spec: ClusterSpec; readonly actions: UserActions },
   { isNode, master }: { readonly isNode: boolean; readonly master?: number | undefined },
@@ -26,7 +29,7 @@ export function loginOptions(
   const [, podRange6] = podNetworksOf(spec).split(',')
   return {
     network: machineNetwork,
-    // Outside of Nodes, only masters run by others and members of etcd let people in.
+    // The only machines with sshd that aren't Nodes are hosted masters and external etcd members.
     isControlPlane: !isNode || master !== undefined,
     podRange: podNetworkOf(spec),
     ...(podRange6 ? { ipv6: { podRange: podRange6, addressOf: ipv6OfMachine } } : {}),

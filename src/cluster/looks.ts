@@ -1,15 +1,21 @@
 import { requestInfo } from '../api/machinery/request-info'
 import type { ApiRequest } from '../client/request'
 
-/** What goes through to a program may change it. */
+/**
+ * The subresources that connect to a running program. Even a GET on one of them can change state.
+ */
 const passedOn: ReadonlySet<string> = new Set(['attach', 'exec', 'portforward', 'proxy'])
-/** Their objects are questions: answered, never stored. */
+/**
+ * The API groups whose objects, such as SelfSubjectAccessReview, are evaluated but never stored.
+ */
 const questionGroups: ReadonlySet<string> = new Set([
   'authentication.k8s.io',
   'authorization.k8s.io',
 ])
 
-/** Whether a request from outside changes nothing: reads, watches, questions and dry runs. */
+/**
+ * Whether an API request can't change the cluster: a get, list, watch, dry run or access review.
+ */
 export function isLook({ method, path, query = {} }: ApiRequest): boolean {
   const { verb, group, subresource } = requestInfo(method, path, query)
   if (verb === 'proxy' || passedOn.has(subresource)) return false

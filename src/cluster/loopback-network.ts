@@ -13,8 +13,8 @@ import type { HttpRequest, HttpResponse, NetworkResult, Socket } from '../userla
 const loopback = /^(localhost|127\.\d+\.\d+\.\d+|\[?::1\]?)$/
 
 /**
- * The network of a machine: what programs of its shell serve is at `localhost`, beside what the kernel
- * finds there.
+ * The network of a machine's shell. `localhost` reaches servers that were started from the shell,
+ * and otherwise the machine's own services.
  */
 export class LoopbackNetwork extends ContainerNetwork {
   readonly #env: ProcessEnv
@@ -26,7 +26,10 @@ export class LoopbackNetwork extends ContainerNetwork {
     this.#place = place
   }
 
-  /** With those of the machine's services. */
+  /**
+   * The listening sockets of the machine's systemd units, followed by those of the shell's
+   * programs.
+   */
   override get sockets(): readonly Socket[] {
     const units = systemdOf(this.#env.host)?.units() ?? []
     const services = this.#env.network.listening.map(({ port, process }): Socket => {

@@ -9,7 +9,10 @@ const { c, run, createGateway } = ingressCluster([
   'kubectl run client --image=nicolaka/netshoot -- sleep 99999',
 ])
 
-/** A Service without a selector, whose one endpoint is an address. */
+/**
+ * The manifests of a Service without a selector, and of an EndpointSlice that points it to
+ * `address`.
+ */
 const serviceFor = (name: string, address: string | undefined) => `
 apiVersion: v1
 kind: Service
@@ -33,7 +36,7 @@ function restartCoreDns(plugins: string): void {
 
 const coreDnsLogs = () => run('kubectl -n kube-system logs -l k8s-app=kube-dns --tail=100')
 
-describe('a request that comes back', () => {
+describe('a forwarding loop', () => {
   it.each([
     ['local', 'location / { proxy_pass http://127.0.0.1; }'],
     ['service', 'location / { proxy_pass http://service; }'],
@@ -41,7 +44,7 @@ describe('a request that comes back', () => {
       'branching',
       'error_page 502 = @a; location / { proxy_pass http://127.0.0.1; } location @a { proxy_pass http://127.0.0.1; }',
     ],
-  ])('ends in nginx: %s', (name, locations) => {
+  ])('terminates in nginx: %s', (name, locations) => {
     const script = `echo 'server { ${locations} }' > /etc/nginx/conf.d/default.conf; exec nginx -g 'daemon off;'`
     run(`kubectl run ${name} --image=nginx --port=80 --expose -- sh -c "${script}"`)
     c.advance(seconds(30))
@@ -49,7 +52,7 @@ describe('a request that comes back', () => {
     expect(run(`kubectl logs ${name}`)).toContain(dropped)
   })
 
-  it('ends in ingress-nginx', () => {
+  it('terminates in ingress-nginx', () => {
     const [controller] = c.list(PODS, 'ingress-nginx')
     const address = controller?.status.podIP
     c.apply(`${serviceFor('ingress', address)}
@@ -62,7 +65,7 @@ spec: { defaultBackend: { service: { name: ingress, port: { number: 80 } } } }`)
     expect(run(`kubectl -n ingress-nginx logs ${controller?.metadata.name}`)).toContain(dropped)
   })
 
-  it('ends in a Gateway, with mirrors too', () => {
+  it('terminates in a Gateway, even with a request mirror', () => {
     const address = createGateway()
     c.apply(`${serviceFor('gateway', address)}
 apiVersion: gateway.networking.k8s.io/v1
@@ -78,24 +81,27 @@ spec:
     expect(response).toMatchObject({ status: 502, body: expect.stringContaining('reset') })
   })
 
-  it('ends in a Redis that is its own primary', () => {
+  it('terminates in a Redis that replicates from itself', () => {
     run('kubectl run redis --image=redis -- redis-server --replicaof 127.0.0.1 6379')
     c.advance(seconds(20))
     expect(run('kubectl exec redis -- redis-cli get a')).toContain('MASTERDOWN')
   })
 })
 
-describe('a name that leads back to itself', () => {
+describe('a DNS loop', () => {
   const dig = (name: string) => run(`kubectl exec client -- dig ${name}`)
 
-  it.each(['127.0.0.1', '10.96.0.10'])('fails in a CoreDNS that forwards to %s', (address) => {
-    restartCoreDns(`forward . ${address}`)
-    expect(dig('example.org')).toContain('status: SERVFAIL')
-    expect(dig('kubernetes.default.svc.cluster.local')).toContain('10.96.0.1')
-    expect(coreDnsLogs()).toContain(dropped)
-  })
+  it.each(['127.0.0.1', '10.96.0.10'])(
+    'causes SERVFAIL in a CoreDNS that forwards to %s',
+    (address) => {
+      restartCoreDns(`forward . ${address}`)
+      expect(dig('example.org')).toContain('status: SERVFAIL')
+      expect(dig('kubernetes.default.svc.cluster.local')).toContain('10.96.0.1')
+      expect(coreDnsLogs()).toContain(dropped)
+    },
+  )
 
-  it('ends in a loop of ExternalName and rewrite', () => {
+  it('terminates when an ExternalName and a rewrite point to each other', () => {
     run('kubectl create service externalname alias --external-name=alias.example')
     restartCoreDns('rewrite name alias.example alias.default.svc.cluster.local')
     expect(dig('alias.default.svc.cluster.local')).toMatch(/IN\s+CNAME\s+alias\.example\./)
@@ -122,6 +128,6 @@ it.each([
   'echo "#!/tmp/s" > s; chmod +x s; ./s',
   'awk "function f() { f() } BEGIN { f() }"',
   'mkdir -p d/e; ln -s .. d/e/up; find -L d; cp -r d d/e',
-])('a recursive script ends by itself: %s', (script) => {
+])('a recursive script terminates: %s', (script) => {
   expect(run(`cd /tmp; bash -c '${script}' >/dev/null 2>&1; echo ended`)).toBe('ended\n')
 })

@@ -5,7 +5,10 @@ import { machineFiles } from '../userland/files/machine-files'
 import { root } from '../userland/files/user'
 import { LoopbackNetwork } from './loopback-network'
 
-/** The network as the shell of a machine sees it. */
+/**
+ * Creates the network for a shell that runs directly on a machine, using the machine's /etc/hosts
+ * and /etc/resolv.conf.
+ */
 export function machineNetwork(env: ProcessEnv): LoopbackNetwork {
   const read = (path: string) => {
     const found = machineFiles(env).for(root).read(path)

@@ -4,8 +4,8 @@ import { webDeployment } from '../testing/scenario/manifest'
 import { availablePods, podsOf } from '../testing/scenario/questions'
 import { scenario } from '../testing/scenario/scenario'
 
-describe('pictures of machines', () => {
-  it('tell of pulls while they last, and of pods while somebody looks', () => {
+describe('machine states', () => {
+  it('include image pulls while they last, and pods while they are observed', () => {
     const c = scenario({ masters: 1, workers: 2 })
     c.boot()
     c.settle()
@@ -42,7 +42,7 @@ describe('pictures of machines', () => {
     expect(shown().map(({ machine }) => machine)).toEqual(['worker-2'])
   })
 
-  it('stay the same objects while nothing changes', () => {
+  it('keep their object identity while nothing changes', () => {
     const c = scenario({ masters: 1, workers: 2 })
     c.boot()
     c.settle()

@@ -5,19 +5,25 @@ import { runtimeProcess } from '../node/runtime/runtime-kind'
 import type { Machine } from '../sim/machine'
 import type { Simulation } from '../sim/simulation'
 
-/** The balancer and the user's computer, whose size nothing depends on. */
+/**
+ * The size shown for the API load balancer and the user's computer. It has no effect on the
+ * simulation.
+ */
 const smallMachine = { cpu: '2', memory: '2Gi' }
 
 const noLinks: readonly LinkState[] = []
 
-/** What a picture was made from: while it is the same, so is the picture. */
+/**
+ * The inputs from which a machine's state was computed. The cached state is valid while they are
+ * unchanged.
+ */
 interface Sources {
   readonly power: Machine['power']
   readonly processes: number
   readonly links: readonly LinkState[]
   readonly runtime: Containerd | undefined
   readonly pulls: Containerd['pulls'] | undefined
-  /** Version of the runtime's pods; -1 while nobody wants to see them. */
+  /** The version of the container runtime's pod list, or -1 while pods aren't observed. */
   readonly pods: number
 }
 
@@ -27,8 +33,9 @@ interface Picture {
 }
 
 /**
- * The machines as the lab shows them. A machine on which nothing has changed keeps its picture, and
- * the list stays the same while all do: looking again costs a few comparisons a machine.
+ * Caches the `MachineState` that the lab publishes, with one entry for each existing machine.
+ * Unchanged machines keep their state object and an unchanged list keeps its identity, so a
+ * repeated read costs a few comparisons per machine.
  */
 export class MachinePictures {
   readonly #sim: Simulation
@@ -57,7 +64,10 @@ export class MachinePictures {
     return this.#list
   }
 
-  /** The cloud is no machine to look at: it has a console of its own. */
+  /**
+   * The machines to publish. The provider's machine is omitted, because the page shows the
+   * provider's console instead.
+   */
   #machines(): readonly Machine[] {
     const { machines } = this.#sim
     if (!this.#sim.machine(providerName)) return machines
@@ -84,7 +94,7 @@ export class MachinePictures {
     return state
   }
 
-  /** All faulty wires by the machine they begin at, read again only after a change. */
+  /** Rebuilds the index of faulty links by source machine, if any link fault has changed. */
   #readLinks(): void {
     const { links: wires, everyMachine } = this.#sim
     if (wires.faultsVersion === this.#linksVersion) return

@@ -1,3 +1,5 @@
+// Defines each type of machine in a cluster, with its disk and the systemd units that it starts at
+// boot.
 import { flavorOf } from '../add-ons/cloud/provider/manners'
 import { parseRange } from '../api/machinery/address-range'
 import { journalText } from '../cli/login/journal-text'
@@ -75,8 +77,12 @@ const controlPlaneTaint = {
   effect: 'NoSchedule',
 }
 
-/** From power to running units: a virtual machine boots in a few seconds, each a little different. */
+/** The boot time of the user's computer, which has to be up before any other machine. */
 export const outsideBootMicros: Micros = millis(1)
+/**
+ * The minimum time from power-on until a machine's units start. Each machine adds a random part of
+ * `bootSpread`.
+ */
 const bootBase: Micros = seconds(2)
 const bootSpread: Micros = seconds(1)
 
@@ -93,7 +99,7 @@ export function machine(
     bootMicros: bootBase + sim.random(`${id}/boot`).below(bootSpread),
     boot: (host) => {
       if (disk) {
-        // Where there is a container runtime, it does the same.
+        // The container runtime installs the same OS files, but not every machine has a runtime.
         installSystem(host, machineSystem)
         installFiles(host, disk.files, disk.isNeeded)
       }
@@ -102,25 +108,30 @@ export function machine(
   }
 }
 
-/** What a worker shall be; all else is as usual. */
+/** The settings of a new worker. Omitted fields default to the cluster spec. */
 export type WorkerWish = Omit<Extract<LabCommand, { type: 'addWorker' }>, 'type'> & {
-  /** Of the provider's groups. */
+  /** The provider's node group that the worker belongs to. */
   readonly group?: string
 }
 
-/** What the machines of a cluster are made from. */
+/** The cluster spec and the shared objects from which a cluster's machines are built. */
 export interface Blueprint extends ControlPlaneOptions {
-  /** Throws until the extras are loaded: see `Cluster.needsExtras`. */
+  /**
+   * Returns the lazily loaded extras, and throws until they are loaded. See `Cluster.needsExtras`.
+   */
   readonly extras: () => Extras
-  /** What the user has told of images. */
+  /** The images that the user has described or built. */
   readonly images: OwnImages
-  /** What the internet reaches besides the nodes' own addresses. */
+  /**
+   * The addresses that the internet can reach in addition to the nodes' own, such as those of load
+   * balancers.
+   */
   readonly publicAddresses: PublicAddresses
-  /** Where nodes and their pods are. */
+  /** The cluster-wide routes to nodes and their pod CIDRs. */
   readonly routes: RouteTable
-  /** By image. */
+  /** The simulated add-ons that run in pods, by image repository. */
   readonly podPrograms: { readonly [repository: string]: PodProgram }
-  /** Machines on which the provider has installed a newer release. */
+  /** The names of the hosted masters that the provider has upgraded to the next release. */
   readonly upgraded: Set<string>
   readonly actions: UserActions
 }
@@ -133,13 +144,16 @@ interface NodeSpec {
   readonly memory: string
   readonly runtime?: RuntimeName
   readonly master?: number
-  /** In a cloud: it is not the provider's. */
+  /**
+   * Whether the node is an on-premises machine in a cloud cluster, rather than an instance of the
+   * provider.
+   */
   readonly isOwn?: boolean
-  /** At the provider. */
+  /** The provider's node group that the node belongs to. */
   readonly group?: string
 }
 
-/** Where machines stand that belong to no provider, while others do. */
+/** The zone and region of the on-premises machines in a cloud cluster. */
 const ownPlace = 'on-prem'
 
 type Place = Pick<NodeSpec, 'cpu' | 'memory' | 'zone'>
@@ -155,7 +169,10 @@ const nameServer = (extras: () => Extras): PodProgram => ({
   start: (place) => extras().coreDns(apiServer, place),
 })
 
-/** What runs in pods of these images, and works with the API. */
+/**
+ * Maps image repositories to the add-ons that run in pods and use the API: CoreDNS, MetalLB and the
+ * ingress controllers.
+ */
 export const podProgramsOf = (
   publicAddresses: PublicAddresses,
   extras: () => Extras,
@@ -185,7 +202,7 @@ export const podProgramsOf = (
   },
 })
 
-/** What a kubelet is told on a machine of the provider. */
+/** The kubelet options of a node that is an instance of the cloud provider. */
 function rentedNode(spec: ClusterSpec, { ip, master, group }: NodeSpec): Partial<KubeletOptions> {
   const { system, firstGroup, nodeLabels } = flavorOf(spec)
   const place = { number: 0, ip, group: group ?? firstGroup, region: spec.region }
@@ -201,7 +218,10 @@ function sshdUnit(blueprint: Blueprint, machine: Parameters<Extras['loginOptions
   return { name: 'sshd', factory, description: 'OpenSSH server' }
 }
 
-/** The units of a machine that is a Node: runtime, kernel network and kubelet. */
+/**
+ * The systemd units of a Node: the datapath, sshd, the container runtime, the kubelet and, on a
+ * master, kubeadm.
+ */
 function nodeUnits(blueprint: Blueprint, node: NodeSpec): Unit[] {
   const { spec, images, publicAddresses, routes } = blueprint
   const isMaster = node.master !== undefined
@@ -268,13 +288,19 @@ function nodeUnits(blueprint: Blueprint, node: NodeSpec): Unit[] {
   return units
 }
 
-/** What API servers say that they are where a provider releases them; else they say it themselves. */
+/**
+ * The version that a managed offering's API servers report, such as `v1.36.3-gke.1000`. Undefined
+ * for the plain provider, whose API servers report their default.
+ */
 function managedVersion(spec: ClusterSpec, isNewer: boolean): string | undefined {
   const { system } = flavorOf(spec)
   return system && `${isNewer ? nextVersion : kubernetesVersion}${system.release}`
 }
 
-/** A hosted control plane: its programs run as plain units on machines that are no Nodes. */
+/**
+ * The units of a hosted master. The control plane components run directly under systemd, and the
+ * machine isn't a Node.
+ */
 function hostedUnits(sim: Simulation, blueprint: Blueprint, master: number): Unit[] {
   const { spec, upgraded } = blueprint
   const version = managedVersion(spec, upgraded.has(masterName(master)))
@@ -285,9 +311,9 @@ function hostedUnits(sim: Simulation, blueprint: Blueprint, master: number): Uni
     const factory = configured(flags, () => undefined)
     return typeof factory === 'function' ? { name, factory } : []
   })
-  // Pods are reached through a tunnel to the workers.
+  // A hosted master reaches pods through a tunnel to the workers.
   units.push({ name: 'network', factory: datapath({ gateways: () => entryIps(sim, spec) }) })
-  // Nobody but the provider logs in where it runs the masters.
+  // A managed offering doesn't let users log in to its masters.
   if (managedOf(spec) === 'plain') {
     units.push(sshdUnit(blueprint, { isNode: false }))
   }
@@ -295,7 +321,7 @@ function hostedUnits(sim: Simulation, blueprint: Blueprint, master: number): Uni
   return units
 }
 
-/** What the units of a machine have said since it booted. */
+/** Returns a function that formats a machine's systemd journal since its last boot. */
 function journalOf(sim: Simulation, machine: string): () => string {
   return () => {
     const systemd = sim.machine(machine)?.process(systemdName)?.program as Systemd | undefined
@@ -348,7 +374,7 @@ function masterMachine(sim: Simulation, blueprint: Blueprint, number: number): M
   const node: NodeSpec = {
     name: masterName(number),
     ip: masterIp(number),
-    // Zones are those of the edge, where there is one.
+    // In an edge cluster the zones are edge sites, so the masters belong to none.
     zone: spec.edgeLatencyMicros > 0 ? undefined : zoneOf(spec, number),
     cpu: spec.masterCpu,
     memory: spec.masterMemory,
@@ -364,7 +390,7 @@ function masterMachine(sim: Simulation, blueprint: Blueprint, number: number): M
   return { ...machine(sim, node.name, node.ip, units, disk), ...placeOf('master', node) }
 }
 
-/** A machine with nothing but a member of etcd, run by systemd: it is no Node. */
+/** An external etcd machine. It runs one member under systemd, and isn't a Node. */
 function etcdMachine(sim: Simulation, blueprint: Blueprint, member: number): MachineSpec {
   const { spec } = blueprint
   const { name, ip } = etcdHosts(spec)[member - 1] as EtcdHost
@@ -379,13 +405,19 @@ function etcdMachine(sim: Simulation, blueprint: Blueprint, member: number): Mac
   return { ...machine(sim, name, ip, () => units, disk), ...placeOf('etcd', size) }
 }
 
-/** What has ports of its own for everybody. */
+/**
+ * Whether an IP address belongs to a master or a worker, whose ports are reachable from outside the
+ * cluster.
+ */
 function isNodeIp(sim: Simulation, ip: string): boolean {
   const isNode = (role: string | undefined) => role === 'master' || role === 'worker'
   return sim.machines.some(({ ip: own, spec }) => own === ip && isNode(spec.role))
 }
 
-/** Through whom the cluster's inside is reached: workers, or masters where they are all the nodes. */
+/**
+ * The addresses of the nodes through which outside machines reach pods and Services: the workers,
+ * or the masters if they are the only Nodes.
+ */
 function entryIps(sim: Simulation, { hosted }: ClusterSpec): string[] {
   const ipsOf = (wanted: string) =>
     sim.machines.filter(({ spec }) => spec.role === wanted).map(({ ip }) => ip)
@@ -393,7 +425,10 @@ function entryIps(sim: Simulation, { hosted }: ClusterSpec): string[] {
   return workers.length > 0 || hosted ? workers : ipsOf('master')
 }
 
-/** Adds the user's computer, the balancer, the masters and the workers, all without power. */
+/**
+ * Adds the user's computer, the API load balancer, the etcd machines, the masters and the workers,
+ * all powered off.
+ */
 export function addMachines(sim: Simulation, blueprint: Blueprint): void {
   const { spec, publicAddresses } = blueprint
   const outsideNetwork = datapath({

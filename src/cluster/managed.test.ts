@@ -10,7 +10,10 @@ const versionOf = (c: Scenario) => {
   return (body as { readonly gitVersion?: string }).gitVersion
 }
 
-/** How many machines were without power at once, of so many looks 5 seconds apart. */
+/**
+ * Samples the cluster every 5 seconds, and returns the largest number of machines that were down at
+ * once.
+ */
 function mostOff(c: Scenario, looks: number): number {
   let off = 0
   for (let look = 0; look < looks; look++) {
@@ -20,17 +23,17 @@ function mostOff(c: Scenario, looks: number): number {
   return off
 }
 
-it('a provider brings its lost masters back', () => {
+it('a managed offering restarts lost masters', () => {
   const c = scenario(managed)
   c.boot()
   for (const name of ['master-1', 'master-2']) c.machine(name).powerOff('abrupt')
   c.advance(minutes(1))
   expect(c.state.machines.filter(({ power }) => power === 'off').length).toBe(2)
   c.until('all are on', () => c.state.machines.every(({ power }) => power === 'on'), minutes(4))
-  c.until('the cluster is whole', () => c.cluster.ready())
+  c.until('the cluster is ready', () => c.cluster.ready())
 })
 
-it('it upgrades them one after the other, while the API goes on', () => {
+it('a managed offering upgrades its masters one at a time', () => {
   const c = scenario(managed)
   c.boot()
   expect(versionOf(c)).toBe('v1.36.3-gke.1000')
@@ -41,7 +44,7 @@ it('it upgrades them one after the other, while the API goes on', () => {
   expect(versionOf(c)).toBe('v1.36.4-gke.1000')
 })
 
-it('it upgrades none while another one is lost', () => {
+it('an upgrade takes no master down while another is lost', () => {
   const c = scenario(managed)
   c.boot()
   c.machine('master-3').powerOff('abrupt')
@@ -50,7 +53,7 @@ it('it upgrades none while another one is lost', () => {
   expect(versionOf(c)).toBe('v1.36.4-gke.1000')
 })
 
-it('nobody logs in to them', () => {
+it('managed masters refuse ssh connections', () => {
   const c = scenario(managed)
   c.boot()
   const masters = c.state.machines.filter(({ role }) => role === 'master')
@@ -64,7 +67,7 @@ it('nobody logs in to them', () => {
   })
 })
 
-it('who runs the masters upgrades them by hand', () => {
+it('upgradeMasters is rejected for self-managed masters, with a hint to use kubeadm', () => {
   const c = scenario({ masters: 1, workers: 0, provider: 'cloud' })
   const refused = c.inject('upgrade', () => c.tryPerform({ type: 'upgradeMasters' }))
   expect(refused).toMatch(/kubeadm upgrade/)

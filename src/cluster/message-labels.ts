@@ -1,3 +1,4 @@
+// Builds the labels with which the page shows network messages in transit.
 import type { KubeObject } from '../api/object'
 import * as resources from '../api/resources'
 import type { ConnectionFrame, ConnectionInput } from '../client/connection'
@@ -10,7 +11,10 @@ import type { MessageKind } from '../lab/inspection'
 import type { CallResult } from '../sim/network'
 import type { NetworkPayload } from '../userland/net/network'
 
-/** What a conversation began with: its kind, and its label for the answers. */
+/**
+ * The kind and label of the request that opened a connection. The labels of its responses refer to
+ * it.
+ */
 export interface Topic {
   readonly kind: MessageKind
   readonly label: string
@@ -24,14 +28,16 @@ const kindsByPrefix: Readonly<Record<string, MessageKind>> = {
   kubelet: 'api',
 }
 
-/** By what its sender calls it: `raft.MsgApp`, `api.request`. */
+/**
+ * Classifies a message by the kind that its sender gave it, such as `raft.MsgApp` or `api.request`.
+ */
 function kindOf(sent: string): MessageKind {
   if (sent === 'api.watch' || sent === 'etcd.watch') return 'watch'
   if (sent === 'api.request' || sent === 'api.connect') return 'api'
   return kindsByPrefix[sent.slice(0, sent.indexOf('.'))] ?? 'other'
 }
 
-/** The first message of a call or a stream, or a single packet. */
+/** The kind and label of a message that opens a call or a stream, or of a single packet. */
 export function questionTopic(sent: string, content: unknown): Topic {
   const kind = kindOf(sent)
   return { kind, label: questionLabel(sent, kind, content) }
@@ -76,7 +82,10 @@ function etcdLabel(request: EtcdRequest): string {
   }
 }
 
-/** What goes between machines for a pod or by a gateway: see the network's datapath. */
+/**
+ * Labels a packet that the datapath sends between machines, either for a pod or tunnelled through a
+ * node.
+ */
 function trafficLabel(content: unknown): string {
   const { payload, tunnelTarget, ip, port } = content as {
     readonly payload?: NetworkPayload
@@ -90,7 +99,7 @@ function trafficLabel(content: unknown): string {
   return `${talk?.protocol ?? 'TCP'} ${tunnelTarget?.host ?? ip}:${tunnelTarget?.port ?? port}`
 }
 
-/** The answer to a call, told with what was asked. */
+/** Labels the response to a call with its result, followed by the label of the request. */
 export function answerLabel(topic: Topic | undefined, sent: string, content: unknown): string {
   const result = content as CallResult
   if (!result.ok) return withTopic(`connection ${result.error}`, topic)
@@ -115,7 +124,7 @@ export function answerLabel(topic: Topic | undefined, sent: string, content: unk
 const withTopic = (text: string, topic: Topic | undefined): string =>
   topic ? `${text} ${topic.label}` : text
 
-/** A message on a stream that is open. */
+/** Labels a frame on an open stream. */
 export function frameLabel(sent: string, topic: Topic | undefined, content: unknown): string {
   if (content === undefined) return withTopic('end', topic)
   if (sent === 'etcd.watch') return etcdFrameLabel(content as WatchMessage)
@@ -139,7 +148,7 @@ function etcdFrameLabel(message: WatchMessage): string {
 const resourceOf = new Map<string, string>()
 for (const { kind, resource } of Object.values(resources)) resourceOf.set(kind, resource)
 
-/** `MODIFIED pods web-1`, of the first one. */
+/** Labels a batch of watch events by its first event, as in `MODIFIED pods web-1`. */
 function eventsLabel(events: readonly WatchEvent[]): string {
   const [first] = events
   if (!first) return 'no events'

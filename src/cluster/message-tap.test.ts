@@ -4,8 +4,8 @@ import { defaultSpec } from '../lab/spec'
 import { seconds } from '../sim/time'
 import { createCluster } from './create-cluster'
 
-describe('who listens in on the wires', () => {
-  it('sees the heartbeats of idle masters, which are no events', () => {
+describe('the message tap', () => {
+  it('reports the quiesced heartbeats of idle masters, although they are not simulation events', () => {
     const { sim, tap } = createCluster({ ...defaultSpec, workers: 0 })
     sim.runUntil(seconds(60))
     tap.open = true
@@ -16,7 +16,8 @@ describe('who listens in on the wires', () => {
     }
     const byLabel = (label: string) => heard.filter((message) => message.label === label)
     const [beats, answers] = [byLabel('MsgHeartbeat'), byLabel('MsgHeartbeatResp')]
-    // Two followers, ten times a second, and what reads ask for.
+    // The leader sends ten heartbeats a second to each of two followers, and more for linearizable
+    // reads.
     expect(beats.length).toBeGreaterThanOrEqual(198)
     expect(Math.abs(beats.length - answers.length)).toBeLessThanOrEqual(2)
     const leader = beats[0]?.from

@@ -4,21 +4,24 @@ import type { Simulation } from '../sim/simulation'
 import type { Micros } from '../sim/time'
 import { answerLabel, frameLabel, questionTopic, type Topic } from './message-labels'
 
-/** Kept until they are taken; of more the lab tells nothing. */
+/**
+ * The most messages that the tap buffers between two calls of `take`. It drops any further
+ * messages.
+ */
 export const messagesMax = 2_000
 
 const answers = new Set(['net.reply', 'net.refuse', 'net.reset'])
 
 /**
- * Listens in on the wires between machines while somebody looks. It changes nothing: runs with and
- * without it are the same.
+ * Captures the messages on the links between machines, for the page to show. It is passive: a run
+ * is identical with the tap open or closed.
  */
 export class MessageTap {
   readonly #sim: Simulation
   readonly #topics = new WeakMap<object, Topic>()
   #taken: WireMessage[] = []
   #lastId = 0
-  /** Up to when beats are told of. */
+  /** The time up to which quiesced heartbeats have been reported. */
   #beatsUntil: Micros = 0
 
   constructor(sim: Simulation) {
@@ -36,7 +39,7 @@ export class MessageTap {
     this.#beatsUntil = this.#sim.now
   }
 
-  /** What was heard since the last call, oldest first. */
+  /** Returns the messages captured since the last call, oldest first, and clears the buffer. */
   take(): readonly WireMessage[] {
     if (this.open) this.#addBeats()
     const taken = this.#taken
@@ -44,7 +47,10 @@ export class MessageTap {
     return taken
   }
 
-  /** What is left to the wires is on its way all the same. */
+  /**
+   * Synthesizes messages for quiesced heartbeats, which the simulation kernel doesn't actually
+   * send.
+   */
   #addBeats(): void {
     const { now, links } = this.#sim
     const from = this.#beatsUntil
@@ -60,7 +66,10 @@ export class MessageTap {
     this.#taken.sort((a, b) => a.sentAt - b.sentAt)
   }
 
-  /** One for each time since `from` at which it is sent, the first of all at `first`. */
+  /**
+   * Buffers one message for each time `first + n * interval` that lies after `from` and up to the
+   * present.
+   */
   #addEach(
     route: Pick<WireMessage, 'kind' | 'label' | 'from' | 'to'>,
     first: Micros,
@@ -107,7 +116,10 @@ export class MessageTap {
 
 const about = (topic: Topic | undefined): string => (topic ? ` ${topic.label}` : '')
 
-/** A stream's later messages have a type; what opens one does not. */
+/**
+ * Whether a message is a frame on an open stream. Frames have a `type` field, and the request that
+ * opens a stream doesn't.
+ */
 function isFrame(sent: string, content: unknown): boolean {
   if (!/\.(watch|connect)$/.test(sent)) return false
   return typeof (content as { type?: unknown } | undefined)?.type === 'string'

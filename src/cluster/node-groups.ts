@@ -3,10 +3,13 @@ import { flavorOf } from '../add-ons/cloud/provider/manners'
 import type { ClusterSpec } from '../lab/spec'
 import { workerName } from './addresses'
 
-/** So many more instances than at first the first group may have. */
+/** The number of instances by which the first node group may grow beyond its initial size. */
 const growthMax = 10
 
-/** The groups of a cluster in a cloud. That of the first workers never has fewer than at the beginning. */
+/**
+ * The node groups of a cloud cluster. The first holds the initial workers, whose number is its
+ * minimum size. The others start empty.
+ */
 export function groupsOf(spec: ClusterSpec): readonly GroupOptions[] {
   const count = Math.max(0, spec.workers - spec.ownWorkers)
   const members = Array.from({ length: count }, (_, index) => workerName(spec, index + 1))

@@ -7,18 +7,18 @@ import type { Future } from '../sim/task'
 import { seconds } from '../sim/time'
 import { isLook } from './looks'
 
-/** The administrator that kubeadm's admin.conf names. */
+/** The cluster administrator: the identity in kubeadm's admin.conf. */
 export const administrator: Identity = {
   user: 'kubernetes-admin',
   groups: ['kubeadm:cluster-admins', 'system:masters', 'system:authenticated'],
 }
 
-/** Longer than any request may take at the server. */
+/** The client timeout, which is longer than the API server's own request timeout. */
 const requestTimeout = seconds(70)
 
 /**
- * The user's own computer: what the page and kubectl send enters here. Who only looks is answered in
- * the mirror; the rest becomes part of the run.
+ * The API client on the user's computer, through which the page and an external kubectl send
+ * requests. Read-only requests run in the mirror, and all others become part of the run.
  */
 export class Outside implements Process {
   readonly env: ProcessEnv
@@ -42,7 +42,9 @@ export class Outside implements Process {
     return this.env.spawn(this.#inputs.send<T>(request))
   }
 
-  /** A watch, or a log that is followed: only looked at. */
+  /**
+   * Opens a watch or follows a log. The stream runs in the mirror, so it doesn't affect the run.
+   */
   watch(request: ApiRequest, sink: WatchSink): WatchHandle {
     return this.#looks.openWatch(request, sink)
   }

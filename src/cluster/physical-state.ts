@@ -12,14 +12,17 @@ import type {
 import type { Simulation } from '../sim/simulation'
 import { type EtcdHost, etcdHosts, masterNames } from './addresses'
 
-/** A member's inside, when its process runs. */
+/** The internal state of the etcd member on a machine. Undefined unless the member is running. */
 export function memberOf(sim: Simulation, name: string): MemberInspection | undefined {
   const process = sim.machine(name)?.process('etcd')
   if (process?.status !== 'running') return undefined
   return process.program.inspect?.() as MemberInspection | undefined
 }
 
-/** The member that has applied most: the nearest there is to the truth. */
+/**
+ * The running etcd member with the highest applied index, which has the most current data.
+ * Undefined if no member runs.
+ */
 export function newestMember(sim: Simulation, spec: ClusterSpec): EtcdMember | undefined {
   let newest: EtcdMember | undefined
   for (const { name } of etcdHosts(spec)) {
@@ -44,7 +47,10 @@ function etcdState(sim: Simulation, hosts: readonly EtcdHost[], name: string): E
 
 const elected = ['kube-controller-manager', 'kube-scheduler', 'cloud-controller-manager'] as const
 
-/** Who believes to lead: physics, so that a deposed leader that does not know yet shows too. */
+/**
+ * Lists the processes that consider themselves leaders. It reads their memory rather than the Lease
+ * objects, so it includes a deposed leader that hasn't noticed yet.
+ */
 function leases(sim: Simulation, spec: ClusterSpec): LeaseState[] {
   const found: LeaseState[] = []
   for (const machine of masterNames(spec)) {
@@ -60,7 +66,7 @@ function leases(sim: Simulation, spec: ClusterSpec): LeaseState[] {
   return found
 }
 
-/** What only the cluster itself can tell. */
+/** The parts of the lab's state that `Cluster` computes and passes in. */
 interface Looked {
   readonly machines: readonly MachineState[]
   readonly settled: boolean
@@ -68,6 +74,7 @@ interface Looked {
   readonly traffic: readonly TrafficState[]
 }
 
+/** The actual state of the simulated machines and processes, as opposed to what the API reports. */
 export function physicalState(
   sim: Simulation,
   spec: ClusterSpec,

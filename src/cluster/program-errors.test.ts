@@ -53,26 +53,26 @@ describe('an exception in a simulated program', () => {
     expect(run(`kubectl -n ${namespace} logs -p ${pod?.metadata.name}`).stdout).toMatch(message)
   }
 
-  it('ends the container whose first process threw it', () => {
+  it('crashes the container whose main process threw it', () => {
     vi.spyOn(Server.prototype, 'listen').mockImplementation(bug)
     run('kubectl run cache --image=memcached --command -- memcached')
     c.until('it has crashed', () => run('kubectl logs cache').stdout.includes('kubarium'))
     expectCrash('default', 'cache')
   })
 
-  it('ends the container whose request handler threw it', () => {
+  it('crashes the container whose request handler threw it', () => {
     vi.spyOn(Exchange.prototype, 'setting').mockImplementation(bug)
     expect(c.request('outside', 'http://web').body).toMatch(message)
     expectCrash('default', 'web')
   })
 
-  it('ends CoreDNS', () => {
+  it('crashes CoreDNS', () => {
     vi.spyOn(Metrics.prototype, 'count').mockImplementationOnce(bug)
     run('kubectl exec client -- dig web.default.svc.cluster.local')
     expectCrash('kube-system', 'coredns')
   })
 
-  it('ends the ingress controller whose task threw it', () => {
+  it('crashes the ingress controller whose task threw it', () => {
     vi.spyOn(Nginx.prototype, 'answer').mockImplementationOnce(function (this: Nginx, visit) {
       return this.answer({
         ...visit,
@@ -86,7 +86,7 @@ describe('an exception in a simulated program', () => {
   })
 
   it.each(['id root', 'kubectl exec client -- id root', 'ssh worker-1 id root'])(
-    'ends only the process of %s',
+    'crashes only the process of %s',
     (line) => {
       vi.spyOn(Accounts.prototype, 'userNamed').mockImplementation(bug)
       const { stdout, stderr } = run(`${line}; echo $?`)
@@ -97,7 +97,7 @@ describe('an exception in a simulated program', () => {
   )
 })
 
-it('fails a test, in a process and in a request handler', () => {
+it('without catchesProgramErrors, an exception in a process or a request handler propagates', () => {
   const c = new Scenario({ masters: 1, workers: 1 })
   c.boot()
   const { type } = workstationAt(c)

@@ -34,7 +34,7 @@ function started(hosted: boolean) {
   return { send }
 }
 
-describe.each([false, true])('the proxy of the API server, hosted: %s', (hosted) => {
+describe.each([false, true])("the API server's proxy subresource, hosted: %s", (hosted) => {
   const { send } = started(hosted)
 
   it.each([
@@ -44,7 +44,7 @@ describe.each([false, true])('the proxy of the API server, hosted: %s', (hosted)
     [`${services}/web:8080/proxy/`, 'Welcome to nginx!'],
     ['/api/v1/nodes/worker-1/proxy/healthz', 'ok'],
     ['/api/v1/nodes/worker-1:10250/proxy/pods', '"name":"web"'],
-  ])('hands on GET %s', (path, text) => {
+  ])('forwards GET %s', (path, text) => {
     const { status, body } = send('GET', path)
     expect(status).toBe(200)
     expect(body).toContain(text)
@@ -57,23 +57,23 @@ describe.each([false, true])('the proxy of the API server, hosted: %s', (hosted)
     [`${services}/web:9/proxy/`, 503, 'no service port 9 found for service "web"'],
     [`${services}/a:b:c:d/proxy/`, 400, 'invalid service request "a:b:c:d"'],
     ['/api/v1/nodes/gone/proxy/healthz', 404, 'nodes "gone" not found'],
-  ])('says why GET %s leads nowhere', (path, code, message) => {
+  ])('returns an error for GET %s', (path, code, message) => {
     const { body } = send('GET', path)
     expect(body).toMatchObject({ code, message: expect.stringMatching(message) })
   })
 
-  it('hands on what is sent, and the headers of the answer', () => {
+  it("forwards a POST, and returns the response's headers", () => {
     const { status, headers } = send('POST', `${pods}/web/proxy/`, { a: 1 })
-    // nginx takes no POST for a file.
+    // nginx rejects a POST to a static file with 405.
     expect([status, headers?.Server]).toEqual([405, 'nginx/1.27.5'])
   })
 
-  it("hands on the pod's own failures", () => {
+  it("returns the pod's own error responses", () => {
     const { status, body } = send('GET', `${pods}/web/proxy/x/y`)
     expect([status, body]).toEqual([404, expect.stringContaining('<center>nginx/1.27.5</center>')])
   })
 
-  it('sends who leaves out the last slash there', () => {
+  it('redirects a path without the trailing slash', () => {
     const { status, headers } = send('GET', `${pods}/web/proxy`)
     expect([status, headers?.Location]).toEqual([301, `${pods}/web/proxy/?a=b%20c`])
   })

@@ -8,16 +8,25 @@ import { type Micros, seconds } from '../sim/time'
 import { balancerName, etcdHosts, masterNames } from './addresses'
 import { StoreView } from './store-view'
 
-/** Nothing but heartbeats for this long, and nothing visibly under way. */
+/**
+ * The cluster counts as settled after this long without a relevant write, provided that nothing is
+ * in progress.
+ */
 const quietMin: Micros = seconds(5)
-/** Something looks unfinished, but nothing has moved for this long: it will stay so. */
+/**
+ * After this long without a relevant write, unfinished work is considered stuck and the cluster
+ * counts as settled anyway.
+ */
 const stuckMin: Micros = seconds(60)
-/** A machine whose Node isn't Ready this long after its boot has a fault. */
+/**
+ * A machine whose Node isn't Ready this long after its boot is considered faulty, and no longer
+ * counts as joining.
+ */
 const joinMax: Micros = seconds(30)
 
 /**
- * Judges from outside whether the cluster has come to rest: compares what etcd holds with what the
- * machines do. For the lab only; no component may ask it.
+ * Determines whether the cluster is ready or has settled, by comparing etcd's contents with the
+ * machines' actual state. Only the lab may use it, never a simulated component.
  */
 export class Readiness {
   readonly #sim: Simulation
@@ -49,7 +58,10 @@ export class Readiness {
     )
   }
 
-  /** The classes are there by which requests come in: what is made before gets none. */
+  /**
+   * Whether kubeadm has finished installing the ingress add-ons, if there are any. An Ingress that
+   * is created earlier gets no default class.
+   */
   hasAddOns(): boolean {
     const [first = ''] = masterNames(this.#spec)
     const installer = this.#sim.machine(first)?.process('kubeadm')
@@ -70,7 +82,10 @@ export class Readiness {
     return quiet >= stuckMin || !this.#unfinished()
   }
 
-  /** A key for each rollout, starting pod and joining machine: what the user's next command may need. */
+  /**
+   * Returns a key for each rollout in progress, each starting pod and each joining machine. The
+   * user's next command may depend on them.
+   */
   pending(): readonly string[] {
     this.#store.refresh()
     const { nodes, busyPods, busyObjects } = this.#store
@@ -98,7 +113,10 @@ export class Readiness {
     return this.#sim.machines.some(({ power }) => power === 'booting' || power === 'shutting-down')
   }
 
-  /** A majority of etcd's machines has power and reaches one another, and a master reaches them. */
+  /**
+   * Whether a majority of the etcd machines are powered on and connected to one member, and a
+   * master can reach that member.
+   */
   #quorumPossible(): boolean {
     const sim = this.#sim
     const hosts = etcdHosts(this.#spec).flatMap(({ name }) => sim.machine(name) ?? [])
@@ -131,7 +149,10 @@ export class Readiness {
     return etcd && hasCloud && leads('kube-controller-manager') && leads('kube-scheduler')
   }
 
-  /** The provider has told of every node, so that pods may come. */
+  /**
+   * Whether the cloud node controller has initialized the Node of every instance, so that pods can
+   * be scheduled there.
+   */
   #isInitialised(): boolean {
     if (this.#spec.provider !== 'cloud') return true
     return this.#nodeMachines().every(
@@ -139,7 +160,10 @@ export class Readiness {
     )
   }
 
-  /** Node conditions say what the machines do, and pods on lost nodes have been dealt with. */
+  /**
+   * Whether every Node's Ready condition matches its machine's actual state, and no pod on a lost
+   * node still awaits eviction.
+   */
   #nodesAgree(): boolean {
     const balancer = this.#sim.machine(balancerName)
     const lost: string[] = []
@@ -168,7 +192,10 @@ export class Readiness {
   }
 }
 
-/** Bound to a lost node, tolerating it only for a time that still runs. */
+/**
+ * Whether a pod on a lost node will be evicted, because it doesn't tolerate the unreachable taint
+ * indefinitely.
+ */
 function waitsForEviction(pod: Pod): boolean {
   if (pod.metadata.deletionTimestamp || pod.metadata.annotations?.['kubernetes.io/config.mirror']) {
     return false

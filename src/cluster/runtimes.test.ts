@@ -7,7 +7,10 @@ import { runtimeKinds, runtimeProcess } from '../node/runtime/runtime-kind'
 import { seconds } from '../sim/time'
 import { type Scenario, scenario } from '../testing/scenario/scenario'
 
-/** A cluster whose workers have one runtime each, and a pod of each kind on each of them. */
+/**
+ * Creates a cluster with one worker for each container runtime. Each worker gets a healthy pod, a
+ * pod with a bad command and a pod with a missing image.
+ */
 function cluster(): Scenario {
   const c = scenario({ masters: 1, workers: 3, runtimes: runtimeNames })
   c.boot()
@@ -42,7 +45,7 @@ describe.each([
   ['cri-o', 2, 'docker.io/library/nginx:1.27', 'CreateContainerError', 'executable file `ngnix`'],
   ['docker', 3, 'nginx:1.27', 'RunContainerError', 'Error response from daemon: failed to create'],
 ] as const)('a worker with %s', (name: RuntimeName, worker, image, reason, message) => {
-  it('tells its name in its Node and in the ids of containers', () => {
+  it("reports the runtime's name in its Node and in container IDs", () => {
     const node = find<Node>('Node', `worker-${worker}`)
     const { version, process } = runtimeKinds[name]
     expect(node?.status?.nodeInfo?.containerRuntimeVersion).toBe(`${name}://${version}`)
@@ -51,7 +54,7 @@ describe.each([
     expect(c.cluster.machine(`worker-${worker}`)?.process(process)?.status).toBe('running')
   })
 
-  it('says in its own words what cannot start', () => {
+  it("reports the runtime's own error for a container that can't start", () => {
     const told = c.cluster
       .objects()
       .filter((o) => o.kind === 'Event')
@@ -64,7 +67,7 @@ describe.each([
     expect([reason, 'CrashLoopBackOff']).toContain(reasons[0])
   })
 
-  it('says in its own words what cannot be pulled or run', () => {
+  it("reports the runtime's own errors for a failed pull and a failed exec", () => {
     const waiting = statusOf(`absent-${worker}`)?.state?.waiting?.message
     expect(waiting).toContain(
       name === 'containerd' ? 'failed to pull and unpack' : 'manifest unknown',

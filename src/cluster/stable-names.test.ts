@@ -4,7 +4,10 @@ import { type ClusterSpec, defaultSpec } from '../lab/spec'
 import { millis, seconds } from '../sim/time'
 import { createCluster } from './create-cluster'
 
-/** The names, nodes, address and port that a Deployment and its Service get. */
+/**
+ * Creates a Deployment and a Service, and returns the generated pod names, the pods' nodes, the
+ * cluster IP and the node port.
+ */
 function choicesOf(changes: Partial<ClusterSpec>, before = 'true') {
   const cluster = createCluster({ ...defaultSpec, masters: 1, ...changes })
   const { sim } = cluster

@@ -11,7 +11,10 @@ const podPrefix = '/registry/pods/'
 const deploymentPrefix = '/registry/apps/deployments/'
 const namespacePrefix = '/registry/namespaces/'
 
-/** Changes below these prefixes are news; nodes are judged by their conditions. */
+/**
+ * Writes under these etcd prefixes show that the cluster hasn't settled. Nodes are excluded, and
+ * checked by their conditions instead.
+ */
 const newsPrefixes = [
   podPrefix,
   '/registry/apps/',
@@ -33,12 +36,13 @@ const backOffReasons = new Set([
 ])
 
 /**
- * What etcd holds of what tells whether the cluster is at rest, kept up to date with each change:
- * a look costs as much as was written since the last one. For the lab only.
+ * An index of the etcd objects that determine whether the cluster has settled. It is updated
+ * incrementally, so a refresh costs only as much as was written since the last one. Only the lab
+ * may use it.
  */
 export class StoreView {
   readonly nodes = new Map<string, Node>()
-  /** By node; those without one under ''. */
+  /** Pods by node name, then by etcd key. Unscheduled pods are under the empty string. */
   readonly #podsByNode = new Map<string, Map<string, Pod>>()
   readonly #nodeOfPod = new Map<string, string>()
   readonly #busyPods = new Map<string, Pod>()
@@ -46,7 +50,7 @@ export class StoreView {
   readonly #sim: Simulation
   readonly #spec: ClusterSpec
   #revision = 0
-  /** Counts changes that are news. */
+  /** The number of writes under `activityPrefixes` so far. */
   news = 0
 
   constructor(sim: Simulation, spec: ClusterSpec) {
@@ -54,12 +58,15 @@ export class StoreView {
     this.#spec = spec
   }
 
-  /** Pods bound to a node. */
+  /** The pods that are bound to a node. */
   podsOn(node: string): Iterable<Pod> {
     return this.#podsByNode.get(node)?.values() ?? []
   }
 
-  /** Pods of which something is still to come. */
+  /**
+   * The pods that haven't reached a steady state, because they are being scheduled, started or
+   * deleted.
+   */
   get busyPods(): Iterable<Pod> {
     return this.#busyPods.values()
   }
@@ -69,7 +76,7 @@ export class StoreView {
     return this.#busyObjects
   }
 
-  /** Catches up with the member that has applied most: the nearest there is to the truth. */
+  /** Applies the changes since the last refresh, from the most up-to-date etcd member. */
   refresh(): void {
     const member = newestMember(this.#sim, this.#spec)
     if (!member || member.revision <= this.#revision) return
@@ -79,7 +86,10 @@ export class StoreView {
     else this.#readAll(member.peek('/registry/'))
   }
 
-  /** The history since the last look is gone. */
+  /**
+   * Rebuilds the index from all keys. Used when etcd no longer has the history since the last
+   * refresh.
+   */
   #readAll(all: readonly KeyValue[]): void {
     this.nodes.clear()
     for (const map of [this.#podsByNode, this.#nodeOfPod, this.#busyPods]) map.clear()

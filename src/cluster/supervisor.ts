@@ -18,13 +18,19 @@ import { type Micros, seconds } from '../sim/time'
 export interface Unit {
   readonly name: string
   readonly factory: ProcessFactory
-  /** A job that ends well is done; anything else is started again. */
+  /**
+   * Whether the unit is a one-off job, which is restarted only if it fails. Other units are always
+   * restarted.
+   */
   readonly once?: boolean
-  /** As `systemctl` shows it. */
+  /** The unit's description, as `systemctl` shows it. */
   readonly description?: string
 }
 
-/** As kubelet's own unit file has it: Restart=always, RestartSec=10. */
+/**
+ * The delay before a unit is restarted, as in the kubelet's unit file (Restart=always,
+ * RestartSec=10).
+ */
 const restartDelay = seconds(10)
 const firstPid = 600
 
@@ -36,7 +42,7 @@ interface Running {
   isStopped: boolean
 }
 
-/** The machine's init system: starts its units at boot and again whenever one has ended. */
+/** A machine's systemd. It starts the units at boot, and restarts each unit that exits. */
 export function supervisor(units: readonly Unit[]): ProcessFactory {
   return (env) => new Supervisor(env, units)
 }
@@ -59,7 +65,7 @@ class Supervisor implements Process, Systemd {
     }))
   }
 
-  /** Called without a name at boot, and by name by whoever looks after the machine. */
+  /** Starts all units when called without a name at boot, or one unit for `systemctl start`. */
   start(name?: string): void {
     if (name === undefined) this.#env.host.provide(systemdName, this)
     for (const running of this.#running) {
@@ -121,7 +127,7 @@ class Supervisor implements Process, Systemd {
     this.journal.add({ at, unit: unit.name, pid: 1, speaker: 'systemd', text })
   }
 
-  /** What a unit notes goes to the journal, too. */
+  /** Returns a listener that copies a unit's notes to the systemd journal. */
   #journalOf({ unit: { name }, pid }: Running): NoteListener {
     const { clock } = this.#env
     return (kind, detail) => {
@@ -130,7 +136,9 @@ class Supervisor implements Process, Systemd {
   }
 }
 
-/** It is seldom read: the text is made only then. */
+/**
+ * A line of the systemd journal whose text is formatted lazily, because the journal is rarely read.
+ */
 class NotedLine implements JournalLine {
   readonly at: Micros
   readonly unit: string

@@ -11,13 +11,12 @@ type StartCommand = Extract<LabCommand, { type: 'startTraffic' }>
 
 const streamsMax = 10
 const perSecondDefault = 10
-/** So much of the past is kept second by second. */
+/** The number of seconds for which a stream keeps per-second statistics. */
 const secondsMax = 60
 const podsMax = 50
-/** Who waits longer counts a request as failed. */
 const patience: Micros = seconds(5)
 
-/** Streams of requests that go on until they are stopped, and how they fare. */
+/** Runs named streams of HTTP requests until they are stopped, and collects their statistics. */
 export class Traffic {
   readonly #place: TrafficPlace
   readonly #streams = new Map<string, ProcessHandle>()
@@ -27,7 +26,9 @@ export class Traffic {
     this.#place = place
   }
 
-  /** Says why not, if so. A stream of the same name makes room. */
+  /**
+   * Starts a stream, replacing any stream with the same name. Returns an error message on failure.
+   */
   start(command: StartCommand): string | undefined {
     const { name = 'traffic', from, url } = command
     if (!parseUrl(url)) return `"${url}" is no URL of a server, such as "http://web.default"`
@@ -47,7 +48,7 @@ export class Traffic {
     return undefined
   }
 
-  /** Without a name: all. */
+  /** Stops the named stream, or all streams if `name` is undefined. */
   stop(name?: string): undefined {
     for (const [key, stream] of this.#streams) {
       if (name !== undefined && key !== name) continue
@@ -57,7 +58,7 @@ export class Traffic {
     return undefined
   }
 
-  /** The same list while nothing has changed. */
+  /** The statistics of all streams. Returns the same array as long as nothing has changed. */
   states(): readonly TrafficState[] {
     const states = [...this.#streams.values()].map(({ program }) =>
       (program as RequestStream).state(),
@@ -76,7 +77,7 @@ interface Second {
   latencyMicros: number
 }
 
-/** Sends one request after the other, whether answers come or not. */
+/** Sends requests at a fixed rate, without waiting for responses. */
 class RequestStream implements Process {
   readonly #env: ProcessEnv
   readonly #wanted: Required<Omit<StartCommand, 'type'>>
@@ -107,7 +108,8 @@ class RequestStream implements Process {
     const began = this.#env.clock.monotonic()
     this.#sent++
     const answer = this.#send()
-    // Who sent has gone: a pod that was replaced, for example.
+    // The sender no longer exists, for example because its pod was replaced. Count the request as
+    // failed.
     if (typeof answer === 'string') this.#count(began, { ...nothing, error: answer })
     else this.#env.whenDone(answer, (response) => this.#count(began, response))
     const pause = Math.round(seconds(1) / this.#wanted.perSecond)

@@ -13,7 +13,10 @@ import { createCluster } from './create-cluster'
 const labels = { app: 'web' }
 const publicIp = '203.0.113.7'
 
-/** A cluster with a web server on worker-1 and a Service that exposes it in every way. */
+/**
+ * A cluster with a web server on worker-1, and a Service that exposes it by cluster IP, node port
+ * and external IP.
+ */
 class Lab {
   readonly cluster = createCluster({ ...defaultSpec, masters: 1, workers: 2 })
 
@@ -71,20 +74,20 @@ class Lab {
   }
 }
 
-describe('who asks from the internet', () => {
+describe('a request from the internet', () => {
   let lab: Lab
   beforeAll(() => {
     lab = new Lab()
   })
 
-  it('reaches what is exposed', () => {
+  it('reaches node ports and external IPs', () => {
     const node = lab.cluster.machine('worker-2')?.ip
     expect(lab.ask('internet', `http://${node}:30080`).status).toBe(200)
     expect(lab.ask('internet', 'http://192.0.2.80').pod).toBe('default/web')
     expect(lab.ask('internet', `http://${node}:81`).error).toBe('Connection refused')
   })
 
-  it('reaches nothing that lies inside, which `outside` does', () => {
+  it("can't reach cluster IPs, pod IPs or cluster DNS names, unlike a request from `outside`", () => {
     const path = '/api/v1/namespaces/default'
     const service = lab.send('GET', `${path}/services/web`) as Service
     const pod = lab.send('GET', `${path}/pods/web`) as { status: { podIP: string } }
@@ -96,7 +99,7 @@ describe('who asks from the internet', () => {
     expect(lab.ask('outside', 'http://web.default').status).toBe(200)
   })
 
-  it('reaches an address that a balancer has published, by name too', () => {
+  it("reaches a load balancer's public address, by IP and by name", () => {
     const { publicAddresses } = lab.cluster
     const node = lab.cluster.machine('worker-2')?.ip as string
     const balancer: Process & Balancer = {
@@ -125,10 +128,10 @@ describe('who asks from the internet', () => {
   })
 })
 
-/** The way in short: what happened at each hop. */
+/** Formats a response's trace, with one sentence for each hop. */
 const way = ({ hops = [] }: TrafficResponse) => hops.map(hopText)
 
-describe('the way of a request', () => {
+describe('the trace of a request', () => {
   let lab: Lab
   beforeAll(() => {
     lab = new Lab()
@@ -140,7 +143,7 @@ describe('the way of a request', () => {
   const policies = '/apis/networking.k8s.io/v1/namespaces/default/networkpolicies'
   const client = 'pod/default/client'
 
-  it('tells the name, the endpoint, the wire and who answered', () => {
+  it('shows the DNS lookup, the chosen endpoint, the link and the responding pod', () => {
     const answer = lab.ask(client, 'http://web')
     expect(answer.status).toBe(200)
     expect(way(answer)).toEqual([
@@ -152,7 +155,7 @@ describe('the way of a request', () => {
     expect(answer.mend).toBeUndefined()
   })
 
-  it('says where it ended, and what would help', () => {
+  it('shows where the request failed, and suggests a fix', () => {
     lab.create('services', {
       metadata: { name: 'typo' },
       spec: { ports: [{ port: 80 }], selector: { a: 'b' } },
@@ -167,7 +170,7 @@ describe('the way of a request', () => {
     expect(way(inside)).toEqual(["10.96.0.1 can't be reached from the internet."])
   })
 
-  it('names the policy that drops it, which the program never learns', () => {
+  it('names the NetworkPolicy that drops the request, which the client sees only as a timeout', () => {
     const closed = {
       metadata: { name: 'closed' },
       spec: { podSelector: { matchLabels: labels }, policyTypes: ['Ingress'] },
@@ -198,7 +201,7 @@ describe('the way of a request', () => {
     expect(way(passed)).toContain('NetworkPolicy open allows ingress from client to web.')
   })
 
-  it('finds no names where an egress rule forgot the name server', () => {
+  it("shows a failed DNS lookup when an egress policy doesn't allow CoreDNS", () => {
     const egress = [{ to: [{ podSelector: { matchLabels: labels } }] }]
     const spec = {
       podSelector: { matchLabels: { role: 'client' } },
@@ -219,7 +222,7 @@ describe('the way of a request', () => {
     lab.send('DELETE', `${policies}/out`)
   })
 
-  it('lets everything pass again when the last policy is gone', () => {
+  it('shows no NetworkPolicy after the last one is deleted', () => {
     for (const name of ['closed', 'open']) lab.send('DELETE', `${policies}/${name}`)
     lab.advance(seconds(5))
     const answer = lab.ask('worker-2', 'http://web.default')
@@ -228,7 +231,7 @@ describe('the way of a request', () => {
   })
 })
 
-it('keeps sending requests, and counts who answers', () => {
+it('a traffic stream keeps sending requests, and counts the responses of each pod', () => {
   const lab = new Lab()
   const perform = (command: LabCommand) => {
     let fault: string | undefined
@@ -256,7 +259,7 @@ it('keeps sending requests, and counts who answers', () => {
   expect(perform({ ...nobody, url: 'ftp://x' })).toMatch('is no URL')
 })
 
-it('reaches a Service in a cluster of masters alone', () => {
+it('a request reaches a Service in a cluster without workers', () => {
   const c = scenario({ masters: 1, workers: 0 })
   c.boot()
   c.until('CoreDNS is ready', () =>
@@ -268,7 +271,7 @@ it('reaches a Service in a cluster of masters alone', () => {
   expect(c.request('outside', 'http://10.96.0.10:9153/metrics').status).toBe(200)
 })
 
-it('names the machine that does not answer', () => {
+it("a trace names the machine that doesn't respond", () => {
   const lab = new Lab()
   lab.cluster.sim.inject('test', () => {
     lab.cluster.perform({ type: 'powerOff', machine: 'worker-1', how: 'abrupt' })

@@ -14,9 +14,11 @@ import { type Micros, seconds } from '../sim/time'
 import { outsideName } from './addresses'
 import type { GateHost, GateHosts } from './gate-hosts'
 
-/** For the answer of a program that has the request; to reach one takes no more than five seconds. */
+/**
+ * The default timeout for a server's response. Connecting has a separate timeout of five seconds.
+ */
 const answerPatience = seconds(30)
-/** For a name: two attempts of five seconds each. */
+/** The timeout of a DNS lookup, which allows two attempts of five seconds each. */
 const namePatience = seconds(11)
 
 function unanswered(error: string): Future<TrafficResponse> {
@@ -25,7 +27,10 @@ function unanswered(error: string): Future<TrafficResponse> {
   return future
 }
 
-/** From somebody who is no machine of the lab; the user's own computer lends the wire. */
+/**
+ * The sender name for a client on the internet. It has no machine of its own, so its requests use
+ * the link of the user's computer.
+ */
 const internetName = 'internet'
 
 function datapathOf(machine: Machine): Datapath | undefined {
@@ -35,11 +40,17 @@ function datapathOf(machine: Machine): Datapath | undefined {
 interface PodPlace {
   readonly machine: Machine
   readonly names: PodNames | undefined
-  /** Missing for host networking: the machine's own. */
+  /**
+   * The pod's IP address. Undefined for a pod on the host network, which uses the machine's
+   * address.
+   */
   readonly ip?: string
 }
 
-/** The machine that runs a pod, with the pod's address. */
+/**
+ * Finds the machine that runs a pod, with the pod's address. Undefined if no running machine has
+ * the pod.
+ */
 function placeOf(sim: Simulation, namespace: string, name: string): PodPlace | undefined {
   for (const machine of sim.machines) {
     if (!machine.alive) continue
@@ -54,11 +65,13 @@ function placeOf(sim: Simulation, namespace: string, name: string): PodPlace | u
   return undefined
 }
 
-/** Who sends a request: a machine, and as whom. */
+/**
+ * The origin of a test request: the machine that sends it, and the source that the network sees.
+ */
 interface Sender {
   readonly machine: Machine
   readonly source: HttpSource
-  /** Where a pod looks for names. */
+  /** A pod's DNS settings and host aliases. Undefined if the sender isn't a pod. */
   readonly names?: PodNames
 }
 
@@ -77,7 +90,7 @@ function senderOf(sim: Simulation, from: string): Sender | string {
   return names ? { machine, source, names } : { machine, source }
 }
 
-/** The machine from which somebody's requests leave; a text says why there is none. */
+/** The machine from which the requests of `from` are sent, or an error message if there is none. */
 export function hostOf(sim: Simulation, from: string): Machine | string {
   const sender = senderOf(sim, from)
   return typeof sender === 'string' ? sender : sender.machine
@@ -89,8 +102,8 @@ export interface TrafficPlace {
 }
 
 /**
- * One HTTP GET from `outside`, from the `internet`, from a machine by name, or from
- * `pod/namespace/name`, with its way. A text says why there is nobody who could send it.
+ * Sends one HTTP GET and records its trace. `from` is `outside`, `internet`, a machine's name or
+ * `pod/namespace/name`. Returns an error message if there is no such sender.
  */
 export function sendTraffic(
   place: TrafficPlace,
@@ -121,7 +134,7 @@ interface Wanted {
   readonly patience: Micros
 }
 
-/** One request: where it goes, and what came back. */
+/** One test request in progress: resolves the host, sends the request and delivers the response. */
 class Sending {
   readonly #place: TrafficPlace
   readonly #datapath: Datapath
@@ -134,7 +147,10 @@ class Sending {
     this.#wanted = wanted
   }
 
-  /** A pod finds names as its own programs do, all others by the rules of the nodes. */
+  /**
+   * Starts the request. A pod resolves the host through its name servers. Other senders try public
+   * DNS, then Ingress and Gateway hosts, and then leave the name to the datapath.
+   */
   run(): Future<TrafficResponse> {
     const { sender, to } = this.#wanted
     if (to.host === 'localhost' || parseAddress(to.host) !== undefined) this.#ask(to.host, 0)
@@ -158,7 +174,10 @@ class Sending {
     })
   }
 
-  /** By the address that a DNS record for the host would have. */
+  /**
+   * Sends the request to the address that a public DNS record for the host would have, and records
+   * the lookup in the trace.
+   */
   #enter({ address, ...gate }: GateHost, spent: Micros): void {
     const { sender, to, way } = this.#wanted
     const machine = sender.source === 'internet' ? internetName : sender.machine.id
@@ -197,7 +216,10 @@ interface Resolved {
   readonly hops: readonly Hop[]
 }
 
-/** Asks the pod's name servers. Of the way there only that is told where it ended. */
+/**
+ * Resolves a name through a pod's name servers. If none responds, the trace also gets the hop at
+ * which the query failed.
+ */
 function resolve(
   sim: Simulation,
   datapath: Datapath,
@@ -211,7 +233,8 @@ function resolve(
       ask: (_, to, question, timeout) => datapath.send(source, to, question, timeout, toServer),
     },
     now: () => sim.now,
-    // That a pod knows itself by its own name would hide a Service of that name.
+    // Use only the pod's host aliases: the entry for its own host name would shadow a Service with
+    // the same name.
     hosts: () => names?.aliases() ?? '',
     resolver: () => names?.resolver ?? '',
   })

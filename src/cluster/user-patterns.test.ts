@@ -3,7 +3,9 @@ import { CONFIGMAPS, PODS } from '../api/resources'
 import { minutes, seconds } from '../sim/time'
 import { ingressCluster } from '../testing/scenario/ingress-cluster'
 
-/** The native `RegExp` needs hours to find that `(a+)+$` doesn't match this. */
+/**
+ * An input on which the native `RegExp` would backtrack for hours before `(a+)+$` fails to match.
+ */
 const text = `${'a'.repeat(40)}b`
 const stars = `${'*a'.repeat(25)}c`
 
@@ -12,7 +14,7 @@ const { c, run, createGateway } = ingressCluster([
   'kubectl run redis --image=redis',
 ])
 
-describe('a catastrophic pattern', () => {
+describe('a pattern with catastrophic backtracking', () => {
   it.each([
     [`expr ${text} : '\\(a*\\)*$'; echo $?`, '\n1\n'],
     [`touch ${text}; find . -regex '.*/\\(a+\\)+'; echo $?`, '0\n'],
@@ -21,7 +23,7 @@ describe('a catastrophic pattern', () => {
     [`echo ${text} | uniq -f 999999999`, `${text}\n`],
     [`jq -n '"${'1'.repeat(60)}x" | try strptime("${'%s'.repeat(25)}") catch 0'`, '0\n'],
     [`kubectl exec redis -- sh -c "redis-cli set ${text} 1; redis-cli keys '${stars}'"`, 'OK\n\n'],
-  ])('does not stop %s', (line, output) => {
+  ])('does not hang %s', (line, output) => {
     expect(run(line).replace(/^\[1\] \d+\n|\[1\] \d+\n$/, '')).toBe(output)
   })
 

@@ -6,7 +6,10 @@ import { type Blueprint, type WorkerWish, workerMachine } from './machines'
 
 export const isWorker = ({ spec }: Machine): boolean => spec.role === 'worker'
 
-/** What the next worker would be; a text says why there can be none. */
+/**
+ * Builds the machine spec of the next worker. Returns an error message if the cluster can't take
+ * another.
+ */
 export function nextWorker(
   sim: Simulation,
   blueprint: Blueprint,
@@ -15,7 +18,7 @@ export function nextWorker(
   if (sim.machines.filter(isWorker).length >= workersMax) {
     return `there are ${workersMax} workers already: no more are possible`
   }
-  // Also those that are gone: no name comes twice.
+  // Count removed workers too, so that no name is reused.
   const number = sim.everyMachine.filter(isWorker).length + 1
   if (number > workerNumberMax) return 'all addresses for workers have been used up'
   return workerMachine(sim, blueprint, number, wish)

@@ -1,15 +1,18 @@
 import type { HomeFile } from '../../lab/outcome'
 import type { UserFiles } from '../../userland/files/file-system'
 
-/** Notes, scripts, keys and manifests are far smaller. A larger file is listed without its content. */
+/**
+ * The size limit for recording a file's content. Notes, scripts, keys and manifests are far
+ * smaller. A larger file is listed without its content.
+ */
 const contentBytesMax = 64 * 1024
-/** The limit on the contents of all files together. */
+/** The limit on the total size of all recorded file contents. */
 const totalBytesMax = 1024 * 1024
 const filesMax = 1_000
 
 /**
- * The regular files below a process's working directory. Hidden ones are left out: they hold
- * configuration that depends on the engine, such as the kubeconfig.
+ * Recursively lists the regular files in a working directory. Hidden files are skipped, because
+ * they hold configuration that depends on the engine, such as the kubeconfig.
  */
 export function listFiles(
   files: UserFiles,

@@ -14,7 +14,10 @@ export class MachineHistory {
     this.#sim = sim
   }
 
-  /** Call this after a command has succeeded. */
+  /**
+   * Records a lab command that added or removed a worker. Call it only after the command has
+   * succeeded.
+   */
   record(command: LabCommand): void {
     if (command.type === 'addWorker') {
       const { id: name } = this.#sim.machines.at(-1) as Machine
@@ -25,7 +28,10 @@ export class MachineHistory {
     }
   }
 
-  /** The machines that were added or removed, or have a fault now. */
+  /**
+   * Lists the machines that the user added or removed, and those that are off or have faulty links
+   * or stopped units.
+   */
   describe(machines: readonly MachineState[]): readonly MachineChanges[] {
     const changes = new Map(this.#changes)
     for (const { id: name, power, links } of machines) {

@@ -13,7 +13,7 @@ it.each([
   expect(Object.keys(metadata.labels ?? {})).toEqual(kept)
 })
 
-it("keeps a Node's own taints, and leaves out those of the node controller", () => {
+it("keeps the user's taints on a Node, and omits those of the node lifecycle controller", () => {
   const keys = ['class', 'node.kubernetes.io/unreachable', 'node.kubernetes.io/out-of-service']
   const spec = { taints: keys.map((key) => ({ key, effect: 'NoSchedule' })) }
   const node = { kind: 'Node', metadata: { name: 'worker-1' }, spec }

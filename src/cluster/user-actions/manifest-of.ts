@@ -20,13 +20,19 @@ const systemAnnotations = new Set([
   'kubernetes.io/limit-ranger',
   'kubernetes.io/service-account.uid',
 ])
-/** Labels that tie a Job's pods to the Job of one cluster. */
+/**
+ * Matches the labels that the API server generates for a Job and its pods, which are valid in one
+ * cluster only.
+ */
 const jobLabel = /^(batch\.kubernetes\.io\/)?(controller-uid|job-name)$/
 /** Labels that the API server copies from a Node to the pods that are bound to it. */
 const topologyLabel = /^topology\.kubernetes\.io\/(zone|region)$/
 const accountVolume = /^kube-api-access-/
 
-/** An object as a user would write it for another cluster, without what only this one knows. */
+/**
+ * Converts a live object to a manifest that can be applied to another cluster, by removing its
+ * status and the fields that this cluster generated.
+ */
 export function manifestOf(object: KubeObject): KubeObject {
   const { apiVersion, kind, metadata, status: _, ...rest } = object as KubeObject & Fields
   const annotations = without(metadata.annotations, (name) => systemAnnotations.has(name))
@@ -46,7 +52,9 @@ export function manifestOf(object: KubeObject): KubeObject {
   }) as unknown as KubeObject
 }
 
-/** Whether a controller maintains the taint, as a Node's status in all but name. */
+/**
+ * Whether a taint is maintained by a controller, and so is effectively part of the Node's status.
+ */
 export function isSystemTaint({ key }: Taint): boolean {
   if (key === 'node.kubernetes.io/out-of-service') return false
   return /^node\.(cloudprovider\.)?kubernetes\.io\/|ClusterAutoscaler$/.test(key)
@@ -83,7 +91,10 @@ function specOf(kind: string, spec: Fields): Fields {
   }
 }
 
-/** Without the service account's volume, which admission adds, and without debug containers. */
+/**
+ * Returns a pod spec without its ephemeral containers and without the service account volume that
+ * admission adds.
+ */
 function podSpecOf({ ephemeralContainers: _, ...spec }: PodSpec): Fields {
   const isOwn = ({ name }: { readonly name: string }) => !accountVolume.test(name)
   const unmounted = (container: PodSpec['containers'][number]) =>
@@ -96,7 +107,7 @@ function podSpecOf({ ephemeralContainers: _, ...spec }: PodSpec): Fields {
   }
 }
 
-/** Undefined when nothing is left. */
+/** Copies an object without the excluded keys. Undefined if no keys remain. */
 function without(fields: object | undefined, isOut: (name: string) => boolean): Fields | undefined {
   const left = Object.entries(fields ?? {}).filter(([name]) => !isOut(name))
   return left.length > 0 ? Object.fromEntries(left) : undefined

@@ -11,32 +11,37 @@ import { compose, type Fields, isEmpty, select, withIdentity } from './partial-o
 
 type Written = Pick<Outcome, 'objects'> & Pick<FinalState, 'changes' | 'deleted'>
 
-/** What the user did to one object. */
+/** The accumulated effect of the user's requests on one object. */
 interface Entry {
-  /** As the user's last request left it. */
+  /** The object as the user's last request left it. */
   readonly object: KubeObject
-  /** Its manifest when it was created. Undefined if the cluster created it. */
+  /**
+   * The object's manifest when the user created it. Undefined if the cluster created the object.
+   */
   readonly created?: KubeObject | undefined
-  /** The user's updates, as one merge patch. */
+  /** All of the user's updates to the object, combined into one merge patch. */
   readonly patch: Fields
   readonly isDeleted?: true
 }
 
 /**
- * Records which fields of which objects the user wrote, as opposed to controllers. It reads etcd from
- * outside and doesn't affect the run.
+ * Records which fields of which objects the user wrote, as opposed to controllers. It reads etcd's
+ * memory directly and doesn't affect the run.
  */
 export class ObjectWrites {
-  /** Undefined while no etcd member runs. */
+  /** Returns the most up-to-date etcd member, or undefined while no member runs. */
   readonly #etcd: () => EtcdMember | undefined
-  /** By etcd key. */
+  /** The objects that the user wrote or deleted, by etcd key. */
   readonly #entries = new Map<string, Entry>()
 
   constructor(etcd: () => EtcdMember | undefined) {
     this.#etcd = etcd
   }
 
-  /** Call this when the user sends a request, and the returned function with its successful response. */
+  /**
+   * Starts tracking a request that the user is sending. The caller passes a successful response to
+   * the returned function.
+   */
   track(request: ApiRequest): (response: ApiResponse) => void {
     if (request.method === 'GET' || request.query?.dryRun) return () => {}
     const revision = this.#etcd()?.revision ?? 0
@@ -48,7 +53,10 @@ export class ObjectWrites {
     return () => object && this.#recordDeletion(key, object)
   }
 
-  /** The user's writes that still hold. What a controller has changed or deleted since is left out. */
+  /**
+   * Returns the user's writes that are still in effect. Fields and objects that a controller has
+   * since changed or deleted are omitted.
+   */
   describe(): Written {
     const etcd = this.#etcd()
     const objects: KubeObject[] = []
@@ -71,7 +79,10 @@ export class ObjectWrites {
     return { objects, changes, deleted }
   }
 
-  /** `since`: etcd's revision when the request was sent. An update without effect returns an older one. */
+  /**
+   * Records a successful create or update. `since` is etcd's revision when the request was sent: a
+   * no-op update returns a resourceVersion that is no newer, and is ignored.
+   */
   #recordWrite({ body }: ApiResponse, since: number): void {
     const { uid, resourceVersion } = (body as Partial<KubeObject> | undefined)?.metadata ?? {}
     const revision = Number(resourceVersion)
@@ -94,7 +105,8 @@ export class ObjectWrites {
   }
 
   #recordDeletion(key: string, object: KubeObject): void {
-    // A controller replaces what it owns, under another name.
+    // Don't record the deletion of an object that has a controller, which replaces it under another
+    // name.
     if (controllerOf(object)) this.#entries.delete(key)
     else this.#entries.set(key, { object, patch: {}, isDeleted: true })
     if (object.kind !== 'Namespace') return

@@ -4,7 +4,9 @@ import { isPlainObject } from '../../lab/checks'
 
 export type Fields = { readonly [field: string]: unknown }
 
-/** Whether a value has every field of a partial one. Lists must have the same length. */
+/**
+ * Whether `value` has every field of `partial`, with equal values. Lists must have the same length.
+ */
 export function contains(value: unknown, partial: unknown): boolean {
   if (partial === null || partial === undefined) return value === undefined || value === null
   if (Array.isArray(partial)) {
@@ -17,7 +19,10 @@ export function contains(value: unknown, partial: unknown): boolean {
   )
 }
 
-/** The fields of a partial object that an object has (`isContained`) or lacks. */
+/**
+ * Filters a partial object to the fields that `object` contains, or, if `isContained` is false, to
+ * those that it lacks.
+ */
 export function select(object: unknown, partial: Fields, isContained: boolean): Fields {
   const entries = Object.entries(partial).flatMap(([name, field]): [string, unknown][] => {
     if (field === undefined) return []
@@ -31,7 +36,7 @@ export function select(object: unknown, partial: Fields, isContained: boolean): 
   return Object.fromEntries(entries)
 }
 
-/** One merge patch with the effect of two. */
+/** Combines two merge patches into one that has the effect of applying both in order. */
 export function compose(first: Fields, second: Fields): Fields {
   const later = Object.entries(second).map(([name, field]) => {
     const earlier = fieldOf(first, name)
@@ -41,7 +46,7 @@ export function compose(first: Fields, second: Fields): Fields {
   return { ...first, ...Object.fromEntries(later) }
 }
 
-/** Adds the kind and name of an object to some of its fields. */
+/** Adds an object's apiVersion, kind, name and namespace to a partial object. */
 export function withIdentity(object: KubeObject, fields: Fields = {}): KubeObject {
   const { apiVersion, kind, metadata } = object
   const { namespace, name } = metadata

@@ -5,10 +5,16 @@ import type { LabCommand } from '../../lab/commands'
 import type { Future } from '../../sim/task'
 import { ObjectWrites } from './object-writes'
 
-/** Far more than a lesson's typos. The oldest failures are dropped first. */
+/**
+ * The most failed commands that are recorded, far more than a lesson produces. The oldest are
+ * dropped first.
+ */
 const failuresMax = 500
 const labelLengthMax = 200
-/** kubectl commands that change nothing, so that nothing is lost when they fail. */
+/**
+ * The read-only kubectl commands. Their failures aren't recorded, because they can't affect the
+ * outcome.
+ */
 const readingVerbs = new Set([
   'api-resources',
   'auth',
@@ -27,7 +33,7 @@ export class UserActions {
   readonly writes: ObjectWrites
   /** The error of each command whose last attempt failed, by the command's label. */
   readonly failures = new Map<string, string>()
-  /** Requests, typed lines and builds that haven't finished. */
+  /** The user's requests, typed lines and image builds that haven't finished. */
   readonly running = new Set<object>()
 
   constructor(etcd: () => EtcdMember | undefined) {
@@ -51,7 +57,7 @@ export class UserActions {
     return result
   }
 
-  /** `error`: undefined if the command succeeded. */
+  /** Records a command's error, or clears its earlier failure if `error` is undefined. */
   recordResult(command: string, error: string | undefined): void {
     const label = command.slice(0, labelLengthMax)
     this.failures.delete(label)
@@ -68,13 +74,13 @@ export class UserActions {
   }
 }
 
-/** Undefined for a successful response. */
+/** The error message of an API response. Undefined if the request succeeded. */
 export function errorOf({ status, body }: ApiResponse): string | undefined {
   if (status >= 200 && status < 400) return undefined
   return (body as Status | undefined)?.message ?? `the API server responded with ${status}`
 }
 
-/** `powerOff worker-2`: the command's type and what it acts on. */
+/** Labels a lab command with its type and its targets, as in `powerOff worker-2`. */
 export function labelOf(command: LabCommand): string {
   const fields = command as { readonly [field: string]: unknown }
   const subjects = ['machine', 'pod', 'image', 'path', 'from', 'to', 'url'].map(
