@@ -3,13 +3,16 @@ import type { Micros } from '../../sim/time'
 import type { Bytes } from '../../userland/files/bytes'
 import type { PortService } from '../../userland/net/network'
 
-/** The name under which a runtime, whichever it is, publishes its socket on a machine. */
+/**
+ * The name under which any container runtime publishes its CRI service on a machine, in place of a
+ * Unix socket.
+ */
 export const criServiceName = 'cri'
 
-/** Below this line `/etc/hosts` has the `hostAliases` of the pod. */
+/** The comment line in a pod's `/etc/hosts` that precedes its `hostAliases` entries. */
 export const aliasesBegin = '# Entries added by HostAliases.'
 
-/** A failed call carries the runtime's own message. */
+/** The result of a CRI call. A failure carries the runtime's error message. */
 export type CriResult<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly error: string }
@@ -22,22 +25,22 @@ export interface SandboxConfig {
   readonly attempt: number
   readonly hostname: string
   readonly hostNetwork: boolean
-  /** Its containers see each other's processes. */
+  /** Whether the pod's containers share one PID namespace (`shareProcessNamespace`). */
   readonly sharesProcesses?: boolean
-  /** Which low-level runtime runs the pod; empty or absent for the default. */
+  /** The runtime handler from the pod's RuntimeClass. Empty or absent for the default. */
   readonly handler?: string
-  /** The text of `/etc/resolv.conf`. */
+  /** The contents of the pod's `/etc/resolv.conf`. */
   readonly resolver?: string
-  /** Ports of the machine that lead into this sandbox. */
+  /** The node's ports that are forwarded into this sandbox. */
   readonly hostPorts: readonly HostPort[]
 }
 
 export interface HostPort {
   readonly hostPort: number
   readonly containerPort: number
-  /** The machine's address that it is taken at; missing: all. */
+  /** The node address that the host port is bound to. Absent for all addresses. */
   readonly hostIp?: string
-  /** Missing: TCP. */
+  /** The host port's protocol. Absent for TCP. */
   readonly protocol?: 'udp' | 'sctp'
 }
 
@@ -45,47 +48,55 @@ export interface SandboxStatus {
   readonly id: string
   readonly config: SandboxConfig
   readonly ready: boolean
-  /** Empty when the sandbox has ended. */
+  /** The sandbox's primary IP address; empty after the sandbox has stopped. */
   readonly ip: string
-  /** The address of the other family, where nodes have both. */
+  /** The sandbox's address in the second IP family, on a dual-stack node. */
   readonly secondIp?: string
-  /** Wall clock, microseconds. */
+  /** When the sandbox was created, in wall-clock microseconds. */
   readonly createdAt: Micros
 }
 
-/** Files that the kubelet gives out: nobody in a container can write there. */
+/**
+ * The files that the kubelet provides for a config volume (configMap, secret, downwardAPI or
+ * projected). Containers can't write to them.
+ */
 export interface GivenFiles {
-  /** By their paths in the folder. */
+  /** The file contents, by path relative to the volume's root. */
   readonly files: { readonly [path: string]: Bytes }
-  /** Of those that `modes` does not name; 0o644 when absent. */
+  /** The mode of files that have no entry in `modes`. Defaults to 0o644. */
   readonly mode?: number
   readonly modes?: { readonly [path: string]: number }
-  /** Who may read them beside their owner. */
+  /** The group that owns the files and may read them: the pod's `fsGroup`. */
   readonly group?: number
 }
 
 export interface Mount {
-  /** Absolute, without a slash at its end. */
+  /** The mount point in the container: an absolute path without a trailing slash. */
   readonly path: string
   readonly readOnly: boolean
-  /** The folder or file of the machine that is seen there. */
+  /** The directory or file on the node to mount, for a hostPath or emptyDir volume. */
   readonly hostPath?: string
-  /** Or what is given out. */
+  /** The files to mount, for a config volume. */
   readonly given?: GivenFiles
-  /** Or the files of an image, as the pod spells its name. */
+  /** The image to mount, for an image volume, named as in the pod spec. */
   readonly image?: string
-  /** What is seen of the two; all when absent. */
+  /** The subPath to mount from a config volume or an image. Absent to mount all of it. */
   readonly part?: string
 }
 
-/** Whom a container belongs to, as far as the pod says it. */
+/**
+ * The user and groups that the pod's security context specifies for a container. Absent IDs come
+ * from the image.
+ */
 export interface ContainerUser {
   readonly uid?: number
   readonly gid?: number
   readonly groups: readonly number[]
 }
 
-/** What a container may take; absent where nothing is said. */
+/**
+ * A container's resource limits and CPU request. A field is undefined if the pod doesn't set it.
+ */
 export interface ContainerLimits {
   readonly memoryLimitBytes?: number | undefined
   readonly cpuLimitMillis?: number | undefined
@@ -94,24 +105,27 @@ export interface ContainerLimits {
 
 export interface ContainerConfig extends ContainerLimits {
   readonly name: string
-  /** As the pod spells it. */
+  /** The container's image, named as in the pod spec. */
   readonly image: string
-  /** Counts from 0: the kubelet's restart count. */
+  /** The attempt number, from 0. The kubelet reports it as `restartCount`. */
   readonly attempt: number
   readonly command?: readonly string[]
   readonly args?: readonly string[]
   readonly env: { readonly [name: string]: string }
   readonly ports: readonly { readonly containerPort: number; readonly protocol?: string }[]
-  /** The text of `/etc/hosts`. */
+  /** The contents of the container's `/etc/hosts`. */
   readonly hosts?: string
-  /** Its input stays open, though nobody may write to it; or it has a terminal. */
+  /** Whether the container's stdin stays open, even while no client is attached. */
   readonly stdin?: boolean
-  /** Whoever is attached first ends its input when leaving. */
+  /** Whether stdin is closed when the first attached client disconnects. */
   readonly stdinOnce?: boolean
   readonly tty?: boolean
   readonly workingDir?: string
   readonly stopSignal?: string
-  /** The id of the container whose processes it sees, and is one of. */
+  /**
+   * The ID of the container whose PID namespace this one joins, for an ephemeral container's
+   * `targetContainerName`.
+   */
   readonly target?: string
   readonly user?: ContainerUser
   readonly privileged?: boolean
@@ -119,14 +133,21 @@ export interface ContainerConfig extends ContainerLimits {
   readonly noNewPrivileges?: boolean
   readonly seccomp?: boolean
   readonly sysctls?: { readonly [name: string]: string }
-  /** Nothing but what is mounted can be written to. */
+  /** Whether the root file system is read-only, so that only mounts are writable. */
   readonly readOnlyRoot?: boolean
   readonly mounts?: readonly Mount[]
-  /** Its end is waited for: an init container, or one that is not always started again. */
+  /**
+   * Whether the container is expected to exit: an init or ephemeral container, or one whose restart
+   * policy is not Always.
+   */
   readonly isTask?: boolean
-  /** A file whose text the runtime keeps after the end. */
+  /**
+   * The path of the termination log, whose contents the runtime keeps after the container exits.
+   */
   readonly terminationLog?: string
-  /** What the kubelet wants to find again: annotations of the real CRI. */
+  /**
+   * CRI annotations: data that the kubelet stores with the container to read back after a restart.
+   */
   readonly annotations: { readonly [key: string]: string }
 }
 
@@ -138,20 +159,26 @@ export interface ContainerStatus {
   readonly podUid: string
   readonly config: ContainerConfig
   readonly state: ContainerStateName
-  /** Wall clock, microseconds; 0 when it has not happened. */
+  /**
+   * When the container was created, in wall-clock microseconds. `startedAt` and `finishedAt` use
+   * the same clock, and are 0 until they happen.
+   */
   readonly createdAt: Micros
   readonly startedAt: Micros
   readonly finishedAt: Micros
   readonly exitCode: number
-  /** `Completed`, `Error`, `OOMKilled`, `StartError`, `Unknown`; empty before the end. */
+  /**
+   * Why the container exited, such as `Completed`, `Error`, `OOMKilled`, `StartError` or `Unknown`;
+   * empty until it exits.
+   */
   readonly reason: string
   readonly message: string
-  /** What the container left in its termination log. */
+  /** The contents of the exited container's termination log. Absent if it wrote none. */
   readonly terminationLog?: string
-  /** The image's full name, and its digest reference. */
+  /** The image's full name. `imageId` is its digest reference. */
   readonly imageName: string
   readonly imageId: string
-  /** True when no program of this image is known and a generic server runs in its place. */
+  /** Whether the container's program is unknown, so that a generic substitute runs instead. */
   readonly generic: boolean
 }
 
@@ -161,30 +188,30 @@ export interface PodRuntimeStatus {
 }
 
 export interface ImageStatus {
-  /** `docker.io/library/nginx:1.27`: every name this image was pulled by. */
+  /** Every name that the image was pulled by, such as `docker.io/library/nginx:1.27`. */
   readonly names: readonly string[]
-  /** `docker.io/library/nginx@sha256:…`. */
+  /** The image's digest reference, such as `docker.io/library/nginx@sha256:…`. */
   readonly id: string
   readonly sizeBytes: number
-  /** Who its programs run as: a number or a name; root when absent. */
+  /** The image's USER: a UID or a user name. Absent for root. */
   readonly user?: string
 }
 
 export interface ExecResult {
   readonly exitCode: number
   readonly output: string
-  /** Why the command could not be started. */
+  /** Why the command could not be started. Absent if it ran. */
   readonly error?: string
 }
 
 export interface ExecRequest {
   readonly command: readonly string[]
-  /** Without it the command finds its input at the end. */
+  /** Whether the client provides stdin. Otherwise the command reads EOF immediately. */
   readonly stdin: boolean
   readonly tty: boolean
 }
 
-/** A command that runs in a container, as its client holds it. */
+/** The client's handle on an exec or attach session in a container. */
 export interface ExecSession {
   write(bytes: Bytes): void
   closeInput(): void
@@ -192,24 +219,29 @@ export interface ExecSession {
   /** Makes the command wait at its next write, or lets it continue. */
   setPaused(isPaused: boolean): void
   readonly exited: Future<number>
-  /** To be set at once: what was written before is given to the first who listens. */
+  /**
+   * The callback for the command's output. Output from before it is set is buffered and delivered
+   * to the first callback.
+   */
   onOutput: ((stream: 'stdout' | 'stderr', bytes: Bytes) => void) | undefined
-  /** The client is gone. */
+  /** Ends the session because the client has disconnected. */
   kill(): void
 }
 
-/** One line of a container's log, or the beginning of one. */
+/** One line of a container's log, or a fragment of a line. */
 export interface LogLine {
-  /** Wall clock, microseconds. */
+  /** When the line was written, in wall-clock microseconds. */
   readonly at: Micros
   readonly text: string
-  /** It has not ended: the next one goes on, if there is one. */
+  /**
+   * Set if the text has no trailing newline, so that the next entry, if any, continues the line.
+   */
   readonly isPartial?: true
 }
 
-/** Hears each line of a container, and once that it has ended. */
+/** Receives each new line of a container's log, and one `end` call when the container exits. */
 export interface LogFollower {
-  /** Receives the lines of one write together. */
+  /** Receives all the log lines of one write together. */
   lines(lines: readonly LogLine[]): void
   end(): void
 }
@@ -217,13 +249,16 @@ export interface LogFollower {
 export interface PodHttpRequest {
   readonly method: string
   readonly path: string
-  /** Their names in small letters, with `host`. */
+  /** The request headers, with lowercase names and including `host`. */
   readonly headers: { readonly [name: string]: string }
-  /** Where it goes if not to the sandbox itself. */
+  /** The address to send the request to. Absent for the sandbox itself. */
   readonly address?: string
 }
 
-/** `refused`: nothing listens; `timeout`: no answer in time. */
+/**
+ * The response to an HTTP request into a pod. The error is `refused` if nothing listens, and
+ * `timeout` if no response arrives in time.
+ */
 export type PodHttpResult =
   | { readonly ok: true; readonly status: number; readonly body: string }
   | { readonly ok: false; readonly error: 'refused' | 'timeout' }
@@ -234,66 +269,93 @@ export interface RuntimeStatus {
   readonly networkMessage: string
 }
 
-/** Something changed in a pod's containers or sandbox; the kubelet looks again. */
+/**
+ * Notifies the kubelet that a pod's containers or sandbox have changed, so that it syncs the pod.
+ */
 export interface RuntimeEvent {
   readonly podUid: string
 }
 
 /**
- * The container runtime interface: all that a kubelet knows of the runtime. Answers that take time
- * are futures; when the runtime's process dies they never come. Snapshots are read-only.
+ * The Container Runtime Interface (CRI), with its runtime and image services: the kubelet's only
+ * view of the runtime. Calls that take time return futures, which never resolve if the runtime's
+ * process dies. Returned statuses are immutable.
  */
 export interface Cri {
-  /** As the ids of its containers begin: `containerd`. */
+  /** The runtime's name, which prefixes container IDs, such as `containerd`. */
   readonly name: string
   readonly version: string
-  /** What it is called among the machine's processes. */
+  /** The name of the runtime's process on the machine. */
   readonly process: string
   status(): RuntimeStatus
-  /** The node's pod range, as the kubelet learned it; with a comma between those of two families. */
+  /**
+   * Sets the node's pod CIDR, like the CRI's `UpdateRuntimeConfig`. Dual-stack CIDRs are
+   * comma-separated.
+   */
   updatePodCidr(podCidr: string): void
 
-  /** Uids of the pods of which anything is left here. */
+  /** Returns the UIDs of all pods that have a sandbox or container on this node. */
   podUids(): readonly string[]
-  /** What a pod has here, oldest first. */
+  /** Returns a pod's sandboxes and containers, oldest first. */
   pod(uid: string): PodRuntimeStatus
   runPodSandbox(config: SandboxConfig): Future<CriResult<SandboxStatus>>
-  /** Kills what still runs in it and gives its address back. */
+  /** Kills the sandbox's remaining containers and releases its IP addresses. */
   stopPodSandbox(id: string): Future<CriResult<undefined>>
   removePodSandbox(id: string): Future<CriResult<undefined>>
 
   container(id: string): ContainerStatus | undefined
   createContainer(sandboxId: string, config: ContainerConfig): Future<CriResult<ContainerStatus>>
   startContainer(id: string): Future<CriResult<undefined>>
-  /** SIGTERM, and SIGKILL after the grace; resolves when the container has exited. */
+  /** Sends SIGTERM, and SIGKILL after the grace period. Resolves when the container has exited. */
   stopContainer(id: string, grace: Micros): Future<CriResult<undefined>>
   removeContainer(id: string): Future<CriResult<undefined>>
-  /** A running container may take more, or less. */
+  /** Changes a running container's resource limits. The CRI's `UpdateContainerResources`. */
   updateContainer(id: string, limits: ContainerLimits): void
-  /** A mounted folder has other files now. */
+  /**
+   * Replaces the files of a config volume in a running container. The real CRI has no such call,
+   * because the kubelet writes to the mounted directory.
+   */
   renewFolder(id: string, path: string, given: GivenFiles): void
-  /** Runs a command in a running container. Exit code 124 with no output stands for a time-out. */
+  /**
+   * Runs a command in a running container, like the CRI's `ExecSync`. Exit code 124 with no output
+   * means a timeout.
+   */
   exec(id: string, command: readonly string[], timeout: Micros): Future<ExecResult>
-  /** The same for somebody who listens and types. A command that cannot start is an error. */
+  /**
+   * Runs a command in a running container with interactive streams. Returns an error if the command
+   * cannot start.
+   */
   openExec(id: string, request: ExecRequest): CriResult<ExecSession>
-  /** The first process's own streams; its end is the session's, not the other way round. */
+  /**
+   * Attaches to the streams of the container's init process. The session ends with the process, but
+   * closing the session doesn't kill it.
+   */
   openAttach(id: string): CriResult<ExecSession>
-  /** What listens at a port of a sandbox, for whoever is let in from outside; undefined: nothing. */
+  /**
+   * Returns the service that listens on a sandbox's port, for port forwarding and gRPC probes.
+   * Undefined if nothing listens.
+   */
   connectPort(sandboxId: string, port: number): PortService | undefined
-  /** What a running container has written into its own layer. */
+  /** Returns the bytes that a running container has written to its writable layer. */
   writtenBytes(id: string): number
-  /** What a container wrote and is still kept, oldest first; undefined when there is no log. */
+  /** Returns the retained lines of a container's log, oldest first. Undefined if it has no log. */
   logs(id: string): readonly LogLine[] | undefined
-  /** Lines from now on, until the container ends. Returns the way to stop. */
+  /**
+   * Sends new log lines to a follower until the container exits. Returns a function that stops
+   * following.
+   */
   followLogs(id: string, follower: LogFollower): () => void
 
-  /** HTTP and TCP into a sandbox's network from its own node: the way of probes. */
+  /**
+   * Sends an HTTP request from the node into a sandbox's network, for probes and lifecycle hooks.
+   */
   http(
     sandboxId: string,
     port: number,
     request: PodHttpRequest,
     timeout: Micros,
   ): Future<PodHttpResult>
+  /** Tries a TCP connection from the node to a sandbox's port, for TCP probes. */
   connect(sandboxId: string, port: number): 'open' | 'refused'
 
   images(): readonly ImageStatus[]
@@ -301,6 +363,6 @@ export interface Cri {
   pullImage(name: string): Future<CriResult<ImageStatus>>
   removeImage(name: string): void
 
-  /** One listener: the last one counts. */
+  /** Sets the listener for runtime events, replacing any earlier listener. */
   subscribe(listener: (event: RuntimeEvent) => void): void
 }

@@ -13,7 +13,10 @@ import { type OpenStreams, type Screen, ScreenOutput } from './session'
 export interface ProcessPlace {
   readonly container: Screen
   readonly computer: ContainerComputer
-  /** A server finds it among its variables, and makes no difference for that. */
+  /**
+   * The pod's hostname, for `HOSTNAME`. It is passed separately because reading `computer.hostname`
+   * would mark the container's startup as pod-specific.
+   */
   readonly hostname: string
   readonly image: Image
   readonly config: ContainerConfig
@@ -21,7 +24,10 @@ export interface ProcessPlace {
   readonly folder: string
 }
 
-/** What a container gives a process that nobody in it has started. Made as far as it is asked for. */
+/**
+ * The start options of a process that the runtime creates in a container: its init process or an
+ * exec. The fields are computed lazily.
+ */
 export class FirstStart implements ProcessStartOptions {
   readonly program: Program
   readonly args: readonly string[]

@@ -7,8 +7,9 @@ import type { GivenFiles } from './cri'
 const usualMode = 0o644
 
 /**
- * The folder of a ConfigMap, a Secret or the like, as a kubelet writes it: what is seen are links into
- * `..data`, which leads to all files of one moment, so that a change comes to all at once.
+ * Builds the directory of a config volume as the kubelet's `AtomicWriter` does. The visible entries
+ * are symlinks through `..data` to a timestamped directory, so that all files change at once.
+ * Without `withSymlinks`, returns the plain files.
  */
 export function givenFolder(given: GivenFiles, isLinked: boolean, now: Micros): Directory {
   const { files, group: gid = 0 } = given
@@ -41,7 +42,7 @@ function put(folder: Directory, path: string, content: Bytes, given: GivenFiles)
       at = made
     }
   }
-  // The group may read what its owner may.
+  // With an `fsGroup`, the owner and the group can always read the file.
   const own = modes?.[path] ?? mode
   const shared = gid === 0 ? own : own | 0o440
   at.entries.set(name, newFile(content, { gid, mode: shared, modified: folder.modified }))

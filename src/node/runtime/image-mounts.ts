@@ -2,7 +2,10 @@ import { FileTree } from '../../userland/files/tree'
 import type { Image } from '../../userland/images/image'
 import type { ContainerConfig } from './cri'
 
-/** Why an image, or the folder that is wanted of it, cannot be mounted, in containerd's words. */
+/**
+ * Returns containerd's error message if an image volume or its subPath cannot be mounted. Undefined
+ * if all can.
+ */
 export function imageMountProblem(
   { mounts }: ContainerConfig,
   find: (name: string) => Image | undefined,

@@ -1,6 +1,6 @@
 import { hash32 } from '../../sim/random'
 
-/** A parsed image reference: `docker.io`, `library/nginx`, `1.27`. */
+/** A parsed image reference, such as host `docker.io`, path `library/nginx` and tag `1.27`. */
 export interface ImageName {
   readonly host: string
   readonly path: string
@@ -10,6 +10,10 @@ export interface ImageName {
 
 const defaultHost = 'docker.io'
 
+/**
+ * Parses an image reference and fills in Docker's defaults, like `ParseDockerRef` in
+ * `distribution/reference`.
+ */
 export function parseImageName(image: string): ImageName {
   let rest = image
   let digest = ''
@@ -34,19 +38,21 @@ export function parseImageName(image: string): ImageName {
   return { host, path, tag: tag || (digest ? '' : 'latest'), digest }
 }
 
-/** `docker.io/library/nginx`. */
+/** Returns an image's repository, such as `docker.io/library/nginx`. */
 export function repositoryOf(name: ImageName): string {
   return `${name.host}/${name.path}`
 }
 
-/** `docker.io/library/nginx:1.27`: the name with all defaults filled in. */
+/** Returns an image's name with all defaults filled in, such as `docker.io/library/nginx:1.27`. */
 export function fullImageName(name: ImageName): string {
   const tag = name.tag ? `:${name.tag}` : ''
   const digest = name.digest ? `@${name.digest}` : ''
   return repositoryOf(name) + tag + digest
 }
 
-/** A made-up but stable digest: the same text gives the same 64 digits. */
+/**
+ * Returns a fake but stable `sha256:` digest: the same string always gives the same 64 hex digits.
+ */
 export function digestOf(text: string): string {
   let hex = ''
   let basis = 0x811c9dc5

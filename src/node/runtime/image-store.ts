@@ -8,24 +8,27 @@ import type { ImageManifest } from './registry'
 import type { RuntimeKind } from './runtime-kind'
 
 export interface PullSpeed {
-  /** Bytes a second from any registry. */
+  /** The download speed from any registry. */
   readonly downloadBytesPerSecond: number
-  /** Bytes a second, compressed, while layers are unpacked. */
+  /** The speed of unpacking layers, measured in compressed bytes. */
   readonly unpackBytesPerSecond: number
 }
 
-/** A pull under way. Virtual times in microseconds. */
+/** An image pull in progress. Times are virtual, in microseconds. */
 export interface ImagePull {
-  /** As the pod spells it. */
+  /** The image being pulled, named as in the pod spec. */
   readonly image: string
   readonly startedAt: Micros
-  /** Absent when the registry will give nothing. */
+  /** When the pull will finish. Absent if it is going to fail. */
   readonly endsAt?: Micros
 }
 
 const imagesFile = 'containerd/images'
 
-/** A node's images: what was pulled, layer by layer. Kept on the machine's disk. */
+/**
+ * containerd's image store: the images that a node has pulled, with their layers. It is persisted
+ * on the machine's disk.
+ */
 export class ImageStore {
   readonly #env: ProcessEnv
   readonly #speed: PullSpeed
@@ -33,7 +36,7 @@ export class ImageStore {
   readonly #kind: Pick<RuntimeKind, 'pullError'>
   readonly #byName = new Map<string, ImageManifest>()
   #statuses: readonly ImageStatus[] | undefined
-  /** Replaced at each change. */
+  /** The image pulls in progress. The array is replaced on every change. */
   pulls: readonly ImagePull[] = []
 
   constructor(
@@ -51,13 +54,15 @@ export class ImageStore {
     }
   }
 
-  /** Images that came with the machine's installation, and come with it at every start. */
+  /** Adds the images that are preinstalled on the machine. Called on every start of the runtime. */
   preload(names: readonly string[]): void {
     for (const name of names)
       if (!this.manifest(name)) this.#keep(fullImageName(parseImageName(name)))
   }
 
-  /** The same list until there is another image, or one less. */
+  /**
+   * Returns all images on the node. The array is replaced only when an image is added or removed.
+   */
   list(): readonly ImageStatus[] {
     this.#statuses ??= [...this.#byName].map(([name, manifest]) => statusOf(name, manifest))
     return this.#statuses
@@ -74,7 +79,9 @@ export class ImageStore {
     return this.#own.find(fullName, this.#byName.get(fullName))
   }
 
-  /** Takes the time of the layers that are not here yet. */
+  /**
+   * Pulls an image. The duration depends on the size of the layers that the node doesn't have yet.
+   */
   pull(name: string): Future<CriResult<ImageStatus>> {
     const result = new Future<CriResult<ImageStatus>>()
     const parsed = parseImageName(name)

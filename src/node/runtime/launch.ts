@@ -13,12 +13,15 @@ export type Launch =
   | { readonly ok: true; readonly value: Executable; readonly isGuess: boolean }
   | {
       readonly ok: false
-      /** It is there, but no program: the process begins and ends at once. */
+      /**
+       * Whether the file exists but has an invalid executable format, so that the container starts
+       * and exits immediately.
+       */
       readonly isBroken: boolean
       readonly why: string
     }
 
-/** What every image keeps its programs in. */
+/** The `PATH` that is used when neither the pod nor the image sets one. */
 const usualPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 const guess = 'guess'
 
@@ -27,11 +30,11 @@ export interface LaunchPlace {
   readonly image: Image
   readonly config: ContainerConfig
   readonly user: User
-  /** Where it is started. */
+  /** The working directory of the new process. */
   readonly folder: string
 }
 
-/** What the words of a command run in a container, or what runc says of them. */
+/** Resolves a command to the executable that it runs in a container, or to runc's error message. */
 export function launchOf(place: LaunchPlace, args: readonly string[]): Launch {
   const { computer, image, config } = place
   const [name = ''] = args
@@ -57,7 +60,10 @@ function reasonOf(name: string, why: string): string {
     : 'executable file not found in $PATH'
 }
 
-/** The image's own files where the container's cannot differ: those are made when they are needed. */
+/**
+ * Returns the files in which to look up a command. Uses the image's files unless a mount could hide
+ * the command, so that the container's file system stays lazy.
+ */
 function searched(place: LaunchPlace, name: string, path: string): UserFiles {
   const { computer, image, config, user, folder } = place
   const own = name.includes('/') ? [absolute(folder, name)] : path.split(':')
@@ -77,7 +83,9 @@ function isWithin(path: string, folder: string): boolean {
   return path === folder || path.startsWith(`${folder.replace(/\/$/, '')}/`)
 }
 
-/** Why the first program of a container cannot begin, as far as its image tells. */
+/**
+ * Returns why a container's command cannot start, judging only by its image. Undefined if it can.
+ */
 export function startProblem(image: Image, config: ContainerConfig): string | undefined {
   // Only the files matter here: an executable with an unknown program fails later, when it runs.
   const launch = firstLaunch(image, config, (name) => image.programs?.[name])
@@ -90,7 +98,10 @@ function firstLaunch(image: Image, config: ContainerConfig, program: Computer['p
   return launchOf(place, argvOf(image, config))
 }
 
-/** Whether nobody knows the program that a container of this image begins with. */
+/**
+ * Whether a container's command is an unknown program that the user has not described, so that a
+ * generic substitute runs.
+ */
 export function isGuessed(
   image: Image,
   config: ContainerConfig,

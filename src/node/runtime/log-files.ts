@@ -11,7 +11,10 @@ import type { ContainerStatus, LogLine } from './cri'
 const podLogs = '/var/log/pods'
 const containerLogs = '/var/log/containers'
 
-/** Shows the logs of a machine's containers where agents look for them, as they are at that moment. */
+/**
+ * Mounts live views of a machine's container logs at `/var/log/pods` and `/var/log/containers`,
+ * where log agents read them.
+ */
 export function showLogs(machine: FileSystem, env: ProcessEnv, logs: ContainerLogs): void {
   if (machine.mounts.some(({ at }) => at === podLogs)) return
   const show = (at: string, list: () => Map<string, FileNode>) =>
@@ -69,7 +72,10 @@ function placeOf(env: ProcessEnv, { sandboxId, config }: ContainerStatus) {
   }
 }
 
-/** As containerd writes it. Nobody keeps which of its outputs a line came from. */
+/**
+ * Formats a line in the CRI log format. The stream is always `stdout`, because logs don't record
+ * which stream a line came from.
+ */
 function lineOf({ at, text, isPartial }: LogLine): string {
   return `${isoTime(at, 9)} stdout ${isPartial ? 'P' : 'F'} ${text}\n`
 }

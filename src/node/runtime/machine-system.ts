@@ -4,11 +4,11 @@ import { debian, debianPrograms } from '../../userland/images/bases/debian'
 
 export { journalPath } from '../../userland/shell/journal-path'
 
-/** What an image has no use for, and every server has. */
+/** The programs that a Debian server has in addition to those of the Debian container image. */
 const tools = `journalctl vi less curl wget free kill pgrep pidof pkill ps top uptime vmstat w watch
   ip ss ping sudo`
 
-/** The system that machines are installed with: one tree for all of them. */
+/** Returns the root file tree that machines are installed with. All machines share one tree. */
 export const machineSystem = once(() => {
   const programs = lazyImageDirectory(() => programsIn('', tools, 'gnu/'), debianPrograms)
   return treeOf({ 'usr/bin': programs }, debian().files())

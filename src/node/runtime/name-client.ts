@@ -13,19 +13,22 @@ import type { PodNetworkPlugin } from './pod-network'
 export interface NamePlace {
   readonly address: string
   readonly plugin: Pick<PodNetworkPlugin, 'ask'>
-  /** It has addresses of both families. */
+  /** Whether the client has both an IPv4 and an IPv6 address. */
   readonly isDual?: boolean
-  /** Since the simulation began. */
+  /** Returns the monotonic virtual time. */
   readonly now: () => Micros
-  /** The text of `/etc/hosts`. */
+  /** Returns the contents of the client's `/etc/hosts`. */
   readonly hosts: () => string
-  /** The text of `/etc/resolv.conf`. */
+  /** Returns the contents of the client's `/etc/resolv.conf`. */
   readonly resolver: () => string
 }
 
 const nameServerPort = 53
 
-/** The part of the C library that looks names up, for the programs of one place. */
+/**
+ * The C library's stub resolver (`getaddrinfo`) for one container or client: checks `/etc/hosts`,
+ * then queries DNS.
+ */
 export class NameClient {
   readonly #place: NamePlace
   #text = ''
@@ -67,7 +70,7 @@ export class NameClient {
     return result
   }
 
-  /** Read again when it has changed. */
+  /** Returns the parsed `/etc/resolv.conf`, and parses it again only if it has changed. */
   #read(): ResolverSettings {
     const text = this.#place.resolver()
     if (!this.#settings || text !== this.#text) this.#settings = parseResolvConf(text)
@@ -75,14 +78,17 @@ export class NameClient {
     return this.#settings
   }
 
-  /** Even, and another one for every question; it draws no chance. */
+  /** Returns an even DNS query ID that differs for each query, without drawing a random number. */
   #newId(): number {
     this.#questions += 2
     const place = parseIpv4(this.#place.address) ?? 0
     return (place * 62 + this.#questions * 40_503) % 65_536
   }
 
-  /** Addresses of a name in the hosts file, those of IPv4 first. */
+  /**
+   * Returns a name's addresses in `/etc/hosts`, IPv4 first. IPv6 addresses are included only for a
+   * dual-stack client.
+   */
   #known(name: string): string[] {
     const found: string[] = []
     const six: string[] = []

@@ -1,10 +1,12 @@
 import type { Random } from '../../sim/random'
 
-/** Two digits of every byte: ids are long, and many. */
+/**
+ * A lookup table of the two hex digits of each byte, because the runtime generates many long IDs.
+ */
 const hexBytes = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'))
 const hex = (byte: number): string => hexBytes[byte] as string
 
-/** What a runtime calls a new container or sandbox: 64 digits. */
+/** Returns a random ID of 64 hex digits for a container, sandbox or exec. */
 export function newId(random: Random): string {
   const bytes: string[] = []
   for (let i = 0; i < 8; i++) {

@@ -6,24 +6,30 @@ import { digestOf, fullImageName, type ImageName, parseImageName, repositoryOf }
 import { type ImageManifest, manifestOf, type Resolution, resolveImage } from './registry'
 import type { Userland } from './userland'
 
-/** Of an image that exists because somebody told of it: small, as one's own are. */
+/**
+ * The size of an image that exists only because the user described it. It is small, like a typical
+ * application image.
+ */
 const toldBytes = 12_000_000
 
 interface Told {
   readonly program: ProgramDescription
-  /** Each image that got this program, so that its containers share one. */
+  /**
+   * Maps each original image to its copy with the described program, so that all containers share
+   * one copy.
+   */
   readonly images: WeakMap<Image, Image>
 }
 
 /**
- * The user's own images. They are in a registry and on every machine of the cluster at once, as after
- * `kind load docker-image`, and so a pod may forbid to pull them. Of an image that exists and is only
- * guessed, the user can tell what it does.
+ * The images that the user has built or described. They are in the registry and on every machine at
+ * once, as after `kind load docker-image`, so they work with `imagePullPolicy: Never`. The user can
+ * also describe the behavior of an existing image whose program is only guessed.
  */
 export class OwnImages {
   readonly #images = new Map<string, ImageManifest>()
   readonly #told = new Map<string, Told>()
-  /** Counts what was built: each has a digest of its own. */
+  /** The number of builds so far, which gives each built image a unique digest. */
   #built = 0
   readonly #userland: () => Userland
 
@@ -31,7 +37,10 @@ export class OwnImages {
     this.#userland = userland
   }
 
-  /** Returns why it cannot be described, if so. */
+  /**
+   * Sets the program of the named images to the user's description. Returns an error message if an
+   * image is already simulated, or undefined on success.
+   */
   describe(names: readonly string[], program: ProgramDescription): string | undefined {
     const parsed = names.map(parseImageName)
     for (const name of parsed) {
@@ -52,7 +61,10 @@ export class OwnImages {
     return undefined
   }
 
-  /** Loads a new image under its names. What was told of an older one is no longer true. */
+  /**
+   * Adds a built image under its names, and discards any description of an earlier image with those
+   * names.
+   */
   add(names: readonly string[], image: Image, addedBytes: number): void {
     for (const name of names.map(parseImageName)) {
       const full = fullImageName(name)
@@ -65,13 +77,19 @@ export class OwnImages {
     }
   }
 
-  /** What the registries answer. */
+  /**
+   * Resolves an image name as a pull would: among the user's images first, then in the public
+   * registries.
+   */
   resolve(name: ImageName): Resolution {
     const manifest = this.#images.get(fullImageName(name))
     return manifest ? { ok: true, manifest } : resolveImage(name, this.#userland)
   }
 
-  /** What a machine has under a name, after what it has pulled. */
+  /**
+   * Returns the image that a machine has under a name: the user's image, or else the pulled one,
+   * with the user's description applied. Undefined if it has neither.
+   */
   find(fullName: string, pulled: ImageManifest | undefined): ImageManifest | undefined {
     const manifest = this.#images.get(fullName) ?? pulled
     const told = this.#told.get(fullName)

@@ -18,7 +18,10 @@ const nobody = { wake: ignore, memoryIsFull: ignore, noteGuess: ignore, log: ign
 const user = { uid: 65_535, gid: 65_535 }
 const nowhere = outputTo(() => {})
 
-/** The first process of a pod whose containers see each other's: it does nothing, and holds them. */
+/**
+ * The pause container of a pod with `shareProcessNamespace`. Its process is PID 1, and only holds
+ * the shared PID namespace.
+ */
 export class PauseComputer extends ContainerComputer {
   constructor(place: ContainerOptions) {
     const image = findReleaseImage('registry.k8s.io/pause', '3.10.1') ?? place.image

@@ -4,7 +4,10 @@ import type { Bytes } from '../../userland/files/bytes'
 import type { HttpResponse, NetworkPayload, Transport } from '../../userland/net/network'
 import type { HostPort } from './cri'
 
-/** How a question asked inside a pod ended; status 0 with a reason when no answer came. */
+/**
+ * The outcome of a request that a pod sent over the network. If no response arrived, `status` is 0
+ * and `error` has the reason.
+ */
 export interface HttpOutcome {
   readonly status: number
   readonly headers?: HttpResponse['headers']
@@ -16,30 +19,39 @@ export interface HttpOutcome {
   readonly latencyMicros: Micros
 }
 
-/** What the network finds behind a pod's address. */
+/** A pod that is attached to the network: the receiver of packets for the pod's address. */
 export interface PodPort {
   readonly namespace: string
   readonly name: string
   readonly labels?: { readonly [name: string]: string }
-  /** True when a program of the pod has that port open. */
+  /** Whether a program in the pod listens on the port. */
   listens(port: number, protocol: Transport): boolean
-  /** Undefined: the connection is taken, and the question is not understood there. */
+  /**
+   * Delivers a payload to one of the pod's ports. Returns undefined if the connection is accepted
+   * but the server doesn't speak the payload's protocol.
+   */
   answer(
     port: number,
     question: NetworkPayload,
     from: string,
   ): Future<HttpResponse> | HttpResponse | undefined
-  /** Where it looks for names: its `/etc/resolv.conf`, and what it has in `/etc/hosts`. */
+  /**
+   * The pod's name resolution: its `/etc/resolv.conf`, and the `hostAliases` lines of its
+   * `/etc/hosts`.
+   */
   readonly names: { readonly resolver: string; aliases(): string }
 }
 
-/** The network plugin as the runtime calls it (CNI). The composition root provides one. */
+/** The CNI plugin, as the runtime calls it. The composition root provides the implementation. */
 export interface PodNetworkPlugin {
-  /** False until the node's pod range is known. */
+  /** Whether the plugin is configured. False until the node's pod CIDR is known. */
   readonly ready: boolean
-  /** One range, or one for each family with a comma between them. */
+  /** Sets the node's pod CIDR. Dual-stack CIDRs are comma-separated. */
   configure(podCidr: string): void
-  /** Gives a sandbox its addresses, one of each family; undefined when the range is used up. */
+  /**
+   * CNI ADD: assigns a sandbox one address per IP family. Undefined if the plugin is not configured
+   * or the pod CIDR is exhausted.
+   */
   attach(
     sandboxId: string,
     pod: PodPort,
@@ -48,12 +60,18 @@ export interface PodNetworkPlugin {
       readonly hostPorts: readonly HostPort[]
     },
   ): readonly [ip: string, secondIp?: string] | undefined
-  /** The same place's address of the other family, where it has one. */
+  /**
+   * Returns the address of the same pod or node in the other IP family. Undefined if it has none.
+   */
   otherFamily(ip: string): string | undefined
   detach(sandboxId: string): void
-  /** Forgets all sandboxes: what the plugin's records hold after the runtime's death. */
+  /**
+   * Detaches all sandboxes. Called when a new shim starts, because no sandbox outlives its shim.
+   */
   reset(): void
-  /** Asks what listens at an address. */
+  /**
+   * Sends a payload from a pod or node address to a host and port, and resolves with the outcome.
+   */
   ask(
     fromIp: string,
     to: { readonly host: string; readonly port: number },

@@ -7,11 +7,14 @@ import type { ContainerConfig, SandboxConfig } from './cri'
 
 export type { LineText }
 
-/** What a program that works with the API finds in its container. */
+/**
+ * The parts of its container that a native pod program receives: config, arguments, network, files
+ * and log.
+ */
 export interface PodPlace {
   readonly pod: SandboxConfig
   readonly container: ContainerConfig
-  /** What follows its name. */
+  /** The command-line arguments after the program's name. */
   readonly args: readonly string[]
   readonly network: Network
   readonly files: UserFiles
@@ -19,18 +22,27 @@ export interface PodPlace {
   print(line: LineText): void
 }
 
-/** A program of an image that is a real process: it lists and watches, and lives in its pod's network. */
+/**
+ * A program of an image that runs as a simulation kernel process, such as CoreDNS. It can list and
+ * watch API objects, and uses its pod's network.
+ */
 export interface PodProgram {
-  /** The file that starts it: `/nginx-ingress-controller`. */
+  /** The path of the program's executable in the image, such as `/nginx-ingress-controller`. */
   readonly path: string
   start(place: PodPlace): ProcessFactory
 }
 
-/** Only hands on signals to what it starts. */
+/**
+ * Matches an init wrapper such as `dumb-init --`, which only forwards signals to the program that
+ * it starts.
+ */
 const starter = /^(\/\S*\/)?(dumb-init|tini)$|^--$/
 const exitKilled = 137
 
-/** What follows the program's name; undefined when a container begins with something else. */
+/**
+ * Returns the arguments after the program's path. Undefined if the container's command starts
+ * another program.
+ */
 export function argsFor(
   { path }: PodProgram,
   argv: readonly string[],
@@ -39,11 +51,11 @@ export function argsFor(
   return argv[at] === path ? argv.slice(at + 1) : undefined
 }
 
-/** Such a program while it runs. It ends with the process that holds the machine's containers. */
+/** A running `PodProgram`. It is killed when the shim exits. */
 export class PodProcess {
   readonly #process: ProcessHandle
 
-  /** `onCrash` receives an exception of the program, before the process ends. */
+  /** `onCrash` receives an uncaught exception of the program before its process exits. */
   constructor(
     env: ProcessEnv,
     program: PodProgram,

@@ -7,7 +7,7 @@ import { shellPrograms } from '../../userland/shell/programs/shell'
 import { systemPrograms } from '../../userland/shell/programs/system'
 import { textPrograms } from '../../userland/shell/programs/text'
 
-/** What the files of images name, by that name. */
+/** The programs that are common to all images, by the name that an executable file refers to. */
 export const programs: { readonly [name: string]: Program } = {
   ...filePrograms,
   ...networkPrograms,
@@ -16,7 +16,10 @@ export const programs: { readonly [name: string]: Program } = {
   ...textPrograms,
 }
 
-/** The program with this name in an image: its own, its base image's, or one of the common ones. */
+/**
+ * Returns the program with this name in an image: the image's own, its base image's, or a common
+ * one. Undefined if there is none.
+ */
 export function findProgram({ programs: own, system }: Image, name: string): Program | undefined {
   const base = system && basePrograms[system]
   return [own, base, programs].find((list) => list && Object.hasOwn(list, name))?.[name]

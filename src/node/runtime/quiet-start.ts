@@ -4,31 +4,38 @@ import type { Image } from '../../userland/images/image'
 import type { ContainerConfig, Mount } from './cri'
 import type { Listener } from './sockets'
 
-/** All that others notice of a container that begins, opens its ports and waits to be asked. */
+/**
+ * The externally visible effects of starting a server that opens its ports and then only waits for
+ * requests.
+ */
 export interface QuietStart {
-  /** When it opens them, from its start on. Then it does nothing more by itself. */
+  /** The delay from the container's start until it opens its ports. After that it is idle. */
   readonly after: Micros
   readonly ports: readonly Pick<Listener, 'port' | 'protocol' | 'pid'>[]
-  /** Mounted folders into which it has looked. */
+  /** The container-specific mounts that the server accessed while starting. */
   readonly seen: ReadonlySet<string>
 }
 
-/** A container that began by itself, for others like it. */
+/** A container that ran its startup, and whose profile identical containers can reuse. */
 export interface Example {
   readonly config: ContainerConfig
-  /** Undefined as long as it has not come to rest, or if it knows which of many it is. */
+  /**
+   * The container's startup profile. Undefined until it is idle, or if it read anything
+   * pod-specific such as its hostname.
+   */
   readonly startupProfile: QuietStart | undefined
 }
 
 /**
- * What the containers of a machine have shown of how they begin. A thousand servers of one Deployment
- * do the same: one does it, and the others need not until somebody looks.
+ * The startup profiles of one machine, from the latest container that ran each image. The replicas
+ * of a Deployment start identically, so one runs its startup and the others defer theirs until
+ * something needs their programs.
  */
 export class QuietStarts {
   readonly #examples = new Map<Image, Example>()
   readonly #rehearse: (image: Image, config: ContainerConfig) => QuietStart | undefined
 
-  /** `rehearse` tells what can be known without an example. */
+  /** `profile` computes a startup profile when no matching container has run on this machine. */
   constructor(rehearse: (image: Image, config: ContainerConfig) => QuietStart | undefined) {
     this.#rehearse = rehearse
   }
@@ -40,13 +47,19 @@ export class QuietStarts {
     return this.#rehearse(image, config)
   }
 
-  /** The container begins by itself: the next one may do as it did. */
+  /**
+   * Records a container that runs its own startup, so that the next one of this image can reuse its
+   * profile.
+   */
   learnFrom(image: Image, example: Example): void {
     this.#examples.set(image, example)
   }
 }
 
-/** `seen`: the mounted folders of which the files count. */
+/**
+ * Whether two container configs are indistinguishable to a program. The files of a config volume
+ * count only if it is among the accessed mounts.
+ */
 export function isLike(
   one: ContainerConfig,
   other: ContainerConfig,
@@ -56,11 +69,17 @@ export function isLike(
   return haveSameMounts(one, other, seen)
 }
 
-/** No program sees these, or `seen` names what it has seen of them. */
+/**
+ * The config fields that are not compared directly: either no program sees them, or they matter
+ * only if the program accessed them.
+ */
 type Untold = 'name' | 'attempt' | 'annotations' | 'hosts' | 'mounts'
 type Told = Exclude<keyof ContainerConfig, Untold>
 
-/** All others are what a program can tell apart. */
+/**
+ * The config fields that a program can observe. The mapped type forces a decision for each new
+ * field.
+ */
 const toldFields: { readonly [field in Told]: true } = {
   image: true,
   command: true,

@@ -13,7 +13,7 @@ describe('image names', () => {
     ['localhost:5000/app', 'localhost:5000/app:latest'],
     ['index.docker.io/library/nginx', 'docker.io/library/nginx:latest'],
     ['nginx@sha256:abc', 'docker.io/library/nginx@sha256:abc'],
-  ])('%s is %s', (short, full) => {
+  ])('%s expands to %s', (short, full) => {
     expect(fullImageName(parseImageName(short))).toBe(full)
   })
 })
@@ -32,7 +32,7 @@ describe('registries', () => {
     ['hello-world', false],
     ['mycompany/app:1.0', true],
     ['ghcr.io/someone/thing:v2', true],
-  ])('%s exists; a guess: %s', (image, isGuess) => {
+  ])('%s exists; its program is guessed: %s', (image, isGuess) => {
     const resolution = resolve(image)
     expect(resolution.ok && (resolution.manifest.image.guess ?? false)).toBe(isGuess)
     expect(resolution.ok).toBe(true)
@@ -60,7 +60,7 @@ describe('registries', () => {
     ['registry.invalid/app:1', /dial tcp: lookup registry.invalid: no such host$/],
     ['registry.example.com/app:1', /lookup registry.example.com: no such host$/],
     ['localhost:5000/app', /dial tcp 127.0.0.1:5000: connect: connection refused$/],
-  ])('%s does not', (image, error) => {
+  ])('%s fails to pull', (image, error) => {
     const resolution = resolve(image)
     const { containerd } = runtimeKinds
     const told = resolution.ok ? '' : containerd.pullError(parseImageName(image), resolution.fault)

@@ -4,7 +4,7 @@ import type { Image } from '../../userland/images/image'
 import { digestOf, fullImageName, type ImageName, repositoryOf } from './image-name'
 import type { Userland } from './userland'
 
-/** Registries that exist. Any other host name is unknown to DNS. */
+/** The host names of the registries that exist in the simulation. DNS fails for any other. */
 const knownHosts: readonly RegExp[] = [
   /^docker\.io$/,
   /^(.+\.)?gcr\.io$/,
@@ -31,13 +31,13 @@ const knownHosts: readonly RegExp[] = [
 
 export interface ImageManifest {
   readonly image: Image
-  /** `docker.io/library/nginx@sha256:…`. */
+  /** The image's digest reference, such as `docker.io/library/nginx@sha256:…`. */
   readonly id: string
   readonly sizeBytes: number
   readonly layers: readonly { readonly digest: string; readonly bytes: number }[]
 }
 
-/** Why a registry gives nothing; runtimes tell it in their own words. */
+/** Why an image cannot be pulled from a registry. Each runtime formats this as its own message. */
 export interface PullFault {
   readonly kind: 'absent' | 'denied' | 'unreachable'
   readonly why: string
@@ -48,8 +48,8 @@ export type Resolution =
   | { readonly ok: false; readonly fault: PullFault }
 
 /**
- * What the registries of the world answer. A host outside the list does not resolve; what the others
- * have is for the catalogue to say.
+ * Resolves an image name against the simulated public registries. An unknown host fails in DNS; for
+ * the others, the image catalog decides what exists.
  */
 export function resolveImage(name: ImageName, userland: () => Userland): Resolution {
   const full = fullImageName(name)
@@ -74,12 +74,12 @@ export function resolveImage(name: ImageName, userland: () => Userland): Resolut
   if (release) return { ok: true, manifest: manifestOf(name, release) }
   const found = userland().findImage(repository, name.tag)
   if (found.ok) return { ok: true, manifest: manifestOf(name, found.image) }
-  // Docker Hub does not tell what is private from what does not exist.
+  // Docker Hub returns the same error for a private repository as for one that doesn't exist.
   if (found.missing === 'repository' && host === 'docker.io') return refuse(denied, 'denied')
   return refuse(`${full}: not found`, 'absent')
 }
 
-/** An image under a name, with its layers: those of its base are shared. */
+/** Returns the manifest of an image under a name. Images with the same base share that layer. */
 export function manifestOf(name: ImageName, image: Image): ImageManifest {
   const { sizeBytes, base = '' } = image
   const shared = baseLayerBytes(base)

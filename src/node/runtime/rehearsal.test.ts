@@ -23,14 +23,14 @@ function startOf(repository: string, tag: string, more: Partial<ContainerConfig>
   )
 }
 
-describe('a rehearsed start', () => {
-  it('tells when a server opens which ports', () => {
+describe('a startup profile', () => {
+  it('records which ports a server opens, and when', () => {
     const start = startOf('nginx', '1.27')
     expect(start?.ports.map(({ port }) => port)).toEqual([80])
     expect(start?.after).toBeGreaterThan(0)
   })
 
-  it('heeds the files that it looked at', () => {
+  it('is recomputed when a file that the server read changes', () => {
     const text = (port: number) => `server { listen ${port}; }`
     const configured = (port: number) => {
       const given = { files: { 'default.conf': text(port) } }
@@ -41,7 +41,7 @@ describe('a rehearsed start', () => {
     for (const port of [81, 82, 81]) expect(configured(port)?.ports[0]?.port).toBe(port)
   })
 
-  it('is none for what ends, or depends on its machine or its commands', () => {
+  it('is undefined for a container that exits, overrides its command or mounts a hostPath', () => {
     expect(startOf('busybox', '1.36')).toBeUndefined()
     expect(startOf('nginx', '1.27', { isTask: true })).toBeUndefined()
     expect(startOf('nginx', '1.27', { command: ['nginx', '-g', 'daemon off;'] })).toBeUndefined()

@@ -8,13 +8,16 @@ import { isLike, type QuietStart } from './quiet-start'
 import { Sockets } from './sockets'
 import type { Userland } from './userland'
 
-/** By then most servers have begun; who does more than this is no quiet one. */
+/**
+ * The limits on virtual time and steps for profiling a startup. Most servers start within them; one
+ * that needs more gets no profile.
+ */
 const timeMax: Micros = seconds(5)
 const stepsMax = 64
 
 interface Rehearsal {
   readonly config: ContainerConfig
-  /** What it has looked at: with other files there it may begin in another way. */
+  /** The mounts that the container accessed. With other files in them, it may start differently. */
   readonly seen: ReadonlySet<string>
   readonly start: QuietStart | undefined
 }
@@ -37,15 +40,15 @@ const sandbox: SandboxStatus = {
 }
 
 /**
- * Caches the latest rehearsal of each image, keyed weakly by the image. Without rehearsals, `bench
- * fleet-300` takes 2 % more CPU time, and the trace has different events.
+ * Caches the latest profiling run of each image, keyed weakly by the image. Without profiling,
+ * `bench fleet-300` takes 2 % more CPU time, and the trace has different events.
  */
 const rehearsalCache = new WeakMap<Image, Rehearsal>()
 
 /**
- * How a container begins that runs what its image is made for, and that no machine has seen yet. It is
- * tried out once, apart from every run, where time passes at once and nobody else is there. Undefined
- * for whatever does not come to rest by itself, or depends on its place.
+ * Returns the startup profile of a container that runs its image's entrypoint, for a machine on
+ * which none like it has run. The container is started once outside the simulation, with its own
+ * clock and no network. Undefined if it doesn't become idle or depends on its machine.
  */
 export function rehearsedStart(
   image: Image,
@@ -85,7 +88,10 @@ interface Scene {
   readonly action: () => void
 }
 
-/** A machine of which a container sees only the clock. */
+/**
+ * A minimal container host for profiling. It provides only a clock, which jumps from one timer to
+ * the next.
+ */
 class Stage implements ContainerHost {
   #now: Micros = 0
   #scenes: Scene[] = []
@@ -110,11 +116,11 @@ class Stage implements ContainerHost {
         return future
       },
     },
-    // Whoever has asked for chance is no example for others.
+    // Constants are enough here, because a startup that uses randomness gets no profile.
     random: { next32: () => 0, below: () => 0, between: (low) => low, chance: () => false },
     spawn: (task) => driven(task),
     note: () => {},
-    // The real start meets the same exception, and reports it.
+    // The container's real start throws the same exception, and reports it.
     reportProgramError: () => '',
   }
 
@@ -122,7 +128,10 @@ class Stage implements ContainerHost {
     this.userland = userland
   }
 
-  /** True when nothing is left to do. */
+  /**
+   * Runs the scheduled actions up to `timeMax`. Returns false if that takes `stepsMax` steps or
+   * more.
+   */
   play(): boolean {
     for (let steps = 0; steps < stepsMax; steps++) {
       const next = this.#scenes.shift()

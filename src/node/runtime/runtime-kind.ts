@@ -1,22 +1,30 @@
 import { fullImageName, type ImageName, repositoryOf } from './image-name'
 import type { PullFault } from './registry'
 
-/** What differs between the runtimes that a machine may have. */
+/**
+ * The names and error messages that differ between containerd, CRI-O and Docker (cri-dockerd). All
+ * three share one implementation.
+ */
 export interface RuntimeKind {
-  /** As nodes and the ids of containers tell it: `containerd://…`. */
+  /** The runtime's name in the node status and in container IDs, as in `containerd://…`. */
   readonly name: 'containerd' | 'cri-o' | 'docker'
   readonly version: string
-  /** Its process on the machine. */
+  /** The name of the runtime's process on the machine. */
   readonly process: string
-  /** Where the kubelet reaches it. */
+  /** The path of the runtime's CRI socket. */
   readonly socket: string
-  /** An image's name or digest in the status of a container. */
+  /** Formats an image's name or digest reference for a container's status. */
   imageText(name: string): string
   pullError(name: ImageName, fault: PullFault): string
-  /** A program that cannot start is told when its container is made; undefined: when it starts. */
+  /**
+   * Formats the error for a command that cannot start, if the runtime detects that on create.
+   * Undefined if it only does so on start.
+   */
   readonly createError?: (why: string) => string
   startError(id: string, why: string): StartFault
-  /** Of a command beside the first process; `id` is the command's own. */
+  /**
+   * Formats the error for an exec that cannot start. `id` is the exec's ID, not the container's.
+   */
   execError(id: string, why: string): string
 }
 
@@ -41,7 +49,8 @@ const containerd: RuntimeKind = {
   pullError: (name, { kind, why }) => {
     const full = fullImageName(name)
     const text = `failed to pull and unpack image "${full}": failed to resolve reference "${full}": ${why}`
-    // gRPC tells its code except `Unknown`; only "not found" has one of its own.
+    // The message includes the gRPC code unless it is `Unknown`, and only a missing image has
+    // another code.
     return kind === 'absent' ? `rpc error: code = NotFound desc = ${text}` : text
   },
   startError: (_, why) => ({
@@ -103,10 +112,10 @@ const docker: RuntimeKind = {
 
 export const runtimeKinds = { containerd, 'cri-o': crio, docker } as const
 
-/** Docker Hub goes without saying, and so does who makes its official images. */
+/** Shortens an image name to Docker's familiar form, without `docker.io/` and `library/`. */
 const familiar = (name: string): string => name.replace(/^docker\.io\/(library\/)?/, '')
 
-/** CRI-O starts containers by crun, which says the same in other words. */
+/** Translates runc's error message into that of crun, which CRI-O uses. */
 function crunText(why: string): string {
   const missing = /^exec: "(.*)": (executable file not found in \$PATH|stat .*)$/.exec(why)
   if (!missing) return why
@@ -117,7 +126,7 @@ interface HasProcesses<T> {
   process(name: string): T | undefined
 }
 
-/** The runtime's process on a machine, whichever it has. */
+/** Returns the process of whichever container runtime a machine has. Undefined if it has none. */
 export function runtimeProcess<T>(machine: HasProcesses<T>): T | undefined {
   for (const { process } of Object.values(runtimeKinds)) {
     const found = machine.process(process)

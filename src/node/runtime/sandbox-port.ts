@@ -4,7 +4,10 @@ import type { PodPort } from './pod-network'
 import type { Shim } from './shim'
 import type { Protocol } from './sockets'
 
-/** A sandbox as the network finds it. Every pod has one: nothing of it is made before it is asked for. */
+/**
+ * A sandbox, as the pod network sees it. Every pod has one, so it uses getters instead of copying
+ * fields.
+ */
 export class SandboxPort implements PodPort {
   readonly #id: string
   readonly #config: SandboxConfig

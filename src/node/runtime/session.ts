@@ -1,3 +1,4 @@
+// The streams of exec and attach sessions: stdin, stdout and stderr, or a terminal.
 import { Future, type Task, wait } from '../../sim/task'
 import type { Bytes } from '../../userland/files/bytes'
 import type { Terminal } from '../../userland/shell/process'
@@ -9,10 +10,13 @@ import type { ExecSession } from './cri'
 type Listener = NonNullable<ExecSession['onOutput']>
 export type StreamName = 'stdout' | 'stderr'
 
-/** Where the bytes of a process go. */
+/** The destination of a process's stdout and stderr, such as a container's log or a client. */
 export interface Screen {
   show(stream: StreamName, bytes: Bytes): void
-  /** Returns what the writing process must wait for after `show`. Undefined if nothing. */
+  /**
+   * Returns a future that the writing process must wait for after `emit`. Undefined if it may
+   * continue.
+   */
   throttle?(bytes: Bytes): Future<void> | undefined
 }
 
@@ -34,7 +38,10 @@ export class ScreenOutput implements Output {
   }
 }
 
-/** Input from outside: it waits for whoever reads, however much it is. */
+/**
+ * The stdin that a client sends to a process. It is buffered without limit until the process reads
+ * it.
+ */
 class Feed implements Input {
   #bytes: Bytes = ''
   #isClosed = false
@@ -61,14 +68,17 @@ class Feed implements Input {
   }
 }
 
-/** The streams of a process that somebody outside may hold: a terminal, or an input and two outputs. */
+/**
+ * The standard streams of a process that a client can attach to: either a terminal, or stdin,
+ * stdout and stderr.
+ */
 export class OpenStreams {
   readonly #processes: () => ProcessTable
   readonly #feed: Feed | undefined
   readonly #terminal: TerminalLine | undefined
   readonly #screen: Screen
   #isAlone = false
-  /** Resolves when the client resumes the output. Undefined unless it is paused. */
+  /** Resolves when the client resumes the output. Undefined unless the output is paused. */
   #resumed: Future<void> | undefined
 
   constructor(
@@ -106,7 +116,7 @@ export class OpenStreams {
     return this.#terminal
   }
 
-  /** The process that gets the keys first. */
+  /** Sets the terminal's initial foreground process group. */
   begin(group: number): void {
     if (this.#terminal) this.#terminal.foreground = group
   }
@@ -131,7 +141,10 @@ export class OpenStreams {
     if (!isPaused) resumed?.resolve()
   }
 
-  /** A pipe that ends with whoever reads it. */
+  /**
+   * Returns an output stream that behaves like a pipe: writes fail after the client has
+   * disconnected.
+   */
   #outputTo(stream: StreamName): Output {
     const output = new ScreenOutput(this.#screen, stream)
     return { write: (bytes) => this.#write(output, bytes) }
@@ -142,7 +155,10 @@ export class OpenStreams {
     return !this.#isAlone && (yield* output.write(bytes))
   }
 
-  /** Whoever was at the other end is gone. */
+  /**
+   * Handles the client's disconnect: closes stdin and the outputs, and sends SIGHUP to a terminal's
+   * foreground process group.
+   */
   hangUp(): void {
     this.#isAlone = true
     this.setPaused(false)
@@ -153,7 +169,7 @@ export class OpenStreams {
   }
 }
 
-/** What a client holds. Output waits for the first who listens. */
+/** The client's handle on an exec or attach session. Output is buffered until `onOutput` is set. */
 export class OpenSession implements ExecSession {
   readonly exited = new Future<number>()
   readonly #streams: () => OpenStreams | undefined

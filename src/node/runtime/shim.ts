@@ -26,25 +26,31 @@ export const shimName = 'containerd-shim'
 
 const shutdownGrace: Micros = seconds(10)
 
-/** What the runtime says of a container; the rest of its place is known here. */
+/** The container options that the runtime provides. The shim fills in the rest. */
 export type ContainerOrder = Pick<ContainerOptions, 'config' | 'image' | 'imageFiles' | 'native'>
 
 export interface ShimOptions {
   readonly network: (env: ProcessEnv) => PodNetworkPlugin
-  /** Not called for the containers of the control plane and kube-proxy. */
+  /**
+   * Returns the images and programs that containers run. It is not called for control-plane and
+   * kube-proxy containers.
+   */
   readonly userland: () => Userland
 }
 
 interface Sandbox {
   containers: readonly RunningContainer[]
   readonly sockets: Sockets
-  /** Its own process, where the containers share theirs. */
+  /**
+   * The sandbox's pause container. Created on demand, and only if the pod shares its PID namespace.
+   */
   pause?: PauseComputer
 }
 
 /**
- * The processes that hold a machine's containers, seen as one. They outlive the runtime, which finds
- * them again when it comes back, and end with the machine.
+ * Creates the shim: one process that stands for all `containerd-shim-runc-v2` processes of a
+ * machine. It outlives the runtime, which reconnects to it after a restart, and stops with the
+ * machine.
  */
 export function shim({ network, userland }: ShimOptions): ProcessFactory {
   return (env) => new Shim(env, network(env), userland)
@@ -55,10 +61,13 @@ export class Shim implements Process {
   readonly logs: ContainerLogs
   readonly #env: ProcessEnv
   readonly #containers = new Map<string, RunningContainer>()
-  /** Each has a process of its own that keeps it open, whatever its containers do. */
+  /**
+   * The running sandboxes, by ID. A sandbox stays up after its containers exit, as a pause
+   * container would ensure.
+   */
   readonly #sandboxes = new Map<string, Sandbox>()
   readonly #host: ContainerHost
-  /** Ports of the machine itself. */
+  /** The sockets in the machine's own network namespace, which all hostNetwork pods share. */
   readonly #ownSockets = new Sockets()
 
   constructor(env: ProcessEnv, network: PodNetworkPlugin, userland: () => Userland) {
@@ -87,7 +96,10 @@ export class Shim implements Process {
     this.network.reset()
   }
 
-  /** The machine shuts down: SIGTERM reaches every container. */
+  /**
+   * Sends SIGTERM to every container when the machine shuts down, and exits when they have, or
+   * after `shutdownGrace`.
+   */
   stop(): void {
     const finish = () => this.#env.exit(0)
     const open = [...this.#containers.values()].filter(({ exited }) => !exited.done)
@@ -116,11 +128,11 @@ export class Shim implements Process {
     this.#sandboxes.delete(id)
   }
 
-  /** A container of this sandbox, not started yet. */
+  /** Creates a container in a sandbox, without starting it. */
   create(id: string, sandbox: SandboxStatus, order: ContainerOrder): RunningContainer {
     const found = this.#sandboxes.get(sandbox.id)
     const { config, image, imageFiles, native } = order
-    // Every container keeps this.
+    // Every container retains these options, so they are one object literal with all fields.
     const place: ContainerOptions = {
       host: this.#host,
       id,
@@ -139,7 +151,10 @@ export class Shim implements Process {
     return container
   }
 
-  /** Those of another container, or of a pod whose containers share theirs; undefined: its own. */
+  /**
+   * Returns a getter for the PID namespace that a container joins: its target's, or the pod's
+   * shared one. Undefined if it has its own.
+   */
   #numbersFor(
     place: ContainerOptions,
     found: Sandbox | undefined,
@@ -154,12 +169,14 @@ export class Shim implements Process {
     }
   }
 
-  /** What was started, though it may have ended since. */
+  /**
+   * Returns a container by ID. It may have exited, if the runtime has not recorded its exit yet.
+   */
   container(id: string): RunningContainer | undefined {
     return this.#containers.get(id)
   }
 
-  /** The runtime knows how it ended. */
+  /** Drops a container after the runtime has recorded its exit or removed it. */
   forget(id: string, sandboxId: string): void {
     const container = this.#containers.get(id)
     if (!container) return
@@ -185,7 +202,10 @@ export class Shim implements Process {
     return service && dispatchPayload(service, question, from)
   }
 
-  /** What listens at a port of a sandbox. */
+  /**
+   * Returns the service that listens on a sandbox's port, waking an idle container if necessary.
+   * Undefined if nothing listens.
+   */
   service(sandboxId: string, port: number, protocol: Protocol = 'tcp'): PortService | undefined {
     const own = this.#sandboxes.get(sandboxId)?.sockets.service(port, protocol, sandboxId)
     return own ?? this.#componentAt(sandboxId, port)?.service

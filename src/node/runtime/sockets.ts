@@ -2,23 +2,26 @@ import type { PortService, Socket } from '../../userland/net/network'
 
 export type Protocol = Socket['protocol']
 
-/** A container, as the network knows it. */
+/** The container that owns a listening socket. */
 export interface PortOwner {
-  /** Brings back the programs that it has put to rest. */
+  /** Starts the container's programs again if it is idle or deferred. */
   wake(): void
 }
 
-/** What listens at a port, and whose it is. */
+/** A listening socket, with its service and the container that owns it. */
 export interface Listener extends Socket {
-  /** Missing: its container is at rest. */
+  /** The handlers of the listening program. Absent while its container is idle or deferred. */
   readonly service?: PortService
   readonly owner: PortOwner
   readonly sandboxId: string
-  /** Somebody has asked it something. */
+  /** Whether the socket has ever received a request. */
   isKnown?: boolean
 }
 
-/** The ports of one network: a pod's, or the machine's with all its pods of `hostNetwork`. */
+/**
+ * The listening sockets of one network namespace: a pod's, or the machine's, which its hostNetwork
+ * pods share.
+ */
 export class Sockets {
   #listeners: readonly Listener[] = none
 
@@ -26,14 +29,14 @@ export class Sockets {
     return this.#listeners
   }
 
-  /** False when the port is taken. */
+  /** Adds a listening socket. Returns false if its port is already in use. */
   open(listener: Listener): boolean {
     if (this.at(listener.port, listener.protocol)) return false
     this.#listeners = this.#listeners.concat(listener)
     return true
   }
 
-  /** Of one sandbox, or of whoever has it. */
+  /** Returns the socket that listens on a port, in the given sandbox or else in any. */
   at(port: number, protocol: Protocol, sandboxId?: string): Listener | undefined {
     for (const listener of this.#listeners) {
       if (listener.port !== port || listener.protocol !== protocol) continue
@@ -42,7 +45,10 @@ export class Sockets {
     return undefined
   }
 
-  /** For somebody who asks it something. */
+  /**
+   * Returns the service that handles a request to a port, waking its container if it is idle.
+   * Undefined if nothing listens.
+   */
   service(port: number, protocol: Protocol, sandboxId: string): PortService | undefined {
     const listener = this.at(port, protocol, sandboxId)
     if (!listener) return undefined
@@ -51,7 +57,9 @@ export class Sockets {
     return this.at(port, protocol, sandboxId)?.service
   }
 
-  /** Its ports stay open, though nobody is there until somebody asks. */
+  /**
+   * Drops the services of a container that goes idle. Its ports stay open, and a request wakes it.
+   */
   rest(owner: PortOwner): void {
     this.#listeners = this.#listeners.map((listener) => {
       if (listener.owner !== owner) return listener
@@ -60,7 +68,10 @@ export class Sockets {
     })
   }
 
-  /** As if they had been opened and put to rest. False, and none is open, if one of them is taken. */
+  /**
+   * Opens ports for a container whose startup is deferred. If one is in use, opens none and returns
+   * false.
+   */
   openAtRest(listeners: readonly Listener[]): boolean {
     if (listeners.some(({ port, protocol }) => this.at(port, protocol))) return false
     this.#listeners = this.#listeners.concat(listeners)

@@ -7,7 +7,10 @@ import { latestShell } from '../../userland/shell/language/typing/interactive'
 import type { Computer } from '../../userland/shell/process'
 import { findProgram } from './programs'
 
-/** The completion context at the end of a line in the newest shell. Undefined if no shell is open. */
+/**
+ * Returns the tab-completion context at the end of a line in a container's newest shell. Undefined
+ * if no shell is open.
+ */
 function completeLine(computer: Computer, line: string): CompletionContext | undefined {
   const shell = latestShell(computer)
   return shell && completionContextOf(shell, line)
