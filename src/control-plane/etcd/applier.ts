@@ -21,7 +21,7 @@ import type { WatchHub } from './watch-hub'
 
 type WriteType = 'put' | 'deleteRange' | 'txn' | 'compact' | 'leaseGrant' | 'leaseRevoke'
 
-/** A request that goes through the log. */
+/** A request that is replicated through the Raft log. */
 export type WriteRequest = Extract<EtcdRequest, { type: WriteType }>
 
 export type WriteResponse =
@@ -31,17 +31,23 @@ export type WriteResponse =
   | CompactResponse
   | LeaseResponse
 
-/** The data of a log entry. */
+/** The data of a Raft log entry, like etcd's `InternalRaftRequest`. */
 export interface Proposal {
-  /** The member that waits for the outcome, and its number for it: never used twice. */
+  /**
+   * The member that waits for the result. `id` is that member's number for the proposal, and is
+   * never reused.
+   */
   readonly memberId: number
   readonly id: number
   readonly request: WriteRequest
-  /** Counts only if the entry was made in this term: what a leader does on its own account. */
+  /**
+   * If set, the request is applied only if its entry has this term. Used for the requests that a
+   * leader makes itself, such as revoking an expired lease.
+   */
   readonly onlyInTerm?: number
 }
 
-/** All that was ever applied, as a snapshot keeps it. */
+/** A member's applied state, as stored in a Raft snapshot. */
 export interface MemberPicture {
   readonly store: StorePicture
   readonly leases: readonly LeaseRecord[]
@@ -55,7 +61,10 @@ export interface ApplierParts {
   readonly now: () => Micros
 }
 
-/** Does committed requests, in log order, to store, leases and watchers. */
+/**
+ * Applies committed requests, in log order, to the store, the leases and the watchers. etcd's
+ * `applierV3backend`.
+ */
 export class Applier {
   readonly #parts: ApplierParts
   readonly #executor: TxnExecutor
@@ -71,7 +80,10 @@ export class Applier {
     this.#executor = new TxnExecutor(parts.store, parts.lessor)
   }
 
-  /** The outcome; undefined if it is not `wanted` or the entry is void. */
+  /**
+   * Applies one entry and returns its result. Undefined if the entry was skipped because of
+   * `onlyInTerm`, and possibly if `needsResponse` is false.
+   */
   apply(entry: Entry, wanted: boolean): EtcdResult<WriteResponse> | undefined {
     const { request, onlyInTerm } = entry.data as Proposal
     if (onlyInTerm !== undefined && onlyInTerm !== entry.term) return undefined
@@ -98,7 +110,7 @@ export class Applier {
     }
   }
 
-  /** A transaction without writes, done at the present without the log. */
+  /** Executes a read-only transaction at the current revision, bypassing the log. */
   read(txn: TxnRequest, term: number): EtcdResult<TxnResponse> {
     this.#term = term
     return this.#txn(txn, true) as EtcdResult<TxnResponse>

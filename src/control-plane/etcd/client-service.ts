@@ -46,13 +46,19 @@ export type ReadRequest = Extract<
   { type: 'range' | 'currentRevision' | 'status' | 'hashKv' }
 >
 
-/** Whether the answer must show every write acknowledged before. */
+/**
+ * Whether a read is linearizable, so that its response must reflect every write acknowledged before
+ * it.
+ */
 export function needsBarrier(request: ReadRequest): boolean {
   if (request.type === 'range') return !request.request.serializable
   return request.type === 'currentRevision'
 }
 
-/** What a member does for its clients: reads behind the barrier, writes through the log. */
+/**
+ * A member's client API: linearizable reads wait for the read barrier, and writes go through the
+ * Raft log. The counterpart of etcd's `etcdserver/v3_server.go`.
+ */
 export class ClientService implements Service {
   readonly #env: ProcessEnv
   readonly #parts: ServiceParts
@@ -111,7 +117,7 @@ export class ClientService implements Service {
     }
   }
 
-  /** From this member's own store, as it is. */
+  /** Serves a read from this member's local store, without a read barrier. */
   read(request: ReadRequest): EtcdResult<unknown> {
     switch (request.type) {
       case 'range':
@@ -156,7 +162,11 @@ export class ClientService implements Service {
     return { ok: true, value: { header: this.#header(), ...store.range(request) } }
   }
 
-  /** Only the leader knows how much time a lease has left, and only while it surely leads. */
+  /**
+   * Serves a keepalive or a TTL request. Only the leader knows a lease's remaining time, so a
+   * follower forwards the request, and the leader first confirms its leadership with a read
+   * barrier.
+   */
   #lease(
     request: Extract<EtcdRequest, { type: 'leaseKeepAlive' | 'leaseTimeToLive' }>,
     reply: Reply,

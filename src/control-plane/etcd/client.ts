@@ -46,30 +46,47 @@ export type {
 export { prefixEnd } from './rpc'
 
 export interface EtcdClientOptions {
-  /** Longer than a member's own time-out of 7 s, so that the member's error is heard. */
+  /**
+   * The timeout of each request. The default of 8 s is longer than a member's own timeout of 7 s,
+   * so that the client receives the member's error.
+   */
   readonly timeoutMs?: number
 }
 
-/** Calls in the order they may come: created, then events and progress, then at most one closed. */
+/**
+ * A watch's callbacks. They are called in this order: `onCreated`, then any number of `onEvents`
+ * and `onProgress`, then at most one `onClosed`.
+ */
 export interface WatchSink {
-  /** Whole revisions in ascending order; `revision` is the last one of the batch. */
+  /**
+   * Receives the events of complete revisions, in ascending order. `revision` is the last revision
+   * that the batch covers.
+   */
   onEvents(events: readonly WatchEvent[], revision: number): void
-  /** Every event up to `revision` has been delivered. */
+  /** Reports that every event up to `revision` has been delivered. */
   onProgress(revision: number): void
-  /** The member's revision when the watch began. */
+  /** Receives the member's revision at the time the watch was created. */
   onCreated?(revision: number): void
-  /** The watch is over; begin again after the last revision heard of (compacted: list first). */
+  /**
+   * Called when the watch ends. The caller can watch again from after the last revision it
+   * received, or must list first if that history was compacted.
+   */
   onClosed(closed: WatchClosed): void
 }
 
 export interface WatchHandle {
-  /** Ends the watch; the sink hears nothing more. */
+  /** Cancels the watch. The sink receives no further calls. */
   close(): void
-  /** Asks for an `onProgress` after all events up to the member's present revision. */
+  /**
+   * Requests an `onProgress` call, which follows all events up to the member's current revision.
+   */
   requestProgress(): void
 }
 
-/** A process's connection to an etcd cluster. Endpoints are hosts or `host:port`, tried in turn. */
+/**
+ * A process's client for an etcd cluster, like etcd's `clientv3.Client`. Endpoints are `host` or
+ * `host:port`, and the client moves to the next one after a connection failure.
+ */
 export class EtcdClient {
   readonly #env: ProcessEnv
   readonly #endpoints: readonly string[]
@@ -84,12 +101,18 @@ export class EtcdClient {
     this.#timeout = millis(options.timeoutMs ?? 8_000)
   }
 
-  /** Linearizable unless `serializable`. Errors: compacted, future revision. */
+  /**
+   * Reads a key or a range of keys. The read is linearizable unless `serializable` is set. Can fail
+   * with `compacted` or `future revision`.
+   */
   range(request: RangeRequest): Task<EtcdResult<RangeResponse>> {
     return this.#call({ type: 'range', request }, true)
   }
 
-  /** Errors: lease not found; key not found with `ignoreValue` or `ignoreLease`. */
+  /**
+   * Writes a key. Can fail with `lease not found`, or with `key not found` if `ignoreValue` or
+   * `ignoreLease` is set.
+   */
   put(request: PutRequest): Task<EtcdResult<PutResponse>> {
     return this.#call({ type: 'put', request }, false)
   }
@@ -98,22 +121,25 @@ export class EtcdClient {
     return this.#call({ type: 'deleteRange', request }, false)
   }
 
-  /** Errors: too many operations (128), duplicate key, and those of its operations. */
+  /**
+   * Runs a transaction. Can fail with `too many operations` (more than 128), `duplicate key`, or
+   * the error of one of its operations.
+   */
   txn(request: TxnRequest): Task<EtcdResult<TxnResponse>> {
     return this.#call({ type: 'txn', request }, false)
   }
 
-  /** Drops the history before `revision`. Errors: compacted, future revision. */
+  /** Discards the history before `revision`. Can fail with `compacted` or `future revision`. */
   compact(revision: number): Task<EtcdResult<CompactResponse>> {
     return this.#call({ type: 'compact', revision }, false)
   }
 
-  /** The granted time may be longer than asked for. */
+  /** Creates a lease. The granted TTL may be longer than the requested TTL. */
   leaseGrant(ttlSeconds: number, id = 0): Task<EtcdResult<LeaseResponse>> {
     return this.#call({ type: 'leaseGrant', request: { ttlSeconds, id } }, false)
   }
 
-  /** Deletes the lease's keys, all at one revision. */
+  /** Revokes a lease and deletes all its keys at one revision. */
   leaseRevoke(id: number): Task<EtcdResult<CompactResponse>> {
     return this.#call({ type: 'leaseRevoke', id }, false)
   }
@@ -126,19 +152,22 @@ export class EtcdClient {
     return this.#call({ type: 'leaseTimeToLive', id }, true)
   }
 
-  /** Of the member that answers; needs no quorum. */
+  /** Returns the status of the member that serves the request. Works without a quorum. */
   status(): Task<EtcdResult<StatusResponse>> {
     return this.#call({ type: 'status' }, true)
   }
 
-  /** Digest of the answering member's history up to `revision` (0: all of it). */
+  /**
+   * Returns a hash of the serving member's history up to `revision`, or of all its history if
+   * `revision` is 0.
+   */
   hashKv(revision = 0): Task<EtcdResult<HashKvResponse>> {
     return this.#call({ type: 'hashKv', revision }, true)
   }
 
   /**
-   * Linearizable read barrier: a revision not below that of any write acknowledged before the call.
-   * Callers that wait at the same time share one request.
+   * Returns a revision at or after every write acknowledged before the call, as a linearizable read
+   * barrier. Concurrent callers share one request.
    */
   *currentRevision(): Task<EtcdResult<number>> {
     if (!this.#barrier) {
@@ -157,7 +186,10 @@ export class EtcdClient {
     return yield* wait(this.#nextBarrier)
   }
 
-  /** Events of a range, from `startRevision` on. Not resumed by itself: see `WatchSink.onClosed`. */
+  /**
+   * Watches a key or a range from `startRevision` on. The client doesn't resume a closed watch; see
+   * `WatchSink.onClosed`.
+   */
   watch(request: WatchRequest, sink: WatchSink): WatchHandle {
     const stream = this.#env.network.stream(
       this.#endpoint(),
@@ -195,12 +227,16 @@ export class EtcdClient {
 
   *#readRevision(): Task<EtcdResult<number>> {
     const result = yield* this.#call({ type: 'currentRevision' }, true)
-    // A later caller begins a round of its own: this one's answer may be older than its writes.
+    // A later caller must send a new request, because this response may predate that caller's
+    // writes.
     if (!this.#nextBarrier) this.#barrier = undefined
     return result.ok ? { ok: true, value: result.value.header.revision } : result
   }
 
-  /** One call; the next endpoint is tried where that cannot do a write twice. */
+  /**
+   * Sends one request. After a connection error it retries on the next endpoint, unless that could
+   * apply a write twice. A timeout is not retried.
+   */
   *#call<R extends EtcdRequest>(
     request: R,
     repeatable: boolean,

@@ -10,7 +10,10 @@ export type EtcdRole = 'leader' | 'follower' | 'candidate' | 'pre-candidate' | '
 export interface EtcdLogEntry {
   readonly term: number
   readonly index: number
-  /** The request's type; `empty` for a new leader's first entry. */
+  /**
+   * The type of the entry's request, `confChange` for a membership change, or `empty` for a new
+   * leader's first entry.
+   */
   readonly kind: string
 }
 
@@ -22,25 +25,30 @@ export interface EtcdFollowerProgress {
   readonly recentlyActive: boolean
 }
 
-/** A member's inside as plain data, for the lab and for checkers. */
+/** An etcd member's internal state as plain data, for the lab and the checkers. */
 export interface MemberInspection {
   readonly name: string
   readonly memberId: number
   readonly term: number
-  /** Term, vote (0 = none) and commit index as the disk has them. */
+  /** The term, the vote (0 for none) and the commit index, as written to disk. */
   readonly durable: HardState
   readonly role: EtcdRole
-  /** 0: no leader is known. */
+  /** The leader's member id, or 0 if this member knows of no leader. */
   readonly leaderId: number
   readonly commitIndex: number
   readonly appliedIndex: number
   readonly firstIndex: number
-  /** Of what is durable; a follower may know of a higher commit index while it syncs. */
+  /**
+   * The index of the last durable entry. While a follower syncs, its commit index may be higher.
+   */
   readonly lastIndex: number
   readonly snapshotIndex: number
   readonly revision: number
   readonly compactRevision: number
-  /** Of every change of the store so far: equal on members with the same `appliedIndex`. */
+  /**
+   * A hash of every change to the store so far. Members with the same `appliedIndex` have the same
+   * digest.
+   */
   readonly digest: number
   readonly keys: number
   readonly leases: number
@@ -48,9 +56,9 @@ export interface MemberInspection {
   readonly voters: readonly number[]
   readonly learners: readonly number[]
   readonly members: readonly { readonly id: number; readonly name: string; readonly host: string }[]
-  /** The last entries of the log, oldest first. */
+  /** The last entries of the Raft log, oldest first. */
   readonly logTail: readonly EtcdLogEntry[]
-  /** What the leader knows of its followers; empty elsewhere. */
+  /** The replication progress of each follower. Empty unless this member is the leader. */
   readonly progress: readonly EtcdFollowerProgress[]
 }
 

@@ -6,7 +6,7 @@ import { KvStore } from './mvcc/store'
 import { WatchHub } from './watch-hub'
 
 describe('the lessor', () => {
-  it('M11 lets leases expire at the leader alone, once per try', () => {
+  it('M11 expires leases only on the leader, and returns each one once per retry interval', () => {
     const lessor = new Lessor(seconds(1))
     expect(lessor.grant(1, 10, 0)).toBe(10)
     expect(lessor.grant(2, 1, 0)).toBe(2)
@@ -23,7 +23,7 @@ describe('the lessor', () => {
     expect(lessor.takeExpired(seconds(200))).toEqual([])
   })
 
-  it('M11 renews what lives, not what has expired', () => {
+  it('M11 renews a live lease, but not an expired one', () => {
     const lessor = new Lessor(seconds(1))
     lessor.promote(0, 0)
     lessor.grant(1, 10, 0)
@@ -35,7 +35,7 @@ describe('the lessor', () => {
     expect(lessor.takeExpired(seconds(19))).toEqual([1])
   })
 
-  it('M11 a revocation on the leader’s own account counts only in its term', () => {
+  it('M11 applies a revocation for expiry only in the term in which it was proposed', () => {
     const store = new KvStore()
     const lessor = new Lessor(seconds(1))
     const hub = new WatchHub(store)
@@ -53,7 +53,7 @@ describe('the lessor', () => {
     expect([lessor.has(5), store.liveKeys]).toEqual([false, 0])
   })
 
-  it('M11 knows the keys of each lease, also after a restart', () => {
+  it('M11 finds the keys of each lease, also after restoring a snapshot', () => {
     const lessor = new Lessor(seconds(1))
     lessor.grant(1, 10, 0)
     lessor.grant(2, 20, 0)

@@ -1,6 +1,6 @@
 import { type Micros, seconds } from '../../sim/time'
 
-/** etcd's limits of a TTL: at least one and a half election times, at most 9 000 000 000 s. */
+/** The longest TTL of a lease: etcd's `MaxLeaseTTL`. The shortest is 1.5 election timeouts. */
 const ttlSecondsMax = 9_000_000_000
 const revokesPerCheckMax = 500
 const revokeRetryMicros: Micros = seconds(3)
@@ -8,11 +8,11 @@ const revokeRetryMicros: Micros = seconds(3)
 interface Lease {
   readonly id: number
   readonly ttlSeconds: number
-  /** Known to the leader only; the others never let a lease expire. */
+  /** When the lease expires. Meaningful only on the leader; other members never expire a lease. */
   expiry: Micros
 }
 
-/** A granted lease as snapshots keep it. */
+/** A granted lease, as stored in a snapshot. */
 export interface LeaseRecord {
   readonly id: number
   readonly ttlSeconds: number
@@ -23,16 +23,20 @@ export function isTtlTooLarge(ttlSeconds: number): boolean {
 }
 
 /**
- * Leases, whose keys are found in the store. Grants and revokes come from the log, so all members agree
- * on them; time passes at the leader alone, which renews and finds what has expired.
+ * Manages leases, like etcd's `lease.Lessor`, except that the store tracks their keys. Grants and
+ * revocations come from the Raft log, so all members agree on them. Only the leader renews leases
+ * and detects their expiry.
  */
 export class Lessor {
   readonly #leases = new Map<number, Lease>()
   readonly #ttlSecondsMin: number
-  /** Expired leases whose revocation is under way. */
+  /**
+   * For each expired lease whose revocation has been proposed, the time at which to propose it
+   * again.
+   */
   readonly #retryAfter = new Map<number, Micros>()
   #primary = false
-  /** No lease expires before. */
+  /** A lower bound on the next expiry of any lease. */
   #nextExpiry: Micros = Number.POSITIVE_INFINITY
 
   constructor(electionMicros: Micros) {
@@ -47,7 +51,7 @@ export class Lessor {
     return this.#leases.has(id)
   }
 
-  /** The TTL granted. */
+  /** Creates a lease and returns its TTL, which is raised to the minimum if necessary. */
   grant(id: number, ttlSeconds: number, now: Micros): number {
     const ttl = Math.max(ttlSeconds, this.#ttlSecondsMin)
     const lease: Lease = { id, ttlSeconds: ttl, expiry: 0 }
@@ -56,13 +60,16 @@ export class Lessor {
     return ttl
   }
 
-  /** False when there is no such lease. */
+  /** Deletes a lease. Returns false if the lease doesn't exist. */
   revoke(id: number): boolean {
     this.#retryAfter.delete(id)
     return this.#leases.delete(id)
   }
 
-  /** The new TTL; undefined: no such lease, or it has expired and will be revoked. */
+  /**
+   * Renews a lease and returns its TTL. Undefined if the lease doesn't exist, or has expired and is
+   * about to be revoked.
+   */
   renew(id: number, now: Micros): number | undefined {
     const lease = this.#leases.get(id)
     if (!lease || lease.expiry <= now) return undefined
@@ -70,6 +77,7 @@ export class Lessor {
     return lease.ttlSeconds
   }
 
+  /** Returns a lease's granted and remaining TTL. Undefined if the lease doesn't exist. */
   look(id: number, now: Micros) {
     const lease = this.#leases.get(id)
     if (!lease) return undefined
@@ -78,7 +86,9 @@ export class Lessor {
     return { ttlSeconds, remainingSeconds: left }
   }
 
-  /** This member leads now: every lease gets its full TTL anew, and `extra`. */
+  /**
+   * Called when this member becomes the leader. Resets every lease to its full TTL plus `extra`.
+   */
   promote(now: Micros, extra: Micros): void {
     this.#primary = true
     this.#nextExpiry = Number.POSITIVE_INFINITY
@@ -89,12 +99,17 @@ export class Lessor {
     this.#primary = false
   }
 
-  /** No lease expires before, not even one that is still to be granted. */
+  /**
+   * Returns a time before which no lease expires, including any lease that is granted after `now`.
+   */
   nextExpiry(now: Micros): Micros {
     return Math.min(this.#nextExpiry, now + seconds(this.#ttlSecondsMin))
   }
 
-  /** Leases to revoke now; asked about again after a while if they are still there. */
+  /**
+   * Returns the ids of the expired leases to revoke now. A lease that still exists 3 s later is
+   * returned again.
+   */
   takeExpired(now: Micros): readonly number[] {
     if (!this.#primary || now < this.#nextExpiry) return []
     const expired: number[] = []

@@ -6,7 +6,7 @@ import { type ClientService, needsBarrier, type ReadRequest } from './client-ser
 import type { RaftDriver } from './raft-driver'
 import { clientPort, type EtcdRequest, type EtcdResult, etcdFailure } from './rpc'
 
-/** How often it is seen whether a member can answer by now. */
+/** How often a waiting linearizable read checks whether a member can serve it. */
 const patience: Micros = millis(50)
 
 interface Parts {
@@ -14,11 +14,11 @@ interface Parts {
   readonly peers: readonly { readonly id: number; readonly host: string }[]
   readonly service: ClientService
   readonly driver: RaftDriver
-  /** A look waits for a quorum as long as other requests do. */
+  /** How long a read in the mirror waits for a quorum: as long as any other request. */
   readonly requestTimeout: Micros
 }
 
-/** A member as it is, for the others to compare. */
+/** A read-only view of a member's Raft state, which the other members inspect directly. */
 class MemberLook {
   readonly memberId: number
   readonly service: ClientService
@@ -42,7 +42,10 @@ class MemberLook {
     return this.#driver.role.lead
   }
 
-  /** All that is committed, if this member leads and is sure of it. */
+  /**
+   * The commit index. Undefined unless this member is the leader and has applied an entry of its
+   * own term.
+   */
   get committedIndex(): number | undefined {
     const { term, raftState, commit } = this.#driver.status()
     const isSure = raftState === 'StateLeader' && this.#driver.appliedTerm === term
@@ -51,8 +54,8 @@ class MemberLook {
 }
 
 /**
- * What a member answers to those who only look: reads, without a round of Raft. In their place the
- * members are compared as they are: what a quorum agrees on is what a round would have found out.
+ * Serves a member's reads in the mirror (EC5). Instead of running a ReadIndex round, it inspects
+ * the reachable members directly, and responds only if such a round would succeed.
  */
 export class LookService implements Service {
   readonly #env: MirrorEnv
@@ -87,7 +90,10 @@ export class LookService implements Service {
     reply(member ? member.service.read(request) : etcdFailure('timeout'))
   }
 
-  /** A member that has applied every write acknowledged so far, if that is certain. */
+  /**
+   * Returns a member that has applied every acknowledged write. Undefined if that can't be
+   * guaranteed, for example without a quorum.
+   */
   #newest(): MemberLook | undefined {
     const { peers, memberId } = this.#parts
     const members = peers.flatMap(({ id, host }) => {
@@ -104,7 +110,8 @@ export class LookService implements Service {
     const followers = members.filter((member) => member.term <= term)
     if (followers.length * 2 <= peers.length) return undefined
     const newest = members.reduce((a, b) => (b.appliedIndex > a.appliedIndex ? b : a), this.member)
-    // What no member has applied was acknowledged by none: only one that is away may have done so.
+    // A member acknowledges only writes that it has applied. So `newest` can be missing an
+    // acknowledged write only if it is behind the commit index and some member is unreachable.
     return newest.appliedIndex >= committed || members.length === peers.length ? newest : undefined
   }
 }

@@ -50,7 +50,7 @@ function hashes(c: EtcdCluster) {
   })
 }
 
-/** Everything a watch of all keys says, as short lines. */
+/** Watches all keys, and records each callback of the watch as a short line. */
 function record(c: EtcdCluster, seat: EtcdSeat, startRevision: number, progressNotify = false) {
   const lines: string[] = []
   let handle = { close: () => {}, requestProgress: () => {} }
@@ -86,7 +86,7 @@ describe.each([1, 3, 5, 7])('a cluster of %i', (members) => {
 })
 
 describe('a cluster of three', () => {
-  it('M7 EC3 goes on when its leader loses power, and the old one catches up', () => {
+  it('M7 EC3 stays available when its leader loses power, and the old leader catches up', () => {
     const { c, leader } = started()
     put(c, leader, 'a')
     leader.machine.powerOff('abrupt')
@@ -99,7 +99,7 @@ describe('a cluster of three', () => {
     expect(new Set(hashes(c)).size).toBe(1)
   })
 
-  it('EC3 M14 without a quorum refuses writes and reads, but serves its own state', () => {
+  it('EC3 M14 times out writes and linearizable reads without a quorum, but serves serializable reads', () => {
     const { c, leader } = started()
     put(c, leader, 'a')
     for (const seat of followersOf(c, leader)) seat.machine.powerOff('abrupt')
@@ -122,7 +122,7 @@ describe('a cluster of three', () => {
     expect(put(c, leader, 'c')).toBeGreaterThan(2)
   })
 
-  it('M7 an isolated leader commits nothing and steps down; its tail is overwritten', () => {
+  it('M7 an isolated leader commits nothing and steps down, and its uncommitted entries are overwritten', () => {
     const { c, leader } = started()
     put(c, leader, 'a', 'old')
     isolate(c, leader, true)
@@ -144,11 +144,11 @@ describe('a cluster of three', () => {
     c.advance(seconds(3))
     expect(value(c, leader, 'a')).toBe('new')
     expect(new Set(hashes(c)).size).toBe(1)
-    // preVote: its return disturbs nobody.
+    // With PreVote, the returning member doesn't force a new term.
     expect(c.seats.map((seat) => seat.inspect()?.term)).toEqual([term, term, term])
   })
 
-  it('D1 D2 M4 M13 a blackout loses nothing that was acknowledged, at whatever moment', () => {
+  it('D1 D2 M4 M13 loses no acknowledged write when all members lose power at any moment', () => {
     for (let at = 0; at < 40; at++) {
       const { c, leader } = started({ seed: 100 + at, member: { snapshotCount: 30 } })
       let acknowledged = 0
@@ -176,7 +176,7 @@ describe('a cluster of three', () => {
     }
   })
 
-  it('D5 D7 M5 M8 a member far behind installs a snapshot, and its watchers miss nothing', () => {
+  it('D5 D7 M5 M8 a member that is far behind installs a snapshot, and its watchers miss no event', () => {
     const { c, leader } = started({ member: { snapshotCount: 50, catchUpEntries: 10 } })
     const [late] = followersOf(c, leader)
     const { lines } = record(c, late, 1)
@@ -195,7 +195,7 @@ describe('a cluster of three', () => {
     expect(new Set(hashes(c)).size).toBe(1)
   })
 
-  it('M8 M9 M10 watches resume, wait for the future, tell progress and know what is gone', () => {
+  it('M8 M9 M10 watches resume, wait for a future revision, report progress and detect compaction', () => {
     const { c, leader } = started()
     const [seat] = followersOf(c, leader)
     c.run(leader, (client) => putMany(client, 'k', 5))
@@ -220,7 +220,7 @@ describe('a cluster of three', () => {
     expect(lines.at(-1)).toBe('progress 8')
   })
 
-  it('M11 leases delete their keys at one revision, and survive a change of leaders', () => {
+  it('M11 leases survive a leader change, and delete their keys at one revision when they expire', () => {
     const { c, leader } = started()
     const [seat, other] = followersOf(c, leader)
     const lease = c.run(seat, function* (client) {
@@ -251,7 +251,7 @@ describe('a cluster of three', () => {
     })
   })
 
-  it('EC1 a client goes on to the next endpoint, and writes only what was surely not written', () => {
+  it('EC1 a client fails over to the next endpoint, and retries a write only if it was certainly not applied', () => {
     const { c, leader } = started()
     const [dead, alive] = followersOf(c, leader)
     dead.machine.process('etcd')?.kill()
@@ -271,7 +271,7 @@ describe('a cluster of three', () => {
     })
   })
 
-  it('EC4 hands its leadership over when told to stop', () => {
+  it('EC4 a leader transfers its leadership on a graceful shutdown', () => {
     const { c, leader } = started()
     const before = c.sim.now
     leader.machine.powerOff('graceful')
@@ -281,7 +281,7 @@ describe('a cluster of three', () => {
     expect(put(c, c.leader as EtcdSeat, 'a')).toBe(2)
   })
 
-  it('EC1 EC2 D6 batches: many writes share syncs, many barriers share rounds', () => {
+  it('EC1 EC2 D6 concurrent writes share syncs, and concurrent read barriers share rounds', () => {
     const { c, leader } = started()
     const before = c.sim.eventsHandled
     const revisions = c.run(leader, function* (client) {

@@ -17,26 +17,41 @@ import { WatchHub } from './watch-hub'
 export interface EtcdPeer {
   readonly id: number
   readonly name: string
-  /** Machine name or IP. */
+  /** The name or IP of the peer's machine. */
   readonly host: string
 }
 
 export interface EtcdMemberOptions {
   readonly name: string
-  /** From 1; one of `peers`. */
+  /** This member's id, which must be in `peers`. Ids start at 1. */
   readonly memberId: number
-  /** The whole first cluster, this member included: the same on every member. */
+  /**
+   * All members of the initial cluster, including this one, like `--initial-cluster`. Every member
+   * must have the same list.
+   */
   readonly peers: readonly EtcdPeer[]
   readonly dataDir?: string
-  /** A tick: leaders send heartbeats at each. Default 100. */
+  /**
+   * `--heartbeat-interval`: the length of a Raft tick. The leader sends heartbeats on every tick.
+   * Default 100 ms.
+   */
   readonly heartbeatMs?: number
-  /** Default 1 000. */
+  /**
+   * `--election-timeout`: how long a follower waits for its leader before it may campaign. Default
+   * 1,000 ms.
+   */
   readonly electionMs?: number
-  /** Log entries between snapshots. Default 10 000. */
+  /** `--snapshot-count`: the number of log entries between snapshots. Default 10,000. */
   readonly snapshotCount?: number
-  /** Log entries kept behind a snapshot for late followers. Default 5 000. */
+  /**
+   * The number of log entries that are retained before a snapshot, for slow followers. Default
+   * 5,000.
+   */
   readonly catchUpEntries?: number
-  /** `--watch-progress-notify-interval`. Default 10 minutes. */
+  /**
+   * `--watch-progress-notify-interval`: how often idle watchers get a progress notification.
+   * Default 10 minutes.
+   */
   readonly watchProgressMs?: number
   readonly version?: string
 }
@@ -46,11 +61,15 @@ const leaseCheckMicros: Micros = millis(500)
 const leaderlessElections = 3
 const handOverTicksMax = 10
 
-/** An etcd member as a process: peers on port 2380, clients on 2379. */
+/**
+ * Returns the process factory of an etcd member, which listens for peers on port 2380 and for
+ * clients on 2379.
+ */
 export function etcdMember(options: EtcdMemberOptions): ProcessFactory {
   return (env) => new EtcdMember(env, options)
 }
 
+/** An etcd member. Connects Raft, the MVCC store, leases and watches, like etcd's `EtcdServer`. */
 export class EtcdMember implements Process, StateMachine {
   readonly #env: ProcessEnv
   readonly #options: EtcdMemberOptions
@@ -70,7 +89,7 @@ export class EtcdMember implements Process, StateMachine {
   #leaderElectedAt: Micros = 0
   #leaderlessSince: Micros
   #leaseCheckedAt: Micros = 0
-  /** Notices of progress were due so many times. */
+  /** The number of watch progress intervals that had elapsed at the last periodic notification. */
   #progressCount = 0
   #stopping = false
   #ticksToStop = 0
@@ -96,7 +115,8 @@ export class EtcdMember implements Process, StateMachine {
     this.#hub = new WatchHub(this.#store)
     const parts = { memberId, store: this.#store, lessor: this.#lessor, hub: this.#hub }
     this.#applier = new Applier({ ...parts, now: () => env.clock.monotonic() })
-    // Fewer than one request per microsecond: a later life begins above all ids of this one.
+    // Request ids start at the current time. There is less than one request per microsecond, so a
+    // restarted member never reuses an id.
     this.#proposals = new Proposals(memberId, now, requestTimeout)
     this.#reads = new ReadBarrier((id) => this.#driver.readIndex(id), now, requestTimeout)
     const peerAddresses = new Map(peers.map(({ id, host }) => [id, `${host}:${peerPort}`]))
@@ -143,7 +163,7 @@ export class EtcdMember implements Process, StateMachine {
     this.#driver.start()
   }
 
-  /** Of the last transaction that this member has applied. */
+  /** The revision of the last write that this member has applied. */
   get revision(): number {
     return this.#store.revision
   }
@@ -156,7 +176,10 @@ export class EtcdMember implements Process, StateMachine {
     return this.#driver.isLeader
   }
 
-  /** Changes after a revision, oldest first; undefined when that history was compacted. */
+  /**
+   * Returns the events after `revision`, oldest first. Undefined if that history has been
+   * compacted.
+   */
   changesSince(revision: number): WatchEvent[] | undefined {
     if (revision < this.#store.compactRevision || revision < 1) return undefined
     const changes: WatchEvent[] = []
@@ -166,17 +189,23 @@ export class EtcdMember implements Process, StateMachine {
     return changes
   }
 
-  /** What this member has applied below a prefix, for the lab: no request, no barrier. */
+  /**
+   * Returns the keys under `prefix` directly from this member's store, without a request or a read
+   * barrier. For the lab.
+   */
   peek(prefix: string): readonly KeyValue[] {
     return this.#store.range({ key: prefix, rangeEnd: prefixEnd(prefix) }).kvs
   }
 
-  /** The value that this member has applied for a key, like `peek`. Undefined if there is none. */
+  /**
+   * Returns a key's value directly from this member's store, like `peek`. Undefined if the key
+   * doesn't exist.
+   */
   get(key: string): unknown {
     return this.#store.range({ key }).kvs[0]?.value
   }
 
-  /** Hands leadership over, as etcd does on SIGTERM, and ends. */
+  /** Transfers leadership if this member is the leader, and then exits, as etcd does on SIGTERM. */
   stop(): void {
     if (this.#stopping) return
     this.#stopping = true
@@ -245,7 +274,7 @@ export class EtcdMember implements Process, StateMachine {
 
   readonly #propose = (batch: readonly Proposal[]): boolean => this.#driver.propose(batch)
 
-  /** The next tick comes when it would have come without a rest. */
+  /** Resumes ticking after quiescence, in phase with the earlier ticks. */
   onTicksNeeded(): void {
     const since = this.#env.clock.monotonic() - this.#tickedAt
     this.#tickAfter(this.#tickMicros - (since % this.#tickMicros))
@@ -275,8 +304,8 @@ export class EtcdMember implements Process, StateMachine {
   }
 
   /**
-   * How long nothing has to be looked after while Raft needs no ticks: no request can get stuck then.
-   * What is left are notices of progress and, at the leader, leases.
+   * Returns the delay until the next tick while Raft is quiesced. No request can get stuck in that
+   * state, so only watch progress notifications and, on the leader, lease expiry need a tick.
    */
   #restFrom(now: Micros): Micros {
     const toNotice = this.#progressMicros - (now % this.#progressMicros)
@@ -300,7 +329,10 @@ export class EtcdMember implements Process, StateMachine {
     this.#driver.work()
   }
 
-  /** The follower whose log is the longest. */
+  /**
+   * Returns the recently active voter with the longest replicated log, as the target of a
+   * leadership transfer. Undefined if there is none.
+   */
   #successor(): number | undefined {
     const { memberId } = this.#options
     let best: number | undefined

@@ -2,7 +2,10 @@ import type { Micros } from '../../sim/time'
 import type { Proposal, WriteRequest, WriteResponse } from './applier'
 import { type EtcdResult, etcdFailure } from './rpc'
 
-/** Requests of one member that may wait at once. */
+/**
+ * The maximum number of proposals that can wait on one member. Further writes fail with `too many
+ * requests`.
+ */
 const waitingMax = 5_000
 const proposalsPerMessageMax = 1_024
 
@@ -13,16 +16,19 @@ interface Waiter {
   readonly answer: Answer
 }
 
-/** Proposals this member has made, until their entries are applied or time is up. */
+/**
+ * Tracks this member's proposals until their entries are applied or they time out, like etcd's
+ * `processInternalRaftRequestOnce`.
+ */
 export class Proposals {
   readonly #memberId: number
   readonly #timeout: Micros
-  /** In the order they came, so that the oldest is first. */
+  /** The waiting requests by proposal id, oldest first. */
   readonly #waiting = new Map<number, Waiter>()
   #queue: Proposal[] = []
   #nextId: number
 
-  /** `firstId` must be above every id this member used in earlier lives. */
+  /** `firstId` must be greater than every id that this member used before it restarted. */
   constructor(memberId: number, firstId: number, timeout: Micros) {
     this.#memberId = memberId
     this.#nextId = firstId
@@ -39,13 +45,19 @@ export class Proposals {
     this.#queue.push({ memberId: this.#memberId, id, request })
   }
 
-  /** On this member's own account, while it leads in `term`: nobody waits. */
+  /**
+   * Queues a request that the leader makes itself. It applies only in `term`, and no client waits
+   * for its result.
+   */
   submitOwn(request: WriteRequest, term: number): void {
     const id = this.#nextId++
     this.#queue.push({ memberId: this.#memberId, id, request, onlyInTerm: term })
   }
 
-  /** Hands out what has gathered; `propose` returns false when nobody takes it now. */
+  /**
+   * Passes the queued proposals to `propose` in batches. If `propose` returns false, the rest stay
+   * queued.
+   */
   flush(propose: (batch: readonly Proposal[]) => boolean): void {
     while (this.#queue.length > 0) {
       const queue = this.#queue
@@ -67,8 +79,8 @@ export class Proposals {
   }
 
   /**
-   * Gives up on what waits too long; it may be done all the same. `leaderElected` tells whether a
-   * leader was lost and found while a proposal waited.
+   * Fails the proposals that have timed out, although they may still be applied later. Those made
+   * within two election timeouts before `leaderElectedAt` report a leader failure.
    */
   expire(now: Micros, leaderElected: Micros, electionMicros: Micros): void {
     let expired = false

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { seconds } from '../../sim/time'
 import { EtcdCluster, type EtcdSeat } from '../../testing/etcd/cluster'
 
-/** Three members that have had nothing to say for a while. */
+/** Starts a cluster of three members and lets it idle until it has quiesced. */
 function idle() {
   const c = new EtcdCluster({ seed: 3 })
   c.until(() => c.leader !== undefined, seconds(5))
@@ -11,15 +11,15 @@ function idle() {
   return { c, leader, followers: c.seats.filter((seat) => seat !== leader) }
 }
 
-/** Events of this kind in the next ten seconds. */
+/** Runs the cluster for ten seconds and counts the events of one kind. */
 function count(c: EtcdCluster, kind: string): number {
   const from = c.sim.trace(0, 1 << 16).at(-1)?.id ?? 0
   c.advance(seconds(10))
   return c.sim.trace(from, 1 << 16).filter((entry) => entry.kind === kind).length
 }
 
-describe('heartbeats that are left to the wires', () => {
-  it('K22 make no events, and come back with the first fault', () => {
+describe('quiesced heartbeats', () => {
+  it('K22 cause no events, and resume as soon as a link has a fault', () => {
     const { c, leader, followers } = idle()
     expect(count(c, 'raft.MsgHeartbeat')).toBe(0)
     expect(c.sim.links.quiesced.size).toBe(2)
@@ -32,7 +32,7 @@ describe('heartbeats that are left to the wires', () => {
     expect(count(c, 'raft.MsgHeartbeat')).toBe(0)
   })
 
-  it('K22 leave the members nothing to tick for but the leases', () => {
+  it('K22 let members skip all ticks except those that check leases', () => {
     const { c } = idle()
     expect(count(c, 'etcd.tick')).toBeLessThan(10)
   })
@@ -40,8 +40,8 @@ describe('heartbeats that are left to the wires', () => {
   it.each([
     ['its machine loses power', (leader: EtcdSeat) => leader.machine.powerOff('abrupt')],
     ['its process dies', (leader: EtcdSeat) => leader.machine.process('etcd')?.kill()],
-    ['it is told to stop', (leader: EtcdSeat) => leader.machine.process('etcd')?.terminate()],
-  ])('K22 are missed at once when %s', (_, end) => {
+    ['it receives SIGTERM', (leader: EtcdSeat) => leader.machine.process('etcd')?.terminate()],
+  ])('K22 end immediately on the leader when %s', (_, end) => {
     const { c, leader } = idle()
     const before = c.sim.now
     c.sim.inject('test', () => end(leader))
@@ -50,7 +50,7 @@ describe('heartbeats that are left to the wires', () => {
     expect(c.sim.links.quiesced.size).toBeLessThan(2)
   })
 
-  it('K22 end for a leader that hears no follower', () => {
+  it("K22 end when the leader is cut off from its followers' responses, so that it steps down", () => {
     const { c, leader, followers } = idle()
     for (const { machine } of followers)
       c.sim.links.setFault(machine, leader.machine, { cut: true })

@@ -24,39 +24,49 @@ const entriesPerMessageMax = 1_024
 const messagesInFlightMax = 512
 const snapshotCallTimeout = seconds(10)
 
-/** What the driver asks of its owner. Entries come in log order, each index once per life. */
+/**
+ * The replicated state machine that the Raft driver feeds. It receives entries in log order, and
+ * each index once between restarts.
+ */
 export interface StateMachine {
-  /** Entries up to `last` are committed. */
+  /** Applies a batch of committed entries. */
   apply(entries: readonly Entry[]): void
-  /** All that `apply` has made of the log so far, as immutable data. */
+  /** Returns the state that results from all applied entries, as immutable data. */
   picture(): unknown
-  /** Forget everything; go on from this picture. */
+  /** Replaces the whole state with a snapshot. */
   restore(picture: unknown): void
   onRole(role: SoftState): void
   onReadStates(states: readonly ReadState[]): void
-  /** Raft is about to be asked for work: the time to propose what has gathered. */
+  /**
+   * Called before the driver checks Raft for a `Ready`, so that the state machine can submit its
+   * queued proposals.
+   */
   proposeNow(): void
-  /** Raft needs ticks again. */
+  /** Called when quiescence ends and Raft needs ticks again. */
   onTicksNeeded(): void
 }
 
 export interface RaftDriverOptions {
   readonly memberId: number
-  /** Members of the first configuration. */
+  /** The member ids of the initial configuration. */
   readonly voters: readonly number[]
   readonly address: (memberId: number) => string | undefined
   readonly directory: string
   readonly tickMicros: Micros
   readonly electionTicks: number
   readonly snapshotCount: number
-  /** Entries that stay in memory behind a snapshot, for followers that are a little late. */
+  /**
+   * The number of entries before a snapshot that stay in memory, so that a slightly slow follower
+   * doesn't need the snapshot.
+   */
   readonly catchUpEntries: number
   readonly machine: StateMachine
 }
 
 /**
- * Does for Raft what Raft itself must not: keeps the log on the disk, sends its messages, feeds the
- * state machine, takes snapshots. While one batch is being synced, what arrives forms the next.
+ * Performs Raft's I/O, like etcd's `raftNode`: writes the WAL, sends messages, applies entries to
+ * the state machine and takes snapshots. Whatever arrives while one batch is being synced forms the
+ * next batch.
  */
 export class RaftDriver {
   readonly #env: ProcessEnv
@@ -65,14 +75,18 @@ export class RaftDriver {
   readonly #storage: MemoryStorage
   readonly #node: RawNode
   readonly #beats: Quiescer
+  /**
+   * The trace event kind of each Raft message type, cached to avoid building a string for every
+   * message.
+   */
   readonly #kind = new Map<string, string>()
   #confState: ConfState
   #appliedIndex: number
-  /** Of the last entry applied. */
+  /** The term of the last applied entry. */
   appliedTerm: number
   #snapshotIndex: number
   #syncing = false
-  /** What is being synced. */
+  /** The `Ready` whose writes are being synced, if any. */
   #synced: Ready | undefined
   #working = false
   role: SoftState = { lead: 0, raftState: 'StateFollower' }
@@ -131,7 +145,10 @@ export class RaftDriver {
     return this.role.raftState === 'StateLeader'
   }
 
-  /** What was found on the disk may be unsynced writes of a process that was killed. */
+  /**
+   * Syncs the WAL before handling any `Ready`, because the recovered state may include unsynced
+   * writes of a process that was killed.
+   */
   start(): void {
     this.#syncing = true
     this.#env.whenDone(this.#wal.sync(), this.#afterSync)
@@ -147,12 +164,15 @@ export class RaftDriver {
     this.#node.trustLease(this.#beats.isQuiesced)
   }
 
-  /** Raft needs no ticks: whatever they would lead to is known to happen. */
+  /** Whether heartbeats are quiesced, so that Raft needs no ticks. */
   get isResting(): boolean {
     return this.#beats.isQuiesced
   }
 
-  /** The leader leaves its heartbeats to the wires, if there is nothing else to say. */
+  /**
+   * Accepts the leader's offer to quiesce `heartbeat`, if this follower is idle. Returns the
+   * callback that ends quiescence, or undefined to decline.
+   */
   hear(heartbeat: Message, beat: QuiescedHeartbeat): (() => void) | undefined {
     return this.#node.isHeldBy(heartbeat) ? this.#beats.quiesceFollower(beat) : undefined
   }
@@ -162,14 +182,20 @@ export class RaftDriver {
     this.work()
   }
 
-  /** Appends at the leader or forwards there; false: nobody takes it now. */
+  /**
+   * Appends entries on the leader, or forwards them to it. Returns false if Raft dropped the
+   * proposal.
+   */
   propose(data: readonly unknown[]): boolean {
     const entries = data.map((d) => ({ term: 0, index: 0, type: 'normal' as const, data: d }))
     const from = this.#options.memberId
     return this.#node.step(makeMessage({ type: 'MsgProp', from, entries })) === undefined
   }
 
-  /** Answered by a read state with the same context, or never. */
+  /**
+   * Starts a ReadIndex request. The result is a read state with the same `context`, which never
+   * arrives if the request is lost.
+   */
   readIndex(context: number): void {
     this.#node.readIndex(context)
     this.work()
@@ -181,7 +207,7 @@ export class RaftDriver {
     this.work()
   }
 
-  /** Handles what Raft has ready, until it has to wait for the disk or has no more. */
+  /** Handles each `Ready` until there are no more or one has to wait for the disk. */
   work(): void {
     if (this.#syncing || this.#working) return
     this.#working = true
@@ -198,12 +224,15 @@ export class RaftDriver {
     return this.#node.status()
   }
 
-  /** Term, vote and commit index as they are on the disk. */
+  /** Returns the term, the vote and the commit index, as written to disk. */
   durableState(): HardState {
     return this.#storage.initialState().hardState
   }
 
-  /** First and last index in memory, and the last few entries. */
+  /**
+   * Returns the bounds of the in-memory log, the snapshot index, and up to `entriesMax` of the last
+   * entries.
+   */
   log(entriesMax: number) {
     const firstIndex = this.#storage.firstIndex()
     const lastIndex = this.#storage.lastIndex()
@@ -239,7 +268,10 @@ export class RaftDriver {
     this.work()
   }
 
-  /** The Ready is durable: keep promises, apply, let Raft go on. */
+  /**
+   * Completes a `Ready` once it is durable: sends the acknowledgements and votes, applies the
+   * committed entries, and advances Raft.
+   */
   #finish(ready: Ready): void {
     const { machine } = this.#options
     if (ready.snapshot) this.#install(ready.snapshot)
@@ -289,7 +321,10 @@ export class RaftDriver {
     this.#env.note('etcd.snapshot', `saved at index ${index}`)
   }
 
-  /** Either what promises durability or what does not. */
+  /**
+   * Sends the messages that must wait for the sync if `afterSync` is true, and the others if it is
+   * false.
+   */
   #sendAll(messages: readonly Message[], promises: boolean): void {
     for (let i = 0; i < messages.length; i++) {
       const message = messages[i] as Message
@@ -304,7 +339,7 @@ export class RaftDriver {
     else this.#env.network.send(to, message, this.#kindOf(message.type))
   }
 
-  /** A snapshot goes by a connection of its own, and Raft is told how that went. */
+  /** Sends a snapshot as a reliable call, and reports the outcome to Raft. */
   *#sendSnapshot(to: string, message: Message): Task<void> {
     const call = this.#env.network.call(to, message, snapshotCallTimeout, 'raft.MsgSnap')
     const { ok } = yield* wait(call)
@@ -322,7 +357,10 @@ export class RaftDriver {
   }
 }
 
-/** Messages that promise durability; all others may leave before the sync (Raft thesis 10.2.1). */
+/**
+ * Whether a message promises durable state, and so must wait for the sync. All others may be sent
+ * before it (Raft thesis 10.2.1).
+ */
 function isPromise({ type }: Message): boolean {
   return type === 'MsgAppResp' || type === 'MsgVoteResp' || type === 'MsgPreVoteResp'
 }

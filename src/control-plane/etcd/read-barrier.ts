@@ -3,7 +3,10 @@ import type { ReadState } from '../raft'
 
 const retryMicros: Micros = millis(500)
 
-/** `ok`: the store is now at least as new as all that was acknowledged before the wait began. */
+/**
+ * Called with true once the store includes every write acknowledged before the wait started, or
+ * with false after a timeout.
+ */
 type Answer = (ok: boolean) => void
 
 interface Waiter {
@@ -15,11 +18,17 @@ interface Round {
   readonly id: number
   readonly waiters: Waiter[]
   asked: Micros
-  /** The answer: reads are right once this is applied. */
+  /**
+   * The read index that Raft returned; the reads can be served once it is applied. Undefined until
+   * Raft responds.
+   */
   index: number | undefined
 }
 
-/** Linearizable reads by ReadIndex. All that wait while one round is under way share the next. */
+/**
+ * Implements linearizable reads with ReadIndex, like etcd's `linearizableReadLoop`. Reads that
+ * arrive while one round is in flight share the next round.
+ */
 export class ReadBarrier {
   readonly #ask: (id: number) => void
   readonly #timeout: Micros
@@ -27,7 +36,7 @@ export class ReadBarrier {
   #next: Waiter[] = []
   #nextId: number
 
-  /** `firstId` must be above every id this member used in earlier lives. */
+  /** `firstId` must be greater than every id that this member used before it restarted. */
   constructor(ask: (id: number) => void, firstId: number, timeout: Micros) {
     this.#ask = ask
     this.#nextId = firstId
@@ -39,7 +48,10 @@ export class ReadBarrier {
     if (!this.#round) this.#begin(now)
   }
 
-  /** Answers from Raft, and how far the log is applied. */
+  /**
+   * Records the read index that Raft returned for the current round, and completes the round if
+   * that index is already applied.
+   */
   confirm(states: readonly ReadState[], applied: number, now: Micros): void {
     const round = this.#round
     const state = round && states.find(({ context }) => context === round.id)
@@ -48,7 +60,7 @@ export class ReadBarrier {
     this.applied(applied, now)
   }
 
-  /** More of the log is applied. */
+  /** Completes the current round if the applied `index` has reached its read index. */
   applied(index: number, now: Micros): void {
     const round = this.#round
     if (round?.index === undefined || index < round.index) return
@@ -57,7 +69,10 @@ export class ReadBarrier {
     if (!this.#round && this.#next.length > 0) this.#begin(now)
   }
 
-  /** Asks again when there was no answer, or at once when there is a new leader. */
+  /**
+   * Resends the current round's ReadIndex request after 500 ms without a response, or immediately
+   * if there is a new leader.
+   */
   retry(now: Micros, leaderIsNew: boolean): void {
     const round = this.#round
     if (!round || round.index !== undefined) return

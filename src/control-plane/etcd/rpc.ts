@@ -1,47 +1,53 @@
-/** Port of a member's client service. */
+// The requests and responses of etcd's v3 API, after `api/etcdserverpb/rpc.proto`.
+
+/** The port on which an etcd member serves clients. */
 export const clientPort = 2379
-/** Port of a member's Raft traffic. */
+/** The port on which an etcd member receives Raft messages from its peers. */
 export const peerPort = 2380
 
-/** As `rangeEnd`: every key from `key` on. */
+/** The `rangeEnd` that selects every key from `key` on, like `clientv3.WithFromKey`. */
 export const fromKeyOn = '\0'
 
-/** The `rangeEnd` that, with `key` = `prefix`, covers the keys with that prefix. */
+/** Returns the `rangeEnd` that selects all keys with a prefix, when `key` is that prefix. */
 export function prefixEnd(prefix: string): string {
   const last = prefix.length - 1
   if (last < 0) return fromKeyOn
   return prefix.slice(0, last) + String.fromCharCode(prefix.charCodeAt(last) + 1)
 }
 
-/** One version of one key. Of a deleted key only `key` and `modRevision` are set. */
+/**
+ * One version of one key. In the tombstone of a deleted key, only `key` and `modRevision` are set.
+ */
 export interface KeyValue {
   readonly key: string
   readonly value: unknown
-  /** Revision of the put that made the key; 0 in a tombstone. */
+  /** The revision of the put that created the key, or 0 in a tombstone. */
   readonly createRevision: number
   readonly modRevision: number
-  /** Puts since the creation: 1 at the creation, 0 in a tombstone. */
+  /** The number of puts since the key was created, starting at 1. It is 0 in a tombstone. */
   readonly version: number
-  /** Id of the attached lease, 0 without. */
+  /** The id of the key's lease, or 0 if it has none. */
   readonly lease: number
 }
 
 export interface ResponseHeader {
   readonly memberId: number
-  /** Revision of the store when the request was applied. */
+  /** The store's revision when the request was applied. */
   readonly revision: number
   readonly raftTerm: number
 }
 
-/** Keys in [key, rangeEnd), or `key` alone without `rangeEnd`; sorted by key. */
+/**
+ * Requests the keys in [key, rangeEnd), sorted by key, or only `key` if `rangeEnd` is undefined.
+ */
 export interface RangeRequest {
   readonly key: string
   readonly rangeEnd?: string
-  /** 0 or absent: no limit. */
+  /** The maximum number of keys to return. 0 or undefined means no limit. */
   readonly limit?: number
-  /** 0 or absent: the present. */
+  /** The revision to read at. 0 or undefined means the current revision. */
   readonly revision?: number
-  /** Answer from the member's own state, which may lag behind. */
+  /** Serves the read from the member's local state, which may be stale. */
   readonly serializable?: boolean
   readonly keysOnly?: boolean
   readonly countOnly?: boolean
@@ -50,18 +56,18 @@ export interface RangeRequest {
 export interface RangeResponse {
   readonly header: ResponseHeader
   readonly kvs: readonly KeyValue[]
-  /** Keys in the range, whatever the limit. */
+  /** The total number of keys in the range, regardless of `limit`. */
   readonly count: number
   readonly more: boolean
 }
 
 export interface PutRequest {
   readonly key: string
-  /** Frozen data, kept by reference. */
+  /** The value to store, as frozen data. It is stored by reference. */
   readonly value?: unknown
   readonly lease?: number
   readonly prevKv?: boolean
-  /** Keep the present value and change the lease only. */
+  /** Keeps the key's current value and changes only its lease. */
   readonly ignoreValue?: boolean
   readonly ignoreLease?: boolean
 }
@@ -87,9 +93,10 @@ export type CompareResult = '=' | '>' | '<' | '!='
 export type CompareTarget = 'version' | 'create' | 'mod' | 'value' | 'lease'
 
 /**
- * A missing key has version, create and mod revision 0 and fails every compare of its value. With
- * `rangeEnd` every key of the range must satisfy it. Values are compared by content; `>` and `<`
- * hold between two strings or two numbers only.
+ * A condition of a transaction. A missing key has a version, create revision and mod revision of 0,
+ * and fails every comparison of its value. With `rangeEnd`, every key in the range must satisfy the
+ * condition. Values are compared deeply; `>` and `<` can hold only between two strings or two
+ * numbers.
  */
 export interface Compare {
   readonly key: string
@@ -111,7 +118,10 @@ export type ResponseOp =
   | { readonly type: 'deleteRange'; readonly response: DeleteRangeResponse }
   | { readonly type: 'txn'; readonly response: TxnResponse }
 
-/** If all of `compare` hold, `success` is done, else `failure`: all at one revision. */
+/**
+ * A transaction. It runs `success` if every condition in `compare` holds, and `failure` otherwise,
+ * all at one revision.
+ */
 export interface TxnRequest {
   readonly compare: readonly Compare[]
   readonly success: readonly RequestOp[]
@@ -130,39 +140,39 @@ export interface CompactResponse {
 
 export interface LeaseGrantRequest {
   readonly ttlSeconds: number
-  /** 0 or absent: the member chooses. */
+  /** The id for the new lease. If it is 0 or undefined, the member chooses one. */
   readonly id?: number
 }
 
 export interface LeaseResponse {
   readonly header: ResponseHeader
   readonly id: number
-  /** Seconds the lease lives from now without a renewal. */
+  /** The number of seconds until the lease expires, unless it is renewed. */
   readonly ttlSeconds: number
 }
 
 export interface LeaseTimeToLiveResponse extends LeaseResponse {
   readonly grantedTtlSeconds: number
-  /** Keys attached to the lease, sorted. */
+  /** The keys attached to the lease, sorted. */
   readonly keys: readonly string[]
 }
 
 export interface StatusResponse {
   readonly header: ResponseHeader
   readonly version: string
-  /** Member id of the leader, 0 when there is none. */
+  /** The leader's member id, or 0 if there is no leader. */
   readonly leader: number
   readonly raftIndex: number
   readonly raftAppliedIndex: number
   readonly isLearner: boolean
-  /** Live keys. */
+  /** The number of live keys in the store. */
   readonly keys: number
   readonly compactRevision: number
 }
 
 export interface HashKvResponse {
   readonly header: ResponseHeader
-  /** Hex digest of the whole history up to the asked revision. */
+  /** A hexadecimal hash of the retained history up to the requested revision. */
   readonly hash: string
   readonly hashRevision: number
   readonly compactRevision: number
@@ -172,7 +182,7 @@ export interface CurrentRevisionResponse {
   readonly header: ResponseHeader
 }
 
-/** What travels to `clientPort` by a call; answered by an `EtcdResult`. */
+/** A request that a client sends to `clientPort` as a call. The response is an `EtcdResult`. */
 export type EtcdRequest =
   | { readonly type: 'range'; readonly request: RangeRequest }
   | { readonly type: 'put'; readonly request: PutRequest }
@@ -185,10 +195,10 @@ export type EtcdRequest =
   | { readonly type: 'leaseTimeToLive'; readonly id: number }
   | { readonly type: 'currentRevision' }
   | { readonly type: 'status' }
-  /** Revision 0: the present. */
+  /** Hashes the store up to `revision`; 0 means the current revision. */
   | { readonly type: 'hashKv'; readonly revision: number }
 
-/** The response to each request type. */
+/** The response type of each request type. */
 export interface EtcdResponses {
   readonly range: RangeResponse
   readonly put: PutResponse
@@ -204,7 +214,10 @@ export interface EtcdResponses {
   readonly hashKv: HashKvResponse
 }
 
-/** etcd's own words for each error (api/v3rpc/rpctypes; `unavailable` is the connection's). */
+/**
+ * etcd's message for each error, from `api/v3rpc/rpctypes`. `unavailable` is a connection error and
+ * is not defined there.
+ */
 export const etcdErrorMessages = {
   unavailable: 'etcdserver: member is not reachable',
   timeout: 'etcdserver: request timed out',
@@ -234,8 +247,8 @@ export interface EtcdFailure {
 }
 
 /**
- * After `timeout…` or `unavailable` a write may or may not have been done, now or later; all other
- * errors mean that nothing was changed.
+ * The result of an etcd request. After a timeout or `unavailable`, a write may have been applied or
+ * may still be applied later. Any other error means that nothing changed.
  */
 export type EtcdResult<T> = { readonly ok: true; readonly value: T } | EtcdFailure
 
@@ -246,48 +259,59 @@ export function etcdFailure(
   return { ok: false, error, message }
 }
 
-/** `kv` of a delete is the tombstone: its `modRevision` is the revision of the deletion. */
+/**
+ * A change to one key. For a delete, `kv` is the tombstone, whose `modRevision` is the revision of
+ * the deletion.
+ */
 export interface WatchEvent {
   readonly type: 'put' | 'delete'
   readonly kv: KeyValue
   readonly prevKv?: KeyValue
 }
 
-/** What travels to `clientPort` to open a stream. */
+/** The request with which a client opens a watch stream to `clientPort`. */
 export interface WatchRequest {
   readonly key: string
   readonly rangeEnd?: string
-  /** First revision to deliver; 0 or absent: from now on. May lie in the future. */
+  /**
+   * The first revision to deliver, which may be in the future. If it is 0 or undefined, the watch
+   * starts after the current revision.
+   */
   readonly startRevision?: number
-  /** Tell the revision now and then while there are no events. */
+  /** Requests periodic progress notifications while the watch has no events. */
   readonly progressNotify?: boolean
   readonly prevKv?: boolean
   readonly noPut?: boolean
   readonly noDelete?: boolean
-  /** Close the watch when the member knows no leader for three election times. */
+  /** Cancels the watch if the member has had no leader for three election timeouts. */
   readonly requireLeader?: boolean
 }
 
-/** From the member on a watch's stream. All events of one revision are in one message. */
+/**
+ * A message from the member on a watch stream. All events of one revision are in the same message.
+ */
 export type WatchMessage =
   | { readonly type: 'created'; readonly revision: number }
   | { readonly type: 'events'; readonly events: readonly WatchEvent[]; readonly revision: number }
   | { readonly type: 'progress'; readonly revision: number }
   | { readonly type: 'cancelled'; readonly reason: WatchClosed }
 
-/** From the client on a watch's stream. */
+/** A message from the client on a watch stream. */
 export type WatchCommand =
   | { readonly type: 'progress' }
-  /** That many events were taken since the last acknowledgement. */
+  /** Flow control: the client has received `events` events since its last acknowledgement. */
   | { readonly type: 'ack'; readonly events: number }
 
 export type WatchClosed =
-  /** The history from the start or next revision is gone: list again. */
+  /** The next revision that the watch needs has been compacted, so the client must list again. */
   | { readonly reason: 'compacted'; readonly compactRevision: number }
-  /** The member has no leader: try another member. */
+  /** The member has no leader, so the client should try another member. */
   | { readonly reason: 'no leader' }
-  /** The member or the way to it is gone. */
+  /** The member is down or unreachable. */
   | { readonly reason: 'reset' | 'unavailable' }
 
-/** Events a client lets come before it acknowledges; a member sends at most four times as many. */
+/**
+ * A client acknowledges watch events each time it has received this many. A member keeps about four
+ * times as many in flight at most.
+ */
 export const watchAckEvents = 1_000

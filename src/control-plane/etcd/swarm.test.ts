@@ -46,7 +46,7 @@ function swarm(seed: number) {
   return { cluster, witness }
 }
 
-/** Operations without end; half a second's pause when one fails. */
+/** Issues random operations, 20 to 120 ms apart, until `workloadEnd`. */
 function* work(seat: EtcdSeat, witness: ClientObserver, worker: number): Task<void> {
   const { env } = seat
   for (let i = 0; ; i++) {
@@ -120,7 +120,7 @@ function cut(cluster: EtcdCluster, a: EtcdSeat, b: EtcdSeat): void {
   cluster.sim.links.setFault(b.machine, a.machine, { cut: true })
 }
 
-describe('a swarm of faulty runs', () => {
+describe('a swarm of runs with random faults', () => {
   const total = { acknowledged: 0, unknown: 0, leaders: 0, compacted: 0 }
 
   it.each(Array.from({ length: 30 }, (_, i) => i + 1))('M4 M5 M7 M8 M13 seed %i', (seed) => {
@@ -139,7 +139,7 @@ describe('a swarm of faulty runs', () => {
     total.compacted += witness.compactedWatches
   })
 
-  it('the runs were eventful', () => {
+  it('the runs had enough writes, leader changes and unknown outcomes to be meaningful', () => {
     expect(total.acknowledged).toBeGreaterThan(10_000)
     expect(total.leaders).toBeGreaterThan(60)
     expect(total.unknown).toBeGreaterThan(30)

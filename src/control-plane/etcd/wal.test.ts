@@ -35,12 +35,15 @@ function keep(kept: Kept, write: Write): Kept {
   return { snapshot: index, hardState, entries: rest }
 }
 
-/** A member's life: what it wrote, what it knows to be durable, and its present state. */
+/**
+ * A WAL on a virtual disk, together with a model of its current state and of the states that a
+ * crash may recover.
+ */
 class Life {
   disk: VirtualDisk
   wal: Wal
   now: Kept
-  /** States that a power cut may leave: the last durable one and all after it. */
+  /** The states that a power cut may leave: the last durable state and all later ones. */
   possible: Kept[]
   readonly #pending: Action[] = []
 
@@ -139,7 +142,7 @@ describe('the write-ahead log', () => {
     )
   })
 
-  it('D4 D5 drops the files before a snapshot and keeps term and vote', () => {
+  it('D4 D5 removes the segments before a snapshot and preserves the term and vote', () => {
     const life = new Life(1)
     for (let i = 0; i < 40; i++) life.append(0, 3, i === 0, 3)
     const before = life.disk.list('d/wal/').length

@@ -3,22 +3,22 @@ import type { Disk } from '../../sim/disk'
 import type { Future } from '../../sim/task'
 import type { ConfState, Entry, HardState, Snapshot } from '../raft'
 
-/** Records in one segment file before the next one is begun. */
+/** The number of records in a WAL segment after which a new segment is started. */
 const segmentRecordsDefault = 4_096
 
-/** A log entry is a record as it is; these are the others. */
+/** A WAL record other than a log entry. Log entries are written without a wrapper. */
 type WalMark =
   | ({ readonly mark: 'state' } & HardState)
-  /** Whatever was written before is void: the log goes on after a snapshot. */
+  /** Invalidates all earlier entries, because the log continues after a snapshot. */
   | { readonly mark: 'restart' }
 
 interface Segment {
   readonly file: string
-  /** Index of the first entry that may be in it. */
+  /** The index of the first entry that the segment may contain. */
   readonly first: number
 }
 
-/** What a member finds on its disk. */
+/** The state that a member recovers from its disk at startup. */
 export interface Recovered {
   readonly snapshot: Snapshot
   readonly hardState: HardState
@@ -26,8 +26,9 @@ export interface Recovered {
 }
 
 /**
- * The durable side of one member: snapshot files, and a write-ahead log in segment files. A power
- * cut leaves a prefix of what was written, so whatever is found is a state the member once was in.
+ * A member's durable state: snapshot files, and a write-ahead log in segment files. The counterpart
+ * of etcd's `wal.WAL` and `snap.Snapshotter`. A power cut leaves a prefix of the writes, so
+ * recovery always yields a state that the member was once in.
  */
 export class Wal {
   readonly #disk: Disk
@@ -45,7 +46,10 @@ export class Wal {
     this.#directory = directory
   }
 
-  /** Reads everything back; on an empty disk begins with the initial state, the same on all. */
+  /**
+   * Recovers the state from disk. On an empty disk, writes and returns the initial state, which is
+   * the same on all members.
+   */
   open(initial: { readonly confState: ConfState; readonly data: unknown }): Recovered {
     const snapshot = this.#readSnapshot()
     if (!snapshot) return this.#create(initial)
@@ -66,7 +70,7 @@ export class Wal {
     return recovered
   }
 
-  /** Writes what one Ready has to keep. Durable after the next `sync`. */
+  /** Writes the entries and hard state of one `Ready`. They are durable after the next `sync`. */
   save(entries: readonly Entry[], hardState: HardState | undefined): void {
     const last = entries.at(-1)
     if (!last && !hardState) return
@@ -83,7 +87,10 @@ export class Wal {
     }
   }
 
-  /** Keeps a snapshot; `received`: it replaces the log, which then goes on after it. */
+  /**
+   * Writes a snapshot and removes the older ones. A snapshot that was `received` from the leader
+   * also replaces the log.
+   */
   saveSnapshot(snapshot: Snapshot, received: boolean): void {
     const { index, term } = snapshot.metadata
     const old = this.#disk.list(`${this.#directory}/snap/`)
@@ -98,7 +105,7 @@ export class Wal {
     return this.#disk.sync()
   }
 
-  /** The log files do not lead on from the snapshot: a new one does. */
+  /** Starts a new log after a snapshot that the existing segments don't continue from. */
   #restartAfter({ metadata: { index } }: Snapshot): void {
     this.#lastIndex = index
     this.#cut(index)
@@ -106,7 +113,7 @@ export class Wal {
     this.#release(index)
   }
 
-  /** Removes the files that hold nothing after `index`. */
+  /** Removes the segments that contain no entries after `index`. */
   #release(index: number): void {
     while (this.#segments.length > 1 && (this.#segments[1] as Segment).first <= index + 1) {
       this.#disk.remove((this.#segments.shift() as Segment).file)
@@ -132,7 +139,10 @@ export class Wal {
     return { metadata: metadata as Snapshot['metadata'], data }
   }
 
-  /** Begins a segment for the entries after `index`; it tells the hard state by itself. */
+  /**
+   * Starts a new segment for the entries after `index`. It begins with the hard state, so that
+   * older segments can be removed (D4).
+   */
   #cut(index: number): void {
     const first = index + 1
     const file = `${this.#directory}/wal/${hex(this.#nextSequence++)}-${hex(first)}.wal`
@@ -148,13 +158,13 @@ export class Wal {
   }
 }
 
-/** Plays records back in the order they were written. */
+/** Rebuilds the log and the hard state from WAL records, in the order they were written. */
 class Replay {
   #state: HardState = { term: 0, vote: 0, commit: 0 }
   #entries: Entry[] = []
-  /** Index of the first of `#entries`. */
+  /** The log index of `#entries[0]`. */
   #first = 0
-  /** Whether the entries lead on from the snapshot they were played back for. */
+  /** Whether the replayed entries are consistent with the snapshot that was passed to `finish`. */
   leadsOn = true
 
   take(record: Entry | WalMark): void {
@@ -180,7 +190,7 @@ class Replay {
     return { snapshot, hardState, entries }
   }
 
-  /** An entry ends whatever was written before at its index and after it. */
+  /** Appends an entry, discarding any earlier entries with the same or a higher index (D3). */
   #append(entry: Entry): void {
     const at = entry.index - this.#first
     if (this.#entries.length === 0 || at < 0) {

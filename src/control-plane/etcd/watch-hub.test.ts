@@ -5,7 +5,7 @@ import { KvStore } from './mvcc/store'
 import type { WatchEvent, WatchMessage, WatchRequest } from './rpc'
 import { WatchHub } from './watch-hub'
 
-/** A stream whose messages pile up until the client takes them. */
+/** A fake stream that records the messages sent to the client. */
 class Pile implements StreamEnd {
   readonly peer = { machine: 'm', process: 'p', ip: '10.0.0.1' }
   open = true
@@ -71,7 +71,7 @@ function expected(store: KvStore, r: WatchRequest, from: number): WatchEvent[] {
 }
 
 describe('the watch hub', () => {
-  it('M8 M9 gives every watcher its events in order and once, a revision in one message', () => {
+  it("M8 M9 delivers each watcher's events once and in order, with each revision in one message", () => {
     fc.assert(
       fc.property(
         fc.array(fc.oneof({ weight: 3, arbitrary: write }, { weight: 1, arbitrary: request })),
@@ -104,7 +104,7 @@ describe('the watch hub', () => {
     )
   })
 
-  it('M10 a slow watcher reads on from the history, or is cancelled', () => {
+  it('M10 a slow watcher catches up from the history, or is cancelled if that was compacted', () => {
     const { store, hub, write, open } = setUp()
     const slow = open({ key: 'a', rangeEnd: 'b' })
     const lost = open({ key: 'a', rangeEnd: 'b' })
@@ -143,7 +143,7 @@ describe('the watch hub', () => {
     ])
   })
 
-  it('M9 M14 tells progress to the idle, and of a lost leader to those who want one', () => {
+  it('M9 M14 sends progress to idle watchers, and cancels those that require a leader when it is lost', () => {
     const { hub, write, open } = setUp()
     const idle = open({ key: 'a', progressNotify: true })
     const busy = open({ key: 'b', progressNotify: true, requireLeader: true })

@@ -11,41 +11,53 @@ import {
   watchAckEvents,
 } from './rpc'
 
-/** Events in one message to a watcher that catches up. */
+/** The batch size, in events, for a watcher that is catching up from the history. */
 const catchUpEventsMax = 1_000
-/** Events under way to one watcher; beyond it reads on from the history when it has caught up. */
+/**
+ * The limit on unacknowledged events per watcher. A watcher that reaches it becomes unsynced, and
+ * catches up from the history after it has acknowledged enough.
+ */
 const inFlightEventsMax = 4 * watchAckEvents
 
 interface Watcher {
   readonly stream: StreamEnd
   readonly group: Group
   readonly request: WatchRequest
-  /** First revision not sent yet; beyond the present when the watcher waits for the future. */
+  /** The next revision to send to the watcher. It can be in the future. */
   next: number
-  /** In step with the store: new revisions are sent as they come. */
+  /**
+   * Whether the watcher has caught up with the store, so that new revisions are sent as they are
+   * committed.
+   */
   synced: boolean
   inFlight: number
   progressAsked: boolean
-  /** Something was sent since the last periodic progress. */
+  /** Whether any events were sent since the last periodic progress notification. */
   busy: boolean
 }
 
-/** Watchers that see the same events. */
+/** Watchers with the same range and options, which receive the same events. */
 interface Group {
   readonly id: string
   readonly key: string
   readonly bound: string | undefined
   readonly request: WatchRequest
   readonly watchers: Set<Watcher>
-  /** Events of revisions not flushed yet. */
+  /** The group's events since the last flush. Undefined if there are none. */
   pending: WatchEvent[] | undefined
 }
 
-/** All watchers of one member: finds who sees an event, keeps everyone's place in the history. */
+/**
+ * Dispatches events to a member's watchers and tracks each watcher's position in the history. The
+ * counterpart of etcd's `mvcc.watchableStore`.
+ */
 export class WatchHub {
   readonly #store: KvStore
   readonly #groups = new Map<string, Group>()
-  /** Groups by key, and the greatest bound up to each: rebuilt when a group comes or goes. */
+  /**
+   * The groups, sorted by key. `#maxBounds[i]` is the greatest bound among the groups up to `i`.
+   * Both are rebuilt when a group is added or removed.
+   */
   #sorted: Group[] = []
   #maxBounds: (string | undefined)[] = []
   #touched: Group[] = []
@@ -59,7 +71,10 @@ export class WatchHub {
     return this.#watchers
   }
 
-  /** Takes a new stream: tells it where it stands and what it missed. */
+  /**
+   * Starts a watch on a new stream: sends `created`, followed by the past events from the start
+   * revision on.
+   */
   open(request: WatchRequest, stream: StreamEnd): void {
     const { revision, compactRevision } = this.#store
     const next = request.startRevision || revision + 1
@@ -86,12 +101,12 @@ export class WatchHub {
     this.#catchUp(watcher)
   }
 
-  /** One committed revision; `flush` sends it. */
+  /** Queues the events of one committed revision. `flush` sends them. */
   add(events: readonly WatchEvent[]): void {
     for (let i = 0; i < events.length; i++) this.#addEvent(events[i] as WatchEvent)
   }
 
-  /** Sends all that was added, each watcher's share in one message. */
+  /** Sends all queued events, in one message per watcher. */
   flush(): void {
     if (this.#touched.length === 0) return
     const touched = this.#touched
@@ -104,7 +119,7 @@ export class WatchHub {
     }
   }
 
-  /** The store has another history now: everyone's place is found anew. */
+  /** Catches every watcher up from the history, after the store was restored from a snapshot. */
   resync(): void {
     for (const group of this.#groups.values()) {
       group.pending = undefined
@@ -113,7 +128,7 @@ export class WatchHub {
     this.#touched = []
   }
 
-  /** Tells idle watchers that asked for it how far they are. */
+  /** Sends a progress notification to each idle watcher that set `progressNotify`. */
   periodicProgress(): void {
     for (const watcher of this.#all()) {
       if (watcher.synced && watcher.request.progressNotify && !watcher.busy) this.#progress(watcher)
@@ -121,7 +136,7 @@ export class WatchHub {
     }
   }
 
-  /** Cancels the watchers that want a leader. */
+  /** Cancels the watchers that set `requireLeader`. */
   leaderLost(): void {
     for (const watcher of this.#all()) {
       if (watcher.request.requireLeader) this.#cancel(watcher, { reason: 'no leader' })
@@ -150,7 +165,8 @@ export class WatchHub {
         const seen = shown(group.request, event)
         if (group.pending) group.pending.push(seen)
         else {
-          // An empty list would make room for 17 events where nearly always there is one.
+          // Pushing onto an empty array would make V8 allocate 17 slots, and there is almost always
+          // just one event.
           group.pending = [seen]
           this.#touched.push(group)
         }
@@ -169,7 +185,9 @@ export class WatchHub {
     if (watcher.inFlight >= inFlightEventsMax) watcher.synced = false
   }
 
-  /** Sends from the history until the watcher is in step or has enough under way. */
+  /**
+   * Sends events from the history until the watcher is synced or has reached its in-flight limit.
+   */
   #catchUp(watcher: Watcher): void {
     const { revision, compactRevision } = this.#store
     const { request, group } = watcher
@@ -211,7 +229,10 @@ export class WatchHub {
     else watcher.progressAsked = true
   }
 
-  /** Everything up to the present is on its way already, so the present may be told. */
+  /**
+   * Sends the current revision as a progress notification. The watcher must be synced, so that all
+   * its events up to that revision have been sent.
+   */
   #progress(watcher: Watcher): void {
     watcher.progressAsked = false
     tell(watcher.stream, { type: 'progress', revision: this.#store.revision })

@@ -4,22 +4,25 @@ const chunkRevisions = 1_024
 
 type Chunk = readonly (readonly WatchEvent[])[]
 
-/** The events from revision `first` on; plain data, chunks shared with the living history. */
+/**
+ * A snapshot of the events from revision `first` on. It is plain data, and shares full chunks with
+ * the live history.
+ */
 export interface HistoryPicture {
   readonly first: number
   readonly chunks: readonly Chunk[]
 }
 
-/** What happened at each revision, oldest kept revision to the present. */
+/** The events of each revision, from the oldest retained revision to the current one. */
 export class History {
   #chunks: (readonly WatchEvent[])[][] = []
-  /** Revision of the first slot of the first chunk. */
+  /** The revision of the first slot in the first chunk. */
   #base: number
-  /** Oldest revision that may be read. */
+  /** The oldest revision that can still be read. */
   #first: number
   #next: number
 
-  /** `next`: the revision that will be appended first. */
+  /** Creates an empty history. The first call to `append` adds revision `next`. */
   constructor(next: number) {
     this.#base = next
     this.#first = next
@@ -40,14 +43,16 @@ export class History {
     this.#next++
   }
 
-  /** The events of one revision, in the order of the operations; `first` ≤ revision. */
+  /**
+   * Returns the events of one revision, in operation order. `revision` must be at least `first`.
+   */
   at(revision: number): readonly WatchEvent[] {
     const slot = revision - this.#base
     const chunk = this.#chunks[Math.floor(slot / chunkRevisions)]
     return chunk?.[slot % chunkRevisions] ?? []
   }
 
-  /** Forgets what was before `revision`. */
+  /** Discards the events of all revisions before `revision`. */
   dropBefore(revision: number): void {
     this.#first = Math.max(this.#first, Math.min(revision, this.#next))
     const chunks = Math.floor((this.#first - this.#base) / chunkRevisions)

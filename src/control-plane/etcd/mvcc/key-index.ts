@@ -2,29 +2,32 @@ import { fromKeyOn, type KeyValue } from '../rpc'
 
 const blockRecordsMax = 512
 
-/** A key with all versions that compaction has left. */
+/** A key with all its versions that have survived compaction, like etcd's `keyIndex`. */
 export interface KeyRecord {
   readonly key: string
   latest: KeyValue
-  /** Versions before `latest`, oldest first. */
+  /** The key's versions before `latest`, oldest first. Undefined if there are none. */
   older: KeyValue[] | undefined
-  /** Missing while the key waits for its place. */
+  /** The block that contains this record. Undefined until the key is sorted into a block. */
   block: Block | undefined
 }
 
 interface Block {
   records: KeyRecord[]
-  /** Records whose latest version is no tombstone. */
+  /** The number of records in the block whose latest version is not a tombstone. */
   live: number
-  /** The live versions, kept for the next picture until something changes. */
+  /**
+   * The block's live versions, cached so that snapshots can share them. Reset to undefined when the
+   * block changes.
+   */
   picture: readonly KeyValue[] | undefined
 }
 
-/** The live versions of all keys, as immutable blocks that later pictures share. */
+/** The live versions of all keys, as immutable blocks that later snapshots can share. */
 export interface IndexPicture {
-  /** In key order. */
+  /** The live versions of the sorted keys, in key order. */
   readonly blocks: readonly (readonly KeyValue[])[]
-  /** Of keys that nobody has asked for by their place yet. */
+  /** The live versions of the keys that have not been sorted into a block yet. */
   readonly unplaced: readonly KeyValue[]
 }
 
@@ -32,16 +35,17 @@ export function isLive(kv: KeyValue): boolean {
   return kv.version > 0
 }
 
-/** The first key after the range; undefined: the range has no end. */
+/** Returns the exclusive upper bound of a key range. Undefined if the range is unbounded. */
 export function rangeBound(key: string, rangeEnd: string | undefined): string | undefined {
   if (rangeEnd === undefined || rangeEnd === '') return `${key}\0`
   return rangeEnd === fromKeyOn ? undefined : rangeEnd
 }
 
 /**
- * Keys in `<` order in blocks of a few hundred: finding costs O(log n), a change moves one block at
- * most, counting a range at the present costs one step per block. New keys find their place when
- * somebody asks for a range: of most keys nobody does.
+ * The ordered index of keys, like etcd's `treeIndex`, as sorted blocks of a few hundred keys. A
+ * seek is O(log n), an insert shifts at most one block, and counting a range at the current
+ * revision takes one step per block. New keys are sorted in lazily by the next range read, which
+ * for most keys never comes.
  */
 export class KeyIndex {
   readonly #byKey = new Map<string, KeyRecord>()
@@ -57,7 +61,10 @@ export class KeyIndex {
     return this.#byKey.get(key)
   }
 
-  /** Makes `kv` the latest version of its key; returns the version before it. */
+  /**
+   * Makes `kv` the latest version of its key. Returns the previous version, or undefined for a new
+   * key.
+   */
   put(kv: KeyValue): KeyValue | undefined {
     const record = this.#byKey.get(kv.key)
     if (!record) {
@@ -78,7 +85,7 @@ export class KeyIndex {
     return previous
   }
 
-  /** Visits the records of a range in order until `visit` returns false. */
+  /** Visits the records of a range in key order, until `visit` returns false. */
   scan(key: string, bound: string | undefined, visit: (record: KeyRecord) => boolean): void {
     this.#placeNew()
     let b = this.#blockOf(key)
@@ -93,7 +100,7 @@ export class KeyIndex {
     }
   }
 
-  /** Live keys of a range at the present. */
+  /** Counts the live keys in a range at the current revision. */
   countLive(key: string, bound: string | undefined): number {
     this.#placeNew()
     let count = 0
@@ -115,7 +122,10 @@ export class KeyIndex {
     return count
   }
 
-  /** Forgets the versions that nobody can read any more once `revision` is the oldest readable. */
+  /**
+   * Discards the versions of `key` that can't be read once `revision` is the oldest readable
+   * revision.
+   */
   compact(key: string, revision: number): void {
     const record = this.#byKey.get(key)
     if (!record) return
@@ -140,7 +150,7 @@ export class KeyIndex {
     return { blocks, unplaced: this.#unplaced.map(({ latest }) => latest).filter(isLive) }
   }
 
-  /** Replaces everything by the live versions of a picture. */
+  /** Replaces the whole index with the live versions in a snapshot. */
   restore({ blocks, unplaced }: IndexPicture): void {
     this.#byKey.clear()
     this.#blocks = []
@@ -209,7 +219,10 @@ export class KeyIndex {
     block.picture = undefined
   }
 
-  /** The first block whose last key is not below `key`; the number of blocks when there is none. */
+  /**
+   * Returns the index of the first block whose last key is at least `key`, or the number of blocks
+   * if there is none.
+   */
   #blockOf(key: string): number {
     let low = 0
     let high = this.#blocks.length
@@ -222,7 +235,10 @@ export class KeyIndex {
   }
 }
 
-/** The version a reader at `revision` sees: undefined when there was none, or a tombstone. */
+/**
+ * Returns a key's version at `revision`, which may be a tombstone. Undefined if no retained version
+ * is that old.
+ */
 export function versionAt(record: KeyRecord, revision: number): KeyValue | undefined {
   if (record.latest.modRevision <= revision) return record.latest
   const { older } = record

@@ -1,12 +1,18 @@
 import type { KeyValue, WatchEvent } from '../rpc'
 
 const recentMax = 1_024
+/**
+ * Recent put events, keyed by revision modulo `recentMax`, so that all members share one object per
+ * event.
+ */
 const recent: (WatchEvent | undefined)[] = new Array(recentMax).fill(undefined)
+/** Recent events without `prevKv`, keyed by revision modulo `recentMax`. */
 const recentBare: (WatchEvent | undefined)[] = new Array(recentMax).fill(undefined)
 
 /**
- * The event of a put at a revision. The members of one simulation do the same puts one after the
- * other: the later ones take over what the first has made, so that a version of a key exists once.
+ * Returns the event for a put at a revision. All members apply the same puts in quick succession,
+ * so later members reuse the first member's event, and each version of a key is in memory only
+ * once.
  */
 export function putEvent(
   put: Pick<KeyValue, 'key' | 'value' | 'lease' | 'modRevision'>,
@@ -38,7 +44,7 @@ function isSame(kv: KeyValue, put: Pick<KeyValue, 'key' | 'value' | 'lease' | 'm
   )
 }
 
-/** The event as watchers see it that did not ask for the version before. */
+/** Returns the event without `prevKv`, for watchers that didn't request the previous version. */
 export function withoutPrevious(event: WatchEvent): WatchEvent {
   const slot = event.kv.modRevision & (recentMax - 1)
   const known = recentBare[slot]

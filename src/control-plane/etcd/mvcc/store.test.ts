@@ -24,7 +24,7 @@ const op: fc.Arbitrary<Op> = fc.oneof(
   { weight: 1, arbitrary: fc.record({ do: fc.constant('restore') }) },
 ) as fc.Arbitrary<Op>
 
-/** Every past state written out in full. */
+/** A reference model of the store that keeps a full copy of the state at every revision. */
 class Model {
   states: ReadonlyMap<string, KeyValue>[] = [new Map(), new Map()]
   events: (readonly WatchEvent[])[] = [[], []]
@@ -103,7 +103,7 @@ function run(ops: readonly Op[]) {
 }
 
 describe('the store', () => {
-  it('M1 M2 M3 M4 answers as one that keeps every state', () => {
+  it('M1 M2 M3 M4 returns the same results as a model that keeps every state', () => {
     fc.assert(
       fc.property(fc.array(op, { maxLength: 60 }), keyNumber, keyNumber, (ops, from, to) => {
         const { store, model } = run(ops)
@@ -132,7 +132,7 @@ describe('the store', () => {
     )
   })
 
-  it('M3 refuses what is compacted and what is to come', () => {
+  it('M3 rejects compacted and future revisions', () => {
     const store = new KvStore()
     for (let i = 0; i < 5; i++) {
       store.put('a', i, 0)
@@ -148,7 +148,7 @@ describe('the store', () => {
     expect([store.compact(4), store.compact(7)]).toEqual(['compacted', 'future revision'])
   })
 
-  it('M5 the same operations give the same digest, others another', () => {
+  it('M5 the same operations give the same hash, and different ones a different hash', () => {
     const digest = (value: unknown) => {
       const store = new KvStore()
       store.put('a', { x: [1, value], y: 'z' }, 0)
@@ -160,7 +160,7 @@ describe('the store', () => {
     expect(digest('1')).not.toBe(digest(1))
   })
 
-  it('D7 a picture does not change with the store, and keeps order over many blocks', () => {
+  it('D7 a snapshot is unaffected by later writes, and preserves key order across many blocks', () => {
     const store = new KvStore()
     const order = Array.from({ length: 3_000 }, (_, i) => (i * 1_237) % 3_000)
     for (const n of order) {

@@ -5,7 +5,10 @@ import { type IndexPicture, isLive, KeyIndex, rangeBound, versionAt } from './ke
 import { putEvent } from './shared-events'
 import { hashValue } from './value'
 
-/** The store at one revision with its history: plain data, shared with the living store. */
+/**
+ * A snapshot of the store at one revision, with its history. It is plain data, and shares structure
+ * with the live store.
+ */
 export interface StorePicture {
   readonly revision: number
   readonly compactRevision: number
@@ -21,8 +24,9 @@ export interface RangeResult {
 }
 
 /**
- * Keys with all their versions since the last compaction (etcd's mvcc). `commit` gives all writes
- * since the last one one revision; reads of the present see them at once.
+ * The multi-version key-value store, which holds every version since the last compaction: etcd's
+ * `mvcc.store`. Writes are visible immediately to reads at the current revision, and `commit` gives
+ * all writes since the previous commit one revision.
  */
 export class KvStore {
   readonly #index = new KeyIndex()
@@ -32,22 +36,22 @@ export class KvStore {
   #digest = 0
   #changes: WatchEvent[] = []
 
-  /** Revision of the last change; 1 when nothing was ever written. */
+  /** The revision of the last change, or 1 if nothing has been written. */
   get revision(): number {
     return this.#revision
   }
 
-  /** Of every change there ever was, in order: equal stores with equal pasts have equal digests. */
+  /** A running hash of all changes, in order. Stores with the same history have the same digest. */
   get digest(): number {
     return this.#digest
   }
 
-  /** What `revision` will be if the open transaction ends now. */
+  /** The value that `revision` would have if the open transaction committed now. */
   get pendingRevision(): number {
     return this.#changes.length > 0 ? this.#revision + 1 : this.#revision
   }
 
-  /** Oldest revision that may be read, 0 before the first compaction. */
+  /** The oldest revision that can be read, or 0 before the first compaction. */
   get compactRevision(): number {
     return this.#compactRevision
   }
@@ -56,19 +60,22 @@ export class KvStore {
     return this.#index.liveKeys
   }
 
-  /** The present version of a live key. */
+  /** Returns the current version of a key. Undefined if the key doesn't exist or is deleted. */
   get(key: string): KeyValue | undefined {
     const latest = this.#index.get(key)?.latest
     return latest && isLive(latest) ? latest : undefined
   }
 
-  /** Why a read at `revision` must be refused. */
+  /** Returns the error for a read at `revision`. Undefined if that revision can be read. */
   readError(revision: number): EtcdError | undefined {
     if (revision > this.#revision) return 'future revision'
     return revision > 0 && revision < this.#compactRevision ? 'compacted' : undefined
   }
 
-  /** Reads at a revision that `readError` allows. */
+  /**
+   * Reads a key or a range. The caller must have checked the request's revision with
+   * `checkRevision`.
+   */
   range(request: RangeRequest): RangeResult {
     const { key, limit = 0, revision = 0, countOnly = false, keysOnly = false } = request
     const bound = rangeBound(key, request.rangeEnd)
@@ -89,7 +96,7 @@ export class KvStore {
     return { kvs, count, more: limit > 0 && count > limit && !countOnly }
   }
 
-  /** Returns the version before. */
+  /** Writes a key. Returns its previous version, or undefined if the key is new. */
   put(key: string, value: unknown, lease: number): KeyValue | undefined {
     const before = this.get(key)
     const event = putEvent({ key, value, lease, modRevision: this.#revision + 1 }, before)
@@ -98,7 +105,7 @@ export class KvStore {
     return before
   }
 
-  /** Deletes one live key; returns its last version. */
+  /** Deletes a key. Returns its last version, or undefined if the key didn't exist. */
   delete(key: string): KeyValue | undefined {
     const before = this.get(key)
     if (!before) return undefined
@@ -115,7 +122,7 @@ export class KvStore {
     return before
   }
 
-  /** Returns the last versions of what was deleted, in key order. */
+  /** Deletes a range of keys, and returns their last versions in key order. */
   deleteRange(key: string, rangeEnd: string | undefined): readonly KeyValue[] {
     if (rangeEnd === undefined) {
       const before = this.delete(key)
@@ -126,10 +133,13 @@ export class KvStore {
     return found
   }
 
-  /** Ends the transaction; its events if it changed something, which is then a new revision. */
+  /**
+   * Commits the open transaction as a new revision and returns its events. Undefined, with no new
+   * revision, if nothing changed.
+   */
   commit(): readonly WatchEvent[] | undefined {
     if (this.#changes.length === 0) return undefined
-    // Kept for long: an array that has grown by itself would hold room for more.
+    // Copy the array to drop its spare capacity, because the history retains it for a long time.
     const events = this.#changes.slice()
     this.#changes = []
     this.#revision++
@@ -141,7 +151,10 @@ export class KvStore {
     return events
   }
 
-  /** Makes `revision` the oldest that may be read. */
+  /**
+   * Discards the history before `revision`. Returns an error if that revision is already compacted
+   * or in the future.
+   */
   compact(revision: number): EtcdError | undefined {
     if (revision <= this.#compactRevision) return 'compacted'
     if (revision > this.#revision) return 'future revision'
@@ -153,12 +166,18 @@ export class KvStore {
     return undefined
   }
 
-  /** The events of one revision, for `compactRevision` ≤ revision ≤ `revision`. */
+  /**
+   * Returns the events of one revision, which must be between `compactRevision` and the current
+   * revision.
+   */
   eventsAt(revision: number): readonly WatchEvent[] {
     return this.#history.at(revision)
   }
 
-  /** Digest of all versions that may be read up to `revision`, values too: equal on all members. */
+  /**
+   * Hashes all retained versions up to `revision`, including their values. The result is the same
+   * on all members.
+   */
   hash(revision: number): string {
     let a = hash32(`${this.#compactRevision}`)
     let b = hash32(`${revision}`, a)
@@ -175,7 +194,10 @@ export class KvStore {
     return [a, b].map((word) => (word >>> 0).toString(16).padStart(8, '0')).join('')
   }
 
-  /** The live keys that hang on a lease, in order: looked for when it ends, for most never do. */
+  /**
+   * Returns the live keys attached to a lease, in order. It scans all keys instead of maintaining
+   * an index, because most leases never end.
+   */
   keysOfLease(lease: number): readonly string[] {
     const keys: string[] = []
     this.#index.scan('', undefined, ({ latest }) => {
@@ -205,7 +227,10 @@ export class KvStore {
     this.#restoreVersions()
   }
 
-  /** A key's versions are what its events since the compaction left and what they replaced. */
+  /**
+   * Rebuilds each key's older versions from the `kv` and `prevKv` of its events since the last
+   * compaction.
+   */
   #restoreVersions(): void {
     const versions = new Map<string, KeyValue[]>()
     const from = Math.max(this.#history.first, this.#compactRevision + 1)

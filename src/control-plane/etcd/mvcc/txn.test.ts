@@ -61,7 +61,7 @@ describe('a transaction', () => {
     expect(run(when([compare]))).toMatchObject({ succeeded: holds })
   })
 
-  it('M1 M6 does its operations in order, at one revision, with nested ones by the state before', () => {
+  it('M1 M6 runs its operations in order at one revision, and evaluates nested compares against the initial state', () => {
     const { store, run } = setUp()
     const nested = when([{ key: 'c', target: 'version', result: '=', value: 0 }], [put('d')])
     const response = run(when([], [put('c'), get('c'), del('a'), nest(nested), get('a')]))
@@ -82,7 +82,7 @@ describe('a transaction', () => {
     ])
   })
 
-  it('M1 M6 leaves no trace when refused, and no revision when it only reads', () => {
+  it('M1 M6 changes nothing when rejected, and creates no revision when it only reads', () => {
     const { store, run } = setUp()
     const lease: RequestOp = { type: 'put', request: { key: 'y', value: 1, lease: 8 } }
     expect(run(when([], [put('x'), lease]))).toBe('lease not found')
@@ -103,11 +103,11 @@ describe('a transaction', () => {
     ['no key', [get('')], 'key not provided'],
     ['too many', Array.from({ length: 129 }, (_, i) => put(`k${i}`)), 'too many operations'],
     ['just enough', Array.from({ length: 128 }, (_, i) => put(`k${i}`)), undefined],
-  ])('M6 form: %s', (_, success, error) => {
+  ])('M6 validation: %s', (_, success, error) => {
     expect(txnFormError(when([], success))).toBe(error)
   })
 
-  it('puts keep value or lease if told so', () => {
+  it('keeps the value or the lease with ignoreValue or ignoreLease', () => {
     const { store, run } = setUp()
     run(when([], [{ type: 'put', request: { key: 'b', ignoreValue: true, lease: 7 } }]))
     run(when([], [{ type: 'put', request: { key: 'b', value: 'new', ignoreLease: true } }]))

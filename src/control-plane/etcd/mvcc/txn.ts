@@ -15,22 +15,28 @@ import { rangeBound } from './key-index'
 import type { KvStore } from './store'
 import { sameValue } from './value'
 
-/** Operations of one branch, as etcd's `--max-txn-ops`. */
+/** The maximum number of operations in one branch of a transaction: etcd's `--max-txn-ops`. */
 const txnOpsMax = 128
 
-/** What a transaction must know of leases. */
+/** The part of the lessor that a transaction needs. */
 export interface LeaseBook {
   has(lease: number): boolean
 }
 
-/** Why a put is refused whatever the store holds. */
+/**
+ * Validates a put without reading the store, like etcd's `checkPutRequest`. Undefined if it is
+ * valid.
+ */
 export function putFormError(put: PutRequest): EtcdError | undefined {
   if (put.key === '') return 'key not provided'
   if (put.ignoreValue && put.value !== undefined) return 'value provided'
   return put.ignoreLease && put.lease ? 'lease provided' : undefined
 }
 
-/** Why a transaction is refused whatever the store holds: its form, its size, double writes. */
+/**
+ * Validates a transaction's size, operations and duplicate keys without reading the store, like
+ * etcd's `checkTxnRequest`. Undefined if it is valid.
+ */
 export function txnFormError(txn: TxnRequest): EtcdError | undefined {
   const { compare, success, failure } = txn
   if (Math.max(compare.length, success.length, failure.length) > txnOpsMax) {
@@ -57,12 +63,16 @@ interface Writes {
   readonly deletes: DeleteRangeRequest[]
 }
 
-/** No key may be put twice, nor put and deleted, in one branch with all that is nested in it. */
+/**
+ * Whether one branch, including its nested transactions, puts a key twice or both puts and deletes
+ * it.
+ */
 function hasDoubleWrite(ops: readonly RequestOp[]): boolean {
   if (ops.length < 2 && ops[0]?.type !== 'txn') return false
   return writesOf(ops) === undefined
 }
 
+/** Collects the puts and deletes of a branch. Undefined if they conflict. */
 function writesOf(ops: readonly RequestOp[]): Writes | undefined {
   const all: Writes = { puts: new Set(), deletes: [] }
   for (const op of ops) {
@@ -89,13 +99,13 @@ function writesOf(ops: readonly RequestOp[]): Writes | undefined {
   return all
 }
 
-/** Which branch of a transaction is done, and which of those nested in it. */
+/** The branch that a transaction takes, and the branches that its nested transactions take. */
 export interface TxnPath {
   readonly succeeded: boolean
   readonly nested: readonly TxnPath[]
 }
 
-/** The header as it stands after what was done so far. */
+/** Returns a response header that reflects the operations executed so far. */
 type HeaderSource = () => ResponseHeader
 
 export function deleteResponse(
@@ -106,7 +116,10 @@ export function deleteResponse(
   return { header, deleted: deleted.length, prevKvs: request.prevKv ? deleted : [] }
 }
 
-/** Does requests on a store. All of a request or nothing of it is done. */
+/**
+ * Executes requests against a store, each one atomically. The counterpart of etcd's
+ * `etcdserver/txn` package.
+ */
 export class TxnExecutor {
   readonly #store: KvStore
   readonly #leases: LeaseBook
@@ -116,13 +129,16 @@ export class TxnExecutor {
     this.#leases = leases
   }
 
-  /** Why the store refuses the put now. */
+  /** Checks a put against the store's current keys and leases. Undefined if it can be applied. */
   putError(put: PutRequest): EtcdError | undefined {
     if ((put.ignoreValue || put.ignoreLease) && !this.#store.get(put.key)) return 'key not found'
     return put.lease && !this.#leases.has(put.lease) ? 'lease not found' : undefined
   }
 
-  /** Returns the version before. To be followed by the store's `commit`. */
+  /**
+   * Applies a put and returns the key's previous version. The caller must then call the store's
+   * `commit`.
+   */
   put(put: PutRequest): KeyValue | undefined {
     const store = this.#store
     const before = put.ignoreValue || put.ignoreLease ? store.get(put.key) : undefined
@@ -135,7 +151,10 @@ export class TxnExecutor {
     return this.#store.deleteRange(request.key, request.rangeEnd)
   }
 
-  /** Chooses the branches, nested ones too, by the state before any of the operations. */
+  /**
+   * Evaluates the compares of a transaction and of its nested transactions, before any operation
+   * runs, to choose their branches.
+   */
   choose(txn: TxnRequest): TxnPath {
     const succeeded = txn.compare.every((compare) => this.#compareHolds(compare))
     const nested: TxnPath[] = []
@@ -145,7 +164,10 @@ export class TxnExecutor {
     return { succeeded, nested }
   }
 
-  /** Why the store refuses the chosen branches. */
+  /**
+   * Checks the operations in the chosen branches against the store. Undefined if all can be
+   * applied.
+   */
   txnError(txn: TxnRequest, path: TxnPath): EtcdError | undefined {
     let nested = 0
     for (const op of path.succeeded ? txn.success : txn.failure) {
@@ -161,8 +183,9 @@ export class TxnExecutor {
   }
 
   /**
-   * To be followed by the store's `commit`; `txnError` must have had no objection. Without `header` nobody wants
-   * the responses, so reads are left out.
+   * Executes the chosen branches. The caller must call `checkTxn` before and the store's `commit`
+   * after. If `header` is undefined, no response is needed, so reads are skipped and the result is
+   * undefined.
    */
   txn(txn: TxnRequest, path: TxnPath, header: HeaderSource | undefined): TxnResponse | undefined {
     const responses: ResponseOp[] = []

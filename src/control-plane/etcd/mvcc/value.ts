@@ -1,6 +1,6 @@
 import { hash32 } from '../../../sim/random'
 
-/** Equal content: the same primitives in the same places, whatever the order of a map's keys. */
+/** Compares two values deeply, ignoring the order of object keys. */
 export function sameValue(a: unknown, b: unknown): boolean {
   if (a === b) return true
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false
@@ -12,7 +12,7 @@ export function sameValue(a: unknown, b: unknown): boolean {
   return keys.every((key) => Object.hasOwn(theirs, key) && sameValue(mine[key], theirs[key]))
 }
 
-/** Folds a value's content into a hash; the order of a map's keys does not matter. */
+/** Mixes a value's content into a hash, ignoring the order of object keys. */
 export function hashValue(value: unknown, basis: number): number {
   if (typeof value === 'string') return hash32(value, basis ^ 1)
   if (typeof value !== 'object' || value === null) return hash32(String(value), basis ^ 2)

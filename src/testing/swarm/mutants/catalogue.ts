@@ -130,8 +130,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a restored store forgets the last revision',
     file: 'control-plane/etcd/mvcc/store.ts',
-    replace: 'this.#revision = picture.revision\n    this.#compactRevision',
-    by: 'this.#revision = picture.revision - 1\n    this.#compactRevision',
+    replace: 'this.#revision = snapshot.revision\n    this.#compactRevision',
+    by: 'this.#revision = snapshot.revision - 1\n    this.#compactRevision',
     suite: etcd,
     caught: /became|two histories|was lost|event of/,
   },
