@@ -27,15 +27,18 @@ export function* base64(process: Process): Task<number> {
   const input = yield* openInput(process, name)
   if (!input) return 1
   if (options.has('d')) return yield* decode(process, input, options.has('i'))
-  let rest = ''
+  let pending = ''
   let column = 0
-  for (let part = yield* input.read(); part !== ''; part = yield* input.read()) {
-    rest += part
-    const whole = rest.length - (rest.length % 3)
-    column = yield* wrap(process, encodeBase64(rest.slice(0, whole)), { column, width })
-    rest = rest.slice(whole)
+  for (let chunk = yield* input.read(); chunk !== ''; chunk = yield* input.read()) {
+    pending += chunk
+    const alignedLength = pending.length - (pending.length % 3)
+    column = yield* writeWrapped(process, encodeBase64(pending.slice(0, alignedLength)), {
+      column,
+      width,
+    })
+    pending = pending.slice(alignedLength)
   }
-  column = yield* wrap(process, encodeBase64(rest), { column, width })
+  column = yield* writeWrapped(process, encodeBase64(pending), { column, width })
   if (column > 0 && width > 0) yield* process.write('\n')
   return 0
 }
@@ -44,7 +47,7 @@ export function* base64(process: Process): Task<number> {
  * Writes `text` wrapped at `width` columns, starting at `column`. Returns the column where it ends.
  * A width of 0 disables wrapping.
  */
-function* wrap(
+function* writeWrapped(
   process: Process,
   text: string,
   { column, width }: { column: number; width: number },
@@ -55,38 +58,41 @@ function* wrap(
   }
   let lines = ''
   let at = 0
-  let filled = column
+  let currentColumn = column
   while (at < text.length) {
-    const more = text.slice(at, at + width - filled)
-    at += more.length
-    filled += more.length
-    lines += more
-    if (filled < width) break
+    const piece = text.slice(at, at + width - currentColumn)
+    at += piece.length
+    currentColumn += piece.length
+    lines += piece
+    if (currentColumn < width) break
     lines += '\n'
-    filled = 0
+    currentColumn = 0
   }
   yield* process.write(lines)
-  return filled
+  return currentColumn
 }
 
 function* decode(process: Process, input: Input, ignoresGarbage: boolean): Task<number> {
-  let rest = ''
-  for (let part = yield* input.read(); part !== ''; part = yield* input.read()) {
-    rest += part.replace(ignoresGarbage ? /[^A-Za-z0-9+/=]/g : /\n/g, '')
-    const whole = rest.length - (rest.length % 4)
-    const [good = ''] =
-      /^(?:[A-Za-z0-9+/]{4}|[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)*/.exec(rest.slice(0, whole)) ?? []
-    yield* process.write(decodeBase64(good))
-    if (good.length < whole) {
-      const [begun = ''] = /^[A-Za-z0-9+/]*/.exec(rest.slice(good.length, whole)) ?? []
-      yield* process.write(decodeBase64(begun))
+  let pending = ''
+  for (let chunk = yield* input.read(); chunk !== ''; chunk = yield* input.read()) {
+    pending += chunk.replace(ignoresGarbage ? /[^A-Za-z0-9+/=]/g : /\n/g, '')
+    const alignedLength = pending.length - (pending.length % 4)
+    const [valid = ''] =
+      /^(?:[A-Za-z0-9+/]{4}|[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)*/.exec(
+        pending.slice(0, alignedLength),
+      ) ?? []
+    yield* process.write(decodeBase64(valid))
+    if (valid.length < alignedLength) {
+      const [validPrefix = ''] =
+        /^[A-Za-z0-9+/]*/.exec(pending.slice(valid.length, alignedLength)) ?? []
+      yield* process.write(decodeBase64(validPrefix))
       yield* process.reportError('invalid input')
       return 1
     }
-    rest = rest.slice(whole)
+    pending = pending.slice(alignedLength)
   }
-  if (rest === '') return 0
-  yield* process.write(decodeBase64(rest))
+  if (pending === '') return 0
+  yield* process.write(decodeBase64(pending))
   yield* process.reportError(process.style === 'gnu' ? 'invalid input' : 'truncated input')
   return 1
 }

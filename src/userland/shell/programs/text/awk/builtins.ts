@@ -1,20 +1,20 @@
 // Helpers for awk's built-in string, math and random number functions.
 import type { Bytes } from '../../../../files/bytes'
 import { Expression, type Match } from '../../../../regex/expression'
-import { knownExpression } from './fields'
+import { cachedAwkRegex } from './fields'
 
 /**
  * Returns `value` as a regular expression. A string is compiled, as awk does for dynamic regexes.
  */
 export function patternOf(value: Expression | Bytes): Expression {
-  return value instanceof Expression ? value : knownExpression(value)
+  return value instanceof Expression ? value : cachedAwkRegex(value)
 }
 
 /**
  * Implements `sub`, `gsub` and `gensub`: returns the new string and the number of replacements. In
  * `replacement`, `&` is the match and `\&` is a literal ampersand.
  */
-export function replaceIn(
+export function replaceMatches(
   text: Bytes,
   pattern: Expression,
   replacement: Bytes,
@@ -30,27 +30,32 @@ export function replaceIn(
   while (from <= text.length) {
     const match = pattern.search(text, from)
     if (!match) break
-    const [begin, end] = match as unknown as readonly [number, number]
-    if (!(begin === end && begin === lastEnd)) {
+    const [start, end] = match as unknown as readonly [number, number]
+    if (!(start === end && start === lastEnd)) {
       seen++
       if (typeof which !== 'number' || seen === which) {
-        result += text.slice(copied, begin) + filled(replacement, text, match, hasGroups)
+        result += text.slice(copied, start) + expandReplacement(replacement, text, match, hasGroups)
         copied = end
         count++
         if (which !== 'all') break
       }
     }
     lastEnd = end
-    from = end > begin ? end : end + 1
+    from = end > start ? end : end + 1
   }
   return { text: result + text.slice(copied), count }
 }
 
-function filled(replacement: Bytes, text: Bytes, match: Match, hasGroups: boolean): Bytes {
+function expandReplacement(
+  replacement: Bytes,
+  text: Bytes,
+  match: Match,
+  hasGroups: boolean,
+): Bytes {
   if (!/[&\\]/.test(replacement)) return replacement
   const group = (number: number) => {
-    const begin = match[number * 2] ?? -1
-    return begin < 0 ? '' : text.slice(begin, match[number * 2 + 1])
+    const start = match[number * 2] ?? -1
+    return start < 0 ? '' : text.slice(start, match[number * 2 + 1])
   }
   return replacement.replace(/\\(\\|&|\d)|&/g, (all, escaped?: string) => {
     if (escaped === undefined) return group(0)
@@ -60,18 +65,21 @@ function filled(replacement: Bytes, text: Bytes, match: Match, hasGroups: boolea
 }
 
 /** awk's `substr`. Positions are 1-based and rounded, and a start below 1 is treated as 1. */
-export function partOf(text: Bytes, start: number, length: number): Bytes {
-  const begin = Math.max(1, round(start))
-  const end = length === Number.POSITIVE_INFINITY ? text.length + 1 : round(begin + round(length))
-  return text.slice(begin - 1, Math.max(0, end - 1))
+export function substr(text: Bytes, start: number, length: number): Bytes {
+  const first = Math.max(1, roundHalfToEven(start))
+  const end =
+    length === Number.POSITIVE_INFINITY
+      ? text.length + 1
+      : roundHalfToEven(first + roundHalfToEven(length))
+  return text.slice(first - 1, Math.max(0, end - 1))
 }
 
-function round(value: number): number {
-  const whole = Math.round(value)
-  return Math.abs(value % 1) === 0.5 && whole % 2 !== 0 ? whole - 1 : whole
+function roundHalfToEven(value: number): number {
+  const rounded = Math.round(value)
+  return Math.abs(value % 1) === 0.5 && rounded % 2 !== 0 ? rounded - 1 : rounded
 }
 
-const mathematics: { readonly [name: string]: (value: number) => number } = {
+const unaryFunctions: { readonly [name: string]: (value: number) => number } = {
   cos: Math.cos,
   exp: Math.exp,
   int: Math.trunc,
@@ -81,7 +89,7 @@ const mathematics: { readonly [name: string]: (value: number) => number } = {
   compl: (value) => 2 ** 53 - 1 - value,
 }
 
-const pairs: { readonly [name: string]: (a: number, b: number) => number } = {
+const binaryFunctions: { readonly [name: string]: (a: number, b: number) => number } = {
   atan2: Math.atan2,
   and: (a, b) => Number(BigInt(Math.trunc(a)) & BigInt(Math.trunc(b))),
   or: (a, b) => Number(BigInt(Math.trunc(a)) | BigInt(Math.trunc(b))),
@@ -91,9 +99,9 @@ const pairs: { readonly [name: string]: (a: number, b: number) => number } = {
 }
 
 /** Calls a math or bitwise builtin by name. Returns undefined if there is no such function. */
-export function calculate(name: string, values: readonly number[]): number | undefined {
+export function callNumericBuiltin(name: string, values: readonly number[]): number | undefined {
   const [first = 0, second = 0] = values
-  return mathematics[name]?.(first) ?? pairs[name]?.(first, second)
+  return unaryFunctions[name]?.(first) ?? binaryFunctions[name]?.(first, second)
 }
 
 const modulus = 2 ** 31 - 1
@@ -105,7 +113,7 @@ export class AwkRandom {
   #state = 1
   seed = 0
 
-  begin(seed: number): void {
+  reseed(seed: number): void {
     this.seed = seed
     this.#state = (Math.abs(Math.trunc(seed)) % (modulus - 1)) + 1
     // Discard the first few numbers, which are similar for similar seeds.

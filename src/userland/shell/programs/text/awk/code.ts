@@ -1,6 +1,6 @@
 // The bytecode that the awk compiler emits and the interpreter runs.
 import type { Expression } from '../../../../regex/expression'
-import type { Binary } from './syntax'
+import type { AwkBinaryOperator } from './syntax'
 import type { Scalar } from './value'
 
 /** Where a variable is stored: the index of a function parameter, or an index into the globals. */
@@ -37,7 +37,7 @@ export type Instruction =
       readonly do: 'store'
       readonly target: 'variable' | 'element' | 'field'
       readonly slot: Slot | undefined
-      readonly operator: Binary | undefined
+      readonly operator: AwkBinaryOperator | undefined
     }
   | {
       readonly do: 'step'
@@ -46,7 +46,7 @@ export type Instruction =
       readonly by: 1 | -1
       readonly isAfter: boolean
     }
-  | { readonly do: 'binary'; readonly operator: Binary }
+  | { readonly do: 'binary'; readonly operator: AwkBinaryOperator }
   | { readonly do: 'join' | 'truth' | 'not' | 'minus' | 'plus' | 'in' }
   | { readonly do: 'match'; readonly isNegated: boolean }
   | Jump
@@ -81,7 +81,7 @@ export interface CompiledRoutine {
  * A compiled awk program. `begin`, `main` and `end` are the instruction indexes at which the BEGIN,
  * per-record and END rules start.
  */
-export interface Code {
+export interface AwkBytecode {
   readonly instructions: readonly Instruction[]
   readonly begin: number
   readonly main: number

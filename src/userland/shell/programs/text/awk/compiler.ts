@@ -1,18 +1,18 @@
 import { textOf } from '../../../../files/bytes'
 import { Expression } from '../../../../regex/expression'
-import type { Code, CompiledRoutine, Instruction, Jump, Slot } from './code'
+import type { AwkBytecode, CompiledRoutine, Instruction, Jump, Slot } from './code'
 import {
-  BadProgram,
+  type AwkProgram,
+  AwkSyntaxError,
   type Expr,
-  type Program,
+  type LValue,
   type Routine,
   type Rule,
   type Statement,
-  type Target,
 } from './syntax'
 
 /** awk's special variables. They take the first global slots, in this order. */
-export const specialNames = [
+export const specialVariables = [
   'NF',
   'NR',
   'FNR',
@@ -42,7 +42,7 @@ interface Loop {
 const escapes = { n: '\n', t: '\t', r: '\r', f: '\f', v: '\v', a: '\x07', '/': '/', '"': '"' }
 
 /** Compiles a regular expression in awk's dialect: POSIX ERE plus C-style escapes. */
-export function expressionOf(source: string): Expression {
+export function compileAwkRegex(source: string): Expression {
   return new Expression(textOf(source), { kind: 'extended', isAwk: true, escapes })
 }
 
@@ -65,7 +65,7 @@ const argumentsMin: { readonly [name: string]: number } = {
 }
 
 /** Compiles an awk syntax tree to bytecode. */
-export class Compiler {
+export class AwkCompiler {
   readonly #instructions: Instruction[] = []
   readonly #globals = new Map<string, number>()
   readonly #routines = new Map<string, CompiledRoutine>()
@@ -74,22 +74,22 @@ export class Compiler {
    * parameter.
    */
   readonly #arrays = new Set<string>()
-  readonly #program: Program
+  readonly #program: AwkProgram
   readonly #lastLine: number
   #routine: Routine | undefined
   #loops: Loop[] = []
-  #ranges = 0
+  #rangeCount = 0
 
-  constructor(program: Program, lastLine: number) {
+  constructor(program: AwkProgram, lastLine: number) {
     this.#program = program
     this.#lastLine = lastLine
-    for (const name of specialNames) this.#slot(name)
+    for (const name of specialVariables) this.#slot(name)
     for (const { name, parameters } of program.routines) {
       this.#routines.set(name, { name, parameters, at: 0 })
     }
   }
 
-  compile(): Code {
+  compile(): AwkBytecode {
     const { rules, routines } = this.#program
     this.#findArrays()
     for (const routine of routines) {
@@ -97,43 +97,43 @@ export class Compiler {
       const compiled = this.#routines.get(routine.name) as CompiledRoutine
       compiled.at = this.#instructions.length
       this.#statement(routine.body)
-      this.#add({ do: 'push', value: undefined })
-      this.#add({ do: 'return' })
+      this.#emit({ do: 'push', value: undefined })
+      this.#emit({ do: 'return' })
     }
     this.#routine = undefined
-    const part = (isIn: (rule: Rule) => boolean) => {
+    const compileRules = (isSelected: (rule: Rule) => boolean) => {
       const at = this.#instructions.length
-      for (const rule of rules.filter(isIn)) this.#rule(rule)
-      this.#add({ do: 'end' })
+      for (const rule of rules.filter(isSelected)) this.#rule(rule)
+      this.#emit({ do: 'end' })
       return at
     }
-    const begin = part(({ pattern }) => pattern === 'BEGIN')
-    const main = part(({ pattern }) => typeof pattern !== 'string')
-    const end = part(({ pattern }) => pattern === 'END')
+    const begin = compileRules(({ pattern }) => pattern === 'BEGIN')
+    const main = compileRules(({ pattern }) => typeof pattern !== 'string')
+    const end = compileRules(({ pattern }) => pattern === 'END')
     const readsRecords = rules.some(({ pattern }) => pattern !== 'BEGIN')
     const instructions = this.#instructions
     return { instructions, begin, main, end, readsRecords, globals: this.#globals }
   }
 
-  #add<I extends Instruction>(instruction: I): I {
+  #emit<I extends Instruction>(instruction: I): I {
     this.#instructions.push(instruction)
     return instruction
   }
 
-  #jump(kind: Jump['do']): Jump {
-    return this.#add({ do: kind, to: 0 })
+  #emitJump(kind: Jump['do']): Jump {
+    return this.#emit({ do: kind, to: 0 })
   }
 
   /** Makes `jumps` target the next instruction to be emitted. */
-  #here(...jumps: readonly Jump[]): void {
+  #patchJumps(...jumps: readonly Jump[]): void {
     for (const jump of jumps) jump.to = this.#instructions.length
   }
 
   #slot(name: string): Slot {
     const local = this.#routine?.parameters.indexOf(name) ?? -1
     if (local >= 0) return { scope: 'local', number: local }
-    const known = this.#globals.get(name)
-    if (known !== undefined) return { scope: 'global', number: known }
+    const existing = this.#globals.get(name)
+    if (existing !== undefined) return { scope: 'global', number: existing }
     this.#globals.set(name, this.#globals.size)
     return { scope: 'global', number: this.#globals.size - 1 }
   }
@@ -150,16 +150,16 @@ export class Compiler {
       for (const routine of [...routines, undefined]) {
         this.#routine = routine
         const part = routine ? routine.body : rules
-        this.#mark(part)
+        this.#markArrays(part)
       }
     }
   }
 
   /** Walks a syntax subtree and records every variable that it uses as an array. */
-  #mark(part: unknown): void {
+  #markArrays(part: unknown): void {
     if (typeof part !== 'object' || part === null) return
     const node = part as Partial<Extract<Expr, { is: 'call' }>> & { readonly array?: string }
-    if (node.array !== undefined) this.#arrays.add(this.#scoped(node.array))
+    if (node.array !== undefined) this.#arrays.add(this.#scopedName(node.array))
     const { is, name, args } = node as { is?: string; name?: string; args?: readonly Expr[] }
     args?.forEach((arg, i) => {
       if (arg.is !== 'name') return
@@ -167,12 +167,12 @@ export class Compiler {
       const isArray = routine
         ? this.#arrays.has(`${routine.name}/${routine.parameters[i]}`)
         : is === 'builtin' && name === 'split' && i === 1
-      if (isArray) this.#arrays.add(this.#scoped(arg.name))
+      if (isArray) this.#arrays.add(this.#scopedName(arg.name))
     })
-    for (const inner of Object.values(part)) this.#mark(inner)
+    for (const inner of Object.values(part)) this.#markArrays(inner)
   }
 
-  #scoped(name: string): string {
+  #scopedName(name: string): string {
     const isLocal = this.#routine?.parameters.includes(name)
     return isLocal ? `${this.#routine?.name}/${name}` : name
   }
@@ -185,11 +185,11 @@ export class Compiler {
       if (last) this.#range(first, last, jumps)
       else {
         this.#expression(first)
-        jumps.push(this.#jump('go unless'))
+        jumps.push(this.#emitJump('go unless'))
       }
     }
     this.#statement(action ?? print)
-    this.#here(...jumps)
+    this.#patchJumps(...jumps)
   }
 
   /**
@@ -197,17 +197,17 @@ export class Compiler {
    * `jumps`.
    */
   #range(first: Expr, last: Expr, jumps: Jump[]): void {
-    const number = this.#ranges++
-    this.#add({ do: 'in range', number })
-    const isOpen = this.#jump('go if')
+    const number = this.#rangeCount++
+    this.#emit({ do: 'in range', number })
+    const isOpen = this.#emitJump('go if')
     this.#expression(first)
-    jumps.push(this.#jump('go unless'))
-    this.#add({ do: 'open range', number })
-    this.#here(isOpen)
+    jumps.push(this.#emitJump('go unless'))
+    this.#emit({ do: 'open range', number })
+    this.#patchJumps(isOpen)
     this.#expression(last)
-    const goesOn = this.#jump('go unless')
-    this.#add({ do: 'close range', number })
-    this.#here(goesOn)
+    const staysOpen = this.#emitJump('go unless')
+    this.#emit({ do: 'close range', number })
+    this.#patchJumps(staysOpen)
   }
 
   #statement(statement: Statement): void {
@@ -217,23 +217,23 @@ export class Compiler {
         break
       case 'expression':
         this.#expression(statement.expression)
-        this.#add({ do: 'drop' })
+        this.#emit({ do: 'drop' })
         break
       case 'print': {
         const { isFormatted, items, redirection } = statement
         for (const item of items) this.#expression(item)
         if (redirection) this.#expression(redirection.target)
-        this.#add({ do: 'print', isFormatted, count: items.length, to: redirection?.to })
+        this.#emit({ do: 'print', isFormatted, count: items.length, to: redirection?.to })
         break
       }
       case 'if': {
         this.#expression(statement.test)
-        const no = this.#jump('go unless')
+        const no = this.#emitJump('go unless')
         this.#statement(statement.yes)
-        const end = statement.no ? this.#jump('go') : undefined
-        this.#here(no)
+        const end = statement.no ? this.#emitJump('go') : undefined
+        this.#patchJumps(no)
         if (statement.no) this.#statement(statement.no)
-        if (end) this.#here(end)
+        if (end) this.#patchJumps(end)
         break
       }
       case 'while':
@@ -242,36 +242,37 @@ export class Compiler {
         this.#loop(statement)
         break
       case 'each':
-        this.#each(statement)
+        this.#forIn(statement)
         break
       case 'delete':
-        this.#add({ do: 'array', slot: this.#slot(statement.array) })
+        this.#emit({ do: 'array', slot: this.#slot(statement.array) })
         if (statement.keys) this.#keys(statement.keys)
-        this.#add({ do: 'delete', isWhole: !statement.keys })
+        this.#emit({ do: 'delete', isWhole: !statement.keys })
         break
       case 'exit':
       case 'return':
         if (statement.is === 'return' && !this.#routine) {
-          throw new BadProgram('return outside function body', this.#lastLine)
+          throw new AwkSyntaxError('return outside function body', this.#lastLine)
         }
         if (statement.value) this.#expression(statement.value)
-        else this.#add({ do: 'push', value: undefined })
-        this.#add({ do: statement.is })
+        else this.#emit({ do: 'push', value: undefined })
+        this.#emit({ do: statement.is })
         break
       case 'break':
       case 'continue': {
         const loop = this.#loops.at(-1)
-        const jump = this.#jump('go')
-        if (!loop) throw new BadProgram(`${statement.is} statement outside of loop`, this.#lastLine)
+        const jump = this.#emitJump('go')
+        if (!loop)
+          throw new AwkSyntaxError(`${statement.is} statement outside of loop`, this.#lastLine)
         ;(statement.is === 'break' ? loop.breaks : loop.continues).push(jump)
         break
       }
       default:
-        this.#add({ do: statement.is })
+        this.#emit({ do: statement.is })
     }
   }
 
-  #inLoop(body: Statement): Loop {
+  #loopBody(body: Statement): Loop {
     const loop: Loop = { breaks: [], continues: [] }
     this.#loops.push(loop)
     this.#statement(body)
@@ -282,53 +283,53 @@ export class Compiler {
   #loop(statement: Extract<Statement, { is: 'while' | 'do' | 'for' }>): void {
     const isFor = statement.is === 'for'
     if (isFor && statement.first) this.#statement(statement.first)
-    const begin = this.#instructions.length
+    const start = this.#instructions.length
     const isDo = statement.is === 'do'
     let exit: Jump | undefined
     if (!isDo && statement.test) {
       this.#expression(statement.test)
-      exit = this.#jump('go unless')
+      exit = this.#emitJump('go unless')
     }
-    const loop = this.#inLoop(statement.body)
-    this.#here(...loop.continues)
+    const loop = this.#loopBody(statement.body)
+    this.#patchJumps(...loop.continues)
     if (isFor && statement.after) this.#statement(statement.after)
     if (isDo) this.#expression(statement.test)
-    this.#jump(isDo ? 'go if' : 'go').to = begin
-    if (exit) this.#here(exit)
-    this.#here(...loop.breaks)
+    this.#emitJump(isDo ? 'go if' : 'go').to = start
+    if (exit) this.#patchJumps(exit)
+    this.#patchJumps(...loop.breaks)
   }
 
-  #each({ name, array, body }: Extract<Statement, { is: 'each' }>): void {
-    this.#add({ do: 'array', slot: this.#slot(array) })
-    this.#add({ do: 'walk' })
-    const begin = this.#instructions.length
-    const exit = this.#jump('each')
+  #forIn({ name, array, body }: Extract<Statement, { is: 'each' }>): void {
+    this.#emit({ do: 'array', slot: this.#slot(array) })
+    this.#emit({ do: 'walk' })
+    const start = this.#instructions.length
+    const exit = this.#emitJump('each')
     this.#store({ is: 'name', name })
-    this.#add({ do: 'drop' })
-    const loop = this.#inLoop(body)
-    this.#here(...loop.continues)
-    this.#jump('go').to = begin
-    this.#here(exit, ...loop.breaks)
+    this.#emit({ do: 'drop' })
+    const loop = this.#loopBody(body)
+    this.#patchJumps(...loop.continues)
+    this.#emitJump('go').to = start
+    this.#patchJumps(exit, ...loop.breaks)
     // Pop the loop's key iterator.
-    this.#add({ do: 'drop' })
+    this.#emit({ do: 'drop' })
   }
 
   #keys(keys: readonly Expr[]): void {
     for (const key of keys) this.#expression(key)
-    this.#add({ do: 'keys', count: keys.length })
+    this.#emit({ do: 'keys', count: keys.length })
   }
 
   /**
    * Pushes the operands that identify an lvalue: a field's index, or an element's array and key.
    */
-  #place(target: Target): void {
+  #pushLValueOperands(target: LValue): void {
     if (target.is === 'field') this.#expression(target.index)
     if (target.is !== 'element') return
-    this.#add({ do: 'array', slot: this.#slot(target.array) })
+    this.#emit({ do: 'array', slot: this.#slot(target.array) })
     this.#keys(target.keys)
   }
 
-  #targetOf(target: Target) {
+  #targetOf(target: LValue) {
     const isVariable = target.is === 'name'
     return {
       target: isVariable ? ('variable' as const) : target.is,
@@ -336,55 +337,55 @@ export class Compiler {
     }
   }
 
-  #store(target: Target): void {
-    this.#add({ do: 'store', ...this.#targetOf(target), operator: undefined })
+  #store(target: LValue): void {
+    this.#emit({ do: 'store', ...this.#targetOf(target), operator: undefined })
   }
 
   #expression(expression: Expr): void {
     switch (expression.is) {
       case 'number':
       case 'string':
-        this.#add({ do: 'push', value: expression.value })
+        this.#emit({ do: 'push', value: expression.value })
         break
       case 'regex':
         // A bare `/regex/` means `$0 ~ /regex/`.
-        this.#add({ do: 'push', value: 0 })
-        this.#add({ do: 'load field' })
-        this.#add({ do: 'push', value: expressionOf(expression.source) })
-        this.#add({ do: 'match', isNegated: false })
+        this.#emit({ do: 'push', value: 0 })
+        this.#emit({ do: 'load field' })
+        this.#emit({ do: 'push', value: compileAwkRegex(expression.source) })
+        this.#emit({ do: 'match', isNegated: false })
         break
       case 'name':
-        this.#add({ do: 'load', slot: this.#slot(expression.name) })
+        this.#emit({ do: 'load', slot: this.#slot(expression.name) })
         break
       case 'element':
       case 'field':
-        this.#place(expression)
-        this.#add({ do: expression.is === 'field' ? 'load field' : 'load element' })
+        this.#pushLValueOperands(expression)
+        this.#emit({ do: expression.is === 'field' ? 'load field' : 'load element' })
         break
       case 'assign': {
         const { target, operator, value } = expression
-        this.#place(target)
+        this.#pushLValueOperands(target)
         this.#expression(value)
-        this.#add({ do: 'store', ...this.#targetOf(target), operator })
+        this.#emit({ do: 'store', ...this.#targetOf(target), operator })
         break
       }
       case 'step': {
         const { target, by, isAfter } = expression
-        this.#place(target)
-        this.#add({ do: 'step', ...this.#targetOf(target), by, isAfter })
+        this.#pushLValueOperands(target)
+        this.#emit({ do: 'step', ...this.#targetOf(target), by, isAfter })
         break
       }
       case 'binary':
       case 'join':
         this.#expression(expression.left)
         this.#expression(expression.right)
-        if (expression.is === 'join') this.#add({ do: 'join' })
-        else this.#add({ do: 'binary', operator: expression.operator })
+        if (expression.is === 'join') this.#emit({ do: 'join' })
+        else this.#emit({ do: 'binary', operator: expression.operator })
         break
       case 'match':
         this.#expression(expression.left)
         this.#pattern(expression.right)
-        this.#add({ do: 'match', isNegated: expression.isNegated })
+        this.#emit({ do: 'match', isNegated: expression.isNegated })
         break
       case 'logic':
         this.#logic(expression)
@@ -392,23 +393,23 @@ export class Compiler {
       case 'unary': {
         this.#expression(expression.operand)
         const kinds = { '!': 'not', '-': 'minus', '+': 'plus' } as const
-        this.#add({ do: kinds[expression.operator] })
+        this.#emit({ do: kinds[expression.operator] })
         break
       }
       case 'choice': {
         this.#expression(expression.test)
-        const no = this.#jump('go unless')
+        const no = this.#emitJump('go unless')
         this.#expression(expression.yes)
-        const end = this.#jump('go')
-        this.#here(no)
+        const end = this.#emitJump('go')
+        this.#patchJumps(no)
         this.#expression(expression.no)
-        this.#here(end)
+        this.#patchJumps(end)
         break
       }
       case 'in':
-        this.#add({ do: 'array', slot: this.#slot(expression.array) })
+        this.#emit({ do: 'array', slot: this.#slot(expression.array) })
         this.#keys(expression.keys)
-        this.#add({ do: 'in' })
+        this.#emit({ do: 'in' })
         break
       case 'call':
         this.#call(expression)
@@ -420,7 +421,7 @@ export class Compiler {
         this.#getline(expression)
         break
       case 'group':
-        throw new BadProgram('syntax error at or near )', this.#lastLine)
+        throw new AwkSyntaxError('syntax error at or near )', this.#lastLine)
     }
   }
 
@@ -430,85 +431,85 @@ export class Compiler {
    */
   #pattern(expression: Expr): void {
     if (expression.is === 'regex') {
-      this.#add({ do: 'push', value: expressionOf(expression.source) })
+      this.#emit({ do: 'push', value: compileAwkRegex(expression.source) })
     } else this.#expression(expression)
   }
 
   #logic({ operator, left, right }: Extract<Expr, { is: 'logic' }>): void {
     this.#expression(left)
-    this.#add({ do: 'truth' })
-    this.#add({ do: 'twin' })
-    const end = this.#jump(operator === '&&' ? 'go unless' : 'go if')
-    this.#add({ do: 'drop' })
+    this.#emit({ do: 'truth' })
+    this.#emit({ do: 'twin' })
+    const end = this.#emitJump(operator === '&&' ? 'go unless' : 'go if')
+    this.#emit({ do: 'drop' })
     this.#expression(right)
-    this.#add({ do: 'truth' })
-    this.#here(end)
+    this.#emit({ do: 'truth' })
+    this.#patchJumps(end)
   }
 
   #call({ name, args }: Extract<Expr, { is: 'call' }>): void {
     const routine = this.#routines.get(name)
     if (!routine) {
-      const fault = `function ${name} never defined`
-      throw new BadProgram(fault, this.#lastLine + 1, 'Call to undefined function')
+      const message = `function ${name} never defined`
+      throw new AwkSyntaxError(message, this.#lastLine + 1, 'Call to undefined function')
     }
     args.forEach((arg, i) => {
       const isArray = this.#arrays.has(`${name}/${routine.parameters[i]}`)
       if (arg.is !== 'name') this.#expression(arg)
       else {
-        const isKnown = isArray || this.#arrays.has(this.#scoped(arg.name))
-        this.#add({ do: isKnown ? 'array' : 'load', slot: this.#slot(arg.name) })
+        const passesArray = isArray || this.#arrays.has(this.#scopedName(arg.name))
+        this.#emit({ do: passesArray ? 'array' : 'load', slot: this.#slot(arg.name) })
       }
     })
-    this.#add({ do: 'call', routine, count: args.length })
+    this.#emit({ do: 'call', routine, count: args.length })
   }
 
   #builtin({ name, args }: Extract<Expr, { is: 'builtin' }>): void {
     if (args.length < (argumentsMin[name] ?? 0)) {
-      throw new BadProgram(`wrong number of arguments in call to ${name}`, this.#lastLine)
+      throw new AwkSyntaxError(`wrong number of arguments in call to ${name}`, this.#lastLine)
     }
     const isReplacing = name === 'sub' || name === 'gsub'
     const target = args[2] ?? { is: 'field', index: { is: 'number', value: 0 } }
     const isStored =
       isReplacing && (target.is === 'name' || target.is === 'element' || target.is === 'field')
-    if (isStored) this.#place(target as Target)
+    if (isStored) this.#pushLValueOperands(target as LValue)
     const takesPattern = /^(?:match|split|g?sub|gensub)$/.test(name)
-    const all = isReplacing ? [...args.slice(0, 2), target] : args
-    all.forEach((arg, i) => {
+    const operands = isReplacing ? [...args.slice(0, 2), target] : args
+    operands.forEach((arg, i) => {
       const isArray = arrayArguments[name] === i && arg.is === 'name'
-      if (isArray && this.#arrays.has(this.#scoped(arg.name))) {
-        this.#add({ do: 'array', slot: this.#slot(arg.name) })
+      if (isArray && this.#arrays.has(this.#scopedName(arg.name))) {
+        this.#emit({ do: 'array', slot: this.#slot(arg.name) })
       } else if (takesPattern) this.#pattern(arg)
       else this.#expression(arg)
     })
-    this.#add({ do: 'builtin', name, count: all.length })
+    this.#emit({ do: 'builtin', name, count: operands.length })
     if (!isReplacing) return
     if (isStored) {
-      const place = target as Target
-      const none = this.#jump('go unless read')
-      this.#add({ do: 'read' })
-      this.#store(place)
-      this.#add({ do: 'drop' })
-      const end = this.#jump('go')
-      this.#here(none)
+      const lvalue = target as LValue
+      const skipStore = this.#emitJump('go unless read')
+      this.#emit({ do: 'read' })
+      this.#store(lvalue)
+      this.#emit({ do: 'drop' })
+      const end = this.#emitJump('go')
+      this.#patchJumps(skipStore)
       // Nothing was replaced: pop the lvalue's operands, which were pushed for the store.
-      const left = { name: 0, field: 1, element: 2 }[place.is]
-      for (let i = 0; i < left; i++) this.#add({ do: 'drop' })
-      this.#here(end)
+      const operandCount = { name: 0, field: 1, element: 2 }[lvalue.is]
+      for (let i = 0; i < operandCount; i++) this.#emit({ do: 'drop' })
+      this.#patchJumps(end)
     }
-    this.#add({ do: 'status' })
+    this.#emit({ do: 'status' })
   }
 
   #getline({ from, source, target }: Extract<Expr, { is: 'getline' }>): void {
     if (source) this.#expression(source)
-    this.#add({ do: 'getline', from, isKept: target !== undefined })
+    this.#emit({ do: 'getline', from, isKept: target !== undefined })
     if (target) {
-      const none = this.#jump('go unless read')
-      this.#place(target)
-      this.#add({ do: 'read' })
+      const skipStore = this.#emitJump('go unless read')
+      this.#pushLValueOperands(target)
+      this.#emit({ do: 'read' })
       this.#store(target)
-      this.#add({ do: 'drop' })
-      this.#here(none)
+      this.#emit({ do: 'drop' })
+      this.#patchJumps(skipStore)
     }
-    this.#add({ do: 'status' })
+    this.#emit({ do: 'status' })
   }
 }

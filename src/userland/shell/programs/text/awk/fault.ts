@@ -1,12 +1,14 @@
 /** A fatal error while an awk program runs. `message` is in mawk's wording. */
-export class AwkFault extends Error {
-  readonly busybox: string
+export class AwkRuntimeError extends Error {
+  readonly busyboxMessage: string
 
   /**
    * `busyboxMessage` is busybox's wording without the line prefix. The prefix always names line 1.
    */
-  constructor(message: string, busybox = message) {
+  constructor(message: string, busyboxMessage = message) {
     super(message)
-    this.busybox = /^can't open/.test(busybox) ? busybox : `cmd. line:1: ${busybox}`
+    this.busyboxMessage = /^can't open/.test(busyboxMessage)
+      ? busyboxMessage
+      : `cmd. line:1: ${busyboxMessage}`
   }
 }

@@ -1,8 +1,8 @@
 import type { Bytes } from '../../../../files/bytes'
 import type { Expression } from '../../../../regex/expression'
-import { expressionOf } from './compiler'
-import { AwkFault } from './fault'
-import { Given, type Scalar, textOfValue } from './value'
+import { compileAwkRegex } from './compiler'
+import { AwkRuntimeError } from './fault'
+import { type Scalar, StrNum, scalarToString } from './value'
 
 /**
  * Caches compiled regular expressions by their source, up to `expressionCacheMax`. awk needs a
@@ -12,11 +12,11 @@ import { Given, type Scalar, textOfValue } from './value'
 const expressionCache = new Map<string, Expression>()
 const expressionCacheMax = 256
 
-export function knownExpression(source: string): Expression {
-  const known = expressionCache.get(source)
-  if (known) return known
+export function cachedAwkRegex(source: string): Expression {
+  const cached = expressionCache.get(source)
+  if (cached) return cached
   if (expressionCache.size >= expressionCacheMax) expressionCache.clear()
-  const expression = expressionOf(source)
+  const expression = compileAwkRegex(source)
   expressionCache.set(source, expression)
   return expression
 }
@@ -26,7 +26,11 @@ export function knownExpression(source: string): Expression {
  * splits into characters, another single character matches itself, and anything else is a regex. In
  * paragraph mode, newlines also separate fields.
  */
-export function splitBy(text: Bytes, separator: string | Expression, isParagraph = false): Bytes[] {
+export function splitFields(
+  text: Bytes,
+  separator: string | Expression,
+  isParagraph = false,
+): Bytes[] {
   if (text === '') return []
   if (separator === ' ') return text.match(/[^ \t\n]+/g) ?? []
   if (separator === '') return text.match(/[\xc2-\xf4][\x80-\xbf]+|[\s\S]/g) ?? []
@@ -34,19 +38,19 @@ export function splitBy(text: Bytes, separator: string | Expression, isParagraph
     if (!isParagraph) return text.split(separator)
     return text.split('\n').flatMap((line) => line.split(separator))
   }
-  const expression = typeof separator === 'string' ? knownExpression(separator) : separator
+  const expression = typeof separator === 'string' ? cachedAwkRegex(separator) : separator
   const parts: Bytes[] = []
   let from = 0
   let at = 0
   while (at < text.length) {
     const found = expression.search(text, at)
     if (!found) break
-    const [begin, end] = found as unknown as readonly [number, number]
-    if (end === begin) {
+    const [start, end] = found as unknown as readonly [number, number]
+    if (end === start) {
       at = end + 1
       continue
     }
-    parts.push(text.slice(from, begin))
+    parts.push(text.slice(from, start))
     from = end
     at = end
   }
@@ -68,7 +72,7 @@ interface Separators {
 const fieldsMax = 1 << 20
 
 /** The current record, `$0`, and its fields. A change to either side updates the other lazily. */
-export class Fields {
+export class RecordFields {
   readonly #separators: () => Separators
   #text: Bytes = ''
   #parts: Scalar[] = []
@@ -76,7 +80,7 @@ export class Fields {
    * Which side is out of date: the record (`text`) or its fields (`parts`). Undefined if neither
    * is.
    */
-  #isBehind: 'text' | 'parts' | undefined
+  #stale: 'text' | 'parts' | undefined
 
   constructor(separators: () => Separators) {
     this.#separators = separators
@@ -84,7 +88,7 @@ export class Fields {
 
   set(text: Bytes): void {
     this.#text = text
-    this.#isBehind = 'parts'
+    this.#stale = 'parts'
   }
 
   get count(): number {
@@ -98,7 +102,7 @@ export class Fields {
     const length = Math.min(Math.max(0, Math.trunc(count)), fieldsMax)
     while (this.#parts.length < length) this.#parts.push('')
     this.#parts.length = length
-    this.#isBehind = 'text'
+    this.#stale = 'text'
   }
 
   get(index: number): Scalar {
@@ -106,29 +110,29 @@ export class Fields {
       this.#split()
       return this.#parts[index - 1]
     }
-    if (this.#isBehind === 'text') {
+    if (this.#stale === 'text') {
       const { output, format } = this.#separators()
-      this.#text = this.#parts.map((part) => textOfValue(part, format)).join(output)
-      this.#isBehind = undefined
+      this.#text = this.#parts.map((part) => scalarToString(part, format)).join(output)
+      this.#stale = undefined
     }
-    return new Given(this.#text)
+    return new StrNum(this.#text)
   }
 
   put(index: number, value: Scalar): void {
     if (index === 0) {
-      this.set(textOfValue(value, this.#separators().format))
+      this.set(scalarToString(value, this.#separators().format))
       return
     }
-    if (index > fieldsMax) throw new AwkFault('field index is too large')
+    if (index > fieldsMax) throw new AwkRuntimeError('field index is too large')
     if (this.count < index) this.count = index
     this.#parts[index - 1] = value
-    this.#isBehind = 'text'
+    this.#stale = 'text'
   }
 
   #split(): void {
-    if (this.#isBehind !== 'parts') return
+    if (this.#stale !== 'parts') return
     const { input, isParagraph } = this.#separators()
-    this.#parts = splitBy(this.#text, input, isParagraph).map((part) => new Given(part))
-    this.#isBehind = undefined
+    this.#parts = splitFields(this.#text, input, isParagraph).map((part) => new StrNum(part))
+    this.#stale = undefined
   }
 }

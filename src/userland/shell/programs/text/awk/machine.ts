@@ -6,67 +6,79 @@ import { formatDate } from '../../../dates'
 import type { Process } from '../../../process'
 import { runInShell } from '../children'
 import type { Memory } from '../memory'
-import { AwkRandom, calculate, partOf, patternOf, replaceIn } from './builtins'
-import type { Code, CompiledRoutine, Instruction, Slot } from './code'
-import { AwkFault } from './fault'
-import { splitBy } from './fields'
+import { AwkRandom, callNumericBuiltin, patternOf, replaceMatches, substr } from './builtins'
+import type { AwkBytecode, CompiledRoutine, Instruction, Slot } from './code'
+import { AwkRuntimeError } from './fault'
+import { splitFields } from './fields'
 import { MainInput } from './main-input'
-import { printed } from './printf'
+import { awkSprintf } from './printf'
 import { AwkStreams } from './streams'
-import type { Binary } from './syntax'
-import { type AwkArray, compare, Given, isTrue, numberOf, type Scalar, textOfValue } from './value'
-import type { Variables } from './variables'
+import type { AwkBinaryOperator } from './syntax'
+import {
+  type AwkArray,
+  compareScalars,
+  isTrue,
+  numberOf,
+  type Scalar,
+  StrNum,
+  scalarToString,
+} from './value'
+import type { AwkVariables } from './variables'
 
 /** The state of a `for (key in array)` loop: a snapshot of the keys and the next index. */
-interface Walk {
+interface KeyIterator {
   readonly keys: readonly string[]
   at: number
 }
 
-type Held = Scalar | AwkArray | Expression | Walk
+type StackValue = Scalar | AwkArray | Expression | KeyIterator
 
 interface Frame {
-  readonly locals: Held[]
-  readonly back: number
+  readonly locals: StackValue[]
+  readonly returnAddress: number
 }
 
 const depthMax = 10_000
-const textMax = 1 << 28
+const stringLengthMax = 1 << 28
 /** The number of awk instructions that cost one CPU step. */
-const instructionsOfStep = 2
+const instructionsPerStep = 2
 /** The interpreter charges CPU time after this many instructions. */
 const instructionsMax = 4_096
 
 /** Runs the bytecode of an awk program. */
-export class Machine {
+export class AwkInterpreter {
   readonly #process: Process
   readonly #memory: Memory
-  readonly #code: Code
-  readonly #variables: Variables
+  readonly #code: AwkBytecode
+  readonly #variables: AwkVariables
   readonly #input: MainInput
   readonly #streams: AwkStreams
   readonly #random = new AwkRandom()
   readonly #openRanges = new Set<number>()
-  #stack: Held[] = []
+  #stack: StackValue[] = []
   #frames: Frame[] = []
   /**
    * The string that the last `getline`, `sub` or `gsub` produced. `#status` is that call's return
    * value.
    */
-  #made: Scalar
+  #producedString: Scalar
   #status = 0
-  #grown = 0
+  #unchargedBytes = 0
   /** Instructions run since CPU time was last charged. Work on a long string counts as many. */
-  #worked = 0
+  #unchargedInstructions = 0
   /** awk's exit code. Undefined until the program runs `exit`. */
   exitCode: number | undefined
 
-  constructor(process: Process, code: Code, on: { variables: Variables; memory: Memory }) {
+  constructor(
+    process: Process,
+    code: AwkBytecode,
+    deps: { variables: AwkVariables; memory: Memory },
+  ) {
     this.#process = process
     this.#code = code
-    this.#memory = on.memory
-    this.#variables = on.variables
-    this.#input = new MainInput(process, on.variables)
+    this.#memory = deps.memory
+    this.#variables = deps.variables
+    this.#input = new MainInput(process, deps.variables)
     this.#streams = new AwkStreams(process)
   }
 
@@ -77,18 +89,18 @@ export class Machine {
 
   *run(): Task<void> {
     const { begin, main, end, readsRecords } = this.#code
-    yield* this.#part(begin)
+    yield* this.#execute(begin)
     while (readsRecords && this.exitCode === undefined) {
       const record = yield* this.#input.next()
       if (record === undefined) break
       this.#variables.fields.set(record)
-      yield* this.#part(main)
+      yield* this.#execute(main)
     }
-    yield* this.#part(end)
+    yield* this.#execute(end)
     yield* this.#streams.closeAll()
   }
 
-  #pop(): Held {
+  #pop(): StackValue {
     return this.#stack.pop()
   }
 
@@ -96,19 +108,19 @@ export class Machine {
     return this.#textOf(this.#stack.pop())
   }
 
-  #textOf(value: Held): Bytes {
+  #textOf(value: StackValue): Bytes {
     // An array that is used as a string converts to the empty string.
     if (value instanceof Map) return ''
     return typeof value === 'string'
       ? value
-      : textOfValue(value as Scalar, this.#variables.text('CONVFMT'))
+      : scalarToString(value as Scalar, this.#variables.text('CONVFMT'))
   }
 
   #popNumber(): number {
     return numberOf(this.#stack.pop() as Scalar)
   }
 
-  #load({ scope, number }: Slot): Held {
+  #load({ scope, number }: Slot): StackValue {
     if (scope === 'local') return this.#frames.at(-1)?.locals[number]
     return this.#variables.load(number)
   }
@@ -120,8 +132,8 @@ export class Machine {
   }
 
   #array(slot: Slot): AwkArray {
-    const held = this.#load(slot)
-    if (held instanceof Map) return held
+    const current = this.#load(slot)
+    if (current instanceof Map) return current
     const array: AwkArray = new Map()
     this.#set(slot, array)
     return array
@@ -130,44 +142,45 @@ export class Machine {
   /**
    * Runs instructions from index `start` until the end of the rules, `next`, `nextfile` or `exit`.
    */
-  *#part(begin: number): Task<void> {
+  *#execute(start: number): Task<void> {
     this.#stack = []
     this.#frames = []
     const { instructions } = this.#code
-    let at = begin
+    let pc = start
     for (;;) {
-      if (++this.#worked >= instructionsMax) {
-        const rest = this.#process.busy(this.#worked / instructionsOfStep)
-        this.#worked = 0
-        if (rest) yield* wait(rest)
+      if (++this.#unchargedInstructions >= instructionsMax) {
+        const pause = this.#process.busy(this.#unchargedInstructions / instructionsPerStep)
+        this.#unchargedInstructions = 0
+        if (pause) yield* wait(pause)
       }
-      if (this.#grown > grownMax || this.#grown < -grownMax) yield* this.#tellMemory()
-      const instruction = instructions[at++] as Instruction
+      if (this.#unchargedBytes > unchargedBytesMax || this.#unchargedBytes < -unchargedBytesMax)
+        yield* this.#chargeMemory()
+      const instruction = instructions[pc++] as Instruction
       switch (instruction.do) {
         case 'go':
-          at = instruction.to
+          pc = instruction.to
           break
         case 'go if':
-          if (isTrue(this.#pop() as Scalar)) at = instruction.to
+          if (isTrue(this.#pop() as Scalar)) pc = instruction.to
           break
         case 'go unless':
-          if (!isTrue(this.#pop() as Scalar)) at = instruction.to
+          if (!isTrue(this.#pop() as Scalar)) pc = instruction.to
           break
         case 'go unless read':
-          if (this.#status <= 0) at = instruction.to
+          if (this.#status <= 0) pc = instruction.to
           break
         case 'each': {
-          const walk = this.#stack.at(-1) as Walk
-          if (walk.at >= walk.keys.length) at = instruction.to
-          else this.#stack.push(new Given(walk.keys[walk.at++] as string))
+          const iterator = this.#stack.at(-1) as KeyIterator
+          if (iterator.at >= iterator.keys.length) pc = instruction.to
+          else this.#stack.push(new StrNum(iterator.keys[iterator.at++] as string))
           break
         }
         case 'call':
-          this.#call(instruction.routine, instruction.count, at)
-          at = instruction.routine.at
+          this.#call(instruction.routine, instruction.count, pc)
+          pc = instruction.routine.at
           break
         case 'return':
-          at = this.#frames.pop()?.back ?? at
+          pc = this.#frames.pop()?.returnAddress ?? pc
           break
         case 'getline':
           yield* this.#getline(instruction)
@@ -191,28 +204,28 @@ export class Machine {
         case 'end':
           return
         default:
-          this.#step(instruction)
+          this.#executeSimple(instruction)
       }
     }
   }
 
-  *#tellMemory(): Task<void> {
-    const grown = this.#grown
-    this.#grown = 0
-    yield* this.#memory.hold(grown)
+  *#chargeMemory(): Task<void> {
+    const bytes = this.#unchargedBytes
+    this.#unchargedBytes = 0
+    yield* this.#memory.hold(bytes)
   }
 
-  #call({ name, parameters }: CompiledRoutine, count: number, back: number): void {
+  #call({ name, parameters }: CompiledRoutine, count: number, returnAddress: number): void {
     if (this.#frames.length >= depthMax) {
-      throw new AwkFault(`function call nesting too deep for ${name}`, 'out of memory')
+      throw new AwkRuntimeError(`function call nesting too deep for ${name}`, 'out of memory')
     }
-    const given = count > 0 ? this.#stack.splice(-count) : []
-    const locals = parameters.map((_, i) => given[i])
-    this.#frames.push({ locals, back })
+    const args = count > 0 ? this.#stack.splice(-count) : []
+    const locals = parameters.map((_, i) => args[i])
+    this.#frames.push({ locals, returnAddress })
   }
 
   /** Runs an instruction that neither blocks nor jumps. */
-  #step(instruction: Instruction): void {
+  #executeSimple(instruction: Instruction): void {
     const stack = this.#stack
     switch (instruction.do) {
       case 'push':
@@ -227,7 +240,7 @@ export class Machine {
       case 'load field': {
         const index = this.#popNumber()
         if (index < 0)
-          throw new AwkFault(`negative field index $${index}`, 'Access to negative field')
+          throw new AwkRuntimeError(`negative field index $${index}`, 'Access to negative field')
         stack.push(this.#variables.fields.get(Math.trunc(index)))
         break
       }
@@ -235,7 +248,7 @@ export class Machine {
         const key = this.#popText()
         const array = this.#pop() as AwkArray
         // In awk, referencing an array element creates it.
-        if (!array.has(key)) this.#put(array, key, undefined)
+        if (!array.has(key)) this.#setElement(array, key, undefined)
         stack.push(array.get(key))
         break
       }
@@ -256,17 +269,17 @@ export class Machine {
       case 'join': {
         const right = this.#popText()
         const text = this.#popText() + right
-        if (text.length > textMax) throw new AwkFault('out of memory')
+        if (text.length > stringLengthMax) throw new AwkRuntimeError('out of memory')
         // Charge memory for a long result before it is stored, to catch a string that keeps
         // doubling.
-        if (text.length > grownMax) this.#grown += text.length / 64
+        if (text.length > unchargedBytesMax) this.#unchargedBytes += text.length / 64
         stack.push(text)
         break
       }
       case 'match': {
         const pattern = patternOf(this.#popPattern())
         const text = this.#popText()
-        this.#worked += text.length >> bytesOfInstruction
+        this.#unchargedInstructions += text.length >> bytesPerInstructionLog2
         stack.push(pattern.test(text) === instruction.isNegated ? 0 : 1)
         break
       }
@@ -304,7 +317,7 @@ export class Machine {
         stack.push(stack.at(-1))
         break
       case 'read':
-        stack.push(this.#made)
+        stack.push(this.#producedString)
         break
       case 'status':
         stack.push(this.#status)
@@ -325,14 +338,15 @@ export class Machine {
     return pattern instanceof Expression ? pattern : this.#textOf(pattern)
   }
 
-  #put(array: AwkArray, key: string, value: Scalar): void {
-    this.#grown += key.length + elementBytes + (typeof value === 'string' ? value.length : 0)
+  #setElement(array: AwkArray, key: string, value: Scalar): void {
+    this.#unchargedBytes +=
+      key.length + elementBytes + (typeof value === 'string' ? value.length : 0)
     array.set(key, value)
   }
 
   #store(instruction: Extract<Instruction, { do: 'store' | 'step' }>): void {
     const { target, slot } = instruction
-    const given = instruction.do === 'store' ? (this.#pop() as Scalar) : undefined
+    const operand = instruction.do === 'store' ? (this.#pop() as Scalar) : undefined
     const key = target === 'variable' ? undefined : this.#pop()
     const element = target === 'element' ? this.#textOf(key) : ''
     const array = target === 'element' ? (this.#pop() as AwkArray) : undefined
@@ -341,24 +355,24 @@ export class Machine {
       if (slot) return this.#load(slot) as Scalar
       return array ? array.get(element) : this.#variables.fields.get(index)
     }
-    let value = given
-    let result = given
+    let value = operand
+    let result = operand
     if (instruction.do === 'step') {
       const before = numberOf(old())
       value = before + instruction.by
       result = instruction.isAfter ? before : value
     } else if (instruction.operator) {
-      value = this.#binary(instruction.operator, old(), given)
+      value = this.#binary(instruction.operator, old(), operand)
       result = value
     }
     if (slot) this.#set(slot, value)
-    else if (array) this.#put(array, element, value)
+    else if (array) this.#setElement(array, element, value)
     else this.#variables.fields.put(index, value)
     this.#stack.push(result)
   }
 
-  #binary(operator: Binary, left: Scalar, right: Scalar): number {
-    const order = () => compare(left, right, this.#variables.text('CONVFMT'))
+  #binary(operator: AwkBinaryOperator, left: Scalar, right: Scalar): number {
+    const order = () => compareScalars(left, right, this.#variables.text('CONVFMT'))
     switch (operator) {
       case '+':
         return numberOf(left) + numberOf(right)
@@ -372,7 +386,7 @@ export class Machine {
       case '%': {
         const divisor = numberOf(right)
         if (divisor === 0 && this.#process.style === 'busybox') {
-          throw new AwkFault('Division by zero')
+          throw new AwkRuntimeError('Division by zero')
         }
         return operator === '/' ? numberOf(left) / divisor : numberOf(left) % divisor
       }
@@ -399,19 +413,19 @@ export class Machine {
     let text: Bytes
     if (isFormatted) {
       const [format, ...rest] = values
-      text = this.#printed(this.#textOf(format), rest)
+      text = this.#sprintf(this.#textOf(format), rest)
     } else {
       const format = this.#variables.text('OFMT')
-      const shown = values.map((value) => textOfValue(value, format))
-      text = shown.join(this.#variables.text('OFS')) + this.#variables.text('ORS')
+      const strings = values.map((value) => scalarToString(value, format))
+      text = strings.join(this.#variables.text('OFS')) + this.#variables.text('ORS')
     }
     if (to) yield* this.#streams.write(to, target, text)
     else yield* this.#process.write(text)
   }
 
-  #printed(format: Bytes, values: readonly Scalar[]): Bytes {
+  #sprintf(format: Bytes, values: readonly Scalar[]): Bytes {
     const isStrict = this.#process.style === 'gnu'
-    return printed(format, values, { numbers: this.#variables.text('CONVFMT'), isStrict })
+    return awkSprintf(format, values, { numberFormat: this.#variables.text('CONVFMT'), isStrict })
   }
 
   *#getline({ from, isKept }: Extract<Instruction, { do: 'getline' }>): Task<void> {
@@ -425,19 +439,20 @@ export class Machine {
       }
       line = yield* reader.next(this.#variables.text('RS'))
       if (line !== undefined && from === 'command') {
-        this.#variables.count('NR')
+        this.#variables.increment('NR')
       }
     }
     this.#status = line === undefined ? 0 : 1
     if (line === undefined) return
-    this.#made = new Given(line)
+    this.#producedString = new StrNum(line)
     if (!isKept) this.#variables.fields.set(line)
   }
 
   *#builtin(name: string, count: number): Task<void> {
     const args = count > 0 ? this.#stack.splice(-count) : []
     for (const arg of args) {
-      if (typeof arg === 'string') this.#worked += arg.length >> bytesOfInstruction
+      if (typeof arg === 'string')
+        this.#unchargedInstructions += arg.length >> bytesPerInstructionLog2
     }
     const text = (i: number) => this.#textOf(args[i])
     const push = (value: Scalar) => void this.#stack.push(value)
@@ -451,21 +466,21 @@ export class Machine {
       case 'sub':
       case 'gsub': {
         const which = name === 'sub' ? 'first' : 'all'
-        const changed = replaceIn(text(2), this.#pattern(args[0]), text(1), which)
-        this.#made = changed.text
+        const changed = replaceMatches(text(2), this.#pattern(args[0]), text(1), which)
+        this.#producedString = changed.text
         this.#status = changed.count
         return
       }
       case 'gensub': {
         const which = /^[gG]/.test(text(2)) ? 'all' : numberOf(args[2] as Scalar) || 1
         const target = count > 3 ? text(3) : this.#textOf(this.#variables.fields.get(0))
-        return push(replaceIn(target, this.#pattern(args[0]), text(1), which, true).text)
+        return push(replaceMatches(target, this.#pattern(args[0]), text(1), which, true).text)
       }
       case 'match': {
-        const [begin = -1, end = -2] = this.#pattern(args[1]).search(text(0), 0) ?? []
-        this.#variables.put('RSTART', begin + 1)
-        this.#variables.put('RLENGTH', end - begin)
-        return push(begin + 1)
+        const [start = -1, end = -2] = this.#pattern(args[1]).search(text(0), 0) ?? []
+        this.#variables.put('RSTART', start + 1)
+        this.#variables.put('RLENGTH', end - start)
+        return push(start + 1)
       }
       case 'split':
         return push(this.#split(text(0), args[1] as AwkArray, args[2]))
@@ -476,42 +491,43 @@ export class Machine {
         return push(measured.replace(/[\x80-\xbf]/g, '').length)
       }
       default:
-        return push(this.#answer(name, args as Scalar[]))
+        return push(this.#callScalarBuiltin(name, args as Scalar[]))
     }
   }
 
-  #pattern(value: Held): Expression {
+  #pattern(value: StackValue): Expression {
     return value instanceof Expression ? value : patternOf(this.#textOf(value))
   }
 
-  #split(text: Bytes, array: AwkArray, separator: Held): number {
+  #split(text: Bytes, array: AwkArray, separator: StackValue): number {
     const by =
       separator instanceof Expression
         ? separator
         : separator === undefined
           ? this.#variables.text('FS')
           : this.#textOf(separator)
-    const parts = splitBy(text, by)
+    const parts = splitFields(text, by)
     array.clear()
-    for (const [i, part] of parts.entries()) this.#put(array, String(i + 1), new Given(part))
+    for (const [i, part] of parts.entries())
+      this.#setElement(array, String(i + 1), new StrNum(part))
     return parts.length
   }
 
   /** Evaluates a builtin that does not block and only needs scalar arguments. */
-  #answer(name: string, args: readonly Scalar[]): Scalar {
+  #callScalarBuiltin(name: string, args: readonly Scalar[]): Scalar {
     const { computer } = this.#process
     const text = (i: number) => this.#textOf(args[i])
     switch (name) {
       case 'index':
         return text(0).indexOf(text(1)) + 1
       case 'substr':
-        return partOf(
+        return substr(
           text(0),
           numberOf(args[1]),
           args.length > 2 ? numberOf(args[2]) : Number.POSITIVE_INFINITY,
         )
       case 'sprintf':
-        return this.#printed(text(0), args.slice(1))
+        return this.#sprintf(text(0), args.slice(1))
       case 'tolower':
         return text(0).replace(/[A-Z]+/g, (letters) => letters.toLowerCase())
       case 'toupper':
@@ -520,7 +536,7 @@ export class Machine {
         return this.#random.next()
       case 'srand': {
         const { seed } = this.#random
-        this.#random.begin(
+        this.#random.reseed(
           args.length > 0 ? numberOf(args[0]) : Math.floor(computer.now() / seconds(1)),
         )
         return seed
@@ -532,14 +548,14 @@ export class Machine {
         return bytesOf(formatDate(time, args.length > 0 ? textOf(text(0)) : '%c'))
       }
       default:
-        return calculate(name, args.map(numberOf))
+        return callNumericBuiltin(name, args.map(numberOf))
     }
   }
 }
 
 /** The interpreter charges memory once its usage has changed by more than this many bytes. */
-const grownMax = 1 << 16
+const unchargedBytesMax = 1 << 16
 /** The estimated memory overhead of one array element. */
 const elementBytes = 64
 /** Scanning 2 to this power bytes of a string costs as much as one instruction. */
-const bytesOfInstruction = 2
+const bytesPerInstructionLog2 = 2

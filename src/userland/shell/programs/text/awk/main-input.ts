@@ -3,22 +3,22 @@ import { type Bytes, textOf } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
 import type { Process } from '../../../process'
 import { openQuietly } from '../sources'
-import { AwkFault } from './fault'
-import { Records } from './records'
-import type { Variables } from './variables'
+import { AwkRuntimeError } from './fault'
+import { RecordReader } from './records'
+import type { AwkVariables } from './variables'
 
 /**
  * awk's main input: the records of the files in ARGV, or of standard input if ARGV names no file.
  */
 export class MainInput {
   readonly #process: Process
-  readonly #variables: Variables
-  #records: Records | undefined
-  #argument = 1
-  #hasBegun = false
+  readonly #variables: AwkVariables
+  #records: RecordReader | undefined
+  #argumentIndex = 1
+  #hasStarted = false
   hasFailed = false
 
-  constructor(process: Process, variables: Variables) {
+  constructor(process: Process, variables: AwkVariables) {
     this.#process = process
     this.#variables = variables
   }
@@ -28,8 +28,8 @@ export class MainInput {
     for (;;) {
       const record = this.#records && (yield* this.#records.next(this.#variables.text('RS')))
       if (record !== undefined) {
-        this.#variables.count('NR')
-        this.#variables.count('FNR')
+        this.#variables.increment('NR')
+        this.#variables.increment('FNR')
         return record
       }
       if (!(yield* this.#nextFile())) return undefined
@@ -49,33 +49,34 @@ export class MainInput {
     const variables = this.#variables
     this.#records = undefined
     for (;;) {
-      const word = variables.argument(this.#argument++)
-      if (word === undefined) break
-      const [, name, value = ''] = /^([A-Za-z_]\w*)=(.*)$/s.exec(word) ?? []
+      const argument = variables.argument(this.#argumentIndex++)
+      if (argument === undefined) break
+      const [, name, value = ''] = /^([A-Za-z_]\w*)=(.*)$/s.exec(argument) ?? []
       if (name !== undefined) variables.assign(name, value)
-      else if (word !== '' && (yield* this.#open(word))) return true
+      else if (argument !== '' && (yield* this.#open(argument))) return true
     }
-    if (this.#hasBegun) return false
-    this.#hasBegun = true
-    this.#records = new Records(this.#process, this.#process.input)
+    if (this.#hasStarted) return false
+    this.#hasStarted = true
+    this.#records = new RecordReader(this.#process, this.#process.input)
     return true
   }
 
-  *#open(word: Bytes): Task<boolean> {
-    this.#hasBegun = true
-    const name = textOf(word)
+  *#open(argument: Bytes): Task<boolean> {
+    this.#hasStarted = true
+    const name = textOf(argument)
     const input = openQuietly(this.#process, name)
     if (typeof input === 'string') {
       // mawk exits when it cannot open a file. busybox continues with the next file.
-      const why = errorText(input)
-      if (this.#process.style === 'gnu') throw new AwkFault(`cannot open ${name} (${why})`)
-      yield* this.#process.reportError(`${name}: ${why}`)
+      const reason = errorText(input)
+      if (this.#process.style === 'gnu')
+        throw new AwkRuntimeError(`cannot open ${name} (${reason})`)
+      yield* this.#process.reportError(`${name}: ${reason}`)
       this.hasFailed = true
       return false
     }
-    this.#variables.put('FILENAME', word)
+    this.#variables.put('FILENAME', argument)
     this.#variables.put('FNR', 0)
-    this.#records = new Records(this.#process, input)
+    this.#records = new RecordReader(this.#process, input)
     return true
   }
 }

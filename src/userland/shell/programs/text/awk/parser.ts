@@ -1,23 +1,23 @@
 import {
-  BadProgram,
-  type Binary,
+  type AwkBinaryOperator,
+  type AwkProgram,
+  AwkSyntaxError,
   type Expr,
-  type Program,
+  type LValue,
   type Redirection,
   type Routine,
   type Rule,
   type Statement,
-  type Target,
 } from './syntax'
-import { type Token, Tokens } from './tokens'
+import { AwkLexer, type Token } from './tokens'
 
 /**
  * Where an expression appears. In some positions an operator has another meaning and ends the
  * expression.
  */
-interface Place {
+interface ExpressionContext {
   /** In the arguments of `print` and `printf`, `>` and `|` redirect the output. */
-  readonly isPrinted?: boolean
+  readonly isInPrint?: boolean
   /** In `for (x in y)`, `in` belongs to the loop and is not the membership operator. */
   readonly isLoopHead?: boolean
 }
@@ -26,30 +26,30 @@ const comparisons = new Set(['<', '<=', '==', '!=', '>', '>='])
 const assignments = new Set(['=', '+=', '-=', '*=', '/=', '%=', '^='])
 
 /** A recursive descent parser for awk. Throws `AwkSyntaxError`. */
-export class Parser {
-  readonly #tokens: Tokens
+export class AwkParser {
+  readonly #tokens: AwkLexer
 
   constructor(source: string, isBusybox: boolean) {
-    this.#tokens = new Tokens(source, isBusybox)
+    this.#tokens = new AwkLexer(source, isBusybox)
   }
 
-  program(): Program {
+  program(): AwkProgram {
     const rules: Rule[] = []
     const routines: Routine[] = []
     for (;;) {
-      this.#skipEnds()
+      this.#skipTerminators()
       if (this.#tokens.current.is === 'end') return { rules, routines }
-      if (this.#takes('function') || this.#takes('func')) routines.push(this.#routine())
+      if (this.#accept('function') || this.#accept('func')) routines.push(this.#routine())
       else rules.push(this.#rule())
     }
   }
 
   #fail({ text, line, is }: Token = this.#tokens.current): never {
-    if (is === 'end') throw new BadProgram('missing } near end of file', line + 1)
-    throw new BadProgram(`syntax error at or near ${text}`, line)
+    if (is === 'end') throw new AwkSyntaxError('missing } near end of file', line + 1)
+    throw new AwkSyntaxError(`syntax error at or near ${text}`, line)
   }
 
-  #sees(...texts: readonly string[]): boolean {
+  #isAt(...texts: readonly string[]): boolean {
     const { is, text } = this.#tokens.current
     return (is === 'operator' || is === 'word') && texts.includes(text)
   }
@@ -57,14 +57,14 @@ export class Parser {
   /**
    * Consumes the current token if it is the operator or keyword `text`, and returns whether it did.
    */
-  #takes(text: string): boolean {
-    if (!this.#sees(text)) return false
+  #accept(text: string): boolean {
+    if (!this.#isAt(text)) return false
     this.#tokens.next()
     return true
   }
 
   #expect(text: string): void {
-    if (!this.#takes(text)) this.#fail()
+    if (!this.#accept(text)) this.#fail()
   }
 
   #name(): string {
@@ -72,40 +72,40 @@ export class Parser {
     return this.#tokens.next().text
   }
 
-  #skipLines(): void {
+  #skipNewlines(): void {
     while (this.#tokens.current.is === 'newline') this.#tokens.next()
   }
 
-  #skipEnds(): void {
-    while (this.#tokens.current.is === 'newline' || this.#sees(';')) this.#tokens.next()
+  #skipTerminators(): void {
+    while (this.#tokens.current.is === 'newline' || this.#isAt(';')) this.#tokens.next()
   }
 
   #routine(): Routine {
     const name = this.#name()
     this.#expect('(')
     const parameters: string[] = []
-    while (!this.#takes(')')) {
+    while (!this.#accept(')')) {
       if (parameters.length > 0) this.#expect(',')
-      this.#skipLines()
+      this.#skipNewlines()
       parameters.push(this.#name())
     }
-    this.#skipLines()
+    this.#skipNewlines()
     return { name, parameters, body: this.#block() }
   }
 
   #rule(): Rule {
     let pattern: Rule['pattern'] = []
-    if (this.#takes('BEGIN')) pattern = 'BEGIN'
-    else if (this.#takes('END')) pattern = 'END'
-    else if (!this.#sees('{')) {
+    if (this.#accept('BEGIN')) pattern = 'BEGIN'
+    else if (this.#accept('END')) pattern = 'END'
+    else if (!this.#isAt('{')) {
       const first = this.#expression()
-      const isRange = this.#takes(',')
-      if (isRange) this.#skipLines()
+      const isRange = this.#accept(',')
+      if (isRange) this.#skipNewlines()
       pattern = isRange ? [first, this.#expression()] : [first]
     }
-    if (this.#sees('{')) return { pattern, action: this.#block() }
+    if (this.#isAt('{')) return { pattern, action: this.#block() }
     const isEnded = this.#tokens.current.is === 'newline' || this.#tokens.current.is === 'end'
-    if (typeof pattern === 'string' || (!isEnded && !this.#sees(';'))) this.#fail()
+    if (typeof pattern === 'string' || (!isEnded && !this.#isAt(';'))) this.#fail()
     return { pattern, action: undefined }
   }
 
@@ -113,35 +113,35 @@ export class Parser {
     this.#expect('{')
     const body: Statement[] = []
     for (;;) {
-      this.#skipEnds()
-      if (this.#takes('}')) return { is: 'block', body }
+      this.#skipTerminators()
+      if (this.#accept('}')) return { is: 'block', body }
       body.push(this.#statement())
     }
   }
 
   /** Parses one statement and its terminator. */
   #statement(): Statement {
-    if (this.#sees('{')) return this.#block()
-    if (this.#takes(';')) return { is: 'block', body: [] }
+    if (this.#isAt('{')) return this.#block()
+    if (this.#accept(';')) return { is: 'block', body: [] }
     const compound = this.#compound()
     if (compound) return compound
     const statement = this.#simple()
-    this.#end()
+    this.#terminator()
     return statement
   }
 
-  #end(): void {
+  #terminator(): void {
     const { is } = this.#tokens.current
-    if (is === 'newline' || this.#sees(';')) this.#tokens.next()
-    else if (is !== 'end' && !this.#sees('}')) this.#fail()
+    if (is === 'newline' || this.#isAt(';')) this.#tokens.next()
+    else if (is !== 'end' && !this.#isAt('}')) this.#fail()
   }
 
   #body(): Statement {
-    this.#skipLines()
+    this.#skipNewlines()
     return this.#statement()
   }
 
-  #test(): Expr {
+  #condition(): Expr {
     this.#expect('(')
     const test = this.#expression()
     this.#expect(')')
@@ -149,30 +149,30 @@ export class Parser {
   }
 
   #compound(): Statement | undefined {
-    if (this.#takes('if')) {
-      const test = this.#test()
+    if (this.#accept('if')) {
+      const test = this.#condition()
       const yes = this.#body()
-      this.#skipEnds()
-      return this.#takes('else')
+      this.#skipTerminators()
+      return this.#accept('else')
         ? { is: 'if', test, yes, no: this.#body() }
         : { is: 'if', test, yes }
     }
-    if (this.#takes('while')) return { is: 'while', test: this.#test(), body: this.#body() }
-    if (this.#takes('do')) {
+    if (this.#accept('while')) return { is: 'while', test: this.#condition(), body: this.#body() }
+    if (this.#accept('do')) {
       const body = this.#body()
-      this.#skipEnds()
+      this.#skipTerminators()
       this.#expect('while')
-      const test = this.#test()
-      this.#end()
+      const test = this.#condition()
+      this.#terminator()
       return { is: 'do', test, body }
     }
-    return this.#takes('for') ? this.#for() : undefined
+    return this.#accept('for') ? this.#for() : undefined
   }
 
   #for(): Statement {
     this.#expect('(')
-    const first = this.#sees(';') ? undefined : this.#simple({ isLoopHead: true })
-    if (this.#takes('in')) {
+    const first = this.#isAt(';') ? undefined : this.#simple({ isLoopHead: true })
+    if (this.#accept('in')) {
       const expression = first?.is === 'expression' ? first.expression : undefined
       if (expression?.is !== 'name') this.#fail()
       const array = this.#name()
@@ -180,145 +180,151 @@ export class Parser {
       return { is: 'each', name: expression.name, array, body: this.#body() }
     }
     this.#expect(';')
-    this.#skipLines()
-    const test = this.#sees(';') ? undefined : this.#expression()
+    this.#skipNewlines()
+    const test = this.#isAt(';') ? undefined : this.#expression()
     this.#expect(';')
-    this.#skipLines()
-    const after = this.#sees(')') ? undefined : this.#simple()
+    this.#skipNewlines()
+    const after = this.#isAt(')') ? undefined : this.#simple()
     this.#expect(')')
     return { is: 'for', first, test, after, body: this.#body() }
   }
 
-  #simple(place: Place = {}): Statement {
+  #simple(context: ExpressionContext = {}): Statement {
     for (const is of ['next', 'nextfile', 'break', 'continue'] as const) {
-      if (this.#takes(is)) return { is }
+      if (this.#accept(is)) return { is }
     }
     for (const is of ['exit', 'return'] as const) {
-      if (this.#takes(is)) return { is, value: this.#isEnd() ? undefined : this.#expression() }
+      if (this.#accept(is)) return { is, value: this.#isEnd() ? undefined : this.#expression() }
     }
-    if (this.#takes('delete')) {
+    if (this.#accept('delete')) {
       const array = this.#name()
-      if (!this.#takes('[')) return { is: 'delete', array, keys: undefined }
+      if (!this.#accept('[')) return { is: 'delete', array, keys: undefined }
       const keys = this.#list(']')
       return { is: 'delete', array, keys }
     }
-    if (this.#sees('print', 'printf')) {
+    if (this.#isAt('print', 'printf')) {
       const isFormatted = this.#tokens.next().text === 'printf'
-      return { is: 'print', isFormatted, ...this.#printed() }
+      return { is: 'print', isFormatted, ...this.#printArguments() }
     }
-    return { is: 'expression', expression: this.#expression(place) }
+    return { is: 'expression', expression: this.#expression(context) }
   }
 
   #isEnd(): boolean {
     const { is } = this.#tokens.current
-    return is === 'newline' || is === 'end' || this.#sees(';', '}')
+    return is === 'newline' || is === 'end' || this.#isAt(';', '}')
   }
 
-  #printed(): { items: readonly Expr[]; redirection: Redirection | undefined } {
+  #printArguments(): { items: readonly Expr[]; redirection: Redirection | undefined } {
     let items: readonly Expr[] = []
-    if (!this.#isEnd() && !this.#sees('>', '>>', '|')) {
-      const first = this.#expression({ isPrinted: true })
+    if (!this.#isEnd() && !this.#isAt('>', '>>', '|')) {
+      const first = this.#expression({ isInPrint: true })
       const all = [first]
-      while (this.#takes(',')) {
-        this.#skipLines()
-        all.push(this.#expression({ isPrinted: true }))
+      while (this.#accept(',')) {
+        this.#skipNewlines()
+        all.push(this.#expression({ isInPrint: true }))
       }
       // In `print (a, b)`, the parentheses enclose the whole argument list.
       items = first.is === 'group' && all.length === 1 ? first.items : all
     }
-    if (!this.#sees('>', '>>', '|')) return { items, redirection: undefined }
+    if (!this.#isAt('>', '>>', '|')) return { items, redirection: undefined }
     const to = this.#tokens.next().text as Redirection['to']
-    return { items, redirection: { to, target: this.#joined({ isPrinted: true }, true) } }
+    return { items, redirection: { to, target: this.#concatenation({ isInPrint: true }, true) } }
   }
 
   /** Parses comma-separated expressions up to and including the closing bracket `close`. */
   #list(close: string): Expr[] {
     const items: Expr[] = []
-    this.#skipLines()
-    while (!this.#takes(close)) {
+    this.#skipNewlines()
+    while (!this.#accept(close)) {
       if (items.length > 0) {
         this.#expect(',')
-        this.#skipLines()
+        this.#skipNewlines()
       }
       items.push(this.#expression())
-      this.#skipLines()
+      this.#skipNewlines()
     }
     return items
   }
 
-  #expression(place: Place = {}): Expr {
-    const left = this.#choice(place)
+  #expression(context: ExpressionContext = {}): Expr {
+    const left = this.#conditional(context)
     const { is, text } = this.#tokens.current
-    if (is !== 'operator' || !assignments.has(text) || !isTarget(left)) return left
+    if (is !== 'operator' || !assignments.has(text) || !isLValue(left)) return left
     this.#tokens.next()
-    this.#skipLines()
-    const operator = text === '=' ? undefined : (text[0] as Binary)
-    return { is: 'assign', target: left, operator, value: this.#expression(place) }
+    this.#skipNewlines()
+    const operator = text === '=' ? undefined : (text[0] as AwkBinaryOperator)
+    return { is: 'assign', target: left, operator, value: this.#expression(context) }
   }
 
-  #choice(place: Place): Expr {
-    const test = this.#logic('||', place)
-    if (!this.#takes('?')) return test
-    this.#skipLines()
-    const yes = this.#expression(place)
-    this.#skipLines()
+  #conditional(context: ExpressionContext): Expr {
+    const test = this.#logic('||', context)
+    if (!this.#accept('?')) return test
+    this.#skipNewlines()
+    const yes = this.#expression(context)
+    this.#skipNewlines()
     this.#expect(':')
-    this.#skipLines()
-    return { is: 'choice', test, yes, no: this.#expression(place) }
+    this.#skipNewlines()
+    return { is: 'choice', test, yes, no: this.#expression(context) }
   }
 
-  #logic(operator: '&&' | '||', place: Place): Expr {
-    const operand = () => (operator === '||' ? this.#logic('&&', place) : this.#membership(place))
+  #logic(operator: '&&' | '||', context: ExpressionContext): Expr {
+    const operand = () =>
+      operator === '||' ? this.#logic('&&', context) : this.#membership(context)
     let left = operand()
-    while (this.#takes(operator)) {
-      this.#skipLines()
+    while (this.#accept(operator)) {
+      this.#skipNewlines()
       left = { is: 'logic', operator, left, right: operand() }
     }
     return left
   }
 
-  #membership(place: Place): Expr {
-    let left = this.#matching(place)
-    while (!place.isLoopHead && this.#takes('in')) {
+  #membership(context: ExpressionContext): Expr {
+    let left = this.#match(context)
+    while (!context.isLoopHead && this.#accept('in')) {
       left = { is: 'in', keys: left.is === 'group' ? left.items : [left], array: this.#name() }
     }
     return left
   }
 
-  #matching(place: Place): Expr {
-    let left = this.#comparison(place)
-    while (this.#sees('~', '!~')) {
+  #match(context: ExpressionContext): Expr {
+    let left = this.#comparison(context)
+    while (this.#isAt('~', '!~')) {
       const isNegated = this.#tokens.next().text === '!~'
-      left = { is: 'match', isNegated, left, right: this.#comparison(place) }
+      left = { is: 'match', isNegated, left, right: this.#comparison(context) }
     }
     return left
   }
 
-  #comparison(place: Place): Expr {
-    const left = this.#joined(place)
+  #comparison(context: ExpressionContext): Expr {
+    const left = this.#concatenation(context)
     const { is, text } = this.#tokens.current
-    if (is !== 'operator' || !comparisons.has(text) || (text === '>' && place.isPrinted))
+    if (is !== 'operator' || !comparisons.has(text) || (text === '>' && context.isInPrint))
       return left
     this.#tokens.next()
-    return { is: 'binary', operator: text as Binary, left, right: this.#joined(place) }
+    return {
+      is: 'binary',
+      operator: text as AwkBinaryOperator,
+      left,
+      right: this.#concatenation(context),
+    }
   }
 
   /** Parses string concatenation, and reading from a command: `"date" | getline`. */
-  #joined(place: Place, isName = false): Expr {
+  #concatenation(context: ExpressionContext, isRedirectionTarget = false): Expr {
     let left = this.#sum()
     for (;;) {
-      if (!isName && this.#sees('|')) {
+      if (!isRedirectionTarget && this.#isAt('|')) {
         // In the arguments of `print`, `|` starts an output redirection, which the caller parses.
-        if (place.isPrinted) return left
+        if (context.isInPrint) return left
         this.#tokens.next()
-        if (!this.#takes('getline')) this.#fail()
+        if (!this.#accept('getline')) this.#fail()
         left = { is: 'getline', from: 'command', source: left, target: this.#getlineTarget() }
-      } else if (this.#beginsOperand()) left = { is: 'join', left, right: this.#sum() }
+      } else if (this.#startsOperand()) left = { is: 'join', left, right: this.#sum() }
       else return left
     }
   }
 
-  #beginsOperand(): boolean {
+  #startsOperand(): boolean {
     const { is, text } = this.#tokens.current
     if (is === 'operator') return text === '$' || text === '(' || /^[-+]{2}$/.test(text)
     return is !== 'word' && is !== 'newline' && is !== 'end'
@@ -326,8 +332,8 @@ export class Parser {
 
   #sum(): Expr {
     let left = this.#product()
-    while (this.#sees('+', '-')) {
-      const operator = this.#tokens.next().text as Binary
+    while (this.#isAt('+', '-')) {
+      const operator = this.#tokens.next().text as AwkBinaryOperator
       left = { is: 'binary', operator, left, right: this.#product() }
     }
     return left
@@ -335,8 +341,8 @@ export class Parser {
 
   #product(): Expr {
     let left = this.#unary()
-    while (this.#sees('*', '/', '%')) {
-      const operator = this.#tokens.next().text as Binary
+    while (this.#isAt('*', '/', '%')) {
+      const operator = this.#tokens.next().text as AwkBinaryOperator
       left = { is: 'binary', operator, left, right: this.#unary() }
     }
     return left
@@ -344,10 +350,10 @@ export class Parser {
 
   #unary(): Expr {
     for (const operator of ['!', '-', '+'] as const) {
-      if (this.#takes(operator)) return { is: 'unary', operator, operand: this.#unary() }
+      if (this.#accept(operator)) return { is: 'unary', operator, operand: this.#unary() }
     }
     const base = this.#postfix()
-    if (!this.#takes('^')) return base
+    if (!this.#accept('^')) return base
     return { is: 'binary', operator: '^', left: base, right: this.#unary() }
   }
 
@@ -356,15 +362,15 @@ export class Parser {
       ['++', 1],
       ['--', -1],
     ] as const) {
-      if (!this.#takes(text)) continue
+      if (!this.#accept(text)) continue
       const target = this.#primary()
-      if (!isTarget(target)) this.#fail()
+      if (!isLValue(target)) this.#fail()
       return { is: 'step', target, by, isAfter: false }
     }
     const target = this.#primary()
-    if (!isTarget(target)) return target
-    if (this.#takes('++')) return { is: 'step', target, by: 1, isAfter: true }
-    if (this.#takes('--')) return { is: 'step', target, by: -1, isAfter: true }
+    if (!isLValue(target)) return target
+    if (this.#accept('++')) return { is: 'step', target, by: 1, isAfter: true }
+    if (this.#accept('--')) return { is: 'step', target, by: -1, isAfter: true }
     return target
   }
 
@@ -380,22 +386,22 @@ export class Parser {
       case 'string':
         return { is: 'string', value: token.text }
       case 'name':
-        if (!this.#takes('[')) return { is: 'name', name: token.text }
+        if (!this.#accept('[')) return { is: 'name', name: token.text }
         return { is: 'element', array: token.text, keys: this.#list(']') }
       case 'call':
         this.#expect('(')
         return { is: 'call', name: token.text, args: this.#list(')') }
       case 'builtin':
-        return { is: 'builtin', name: token.text, args: this.#takes('(') ? this.#list(')') : [] }
+        return { is: 'builtin', name: token.text, args: this.#accept('(') ? this.#list(')') : [] }
       default:
-        return this.#special(token)
+        return this.#otherPrimary(token)
     }
   }
 
   /** Parses a field reference, a parenthesized list or `getline`. */
-  #special(token: Token): Expr {
+  #otherPrimary(token: Token): Expr {
     if (token.text === '$' && token.is === 'operator') {
-      const index = this.#sees('-', '+', '!') ? this.#unary() : this.#fieldIndex()
+      const index = this.#isAt('-', '+', '!') ? this.#unary() : this.#fieldIndex()
       return { is: 'field', index }
     }
     if (token.text === '(' && token.is === 'operator') {
@@ -408,7 +414,7 @@ export class Parser {
     }
     if (token.text === 'getline' && token.is === 'word') {
       const target = this.#getlineTarget()
-      if (!this.#takes('<')) return { is: 'getline', from: 'main', source: undefined, target }
+      if (!this.#accept('<')) return { is: 'getline', from: 'main', source: undefined, target }
       return { is: 'getline', from: 'file', source: this.#postfix(), target }
     }
     return this.#fail(token)
@@ -416,17 +422,17 @@ export class Parser {
 
   /** Parses the operand of `$`. `$i++` increments the field, and `$++i` increments the variable. */
   #fieldIndex(): Expr {
-    return this.#sees('++', '--') ? this.#postfix() : this.#primary()
+    return this.#isAt('++', '--') ? this.#postfix() : this.#primary()
   }
 
-  #getlineTarget(): Target | undefined {
+  #getlineTarget(): LValue | undefined {
     const { is, text } = this.#tokens.current
     if (is !== 'name' && !(is === 'operator' && text === '$')) return undefined
     const target = this.#primary()
-    return isTarget(target) ? target : this.#fail()
+    return isLValue(target) ? target : this.#fail()
   }
 }
 
-function isTarget(expression: Expr): expression is Target {
+function isLValue(expression: Expr): expression is LValue {
   return expression.is === 'name' || expression.is === 'element' || expression.is === 'field'
 }

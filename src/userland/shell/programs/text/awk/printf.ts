@@ -1,44 +1,45 @@
 import type { Bytes } from '../../../../files/bytes'
 import { bytesOf } from '../../../../files/bytes'
 import { formatNumber, pad } from '../format'
-import { AwkFault } from './fault'
-import { Given, numberOf, type Scalar, textOfValue } from './value'
+import { AwkRuntimeError } from './fault'
+import { numberOf, type Scalar, StrNum, scalarToString } from './value'
 
-const directive = /%([-+ #0]*)(\*|\d+)?(?:\.(\*|\d+)?)?([a-zA-Z%])/g
+const directivePattern = /%([-+ #0]*)(\*|\d+)?(?:\.(\*|\d+)?)?([a-zA-Z%])/g
 
 /**
  * awk's `sprintf`. A missing argument counts as `''` or 0, or is an error if `isStrict` is set, as
  * in mawk. `numberFormat` is CONVFMT.
  */
-export function printed(
+export function awkSprintf(
   format: Bytes,
   values: readonly Scalar[],
-  { numbers, isStrict }: { numbers: string; isStrict: boolean },
+  { numberFormat, isStrict }: { numberFormat: string; isStrict: boolean },
 ): Bytes {
   let next = 0
-  const take = () => {
+  const nextArgument = () => {
     if (next < values.length || !isStrict) return values[next++]
-    const what = `not enough arguments passed to printf("${format}")`
-    throw new AwkFault(`run time error: ${what}`)
+    const message = `not enough arguments passed to printf("${format}")`
+    throw new AwkRuntimeError(`run time error: ${message}`)
   }
   return format.replace(
-    directive,
+    directivePattern,
     (all, flags: string, width?: string, precision?: string, kind = '') => {
       if (kind === '%') return '%'
       if (!/[cdiouxXeEfFgGs]/.test(kind)) return all
-      const room = width === '*' ? numberOf(take()) : Number(width ?? 0)
-      const hasPoint = /\.\D?[a-zA-Z]$|\.\*|\.\d/.test(all)
-      const exact = precision === '*' ? numberOf(take()) : Number(precision ?? 0)
-      const own = {
-        flags: room < 0 ? `${flags}-` : flags,
-        width: Math.abs(room),
-        precision: hasPoint ? exact : undefined,
+      const fieldWidth = width === '*' ? numberOf(nextArgument()) : Number(width ?? 0)
+      const hasPrecision = /\.\D?[a-zA-Z]$|\.\*|\.\d/.test(all)
+      const fieldPrecision = precision === '*' ? numberOf(nextArgument()) : Number(precision ?? 0)
+      const spec = {
+        flags: fieldWidth < 0 ? `${flags}-` : flags,
+        width: Math.abs(fieldWidth),
+        precision: hasPrecision ? fieldPrecision : undefined,
         kind,
       }
-      const value = take()
-      if (kind === 's') return pad(textOfValue(value, numbers).slice(0, own.precision), own)
-      if (kind === 'c') return pad(character(value), own)
-      return formatNumber(own, numberOf(value))
+      const value = nextArgument()
+      if (kind === 's')
+        return pad(scalarToString(value, numberFormat).slice(0, spec.precision), spec)
+      if (kind === 'c') return pad(character(value), spec)
+      return formatNumber(spec, numberOf(value))
     },
   )
 }
@@ -50,6 +51,6 @@ function character(value: Scalar): Bytes {
       ? String.fromCharCode(value & 255)
       : bytesOf(String.fromCodePoint(value & 0xffff))
   }
-  const text = value instanceof Given ? value.text : (value ?? '')
+  const text = value instanceof StrNum ? value.text : (value ?? '')
   return text.slice(0, 1) || '\0'
 }

@@ -4,10 +4,10 @@ import type { Bytes } from '../../../../files/bytes'
 import type { Expression } from '../../../../regex/expression'
 import type { Process } from '../../../process'
 import type { Input } from '../../../streams'
-import { expressionOf } from './compiler'
+import { compileAwkRegex } from './compiler'
 
 /** Splits an input stream into awk records. The separator can change between records. */
-export class Records {
+export class RecordReader {
   readonly #process: Process
   readonly #input: Input
   #buffer: Bytes = ''
@@ -24,32 +24,32 @@ export class Records {
    * character, `''` for paragraph mode, or a regex.
    */
   *next(separator: string): Task<Bytes | undefined> {
-    const rest = this.#process.busy()
-    if (rest) yield* wait(rest)
-    if (separator === '') return yield* this.#paragraph()
-    const expression = separator.length > 1 ? expressionOf(separator) : undefined
-    return yield* this.#until(separator, expression)
+    const pause = this.#process.busy()
+    if (pause) yield* wait(pause)
+    if (separator === '') return yield* this.#readParagraph()
+    const expression = separator.length > 1 ? compileAwkRegex(separator) : undefined
+    return yield* this.#readUntil(separator, expression)
   }
 
-  *#until(separator: string, expression: Expression | undefined): Task<Bytes | undefined> {
+  *#readUntil(separator: string, expression: Expression | undefined): Task<Bytes | undefined> {
     let from = this.#at
     for (;;) {
       const found = expression?.search(this.#buffer, this.#at)
-      const begin = expression ? (found?.[0] ?? -1) : this.#buffer.indexOf(separator, from)
-      const end = expression ? (found?.[1] ?? -1) : begin + 1
+      const start = expression ? (found?.[0] ?? -1) : this.#buffer.indexOf(separator, from)
+      const end = expression ? (found?.[1] ?? -1) : start + 1
       // A regex match that reaches the end of the buffer could continue in the next chunk, so it is
       // accepted only at the end of the input.
       if (
-        begin >= 0 &&
-        end > begin &&
+        start >= 0 &&
+        end > start &&
         (!expression || end < this.#buffer.length || this.#isEnded)
       ) {
-        const record = this.#buffer.slice(this.#at, begin)
+        const record = this.#buffer.slice(this.#at, start)
         this.#at = end
         return record
       }
       from = this.#buffer.length - this.#at
-      if (this.#isEnded || !(yield* this.#more())) break
+      if (this.#isEnded || !(yield* this.#fillBuffer())) break
     }
     if (this.#at >= this.#buffer.length) return undefined
     const last = this.#buffer.slice(this.#at)
@@ -58,22 +58,22 @@ export class Records {
     return expression ? last.replace(/\n$/, '') : last
   }
 
-  *#paragraph(): Task<Bytes | undefined> {
+  *#readParagraph(): Task<Bytes | undefined> {
     do {
       while (this.#buffer[this.#at] === '\n') this.#at++
-    } while (this.#at >= this.#buffer.length && (yield* this.#more()))
-    const record = yield* this.#until('\n\n', paragraphEnd)
+    } while (this.#at >= this.#buffer.length && (yield* this.#fillBuffer()))
+    const record = yield* this.#readUntil('\n\n', paragraphEnd)
     return record?.replace(/\n+$/, '')
   }
 
   /** Appends the next chunk of input to the buffer. Returns false at the end of the input. */
-  *#more(): Task<boolean> {
-    const part = this.#isEnded ? '' : yield* this.#input.read()
-    if (part === '') this.#isEnded = true
-    this.#buffer = this.#buffer.slice(this.#at) + part
+  *#fillBuffer(): Task<boolean> {
+    const chunk = this.#isEnded ? '' : yield* this.#input.read()
+    if (chunk === '') this.#isEnded = true
+    this.#buffer = this.#buffer.slice(this.#at) + chunk
     this.#at = 0
-    return part !== ''
+    return chunk !== ''
   }
 }
 
-const paragraphEnd = expressionOf('\\n\\n+')
+const paragraphEnd = compileAwkRegex('\\n\\n+')

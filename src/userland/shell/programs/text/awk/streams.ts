@@ -4,21 +4,21 @@ import { errorText } from '../../../../files/errno'
 import type { Process } from '../../../process'
 import { readFromShell, writeToShell } from '../children'
 import { openQuietly } from '../sources'
-import { AwkFault } from './fault'
-import { Records } from './records'
+import { AwkRuntimeError } from './fault'
+import { RecordReader } from './records'
 
-interface Written {
+interface OutputStream {
   readonly write: (bytes: Bytes) => Task<void>
   readonly end: () => Task<number>
 }
 
-interface Read {
-  readonly records: Records
+interface InputStream {
+  readonly records: RecordReader
   readonly end: () => Task<number>
 }
 
 // biome-ignore lint/correctness/useYield: closing a file never blocks
-function* ended(): Task<number> {
+function* closeFile(): Task<number> {
   return 0
 }
 
@@ -28,82 +28,82 @@ function* ended(): Task<number> {
  */
 export class AwkStreams {
   readonly #process: Process
-  readonly #written = new Map<string, Written>()
-  readonly #read = new Map<string, Read>()
+  readonly #outputs = new Map<string, OutputStream>()
+  readonly #inputs = new Map<string, InputStream>()
 
   constructor(process: Process) {
     this.#process = process
   }
 
   *write(to: '>' | '>>' | '|', name: string, bytes: Bytes): Task<void> {
-    const known = this.#written.get(name)
-    const stream = known ?? this.#open(to, textOf(name))
-    if (!known) this.#written.set(name, stream)
+    const existing = this.#outputs.get(name)
+    const stream = existing ?? this.#open(to, textOf(name))
+    if (!existing) this.#outputs.set(name, stream)
     yield* stream.write(bytes)
   }
 
-  #open(to: '>' | '>>' | '|', name: string): Written {
+  #open(to: '>' | '>>' | '|', name: string): OutputStream {
     const process = this.#process
     if (to === '|') {
       const { output, end } = writeToShell(process, name)
-      return { write: (bytes) => written(output.write(bytes)), end }
+      return { write: (bytes) => ignoreResult(output.write(bytes)), end }
     }
     if (name === '/dev/stdout' || name === '-') {
-      return { write: (bytes) => process.write(bytes), end: ended }
+      return { write: (bytes) => process.write(bytes), end: closeFile }
     }
     if (name === '/dev/stderr') {
-      return { write: (bytes) => written(process.errors.write(bytes)), end: ended }
+      return { write: (bytes) => ignoreResult(process.errors.write(bytes)), end: closeFile }
     }
     const opened = process.files.open(name, to === '>' ? 'write' : 'append')
     if (!opened.ok) {
-      const why = errorText(opened.error)
-      throw new AwkFault(
-        `cannot open "${name}" for output (${why})`,
-        `can't open '${name}': ${why}`,
+      const reason = errorText(opened.error)
+      throw new AwkRuntimeError(
+        `cannot open "${name}" for output (${reason})`,
+        `can't open '${name}': ${reason}`,
       )
     }
     const write = function* (bytes: Bytes): Task<void> {
       opened.value.write(bytes)
-      const rest = process.busy(1 + (bytes.length >> 6))
-      if (rest) yield* wait(rest)
+      const pause = process.busy(1 + (bytes.length >> 6))
+      if (pause) yield* wait(pause)
     }
-    return { write, end: ended }
+    return { write, end: closeFile }
   }
 
   /**
    * Returns the reader for a file or command, opening it on first use. Undefined if the file cannot
    * be opened.
    */
-  reader(from: 'file' | 'command', name: string): Records | undefined {
-    const known = this.#read.get(name)
-    if (known) return known.records
+  reader(from: 'file' | 'command', name: string): RecordReader | undefined {
+    const existing = this.#inputs.get(name)
+    if (existing) return existing.records
     const process = this.#process
     if (from === 'command') {
       const { input, end } = readFromShell(process, textOf(name))
-      this.#read.set(name, { records: new Records(process, input), end })
+      this.#inputs.set(name, { records: new RecordReader(process, input), end })
     } else {
       const input = openQuietly(process, name === '/dev/stdin' ? '-' : textOf(name))
       if (typeof input === 'string') return undefined
-      this.#read.set(name, { records: new Records(process, input), end: ended })
+      this.#inputs.set(name, { records: new RecordReader(process, input), end: closeFile })
     }
-    return this.#read.get(name)?.records
+    return this.#inputs.get(name)?.records
   }
 
   /** awk's `close`. Returns a command's exit code, 0 for a file, or -1 if `name` is not open. */
   *close(name: string): Task<number> {
-    const streams = [this.#written.get(name), this.#read.get(name)]
-    this.#written.delete(name)
-    this.#read.delete(name)
+    const streams = [this.#outputs.get(name), this.#inputs.get(name)]
+    this.#outputs.delete(name)
+    this.#inputs.delete(name)
     let code = -1
     for (const stream of streams) if (stream) code = yield* stream.end()
     return code
   }
 
   *closeAll(): Task<void> {
-    for (const name of [...this.#read.keys(), ...this.#written.keys()]) yield* this.close(name)
+    for (const name of [...this.#inputs.keys(), ...this.#outputs.keys()]) yield* this.close(name)
   }
 }
 
-function* written(task: Task<boolean>): Task<void> {
+function* ignoreResult(task: Task<boolean>): Task<void> {
   yield* task
 }

@@ -1,27 +1,44 @@
 // The syntax tree of an awk program.
 
 /** An expression that can be assigned to: a variable, an array element or a field. */
-export type Target =
+export type LValue =
   | { readonly is: 'name'; readonly name: string }
   | { readonly is: 'element'; readonly array: string; readonly keys: readonly Expr[] }
   | { readonly is: 'field'; readonly index: Expr }
 
-export type Binary = '+' | '-' | '*' | '/' | '%' | '^' | '<' | '<=' | '==' | '!=' | '>' | '>='
+export type AwkBinaryOperator =
+  | '+'
+  | '-'
+  | '*'
+  | '/'
+  | '%'
+  | '^'
+  | '<'
+  | '<='
+  | '=='
+  | '!='
+  | '>'
+  | '>='
 
 /** An awk expression. `step` is `++` or `--`, `join` is concatenation, and `choice` is `?:`. */
 export type Expr =
-  | Target
+  | LValue
   | { readonly is: 'number'; readonly value: number }
   | { readonly is: 'string'; readonly value: string }
   | { readonly is: 'regex'; readonly source: string }
   | {
       readonly is: 'assign'
-      readonly target: Target
-      readonly operator: Binary | undefined
+      readonly target: LValue
+      readonly operator: AwkBinaryOperator | undefined
       readonly value: Expr
     }
-  | { readonly is: 'step'; readonly target: Target; readonly by: 1 | -1; readonly isAfter: boolean }
-  | { readonly is: 'binary'; readonly operator: Binary; readonly left: Expr; readonly right: Expr }
+  | { readonly is: 'step'; readonly target: LValue; readonly by: 1 | -1; readonly isAfter: boolean }
+  | {
+      readonly is: 'binary'
+      readonly operator: AwkBinaryOperator
+      readonly left: Expr
+      readonly right: Expr
+    }
   | { readonly is: 'join'; readonly left: Expr; readonly right: Expr }
   | { readonly is: 'match'; readonly isNegated: boolean; readonly left: Expr; readonly right: Expr }
   | {
@@ -39,7 +56,7 @@ export type Expr =
       readonly is: 'getline'
       readonly from: 'main' | 'file' | 'command'
       readonly source: Expr | undefined
-      readonly target: Target | undefined
+      readonly target: LValue | undefined
     }
   /** A parenthesized list, `(a, b)`. It is valid only before `in` and after `print` or `printf`. */
   | { readonly is: 'group'; readonly items: readonly Expr[] }
@@ -88,19 +105,19 @@ export interface Routine {
   readonly body: Statement
 }
 
-export interface Program {
+export interface AwkProgram {
   readonly rules: readonly Rule[]
   readonly routines: readonly Routine[]
 }
 
 /** A syntax error in an awk program, with its line number. `message` is in mawk's wording. */
-export class BadProgram extends Error {
+export class AwkSyntaxError extends Error {
   readonly line: number
-  readonly busybox: string
+  readonly busyboxMessage: string
 
-  constructor(message: string, line: number, busybox = 'Unexpected token') {
+  constructor(message: string, line: number, busyboxMessage = 'Unexpected token') {
     super(message)
     this.line = line
-    this.busybox = busybox
+    this.busyboxMessage = busyboxMessage
   }
 }

@@ -1,4 +1,4 @@
-import { BadProgram } from './syntax'
+import { AwkSyntaxError } from './syntax'
 
 export interface Token {
   readonly is:
@@ -17,12 +17,12 @@ export interface Token {
   readonly line: number
 }
 
-const words = new Set(
+const keywords = new Set(
   'BEGIN END function func if else while for do break continue next nextfile exit return delete in getline print printf'.split(
     ' ',
   ),
 )
-export const builtins = new Set(
+export const awkBuiltins = new Set(
   'atan2 close cos exp fflush gsub index int length log match mktime rand sin split sprintf sqrt srand strftime sub substr system systime tolower toupper'.split(
     ' ',
   ),
@@ -46,7 +46,7 @@ const escapes: { readonly [letter: string]: string } = {
  * Expands the escape sequences in an awk string. An unknown escape keeps its backslash only if
  * `keepsUnknown` is set.
  */
-export function unescaped(text: string, keepsUnknown: boolean): string {
+export function unescapeAwkString(text: string, keepsUnknown: boolean): string {
   return text.replace(
     /\\(?:([0-7]{1,3})|x([\da-fA-F]{1,2})|(\r?\n)|(.)|$)/gs,
     (all, octal, hex, end, letter) => {
@@ -65,7 +65,7 @@ const number = /(?:0[xX][\da-fA-F]+|(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?)/y
  * Tokenizes an awk program on demand, because only the parser can decide whether `/` is a division
  * or starts a regex.
  */
-export class Tokens {
+export class AwkLexer {
   readonly #source: string
   readonly #isBusybox: boolean
   #at = 0
@@ -75,73 +75,76 @@ export class Tokens {
   constructor(source: string, isBusybox: boolean) {
     this.#source = source
     this.#isBusybox = isBusybox
-    this.current = this.#read()
+    this.current = this.#scan()
   }
 
   next(): Token {
     const token = this.current
-    this.current = this.#read()
+    this.current = this.#scan()
     return token
   }
 
   /** Rescans from the current `/` token as a regex literal, and returns the regex's source. */
   regex(): string {
-    const begin = this.#at - this.current.text.length + 1
-    this.#at = begin
+    const start = this.#at - this.current.text.length + 1
+    this.#at = start
     // Scan piece by piece: a single pattern for the whole literal would backtrack exponentially on
     // bracket expressions.
     while (this.#source[this.#at] !== '/') {
-      const piece = this.#take(/\\.|\[\^?\]?(?:\[:\w+:\]|\\.|(?!\[:\w+:\])[^\]\n\\])*\]|[^\\\n]/sy)
-      if (piece === undefined) throw new BadProgram('regular expression not terminated', this.#line)
+      const piece = this.#consume(
+        /\\.|\[\^?\]?(?:\[:\w+:\]|\\.|(?!\[:\w+:\])[^\]\n\\])*\]|[^\\\n]/sy,
+      )
+      if (piece === undefined)
+        throw new AwkSyntaxError('regular expression not terminated', this.#line)
     }
-    const source = this.#source.slice(begin, this.#at++)
-    this.current = this.#read()
+    const source = this.#source.slice(start, this.#at++)
+    this.current = this.#scan()
     return source
   }
 
-  #take(pattern: RegExp): string | undefined {
+  #consume(pattern: RegExp): string | undefined {
     pattern.lastIndex = this.#at
     const [found] = pattern.exec(this.#source) ?? []
     this.#at += found?.length ?? 0
     return found
   }
 
-  #read(): Token {
-    const blank = this.#take(/(?:[ \t\r]|\\\r?\n|#.*)*/y) ?? ''
-    this.#line += blank.split('\n').length - 1
+  #scan(): Token {
+    const whitespace = this.#consume(/(?:[ \t\r]|\\\r?\n|#.*)*/y) ?? ''
+    this.#line += whitespace.split('\n').length - 1
     const line = this.#line
-    const here = this.#source[this.#at]
-    if (here === undefined) return { is: 'end', text: 'end of line', line }
-    if (here === '\n') {
+    const character = this.#source[this.#at]
+    if (character === undefined) return { is: 'end', text: 'end of line', line }
+    if (character === '\n') {
       this.#at++
       this.#line++
       return { is: 'newline', text: 'end of line', line }
     }
-    if (here === '"') {
-      const text = this.#take(/"(?:[^"\\\n]|\\.)*"/sy)
+    if (character === '"') {
+      const text = this.#consume(/"(?:[^"\\\n]|\\.)*"/sy)
       if (text === undefined)
-        throw new BadProgram(
+        throw new AwkSyntaxError(
           `runaway string constant ${this.#source.slice(this.#at).split('\n')[0]} ...`,
           line,
           'Unexpected end of string',
         )
-      return { is: 'string', text: unescaped(text.slice(1, -1), !this.#isBusybox), line }
+      return { is: 'string', text: unescapeAwkString(text.slice(1, -1), !this.#isBusybox), line }
     }
-    const digits = this.#take(number)
+    const digits = this.#consume(number)
     if (digits !== undefined) return { is: 'number', text: digits, line }
-    const name = this.#take(/[A-Za-z_]\w*/y)
+    const name = this.#consume(/[A-Za-z_]\w*/y)
     if (name !== undefined) return { is: this.#kindOf(name), text: name, line }
-    const operator = this.#take(operators)
+    const operator = this.#consume(operators)
     if (operator === undefined) {
-      throw new BadProgram(`unexpected character '${here}'`, line)
+      throw new AwkSyntaxError(`unexpected character '${character}'`, line)
     }
     const text = operator.replace('**', '^')
     return { is: 'operator', text, line }
   }
 
   #kindOf(name: string): Token['is'] {
-    if (words.has(name)) return 'word'
-    if (builtins.has(name) || (this.#isBusybox && busyboxBuiltins.has(name))) return 'builtin'
+    if (keywords.has(name)) return 'word'
+    if (awkBuiltins.has(name) || (this.#isBusybox && busyboxBuiltins.has(name))) return 'builtin'
     return this.#source[this.#at] === '(' ? 'call' : 'name'
   }
 }

@@ -4,7 +4,7 @@ import { formatNumber } from '../format'
  * A string that comes from input, such as a field. awk treats it as a number if it looks like one.
  * POSIX calls this a numeric string, and gawk a strnum.
  */
-export class Given {
+export class StrNum {
   readonly text: string
 
   constructor(text: string) {
@@ -13,30 +13,30 @@ export class Given {
 }
 
 /** An awk value. Undefined is the uninitialized value, which acts as both 0 and `''`. */
-export type Scalar = number | string | Given | undefined
+export type Scalar = number | string | StrNum | undefined
 export type AwkArray = Map<string, Scalar>
 
-const decimal = /^[ \t\n\r\f\v]*[-+]?(?:\d+\.?\d*(?:[eE][-+]?\d+)?|\.\d+(?:[eE][-+]?\d+)?)/
-const wholly = /^[ \t\n\r\f\v]*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?[ \t\n\r\f\v]*$/
+const numericPrefix = /^[ \t\n\r\f\v]*[-+]?(?:\d+\.?\d*(?:[eE][-+]?\d+)?|\.\d+(?:[eE][-+]?\d+)?)/
+const numericString = /^[ \t\n\r\f\v]*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?[ \t\n\r\f\v]*$/
 
 /** Returns the number that a string starts with, or 0. */
-function leading(text: string): number {
+function parseLeadingNumber(text: string): number {
   // Fast path: most strings here are plain decimal numbers.
   const plain = text === '' ? 0 : Number(text)
   if (!Number.isNaN(plain) && !/[xXbBoO]/.test(text)) return plain
-  return Number(decimal.exec(text)?.[0] ?? 0)
+  return Number(numericPrefix.exec(text)?.[0] ?? 0)
 }
 
 export function numberOf(value: Scalar): number {
   if (typeof value === 'number') return value
   if (value === undefined) return 0
-  return leading(typeof value === 'string' ? value : value.text)
+  return parseLeadingNumber(typeof value === 'string' ? value : value.text)
 }
 
 /**
  * Converts an awk value to a string. `format` is CONVFMT or OFMT, and does not apply to integers.
  */
-export function textOfValue(value: Scalar, format: string): string {
+export function scalarToString(value: Scalar, format: string): string {
   if (typeof value === 'string') return value
   if (value === undefined) return ''
   if (typeof value !== 'number') return value.text
@@ -55,17 +55,17 @@ export function isTrue(value: Scalar): boolean {
   if (typeof value === 'number') return value !== 0
   if (value === undefined) return false
   if (typeof value === 'string') return value !== ''
-  return wholly.test(value.text) ? leading(value.text) !== 0 : value.text !== ''
+  return numericString.test(value.text) ? parseLeadingNumber(value.text) !== 0 : value.text !== ''
 }
 
 const looksNumeric = (value: Scalar) =>
   typeof value === 'number' ||
   value === undefined ||
-  (value instanceof Given && wholly.test(value.text))
+  (value instanceof StrNum && numericString.test(value.text))
 
 /** Compares two awk values as numbers if both are numeric, and as byte strings otherwise. */
-export function compare(a: Scalar, b: Scalar, format: string): number {
+export function compareScalars(a: Scalar, b: Scalar, format: string): number {
   if (looksNumeric(a) && looksNumeric(b)) return numberOf(a) - numberOf(b)
-  const [one, other] = [textOfValue(a, format), textOfValue(b, format)]
+  const [one, other] = [scalarToString(a, format), scalarToString(b, format)]
   return one < other ? -1 : one > other ? 1 : 0
 }

@@ -1,17 +1,17 @@
 import { type Bytes, bytesOf } from '../../../../files/bytes'
 import type { Process } from '../../../process'
-import type { Code } from './code'
-import { specialNames } from './compiler'
-import { Fields } from './fields'
-import { type AwkArray, Given, numberOf, type Scalar, textOfValue } from './value'
+import type { AwkBytecode } from './code'
+import { specialVariables } from './compiler'
+import { RecordFields } from './fields'
+import { type AwkArray, numberOf, type Scalar, StrNum, scalarToString } from './value'
 
-type Special = (typeof specialNames)[number]
+type SpecialVariable = (typeof specialVariables)[number]
 
-const placeOf = Object.fromEntries(specialNames.map((name, i) => [name, i])) as {
-  readonly [name in Special]: number
+const specialSlots = Object.fromEntries(specialVariables.map((name, i) => [name, i])) as {
+  readonly [name in SpecialVariable]: number
 }
 
-const initial: { readonly [name in Special]?: Scalar } = {
+const initialValues: { readonly [name in SpecialVariable]?: Scalar } = {
   FS: ' ',
   OFS: ' ',
   ORS: '\n',
@@ -25,40 +25,41 @@ const initial: { readonly [name in Special]?: Scalar } = {
   RLENGTH: -1,
 }
 
-const arrayOf = (words: readonly string[]): AwkArray =>
-  new Map(words.map((word, i) => [String(i), new Given(bytesOf(word))]))
+const arrayOf = (args: readonly string[]): AwkArray =>
+  new Map(args.map((arg, i) => [String(i), new StrNum(bytesOf(arg))]))
 
 /** The global variables of an awk program, including special variables such as NR and FS. */
-export class Variables {
-  readonly #names: Code['globals']
+export class AwkVariables {
+  readonly #names: AwkBytecode['globals']
   readonly #values: (Scalar | AwkArray)[]
   /** The current record and its fields. NF is read from and written to this object. */
-  readonly fields = new Fields(() => ({
+  readonly fields = new RecordFields(() => ({
     input: this.text('FS'),
     output: this.text('OFS'),
     format: this.text('CONVFMT'),
     isParagraph: this.text('RS') === '',
   }))
 
-  constructor(process: Process, names: Code['globals'], words: readonly string[]) {
+  constructor(process: Process, names: AwkBytecode['globals'], args: readonly string[]) {
     this.#names = names
     this.#values = new Array(names.size).fill(undefined)
-    for (const [name, value] of Object.entries(initial)) this.put(name as Special, value)
+    for (const [name, value] of Object.entries(initialValues))
+      this.put(name as SpecialVariable, value)
     const environment = [...process.variables].map(
-      ([name, value]) => [name, new Given(bytesOf(value))] as const,
+      ([name, value]) => [name, new StrNum(bytesOf(value))] as const,
     )
-    this.#values[placeOf.ENVIRON] = new Map(environment)
-    this.#values[placeOf.ARGC] = words.length
-    this.#values[placeOf.ARGV] = arrayOf(words)
+    this.#values[specialSlots.ENVIRON] = new Map(environment)
+    this.#values[specialSlots.ARGC] = args.length
+    this.#values[specialSlots.ARGV] = arrayOf(args)
   }
 
-  load(place: number): Scalar | AwkArray {
-    return place === placeOf.NF ? this.fields.count : this.#values[place]
+  load(slot: number): Scalar | AwkArray {
+    return slot === specialSlots.NF ? this.fields.count : this.#values[slot]
   }
 
-  store(place: number, value: Scalar | AwkArray): void {
-    if (place === placeOf.NF) this.fields.count = numberOf(value as Scalar)
-    else this.#values[place] = value
+  store(slot: number, value: Scalar | AwkArray): void {
+    if (slot === specialSlots.NF) this.fields.count = numberOf(value as Scalar)
+    else this.#values[slot] = value
   }
 
   /**
@@ -66,25 +67,25 @@ export class Variables {
    * uses.
    */
   assign(name: string, value: Bytes): void {
-    const place = this.#names.get(name)
-    if (place !== undefined) this.store(place, new Given(value))
+    const slot = this.#names.get(name)
+    if (slot !== undefined) this.store(slot, new StrNum(value))
   }
 
-  put(name: Special, value: Scalar): void {
-    this.#values[placeOf[name]] = value
+  put(name: SpecialVariable, value: Scalar): void {
+    this.#values[specialSlots[name]] = value
   }
 
-  text(name: Special): Bytes {
-    return textOfValue(this.#values[placeOf[name]] as Scalar, '%.6g')
+  text(name: SpecialVariable): Bytes {
+    return scalarToString(this.#values[specialSlots[name]] as Scalar, '%.6g')
   }
 
-  count(name: 'NR' | 'FNR'): void {
-    this.put(name, numberOf(this.#values[placeOf[name]] as Scalar) + 1)
+  increment(name: 'NR' | 'FNR'): void {
+    this.put(name, numberOf(this.#values[specialSlots[name]] as Scalar) + 1)
   }
 
   /** Returns `ARGV[index]`, or undefined if `index` is not below ARGC. */
-  argument(number: number): Bytes | undefined {
-    if (number >= numberOf(this.#values[placeOf.ARGC] as Scalar)) return undefined
-    return textOfValue((this.#values[placeOf.ARGV] as AwkArray).get(String(number)), '')
+  argument(index: number): Bytes | undefined {
+    if (index >= numberOf(this.#values[specialSlots.ARGC] as Scalar)) return undefined
+    return scalarToString((this.#values[specialSlots.ARGV] as AwkArray).get(String(index)), '')
   }
 }
