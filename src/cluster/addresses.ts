@@ -41,10 +41,10 @@ export const isOwnWorker = ({ workers, ownWorkers }: ClusterSpec, number: number
  * `ownWorkerName` instead.
  */
 export function workerName(spec: ClusterSpec, number: number, group?: string): string {
-  const manner = flavorOf(spec)
+  const flavor = flavorOf(spec)
   const { region } = spec
-  const place = { number, ip: workerIp(number), group: group ?? manner.firstGroup, region }
-  return manner.nodeName(place)
+  const identity = { number, ip: workerIp(number), group: group ?? flavor.firstGroup, region }
+  return flavor.nodeName(identity)
 }
 
 export const ownWorkerName = (number: number): string => `worker-${number}`

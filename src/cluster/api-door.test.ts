@@ -2,15 +2,15 @@ import { expect, it } from 'vitest'
 import type { ProcessEnv } from '../sim/process'
 import { Future } from '../sim/task'
 import type { HttpRequest } from '../userland/net/network'
-import { apiDoor } from './api-door'
+import { apiServerHttpHandler } from './api-door'
 
 /** A fake environment whose API server echoes each request. */
 const env = {
   network: {
-    call: (_: string, asked: unknown) => {
-      const answer = new Future<unknown>()
-      answer.resolve({ ok: true, value: { status: 200, body: asked } })
-      return answer
+    call: (_: string, received: unknown) => {
+      const response = new Future<unknown>()
+      response.resolve({ ok: true, value: { status: 200, body: received } })
+      return response
     },
   },
 } as unknown as ProcessEnv
@@ -18,16 +18,16 @@ const env = {
 const request: HttpRequest = { method: 'GET', path: '/api/v1/pods?limit=1', headers: {}, body: '' }
 
 it('rejects a request without TLS', () => {
-  expect(apiDoor(env, request)).toMatchObject({ status: 400 })
+  expect(apiServerHttpHandler(env, request)).toMatchObject({ status: 400 })
 })
 
 it("forwards the request's path, query and bearer token", () => {
   const headers = { authorization: 'Bearer abc' }
-  const answer = apiDoor(env, { ...request, headers, tls: 'kubernetes.default.svc' })
-  if (!(answer instanceof Future)) throw new Error('expected an asynchronous response')
-  expect(JSON.parse(answer.value?.body ?? '')).toMatchObject({
+  const response = apiServerHttpHandler(env, { ...request, headers, tls: 'kubernetes.default.svc' })
+  if (!(response instanceof Future)) throw new Error('expected an asynchronous response')
+  expect(JSON.parse(response.value?.body ?? '')).toMatchObject({
     identity: { user: 'system:anonymous' },
     request: { path: '/api/v1/pods', query: { limit: '1' }, token: 'abc' },
   })
-  expect(answer.value?.certificate?.names).toContain('kubernetes.default.svc')
+  expect(response.value?.certificate?.names).toContain('kubernetes.default.svc')
 })

@@ -6,7 +6,7 @@ import { seconds } from '../sim/time'
 import type { HttpRequest, HttpResponse } from '../userland/net/network'
 import { rootCa } from './control-plane/root-ca'
 
-const patience = seconds(60)
+const requestTimeout = seconds(60)
 const methods = /^(GET|HEAD|POST|PUT|PATCH|DELETE)$/
 const anonymous = { user: 'system:anonymous', groups: ['system:unauthenticated'] }
 
@@ -33,7 +33,7 @@ const certificateFor = (host: string) => ({
  * Handles an HTTP request from a program such as curl by forwarding it to the API server on this
  * machine.
  */
-export function apiDoor(
+export function apiServerHttpHandler(
   env: ProcessEnv,
   request: HttpRequest,
 ): Future<HttpResponse> | HttpResponse {
@@ -52,27 +52,29 @@ export function apiDoor(
     }
   }
   if (!methods.test(request.method)) return { status: 405, body: '', certificate }
-  const answer = new Future<HttpResponse>()
-  const wire: WireRequest = { request: apiRequest(request), identity: anonymous }
+  const response = new Future<HttpResponse>()
+  const wireRequest: WireRequest = { request: toApiRequest(request), identity: anonymous }
   const server = `localhost:${apiServerPort}`
-  env.network.call(server, wire, patience, 'api.request').onDone((result) => {
-    const given = result.ok ? answerOf(result.value as ApiResponse) : { status: 503, body: '' }
-    answer.resolve({ ...given, certificate })
+  env.network.call(server, wireRequest, requestTimeout, 'api.request').onDone((result) => {
+    const httpResponse = result.ok
+      ? toHttpResponse(result.value as ApiResponse)
+      : { status: 503, body: '' }
+    response.resolve({ ...httpResponse, certificate })
   })
-  return answer
+  return response
 }
 
-function apiRequest({ method, path, headers, body }: HttpRequest): ApiRequest {
+function toApiRequest({ method, path, headers, body }: HttpRequest): ApiRequest {
   const [address = '/', search = ''] = path.split('?')
   const pairs = search.split('&').filter((pair) => pair !== '')
   const query = pairs.map((pair) => {
     const [name = '', ...value] = pair.split('=')
-    return [decoded(name), decoded(value.join('='))] as const
+    return [urlDecode(name), urlDecode(value.join('='))] as const
   })
   const token = /^Bearer\s+(\S+)/i.exec(headers.authorization ?? '')?.[1]
   return {
     method: (method === 'HEAD' ? 'GET' : method) as ApiRequest['method'],
-    path: decoded(address),
+    path: urlDecode(address),
     // Drop `watch` and `follow`: this handler can't stream, so the response would never arrive.
     query: Object.fromEntries(query.filter(([name]) => name !== 'watch' && name !== 'follow')),
     contentType:
@@ -86,7 +88,7 @@ function apiRequest({ method, path, headers, body }: HttpRequest): ApiRequest {
   }
 }
 
-function decoded(text: string): string {
+function urlDecode(text: string): string {
   try {
     return decodeURIComponent(text.replaceAll('+', ' '))
   } catch {
@@ -95,7 +97,7 @@ function decoded(text: string): string {
 }
 
 /** Converts an API response to HTTP. JSON is indented, as the API server does for curl. */
-function answerOf({ status, body }: ApiResponse): HttpResponse {
+function toHttpResponse({ status, body }: ApiResponse): HttpResponse {
   const isText = typeof body === 'string'
   const type = isText ? 'text/plain; charset=utf-8' : 'application/json'
   const text = isText ? body : JSON.stringify(body, null, 2)

@@ -2,7 +2,7 @@ import { clusterAutoscaler } from '../add-ons/cloud/autoscaler/cluster-autoscale
 import { type AutoscalerSettings, defaultAutoscaler } from '../add-ons/cloud/autoscaler/options'
 import { hypotheticalClusterFactory } from '../control-plane/scheduler/hypothetical-cluster'
 import { type ExpanderName, expanderNames } from '../lab/spec'
-import type { Configured } from './control-plane/command'
+import type { ComponentFactory } from './control-plane/command'
 import type { Flags } from './control-plane/flags'
 import { commandFailed } from './control-plane/refusal'
 
@@ -12,12 +12,12 @@ export const autoscalerImage = 'registry.k8s.io/autoscaling/cluster-autoscaler'
  * Configures the cluster autoscaler from its flags, and lets it simulate scheduling with the
  * scheduler's filters.
  */
-export function autoscaler(server: string): Configured {
+export function autoscaler(server: string): ComponentFactory {
   return (flags) => {
     const groups = flags.list('nodes').map((text) => /^(\d+):(\d+):(.+)$/.exec(text))
     if (groups.includes(null)) {
-      const wrong = `wrong nodes configuration: ${flags.text('nodes')}`
-      return commandFailed(`failed to parse node group spec: ${wrong}`)
+      const detail = `wrong nodes configuration: ${flags.text('nodes')}`
+      return commandFailed(`failed to parse node group spec: ${detail}`)
     }
     const bounds = groups.map((found) => {
       const [, min, max, name = ''] = found ?? []
@@ -41,20 +41,20 @@ function settingsOf(
   flags: Flags,
   bounds: AutoscalerSettings['bounds'],
 ): Omit<AutoscalerSettings, 'expander'> {
-  const usual = defaultAutoscaler
+  const defaults = defaultAutoscaler
   const isOn = (flag: string) => flags.text(flag) !== 'false'
   return {
     bounds,
-    scanInterval: flags.duration('scan-interval') ?? usual.scanInterval,
+    scanInterval: flags.duration('scan-interval') ?? defaults.scanInterval,
     scaleDownEnabled: isOn('scale-down-enabled'),
     scaleDownDelayAfterAdd:
-      flags.duration('scale-down-delay-after-add') ?? usual.scaleDownDelayAfterAdd,
+      flags.duration('scale-down-delay-after-add') ?? defaults.scaleDownDelayAfterAdd,
     scaleDownDelayAfterFailure:
-      flags.duration('scale-down-delay-after-failure') ?? usual.scaleDownDelayAfterFailure,
+      flags.duration('scale-down-delay-after-failure') ?? defaults.scaleDownDelayAfterFailure,
     scaleDownUnneededTime:
-      flags.duration('scale-down-unneeded-time') ?? usual.scaleDownUnneededTime,
+      flags.duration('scale-down-unneeded-time') ?? defaults.scaleDownUnneededTime,
     scaleDownUtilizationThreshold:
-      flags.number('scale-down-utilization-threshold') ?? usual.scaleDownUtilizationThreshold,
+      flags.number('scale-down-utilization-threshold') ?? defaults.scaleDownUtilizationThreshold,
     skipNodesWithSystemPods: isOn('skip-nodes-with-system-pods'),
     skipNodesWithLocalStorage: isOn('skip-nodes-with-local-storage'),
   }

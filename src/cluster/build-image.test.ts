@@ -30,7 +30,7 @@ app.listen(3000)
  * Typical first Dockerfiles, each with its files, the port that its server listens on, and the
  * expected response.
  */
-const learners: readonly (readonly [string, string, Files, number, string])[] = [
+const examples: readonly (readonly [string, string, Files, number, string])[] = [
   [
     'a page in nginx',
     `FROM nginx:1.27-alpine
@@ -95,19 +95,22 @@ ENTRYPOINT ["/app"]`,
 ]
 
 describe('a Dockerfile', () => {
-  it.each(learners)('for %s builds an image that runs', (_, dockerfile, files, port, answer) => {
-    const c = scenario({ seed: 5, masters: 1, workers: 1 })
-    c.boot()
-    expect(build(c, 'my-app:1.0', dockerfile, files)).toEqual({ notes: [] })
-    c.apply(webDeployment('web', 1, 'my-app:1.0'))
-    const ip = () => podsOf(c, 'web')[0]?.status?.podIP
-    c.until('it runs', () => ip() !== undefined)
-    c.advance(seconds(5))
-    expect(c.request('outside', `http://${ip()}:${port}/`)).toMatchObject({
-      status: 200,
-      body: expect.stringContaining(answer),
-    })
-  })
+  it.each(examples)(
+    'for %s builds an image that runs',
+    (_, dockerfile, files, port, expectedBody) => {
+      const c = scenario({ seed: 5, masters: 1, workers: 1 })
+      c.boot()
+      expect(build(c, 'my-app:1.0', dockerfile, files)).toEqual({ notes: [] })
+      c.apply(webDeployment('web', 1, 'my-app:1.0'))
+      const ip = () => podsOf(c, 'web')[0]?.status?.podIP
+      c.until('it runs', () => ip() !== undefined)
+      c.advance(seconds(5))
+      expect(c.request('outside', `http://${ip()}:${port}/`)).toMatchObject({
+        status: 200,
+        body: expect.stringContaining(expectedBody),
+      })
+    },
+  )
 
   const c = scenario({ seed: 5, masters: 1, workers: 1 })
   it.each([

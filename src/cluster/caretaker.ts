@@ -4,7 +4,7 @@ import { type Task, wait } from '../sim/task'
 import { type Micros, seconds } from '../sim/time'
 
 /** The name of the `HostedMasterRepair` process, which runs on the provider's machine. */
-export const caretakerName = 'caretaker'
+export const masterRepairName = 'caretaker'
 
 /**
  * The minimum time from a master's power loss to its restart. It stands for detecting the failure
@@ -17,14 +17,14 @@ const repairSpread: Micros = seconds(60)
  * to the next master.
  */
 const installTime: Micros = seconds(20)
-const trialTime: Micros = seconds(20)
-const lookEvery: Micros = seconds(1)
+const soakTime: Micros = seconds(20)
+const pollInterval: Micros = seconds(1)
 
 /**
  * Maintains the masters of a managed offering (GKE, EKS or AKS): restarts lost masters and performs
  * rolling upgrades.
  */
-export class Caretaker implements Process {
+export class HostedMasterRepair implements Process {
   readonly #env: ProcessEnv
   readonly #masters: () => readonly Machine[]
   readonly #repairs = new Set<string>()
@@ -43,22 +43,22 @@ export class Caretaker implements Process {
   start(): void {}
 
   /** Schedules the repair of a master that has lost power or is shutting down. */
-  lost({ id }: Machine): void {
+  scheduleRepair({ id }: Machine): void {
     if (this.#repairs.has(id)) return
     this.#repairs.add(id)
     const { clock, random } = this.#env
-    const bringBack = () => {
+    const repair = () => {
       this.#repairs.delete(id)
       const master = this.#masters().find((one) => one.id === id)
       if (!master || id === this.#installing) return
       // The master was powered on in the meantime and is shutting down again, so schedule another
       // repair.
-      if (master.power === 'shutting-down') this.lost(master)
+      if (master.power === 'shutting-down') this.scheduleRepair(master)
       if (master.power !== 'off') return
       this.#env.note('cloud.repair', id)
       master.powerOn()
     }
-    clock.after(repairBase + random.below(repairSpread), bringBack, 'cloud.repair')
+    clock.after(repairBase + random.below(repairSpread), repair, 'cloud.repair')
   }
 
   /**
@@ -87,11 +87,11 @@ export class Caretaker implements Process {
       this.#installing = undefined
       master.powerOn()
       yield* this.#until(() => master.process('kube-apiserver')?.status === 'running')
-      yield* wait(this.#env.clock.sleep(trialTime, 'cloud.upgrade'))
+      yield* wait(this.#env.clock.sleep(soakTime, 'cloud.upgrade'))
     }
   }
 
-  *#until(holds: () => boolean): Task<void> {
-    while (!holds()) yield* wait(this.#env.clock.sleep(lookEvery, 'cloud.upgrade'))
+  *#until(condition: () => boolean): Task<void> {
+    while (!condition()) yield* wait(this.#env.clock.sleep(pollInterval, 'cloud.upgrade'))
   }
 }

@@ -12,15 +12,15 @@ import type { Machine } from '../sim/machine'
 import type { ProcessEnv } from '../sim/process'
 import type { Simulation } from '../sim/simulation'
 import { type Micros, seconds } from '../sim/time'
-import { Caretaker, caretakerName } from './caretaker'
+import { HostedMasterRepair, masterRepairName } from './caretaker'
 import { type Blueprint, machine, type WorkerWish } from './machines'
 import { groupsOf } from './node-groups'
 import { isWorker, nextWorker } from './workers'
 
 const providerIp = '192.168.255.1'
 /** The minimum time from ordering an instance until its systemd units start. */
-const deliveryBase: Micros = seconds(25)
-const deliverySpread: Micros = seconds(15)
+const provisioningBase: Micros = seconds(25)
+const provisioningSpread: Micros = seconds(15)
 
 export type CloudCommand = Extract<
   LabCommand,
@@ -41,14 +41,16 @@ export type CloudCommand = Extract<
  */
 export class Cloud {
   readonly #sim: Simulation
-  readonly #blueprint: Blueprint
+  readonly #machineDeps: Blueprint
   readonly #account: CloudAccount
-  #last: { machines: readonly MachineState[]; version: number; state: ProviderState } | undefined
+  #stateCache:
+    | { machines: readonly MachineState[]; version: number; state: ProviderState }
+    | undefined
 
-  constructor(sim: Simulation, blueprint: Blueprint) {
+  constructor(sim: Simulation, machineDeps: Blueprint) {
     this.#sim = sim
-    this.#blueprint = blueprint
-    const { spec, publicAddresses } = blueprint
+    this.#machineDeps = machineDeps
+    const { spec, publicAddresses } = machineDeps
     const account = new CloudAccount({
       datacenter: {
         machines: () => sim.machines.filter((one) => this.#isInstance(one)),
@@ -56,7 +58,7 @@ export class Cloud {
           const found = sim.machine(name)
           return found && this.#isInstance(found) ? found : undefined
         },
-        add: ({ name, cpu, memory }) => this.#deliver({ cpu, memory, group: name }),
+        add: ({ name, cpu, memory }) => this.#tryProvision({ cpu, memory, group: name }),
       },
       internet: publicAddresses,
       flavor: flavorOf(spec),
@@ -69,12 +71,12 @@ export class Cloud {
     this.#account = account
     const isManaged = managedOf(spec) !== 'plain'
     const masters = () => sim.machines.filter((one) => one.spec.role === 'master')
-    const caretaker = (env: ProcessEnv) => new Caretaker(env, masters)
+    const masterRepair = (env: ProcessEnv) => new HostedMasterRepair(env, masters)
     const ip6 = spec.dualStack ? { ip6: ipv6OfMachine(providerIp) } : {}
     const units = [
       { name: 'network', factory: datapath({ publicAddresses, ...ip6 }) },
       { name: providerName, factory: providerServer(account, balancerServiceName) },
-      ...(isManaged ? [{ name: caretakerName, factory: caretaker }] : []),
+      ...(isManaged ? [{ name: masterRepairName, factory: masterRepair }] : []),
     ]
     sim.addMachine({
       ...machine(sim, providerName, providerIp, () => units),
@@ -85,10 +87,11 @@ export class Cloud {
   /** The provider's state for the page. Returns the same object as long as nothing has changed. */
   state(machines: readonly MachineState[]): ProviderState | undefined {
     const { version } = this.#account
-    if (this.#last?.machines === machines && this.#last.version === version) return this.#last.state
+    if (this.#stateCache?.machines === machines && this.#stateCache.version === version)
+      return this.#stateCache.state
     const server = this.#sim.machine(providerName)?.process(providerName)?.program
     const state = (server as ProviderServer | undefined)?.inspect()
-    this.#last = state && { machines, version, state }
+    this.#stateCache = state && { machines, version, state }
     return state
   }
 
@@ -96,21 +99,21 @@ export class Cloud {
    * Notifies the provider that a machine lost power. A managed offering restarts its masters
    * automatically.
    */
-  powerLost(machine: Machine): void {
-    if (machine.spec.role === 'master') this.#caretaker?.lost(machine)
+  onPowerLost(machine: Machine): void {
+    if (machine.spec.role === 'master') this.#masterRepair?.scheduleRepair(machine)
   }
 
-  get #caretaker(): Caretaker | undefined {
-    const process = this.#sim.machine(providerName)?.process(caretakerName)
-    return process?.program as Caretaker | undefined
+  get #masterRepair(): HostedMasterRepair | undefined {
+    const process = this.#sim.machine(providerName)?.process(masterRepairName)
+    return process?.program as HostedMasterRepair | undefined
   }
 
   /** Adds a worker instance outside any node group. Returns an error message on failure. */
-  buy(wish: WorkerWish): string | undefined {
-    const fault = this.#account.checkInstanceQuota(wish.cpu ?? this.#blueprint.spec.workerCpu)
-    if (fault !== undefined) return fault.message
-    const ordered = this.#order(wish)
-    return typeof ordered === 'string' ? ordered : undefined
+  addInstance(options: WorkerWish): string | undefined {
+    const error = this.#account.checkInstanceQuota(options.cpu ?? this.#machineDeps.spec.workerCpu)
+    if (error !== undefined) return error.message
+    const provisioned = this.#provision(options)
+    return typeof provisioned === 'string' ? provisioned : undefined
   }
 
   /**
@@ -127,13 +130,13 @@ export class Cloud {
       return undefined
     }
     if (command.type === 'upgradeMasters') {
-      const { upgraded, spec } = this.#blueprint
-      if (!this.#caretaker) {
+      const { upgraded, spec } = this.#machineDeps
+      if (!this.#masterRepair) {
         return spec.hosted
           ? 'this provider has no newer release: one in the manner of gke, eks or aks has'
           : 'you run the masters yourself: use kubeadm upgrade'
       }
-      return this.#caretaker.upgrade(({ id }) => void upgraded.add(id))
+      return this.#masterRepair.upgrade(({ id }) => void upgraded.add(id))
     }
     const instance = this.#account.machine(command.machine)
     if (!instance) return `"${command.machine}" is no instance of the provider`
@@ -147,20 +150,20 @@ export class Cloud {
   #isInstance(one: Machine): boolean {
     const { role, isOwn } = one.spec
     const isMaster = role === 'master' || role === 'etcd'
-    return (isWorker(one) && !isOwn) || (!this.#blueprint.spec.hosted && isMaster)
+    return (isWorker(one) && !isOwn) || (!this.#machineDeps.spec.hosted && isMaster)
   }
 
-  #order(wish: WorkerWish): Machine | string {
-    const spec = nextWorker(this.#sim, this.#blueprint, wish)
+  #provision(options: WorkerWish): Machine | string {
+    const spec = nextWorker(this.#sim, this.#machineDeps, options)
     if (typeof spec === 'string') return spec
-    const spread = this.#sim.random(`${spec.id}/delivery`).below(deliverySpread)
-    const ordered = this.#sim.addMachine({ ...spec, bootMicros: deliveryBase + spread })
-    ordered.powerOn()
-    return ordered
+    const spread = this.#sim.random(`${spec.id}/delivery`).below(provisioningSpread)
+    const provisioned = this.#sim.addMachine({ ...spec, bootMicros: provisioningBase + spread })
+    provisioned.powerOn()
+    return provisioned
   }
 
-  #deliver(wish: WorkerWish): Machine | undefined {
-    const ordered = this.#order(wish)
-    return typeof ordered === 'string' ? undefined : ordered
+  #tryProvision(options: WorkerWish): Machine | undefined {
+    const provisioned = this.#provision(options)
+    return typeof provisioned === 'string' ? undefined : provisioned
   }
 }

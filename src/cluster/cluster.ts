@@ -24,7 +24,7 @@ import type { BuildCommand, BuildReport } from './build-image'
 import { Cloud } from './cloud'
 import { perform } from './commands'
 import type { Extras } from './extras'
-import { GateHosts } from './gate-hosts'
+import { IngressHostResolver } from './gate-hosts'
 import { inspect } from './inspection'
 import type { Laptop } from './laptop'
 import { type LaptopProcess, laptopName } from './laptop-process'
@@ -46,7 +46,7 @@ type CompletionRequest = Extract<InspectRequest, { readonly shell: string }>
  * How long after the masters the workers power on. By then the control plane is up and its Nodes
  * are registered, so the workers' kubelets don't send requests that would fail.
  */
-const joinMicros: Micros = millis(3_900)
+const workerStartDelay: Micros = millis(3_900)
 
 export interface ClusterOptions extends Partial<Pick<Blueprint, 'podsMax'>> {
   /** Deep-freezes every message that is sent, to catch a process that mutates one. */
@@ -66,10 +66,10 @@ export class Cluster {
   readonly actions: UserActions
   /** The optional details that the page has subscribed to, such as each machine's pods. */
   observation: Observation = {}
-  readonly #blueprint: Blueprint
+  readonly #machineDeps: Blueprint
   readonly #readiness: Readiness
-  readonly #pictures: MachinePictures
-  readonly #gates: GateHosts
+  readonly #machineStateCache: MachinePictures
+  readonly #ingressHosts: IngressHostResolver
   readonly #machineHistory: MachineHistory
   readonly #traffic: Traffic
   readonly #cloud: Cloud | undefined
@@ -85,7 +85,7 @@ export class Cluster {
     const publicAddresses = new PublicAddresses()
     this.actions = new UserActions(() => newestMember(this.sim, spec))
     this.#machineHistory = new MachineHistory(this.sim)
-    this.#blueprint = {
+    this.#machineDeps = {
       actions: this.actions,
       spec,
       extras,
@@ -96,16 +96,16 @@ export class Cluster {
       podPrograms: podProgramsOf(publicAddresses, extras),
       upgraded: new Set(),
     }
-    addMachines(this.sim, this.#blueprint)
-    if (spec.provider === 'cloud') this.#cloud = new Cloud(this.sim, this.#blueprint)
+    addMachines(this.sim, this.#machineDeps)
+    if (spec.provider === 'cloud') this.#cloud = new Cloud(this.sim, this.#machineDeps)
     this.tap = new MessageTap(this.sim)
-    this.#pictures = new MachinePictures(this.sim)
-    this.#gates = new GateHosts(this.sim, spec, this.#blueprint.publicAddresses)
-    this.#traffic = new Traffic({ sim: this.sim, gates: this.#gates })
+    this.#machineStateCache = new MachinePictures(this.sim)
+    this.#ingressHosts = new IngressHostResolver(this.sim, spec, this.#machineDeps.publicAddresses)
+    this.#traffic = new Traffic({ sim: this.sim, gates: this.#ingressHosts })
     this.#readiness = new Readiness(this.sim, spec)
     this.sim.inject('cluster.start', () => {
       for (const machine of this.sim.machines) {
-        machine.powerOn(isWorker(machine) ? joinMicros : 0)
+        machine.powerOn(isWorker(machine) ? workerStartDelay : 0)
       }
     })
     this.sim.runUntil(outsideBootMicros)
@@ -113,7 +113,7 @@ export class Cluster {
 
   /** The registry in which processes publish addresses that the simulated internet can reach. */
   get publicAddresses(): PublicAddresses {
-    return this.#blueprint.publicAddresses
+    return this.#machineDeps.publicAddresses
   }
 
   /**
@@ -147,18 +147,20 @@ export class Cluster {
   /**
    * Opens a bidirectional connection to a program in a pod, or to a shell on the user's computer.
    */
-  connect(request: ApiRequest, hear: (frame: ConnectionFrame) => void): Connection {
+  connect(request: ApiRequest, onFrame: (frame: ConnectionFrame) => void): Connection {
     if (request.path === shellPath) {
-      return request.command ? this.#laptop.run(request, hear) : this.#laptop.open(request, hear)
+      return request.command
+        ? this.#laptop.run(request, onFrame)
+        : this.#laptop.open(request, onFrame)
     }
     let isOpen = false
     return this.outside.connect(request, (frame) => {
       if (!isOpen && (frame.type === 'open' || frame.type === 'done')) {
-        const refusal = frame.type === 'done' ? errorOf(frame.response) : undefined
-        this.actions.recordResult(`${request.method} ${request.path}`, refusal)
+        const error = frame.type === 'done' ? errorOf(frame.response) : undefined
+        this.actions.recordResult(`${request.method} ${request.path}`, error)
       }
       isOpen ||= frame.type === 'open'
-      hear(frame)
+      onFrame(frame)
     })
   }
 
@@ -182,7 +184,7 @@ export class Cluster {
   }
 
   #machineStates(): LabState['machines'] {
-    return this.#pictures.states(this.observation.pods === true)
+    return this.#machineStateCache.states(this.observation.pods === true)
   }
 
   get #laptopProcess(): LaptopProcess {
@@ -243,7 +245,7 @@ export class Cluster {
    * Creates a detector of when the cluster has settled. Its result depends only on what happens
    * after this call.
    */
-  judge(): { settled(): boolean } {
+  createSettleDetector(): { settled(): boolean } {
     return new Readiness(this.sim, this.spec)
   }
 
@@ -270,13 +272,13 @@ export class Cluster {
     if (command.type === 'startTraffic') return this.#traffic.start(command)
     if (command.type === 'stopTraffic') return this.#traffic.stop(command.name)
     if (command.type === 'writeFile') return this.#laptop.write(command.path, command.text)
-    return perform({ sim: this.sim, blueprint: this.#blueprint, cloud: this.#cloud }, command)
+    return perform({ sim: this.sim, machineDeps: this.#machineDeps, cloud: this.#cloud }, command)
   }
 
   /** Builds an image on the user's computer, and makes it available to every node. */
   build(command: BuildCommand): Future<BuildReport> {
     const { env } = this.outside
-    const { extras, images } = this.#blueprint
+    const { extras, images } = this.#machineDeps
     const report = env.spawn(extras().buildOwnImage(env, images, command))
     report.onDone(({ fault }) => this.actions.recordResult(labelOf(command), fault?.text))
     return this.actions.trackRunning(report)
@@ -286,7 +288,7 @@ export class Cluster {
    * Sends a test HTTP request. Returns an error message if `from` names no machine or running pod.
    */
   request(from: string, url: string): Future<TrafficResponse> | string {
-    return sendTraffic({ sim: this.sim, gates: this.#gates }, from, url)
+    return sendTraffic({ sim: this.sim, gates: this.#ingressHosts }, from, url)
   }
 
   /**
@@ -310,7 +312,7 @@ export class Cluster {
     const machines = this.#machineStates()
     const provider = this.#cloud?.state(machines)
     const traffic = this.#traffic.states()
-    const looked = { machines, settled: this.settled(), provider, traffic }
-    return physicalState(this.sim, this.spec, looked)
+    const observed = { machines, settled: this.settled(), provider, traffic }
+    return physicalState(this.sim, this.spec, observed)
   }
 }

@@ -9,17 +9,17 @@ import { createCluster } from './create-cluster'
 function lab(changes: Partial<ClusterSpec> = {}) {
   const cluster = createCluster({ ...defaultSpec, ...changes })
   const perform = (command: LabCommand): string | undefined => {
-    let answer: string | undefined
+    let error: string | undefined
     cluster.sim.inject('test', () => {
-      answer = cluster.perform(command)
+      error = cluster.perform(command)
     })
-    return answer
+    return error
   }
   const machine = (name: string) => cluster.physicalState().machines.find(({ id }) => id === name)
   return { cluster, perform, machine }
 }
 
-const refused: readonly [LabCommand, RegExp][] = [
+const rejected: readonly [LabCommand, RegExp][] = [
   [{ type: 'powerOff', machine: 'outside' }, /your own requests/],
   [{ type: 'powerOff', machine: '192.168.255.254' }, /your own requests/],
   [{ type: 'crashProcess', machine: 'outside', process: 'outside' }, /your own requests/],
@@ -34,7 +34,7 @@ const refused: readonly [LabCommand, RegExp][] = [
 ]
 
 describe('a lab command', () => {
-  it.each(refused)('%j is rejected with a reason', (command, reason) => {
+  it.each(rejected)('%j is rejected with a reason', (command, reason) => {
     const { cluster, perform } = lab()
     expect(perform(command)).toMatch(reason)
     expect(cluster.outside).toBeDefined()
@@ -75,28 +75,28 @@ describe('a lab command', () => {
   it("removeWorker removes the route to the worker's pods", () => {
     const { cluster, perform } = lab({ workers: 2 })
     const { sim } = cluster
-    const served = () =>
+    const runningDnsPod = () =>
       (cluster.objects() as readonly Pod[]).find(
         ({ kind, metadata, status }) =>
           kind === 'Pod' && metadata.name.startsWith('coredns') && status?.phase === 'Running',
       )
-    while (!served()) sim.runUntil(sim.now + seconds(1))
-    const { spec, status } = served() as Pod
-    const ask = () => {
-      let answer: TrafficResponse | undefined
+    while (!runningDnsPod()) sim.runUntil(sim.now + seconds(1))
+    const { spec, status } = runningDnsPod() as Pod
+    const requestHealth = () => {
+      let response: TrafficResponse | undefined
       sim.inject('test', () => {
         const sent = cluster.request('master-1', `http://${status?.podIP}:8080/health`)
         if (typeof sent === 'string') throw new Error(sent)
         sent.onDone((value) => {
-          answer = value
+          response = value
         })
       })
       sim.runUntil(sim.now + seconds(1))
-      return answer
+      return response
     }
-    expect(ask()?.status).toBe(200)
+    expect(requestHealth()?.status).toBe(200)
     perform({ type: 'removeWorker', machine: spec.nodeName as string })
-    expect(ask()?.error).toBe('No route to host')
+    expect(requestHealth()?.error).toBe('No route to host')
   })
 
   it('restart keeps the disk and loses what is in memory', () => {

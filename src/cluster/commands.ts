@@ -41,13 +41,13 @@ function peersOf(sim: Simulation, spec: ClusterSpec, machine: Machine): Machine[
   return sim.machines.filter(({ id }) => names.includes(id) && id !== machine.id)
 }
 
-function crash(
+function crashPodContainer(
   sim: Simulation,
   command: Extract<LabCommand, { type: 'crashContainer' }>,
 ): string | undefined {
   const { container } = command
-  const [pod = '', inName] = command.pod.split('/').reverse()
-  const namespace = command.namespace ?? inName ?? 'default'
+  const [pod = '', podNamespace] = command.pod.split('/').reverse()
+  const namespace = command.namespace ?? podNamespace ?? 'default'
   for (const machine of sim.machines) {
     const runtime = runtimeProcess(machine)
     if (runtime?.status !== 'running') continue
@@ -58,11 +58,11 @@ function crash(
   return `no running ${what} "${namespace}/${pod}" on any machine`
 }
 
-function addWorker(lab: Lab, wish: WorkerWish): string | undefined {
-  if (lab.cloud && !wish.own) return lab.cloud.buy(wish)
-  const spec = nextWorker(lab.sim, lab.blueprint, wish)
+function addWorker(context: CommandContext, options: WorkerWish): string | undefined {
+  if (context.cloud && !options.own) return context.cloud.addInstance(options)
+  const spec = nextWorker(context.sim, context.machineDeps, options)
   if (typeof spec === 'string') return spec
-  lab.sim.addMachine(spec).powerOn()
+  context.sim.addMachine(spec).powerOn()
   return undefined
 }
 
@@ -90,20 +90,20 @@ function slowLinks(
   })
 }
 
-type Clocked = 'speed' | 'advance' | 'advanceTo' | 'settle' | 'step'
+type ClockCommandType = 'speed' | 'advance' | 'advanceTo' | 'settle' | 'step'
 /**
  * The command types that `perform` doesn't handle: clock controls, and commands that run over time
  * or on the user's computer.
  */
-type Timed =
-  | Clocked
+type TimedCommandType =
+  | ClockCommandType
   | 'request'
   | 'startTraffic'
   | 'stopTraffic'
   | 'typeLine'
   | 'writeFile'
   | 'buildImage'
-type Physical = Exclude<LabCommand, { type: Timed }>
+type MachineCommand = Exclude<LabCommand, { type: TimedCommandType }>
 
 /**
  * Returns an error message for the first name that is no machine's. Undefined if all the machines
@@ -112,33 +112,33 @@ type Physical = Exclude<LabCommand, { type: Timed }>
 function unknownMachine(sim: Simulation, names: readonly string[]): string | undefined {
   const missing = names.find((name) => !sim.machine(name))
   if (missing === undefined) return undefined
-  const known = sim.machines.map(({ id }) => id).join(', ')
-  return `there is no machine "${missing}"; there are ${known}`
+  const existing = sim.machines.map(({ id }) => id).join(', ')
+  return `there is no machine "${missing}"; there are ${existing}`
 }
 
-function machinesIn(command: Physical): string[] {
+function machinesIn(command: MachineCommand): string[] {
   if ('machine' in command) return [command.machine]
   return 'to' in command ? [command.from, command.to] : []
 }
 
-type Ending = Extract<LabCommand, { type: 'powerOff' | 'crashProcess' | 'restart' }>
+type StoppingCommand = Extract<LabCommand, { type: 'powerOff' | 'crashProcess' | 'restart' }>
 
-const ends = (command: LabCommand): command is Ending =>
+const isStopping = (command: LabCommand): command is StoppingCommand =>
   command.type === 'powerOff' || command.type === 'crashProcess' || command.type === 'restart'
 
 /**
  * Whether a command would stop the user's computer. That isn't allowed, because all of the user's
  * requests are sent from there.
  */
-const endsOutside = (command: LabCommand): boolean =>
-  ends(command) && [outsideName, outsideIp].includes(command.machine)
+const stopsOutside = (command: LabCommand): boolean =>
+  isStopping(command) && [outsideName, outsideIp].includes(command.machine)
 
 const noCloud = 'this cluster has no provider: start one with a cloud'
 
 /** The parts of a cluster that lab commands act on. */
-interface Lab {
+interface CommandContext {
   readonly sim: Simulation
-  readonly blueprint: Blueprint
+  readonly machineDeps: Blueprint
   readonly cloud: Cloud | undefined
 }
 
@@ -146,21 +146,21 @@ interface Lab {
  * Applies a lab command to the machines, the network or the provider. Returns an error message on
  * failure.
  */
-export function perform(lab: Lab, command: LabCommand): string | undefined {
-  const { sim, blueprint, cloud } = lab
-  const unknown = unknownMachine(sim, machinesIn(command as Physical))
+export function perform(context: CommandContext, command: LabCommand): string | undefined {
+  const { sim, machineDeps, cloud } = context
+  const unknown = unknownMachine(sim, machinesIn(command as MachineCommand))
   if (unknown) return unknown
-  if (endsOutside(command)) {
+  if (stopsOutside(command)) {
     return `"${outsideName}" is where your own requests come from: cut it off from the network instead`
   }
-  if (ends(command) && command.machine === providerName) {
+  if (isStopping(command) && command.machine === providerName) {
     return `"${providerName}" stands for the provider: use setCloudApi to make its API fail`
   }
   const machine = (name: string) => sim.machine(name) as Machine
   switch (command.type) {
     case 'powerOff':
       machine(command.machine).powerOff(command.how ?? 'abrupt')
-      cloud?.powerLost(machine(command.machine))
+      cloud?.onPowerLost(machine(command.machine))
       return undefined
     case 'powerOn':
       machine(command.machine).powerOn()
@@ -171,7 +171,8 @@ export function perform(lab: Lab, command: LabCommand): string | undefined {
       return undefined
     case 'isolate': {
       const target = machine(command.machine)
-      const others = command.from === 'peers' ? peersOf(sim, blueprint.spec, target) : sim.machines
+      const others =
+        command.from === 'peers' ? peersOf(sim, machineDeps.spec, target) : sim.machines
       if (others.length === 0) return `"${command.machine}" has no peers to be cut off from`
       changeLinks(target, others, command.direction ?? 'both', cut)
       return undefined
@@ -191,7 +192,7 @@ export function perform(lab: Lab, command: LabCommand): string | undefined {
       return undefined
     }
     case 'crashContainer':
-      return crash(sim, command)
+      return crashPodContainer(sim, command)
     case 'crashProcess': {
       const process = machine(command.machine).process(command.process)
       if (process?.status !== 'running') {
@@ -201,8 +202,8 @@ export function perform(lab: Lab, command: LabCommand): string | undefined {
       return undefined
     }
     case 'addWorker': {
-      const { type: _, ...wish } = command
-      return addWorker(lab, wish)
+      const { type: _, ...options } = command
+      return addWorker(context, options)
     }
     case 'stopInstance':
     case 'startInstance':
@@ -217,7 +218,7 @@ export function perform(lab: Lab, command: LabCommand): string | undefined {
       }
       return removeWorker(machine(command.machine))
     case 'describeImage':
-      return describeImage(blueprint.images, command)
+      return describeImage(machineDeps.images, command)
     default:
       return `"${command.type}" is not about machines`
   }

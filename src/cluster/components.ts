@@ -14,18 +14,18 @@ import type { Service } from '../sim/network'
 import type { ProcessFactory } from '../sim/process'
 import { seconds } from '../sim/time'
 import { etcdHosts, masterIp } from './addresses'
-import { admissionFault, switchedPlugins } from './control-plane/admission-flags'
+import { switchedPlugins, validateAdmissionFlags } from './control-plane/admission-flags'
 import { clientLimit } from './control-plane/client-limit'
-import type { Configured } from './control-plane/command'
+import type { ComponentFactory } from './control-plane/command'
 import {
-  cloudControllerFault,
-  cloudControllerIsOff,
-  controllerFault,
   controllerSettings,
+  disabledCloudControllers,
+  validateCloudControllers,
+  validateControllers,
 } from './control-plane/controller-flags'
 import type { MasterComponent } from './control-plane/images'
 import { etcdServers } from './control-plane/manifests'
-import { commandFailed, noStorage } from './control-plane/refusal'
+import { commandFailed, etcdUnreachable } from './control-plane/refusal'
 import { rootCa } from './control-plane/root-ca'
 
 /**
@@ -34,8 +34,8 @@ import { rootCa } from './control-plane/root-ca'
  */
 const localApiServer = 'localhost:6443'
 
-const usualNodePorts = '30000-32767'
-const usualPort = 6443
+const defaultNodePortRange = '30000-32767'
+const defaultSecurePort = 6443
 const cloudManagerPort = 10_258
 const etcdPort = 2379
 /** How long an API server tries to reach etcd before it exits. */
@@ -63,14 +63,14 @@ export function masterComponents(
   options: ControlPlaneOptions,
   master: number,
   gitVersion?: string,
-): { readonly [name in MasterComponent]?: Configured } {
+): { readonly [name in MasterComponent]?: ComponentFactory } {
   const { spec } = options
   return {
     ...(spec.etcdMachines > 0 ? {} : { etcd: etcdComponent(spec, master) }),
     'kube-apiserver': apiserver(options, master, gitVersion),
     'kube-controller-manager': (flags) => {
-      const fault = controllerFault(flags)
-      if (fault !== undefined) return commandFailed(fault)
+      const error = validateControllers(flags)
+      if (error !== undefined) return commandFailed(error)
       const settings = { ...controllerSettings(flags, spec), rootCa }
       const program = kubeControllerManager({ server: localApiServer, settings })
       return withHealth(healthPorts['controller-manager'], program)
@@ -84,10 +84,10 @@ export function masterComponents(
   }
 }
 
-const cloudManager: Configured = (flags) => {
-  const fault = cloudControllerFault(flags)
-  if (fault !== undefined) return commandFailed(fault)
-  const isDisabled = cloudControllerIsOff(flags)
+const cloudManager: ComponentFactory = (flags) => {
+  const error = validateCloudControllers(flags)
+  if (error !== undefined) return commandFailed(error)
+  const isDisabled = disabledCloudControllers(flags)
   return withHealth(
     cloudManagerPort,
     cloudControllerManager({ server: localApiServer, isDisabled }),
@@ -95,7 +95,7 @@ const cloudManager: Configured = (flags) => {
 }
 
 /** The factory of the etcd member with the given id, which starts at 1. */
-export function etcdComponent(spec: ClusterSpec, member: number): Configured {
+export function etcdComponent(spec: ClusterSpec, member: number): ComponentFactory {
   const peers = etcdHosts(spec).map(({ name }, index) => ({ id: index + 1, name, host: name }))
   return (flags) => {
     const snapshotCount = flags.number('snapshot-count') ?? spec.etcdSnapshotCount
@@ -117,24 +117,24 @@ function apiserver(
   { spec, podsMax }: ControlPlaneOptions,
   master: number,
   gitVersion?: string,
-): Configured {
+): ComponentFactory {
   return (flags) => {
     const serviceCidr = flags.text('service-cluster-ip-range') ?? serviceNetworksOf(spec)
-    const port = flags.number('secure-port') ?? usualPort
-    const [first = 0, last = 0] = (flags.text('service-node-port-range') ?? usualNodePorts)
+    const port = flags.number('secure-port') ?? defaultSecurePort
+    const [first = 0, last = 0] = (flags.text('service-node-port-range') ?? defaultNodePortRange)
       .split('-')
       .map(Number)
     if (port < 1 || port > 65_535) {
       const range = 'must be between 1 and 65535, inclusive. It cannot be turned off with 0'
       return commandFailed(`--secure-port ${port} ${range}`)
     }
-    const serviceFault = serviceRangeFault(serviceCidr)
-    if (serviceFault !== undefined) return commandFailed(serviceFault)
-    const fault = admissionFault(flags)
-    if (fault !== undefined) return commandFailed(fault)
-    const etcdEndpoints = storageHosts(flags.text('etcd-servers') ?? etcdServers(spec, master))
+    const rangeError = validateServiceRanges(serviceCidr)
+    if (rangeError !== undefined) return commandFailed(rangeError)
+    const error = validateAdmissionFlags(flags)
+    if (error !== undefined) return commandFailed(error)
+    const etcdEndpoints = parseEtcdServers(flags.text('etcd-servers') ?? etcdServers(spec, master))
     if (etcdEndpoints.length === 0) {
-      return { ...noStorage('context deadline exceeded'), after: storageTimeout }
+      return { ...etcdUnreachable('context deadline exceeded'), after: storageTimeout }
     }
     return kubeApiserver({
       etcdEndpoints,
@@ -155,7 +155,7 @@ function apiserver(
  * Validates --service-cluster-ip-range. Returns kube-apiserver's error message, or undefined if the
  * value is valid.
  */
-function serviceRangeFault(text: string): string | undefined {
+function validateServiceRanges(text: string): string | undefined {
   const ranges = text.split(',')
   const flag = '--service-cluster-ip-range'
   const bad = ranges.findIndex((range) => parseRange(range) === undefined)
@@ -171,7 +171,7 @@ function serviceRangeFault(text: string): string | undefined {
  * Parses --etcd-servers into host names. Only HTTPS URLs with etcd's client port are kept, because
  * no others could connect.
  */
-function storageHosts(servers: string): string[] {
+function parseEtcdServers(servers: string): string[] {
   return servers.split(',').flatMap((server) => {
     const [, host = '', port] = /^https:\/\/([^:/]+):(\d+)\/?$/.exec(server) ?? []
     return Number(port) === etcdPort ? [host] : []

@@ -8,7 +8,7 @@ import { availablePods, podsOf } from '../testing/scenario/questions'
 import { type Scenario, scenario } from '../testing/scenario/scenario'
 
 const image = 'my-app:1.0'
-const told: LabCommand = {
+const description: LabCommand = {
   type: 'describeImage',
   image,
   ports: [80],
@@ -25,18 +25,18 @@ it('an image that no registry has runs once it is described, and behaves as desc
   c.boot()
   c.apply(webDeployment('web', 2, image))
   c.until('it fails', () => waiting(c).includes('ImagePullBackOff'))
-  c.perform(told)
+  c.perform(description)
   c.until('it runs', () => availablePods(c, 'web').length === 2, minutes(3))
   // Wait for the servers to listen: without a readiness probe, the pods are Ready earlier.
   c.advance(seconds(3))
-  const ask = (path: string) => c.request('outside', `http://web.default${path}`)
-  expect(ask('/some/path').body).toMatch(/^hello from web-/)
-  expect(ask('/healthz/deep')).toMatchObject({ status: 503, body: 'no' })
+  const request = (path: string) => c.request('outside', `http://web.default${path}`)
+  expect(request('/some/path').body).toMatch(/^hello from web-/)
+  expect(request('/healthz/deep')).toMatchObject({ status: 503, body: 'no' })
 
   // A new description applies to containers that start afterwards, even on nodes that already have
   // the image.
   c.perform({ type: 'describeImage', image, ports: [80], logs: 'no license', exitCode: 3 })
-  expect(ask('/').body).toMatch(/^hello from/)
+  expect(request('/').body).toMatch(/^hello from/)
   for (const pod of podsOf(c, 'web')) {
     c.perform({ type: 'crashContainer', pod: pod.metadata.name ?? '' })
   }
@@ -47,13 +47,13 @@ it('an image that no registry has runs once it is described, and behaves as desc
 
 it('only unknown images can be described', () => {
   const c = scenario({ seed: 3 })
-  const refuse = (name: string) =>
+  const tryDescribe = (name: string) =>
     c.inject('test', () => c.cluster.perform({ type: 'describeImage', image: name }))
-  expect(refuse('nginx:1.27')).toBe(
+  expect(tryDescribe('nginx:1.27')).toBe(
     "docker.io/library/nginx:1.27 is known here, so it can't be described. Use an image name of your own.",
   )
-  expect(refuse('nginx:mine')).toBeUndefined()
-  expect(refuse('acme/shop')).toBeUndefined()
+  expect(tryDescribe('nginx:mine')).toBeUndefined()
+  expect(tryDescribe('acme/shop')).toBeUndefined()
 })
 
 it('a described image is present on every node, so it works with imagePullPolicy: Never', () => {

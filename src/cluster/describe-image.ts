@@ -6,8 +6,8 @@ import type { OwnImages } from '../node/runtime/own-images'
 import { millis } from '../sim/time'
 import type { ProgramDescription } from '../userland/images/servers/described'
 
-const usualStart = millis(200)
-const usualMemoryBytes = 16 * 2 ** 20
+const defaultStartTime = millis(200)
+const defaultMemoryBytes = 16 * 2 ** 20
 
 /**
  * The names that a command gives to an image: `image` itself, then its repository with each
@@ -25,22 +25,25 @@ export function describeImage(
   images: OwnImages,
   command: Extract<LabCommand, { type: 'describeImage' }>,
 ): string | undefined {
-  return images.describe(imageNames(command), toldProgram(command))
+  return images.describe(imageNames(command), describedProgramOf(command))
 }
 
-function toldProgram(command: Extract<LabCommand, { type: 'describeImage' }>): ProgramDescription {
+function describedProgramOf(
+  command: Extract<LabCommand, { type: 'describeImage' }>,
+): ProgramDescription {
   const { ports = [], answers = {}, logs = '', exitCode, startsIn, runsFor, memory } = command
   const bytes = memory === undefined ? undefined : parseQuantity(memory)
   // With an exit code but no `runsFor`, the program exits as soon as it has started.
-  const ending = exitCode === undefined ? undefined : 0
-  const runMicros = runsFor === undefined ? ending : parseDuration(runsFor)
+  const defaultRunMicros = exitCode === undefined ? undefined : 0
+  const runMicros = runsFor === undefined ? defaultRunMicros : parseDuration(runsFor)
   return {
     ports,
     answers,
     logs,
     exitCode: exitCode ?? 0,
-    startMicros: startsIn === undefined ? usualStart : (parseDuration(startsIn) ?? usualStart),
-    memoryBytes: bytes?.ok ? quantityValue(bytes.quantity) : usualMemoryBytes,
+    startMicros:
+      startsIn === undefined ? defaultStartTime : (parseDuration(startsIn) ?? defaultStartTime),
+    memoryBytes: bytes?.ok ? quantityValue(bytes.quantity) : defaultMemoryBytes,
     ...(runMicros === undefined ? {} : { runMicros }),
   }
 }

@@ -64,8 +64,8 @@ describe("the cluster's CoreDNS pods", () => {
     ['host web', /^web\.default\.svc\.cluster\.local has address 10\.96/],
     ['curl -s web.default', /Welcome to nginx/],
     ['ping -c 1 none', /^$/],
-  ])('answer the queries of %s', (line, answer) => {
-    expect(inPod(line).stdout).toMatch(answer)
+  ])('answer the queries of %s', (line, expected) => {
+    expect(inPod(line).stdout).toMatch(expected)
   })
 
   it('reload a changed Corefile, and keep the old one if the new one is invalid', () => {
@@ -158,8 +158,10 @@ describe('a pod', () => {
       { dnsPolicy: 'None', dnsConfig: { nameservers: ['10.96.0.10'] } },
       /Address: 10.96/,
     ],
-  ])('%s resolves names according to its DNS settings', (name, command, spec, answer) => {
+  ])('%s resolves names according to its DNS settings', (name, command, spec, expected) => {
     const web = inPod('dig +short web.default.svc.cluster.local').stdout.trim()
-    expect(run(name, command, JSON.parse(JSON.stringify(spec).replace('WEB', web)))).toMatch(answer)
+    expect(run(name, command, JSON.parse(JSON.stringify(spec).replace('WEB', web)))).toMatch(
+      expected,
+    )
   })
 })

@@ -99,11 +99,11 @@ describe('a dual-stack cluster', () => {
     const [ip = '', ip6 = ''] = JSON.parse(spec('open', 'clusterIPs'))
     const port = spec('open', 'ports[0].nodePort')
     const [node] = c.list(NODES) as readonly Node[]
-    const [own, own6] = node?.status.addresses ?? []
-    const places = [`${ip}:80`, `[${ip6}]:80`]
-    places.push(`${own?.address}:${port}`, `[${own6?.address}]:${port}`)
-    for (const place of places) {
-      expect(inPod(`curl -s -g http://${place}/`), place).toContain('Welcome to nginx')
+    const [nodeIp, nodeIp6] = node?.status.addresses ?? []
+    const endpoints = [`${ip}:80`, `[${ip6}]:80`]
+    endpoints.push(`${nodeIp?.address}:${port}`, `[${nodeIp6?.address}]:${port}`)
+    for (const endpoint of endpoints) {
+      expect(inPod(`curl -s -g http://${endpoint}/`), endpoint).toContain('Welcome to nginx')
     }
     expect(inPod('curl -s -6 open')).toContain('Welcome to nginx')
     expect(inPod('curl -s -4 open')).toContain('Welcome to nginx')
@@ -116,9 +116,9 @@ describe('a dual-stack cluster', () => {
   it('is reachable from the internet at both addresses of a node', () => {
     const port = spec('open', 'ports[0].nodePort')
     const [node] = c.list(NODES) as readonly Node[]
-    const [own, own6] = node?.status.addresses ?? []
-    expect(c.request('internet', `http://${own?.address}:${port}`).status).toBe(200)
-    expect(c.request('internet', `http://[${own6?.address}]:${port}`).status).toBe(200)
+    const [nodeIp, nodeIp6] = node?.status.addresses ?? []
+    expect(c.request('internet', `http://${nodeIp?.address}:${port}`).status).toBe(200)
+    expect(c.request('internet', `http://[${nodeIp6?.address}]:${port}`).status).toBe(200)
   })
 
   it.each([
@@ -213,13 +213,13 @@ describe('a dual-stack cluster', () => {
       'nft list table ip6 kube-proxy',
       (ip: string) => `${ip} . tcp . 80 : goto service`,
     ],
-  ])("supports both families in kube-proxy's %s mode", (mode, program, shown) => {
+  ])("supports both families in kube-proxy's %s mode", (mode, program, expectedFor) => {
     const get = 'kubectl -n kube-system get configmap kube-proxy -o yaml'
     type(`${get} | sed 's/mode: .*$/mode: ${mode}/' | kubectl apply -f -`)
     type('kubectl -n kube-system rollout restart daemonset kube-proxy')
     c.advance(seconds(60))
     const [, ip6 = ''] = JSON.parse(spec('open', 'clusterIPs'))
-    expect(type(`ssh worker-1\n${program}\nexit`).stdout).toContain(shown(ip6))
+    expect(type(`ssh worker-1\n${program}\nexit`).stdout).toContain(expectedFor(ip6))
     expect(inPod(`curl -s -g http://[${ip6}]/`)).toContain('Welcome to nginx')
   })
 

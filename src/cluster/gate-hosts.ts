@@ -13,24 +13,26 @@ import type { Simulation } from '../sim/simulation'
 import { newestMember } from './physical-state'
 
 /** Lists all objects of a resource, directly from etcd. */
-type Stored = <T extends KubeObject>(ref: ResourceRef<T>) => readonly T[]
+type ListObjects = <T extends KubeObject>(ref: ResourceRef<T>) => readonly T[]
 
 /**
  * The Ingress or Gateway that serves a host, as shown in a request trace, and the address that the
  * host's DNS record would have.
  */
-export type GateHost = Pick<NameHop, 'gate' | 'className' | 'fault'> & { readonly address?: string }
+export type IngressHost = Pick<NameHop, 'gate' | 'className' | 'fault'> & {
+  readonly address?: string
+}
 
 /**
  * Finds the Ingress or Gateway that serves a host name. The lab has no public DNS records for such
  * hosts, so its test requests take the address from the objects' status. Results are cached by host
  * until the next etcd write.
  */
-export class GateHosts {
+export class IngressHostResolver {
   readonly #spec: ClusterSpec
   readonly #sim: Simulation
   readonly #publicNames: PublicAddresses
-  readonly #found = new Map<string, GateHost | undefined>()
+  readonly #hostCache = new Map<string, IngressHost | undefined>()
   #revision = 0
 
   constructor(sim: Simulation, spec: ClusterSpec, publicNames: PublicAddresses) {
@@ -48,59 +50,63 @@ export class GateHosts {
    * Finds the Ingress or Gateway for a host, preferring one with an address. Undefined if none
    * matches or no etcd member runs.
    */
-  find(host: string): GateHost | undefined {
+  find(host: string): IngressHost | undefined {
     const member = newestMember(this.#sim, this.#spec)
     if (!member) return undefined
-    if (member.revision !== this.#revision) this.#found.clear()
+    if (member.revision !== this.#revision) this.#hostCache.clear()
     this.#revision = member.revision
-    if (this.#found.has(host)) return this.#found.get(host)
-    const found = gateFor(host, ({ group, resource }) => {
+    if (this.#hostCache.has(host)) return this.#hostCache.get(host)
+    const found = findIngressHost(host, ({ group, resource }) => {
       return member.peek(storagePrefix(group, resource)).map(({ value }) => value as never)
     })
-    this.#found.set(host, found)
+    this.#hostCache.set(host, found)
     return found
   }
 }
 
-function gateFor(host: string, stored: Stored): GateHost | undefined {
-  const gates = [...ingressesFor(host, stored), ...gatewaysFor(host, stored)]
-  return gates.find(({ address }) => address !== undefined) ?? gates[0]
+function findIngressHost(host: string, list: ListObjects): IngressHost | undefined {
+  const candidates = [...ingressesFor(host, list), ...gatewaysFor(host, list)]
+  return candidates.find(({ address }) => address !== undefined) ?? candidates[0]
 }
 
-function ingressesFor(host: string, stored: Stored): GateHost[] {
-  const own = stored<Ingress>(INGRESSES).filter(({ spec }) =>
+function ingressesFor(host: string, list: ListObjects): IngressHost[] {
+  const matching = list<Ingress>(INGRESSES).filter(({ spec }) =>
     spec?.rules?.some((rule) => rule.host && matchesHostname(rule.host, host)),
   )
-  return own.map((ingress) => {
+  return matching.map((ingress) => {
     const { ip, hostname } = ingress.status?.loadBalancer?.ingress?.[0] ?? {}
     const address = ip ?? hostname
     const gate = `Ingress ${keyOf(ingress)}`
     if (address !== undefined) return { gate, address }
     const className = classNameOf(ingress)
     if (className === undefined) return { gate, fault: 'no class' }
-    const isThere = stored<IngressClass>(INGRESSCLASSES).some((one) => {
+    const classExists = list<IngressClass>(INGRESSCLASSES).some((one) => {
       return one.metadata.name === className
     })
-    const isOld = ingress.spec?.ingressClassName === undefined
-    return { gate, className, fault: isThere || isOld ? 'no controller' : 'unknown class' }
+    const usesClassAnnotation = ingress.spec?.ingressClassName === undefined
+    return {
+      gate,
+      className,
+      fault: classExists || usesClassAnnotation ? 'no controller' : 'unknown class',
+    }
   })
 }
 
-function gatewaysFor(host: string, stored: Stored): GateHost[] {
-  const routes = [...stored<HTTPRoute>(HTTPROUTES), ...stored(GRPCROUTES)] as readonly HTTPRoute[]
-  const wanted = new Set(
+function gatewaysFor(host: string, list: ListObjects): IngressHost[] {
+  const routes = [...list<HTTPRoute>(HTTPROUTES), ...list(GRPCROUTES)] as readonly HTTPRoute[]
+  const parentKeys = new Set(
     routes
       .filter(({ spec }) => spec.hostnames?.some((one) => hostnameCovers(one, host)))
       .flatMap(({ spec, metadata }) =>
         (spec.parentRefs ?? []).map((one) => `${one.namespace ?? metadata.namespace}/${one.name}`),
       ),
   )
-  const own = stored<Gateway>(GATEWAYS).filter(
+  const matching = list<Gateway>(GATEWAYS).filter(
     (gateway) =>
-      wanted.has(keyOf(gateway)) ||
+      parentKeys.has(keyOf(gateway)) ||
       gateway.spec.listeners.some(({ hostname }) => hostname && hostnameCovers(hostname, host)),
   )
-  return own.map((gateway) => {
+  return matching.map((gateway) => {
     const address = gateway.status?.addresses?.[0]?.value
     const gate = `Gateway ${keyOf(gateway)}`
     if (address !== undefined) return { gate, address }

@@ -62,13 +62,13 @@ it("a request from the internet reaches an Ingress through the cloud's load bala
   c.apply(
     `${echo('tea')}${ingress('menu', 'menu.example.com', 'ingressClassName: nginx')}`.slice(0, -3),
   )
-  const isOpen = () => !!c.get(INGRESSES, 'default/menu')?.status?.loadBalancer?.ingress?.length
-  c.until('the Ingress has an address', isOpen, minutes(3))
+  const hasAddress = () => !!c.get(INGRESSES, 'default/menu')?.status?.loadBalancer?.ingress?.length
+  c.until('the Ingress has an address', hasAddress, minutes(3))
   c.until('the pod runs', () => c.get(PODS, 'default/tea')?.status?.phase === 'Running')
   c.advance(seconds(10))
-  const answer = c.request('internet', 'http://menu.example.com/tea')
-  expect(way(answer)).toContainEqual(expect.stringMatching(/^The load balancer at 203/))
-  expect(answer).toMatchObject({ status: 200, body: 'tea\n' })
+  const response = c.request('internet', 'http://menu.example.com/tea')
+  expect(way(response)).toContainEqual(expect.stringMatching(/^The load balancer at 203/))
+  expect(response).toMatchObject({ status: 200, body: 'tea\n' })
 }, 60_000)
 
 describe('the trace of a request through an ingress controller', () => {
@@ -93,9 +93,9 @@ describe('the trace of a request through an ingress controller', () => {
   }, 60_000)
 
   it('shows the host lookup, the matching rule, the pod and the response', () => {
-    const answer = c.request('internet', 'http://menu.example.com/tea/green')
-    expect(answer).toMatchObject({ status: 200, body: 'tea\n' })
-    expect(way(answer)).toEqual([
+    const response = c.request('internet', 'http://menu.example.com/tea/green')
+    expect(response).toMatchObject({ status: 200, body: 'tea\n' })
+    expect(way(response)).toEqual([
       expect.stringMatching(
         /^menu\.example\.com has no DNS record here\. This test used the address of Ingress menu, [\d.]+\.$/,
       ),
@@ -107,7 +107,7 @@ describe('the trace of a request through an ingress controller', () => {
       'tea answered on port 5678.',
       expect.stringMatching(/^ingress-nginx\/ingress-nginx-controller\S+ answered on port 80\.$/),
     ])
-    expect(answer.mend).toBeUndefined()
+    expect(response.mend).toBeUndefined()
   })
 
   it.each([
@@ -142,9 +142,9 @@ describe('the trace of a request through an ingress controller', () => {
       'Create Secret safe-tls',
     ],
   ])('explains why %s fails or is redirected', (url, text, mend) => {
-    const answer = c.request('outside', url)
-    expect(way(answer)).toContainEqual(expect.stringMatching(text))
-    expect(answer.mend).toMatch(mend)
+    const response = c.request('outside', url)
+    expect(way(response)).toContainEqual(expect.stringMatching(text))
+    expect(response.mend).toMatch(mend)
   })
 
   it('names a matching Ingress that the controller ignores because of its class', () => {
@@ -161,9 +161,9 @@ describe('the trace of a request through an ingress controller', () => {
   })
 
   it('shows the matching route of a Gateway', () => {
-    const answer = c.request('internet', 'http://gate.example.com/tea')
-    expect(answer).toMatchObject({ status: 200, body: 'tea\n' })
-    expect(way(answer)).toContain(
+    const response = c.request('internet', 'http://gate.example.com/tea')
+    expect(response).toMatchObject({ status: 200, body: 'tea\n' })
+    expect(way(response)).toContain(
       'Rule gate.example.com/tea of HTTPRoute tea leads to Service tea.',
     )
     // In the Gateway API, a wildcard host name matches any number of labels.
@@ -183,14 +183,14 @@ metadata: { name: closed }
 spec: { podSelector: { matchLabels: { app: tea } }, policyTypes: [Ingress] }
 `)
     c.advance(seconds(5))
-    const answer = c.request('outside', 'http://menu.example.com/tea')
-    expect(answer.status).toBe(504)
-    const texts = way(answer)
+    const response = c.request('outside', 'http://menu.example.com/tea')
+    expect(response.status).toBe(504)
+    const lines = way(response)
     expect(
-      texts.filter((text) => text.startsWith('NetworkPolicy closed allows no ingress')),
+      lines.filter((text) => text.startsWith('NetworkPolicy closed allows no ingress')),
     ).toHaveLength(1)
-    expect(texts).toContain('The controller tried 3 times without success, so it answered 504.')
-    expect(answer.mend).toMatch(
+    expect(lines).toContain('The controller tried 3 times without success, so it answered 504.')
+    expect(response.mend).toMatch(
       /^Add a NetworkPolicy for tea that allows ingress from ingress-nginx/,
     )
   })

@@ -48,10 +48,10 @@ import {
   workerName,
   zoneOf,
 } from './addresses'
-import { apiDoor } from './api-door'
+import { apiServerHttpHandler } from './api-door'
 import { autoscaler, autoscalerImage } from './autoscaler'
 import { type ControlPlaneOptions, etcdComponent, masterComponents } from './components'
-import { type Configured, commandOf } from './control-plane/command'
+import { type ComponentFactory, componentProgram } from './control-plane/command'
 import { Flags } from './control-plane/flags'
 import {
   componentImages,
@@ -228,7 +228,7 @@ function nodeUnits(blueprint: Blueprint, node: NodeSpec): Unit[] {
   const isRented = spec.provider === 'cloud' && !node.isOwn
   const ip6 = spec.dualStack ? ipv6OfMachine(node.ip) : undefined
   const components = node.master === undefined ? {} : masterComponents(blueprint, node.master)
-  const proxy: Configured = (flags, read) => {
+  const proxy: ComponentFactory = (flags, read) => {
     if (/^(1|t)/i.test(flags.text('cleanup') ?? '')) return proxyCleanup
     const settings = proxySettings(flags, read)
     if ('exitCode' in settings) return settings
@@ -241,12 +241,12 @@ function nodeUnits(blueprint: Blueprint, node: NodeSpec): Unit[] {
     })
   }
   const processPrograms: { [repository: string]: ProcessProgramFactory } = {
-    [componentImages['kube-proxy']]: commandOf('kube-proxy', proxy),
+    [componentImages['kube-proxy']]: componentProgram('kube-proxy', proxy),
   }
-  for (const [name, configured] of Object.entries<Configured>(components)) {
-    processPrograms[componentImages[name as MasterComponent]] = commandOf(name, configured)
+  for (const [name, configured] of Object.entries<ComponentFactory>(components)) {
+    processPrograms[componentImages[name as MasterComponent]] = componentProgram(name, configured)
   }
-  processPrograms[autoscalerImage] = commandOf('cluster-autoscaler', autoscaler(apiServer))
+  processPrograms[autoscalerImage] = componentProgram('cluster-autoscaler', autoscaler(apiServer))
   const kind = runtimeKinds[node.runtime ?? 'containerd']
   const runtime = containerd({
     kind,
@@ -254,7 +254,7 @@ function nodeUnits(blueprint: Blueprint, node: NodeSpec): Unit[] {
     userland: () => blueprint.extras().userland,
     processPrograms,
     processServices: {
-      [componentImages['kube-apiserver']]: apiDoor,
+      [componentImages['kube-apiserver']]: apiServerHttpHandler,
       [componentImages['kube-proxy']]: kubeProxyHealthz,
     },
     podPrograms: blueprint.podPrograms,
@@ -304,7 +304,7 @@ function managedVersion(spec: ClusterSpec, isNewer: boolean): string | undefined
 function hostedUnits(sim: Simulation, blueprint: Blueprint, master: number): Unit[] {
   const { spec, upgraded } = blueprint
   const version = managedVersion(spec, upgraded.has(masterName(master)))
-  const components = Object.entries<Configured>(masterComponents(blueprint, master, version))
+  const components = Object.entries<ComponentFactory>(masterComponents(blueprint, master, version))
   if (spec.provider === 'cloud') components.push(['cluster-autoscaler', autoscaler(apiServer)])
   const flags = new Flags(new Map([['expander', spec.expander]]))
   const units: Unit[] = components.flatMap(([name, configured]) => {

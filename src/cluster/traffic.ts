@@ -12,7 +12,7 @@ import type { Simulation } from '../sim/simulation'
 import { Future } from '../sim/task'
 import { type Micros, seconds } from '../sim/time'
 import { outsideName } from './addresses'
-import type { GateHost, GateHosts } from './gate-hosts'
+import type { IngressHost, IngressHostResolver } from './gate-hosts'
 
 /**
  * The default timeout for a server's response. Connecting has a separate timeout of five seconds.
@@ -98,7 +98,7 @@ export function hostOf(sim: Simulation, from: string): Machine | string {
 
 export interface TrafficPlace {
   readonly sim: Simulation
-  readonly gates: GateHosts
+  readonly gates: IngressHostResolver
 }
 
 /**
@@ -178,7 +178,7 @@ class Sending {
    * Sends the request to the address that a public DNS record for the host would have, and records
    * the lookup in the trace.
    */
-  #enter({ address, ...gate }: GateHost, spent: Micros): void {
+  #enter({ address, ...gate }: IngressHost, spent: Micros): void {
     const { sender, to, way } = this.#wanted
     const machine = sender.source === 'internet' ? internetName : sender.machine.id
     const addresses = address === undefined ? [] : [address]

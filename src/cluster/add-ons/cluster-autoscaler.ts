@@ -2,7 +2,7 @@ import { DEPLOYMENTS, SERVICEACCOUNTS } from '../../api/resources'
 import type { ClusterSpec } from '../../lab/spec'
 import { autoscalerImage } from '../autoscaler'
 import { groupsOf } from '../node-groups'
-import { gatePod, type Manifests } from './gate-pod'
+import { addOnPodSpec, type Manifests } from './gate-pod'
 
 const name = 'cluster-autoscaler'
 const labels = { app: name }
@@ -25,7 +25,7 @@ export function autoscalerAddOn(spec: ClusterSpec): Manifests {
           template: {
             metadata: { labels },
             spec: {
-              ...gatePod(name, false),
+              ...addOnPodSpec(name, false),
               hostNetwork: true,
               containers: [
                 {

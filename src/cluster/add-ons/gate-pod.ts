@@ -10,7 +10,7 @@ export type Manifests = readonly (readonly [ResourceRef, object])[]
  * The manifests of a namespace, a service account, a ClusterRole with `rules` and its binding, all
  * called `name`.
  */
-export function rights(name: string, rules: readonly PolicyRule[]): Manifests {
+export function rbacManifests(name: string, rules: readonly PolicyRule[]): Manifests {
   const apiGroup = 'rbac.authorization.k8s.io'
   const metadata = { name }
   return [
@@ -29,22 +29,22 @@ export function rights(name: string, rules: readonly PolicyRule[]): Manifests {
 }
 
 const controlPlane = 'node-role.kubernetes.io/control-plane'
-const soon = { operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 30 }
+const briefToleration = { operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 30 }
 
 /**
  * The pod spec fields that schedule an add-on. The pod runs on a master, which leaves the workers'
  * capacity to the user, or on a worker if the control plane is hosted. It is evicted from a lost
  * node after 30 seconds.
  */
-export function gatePod(serviceAccountName: string, hosted: boolean) {
+export function addOnPodSpec(serviceAccountName: string, hosted: boolean) {
   return {
     serviceAccountName,
     priorityClassName: 'system-cluster-critical',
     ...(hosted ? {} : { nodeSelector: { [controlPlane]: '' } }),
     tolerations: [
       { key: controlPlane, operator: 'Exists', effect: 'NoSchedule' },
-      { key: 'node.kubernetes.io/not-ready', ...soon },
-      { key: 'node.kubernetes.io/unreachable', ...soon },
+      { key: 'node.kubernetes.io/not-ready', ...briefToleration },
+      { key: 'node.kubernetes.io/unreachable', ...briefToleration },
     ],
   }
 }

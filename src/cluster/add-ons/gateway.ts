@@ -1,7 +1,7 @@
 import { gatewayGroup } from '../../api/gateway-group'
 import { DEPLOYMENTS, GATEWAYCLASSES } from '../../api/resources'
 import type { ClusterSpec } from '../../lab/spec'
-import { gatePod, type Manifests, rights } from './gate-pod'
+import { addOnPodSpec, type Manifests, rbacManifests } from './gate-pod'
 
 const name = 'gateway-system'
 const controller = 'gateway-controller'
@@ -60,17 +60,17 @@ export const gatewayDefinitions = kinds.map(([kind, plural, short]) => {
 
 /** The manifests of the `kubarium` GatewayClass and of its controller. */
 export function gatewayAddOn({ hosted, provider }: ClusterSpec): Manifests {
-  const all = ['get', 'list', 'watch']
+  const readVerbs = ['get', 'list', 'watch']
   return [
-    ...rights(name, [
-      { apiGroups: [''], resources: ['namespaces', 'secrets', 'pods'], verbs: all },
-      { apiGroups: [''], resources: ['services'], verbs: [...all, 'create', 'patch'] },
+    ...rbacManifests(name, [
+      { apiGroups: [''], resources: ['namespaces', 'secrets', 'pods'], verbs: readVerbs },
+      { apiGroups: [''], resources: ['services'], verbs: [...readVerbs, 'create', 'patch'] },
       {
         apiGroups: ['discovery.k8s.io'],
         resources: ['endpointslices'],
-        verbs: [...all, 'create', 'patch'],
+        verbs: [...readVerbs, 'create', 'patch'],
       },
-      { apiGroups: [gatewayGroup], resources: ['*'], verbs: [...all, 'update'] },
+      { apiGroups: [gatewayGroup], resources: ['*'], verbs: [...readVerbs, 'update'] },
     ]),
     [
       GATEWAYCLASSES,
@@ -91,7 +91,7 @@ export function gatewayAddOn({ hosted, provider }: ClusterSpec): Manifests {
           template: {
             metadata: { labels },
             spec: {
-              ...gatePod(name, hosted),
+              ...addOnPodSpec(name, hosted),
               containers: [
                 {
                   name: 'controller',

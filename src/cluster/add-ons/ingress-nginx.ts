@@ -1,6 +1,6 @@
 import { DEPLOYMENTS, INGRESSCLASSES, SERVICES } from '../../api/resources'
 import type { ClusterSpec } from '../../lab/spec'
-import { gatePod, type Manifests, rights } from './gate-pod'
+import { addOnPodSpec, type Manifests, rbacManifests } from './gate-pod'
 
 const name = 'ingress-nginx'
 const controller = 'ingress-nginx-controller'
@@ -20,13 +20,13 @@ const ports = [
  * Load balancers exclude masters, so `externalTrafficPolicy: Local`, which preserves client
  * addresses, is set only if the controller runs on a worker.
  */
-const service = (isBalanced: boolean, isOnWorker: boolean): Manifests[number] => [
+const service = (hasLoadBalancer: boolean, isOnWorker: boolean): Manifests[number] => [
   SERVICES,
   {
     metadata: { name: controller, namespace: name, labels },
     spec: {
-      ...(isBalanced && { type: 'LoadBalancer' }),
-      ...(isBalanced && isOnWorker && { externalTrafficPolicy: 'Local' }),
+      ...(hasLoadBalancer && { type: 'LoadBalancer' }),
+      ...(hasLoadBalancer && isOnWorker && { externalTrafficPolicy: 'Local' }),
       selector: labels,
       ports,
     },
@@ -39,10 +39,10 @@ const service = (isBalanced: boolean, isOnWorker: boolean): Manifests[number] =>
  * and Ingresses get its node's address.
  */
 export function ingressNginxAddOn({ hosted, provider }: ClusterSpec): Manifests {
-  const isBalanced = provider !== 'none'
-  const hostPort = (port: number) => (isBalanced ? {} : { hostPort: port })
+  const hasLoadBalancer = provider !== 'none'
+  const hostPort = (port: number) => (hasLoadBalancer ? {} : { hostPort: port })
   return [
-    ...rights(name, [
+    ...rbacManifests(name, [
       {
         apiGroups: [''],
         resources: ['endpoints', 'secrets', 'services'],
@@ -64,7 +64,7 @@ export function ingressNginxAddOn({ hosted, provider }: ClusterSpec): Manifests 
         verbs: ['get', 'create', 'update'],
       },
     ]),
-    service(isBalanced, hosted),
+    service(hasLoadBalancer, hosted),
     [
       INGRESSCLASSES,
       {
@@ -86,7 +86,7 @@ export function ingressNginxAddOn({ hosted, provider }: ClusterSpec): Manifests 
           template: {
             metadata: { labels },
             spec: {
-              ...gatePod(name, hosted),
+              ...addOnPodSpec(name, hosted),
               containers: [
                 {
                   name: 'controller',
@@ -99,7 +99,7 @@ export function ingressNginxAddOn({ hosted, provider }: ClusterSpec): Manifests 
                     '--controller-class=k8s.io/ingress-nginx',
                     '--ingress-class=nginx',
                     `--configmap=$(POD_NAMESPACE)/${controller}`,
-                    isBalanced
+                    hasLoadBalancer
                       ? `--publish-service=$(POD_NAMESPACE)/${controller}`
                       : '--report-node-internal-ip-address',
                     '--status-update-interval=10',

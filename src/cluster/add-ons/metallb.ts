@@ -7,7 +7,7 @@ import {
   SERVICEACCOUNTS,
 } from '../../api/resources'
 import type { ClusterSpec } from '../../lab/spec'
-import { gatePod, type Manifests } from './gate-pod'
+import { addOnPodSpec, type Manifests } from './gate-pod'
 
 const { namespace } = poolConfigMap
 const version = 'v0.15.2'
@@ -53,7 +53,7 @@ export function metallbAddOn(spec: ClusterSpec): Manifests {
     account('controller'),
     account('speaker'),
     [CONFIGMAPS, { metadata: poolConfigMap, data: { config: configOf(spec) } }],
-    [DEPLOYMENTS, workload('controller', gatePod('controller', spec.hosted))],
+    [DEPLOYMENTS, workload('controller', addOnPodSpec('controller', spec.hosted))],
     [DAEMONSETS, workload('speaker', speaker)],
   ]
 }

@@ -19,7 +19,7 @@ const plugins = new Set(
  * Returns kube-apiserver's error for the first unknown admission plugin in the flags. Undefined if
  * all are known.
  */
-export function admissionFault(flags: Flags): string | undefined {
+export function validateAdmissionFlags(flags: Flags): string | undefined {
   for (const flag of ['enable-admission-plugins', 'disable-admission-plugins']) {
     const unknown = flags.list(flag).find((name) => !plugins.has(name))
     if (unknown !== undefined) return `${flag} plugin ${goQuote(unknown)} is unknown`

@@ -7,8 +7,8 @@ import { textOf } from '../../userland/files/bytes'
 import { machineFiles } from '../../userland/files/machine-files'
 import { root } from '../../userland/files/user'
 import { type Flags, parseFlags } from './flags'
-import { missingFile } from './needed-files'
-import type { Refusal } from './refusal'
+import { checkRequiredFiles } from './needed-files'
+import type { StartupFailure } from './refusal'
 
 /**
  * Reads a file that is mounted into a component's container. Returns undefined if there is no such
@@ -20,9 +20,9 @@ export type ReadFile = (path: string) => string | undefined
  * Creates a component's process from its flags and the files that they name, or returns why it
  * can't start.
  */
-export type Configured = (flags: Flags, read: ReadFile) => ProcessFactory | Refusal
+export type ComponentFactory = (flags: Flags, read: ReadFile) => ProcessFactory | StartupFailure
 
-const startUp: Micros = millis(200)
+const defaultExitDelay: Micros = millis(200)
 /** The `--v` level from which a component logs its flags at startup. */
 const flagsVerbosity = 1
 
@@ -30,27 +30,31 @@ const flagsVerbosity = 1
  * Turns a component into a container program that parses the container's command and arguments. Bad
  * flags or missing files make it log the real binary's error and exit.
  */
-export function commandOf(name: string, configured: Configured): ProcessProgramFactory {
+export function componentProgram(name: string, factory: ComponentFactory): ProcessProgramFactory {
   return (container) => {
-    const words = [...(container.command ?? [name]), ...(container.args ?? [])]
-    const parsed = parseFlags(name, words.slice(1))
+    const argv = [...(container.command ?? [name]), ...(container.args ?? [])]
+    const parsed = parseFlags(name, argv.slice(1))
     if (!parsed.ok) {
       const output = name === 'etcd' ? parsed.error : `Error: ${parsed.error}`
-      return ending({ output, exitCode: name === 'etcd' ? 2 : 1 })
+      return failingProcess({ output, exitCode: name === 'etcd' ? 2 : 1 })
     }
     const { flags } = parsed
     return (env) => {
-      const missing = missingFile(name, flags, (path) => isSeen(env, container, path))
-      const program = missing ?? configured(flags, (path) => textAt(env, container, path))
-      if (typeof program !== 'function') return ending(program)(env)
+      const missing = checkRequiredFiles(name, flags, (path) => isMounted(env, container, path))
+      const program = missing ?? factory(flags, (path) => readMountedFile(env, container, path))
+      if (typeof program !== 'function') return failingProcess(program)(env)
       env.note('program.version', container.image.slice(container.image.lastIndexOf(':') + 1))
-      if ((flags.number('v') ?? 0) >= flagsVerbosity) tellFlags(env, flags)
+      if ((flags.number('v') ?? 0) >= flagsVerbosity) logFlags(env, flags)
       return program(env)
     }
   }
 }
 
-function ending({ output, exitCode, after = startUp }: Refusal): ProcessFactory {
+function failingProcess({
+  output,
+  exitCode,
+  after = defaultExitDelay,
+}: StartupFailure): ProcessFactory {
   return (env) => ({
     start: () => {
       const end = () => {
@@ -62,21 +66,25 @@ function ending({ output, exitCode, after = startUp }: Refusal): ProcessFactory 
   })
 }
 
-function tellFlags(env: ProcessEnv, flags: Flags): void {
+function logFlags(env: ProcessEnv, flags: Flags): void {
   for (const [name, value] of flags.all) {
     env.note('program.output', `I flags.go:64] FLAG: --${name}=${goQuote(value)}`)
   }
 }
 
 /** Whether a file is visible at `path` inside the container, through one of its mounts. */
-function isSeen(env: ProcessEnv, container: ContainerConfig, path: string): boolean {
+function isMounted(env: ProcessEnv, container: ContainerConfig, path: string): boolean {
   const nearest = nearestMount(container, path)
   if (nearest?.hostPath === undefined) return nearest !== undefined
-  const own = nearest.hostPath + path.slice(nearest.path.length)
-  return machineFiles(env).for(root).exists(own)
+  const machinePath = nearest.hostPath + path.slice(nearest.path.length)
+  return machineFiles(env).for(root).exists(machinePath)
 }
 
-function textAt(env: ProcessEnv, container: ContainerConfig, path: string): string | undefined {
+function readMountedFile(
+  env: ProcessEnv,
+  container: ContainerConfig,
+  path: string,
+): string | undefined {
   const nearest = nearestMount(container, path)
   if (!nearest) return undefined
   const { hostPath, given, part } = nearest

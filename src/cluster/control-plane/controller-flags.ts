@@ -48,7 +48,7 @@ const aliases: { readonly [alias: string]: string } = {
   'ttl-after-finished': 'ttl-after-finished-controller',
 }
 
-const known = new Set([
+const knownControllers = new Set([
   ...Object.values(aliases),
   ...`cloud-node-lifecycle-controller device-taint-eviction-controller ephemeral-volume-controller
   kube-apiserver-serving-clustertrustbundle-publisher-controller
@@ -60,8 +60,8 @@ const known = new Set([
   volumeattributesclass-protection-controller`.split(/\s+/),
 ])
 
-const nameOf = (word: string) => {
-  const bare = word.replace(/^-/, '')
+const nameOf = (entry: string) => {
+  const bare = entry.replace(/^-/, '')
   return aliases[bare] ?? bare
 }
 
@@ -69,12 +69,12 @@ const nameOf = (word: string) => {
  * Returns the controller manager's error for the first unknown name in --controllers. Undefined if
  * all are known.
  */
-export function controllerFault(
+export function validateControllers(
   flags: Flags,
-  names: ReadonlySet<string> = known,
+  names: ReadonlySet<string> = knownControllers,
 ): string | undefined {
-  const isKnown = (word: string) => word === '*' || names.has(nameOf(word))
-  const unknown = flags.list('controllers').find((word) => !isKnown(word))
+  const isKnown = (entry: string) => entry === '*' || names.has(nameOf(entry))
+  const unknown = flags.list('controllers').find((entry) => !isKnown(entry))
   return unknown && `${goQuote(unknown.replace(/^-/, ''))} is not in the list of known controllers`
 }
 
@@ -86,17 +86,17 @@ const cloudControllers = new Set([
 ])
 
 /** Validates the --controllers flag of the cloud-controller-manager. */
-export const cloudControllerFault = (flags: Flags): string | undefined =>
-  controllerFault(flags, cloudControllers)
+export const validateCloudControllers = (flags: Flags): string | undefined =>
+  validateControllers(flags, cloudControllers)
 
 /**
  * Returns a predicate for the cloud controllers that --controllers or --configure-cloud-routes
  * disables.
  */
-export function cloudControllerIsOff(flags: Flags): (controller: string) => boolean {
-  const isListedOff = isOff(flags.list('controllers'))
+export function disabledCloudControllers(flags: Flags): (controller: string) => boolean {
+  const isListedAsDisabled = disabledControllers(flags.list('controllers'))
   const hasRoutes = flags.text('configure-cloud-routes') !== 'false'
-  return (name) => isListedOff(name) || (name === 'node-route-controller' && !hasRoutes)
+  return (name) => isListedAsDisabled(name) || (name === 'node-route-controller' && !hasRoutes)
 }
 
 /**
@@ -106,7 +106,7 @@ export function cloudControllerIsOff(flags: Flags): (controller: string) => bool
 export function controllerSettings(flags: Flags, spec: ClusterSpec): Partial<ControllerSettings> {
   const hasRanges = flags.text('allocate-node-cidrs') !== 'false'
   const networks = hasRanges ? (flags.text('cluster-cidr') ?? podNetworksOf(spec)) : ''
-  const given: Partial<ControllerSettings> = {
+  const fromFlags: Partial<ControllerSettings> = {
     nodeMonitorPeriod: flags.duration('node-monitor-period'),
     nodeMonitorGracePeriod: flags.duration('node-monitor-grace-period'),
     nodeStartupGracePeriod: flags.duration('node-startup-grace-period'),
@@ -119,20 +119,20 @@ export function controllerSettings(flags: Flags, spec: ClusterSpec): Partial<Con
       flags.number('node-cidr-mask-size-ipv4') ?? flags.number('node-cidr-mask-size'),
     nodeCidrMaskSizeIpv6: flags.number('node-cidr-mask-size-ipv6'),
   }
-  const named = Object.entries(given).filter(([, value]) => value !== undefined)
+  const specified = Object.entries(fromFlags).filter(([, value]) => value !== undefined)
   const podCidrs = networks.split(',').filter(Boolean)
   const limit = clientLimit(flags, spec, defaultSettings.clientLimit)
   return {
-    ...Object.fromEntries(named),
+    ...Object.fromEntries(specified),
     clientLimit: limit,
     podCidrs,
-    isDisabled: isOff(flags.list('controllers')),
+    isDisabled: disabledControllers(flags.list('controllers')),
   }
 }
 
-function isOff(words: readonly string[]): (name: string) => boolean {
-  const isAll = words.length === 0 || words.includes('*')
-  const on = new Set(words.filter((word) => !word.startsWith('-')).map(nameOf))
-  const off = new Set(words.filter((word) => word.startsWith('-')).map(nameOf))
+function disabledControllers(entries: readonly string[]): (name: string) => boolean {
+  const isAll = entries.length === 0 || entries.includes('*')
+  const on = new Set(entries.filter((entry) => !entry.startsWith('-')).map(nameOf))
+  const off = new Set(entries.filter((entry) => entry.startsWith('-')).map(nameOf))
   return (name) => !on.has(name) && (off.has(name) || !isAll)
 }

@@ -7,7 +7,7 @@ import { type FlagKind, knownFlags } from './known-flags'
  * The only flag whose values accumulate when it is repeated: the cluster autoscaler's --nodes,
  * given once for each node group.
  */
-const repeated = 'nodes'
+const repeatableFlag = 'nodes'
 
 /** The parsed command-line flags of a component. If a flag is repeated, its last value wins. */
 export class Flags {
@@ -65,46 +65,46 @@ function kindsOf(program: string): ReadonlyMap<string, FlagKind> {
  * Parses a component's arguments as pflag does, or as Go's `flag` package does for etcd, with the
  * same error messages.
  */
-export function parseFlags(program: string, words: readonly string[]): ParsedFlags {
-  const known = kindsOf(program)
+export function parseFlags(program: string, args: readonly string[]): ParsedFlags {
+  const kinds = kindsOf(program)
   const isEtcd = program === 'etcd'
   const values = new Map<string, string>()
   const fail = (error: string): ParsedFlags => ({ ok: false, error })
   const operands: string[] = []
-  for (let at = 0; at < words.length; at++) {
-    const word = words[at] as string
-    const [, dashes = '', given = '', , value] = /^(--?)([^=]+)(=(.*))?$/s.exec(word) ?? []
+  for (let at = 0; at < args.length; at++) {
+    const arg = args[at] as string
+    const [, dashes = '', rawName = '', , value] = /^(--?)([^=]+)(=(.*))?$/s.exec(arg) ?? []
     if (dashes === '') {
-      operands.push(word)
+      operands.push(arg)
       continue
     }
-    const isVerbosity = !isEtcd && dashes === '-' && given.startsWith('v')
-    const name = isVerbosity ? 'v' : given.replace(/_/g, '-')
-    const kind = known.get(name)
+    const isVerbosity = !isEtcd && dashes === '-' && rawName.startsWith('v')
+    const name = isVerbosity ? 'v' : rawName.replace(/_/g, '-')
+    const kind = kinds.get(name)
     if (kind === undefined || (dashes === '-' && !isVerbosity && !isEtcd)) {
-      if (isEtcd) return fail(`flag provided but not defined: -${given}`)
+      if (isEtcd) return fail(`flag provided but not defined: -${rawName}`)
       const isShort = dashes === '-'
       return fail(
         isShort
-          ? `unknown shorthand flag: '${given[0]}' in ${word}`
-          : `unknown flag: --${given.replace(/_/g, '-')}`,
+          ? `unknown shorthand flag: '${rawName[0]}' in ${arg}`
+          : `unknown flag: --${rawName.replace(/_/g, '-')}`,
       )
     }
-    let text = value ?? (isVerbosity && given.length > 1 ? given.slice(1) : undefined)
+    let text = value ?? (isVerbosity && rawName.length > 1 ? rawName.slice(1) : undefined)
     if (text === undefined && kind === 'boolean') text = 'true'
-    if (text === undefined) text = words[++at]
+    if (text === undefined) text = args[++at]
     if (text === undefined) {
       return fail(`flag needs an argument: ${isEtcd ? `-${name}` : `${dashes}${name}`}`)
     }
-    const fault = faultOf(kind, name, text)
-    if (fault !== undefined && isEtcd) {
+    const valueError = validateValue(kind, name, text)
+    if (valueError !== undefined && isEtcd) {
       return fail(`invalid value ${goQuote(text)} for flag -${name}: parse error`)
     }
-    if (fault !== undefined) {
-      const shown = name === 'v' ? '-v, --v' : `--${name}`
-      return fail(`invalid argument ${goQuote(text)} for "${shown}" flag: ${fault}`)
+    if (valueError !== undefined) {
+      const displayName = name === 'v' ? '-v, --v' : `--${name}`
+      return fail(`invalid argument ${goQuote(text)} for "${displayName}" flag: ${valueError}`)
     }
-    const before = name === repeated ? values.get(name) : undefined
+    const before = name === repeatableFlag ? values.get(name) : undefined
     values.set(name, before === undefined ? text : `${before},${text}`)
   }
   if (operands.length > 0 && !isEtcd) {
@@ -119,17 +119,17 @@ const booleans = /^(1|t|T|TRUE|true|True|0|f|F|FALSE|false|False)$/
 /**
  * Returns Go's parse error for a flag's value. Undefined if the value is valid for the flag's kind.
  */
-function faultOf(kind: FlagKind, name: string, text: string): string | undefined {
-  const notParsed = (what: string) => `strconv.${what}: parsing ${goQuote(text)}: invalid syntax`
+function validateValue(kind: FlagKind, name: string, text: string): string | undefined {
+  const syntaxError = (what: string) => `strconv.${what}: parsing ${goQuote(text)}: invalid syntax`
   switch (kind) {
     case 'boolean':
-      return name === 'version' || booleans.test(text) ? undefined : notParsed('ParseBool')
+      return name === 'version' || booleans.test(text) ? undefined : syntaxError('ParseBool')
     case 'integer':
       return /^[-+]?\d+$/.test(text)
         ? undefined
-        : notParsed(name === 'v' ? 'ParseUint' : 'ParseInt')
+        : syntaxError(name === 'v' ? 'ParseUint' : 'ParseInt')
     case 'decimal':
-      return text !== '' && Number.isFinite(Number(text)) ? undefined : notParsed('ParseFloat')
+      return text !== '' && Number.isFinite(Number(text)) ? undefined : syntaxError('ParseFloat')
     case 'duration': {
       const parsed = parseGoDuration(text)
       return typeof parsed === 'string' ? parsed : undefined

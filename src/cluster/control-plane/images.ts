@@ -26,8 +26,8 @@ export type MasterComponent = Exclude<ComponentName, 'kube-proxy' | 'coredns'>
  * A master's components, in start order. The cloud-controller-manager is included only in a cloud.
  */
 export function masterComponentNames(hasCloud: boolean): readonly MasterComponent[] {
-  const usual = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const
-  return hasCloud ? [...usual, 'cloud-controller-manager'] : usual
+  const core = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const
+  return hasCloud ? [...core, 'cloud-controller-manager'] : core
 }
 
 export function componentImage(name: ComponentName): string {
@@ -45,8 +45,8 @@ export function releaseImages(): readonly string[] {
 
 /** The images that a node has before its first boot, as after `kubeadm config images pull`. */
 export function preloadedImages(isMaster: boolean, hasCloud: boolean): string[] {
-  const own: readonly ComponentName[] = isMaster
+  const masterOnly: readonly ComponentName[] = isMaster
     ? [...masterComponentNames(hasCloud), 'coredns']
     : []
-  return [...own, 'kube-proxy' as const].map(componentImage).concat(pauseImage)
+  return [...masterOnly, 'kube-proxy' as const].map(componentImage).concat(pauseImage)
 }

@@ -11,17 +11,17 @@ interface Component {
   readonly annotation?: string
   readonly volumes: readonly Volume[]
   /** The names of the volumes that are mounted read-write. All others are read-only. */
-  readonly written?: readonly string[]
+  readonly writable?: readonly string[]
 }
 
-const folder = 'DirectoryOrCreate'
+const directoryType = 'DirectoryOrCreate'
 const pki = '/etc/kubernetes/pki'
 const certificates: readonly Volume[] = [
-  ['ca-certs', '/etc/ssl/certs', folder],
-  ['etc-ca-certificates', '/etc/ca-certificates', folder],
-  ['k8s-certs', pki, folder],
-  ['usr-local-share-ca-certificates', '/usr/local/share/ca-certificates', folder],
-  ['usr-share-ca-certificates', '/usr/share/ca-certificates', folder],
+  ['ca-certs', '/etc/ssl/certs', directoryType],
+  ['etc-ca-certificates', '/etc/ca-certificates', directoryType],
+  ['k8s-certs', pki, directoryType],
+  ['usr-local-share-ca-certificates', '/usr/local/share/ca-certificates', directoryType],
+  ['usr-share-ca-certificates', '/usr/share/ca-certificates', directoryType],
 ]
 
 /**
@@ -39,11 +39,11 @@ export function masterManifests(
     'kube-scheduler': scheduler(spec),
     ...(spec.provider === 'cloud' ? { 'cloud-controller-manager': cloudManager(spec) } : {}),
   }
-  const texts = Object.entries<Component>(components).map(([name, component]) => [
+  const entries = Object.entries<Component>(components).map(([name, component]) => [
     name,
     manifest(name as MasterComponent, component),
   ])
-  return Object.fromEntries(texts)
+  return Object.fromEntries(entries)
 }
 
 /**
@@ -59,21 +59,21 @@ export function etcdServers(spec: ClusterSpec, master: number): string {
 
 function etcd(spec: ClusterSpec, master: number): Component {
   const url = (ip: string, port: number) => `https://${ip}:${port}`
-  const own = masterIp(master)
+  const ownIp = masterIp(master)
   const members = masterNames(spec).map((name, at) => `${name}=${url(masterIp(at + 1), 2380)}`)
   return {
-    annotation: `etcd.advertise-client-urls: ${url(own, 2379)}`,
+    annotation: `etcd.advertise-client-urls: ${url(ownIp, 2379)}`,
     flags: [
-      `advertise-client-urls=${url(own, 2379)}`,
+      `advertise-client-urls=${url(ownIp, 2379)}`,
       `cert-file=${pki}/etcd/server.crt`,
       'client-cert-auth=true',
       'data-dir=/var/lib/etcd',
-      `initial-advertise-peer-urls=${url(own, 2380)}`,
+      `initial-advertise-peer-urls=${url(ownIp, 2380)}`,
       `initial-cluster=${members.join(',')}`,
       `key-file=${pki}/etcd/server.key`,
-      `listen-client-urls=https://127.0.0.1:2379,${url(own, 2379)}`,
+      `listen-client-urls=https://127.0.0.1:2379,${url(ownIp, 2379)}`,
       'listen-metrics-urls=http://127.0.0.1:2381',
-      `listen-peer-urls=${url(own, 2380)}`,
+      `listen-peer-urls=${url(ownIp, 2380)}`,
       `name=${masterName(master)}`,
       `peer-cert-file=${pki}/etcd/peer.crt`,
       'peer-client-cert-auth=true',
@@ -84,19 +84,19 @@ function etcd(spec: ClusterSpec, master: number): Component {
     ],
     requests: { cpu: '100m', memory: '100Mi' },
     volumes: [
-      ['etcd-data', '/var/lib/etcd', folder],
-      ['etcd-certs', `${pki}/etcd`, folder],
+      ['etcd-data', '/var/lib/etcd', directoryType],
+      ['etcd-certs', `${pki}/etcd`, directoryType],
     ],
-    written: ['etcd-data', 'etcd-certs'],
+    writable: ['etcd-data', 'etcd-certs'],
   }
 }
 
 function apiserver(spec: ClusterSpec, master: number): Component {
-  const own = masterIp(master)
+  const ownIp = masterIp(master)
   return {
-    annotation: `kube-apiserver.advertise-address.endpoint: ${own}:6443`,
+    annotation: `kube-apiserver.advertise-address.endpoint: ${ownIp}:6443`,
     flags: [
-      `advertise-address=${own}`,
+      `advertise-address=${ownIp}`,
       'allow-privileged=true',
       'authorization-mode=Node,RBAC',
       `client-ca-file=${pki}/ca.crt`,
@@ -194,12 +194,12 @@ const scheduler = (spec: ClusterSpec): Component => ({
 })
 
 function manifest(name: MasterComponent, component: Component): string {
-  const { flags, requests, annotation, volumes, written = [] } = component
+  const { flags, requests, annotation, volumes, writable = [] } = component
   const lines = (list: readonly string[]) => list.map((line) => `${line}\n`).join('')
   const mounts = volumes.flatMap(([volume, path]) => [
     `    - mountPath: ${path}`,
     `      name: ${volume}`,
-    ...(written.includes(volume) ? [] : ['      readOnly: true']),
+    ...(writable.includes(volume) ? [] : ['      readOnly: true']),
   ])
   const sources = volumes.flatMap(([volume, path, type]) => [
     '  - hostPath:',

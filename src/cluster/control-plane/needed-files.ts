@@ -1,5 +1,5 @@
 import type { Flags } from './flags'
-import { commandFailed, noStorage, type Refusal } from './refusal'
+import { commandFailed, etcdUnreachable, type StartupFailure } from './refusal'
 
 /** The prefixes that components log before the path of a missing file. */
 const open = 'open '
@@ -12,7 +12,7 @@ const configurations = {
   'authorization-kubeconfig': `failed to get delegated authorization kubeconfig: ${stat}`,
 }
 
-const needed: { readonly [program: string]: { readonly [flag: string]: string } } = {
+const requiredFiles: { readonly [program: string]: { readonly [flag: string]: string } } = {
   'kube-apiserver': {
     'client-ca-file': open,
     'requestheader-client-ca-file': open,
@@ -40,22 +40,22 @@ const notFound = 'no such file or directory'
  * Checks the files that a component's flags name, and returns the startup failure for the first
  * missing one. Undefined if all exist.
  */
-export function missingFile(
+export function checkRequiredFiles(
   program: string,
   flags: Flags,
-  isThere: (path: string) => boolean,
-): Refusal | undefined {
-  const firstOf = (names: readonly string[]) =>
-    names.map((name) => flags.text(name)).find((path) => path && !isThere(path))
-  for (const [flag, before] of Object.entries(needed[program] ?? {})) {
-    const path = firstOf([flag])
-    if (path) return commandFailed(`${before}${path}: ${notFound}`)
+  exists: (path: string) => boolean,
+): StartupFailure | undefined {
+  const firstMissing = (names: readonly string[]) =>
+    names.map((name) => flags.text(name)).find((path) => path && !exists(path))
+  for (const [flag, prefix] of Object.entries(requiredFiles[program] ?? {})) {
+    const path = firstMissing([flag])
+    if (path) return commandFailed(`${prefix}${path}: ${notFound}`)
   }
   if (program === 'kube-apiserver') {
-    const path = firstOf(etcdClientFiles)
-    return path === undefined ? undefined : noStorage(`open ${path}: ${notFound}`)
+    const path = firstMissing(etcdClientFiles)
+    return path === undefined ? undefined : etcdUnreachable(`open ${path}: ${notFound}`)
   }
-  const path = program === 'etcd' ? firstOf(memberFiles) : undefined
+  const path = program === 'etcd' ? firstMissing(memberFiles) : undefined
   if (path === undefined) return undefined
   const error = `open ${path}: ${notFound}`
   const output = { level: 'fatal', caller: 'etcdmain/etcd.go:204', msg: 'listener failed', error }

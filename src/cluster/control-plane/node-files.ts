@@ -8,7 +8,7 @@ import { newDevice, newFile, newLiveFile } from '../../userland/files/node'
 import { kubeconfig } from './kubeconfig'
 import { rootCa } from './root-ca'
 
-interface NodeOnDisk {
+interface NodeFilesOptions {
   readonly name: string
   readonly runtime?: RuntimeName
   readonly provider: ProviderName
@@ -21,7 +21,7 @@ interface NodeOnDisk {
  * `kubelet-start` phase), the systemd journal and the container runtime's socket.
  */
 export function nodeFiles(
-  { name, runtime = 'containerd', provider, installedAt: modified }: NodeOnDisk,
+  { name, runtime = 'containerd', provider, installedAt: modified }: NodeFilesOptions,
   journal: () => string,
 ): FileList {
   const { socket } = runtimeKinds[runtime]

@@ -4,7 +4,7 @@ import { componentImage } from './images'
 
 const metadata = { name: 'kube-proxy', namespace: 'kube-system' }
 const labels = { 'k8s-app': 'kube-proxy' }
-const folder = '/var/lib/kube-proxy'
+const configDirectory = '/var/lib/kube-proxy'
 
 /**
  * kubeadm's default KubeProxyConfiguration. For null, zero and empty values, kube-proxy uses its
@@ -17,7 +17,7 @@ clientConnection:
   acceptContentTypes: ""
   burst: 0
   contentType: ""
-  kubeconfig: ${folder}/kubeconfig.conf
+  kubeconfig: ${configDirectory}/kubeconfig.conf
   qps: 0
 clusterCIDR: ${clusterCidr}
 configSyncPeriod: 0s
@@ -125,12 +125,12 @@ export const proxyDaemonSet = {
             imagePullPolicy: 'IfNotPresent',
             command: [
               '/usr/local/bin/kube-proxy',
-              `--config=${folder}/config.conf`,
+              `--config=${configDirectory}/config.conf`,
               '--hostname-override=$(NODE_NAME)',
             ],
             env: [{ name: 'NODE_NAME', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } }],
             securityContext: { privileged: true },
-            volumeMounts: [{ name: 'kube-proxy', mountPath: folder }],
+            volumeMounts: [{ name: 'kube-proxy', mountPath: configDirectory }],
           },
         ],
         volumes: [{ name: 'kube-proxy', configMap: { name: 'kube-proxy' } }],

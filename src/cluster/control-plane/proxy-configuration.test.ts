@@ -5,26 +5,26 @@ import { type Flags, parseFlags } from './flags'
 import { proxyConfiguration } from './proxy-add-on'
 import { proxySettings } from './proxy-configuration'
 
-const usual = proxyConfiguration(defaultSpec).data['config.conf']
+const defaultConfig = proxyConfiguration(defaultSpec).data['config.conf']
 
-const flags = (...words: readonly string[]): Flags => {
-  const parsed = parseFlags('kube-proxy', words)
+const flags = (...args: readonly string[]): Flags => {
+  const parsed = parseFlags('kube-proxy', args)
   if (!parsed.ok) throw new Error(parsed.error)
   return parsed.flags
 }
 
 /** Parses kubeadm's default configuration after applying the given replacements. */
-function read(...changes: readonly (readonly [from: string, to: string])[]) {
+function parseWith(...changes: readonly (readonly [from: string, to: string])[]) {
   const text = changes.reduce((before, [from, to]) => {
     expect(before).toContain(from)
     return before.replace(from, to)
-  }, usual)
+  }, defaultConfig)
   return proxySettings(flags('--config=/c'), (path) => (path === '/c' ? text : undefined))
 }
 
 describe("kube-proxy's configuration", () => {
   it('uses the defaults for the fields that kubeadm leaves empty', () => {
-    expect(read()).toEqual({
+    expect(parseWith()).toEqual({
       mode: 'iptables',
       scheduler: 'rr',
       syncPeriodMin: seconds(1),
@@ -35,12 +35,12 @@ describe("kube-proxy's configuration", () => {
   it.each([
     ['nftables', { nodePortAddresses: ['primary'], syncPeriodMin: seconds(1) }],
     ['ipvs', { syncPeriodMin: 0 }],
-  ])('applies the defaults of %s mode', (mode, more) => {
-    expect(read(['mode: ""', `mode: ${mode}`])).toMatchObject({ mode, ...more })
+  ])('applies the defaults of %s mode', (mode, expected) => {
+    expect(parseWith(['mode: ""', `mode: ${mode}`])).toMatchObject({ mode, ...expected })
   })
 
   it('reads the mode, scheduler, sync period and node port settings from the file', () => {
-    const found = read(
+    const found = parseWith(
       ['mode: ""', 'mode: "ipvs"'],
       ['scheduler: ""', 'scheduler: lc'],
       ['nodePortAddresses: null', 'nodePortAddresses: [10.0.0.0/8]'],
@@ -57,8 +57,12 @@ describe("kube-proxy's configuration", () => {
   })
 
   it('falls back to flags if there is no configuration file', () => {
-    const given = flags('--proxy-mode=ipvs', '--ipvs-scheduler=sh', '--nodeport-addresses=primary')
-    expect(proxySettings(given, () => undefined)).toMatchObject({
+    const parsedFlags = flags(
+      '--proxy-mode=ipvs',
+      '--ipvs-scheduler=sh',
+      '--nodeport-addresses=primary',
+    )
+    expect(proxySettings(parsedFlags, () => undefined)).toMatchObject({
       mode: 'ipvs',
       scheduler: 'sh',
       nodePortAddresses: ['primary'],
@@ -77,12 +81,14 @@ describe("kube-proxy's configuration", () => {
     [['minSyncPeriod: 0s', 'minSyncPeriod: 5'], 'cannot unmarshal number'],
     [['minSyncPeriod: 0s', 'minSyncPeriod: "5"'], 'time: missing unit in duration'],
   ] as const)('makes kube-proxy exit with an error for %j', (change, why) => {
-    expect(read(change)).toMatchObject({ exitCode: 1, output: expect.stringContaining(why) })
+    expect(parseWith(change)).toMatchObject({ exitCode: 1, output: expect.stringContaining(why) })
   })
 
   it('makes kube-proxy exit if the IPVS scheduler is unknown or the file is missing', () => {
     const missing = "can't use the IPVS proxier: no such file or directory"
-    expect(read(['mode: ""', 'mode: ipvs'], ['scheduler: ""', 'scheduler: best'])).toMatchObject({
+    expect(
+      parseWith(['mode: ""', 'mode: ipvs'], ['scheduler: ""', 'scheduler: best']),
+    ).toMatchObject({
       output: expect.stringContaining(missing),
     })
     expect(proxySettings(flags('--config=/none'), () => undefined)).toMatchObject({

@@ -11,7 +11,7 @@ import {
 import { ipvsSchedulers } from '../../node/network/virtual-servers'
 import type { ReadFile } from './command'
 import type { Flags } from './flags'
-import { commandFailed, type Refusal } from './refusal'
+import { commandFailed, type StartupFailure } from './refusal'
 
 type Fields = { readonly [name: string]: unknown }
 
@@ -24,17 +24,17 @@ const textOf = (value: unknown): string => (typeof value === 'string' ? value : 
  * Reads and validates kube-proxy's settings from its KubeProxyConfiguration file, or from its flags
  * if it has no --config.
  */
-export function proxySettings(flags: Flags, read: ReadFile): ProxySettings | Refusal {
+export function proxySettings(flags: Flags, read: ReadFile): ProxySettings | StartupFailure {
   const path = flags.text('config')
   if (!path) return settingsOf(fieldsOfFlags(flags))
   const text = read(path)
   if (text === undefined) {
     return commandFailed(`failed complete: open ${path}: no such file or directory`)
   }
-  return settingsIn(text)
+  return parseConfigFile(text)
 }
 
-function settingsIn(text: string): ProxySettings | Refusal {
+function parseConfigFile(text: string): ProxySettings | StartupFailure {
   const parsed = parseYaml(text)
   if (!parsed.ok) {
     const why = `error converting YAML to JSON: ${parsed.error}`
@@ -43,8 +43,8 @@ function settingsIn(text: string): ProxySettings | Refusal {
   const fields = fieldsOf(parsed.value)
   const { apiVersion, kind } = fields
   if (kind !== 'KubeProxyConfiguration' || apiVersion !== 'kubeproxy.config.k8s.io/v1alpha1') {
-    const [wanted, version] = [goQuote(textOf(kind)), goQuote(textOf(apiVersion))]
-    const why = `no kind ${wanted} is registered for version ${version} in scheme "k8s.io/kubernetes/pkg/proxy/apis/config/scheme/scheme.go:29"`
+    const [quotedKind, version] = [goQuote(textOf(kind)), goQuote(textOf(apiVersion))]
+    const why = `no kind ${quotedKind} is registered for version ${version} in scheme "k8s.io/kubernetes/pkg/proxy/apis/config/scheme/scheme.go:29"`
     return commandFailed(`failed complete: ${why}`)
   }
   return settingsOf(fields)
@@ -63,7 +63,7 @@ function fieldsOfFlags(flags: Flags): Fields {
   }
 }
 
-function settingsOf(fields: Fields): ProxySettings | Refusal {
+function settingsOf(fields: Fields): ProxySettings | StartupFailure {
   const mode = textOf(fields.mode) || defaultProxySettings.mode
   if (!modes.includes(mode)) {
     const valid = `must be ${modes.join(', ')} or blank (blank means the best-available proxy [currently iptables])`
@@ -72,12 +72,18 @@ function settingsOf(fields: Fields): ProxySettings | Refusal {
   const addresses = Array.isArray(fields.nodePortAddresses)
     ? fields.nodePortAddresses.map(String)
     : []
-  const wrong = addresses.findIndex((range) => range !== primaryAddress && !parseRange(range))
-  if (wrong >= 0) {
-    return invalid(`NodePortAddresses[${wrong}]`, addresses[wrong] ?? '', 'must be a valid CIDR')
+  const invalidIndex = addresses.findIndex(
+    (range) => range !== primaryAddress && !parseRange(range),
+  )
+  if (invalidIndex >= 0) {
+    return invalid(
+      `NodePortAddresses[${invalidIndex}]`,
+      addresses[invalidIndex] ?? '',
+      'must be a valid CIDR',
+    )
   }
-  const own = fieldsOf(fields[mode])
-  const { minSyncPeriod = '0s' } = own
+  const modeFields = fieldsOf(fields[mode])
+  const { minSyncPeriod = '0s' } = modeFields
   const period =
     typeof minSyncPeriod === 'number'
       ? 'json: cannot unmarshal number into Go value of type string'
@@ -87,19 +93,19 @@ function settingsOf(fields: Fields): ProxySettings | Refusal {
   if (mode === 'ipvs' && !ipvsSchedulers.includes(scheduler)) {
     return commandFailed("can't use the IPVS proxier: no such file or directory")
   }
-  const usual = mode === 'ipvs' ? 0 : defaultProxySettings.syncPeriodMin
+  const defaultPeriod = mode === 'ipvs' ? 0 : defaultProxySettings.syncPeriodMin
   const nodePortAddresses =
     addresses.length > 0 ? addresses : mode === 'nftables' ? [primaryAddress] : undefined
   return {
     mode: mode as ProxyMode,
     scheduler,
-    syncPeriodMin: period || usual,
+    syncPeriodMin: period || defaultPeriod,
     ...(nodePortAddresses ? { nodePortAddresses } : {}),
     hasLocalNodePorts: fieldsOf(fields.iptables).localhostNodePorts !== false,
   }
 }
 
-const invalid = (field: string, value: string, why: string): Refusal =>
+const invalid = (field: string, value: string, why: string): StartupFailure =>
   commandFailed(
     `failed validate: KubeProxyConfiguration.${field}: Invalid value: ${goQuote(value)}: ${why}`,
   )

@@ -2,7 +2,7 @@ import { goQuote } from '../../api/machinery/go-text'
 import type { Micros } from '../../sim/time'
 
 /** Describes how a cluster component fails at startup. */
-export interface Refusal {
+export interface StartupFailure {
   /** The last line that the component logs. */
   readonly output: string
   readonly exitCode: number
@@ -14,13 +14,13 @@ export interface Refusal {
 const exitFatal = 255
 
 /** The generic failure of a Kubernetes component whose flags were parsed successfully. */
-export const commandFailed = (error: string): Refusal => ({
+export const commandFailed = (error: string): StartupFailure => ({
   output: `E run.go:72] "command failed" err=${goQuote(error)}`,
   exitCode: 1,
 })
 
 /** The failure of an API server that can't reach any etcd member. */
-export const noStorage = (why: string): Refusal => ({
+export const etcdUnreachable = (why: string): StartupFailure => ({
   output: `F instance.go:232] Error creating leases: error creating storage factory: ${why}`,
   exitCode: exitFatal,
 })

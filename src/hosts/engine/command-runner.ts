@@ -105,7 +105,7 @@ export class CommandRunner {
 
   #settle(within = ''): Promise<CommandResult> {
     const limit = parseDuration(within) ?? defaultSettleTimeout
-    const detector = this.#cluster.judge()
+    const detector = this.#cluster.createSettleDetector()
     return this.#runClock('settling', limit, {
       reached: () => detector.settled(),
       every: settlePollInterval,
