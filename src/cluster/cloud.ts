@@ -13,7 +13,7 @@ import type { ProcessEnv } from '../sim/process'
 import type { Simulation } from '../sim/simulation'
 import { type Micros, seconds } from '../sim/time'
 import { HostedMasterRepair, masterRepairName } from './caretaker'
-import { type Blueprint, machine, type WorkerWish } from './machines'
+import { type MachineDeps, machine, type WorkerOptions } from './machines'
 import { groupsOf } from './node-groups'
 import { isWorker, nextWorker } from './workers'
 
@@ -41,13 +41,13 @@ export type CloudCommand = Extract<
  */
 export class Cloud {
   readonly #sim: Simulation
-  readonly #machineDeps: Blueprint
+  readonly #machineDeps: MachineDeps
   readonly #account: CloudAccount
   #stateCache:
     | { machines: readonly MachineState[]; version: number; state: ProviderState }
     | undefined
 
-  constructor(sim: Simulation, machineDeps: Blueprint) {
+  constructor(sim: Simulation, machineDeps: MachineDeps) {
     this.#sim = sim
     this.#machineDeps = machineDeps
     const { spec, publicAddresses } = machineDeps
@@ -109,7 +109,7 @@ export class Cloud {
   }
 
   /** Adds a worker instance outside any node group. Returns an error message on failure. */
-  addInstance(options: WorkerWish): string | undefined {
+  addInstance(options: WorkerOptions): string | undefined {
     const error = this.#account.checkInstanceQuota(options.cpu ?? this.#machineDeps.spec.workerCpu)
     if (error !== undefined) return error.message
     const provisioned = this.#provision(options)
@@ -153,7 +153,7 @@ export class Cloud {
     return (isWorker(one) && !isOwn) || (!this.#machineDeps.spec.hosted && isMaster)
   }
 
-  #provision(options: WorkerWish): Machine | string {
+  #provision(options: WorkerOptions): Machine | string {
     const spec = nextWorker(this.#sim, this.#machineDeps, options)
     if (typeof spec === 'string') return spec
     const spread = this.#sim.random(`${spec.id}/delivery`).below(provisioningSpread)
@@ -162,7 +162,7 @@ export class Cloud {
     return provisioned
   }
 
-  #tryProvision(options: WorkerWish): Machine | undefined {
+  #tryProvision(options: WorkerOptions): Machine | undefined {
     const provisioned = this.#provision(options)
     return typeof provisioned === 'string' ? undefined : provisioned
   }

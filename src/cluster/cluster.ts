@@ -28,14 +28,14 @@ import { IngressHostResolver } from './gate-hosts'
 import { inspect } from './inspection'
 import type { Laptop } from './laptop'
 import { type LaptopProcess, laptopName } from './laptop-process'
-import { MachinePictures } from './machine-pictures'
-import { addMachines, type Blueprint, outsideBootMicros, podProgramsOf } from './machines'
+import { MachineStateCache } from './machine-pictures'
+import { addMachines, type MachineDeps, outsideBootMicros, podProgramsOf } from './machines'
 import { MessageTap } from './message-tap'
 import type { Outside } from './outside'
 import { newestMember, physicalState } from './physical-state'
 import { Readiness } from './readiness'
 import { sendTraffic } from './traffic'
-import { Traffic } from './traffic-generator'
+import { TrafficGenerator } from './traffic-generator'
 import { MachineHistory } from './user-actions/machine-history'
 import { errorOf, labelOf, UserActions } from './user-actions/user-actions'
 import { isWorker } from './workers'
@@ -48,7 +48,7 @@ type CompletionRequest = Extract<InspectRequest, { readonly shell: string }>
  */
 const workerStartDelay: Micros = millis(3_900)
 
-export interface ClusterOptions extends Partial<Pick<Blueprint, 'podsMax'>> {
+export interface ClusterOptions extends Partial<Pick<MachineDeps, 'podsMax'>> {
   /** Deep-freezes every message that is sent, to catch a process that mutates one. */
   readonly freezes?: boolean
   /** An exception in a simulated program ends only that program, instead of the simulation. */
@@ -66,12 +66,12 @@ export class Cluster {
   readonly actions: UserActions
   /** The optional details that the page has subscribed to, such as each machine's pods. */
   observation: Observation = {}
-  readonly #machineDeps: Blueprint
+  readonly #machineDeps: MachineDeps
   readonly #readiness: Readiness
-  readonly #machineStateCache: MachinePictures
+  readonly #machineStateCache: MachineStateCache
   readonly #ingressHosts: IngressHostResolver
   readonly #machineHistory: MachineHistory
-  readonly #traffic: Traffic
+  readonly #traffic: TrafficGenerator
   readonly #cloud: Cloud | undefined
 
   constructor(
@@ -99,9 +99,9 @@ export class Cluster {
     addMachines(this.sim, this.#machineDeps)
     if (spec.provider === 'cloud') this.#cloud = new Cloud(this.sim, this.#machineDeps)
     this.tap = new MessageTap(this.sim)
-    this.#machineStateCache = new MachinePictures(this.sim)
+    this.#machineStateCache = new MachineStateCache(this.sim)
     this.#ingressHosts = new IngressHostResolver(this.sim, spec, this.#machineDeps.publicAddresses)
-    this.#traffic = new Traffic({ sim: this.sim, gates: this.#ingressHosts })
+    this.#traffic = new TrafficGenerator({ sim: this.sim, ingressHosts: this.#ingressHosts })
     this.#readiness = new Readiness(this.sim, spec)
     this.sim.inject('cluster.start', () => {
       for (const machine of this.sim.machines) {
@@ -288,7 +288,7 @@ export class Cluster {
    * Sends a test HTTP request. Returns an error message if `from` names no machine or running pod.
    */
   request(from: string, url: string): Future<TrafficResponse> | string {
-    return sendTraffic({ sim: this.sim, gates: this.#ingressHosts }, from, url)
+    return sendTraffic({ sim: this.sim, ingressHosts: this.#ingressHosts }, from, url)
   }
 
   /**

@@ -10,7 +10,7 @@ import type { Simulation } from '../sim/simulation'
 import { etcdHosts, masterNames, outsideIp, outsideName } from './addresses'
 import type { Cloud } from './cloud'
 import { describeImage } from './describe-image'
-import type { Blueprint, WorkerWish } from './machines'
+import type { MachineDeps, WorkerOptions } from './machines'
 import { isWorker, nextWorker } from './workers'
 
 const cut = (fault: LinkFault | undefined): LinkFault => ({ ...fault, cut: true })
@@ -58,7 +58,7 @@ function crashPodContainer(
   return `no running ${what} "${namespace}/${pod}" on any machine`
 }
 
-function addWorker(context: CommandContext, options: WorkerWish): string | undefined {
+function addWorker(context: CommandContext, options: WorkerOptions): string | undefined {
   if (context.cloud && !options.own) return context.cloud.addInstance(options)
   const spec = nextWorker(context.sim, context.machineDeps, options)
   if (typeof spec === 'string') return spec
@@ -138,7 +138,7 @@ const noCloud = 'this cluster has no provider: start one with a cloud'
 /** The parts of a cluster that lab commands act on. */
 interface CommandContext {
   readonly sim: Simulation
-  readonly machineDeps: Blueprint
+  readonly machineDeps: MachineDeps
   readonly cloud: Cloud | undefined
 }
 

@@ -13,10 +13,10 @@ function podOf(name: string, container: object): Pod {
   } as unknown as Pod
 }
 
-const look = (c: Scenario, name: string) =>
+const inspectPod = (c: Scenario, name: string) =>
   c.cluster.inspect({ kind: 'pod', namespace: 'default', name }) as PodInspection | undefined
 
-const main = (c: Scenario, name: string) => look(c, name)?.containers[0]
+const main = (c: Scenario, name: string) => inspectPod(c, name)?.containers[0]
 
 describe('inspecting a machine', () => {
   it('shows its processes, its disk and its images', () => {
@@ -41,9 +41,9 @@ describe('inspecting a machine', () => {
     const c = scenario({ seed: 3 })
     c.boot()
     const leader = c.expectLeader()
-    const inside = (machine: string): Inspection | undefined =>
+    const inspectMachine = (machine: string): Inspection | undefined =>
       c.cluster.inspect({ kind: 'machine', machine })
-    const found = inside(leader)
+    const found = inspectMachine(leader)
     if (found?.kind !== 'machine' || !found.etcd) expect.fail('no etcd')
     const { etcd } = found
     expect(etcd).toMatchObject({ role: 'leader', leader, votedFor: leader })
@@ -52,9 +52,11 @@ describe('inspecting a machine', () => {
     expect(etcd.progress.map(({ state }) => state)).toEqual(['replicate', 'replicate'])
     expect(etcd.log.at(-1)?.index).toBe(etcd.lastIndex)
     const follower = etcd.voters.find((name) => name !== leader) as string
-    expect(inside(follower)).toMatchObject({ etcd: { role: 'follower', leader, progress: [] } })
+    expect(inspectMachine(follower)).toMatchObject({
+      etcd: { role: 'follower', leader, progress: [] },
+    })
     c.machine(follower).powerOff()
-    expect(inside(follower)).toMatchObject({ processes: [], images: [] })
+    expect(inspectMachine(follower)).toMatchObject({ processes: [], images: [] })
   })
 })
 
@@ -66,7 +68,7 @@ describe('inspecting a pod', () => {
     c.apply(podOf('unready', { command: ['sleep', '3600'], readinessProbe }))
     c.until('it has failed twice', () => main(c, 'unready')?.probes[0]?.streak === 2)
     const nextAt = main(c, 'unready')?.probes[0]?.nextAt ?? 0
-    expect(look(c, 'unready')).toMatchObject({
+    expect(inspectPod(c, 'unready')).toMatchObject({
       machine: 'worker-1',
       containers: [
         {
@@ -112,12 +114,15 @@ describe('inspecting a pod', () => {
     const c = scenario({ masters: 1, workers: 2 })
     c.boot()
     c.apply(podOf('huge', { resources: { requests: { cpu: '64' } } }))
-    c.until('the scheduler has rejected the pod', () => look(c, 'huge')?.decision !== undefined)
-    const found = look(c, 'huge')
+    c.until(
+      'the scheduler has rejected the pod',
+      () => inspectPod(c, 'huge')?.decision !== undefined,
+    )
+    const found = inspectPod(c, 'huge')
     expect(found).toMatchObject({ containers: [], decision: { nodes: 3, feasible: 0 } })
     expect(found?.machine).toBeUndefined()
     expect(found?.decision?.rejectedBy).toMatchObject({ NodeResourcesFit: 2, TaintToleration: 1 })
-    expect(look(c, 'nobody')).toBeUndefined()
-    expect(look(c, 'hug')).toBeUndefined()
+    expect(inspectPod(c, 'nobody')).toBeUndefined()
+    expect(inspectPod(c, 'hug')).toBeUndefined()
   })
 })

@@ -91,7 +91,7 @@ function decisionAbout(sim: Simulation, pod: string): SchedulingDecision | undef
   return decision
 }
 
-interface Place {
+interface PodLocation {
   readonly machine: Machine
   readonly uid: string
 }
@@ -100,27 +100,27 @@ interface Place {
  * Finds the machine whose container runtime has a pod of this name. Prefers the pod with the given
  * UID, and falls back to a leftover pod with the same name.
  */
-function placeOf(
+function locatePod(
   sim: Simulation,
   namespace: string,
   name: string,
-  wanted: string | undefined,
-): Place | undefined {
-  const places = sim.machines.flatMap((machine) => {
+  preferredUid: string | undefined,
+): PodLocation | undefined {
+  const locations = sim.machines.flatMap((machine) => {
     const uids = runtimeOf(machine)?.uidsOf(namespace, name) ?? []
-    return uids.map((uid): Place => ({ machine, uid }))
+    return uids.map((uid): PodLocation => ({ machine, uid }))
   })
-  return places.find(({ uid }) => uid === wanted) ?? places.at(-1)
+  return locations.find(({ uid }) => uid === preferredUid) ?? locations.at(-1)
 }
 
 /**
  * The pod's containers as the kubelet reports them, or as the container runtime does while the
  * kubelet is down.
  */
-function containersAt({ machine, uid }: Place): readonly ContainerInspection[] {
+function containersAt({ machine, uid }: PodLocation): readonly ContainerInspection[] {
   const sources = runtimeOf(machine)?.sourcesOf(uid) ?? new Map()
-  const known = programOf<Kubelet>(machine, 'kubelet')?.containerSummaries(uid)
-  const containers = known ?? [...sources.keys()].map((name) => ({ name, probes: [] }))
+  const fromKubelet = programOf<Kubelet>(machine, 'kubelet')?.containerSummaries(uid)
+  const containers = fromKubelet ?? [...sources.keys()].map((name) => ({ name, probes: [] }))
   return containers.map((container) => {
     const source = sources.get(container.name)
     return source ? { ...container, source } : container
@@ -135,13 +135,13 @@ function inspectPod(
 ): PodInspection | undefined {
   const stored = newestMember(sim, spec)?.peek(`/registry/pods/${namespace}/${name}`)
   const pod = stored?.find(({ key }) => key.endsWith(`/${name}`))?.value as Pod | undefined
-  const place = placeOf(sim, namespace, name, uidIn(pod))
-  if (!pod && !place) return undefined
+  const location = locatePod(sim, namespace, name, runtimeUidOf(pod))
+  if (!pod && !location) return undefined
   const decision = decisionAbout(sim, `${namespace}/${name}`)
   return {
     kind: 'pod',
-    ...(place ? { machine: place.machine.id } : {}),
-    containers: place ? containersAt(place) : [],
+    ...(location ? { machine: location.machine.id } : {}),
+    containers: location ? containersAt(location) : [],
     ...(decision ? { decision } : {}),
   }
 }
@@ -150,20 +150,21 @@ function inspectPod(
  * The UID under which a pod runs on its machine. For a mirror pod, that is the static pod's UID
  * from the `config.hash` annotation.
  */
-function uidIn(pod: Pod | undefined): string | undefined {
+function runtimeUidOf(pod: Pod | undefined): string | undefined {
   return pod?.metadata.annotations?.['kubernetes.io/config.hash'] ?? pod?.metadata.uid
 }
 
-type InContainer = Extract<InspectRequest, { readonly container: string }>
+type ContainerCompletionRequest = Extract<InspectRequest, { readonly container: string }>
 
 function completeInContainer(
   sim: Simulation,
-  { pod, container, line }: InContainer,
+  { pod, container, line }: ContainerCompletionRequest,
 ): Inspection | undefined {
   const { namespace, name } = splitKey(pod)
-  const place = placeOf(sim, namespace, name, undefined)
-  const typed = place && runtimeOf(place.machine)?.completionContext(place.uid, container, line)
-  return typed && { kind: 'completion', from: typed.from, words: typed.candidates }
+  const location = locatePod(sim, namespace, name, undefined)
+  const completion =
+    location && runtimeOf(location.machine)?.completionContext(location.uid, container, line)
+  return completion && { kind: 'completion', from: completion.from, words: completion.candidates }
 }
 
 /**
@@ -173,7 +174,9 @@ function completeInContainer(
 export function inspect(
   sim: Simulation,
   spec: ClusterSpec,
-  request: InContainer | Extract<InspectRequest, { readonly kind: 'machine' | 'pod' }>,
+  request:
+    | ContainerCompletionRequest
+    | Extract<InspectRequest, { readonly kind: 'machine' | 'pod' }>,
 ): Inspection | undefined {
   if (request.kind === 'completion') return completeInContainer(sim, request)
   if (request.kind === 'pod') return inspectPod(sim, spec, request.namespace, request.name)

@@ -6,25 +6,25 @@ import { scenario } from '../testing/scenario/scenario'
 
 it('workers join after the control plane is up, and no object is created twice', () => {
   const c = scenario({ masters: 1, workers: 2 })
-  const asked = new Map<string, number>()
+  const requestCounts = new Map<string, number>()
   c.sim.links.tap = ({ from, kind, payload }) => {
     if (!kind.startsWith('api.') || from.id === 'lb-1') return
     const { request } = payload as Partial<WireRequest>
     if (!request) return
     const { metadata } = (request.body ?? {}) as { readonly metadata?: { readonly name?: string } }
-    const what = `${from.id} ${request.method} ${request.path} ${metadata?.name ?? ''}`
-    asked.set(what, (asked.get(what) ?? 0) + 1)
+    const key = `${from.id} ${request.method} ${request.path} ${metadata?.name ?? ''}`
+    requestCounts.set(key, (requestCounts.get(key) ?? 0) + 1)
   }
   c.boot()
   c.advance(seconds(5))
-  const times = (what: string) => asked.get(what)
+  const countOf = (key: string) => requestCounts.get(key)
   for (const name of ['worker-1', 'worker-2']) {
-    expect(times(`${name} POST /api/v1/nodes ${name}`)).toBeLessThan(5)
-    expect(times(`${name} GET /api/v1/pods `)).toBe(1)
+    expect(countOf(`${name} POST /api/v1/nodes ${name}`)).toBeLessThan(5)
+    expect(countOf(`${name} GET /api/v1/pods `)).toBe(1)
   }
   const pods = 'master-1 POST /api/v1/namespaces/kube-system/pods'
   for (const name of ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler']) {
-    expect(times(`${pods} ${name}-master-1`)).toBe(1)
+    expect(countOf(`${pods} ${name}-master-1`)).toBe(1)
   }
 })
 
@@ -32,13 +32,13 @@ it('a joining node records only healthy events, including NodeReady', () => {
   const c = scenario({ masters: 1, workers: 1 })
   c.boot()
   c.advance(seconds(5))
-  const told = c
+  const reasons = c
     .list(EVENTS, 'default')
     .filter(({ involvedObject, source }) => {
       return involvedObject.name === 'worker-1' && source?.component === 'kubelet'
     })
     .map(({ reason }) => reason)
-  expect(told.sort()).toEqual([
+  expect(reasons.sort()).toEqual([
     'NodeAllocatableEnforced',
     'NodeHasNoDiskPressure',
     'NodeHasSufficientMemory',

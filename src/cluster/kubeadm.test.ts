@@ -3,7 +3,7 @@ import { minutes } from '../sim/time'
 import { type Scenario, scenario } from '../testing/scenario/scenario'
 
 const configuration = '/api/v1/namespaces/kube-system/configmaps/kubeadm-config'
-const nameService = '/api/v1/namespaces/kube-system/services/kube-dns'
+const dnsServicePath = '/api/v1/namespaces/kube-system/services/kube-dns'
 
 const has = (c: Scenario, path: string) => c.answer({ method: 'GET', path }).status === 200
 
@@ -28,7 +28,7 @@ it('an interrupted kubeadm run completes after a restart, skipping existing obje
   const c = scenario({ masters: 1, workers: 1 })
   c.boot()
   awaitSetUp(c)
-  expect(has(c, nameService)).toBe(true)
+  expect(has(c, dnsServicePath)).toBe(true)
   // Simulate a power loss before kubeadm's completion marker reached the disk.
   c.sim.machine('master-1')?.disk.remove('kubeadm/done')
   c.machine('master-1').restart()

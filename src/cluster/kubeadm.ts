@@ -35,7 +35,7 @@ import { administrator } from './outside'
 
 const doneFile = 'kubeadm/done'
 const retryDelay = millis(500)
-const joinPatience = seconds(10)
+const joinTimeout = seconds(10)
 
 const controlPlaneLabels = {
   'node-role.kubernetes.io/control-plane': '',
@@ -74,7 +74,7 @@ class Kubeadm {
   *markControlPlane(name: string): Task<void> {
     const labels = { metadata: { labels: controlPlaneLabels } }
     while (!(yield* this.#client.patch(NODES, { name }, 'strategic-merge', labels)).ok) {
-      yield* this.#later()
+      yield* this.#sleepBeforeRetry()
     }
   }
 
@@ -93,7 +93,7 @@ class Kubeadm {
   *installIngress(spec: ClusterSpec): Task<void> {
     if (!spec.ingress) return
     yield* this.#awaitNetwork(spec)
-    for (const definition of gatewayDefinitions) yield* this.#define(definition)
+    for (const definition of gatewayDefinitions) yield* this.#applyDefinition(definition)
     const manifests = [...ingressNginxAddOn(spec), ...gatewayAddOn(spec)]
     for (const [ref, manifest] of manifests) yield* this.#create(ref, manifest)
   }
@@ -101,9 +101,9 @@ class Kubeadm {
   /** Installs the cluster autoscaler or MetalLB, depending on the provider. */
   *installForProvider(spec: ClusterSpec): Task<void> {
     // A hosted control plane runs the autoscaler on its masters, not in a pod.
-    const isOwnCloud = spec.provider === 'cloud' && !spec.hosted
+    const isSelfManaged = spec.provider === 'cloud' && !spec.hosted
     const manifests = [
-      ...(isOwnCloud ? autoscalerAddOn(spec) : []),
+      ...(isSelfManaged ? autoscalerAddOn(spec) : []),
       ...(spec.provider === 'metallb' ? metallbAddOn(spec) : []),
     ]
     for (const [ref, manifest] of manifests) yield* this.#create(ref, manifest)
@@ -115,7 +115,7 @@ class Kubeadm {
    */
   awaitNodes(spec: ClusterSpec): Task<void> {
     const client = this.#client
-    return this.#untilAsMany(spec, function* () {
+    return this.#awaitNodeCount(spec, function* () {
       const listed = yield* client.list(NODES, { resourceVersion: '0' })
       return listed.ok ? listed.value.items.filter(isReady).length : 0
     })
@@ -124,7 +124,7 @@ class Kubeadm {
   /** Waits until kube-proxy is ready on every node, so that Services are reachable. */
   #awaitNetwork(spec: ClusterSpec): Task<void> {
     const client = this.#client
-    return this.#untilAsMany(spec, function* () {
+    return this.#awaitNodeCount(spec, function* () {
       const proxies = yield* client.get(DAEMONSETS, proxyDaemonSet.metadata)
       return proxies.ok ? (proxies.value.status?.numberReady ?? 0) : 0
     })
@@ -134,13 +134,16 @@ class Kubeadm {
    * Polls until `count` reaches the number of nodes. Gives up after a timeout, because a node may
    * never join.
    */
-  *#untilAsMany({ hosted, masters, workers }: ClusterSpec, count: () => Task<number>): Task<void> {
+  *#awaitNodeCount(
+    { hosted, masters, workers }: ClusterSpec,
+    count: () => Task<number>,
+  ): Task<void> {
     const { clock } = this.#env
-    const until = clock.monotonic() + joinPatience
+    const deadline = clock.monotonic() + joinTimeout
     const nodes = (hosted ? 0 : masters) + workers
-    while (clock.monotonic() < until) {
+    while (clock.monotonic() < deadline) {
       if ((yield* count()) >= nodes) return
-      yield* this.#later()
+      yield* this.#sleepBeforeRetry()
     }
   }
 
@@ -159,7 +162,7 @@ class Kubeadm {
       // Recreating an existing Service fails as Invalid rather than AlreadyExists, because its
       // cluster IP is already allocated.
       if (created.ok || isAlreadyExists(created.error) || isInvalid(created.error)) return
-      yield* this.#later()
+      yield* this.#sleepBeforeRetry()
     }
   }
 
@@ -167,7 +170,7 @@ class Kubeadm {
    * Applies a CustomResourceDefinition as `kubectl apply --server-side` would, so that a user who
    * applies a newer version that way gets no conflict.
    */
-  *#define(definition: { readonly metadata: { readonly name: string } }): Task<void> {
+  *#applyDefinition(definition: { readonly metadata: { readonly name: string } }): Task<void> {
     const request = {
       method: 'PATCH',
       path: resourcePath(CUSTOMRESOURCEDEFINITIONS, definition.metadata),
@@ -182,11 +185,11 @@ class Kubeadm {
     for (;;) {
       const applied = yield* this.#client.request(request)
       if (applied.ok || applied.error.code === 409) return
-      yield* this.#later()
+      yield* this.#sleepBeforeRetry()
     }
   }
 
-  *#later(): Task<void> {
+  *#sleepBeforeRetry(): Task<void> {
     yield* wait(this.#env.clock.sleep(retryDelay, 'kubeadm.retry'))
   }
 }
@@ -195,22 +198,22 @@ class Kubeadm {
  * Creates a process that runs `work` once in a machine's lifetime. A marker file on disk prevents a
  * second run after a restart.
  */
-function job(work: (kubeadm: Kubeadm) => Task<void>): ProcessFactory {
+function oneShotProcess(work: (kubeadm: Kubeadm) => Task<void>): ProcessFactory {
   return (env) => ({
     start: () => {
       if (env.disk.read(doneFile)) env.exit(0)
-      else env.spawn(once(env, work)).onDone(() => env.exit(0))
+      else env.spawn(runAndMarkDone(env, work)).onDone(() => env.exit(0))
     },
   })
 }
 
-function* once(env: ProcessEnv, work: (kubeadm: Kubeadm) => Task<void>): Task<void> {
+function* runAndMarkDone(env: ProcessEnv, work: (kubeadm: Kubeadm) => Task<void>): Task<void> {
   yield* work(new Kubeadm(env))
   env.disk.put(doneFile, [])
   yield* wait(env.disk.sync())
 }
 
-function* installOthers(kubeadm: Kubeadm, spec: ClusterSpec): Task<void> {
+function* installRemainingAddOns(kubeadm: Kubeadm, spec: ClusterSpec): Task<void> {
   yield* kubeadm.awaitNodes(spec)
   yield* kubeadm.installDns(spec)
   yield* kubeadm.installForProvider(spec)
@@ -221,24 +224,24 @@ function* installOthers(kubeadm: Kubeadm, spec: ClusterSpec): Task<void> {
  * The API phases of `kubeadm init`: installs the add-ons, uploads the configuration and labels the
  * node as a control plane node.
  */
-export function initialise(nodeName: string, spec: ClusterSpec): ProcessFactory {
-  return job(function* (kubeadm) {
+export function initControlPlane(nodeName: string, spec: ClusterSpec): ProcessFactory {
+  return oneShotProcess(function* (kubeadm) {
     yield* kubeadm.installProxy(spec)
     yield* kubeadm.uploadConfig()
     yield* kubeadm.markControlPlane(nodeName)
-    yield* installOthers(kubeadm, spec)
+    yield* installRemainingAddOns(kubeadm, spec)
   })
 }
 
 /** The API phase of `kubeadm join --control-plane`: labels the node as a control plane node. */
 export function joinControlPlane(nodeName: string): ProcessFactory {
-  return job((kubeadm) => kubeadm.markControlPlane(nodeName))
+  return oneShotProcess((kubeadm) => kubeadm.markControlPlane(nodeName))
 }
 
 /** Installs the add-ons of a hosted control plane, whose masters aren't Nodes. */
 export function installAddOns(spec: ClusterSpec): ProcessFactory {
-  return job(function* (kubeadm) {
+  return oneShotProcess(function* (kubeadm) {
     yield* kubeadm.installProxy(spec)
-    yield* installOthers(kubeadm, spec)
+    yield* installRemainingAddOns(kubeadm, spec)
   })
 }

@@ -27,7 +27,7 @@ export function kubectlDial(env: ProcessEnv, actions?: UserActions): Dial {
         return actions ? actions.send(request, send) : send()
       },
       watch: (request, sink) => client.openWatch(request, sink),
-      connect: (request, hear) => client.connect(request, hear),
+      connect: (request, onFrame) => client.connect(request, onFrame),
     }
   }
 }

@@ -59,9 +59,9 @@ export class Laptop {
       shell = new TypedShell({ computer, variables, files: computer.files.for(owner, home) })
       this.#shells.set(session, shell)
     }
-    const answer = shell.type(line)
+    const result = shell.type(line)
     if (line.includes('\x03')) this.#env.spawn(shell.interrupts())
-    return answer
+    return result
   }
 
   /** Writes a file in the user's home directory. Returns an error message on failure. */
@@ -106,10 +106,13 @@ export class Laptop {
   }
 
   /** Opens an interactive shell on a terminal. */
-  open({ query }: Pick<ApiRequest, 'query'>, hear: (frame: ConnectionFrame) => void): Connection {
+  open(
+    { query }: Pick<ApiRequest, 'query'>,
+    onFrame: (frame: ConnectionFrame) => void,
+  ): Connection {
     const computer = this.workstation
-    const outputs = new OutputBatcher(this.#env, hear)
-    hear({ type: 'open' })
+    const outputs = new OutputBatcher(this.#env, onFrame)
+    onFrame({ type: 'open' })
     const { shell: name = '' } = query ?? {}
     const shell = openTerminalShell(
       {
@@ -121,26 +124,26 @@ export class Laptop {
         show: (bytes) => outputs.write(1, bytes),
         onMode: (isRaw) => {
           outputs.flush()
-          hear({ type: 'mode', isRaw })
+          onFrame({ type: 'mode', isRaw })
         },
         onEdit: (frame) => {
           outputs.flush()
-          hear(frame)
+          onFrame(frame)
         },
         onEnd: (code) => {
           if (this.#terminals.get(name) === shell) this.#terminals.delete(name)
           outputs.flush()
-          hear({ type: 'done', response: { status: 200, body: { kind: 'Status', code } } })
+          onFrame({ type: 'done', response: { status: 200, body: { kind: 'Status', code } } })
         },
       },
     )
     if (name !== '') this.#terminals.set(name, shell)
     return {
-      send: (said) => {
-        if (said.type === 'bytes') shell.type(said.bytes)
-        else if (said.type === 'edited') shell.edited(said.id, said.text)
-        else if (said.type === 'resize') shell.resize(said.columns, said.rows)
-        else if (said.type === 'hangUp') shell.hangUp()
+      send: (input) => {
+        if (input.type === 'bytes') shell.type(input.bytes)
+        else if (input.type === 'edited') shell.edited(input.id, input.text)
+        else if (input.type === 'resize') shell.resize(input.columns, input.rows)
+        else if (input.type === 'hangUp') shell.hangUp()
       },
       isWaiting: () => shell.isWaiting,
     }
@@ -162,35 +165,35 @@ export class Laptop {
   /**
    * Runs a single program without a terminal, and streams its output and exit code to the caller.
    */
-  run(request: ApiRequest, hear: (frame: ConnectionFrame) => void): Connection {
+  run(request: ApiRequest, onFrame: (frame: ConnectionFrame) => void): Connection {
     const computer = this.workstation
-    const outputs = new OutputBatcher(this.#env, hear)
-    hear({ type: 'open' })
+    const outputs = new OutputBatcher(this.#env, onFrame)
+    onFrame({ type: 'open' })
     const { files = {} } = (request.body ?? {}) as ProgramBody
-    const place = {
+    const context = {
       computer,
       variables: variablesFor('dumb'),
       files: computer.files.for(owner, home),
     }
     const onEnd = (code: number) => {
       outputs.flush()
-      hear({ type: 'done', response: { status: 200, body: { kind: 'Status', code } } })
+      onFrame({ type: 'done', response: { status: 200, body: { kind: 'Status', code } } })
     }
     for (const [path, text] of Object.entries(files)) {
-      const fault = this.write(path, String(text))
-      if (fault === undefined) continue
-      outputs.write(2, `${fault}\n`)
+      const error = this.write(path, String(text))
+      if (error === undefined) continue
+      outputs.write(2, `${error}\n`)
       onEnd(1)
       return { send: () => {} }
     }
-    const program = startProgram(place, request.command ?? [], {
+    const program = startProgram(context, request.command ?? [], {
       write: (channel, bytes) => outputs.write(channel, bytes),
-      onOutcome: (outcome) => hear({ type: 'outcome', outcome }),
+      onOutcome: (outcome) => onFrame({ type: 'outcome', outcome }),
       onEnd,
     })
     return {
-      send: (said) => {
-        if (said.type === 'hangUp') program.hangUp()
+      send: (input) => {
+        if (input.type === 'hangUp') program.hangUp()
       },
       isWaiting: () => program.isOver,
     }

@@ -18,12 +18,12 @@ const loopback = /^(localhost|127\.\d+\.\d+\.\d+|\[?::1\]?)$/
  */
 export class LoopbackNetwork extends ContainerNetwork {
   readonly #env: ProcessEnv
-  readonly #place: ContainerNetworkDeps
+  readonly #options: ContainerNetworkDeps
 
-  constructor(env: ProcessEnv, place: ContainerNetworkDeps) {
-    super(place)
+  constructor(env: ProcessEnv, options: ContainerNetworkDeps) {
+    super(options)
     this.#env = env
-    this.#place = place
+    this.#options = options
   }
 
   /**
@@ -42,8 +42,8 @@ export class LoopbackNetwork extends ContainerNetwork {
 
   override connect(host: string, port: number, timeout: Micros): Future<NetworkResult<undefined>> {
     if (!loopback.test(host)) return super.connect(host, port, timeout)
-    const isOpen = this.#place.sockets.at(port, 'tcp') !== undefined
-    if (!isOpen && this.#hasKernel) return super.connect(host, port, timeout)
+    const isOpen = this.#options.sockets.at(port, 'tcp') !== undefined
+    if (!isOpen && this.#hasDatapath) return super.connect(host, port, timeout)
     const result = new Future<NetworkResult<undefined>>()
     result.resolve(isOpen ? { ok: true, value: undefined } : { ok: false, fault: 'refused' })
     return result
@@ -56,19 +56,19 @@ export class LoopbackNetwork extends ContainerNetwork {
     timeout: Micros,
   ): Future<NetworkResult<HttpResponse>> {
     if (!loopback.test(host)) return super.http(host, port, request, timeout)
-    const service = this.#place.sockets.service(port, 'tcp', this.#place.sandboxId)
-    if (!service && this.#hasKernel) return super.http(host, port, request, timeout)
+    const service = this.#options.sockets.service(port, 'tcp', this.#options.sandboxId)
+    if (!service && this.#hasDatapath) return super.http(host, port, request, timeout)
     const result = new Future<NetworkResult<HttpResponse>>()
-    const answer = service && dispatchPayload(service, { http: request }, '127.0.0.1')
+    const response = service && dispatchPayload(service, { http: request }, '127.0.0.1')
     if (!service) result.resolve({ ok: false, fault: 'refused' })
-    else if (!answer) result.resolve({ ok: false, fault: 'reset' })
-    else if (answer instanceof Future) {
-      this.#env.whenDone(answer, (value) => result.resolve({ ok: true, value }))
-    } else result.resolve({ ok: true, value: answer })
+    else if (!response) result.resolve({ ok: false, fault: 'reset' })
+    else if (response instanceof Future) {
+      this.#env.whenDone(response, (value) => result.resolve({ ok: true, value }))
+    } else result.resolve({ ok: true, value: response })
     return result
   }
 
-  get #hasKernel(): boolean {
+  get #hasDatapath(): boolean {
     return this.#env.host.find(datapathServiceName) !== undefined
   }
 }

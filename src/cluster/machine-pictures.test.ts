@@ -24,11 +24,11 @@ describe('machine states', () => {
 
     expect(c.state.machines.some(({ pods }) => pods)).toBe(false)
     c.cluster.observation = { pods: true }
-    const shown = () =>
+    const reported = () =>
       c.state.machines.flatMap(({ id, pods = [] }) =>
         pods.filter(({ name }) => name.startsWith('web')).map((pod) => ({ machine: id, ...pod })),
       )
-    const wanted = podsOf(c, 'web').map(({ metadata, spec, status }: Pod) => ({
+    const expected = podsOf(c, 'web').map(({ metadata, spec, status }: Pod) => ({
       machine: spec.nodeName,
       uid: metadata.uid,
       namespace: 'default',
@@ -37,9 +37,9 @@ describe('machine states', () => {
       containers: 1,
       running: 1,
     }))
-    expect(new Set(shown())).toEqual(new Set(wanted))
+    expect(new Set(reported())).toEqual(new Set(expected))
     c.machine('worker-1').powerOff()
-    expect(shown().map(({ machine }) => machine)).toEqual(['worker-2'])
+    expect(reported().map(({ machine }) => machine)).toEqual(['worker-2'])
   })
 
   it('keep their object identity while nothing changes', () => {

@@ -17,7 +17,7 @@ const noLinks: readonly LinkState[] = []
  * The inputs from which a machine's state was computed. The cached state is valid while they are
  * unchanged.
  */
-interface Sources {
+interface StateInputs {
   readonly power: Machine['power']
   readonly processes: number
   readonly links: readonly LinkState[]
@@ -27,8 +27,8 @@ interface Sources {
   readonly pods: number
 }
 
-interface Picture {
-  readonly sources: Sources
+interface CacheEntry {
+  readonly inputs: StateInputs
   readonly state: MachineState
 }
 
@@ -37,9 +37,9 @@ interface Picture {
  * Unchanged machines keep their state object and an unchanged list keeps its identity, so a
  * repeated read costs a few comparisons per machine.
  */
-export class MachinePictures {
+export class MachineStateCache {
   readonly #sim: Simulation
-  readonly #pictures = new Map<Machine, Picture>()
+  readonly #entries = new Map<Machine, CacheEntry>()
   #links = new Map<number, readonly LinkState[]>()
   #linksVersion = -1
   #list: readonly MachineState[] = []
@@ -49,7 +49,7 @@ export class MachinePictures {
   }
 
   states(withPods: boolean): readonly MachineState[] {
-    this.#readLinks()
+    this.#refreshLinks()
     const machines = this.#machines()
     let isSame = machines.length === this.#list.length
     for (let at = 0; at < machines.length; at++) {
@@ -57,9 +57,9 @@ export class MachinePictures {
       if (isSame && this.#list[at] !== state) isSame = false
     }
     if (isSame) return this.#list
-    this.#list = machines.map((machine) => (this.#pictures.get(machine) as Picture).state)
-    for (const machine of this.#pictures.keys()) {
-      if (this.#sim.machine(machine.id) !== machine) this.#pictures.delete(machine)
+    this.#list = machines.map((machine) => (this.#entries.get(machine) as CacheEntry).state)
+    for (const machine of this.#entries.keys()) {
+      if (this.#sim.machine(machine.id) !== machine) this.#entries.delete(machine)
     }
     return this.#list
   }
@@ -75,10 +75,10 @@ export class MachinePictures {
   }
 
   #stateOf(machine: Machine, withPods: boolean): MachineState {
-    const before = this.#pictures.get(machine)
+    const before = this.#entries.get(machine)
     const process = runtimeProcess(machine)
     const runtime = process?.status === 'running' ? (process.program as Containerd) : undefined
-    const sources: Sources = {
+    const inputs: StateInputs = {
       power: machine.power,
       processes: machine.processVersion,
       links: this.#links.get(machine.index) ?? noLinks,
@@ -86,16 +86,16 @@ export class MachinePictures {
       pulls: runtime?.pulls,
       pods: withPods ? (runtime?.podsVersion ?? 0) : -1,
     }
-    if (before && isSame(before.sources, sources) && before.state.since === machine.powerSince) {
+    if (before && isSame(before.inputs, inputs) && before.state.since === machine.powerSince) {
       return before.state
     }
-    const state = pictureOf(machine, sources)
-    this.#pictures.set(machine, { sources, state })
+    const state = computeState(machine, inputs)
+    this.#entries.set(machine, { inputs, state })
     return state
   }
 
   /** Rebuilds the index of faulty links by source machine, if any link fault has changed. */
-  #readLinks(): void {
+  #refreshLinks(): void {
     const { links: wires, everyMachine } = this.#sim
     if (wires.faultsVersion === this.#linksVersion) return
     this.#linksVersion = wires.faultsVersion
@@ -115,7 +115,7 @@ export class MachinePictures {
   }
 }
 
-function isSame(a: Sources, b: Sources): boolean {
+function isSame(a: StateInputs, b: StateInputs): boolean {
   return (
     a.power === b.power &&
     a.processes === b.processes &&
@@ -126,7 +126,10 @@ function isSame(a: Sources, b: Sources): boolean {
   )
 }
 
-function pictureOf(machine: Machine, { links, runtime, pulls, pods }: Sources): MachineState {
+function computeState(
+  machine: Machine,
+  { links, runtime, pulls, pods }: StateInputs,
+): MachineState {
   const { id, ip, power, powerSince, spec, processes } = machine
   return {
     id,

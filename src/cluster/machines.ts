@@ -65,7 +65,7 @@ import { nodeFiles } from './control-plane/node-files'
 import { proxySettings } from './control-plane/proxy-configuration'
 import { rootCa } from './control-plane/root-ca'
 import type { Extras } from './extras'
-import { initialise, installAddOns, joinControlPlane } from './kubeadm'
+import { initControlPlane, installAddOns, joinControlPlane } from './kubeadm'
 import { LaptopProcess, laptopName } from './laptop-process'
 import { Outside } from './outside'
 import { supervisor, type Unit } from './supervisor'
@@ -109,13 +109,13 @@ export function machine(
 }
 
 /** The settings of a new worker. Omitted fields default to the cluster spec. */
-export type WorkerWish = Omit<Extract<LabCommand, { type: 'addWorker' }>, 'type'> & {
+export type WorkerOptions = Omit<Extract<LabCommand, { type: 'addWorker' }>, 'type'> & {
   /** The provider's node group that the worker belongs to. */
   readonly group?: string
 }
 
 /** The cluster spec and the shared objects from which a cluster's machines are built. */
-export interface Blueprint extends ControlPlaneOptions {
+export interface MachineDeps extends ControlPlaneOptions {
   /**
    * Returns the lazily loaded extras, and throws until they are loaded. See `Cluster.needsExtras`.
    */
@@ -154,19 +154,22 @@ interface NodeSpec {
 }
 
 /** The zone and region of the on-premises machines in a cloud cluster. */
-const ownPlace = 'on-prem'
+const onPremisesZone = 'on-prem'
 
-type Place = Pick<NodeSpec, 'cpu' | 'memory' | 'zone'>
+type SizeAndZone = Pick<NodeSpec, 'cpu' | 'memory' | 'zone'>
 
-const placeOf = (role: MachineRole, { cpu, memory, zone }: Place): Partial<MachineSpec> => ({
+const roleFields = (
+  role: MachineRole,
+  { cpu, memory, zone }: SizeAndZone,
+): Partial<MachineSpec> => ({
   role,
   zone,
   size: { cpu, memory },
 })
 
-const nameServer = (extras: () => Extras): PodProgram => ({
+const coreDnsProgram = (extras: () => Extras): PodProgram => ({
   path: '/coredns',
-  start: (place) => extras().coreDns(apiServer, place),
+  start: (context) => extras().coreDns(apiServer, context),
 })
 
 /**
@@ -176,9 +179,9 @@ const nameServer = (extras: () => Extras): PodProgram => ({
 export const podProgramsOf = (
   publicAddresses: PublicAddresses,
   extras: () => Extras,
-): Blueprint['podPrograms'] => ({
-  [componentImages.coredns]: nameServer(extras),
-  'docker.io/coredns/coredns': nameServer(extras),
+): MachineDeps['podPrograms'] => ({
+  [componentImages.coredns]: coreDnsProgram(extras),
+  'docker.io/coredns/coredns': coreDnsProgram(extras),
   'quay.io/metallb/controller': {
     path: '/controller',
     start: () => extras().metallbController(apiServer),
@@ -189,31 +192,34 @@ export const podProgramsOf = (
   },
   'registry.k8s.io/ingress-nginx/controller': {
     path: '/nginx-ingress-controller',
-    start: (place) => extras().ingressNginx(apiServer, place),
+    start: (context) => extras().ingressNginx(apiServer, context),
   },
   'docker.io/kubarium/gateway-controller': {
     path: '/gateway-controller',
-    start: (place) => {
+    start: (context) => {
       const announce = (address: string, machine: string) =>
         publicAddresses.publish(address, { machine })
       const withdraw = (address: string) => publicAddresses.withdraw(address)
-      return extras().gatewayController({ server: apiServer, announce, withdraw }, place)
+      return extras().gatewayController({ server: apiServer, announce, withdraw }, context)
     },
   },
 })
 
 /** The kubelet options of a node that is an instance of the cloud provider. */
-function rentedNode(spec: ClusterSpec, { ip, master, group }: NodeSpec): Partial<KubeletOptions> {
+function cloudKubeletOptions(
+  spec: ClusterSpec,
+  { ip, master, group }: NodeSpec,
+): Partial<KubeletOptions> {
   const { system, firstGroup, nodeLabels } = flavorOf(spec)
-  const place = { number: 0, ip, group: group ?? firstGroup, region: spec.region }
-  const labels = master === undefined ? nodeLabels(place) : {}
+  const identity = { number: 0, ip, group: group ?? firstGroup, region: spec.region }
+  const labels = master === undefined ? nodeLabels(identity) : {}
   return { cloudProvider: 'external', labels, ...system }
 }
 
-function sshdUnit(blueprint: Blueprint, machine: Parameters<Extras['loginOptions']>[1]): Unit {
+function sshdUnit(deps: MachineDeps, machine: Parameters<Extras['loginOptions']>[1]): Unit {
   const factory = sshd((env) => {
-    const { loginOptions, machineComputer } = blueprint.extras()
-    return machineComputer(env, loginOptions(blueprint, machine))
+    const { loginOptions, machineComputer } = deps.extras()
+    return machineComputer(env, loginOptions(deps, machine))
   })
   return { name: 'sshd', factory, description: 'OpenSSH server' }
 }
@@ -222,12 +228,12 @@ function sshdUnit(blueprint: Blueprint, machine: Parameters<Extras['loginOptions
  * The systemd units of a Node: the datapath, sshd, the container runtime, the kubelet and, on a
  * master, kubeadm.
  */
-function nodeUnits(blueprint: Blueprint, node: NodeSpec): Unit[] {
-  const { spec, images, publicAddresses, routes } = blueprint
+function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
+  const { spec, images, publicAddresses, routes } = deps
   const isMaster = node.master !== undefined
-  const isRented = spec.provider === 'cloud' && !node.isOwn
+  const isCloudInstance = spec.provider === 'cloud' && !node.isOwn
   const ip6 = spec.dualStack ? ipv6OfMachine(node.ip) : undefined
-  const components = node.master === undefined ? {} : masterComponents(blueprint, node.master)
+  const components = node.master === undefined ? {} : masterComponents(deps, node.master)
   const proxy: ComponentFactory = (flags, read) => {
     if (/^(1|t)/i.test(flags.text('cleanup') ?? '')) return proxyCleanup
     const settings = proxySettings(flags, read)
@@ -243,22 +249,25 @@ function nodeUnits(blueprint: Blueprint, node: NodeSpec): Unit[] {
   const processPrograms: { [repository: string]: ProcessProgramFactory } = {
     [componentImages['kube-proxy']]: componentProgram('kube-proxy', proxy),
   }
-  for (const [name, configured] of Object.entries<ComponentFactory>(components)) {
-    processPrograms[componentImages[name as MasterComponent]] = componentProgram(name, configured)
+  for (const [name, componentFactory] of Object.entries<ComponentFactory>(components)) {
+    processPrograms[componentImages[name as MasterComponent]] = componentProgram(
+      name,
+      componentFactory,
+    )
   }
   processPrograms[autoscalerImage] = componentProgram('cluster-autoscaler', autoscaler(apiServer))
   const kind = runtimeKinds[node.runtime ?? 'containerd']
   const runtime = containerd({
     kind,
     network: (env) => new PodNetwork(env),
-    userland: () => blueprint.extras().userland,
+    userland: () => deps.extras().userland,
     processPrograms,
     processServices: {
       [componentImages['kube-apiserver']]: apiServerHttpHandler,
       [componentImages['kube-proxy']]: kubeProxyHealthz,
     },
-    podPrograms: blueprint.podPrograms,
-    preloadedImages: preloadedImages(isMaster, isRented),
+    podPrograms: deps.podPrograms,
+    preloadedImages: preloadedImages(isMaster, isCloudInstance),
     userImages: images,
   })
   const agent = kubelet({
@@ -270,19 +279,20 @@ function nodeUnits(blueprint: Blueprint, node: NodeSpec): Unit[] {
     maxPods: spec.podsPerNode,
     rootCa,
     clusterDns: dnsAddress(spec),
-    ...(isRented
-      ? rentedNode(spec, node)
-      : { zone: node.zone, region: node.isOwn ? ownPlace : spec.region }),
+    ...(isCloudInstance
+      ? cloudKubeletOptions(spec, node)
+      : { zone: node.zone, region: node.isOwn ? onPremisesZone : spec.region }),
     taints: isMaster ? [controlPlaneTaint] : [],
   })
   const units: Unit[] = [
     { name: 'network', factory: datapath({ publicAddresses, routes, ...(ip6 ? { ip6 } : {}) }) },
-    sshdUnit(blueprint, { isNode: true, master: node.master }),
+    sshdUnit(deps, { isNode: true, master: node.master }),
     { name: kind.process, factory: runtime },
     { name: 'kubelet', factory: agent },
   ]
   if (node.master !== undefined) {
-    const factory = node.master === 1 ? initialise(node.name, spec) : joinControlPlane(node.name)
+    const factory =
+      node.master === 1 ? initControlPlane(node.name, spec) : joinControlPlane(node.name)
     units.push({ name: 'kubeadm', factory, once: true })
   }
   return units
@@ -301,21 +311,21 @@ function managedVersion(spec: ClusterSpec, isNewer: boolean): string | undefined
  * The units of a hosted master. The control plane components run directly under systemd, and the
  * machine isn't a Node.
  */
-function hostedUnits(sim: Simulation, blueprint: Blueprint, master: number): Unit[] {
-  const { spec, upgraded } = blueprint
+function hostedUnits(sim: Simulation, deps: MachineDeps, master: number): Unit[] {
+  const { spec, upgraded } = deps
   const version = managedVersion(spec, upgraded.has(masterName(master)))
-  const components = Object.entries<ComponentFactory>(masterComponents(blueprint, master, version))
+  const components = Object.entries<ComponentFactory>(masterComponents(deps, master, version))
   if (spec.provider === 'cloud') components.push(['cluster-autoscaler', autoscaler(apiServer)])
   const flags = new Flags(new Map([['expander', spec.expander]]))
-  const units: Unit[] = components.flatMap(([name, configured]) => {
-    const factory = configured(flags, () => undefined)
+  const units: Unit[] = components.flatMap(([name, componentFactory]) => {
+    const factory = componentFactory(flags, () => undefined)
     return typeof factory === 'function' ? { name, factory } : []
   })
   // A hosted master reaches pods through a tunnel to the workers.
   units.push({ name: 'network', factory: datapath({ gateways: () => entryIps(sim, spec) }) })
   // A managed offering doesn't let users log in to its masters.
   if (managedOf(spec) === 'plain') {
-    units.push(sshdUnit(blueprint, { isNode: false }))
+    units.push(sshdUnit(deps, { isNode: false }))
   }
   if (master === 1) units.push({ name: 'kubeadm', factory: installAddOns(spec), once: true })
   return units
@@ -331,46 +341,46 @@ function journalOf(sim: Simulation, machine: string): () => string {
 
 export function workerMachine(
   sim: Simulation,
-  blueprint: Blueprint,
+  deps: MachineDeps,
   number: number,
-  wanted: WorkerWish = {},
+  options: WorkerOptions = {},
 ): MachineSpec {
-  const { spec } = blueprint
-  const { group } = wanted
+  const { spec } = deps
+  const { group } = options
   const isCloud = spec.provider === 'cloud'
-  const isOwn = isCloud && (wanted.own ?? isOwnWorker(spec, number))
+  const isOwn = isCloud && (options.own ?? isOwnWorker(spec, number))
   const node: NodeSpec = {
     name: isOwn ? ownWorkerName(number) : workerName(spec, number, group),
     ip: workerIp(number),
-    zone: wanted.zone ?? (isOwn ? ownPlace : zoneOf(spec, number)),
+    zone: options.zone ?? (isOwn ? onPremisesZone : zoneOf(spec, number)),
     ...(isCloud ? { isOwn, group } : {}),
-    cpu: wanted.cpu ?? spec.workerCpu,
-    memory: wanted.memory ?? spec.workerMemory,
-    runtime: wanted.runtime ?? spec.runtimes[(number - 1) % spec.runtimes.length],
+    cpu: options.cpu ?? spec.workerCpu,
+    memory: options.memory ?? spec.workerMemory,
+    runtime: options.runtime ?? spec.runtimes[(number - 1) % spec.runtimes.length],
   }
-  const units = () => nodeUnits(blueprint, node)
+  const units = () => nodeUnits(deps, node)
   const disk = {
-    files: () => nodeFiles(onDisk(spec, node), journalOf(sim, node.name)),
+    files: () => nodeFiles(nodeFilesOptions(spec, node), journalOf(sim, node.name)),
     isNeeded: false,
   }
   const remoteMicros = spec.edgeLatencyMicros
   return {
     ...machine(sim, node.name, node.ip, units, disk),
-    ...placeOf('worker', node),
+    ...roleFields('worker', node),
     remoteMicros,
     isOwn,
-    onRemoved: () => blueprint.routes.leave(node.name),
+    onRemoved: () => deps.routes.leave(node.name),
   }
 }
 
-const onDisk = (spec: ClusterSpec, node: NodeSpec) => ({
+const nodeFilesOptions = (spec: ClusterSpec, node: NodeSpec) => ({
   ...node,
   provider: node.isOwn ? 'none' : spec.provider,
   installedAt: installedAt(spec),
 })
 
-function masterMachine(sim: Simulation, blueprint: Blueprint, number: number): MachineSpec {
-  const { spec } = blueprint
+function masterMachine(sim: Simulation, deps: MachineDeps, number: number): MachineSpec {
+  const { spec } = deps
   const node: NodeSpec = {
     name: masterName(number),
     ip: masterIp(number),
@@ -380,29 +390,28 @@ function masterMachine(sim: Simulation, blueprint: Blueprint, number: number): M
     memory: spec.masterMemory,
     master: number,
   }
-  const units = () =>
-    spec.hosted ? hostedUnits(sim, blueprint, number) : nodeUnits(blueprint, node)
+  const units = () => (spec.hosted ? hostedUnits(sim, deps, number) : nodeUnits(deps, node))
   const files = () => ({
     ...masterFiles(spec, number),
-    ...nodeFiles(onDisk(spec, node), journalOf(sim, node.name)),
+    ...nodeFiles(nodeFilesOptions(spec, node), journalOf(sim, node.name)),
   })
   const disk = { files, isNeeded: !spec.hosted }
-  return { ...machine(sim, node.name, node.ip, units, disk), ...placeOf('master', node) }
+  return { ...machine(sim, node.name, node.ip, units, disk), ...roleFields('master', node) }
 }
 
 /** An external etcd machine. It runs one member under systemd, and isn't a Node. */
-function etcdMachine(sim: Simulation, blueprint: Blueprint, member: number): MachineSpec {
-  const { spec } = blueprint
+function etcdMachine(sim: Simulation, deps: MachineDeps, member: number): MachineSpec {
+  const { spec } = deps
   const { name, ip } = etcdHosts(spec)[member - 1] as EtcdHost
   const size = { cpu: spec.masterCpu, memory: spec.masterMemory, zone: zoneOf(spec, member) }
   const factory = etcdComponent(spec, member)(new Flags(), () => undefined) as ProcessFactory
   const units: readonly Unit[] = [
     { name: 'network', factory: datapath() },
-    sshdUnit(blueprint, { isNode: false }),
+    sshdUnit(deps, { isNode: false }),
     { name: 'etcd', factory, description: 'etcd key-value store' },
   ]
   const disk = { files: () => ({}), isNeeded: false }
-  return { ...machine(sim, name, ip, () => units, disk), ...placeOf('etcd', size) }
+  return { ...machine(sim, name, ip, () => units, disk), ...roleFields('etcd', size) }
 }
 
 /**
@@ -411,7 +420,7 @@ function etcdMachine(sim: Simulation, blueprint: Blueprint, member: number): Mac
  */
 function isNodeIp(sim: Simulation, ip: string): boolean {
   const isNode = (role: string | undefined) => role === 'master' || role === 'worker'
-  return sim.machines.some(({ ip: own, spec }) => own === ip && isNode(spec.role))
+  return sim.machines.some(({ ip: machineIp, spec }) => machineIp === ip && isNode(spec.role))
 }
 
 /**
@@ -419,8 +428,8 @@ function isNodeIp(sim: Simulation, ip: string): boolean {
  * or the masters if they are the only Nodes.
  */
 function entryIps(sim: Simulation, { hosted }: ClusterSpec): string[] {
-  const ipsOf = (wanted: string) =>
-    sim.machines.filter(({ spec }) => spec.role === wanted).map(({ ip }) => ip)
+  const ipsOf = (role: string) =>
+    sim.machines.filter(({ spec }) => spec.role === role).map(({ ip }) => ip)
   const workers = ipsOf('worker')
   return workers.length > 0 || hosted ? workers : ipsOf('master')
 }
@@ -429,16 +438,16 @@ function entryIps(sim: Simulation, { hosted }: ClusterSpec): string[] {
  * Adds the user's computer, the API load balancer, the etcd machines, the masters and the workers,
  * all powered off.
  */
-export function addMachines(sim: Simulation, blueprint: Blueprint): void {
-  const { spec, publicAddresses } = blueprint
+export function addMachines(sim: Simulation, deps: MachineDeps): void {
+  const { spec, publicAddresses } = deps
   const outsideNetwork = datapath({
     gateways: () => entryIps(sim, spec),
     isMachine: (ip) => isNodeIp(sim, ip),
     publicAddresses,
   })
   const createLaptop = (env: ProcessEnv) => {
-    const { Laptop } = blueprint.extras()
-    return new Laptop(env, apiServer, blueprint.actions)
+    const { Laptop } = deps.extras()
+    return new Laptop(env, apiServer, deps.actions)
   }
   sim.addMachine({
     id: outsideName,
@@ -459,7 +468,7 @@ export function addMachines(sim: Simulation, blueprint: Blueprint): void {
     role: 'load-balancer',
     bootMicros: seconds(1),
   })
-  for (let n = 1; n <= spec.etcdMachines; n++) sim.addMachine(etcdMachine(sim, blueprint, n))
-  for (let n = 1; n <= spec.masters; n++) sim.addMachine(masterMachine(sim, blueprint, n))
-  for (let n = 1; n <= spec.workers; n++) sim.addMachine(workerMachine(sim, blueprint, n))
+  for (let n = 1; n <= spec.etcdMachines; n++) sim.addMachine(etcdMachine(sim, deps, n))
+  for (let n = 1; n <= spec.masters; n++) sim.addMachine(masterMachine(sim, deps, n))
+  for (let n = 1; n <= spec.workers; n++) sim.addMachine(workerMachine(sim, deps, n))
 }

@@ -14,9 +14,9 @@ const versionOf = (c: Scenario) => {
  * Samples the cluster every 5 seconds, and returns the largest number of machines that were down at
  * once.
  */
-function mostOff(c: Scenario, looks: number): number {
+function maxMachinesDown(c: Scenario, samples: number): number {
   let off = 0
-  for (let look = 0; look < looks; look++) {
+  for (let sample = 0; sample < samples; sample++) {
     c.advance(seconds(5))
     off = Math.max(off, c.state.machines.filter(({ power }) => power !== 'on').length)
   }
@@ -40,7 +40,7 @@ it('a managed offering upgrades its masters one at a time', () => {
   c.perform({ type: 'upgradeMasters' })
   const again = c.inject('again', () => c.tryPerform({ type: 'upgradeMasters' }))
   expect(again).toMatch(/upgrading the masters already/)
-  expect(mostOff(c, 40)).toBe(1)
+  expect(maxMachinesDown(c, 40)).toBe(1)
   expect(versionOf(c)).toBe('v1.36.4-gke.1000')
 })
 
@@ -49,7 +49,7 @@ it('an upgrade takes no master down while another is lost', () => {
   c.boot()
   c.machine('master-3').powerOff('abrupt')
   c.perform({ type: 'upgradeMasters' })
-  expect(mostOff(c, 75)).toBe(1)
+  expect(maxMachinesDown(c, 75)).toBe(1)
   expect(versionOf(c)).toBe('v1.36.4-gke.1000')
 })
 
@@ -69,6 +69,6 @@ it('managed masters refuse ssh connections', () => {
 
 it('upgradeMasters is rejected for self-managed masters, with a hint to use kubeadm', () => {
   const c = scenario({ masters: 1, workers: 0, provider: 'cloud' })
-  const refused = c.inject('upgrade', () => c.tryPerform({ type: 'upgradeMasters' }))
-  expect(refused).toMatch(/kubeadm upgrade/)
+  const error = c.inject('upgrade', () => c.tryPerform({ type: 'upgradeMasters' }))
+  expect(error).toMatch(/kubeadm upgrade/)
 })

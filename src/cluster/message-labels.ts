@@ -31,32 +31,33 @@ const kindsByPrefix: Readonly<Record<string, MessageKind>> = {
 /**
  * Classifies a message by the kind that its sender gave it, such as `raft.MsgApp` or `api.request`.
  */
-function kindOf(sent: string): MessageKind {
-  if (sent === 'api.watch' || sent === 'etcd.watch') return 'watch'
-  if (sent === 'api.request' || sent === 'api.connect') return 'api'
-  return kindsByPrefix[sent.slice(0, sent.indexOf('.'))] ?? 'other'
+function kindOf(sentKind: string): MessageKind {
+  if (sentKind === 'api.watch' || sentKind === 'etcd.watch') return 'watch'
+  if (sentKind === 'api.request' || sentKind === 'api.connect') return 'api'
+  return kindsByPrefix[sentKind.slice(0, sentKind.indexOf('.'))] ?? 'other'
 }
 
 /** The kind and label of a message that opens a call or a stream, or of a single packet. */
-export function questionTopic(sent: string, content: unknown): Topic {
-  const kind = kindOf(sent)
-  return { kind, label: questionLabel(sent, kind, content) }
+export function requestTopic(sentKind: string, content: unknown): Topic {
+  const kind = kindOf(sentKind)
+  return { kind, label: requestLabel(sentKind, kind, content) }
 }
 
-function questionLabel(sent: string, kind: MessageKind, content: unknown): string {
+function requestLabel(sentKind: string, kind: MessageKind, content: unknown): string {
   if (kind === 'raft') return raftLabel(content as Message)
-  if (sent === 'etcd.watch') return `watch ${(content as WatchRequest).key}`
+  if (sentKind === 'etcd.watch') return `watch ${(content as WatchRequest).key}`
   if (kind === 'etcd') return etcdLabel(content as EtcdRequest)
   if (kind === 'traffic') return trafficLabel(content)
-  if (kind === 'other') return sent
-  const { method, path } = sent.startsWith('kubelet.')
+  if (kind === 'other') return sentKind
+  const { method, path } = sentKind.startsWith('kubelet.')
     ? (content as KubeletRequest)
     : (content as WireRequest).request
   return `${kind === 'watch' ? 'WATCH' : method} ${path}`
 }
 
 function raftLabel({ type, term, entries, reject }: Message): string {
-  if (type === 'MsgApp' && entries.length > 0) return `${type} ${counted(entries.length, 'entry')}`
+  if (type === 'MsgApp' && entries.length > 0)
+    return `${type} ${pluralize(entries.length, 'entry')}`
   if (type === 'MsgVote' || type === 'MsgPreVote') return `${type} for term ${term}`
   if (type === 'MsgVoteResp' || type === 'MsgPreVoteResp') {
     return `${type} ${reject ? 'no' : 'yes'}`
@@ -64,7 +65,7 @@ function raftLabel({ type, term, entries, reject }: Message): string {
   return reject ? `${type} rejected` : type
 }
 
-const counted = (count: number, what: 'entry'): string =>
+const pluralize = (count: number, what: 'entry'): string =>
   count === 1 ? `1 ${what}` : `${count} entries`
 
 function etcdLabel(request: EtcdRequest): string {
@@ -100,7 +101,11 @@ function trafficLabel(content: unknown): string {
 }
 
 /** Labels the response to a call with its result, followed by the label of the request. */
-export function answerLabel(topic: Topic | undefined, sent: string, content: unknown): string {
+export function responseLabel(
+  topic: Topic | undefined,
+  sentKind: string,
+  content: unknown,
+): string {
   const result = content as CallResult
   if (!result.ok) return withTopic(`connection ${result.error}`, topic)
   const { kind } = topic ?? {}
@@ -118,20 +123,20 @@ export function answerLabel(topic: Topic | undefined, sent: string, content: unk
     )
   }
   if (kind === 'etcd') return withTopic(value.ok === false ? 'error' : 'ok', topic)
-  return withTopic(sent === 'net.reply' ? 'answer' : sent, topic)
+  return withTopic(sentKind === 'net.reply' ? 'answer' : sentKind, topic)
 }
 
 const withTopic = (text: string, topic: Topic | undefined): string =>
   topic ? `${text} ${topic.label}` : text
 
 /** Labels a frame on an open stream. */
-export function frameLabel(sent: string, topic: Topic | undefined, content: unknown): string {
+export function frameLabel(sentKind: string, topic: Topic | undefined, content: unknown): string {
   if (content === undefined) return withTopic('end', topic)
-  if (sent === 'etcd.watch') return etcdFrameLabel(content as WatchMessage)
-  if (sent === 'api.connect' || sent === 'kubelet.connect') {
+  if (sentKind === 'etcd.watch') return etcdFrameLabel(content as WatchMessage)
+  if (sentKind === 'api.connect' || sentKind === 'kubelet.connect') {
     return withTopic((content as ConnectionInput | ConnectionFrame).type, topic)
   }
-  if (sent !== 'api.watch') return sent
+  if (sentKind !== 'api.watch') return sentKind
   const frame = content as WatchFrame
   if (frame.type === 'text') return withTopic('log lines of', topic)
   if (frame.type === 'open') return withTopic('200', topic)
@@ -142,7 +147,7 @@ export function frameLabel(sent: string, topic: Topic | undefined, content: unkn
 function etcdFrameLabel(message: WatchMessage): string {
   if (message.type !== 'events') return `watch ${message.type}`
   const [first] = message.events
-  return more(`${first?.type} ${first?.kv.key}`, message.events.length)
+  return withRemainder(`${first?.type} ${first?.kv.key}`, message.events.length)
 }
 
 const resourceOf = new Map<string, string>()
@@ -155,8 +160,8 @@ function eventsLabel(events: readonly WatchEvent[]): string {
   const { kind = '', metadata } = first.object as Partial<KubeObject>
   const what = `${first.type} ${resourceOf.get(kind) ?? kind}`
   const name = first.type === 'BOOKMARK' ? undefined : metadata?.name
-  return more(name === undefined ? what : `${what} ${name}`, events.length)
+  return withRemainder(name === undefined ? what : `${what} ${name}`, events.length)
 }
 
-const more = (label: string, count: number): string =>
+const withRemainder = (label: string, count: number): string =>
   count > 1 ? `${label} and ${count - 1} more` : label

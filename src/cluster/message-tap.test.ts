@@ -9,19 +9,19 @@ describe('the message tap', () => {
     const { sim, tap } = createCluster({ ...defaultSpec, workers: 0 })
     sim.runUntil(seconds(60))
     tap.open = true
-    const heard: WireMessage[] = []
+    const captured: WireMessage[] = []
     for (let second = 61; second <= 70; second++) {
       sim.runUntil(seconds(second))
-      heard.push(...tap.take())
+      captured.push(...tap.take())
     }
-    const byLabel = (label: string) => heard.filter((message) => message.label === label)
-    const [beats, answers] = [byLabel('MsgHeartbeat'), byLabel('MsgHeartbeatResp')]
+    const byLabel = (label: string) => captured.filter((message) => message.label === label)
+    const [heartbeats, responses] = [byLabel('MsgHeartbeat'), byLabel('MsgHeartbeatResp')]
     // The leader sends ten heartbeats a second to each of two followers, and more for linearizable
     // reads.
-    expect(beats.length).toBeGreaterThanOrEqual(198)
-    expect(Math.abs(beats.length - answers.length)).toBeLessThanOrEqual(2)
-    const leader = beats[0]?.from
-    expect(beats.every(({ from, to }) => from === leader && to !== leader)).toBe(true)
-    expect(answers.every(({ from, to }) => to === leader && from !== leader)).toBe(true)
+    expect(heartbeats.length).toBeGreaterThanOrEqual(198)
+    expect(Math.abs(heartbeats.length - responses.length)).toBeLessThanOrEqual(2)
+    const leader = heartbeats[0]?.from
+    expect(heartbeats.every(({ from, to }) => from === leader && to !== leader)).toBe(true)
+    expect(responses.every(({ from, to }) => to === leader && from !== leader)).toBe(true)
   })
 })

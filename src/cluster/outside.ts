@@ -5,7 +5,7 @@ import type { WatchHandle, WatchSink } from '../client/transport'
 import type { Process, ProcessEnv } from '../sim/process'
 import type { Future } from '../sim/task'
 import { seconds } from '../sim/time'
-import { isLook } from './looks'
+import { isReadOnly } from './looks'
 
 /** The cluster administrator: the identity in kubeadm's admin.conf. */
 export const administrator: Identity = {
@@ -22,15 +22,15 @@ const requestTimeout = seconds(70)
  */
 export class Outside implements Process {
   readonly env: ProcessEnv
-  readonly #inputs: ApiClient
-  readonly #looks: ApiClient
+  readonly #inputClient: ApiClient
+  readonly #readOnlyClient: ApiClient
 
   constructor(env: ProcessEnv, server: string) {
     this.env = env
     const identity = administrator
     const options = { server, identity, userAgent: 'kubarium', timeout: requestTimeout }
-    this.#inputs = new ApiClient(env, options)
-    this.#looks = new ApiClient(env.mirror, options)
+    this.#inputClient = new ApiClient(env, options)
+    this.#readOnlyClient = new ApiClient(env.mirror, options)
   }
 
   start(): void {
@@ -38,18 +38,18 @@ export class Outside implements Process {
   }
 
   send<T>(request: ApiRequest): Future<ApiResponse<T>> {
-    if (isLook(request)) return this.env.mirror.spawn(this.#looks.send<T>(request))
-    return this.env.spawn(this.#inputs.send<T>(request))
+    if (isReadOnly(request)) return this.env.mirror.spawn(this.#readOnlyClient.send<T>(request))
+    return this.env.spawn(this.#inputClient.send<T>(request))
   }
 
   /**
    * Opens a watch or follows a log. The stream runs in the mirror, so it doesn't affect the run.
    */
   watch(request: ApiRequest, sink: WatchSink): WatchHandle {
-    return this.#looks.openWatch(request, sink)
+    return this.#readOnlyClient.openWatch(request, sink)
   }
 
-  connect(request: ApiRequest, hear: (frame: ConnectionFrame) => void): Connection {
-    return this.#inputs.connect(request, hear)
+  connect(request: ApiRequest, onFrame: (frame: ConnectionFrame) => void): Connection {
+    return this.#inputClient.connect(request, onFrame)
   }
 }

@@ -45,7 +45,11 @@ function etcdState(sim: Simulation, hosts: readonly EtcdHost[], name: string): E
   return { machine: name, term, role, leader, commitIndex, appliedIndex, revision }
 }
 
-const elected = ['kube-controller-manager', 'kube-scheduler', 'cloud-controller-manager'] as const
+const electedComponents = [
+  'kube-controller-manager',
+  'kube-scheduler',
+  'cloud-controller-manager',
+] as const
 
 /**
  * Lists the processes that consider themselves leaders. It reads their memory rather than the Lease
@@ -54,20 +58,20 @@ const elected = ['kube-controller-manager', 'kube-scheduler', 'cloud-controller-
 function leases(sim: Simulation, spec: ClusterSpec): LeaseState[] {
   const found: LeaseState[] = []
   for (const machine of masterNames(spec)) {
-    for (const name of elected) {
+    for (const name of electedComponents) {
       const process = sim.machine(machine)?.process(name)
       if (process?.status !== 'running') continue
-      const inside = process.program.inspect?.() as
+      const election = process.program.inspect?.() as
         | { readonly leading: boolean; readonly holder: string }
         | undefined
-      if (inside?.leading) found.push({ name, holder: inside.holder, machine })
+      if (election?.leading) found.push({ name, holder: election.holder, machine })
     }
   }
   return found
 }
 
 /** The parts of the lab's state that `Cluster` computes and passes in. */
-interface Looked {
+interface ObservedState {
   readonly machines: readonly MachineState[]
   readonly settled: boolean
   readonly provider: ProviderState | undefined
@@ -78,7 +82,7 @@ interface Looked {
 export function physicalState(
   sim: Simulation,
   spec: ClusterSpec,
-  { machines, settled, provider, traffic }: Looked,
+  { machines, settled, provider, traffic }: ObservedState,
 ): Omit<LabState, 'speed' | 'activity'> {
   const hosts = etcdHosts(spec)
   return {

@@ -8,34 +8,34 @@ const pods = '/api/v1/namespaces/default/pods'
 const services = '/api/v1/namespaces/default/services'
 const labels = { app: 'web' }
 
-function started(hosted: boolean) {
+function startCluster(hosted: boolean) {
   const cluster = createCluster({ ...defaultSpec, masters: 1, workers: 1, hosted })
   const advance = (time: number) => cluster.sim.runUntil(cluster.sim.now + time)
   while (!cluster.ready()) advance(seconds(1))
   const send = (method: 'GET' | 'POST' | 'PUT', path: string, body?: object): ApiResponse => {
-    let answer: ApiResponse | undefined
+    let response: ApiResponse | undefined
     cluster.sim.inject('test', () => {
       const query: { [name: string]: string } = method === 'GET' ? { a: 'b c' } : {}
       cluster.outside.send({ method, path, body, query }).onDone((value) => {
-        answer = value
+        response = value
       })
     })
-    while (!answer) advance(seconds(1))
-    return answer
+    while (!response) advance(seconds(1))
+    return response
   }
   const ports = [{ name: 'http', containerPort: 80 }]
   const containers = [{ name: 'c', image: 'nginx:1.27', ports }]
   send('POST', pods, { metadata: { name: 'web', labels }, spec: { containers } })
   const spec = { selector: labels, ports: [{ name: 'main', port: 8080, targetPort: 'http' }] }
   send('POST', services, { metadata: { name: 'web' }, spec })
-  const nobody = { selector: { app: 'none' }, ports: [{ port: 80 }] }
-  send('POST', services, { metadata: { name: 'none' }, spec: nobody })
+  const withoutPods = { selector: { app: 'none' }, ports: [{ port: 80 }] }
+  send('POST', services, { metadata: { name: 'none' }, spec: withoutPods })
   advance(minutes(1))
   return { send }
 }
 
 describe.each([false, true])("the API server's proxy subresource, hosted: %s", (hosted) => {
-  const { send } = started(hosted)
+  const { send } = startCluster(hosted)
 
   it.each([
     [`${pods}/web/proxy/`, 'Welcome to nginx!'],

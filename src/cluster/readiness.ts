@@ -12,17 +12,17 @@ import { StoreView } from './store-view'
  * The cluster counts as settled after this long without a relevant write, provided that nothing is
  * in progress.
  */
-const quietMin: Micros = seconds(5)
+const quietPeriod: Micros = seconds(5)
 /**
  * After this long without a relevant write, unfinished work is considered stuck and the cluster
  * counts as settled anyway.
  */
-const stuckMin: Micros = seconds(60)
+const stuckTimeout: Micros = seconds(60)
 /**
  * A machine whose Node isn't Ready this long after its boot is considered faulty, and no longer
  * counts as joining.
  */
-const joinMax: Micros = seconds(30)
+const joinTimeout: Micros = seconds(30)
 
 /**
  * Determines whether the cluster is ready or has settled, by comparing etcd's contents with the
@@ -32,7 +32,7 @@ export class Readiness {
   readonly #sim: Simulation
   readonly #spec: ClusterSpec
   readonly #store: StoreView
-  #lastNews = -1
+  #lastChangeCount = -1
   #quietSince: Micros
 
   constructor(sim: Simulation, spec: ClusterSpec) {
@@ -47,12 +47,12 @@ export class Readiness {
     const { nodes } = this.#store
     const ready = this.#nodeMachines().every((machine) => {
       const node = nodes.get(machine.id)
-      const routed = machine.process('kube-proxy')?.status === 'running'
-      return machine.power === 'on' && routed && isReady(node)
+      const hasKubeProxy = machine.process('kube-proxy')?.status === 'running'
+      return machine.power === 'on' && hasKubeProxy && isReady(node)
     })
     return (
       ready &&
-      this.#isInitialised() &&
+      this.#areNodesInitialized() &&
       this.#hasLeaders() &&
       this.#sim.machine(balancerName)?.power === 'on'
     )
@@ -70,16 +70,16 @@ export class Readiness {
 
   settled(): boolean {
     this.#store.refresh()
-    const { news } = this.#store
-    if (news !== this.#lastNews) {
-      this.#lastNews = news
+    const { changeCount } = this.#store
+    if (changeCount !== this.#lastChangeCount) {
+      this.#lastChangeCount = changeCount
       this.#quietSince = this.#sim.now
     }
     const quiet = this.#sim.now - this.#quietSince
-    if (quiet < quietMin || this.#changingPower()) return false
-    if (!this.#quorumPossible()) return true
-    if (!this.#hasLeaders() || !this.#nodesAgree()) return false
-    return quiet >= stuckMin || !this.#unfinished()
+    if (quiet < quietPeriod || this.#isPowerChanging()) return false
+    if (!this.#isQuorumPossible()) return true
+    if (!this.#hasLeaders() || !this.#nodesMatchMachines()) return false
+    return quiet >= stuckTimeout || !this.#hasUnfinishedWork()
   }
 
   /**
@@ -95,7 +95,7 @@ export class Readiness {
       if (canStart && !metadata.deletionTimestamp) keys.push(metadata.uid ?? '')
     }
     for (const { id, power, powerSince } of this.#nodeMachines()) {
-      const isNew = power === 'on' && this.#sim.now - powerSince < joinMax
+      const isNew = power === 'on' && this.#sim.now - powerSince < joinTimeout
       const node = isNew ? nodes.get(id) : undefined
       const isJoining = isNew && !isReady(node)
       if (power === 'booting' || isJoining) keys.push(id)
@@ -109,7 +109,7 @@ export class Readiness {
     )
   }
 
-  #changingPower(): boolean {
+  #isPowerChanging(): boolean {
     return this.#sim.machines.some(({ power }) => power === 'booting' || power === 'shutting-down')
   }
 
@@ -117,7 +117,7 @@ export class Readiness {
    * Whether a majority of the etcd machines are powered on and connected to one member, and a
    * master can reach that member.
    */
-  #quorumPossible(): boolean {
+  #isQuorumPossible(): boolean {
     const sim = this.#sim
     const hosts = etcdHosts(this.#spec).flatMap(({ name }) => sim.machine(name) ?? [])
     const masters = masterNames(this.#spec).flatMap((name) => sim.machine(name) ?? [])
@@ -153,7 +153,7 @@ export class Readiness {
    * Whether the cloud node controller has initialized the Node of every instance, so that pods can
    * be scheduled there.
    */
-  #isInitialised(): boolean {
+  #areNodesInitialized(): boolean {
     if (this.#spec.provider !== 'cloud') return true
     return this.#nodeMachines().every(
       ({ id, spec }) => spec.isOwn || this.#store.nodes.get(id)?.spec.providerID,
@@ -164,16 +164,16 @@ export class Readiness {
    * Whether every Node's Ready condition matches its machine's actual state, and no pod on a lost
    * node still awaits eviction.
    */
-  #nodesAgree(): boolean {
+  #nodesMatchMachines(): boolean {
     const balancer = this.#sim.machine(balancerName)
     const lost: string[] = []
     for (const node of this.#store.nodes.values()) {
       const { name } = node.metadata
       const machine = this.#sim.machine(name)
-      const reaches = !machine || !balancer || this.#sim.links.canDeliver(machine, balancer)
-      const answers = !machine || !balancer || this.#sim.links.canDeliver(balancer, machine)
+      const canSend = !machine || !balancer || this.#sim.links.canDeliver(machine, balancer)
+      const canReceive = !machine || !balancer || this.#sim.links.canDeliver(balancer, machine)
       const kubelet = machine?.process('kubelet')?.status === 'running'
-      const alive = machine ? machine.power === 'on' && kubelet && reaches && answers : undefined
+      const alive = machine ? machine.power === 'on' && kubelet && canSend && canReceive : undefined
       const ready = isReady(node)
       if (alive !== undefined && alive !== ready) return false
       if (!ready) lost.push(name)
@@ -181,7 +181,7 @@ export class Readiness {
     return !lost.some((name) => [...this.#store.podsOn(name)].some(waitsForEviction))
   }
 
-  #unfinished(): boolean {
+  #hasUnfinishedWork(): boolean {
     const { nodes, busyPods, busyObjects } = this.#store
     if (busyObjects.size > 0) return true
     for (const pod of busyPods) {

@@ -55,13 +55,13 @@ describe.each([
   })
 
   it("reports the runtime's own error for a container that can't start", () => {
-    const told = c.cluster
+    const messages = c.cluster
       .objects()
       .filter((o) => o.kind === 'Event')
       .map((o) => o as unknown as Event)
       .filter((event) => event.involvedObject.name === `typo-${worker}`)
       .map((event) => event.message)
-    expect(told.join('\n')).toContain(message)
+    expect(messages.join('\n')).toContain(message)
     const { state, lastState } = statusOf(`typo-${worker}`) ?? {}
     const reasons = [state?.waiting?.reason, lastState?.terminated?.reason]
     expect([reason, 'CrashLoopBackOff']).toContain(reasons[0])

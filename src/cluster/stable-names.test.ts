@@ -28,11 +28,11 @@ function choicesOf(changes: Partial<ClusterSpec>, before = 'true') {
 }
 
 it('K23 generates the same names and addresses whatever the timing and the other objects', () => {
-  const usual = choicesOf({})
-  expect(usual.names).toHaveLength(2)
+  const baseline = choicesOf({})
+  expect(baseline.names).toHaveLength(2)
   const unrelated = 'sleep 3; kubectl create job other --image=busybox -- true; sleep 8'
-  expect(choicesOf({ latencyMicros: 3_000 }, unrelated)).toEqual(usual)
-  expect(choicesOf({ seed: 2 }).names).not.toEqual(usual.names)
+  expect(choicesOf({ latencyMicros: 3_000 }, unrelated)).toEqual(baseline)
+  expect(choicesOf({ seed: 2 }).names).not.toEqual(baseline.names)
 })
 
 it('K23 keeps the names that stored runs mention', () => {

@@ -15,7 +15,7 @@ const namespacePrefix = '/registry/namespaces/'
  * Writes under these etcd prefixes show that the cluster hasn't settled. Nodes are excluded, and
  * checked by their conditions instead.
  */
-const newsPrefixes = [
+const activityPrefixes = [
   podPrefix,
   '/registry/apps/',
   '/registry/batch/',
@@ -51,7 +51,7 @@ export class StoreView {
   readonly #spec: ClusterSpec
   #revision = 0
   /** The number of writes under `activityPrefixes` so far. */
-  news = 0
+  changeCount = 0
 
   constructor(sim: Simulation, spec: ClusterSpec) {
     this.#sim = sim
@@ -82,56 +82,56 @@ export class StoreView {
     if (!member || member.revision <= this.#revision) return
     const changes = member.changesSince(this.#revision)
     this.#revision = member.revision
-    if (changes) for (const { kv } of changes) this.#take(kv, kv.version === 0)
-    else this.#readAll(member.peek('/registry/'))
+    if (changes) for (const { kv } of changes) this.#apply(kv, kv.version === 0)
+    else this.#rebuild(member.peek('/registry/'))
   }
 
   /**
    * Rebuilds the index from all keys. Used when etcd no longer has the history since the last
    * refresh.
    */
-  #readAll(all: readonly KeyValue[]): void {
+  #rebuild(all: readonly KeyValue[]): void {
     this.nodes.clear()
     for (const map of [this.#podsByNode, this.#nodeOfPod, this.#busyPods]) map.clear()
     this.#busyObjects.clear()
-    this.news++
-    for (const kv of all) this.#take(kv, false)
+    this.changeCount++
+    for (const kv of all) this.#apply(kv, false)
   }
 
-  #take({ key, value }: KeyValue, isGone: boolean): void {
-    if (newsPrefixes.some((prefix) => key.startsWith(prefix))) this.news++
-    if (key.startsWith(podPrefix)) this.#takePod(key, isGone ? undefined : (value as Pod))
+  #apply({ key, value }: KeyValue, isDeleted: boolean): void {
+    if (activityPrefixes.some((prefix) => key.startsWith(prefix))) this.changeCount++
+    if (key.startsWith(podPrefix)) this.#applyPod(key, isDeleted ? undefined : (value as Pod))
     else if (key.startsWith(nodePrefix)) {
       const name = key.slice(nodePrefix.length)
-      if (isGone) this.nodes.delete(name)
+      if (isDeleted) this.nodes.delete(name)
       else this.nodes.set(name, value as Node)
     } else if (key.startsWith(deploymentPrefix)) {
-      this.#mark(key, !isGone && inRollout(value as Deployment))
+      this.#setBusy(key, !isDeleted && inRollout(value as Deployment))
     } else if (key.startsWith(namespacePrefix)) {
-      this.#mark(key, !isGone && !!(value as Node).metadata.deletionTimestamp)
+      this.#setBusy(key, !isDeleted && !!(value as Node).metadata.deletionTimestamp)
     }
   }
 
-  #takePod(key: string, pod: Pod | undefined): void {
+  #applyPod(key: string, pod: Pod | undefined): void {
     const before = this.#nodeOfPod.get(key)
     if (before !== undefined) this.#podsByNode.get(before)?.delete(key)
     this.#nodeOfPod.delete(key)
     this.#busyPods.delete(key)
     if (!pod) return
     const node = pod.spec.nodeName ?? ''
-    const there = this.#podsByNode.get(node) ?? new Map<string, Pod>()
-    this.#podsByNode.set(node, there.set(key, pod))
+    const podsOnNode = this.#podsByNode.get(node) ?? new Map<string, Pod>()
+    this.#podsByNode.set(node, podsOnNode.set(key, pod))
     this.#nodeOfPod.set(key, node)
-    if (!atRest(pod)) this.#busyPods.set(key, pod)
+    if (!isSteady(pod)) this.#busyPods.set(key, pod)
   }
 
-  #mark(key: string, isBusy: boolean): void {
+  #setBusy(key: string, isBusy: boolean): void {
     if (isBusy) this.#busyObjects.add(key)
     else this.#busyObjects.delete(key)
   }
 }
 
-function atRest(pod: Pod): boolean {
+function isSteady(pod: Pod): boolean {
   const { phase, conditions = [], containerStatuses = [], initContainerStatuses = [] } = pod.status
   if (pod.metadata.deletionTimestamp) return false
   if (phase === 'Succeeded' || phase === 'Failed') return true
@@ -144,10 +144,10 @@ function atRest(pod: Pod): boolean {
 
 function inRollout({ metadata, spec, status }: Deployment): boolean {
   if (spec.paused) return false
-  const wanted = spec.replicas ?? 1
+  const desired = spec.replicas ?? 1
   return (
     (status.observedGeneration ?? 0) < (metadata.generation ?? 0) ||
-    (status.updatedReplicas ?? 0) < wanted ||
+    (status.updatedReplicas ?? 0) < desired ||
     (status.replicas ?? 0) > (status.updatedReplicas ?? 0)
   )
 }

@@ -34,7 +34,7 @@ export interface Unit {
 const restartDelay = seconds(10)
 const firstPid = 600
 
-interface Running {
+interface UnitRecord {
   readonly unit: Unit
   process: ProcessHandle | undefined
   since: Micros
@@ -50,13 +50,13 @@ export function supervisor(units: readonly Unit[]): ProcessFactory {
 class Supervisor implements Process, Systemd {
   readonly journal = new Journal()
   readonly #env: ProcessEnv
-  readonly #running: readonly Running[]
+  readonly #units: readonly UnitRecord[]
   #stopping = false
   #lastPid = firstPid
 
   constructor(env: ProcessEnv, units: readonly Unit[]) {
     this.#env = env
-    this.#running = units.map((unit) => ({
+    this.#units = units.map((unit) => ({
       unit,
       process: undefined,
       since: 0,
@@ -68,10 +68,10 @@ class Supervisor implements Process, Systemd {
   /** Starts all units when called without a name at boot, or one unit for `systemctl start`. */
   start(name?: string): void {
     if (name === undefined) this.#env.host.provide(systemdName, this)
-    for (const running of this.#running) {
-      if (name !== undefined && running.unit.name !== name) continue
-      running.isStopped = false
-      if (running.process?.status !== 'running') this.#run(running)
+    for (const record of this.#units) {
+      if (name !== undefined && record.unit.name !== name) continue
+      record.isStopped = false
+      if (record.process?.status !== 'running') this.#run(record)
     }
   }
 
@@ -81,57 +81,57 @@ class Supervisor implements Process, Systemd {
       this.#env.exit(0)
       return
     }
-    const running = this.#running.find(({ unit }) => unit.name === name)
-    if (!running) return
-    running.isStopped = true
-    running.process?.terminate()
+    const record = this.#units.find(({ unit }) => unit.name === name)
+    if (!record) return
+    record.isStopped = true
+    record.process?.terminate()
   }
 
   units(): readonly UnitState[] {
-    return this.#running.map(({ unit: { name }, process, since, pid, isStopped }) => {
+    return this.#units.map(({ unit: { name }, process, since, pid, isStopped }) => {
       return { name, process, since, pid, isStopped }
     })
   }
 
-  #run(running: Running): void {
-    const { unit } = running
+  #run(record: UnitRecord): void {
+    const { unit } = record
     const { clock, host } = this.#env
     this.#lastPid += 7
-    running.pid = this.#lastPid
-    running.since = clock.wall()
-    this.#say(running, `Started ${unit.name}.service - ${unit.description ?? unit.name}.`)
-    const hear = this.#journalOf(running)
-    hear('program.version', 'v1.36.3')
-    hear('unit.started', `Started ${unit.name}`)
-    const handle = host.start(unit.name, unit.factory, hear)
-    running.process = handle
+    record.pid = this.#lastPid
+    record.since = clock.wall()
+    this.#log(record, `Started ${unit.name}.service - ${unit.description ?? unit.name}.`)
+    const onNote = this.#journalListener(record)
+    onNote('program.version', 'v1.36.3')
+    onNote('unit.started', `Started ${unit.name}`)
+    const handle = host.start(unit.name, unit.factory, onNote)
+    record.process = handle
     handle.exited.onDone((code) => {
-      running.since = clock.wall()
+      record.since = clock.wall()
       if (this.#stopping) return
       const result =
         code === 0 ? 'Deactivated successfully.' : `Main process exited, status=${code}`
-      this.#say(running, `${unit.name}.service: ${result}`)
-      if (running.isStopped || (unit.once && code === 0)) return
+      this.#log(record, `${unit.name}.service: ${result}`)
+      if (record.isStopped || (unit.once && code === 0)) return
       clock.after(
         restartDelay,
         () => {
-          if (!running.isStopped && running.process === handle) this.#run(running)
+          if (!record.isStopped && record.process === handle) this.#run(record)
         },
         'supervisor.restart',
       )
     })
   }
 
-  #say({ unit }: Running, text: string): void {
+  #log({ unit }: UnitRecord, text: string): void {
     const at = this.#env.clock.wall()
     this.journal.add({ at, unit: unit.name, pid: 1, speaker: 'systemd', text })
   }
 
   /** Returns a listener that copies a unit's notes to the systemd journal. */
-  #journalOf({ unit: { name }, pid }: Running): NoteListener {
+  #journalListener({ unit: { name }, pid }: UnitRecord): NoteListener {
     const { clock } = this.#env
     return (kind, detail) => {
-      this.journal.add(new NotedLine({ at: clock.wall(), unit: name, pid }, kind, detail))
+      this.journal.add(new LazyJournalLine({ at: clock.wall(), unit: name, pid }, kind, detail))
     }
   }
 }
@@ -139,7 +139,7 @@ class Supervisor implements Process, Systemd {
 /**
  * A line of the systemd journal whose text is formatted lazily, because the journal is rarely read.
  */
-class NotedLine implements JournalLine {
+class LazyJournalLine implements JournalLine {
   readonly at: Micros
   readonly unit: string
   readonly pid: number

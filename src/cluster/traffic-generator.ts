@@ -5,7 +5,7 @@ import { parseUrl } from '../node/network/url'
 import type { Process, ProcessEnv, ProcessHandle } from '../sim/process'
 import type { Future } from '../sim/task'
 import { type Micros, seconds } from '../sim/time'
-import { hostOf, sendTraffic, type TrafficPlace } from './traffic'
+import { senderMachine, sendTraffic, type TrafficDeps } from './traffic'
 
 type StartCommand = Extract<LabCommand, { type: 'startTraffic' }>
 
@@ -14,16 +14,16 @@ const perSecondDefault = 10
 /** The number of seconds for which a stream keeps per-second statistics. */
 const secondsMax = 60
 const podsMax = 50
-const patience: Micros = seconds(5)
+const requestTimeout: Micros = seconds(5)
 
 /** Runs named streams of HTTP requests until they are stopped, and collects their statistics. */
-export class Traffic {
-  readonly #place: TrafficPlace
+export class TrafficGenerator {
+  readonly #deps: TrafficDeps
   readonly #streams = new Map<string, ProcessHandle>()
   #list: readonly TrafficState[] = []
 
-  constructor(place: TrafficPlace) {
-    this.#place = place
+  constructor(deps: TrafficDeps) {
+    this.#deps = deps
   }
 
   /**
@@ -32,7 +32,7 @@ export class Traffic {
   start(command: StartCommand): string | undefined {
     const { name = 'traffic', from, url } = command
     if (!parseUrl(url)) return `"${url}" is no URL of a server, such as "http://web.default"`
-    const machine = hostOf(this.#place.sim, from)
+    const machine = senderMachine(this.#deps.sim, from)
     if (typeof machine === 'string') return machine
     if (!machine.alive) return `${machine.id} has no power`
     if (!this.#streams.has(name) && this.#streams.size >= streamsMax) {
@@ -41,7 +41,7 @@ export class Traffic {
     this.stop(name)
     const process = `traffic/${name}`
     const handle = machine.start(process, (env) => {
-      const send = () => sendTraffic(this.#place, from, url, patience)
+      const send = () => sendTraffic(this.#deps, from, url, requestTimeout)
       return new RequestStream(env, { ...command, name }, send)
     })
     this.#streams.set(name, handle)
@@ -70,7 +70,7 @@ export class Traffic {
   }
 }
 
-interface Second {
+interface SecondStats {
   readonly at: Micros
   answered: number
   failed: number
@@ -80,9 +80,9 @@ interface Second {
 /** Sends requests at a fixed rate, without waiting for responses. */
 class RequestStream implements Process {
   readonly #env: ProcessEnv
-  readonly #wanted: Required<Omit<StartCommand, 'type'>>
+  readonly #settings: Required<Omit<StartCommand, 'type'>>
   readonly #send: () => Future<TrafficResponse> | string
-  readonly #seconds: Second[] = []
+  readonly #seconds: SecondStats[] = []
   readonly #pods = new Map<string, number>()
   #sent = 0
   #answered = 0
@@ -96,7 +96,7 @@ class RequestStream implements Process {
     send: () => Future<TrafficResponse> | string,
   ) {
     this.#env = env
-    this.#wanted = { name, from, url, perSecond }
+    this.#settings = { name, from, url, perSecond }
     this.#send = send
   }
 
@@ -105,24 +105,24 @@ class RequestStream implements Process {
   }
 
   #next(): void {
-    const began = this.#env.clock.monotonic()
+    const startedAt = this.#env.clock.monotonic()
     this.#sent++
-    const answer = this.#send()
+    const result = this.#send()
     // The sender no longer exists, for example because its pod was replaced. Count the request as
     // failed.
-    if (typeof answer === 'string') this.#count(began, { ...nothing, error: answer })
-    else this.#env.whenDone(answer, (response) => this.#count(began, response))
-    const pause = Math.round(seconds(1) / this.#wanted.perSecond)
+    if (typeof result === 'string') this.#count(startedAt, { ...emptyResponse, error: result })
+    else this.#env.whenDone(result, (response) => this.#count(startedAt, response))
+    const pause = Math.round(seconds(1) / this.#settings.perSecond)
     this.#env.clock.after(pause, () => this.#next(), 'traffic.next')
   }
 
-  #count(began: Micros, response: TrafficResponse): void {
+  #count(startedAt: Micros, response: TrafficResponse): void {
     const { status, latencyMicros } = response
     const pod = answeringPod(response)
-    const isAnswered = status > 0 && status < 500
-    const second = this.#secondOf(began)
+    const isSuccess = status > 0 && status < 500
+    const second = this.#secondOf(startedAt)
     this.#state = undefined
-    if (isAnswered) {
+    if (isSuccess) {
       this.#answered++
       second.answered++
       second.latencyMicros += latencyMicros
@@ -133,13 +133,13 @@ class RequestStream implements Process {
     }
     this.#failed++
     second.failed++
-    this.#lastFailure = { at: began, response }
+    this.#lastFailure = { at: startedAt, response }
   }
 
-  #secondOf(time: Micros): Second {
+  #secondOf(time: Micros): SecondStats {
     const at = Math.floor(time / seconds(1)) * seconds(1)
-    const known = this.#seconds.findLast((second) => second.at === at)
-    if (known) return known
+    const existing = this.#seconds.findLast((second) => second.at === at)
+    if (existing) return existing
     const second = { at, answered: 0, failed: 0, latencyMicros: 0 }
     this.#seconds.push(second)
     this.#seconds.sort((a, b) => a.at - b.at)
@@ -149,7 +149,7 @@ class RequestStream implements Process {
 
   state(): TrafficState {
     this.#state ??= {
-      ...this.#wanted,
+      ...this.#settings,
       sent: this.#sent,
       answered: this.#answered,
       failed: this.#failed,
@@ -168,4 +168,4 @@ class RequestStream implements Process {
   }
 }
 
-const nothing: TrafficResponse = { status: 0, body: '', latencyMicros: 0 }
+const emptyResponse: TrafficResponse = { status: 0, body: '', latencyMicros: 0 }

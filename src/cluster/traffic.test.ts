@@ -43,17 +43,17 @@ class Lab {
   }
 
   send(method: 'GET' | 'POST' | 'DELETE' | 'PATCH', path: string, body?: object): unknown {
-    let answer: unknown
+    let response: unknown
     const type = method === 'PATCH' ? { contentType: 'application/merge-patch+json' } : {}
     this.cluster.sim.inject('test', () => {
       this.cluster.outside
         .send({ method, path, ...(body ? { body } : {}), ...type })
         .onDone((value) => {
-          answer = value.body
+          response = value.body
         })
     })
-    while (!answer) this.advance(seconds(1))
-    return answer
+    while (!response) this.advance(seconds(1))
+    return response
   }
 
   patch(path: string, body: object): void {
@@ -61,16 +61,16 @@ class Lab {
   }
 
   ask(from: string, url: string): TrafficResponse {
-    let answer: TrafficResponse | undefined
+    let response: TrafficResponse | undefined
     this.cluster.sim.inject('test', () => {
       const sent = this.cluster.request(from, url)
       if (typeof sent === 'string') throw new Error(sent)
       sent.onDone((value) => {
-        answer = value
+        response = value
       })
     })
-    while (!answer) this.advance(seconds(1))
-    return answer
+    while (!response) this.advance(seconds(1))
+    return response
   }
 }
 
@@ -144,15 +144,15 @@ describe('the trace of a request', () => {
   const client = 'pod/default/client'
 
   it('shows the DNS lookup, the chosen endpoint, the link and the responding pod', () => {
-    const answer = lab.ask(client, 'http://web')
-    expect(answer.status).toBe(200)
-    expect(way(answer)).toEqual([
+    const response = lab.ask(client, 'http://web')
+    expect(response.status).toBe(200)
+    expect(way(response)).toEqual([
       expect.stringMatching(/^web resolved to 10\./),
       'Service web chose web, its only endpoint.',
       'The request went from worker-2 to worker-1.',
       'web answered on port 80.',
     ])
-    expect(answer.mend).toBeUndefined()
+    expect(response.mend).toBeUndefined()
   })
 
   it('shows where the request failed, and suggests a fix', () => {
@@ -225,20 +225,20 @@ describe('the trace of a request', () => {
   it('shows no NetworkPolicy after the last one is deleted', () => {
     for (const name of ['closed', 'open']) lab.send('DELETE', `${policies}/${name}`)
     lab.advance(seconds(5))
-    const answer = lab.ask('worker-2', 'http://web.default')
-    expect(answer.status).toBe(200)
-    expect(way(answer).join()).not.toMatch('NetworkPolicy')
+    const response = lab.ask('worker-2', 'http://web.default')
+    expect(response.status).toBe(200)
+    expect(way(response).join()).not.toMatch('NetworkPolicy')
   })
 })
 
 it('a traffic stream keeps sending requests, and counts the responses of each pod', () => {
   const lab = new Lab()
   const perform = (command: LabCommand) => {
-    let fault: string | undefined
+    let error: string | undefined
     lab.cluster.sim.inject('test', () => {
-      fault = lab.cluster.perform(command)
+      error = lab.cluster.perform(command)
     })
-    return fault
+    return error
   }
   const start = { type: 'startTraffic', from: 'worker-1', perSecond: 100 } as const
   expect(perform({ ...start, name: 'web', url: 'http://web.default' })).toBeUndefined()
@@ -254,9 +254,13 @@ it('a traffic stream keeps sending requests, and counts the responses of each po
   expect(lab.cluster.physicalState().traffic?.[0]).toBe(web)
   perform({ type: 'stopTraffic' })
   expect(lab.cluster.physicalState().traffic).toBeUndefined()
-  const nobody = { type: 'startTraffic', from: 'pod/default/none', url: 'http://calm' } as const
-  expect(perform(nobody)).toBe('pod "default/none" runs on no machine')
-  expect(perform({ ...nobody, url: 'ftp://x' })).toMatch('is no URL')
+  const fromMissingPod = {
+    type: 'startTraffic',
+    from: 'pod/default/none',
+    url: 'http://calm',
+  } as const
+  expect(perform(fromMissingPod)).toBe('pod "default/none" runs on no machine')
+  expect(perform({ ...fromMissingPod, url: 'ftp://x' })).toMatch('is no URL')
 })
 
 it('a request reaches a Service in a cluster without workers', () => {
@@ -276,7 +280,7 @@ it("a trace names the machine that doesn't respond", () => {
   lab.cluster.sim.inject('test', () => {
     lab.cluster.perform({ type: 'powerOff', machine: 'worker-1', how: 'abrupt' })
   })
-  const answer = lab.ask('worker-2', 'http://web.default')
-  expect(way(answer).at(-1)).toBe("worker-1 didn't answer.")
-  expect(answer.mend).toBe('Check whether worker-1 is on, and its connections.')
+  const response = lab.ask('worker-2', 'http://web.default')
+  expect(way(response).at(-1)).toBe("worker-1 didn't answer.")
+  expect(response.mend).toBe('Check whether worker-1 is on, and its connections.')
 })

@@ -17,11 +17,11 @@ import type { IngressHost, IngressHostResolver } from './gate-hosts'
 /**
  * The default timeout for a server's response. Connecting has a separate timeout of five seconds.
  */
-const answerPatience = seconds(30)
+const responseTimeout = seconds(30)
 /** The timeout of a DNS lookup, which allows two attempts of five seconds each. */
-const namePatience = seconds(11)
+const dnsTimeout = seconds(11)
 
-function unanswered(error: string): Future<TrafficResponse> {
+function failedResponse(error: string): Future<TrafficResponse> {
   const future = new Future<TrafficResponse>()
   future.resolve({ status: 0, body: '', error, latencyMicros: 0 })
   return future
@@ -37,7 +37,7 @@ function datapathOf(machine: Machine): Datapath | undefined {
   return machine.host(machine.bootOwner).find<Datapath>(datapathServiceName)
 }
 
-interface PodPlace {
+interface PodEndpoint {
   readonly machine: Machine
   readonly names: PodNames | undefined
   /**
@@ -51,7 +51,7 @@ interface PodPlace {
  * Finds the machine that runs a pod, with the pod's address. Undefined if no running machine has
  * the pod.
  */
-function placeOf(sim: Simulation, namespace: string, name: string): PodPlace | undefined {
+function findPod(sim: Simulation, namespace: string, name: string): PodEndpoint | undefined {
   for (const machine of sim.machines) {
     if (!machine.alive) continue
     const { pods, hostPods } = kernelNetwork(machine.host(machine.bootOwner))
@@ -83,22 +83,22 @@ function senderOf(sim: Simulation, from: string): Sender | string {
     return `there is no machine "${from}": use "outside", "internet", a name, or pod/ns/name`
   }
   const [, namespace = '', name = ''] = from.split('/')
-  const place = placeOf(sim, namespace, name)
-  if (!place) return `pod "${namespace}/${name}" runs on no machine`
-  const { machine, ip, names } = place
+  const endpoint = findPod(sim, namespace, name)
+  if (!endpoint) return `pod "${namespace}/${name}" runs on no machine`
+  const { machine, ip, names } = endpoint
   const source = ip === undefined ? 'node' : { ip }
   return names ? { machine, source, names } : { machine, source }
 }
 
 /** The machine from which the requests of `from` are sent, or an error message if there is none. */
-export function hostOf(sim: Simulation, from: string): Machine | string {
+export function senderMachine(sim: Simulation, from: string): Machine | string {
   const sender = senderOf(sim, from)
   return typeof sender === 'string' ? sender : sender.machine
 }
 
-export interface TrafficPlace {
+export interface TrafficDeps {
   readonly sim: Simulation
-  readonly gates: IngressHostResolver
+  readonly ingressHosts: IngressHostResolver
 }
 
 /**
@@ -106,20 +106,20 @@ export interface TrafficPlace {
  * `pod/namespace/name`. Returns an error message if there is no such sender.
  */
 export function sendTraffic(
-  place: TrafficPlace,
+  deps: TrafficDeps,
   from: string,
   url: string,
-  patience = answerPatience,
+  timeout = responseTimeout,
 ): Future<TrafficResponse> | string {
-  const sender = senderOf(place.sim, from)
+  const sender = senderOf(deps.sim, from)
   if (typeof sender === 'string') return sender
   const datapath = datapathOf(sender.machine)
-  if (!datapath) return unanswered(`${from} has no power`)
+  if (!datapath) return failedResponse(`${from} has no power`)
   const to = parseUrl(url)
-  if (!to) return unanswered(`URL rejected: ${url}`)
+  if (!to) return failedResponse(`URL rejected: ${url}`)
   const way = new RequestTrace()
   const response = new Future<TrafficResponse>()
-  new Sending(place, datapath, { sender, to, way, patience }).run().onDone((outcome) => {
+  new TestRequest(deps, datapath, { sender, to, way, timeout }).run().onDone((outcome) => {
     const { hops } = way
     const mend = mendText(hops, outcome.status)
     response.resolve({ ...outcome, hops, ...(mend ? { mend } : {}) })
@@ -127,24 +127,24 @@ export function sendTraffic(
   return response
 }
 
-interface Wanted {
+interface TestRequestParams {
   readonly sender: Sender
   readonly to: ParsedUrl
   readonly way: RequestTrace
-  readonly patience: Micros
+  readonly timeout: Micros
 }
 
 /** One test request in progress: resolves the host, sends the request and delivers the response. */
-class Sending {
-  readonly #place: TrafficPlace
+class TestRequest {
+  readonly #deps: TrafficDeps
   readonly #datapath: Datapath
-  readonly #wanted: Wanted
+  readonly #params: TestRequestParams
   readonly #result = new Future<TrafficResponse>()
 
-  constructor(place: TrafficPlace, datapath: Datapath, wanted: Wanted) {
-    this.#place = place
+  constructor(deps: TrafficDeps, datapath: Datapath, params: TestRequestParams) {
+    this.#deps = deps
     this.#datapath = datapath
-    this.#wanted = wanted
+    this.#params = params
   }
 
   /**
@@ -152,25 +152,25 @@ class Sending {
    * DNS, then Ingress and Gateway hosts, and then leave the name to the datapath.
    */
   run(): Future<TrafficResponse> {
-    const { sender, to } = this.#wanted
-    if (to.host === 'localhost' || parseAddress(to.host) !== undefined) this.#ask(to.host, 0)
+    const { sender, to } = this.#params
+    if (to.host === 'localhost' || parseAddress(to.host) !== undefined) this.#send(to.host, 0)
     else if (sender.names) this.#resolve()
     else {
-      const { gates } = this.#place
-      const address = gates.address(to.host)
-      const gate = address === undefined ? gates.find(to.host) : { address }
-      if (gate) this.#enter(gate, 0)
-      else this.#ask(to.host, 0)
+      const { ingressHosts } = this.#deps
+      const address = ingressHosts.address(to.host)
+      const gate = address === undefined ? ingressHosts.find(to.host) : { address }
+      if (gate) this.#sendToResolved(gate, 0)
+      else this.#send(to.host, 0)
     }
     return this.#result
   }
 
-  #ask(host: string, spent: Micros): void {
-    const { sender, to, way, patience } = this.#wanted
-    const question = { http: requestFor(to) }
+  #send(host: string, elapsed: Micros): void {
+    const { sender, to, way, timeout } = this.#params
+    const payload = { http: requestFor(to) }
     const target = { host, port: to.port }
-    this.#datapath.send(sender.source, target, question, patience, way).onDone((outcome) => {
-      this.#result.resolve({ ...outcome, latencyMicros: outcome.latencyMicros + spent })
+    this.#datapath.send(sender.source, target, payload, timeout, way).onDone((outcome) => {
+      this.#result.resolve({ ...outcome, latencyMicros: outcome.latencyMicros + elapsed })
     })
   }
 
@@ -178,40 +178,40 @@ class Sending {
    * Sends the request to the address that a public DNS record for the host would have, and records
    * the lookup in the trace.
    */
-  #enter({ address, ...gate }: IngressHost, spent: Micros): void {
-    const { sender, to, way } = this.#wanted
+  #sendToResolved({ address, ...gate }: IngressHost, elapsed: Micros): void {
+    const { sender, to, way } = this.#params
     const machine = sender.source === 'internet' ? internetName : sender.machine.id
     const addresses = address === undefined ? [] : [address]
     way.add({ type: 'name', machine, name: to.host, addresses, ...gate })
-    if (address === undefined) this.#fail(spent)
-    else this.#ask(address, spent)
+    if (address === undefined) this.#fail(elapsed)
+    else this.#send(address, elapsed)
   }
 
   #fail(latencyMicros: Micros): void {
-    const error = `Could not resolve host: ${this.#wanted.to.host}`
+    const error = `Could not resolve host: ${this.#params.to.host}`
     this.#result.resolve({ status: 0, body: '', error, latencyMicros })
   }
 
   #resolve(): void {
-    const { sender, to, way } = this.#wanted
-    const { sim, gates } = this.#place
-    const began = sim.now
+    const { sender, to, way } = this.#params
+    const { sim, ingressHosts } = this.#deps
+    const startedAt = sim.now
     resolve(sim, this.#datapath, sender, to.host).onDone(({ address, hops }) => {
-      const spent = sim.now - began
+      const elapsed = sim.now - startedAt
       const isUnknown = hops.some((hop) => hop.type === 'name' && hop.fault === 'unknown')
-      const gate = isUnknown ? gates.find(to.host) : undefined
+      const gate = isUnknown ? ingressHosts.find(to.host) : undefined
       if (gate) {
-        this.#enter(gate, spent)
+        this.#sendToResolved(gate, elapsed)
         return
       }
       for (const hop of hops) way.add(hop)
-      if (address === undefined) this.#fail(spent)
-      else this.#ask(address, spent)
+      if (address === undefined) this.#fail(elapsed)
+      else this.#send(address, elapsed)
     })
   }
 }
 
-interface Resolved {
+interface NameResolution {
   readonly address: string | undefined
   readonly hops: readonly Hop[]
 }
@@ -225,12 +225,12 @@ function resolve(
   datapath: Datapath,
   { machine: { id: machine }, source, names }: Sender,
   name: string,
-): Future<Resolved> {
+): Future<NameResolution> {
   const toServer = new RequestTrace()
   const client = new NameClient({
     address: typeof source === 'string' ? '' : source.ip,
     plugin: {
-      ask: (_, to, question, timeout) => datapath.send(source, to, question, timeout, toServer),
+      ask: (_, to, payload, timeout) => datapath.send(source, to, payload, timeout, toServer),
     },
     now: () => sim.now,
     // Use only the pod's host aliases: the entry for its own host name would shadow a Service with
@@ -238,8 +238,8 @@ function resolve(
     hosts: () => names?.aliases() ?? '',
     resolver: () => names?.resolver ?? '',
   })
-  const resolved = new Future<Resolved>()
-  client.resolve(name, namePatience).onDone((found) => {
+  const resolved = new Future<NameResolution>()
+  client.resolve(name, dnsTimeout).onDone((found) => {
     const hop = { type: 'name', machine, name } as const
     if (found.ok) {
       const hops = [{ ...hop, addresses: found.value }]

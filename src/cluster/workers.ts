@@ -2,7 +2,7 @@ import { workersMax } from '../lab/spec'
 import type { Machine, MachineSpec } from '../sim/machine'
 import type { Simulation } from '../sim/simulation'
 import { workerNumberMax } from './addresses'
-import { type Blueprint, type WorkerWish, workerMachine } from './machines'
+import { type MachineDeps, type WorkerOptions, workerMachine } from './machines'
 
 export const isWorker = ({ spec }: Machine): boolean => spec.role === 'worker'
 
@@ -12,8 +12,8 @@ export const isWorker = ({ spec }: Machine): boolean => spec.role === 'worker'
  */
 export function nextWorker(
   sim: Simulation,
-  blueprint: Blueprint,
-  wish: WorkerWish = {},
+  deps: MachineDeps,
+  options: WorkerOptions = {},
 ): MachineSpec | string {
   if (sim.machines.filter(isWorker).length >= workersMax) {
     return `there are ${workersMax} workers already: no more are possible`
@@ -21,5 +21,5 @@ export function nextWorker(
   // Count removed workers too, so that no name is reused.
   const number = sim.everyMachine.filter(isWorker).length + 1
   if (number > workerNumberMax) return 'all addresses for workers have been used up'
-  return workerMachine(sim, blueprint, number, wish)
+  return workerMachine(sim, deps, number, options)
 }

@@ -16,7 +16,7 @@ const filesMax = 1_000
  */
 export function listFiles(
   files: UserFiles,
-  isWanted: (path: string, content: string) => boolean,
+  shouldInclude: (path: string, content: string) => boolean,
 ): readonly HomeFile[] {
   const found: HomeFile[] = []
   let bytesLeft = totalBytesMax
@@ -29,7 +29,7 @@ export function listFiles(
       const node = files.stat(path, false)
       if (name.startsWith('.') || !node.ok) continue
       if (node.value.type === 'folder') directories.push(`${path}/`)
-      if (node.value.type !== 'file' || !isWanted(path, node.value.content)) continue
+      if (node.value.type !== 'file' || !shouldInclude(path, node.value.content)) continue
       const { content, mode } = node.value
       const fits = content.length <= Math.min(contentBytesMax, bytesLeft)
       if (fits) bytesLeft -= content.length

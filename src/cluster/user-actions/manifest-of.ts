@@ -41,13 +41,13 @@ export function manifestOf(object: KubeObject): KubeObject {
   const manifest = {
     apiVersion,
     kind,
-    metadata: defined({ ...kept, labels, annotations }),
+    metadata: omitUndefined({ ...kept, labels, annotations }),
     ...rest,
   }
   const isToken = (object as Secret).type === 'kubernetes.io/service-account-token'
-  return defined({
+  return omitUndefined({
     ...manifest,
-    spec: rest.spec && defined(specOf(kind ?? '', rest.spec as Fields)),
+    spec: rest.spec && omitUndefined(specOf(kind ?? '', rest.spec as Fields)),
     data: isToken ? undefined : rest.data,
   }) as unknown as KubeObject
 }
@@ -81,7 +81,7 @@ function specOf(kind: string, spec: Fields): Fields {
       if (spec.manualSelector === true) return spec
       const { selector: _, template, ...rest } = spec as Fields & { template: KubeObject }
       const labels = without(template.metadata?.labels, (name) => jobLabel.test(name))
-      const metadata = defined({ ...template.metadata, labels })
+      const metadata = omitUndefined({ ...template.metadata, labels })
       return { ...rest, template: { ...template, metadata } }
     }
     case 'Namespace':
@@ -96,27 +96,33 @@ function specOf(kind: string, spec: Fields): Fields {
  * admission adds.
  */
 function podSpecOf({ ephemeralContainers: _, ...spec }: PodSpec): Fields {
-  const isOwn = ({ name }: { readonly name: string }) => !accountVolume.test(name)
-  const unmounted = (container: PodSpec['containers'][number]) =>
-    defined({ ...container, volumeMounts: nonEmpty(container.volumeMounts?.filter(isOwn)) })
+  const isUserVolume = ({ name }: { readonly name: string }) => !accountVolume.test(name)
+  const withoutAccountMount = (container: PodSpec['containers'][number]) =>
+    omitUndefined({
+      ...container,
+      volumeMounts: nonEmpty(container.volumeMounts?.filter(isUserVolume)),
+    })
   return {
     ...spec,
-    containers: spec.containers.map(unmounted),
-    initContainers: spec.initContainers?.map(unmounted),
-    volumes: nonEmpty(spec.volumes?.filter(isOwn)),
+    containers: spec.containers.map(withoutAccountMount),
+    initContainers: spec.initContainers?.map(withoutAccountMount),
+    volumes: nonEmpty(spec.volumes?.filter(isUserVolume)),
   }
 }
 
 /** Copies an object without the excluded keys. Undefined if no keys remain. */
-function without(fields: object | undefined, isOut: (name: string) => boolean): Fields | undefined {
-  const left = Object.entries(fields ?? {}).filter(([name]) => !isOut(name))
-  return left.length > 0 ? Object.fromEntries(left) : undefined
+function without(
+  fields: object | undefined,
+  isExcluded: (name: string) => boolean,
+): Fields | undefined {
+  const remaining = Object.entries(fields ?? {}).filter(([name]) => !isExcluded(name))
+  return remaining.length > 0 ? Object.fromEntries(remaining) : undefined
 }
 
 function nonEmpty<T>(list: readonly T[] | undefined): readonly T[] | undefined {
   return list?.length ? list : undefined
 }
 
-function defined(fields: Fields): Fields {
+function omitUndefined(fields: Fields): Fields {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined))
 }

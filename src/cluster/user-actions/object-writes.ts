@@ -9,7 +9,7 @@ import type { FinalState, Outcome } from '../../lab/outcome'
 import { manifestOf } from './manifest-of'
 import { compose, type Fields, isEmpty, select, withIdentity } from './partial-object'
 
-type Written = Pick<Outcome, 'objects'> & Pick<FinalState, 'changes' | 'deleted'>
+type UserWrites = Pick<Outcome, 'objects'> & Pick<FinalState, 'changes' | 'deleted'>
 
 /** The accumulated effect of the user's requests on one object. */
 interface Entry {
@@ -57,7 +57,7 @@ export class ObjectWrites {
    * Returns the user's writes that are still in effect. Fields and objects that a controller has
    * since changed or deleted are omitted.
    */
-  describe(): Written {
+  describe(): UserWrites {
     const etcd = this.#etcd()
     const objects: KubeObject[] = []
     const changes: KubeObject[] = []
@@ -68,12 +68,12 @@ export class ObjectWrites {
       if (isDeleted && (!live || isSame)) deleted.push(withIdentity(object))
       if (isDeleted || !live || !isSame || live.metadata.deletionTimestamp) continue
       const manifest = manifestOf(live)
-      const isOwn = created !== undefined && !live.metadata.ownerReferences?.length
-      if (isOwn) {
+      const isUserCreated = created !== undefined && !live.metadata.ownerReferences?.length
+      if (isUserCreated) {
         const written = applyMergePatch(created, patch) as Fields
         objects.push(withIdentity(live, select(manifest, written, true)))
       }
-      const change = select(manifest, isOwn ? onlyNulls(patch) : patch, true)
+      const change = select(manifest, isUserCreated ? onlyNulls(patch) : patch, true)
       if (!isEmpty(change)) changes.push(withIdentity(live, change))
     }
     return { objects, changes, deleted }
@@ -98,8 +98,8 @@ export class ObjectWrites {
       this.#entries.set(key, { object, created: manifestOf(object), patch: {} })
       return
     }
-    const known = this.#entries.get(key)
-    const entry = known?.object.metadata.uid === uid ? known : { patch: {} }
+    const existing = this.#entries.get(key)
+    const entry = existing?.object.metadata.uid === uid ? existing : { patch: {} }
     const change = mergeDiff(fieldsOf(before), fieldsOf(object))
     this.#entries.set(key, { ...entry, object, patch: compose(entry.patch, change) })
   }

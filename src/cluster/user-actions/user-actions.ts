@@ -15,7 +15,7 @@ const labelLengthMax = 200
  * The read-only kubectl commands. Their failures aren't recorded, because they can't affect the
  * outcome.
  */
-const readingVerbs = new Set([
+const readOnlyVerbs = new Set([
   'api-resources',
   'auth',
   'describe',
@@ -69,7 +69,7 @@ export class UserActions {
 
   recordKubectl(args: readonly string[], error: string | undefined): void {
     const flags = args.includes('--') ? args.slice(0, args.indexOf('--')) : args
-    if (flags.some((word) => readingVerbs.has(word))) return
+    if (flags.some((arg) => readOnlyVerbs.has(arg))) return
     this.recordResult(['kubectl', ...args].join(' '), error)
   }
 }

@@ -1,7 +1,7 @@
 import type { Connection, ConnectionFrame } from '../../client/connection'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { Transport, WatchHandle, WatchSink } from '../../client/transport'
-import { isLook } from '../../cluster/looks'
+import { isReadOnly } from '../../cluster/looks'
 import type { Driver } from './driver'
 import { stoppedResponse } from './stopped-response'
 
@@ -19,7 +19,7 @@ export class ClusterTransport implements Transport {
   send<T>(request: ApiRequest): Promise<ApiResponse<T>> {
     const driver = this.#driver
     const { cluster, pendingRequests } = driver
-    const isRead = isLook(request)
+    const isRead = isReadOnly(request)
     return new Promise((resolve) => {
       const fail = () => resolve(stoppedResponse)
       const send = () => {

@@ -1,7 +1,7 @@
 import type { Connection, ConnectionInput } from '../../client/connection'
 import type { ApiRequest } from '../../client/request'
 import type { Transport, WatchHandle, WatchSink } from '../../client/transport'
-import { isLook } from '../../cluster/looks'
+import { isReadOnly } from '../../cluster/looks'
 
 /**
  * Holds clients back while a session starts. Reads wait for the end of the replay, so that they don't
@@ -37,7 +37,7 @@ export class StartupGate {
   wrap(transport: Transport): Transport {
     return {
       send: async <T>(request: ApiRequest) => {
-        const isRead = request.method === 'GET' && isLook(request)
+        const isRead = request.method === 'GET' && isReadOnly(request)
         await (isRead ? this.whenReadable : this.whenWritable)
         return transport.send<T>(request)
       },

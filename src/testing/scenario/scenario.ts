@@ -13,7 +13,7 @@ import { resultOf } from '../../client/result'
 import { apiServerPort } from '../../client/wire'
 import type { Cluster, ClusterOptions } from '../../cluster/cluster'
 import { createCluster } from '../../cluster/create-cluster'
-import { isLook } from '../../cluster/looks'
+import { isReadOnly } from '../../cluster/looks'
 import { administrator } from '../../cluster/outside'
 import type { LabCommand, TrafficResponse } from '../../lab/commands'
 import { type ClusterSpec, defaultSpec } from '../../lab/spec'
@@ -141,7 +141,7 @@ export class Scenario {
   answer(request: ApiRequest): ApiResponse {
     if (request.method !== 'GET') this.#record(`${request.method} ${request.path}`)
     const send = () => this.cluster.outside.send(request)
-    const future = isLook(request) ? this.look(send) : this.inject('client.request', send)
+    const future = isReadOnly(request) ? this.look(send) : this.inject('client.request', send)
     return this.#await(future, `${request.method} ${request.path}`)
   }
 
