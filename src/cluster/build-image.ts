@@ -1,7 +1,7 @@
 import type { LabCommand, LineNote } from '../lab/commands'
 import { buildImage } from '../node/runtime/build/build-image'
 import { parseImageName } from '../node/runtime/image-name'
-import type { OwnImages } from '../node/runtime/own-images'
+import type { UserImages } from '../node/runtime/own-images'
 import type { ProcessEnv } from '../sim/process'
 import type { Task } from '../sim/task'
 import { imageNames } from './describe-image'
@@ -20,7 +20,7 @@ export interface BuildReport {
  */
 export function* buildOwnImage(
   env: ProcessEnv,
-  images: OwnImages,
+  images: UserImages,
   command: BuildCommand,
 ): Task<BuildReport> {
   const { dockerfile, files = {} } = command

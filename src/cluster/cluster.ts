@@ -14,7 +14,7 @@ import type { ClusterSpec } from '../lab/spec'
 import type { LabState } from '../lab/state'
 import { PublicAddresses } from '../node/network/public-addresses'
 import { RouteTable } from '../node/network/route-table'
-import { OwnImages } from '../node/runtime/own-images'
+import { UserImages } from '../node/runtime/own-images'
 import type { Machine } from '../sim/machine'
 import { Simulation } from '../sim/simulation'
 import type { Future } from '../sim/task'
@@ -90,7 +90,7 @@ export class Cluster {
       spec,
       extras,
       podsMax,
-      images: new OwnImages(() => extras().userland),
+      images: new UserImages(() => extras().userland),
       publicAddresses,
       routes: new RouteTable(),
       podPrograms: podProgramsOf(publicAddresses, extras),

@@ -2,7 +2,7 @@ import { parseQuantity, quantityValue } from '../api/machinery/quantity'
 import type { LabCommand } from '../lab/commands'
 import { parseDuration } from '../lab/duration'
 import type { ImageNames } from '../lab/own-image'
-import type { OwnImages } from '../node/runtime/own-images'
+import type { UserImages } from '../node/runtime/own-images'
 import { millis } from '../sim/time'
 import type { ProgramDescription } from '../userland/images/servers/described'
 
@@ -22,7 +22,7 @@ export function imageNames({ image, tags = [] }: ImageNames): readonly string[] 
  * Registers the user's description of how an image behaves. Returns an error message on failure.
  */
 export function describeImage(
-  images: OwnImages,
+  images: UserImages,
   command: Extract<LabCommand, { type: 'describeImage' }>,
 ): string | undefined {
   return images.describe(imageNames(command), describedProgramOf(command))

@@ -22,7 +22,7 @@ import type { RouteTable } from '../node/network/route-table'
 import type { ProcessProgramFactory } from '../node/runtime/component'
 import { containerd } from '../node/runtime/containerd'
 import { machineSystem } from '../node/runtime/machine-system'
-import type { OwnImages } from '../node/runtime/own-images'
+import type { UserImages } from '../node/runtime/own-images'
 import type { PodProgram } from '../node/runtime/pod-program'
 import { runtimeKinds } from '../node/runtime/runtime-kind'
 import type { MachineSpec } from '../sim/machine'
@@ -121,7 +121,7 @@ export interface MachineDeps extends ControlPlaneOptions {
    */
   readonly extras: () => Extras
   /** The images that the user has described or built. */
-  readonly images: OwnImages
+  readonly images: UserImages
   /**
    * The addresses that the internet can reach in addition to the nodes' own, such as those of load
    * balancers.

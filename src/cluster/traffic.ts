@@ -6,7 +6,7 @@ import { type Datapath, datapathServiceName, type HttpSource } from '../node/net
 import { kernelNetwork, type PodNames } from '../node/network/kernel'
 import { RequestTrace } from '../node/network/request-trace'
 import { type ParsedUrl, parseUrl, requestFor } from '../node/network/url'
-import { NameClient } from '../node/runtime/name-client'
+import { StubResolver } from '../node/runtime/name-client'
 import type { Machine } from '../sim/machine'
 import type { Simulation } from '../sim/simulation'
 import { Future } from '../sim/task'
@@ -227,7 +227,7 @@ function resolve(
   name: string,
 ): Future<NameResolution> {
   const toServer = new RequestTrace()
-  const client = new NameClient({
+  const client = new StubResolver({
     address: typeof source === 'string' ? '' : source.ip,
     plugin: {
       ask: (_, to, payload, timeout) => datapath.send(source, to, payload, timeout, toServer),

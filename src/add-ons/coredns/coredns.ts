@@ -1,7 +1,7 @@
 import { sha512 } from '@noble/hashes/sha2.js'
 import { ApiClient } from '../../client/api-client'
 import { systemAccount } from '../../client/service-account'
-import type { LineText, PodPlace } from '../../node/runtime/pod-program'
+import type { LineText, PodProgramContext } from '../../node/runtime/pod-program'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { Future, firstOf, type Task, wait } from '../../sim/task'
 import { type Micros, millis, seconds } from '../../sim/time'
@@ -35,13 +35,13 @@ const metricsHeaders = { 'Content-Type': 'text/plain; version=0.0.4; charset=utf
  * The CoreDNS process, which answers DNS queries according to its Corefile. `server` is the API
  * server's address.
  */
-export function coreDns(server: string, context: PodPlace): ProcessFactory {
+export function coreDns(server: string, context: PodProgramContext): ProcessFactory {
   return (env) => new CoreDns(env, context, server)
 }
 
 class CoreDns implements Process {
   readonly #env: ProcessEnv
-  readonly #context: PodPlace
+  readonly #context: PodProgramContext
   readonly #version: string
   readonly #deps: PluginDeps
   readonly #metrics = new Metrics()
@@ -53,7 +53,7 @@ class CoreDns implements Process {
   #isReady = false
   #hasFailed = false
 
-  constructor(env: ProcessEnv, context: PodPlace, server: string) {
+  constructor(env: ProcessEnv, context: PodProgramContext, server: string) {
     this.#env = env
     this.#context = context
     this.#version = /:v?(\d[\d.]*)/.exec(context.container.image)?.[1] ?? defaultVersion

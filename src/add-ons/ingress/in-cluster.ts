@@ -1,5 +1,5 @@
 import { ApiClient } from '../../client/api-client'
-import type { PodPlace } from '../../node/runtime/pod-program'
+import type { PodProgramContext } from '../../node/runtime/pod-program'
 import type { ProcessEnv } from '../../sim/process'
 import { textOf } from '../../userland/files/bytes'
 
@@ -12,7 +12,7 @@ const anonymous = { user: 'system:anonymous', groups: ['system:unauthenticated']
  */
 export function inClusterClient(
   env: ProcessEnv,
-  { files }: PodPlace,
+  { files }: PodProgramContext,
   options: { readonly server: string; readonly userAgent: string },
 ): ApiClient {
   const token = () => {

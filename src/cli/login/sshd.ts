@@ -1,4 +1,4 @@
-import { OpenStreams } from '../../node/runtime/session'
+import { AttachableStreams } from '../../node/runtime/session'
 import type { StreamEnd } from '../../sim/network'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { root } from '../../userland/files/user'
@@ -35,7 +35,7 @@ class Sshd implements Process {
     const send = (output: SshOutput) => {
       if (client.open) client.send(output)
     }
-    const streams = new OpenStreams(
+    const streams = new AttachableStreams(
       { stdin: true, tty: terminal !== undefined },
       () => computer.processes,
       { show: (stream, bytes) => send({ type: 'bytes', stream, bytes }) },
@@ -62,7 +62,7 @@ class Sshd implements Process {
       client.close()
       return
     }
-    streams.begin(process.group)
+    streams.setForeground(process.group)
     client.onMessage = (message) => {
       const said = message as SshInput
       if (said.type === 'bytes') streams.write(said.bytes)

@@ -87,10 +87,10 @@ function readMountedFile(
 ): string | undefined {
   const nearest = nearestMount(container, path)
   if (!nearest) return undefined
-  const { hostPath, given, part } = nearest
+  const { hostPath, configVolume, subPath } = nearest
   const rest = path.slice(nearest.path.length)
   if (hostPath === undefined) {
-    const found = given?.files[`${part ?? ''}${rest}`.replace(/^\//, '')]
+    const found = configVolume?.files[`${subPath ?? ''}${rest}`.replace(/^\//, '')]
     return found === undefined ? undefined : textOf(found)
   }
   const found = machineFiles(env).for(root).read(`${hostPath}${rest}`)

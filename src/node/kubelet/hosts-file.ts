@@ -1,5 +1,5 @@
 import type { Pod } from '../../api/generated/core-v1'
-import { aliasesBegin } from '../runtime/cri'
+import { hostAliasesHeader } from '../runtime/cri'
 import { domainOf } from './sandbox-config'
 
 const podHeader = `# Kubernetes-managed hosts file.
@@ -30,7 +30,7 @@ export function hostsFile(
   // memory.
   let text = hostNetwork ? hostNetworkHeader + readNodeHosts() : podHeader
   if (!hostNetwork) for (const ip of ips) text += `${ip}\t${names}\n`
-  if (hostAliases.length > 0) text += `\n${aliasesBegin}\n`
+  if (hostAliases.length > 0) text += `\n${hostAliasesHeader}\n`
   for (const alias of hostAliases) text += `${[alias.ip, ...(alias.hostnames ?? [])].join('\t')}\n`
   return text
 }

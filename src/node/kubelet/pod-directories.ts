@@ -97,22 +97,24 @@ export function mountsOf(
 ): readonly Mount[] | undefined {
   return volumeMounts?.map((mount): Mount => {
     const path = mount.mountPath.replace(/\/+$/, '')
-    const part = mount.subPath?.replace(/^\.?\/+|\/+$/g, '') || undefined
+    const subPath = mount.subPath?.replace(/^\.?\/+|\/+$/g, '') || undefined
     const readOnly = mount.readOnly === true
-    const given = volumes.find(({ name }) => name === mount.name)
-    if (given)
-      return part === undefined ? { path, readOnly, given } : { path, readOnly, given, part }
+    const configVolume = volumes.find(({ name }) => name === mount.name)
+    if (configVolume)
+      return subPath === undefined
+        ? { path, readOnly, configVolume }
+        : { path, readOnly, configVolume, subPath }
     const volume = pod.spec?.volumes?.find(({ name }) => name === mount.name)
     if (volume?.image) {
       const image = volume.image.reference ?? ''
-      return part === undefined
+      return subPath === undefined
         ? { path, readOnly: true, image }
-        : { path, readOnly: true, image, part }
+        : { path, readOnly: true, image, subPath }
     }
     const directory = volume && volumePath(pod, volume)
     if (directory === undefined) return { path, readOnly }
-    const hostPath = part === undefined ? directory : `${directory}/${part}`
-    if (part !== undefined) makePath(machine().for(root), hostPath)
+    const hostPath = subPath === undefined ? directory : `${directory}/${subPath}`
+    if (subPath !== undefined) makePath(machine().for(root), hostPath)
     return { path, readOnly, hostPath }
   })
 }

@@ -137,7 +137,7 @@ export class PodVolumes {
       for (const mount of container.volumeMounts ?? []) {
         const configVolume = this.#configVolumes.find(({ name }) => name === mount.name)
         if ((mount.subPath ?? mount.subPathExpr) || !configVolume) continue
-        cri.renewFolder(id, mount.mountPath.replace(/\/+$/, ''), configVolume)
+        cri.updateVolume(id, mount.mountPath.replace(/\/+$/, ''), configVolume)
       }
     }
   }

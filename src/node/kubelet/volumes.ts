@@ -11,13 +11,13 @@ import { setOwn } from '../../api/machinery/json'
 import { CONFIGMAPS, SECRETS } from '../../api/resources'
 import type { Task } from '../../sim/task'
 import { type Bytes, bytesOf } from '../../userland/files/bytes'
-import type { GivenFiles } from '../runtime/cri'
+import type { ConfigVolumeFiles } from '../runtime/cri'
 import { rootCaConfigMap } from './config-volumes'
 import type { ConfigWatch } from './config-watch'
 import { type DownwardContext, downwardFiles } from './downward-api'
 import type { PodTokens } from './pod-tokens'
 
-interface ConfigVolume extends GivenFiles {
+interface ConfigVolume extends ConfigVolumeFiles {
   /** The name of the volume in the pod's spec. */
   readonly name: string
 }

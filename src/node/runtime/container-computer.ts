@@ -11,8 +11,8 @@ import { capabilitiesOf } from './capabilities'
 import type { ContainerOptions } from './container'
 import { containerFiles, updateConfigVolume } from './container-files'
 import { ContainerNetwork, type NetworkOwner } from './container-network'
-import type { ContainerConfig, ContainerLimits, GivenFiles } from './cri'
-import type { QuietStart } from './quiet-start'
+import type { ConfigVolumeFiles, ContainerConfig, ContainerLimits } from './cri'
+import type { StartupProfile } from './quiet-start'
 
 /** The hardware of a worker machine, as programs in a container see it. */
 const machineMemoryBytes = 8 * 2 ** 30
@@ -136,9 +136,9 @@ export class ContainerComputer implements Computer {
    * Replaces the files of the config volume that is mounted at `path`. subPath mounts are not
    * updated.
    */
-  updateVolume(path: string, configVolume: GivenFiles): void {
+  updateVolume(path: string, configVolume: ConfigVolumeFiles): void {
     const mounts = this.#config.mounts?.map((mount) =>
-      mount.path === path && mount.part === undefined ? { ...mount, given: configVolume } : mount,
+      mount.path === path && mount.subPath === undefined ? { ...mount, configVolume } : mount,
     )
     this.#config = { ...this.#config, ...(mounts ? { mounts } : {}) }
     if (this.#files) updateConfigVolume(this.#files, path, configVolume, this.now())
@@ -203,7 +203,8 @@ export class ContainerComputer implements Computer {
     const { all } = this.processes
     const { sockets } = this.#options
     const listeners = sockets.all.filter((listener) => listener.owner === this.#owner)
-    const awaitsFirstRequest = listeners.length > 0 && listeners.every(({ isKnown }) => !isKnown)
+    const awaitsFirstRequest =
+      listeners.length > 0 && listeners.every(({ hasReceivedRequest }) => !hasReceivedRequest)
     const hasNoOtherWork = all.length === 1 && (this.#sleeps?.size ?? 0) === 0
     const isDeterministic = !this.#hasUsedRandom && !this.#network?.hasSentRequests
     return (
@@ -219,7 +220,7 @@ export class ContainerComputer implements Computer {
    * idle, opened all its ports in its last step, and read nothing pod-specific such as its hostname
    * or address.
    */
-  startupProfile(start: Micros): QuietStart | undefined {
+  startupProfile(start: Micros): StartupProfile | undefined {
     const { opened, hasReadAddress = false } = this.#network ?? {}
     if (!opened || opened.first !== opened.last || opened.last !== this.#lastWakeAt)
       return undefined

@@ -7,8 +7,8 @@ import { root } from '../../userland/files/user'
 import type { Mount } from '../../userland/files/walk'
 import type { Computer } from '../../userland/shell/process'
 import { systemMounts } from '../../userland/shell/system-files'
-import type { ContainerConfig, GivenFiles, Mount as GivenMount } from './cri'
-import { givenFolder } from './given-folder'
+import type { ConfigVolumeFiles, ContainerConfig, Mount as GivenMount } from './cri'
+import { configVolumeDirectory } from './given-folder'
 
 /** The inputs from which a container's file system is assembled. */
 export interface FilesSource {
@@ -130,25 +130,27 @@ function kernelMounts(computer: Computer, isPrivileged: boolean): readonly Mount
 }
 
 function mountVolume(from: FilesSource, system: FileSystem, mount: GivenMount): void {
-  const { path, readOnly, hostPath, given, image, part } = mount
+  const { path, readOnly, hostPath, configVolume, image, subPath } = mount
   const files = system.for(root)
   if (image !== undefined) {
     const tree = new FileTree(from.imageFiles(image) ?? newDirectory())
-    const subPathSegments = segmentsOf(part)
+    const subPathSegments = segmentsOf(subPath)
     const at = makePath(files, path, tree.node(subPathSegments)?.type === 'file')
     system.mount({ at, tree, part: subPathSegments, readOnly: true, source: 'overlay' })
     return
   }
-  if (given) {
-    const subPathSegments = segmentsOf(part)
+  if (configVolume) {
+    const subPathSegments = segmentsOf(subPath)
     const tree = lazy(() => {
       from.onMountAccess(path)
-      return new FileTree(givenFolder(given, part === undefined, from.computer.now()))
+      return new FileTree(
+        configVolumeDirectory(configVolume, subPath === undefined, from.computer.now()),
+      )
     })
     const at = makePath(
       files,
       path,
-      part !== undefined && tree().node(subPathSegments)?.type === 'file',
+      subPath !== undefined && tree().node(subPathSegments)?.type === 'file',
     )
     system.mount(
       new LazyMount(at, tree, { part: subPathSegments, readOnly: true, source: 'tmpfs' }),
@@ -190,11 +192,11 @@ function mountVolume(from: FilesSource, system: FileSystem, mount: GivenMount): 
 export function updateConfigVolume(
   system: FileSystem,
   path: string,
-  configVolume: GivenFiles,
+  configVolume: ConfigVolumeFiles,
   now: number,
 ): void {
   const found = system.for(root).find(path)
-  if (found.ok) found.value.mount.tree.replace(givenFolder(configVolume, true, now))
+  if (found.ok) found.value.mount.tree.replace(configVolumeDirectory(configVolume, true, now))
 }
 
 const segmentsOf = (part = '') =>

@@ -14,8 +14,8 @@ import type {
   Socket,
 } from '../../userland/net/network'
 import { RequestChain } from '../../userland/net/request-chain'
-import { NameClient, type NamePlace } from './name-client'
-import type { HttpOutcome, PodNetworkPlugin } from './pod-network'
+import { StubResolver, type StubResolverDeps } from './name-client'
+import type { NetworkOutcome, PodNetworkPlugin } from './pod-network'
 import type { PortOwner, Protocol, Sockets } from './sockets'
 
 export interface NetworkOwner extends PortOwner {
@@ -25,7 +25,7 @@ export interface NetworkOwner extends PortOwner {
   crash(error: unknown): string
 }
 
-export interface ContainerNetworkDeps extends NamePlace {
+export interface ContainerNetworkDeps extends StubResolverDeps {
   readonly plugin: Pick<PodNetworkPlugin, 'ask' | 'otherFamily'>
   readonly sandboxId: string
   readonly sockets: Sockets
@@ -38,7 +38,7 @@ const loopMessage =
 /** The pod's network, as the programs of one container see it. */
 export class ContainerNetwork implements Network {
   readonly #deps: ContainerNetworkDeps
-  #dns: NameClient | undefined
+  #dns: StubResolver | undefined
   /** The chain of the request that a program is handling. Undefined if there is none. */
   #chain: RequestChain | undefined
   /** Whether a program has sent a request or resolved a name. */
@@ -70,7 +70,7 @@ export class ContainerNetwork implements Network {
 
   resolve(name: string, timeout: Micros): Future<NetworkResult<readonly string[]>> {
     this.hasSentRequests = true
-    this.#dns ??= new NameClient({
+    this.#dns ??= new StubResolver({
       ...this.#deps,
       isDual: this.#deps.plugin.otherFamily(this.#deps.address) !== undefined,
     })
@@ -89,7 +89,7 @@ export class ContainerNetwork implements Network {
     request: HttpRequest,
     timeout: Micros,
   ): Future<NetworkResult<HttpResponse>> {
-    const convert = ({ status, headers, certificate, body }: HttpOutcome): HttpResponse => ({
+    const convert = ({ status, headers, certificate, body }: NetworkOutcome): HttpResponse => ({
       status,
       body,
       ...(headers ? { headers } : {}),
@@ -106,7 +106,7 @@ export class ContainerNetwork implements Network {
     talk: ProtocolMessage,
     timeout: Micros,
   ): Future<NetworkResult<string>> {
-    const convert = isPacket(talk) ? ({ body }: HttpOutcome) => body : bodyText
+    const convert = isPacket(talk) ? ({ body }: NetworkOutcome) => body : bodyText
     const chain = this.#extendChain(talk.chain)
     if (!chain) return this.#dropLoop(isPacket(talk) ? 'timeout' : 'reset')
     return this.#send(host, port, { talk: { ...talk, chain } }, timeout, convert)
@@ -204,7 +204,7 @@ export class ContainerNetwork implements Network {
     port: number,
     payload: NetworkPayload,
     timeout: Micros,
-    convert: (outcome: HttpOutcome) => T,
+    convert: (outcome: NetworkOutcome) => T,
   ): Future<NetworkResult<T>> {
     const result = new Future<NetworkResult<T>>()
     this.hasSentRequests = true
@@ -234,7 +234,7 @@ const internalError = (message: string): HttpResponse => ({
   body: bytesOf(`${message}\n`),
 })
 
-const bodyText = ({ body }: HttpOutcome) => textOf(body)
+const bodyText = ({ body }: NetworkOutcome) => textOf(body)
 
 /**
  * Whether a message is a UDP or DNS packet, whose body is raw bytes and is not converted to or from

@@ -16,19 +16,19 @@ import { type ComputerOwner, ContainerComputer } from './container-computer'
 import type { ContainerLogs, LineText } from './container-logs'
 import { type ResolvedUser, resolveContainerUser } from './container-user'
 import type {
+  ConfigVolumeFiles,
   ContainerConfig,
   ContainerLimits,
   ExecRequest,
   ExecResult,
-  GivenFiles,
   SandboxStatus,
 } from './cri'
-import { FirstStart, type ProcessPlace } from './first-start'
-import { launchOf } from './launch'
+import { type ContainerProcessContext, ContainerProcessOptions } from './first-start'
+import { resolveCommand } from './launch'
 import type { PodNetworkPlugin } from './pod-network'
 import { argsFor, PodProcess, type PodProgram } from './pod-program'
-import type { Example, QuietStart, QuietStarts } from './quiet-start'
-import { OpenSession, OpenStreams, type Screen, type StreamName } from './session'
+import type { ProfileSource, StartupProfile, StartupProfiles } from './quiet-start'
+import { AttachableStreams, type OutputSink, type StreamName, StreamSession } from './session'
 import type { Sockets } from './sockets'
 import type { Userland } from './userland'
 
@@ -50,7 +50,7 @@ export interface ContainerHost {
   readonly machineFiles: () => FileSystem
   readonly userland: () => Userland
   readonly logs: Pick<ContainerLogs, 'write' | 'batch' | 'isFollowed'>
-  readonly startupProfiles: Pick<QuietStarts, 'find' | 'learnFrom'>
+  readonly startupProfiles: Pick<StartupProfiles, 'find' | 'learnFrom'>
 }
 
 /**
@@ -84,7 +84,7 @@ export interface ContainerOptions {
 export type BehaviorSource = 'described' | 'guessed'
 
 type ExecStart =
-  | { readonly ok: true; readonly process: RunningProcess; readonly streams: OpenStreams }
+  | { readonly ok: true; readonly process: RunningProcess; readonly streams: AttachableStreams }
   | { readonly ok: false; readonly why: string }
 
 /**
@@ -118,7 +118,7 @@ const forkError = 'resource temporarily unavailable'
  * A running container: its init process, and all processes that the init process or an exec starts.
  * The counterpart of a containerd task.
  */
-export class RunningContainer implements ComputerOwner, Example {
+export class RunningContainer implements ComputerOwner, ProfileSource {
   readonly exited = new Future<ContainerExit>()
   /** The wall-clock time at which the container exited; 0 while it runs. */
   endedAt: Micros = 0
@@ -129,12 +129,12 @@ export class RunningContainer implements ComputerOwner, Example {
    * The container's start time on the monotonic clock. `#startedAt` is the wall-clock equivalent.
    */
   #startedAtMonotonic: Micros = 0
-  #startupProfile: QuietStart | undefined
+  #startupProfile: StartupProfile | undefined
   /**
    * Config volume updates that arrived while the container was deferred or idle, by mount path.
    * They are applied when it wakes.
    */
-  #pendingVolumeUpdates: Map<string, GivenFiles> | undefined
+  #pendingVolumeUpdates: Map<string, ConfigVolumeFiles> | undefined
   /**
    * Whether an exec or another container has entered this one. A replay would lose their changes,
    * so its programs are never discarded.
@@ -144,8 +144,8 @@ export class RunningContainer implements ComputerOwner, Example {
   #component: Component | undefined
   #podProcess: PodProcess | undefined
   #initProcess: RunningProcess | undefined
-  #streams: OpenStreams | undefined
-  #attached: Set<OpenSession> | undefined
+  #streams: AttachableStreams | undefined
+  #attached: Set<StreamSession> | undefined
   /** The incomplete last lines of stdout and stderr, which are not logged yet. */
   #line = ''
   #errorLine = ''
@@ -223,7 +223,7 @@ export class RunningContainer implements ComputerOwner, Example {
   #discardIfIdle(): void {
     if (this.exited.done || this.#wasEntered || !this.#loadedComputer?.isIdle) return
     this.#startupProfile = this.startupProfile
-    this.#options.sockets.rest(this)
+    this.#options.sockets.markIdle(this)
     this.#state = { kind: 'idle' }
     this.#initProcess = undefined
   }
@@ -232,7 +232,7 @@ export class RunningContainer implements ComputerOwner, Example {
     return this.#options.config
   }
 
-  get startupProfile(): QuietStart | undefined {
+  get startupProfile(): StartupProfile | undefined {
     const isReusable = !this.#wasEntered && !this.#isGuess
     return (
       this.#startupProfile ??
@@ -252,7 +252,7 @@ export class RunningContainer implements ComputerOwner, Example {
    * Starts the container without running its programs: only opens its ports, at the time that the
    * startup profile specifies.
    */
-  #startDeferred({ after, ports }: QuietStart): void {
+  #startDeferred({ after, ports }: StartupProfile): void {
     const { host, sockets, sandbox, id } = this.#options
     const { id: sandboxId, ip: address } = sandbox
     this.#state = { kind: 'deferred', arePortsOpen: false }
@@ -261,7 +261,7 @@ export class RunningContainer implements ComputerOwner, Example {
       const listeners = ports.map(({ port, protocol, pid }) => {
         return { protocol, address, port, pid, owner: this, sandboxId }
       })
-      const arePortsOpen = sockets.openAtRest(listeners)
+      const arePortsOpen = sockets.openDeferred(listeners)
       this.#state = { kind: 'deferred', arePortsOpen }
       if (!arePortsOpen || host.logs.isFollowed(id)) this.wake()
     }
@@ -313,7 +313,7 @@ export class RunningContainer implements ComputerOwner, Example {
     const args = argvOf(image, config)
     const owner = resolveContainerUser(config, image)
     if (!owner.ok) return owner.error
-    const launch = launchOf(this.#launchContext(owner), args)
+    const launch = resolveCommand(this.#launchContext(owner), args)
     if (!launch.ok && !launch.isBroken) return launch.why
     if (!launch.ok) {
       this.show('stderr', `${launch.why}\n`)
@@ -321,12 +321,16 @@ export class RunningContainer implements ComputerOwner, Example {
       return undefined
     }
     if (config.stdin || config.tty) {
-      this.#streams = new OpenStreams(config, () => this.#computer.processes, this)
+      this.#streams = new AttachableStreams(config, () => this.#computer.processes, this)
     }
-    const start = new FirstStart(this.#processContext(owner), launch.value, this.#streams)
+    const start = new ContainerProcessOptions(
+      this.#processContext(owner),
+      launch.value,
+      this.#streams,
+    )
     const process = this.#computer.processes.start(start)
     this.#initProcess = process
-    if (process) this.#streams?.begin(process.pid)
+    if (process) this.#streams?.setForeground(process.pid)
     process?.exited.onDone((code) => {
       this.#end({
         code,
@@ -341,7 +345,7 @@ export class RunningContainer implements ComputerOwner, Example {
     return { computer: this.#computer, image, config, user, folder: this.#workingDir }
   }
 
-  #processContext(owner: ResolvedUser & { ok: true }): ProcessPlace {
+  #processContext(owner: ResolvedUser & { ok: true }): ContainerProcessContext {
     const { image, config, sandbox } = this.#options
     const { hostname } = sandbox.config
     return {
@@ -407,7 +411,7 @@ export class RunningContainer implements ComputerOwner, Example {
   }
 
   /** Replaces the files of the config volume that is mounted at `path`. */
-  updateVolume(path: string, configVolume: GivenFiles): void {
+  updateVolume(path: string, configVolume: ConfigVolumeFiles): void {
     if (this.#loadedComputer) this.#loadedComputer.updateVolume(path, configVolume)
     else {
       this.#pendingVolumeUpdates ??= new Map()
@@ -447,21 +451,23 @@ export class RunningContainer implements ComputerOwner, Example {
   }
 
   /** Starts a command in the container, next to its init process. */
-  startExec(request: ExecRequest, sink: Screen): ExecStart {
+  startExec(request: ExecRequest, sink: OutputSink): ExecStart {
     const { image, config } = this.#options
     const owner = resolveContainerUser(config, image)
     if (!owner.ok) return { ok: false, why: owner.error }
-    const launch = launchOf(this.#launchContext(owner), request.command)
+    const launch = resolveCommand(this.#launchContext(owner), request.command)
     if (!launch.ok) return { ok: false, why: launch.why }
     this.#wasEntered = true
     const { processes } = this.#computer
-    const streams = new OpenStreams(request, () => processes, sink)
+    const streams = new AttachableStreams(request, () => processes, sink)
     // An exec of an unknown program succeeds, because it is usually a health check whose result
     // can't be simulated.
     const value = launch.isGuess ? { ...launch.value, program: succeeds } : launch.value
-    const process = processes.start(new FirstStart(this.#processContext(owner), value, streams))
+    const process = processes.start(
+      new ContainerProcessOptions(this.#processContext(owner), value, streams),
+    )
     if (!process) return { ok: false, why: `fork/exec: ${forkError}` }
-    streams.begin(process.pid)
+    streams.setForeground(process.pid)
     return { ok: true, process, streams }
   }
 
@@ -510,8 +516,8 @@ export class RunningContainer implements ComputerOwner, Example {
    * Runs a command with interactive streams, like the CRI's `Exec`. Returns an error message if it
    * cannot start.
    */
-  open(request: ExecRequest): OpenSession | string {
-    const session: OpenSession = new OpenSession(
+  open(request: ExecRequest): StreamSession | string {
+    const session: StreamSession = new StreamSession(
       () => streams,
       () => streams?.hangUp(),
     )
@@ -522,10 +528,10 @@ export class RunningContainer implements ComputerOwner, Example {
     return session
   }
 
-  attach(): OpenSession {
+  attach(): StreamSession {
     this.#attached ??= new Set()
     const attached = this.#attached
-    const session = new OpenSession(
+    const session = new StreamSession(
       () => this.#streams,
       () => {
         attached.delete(session)

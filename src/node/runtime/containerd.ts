@@ -9,7 +9,7 @@ import type { BehaviorSource, ContainerExit, NativePrograms, RunningContainer } 
 import type { ContainerLogs } from './container-logs'
 import { ContainerRecords } from './container-records'
 import {
-  aliasesBegin,
+  type ConfigVolumeFiles,
   type ContainerConfig,
   type ContainerLimits,
   type ContainerStatus,
@@ -19,7 +19,7 @@ import {
   type ExecRequest,
   type ExecResult,
   type ExecSession,
-  type GivenFiles,
+  hostAliasesHeader,
   type ImageStatus,
   type LogFollower,
   type LogLine,
@@ -31,16 +31,16 @@ import {
   type SandboxConfig,
   type SandboxStatus,
 } from './cri'
-import { imageMountProblem } from './image-mounts'
+import { validateImageMounts } from './image-mounts'
 import { parseImageName, repositoryOf } from './image-name'
 import { type ImagePull, ImageStore, type PullSpeed } from './image-store'
-import { isGuessed, startProblem } from './launch'
+import { isGuessed, validateCommand } from './launch'
 import { newId } from './new-id'
-import { OwnImages } from './own-images'
+import { UserImages } from './own-images'
 import type { PodNetworkPlugin } from './pod-network'
 import type { PodProgram } from './pod-program'
 import { type RuntimeKind, runtimeKinds } from './runtime-kind'
-import { SandboxPort } from './sandbox-port'
+import { AttachedSandbox } from './sandbox-port'
 import { type Shim, type ShimOptions, shim, shimName } from './shim'
 
 export interface ContainerdOptions extends ShimOptions {
@@ -61,7 +61,7 @@ export interface ContainerdOptions extends ShimOptions {
   /** The runtime to imitate: containerd (the default), CRI-O or Docker. */
   readonly kind?: RuntimeKind
   /** The images that the user has built or described. Defaults to none. */
-  readonly userImages?: OwnImages
+  readonly userImages?: UserImages
 }
 
 /** The valid runtime handlers: `runc`, the only OCI runtime installed, and the empty default. */
@@ -99,7 +99,7 @@ export class Containerd implements Process, Cri {
   /** Returns the `hostAliases` lines of a sandbox's `/etc/hosts`. */
   readonly #aliases = (sandboxId: string): string => {
     const { hosts = '' } = this.#records.containersOf(sandboxId)[0]?.config ?? {}
-    return hosts.split(aliasesBegin)[1] ?? ''
+    return hosts.split(hostAliasesHeader)[1] ?? ''
   }
 
   readonly #imageFiles = (name: string) => this.#images.manifest(name)?.image.files()
@@ -107,7 +107,7 @@ export class Containerd implements Process, Cri {
   constructor(env: ProcessEnv, options: ContainerdOptions) {
     this.#env = env
     this.#options = options
-    const { pullSpeed = defaultSpeed, userImages = new OwnImages(options.userland) } = options
+    const { pullSpeed = defaultSpeed, userImages = new UserImages(options.userland) } = options
     this.#kind = options.kind ?? runtimeKinds.containerd
     this.#images = new ImageStore(env, pullSpeed, userImages, this.#kind)
     this.#records = new ContainerRecords(env)
@@ -238,7 +238,7 @@ export class Containerd implements Process, Cri {
       }
       const id = newId(this.#env.random)
       const shim = this.#shim
-      const port = new SandboxPort(id, config, shim, this.#aliases)
+      const port = new AttachedSandbox(id, config, shim, this.#aliases)
       const addresses = this.#network.attach(id, port, config)
       if (addresses === undefined) {
         const error = this.#network.ready
@@ -288,9 +288,9 @@ export class Containerd implements Process, Cri {
           `rpc error: code = NotFound desc = failed to resolve image "${config.image}": not found`,
         )
       }
-      const mountError = imageMountProblem(config, (name) => this.#images.manifest(name)?.image)
+      const mountError = validateImageMounts(config, (name) => this.#images.manifest(name)?.image)
       if (mountError !== undefined) return failure(mountError)
-      const launchError = this.#kind.createError && startProblem(manifest.image, config)
+      const launchError = this.#kind.createError && validateCommand(manifest.image, config)
       if (launchError) return failure(this.#kind.createError?.(launchError) ?? launchError)
       const imageName = this.#images.status(config.image)?.names[0] ?? config.image
       const status: ContainerStatus = {
@@ -305,8 +305,8 @@ export class Containerd implements Process, Cri {
         exitCode: 0,
         reason: '',
         message: '',
-        imageName: this.#kind.imageText(imageName),
-        imageId: this.#kind.imageText(manifest.id),
+        imageName: this.#kind.formatImage(imageName),
+        imageId: this.#kind.formatImage(manifest.id),
         generic: isGuessed(manifest.image, config, this.#options.userland),
       }
       this.#records.putContainer(status)
@@ -391,7 +391,7 @@ export class Containerd implements Process, Cri {
     this.#records.putContainer({ ...status, config: { ...status.config, ...limits } })
   }
 
-  renewFolder(id: string, path: string, response: GivenFiles): void {
+  updateVolume(id: string, path: string, response: ConfigVolumeFiles): void {
     this.#running(id)?.updateVolume(path, response)
   }
 

@@ -10,7 +10,7 @@ import type { PortService } from '../../userland/net/network'
 export const criServiceName = 'cri'
 
 /** The comment line in a pod's `/etc/hosts` that precedes its `hostAliases` entries. */
-export const aliasesBegin = '# Entries added by HostAliases.'
+export const hostAliasesHeader = '# Entries added by HostAliases.'
 
 /** The result of a CRI call. A failure carries the runtime's error message. */
 export type CriResult<T> =
@@ -60,7 +60,7 @@ export interface SandboxStatus {
  * The files that the kubelet provides for a config volume (configMap, secret, downwardAPI or
  * projected). Containers can't write to them.
  */
-export interface GivenFiles {
+export interface ConfigVolumeFiles {
   /** The file contents, by path relative to the volume's root. */
   readonly files: { readonly [path: string]: Bytes }
   /** The mode of files that have no entry in `modes`. Defaults to 0o644. */
@@ -77,11 +77,11 @@ export interface Mount {
   /** The directory or file on the node to mount, for a hostPath or emptyDir volume. */
   readonly hostPath?: string
   /** The files to mount, for a config volume. */
-  readonly given?: GivenFiles
+  readonly configVolume?: ConfigVolumeFiles
   /** The image to mount, for an image volume, named as in the pod spec. */
   readonly image?: string
   /** The subPath to mount from a config volume or an image. Absent to mount all of it. */
-  readonly part?: string
+  readonly subPath?: string
 }
 
 /**
@@ -315,7 +315,7 @@ export interface Cri {
    * Replaces the files of a config volume in a running container. The real CRI has no such call,
    * because the kubelet writes to the mounted directory.
    */
-  renewFolder(id: string, path: string, given: GivenFiles): void
+  updateVolume(id: string, path: string, configVolume: ConfigVolumeFiles): void
   /**
    * Runs a command in a running container, like the CRI's `ExecSync`. Exit code 124 with no output
    * means a timeout.

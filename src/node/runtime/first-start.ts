@@ -8,10 +8,10 @@ import { environmentOf } from './command'
 import type { ContainerComputer } from './container-computer'
 import type { ResolvedUser } from './container-user'
 import type { ContainerConfig } from './cri'
-import { type OpenStreams, type Screen, ScreenOutput } from './session'
+import { type AttachableStreams, type OutputSink, SinkOutput } from './session'
 
-export interface ProcessPlace {
-  readonly container: Screen
+export interface ContainerProcessContext {
+  readonly container: OutputSink
   readonly computer: ContainerComputer
   /**
    * The pod's hostname, for `HOSTNAME`. It is passed separately because reading `computer.hostname`
@@ -28,29 +28,33 @@ export interface ProcessPlace {
  * The start options of a process that the runtime creates in a container: its init process or an
  * exec. The fields are computed lazily.
  */
-export class FirstStart implements ProcessStartOptions {
+export class ContainerProcessOptions implements ProcessStartOptions {
   readonly program: Program
   readonly args: readonly string[]
   readonly style: Style
-  readonly #place: ProcessPlace
-  readonly #streams: OpenStreams | undefined
+  readonly #context: ContainerProcessContext
+  readonly #streams: AttachableStreams | undefined
 
-  constructor(place: ProcessPlace, { program, args, style }: Executable, streams?: OpenStreams) {
+  constructor(
+    context: ContainerProcessContext,
+    { program, args, style }: Executable,
+    streams?: AttachableStreams,
+  ) {
     this.program = program
     this.args = args
     this.style = style
-    this.#place = place
+    this.#context = context
     this.#streams = streams
   }
 
   get variables(): Map<string, string> {
-    const { image, config, hostname, owner } = this.#place
+    const { image, config, hostname, owner } = this.#context
     const tty = this.#streams?.terminal !== undefined
     return environmentOf(image, { ...config, tty }, { hostname, home: owner.home })
   }
 
   get files(): UserFiles {
-    const { computer, owner, folder } = this.#place
+    const { computer, owner, folder } = this.#context
     return computer.files.for(owner.user, folder)
   }
 
@@ -59,11 +63,11 @@ export class FirstStart implements ProcessStartOptions {
   }
 
   get output(): Output {
-    return this.#streams?.output ?? new ScreenOutput(this.#place.container, 'stdout')
+    return this.#streams?.output ?? new SinkOutput(this.#context.container, 'stdout')
   }
 
   get errors(): Output {
-    return this.#streams?.errors ?? new ScreenOutput(this.#place.container, 'stderr')
+    return this.#streams?.errors ?? new SinkOutput(this.#context.container, 'stderr')
   }
 
   get terminal(): Terminal | undefined {

@@ -3,7 +3,7 @@ import { Future } from '../../sim/task'
 import { type Micros, millis } from '../../sim/time'
 import type { CriResult, ImageStatus } from './cri'
 import { fullImageName, parseImageName } from './image-name'
-import type { OwnImages } from './own-images'
+import type { UserImages } from './own-images'
 import type { ImageManifest } from './registry'
 import type { RuntimeKind } from './runtime-kind'
 
@@ -32,7 +32,7 @@ const imagesFile = 'containerd/images'
 export class ImageStore {
   readonly #env: ProcessEnv
   readonly #speed: PullSpeed
-  readonly #own: OwnImages
+  readonly #userImages: UserImages
   readonly #kind: Pick<RuntimeKind, 'pullError'>
   readonly #byName = new Map<string, ImageManifest>()
   #statuses: readonly ImageStatus[] | undefined
@@ -42,22 +42,22 @@ export class ImageStore {
   constructor(
     env: ProcessEnv,
     speed: PullSpeed,
-    own: OwnImages,
+    userImages: UserImages,
     kind: Pick<RuntimeKind, 'pullError'>,
   ) {
     this.#kind = kind
     this.#env = env
     this.#speed = speed
-    this.#own = own
+    this.#userImages = userImages
     for (const record of env.disk.read(imagesFile) ?? []) {
-      for (const name of (record as ImageStatus).names) this.#keep(name)
+      for (const name of (record as ImageStatus).names) this.#add(name)
     }
   }
 
   /** Adds the images that are preinstalled on the machine. Called on every start of the runtime. */
   preload(names: readonly string[]): void {
     for (const name of names)
-      if (!this.manifest(name)) this.#keep(fullImageName(parseImageName(name)))
+      if (!this.manifest(name)) this.#add(fullImageName(parseImageName(name)))
   }
 
   /**
@@ -76,7 +76,7 @@ export class ImageStore {
 
   manifest(name: string): ImageManifest | undefined {
     const fullName = fullImageName(parseImageName(name))
-    return this.#own.find(fullName, this.#byName.get(fullName))
+    return this.#userImages.find(fullName, this.#byName.get(fullName))
   }
 
   /**
@@ -85,31 +85,32 @@ export class ImageStore {
   pull(name: string): Future<CriResult<ImageStatus>> {
     const result = new Future<CriResult<ImageStatus>>()
     const parsed = parseImageName(name)
-    const resolution = this.#own.resolve(parsed)
+    const resolution = this.#userImages.resolve(parsed)
     const { clock, random } = this.#env
     const lookup = millis(random.between(49, 51))
     if (!resolution.ok) {
-      this.#note(result, { image: name, startedAt: clock.monotonic() })
+      this.#trackPull(result, { image: name, startedAt: clock.monotonic() })
       clock.after(
         lookup,
-        () => result.resolve({ ok: false, error: this.#kind.pullError(parsed, resolution.fault) }),
+        () =>
+          result.resolve({ ok: false, error: this.#kind.pullError(parsed, resolution.failure) }),
         'image.pull',
       )
       return result
     }
-    const here = new Set<string>()
+    const presentLayers = new Set<string>()
     for (const { layers } of this.#byName.values())
-      for (const { digest } of layers) here.add(digest)
-    const missing = resolution.manifest.layers.filter((layer) => !here.has(layer.digest))
+      for (const { digest } of layers) presentLayers.add(digest)
+    const missing = resolution.manifest.layers.filter((layer) => !presentLayers.has(layer.digest))
     const bytes = missing.reduce((sum, layer) => sum + layer.bytes, 0)
-    const took: Micros = lookup + this.#transferTime(bytes)
+    const duration: Micros = lookup + this.#transferTime(bytes)
     const startedAt = clock.monotonic()
-    this.#note(result, { image: name, startedAt, endsAt: startedAt + took })
+    this.#trackPull(result, { image: name, startedAt, endsAt: startedAt + duration })
     clock.after(
-      took,
+      duration,
       () => {
         const name = fullImageName(parsed)
-        const manifest = this.#keep(name)
+        const manifest = this.#add(name)
         this.#save()
         if (manifest) result.resolve({ ok: true, value: statusOf(name, manifest) })
       },
@@ -124,7 +125,7 @@ export class ImageStore {
     this.#save()
   }
 
-  #note(result: Future<unknown>, pull: ImagePull): void {
+  #trackPull(result: Future<unknown>, pull: ImagePull): void {
     this.pulls = [...this.pulls, pull]
     result.onDone(() => {
       this.pulls = this.pulls.filter((other) => other !== pull)
@@ -137,8 +138,8 @@ export class ImageStore {
     return Math.round(seconds * 1_000_000)
   }
 
-  #keep(fullName: string): ImageManifest | undefined {
-    const resolution = this.#own.resolve(parseImageName(fullName))
+  #add(fullName: string): ImageManifest | undefined {
+    const resolution = this.#userImages.resolve(parseImageName(fullName))
     if (!resolution.ok) return undefined
     this.#byName.set(fullName, resolution.manifest)
     this.#statuses = undefined

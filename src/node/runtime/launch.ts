@@ -22,10 +22,10 @@ export type Launch =
     }
 
 /** The `PATH` that is used when neither the pod nor the image sets one. */
-const usualPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
+const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 const guess = 'guess'
 
-export interface LaunchPlace {
+export interface LaunchContext {
   readonly computer: Pick<Computer, 'program' | 'files'>
   readonly image: Image
   readonly config: ContainerConfig
@@ -35,11 +35,11 @@ export interface LaunchPlace {
 }
 
 /** Resolves a command to the executable that it runs in a container, or to runc's error message. */
-export function launchOf(place: LaunchPlace, args: readonly string[]): Launch {
-  const { computer, image, config } = place
+export function resolveCommand(context: LaunchContext, args: readonly string[]): Launch {
+  const { computer, image, config } = context
   const [name = ''] = args
-  const path = config.env.PATH ?? image.variables?.PATH ?? usualPath
-  const files = searched(place, name, path)
+  const path = config.env.PATH ?? image.variables?.PATH ?? defaultPath
+  const files = filesToSearch(context, name, path)
   const found = findExecutable(computer as Computer, files, new Map([['PATH', path]]), args)
   const guessed = image.guess ? computer.program(guess) : undefined
   if (found.ok) {
@@ -64,12 +64,14 @@ function reasonOf(name: string, why: string): string {
  * Returns the files in which to look up a command. Uses the image's files unless a mount could hide
  * the command, so that the container's file system stays lazy.
  */
-function searched(place: LaunchPlace, name: string, path: string): UserFiles {
-  const { computer, image, config, user, folder } = place
-  const own = name.includes('/') ? [absolute(folder, name)] : path.split(':')
-  const isApart = (mount: string) =>
-    ![...own, '/usr/bin', '/bin'].some((one) => isWithin(one, mount) || isWithin(mount, one))
-  if (!(config.mounts ?? []).every((mount) => isApart(mount.path))) {
+function filesToSearch(context: LaunchContext, name: string, path: string): UserFiles {
+  const { computer, image, config, user, folder } = context
+  const searchPaths = name.includes('/') ? [absolute(folder, name)] : path.split(':')
+  const isUnrelated = (mount: string) =>
+    ![...searchPaths, '/usr/bin', '/bin'].some(
+      (one) => isWithin(one, mount) || isWithin(mount, one),
+    )
+  if (!(config.mounts ?? []).every((mount) => isUnrelated(mount.path))) {
     return computer.files.for(user, folder)
   }
   return filesOf(image).for(user, folder)
@@ -79,23 +81,27 @@ function filesOf(image: Image): FileSystem {
   return new FileSystem([{ at: '', tree: new FileTree(image.files()) }], () => 0)
 }
 
-function isWithin(path: string, folder: string): boolean {
-  return path === folder || path.startsWith(`${folder.replace(/\/$/, '')}/`)
+function isWithin(path: string, directory: string): boolean {
+  return path === directory || path.startsWith(`${directory.replace(/\/$/, '')}/`)
 }
 
 /**
  * Returns why a container's command cannot start, judging only by its image. Undefined if it can.
  */
-export function startProblem(image: Image, config: ContainerConfig): string | undefined {
+export function validateCommand(image: Image, config: ContainerConfig): string | undefined {
   // Only the files matter here: an executable with an unknown program fails later, when it runs.
-  const launch = firstLaunch(image, config, (name) => image.programs?.[name])
+  const launch = resolveInitCommand(image, config, (name) => image.programs?.[name])
   return launch.ok || launch.isBroken ? undefined : launch.why
 }
 
-function firstLaunch(image: Image, config: ContainerConfig, program: Computer['program']): Launch {
+function resolveInitCommand(
+  image: Image,
+  config: ContainerConfig,
+  program: Computer['program'],
+): Launch {
   const computer = { program, files: filesOf(image) }
-  const place = { computer, image, config, user: root, folder: config.workingDir ?? '/' }
-  return launchOf(place, argvOf(image, config))
+  const context = { computer, image, config, user: root, folder: config.workingDir ?? '/' }
+  return resolveCommand(context, argvOf(image, config))
 }
 
 /**
@@ -108,6 +114,6 @@ export function isGuessed(
   userland: () => Userland,
 ): boolean {
   if (!image.guess || image.isUserDescribed) return false
-  const launch = firstLaunch(image, config, (name) => userland().findProgram(image, name))
+  const launch = resolveInitCommand(image, config, (name) => userland().findProgram(image, name))
   return launch.ok && launch.isGuess
 }

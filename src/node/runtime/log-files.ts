@@ -15,45 +15,49 @@ const containerLogs = '/var/log/containers'
  * Mounts live views of a machine's container logs at `/var/log/pods` and `/var/log/containers`,
  * where log agents read them.
  */
-export function showLogs(machine: FileSystem, env: ProcessEnv, logs: ContainerLogs): void {
+export function mountLogDirectories(
+  machine: FileSystem,
+  env: ProcessEnv,
+  logs: ContainerLogs,
+): void {
   if (machine.mounts.some(({ at }) => at === podLogs)) return
-  const show = (at: string, list: () => Map<string, FileNode>) =>
+  const mountLive = (at: string, list: () => Map<string, FileNode>) =>
     machine.mount({
       at,
       tree: new FileTree(newLiveDirectory(list, { mode: 0o755 })),
       source: '/dev/sda1',
     })
-  show(podLogs, () => byPod(env, logs))
-  show(containerLogs, () => links(env))
+  mountLive(podLogs, () => podLogEntries(env, logs))
+  mountLive(containerLogs, () => containerLogLinks(env))
 }
 
-function byPod(env: ProcessEnv, logs: ContainerLogs): Map<string, FileNode> {
+function podLogEntries(env: ProcessEnv, logs: ContainerLogs): Map<string, FileNode> {
   const pods = new Map<string, Map<string, Map<string, FileNode>>>()
   for (const status of containersOnDisk(env)) {
-    const place = placeOf(env, status)
-    if (!place) continue
-    const pod = pods.get(place.pod) ?? new Map<string, Map<string, FileNode>>()
-    const files = pod.get(place.container) ?? new Map<string, FileNode>()
-    pods.set(place.pod, pod.set(place.container, files))
-    const text = () => (logs.read(status.id) ?? []).map(lineOf).join('')
+    const location = logLocation(env, status)
+    if (!location) continue
+    const pod = pods.get(location.pod) ?? new Map<string, Map<string, FileNode>>()
+    const files = pod.get(location.container) ?? new Map<string, FileNode>()
+    pods.set(location.pod, pod.set(location.container, files))
+    const text = () => (logs.read(status.id) ?? []).map(formatCriLine).join('')
     files.set(
-      place.file,
+      location.file,
       newLiveFile(() => bytesOf(text()), { mode: 0o640 }),
     )
   }
-  const folder = (entries: Map<string, FileNode>) =>
+  const directory = (entries: Map<string, FileNode>) =>
     newLiveDirectory(() => entries, { mode: 0o755 })
-  const whole = (containers: Map<string, Map<string, FileNode>>) =>
-    folder(new Map([...containers].map(([name, files]) => [name, folder(files)])))
-  return new Map([...pods].map(([name, containers]) => [name, whole(containers)]))
+  const podDirectory = (containers: Map<string, Map<string, FileNode>>) =>
+    directory(new Map([...containers].map(([name, files]) => [name, directory(files)])))
+  return new Map([...pods].map(([name, containers]) => [name, podDirectory(containers)]))
 }
 
-function links(env: ProcessEnv): Map<string, FileNode> {
+function containerLogLinks(env: ProcessEnv): Map<string, FileNode> {
   const found = new Map<string, FileNode>()
   for (const status of containersOnDisk(env)) {
-    const place = placeOf(env, status)
-    if (!place) continue
-    const { pod, container, file } = place
+    const location = logLocation(env, status)
+    if (!location) continue
+    const { pod, container, file } = location
     const [namespace, name] = pod.split('_')
     const link = newLink(`${podLogs}/${pod}/${container}/${file}`)
     found.set(`${name}_${namespace}_${container}-${status.id}.log`, link)
@@ -61,7 +65,7 @@ function links(env: ProcessEnv): Map<string, FileNode> {
   return found
 }
 
-function placeOf(env: ProcessEnv, { sandboxId, config }: ContainerStatus) {
+function logLocation(env: ProcessEnv, { sandboxId, config }: ContainerStatus) {
   const pod = sandboxOnDisk(env, sandboxId)?.config
   if (!pod) return undefined
   const { namespace, name, uid } = pod
@@ -76,6 +80,6 @@ function placeOf(env: ProcessEnv, { sandboxId, config }: ContainerStatus) {
  * Formats a line in the CRI log format. The stream is always `stdout`, because logs don't record
  * which stream a line came from.
  */
-function lineOf({ at, text, isPartial }: LogLine): string {
+function formatCriLine({ at, text, isPartial }: LogLine): string {
   return `${isoTime(at, 9)} stdout ${isPartial ? 'P' : 'F'} ${text}\n`
 }

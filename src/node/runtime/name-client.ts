@@ -10,7 +10,7 @@ import {
 import type { NetworkResult } from '../../userland/net/network'
 import type { PodNetworkPlugin } from './pod-network'
 
-export interface NamePlace {
+export interface StubResolverDeps {
   readonly address: string
   readonly plugin: Pick<PodNetworkPlugin, 'ask'>
   /** Whether the client has both an IPv4 and an IPv6 address. */
@@ -29,28 +29,34 @@ const nameServerPort = 53
  * The C library's stub resolver (`getaddrinfo`) for one container or client: checks `/etc/hosts`,
  * then queries DNS.
  */
-export class NameClient {
-  readonly #place: NamePlace
+export class StubResolver {
+  readonly #deps: StubResolverDeps
   #text = ''
   #settings: ResolverSettings | undefined
-  #questions = 0
+  #queryCounter = 0
 
-  constructor(place: NamePlace) {
-    this.#place = place
+  constructor(deps: StubResolverDeps) {
+    this.#deps = deps
   }
 
   resolve(name: string, timeout: Micros): Future<NetworkResult<readonly string[]>> {
     const result = new Future<NetworkResult<readonly string[]>>()
-    const known = parseAddress(name) === undefined ? this.#known(name) : [canonicalAddress(name)]
-    if (known.length > 0) {
-      result.resolve({ ok: true, value: known })
+    const local =
+      parseAddress(name) === undefined ? this.#lookUpHosts(name) : [canonicalAddress(name)]
+    if (local.length > 0) {
+      result.resolve({ ok: true, value: local })
       return result
     }
-    const { address, plugin, now } = this.#place
+    const { address, plugin, now } = this.#deps
     const until = now() + timeout
-    const ask = (server: string, protocol: 'udp' | 'tcp', packet: string, patience: Micros) => {
+    const query = (
+      server: string,
+      protocol: 'udp' | 'tcp',
+      packet: string,
+      attemptTimeout: Micros,
+    ) => {
       const answer = new Future<string | undefined>()
-      const left = Math.min(patience, until - now())
+      const left = Math.min(attemptTimeout, until - now())
       if (left <= 0) {
         answer.resolve(undefined)
         return answer
@@ -62,8 +68,10 @@ export class NameClient {
       })
       return answer
     }
-    const settings = this.#place.isDual ? { ...this.#read(), isDual: true } : this.#read()
-    resolveHostName(name, settings, ask, () => this.#newId()).onDone((found) => {
+    const settings = this.#deps.isDual
+      ? { ...this.#currentSettings(), isDual: true }
+      : this.#currentSettings()
+    resolveHostName(name, settings, query, () => this.#newId()).onDone((found) => {
       if (found.ok) result.resolve(found)
       else result.resolve({ ok: false, fault: now() < until ? found.error : 'timeout' })
     })
@@ -71,8 +79,8 @@ export class NameClient {
   }
 
   /** Returns the parsed `/etc/resolv.conf`, and parses it again only if it has changed. */
-  #read(): ResolverSettings {
-    const text = this.#place.resolver()
+  #currentSettings(): ResolverSettings {
+    const text = this.#deps.resolver()
     if (!this.#settings || text !== this.#text) this.#settings = parseResolvConf(text)
     this.#text = text
     return this.#settings
@@ -80,25 +88,25 @@ export class NameClient {
 
   /** Returns an even DNS query ID that differs for each query, without drawing a random number. */
   #newId(): number {
-    this.#questions += 2
-    const place = parseIpv4(this.#place.address) ?? 0
-    return (place * 62 + this.#questions * 40_503) % 65_536
+    this.#queryCounter += 2
+    const addressBits = parseIpv4(this.#deps.address) ?? 0
+    return (addressBits * 62 + this.#queryCounter * 40_503) % 65_536
   }
 
   /**
    * Returns a name's addresses in `/etc/hosts`, IPv4 first. IPv6 addresses are included only for a
    * dual-stack client.
    */
-  #known(name: string): string[] {
+  #lookUpHosts(name: string): string[] {
     const found: string[] = []
-    const six: string[] = []
-    const text = this.#place.hosts()
+    const ipv6: string[] = []
+    const text = this.#deps.hosts()
     const bare = name.replace(/\.$/, '')
     if (!text.includes(bare)) return found
     for (const line of text.split('\n')) {
       const [address = '', ...names] = (line.split('#')[0] ?? '').trim().split(/\s+/)
-      if (names.includes(bare)) (address.includes(':') ? six : found).push(address)
+      if (names.includes(bare)) (address.includes(':') ? ipv6 : found).push(address)
     }
-    return this.#place.isDual ? [...found, ...six] : found
+    return this.#deps.isDual ? [...found, ...ipv6] : found
   }
 }

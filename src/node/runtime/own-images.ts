@@ -3,16 +3,16 @@ import type { Image } from '../../userland/images/image'
 import { describedProgram, type ProgramDescription } from '../../userland/images/servers/described'
 import { describedProgramName } from '../../userland/images/servers/guess'
 import { digestOf, fullImageName, type ImageName, parseImageName, repositoryOf } from './image-name'
-import { type ImageManifest, manifestOf, type Resolution, resolveImage } from './registry'
+import { type ImageManifest, type ImageResolution, manifestOf, resolveImage } from './registry'
 import type { Userland } from './userland'
 
 /**
  * The size of an image that exists only because the user described it. It is small, like a typical
  * application image.
  */
-const toldBytes = 12_000_000
+const describedImageBytes = 12_000_000
 
-interface Told {
+interface Description {
   readonly program: ProgramDescription
   /**
    * Maps each original image to its copy with the described program, so that all containers share
@@ -26,11 +26,11 @@ interface Told {
  * once, as after `kind load docker-image`, so they work with `imagePullPolicy: Never`. The user can
  * also describe the behavior of an existing image whose program is only guessed.
  */
-export class OwnImages {
+export class UserImages {
   readonly #images = new Map<string, ImageManifest>()
-  readonly #told = new Map<string, Told>()
+  readonly #descriptions = new Map<string, Description>()
   /** The number of builds so far, which gives each built image a unique digest. */
-  #built = 0
+  #buildCount = 0
   readonly #userland: () => Userland
 
   constructor(userland: () => Userland) {
@@ -54,9 +54,12 @@ export class OwnImages {
     for (const name of parsed) {
       const full = fullImageName(name)
       if (!this.resolve(name).ok) {
-        this.#images.set(full, manifestOf(name, guessedImage(repositoryOf(name), toldBytes)))
+        this.#images.set(
+          full,
+          manifestOf(name, guessedImage(repositoryOf(name), describedImageBytes)),
+        )
       }
-      this.#told.set(full, { program, images: new WeakMap() })
+      this.#descriptions.set(full, { program, images: new WeakMap() })
     }
     return undefined
   }
@@ -69,11 +72,11 @@ export class OwnImages {
     for (const name of names.map(parseImageName)) {
       const full = fullImageName(name)
       const sizeBytes = image.sizeBytes + addedBytes
-      const digest = digestOf(`${full} ${++this.#built}`)
-      const own = { ...image, repository: repositoryOf(name), sizeBytes }
-      const manifest = manifestOf({ ...name, digest }, own)
+      const digest = digestOf(`${full} ${++this.#buildCount}`)
+      const named = { ...image, repository: repositoryOf(name), sizeBytes }
+      const manifest = manifestOf({ ...name, digest }, named)
       this.#images.set(full, manifest)
-      this.#told.delete(full)
+      this.#descriptions.delete(full)
     }
   }
 
@@ -81,7 +84,7 @@ export class OwnImages {
    * Resolves an image name as a pull would: among the user's images first, then in the public
    * registries.
    */
-  resolve(name: ImageName): Resolution {
+  resolve(name: ImageName): ImageResolution {
     const manifest = this.#images.get(fullImageName(name))
     return manifest ? { ok: true, manifest } : resolveImage(name, this.#userland)
   }
@@ -92,18 +95,18 @@ export class OwnImages {
    */
   find(fullName: string, pulled: ImageManifest | undefined): ImageManifest | undefined {
     const manifest = this.#images.get(fullName) ?? pulled
-    const told = this.#told.get(fullName)
-    return manifest && told ? withProgram(manifest, told) : manifest
+    const description = this.#descriptions.get(fullName)
+    return manifest && description ? withProgram(manifest, description) : manifest
   }
 }
 
-function withProgram(manifest: ImageManifest, { program, images }: Told): ImageManifest {
+function withProgram(manifest: ImageManifest, { program, images }: Description): ImageManifest {
   const { image } = manifest
-  let known = images.get(image)
-  if (!known) {
+  let described = images.get(image)
+  if (!described) {
     const programs = { ...image.programs, [describedProgramName]: describedProgram(program) }
-    known = { ...image, programs, isUserDescribed: true }
-    images.set(image, known)
+    described = { ...image, programs, isUserDescribed: true }
+    images.set(image, described)
   }
-  return { ...manifest, image: known }
+  return { ...manifest, image: described }
 }

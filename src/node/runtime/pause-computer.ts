@@ -14,27 +14,27 @@ const config: ContainerConfig = {
   annotations: {},
 }
 const ignore = () => {}
-const nobody = { wake: ignore, memoryIsFull: ignore, noteGuess: ignore, log: ignore }
+const noopOwner = { wake: ignore, memoryIsFull: ignore, noteGuess: ignore, log: ignore }
 const user = { uid: 65_535, gid: 65_535 }
-const nowhere = outputTo(() => {})
+const nullOutput = outputTo(() => {})
 
 /**
  * The pause container of a pod with `shareProcessNamespace`. Its process is PID 1, and only holds
  * the shared PID namespace.
  */
 export class PauseComputer extends ContainerComputer {
-  constructor(place: ContainerOptions) {
-    const image = findReleaseImage('registry.k8s.io/pause', '3.10.1') ?? place.image
-    const crash = (error: unknown) => place.host.env.reportProgramError('pause', error)
-    super({ ...place, config, image }, { ...nobody, crash })
+  constructor(options: ContainerOptions) {
+    const image = findReleaseImage('registry.k8s.io/pause', '3.10.1') ?? options.image
+    const crash = (error: unknown) => options.host.env.reportProgramError('pause', error)
+    super({ ...options, config, image }, { ...noopOwner, crash })
     this.processes.start({
       program: pauseProgram,
       args: ['/pause'],
       variables: new Map(),
       files: this.files.for(user),
       input: noInput,
-      output: nowhere,
-      errors: nowhere,
+      output: nullOutput,
+      errors: nullOutput,
     })
   }
 }

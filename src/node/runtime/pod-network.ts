@@ -8,7 +8,7 @@ import type { HostPort } from './cri'
  * The outcome of a request that a pod sent over the network. If no response arrived, `status` is 0
  * and `error` has the reason.
  */
-export interface HttpOutcome {
+export interface NetworkOutcome {
   readonly status: number
   readonly headers?: HttpResponse['headers']
   readonly certificate?: HttpResponse['certificate']
@@ -20,7 +20,7 @@ export interface HttpOutcome {
 }
 
 /** A pod that is attached to the network: the receiver of packets for the pod's address. */
-export interface PodPort {
+export interface AttachedPod {
   readonly namespace: string
   readonly name: string
   readonly labels?: { readonly [name: string]: string }
@@ -32,7 +32,7 @@ export interface PodPort {
    */
   answer(
     port: number,
-    question: NetworkPayload,
+    payload: NetworkPayload,
     from: string,
   ): Future<HttpResponse> | HttpResponse | undefined
   /**
@@ -54,7 +54,7 @@ export interface PodNetworkPlugin {
    */
   attach(
     sandboxId: string,
-    pod: PodPort,
+    pod: AttachedPod,
     options: {
       readonly hostNetwork: boolean
       readonly hostPorts: readonly HostPort[]
@@ -75,7 +75,7 @@ export interface PodNetworkPlugin {
   ask(
     fromIp: string,
     to: { readonly host: string; readonly port: number },
-    question: NetworkPayload,
+    payload: NetworkPayload,
     timeout: Micros,
-  ): Future<HttpOutcome>
+  ): Future<NetworkOutcome>
 }

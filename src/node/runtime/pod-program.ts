@@ -11,7 +11,7 @@ export type { LineText }
  * The parts of its container that a native pod program receives: config, arguments, network, files
  * and log.
  */
-export interface PodPlace {
+export interface PodProgramContext {
   readonly pod: SandboxConfig
   readonly container: ContainerConfig
   /** The command-line arguments after the program's name. */
@@ -29,14 +29,14 @@ export interface PodPlace {
 export interface PodProgram {
   /** The path of the program's executable in the image, such as `/nginx-ingress-controller`. */
   readonly path: string
-  start(place: PodPlace): ProcessFactory
+  start(context: PodProgramContext): ProcessFactory
 }
 
 /**
  * Matches an init wrapper such as `dumb-init --`, which only forwards signals to the program that
  * it starts.
  */
-const starter = /^(\/\S*\/)?(dumb-init|tini)$|^--$/
+const initWrapper = /^(\/\S*\/)?(dumb-init|tini)$|^--$/
 const exitKilled = 137
 
 /**
@@ -47,7 +47,7 @@ export function argsFor(
   { path }: PodProgram,
   argv: readonly string[],
 ): readonly string[] | undefined {
-  const at = argv.findIndex((word) => !starter.test(word))
+  const at = argv.findIndex((arg) => !initWrapper.test(arg))
   return argv[at] === path ? argv.slice(at + 1) : undefined
 }
 
@@ -59,24 +59,25 @@ export class PodProcess {
   constructor(
     env: ProcessEnv,
     program: PodProgram,
-    place: PodPlace,
+    context: PodProgramContext,
     onCrash: (error: unknown) => void,
   ) {
     const { path } = program
     const { host, self } = env
     const name = path.slice(path.lastIndexOf('/') + 1)
-    let free = name
-    for (let count = 2; host.process(free)?.status === 'running'; count++) free = `${name}-${count}`
-    const holder = host.process(self.process)
-    this.#process = host.start(free, (own) => {
-      if (holder) own.whenDone(holder.exited, () => own.exit(exitKilled))
+    let uniqueName = name
+    for (let count = 2; host.process(uniqueName)?.status === 'running'; count++)
+      uniqueName = `${name}-${count}`
+    const shimProcess = host.process(self.process)
+    this.#process = host.start(uniqueName, (processEnv) => {
+      if (shimProcess) processEnv.whenDone(shimProcess.exited, () => processEnv.exit(exitKilled))
       const crash = (error: unknown) => {
         onCrash(error)
-        own.exit(exitKilled)
+        processEnv.exit(exitKilled)
       }
-      own.onUncaught(crash)
+      processEnv.onUncaught(crash)
       try {
-        return program.start(place)(own)
+        return program.start(context)(processEnv)
       } catch (error) {
         return { start: () => crash(error) }
       }

@@ -8,7 +8,7 @@ import type { Listener } from './sockets'
  * The externally visible effects of starting a server that opens its ports and then only waits for
  * requests.
  */
-export interface QuietStart {
+export interface StartupProfile {
   /** The delay from the container's start until it opens its ports. After that it is idle. */
   readonly after: Micros
   readonly ports: readonly Pick<Listener, 'port' | 'protocol' | 'pid'>[]
@@ -17,13 +17,13 @@ export interface QuietStart {
 }
 
 /** A container that ran its startup, and whose profile identical containers can reuse. */
-export interface Example {
+export interface ProfileSource {
   readonly config: ContainerConfig
   /**
    * The container's startup profile. Undefined until it is idle, or if it read anything
    * pod-specific such as its hostname.
    */
-  readonly startupProfile: QuietStart | undefined
+  readonly startupProfile: StartupProfile | undefined
 }
 
 /**
@@ -31,28 +31,28 @@ export interface Example {
  * of a Deployment start identically, so one runs its startup and the others defer theirs until
  * something needs their programs.
  */
-export class QuietStarts {
-  readonly #examples = new Map<Image, Example>()
-  readonly #rehearse: (image: Image, config: ContainerConfig) => QuietStart | undefined
+export class StartupProfiles {
+  readonly #sources = new Map<Image, ProfileSource>()
+  readonly #profile: (image: Image, config: ContainerConfig) => StartupProfile | undefined
 
   /** `profile` computes a startup profile when no matching container has run on this machine. */
-  constructor(rehearse: (image: Image, config: ContainerConfig) => QuietStart | undefined) {
-    this.#rehearse = rehearse
+  constructor(profile: (image: Image, config: ContainerConfig) => StartupProfile | undefined) {
+    this.#profile = profile
   }
 
-  find(image: Image, config: ContainerConfig): QuietStart | undefined {
-    const example = this.#examples.get(image)
-    const start = example?.startupProfile
-    if (start && isLike(example.config, config, start.seen)) return start
-    return this.#rehearse(image, config)
+  find(image: Image, config: ContainerConfig): StartupProfile | undefined {
+    const source = this.#sources.get(image)
+    const learned = source?.startupProfile
+    if (learned && startsAlike(source.config, config, learned.seen)) return learned
+    return this.#profile(image, config)
   }
 
   /**
    * Records a container that runs its own startup, so that the next one of this image can reuse its
    * profile.
    */
-  learnFrom(image: Image, example: Example): void {
-    this.#examples.set(image, example)
+  learnFrom(image: Image, source: ProfileSource): void {
+    this.#sources.set(image, source)
   }
 }
 
@@ -60,27 +60,27 @@ export class QuietStarts {
  * Whether two container configs are indistinguishable to a program. The files of a config volume
  * count only if it is among the accessed mounts.
  */
-export function isLike(
+export function startsAlike(
   one: ContainerConfig,
   other: ContainerConfig,
-  seen: ReadonlySet<string>,
+  accessedMounts: ReadonlySet<string>,
 ): boolean {
-  for (const field of told) if (!semanticEqual(one[field], other[field])) return false
-  return haveSameMounts(one, other, seen)
+  for (const field of observableFields) if (!semanticEqual(one[field], other[field])) return false
+  return haveSameMounts(one, other, accessedMounts)
 }
 
 /**
  * The config fields that are not compared directly: either no program sees them, or they matter
  * only if the program accessed them.
  */
-type Untold = 'name' | 'attempt' | 'annotations' | 'hosts' | 'mounts'
-type Told = Exclude<keyof ContainerConfig, Untold>
+type IgnoredField = 'name' | 'attempt' | 'annotations' | 'hosts' | 'mounts'
+type ObservableField = Exclude<keyof ContainerConfig, IgnoredField>
 
 /**
  * The config fields that a program can observe. The mapped type forces a decision for each new
  * field.
  */
-const toldFields: { readonly [field in Told]: true } = {
+const observableFieldSet: { readonly [field in ObservableField]: true } = {
   image: true,
   command: true,
   args: true,
@@ -105,20 +105,20 @@ const toldFields: { readonly [field in Told]: true } = {
   cpuLimitMillis: true,
   cpuRequestMillis: true,
 }
-const told = Object.keys(toldFields) as Told[]
+const observableFields = Object.keys(observableFieldSet) as ObservableField[]
 
 function haveSameMounts(
   { mounts = [] }: ContainerConfig,
   other: ContainerConfig,
-  seen: ReadonlySet<string>,
+  accessedMounts: ReadonlySet<string>,
 ): boolean {
   const others = other.mounts ?? []
   const isSame = (a: Mount, b: Mount | undefined) =>
     a.path === b?.path &&
-    a.part === b.part &&
+    a.subPath === b.subPath &&
     a.readOnly === b.readOnly &&
     a.hostPath === b.hostPath &&
     a.image === b.image &&
-    (!seen.has(a.path) || semanticEqual(a.given, b.given))
+    (!accessedMounts.has(a.path) || semanticEqual(a.configVolume, b.configVolume))
   return mounts.length === others.length && mounts.every((mount, i) => isSame(mount, others[i]))
 }

@@ -63,7 +63,9 @@ describe('registries', () => {
   ])('%s fails to pull', (image, error) => {
     const resolution = resolve(image)
     const { containerd } = runtimeKinds
-    const told = resolution.ok ? '' : containerd.pullError(parseImageName(image), resolution.fault)
-    expect(told).toMatch(error)
+    const message = resolution.ok
+      ? ''
+      : containerd.pullError(parseImageName(image), resolution.failure)
+    expect(message).toMatch(error)
   })
 })

@@ -38,36 +38,36 @@ export interface ImageManifest {
 }
 
 /** Why an image cannot be pulled from a registry. Each runtime formats this as its own message. */
-export interface PullFault {
+export interface PullFailure {
   readonly kind: 'absent' | 'denied' | 'unreachable'
   readonly why: string
 }
 
-export type Resolution =
+export type ImageResolution =
   | { readonly ok: true; readonly manifest: ImageManifest }
-  | { readonly ok: false; readonly fault: PullFault }
+  | { readonly ok: false; readonly failure: PullFailure }
 
 /**
  * Resolves an image name against the simulated public registries. An unknown host fails in DNS; for
  * the others, the image catalog decides what exists.
  */
-export function resolveImage(name: ImageName, userland: () => Userland): Resolution {
+export function resolveImage(name: ImageName, userland: () => Userland): ImageResolution {
   const full = fullImageName(name)
-  const refuse = (why: string, kind: PullFault['kind'] = 'unreachable'): Resolution => ({
+  const fail = (why: string, kind: PullFailure['kind'] = 'unreachable'): ImageResolution => ({
     ok: false,
-    fault: { kind, why },
+    failure: { kind, why },
   })
   const { host } = name
   const url = `https://${apiHost(host)}/v2/${name.path}/manifests/${name.tag || name.digest}`
   if (host.startsWith('localhost') || host.startsWith('127.')) {
     const port = host.includes(':') ? '' : ':443'
-    return refuse(
+    return fail(
       `failed to do request: Head "${url}": dial tcp 127.0.0.1${port || host.slice(host.indexOf(':'))}: connect: connection refused`,
     )
   }
   const bare = host.replace(/:\d+$/, '')
   if (bare !== host || !knownHosts.some((pattern) => pattern.test(host))) {
-    return refuse(`failed to do request: Head "${url}": dial tcp: lookup ${bare}: no such host`)
+    return fail(`failed to do request: Head "${url}": dial tcp: lookup ${bare}: no such host`)
   }
   const repository = repositoryOf(name)
   const release = findReleaseImage(repository, name.tag)
@@ -75,22 +75,22 @@ export function resolveImage(name: ImageName, userland: () => Userland): Resolut
   const found = userland().findImage(repository, name.tag)
   if (found.ok) return { ok: true, manifest: manifestOf(name, found.image) }
   // Docker Hub returns the same error for a private repository as for one that doesn't exist.
-  if (found.missing === 'repository' && host === 'docker.io') return refuse(denied, 'denied')
-  return refuse(`${full}: not found`, 'absent')
+  if (found.missing === 'repository' && host === 'docker.io') return fail(denied, 'denied')
+  return fail(`${full}: not found`, 'absent')
 }
 
 /** Returns the manifest of an image under a name. Images with the same base share that layer. */
 export function manifestOf(name: ImageName, image: Image): ImageManifest {
   const { sizeBytes, base = '' } = image
   const shared = baseLayerBytes(base)
-  const own = digestOf(`layer ${fullImageName(name)}`)
+  const topLayer = digestOf(`layer ${fullImageName(name)}`)
   const layers =
     shared > 0 && shared < sizeBytes
       ? [
           { digest: digestOf(`layer ${base}`), bytes: shared },
-          { digest: own, bytes: sizeBytes - shared },
+          { digest: topLayer, bytes: sizeBytes - shared },
         ]
-      : [{ digest: own, bytes: sizeBytes }]
+      : [{ digest: topLayer, bytes: sizeBytes }]
   const repository = repositoryOf(name)
   const digest = name.digest || digestOf(`${repository}:${name.tag}`)
   return { image, id: `${repository}@${digest}`, sizeBytes, layers }

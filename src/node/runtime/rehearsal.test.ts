@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { findImage } from '../../userland/images/catalogue'
 import type { ContainerConfig } from './cri'
-import { rehearsedStart } from './rehearsal'
+import { profileStartup } from './rehearsal'
 import { userland } from './userland'
 
 const server: ContainerConfig = {
@@ -13,10 +13,10 @@ const server: ContainerConfig = {
   annotations: {},
 }
 
-function startOf(repository: string, tag: string, more: Partial<ContainerConfig> = {}) {
+function profileOf(repository: string, tag: string, more: Partial<ContainerConfig> = {}) {
   const found = findImage(`docker.io/library/${repository}`, tag)
   if (!found.ok) throw new Error(`No image ${repository}:${tag}`)
-  return rehearsedStart(
+  return profileStartup(
     found.image,
     { ...server, image: `${repository}:${tag}`, ...more },
     () => userland,
@@ -25,7 +25,7 @@ function startOf(repository: string, tag: string, more: Partial<ContainerConfig>
 
 describe('a startup profile', () => {
   it('records which ports a server opens, and when', () => {
-    const start = startOf('nginx', '1.27')
+    const start = profileOf('nginx', '1.27')
     expect(start?.ports.map(({ port }) => port)).toEqual([80])
     expect(start?.after).toBeGreaterThan(0)
   })
@@ -33,19 +33,19 @@ describe('a startup profile', () => {
   it('is recomputed when a file that the server read changes', () => {
     const text = (port: number) => `server { listen ${port}; }`
     const configured = (port: number) => {
-      const given = { files: { 'default.conf': text(port) } }
-      return startOf('nginx', '1.27', {
-        mounts: [{ path: '/etc/nginx/conf.d', readOnly: true, given }],
+      const configVolume = { files: { 'default.conf': text(port) } }
+      return profileOf('nginx', '1.27', {
+        mounts: [{ path: '/etc/nginx/conf.d', readOnly: true, configVolume }],
       })
     }
     for (const port of [81, 82, 81]) expect(configured(port)?.ports[0]?.port).toBe(port)
   })
 
   it('is undefined for a container that exits, overrides its command or mounts a hostPath', () => {
-    expect(startOf('busybox', '1.36')).toBeUndefined()
-    expect(startOf('nginx', '1.27', { isTask: true })).toBeUndefined()
-    expect(startOf('nginx', '1.27', { command: ['nginx', '-g', 'daemon off;'] })).toBeUndefined()
+    expect(profileOf('busybox', '1.36')).toBeUndefined()
+    expect(profileOf('nginx', '1.27', { isTask: true })).toBeUndefined()
+    expect(profileOf('nginx', '1.27', { command: ['nginx', '-g', 'daemon off;'] })).toBeUndefined()
     const mounts = [{ path: '/data', readOnly: false, hostPath: '/srv' }]
-    expect(startOf('nginx', '1.27', { mounts })).toBeUndefined()
+    expect(profileOf('nginx', '1.27', { mounts })).toBeUndefined()
   })
 })

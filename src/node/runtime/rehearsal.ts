@@ -4,7 +4,7 @@ import { FileSystem } from '../../userland/files/file-system'
 import type { Image } from '../../userland/images/image'
 import { type ContainerHost, RunningContainer } from './container'
 import type { ContainerConfig, SandboxStatus } from './cri'
-import { isLike, type QuietStart } from './quiet-start'
+import { type StartupProfile, startsAlike } from './quiet-start'
 import { Sockets } from './sockets'
 import type { Userland } from './userland'
 
@@ -15,14 +15,14 @@ import type { Userland } from './userland'
 const timeMax: Micros = seconds(5)
 const stepsMax = 64
 
-interface Rehearsal {
+interface ProfilingRun {
   readonly config: ContainerConfig
   /** The mounts that the container accessed. With other files in them, it may start differently. */
   readonly seen: ReadonlySet<string>
-  readonly start: QuietStart | undefined
+  readonly start: StartupProfile | undefined
 }
 
-const nobody: ReadonlySet<string> = new Set()
+const noMounts: ReadonlySet<string> = new Set()
 const sandbox: SandboxStatus = {
   id: '',
   config: {
@@ -43,32 +43,36 @@ const sandbox: SandboxStatus = {
  * Caches the latest profiling run of each image, keyed weakly by the image. Without profiling,
  * `bench fleet-300` takes 2 % more CPU time, and the trace has different events.
  */
-const rehearsalCache = new WeakMap<Image, Rehearsal>()
+const profileCache = new WeakMap<Image, ProfilingRun>()
 
 /**
  * Returns the startup profile of a container that runs its image's entrypoint, for a machine on
  * which none like it has run. The container is started once outside the simulation, with its own
  * clock and no network. Undefined if it doesn't become idle or depends on its machine.
  */
-export function rehearsedStart(
+export function profileStartup(
   image: Image,
   config: ContainerConfig,
   userland: () => Userland,
-): QuietStart | undefined {
-  const isFromElsewhere = config.mounts?.some((mount) => mount.hostPath ?? mount.image)
-  if (config.command || config.isTask || isFromElsewhere) return undefined
-  let last = rehearsalCache.get(image)
-  if (!last || !isLike(last.config, config, last.seen)) {
-    last = rehearse(image, config, userland)
-    rehearsalCache.set(image, last)
+): StartupProfile | undefined {
+  const hasExternalMounts = config.mounts?.some((mount) => mount.hostPath ?? mount.image)
+  if (config.command || config.isTask || hasExternalMounts) return undefined
+  let last = profileCache.get(image)
+  if (!last || !startsAlike(last.config, config, last.seen)) {
+    last = runProfiling(image, config, userland)
+    profileCache.set(image, last)
   }
   return last.start
 }
 
-function rehearse(image: Image, config: ContainerConfig, userland: () => Userland): Rehearsal {
-  const stage = new Stage(userland)
+function runProfiling(
+  image: Image,
+  config: ContainerConfig,
+  userland: () => Userland,
+): ProfilingRun {
+  const host = new ProfilingHost(userland)
   const container = new RunningContainer({
-    host: stage,
+    host,
     id: '',
     config,
     image,
@@ -78,12 +82,12 @@ function rehearse(image: Image, config: ContainerConfig, userland: () => Userlan
     native: undefined,
     pidNamespace: undefined,
   })
-  const hasBegun = container.start() === undefined
-  const start = hasBegun && stage.play() ? container.startupProfile : undefined
-  return { config, seen: container.accessedMounts ?? nobody, start }
+  const hasStarted = container.start() === undefined
+  const start = hasStarted && host.run() ? container.startupProfile : undefined
+  return { config, seen: container.accessedMounts ?? noMounts, start }
 }
 
-interface Scene {
+interface ScheduledAction {
   readonly at: Micros
   readonly action: () => void
 }
@@ -92,9 +96,9 @@ interface Scene {
  * A minimal container host for profiling. It provides only a clock, which jumps from one timer to
  * the next.
  */
-class Stage implements ContainerHost {
+class ProfilingHost implements ContainerHost {
   #now: Micros = 0
-  #scenes: Scene[] = []
+  #queue: ScheduledAction[] = []
   readonly machine = undefined
   readonly userland: () => Userland
   readonly logs = {
@@ -109,16 +113,16 @@ class Stage implements ContainerHost {
     clock: {
       monotonic: () => this.#now,
       wall: () => this.#now,
-      after: (delay, action) => this.#plan(delay, action),
+      after: (delay, action) => this.#schedule(delay, action),
       sleep: (delay) => {
         const future = new Future<void>()
-        this.#plan(delay, () => future.resolve())
+        this.#schedule(delay, () => future.resolve())
         return future
       },
     },
     // Constants are enough here, because a startup that uses randomness gets no profile.
     random: { next32: () => 0, below: () => 0, between: (low) => low, chance: () => false },
-    spawn: (task) => driven(task),
+    spawn: (task) => runTask(task),
     note: () => {},
     // The container's real start throws the same exception, and reports it.
     reportProgramError: () => '',
@@ -132,9 +136,9 @@ class Stage implements ContainerHost {
    * Runs the scheduled actions up to `timeMax`. Returns false if that takes `stepsMax` steps or
    * more.
    */
-  play(): boolean {
+  run(): boolean {
     for (let steps = 0; steps < stepsMax; steps++) {
-      const next = this.#scenes.shift()
+      const next = this.#queue.shift()
       if (!next || next.at >= timeMax) return true
       this.#now = next.at
       next.action()
@@ -142,19 +146,19 @@ class Stage implements ContainerHost {
     return false
   }
 
-  #plan(delay: Micros, action: () => void): { cancel(): void } {
-    const scene = { at: this.#now + delay, action }
-    const later = this.#scenes.findIndex(({ at }) => at > scene.at)
-    this.#scenes.splice(later < 0 ? this.#scenes.length : later, 0, scene)
+  #schedule(delay: Micros, action: () => void): { cancel(): void } {
+    const scheduled = { at: this.#now + delay, action }
+    const later = this.#queue.findIndex(({ at }) => at > scheduled.at)
+    this.#queue.splice(later < 0 ? this.#queue.length : later, 0, scheduled)
     return {
       cancel: () => {
-        this.#scenes = this.#scenes.filter((other) => other !== scene)
+        this.#queue = this.#queue.filter((other) => other !== scheduled)
       },
     }
   }
 }
 
-function driven<T>(task: Task<T>): Future<T> {
+function runTask<T>(task: Task<T>): Future<T> {
   const result = new Future<T>()
   const step = (sent?: unknown) => {
     const { done, value } = task.next(sent)

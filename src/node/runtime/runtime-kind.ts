@@ -1,5 +1,5 @@
 import { fullImageName, type ImageName, repositoryOf } from './image-name'
-import type { PullFault } from './registry'
+import type { PullFailure } from './registry'
 
 /**
  * The names and error messages that differ between containerd, CRI-O and Docker (cri-dockerd). All
@@ -14,21 +14,21 @@ export interface RuntimeKind {
   /** The path of the runtime's CRI socket. */
   readonly socket: string
   /** Formats an image's name or digest reference for a container's status. */
-  imageText(name: string): string
-  pullError(name: ImageName, fault: PullFault): string
+  formatImage(name: string): string
+  pullError(name: ImageName, failure: PullFailure): string
   /**
    * Formats the error for a command that cannot start, if the runtime detects that on create.
    * Undefined if it only does so on start.
    */
   readonly createError?: (why: string) => string
-  startError(id: string, why: string): StartFault
+  startError(id: string, why: string): StartFailure
   /**
    * Formats the error for an exec that cannot start. `id` is the exec's ID, not the container's.
    */
   execError(id: string, why: string): string
 }
 
-export interface StartFault {
+export interface StartFailure {
   readonly exitCode: number
   readonly reason: string
   readonly message: string
@@ -45,7 +45,7 @@ const containerd: RuntimeKind = {
   version: '2.2.0',
   process: 'containerd',
   socket: '/run/containerd/containerd.sock',
-  imageText: (name) => name,
+  formatImage: (name) => name,
   pullError: (name, { kind, why }) => {
     const full = fullImageName(name)
     const text = `failed to pull and unpack image "${full}": failed to resolve reference "${full}": ${why}`
@@ -67,19 +67,19 @@ const crio: RuntimeKind = {
   version: '1.36.0',
   process: 'crio',
   socket: '/var/run/crio/crio.sock',
-  imageText: (name) => name,
+  formatImage: (name) => name,
   pullError: (name, { kind, why }) => {
     const source = `initializing source docker://${familiar(fullImageName(name))}:`
     if (kind === 'unreachable') return `${source} pinging container registry ${name.host}: ${why}`
-    const said =
+    const reason =
       kind === 'absent' ? 'manifest unknown' : 'requested access to the resource is denied'
     const tag = name.tag || name.digest
-    return `${source} reading manifest ${tag} in ${repositoryOf(name)}: ${said}`
+    return `${source} reading manifest ${tag} in ${repositoryOf(name)}: ${reason}`
   },
-  createError: (why) => `container create failed: ${crunText(why)}`,
-  startError: (_, why) => ({ exitCode: 128, reason: 'StartError', message: crunText(why) }),
+  createError: (why) => `container create failed: ${crunMessage(why)}`,
+  startError: (_, why) => ({ exitCode: 128, reason: 'StartError', message: crunMessage(why) }),
   execError: (_, why) =>
-    `${unknown} command error: ${crunText(why)}, stdout: , stderr: , exit code -1`,
+    `${unknown} command error: ${crunMessage(why)}, stdout: , stderr: , exit code -1`,
 }
 
 const daemon = 'Error response from daemon:'
@@ -89,7 +89,7 @@ const docker: RuntimeKind = {
   version: '29.1.3',
   process: 'cri-dockerd',
   socket: '/var/run/cri-dockerd.sock',
-  imageText: (name) =>
+  formatImage: (name) =>
     name.includes('@') ? `docker-pullable://${familiar(name)}` : familiar(name),
   pullError: (name, { kind, why }) => {
     const repository = familiar(repositoryOf(name))
@@ -116,7 +116,7 @@ export const runtimeKinds = { containerd, 'cri-o': crio, docker } as const
 const familiar = (name: string): string => name.replace(/^docker\.io\/(library\/)?/, '')
 
 /** Translates runc's error message into that of crun, which CRI-O uses. */
-function crunText(why: string): string {
+function crunMessage(why: string): string {
   const missing = /^exec: "(.*)": (executable file not found in \$PATH|stat .*)$/.exec(why)
   if (!missing) return why
   return `executable file \`${missing[1]}\` not found in $PATH: No such file or directory`

@@ -1,6 +1,6 @@
 import type { NetworkPayload } from '../../userland/net/network'
 import type { SandboxConfig } from './cri'
-import type { PodPort } from './pod-network'
+import type { AttachedPod } from './pod-network'
 import type { Shim } from './shim'
 import type { Protocol } from './sockets'
 
@@ -8,7 +8,7 @@ import type { Protocol } from './sockets'
  * A sandbox, as the pod network sees it. Every pod has one, so it uses getters instead of copying
  * fields.
  */
-export class SandboxPort implements PodPort {
+export class AttachedSandbox implements AttachedPod {
   readonly #id: string
   readonly #config: SandboxConfig
   readonly #shim: Shim
@@ -34,11 +34,11 @@ export class SandboxPort implements PodPort {
     return this.#config.name
   }
 
-  get labels(): PodPort['labels'] {
+  get labels(): AttachedPod['labels'] {
     return this.#config.labels
   }
 
-  get names(): PodPort['names'] {
+  get names(): AttachedPod['names'] {
     const aliases = () => this.#aliases(this.#id)
     return { resolver: this.#config.resolver ?? '', aliases }
   }
@@ -47,7 +47,7 @@ export class SandboxPort implements PodPort {
     return this.#shim.listens(this.#id, port, protocol)
   }
 
-  answer(port: number, question: NetworkPayload, from: string): ReturnType<PodPort['answer']> {
-    return this.#shim.answer(this.#id, port, question, from)
+  answer(port: number, payload: NetworkPayload, from: string): ReturnType<AttachedPod['answer']> {
+    return this.#shim.answer(this.#id, port, payload, from)
   }
 }

@@ -7,11 +7,11 @@ import { type Input, noInput, type Output } from '../../userland/shell/streams'
 import { TerminalLine } from '../../userland/shell/terminal-line'
 import type { ExecSession } from './cri'
 
-type Listener = NonNullable<ExecSession['onOutput']>
+type OutputListener = NonNullable<ExecSession['onOutput']>
 export type StreamName = 'stdout' | 'stderr'
 
 /** The destination of a process's stdout and stderr, such as a container's log or a client. */
-export interface Screen {
+export interface OutputSink {
   show(stream: StreamName, bytes: Bytes): void
   /**
    * Returns a future that the writing process must wait for after `emit`. Undefined if it may
@@ -21,18 +21,18 @@ export interface Screen {
 }
 
 /** The stdout or stderr of a process without a terminal. */
-export class ScreenOutput implements Output {
-  readonly #screen: Screen
+export class SinkOutput implements Output {
+  readonly #sink: OutputSink
   readonly #stream: StreamName
 
-  constructor(screen: Screen, stream: StreamName) {
-    this.#screen = screen
+  constructor(sink: OutputSink, stream: StreamName) {
+    this.#sink = sink
     this.#stream = stream
   }
 
   *write(bytes: Bytes): Task<boolean> {
-    this.#screen.show(this.#stream, bytes)
-    const throttled = this.#screen.throttle?.(bytes)
+    this.#sink.show(this.#stream, bytes)
+    const throttled = this.#sink.throttle?.(bytes)
     if (throttled) yield* wait(throttled)
     return true
   }
@@ -42,7 +42,7 @@ export class ScreenOutput implements Output {
  * The stdin that a client sends to a process. It is buffered without limit until the process reads
  * it.
  */
-class Feed implements Input {
+class StdinBuffer implements Input {
   #bytes: Bytes = ''
   #isClosed = false
   #filled = new Future<void>()
@@ -72,36 +72,36 @@ class Feed implements Input {
  * The standard streams of a process that a client can attach to: either a terminal, or stdin,
  * stdout and stderr.
  */
-export class OpenStreams {
+export class AttachableStreams {
   readonly #processes: () => ProcessTable
-  readonly #feed: Feed | undefined
+  readonly #stdin: StdinBuffer | undefined
   readonly #terminal: TerminalLine | undefined
-  readonly #screen: Screen
-  #isAlone = false
+  readonly #sink: OutputSink
+  #isHungUp = false
   /** Resolves when the client resumes the output. Undefined unless the output is paused. */
   #resumed: Future<void> | undefined
 
   constructor(
     kind: { readonly stdin?: boolean; readonly tty?: boolean },
     processes: () => ProcessTable,
-    screen: Screen,
+    sink: OutputSink,
   ) {
     this.#processes = processes
-    this.#screen = screen
+    this.#sink = sink
     if (kind.tty) {
       this.#terminal = new TerminalLine(
-        (bytes) => screen.show('stdout', bytes),
+        (bytes) => sink.show('stdout', bytes),
         (group, signal) => processes().signalGroup(group, signal),
         {
           hasEcho: true,
           throttle: (bytes) => this.#resumed ?? processes().current?.busyWriting(bytes),
         },
       )
-    } else if (kind.stdin) this.#feed = new Feed()
+    } else if (kind.stdin) this.#stdin = new StdinBuffer()
   }
 
   get input(): Input {
-    return this.#terminal ?? this.#feed ?? noInput
+    return this.#terminal ?? this.#stdin ?? noInput
   }
 
   get output(): Output {
@@ -117,17 +117,17 @@ export class OpenStreams {
   }
 
   /** Sets the terminal's initial foreground process group. */
-  begin(group: number): void {
+  setForeground(group: number): void {
     if (this.#terminal) this.#terminal.foreground = group
   }
 
   write(bytes: Bytes): void {
     if (this.#terminal) this.#terminal.type(bytes)
-    else this.#feed?.push(bytes)
+    else this.#stdin?.push(bytes)
   }
 
   closeInput(): void {
-    this.#feed?.close()
+    this.#stdin?.close()
   }
 
   resize(columns: number, rows: number): void {
@@ -146,13 +146,13 @@ export class OpenStreams {
    * disconnected.
    */
   #outputTo(stream: StreamName): Output {
-    const output = new ScreenOutput(this.#screen, stream)
+    const output = new SinkOutput(this.#sink, stream)
     return { write: (bytes) => this.#write(output, bytes) }
   }
 
   *#write(output: Output, bytes: Bytes): Task<boolean> {
     if (this.#resumed) yield* wait(this.#resumed)
-    return !this.#isAlone && (yield* output.write(bytes))
+    return !this.#isHungUp && (yield* output.write(bytes))
   }
 
   /**
@@ -160,9 +160,9 @@ export class OpenStreams {
    * foreground process group.
    */
   hangUp(): void {
-    this.#isAlone = true
+    this.#isHungUp = true
     this.setPaused(false)
-    this.#feed?.close()
+    this.#stdin?.close()
     if (!this.#terminal) return
     this.#terminal.close()
     this.#processes().signalGroup(this.#terminal.foreground, 'HUP')
@@ -170,31 +170,31 @@ export class OpenStreams {
 }
 
 /** The client's handle on an exec or attach session. Output is buffered until `onOutput` is set. */
-export class OpenSession implements ExecSession {
+export class StreamSession implements ExecSession {
   readonly exited = new Future<number>()
-  readonly #streams: () => OpenStreams | undefined
-  readonly #leave: () => void
-  #listener: Listener | undefined
-  #early: [StreamName, Bytes][] = []
+  readonly #streams: () => AttachableStreams | undefined
+  readonly #onDisconnect: () => void
+  #listener: OutputListener | undefined
+  #buffered: [StreamName, Bytes][] = []
 
-  constructor(streams: () => OpenStreams | undefined, leave: () => void) {
+  constructor(streams: () => AttachableStreams | undefined, onDisconnect: () => void) {
     this.#streams = streams
-    this.#leave = leave
+    this.#onDisconnect = onDisconnect
   }
 
-  get onOutput(): Listener | undefined {
+  get onOutput(): OutputListener | undefined {
     return this.#listener
   }
 
-  set onOutput(listener: Listener | undefined) {
+  set onOutput(listener: OutputListener | undefined) {
     this.#listener = listener
     if (!listener) return
-    for (const [stream, bytes] of this.#early.splice(0)) listener(stream, bytes)
+    for (const [stream, bytes] of this.#buffered.splice(0)) listener(stream, bytes)
   }
 
   show(stream: StreamName, bytes: Bytes): void {
     if (this.#listener) this.#listener(stream, bytes)
-    else this.#early.push([stream, bytes])
+    else this.#buffered.push([stream, bytes])
   }
 
   write(bytes: Bytes): void {
@@ -215,6 +215,6 @@ export class OpenSession implements ExecSession {
 
   kill(): void {
     this.#listener = () => {}
-    this.#leave()
+    this.#onDisconnect()
   }
 }

@@ -13,12 +13,12 @@ import { type ContainerHost, type ContainerOptions, RunningContainer } from './c
 import { ContainerLogs } from './container-logs'
 import { dispatchPayload } from './container-network'
 import type { SandboxStatus } from './cri'
-import { showLogs } from './log-files'
+import { mountLogDirectories } from './log-files'
 import { machineSystem } from './machine-system'
 import { PauseComputer } from './pause-computer'
 import type { PodNetworkPlugin } from './pod-network'
-import { QuietStarts } from './quiet-start'
-import { rehearsedStart } from './rehearsal'
+import { StartupProfiles } from './quiet-start'
+import { profileStartup } from './rehearsal'
 import { type Protocol, Sockets } from './sockets'
 import type { Userland } from './userland'
 
@@ -27,7 +27,7 @@ export const shimName = 'containerd-shim'
 const shutdownGrace: Micros = seconds(10)
 
 /** The container options that the runtime provides. The shim fills in the rest. */
-export type ContainerOrder = Pick<ContainerOptions, 'config' | 'image' | 'imageFiles' | 'native'>
+export type CreateRequest = Pick<ContainerOptions, 'config' | 'image' | 'imageFiles' | 'native'>
 
 export interface ShimOptions {
   readonly network: (env: ProcessEnv) => PodNetworkPlugin
@@ -68,7 +68,7 @@ export class Shim implements Process {
   readonly #sandboxes = new Map<string, Sandbox>()
   readonly #host: ContainerHost
   /** The sockets in the machine's own network namespace, which all hostNetwork pods share. */
-  readonly #ownSockets = new Sockets()
+  readonly #hostSockets = new Sockets()
 
   constructor(env: ProcessEnv, network: PodNetworkPlugin, userland: () => Userland) {
     this.#env = env
@@ -78,7 +78,7 @@ export class Shim implements Process {
     const { logs } = this
     const files = () => {
       const all = machineFiles(env)
-      showLogs(all, env, logs)
+      mountLogDirectories(all, env, logs)
       return all
     }
     this.#host = {
@@ -88,7 +88,9 @@ export class Shim implements Process {
       machineFiles: files,
       userland,
       logs,
-      startupProfiles: new QuietStarts((image, config) => rehearsedStart(image, config, userland)),
+      startupProfiles: new StartupProfiles((image, config) =>
+        profileStartup(image, config, userland),
+      ),
     }
   }
 
@@ -102,12 +104,12 @@ export class Shim implements Process {
    */
   stop(): void {
     const finish = () => this.#env.exit(0)
-    const open = [...this.#containers.values()].filter(({ exited }) => !exited.done)
-    let left = open.length
-    if (left === 0) finish()
-    for (const container of open) {
+    const running = [...this.#containers.values()].filter(({ exited }) => !exited.done)
+    let remaining = running.length
+    if (remaining === 0) finish()
+    for (const container of running) {
       container.exited.onDone(() => {
-        if (--left === 0) finish()
+        if (--remaining === 0) finish()
       })
       container.terminate()
     }
@@ -115,7 +117,7 @@ export class Shim implements Process {
   }
 
   openSandbox(id: string, hostNetwork: boolean): void {
-    const sockets = hostNetwork ? this.#ownSockets : new Sockets()
+    const sockets = hostNetwork ? this.#hostSockets : new Sockets()
     this.#sandboxes.set(id, { containers: [], sockets })
   }
 
@@ -129,11 +131,11 @@ export class Shim implements Process {
   }
 
   /** Creates a container in a sandbox, without starting it. */
-  create(id: string, sandbox: SandboxStatus, order: ContainerOrder): RunningContainer {
+  create(id: string, sandbox: SandboxStatus, request: CreateRequest): RunningContainer {
     const found = this.#sandboxes.get(sandbox.id)
-    const { config, image, imageFiles, native } = order
+    const { config, image, imageFiles, native } = request
     // Every container retains these options, so they are one object literal with all fields.
-    const place: ContainerOptions = {
+    const options: ContainerOptions = {
       host: this.#host,
       id,
       config,
@@ -144,8 +146,8 @@ export class Shim implements Process {
       sockets: found?.sockets ?? new Sockets(),
       pidNamespace: undefined,
     }
-    const pidNamespace = this.#numbersFor(place, found)
-    const container = new RunningContainer(pidNamespace ? { ...place, pidNamespace } : place)
+    const pidNamespace = this.#pidNamespaceFor(options, found)
+    const container = new RunningContainer(pidNamespace ? { ...options, pidNamespace } : options)
     this.#containers.set(id, container)
     if (found) found.containers = found.containers.concat(container)
     return container
@@ -155,16 +157,16 @@ export class Shim implements Process {
    * Returns a getter for the PID namespace that a container joins: its target's, or the pod's
    * shared one. Undefined if it has its own.
    */
-  #numbersFor(
-    place: ContainerOptions,
+  #pidNamespaceFor(
+    options: ContainerOptions,
     found: Sandbox | undefined,
   ): ContainerOptions['pidNamespace'] {
-    const { config, sandbox } = place
+    const { config, sandbox } = options
     const target = config.target && this.#containers.get(config.target)
     if (target) return () => target.pidNamespace
     if (!sandbox.config.sharesProcesses || !found) return undefined
     return () => {
-      found.pause ??= new PauseComputer(place)
+      found.pause ??= new PauseComputer(options)
       return found.pause.processes.pidNamespace
     }
   }
@@ -194,12 +196,12 @@ export class Shim implements Process {
   answer(
     sandboxId: string,
     port: number,
-    question: NetworkPayload,
+    payload: NetworkPayload,
     from: string,
   ): Future<HttpResponse> | HttpResponse | undefined {
-    const protocol = transportOf(question)
+    const protocol = transportOf(payload)
     const service = this.service(sandboxId, port, protocol)
-    return service && dispatchPayload(service, question, from)
+    return service && dispatchPayload(service, payload, from)
   }
 
   /**
@@ -207,8 +209,8 @@ export class Shim implements Process {
    * Undefined if nothing listens.
    */
   service(sandboxId: string, port: number, protocol: Protocol = 'tcp'): PortService | undefined {
-    const own = this.#sandboxes.get(sandboxId)?.sockets.service(port, protocol, sandboxId)
-    return own ?? this.#componentAt(sandboxId, port)?.service
+    const fromSocket = this.#sandboxes.get(sandboxId)?.sockets.service(port, protocol, sandboxId)
+    return fromSocket ?? this.#componentAt(sandboxId, port)?.service
   }
 
   #componentAt(sandboxId: string, port: number): Component | undefined {

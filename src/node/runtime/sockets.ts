@@ -15,7 +15,7 @@ export interface Listener extends Socket {
   readonly owner: PortOwner
   readonly sandboxId: string
   /** Whether the socket has ever received a request. */
-  isKnown?: boolean
+  hasReceivedRequest?: boolean
 }
 
 /**
@@ -23,7 +23,7 @@ export interface Listener extends Socket {
  * pods share.
  */
 export class Sockets {
-  #listeners: readonly Listener[] = none
+  #listeners: readonly Listener[] = noListeners
 
   get all(): readonly Listener[] {
     return this.#listeners
@@ -52,7 +52,7 @@ export class Sockets {
   service(port: number, protocol: Protocol, sandboxId: string): PortService | undefined {
     const listener = this.at(port, protocol, sandboxId)
     if (!listener) return undefined
-    listener.isKnown = true
+    listener.hasReceivedRequest = true
     if (!listener.service) listener.owner.wake()
     return this.at(port, protocol, sandboxId)?.service
   }
@@ -60,7 +60,7 @@ export class Sockets {
   /**
    * Drops the services of a container that goes idle. Its ports stay open, and a request wakes it.
    */
-  rest(owner: PortOwner): void {
+  markIdle(owner: PortOwner): void {
     this.#listeners = this.#listeners.map((listener) => {
       if (listener.owner !== owner) return listener
       const { protocol, address, port, pid, sandboxId } = listener
@@ -72,17 +72,17 @@ export class Sockets {
    * Opens ports for a container whose startup is deferred. If one is in use, opens none and returns
    * false.
    */
-  openAtRest(listeners: readonly Listener[]): boolean {
+  openDeferred(listeners: readonly Listener[]): boolean {
     if (listeners.some(({ port, protocol }) => this.at(port, protocol))) return false
     this.#listeners = this.#listeners.concat(listeners)
     return true
   }
 
-  close(isClosed: (listener: Listener) => boolean): void {
-    if (!this.#listeners.some(isClosed)) return
-    const left = this.#listeners.filter((listener) => !isClosed(listener))
-    this.#listeners = left.length > 0 ? left : none
+  close(shouldClose: (listener: Listener) => boolean): void {
+    if (!this.#listeners.some(shouldClose)) return
+    const remaining = this.#listeners.filter((listener) => !shouldClose(listener))
+    this.#listeners = remaining.length > 0 ? remaining : noListeners
   }
 }
 
-const none: readonly Listener[] = []
+const noListeners: readonly Listener[] = []

@@ -14,7 +14,7 @@ import { findByPath, pathText } from '../../cli/kubectl/printers/json-path'
 import { PathFault } from '../../cli/kubectl/printers/json-path-syntax'
 import { buildImage } from '../../node/runtime/build/build-image'
 import { parseImageName } from '../../node/runtime/image-name'
-import { OwnImages } from '../../node/runtime/own-images'
+import { UserImages } from '../../node/runtime/own-images'
 import { userland } from '../../node/runtime/userland'
 import { assert } from '../../sim/assert'
 import type { ProcessFactory } from '../../sim/process'
@@ -111,7 +111,7 @@ function serveHttp(configuration: string): boolean {
 }
 
 function build(dockerfile: string): boolean {
-  const images = new OwnImages(() => userland)
+  const images = new UserImages(() => userland)
   const resolve = (name: string) => images.resolve(parseImageName(name))
   let isBuilt: boolean | undefined
   const builder: ProcessFactory = (env) => ({

@@ -19,7 +19,7 @@ import {
 import type { ApiClient } from '../../../client/api-client'
 import { InformerSet } from '../../../client/informer'
 import type { Result } from '../../../client/request'
-import type { PodPlace } from '../../../node/runtime/pod-program'
+import type { PodProgramContext } from '../../../node/runtime/pod-program'
 import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, millis, seconds } from '../../../sim/time'
@@ -69,13 +69,16 @@ interface Frontend {
  * The Gateway API controller, which is also the data plane of all its Gateways. Each Gateway gets
  * its own Service, which points to ports of this one pod.
  */
-export function gatewayController(options: GatewayOptions, context: PodPlace): ProcessFactory {
+export function gatewayController(
+  options: GatewayOptions,
+  context: PodProgramContext,
+): ProcessFactory {
   return (env) => new GatewayController(env, context, options)
 }
 
 class GatewayController implements Process {
   readonly #env: ProcessEnv
-  readonly #context: PodPlace
+  readonly #context: PodProgramContext
   readonly #options: GatewayOptions
   readonly #pool: Cidr | undefined
   readonly #client: ApiClient
@@ -89,7 +92,7 @@ class GatewayController implements Process {
   /** Whether a watched object has changed since the last sync started. */
   #isDirty = false
 
-  constructor(env: ProcessEnv, context: PodPlace, options: GatewayOptions) {
+  constructor(env: ProcessEnv, context: PodProgramContext, options: GatewayOptions) {
     this.#env = env
     this.#context = context
     this.#options = options

@@ -9,7 +9,7 @@ import { EventRecorder } from '../../../client/event-recorder'
 import { InformerSet } from '../../../client/informer'
 import { LeaderElection } from '../../../client/leader-election'
 import type { Reflector } from '../../../client/reflector'
-import type { PodPlace } from '../../../node/runtime/pod-program'
+import type { PodProgramContext } from '../../../node/runtime/pod-program'
 import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, millis, seconds } from '../../../sim/time'
@@ -60,13 +60,13 @@ const emptyConfig: NginxConfig = buildNginxConfig({
  * ingress-nginx's `NGINXController`: watches the Ingresses of its class, and runs the nginx that
  * serves them.
  */
-export function ingressNginx(server: string, context: PodPlace): ProcessFactory {
+export function ingressNginx(server: string, context: PodProgramContext): ProcessFactory {
   return (env) => new IngressNginx(env, context, server)
 }
 
 class IngressNginx implements Process {
   readonly #env: ProcessEnv
-  readonly #context: PodPlace
+  readonly #context: PodProgramContext
   readonly #flags: Flags
   readonly #classConfig: ClassConfig
   readonly #client: ApiClient
@@ -96,7 +96,7 @@ class IngressNginx implements Process {
   #leaderSince: Micros | undefined
   #isStatusUpdateScheduled = false
 
-  constructor(env: ProcessEnv, context: PodPlace, server: string) {
+  constructor(env: ProcessEnv, context: PodProgramContext, server: string) {
     this.#env = env
     this.#context = context
     this.#flags = new Flags(context.args)

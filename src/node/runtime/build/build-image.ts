@@ -9,9 +9,9 @@ import { FileTree } from '../../../userland/files/tree'
 import { scratch } from '../../../userland/images/bases/base'
 import type { Image } from '../../../userland/images/image'
 import { argvOf } from '../command'
-import { launchOf } from '../launch'
+import { resolveCommand } from '../launch'
 import { findProgram } from '../programs'
-import type { Resolution } from '../registry'
+import type { ImageResolution } from '../registry'
 import { emptyConfig } from './build-computer'
 import { type CopySource, copyInto } from './copy'
 import { instructions } from './instructions'
@@ -24,7 +24,7 @@ export interface BuildRequest {
   /** The build context: the contents of the files next to the Dockerfile, by name. */
   readonly files: { readonly [name: string]: string }
   /** Resolves an image name in FROM or `COPY --from`. */
-  readonly resolve: (image: string) => Resolution
+  readonly resolve: (image: string) => ImageResolution
 }
 
 export type BuildResult =
@@ -216,7 +216,7 @@ function checkStart(image: Image): string | undefined {
   const computer = { program: (name: string) => findProgram(image, name), files }
   const user = { uid: 0, gid: 0 }
   const context = { computer, image, config: emptyConfig, user, folder: image.workingDir ?? '/' }
-  const launch = launchOf(context, unwrapShellForm(args))
+  const launch = resolveCommand(context, unwrapShellForm(args))
   return launch.ok ? undefined : `${launch.why}.`
 }
 
