@@ -1,7 +1,7 @@
 import type { Micros } from '../../sim/time'
 import type { Entry } from '../raft'
 import type { LeaseRecord, Lessor } from './lessor'
-import type { KvStore, StorePicture } from './mvcc/store'
+import type { KvStore, StoreSnapshot } from './mvcc/store'
 import { deleteResponse, TxnExecutor } from './mvcc/txn'
 import {
   type CompactResponse,
@@ -48,12 +48,12 @@ export interface Proposal {
 }
 
 /** A member's applied state, as stored in a Raft snapshot. */
-export interface MemberPicture {
-  readonly store: StorePicture
+export interface MemberSnapshot {
+  readonly store: StoreSnapshot
   readonly leases: readonly LeaseRecord[]
 }
 
-export interface ApplierParts {
+export interface ApplierDeps {
   readonly memberId: number
   readonly store: KvStore
   readonly lessor: Lessor
@@ -66,42 +66,42 @@ export interface ApplierParts {
  * `applierV3backend`.
  */
 export class Applier {
-  readonly #parts: ApplierParts
+  readonly #deps: ApplierDeps
   readonly #executor: TxnExecutor
   #term = 0
   readonly #header = (): ResponseHeader => ({
-    memberId: this.#parts.memberId,
-    revision: this.#parts.store.pendingRevision,
+    memberId: this.#deps.memberId,
+    revision: this.#deps.store.pendingRevision,
     raftTerm: this.#term,
   })
 
-  constructor(parts: ApplierParts) {
-    this.#parts = parts
-    this.#executor = new TxnExecutor(parts.store, parts.lessor)
+  constructor(deps: ApplierDeps) {
+    this.#deps = deps
+    this.#executor = new TxnExecutor(deps.store, deps.lessor)
   }
 
   /**
    * Applies one entry and returns its result. Undefined if the entry was skipped because of
    * `onlyInTerm`, and possibly if `needsResponse` is false.
    */
-  apply(entry: Entry, wanted: boolean): EtcdResult<WriteResponse> | undefined {
+  apply(entry: Entry, needsResponse: boolean): EtcdResult<WriteResponse> | undefined {
     const { request, onlyInTerm } = entry.data as Proposal
     if (onlyInTerm !== undefined && onlyInTerm !== entry.term) return undefined
     this.#term = entry.term
     switch (request.type) {
       case 'put':
-        return this.#put(request.request, wanted)
+        return this.#put(request.request, needsResponse)
       case 'deleteRange': {
         const deleted = this.#executor.deleteRange(request.request)
         this.#commit()
-        if (!wanted) return undefined
+        if (!needsResponse) return undefined
         return { ok: true, value: deleteResponse(request.request, deleted, this.#header()) }
       }
       case 'txn':
-        return this.#txn(request.request, wanted)
+        return this.#txn(request.request, needsResponse)
       case 'compact': {
-        const error = this.#parts.store.compact(request.revision)
-        return error ? etcdFailure(error) : this.#done()
+        const error = this.#deps.store.compact(request.revision)
+        return error ? etcdFailure(error) : this.#headerOnlyResponse()
       }
       case 'leaseGrant':
         return this.#grant(request.request)
@@ -116,59 +116,59 @@ export class Applier {
     return this.#txn(txn, true) as EtcdResult<TxnResponse>
   }
 
-  picture(): MemberPicture {
-    return { store: this.#parts.store.picture(), leases: this.#parts.lessor.picture() }
+  snapshot(): MemberSnapshot {
+    return { store: this.#deps.store.snapshot(), leases: this.#deps.lessor.snapshot() }
   }
 
-  restore(picture: MemberPicture): void {
-    const { store, lessor, hub, now } = this.#parts
-    store.restore(picture.store)
-    lessor.restore(picture.leases, now())
+  restore(snapshot: MemberSnapshot): void {
+    const { store, lessor, hub, now } = this.#deps
+    store.restore(snapshot.store)
+    lessor.restore(snapshot.leases, now())
     hub.resync()
   }
 
-  #put(put: PutRequest, wanted: boolean): EtcdResult<PutResponse> | undefined {
-    const error = this.#executor.putError(put)
+  #put(put: PutRequest, needsResponse: boolean): EtcdResult<PutResponse> | undefined {
+    const error = this.#executor.checkPut(put)
     if (error) return etcdFailure(error)
     const previous = this.#executor.put(put)
     this.#commit()
-    if (!wanted) return undefined
+    if (!needsResponse) return undefined
     return {
       ok: true,
       value: { header: this.#header(), prevKv: put.prevKv ? previous : undefined },
     }
   }
 
-  #txn(txn: TxnRequest, wanted: boolean): EtcdResult<TxnResponse> | undefined {
-    const path = this.#executor.choose(txn)
-    const error = this.#executor.txnError(txn, path)
+  #txn(txn: TxnRequest, needsResponse: boolean): EtcdResult<TxnResponse> | undefined {
+    const path = this.#executor.compareToPath(txn)
+    const error = this.#executor.checkTxn(txn, path)
     if (error) return etcdFailure(error)
-    const value = this.#executor.txn(txn, path, wanted ? this.#header : undefined)
+    const value = this.#executor.txn(txn, path, needsResponse ? this.#header : undefined)
     this.#commit()
     return value && { ok: true, value }
   }
 
   #grant({ ttlSeconds, id = 0 }: LeaseGrantRequest): EtcdResult<LeaseResponse> {
-    const { lessor, now } = this.#parts
+    const { lessor, now } = this.#deps
     if (lessor.has(id)) return etcdFailure('lease exists')
     const granted = lessor.grant(id, ttlSeconds, now())
     return { ok: true, value: { header: this.#header(), id, ttlSeconds: granted } }
   }
 
   #revoke(id: number): EtcdResult<CompactResponse> {
-    const { lessor, store } = this.#parts
+    const { lessor, store } = this.#deps
     if (!lessor.revoke(id)) return etcdFailure('lease not found')
     for (const key of store.keysOfLease(id)) store.delete(key)
     this.#commit()
-    return this.#done()
+    return this.#headerOnlyResponse()
   }
 
-  #done(): EtcdResult<CompactResponse> {
+  #headerOnlyResponse(): EtcdResult<CompactResponse> {
     return { ok: true, value: { header: this.#header() } }
   }
 
   #commit(): void {
-    const events = this.#parts.store.commit()
-    if (events) this.#parts.hub.add(events)
+    const events = this.#deps.store.commit()
+    if (events) this.#deps.hub.add(events)
   }
 }

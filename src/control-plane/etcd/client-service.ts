@@ -5,7 +5,7 @@ import { type Micros, seconds } from '../../sim/time'
 import type { Applier, WriteRequest } from './applier'
 import { isTtlTooLarge, type Lessor } from './lessor'
 import type { KvStore } from './mvcc/store'
-import { putFormError, txnFormError } from './mvcc/txn'
+import { validatePutRequest, validateTxnRequest } from './mvcc/txn'
 import type { Proposals } from './proposals'
 import type { RaftDriver } from './raft-driver'
 import type { ReadBarrier } from './read-barrier'
@@ -26,7 +26,7 @@ import type { WatchHub } from './watch-hub'
 const forwardTimeout: Micros = seconds(5)
 const leaseIdsMax = 0x7fff_ffff
 
-export interface ServiceParts {
+export interface ClientServiceDeps {
   readonly memberId: number
   readonly version: string
   readonly store: KvStore
@@ -61,24 +61,24 @@ export function needsBarrier(request: ReadRequest): boolean {
  */
 export class ClientService implements Service {
   readonly #env: ProcessEnv
-  readonly #parts: ServiceParts
+  readonly #deps: ClientServiceDeps
 
-  constructor(env: ProcessEnv, parts: ServiceParts) {
+  constructor(env: ProcessEnv, deps: ClientServiceDeps) {
     this.#env = env
-    this.#parts = parts
+    this.#deps = deps
   }
 
   onCall(raw: unknown, reply: Reply): void {
     const request = raw as EtcdRequest
-    const error = formError(request)
+    const error = validateRequest(request)
     if (error) reply(etcdFailure(error))
     else this.#serve(request, reply)
   }
 
   onStream(raw: unknown, stream: StreamEnd): void {
     const request = raw as WatchRequest
-    if (!request.requireLeader || this.#parts.driver.role.lead !== 0) {
-      this.#parts.hub.open(request, stream)
+    if (!request.requireLeader || this.#deps.driver.role.lead !== 0) {
+      this.#deps.hub.open(request, stream)
       return
     }
     stream.send({ type: 'cancelled', reason: { reason: 'no leader' } })
@@ -106,13 +106,13 @@ export class ClientService implements Service {
         this.#propose(request, reply)
         return
       case 'leaseGrant': {
-        const granted = { ...request.request, id: request.request.id || this.#freshLeaseId() }
+        const granted = { ...request.request, id: request.request.id || this.#newLeaseId() }
         this.#propose({ type: 'leaseGrant', request: granted }, reply)
         return
       }
       case 'leaseKeepAlive':
       case 'leaseTimeToLive':
-        this.#lease(request, reply)
+        this.#serveLeaseRequest(request, reply)
         return
     }
   }
@@ -137,27 +137,27 @@ export class ClientService implements Service {
       this.#propose(request, reply)
       return
     }
-    const { applier, driver } = this.#parts
+    const { applier, driver } = this.#deps
     const read = () => reply(applier.read(txn, driver.term))
     if (isSerializable(txn)) read()
     else this.#afterBarrier(reply, read)
   }
 
   #propose(request: WriteRequest, reply: Reply): void {
-    this.#parts.proposals.submit(request, this.#env.clock.monotonic(), reply)
-    this.#parts.driver.work()
+    this.#deps.proposals.submit(request, this.#env.clock.monotonic(), reply)
+    this.#deps.driver.work()
   }
 
   #afterBarrier(reply: Reply, action: () => void): void {
-    this.#parts.reads.wait(this.#env.clock.monotonic(), (ok) => {
+    this.#deps.reads.wait(this.#env.clock.monotonic(), (ok) => {
       if (ok) action()
       else reply(etcdFailure('timeout'))
     })
   }
 
   #range({ request }: Extract<EtcdRequest, { type: 'range' }>): EtcdResult<unknown> {
-    const { store } = this.#parts
-    const error = store.readError(request.revision ?? 0)
+    const { store } = this.#deps
+    const error = store.checkRevision(request.revision ?? 0)
     if (error) return etcdFailure(error)
     return { ok: true, value: { header: this.#header(), ...store.range(request) } }
   }
@@ -167,13 +167,13 @@ export class ClientService implements Service {
    * follower forwards the request, and the leader first confirms its leadership with a read
    * barrier.
    */
-  #lease(
+  #serveLeaseRequest(
     request: Extract<EtcdRequest, { type: 'leaseKeepAlive' | 'leaseTimeToLive' }>,
     reply: Reply,
   ): void {
-    const { driver } = this.#parts
+    const { driver } = this.#deps
     if (!driver.isLeader) {
-      const host = driver.role.lead === 0 ? undefined : this.#parts.hostOf(driver.role.lead)
+      const host = driver.role.lead === 0 ? undefined : this.#deps.hostOf(driver.role.lead)
       if (host === undefined) reply(etcdFailure('no leader'))
       else this.#env.spawn(this.#forward(host, request, reply))
       return
@@ -188,19 +188,19 @@ export class ClientService implements Service {
   *#forward(host: string, request: EtcdRequest, reply: Reply): Task<void> {
     const to = `${host}:${clientPort}`
     const call = this.#env.network.call(to, request, forwardTimeout, `etcd.${request.type}`)
-    const answer = yield* wait(call)
-    reply(answer.ok ? (answer.value as EtcdResult<unknown>) : etcdFailure('timeout'))
+    const result = yield* wait(call)
+    reply(result.ok ? (result.value as EtcdResult<unknown>) : etcdFailure('timeout'))
   }
 
   #renew(id: number): EtcdResult<unknown> {
-    const ttlSeconds = this.#parts.lessor.renew(id, this.#env.clock.monotonic())
+    const ttlSeconds = this.#deps.lessor.renew(id, this.#env.clock.monotonic())
     if (ttlSeconds === undefined) return etcdFailure('lease not found')
     return { ok: true, value: { header: this.#header(), id, ttlSeconds } }
   }
 
   #timeToLive(id: number): EtcdResult<unknown> {
-    const { lessor, store } = this.#parts
-    const lease = lessor.look(id, this.#env.clock.monotonic())
+    const { lessor, store } = this.#deps
+    const lease = lessor.timeToLive(id, this.#env.clock.monotonic())
     if (!lease) return etcdFailure('lease not found')
     const { ttlSeconds, remainingSeconds } = lease
     const value = {
@@ -214,7 +214,7 @@ export class ClientService implements Service {
   }
 
   #status() {
-    const { driver, store, version, memberId } = this.#parts
+    const { driver, store, version, memberId } = this.#deps
     const status = driver.status()
     return {
       header: this.#header(),
@@ -228,60 +228,60 @@ export class ClientService implements Service {
     }
   }
 
-  #hash(asked: number): EtcdResult<unknown> {
-    const { store } = this.#parts
-    const error = store.readError(asked)
+  #hash(revision: number): EtcdResult<unknown> {
+    const { store } = this.#deps
+    const error = store.checkRevision(revision)
     if (error) return etcdFailure(error)
-    const hashRevision = asked || store.revision
+    const hashRevision = revision || store.revision
     const { compactRevision } = store
     const hash = store.hash(hashRevision)
     return { ok: true, value: { header: this.#header(), hash, hashRevision, compactRevision } }
   }
 
   #header(): ResponseHeader {
-    const { memberId, store, driver } = this.#parts
+    const { memberId, store, driver } = this.#deps
     return { memberId, revision: store.revision, raftTerm: driver.term }
   }
 
-  #freshLeaseId(): number {
+  #newLeaseId(): number {
     let id = 0
-    while (id === 0 || this.#parts.lessor.has(id)) id = this.#env.random.below(leaseIdsMax) + 1
+    while (id === 0 || this.#deps.lessor.has(id)) id = this.#env.random.below(leaseIdsMax) + 1
     return id
   }
 }
 
-function formError(request: EtcdRequest): EtcdError | undefined {
+function validateRequest(request: EtcdRequest): EtcdError | undefined {
   switch (request.type) {
     case 'range':
     case 'deleteRange':
       return request.request.key === '' ? 'key not provided' : undefined
     case 'put':
-      return request.request.key === '' ? 'key not provided' : putFormError(request.request)
+      return request.request.key === '' ? 'key not provided' : validatePutRequest(request.request)
     case 'txn':
-      return txnFormError(request.request)
+      return validateTxnRequest(request.request)
     case 'leaseGrant':
-      return grantError(request.request)
+      return validateLeaseGrant(request.request)
     default:
       return undefined
   }
 }
 
-function grantError({ ttlSeconds }: LeaseGrantRequest): EtcdError | undefined {
+function validateLeaseGrant({ ttlSeconds }: LeaseGrantRequest): EtcdError | undefined {
   return isTtlTooLarge(ttlSeconds) ? 'lease ttl too large' : undefined
 }
 
 function isReadOnly({ success, failure }: TxnRequest): boolean {
-  return success.every(onlyReads) && failure.every(onlyReads)
+  return success.every(isReadOnlyOp) && failure.every(isReadOnlyOp)
 }
 
-const onlyReads = (op: RequestOp): boolean =>
+const isReadOnlyOp = (op: RequestOp): boolean =>
   op.type === 'range' || (op.type === 'txn' && isReadOnly(op.request))
 
 function isSerializable({ success, failure }: TxnRequest): boolean {
-  return success.every(readsAnyState) && failure.every(readsAnyState)
+  return success.every(isSerializableOp) && failure.every(isSerializableOp)
 }
 
-const readsAnyState = (op: RequestOp): boolean =>
+const isSerializableOp = (op: RequestOp): boolean =>
   op.type === 'range'
     ? op.request.serializable === true
     : op.type === 'txn' && isSerializable(op.request)

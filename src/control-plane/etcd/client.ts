@@ -202,7 +202,7 @@ export class EtcdClient {
       if (message.type === 'events') {
         unacknowledged += message.events.length
         if (unacknowledged >= watchAckEvents) {
-          command(stream, { type: 'ack', events: unacknowledged })
+          sendCommand(stream, { type: 'ack', events: unacknowledged })
           unacknowledged = 0
         }
         sink.onEvents(message.events, message.revision)
@@ -210,18 +210,18 @@ export class EtcdClient {
       else if (message.type === 'created') sink.onCreated?.(message.revision)
       else {
         stream.close()
-        if (message.reason.reason === 'no leader') this.#rotate()
+        if (message.reason.reason === 'no leader') this.#nextEndpoint()
         sink.onClosed(message.reason)
       }
     }
     stream.onClose = (reason) => {
-      this.#rotate()
+      this.#nextEndpoint()
       const reset = reason === 'closed' || reason === 'reset'
       sink.onClosed({ reason: reset ? 'reset' : 'unavailable' })
     }
     return {
       close: () => stream.close(),
-      requestProgress: () => command(stream, { type: 'progress' }),
+      requestProgress: () => sendCommand(stream, { type: 'progress' }),
     }
   }
 
@@ -239,18 +239,18 @@ export class EtcdClient {
    */
   *#call<R extends EtcdRequest>(
     request: R,
-    repeatable: boolean,
+    isIdempotent: boolean,
   ): Task<EtcdResult<EtcdResponses[R['type']]>> {
-    for (let tried = 1; ; tried++) {
+    for (let attempt = 1; ; attempt++) {
       const to = this.#endpoint()
       const call = this.#env.network.call(to, request, this.#timeout, callKinds[request.type])
-      const answer = (yield call) as CallResult
-      if (answer.ok) return answer.value as EtcdResult<EtcdResponses[R['type']]>
-      this.#rotate()
-      if (answer.error === 'timeout') return etcdFailure('timeout', 'context deadline exceeded')
-      const safe = repeatable || answer.error !== 'reset'
-      if (!safe || tried >= this.#endpoints.length) {
-        return etcdFailure('unavailable', `etcdserver: ${to}: connection ${answer.error}`)
+      const result = (yield call) as CallResult
+      if (result.ok) return result.value as EtcdResult<EtcdResponses[R['type']]>
+      this.#nextEndpoint()
+      if (result.error === 'timeout') return etcdFailure('timeout', 'context deadline exceeded')
+      const canRetry = isIdempotent || result.error !== 'reset'
+      if (!canRetry || attempt >= this.#endpoints.length) {
+        return etcdFailure('unavailable', `etcdserver: ${to}: connection ${result.error}`)
       }
     }
   }
@@ -259,7 +259,7 @@ export class EtcdClient {
     return this.#endpoints[this.#current % this.#endpoints.length] as string
   }
 
-  #rotate(): void {
+  #nextEndpoint(): void {
     this.#current++
   }
 }
@@ -279,6 +279,6 @@ const callKinds: { readonly [type in EtcdRequest['type']]: string } = {
   hashKv: 'etcd.hashKv',
 }
 
-function command(stream: StreamEnd, message: WatchCommand): void {
+function sendCommand(stream: StreamEnd, message: WatchCommand): void {
   stream.send(message)
 }

@@ -108,7 +108,7 @@ export function inspectMember(
     voters,
     learners,
     members: peers,
-    logTail: entries.map(pictureOf),
+    logTail: entries.map(summarizeEntry),
     progress: [...status.progress]
       .filter(([id]) => id !== memberId)
       .map(([id, { match, next, state, recentActive }]) => ({
@@ -121,7 +121,7 @@ export function inspectMember(
   }
 }
 
-function pictureOf({ term, index, type, data }: Entry): EtcdLogEntry {
+function summarizeEntry({ term, index, type, data }: Entry): EtcdLogEntry {
   if (type !== 'normal') return { term, index, kind: 'confChange' }
   return { term, index, kind: (data as Proposal | undefined)?.request.type ?? 'empty' }
 }

@@ -78,7 +78,7 @@ export class Lessor {
   }
 
   /** Returns a lease's granted and remaining TTL. Undefined if the lease doesn't exist. */
-  look(id: number, now: Micros) {
+  timeToLive(id: number, now: Micros) {
     const lease = this.#leases.get(id)
     if (!lease) return undefined
     const { ttlSeconds } = lease
@@ -133,7 +133,7 @@ export class Lessor {
     if (this.#primary) this.#nextExpiry = Math.min(this.#nextExpiry, lease.expiry)
   }
 
-  picture(): readonly LeaseRecord[] {
+  snapshot(): readonly LeaseRecord[] {
     return [...this.#leases.values()]
       .map(({ id, ttlSeconds }) => ({ id, ttlSeconds }))
       .sort((a, b) => a.id - b.id)

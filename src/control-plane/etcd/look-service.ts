@@ -7,9 +7,9 @@ import type { RaftDriver } from './raft-driver'
 import { clientPort, type EtcdRequest, type EtcdResult, etcdFailure } from './rpc'
 
 /** How often a waiting linearizable read checks whether a member can serve it. */
-const patience: Micros = millis(50)
+const pollInterval: Micros = millis(50)
 
-interface Parts {
+interface MirrorReadDeps {
   readonly memberId: number
   readonly peers: readonly { readonly id: number; readonly host: string }[]
   readonly service: ClientService
@@ -19,12 +19,12 @@ interface Parts {
 }
 
 /** A read-only view of a member's Raft state, which the other members inspect directly. */
-class MemberLook {
+class MemberView {
   readonly memberId: number
   readonly service: ClientService
   readonly #driver: RaftDriver
 
-  constructor({ memberId, service, driver }: Parts) {
+  constructor({ memberId, service, driver }: MirrorReadDeps) {
     this.memberId = memberId
     this.service = service
     this.#driver = driver
@@ -48,8 +48,8 @@ class MemberLook {
    */
   get committedIndex(): number | undefined {
     const { term, raftState, commit } = this.#driver.status()
-    const isSure = raftState === 'StateLeader' && this.#driver.appliedTerm === term
-    return isSure ? commit : undefined
+    const hasAppliedOwnTerm = raftState === 'StateLeader' && this.#driver.appliedTerm === term
+    return hasAppliedOwnTerm ? commit : undefined
   }
 }
 
@@ -57,15 +57,15 @@ class MemberLook {
  * Serves a member's reads in the mirror (EC5). Instead of running a ReadIndex round, it inspects
  * the reachable members directly, and responds only if such a round would succeed.
  */
-export class LookService implements Service {
+export class MirrorReadService implements Service {
   readonly #env: MirrorEnv
-  readonly #parts: Parts
-  readonly member: MemberLook
+  readonly #deps: MirrorReadDeps
+  readonly member: MemberView
 
-  constructor(env: MirrorEnv, parts: Parts) {
+  constructor(env: MirrorEnv, deps: MirrorReadDeps) {
     this.#env = env
-    this.#parts = parts
-    this.member = new MemberLook(parts)
+    this.#deps = deps
+    this.member = new MemberView(deps)
   }
 
   start(): void {
@@ -75,17 +75,20 @@ export class LookService implements Service {
   onCall(raw: unknown, reply: (result: EtcdResult<unknown>) => void): void {
     const request = raw as EtcdRequest
     if (!isRead(request)) reply(etcdFailure('unavailable', `a look cannot ${request.type}`))
-    else if (needsBarrier(request)) this.#env.spawn(this.#answer(request, reply))
-    else reply(this.#parts.service.read(request))
+    else if (needsBarrier(request)) this.#env.spawn(this.#serveLinearizable(request, reply))
+    else reply(this.#deps.service.read(request))
   }
 
-  *#answer(request: ReadRequest, reply: (result: EtcdResult<unknown>) => void): Task<void> {
+  *#serveLinearizable(
+    request: ReadRequest,
+    reply: (result: EtcdResult<unknown>) => void,
+  ): Task<void> {
     const { clock } = this.#env
-    const deadline = clock.monotonic() + this.#parts.requestTimeout
-    let member = this.#newest()
+    const deadline = clock.monotonic() + this.#deps.requestTimeout
+    let member = this.#findUpToDateMember()
     while (!member && clock.monotonic() < deadline) {
-      yield* wait(clock.sleep(patience))
-      member = this.#newest()
+      yield* wait(clock.sleep(pollInterval))
+      member = this.#findUpToDateMember()
     }
     reply(member ? member.service.read(request) : etcdFailure('timeout'))
   }
@@ -94,12 +97,12 @@ export class LookService implements Service {
    * Returns a member that has applied every acknowledged write. Undefined if that can't be
    * guaranteed, for example without a quorum.
    */
-  #newest(): MemberLook | undefined {
-    const { peers, memberId } = this.#parts
+  #findUpToDateMember(): MemberView | undefined {
+    const { peers, memberId } = this.#deps
     const members = peers.flatMap(({ id, host }) => {
       if (id === memberId) return this.member
       const other = this.#env.network.findReachable(`${host}:${clientPort}`) as
-        | LookService
+        | MirrorReadService
         | undefined
       return other?.member ?? []
     })

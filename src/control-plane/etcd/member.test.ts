@@ -4,7 +4,7 @@ import { millis, seconds } from '../../sim/time'
 import { EtcdCluster, type EtcdClusterOptions, type EtcdSeat } from '../../testing/etcd/cluster'
 import { EtcdClient } from './client'
 
-function started(options: EtcdClusterOptions = {}) {
+function startCluster(options: EtcdClusterOptions = {}) {
   const c = new EtcdCluster(options)
   c.until(() => c.leader !== undefined, seconds(5))
   c.advance(seconds(1))
@@ -72,7 +72,7 @@ function record(c: EtcdCluster, seat: EtcdSeat, startRevision: number, progressN
 
 describe.each([1, 3, 5, 7])('a cluster of %i', (members) => {
   it('M1 M5 M7 M8 elects, writes, reads and watches through every member', () => {
-    const { c } = started({ members })
+    const { c } = startCluster({ members })
     const watches = c.seats.map((seat) => record(c, seat, 1).lines)
     c.seats.forEach((seat, i) => {
       expect(put(c, seat, 'a', seat.id)).toBe(i + 2)
@@ -87,7 +87,7 @@ describe.each([1, 3, 5, 7])('a cluster of %i', (members) => {
 
 describe('a cluster of three', () => {
   it('M7 EC3 stays available when its leader loses power, and the old leader catches up', () => {
-    const { c, leader } = started()
+    const { c, leader } = startCluster()
     put(c, leader, 'a')
     leader.machine.powerOff('abrupt')
     c.until(() => c.leader !== undefined && c.leader !== leader, seconds(5))
@@ -100,7 +100,7 @@ describe('a cluster of three', () => {
   })
 
   it('EC3 M14 times out writes and linearizable reads without a quorum, but serves serializable reads', () => {
-    const { c, leader } = started()
+    const { c, leader } = startCluster()
     put(c, leader, 'a')
     for (const seat of followersOf(c, leader)) seat.machine.powerOff('abrupt')
     const { lines } = record(c, leader, 0)
@@ -123,7 +123,7 @@ describe('a cluster of three', () => {
   })
 
   it('M7 an isolated leader commits nothing and steps down, and its uncommitted entries are overwritten', () => {
-    const { c, leader } = started()
+    const { c, leader } = startCluster()
     put(c, leader, 'a', 'old')
     isolate(c, leader, true)
     let lost: unknown
@@ -150,7 +150,7 @@ describe('a cluster of three', () => {
 
   it('D1 D2 M4 M13 loses no acknowledged write when all members lose power at any moment', () => {
     for (let at = 0; at < 40; at++) {
-      const { c, leader } = started({ seed: 100 + at, member: { snapshotCount: 30 } })
+      const { c, leader } = startCluster({ seed: 100 + at, member: { snapshotCount: 30 } })
       let acknowledged = 0
       c.sim.inject('test', () => {
         for (let w = 0; w < 4; w++) {
@@ -177,26 +177,26 @@ describe('a cluster of three', () => {
   })
 
   it('D5 D7 M5 M8 a member that is far behind installs a snapshot, and its watchers miss no event', () => {
-    const { c, leader } = started({ member: { snapshotCount: 50, catchUpEntries: 10 } })
-    const [late] = followersOf(c, leader)
-    const { lines } = record(c, late, 1)
-    isolate(c, late, true)
+    const { c, leader } = startCluster({ member: { snapshotCount: 50, catchUpEntries: 10 } })
+    const [lagging] = followersOf(c, leader)
+    const { lines } = record(c, lagging, 1)
+    isolate(c, lagging, true)
     const last = c.run(leader, (client) => putMany(client, 'k', 300))
-    isolate(c, late, false)
-    c.until(() => late.inspect()?.revision === last, seconds(5))
+    isolate(c, lagging, false)
+    c.until(() => lagging.inspect()?.revision === last, seconds(5))
     c.advance(millis(100))
-    expect(late.inspect()?.snapshotIndex).toBeGreaterThan(250)
+    expect(lagging.inspect()?.snapshotIndex).toBeGreaterThan(250)
     expect(c.sim.trace(0, 1e6).some(({ detail }) => detail.startsWith('installed'))).toBe(true)
     expect(lines.slice(1)).toEqual(Array.from({ length: 300 }, (_, i) => `put k${i} ${i + 2}`))
     expect(new Set(hashes(c)).size).toBe(1)
-    late.machine.powerOff('abrupt')
-    late.machine.powerOn()
+    lagging.machine.powerOff('abrupt')
+    lagging.machine.powerOn()
     c.advance(seconds(2))
     expect(new Set(hashes(c)).size).toBe(1)
   })
 
   it('M8 M9 M10 watches resume, wait for a future revision, report progress and detect compaction', () => {
-    const { c, leader } = started()
+    const { c, leader } = startCluster()
     const [seat] = followersOf(c, leader)
     c.run(leader, (client) => putMany(client, 'k', 5))
     const future = record(c, seat, 8)
@@ -211,9 +211,9 @@ describe('a cluster of three', () => {
     handle.close()
     expect(c.run(seat, (client) => client.compact(7))).toMatchObject({ ok: true })
     expect(c.run(seat, (client) => client.compact(7))).toMatchObject({ error: 'compacted' })
-    const gone = record(c, seat, 6)
+    const compacted = record(c, seat, 6)
     c.advance(millis(100))
-    expect(gone.lines).toEqual(['compacted'])
+    expect(compacted.lines).toEqual(['compacted'])
     seat.machine.process('etcd')?.kill()
     c.advance(millis(100))
     expect(future.lines.at(-1)).toBe('reset')
@@ -221,7 +221,7 @@ describe('a cluster of three', () => {
   })
 
   it('M11 leases survive a leader change, and delete their keys at one revision when they expire', () => {
-    const { c, leader } = started()
+    const { c, leader } = startCluster()
     const [seat, other] = followersOf(c, leader)
     const lease = c.run(seat, function* (client) {
       const granted = yield* client.leaseGrant(10)
@@ -252,7 +252,7 @@ describe('a cluster of three', () => {
   })
 
   it('EC1 a client fails over to the next endpoint, and retries a write only if it was certainly not applied', () => {
-    const { c, leader } = started()
+    const { c, leader } = startCluster()
     const [dead, alive] = followersOf(c, leader)
     dead.machine.process('etcd')?.kill()
     const client = new EtcdClient(leader.env, [dead.machine.id, alive.machine.id])
@@ -272,7 +272,7 @@ describe('a cluster of three', () => {
   })
 
   it('EC4 a leader transfers its leadership on a graceful shutdown', () => {
-    const { c, leader } = started()
+    const { c, leader } = startCluster()
     const before = c.sim.now
     leader.machine.powerOff('graceful')
     c.until(() => c.leader !== undefined && c.leader !== leader, millis(300))
@@ -282,7 +282,7 @@ describe('a cluster of three', () => {
   })
 
   it('EC1 EC2 D6 concurrent writes share syncs, and concurrent read barriers share rounds', () => {
-    const { c, leader } = started()
+    const { c, leader } = startCluster()
     const before = c.sim.eventsHandled
     const revisions = c.run(leader, function* (client) {
       const all = Array.from({ length: 200 }, (_, i) =>

@@ -2,11 +2,11 @@ import { assert } from '../../sim/assert'
 import type { Process, ProcessEnv, ProcessFactory, Timer } from '../../sim/process'
 import { type Micros, millis, seconds } from '../../sim/time'
 import type { Entry, Message, ReadState, SoftState } from '../raft'
-import { Applier, type MemberPicture, type Proposal } from './applier'
+import { Applier, type MemberSnapshot, type Proposal } from './applier'
 import { ClientService } from './client-service'
 import { inspectMember, type MemberInspection } from './inspection'
 import { Lessor } from './lessor'
-import { LookService } from './look-service'
+import { MirrorReadService } from './look-service'
 import { KvStore } from './mvcc/store'
 import { Proposals } from './proposals'
 import { RaftDriver, type StateMachine } from './raft-driver'
@@ -59,7 +59,7 @@ export interface EtcdMemberOptions {
 const requestTimeoutBase: Micros = seconds(5)
 const leaseCheckMicros: Micros = millis(500)
 const leaderlessElections = 3
-const handOverTicksMax = 10
+const transferTicksMax = 10
 
 /**
  * Returns the process factory of an etcd member, which listens for peers on port 2380 and for
@@ -113,8 +113,8 @@ export class EtcdMember implements Process, StateMachine {
     this.#leaderlessSince = now
     this.#lessor = new Lessor(this.#electionMicros)
     this.#hub = new WatchHub(this.#store)
-    const parts = { memberId, store: this.#store, lessor: this.#lessor, hub: this.#hub }
-    this.#applier = new Applier({ ...parts, now: () => env.clock.monotonic() })
+    const deps = { memberId, store: this.#store, lessor: this.#lessor, hub: this.#hub }
+    this.#applier = new Applier({ ...deps, now: () => env.clock.monotonic() })
     // Request ids start at the current time. There is less than one request per microsecond, so a
     // restarted member never reuses an id.
     this.#proposals = new Proposals(memberId, now, requestTimeout)
@@ -133,10 +133,10 @@ export class EtcdMember implements Process, StateMachine {
         catchUpEntries: options.catchUpEntries ?? 5_000,
         machine: this,
       },
-      this.#applier.picture(),
+      this.#applier.snapshot(),
     )
     this.#service = new ClientService(env, {
-      ...parts,
+      ...deps,
       version: options.version ?? '3.6.0',
       applier: this.#applier,
       proposals: this.#proposals,
@@ -149,7 +149,8 @@ export class EtcdMember implements Process, StateMachine {
   start(): void {
     this.#env.network.listen(peerPort, {
       onDatagram: (message) => this.#driver.receive(message as Message),
-      onQuiesce: (message, beat) => this.#driver.hear(message as Message, beat),
+      onQuiesce: (message, heartbeat) =>
+        this.#driver.acceptQuiescence(message as Message, heartbeat),
       onCall: (message, reply) => {
         this.#driver.receive(message as Message)
         reply(undefined)
@@ -157,8 +158,11 @@ export class EtcdMember implements Process, StateMachine {
     })
     this.#env.network.listen(clientPort, this.#service)
     const { memberId, peers } = this.#options
-    const parts = { service: this.#service, driver: this.#driver, memberId, peers }
-    new LookService(this.#env.mirror, { ...parts, requestTimeout: this.#requestTimeout }).start()
+    const deps = { service: this.#service, driver: this.#driver, memberId, peers }
+    new MirrorReadService(this.#env.mirror, {
+      ...deps,
+      requestTimeout: this.#requestTimeout,
+    }).start()
     this.#tickAfter(this.#tickMicros)
     this.#driver.start()
   }
@@ -209,10 +213,10 @@ export class EtcdMember implements Process, StateMachine {
   stop(): void {
     if (this.#stopping) return
     this.#stopping = true
-    this.#ticksToStop = handOverTicksMax
-    const successor = this.#driver.isLeader ? this.#successor() : undefined
-    if (successor === undefined) this.#env.exit(0)
-    else this.#driver.transferLeadership(successor)
+    this.#ticksToStop = transferTicksMax
+    const transferee = this.#driver.isLeader ? this.#chooseTransferee() : undefined
+    if (transferee === undefined) this.#env.exit(0)
+    else this.#driver.transferLeadership(transferee)
   }
 
   inspect(): MemberInspection {
@@ -228,26 +232,26 @@ export class EtcdMember implements Process, StateMachine {
       const entry = entries[i] as Entry
       const proposal = entry.type === 'normal' ? (entry.data as Proposal | undefined) : undefined
       if (!proposal) continue
-      const wanted = proposal.memberId === memberId && this.#proposals.awaits(proposal.id)
+      const wanted = proposal.memberId === memberId && this.#proposals.isWaitingFor(proposal.id)
       const result = this.#applier.apply(entry, wanted)
-      if (wanted && result) this.#proposals.settle(proposal.id, result)
+      if (wanted && result) this.#proposals.complete(proposal.id, result)
     }
     this.#hub.flush()
-    this.#reads.applied(this.#driver.appliedIndex, this.#env.clock.monotonic())
+    this.#reads.onApplied(this.#driver.appliedIndex, this.#env.clock.monotonic())
   }
 
-  picture(): MemberPicture {
-    return this.#applier.picture()
+  snapshot(): MemberSnapshot {
+    return this.#applier.snapshot()
   }
 
-  restore(picture: unknown): void {
-    this.#applier.restore(picture as MemberPicture)
+  restore(snapshot: unknown): void {
+    this.#applier.restore(snapshot as MemberSnapshot)
   }
 
   onRole(role: SoftState): void {
     const now = this.#env.clock.monotonic()
-    const leads = role.raftState === 'StateLeader'
-    if (leads) this.#lessor.promote(now, this.#electionMicros)
+    const isLeader = role.raftState === 'StateLeader'
+    if (isLeader) this.#lessor.promote(now, this.#electionMicros)
     else this.#lessor.demote()
     const { name } = this.#options
     const { term } = this.#driver
@@ -257,10 +261,10 @@ export class EtcdMember implements Process, StateMachine {
     } else if (role.lead !== 0 && role.lead !== this.#leaderId) {
       this.#leaderElectedAt = now
       this.#reads.retry(now, true)
-      if (leads) this.#env.note('etcd.leader', `${name} became leader at term ${term}`)
+      if (isLeader) this.#env.note('etcd.leader', `${name} became leader at term ${term}`)
     }
     this.#leaderId = role.lead
-    if (this.#stopping && !leads) this.#env.exit(0)
+    if (this.#stopping && !isLeader) this.#env.exit(0)
   }
 
   onReadStates(states: readonly ReadState[]): void {
@@ -292,14 +296,14 @@ export class EtcdMember implements Process, StateMachine {
     this.#proposals.expire(now, this.#leaderElectedAt, this.#electionMicros)
     this.#reads.expire(now)
     this.#reads.retry(now, false)
-    this.#watchLeader(now)
+    this.#cancelWatchesIfLeaderless(now)
     if (now - this.#leaseCheckedAt >= leaseCheckMicros) this.#revokeExpired(now)
     const progressCount = Math.floor(now / this.#progressMicros)
     if (progressCount > this.#progressCount) {
       this.#progressCount = progressCount
-      this.#hub.periodicProgress()
+      this.#hub.sendPeriodicProgress()
     }
-    this.#tickAfter(this.#driver.isResting ? this.#restFrom(now) : this.#tickMicros)
+    this.#tickAfter(this.#driver.isQuiesced ? this.#quiescedTickDelay(now) : this.#tickMicros)
     if (this.#stopping && --this.#ticksToStop <= 0) this.#env.exit(0)
   }
 
@@ -307,16 +311,16 @@ export class EtcdMember implements Process, StateMachine {
    * Returns the delay until the next tick while Raft is quiesced. No request can get stuck in that
    * state, so only watch progress notifications and, on the leader, lease expiry need a tick.
    */
-  #restFrom(now: Micros): Micros {
-    const toNotice = this.#progressMicros - (now % this.#progressMicros)
-    if (!this.#driver.isLeader) return toNotice
-    return Math.min(toNotice, Math.max(this.#lessor.nextExpiry(now) - now, leaseCheckMicros))
+  #quiescedTickDelay(now: Micros): Micros {
+    const untilProgress = this.#progressMicros - (now % this.#progressMicros)
+    if (!this.#driver.isLeader) return untilProgress
+    return Math.min(untilProgress, Math.max(this.#lessor.nextExpiry(now) - now, leaseCheckMicros))
   }
 
-  #watchLeader(now: Micros): void {
+  #cancelWatchesIfLeaderless(now: Micros): void {
     if (this.#driver.role.lead !== 0 || this.#hub.size === 0) return
-    const patience = leaderlessElections * this.#electionMicros
-    if (now - this.#leaderlessSince >= patience) this.#hub.leaderLost()
+    const timeout = leaderlessElections * this.#electionMicros
+    if (now - this.#leaderlessSince >= timeout) this.#hub.onLeaderLost()
   }
 
   #revokeExpired(now: Micros): void {
@@ -325,7 +329,7 @@ export class EtcdMember implements Process, StateMachine {
     const expired = this.#lessor.takeExpired(now)
     if (expired.length === 0) return
     const { term } = this.#driver
-    for (const id of expired) this.#proposals.submitOwn({ type: 'leaseRevoke', id }, term)
+    for (const id of expired) this.#proposals.submitInternal({ type: 'leaseRevoke', id }, term)
     this.#driver.work()
   }
 
@@ -333,7 +337,7 @@ export class EtcdMember implements Process, StateMachine {
    * Returns the recently active voter with the longest replicated log, as the target of a
    * leadership transfer. Undefined if there is none.
    */
-  #successor(): number | undefined {
+  #chooseTransferee(): number | undefined {
     const { memberId } = this.#options
     let best: number | undefined
     let bestMatch = -1

@@ -9,11 +9,11 @@ import { type EtcdResult, etcdFailure } from './rpc'
 const waitingMax = 5_000
 const proposalsPerMessageMax = 1_024
 
-type Answer = (result: EtcdResult<WriteResponse>) => void
+type ResultCallback = (result: EtcdResult<WriteResponse>) => void
 
 interface Waiter {
   readonly since: Micros
-  readonly answer: Answer
+  readonly answer: ResultCallback
 }
 
 /**
@@ -35,7 +35,7 @@ export class Proposals {
     this.#timeout = timeout
   }
 
-  submit(request: WriteRequest, now: Micros, answer: Answer): void {
+  submit(request: WriteRequest, now: Micros, answer: ResultCallback): void {
     if (this.#waiting.size >= waitingMax) {
       answer(etcdFailure('too many requests'))
       return
@@ -49,7 +49,7 @@ export class Proposals {
    * Queues a request that the leader makes itself. It applies only in `term`, and no client waits
    * for its result.
    */
-  submitOwn(request: WriteRequest, term: number): void {
+  submitInternal(request: WriteRequest, term: number): void {
     const id = this.#nextId++
     this.#queue.push({ memberId: this.#memberId, id, request, onlyInTerm: term })
   }
@@ -67,11 +67,11 @@ export class Proposals {
     }
   }
 
-  awaits(id: number): boolean {
+  isWaitingFor(id: number): boolean {
     return this.#waiting.has(id)
   }
 
-  settle(id: number, result: EtcdResult<WriteResponse>): void {
+  complete(id: number, result: EtcdResult<WriteResponse>): void {
     const waiter = this.#waiting.get(id)
     if (!waiter) return
     this.#waiting.delete(id)
@@ -82,15 +82,15 @@ export class Proposals {
    * Fails the proposals that have timed out, although they may still be applied later. Those made
    * within two election timeouts before `leaderElectedAt` report a leader failure.
    */
-  expire(now: Micros, leaderElected: Micros, electionMicros: Micros): void {
+  expire(now: Micros, leaderElectedAt: Micros, electionMicros: Micros): void {
     let expired = false
     for (const [id, { since, answer }] of this.#waiting) {
       if (since + this.#timeout > now) break
       this.#waiting.delete(id)
       expired = true
-      const lost = leaderElected - 2 * electionMicros
-      const failed = since > lost && since < leaderElected
-      answer(etcdFailure(failed ? 'timeout due to leader failure' : 'timeout'))
+      const leaderLostAt = leaderElectedAt - 2 * electionMicros
+      const isLeaderFailure = since > leaderLostAt && since < leaderElectedAt
+      answer(etcdFailure(isLeaderFailure ? 'timeout due to leader failure' : 'timeout'))
     }
     if (expired) this.#queue = this.#queue.filter(({ id }) => this.#waiting.has(id))
   }

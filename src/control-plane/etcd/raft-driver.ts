@@ -18,7 +18,7 @@ import {
   type Status,
 } from '../raft'
 import { Quiescer } from './quiescer'
-import { type Recovered, Wal } from './wal'
+import { type RecoveredState, Wal } from './wal'
 
 const entriesPerMessageMax = 1_024
 const messagesInFlightMax = 512
@@ -32,9 +32,9 @@ export interface StateMachine {
   /** Applies a batch of committed entries. */
   apply(entries: readonly Entry[]): void
   /** Returns the state that results from all applied entries, as immutable data. */
-  picture(): unknown
+  snapshot(): unknown
   /** Replaces the whole state with a snapshot. */
-  restore(picture: unknown): void
+  restore(snapshot: unknown): void
   onRole(role: SoftState): void
   onReadStates(states: readonly ReadState[]): void
   /**
@@ -74,12 +74,12 @@ export class RaftDriver {
   readonly #wal: Wal
   readonly #storage: MemoryStorage
   readonly #node: RawNode
-  readonly #beats: Quiescer
+  readonly #quiescer: Quiescer
   /**
    * The trace event kind of each Raft message type, cached to avoid building a string for every
    * message.
    */
-  readonly #kind = new Map<string, string>()
+  readonly #eventKindCache = new Map<string, string>()
   #confState: ConfState
   #appliedIndex: number
   /** The term of the last applied entry. */
@@ -87,16 +87,16 @@ export class RaftDriver {
   #snapshotIndex: number
   #syncing = false
   /** The `Ready` whose writes are being synced, if any. */
-  #synced: Ready | undefined
+  #syncingReady: Ready | undefined
   #working = false
   role: SoftState = { lead: 0, raftState: 'StateFollower' }
   term = 0
 
-  constructor(env: ProcessEnv, options: RaftDriverOptions, emptyPicture: unknown) {
+  constructor(env: ProcessEnv, options: RaftDriverOptions, emptyState: unknown) {
     this.#env = env
     this.#options = options
     this.#wal = new Wal(env.disk, options.directory)
-    this.#beats = new Quiescer({
+    this.#quiescer = new Quiescer({
       env,
       address: options.address,
       interval: options.tickMicros,
@@ -113,7 +113,7 @@ export class RaftDriver {
         learnersNext: [],
         autoLeave: false,
       },
-      data: emptyPicture,
+      data: emptyState,
     })
     const { index, confState } = recovered.snapshot.metadata
     this.#storage = storageOf(recovered)
@@ -155,26 +155,26 @@ export class RaftDriver {
   }
 
   tick(): void {
-    if (!this.#beats.isQuiesced) this.#node.tick()
+    if (!this.#quiescer.isQuiesced) this.#node.tick()
     this.work()
-    if (this.#beats.isQuiesced || !this.isLeader) return
+    if (this.#quiescer.isQuiesced || !this.isLeader) return
     const heartbeats = this.#node.steadyBeats()
     if (!heartbeats) return
-    this.#beats.quiesceLeader(heartbeats)
-    this.#node.trustLease(this.#beats.isQuiesced)
+    this.#quiescer.quiesceLeader(heartbeats)
+    this.#node.trustLease(this.#quiescer.isQuiesced)
   }
 
   /** Whether heartbeats are quiesced, so that Raft needs no ticks. */
-  get isResting(): boolean {
-    return this.#beats.isQuiesced
+  get isQuiesced(): boolean {
+    return this.#quiescer.isQuiesced
   }
 
   /**
    * Accepts the leader's offer to quiesce `heartbeat`, if this follower is idle. Returns the
    * callback that ends quiescence, or undefined to decline.
    */
-  hear(heartbeat: Message, beat: QuiescedHeartbeat): (() => void) | undefined {
-    return this.#node.isHeldBy(heartbeat) ? this.#beats.quiesceFollower(beat) : undefined
+  acceptQuiescence(heartbeat: Message, quiesced: QuiescedHeartbeat): (() => void) | undefined {
+    return this.#node.isHeldBy(heartbeat) ? this.#quiescer.quiesceFollower(quiesced) : undefined
   }
 
   receive(message: Message): void {
@@ -202,7 +202,7 @@ export class RaftDriver {
   }
 
   transferLeadership(to: number): void {
-    this.#beats.unquiesce()
+    this.#quiescer.unquiesce()
     this.#node.transferLeader(to)
     this.work()
   }
@@ -246,7 +246,7 @@ export class RaftDriver {
     const { machine } = this.#options
     if (ready.hardState) this.term = ready.hardState.term
     if (ready.softState) {
-      this.#beats.unquiesce()
+      this.#quiescer.unquiesce()
       this.role = ready.softState
       machine.onRole(ready.softState)
     }
@@ -255,14 +255,14 @@ export class RaftDriver {
     this.#wal.save(ready.entries, ready.hardState)
     if (ready.mustSync || ready.snapshot) {
       this.#syncing = true
-      this.#synced = ready
+      this.#syncingReady = ready
       this.#env.whenDone(this.#wal.sync(), this.#afterSync)
     } else this.#finish(ready)
   }
 
   readonly #afterSync = (): void => {
-    const ready = this.#synced
-    this.#synced = undefined
+    const ready = this.#syncingReady
+    this.#syncingReady = undefined
     if (ready) this.#finish(ready)
     this.#syncing = false
     this.work()
@@ -274,7 +274,7 @@ export class RaftDriver {
    */
   #finish(ready: Ready): void {
     const { machine } = this.#options
-    if (ready.snapshot) this.#install(ready.snapshot)
+    if (ready.snapshot) this.#installSnapshot(ready.snapshot)
     if (ready.entries.length > 0) this.#storage.append(ready.entries)
     if (ready.hardState) this.#storage.setHardState(ready.hardState)
     this.#sendAll(ready.messages, true)
@@ -290,7 +290,8 @@ export class RaftDriver {
     }
     this.#node.advance()
     if (ready.readStates.length > 0) machine.onReadStates(ready.readStates)
-    if (this.#appliedIndex - this.#snapshotIndex >= this.#options.snapshotCount) this.#snapshot()
+    if (this.#appliedIndex - this.#snapshotIndex >= this.#options.snapshotCount)
+      this.#takeSnapshot()
   }
 
   #applyConfChange(entry: Entry): void {
@@ -298,7 +299,7 @@ export class RaftDriver {
     if (change) this.#confState = this.#node.applyConfChange(change)
   }
 
-  #install(snapshot: Snapshot): void {
+  #installSnapshot(snapshot: Snapshot): void {
     const { index, term, confState } = snapshot.metadata
     this.#storage.applySnapshot(snapshot)
     this.#confState = confState
@@ -309,9 +310,9 @@ export class RaftDriver {
     this.#env.note('etcd.snapshot', `installed at index ${index}`)
   }
 
-  #snapshot(): void {
+  #takeSnapshot(): void {
     const index = this.#appliedIndex
-    const data = this.#options.machine.picture()
+    const data = this.#options.machine.snapshot()
     const snapshot = this.#storage.createSnapshot(index, this.#confState, data)
     if (!snapshot) return
     this.#snapshotIndex = index
@@ -325,10 +326,10 @@ export class RaftDriver {
    * Sends the messages that must wait for the sync if `afterSync` is true, and the others if it is
    * false.
    */
-  #sendAll(messages: readonly Message[], promises: boolean): void {
+  #sendAll(messages: readonly Message[], afterSync: boolean): void {
     for (let i = 0; i < messages.length; i++) {
       const message = messages[i] as Message
-      if (isPromise(message) === promises) this.#send(message)
+      if (mustWaitForSync(message) === afterSync) this.#send(message)
     }
   }
 
@@ -336,7 +337,7 @@ export class RaftDriver {
     const to = this.#options.address(message.to)
     if (to === undefined) return
     if (message.type === 'MsgSnap') this.#env.spawn(this.#sendSnapshot(to, message))
-    else this.#env.network.send(to, message, this.#kindOf(message.type))
+    else this.#env.network.send(to, message, this.#eventKindOf(message.type))
   }
 
   /** Sends a snapshot as a reliable call, and reports the outcome to Raft. */
@@ -347,11 +348,11 @@ export class RaftDriver {
     this.work()
   }
 
-  #kindOf(type: string): string {
-    let kind = this.#kind.get(type)
+  #eventKindOf(type: string): string {
+    let kind = this.#eventKindCache.get(type)
     if (kind === undefined) {
       kind = `raft.${type}`
-      this.#kind.set(type, kind)
+      this.#eventKindCache.set(type, kind)
     }
     return kind
   }
@@ -361,11 +362,11 @@ export class RaftDriver {
  * Whether a message promises durable state, and so must wait for the sync. All others may be sent
  * before it (Raft thesis 10.2.1).
  */
-function isPromise({ type }: Message): boolean {
+function mustWaitForSync({ type }: Message): boolean {
   return type === 'MsgAppResp' || type === 'MsgVoteResp' || type === 'MsgPreVoteResp'
 }
 
-function storageOf({ snapshot, hardState, entries }: Recovered): MemoryStorage {
+function storageOf({ snapshot, hardState, entries }: RecoveredState): MemoryStorage {
   const storage = new MemoryStorage()
   storage.applySnapshot(snapshot)
   storage.setHardState(hardState)

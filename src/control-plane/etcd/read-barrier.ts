@@ -7,11 +7,11 @@ const retryMicros: Micros = millis(500)
  * Called with true once the store includes every write acknowledged before the wait started, or
  * with false after a timeout.
  */
-type Answer = (ok: boolean) => void
+type BarrierCallback = (ok: boolean) => void
 
 interface Waiter {
   readonly since: Micros
-  readonly answer: Answer
+  readonly answer: BarrierCallback
 }
 
 interface Round {
@@ -30,43 +30,43 @@ interface Round {
  * arrive while one round is in flight share the next round.
  */
 export class ReadBarrier {
-  readonly #ask: (id: number) => void
+  readonly #sendReadIndex: (id: number) => void
   readonly #timeout: Micros
   #round: Round | undefined
   #next: Waiter[] = []
   #nextId: number
 
   /** `firstId` must be greater than every id that this member used before it restarted. */
-  constructor(ask: (id: number) => void, firstId: number, timeout: Micros) {
-    this.#ask = ask
+  constructor(sendReadIndex: (id: number) => void, firstId: number, timeout: Micros) {
+    this.#sendReadIndex = sendReadIndex
     this.#nextId = firstId
     this.#timeout = timeout
   }
 
-  wait(now: Micros, answer: Answer): void {
+  wait(now: Micros, answer: BarrierCallback): void {
     this.#next.push({ since: now, answer })
-    if (!this.#round) this.#begin(now)
+    if (!this.#round) this.#startRound(now)
   }
 
   /**
    * Records the read index that Raft returned for the current round, and completes the round if
    * that index is already applied.
    */
-  confirm(states: readonly ReadState[], applied: number, now: Micros): void {
+  confirm(states: readonly ReadState[], appliedIndex: number, now: Micros): void {
     const round = this.#round
     const state = round && states.find(({ context }) => context === round.id)
     if (!round || !state) return
     round.index ??= state.index
-    this.applied(applied, now)
+    this.onApplied(appliedIndex, now)
   }
 
   /** Completes the current round if the applied `index` has reached its read index. */
-  applied(index: number, now: Micros): void {
+  onApplied(index: number, now: Micros): void {
     const round = this.#round
     if (round?.index === undefined || index < round.index) return
     this.#round = undefined
     for (const { answer } of round.waiters) answer(true)
-    if (!this.#round && this.#next.length > 0) this.#begin(now)
+    if (!this.#round && this.#next.length > 0) this.#startRound(now)
   }
 
   /**
@@ -78,14 +78,14 @@ export class ReadBarrier {
     if (!round || round.index !== undefined) return
     if (!leaderIsNew && now - round.asked < retryMicros) return
     round.asked = now
-    this.#ask(round.id)
+    this.#sendReadIndex(round.id)
   }
 
   expire(now: Micros): void {
-    const late = ({ since }: Waiter) => since + this.#timeout <= now
+    const isExpired = ({ since }: Waiter) => since + this.#timeout <= now
     const expired: Waiter[] = []
     for (const waiters of [this.#round?.waiters, this.#next]) {
-      const count = waiters ? waiters.findIndex((waiter) => !late(waiter)) : 0
+      const count = waiters ? waiters.findIndex((waiter) => !isExpired(waiter)) : 0
       if (waiters && count !== 0) {
         expired.push(...waiters.splice(0, count < 0 ? waiters.length : count))
       }
@@ -94,10 +94,10 @@ export class ReadBarrier {
     for (const { answer } of expired) answer(false)
   }
 
-  #begin(now: Micros): void {
+  #startRound(now: Micros): void {
     const waiters = this.#next
     this.#next = []
     this.#round = { id: this.#nextId++, waiters, asked: now, index: undefined }
-    this.#ask(this.#round.id)
+    this.#sendReadIndex(this.#round.id)
   }
 }

@@ -6,12 +6,12 @@ export const clientPort = 2379
 export const peerPort = 2380
 
 /** The `rangeEnd` that selects every key from `key` on, like `clientv3.WithFromKey`. */
-export const fromKeyOn = '\0'
+export const fromKeyRangeEnd = '\0'
 
 /** Returns the `rangeEnd` that selects all keys with a prefix, when `key` is that prefix. */
 export function prefixEnd(prefix: string): string {
   const last = prefix.length - 1
-  if (last < 0) return fromKeyOn
+  if (last < 0) return fromKeyRangeEnd
   return prefix.slice(0, last) + String.fromCharCode(prefix.charCodeAt(last) + 1)
 }
 

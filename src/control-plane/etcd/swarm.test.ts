@@ -9,28 +9,28 @@ const faultySeconds = 60
 
 function swarm(seed: number) {
   const members = seed % 5 === 0 ? 5 : 3
-  const small = { snapshotCount: 40 + (seed % 7) * 20, catchUpEntries: 5 + (seed % 3) * 20 }
-  const cluster = new EtcdCluster({ seed, members, member: small })
-  const witness = new ClientObserver(cluster)
-  const chance = cluster.sim.random('swarm')
-  const places = new Map(cluster.seats.map((seat) => [seat.id, { next: 1 }]))
+  const memberOptions = { snapshotCount: 40 + (seed % 7) * 20, catchUpEntries: 5 + (seed % 3) * 20 }
+  const cluster = new EtcdCluster({ seed, members, member: memberOptions })
+  const observer = new ClientObserver(cluster)
+  const random = cluster.sim.random('swarm')
+  const watchPositions = new Map(cluster.seats.map((seat) => [seat.id, { next: 1 }]))
   const boots = new Map<number, number>()
-  const staff = () => {
+  const startClients = () => {
     for (const seat of cluster.seats) {
       if (seat.machine.power !== 'on' || boots.get(seat.id) === seat.machine.bootCount) continue
       boots.set(seat.id, seat.machine.bootCount)
       cluster.sim.inject('swarm', () => {
-        seat.env.spawn(witness.watch(seat, places.get(seat.id) ?? { next: 1 }))
-        for (let i = 0; i < 3; i++) seat.env.spawn(work(seat, witness, i))
+        seat.env.spawn(observer.watch(seat, watchPositions.get(seat.id) ?? { next: 1 }))
+        for (let i = 0; i < 3; i++) seat.env.spawn(runWorkload(seat, observer, i))
       })
     }
   }
   for (let step = 0; step < faultySeconds * 10; step++) {
     cluster.advance(millis(100))
-    staff()
-    witness.inspect()
-    if (chance.chance(40)) breakSomething(cluster, chance)
-    if (chance.chance(50)) healSomething(cluster, chance)
+    startClients()
+    observer.inspect()
+    if (random.chance(40)) breakSomething(cluster, random)
+    if (random.chance(50)) healSomething(cluster, random)
   }
   for (const seat of cluster.seats) {
     heal(cluster, seat)
@@ -40,20 +40,20 @@ function swarm(seed: number) {
   cluster.until(() => cluster.leader !== undefined, seconds(20))
   for (let step = 0; step < 300; step++) {
     cluster.advance(millis(100))
-    staff()
-    witness.inspect()
+    startClients()
+    observer.inspect()
   }
-  return { cluster, witness }
+  return { cluster, witness: observer }
 }
 
 /** Issues random operations, 20 to 120 ms apart, until `workloadEnd`. */
-function* work(seat: EtcdSeat, witness: ClientObserver, worker: number): Task<void> {
+function* runWorkload(seat: EtcdSeat, observer: ClientObserver, worker: number): Task<void> {
   const { env } = seat
   for (let i = 0; ; i++) {
     const value = `${seat.id}.${worker}.${env.host.bootCount}.${i}`
     const key = `k${env.random.below(6)}`
-    if (env.clock.monotonic() > quietAt) return
-    yield* witness.operate(seat.client, key, value, env.random.below(10))
+    if (env.clock.monotonic() > workloadEnd) return
+    yield* observer.operate(seat.client, key, value, env.random.below(10))
     if (env.random.below(200) === 0) {
       const now = yield* seat.client.currentRevision()
       if (now.ok && now.value > 60) yield* seat.client.compact(now.value - 50)
@@ -63,13 +63,13 @@ function* work(seat: EtcdSeat, witness: ClientObserver, worker: number): Task<vo
   }
 }
 
-const quietAt = seconds(faultySeconds + 10)
+const workloadEnd = seconds(faultySeconds + 10)
 
-function breakSomething(cluster: EtcdCluster, chance: Random): void {
-  const one = cluster.seat(1 + chance.below(cluster.seats.length))
-  const other = cluster.seat(1 + chance.below(cluster.seats.length))
+function breakSomething(cluster: EtcdCluster, random: Random): void {
+  const one = cluster.seat(1 + random.below(cluster.seats.length))
+  const other = cluster.seat(1 + random.below(cluster.seats.length))
   const { links } = cluster.sim
-  const act = [
+  const injectFault = [
     () => one.machine.powerOff('abrupt'),
     () => one.machine.powerOff('graceful'),
     () => one.machine.process('etcd')?.kill(),
@@ -88,14 +88,14 @@ function breakSomething(cluster: EtcdCluster, chance: Random): void {
       one.machine.disk.slowness = 100
     },
     () => {
-      for (const { machine } of cluster.seats) if (chance.chance(500)) machine.powerOff('abrupt')
+      for (const { machine } of cluster.seats) if (random.chance(500)) machine.powerOff('abrupt')
     },
-  ][chance.below(11)]
-  cluster.sim.inject('swarm.break', () => act?.())
+  ][random.below(11)]
+  cluster.sim.inject('swarm.break', () => injectFault?.())
 }
 
-function healSomething(cluster: EtcdCluster, chance: Random): void {
-  const seat = cluster.seat(1 + chance.below(cluster.seats.length))
+function healSomething(cluster: EtcdCluster, random: Random): void {
+  const seat = cluster.seat(1 + random.below(cluster.seats.length))
   cluster.sim.inject('swarm.heal', () => {
     if (seat.machine.power === 'off') seat.machine.powerOn()
     else if (memberIsDown(seat)) seat.restartMember()
@@ -124,8 +124,8 @@ describe('a swarm of runs with random faults', () => {
   const total = { acknowledged: 0, unknown: 0, leaders: 0, compacted: 0 }
 
   it.each(Array.from({ length: 30 }, (_, i) => i + 1))('M4 M5 M7 M8 M13 seed %i', (seed) => {
-    const { cluster, witness } = swarm(seed)
-    witness.conclude()
+    const { cluster, witness: observer } = swarm(seed)
+    observer.conclude()
     const hashes = cluster.seats.map((seat) => {
       const result = cluster.run(seat, (client) => client.hashKv())
       return result.ok ? { ...result.value, header: undefined } : result
@@ -133,10 +133,10 @@ describe('a swarm of runs with random faults', () => {
     for (const hash of hashes) expect(hash).toEqual(hashes[0])
     const applied = new Set(cluster.seats.map((seat) => seat.inspect()?.appliedIndex))
     expect(applied.size).toBe(1)
-    total.acknowledged += witness.acknowledged
-    total.unknown += witness.unknownOutcomes
-    total.leaders += witness.leaderChanges
-    total.compacted += witness.compactedWatches
+    total.acknowledged += observer.acknowledged
+    total.unknown += observer.unknownOutcomes
+    total.leaders += observer.leaderChanges
+    total.compacted += observer.compactedWatches
   })
 
   it('the runs had enough writes, leader changes and unknown outcomes to be meaningful', () => {

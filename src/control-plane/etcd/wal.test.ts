@@ -13,21 +13,24 @@ type Write =
   | { readonly state: HardState }
   | { readonly snapshot: Snapshot; readonly received: boolean }
 
-interface Kept {
+interface WalState {
   snapshot: number
   hardState: HardState
   entries: readonly Entry[]
 }
 
-function keep(kept: Kept, write: Write): Kept {
-  const { snapshot: base, entries } = kept
+function applyWrite(previous: WalState, write: Write): WalState {
+  const { snapshot: base, entries } = previous
   if ('entry' in write) {
-    return { ...kept, entries: [...entries.slice(0, write.entry.index - base - 1), write.entry] }
+    return {
+      ...previous,
+      entries: [...entries.slice(0, write.entry.index - base - 1), write.entry],
+    }
   }
-  if ('state' in write) return { ...kept, hardState: write.state }
+  if ('state' in write) return { ...previous, hardState: write.state }
   const { index, term } = write.snapshot.metadata
   const rest = write.received ? [] : entries.slice(index - base)
-  const state = kept.hardState
+  const state = previous.hardState
   const hardState =
     state.term < term
       ? { term, vote: 0, commit: index }
@@ -39,12 +42,12 @@ function keep(kept: Kept, write: Write): Kept {
  * A WAL on a virtual disk, together with a model of its current state and of the states that a
  * crash may recover.
  */
-class Life {
+class WalFixture {
   disk: VirtualDisk
   wal: Wal
-  now: Kept
+  current: WalState
   /** The states that a power cut may leave: the last durable state and all later ones. */
-  possible: Kept[]
+  possibleStates: WalState[]
   readonly #pending: Action[] = []
 
   constructor(seed: number) {
@@ -55,58 +58,58 @@ class Life {
     })
     this.wal = new Wal(this.disk, 'd', 8)
     const { snapshot, hardState, entries } = this.wal.open(initial)
-    this.now = { snapshot: snapshot.metadata.index, hardState, entries }
-    this.possible = [this.now]
+    this.current = { snapshot: snapshot.metadata.index, hardState, entries }
+    this.possibleStates = [this.current]
     this.sync()
   }
 
-  did(write: Write) {
-    this.now = keep(this.now, write)
-    this.possible.push(this.now)
+  recordWrite(write: Write) {
+    this.current = applyWrite(this.current, write)
+    this.possibleStates.push(this.current)
   }
 
   sync() {
     this.wal.sync()
     for (const action of this.#pending.splice(0)) action.run()
-    this.possible = [this.now]
+    this.possibleStates = [this.current]
   }
 
-  crash(): Kept {
+  crash(): WalState {
     this.#pending.length = 0
     this.disk.losePower()
     this.wal = new Wal(this.disk, 'd', 8)
     const { snapshot, hardState, entries } = this.wal.open(initial)
-    this.now = { snapshot: snapshot.metadata.index, hardState, entries }
-    return this.now
+    this.current = { snapshot: snapshot.metadata.index, hardState, entries }
+    return this.current
   }
 
   get last() {
-    return this.now.snapshot + this.now.entries.length
+    return this.current.snapshot + this.current.entries.length
   }
 
   append(back: number, count: number, newTerm: boolean, commit: number) {
-    const { hardState, snapshot } = this.now
+    const { hardState, snapshot } = this.current
     const term = hardState.term + Number(newTerm)
     const first = Math.max(hardState.commit + 1, snapshot + 1, this.last + 1 - back)
     const entries = Array.from({ length: count }, (_, i) => {
       return { term, index: first + i, type: 'normal' as const, data: `${term}/${first + i}` }
     })
-    for (const entry of entries) this.did({ entry })
+    for (const entry of entries) this.recordWrite({ entry })
     const state = { term, vote: newTerm ? 1 : hardState.vote, commit: hardState.commit }
     state.commit = Math.max(state.commit, Math.min(this.last, state.commit + commit))
-    this.did({ state })
+    this.recordWrite({ state })
     this.wal.save(entries, state)
   }
 
   snapshot(ahead: number) {
-    const { commit, term } = this.now.hardState
+    const { commit, term } = this.current.hardState
     const received = ahead > 0
     const index = commit + ahead
-    const known = this.now.entries[index - this.now.snapshot - 1]?.term
-    if (index <= this.now.snapshot || (received && known === term)) return
-    const metadata = { confState: EMPTY_CONF_STATE, index, term: received ? term : (known ?? 0) }
+    const logTerm = this.current.entries[index - this.current.snapshot - 1]?.term
+    if (index <= this.current.snapshot || (received && logTerm === term)) return
+    const metadata = { confState: EMPTY_CONF_STATE, index, term: received ? term : (logTerm ?? 0) }
     const snapshot: Snapshot = { data: `at ${index}`, metadata }
-    this.did({ snapshot, received })
+    this.recordWrite({ snapshot, received })
     this.wal.saveSnapshot(snapshot, received)
   }
 }
@@ -127,15 +130,15 @@ describe('the write-ahead log', () => {
   it('D2 D3 D4 D5 a power cut leaves the state after some write since the last sync', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), fc.nat(), (steps, seed) => {
-        const life = new Life(seed)
+        const fixture = new WalFixture(seed)
         for (const s of steps) {
-          if (s === 'sync') life.sync()
+          if (s === 'sync') fixture.sync()
           else if (s === 'crash') {
-            const found = life.crash()
-            expect(life.possible).toContainEqual(found)
-            life.possible = [found]
-          } else if ('ahead' in s) life.snapshot(s.ahead)
-          else life.append(s.back, s.count, s.newTerm, s.commit)
+            const found = fixture.crash()
+            expect(fixture.possibleStates).toContainEqual(found)
+            fixture.possibleStates = [found]
+          } else if ('ahead' in s) fixture.snapshot(s.ahead)
+          else fixture.append(s.back, s.count, s.newTerm, s.commit)
         }
       }),
       { numRuns: 500 },
@@ -143,16 +146,16 @@ describe('the write-ahead log', () => {
   })
 
   it('D4 D5 removes the segments before a snapshot and preserves the term and vote', () => {
-    const life = new Life(1)
-    for (let i = 0; i < 40; i++) life.append(0, 3, i === 0, 3)
-    const before = life.disk.list('d/wal/').length
-    life.snapshot(0)
-    life.append(0, 1, false, 0)
-    life.sync()
+    const fixture = new WalFixture(1)
+    for (let i = 0; i < 40; i++) fixture.append(0, 3, i === 0, 3)
+    const before = fixture.disk.list('d/wal/').length
+    fixture.snapshot(0)
+    fixture.append(0, 1, false, 0)
+    fixture.sync()
     expect(before).toBeGreaterThan(10)
-    expect(life.disk.list('d/wal/').length).toBeLessThanOrEqual(2)
-    expect(life.disk.list('d/snap/').length).toBe(1)
-    expect(life.crash()).toMatchObject({
+    expect(fixture.disk.list('d/wal/').length).toBeLessThanOrEqual(2)
+    expect(fixture.disk.list('d/snap/').length).toBe(1)
+    expect(fixture.crash()).toMatchObject({
       snapshot: 121,
       hardState: { term: 2, vote: 1, commit: 121 },
     })

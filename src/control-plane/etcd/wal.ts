@@ -19,7 +19,7 @@ interface Segment {
 }
 
 /** The state that a member recovers from its disk at startup. */
-export interface Recovered {
+export interface RecoveredState {
   readonly snapshot: Snapshot
   readonly hardState: HardState
   readonly entries: readonly Entry[]
@@ -50,7 +50,7 @@ export class Wal {
    * Recovers the state from disk. On an empty disk, writes and returns the initial state, which is
    * the same on all members.
    */
-  open(initial: { readonly confState: ConfState; readonly data: unknown }): Recovered {
+  open(initial: { readonly confState: ConfState; readonly data: unknown }): RecoveredState {
     const snapshot = this.#readSnapshot()
     if (!snapshot) return this.#create(initial)
     const replay = new Replay()
@@ -60,13 +60,13 @@ export class Wal {
       this.#segments.push({ file, first: first as number })
       this.#nextSequence = (sequence as number) + 1
       const records = this.#disk.read(file) ?? []
-      for (const record of records) replay.take(record as Entry | WalMark)
+      for (const record of records) replay.apply(record as Entry | WalMark)
       this.#records = records.length
     }
     const recovered = replay.finish(snapshot)
     this.#hardState = recovered.hardState
     this.#lastIndex = snapshot.metadata.index + recovered.entries.length
-    if (!replay.leadsOn) this.#restartAfter(snapshot)
+    if (!replay.matchesSnapshot) this.#restartAfter(snapshot)
     return recovered
   }
 
@@ -120,7 +120,7 @@ export class Wal {
     }
   }
 
-  #create(initial: { readonly confState: ConfState; readonly data: unknown }): Recovered {
+  #create(initial: { readonly confState: ConfState; readonly data: unknown }): RecoveredState {
     for (const file of this.#disk.list(`${this.#directory}/`)) this.#disk.remove(file)
     const metadata = { confState: initial.confState, index: 1, term: 1 }
     const snapshot: Snapshot = { data: initial.data, metadata }
@@ -165,20 +165,20 @@ class Replay {
   /** The log index of `#entries[0]`. */
   #first = 0
   /** Whether the replayed entries are consistent with the snapshot that was passed to `finish`. */
-  leadsOn = true
+  matchesSnapshot = true
 
-  take(record: Entry | WalMark): void {
+  apply(record: Entry | WalMark): void {
     if (!('mark' in record)) this.#append(record)
     else if (record.mark === 'restart') this.#entries = []
     else this.#state = { term: record.term, vote: record.vote, commit: record.commit }
   }
 
-  finish(snapshot: Snapshot): Recovered {
+  finish(snapshot: Snapshot): RecoveredState {
     const { index, term } = snapshot.metadata
     const at = index - this.#first
     if (at >= 0 && this.#entries.length > 0 && this.#entries[at]?.term !== term) {
       this.#entries = []
-      this.leadsOn = false
+      this.matchesSnapshot = false
     }
     const entries = this.#entries.slice(Math.max(0, index + 1 - this.#first))
     const { vote, commit } = this.#state

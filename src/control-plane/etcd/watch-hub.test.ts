@@ -6,20 +6,20 @@ import type { WatchEvent, WatchMessage, WatchRequest } from './rpc'
 import { WatchHub } from './watch-hub'
 
 /** A fake stream that records the messages sent to the client. */
-class Pile implements StreamEnd {
+class FakeStream implements StreamEnd {
   readonly peer = { machine: 'm', process: 'p', ip: '10.0.0.1' }
   open = true
   onMessage: ((message: unknown) => void) | undefined
   onClose: (() => void) | undefined
-  readonly heard: WatchMessage[] = []
+  readonly messages: WatchMessage[] = []
   send(message: unknown) {
-    this.heard.push(message as WatchMessage)
+    this.messages.push(message as WatchMessage)
   }
   close() {
     this.open = false
   }
   get events(): readonly WatchEvent[] {
-    return this.heard.flatMap((m) => (m.type === 'events' ? m.events : []))
+    return this.messages.flatMap((m) => (m.type === 'events' ? m.events : []))
   }
 }
 
@@ -35,7 +35,7 @@ function setUp() {
     if (events) hub.add(events)
   }
   const open = (request: WatchRequest) => {
-    const stream = new Pile()
+    const stream = new FakeStream()
     hub.open(request, stream)
     return stream
   }
@@ -78,7 +78,7 @@ describe('the watch hub', () => {
         fc.array(fc.boolean(), { minLength: 50, maxLength: 50 }),
         (steps, flushes) => {
           const { store, hub, write, open } = setUp()
-          const watches: { stream: Pile; request: WatchRequest; from: number }[] = []
+          const watches: { stream: FakeStream; request: WatchRequest; from: number }[] = []
           steps.forEach((step, i) => {
             if (Array.isArray(step)) write(...new Set(step as string[]))
             if (!Array.isArray(step) || flushes[i % 50]) hub.flush()
@@ -93,7 +93,7 @@ describe('the watch hub', () => {
           hub.flush()
           for (const { stream, request, from } of watches) {
             expect(stream.events).toEqual(expected(store, request, from))
-            const ends = stream.heard.flatMap((m) =>
+            const ends = stream.messages.flatMap((m) =>
               m.type === 'events' ? [m.events.at(-1)?.kv.modRevision, m.revision] : [],
             )
             expect([...ends].sort((a, b) => (a ?? 0) - (b ?? 0))).toEqual(ends)
@@ -120,10 +120,10 @@ describe('the watch hub', () => {
     expect(slow.events.map(({ kv }) => kv.modRevision)).toEqual(
       Array.from({ length: 9_000 }, (_, i) => i + 2),
     )
-    expect(slow.heard.at(-1)).toEqual({ type: 'progress', revision: 9_001 })
+    expect(slow.messages.at(-1)).toEqual({ type: 'progress', revision: 9_001 })
     store.compact(5_000)
     lost.onMessage?.({ type: 'ack', events: 4_000 })
-    expect(lost.heard.at(-1)).toEqual({
+    expect(lost.messages.at(-1)).toEqual({
       type: 'cancelled',
       reason: { reason: 'compacted', compactRevision: 5_000 },
     })
@@ -138,7 +138,7 @@ describe('the watch hub', () => {
       'delete',
       'put',
     ])
-    expect(open({ key: 'a', startRevision: 2 }).heard).toEqual([
+    expect(open({ key: 'a', startRevision: 2 }).messages).toEqual([
       { type: 'cancelled', reason: { reason: 'compacted', compactRevision: 3 } },
     ])
   })
@@ -147,14 +147,14 @@ describe('the watch hub', () => {
     const { hub, write, open } = setUp()
     const idle = open({ key: 'a', progressNotify: true })
     const busy = open({ key: 'b', progressNotify: true, requireLeader: true })
-    hub.periodicProgress()
+    hub.sendPeriodicProgress()
     write('b')
     hub.flush()
-    hub.periodicProgress()
-    expect(idle.heard.at(-1)).toEqual({ type: 'progress', revision: 2 })
-    expect(busy.heard.at(-1)?.type).toBe('events')
-    hub.leaderLost()
+    hub.sendPeriodicProgress()
+    expect(idle.messages.at(-1)).toEqual({ type: 'progress', revision: 2 })
+    expect(busy.messages.at(-1)?.type).toBe('events')
+    hub.onLeaderLost()
     expect([idle.open, busy.open]).toEqual([true, false])
-    expect(busy.heard.at(-1)).toEqual({ type: 'cancelled', reason: { reason: 'no leader' } })
+    expect(busy.messages.at(-1)).toEqual({ type: 'cancelled', reason: { reason: 'no leader' } })
   })
 })

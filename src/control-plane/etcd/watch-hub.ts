@@ -31,7 +31,7 @@ interface Watcher {
    */
   synced: boolean
   inFlight: number
-  progressAsked: boolean
+  progressRequested: boolean
   /** Whether any events were sent since the last periodic progress notification. */
   busy: boolean
 }
@@ -60,7 +60,7 @@ export class WatchHub {
    */
   #sorted: Group[] = []
   #maxBounds: (string | undefined)[] = []
-  #touched: Group[] = []
+  #dirtyGroups: Group[] = []
   #watchers = 0
 
   constructor(store: KvStore) {
@@ -82,7 +82,7 @@ export class WatchHub {
       cancel(stream, { reason: 'compacted', compactRevision })
       return
     }
-    const group = this.#group(request)
+    const group = this.#groupFor(request)
     const watcher: Watcher = {
       stream,
       group,
@@ -90,14 +90,14 @@ export class WatchHub {
       next,
       synced: false,
       inFlight: 0,
-      progressAsked: false,
+      progressRequested: false,
       busy: true,
     }
     group.watchers.add(watcher)
     this.#watchers++
-    stream.onMessage = (message) => this.#command(watcher, message as WatchCommand)
-    stream.onClose = () => this.#leave(watcher)
-    tell(stream, { type: 'created', revision })
+    stream.onMessage = (message) => this.#handleCommand(watcher, message as WatchCommand)
+    stream.onClose = () => this.#remove(watcher)
+    sendMessage(stream, { type: 'created', revision })
     this.#catchUp(watcher)
   }
 
@@ -108,10 +108,10 @@ export class WatchHub {
 
   /** Sends all queued events, in one message per watcher. */
   flush(): void {
-    if (this.#touched.length === 0) return
-    const touched = this.#touched
-    this.#touched = []
-    for (const group of touched) {
+    if (this.#dirtyGroups.length === 0) return
+    const dirtyGroups = this.#dirtyGroups
+    this.#dirtyGroups = []
+    for (const group of dirtyGroups) {
       const events = group.pending
       group.pending = undefined
       if (!events) continue
@@ -125,19 +125,20 @@ export class WatchHub {
       group.pending = undefined
       for (const watcher of group.watchers) this.#catchUp(watcher)
     }
-    this.#touched = []
+    this.#dirtyGroups = []
   }
 
   /** Sends a progress notification to each idle watcher that set `progressNotify`. */
-  periodicProgress(): void {
+  sendPeriodicProgress(): void {
     for (const watcher of this.#all()) {
-      if (watcher.synced && watcher.request.progressNotify && !watcher.busy) this.#progress(watcher)
+      if (watcher.synced && watcher.request.progressNotify && !watcher.busy)
+        this.#sendProgress(watcher)
       watcher.busy = false
     }
   }
 
   /** Cancels the watchers that set `requireLeader`. */
-  leaderLost(): void {
+  onLeaderLost(): void {
     for (const watcher of this.#all()) {
       if (watcher.request.requireLeader) this.#cancel(watcher, { reason: 'no leader' })
     }
@@ -161,14 +162,14 @@ export class WatchHub {
       const max = this.#maxBounds[i]
       if (max !== undefined && max <= key) return
       const group = sorted[i] as Group
-      if ((group.bound === undefined || key < group.bound) && passes(group.request, event)) {
-        const seen = shown(group.request, event)
-        if (group.pending) group.pending.push(seen)
+      if ((group.bound === undefined || key < group.bound) && passesFilters(group.request, event)) {
+        const visibleEvent = applyPrevKvOption(group.request, event)
+        if (group.pending) group.pending.push(visibleEvent)
         else {
           // Pushing onto an empty array would make V8 allocate 17 slots, and there is almost always
           // just one event.
-          group.pending = [seen]
-          this.#touched.push(group)
+          group.pending = [visibleEvent]
+          this.#dirtyGroups.push(group)
         }
       }
     }
@@ -201,7 +202,7 @@ export class WatchHub {
       for (const event of this.#store.eventsAt(at)) {
         const { key } = event.kv
         const inside = key >= group.key && (group.bound === undefined || key < group.bound)
-        if (inside && passes(request, event)) batch.push(shown(request, event))
+        if (inside && passesFilters(request, event)) batch.push(applyPrevKvOption(request, event))
       }
       if (batch.length < catchUpEventsMax) continue
       this.#send(watcher, batch, at)
@@ -211,39 +212,39 @@ export class WatchHub {
     if (batch.length > 0) this.#send(watcher, batch, revision)
     watcher.next = Math.max(watcher.next, revision + 1)
     watcher.synced = watcher.inFlight < inFlightEventsMax
-    if (watcher.synced && watcher.progressAsked) this.#progress(watcher)
+    if (watcher.synced && watcher.progressRequested) this.#sendProgress(watcher)
   }
 
   #send(watcher: Watcher, events: readonly WatchEvent[], revision: number): void {
     watcher.next = revision + 1
     watcher.inFlight += events.length
     watcher.busy = true
-    tell(watcher.stream, { type: 'events', events, revision })
+    sendMessage(watcher.stream, { type: 'events', events, revision })
   }
 
-  #command(watcher: Watcher, command: WatchCommand): void {
+  #handleCommand(watcher: Watcher, command: WatchCommand): void {
     if (command.type === 'ack') {
       watcher.inFlight -= command.events
       if (!watcher.synced && watcher.inFlight < inFlightEventsMax / 2) this.#catchUp(watcher)
-    } else if (watcher.synced) this.#progress(watcher)
-    else watcher.progressAsked = true
+    } else if (watcher.synced) this.#sendProgress(watcher)
+    else watcher.progressRequested = true
   }
 
   /**
    * Sends the current revision as a progress notification. The watcher must be synced, so that all
    * its events up to that revision have been sent.
    */
-  #progress(watcher: Watcher): void {
-    watcher.progressAsked = false
-    tell(watcher.stream, { type: 'progress', revision: this.#store.revision })
+  #sendProgress(watcher: Watcher): void {
+    watcher.progressRequested = false
+    sendMessage(watcher.stream, { type: 'progress', revision: this.#store.revision })
   }
 
   #cancel(watcher: Watcher, reason: WatchClosed): void {
-    this.#leave(watcher)
+    this.#remove(watcher)
     cancel(watcher.stream, reason)
   }
 
-  #leave(watcher: Watcher): void {
+  #remove(watcher: Watcher): void {
     const { group } = watcher
     if (!group.watchers.delete(watcher)) return
     this.#watchers--
@@ -252,12 +253,12 @@ export class WatchHub {
     this.#sort()
   }
 
-  #group(request: WatchRequest): Group {
+  #groupFor(request: WatchRequest): Group {
     const { key, rangeEnd, noPut = false, noDelete = false, prevKv = false } = request
     const bound = rangeBound(key, rangeEnd)
     const id = `${noPut} ${noDelete} ${prevKv} ${key.length} ${key}${bound ?? ''}`
-    const known = this.#groups.get(id)
-    if (known) return known
+    const existing = this.#groups.get(id)
+    if (existing) return existing
     const group: Group = { id, key, bound, request, watchers: new Set(), pending: undefined }
     this.#groups.set(id, group)
     this.#sort()
@@ -274,20 +275,20 @@ export class WatchHub {
   }
 }
 
-function passes(request: WatchRequest, event: WatchEvent): boolean {
+function passesFilters(request: WatchRequest, event: WatchEvent): boolean {
   return event.type === 'put' ? !request.noPut : !request.noDelete
 }
 
-function shown(request: WatchRequest, event: WatchEvent): WatchEvent {
+function applyPrevKvOption(request: WatchRequest, event: WatchEvent): WatchEvent {
   return request.prevKv ? event : withoutPrevious(event)
 }
 
-function tell(stream: StreamEnd, message: WatchMessage): void {
+function sendMessage(stream: StreamEnd, message: WatchMessage): void {
   stream.send(message)
 }
 
 function cancel(stream: StreamEnd, reason: WatchClosed): void {
-  tell(stream, { type: 'cancelled', reason })
+  sendMessage(stream, { type: 'cancelled', reason })
   stream.close()
 }
 

@@ -1,6 +1,11 @@
 import { fnv1a32 } from '../../../api/machinery/hash'
 import { EtcdClient } from '../../../control-plane/etcd/client'
-import { clientPort, fromKeyOn, type KeyValue, prefixEnd } from '../../../control-plane/etcd/rpc'
+import {
+  clientPort,
+  fromKeyRangeEnd,
+  type KeyValue,
+  prefixEnd,
+} from '../../../control-plane/etcd/rpc'
 import type { ProcessEnv } from '../../../sim/process'
 import { Channel, type Task, wait } from '../../../sim/task'
 import { bytesOf } from '../../../userland/files/bytes'
@@ -101,7 +106,7 @@ const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
   *get(call) {
     const { process, client, operands, flags } = call
     const [key = '', to] = operands
-    const from = flags.has('from-key') ? fromKeyOn : undefined
+    const from = flags.has('from-key') ? fromKeyRangeEnd : undefined
     const rangeEnd = flags.has('prefix') ? prefixEnd(key) : (to ?? from)
     const limit = Number(flags.get('limit') ?? 0)
     const found = yield* valueIn(
@@ -225,7 +230,7 @@ const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
       yield* process.errors.write('Error: snapshot save expects one argument\n')
       return 1
     }
-    const all = yield* valueIn(call, yield* client.range({ key: '\0', rangeEnd: fromKeyOn }))
+    const all = yield* valueIn(call, yield* client.range({ key: '\0', rangeEnd: fromKeyRangeEnd }))
     if (!all) return 1
     const { kvs, header } = all
     const content = `${snapshotFormat}${header.revision} ${kvs.length}\n${JSON.stringify(kvs)}`

@@ -8,7 +8,7 @@ type Chunk = readonly (readonly WatchEvent[])[]
  * A snapshot of the events from revision `first` on. It is plain data, and shares full chunks with
  * the live history.
  */
-export interface HistoryPicture {
+export interface HistorySnapshot {
   readonly first: number
   readonly chunks: readonly Chunk[]
 }
@@ -61,7 +61,7 @@ export class History {
     this.#base += chunks * chunkRevisions
   }
 
-  picture(): HistoryPicture {
+  snapshot(): HistorySnapshot {
     const chunks: Chunk[] = [...this.#chunks]
     const last = this.#chunks.at(-1)
     if (last && last.length < chunkRevisions) chunks[chunks.length - 1] = [...last]
@@ -70,19 +70,19 @@ export class History {
     return { first: this.#first, chunks }
   }
 
-  static restored(picture: HistoryPicture, next: number): History {
+  static fromSnapshot(snapshot: HistorySnapshot, next: number): History {
     const history = new History(next)
-    const chunks = picture.chunks.map((chunk) => [...chunk])
+    const chunks = snapshot.chunks.map((chunk) => [...chunk])
     const slots = chunks.reduce((sum, chunk) => sum + chunk.length, 0)
     history.#chunks = chunks
     history.#base = next - slots
-    history.#first = picture.first
+    history.#first = snapshot.first
     return history
   }
 }
 
-const nothing: readonly WatchEvent[] = []
+const noEvents: readonly WatchEvent[] = []
 
 function emptySlots(count: number): (readonly WatchEvent[])[] {
-  return new Array<readonly WatchEvent[]>(count).fill(nothing)
+  return new Array<readonly WatchEvent[]>(count).fill(noEvents)
 }

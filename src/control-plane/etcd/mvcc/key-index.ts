@@ -1,4 +1,4 @@
-import { fromKeyOn, type KeyValue } from '../rpc'
+import { fromKeyRangeEnd, type KeyValue } from '../rpc'
 
 const blockRecordsMax = 512
 
@@ -20,15 +20,15 @@ interface Block {
    * The block's live versions, cached so that snapshots can share them. Reset to undefined when the
    * block changes.
    */
-  picture: readonly KeyValue[] | undefined
+  snapshotCache: readonly KeyValue[] | undefined
 }
 
 /** The live versions of all keys, as immutable blocks that later snapshots can share. */
-export interface IndexPicture {
+export interface IndexSnapshot {
   /** The live versions of the sorted keys, in key order. */
   readonly blocks: readonly (readonly KeyValue[])[]
   /** The live versions of the keys that have not been sorted into a block yet. */
-  readonly unplaced: readonly KeyValue[]
+  readonly unsorted: readonly KeyValue[]
 }
 
 export function isLive(kv: KeyValue): boolean {
@@ -38,7 +38,7 @@ export function isLive(kv: KeyValue): boolean {
 /** Returns the exclusive upper bound of a key range. Undefined if the range is unbounded. */
 export function rangeBound(key: string, rangeEnd: string | undefined): string | undefined {
   if (rangeEnd === undefined || rangeEnd === '') return `${key}\0`
-  return rangeEnd === fromKeyOn ? undefined : rangeEnd
+  return rangeEnd === fromKeyRangeEnd ? undefined : rangeEnd
 }
 
 /**
@@ -50,7 +50,7 @@ export function rangeBound(key: string, rangeEnd: string | undefined): string | 
 export class KeyIndex {
   readonly #byKey = new Map<string, KeyRecord>()
   #blocks: Block[] = []
-  #unplaced: KeyRecord[] = []
+  #unsorted: KeyRecord[] = []
   #live = 0
 
   get liveKeys(): number {
@@ -68,7 +68,7 @@ export class KeyIndex {
   put(kv: KeyValue): KeyValue | undefined {
     const record = this.#byKey.get(kv.key)
     if (!record) {
-      this.#unplaced.push(this.#record(kv, undefined))
+      this.#unsorted.push(this.#createRecord(kv, undefined))
       this.#live += Number(isLive(kv))
       return undefined
     }
@@ -79,7 +79,7 @@ export class KeyIndex {
     const change = Number(isLive(kv)) - Number(isLive(previous))
     this.#live += change
     if (record.block) {
-      record.block.picture = undefined
+      record.block.snapshotCache = undefined
       record.block.live += change
     }
     return previous
@@ -87,7 +87,7 @@ export class KeyIndex {
 
   /** Visits the records of a range in key order, until `visit` returns false. */
   scan(key: string, bound: string | undefined, visit: (record: KeyRecord) => boolean): void {
-    this.#placeNew()
+    this.#insertUnsorted()
     let b = this.#blockOf(key)
     let i = b < this.#blocks.length ? positionIn(this.#blocks[b] as Block, key) : 0
     for (; b < this.#blocks.length; b++, i = 0) {
@@ -102,7 +102,7 @@ export class KeyIndex {
 
   /** Counts the live keys in a range at the current revision. */
   countLive(key: string, bound: string | undefined): number {
-    this.#placeNew()
+    this.#insertUnsorted()
     let count = 0
     let b = this.#blockOf(key)
     let i = b < this.#blocks.length ? positionIn(this.#blocks[b] as Block, key) : 0
@@ -142,52 +142,52 @@ export class KeyIndex {
     else if (keep > 0) record.older = older.slice(keep)
   }
 
-  picture(): IndexPicture {
+  snapshot(): IndexSnapshot {
     const blocks = this.#blocks.map((block) => {
-      block.picture ??= liveVersions(block)
-      return block.picture
+      block.snapshotCache ??= liveVersions(block)
+      return block.snapshotCache
     })
-    return { blocks, unplaced: this.#unplaced.map(({ latest }) => latest).filter(isLive) }
+    return { blocks, unsorted: this.#unsorted.map(({ latest }) => latest).filter(isLive) }
   }
 
   /** Replaces the whole index with the live versions in a snapshot. */
-  restore({ blocks, unplaced }: IndexPicture): void {
+  restore({ blocks, unsorted }: IndexSnapshot): void {
     this.#byKey.clear()
     this.#blocks = []
-    this.#live = unplaced.length
-    this.#unplaced = unplaced.map((kv) => this.#record(kv, undefined))
+    this.#live = unsorted.length
+    this.#unsorted = unsorted.map((kv) => this.#createRecord(kv, undefined))
     for (const kvs of blocks) {
       if (kvs.length === 0) continue
-      const block: Block = { records: [], live: kvs.length, picture: kvs }
-      block.records = kvs.map((kv) => this.#record(kv, block))
+      const block: Block = { records: [], live: kvs.length, snapshotCache: kvs }
+      block.records = kvs.map((kv) => this.#createRecord(kv, block))
       this.#blocks.push(block)
       this.#live += kvs.length
     }
   }
 
-  #record(kv: KeyValue, block: Block | undefined): KeyRecord {
+  #createRecord(kv: KeyValue, block: Block | undefined): KeyRecord {
     const record: KeyRecord = { key: kv.key, latest: kv, older: undefined, block }
     this.#byKey.set(kv.key, record)
     return record
   }
 
-  #placeNew(): void {
-    if (this.#unplaced.length === 0) return
-    const records = this.#unplaced
-    this.#unplaced = []
-    for (const record of records) this.#place(record)
+  #insertUnsorted(): void {
+    if (this.#unsorted.length === 0) return
+    const records = this.#unsorted
+    this.#unsorted = []
+    for (const record of records) this.#insert(record)
   }
 
-  #place(record: KeyRecord): void {
+  #insert(record: KeyRecord): void {
     const { key, latest } = record
     const b = Math.min(this.#blockOf(key), Math.max(0, this.#blocks.length - 1))
     let block = this.#blocks[b]
     if (!block) {
-      block = { records: [], live: 0, picture: undefined }
+      block = { records: [], live: 0, snapshotCache: undefined }
       this.#blocks.push(block)
     }
     block.records.splice(positionIn(block, key), 0, record)
-    block.picture = undefined
+    block.snapshotCache = undefined
     block.live += Number(isLive(latest))
     record.block = block
     if (block.records.length > blockRecordsMax) this.#split(b)
@@ -197,18 +197,18 @@ export class KeyIndex {
     const left = this.#blocks[b] as Block
     const last = b === this.#blocks.length - 1
     const at = last ? blockRecordsMax - 16 : blockRecordsMax >> 1
-    const right: Block = { records: left.records.splice(at), live: 0, picture: undefined }
+    const right: Block = { records: left.records.splice(at), live: 0, snapshotCache: undefined }
     for (const record of right.records) {
       record.block = right
       right.live += Number(isLive(record.latest))
     }
     left.live -= right.live
-    left.picture = undefined
+    left.snapshotCache = undefined
     this.#blocks.splice(b + 1, 0, right)
   }
 
   #remove(record: KeyRecord): void {
-    this.#placeNew()
+    this.#insertUnsorted()
     const block = record.block as Block
     this.#byKey.delete(record.key)
     if (block.records.length === 1) this.#blocks.splice(this.#blockOf(record.key), 1)
@@ -216,7 +216,7 @@ export class KeyIndex {
     if (!isLive(record.latest)) return
     block.live--
     this.#live--
-    block.picture = undefined
+    block.snapshotCache = undefined
   }
 
   /**

@@ -5,9 +5,9 @@ const recentMax = 1_024
  * Recent put events, keyed by revision modulo `recentMax`, so that all members share one object per
  * event.
  */
-const recent: (WatchEvent | undefined)[] = new Array(recentMax).fill(undefined)
+const putEventCache: (WatchEvent | undefined)[] = new Array(recentMax).fill(undefined)
 /** Recent events without `prevKv`, keyed by revision modulo `recentMax`. */
-const recentBare: (WatchEvent | undefined)[] = new Array(recentMax).fill(undefined)
+const bareEventCache: (WatchEvent | undefined)[] = new Array(recentMax).fill(undefined)
 
 /**
  * Returns the event for a put at a revision. All members apply the same puts in quick succession,
@@ -20,8 +20,8 @@ export function putEvent(
 ): WatchEvent {
   const { key, value, lease, modRevision } = put
   const slot = modRevision & (recentMax - 1)
-  const known = recent[slot]
-  if (known !== undefined && known.prevKv === before && isSame(known.kv, put)) return known
+  const cached = putEventCache[slot]
+  if (cached !== undefined && cached.prevKv === before && matchesPut(cached.kv, put)) return cached
   const kv: KeyValue = {
     key,
     value,
@@ -31,11 +31,11 @@ export function putEvent(
     lease,
   }
   const event: WatchEvent = { type: 'put', kv, prevKv: before }
-  recent[slot] = event
+  putEventCache[slot] = event
   return event
 }
 
-function isSame(kv: KeyValue, put: Pick<KeyValue, 'key' | 'value' | 'lease' | 'modRevision'>) {
+function matchesPut(kv: KeyValue, put: Pick<KeyValue, 'key' | 'value' | 'lease' | 'modRevision'>) {
   return (
     kv.modRevision === put.modRevision &&
     kv.value === put.value &&
@@ -47,9 +47,9 @@ function isSame(kv: KeyValue, put: Pick<KeyValue, 'key' | 'value' | 'lease' | 'm
 /** Returns the event without `prevKv`, for watchers that didn't request the previous version. */
 export function withoutPrevious(event: WatchEvent): WatchEvent {
   const slot = event.kv.modRevision & (recentMax - 1)
-  const known = recentBare[slot]
-  if (known?.kv === event.kv) return known
+  const cached = bareEventCache[slot]
+  if (cached?.kv === event.kv) return cached
   const bare: WatchEvent = { type: event.type, kv: event.kv, prevKv: undefined }
-  recentBare[slot] = bare
+  bareEventCache[slot] = bare
   return bare
 }

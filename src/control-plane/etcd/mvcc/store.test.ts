@@ -35,11 +35,11 @@ class Model {
   }
 
   change(puts: readonly string[], deletes: readonly string[], value: unknown) {
-    const now = new Map(this.states[this.revision])
+    const state = new Map(this.states[this.revision])
     const modRevision = this.revision + 1
     const events: WatchEvent[] = []
     for (const k of puts) {
-      const prevKv = now.get(k)
+      const prevKv = state.get(k)
       const kv = {
         key: k,
         value,
@@ -48,18 +48,18 @@ class Model {
         version: (prevKv?.version ?? 0) + 1,
         lease: 0,
       }
-      now.set(k, kv)
+      state.set(k, kv)
       events.push({ type: 'put', kv, prevKv })
     }
     for (const k of deletes) {
-      const prevKv = now.get(k)
+      const prevKv = state.get(k)
       if (!prevKv) continue
-      now.delete(k)
+      state.delete(k)
       const kv = { key: k, value: undefined, createRevision: 0, modRevision, version: 0, lease: 0 }
       events.push({ type: 'delete', kv, prevKv })
     }
     if (events.length === 0) return
-    this.states.push(now)
+    this.states.push(state)
     this.events.push(events)
   }
 
@@ -82,20 +82,20 @@ function run(ops: readonly Op[]) {
       model.change(keys, [], i)
     } else if (o.do === 'delete') {
       const [from, to] = [key(o.from), key(o.to)]
-      const gone = model.range(from, to, model.revision).map((kv) => kv.key)
-      expect(store.deleteRange(from, to).map((kv) => kv.key)).toEqual(gone)
+      const deletedKeys = model.range(from, to, model.revision).map((kv) => kv.key)
+      expect(store.deleteRange(from, to).map((kv) => kv.key)).toEqual(deletedKeys)
       store.commit()
-      model.change([], gone, i)
+      model.change([], deletedKeys, i)
     } else if (o.do === 'compact') {
       const at = model.revision - o.back
       const error = store.compact(at)
       expect(error).toBe(at <= model.compacted ? 'compacted' : undefined)
       if (!error) model.compacted = at
     } else {
-      const picture = store.picture()
+      const snapshot = store.snapshot()
       const hash = store.hash(store.revision)
       store = new KvStore()
-      store.restore(picture)
+      store.restore(snapshot)
       expect(store.hash(store.revision)).toBe(hash)
     }
   })
@@ -139,7 +139,7 @@ describe('the store', () => {
       store.commit()
     }
     expect(store.compact(4)).toBeUndefined()
-    expect([3, 4, 6, 7].map((r) => store.readError(r))).toEqual([
+    expect([3, 4, 6, 7].map((r) => store.checkRevision(r))).toEqual([
       'compacted',
       undefined,
       undefined,
@@ -167,15 +167,15 @@ describe('the store', () => {
       store.put(`/k/${String(n).padStart(5, '0')}`, n, 0)
       store.commit()
     }
-    const picture = store.picture()
-    const before = JSON.stringify(picture)
+    const snapshot = store.snapshot()
+    const before = JSON.stringify(snapshot)
     store.deleteRange('/k/', '/k0')
     store.commit()
     store.compact(store.revision)
-    expect(JSON.stringify(picture)).toBe(before)
+    expect(JSON.stringify(snapshot)).toBe(before)
     expect([store.liveKeys, store.range({ key: '/', rangeEnd: '0' }).count]).toEqual([0, 0])
     const restored = new KvStore()
-    restored.restore(picture)
+    restored.restore(snapshot)
     const all = restored.range({ key: '/k/', rangeEnd: '/k0' }).kvs.map((kv) => kv.value)
     expect(all).toEqual(Array.from({ length: 3_000 }, (_, i) => i))
     const page = restored.range({ key: '/k/01500', rangeEnd: '/k0', limit: 10 })

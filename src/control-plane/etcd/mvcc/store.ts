@@ -1,7 +1,7 @@
 import { hash32 } from '../../../sim/random'
 import type { EtcdError, KeyValue, RangeRequest, WatchEvent } from '../rpc'
-import { History, type HistoryPicture } from './history'
-import { type IndexPicture, isLive, KeyIndex, rangeBound, versionAt } from './key-index'
+import { History, type HistorySnapshot } from './history'
+import { type IndexSnapshot, isLive, KeyIndex, rangeBound, versionAt } from './key-index'
 import { putEvent } from './shared-events'
 import { hashValue } from './value'
 
@@ -9,12 +9,12 @@ import { hashValue } from './value'
  * A snapshot of the store at one revision, with its history. It is plain data, and shares structure
  * with the live store.
  */
-export interface StorePicture {
+export interface StoreSnapshot {
   readonly revision: number
   readonly compactRevision: number
   readonly digest: number
-  readonly live: IndexPicture
-  readonly history: HistoryPicture
+  readonly live: IndexSnapshot
+  readonly history: HistorySnapshot
 }
 
 export interface RangeResult {
@@ -67,7 +67,7 @@ export class KvStore {
   }
 
   /** Returns the error for a read at `revision`. Undefined if that revision can be read. */
-  readError(revision: number): EtcdError | undefined {
+  checkRevision(revision: number): EtcdError | undefined {
     if (revision > this.#revision) return 'future revision'
     return revision > 0 && revision < this.#compactRevision ? 'compacted' : undefined
   }
@@ -79,20 +79,21 @@ export class KvStore {
   range(request: RangeRequest): RangeResult {
     const { key, limit = 0, revision = 0, countOnly = false, keysOnly = false } = request
     const bound = rangeBound(key, request.rangeEnd)
-    if (request.rangeEnd === undefined) return this.#single(request)
-    const past = revision > 0 && revision < this.#revision
+    if (request.rangeEnd === undefined) return this.#readKey(request)
+    const isHistorical = revision > 0 && revision < this.#revision
     const kvs: KeyValue[] = []
     let count = 0
-    if (countOnly && !past) return { kvs, count: this.#index.countLive(key, bound), more: false }
+    if (countOnly && !isHistorical)
+      return { kvs, count: this.#index.countLive(key, bound), more: false }
     this.#index.scan(key, bound, (record) => {
-      const kv = past ? versionAt(record, revision) : record.latest
+      const kv = isHistorical ? versionAt(record, revision) : record.latest
       if (!kv || !isLive(kv)) return true
       count++
-      if (limit > 0 && count > limit) return past
+      if (limit > 0 && count > limit) return isHistorical
       if (!countOnly) kvs.push(keysOnly ? withoutValue(kv) : kv)
       return true
     })
-    if (!past && limit > 0 && count > limit) count = this.#index.countLive(key, bound)
+    if (!isHistorical && limit > 0 && count > limit) count = this.#index.countLive(key, bound)
     return { kvs, count, more: limit > 0 && count > limit && !countOnly }
   }
 
@@ -207,23 +208,23 @@ export class KvStore {
     return keys
   }
 
-  picture(): StorePicture {
+  snapshot(): StoreSnapshot {
     return {
       revision: this.#revision,
       compactRevision: this.#compactRevision,
       digest: this.#digest,
-      live: this.#index.picture(),
-      history: this.#history.picture(),
+      live: this.#index.snapshot(),
+      history: this.#history.snapshot(),
     }
   }
 
-  restore(picture: StorePicture): void {
+  restore(snapshot: StoreSnapshot): void {
     this.#changes = []
-    this.#revision = picture.revision
-    this.#compactRevision = picture.compactRevision
-    this.#digest = picture.digest
-    this.#history = History.restored(picture.history, picture.revision + 1)
-    this.#index.restore(picture.live)
+    this.#revision = snapshot.revision
+    this.#compactRevision = snapshot.compactRevision
+    this.#digest = snapshot.digest
+    this.#history = History.fromSnapshot(snapshot.history, snapshot.revision + 1)
+    this.#index.restore(snapshot.live)
     this.#restoreVersions()
   }
 
@@ -236,8 +237,8 @@ export class KvStore {
     const from = Math.max(this.#history.first, this.#compactRevision + 1)
     for (let revision = from; revision <= this.#revision; revision++) {
       for (const { kv, prevKv } of this.#history.at(revision)) {
-        const known = versions.get(kv.key)
-        if (known) known.push(kv)
+        const existing = versions.get(kv.key)
+        if (existing) existing.push(kv)
         else versions.set(kv.key, prevKv ? [prevKv, kv] : [kv])
       }
     }
@@ -249,7 +250,7 @@ export class KvStore {
     }
   }
 
-  #single(request: RangeRequest): RangeResult {
+  #readKey(request: RangeRequest): RangeResult {
     const { key, revision = 0 } = request
     const record = this.#index.get(key)
     const kv = record && (revision > 0 ? versionAt(record, revision) : record.latest)

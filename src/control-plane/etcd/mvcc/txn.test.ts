@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Compare, RequestOp, TxnRequest } from '../rpc'
 import { KvStore } from './store'
-import { putFormError, TxnExecutor, txnFormError } from './txn'
+import { TxnExecutor, validatePutRequest, validateTxnRequest } from './txn'
 
 const put = (key: string, value: unknown = 1): RequestOp => ({
   type: 'put',
@@ -24,8 +24,8 @@ function setUp() {
   const executor = new TxnExecutor(store, { has: (id: number) => id === 7 })
   const header = () => ({ memberId: 1, revision: store.pendingRevision, raftTerm: 1 })
   const run = (txn: TxnRequest) => {
-    const path = executor.choose(txn)
-    const error = executor.txnError(txn, path)
+    const path = executor.compareToPath(txn)
+    const error = executor.checkTxn(txn, path)
     if (error) return error
     const response = executor.txn(txn, path, header)
     store.commit()
@@ -104,7 +104,7 @@ describe('a transaction', () => {
     ['too many', Array.from({ length: 129 }, (_, i) => put(`k${i}`)), 'too many operations'],
     ['just enough', Array.from({ length: 128 }, (_, i) => put(`k${i}`)), undefined],
   ])('M6 validation: %s', (_, success, error) => {
-    expect(txnFormError(when([], success))).toBe(error)
+    expect(validateTxnRequest(when([], success))).toBe(error)
   })
 
   it('keeps the value or the lease with ignoreValue or ignoreLease', () => {
@@ -115,7 +115,7 @@ describe('a transaction', () => {
     expect(store.keysOfLease(7)).toEqual(['b'])
     run(when([], [del('b')]))
     expect(store.keysOfLease(7)).toEqual([])
-    expect(putFormError({ key: 'k', value: 1, ignoreValue: true })).toBe('value provided')
-    expect(putFormError({ key: 'k', lease: 1, ignoreLease: true })).toBe('lease provided')
+    expect(validatePutRequest({ key: 'k', value: 1, ignoreValue: true })).toBe('value provided')
+    expect(validatePutRequest({ key: 'k', lease: 1, ignoreLease: true })).toBe('lease provided')
   })
 })

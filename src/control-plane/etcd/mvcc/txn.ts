@@ -19,7 +19,7 @@ import { sameValue } from './value'
 const txnOpsMax = 128
 
 /** The part of the lessor that a transaction needs. */
-export interface LeaseBook {
+export interface LeaseLookup {
   has(lease: number): boolean
 }
 
@@ -27,7 +27,7 @@ export interface LeaseBook {
  * Validates a put without reading the store, like etcd's `checkPutRequest`. Undefined if it is
  * valid.
  */
-export function putFormError(put: PutRequest): EtcdError | undefined {
+export function validatePutRequest(put: PutRequest): EtcdError | undefined {
   if (put.key === '') return 'key not provided'
   if (put.ignoreValue && put.value !== undefined) return 'value provided'
   return put.ignoreLease && put.lease ? 'lease provided' : undefined
@@ -37,7 +37,7 @@ export function putFormError(put: PutRequest): EtcdError | undefined {
  * Validates a transaction's size, operations and duplicate keys without reading the store, like
  * etcd's `checkTxnRequest`. Undefined if it is valid.
  */
-export function txnFormError(txn: TxnRequest): EtcdError | undefined {
+export function validateTxnRequest(txn: TxnRequest): EtcdError | undefined {
   const { compare, success, failure } = txn
   if (Math.max(compare.length, success.length, failure.length) > txnOpsMax) {
     return 'too many operations'
@@ -45,16 +45,16 @@ export function txnFormError(txn: TxnRequest): EtcdError | undefined {
   for (const { key } of compare) if (key === '') return 'key not provided'
   for (const ops of [success, failure]) {
     for (const op of ops) {
-      const error = opFormError(op)
+      const error = validateOp(op)
       if (error) return error
     }
   }
-  return hasDoubleWrite(success) || hasDoubleWrite(failure) ? 'duplicate key' : undefined
+  return hasDuplicateKey(success) || hasDuplicateKey(failure) ? 'duplicate key' : undefined
 }
 
-function opFormError(op: RequestOp): EtcdError | undefined {
-  if (op.type === 'txn') return txnFormError(op.request)
-  if (op.type === 'put') return putFormError(op.request)
+function validateOp(op: RequestOp): EtcdError | undefined {
+  if (op.type === 'txn') return validateTxnRequest(op.request)
+  if (op.type === 'put') return validatePutRequest(op.request)
   return op.request.key === '' ? 'key not provided' : undefined
 }
 
@@ -67,7 +67,7 @@ interface Writes {
  * Whether one branch, including its nested transactions, puts a key twice or both puts and deletes
  * it.
  */
-function hasDoubleWrite(ops: readonly RequestOp[]): boolean {
+function hasDuplicateKey(ops: readonly RequestOp[]): boolean {
   if (ops.length < 2 && ops[0]?.type !== 'txn') return false
   return writesOf(ops) === undefined
 }
@@ -122,15 +122,15 @@ export function deleteResponse(
  */
 export class TxnExecutor {
   readonly #store: KvStore
-  readonly #leases: LeaseBook
+  readonly #leases: LeaseLookup
 
-  constructor(store: KvStore, leases: LeaseBook) {
+  constructor(store: KvStore, leases: LeaseLookup) {
     this.#store = store
     this.#leases = leases
   }
 
   /** Checks a put against the store's current keys and leases. Undefined if it can be applied. */
-  putError(put: PutRequest): EtcdError | undefined {
+  checkPut(put: PutRequest): EtcdError | undefined {
     if ((put.ignoreValue || put.ignoreLease) && !this.#store.get(put.key)) return 'key not found'
     return put.lease && !this.#leases.has(put.lease) ? 'lease not found' : undefined
   }
@@ -155,11 +155,11 @@ export class TxnExecutor {
    * Evaluates the compares of a transaction and of its nested transactions, before any operation
    * runs, to choose their branches.
    */
-  choose(txn: TxnRequest): TxnPath {
+  compareToPath(txn: TxnRequest): TxnPath {
     const succeeded = txn.compare.every((compare) => this.#compareHolds(compare))
     const nested: TxnPath[] = []
     for (const op of succeeded ? txn.success : txn.failure) {
-      if (op.type === 'txn') nested.push(this.choose(op.request))
+      if (op.type === 'txn') nested.push(this.compareToPath(op.request))
     }
     return { succeeded, nested }
   }
@@ -168,14 +168,14 @@ export class TxnExecutor {
    * Checks the operations in the chosen branches against the store. Undefined if all can be
    * applied.
    */
-  txnError(txn: TxnRequest, path: TxnPath): EtcdError | undefined {
+  checkTxn(txn: TxnRequest, path: TxnPath): EtcdError | undefined {
     let nested = 0
     for (const op of path.succeeded ? txn.success : txn.failure) {
       let error: EtcdError | undefined
-      if (op.type === 'range') error = this.#store.readError(op.request.revision ?? 0)
-      else if (op.type === 'put') error = this.putError(op.request)
+      if (op.type === 'range') error = this.#store.checkRevision(op.request.revision ?? 0)
+      else if (op.type === 'put') error = this.checkPut(op.request)
       else if (op.type === 'txn') {
-        error = this.txnError(op.request, path.nested[nested++] as TxnPath)
+        error = this.checkTxn(op.request, path.nested[nested++] as TxnPath)
       }
       if (error) return error
     }
@@ -195,14 +195,14 @@ export class TxnExecutor {
         const response = this.txn(op.request, path.nested[nested++] as TxnPath, header)
         if (response) responses.push({ type: 'txn', response })
       } else {
-        const response = this.#do(op, header)
+        const response = this.#executeOp(op, header)
         if (response) responses.push(response)
       }
     }
     return header && { header: header(), succeeded: path.succeeded, responses }
   }
 
-  #do(
+  #executeOp(
     op: Exclude<RequestOp, { type: 'txn' }>,
     header: HeaderSource | undefined,
   ): ResponseOp | undefined {

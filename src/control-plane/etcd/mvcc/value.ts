@@ -5,11 +5,11 @@ export function sameValue(a: unknown, b: unknown): boolean {
   if (a === b) return true
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false
   if (Array.isArray(a) !== Array.isArray(b)) return false
-  const mine = a as Record<string, unknown>
-  const theirs = b as Record<string, unknown>
-  const keys = Object.keys(mine)
-  if (keys.length !== Object.keys(theirs).length) return false
-  return keys.every((key) => Object.hasOwn(theirs, key) && sameValue(mine[key], theirs[key]))
+  const left = a as Record<string, unknown>
+  const right = b as Record<string, unknown>
+  const keys = Object.keys(left)
+  if (keys.length !== Object.keys(right).length) return false
+  return keys.every((key) => Object.hasOwn(right, key) && sameValue(left[key], right[key]))
 }
 
 /** Mixes a value's content into a hash, ignoring the order of object keys. */
