@@ -1,6 +1,6 @@
 import { textOf } from '../../../../files/bytes'
 import { Expression } from '../../../../regex/expression'
-import type { AwkBytecode, CompiledRoutine, Instruction, Jump, Slot } from './code'
+import type { AwkBytecode, CompiledRoutine, Instruction, Jump, Slot } from './bytecode'
 import {
   type AwkProgram,
   AwkSyntaxError,

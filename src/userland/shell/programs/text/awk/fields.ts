@@ -1,7 +1,7 @@
 import type { Bytes } from '../../../../files/bytes'
 import type { Expression } from '../../../../regex/expression'
 import { compileAwkRegex } from './compiler'
-import { AwkRuntimeError } from './fault'
+import { AwkRuntimeError } from './runtime-error'
 import { type Scalar, StrNum, scalarToString } from './value'
 
 /**

@@ -3,8 +3,8 @@ import { type Bytes, textOf } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
 import type { Process } from '../../../process'
 import { openQuietly } from '../sources'
-import { AwkRuntimeError } from './fault'
 import { RecordReader } from './records'
+import { AwkRuntimeError } from './runtime-error'
 import type { AwkVariables } from './variables'
 
 /**

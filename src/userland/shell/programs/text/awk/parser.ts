@@ -1,3 +1,4 @@
+import { AwkLexer, type Token } from './lexer'
 import {
   type AwkBinaryOperator,
   type AwkProgram,
@@ -9,7 +10,6 @@ import {
   type Rule,
   type Statement,
 } from './syntax'
-import { AwkLexer, type Token } from './tokens'
 
 /**
  * Where an expression appears. In some positions an operator has another meaning and ends the

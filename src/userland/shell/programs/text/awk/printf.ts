@@ -1,7 +1,7 @@
 import type { Bytes } from '../../../../files/bytes'
 import { bytesOf } from '../../../../files/bytes'
 import { formatNumber, pad } from '../format'
-import { AwkRuntimeError } from './fault'
+import { AwkRuntimeError } from './runtime-error'
 import { numberOf, type Scalar, StrNum, scalarToString } from './value'
 
 const directivePattern = /%([-+ #0]*)(\*|\d+)?(?:\.(\*|\d+)?)?([a-zA-Z%])/g

@@ -4,8 +4,8 @@ import { errorText } from '../../../../files/errno'
 import type { Process } from '../../../process'
 import { readFromShell, writeToShell } from '../children'
 import { openQuietly } from '../sources'
-import { AwkRuntimeError } from './fault'
 import { RecordReader } from './records'
+import { AwkRuntimeError } from './runtime-error'
 
 interface OutputStream {
   readonly write: (bytes: Bytes) => Task<void>

@@ -1,6 +1,6 @@
 import { type Bytes, bytesOf } from '../../../../files/bytes'
 import type { Process } from '../../../process'
-import type { AwkBytecode } from './code'
+import type { AwkBytecode } from './bytecode'
 import { specialVariables } from './compiler'
 import { RecordFields } from './fields'
 import { type AwkArray, numberOf, type Scalar, StrNum, scalarToString } from './value'
