@@ -4,7 +4,7 @@ import { hypotheticalClusterFactory } from '../control-plane/scheduler/hypotheti
 import { type ExpanderName, expanderNames } from '../lab/spec'
 import type { ComponentFactory } from './control-plane/command'
 import type { Flags } from './control-plane/flags'
-import { commandFailed } from './control-plane/refusal'
+import { commandFailed } from './control-plane/startup-failure'
 
 export const autoscalerImage = 'registry.k8s.io/autoscaling/cluster-autoscaler'
 

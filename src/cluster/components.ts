@@ -25,8 +25,8 @@ import {
 } from './control-plane/controller-flags'
 import type { MasterComponent } from './control-plane/images'
 import { etcdServers } from './control-plane/manifests'
-import { commandFailed, etcdUnreachable } from './control-plane/refusal'
 import { rootCa } from './control-plane/root-ca'
+import { commandFailed, etcdUnreachable } from './control-plane/startup-failure'
 
 /**
  * The API server on the same machine, which kubeadm's controller-manager.conf and scheduler.conf

@@ -48,7 +48,7 @@ import {
   workerName,
   zoneOf,
 } from './addresses'
-import { apiServerHttpHandler } from './api-door'
+import { apiServerHttpHandler } from './api-server-http'
 import { autoscaler, autoscalerImage } from './autoscaler'
 import { type ControlPlaneOptions, etcdComponent, masterComponents } from './components'
 import { type ComponentFactory, componentProgram } from './control-plane/command'

@@ -12,7 +12,7 @@ import type { Simulation } from '../sim/simulation'
 import { Future } from '../sim/task'
 import { type Micros, seconds } from '../sim/time'
 import { outsideName } from './addresses'
-import type { IngressHost, IngressHostResolver } from './gate-hosts'
+import type { IngressHost, IngressHostResolver } from './ingress-hosts'
 
 /**
  * The default timeout for a server's response. Connecting has a separate timeout of five seconds.

@@ -2,7 +2,7 @@ import { DEPLOYMENTS, SERVICEACCOUNTS } from '../../api/resources'
 import type { ClusterSpec } from '../../lab/spec'
 import { autoscalerImage } from '../autoscaler'
 import { groupsOf } from '../node-groups'
-import { addOnPodSpec, type Manifests } from './gate-pod'
+import { addOnPodSpec, type Manifests } from './shared-manifests'
 
 const name = 'cluster-autoscaler'
 const labels = { app: name }

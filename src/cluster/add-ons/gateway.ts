@@ -1,7 +1,7 @@
 import { gatewayGroup } from '../../api/gateway-group'
 import { DEPLOYMENTS, GATEWAYCLASSES } from '../../api/resources'
 import type { ClusterSpec } from '../../lab/spec'
-import { addOnPodSpec, type Manifests, rbacManifests } from './gate-pod'
+import { addOnPodSpec, type Manifests, rbacManifests } from './shared-manifests'
 
 const name = 'gateway-system'
 const controller = 'gateway-controller'

@@ -1,6 +1,6 @@
 import { DEPLOYMENTS, INGRESSCLASSES, SERVICES } from '../../api/resources'
 import type { ClusterSpec } from '../../lab/spec'
-import { addOnPodSpec, type Manifests, rbacManifests } from './gate-pod'
+import { addOnPodSpec, type Manifests, rbacManifests } from './shared-manifests'
 
 const name = 'ingress-nginx'
 const controller = 'ingress-nginx-controller'

@@ -7,7 +7,7 @@ import {
   SERVICEACCOUNTS,
 } from '../../api/resources'
 import type { ClusterSpec } from '../../lab/spec'
-import { addOnPodSpec, type Manifests } from './gate-pod'
+import { addOnPodSpec, type Manifests } from './shared-manifests'
 
 const { namespace } = poolConfigMap
 const version = 'v0.15.2'

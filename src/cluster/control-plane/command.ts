@@ -7,8 +7,8 @@ import { textOf } from '../../userland/files/bytes'
 import { machineFiles } from '../../userland/files/machine-files'
 import { root } from '../../userland/files/user'
 import { type Flags, parseFlags } from './flags'
-import { checkRequiredFiles } from './needed-files'
-import type { StartupFailure } from './refusal'
+import { checkRequiredFiles } from './required-files'
+import type { StartupFailure } from './startup-failure'
 
 /**
  * Reads a file that is mounted into a component's container. Returns undefined if there is no such

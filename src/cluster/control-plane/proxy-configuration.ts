@@ -11,7 +11,7 @@ import {
 import { ipvsSchedulers } from '../../node/network/virtual-servers'
 import type { ReadFile } from './command'
 import type { Flags } from './flags'
-import { commandFailed, type StartupFailure } from './refusal'
+import { commandFailed, type StartupFailure } from './startup-failure'
 
 type Fields = { readonly [name: string]: unknown }
 

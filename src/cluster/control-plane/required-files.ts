@@ -1,5 +1,5 @@
 import type { Flags } from './flags'
-import { commandFailed, etcdUnreachable, type StartupFailure } from './refusal'
+import { commandFailed, etcdUnreachable, type StartupFailure } from './startup-failure'
 
 /** The prefixes that components log before the path of a missing file. */
 const open = 'open '

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { ProcessEnv } from '../sim/process'
 import { Future } from '../sim/task'
 import type { HttpRequest } from '../userland/net/network'
-import { apiServerHttpHandler } from './api-door'
+import { apiServerHttpHandler } from './api-server-http'
 
 /** A fake environment whose API server echoes each request. */
 const env = {
