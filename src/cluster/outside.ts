@@ -5,7 +5,7 @@ import type { WatchHandle, WatchSink } from '../client/transport'
 import type { Process, ProcessEnv } from '../sim/process'
 import type { Future } from '../sim/task'
 import { seconds } from '../sim/time'
-import { isReadOnly } from './looks'
+import { isReadOnly } from './read-only'
 
 /** The cluster administrator: the identity in kubeadm's admin.conf. */
 export const administrator: Identity = {

@@ -1,7 +1,7 @@
 import type { Connection, ConnectionFrame } from '../../client/connection'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { Transport, WatchHandle, WatchSink } from '../../client/transport'
-import { isReadOnly } from '../../cluster/looks'
+import { isReadOnly } from '../../cluster/read-only'
 import type { Driver } from './driver'
 import { stoppedResponse } from './stopped-response'
 

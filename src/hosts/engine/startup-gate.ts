@@ -1,7 +1,7 @@
 import type { Connection, ConnectionInput } from '../../client/connection'
 import type { ApiRequest } from '../../client/request'
 import type { Transport, WatchHandle, WatchSink } from '../../client/transport'
-import { isReadOnly } from '../../cluster/looks'
+import { isReadOnly } from '../../cluster/read-only'
 
 /**
  * Holds clients back while a session starts. Reads wait for the end of the replay, so that they don't
