@@ -1,7 +1,7 @@
 import type { LabCommand, LineNote } from '../lab/commands'
 import { buildImage } from '../node/runtime/build/build-image'
 import { parseImageName } from '../node/runtime/image-name'
-import type { UserImages } from '../node/runtime/own-images'
+import type { UserImages } from '../node/runtime/user-images'
 import type { ProcessEnv } from '../sim/process'
 import type { Task } from '../sim/task'
 import { imageNames } from './describe-image'

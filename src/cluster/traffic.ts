@@ -6,7 +6,7 @@ import { type Datapath, datapathServiceName, type HttpSource } from '../node/net
 import { kernelNetwork, type PodNames } from '../node/network/kernel'
 import { RequestTrace } from '../node/network/request-trace'
 import { type ParsedUrl, parseUrl, requestFor } from '../node/network/url'
-import { StubResolver } from '../node/runtime/name-client'
+import { StubResolver } from '../node/runtime/stub-resolver'
 import type { Machine } from '../sim/machine'
 import type { Simulation } from '../sim/simulation'
 import { Future } from '../sim/task'

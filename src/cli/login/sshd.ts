@@ -1,4 +1,4 @@
-import { AttachableStreams } from '../../node/runtime/session'
+import { AttachableStreams } from '../../node/runtime/stream-session'
 import type { StreamEnd } from '../../sim/network'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { root } from '../../userland/files/user'

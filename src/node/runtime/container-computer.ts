@@ -12,7 +12,7 @@ import type { ContainerOptions } from './container'
 import { containerFiles, updateConfigVolume } from './container-files'
 import { ContainerNetwork, type NetworkOwner } from './container-network'
 import type { ConfigVolumeFiles, ContainerConfig, ContainerLimits } from './cri'
-import type { StartupProfile } from './quiet-start'
+import type { StartupProfile } from './startup-profiles'
 
 /** The hardware of a worker machine, as programs in a container see it. */
 const machineMemoryBytes = 8 * 2 ** 30

@@ -7,8 +7,8 @@ import { root } from '../../userland/files/user'
 import type { Mount } from '../../userland/files/walk'
 import type { Computer } from '../../userland/shell/process'
 import { systemMounts } from '../../userland/shell/system-files'
+import { configVolumeDirectory } from './config-volume-directory'
 import type { ConfigVolumeFiles, ContainerConfig, Mount as GivenMount } from './cri'
-import { configVolumeDirectory } from './given-folder'
 
 /** The inputs from which a container's file system is assembled. */
 export interface FilesSource {

@@ -14,9 +14,9 @@ import type {
   Socket,
 } from '../../userland/net/network'
 import { RequestChain } from '../../userland/net/request-chain'
-import { StubResolver, type StubResolverDeps } from './name-client'
 import type { NetworkOutcome, PodNetworkPlugin } from './pod-network'
 import type { PortOwner, Protocol, Sockets } from './sockets'
+import { StubResolver, type StubResolverDeps } from './stub-resolver'
 
 export interface NetworkOwner extends PortOwner {
   /** Writes a line to the container's log. */

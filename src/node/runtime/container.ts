@@ -23,13 +23,18 @@ import type {
   ExecResult,
   SandboxStatus,
 } from './cri'
-import { type ContainerProcessContext, ContainerProcessOptions } from './first-start'
 import { resolveCommand } from './launch'
 import type { PodNetworkPlugin } from './pod-network'
 import { argsFor, PodProcess, type PodProgram } from './pod-program'
-import type { ProfileSource, StartupProfile, StartupProfiles } from './quiet-start'
-import { AttachableStreams, type OutputSink, type StreamName, StreamSession } from './session'
+import { type ContainerProcessContext, ContainerProcessOptions } from './process-options'
 import type { Sockets } from './sockets'
+import type { ProfileSource, StartupProfile, StartupProfiles } from './startup-profiles'
+import {
+  AttachableStreams,
+  type OutputSink,
+  type StreamName,
+  StreamSession,
+} from './stream-session'
 import type { Userland } from './userland'
 
 export interface ContainerExit {

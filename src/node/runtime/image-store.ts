@@ -3,9 +3,9 @@ import { Future } from '../../sim/task'
 import { type Micros, millis } from '../../sim/time'
 import type { CriResult, ImageStatus } from './cri'
 import { fullImageName, parseImageName } from './image-name'
-import type { UserImages } from './own-images'
 import type { ImageManifest } from './registry'
 import type { RuntimeKind } from './runtime-kind'
+import type { UserImages } from './user-images'
 
 export interface PullSpeed {
   /** The download speed from any registry. */

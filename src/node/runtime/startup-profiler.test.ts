@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { findImage } from '../../userland/images/catalogue'
 import type { ContainerConfig } from './cri'
-import { profileStartup } from './rehearsal'
+import { profileStartup } from './startup-profiler'
 import { userland } from './userland'
 
 const server: ContainerConfig = {

@@ -8,7 +8,7 @@ import { environmentOf } from './command'
 import type { ContainerComputer } from './container-computer'
 import type { ResolvedUser } from './container-user'
 import type { ContainerConfig } from './cri'
-import { type AttachableStreams, type OutputSink, SinkOutput } from './session'
+import { type AttachableStreams, type OutputSink, SinkOutput } from './stream-session'
 
 export interface ContainerProcessContext {
   readonly container: OutputSink

@@ -4,8 +4,8 @@ import { FileSystem } from '../../userland/files/file-system'
 import type { Image } from '../../userland/images/image'
 import { type ContainerHost, RunningContainer } from './container'
 import type { ContainerConfig, SandboxStatus } from './cri'
-import { type StartupProfile, startsAlike } from './quiet-start'
 import { Sockets } from './sockets'
+import { type StartupProfile, startsAlike } from './startup-profiles'
 import type { Userland } from './userland'
 
 /**
