@@ -8,14 +8,17 @@ import type { Flags } from './flags'
 import { globalFlags } from './interface/interface'
 import { type Chosen, chosenContext } from './kubeconfig'
 
-/** One run of one command: its words, its computer and, once it is asked for, its cluster. */
+/**
+ * One invocation of a kubectl command: its arguments, flags and environment, and a lazily created
+ * API client. Combines the roles of kubectl's `cmdutil.Factory` and cli-runtime's `IOStreams`.
+ */
 export class Call {
   readonly env: Environment
   readonly command: Command
-  /** `kubectl rollout status`. */
+  /** The full name of the command, such as `kubectl rollout status`. */
   readonly path: string
   readonly flags: Flags
-  /** Told at the end: the command goes on with what it can do. */
+  /** Failures that don't stop the command. They are printed after it has finished. */
   readonly postponed: Failure[] = []
   #chosen: Chosen | undefined
   #client: Client | undefined
@@ -27,7 +30,7 @@ export class Call {
     this.flags = flags
   }
 
-  /** What is neither the command nor a flag. */
+  /** The positional arguments: everything that is neither a command name nor a flag. */
   get args(): readonly string[] {
     return this.flags.operands
   }
@@ -42,27 +45,27 @@ export class Call {
     return this.#client
   }
 
-  /** How many warnings the server has sent so far. */
+  /** The number of distinct warnings that the API server has sent so far. */
   get warningCount(): number {
     return this.#client?.warningCount ?? 0
   }
 
-  /** Of `-n`, or of the context. */
+  /** The namespace from `-n`, or else from the kubeconfig context, or else `default`. */
   get namespace(): string {
     return this.chosen.namespace
   }
 
-  /** To its output, as text. */
+  /** Writes `text` to stdout, without adding a newline. */
   print(text: string): Task<boolean> {
     return this.env.output.write(bytesOf(text))
   }
 
-  /** To its error output: a warning, a prompt. Without a new line at its end. */
+  /** Writes `text` and a newline to stderr. */
   tell(text: string): Task<boolean> {
     return this.env.errors.write(bytesOf(`${text}\n`))
   }
 
-  /** The command was called wrongly: kubectl adds where to look. */
+  /** Creates the failure for a usage error, with a hint to run `-h`. kubectl's `UsageErrorf`. */
   misuse(text: string): Failure {
     return new Failure(`${text}\nSee '${this.path} -h' for help and examples`)
   }

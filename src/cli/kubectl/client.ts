@@ -29,23 +29,27 @@ export interface ObjectList<T extends KubeObject = KubeObject> {
   readonly items: readonly T[]
 }
 
+/** Identifies an object, a subresource or (without `name`) a collection within a resource. */
 export interface Place {
   readonly namespace?: string
   readonly name?: string
   readonly subresource?: string
 }
 
-/** A command's way to its cluster. What goes wrong ends the command, in kubectl's words. */
+/**
+ * A command's API client. A failed request throws a `Failure` with kubectl's message. Corresponds
+ * to cli-runtime's `resource.Helper` together with client-go's discovery client.
+ */
 export class Client {
   readonly server: Server
-  /** `https://load-balancer:6443`. */
+  /** The API server's URL, such as `https://load-balancer:6443`. */
   readonly url: string
   readonly #env: Environment
   readonly #flags: Flags
   #resources: readonly ApiResource[] | undefined
-  /** Each is told once. */
+  /** The warnings printed so far. Each distinct warning is printed only once. */
   readonly #warnings = new Set<string>()
-  /** Of the server's own warnings, how many were told. */
+  /** The number of printed warnings that came from the API server, as opposed to kubectl itself. */
   warningCount = 0
 
   constructor(env: Environment, { server: url, user }: Chosen, flags: Flags) {
@@ -55,7 +59,10 @@ export class Client {
     this.#flags = flags
   }
 
-  /** Whatever is answered; the server's warnings are told. */
+  /**
+   * Sends a request and returns the response, whatever its status. Prints the `Warning` headers,
+   * and throws if `--request-timeout` expires.
+   */
   *answer<T>(request: ApiRequest): Task<ApiResponse<T>> {
     const asked = this.#withIdentity(request)
     const answered = this.server.send<T>(asked)
@@ -76,6 +83,10 @@ export class Client {
     return response
   }
 
+  /**
+   * Sends a request and returns the response body. Throws a `ServerFailure` unless the status is
+   * 2xx.
+   */
   *request<T>(request: ApiRequest): Task<T> {
     return bodyOf(yield* this.answer<T>(request))
   }
@@ -92,7 +103,10 @@ export class Client {
     }
   }
 
-  /** When an object is not there because its namespace is not, the failure to find that one. */
+  /**
+   * If an object was not found because its namespace doesn't exist, returns the NotFound failure
+   * for the namespace. Otherwise returns `failure` unchanged.
+   */
   *whatIsMissing(failure: unknown, namespace = 'default'): Task<unknown> {
     const isMissing = failure instanceof ServerFailure && failure.isNotFound
     if (!isMissing || namespace === 'default' || namespace === '') return failure
@@ -101,7 +115,7 @@ export class Client {
     return answer.status === 404 ? new ServerFailure(answer.body as Status) : failure
   }
 
-  /** In parts of 500, as kubectl does. */
+  /** Lists all objects of a resource in pages of 500, kubectl's default chunk size. */
   *list<T extends KubeObject = KubeObject>(
     ref: ResourceRef<T> | ResourceRef,
     namespace: string | undefined,
@@ -117,7 +131,7 @@ export class Client {
         path,
         query: { limit: '500', ...query, ...part },
       })
-      // Items of a list do not say what they are.
+      // The items of a list response have no `apiVersion` and `kind`, so fill them in.
       const type = { apiVersion: list.apiVersion ?? 'v1', kind: ref.kind }
       for (const item of list.items) items.push({ ...type, ...item })
       next = list.metadata.continue
@@ -125,7 +139,7 @@ export class Client {
     return items
   }
 
-  /** All that the server serves; asked once in a command. */
+  /** Returns all resources that the API server serves. Discovery runs at most once per command. */
   *resources(): Task<readonly ApiResource[]> {
     if (this.#resources) return this.#resources
     const core = yield* this.request<Discovery>(discoveryRequest('/api'))
@@ -134,7 +148,10 @@ export class Client {
     return this.#resources
   }
 
-  /** What the user means by a word such as `po`. */
+  /**
+   * Resolves a resource type that the user typed, such as `po`. Throws if the server has no such
+   * type.
+   */
   *resource(typed: string): Task<ApiResource> {
     const all = yield* this.resources()
     const found = findResource(all, typed)
@@ -145,7 +162,10 @@ export class Client {
     throw new Failure(`the server doesn't have a resource type "${typed.split('.')[0]}"`)
   }
 
-  /** `ev` means events of two groups. */
+  /**
+   * Warns if a short name matches several resources. For example, `ev` matches the events of two
+   * API groups.
+   */
   *#tellOfOthers(all: readonly ApiResource[], found: ApiResource, typed: string): Task<void> {
     if (!found.shortNames.includes(typed)) return
     for (const other of all) {
@@ -157,7 +177,7 @@ export class Client {
     }
   }
 
-  /** Whether it was told now. */
+  /** Prints a warning to stderr. Returns false, and prints nothing, if it was printed before. */
   *#warn(text: string): Task<boolean> {
     if (this.#warnings.has(text)) return false
     this.#warnings.add(text)
@@ -165,7 +185,9 @@ export class Client {
     return true
   }
 
-  /** Undefined when the server does not know the kind. */
+  /**
+   * Returns the resource that serves a kind. Undefined if the API server doesn't serve the kind.
+   */
   *kind(apiVersion: string, kind: string): Task<ApiResource | undefined> {
     return findKind(yield* this.resources(), apiVersion, kind)
   }
@@ -178,12 +200,12 @@ export class Client {
   }
 }
 
-/** An object without one cannot be asked for, or changed. */
+/** Throws if the object's name is empty, because such an object can't be read or changed. */
 export function requireName({ name }: Place): void {
   if (name === '') throw new Failure('resource name may not be empty')
 }
 
-/** How long `--request-timeout` lets an answer take; 0 is for ever. A bare number is of seconds. */
+/** Parses `--request-timeout`. Zero means no timeout, and a number without a unit means seconds. */
 export function patienceOf(flags: Flags): Micros {
   const text = flags.text('request-timeout') || '0'
   const duration = parseGoDuration(/^\d+$/.test(text) ? `${text}s` : text)

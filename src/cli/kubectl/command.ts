@@ -2,22 +2,34 @@ import type { Task } from '../../sim/task'
 import type { Call } from './call'
 import type { Flag } from './flags'
 
-/** One command, or a group of them: `get`, `rollout`, `rollout status`. */
+/**
+ * A command or a group of subcommands, such as `get`, `rollout` or `rollout status`. The
+ * counterpart of `cobra.Command`.
+ */
 export interface Command {
   readonly name: string
   readonly aliases?: readonly string[]
-  /** What stands in `kubectl --help`, in the help of its group, and first in its own. */
+  /**
+   * The one-line summary of the command. It appears in the parent's list of commands, and opens the
+   * command's own help.
+   */
   readonly short: string
-  /** Instead of `short` in its own help. */
+  /** The long description, which replaces `short` in the command's own help. */
   readonly long?: string
-  /** Lines as they stand there, without the indent. */
+  /** The lines of the help's Examples section, without their indentation. */
   readonly examples?: string
-  /** After its name in the last line of help: `(TYPE NAME | TYPE/NAME) [options]`. */
+  /**
+   * The text after the command's name in the help's Usage line, such as `(TYPE NAME | TYPE/NAME)
+   * [options]`.
+   */
   readonly usage?: string
   readonly flags?: readonly Flag[]
   readonly commands?: readonly Command[]
-  /** Not shown in help. */
+  /** Whether the command is left out of the help. */
   readonly isHidden?: boolean
-  /** Gives the exit code; nothing is 0. A `Failure` ends it from wherever it is. */
+  /**
+   * Runs the command and returns its exit code; no return value means 0. The command fails by
+   * throwing a `Failure`, at any depth.
+   */
   run?(call: Call): Task<number> | Task<void>
 }

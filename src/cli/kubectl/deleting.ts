@@ -1,3 +1,4 @@
+// Deletes objects and waits until they are removed, like kubectl's `DeleteOptions.DeleteResult`.
 import type { Status } from '../../api/generated/meta-v1'
 import type { KubeObject } from '../../api/object'
 import type { Task } from '../../sim/task'
@@ -9,7 +10,7 @@ import { forEachTarget } from './outcomes'
 import { lookUp, type Target } from './select'
 import { placeOf, sourced, type Writing } from './writing/writing'
 
-/** When nothing is said, a command waits for a week. */
+/** The timeout that stands in for waiting indefinitely. kubectl uses one week. */
 export const week = seconds(7 * 24 * 3600)
 
 const policies: { readonly [said: string]: string } = {
@@ -20,14 +21,17 @@ const policies: { readonly [said: string]: string } = {
 
 export interface Deletion {
   readonly propagationPolicy: string
-  /** Negative: as the object says. */
+  /** The grace period to request. A negative value leaves it to the object's own setting. */
   readonly gracePeriodSeconds: number
   readonly isForced: boolean
   readonly ignoresMissing: boolean
   readonly waits: boolean
 }
 
-/** What `--cascade`, `--force`, `--now`, `--grace-period` and `--wait` say, with their warnings. */
+/**
+ * Parses `--cascade`, `--force`, `--now`, `--grace-period`, `--ignore-not-found` and `--wait`.
+ * Prints a warning for a deprecated `--cascade` value.
+ */
 export function* readDeletion(call: Call): Task<Deletion> {
   const { flags } = call
   const propagationPolicy = yield* readPolicy(call)
@@ -71,7 +75,10 @@ export function* readPolicy(call: Call): Task<string> {
   )
 }
 
-/** Deletes all, tells of each, and waits until they are gone. Gives how many there were. */
+/**
+ * Deletes the targets, prints a line for each, and waits for their removal unless `--wait=false`.
+ * Returns the number of targets.
+ */
 export function* deleteAll(
   call: Call,
   writing: Writing,
@@ -143,7 +150,10 @@ function* tellOf(
   yield* call.print(`${type} "${name}" ${done}${where}${tried}\n`)
 }
 
-/** Until the object is gone, or another has taken its name. */
+/**
+ * Waits until the object is removed, or replaced by an object with the same name and another UID.
+ * kubectl's `IsDeleted` condition.
+ */
 export function* untilGone(
   call: Call,
   target: Target,
@@ -155,7 +165,7 @@ export function* untilGone(
   const found = yield* lookUp(call, target)
   if (!found || isOther(found)) return
   if (timeout === 0) throw new Failure(`condition not met for ${resource.resource}/${name}`)
-  // biome-ignore lint/correctness/useYield: it never has to wait
+  // biome-ignore lint/correctness/useYield: the callback never blocks
   const end = yield* follow(call, target, timeout, function* ({ type, object }) {
     const isGone = type === 'DELETED' || type === 'MISSING'
     return isGone || (object && isOther(object)) ? true : undefined

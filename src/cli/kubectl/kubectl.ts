@@ -1,3 +1,5 @@
+// The entry point of kubectl: finds the command, parses its flags and runs it. Corresponds to
+// kubectl's `NewKubectlCommand` and to cobra's dispatch.
 import type { Task } from '../../sim/task'
 import { bytesOf } from '../../userland/files/bytes'
 import { Call } from './call'
@@ -15,7 +17,7 @@ const root: Command = { ...interfaceOf(''), commands }
 
 const helpFlag: Flag = { name: 'help', short: 'h', kind: 'bool', usage: 'help', isHidden: true }
 
-/** Runs `kubectl …`: `args` without its own name. Gives the exit code. */
+/** Runs `kubectl` and returns its exit code. `args` doesn't include the program name. */
 export function* runKubectl(env: Environment, args: readonly string[]): Task<number> {
   try {
     return yield* run(env, args)
@@ -68,7 +70,10 @@ function* run(env: Environment, args: readonly string[]): Task<number> {
   return 0
 }
 
-/** The command, and then all that it could not do. */
+/**
+ * Runs a command's task, then throws its deferred failures together with the failure that ended it,
+ * if any.
+ */
 function* runWhole(call: Call, task: Task<unknown>): Task<number> {
   let code: unknown
   try {
@@ -81,7 +86,7 @@ function* runWhole(call: Call, task: Task<unknown>): Task<number> {
   return typeof code === 'number' ? code : 0
 }
 
-/** `kubectl help rollout status` */
+/** Runs `kubectl help [COMMAND]`, such as `kubectl help rollout status`. */
 function* help(env: Environment, args: readonly string[]): Task<number> {
   const { command, path, words } = findCommand(args)
   const text = helpOf(command, path)
@@ -96,7 +101,10 @@ function* help(env: Environment, args: readonly string[]): Task<number> {
   return 0
 }
 
-/** Groups whose help goes to the output even when nobody asked for it. */
+/**
+ * The command groups that print their help to stdout when run without a subcommand. All other
+ * groups print it to stderr.
+ */
 const openGroups = ['kubectl', 'kubectl certificate', 'kubectl rollout']
 
 function* showGroup(call: Call): Task<number> {
@@ -118,7 +126,10 @@ interface FoundCommand {
   readonly words: readonly string[]
 }
 
-/** Flags may stand before the command's name: `kubectl -n web get pods`. */
+/**
+ * Finds the command that `args` names. Flags may precede the command name, as in `kubectl -n web
+ * get pods`.
+ */
 function findCommand(args: readonly string[]): FoundCommand {
   let command = root
   let path = root.name
@@ -157,7 +168,10 @@ function unknownCommand(word: string): Failure {
   return new Failure(`unknown command "${word}" for "kubectl"${hint}`)
 }
 
-/** At most two letters to add, drop or change. */
+/**
+ * Whether the Levenshtein distance between two strings is at most 2, cobra's threshold for
+ * suggestions.
+ */
 function isNear(a: string, b: string): boolean {
   let row = Array.from({ length: b.length + 1 }, (_, at) => at)
   for (let i = 1; i <= a.length; i++) {

@@ -7,7 +7,7 @@ import { type Flag, Flags, readFlags } from '../flags'
 import { globalFlags } from '../interface/interface'
 import { type Suggestion, suggest, suggestValue } from './suggest'
 
-/** The command that words lead to, and what is left of them. */
+/** The command being completed, and the arguments that remain after removing the command names. */
 export interface Started {
   readonly command: Command
   readonly path: string
@@ -18,8 +18,9 @@ const noFiles = ':4\n'
 const files = ':0\n'
 
 /**
- * `kubectl __complete WORD … PREFIX`, which a shell asks when Tab is pressed: a line for each word that
- * may stand there, a tab and what it means; last, whether names of files fit as well.
+ * Runs `kubectl __complete ARG… PREFIX`, cobra's hidden command that shells call on Tab. Prints one
+ * line per candidate (the value, a tab and a description), then a directive that enables or
+ * disables file name completion.
  */
 export function* complete(env: Environment, started: Started, prefix: string): Task<number> {
   const { command, path, words } = started
@@ -45,14 +46,16 @@ export function* complete(env: Environment, started: Started, prefix: string): T
   return 0
 }
 
+/** A flag whose value is being completed. */
 interface AskedFlag {
   readonly flag: Flag
-  /** What is there of its value. */
+  /** The part of the flag's value that the user has typed so far. */
   readonly start: string
-  /** `-n ku` instead of `--namespace=ku`. */
+  /** Whether the value is a separate argument (`-n ku`) instead of attached (`--namespace=ku`). */
   readonly isSeparate: boolean
 }
 
+/** Returns the flag whose value is being completed. Undefined if `prefix` is not a flag value. */
 function askedFlag(known: readonly Flag[], last = '', prefix: string): AskedFlag | undefined {
   const takesValue = ({ kind, bare }: Flag) => kind !== 'bool' && bare === undefined
   const [, name, start = ''] = /^--([\w-]+)=(.*)$/.exec(prefix) ?? []
@@ -64,6 +67,9 @@ function askedFlag(known: readonly Flag[], last = '', prefix: string): AskedFlag
     : undefined
 }
 
+/**
+ * Parses the flags typed so far. If they are invalid, returns no flag values instead of failing.
+ */
 function flagsIn(known: readonly Flag[], words: readonly string[]): Flags {
   try {
     return readFlags(known, words)

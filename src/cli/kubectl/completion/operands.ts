@@ -1,8 +1,14 @@
-/** What a command completes after its name. */
+// The positional arguments that each command completes: the `ValidArgsFunction` of kubectl's cobra
+// commands.
+
+/** The kind of positional argument that is completed after a command's name. */
 export type Operand =
-  /** Types, or with a list only these; then names of the type. */
+  /**
+   * Completes a resource type (restricted to `only`, if set), then the names of that type's
+   * objects.
+   */
   | { readonly type: 'kinds'; readonly only?: readonly string[]; readonly withoutNames?: boolean }
-  /** Names of one resource. */
+  /** Completes the names of the objects of one fixed resource. */
   | { readonly type: 'names'; readonly resource: string }
   | { readonly type: 'config'; readonly section: 'clusters' | 'contexts' | 'users' }
 

@@ -1,3 +1,4 @@
+// Computes completion candidates, like kubectl's `pkg/util/completion`.
 import type { Pod } from '../../../api/generated/core-v1'
 import { compareText } from '../../../api/machinery/go-text'
 import type { Task } from '../../../sim/task'
@@ -17,7 +18,10 @@ type Suggestions = readonly Suggestion[]
 
 const plain = (values: readonly string[]): Suggestions => values.map((value) => ({ value }))
 
-/** What may stand for `prefix`; undefined: a file. */
+/**
+ * Returns the candidates for the argument being typed, not yet filtered by `prefix`. Undefined if
+ * the shell should complete a file name.
+ */
 export function* suggest(call: Call, prefix: string): Task<Suggestions | undefined> {
   const { command, args, path } = call
   if (prefix.startsWith('-')) return flagNames(call)
@@ -77,7 +81,9 @@ function configNames(
   return plain((readConfig(env, flags)[section] ?? []).map(({ name }) => name))
 }
 
-/** What may follow a flag that takes a value. */
+/**
+ * Returns the candidates for a flag's value. Undefined if the shell should complete a file name.
+ */
 export function* suggestValue(call: Call, { name, usage }: Flag): Task<Suggestions | undefined> {
   if (name === 'namespace') return yield* namesOf(call, 'namespaces', [])
   if (name === 'context') return configNames(call, 'contexts')

@@ -1,3 +1,5 @@
+// Describes RBAC roles and bindings: kubectl's `RoleDescriber`, `RoleBindingDescriber` and their
+// cluster-scoped variants.
 import type { ClusterRole, PolicyRule, RoleBinding } from '../../../api/generated/rbac-v1'
 import { compareText } from '../../../api/machinery/go-text'
 import type { Description } from './description'
@@ -10,7 +12,10 @@ interface Part {
   verbs: string[]
 }
 
-/** A role's rules, taken apart to one resource each, with the verbs of equal ones joined. */
+/**
+ * Describes a Role or ClusterRole. Its rules are split into one row per resource, and the verbs of
+ * identical rows are merged.
+ */
 export function addRole(to: Description, { metadata, rules }: ClusterRole): void {
   to.line(0, 'Name:', metadata.name).labels(metadata.labels).annotations(metadata.annotations)
   const titles = ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs']
@@ -40,13 +45,13 @@ function partsOf(rules: readonly PolicyRule[]): readonly Part[] {
       }
     }
   }
-  // As the texts of whole rules sort: `pods/log` comes before `pods`.
+  // kubectl sorts the rows by the string form of the whole rule, so `pods/log` comes before `pods`.
   const keyOf = ({ resource, group, url, name, verbs }: Part) =>
     `${verbs.join(' ')}],[${group}],[${resource}],[${name}],[${url}]`
   return [...parts.values()].sort((a, b) => compareText(keyOf(a), keyOf(b)))
 }
 
-/** `deployments.apps/scale`. */
+/** Formats a row's resource with its group and subresource, such as `deployments.apps/scale`. */
 function resourceText({ resource, group }: Part): string {
   const [name = '', sub] = resource.split('/')
   return `${name}${group ? `.${group}` : ''}${sub === undefined ? '' : `/${sub}`}`

@@ -4,10 +4,17 @@ import { sortedKeys } from './values'
 
 type Fields = { readonly [name: string]: unknown }
 
+/**
+ * The metadata fields left out of the field listing: `managedFields`, and the fields already
+ * printed in the header.
+ */
 const told = new Set(['managedFields', 'name', 'namespace', 'labels', 'annotations'])
 const acronyms = new Set(['API', 'URL', 'UID', 'OSB', 'GUID'])
 
-/** For kinds that have no words of their own: all fields, by their names. */
+/**
+ * Describes a kind that has no describer of its own, by listing all of its fields. kubectl's
+ * `genericDescriber`.
+ */
 export function addAnyKind(to: Description, object: KubeObject): void {
   const { name, namespace = '', labels, annotations } = object.metadata
   to.line(0, 'Name:', name).line(0, 'Namespace:', namespace)
@@ -33,7 +40,7 @@ function addFields(to: Description, fields: Fields, level: number): void {
   }
 }
 
-/** `creationTimestamp` is `Creation Timestamp`. */
+/** Converts a field name to a title: `creationTimestamp` becomes `Creation Timestamp`. */
 function titleOf(field: string): string {
   if (!/^[A-Za-z-]+$/.test(field)) return field
   const parts = field.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+|-+/g) ?? [field]

@@ -1,3 +1,4 @@
+// Describes a HorizontalPodAutoscaler: kubectl's `HorizontalPodAutoscalerDescriber`.
 import type {
   HorizontalPodAutoscaler,
   HPAScalingRules,

@@ -1,3 +1,4 @@
+// kubectl's `ConfigMapDescriber`, `SecretDescriber` and `ServiceAccountDescriber`.
 import type { ConfigMap, Secret, ServiceAccount } from '../../../api/generated/core-v1'
 import type { Description } from './description'
 import { sortedKeys } from './values'
@@ -14,7 +15,7 @@ export function addConfigMap(to: Description, { metadata, data, binaryData }: Co
   to.line(0, '')
 }
 
-/** How many bytes a base64 text stands for. */
+/** Returns the number of bytes that a base64 string decodes to. */
 const bytesIn = (base64 = '') => Math.floor((base64.replace(/[=\s]/g, '').length * 3) / 4)
 
 export function addSecret(to: Description, { metadata, type, data }: Secret): void {

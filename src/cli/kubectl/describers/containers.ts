@@ -13,12 +13,18 @@ import { fieldValue, resourceValue } from './field-values'
 import { sortedKeys, stamp, truth } from './values'
 
 interface Owner {
-  /** Missing in a template: nothing runs there. */
+  /**
+   * The pod that the containers belong to. Undefined for a pod template, which has no running
+   * containers.
+   */
   readonly pod?: Pod
   readonly statuses?: readonly ContainerStatus[] | undefined
 }
 
-/** A heading and all containers below it. Templates have one more space before each name. */
+/**
+ * Adds a heading and describes the containers below it. In a pod template, each container name is
+ * indented by one more space. kubectl's `describeContainers`.
+ */
 export function addContainers(
   to: Description,
   title: string,

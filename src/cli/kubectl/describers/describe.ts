@@ -33,11 +33,13 @@ import {
   addStatefulSet,
 } from './workloads'
 
-// Each function takes objects of its own kind: the table's keys see to that.
-// biome-ignore lint/suspicious/noExplicitAny: as above
+// Each describer takes objects of its own kind. The keys of the `describers` table guarantee that.
+// biome-ignore lint/suspicious/noExplicitAny: the object's type differs for each describer
 type Describer = (to: Description, object: any, call: Call) => Task<void> | void
 
-/** `group/Kind`. */
+/**
+ * The describer of each kind, keyed by `group/Kind`. The counterpart of kubectl's `DescriberFor`.
+ */
 const describers: { readonly [kind: string]: Describer } = {
   '/Pod': (to, pod, { env }) => addPod(to, pod, env.now()),
   '/Node': addNode,
@@ -75,7 +77,7 @@ const describers: { readonly [kind: string]: Describer } = {
   'storage.k8s.io/StorageClass': addStorageClass,
 }
 
-/** What is told of these has no events. */
+/** The kinds whose description has no Events section. */
 const withoutEvents = new Set([
   'Namespace',
   'ResourceQuota',
@@ -88,7 +90,7 @@ const withoutEvents = new Set([
   'ClusterRoleBinding',
 ])
 
-/** The whole text of one object. */
+/** Returns the complete output of `kubectl describe` for one object. */
 export function* describe(
   call: Call,
   { resource }: Target,

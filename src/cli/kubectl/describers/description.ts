@@ -7,18 +7,21 @@ type Map = { readonly [key: string]: string } | undefined
 const annotationMax = 140
 const applied = 'kubectl.kubernetes.io/last-applied-configuration'
 
-/** What `kubectl describe` says of one object, line by line. Levels are two spaces each. */
+/**
+ * Builds the output of `kubectl describe` for one object, line by line. Each level indents by two
+ * spaces. The counterpart of kubectl's `PrefixWriter`.
+ */
 export class Description {
   #done = ''
   #text = ''
 
-  /** Cells of one line. */
+  /** Adds a line whose cells are aligned in columns with the neighbouring lines. */
   line(level: number, ...cells: readonly unknown[]): this {
     this.#text += `${'  '.repeat(level)}${cells.join('\t')}\n`
     return this
   }
 
-  /** `Title:`, then a value that may have several lines, all in its column. */
+  /** Adds `Title:` followed by one value per line, all in the same column, or by `<none>`. */
   values(title: string, values: readonly string[], level = 0): this {
     this.line(level, `${title}:`, values[0] ?? '<none>')
     for (const value of values.slice(1)) this.line(level, '', value)
@@ -34,7 +37,10 @@ export class Description {
     )
   }
 
-  /** Long ones and those of several lines stand below their keys. */
+  /**
+   * Adds the annotations, except last-applied-configuration. Long and multi-line values go on the
+   * lines below their key.
+   */
   annotations(annotations: Map, level = 0): this {
     const sorted = Object.entries(annotations ?? {}).sort(([a], [b]) => compareText(a, b))
     const lines = sorted.flatMap(([key, text]) => {
@@ -44,27 +50,29 @@ export class Description {
       if (isShort) return [`${key}: ${value}`]
       return [`${key}:`, ...value.split('\n').map((part) => `  ${shortened(part)}`)]
     })
-    // Further lines are not moved to the level: real ones are not, either.
+    // Like kubectl, don't indent the continuation lines to `level`.
     this.line(level, 'Annotations:', lines[0] ?? '<none>')
     for (const line of lines.slice(1)) this.line(0, '', line)
     return this
   }
 
-  /** Name, namespace if there is one, labels and annotations, as most kinds begin. */
+  /**
+   * Adds the header that most kinds start with: name, namespace (if any), labels and annotations.
+   */
   head({ name, namespace, labels, annotations }: ObjectMeta): this {
     this.line(0, 'Name:', name)
     if (namespace) this.line(0, 'Namespace:', namespace)
     return this.labels(labels).annotations(annotations)
   }
 
-  /** What follows has columns of its own. */
+  /** Aligns the lines added so far, so that later lines get their own column widths. */
   part(): this {
     this.#done += tabbed(this.#text)
     this.#text = ''
     return this
   }
 
-  /** The lines since the last part, with tabs between their cells. */
+  /** The lines added since the last `flush`, with their cells still separated by tabs. */
   get untabbed(): string {
     return this.#text
   }

@@ -1,3 +1,4 @@
+// The Events section of a description: kubectl's `searchEvents` and `DescribeEvents`.
 import type { Event } from '../../../api/generated/core-v1'
 import { parseTime } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
@@ -7,10 +8,11 @@ import type { Call } from '../call'
 import type { Description } from './description'
 import { since } from './values'
 
-/** What was told of an object. */
+/** Lists the Events whose `involvedObject` is the given object. */
 export function* eventsOf(call: Call, object: KubeObject): Task<readonly Event[]> {
   const { name, namespace = '', uid = '', annotations } = object.metadata
-  // A static pod's events are the kubelet's, who knows it by another uid.
+  // The kubelet records a static pod's events under the UID in the mirror annotation, not under the
+  // mirror pod's UID.
   const mirrored = annotations?.['kubernetes.io/config.mirror']
   const fieldSelector = [
     `involvedObject.name=${name}`,
@@ -19,7 +21,7 @@ export function* eventsOf(call: Call, object: KubeObject): Task<readonly Event[]
   ].join(',')
   const events = yield* call.client.list(EVENTS, namespace || undefined, { fieldSelector })
   if (object.kind !== 'Node') return events
-  // The kubelet names its node where others give the uid.
+  // In its events about a Node, the kubelet puts the node's name in the UID field.
   const byName = fieldSelector.replace(uid, name)
   return [...events, ...(yield* call.client.list(EVENTS, undefined, { fieldSelector: byName }))]
 }
@@ -29,7 +31,7 @@ export function addEvents(to: Description, events: readonly Event[], now: number
     to.line(0, 'Events:', '<none>')
     return
   }
-  // Those of the newer API have no such time: they come first.
+  // Events created through `events.k8s.io` have no `lastTimestamp`, so they sort first.
   const timeOf = ({ lastTimestamp }: Event) => parseTime(lastTimestamp ?? '') ?? 0
   to.part().line(0, 'Events:')
   to.line(1, 'Type', 'Reason', 'Age', 'From', 'Message')

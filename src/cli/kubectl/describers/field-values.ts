@@ -2,7 +2,7 @@ import type { Container, Pod, ResourceFieldSelector } from '../../../api/generat
 import { compareText, goQuote } from '../../../api/machinery/go-text'
 import { mustQuantity, quantityMilliValue, quantityValue } from '../../../api/machinery/quantity'
 
-/** What a downward `fieldRef` gives for a pod. */
+/** Resolves a downward API `fieldRef` against a pod, like kubectl's `ExtractFieldPathAsString`. */
 export function fieldValue(pod: Pod, path: string): string {
   const [, map, key] = /^metadata\.(labels|annotations)\['(.+)'\]$/.exec(path) ?? []
   if (map && key) return pod.metadata[map as 'labels' | 'annotations']?.[key] ?? ''
@@ -17,7 +17,10 @@ export function fieldValue(pod: Pod, path: string): string {
   return pairs.map(([name, text]) => `${name}=${goQuote(String(text))}`).join('\n')
 }
 
-/** What a `resourceFieldRef` gives, counted in its divisor; nothing set means the whole node. */
+/**
+ * Resolves a `resourceFieldRef`, in units of its divisor. An unset limit resolves to `node
+ * allocatable`, and an unset request to `0`. kubectl's `ExtractContainerResourceValue`.
+ */
 export function resourceValue(
   { resources }: Container,
   { resource, divisor }: ResourceFieldSelector,

@@ -1,3 +1,4 @@
+// kubectl's `describeJob` and `describeCronJob`.
 import type { CronJob, Job } from '../../../api/generated/batch-v1'
 import type { LabelSelector } from '../../../api/generated/meta-v1'
 import { formatRequirements, selectorRequirements } from '../../../api/machinery/selectors'
@@ -6,7 +7,10 @@ import type { Description } from './description'
 import { addPodTemplate } from './pod'
 import { controllerName, stamp, truth } from './values'
 
-/** Longer lists of indexes end at the next comma. */
+/**
+ * A list of completed indexes that is longer than this many characters is truncated at the next
+ * comma.
+ */
 const indexesMax = 50
 const unset = '<unset>'
 

@@ -1,3 +1,4 @@
+// Describes a NetworkPolicy: kubectl's `describeNetworkPolicy`.
 import type {
   NetworkPolicy,
   NetworkPolicyPeer,
@@ -19,7 +20,7 @@ export function addNetworkPolicy(to: Description, { metadata, spec }: NetworkPol
   const { podSelector, policyTypes = [], ingress = [], egress = [] } = spec ?? {}
   const all = '<none> (Allowing the specific traffic to all pods in this namespace)'
   const selected = selectorText(podSelector)
-  // The second half has an indent of its own in the real output.
+  // kubectl pads the PodSelector value with literal spaces instead of aligning it in a column.
   to.line(0, 'Spec:').line(1, `PodSelector:     ${selected === '<none>' ? all : selected}`)
   if (policyTypes.includes('Ingress')) {
     to.line(1, 'Allowing ingress traffic:')
@@ -34,7 +35,7 @@ export function addNetworkPolicy(to: Description, { metadata, spec }: NetworkPol
   to.line(1, `Policy Types: ${policyTypes.join(', ') || '<none>'}`)
 }
 
-/** `2026-01-01 00:00:07 +0000 UTC`. */
+/** Formats a timestamp like Go's `Time.String`: `2026-01-01 00:00:07 +0000 UTC`. */
 function createdText(time: string | undefined): string {
   const isKnown = parseTime(time ?? '') !== undefined
   return isKnown ? `${time?.replace('T', ' ').replace('Z', '')} +0000 UTC` : '<nil>'

@@ -1,3 +1,5 @@
+// Describes Services, endpoints, Ingresses and the other networking kinds, like kubectl's
+// `describeService` and its siblings.
 import type { Endpoints, Service } from '../../../api/generated/core-v1'
 import type { EndpointSlice } from '../../../api/generated/discovery-v1'
 import type {
@@ -16,7 +18,7 @@ import { ServerFailure } from '../failure'
 import type { Description } from './description'
 import { pairsText, stamp } from './values'
 
-/** More endpoints of one port are only counted. */
+/** The maximum number of endpoints listed per port. The rest appear as `+ N more...`. */
 const endpointsMax = 3
 const unset = '<unset>'
 
@@ -59,7 +61,7 @@ export function* addService(to: Description, service: Service, call: Call): Task
   optional('Traffic Distribution', spec.trafficDistribution)
 }
 
-/** Those that are ready, of the port with this name. */
+/** Formats the ready endpoints of the Service port called `name`. */
 function endpointsText(slices: readonly EndpointSlice[], name: string): string {
   if (slices.length === 0) return '<none>'
   const all = slices.flatMap(({ ports, endpoints = [] }) => {

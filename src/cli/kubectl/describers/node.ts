@@ -1,3 +1,4 @@
+// Describes a Node: kubectl's `describeNode`.
 import type { Node, Pod } from '../../../api/generated/core-v1'
 import { compareText } from '../../../api/machinery/go-text'
 import { type Amounts, amountsOf, podAmounts, sumOf } from '../../../api/machinery/pod-resources'

@@ -1,3 +1,4 @@
+// Describes pods and pod templates: kubectl's `describePod` and `DescribePodTemplate`.
 import type {
   Container,
   Pod,

@@ -1,3 +1,4 @@
+// kubectl's `PodDisruptionBudgetDescriber` and `PriorityClassDescriber`.
 import type { PodDisruptionBudget } from '../../../api/generated/policy-v1'
 import type { PriorityClass } from '../../../api/generated/scheduling-v1'
 import type { Description } from './description'

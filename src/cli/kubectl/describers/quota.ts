@@ -1,3 +1,4 @@
+// kubectl's `describeQuota`, `describeLimitRange` and `describeNamespace`.
 import type { LimitRange, Namespace, ResourceQuota } from '../../../api/generated/core-v1'
 import { compareText } from '../../../api/machinery/go-text'
 import type { ResourceRef } from '../../../api/object'
@@ -15,7 +16,7 @@ const LIMITRANGES: ResourceRef<LimitRange> = {
   namespaced: true,
 }
 
-/** What a scope selects. */
+/** kubectl's explanation of the pods that each ResourceQuota scope matches. */
 const scopeTexts: { readonly [scope: string]: string } = {
   Terminating:
     'Matches all pods that have an active deadline. These pods have a limited lifespan on a node before being actively terminated by the system.',
