@@ -1,18 +1,23 @@
+// Maps resource names and kinds to API resources, like the `RESTMapper` that cli-runtime builds
+// from discovery.
 import { compareText } from '../../api/machinery/go-text'
 import type { ResourceRef } from '../../api/object'
 
-/** One resource in one version, as the server tells it. */
+/** One version of one resource, as reported by API discovery. */
 export interface ApiResource extends ResourceRef {
   readonly singular: string
   readonly shortNames: readonly string[]
   readonly categories: readonly string[]
   readonly verbs: readonly string[]
   readonly subresources: readonly string[]
-  /** The server prefers this version of its group. */
+  /** Whether this version is the preferred version of the resource's API group. */
   readonly isPreferred: boolean
 }
 
-/** The answer to `Accept: application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList`. */
+/**
+ * The aggregated discovery response, requested with `Accept:
+ * application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList`.
+ */
 export interface Discovery {
   readonly items: readonly {
     readonly metadata: { readonly name?: string }
@@ -58,8 +63,9 @@ export function resourcesOf({ items }: Discovery): readonly ApiResource[] {
 }
 
 /**
- * What a user means by `po`, `Pods`, `deploy.apps` or `deployments.v1.apps`; in several groups, the
- * server's first. Capitals matter in short names alone.
+ * Resolves a resource type such as `po`, `Pods`, `deploy.apps` or `deployments.v1.apps`. If several
+ * groups match, the first in discovery order wins. Only short names are case-sensitive. Undefined
+ * if nothing matches.
  */
 export function findResource(all: readonly ApiResource[], typed: string): ApiResource | undefined {
   const short = typed.split('.')[0] as string
@@ -79,7 +85,10 @@ export function findResource(all: readonly ApiResource[], typed: string): ApiRes
   )
 }
 
-/** Of a kind as it stands in a manifest; without a version, the preferred one. */
+/**
+ * Returns the resource for a manifest's `apiVersion` and `kind`. Undefined if the server doesn't
+ * serve that kind in that version.
+ */
 export function findKind(
   all: readonly ApiResource[],
   apiVersion: string,
@@ -91,18 +100,24 @@ export function findKind(
 export const groupVersionOf = ({ group, version }: ResourceRef) =>
   group === '' ? version : `${group}/${version}`
 
-/** `pods`, `deployments.apps`: as kubectl names what it speaks of. */
+/**
+ * Returns the group-qualified resource name that kubectl's messages use: `pods`,
+ * `deployments.apps`.
+ */
 export const fullName = ({ group, resource }: ResourceRef) =>
   group === '' ? resource : `${resource}.${group}`
 
-/** `pod`, `deployment.apps`. */
+/** Returns the group-qualified, lowercase kind: `pod`, `deployment.apps`. */
 export const fullKind = ({ group, kind }: ResourceRef) =>
   `${kind.toLowerCase()}${group === '' ? '' : `.${group}`}`
 
-/** `pod/web`, `deployment.apps/web`. */
+/** Formats an object's name as `-o name` does: `pod/web`, `deployment.apps/web`. */
 export const nameOf = (ref: ResourceRef, name: string) => `${fullKind(ref)}/${name}`
 
-/** The resources of a category: `all`. */
+/**
+ * Returns the resources of a category such as `all`, in their preferred versions and sorted by
+ * group.
+ */
 export function inCategory(all: readonly ApiResource[], category: string): readonly ApiResource[] {
   const found = all.filter(
     ({ categories, isPreferred }) => isPreferred && categories.includes(category),

@@ -2,20 +2,24 @@ import { parseJson } from '../../api/machinery/json'
 import { parseYaml } from '../../api/machinery/yaml-text'
 
 export interface Documents {
-  /** Those without content are left out. */
+  /** The parsed documents. Empty documents are left out. */
   readonly values: readonly unknown[]
-  /** Why the next one cannot be read; nothing is read after it. */
+  /**
+   * The parse error of the first invalid document, at which parsing stopped. Undefined if all
+   * documents are valid.
+   */
   readonly error?: string
 }
 
 /**
- * What stands in a stream: JSON objects one after the other, or YAML documents with `---` between
- * them. Each is read alone, so that lines are counted in its document.
+ * Parses a stream of concatenated JSON objects, or of YAML documents separated by `---`, like
+ * apimachinery's `YAMLOrJSONDecoder`. Each document is parsed separately, so line numbers in errors
+ * are relative to the document.
  */
 export function readDocuments(text: string): Documents {
   const json = /^\s*\{/.test(text) ? readJson(text) : undefined
   if (json && json.error === undefined) return json
-  // One object may also be the beginning of YAML.
+  // A single JSON object may be the start of a YAML stream, but two or more rule YAML out.
   if (json && json.values.length > 1) return json
   const yaml = readYaml(json?.rest ?? text)
   const values = [...(json?.values ?? []), ...yaml.values]
@@ -24,7 +28,10 @@ export function readDocuments(text: string): Documents {
   return error === undefined ? { values } : { values, error }
 }
 
-/** `rest` begins with what is no JSON. */
+/**
+ * Parses concatenated JSON objects. `rest` is the remaining input, starting at the first invalid
+ * object.
+ */
 function readJson(text: string): Documents & { readonly rest: string } {
   const values: unknown[] = []
   for (let at = 0; ; ) {
@@ -44,7 +51,10 @@ function readJson(text: string): Documents & { readonly rest: string } {
 
 const cut = 'unexpected end of JSON input'
 
-/** How much was read when the fault was found: the least that has the same fault. */
+/**
+ * Finds the offset of a JSON syntax error by binary search for the shortest prefix that fails with
+ * the same error.
+ */
 function offsetOf(text: string, error: string): number {
   let [low, high] = [0, text.length]
   while (low < high) {
@@ -56,7 +66,10 @@ function offsetOf(text: string, error: string): number {
   return low
 }
 
-/** Behind the bracket that closes the first one; the end of the text when there is none. */
+/**
+ * Returns the index after the bracket that closes the first bracket in `text`, or the length of
+ * `text` if it is never closed.
+ */
 function endOfObject(text: string): number {
   let depth = 0
   for (const { 0: sign, index } of text.matchAll(/"(?:\\.|[^"\\])*"|[{}[\]]/g)) {
@@ -80,7 +93,10 @@ function readYaml(text: string): Documents {
   return error === undefined ? { values } : { values, error }
 }
 
-/** A separator is a line that begins with three dashes; only a remark may follow them. */
+/**
+ * Splits a YAML stream into documents. A separator is a line that starts with `---`, optionally
+ * followed by a comment.
+ */
 function partsOf(text: string): { readonly parts: readonly string[]; readonly error?: string } {
   const parts: string[] = []
   let part = ''

@@ -1,3 +1,5 @@
+// The editor loop of `kubectl edit` and `kubectl apply edit-last-applied`: kubectl's
+// `EditOptions.Run`.
 import { semanticEqual } from '../../api/machinery/semantic-equal'
 import type { KubeObject } from '../../api/object'
 import type { Task } from '../../sim/task'
@@ -16,22 +18,23 @@ export const editHeading =
   "# Please edit the object below. Lines beginning with a '#' will be ignored,\n# and an empty file will abort the edit. If an error occurs while saving this file will be\n# reopened with the relevant failures.\n#\n"
 
 export interface Editing {
-  /** Above the objects, in YAML. */
+  /** The comment placed above the objects when they are edited as YAML. */
   readonly heading: string
   readonly operation?: string
-  /** Brings one that was changed to the server. */
+  /** Sends one changed object to the API server, and returns the stored object. */
   save(target: Target, object: KubeObject, before: KubeObject): Task<KubeObject>
 }
 
-/** Why the editor opens once more. */
+/** A reason for reopening the editor, shown as a comment at the top of the file. */
 interface Reason {
   readonly head: string
   readonly causes: readonly string[]
 }
 
 /**
- * Opens the objects in the user's editor until they are saved as the server takes them. What it
- * refuses comes back with the reasons on top; saving that unchanged gives up.
+ * Opens the objects in the user's editor and saves the changes. If they are invalid, reopens the
+ * editor with the reasons at the top; saving the file unchanged then cancels the edit. Returns the
+ * exit code.
  */
 export function* editObjects(
   call: Call,
@@ -79,7 +82,8 @@ const listOf = (items: readonly KubeObject[]) =>
 
 function* openEditor({ env }: Call, path: string): Task<void> {
   const editor = env.variables.get('KUBE_EDITOR') || env.variables.get('EDITOR') || 'vi'
-  // As kubectl does: an editor with flags or quotes is for the shell to read.
+  // As in kubectl, an editor command with quotes or backslashes runs through the shell. Any other
+  // command is split at spaces.
   const words = /["'\\]/.test(editor)
     ? ['sh', '-c', `${editor} ${path}`]
     : [...editor.split(' '), path]
@@ -106,7 +110,10 @@ interface Saving {
   readonly path: string
 }
 
-/** Reasons to open the editor again, or the exit code. */
+/**
+ * Saves the edited objects. Returns the reasons for reopening the editor (none on success), or an
+ * exit code after a failure that editing can't fix.
+ */
 function* saveAll(
   call: Call,
   before: readonly KubeObject[],
@@ -163,6 +170,7 @@ function* saveAll(
   return code || reasons
 }
 
+/** Parses the edited file. Returns the error message if the file is invalid. */
 function parsed(text: string): readonly KubeObject[] | string {
   try {
     return objectsIn(text, 'edited-file').map(({ object }) => object)
@@ -172,6 +180,9 @@ function parsed(text: string): readonly KubeObject[] | string {
   }
 }
 
-/** One that the server knows by its uid may change its kind or name only by mistake. */
+/**
+ * Whether two objects have the same `apiVersion`, `kind` and name. An edit may not change any of
+ * these.
+ */
 const isSame = (a: KubeObject, b: KubeObject) =>
   a.apiVersion === b.apiVersion && a.kind === b.kind && a.metadata.name === b.metadata?.name

@@ -9,8 +9,8 @@ import type { Terminal } from '../../userland/shell/process'
 import type { Input, Output } from '../../userland/shell/streams'
 
 /**
- * What kubectl needs of the computer that it runs on: its process there, or, for the page's own
- * buttons, an answer made of promises.
+ * Everything that kubectl needs from the computer it runs on. Normally backed by a process; shell
+ * completion provides a minimal implementation without one.
  */
 export interface Environment {
   readonly variables: ReadonlyMap<string, string>
@@ -18,30 +18,36 @@ export interface Environment {
   readonly input: Input
   readonly output: Output
   readonly errors: Output
-  /** Missing without one. */
+  /** The process's terminal. Undefined if it has none. */
   readonly terminal: Terminal | undefined
-  /** Its process, as its log names it. */
+  /** The process ID, which appears in klog lines. */
   readonly pid: number
-  /** By the computer's wall clock. */
+  /** Returns the time on the computer's wall clock. */
   now(): Micros
   sleep(delay: Micros): Future<void>
-  /** An integer in [0, bound). */
+  /** Returns a random integer in [0, bound). */
   random(bound: number): number
-  /** Answers at a port of the computer while the command runs; false when the port is taken. */
+  /** Serves a local port until the command ends. Returns false if the port is in use. */
   listen(port: number, service: PortService): boolean
-  /** Another program of the computer, with these streams: an editor, `diff`. Gives its exit code. */
+  /**
+   * Runs another program, such as an editor or `diff`, with kubectl's standard streams. Returns its
+   * exit code.
+   */
   run(args: readonly string[]): Task<number>
-  /** What Ctrl+C does while the command runs; undefined: it ends the command. */
+  /** Sets the handler for Ctrl+C. Undefined restores the default, which terminates the command. */
   onInterrupt(handler: (() => void) | undefined): void
-  /** Hears what became of each object of a file; missing when only the printed lines count. */
+  /**
+   * Receives the outcome for each object of a manifest as structured data. Undefined if the caller
+   * needs only the printed output.
+   */
   readonly onOutcome?: ((outcome: ObjectOutcome) => void) | undefined
-  /** Opens nothing yet: requests do. */
+  /** Returns a handle to an API server. No connection is opened until a request is sent. */
   dial(address: ServerAddress): Server
 }
 
-/** What a kubeconfig says of a cluster and a user. */
+/** The server URL and the credentials that a kubeconfig provides. */
 export interface ServerAddress {
-  /** `https://load-balancer:6443`. */
+  /** The API server's URL, such as `https://load-balancer:6443`. */
   readonly url: string
   readonly user: ConfigUser
 }
@@ -54,10 +60,13 @@ export interface ConfigUser {
   readonly password?: string
 }
 
-/** An API server as seen from the computer. What is open ends with the command. */
+/**
+ * A client-side handle to an API server. Open watches and connections are closed when the command
+ * ends.
+ */
 export interface Server {
   send<T = unknown>(request: ApiRequest): Future<ApiResponse<T>>
-  /** A watch, or a pod's log that is followed. */
+  /** Opens a streaming request: a watch, or a followed pod log. */
   watch(request: ApiRequest, sink: WatchSink): WatchHandle
   connect(request: ApiRequest, hear: (frame: ConnectionFrame) => void): Connection
 }

@@ -12,14 +12,20 @@ import type { Writing } from './writing/writing'
 const retryDelay = seconds(5)
 const pollInterval = seconds(1)
 
-/** A pod on its way, and when it is to be asked for again. */
+/**
+ * The progress of one pod's eviction. `state` is `asked` until the API server accepts the eviction,
+ * and `next` is the time of the next retry or poll.
+ */
 interface Leaving {
   pod: Pod
   state: 'asked' | 'evicted'
   next: number
 }
 
-/** Evicts all at once, as `drain` does, and tells when each is gone. */
+/**
+ * Evicts all pods concurrently for `kubectl drain`, and prints a line as each pod is removed. The
+ * `evictPods` of kubectl's `drain.Helper`.
+ */
 export function* evictPods(call: Call, writing: Writing, pods: readonly Pod[]): Task<void> {
   const { env, flags } = call
   const timeout = flags.duration('timeout')
@@ -54,6 +60,10 @@ interface How {
   readonly usesDelete: boolean
 }
 
+/**
+ * Requests a pod's eviction, or its deletion with `--disable-eviction`. Schedules a retry after a
+ * 429 response. Returns true if there is nothing left to wait for.
+ */
 function* ask(call: Call, writing: Writing, one: Leaving, { end, usesDelete }: How): Task<boolean> {
   const { env } = call
   const { name, namespace = '' } = one.pod.metadata
@@ -97,6 +107,10 @@ function* ask(call: Call, writing: Writing, one: Leaving, { end, usesDelete }: H
   return isTried
 }
 
+/**
+ * Polls an evicted pod once. Returns true if the pod has been removed or replaced, or if waiting
+ * for it is skipped.
+ */
 function* isGone(call: Call, one: Leaving, { end, usesDelete }: How): Task<boolean> {
   const { env } = call
   const { name, namespace = '', uid } = one.pod.metadata

@@ -1,10 +1,12 @@
+// kubectl's errors and their formatting: `CheckErr` and `StandardErrorMessage` in `pkg/cmd/util`.
 import type { Status, StatusCause } from '../../api/generated/meta-v1'
 import type { ApiResponse } from '../../client/request'
 import type { Task } from '../../sim/task'
 
 /**
- * Ends a command from wherever it is, as a real command line tool does: the one place in the engine
- * where what is expected is thrown. `runKubectl` catches it, writes `text` and exits with `code`.
+ * Ends a command from any depth, like a fatal error in a real command-line tool. This is the only
+ * place in the engine where an expected error is thrown. `runKubectl` catches it, prints the
+ * message and exits with `code`.
  */
 export class Failure extends Error {
   readonly code: number
@@ -15,10 +17,13 @@ export class Failure extends Error {
   }
 }
 
-/** The server said no, or nobody answered. */
+/** An error response from the API server, or a connection error (status code 0). */
 export class ServerFailure extends Failure {
   readonly status: Status
-  /** The same before it was said what was being done: `error when creating "web.yaml": …`. */
+  /**
+   * The server's Status without the context that kubectl prepends, such as `error when creating
+   * "web.yaml": `.
+   */
   readonly answered: Status
 
   constructor(status: Status, answered = status) {
@@ -32,10 +37,13 @@ export class ServerFailure extends Failure {
   }
 }
 
-/** Told without `error: ` before it. */
+/** A failure that is printed without the `error: ` prefix. */
 export class BareFailure extends Failure {}
 
-/** Several at once: a command goes on with the next object after one has failed. */
+/**
+ * Several failures, one per line, from a command that continued with the next object after each.
+ * kubectl's `MultipleErrors`.
+ */
 export class Failures extends BareFailure {
   constructor(all: readonly Failure[]) {
     super(all.map(lineOf).join('\n'))
@@ -45,7 +53,10 @@ export class Failures extends BareFailure {
 const lineOf = (failure: Failure) =>
   failure instanceof ServerFailure ? answerText(failure.status) : failure.message
 
-/** Does it for each, goes on after a failure, and ends with all that went wrong. */
+/**
+ * Runs `action` for every item, continues after a `Failure`, and throws all collected failures at
+ * the end.
+ */
 export function* forEach<T>(items: readonly T[], act: (item: T) => Task<unknown>): Task<void> {
   const failures: Failure[] = []
   for (const item of items) {
@@ -59,32 +70,42 @@ export function* forEach<T>(items: readonly T[], act: (item: T) => Task<unknown>
   throwAll(failures)
 }
 
+/** Throws the failures, one per line. Does nothing if there are none. */
 export function throwAll(failures: readonly Failure[]): void {
   if (failures.length > 1) throw new Failures(failures)
   if (failures[0]) throw failures[0]
 }
 
-/** All in one line, as part of a sentence: `[one, two]`. */
+/**
+ * Throws the failures as a one-line message, `[first, second]`, that can be embedded in another
+ * message. Does nothing if there are none.
+ */
 export function throwListed(failures: readonly Failure[]): void {
   const texts = failures.map(({ message }) => message)
   if (texts.length > 0)
     throw new BareFailure(texts.length > 1 ? `[${texts.join(', ')}]` : texts[0]!)
 }
 
-/** The body of a good answer; any other ends the command. */
+/** Returns the body of a 2xx response. Throws a `ServerFailure` for any other status. */
 export function bodyOf<T>({ status, body }: ApiResponse<T>): T {
   if (status >= 200 && status < 300) return body as T
   throw new ServerFailure(statusOf(status, body))
 }
 
-/** Of an answer that is a Status, or only a text. */
+/**
+ * Returns the Status in an error response's body, or builds a Status if the body is anything else,
+ * such as a string.
+ */
 export function statusOf(code: number, body: unknown): Status {
   if ((body as Status | undefined)?.kind === 'Status') return body as Status
   const message = typeof body === 'string' ? body : 'an unknown error'
   return { kind: 'Status', status: 'Failure', message, reason: '', code }
 }
 
-/** What is told of an error, with the words that kubectl puts before it. */
+/**
+ * Formats an error for stderr. Adds the `error: ` prefix unless kubectl prints that kind of message
+ * without it.
+ */
 export function complaintOf(error: Error): string {
   const { message } = error
   if (error instanceof BareFailure) return message

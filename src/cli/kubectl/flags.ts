@@ -1,30 +1,43 @@
+// Flag parsing with the syntax and error messages of spf13/pflag, the library that kubectl uses.
 import { parseGoDuration } from '../../api/machinery/go-duration'
 import type { Micros } from '../../sim/time'
 import { Failure } from './failure'
 
 export interface Flag {
   readonly name: string
-  /** One letter. */
+  /** The flag's one-letter shorthand, such as `n` for `--namespace`. */
   readonly short?: string
   /**
-   * `strings` are parted at commas and add up, an `array` takes each value as it stands, `pairs` are
-   * `a=1,b=2`.
+   * The flag's value type. `strings` values are split at commas and accumulate, `array` values
+   * accumulate without splitting, and `pairs` values have the form `a=1,b=2`.
    */
   readonly kind: 'bool' | 'string' | 'int' | 'duration' | 'strings' | 'array' | 'pairs'
-  /** As help shows it; missing: false, '', 0 or none. */
+  /**
+   * The default value as the help shows it. If omitted, the default is false, '', 0 or an empty
+   * list.
+   */
   readonly default?: string
-  /** Its value when it is given without one: `--dry-run`. */
+  /**
+   * The value that the flag takes when it is passed without one, as in `--dry-run`. pflag's
+   * `NoOptDefVal`.
+   */
   readonly bare?: string
   readonly usage: string
   readonly isHidden?: boolean
-  /** What is said when it is used. */
+  /** The deprecation message that is printed when the flag is used. */
   readonly deprecated?: string
 }
 
-/** What a command line says. An unknown name is a fault of ours, not the user's. */
+/**
+ * The parsed flags and operands of a command line. Reading the value of an undefined flag is a
+ * programming error, and throws a `RangeError`.
+ */
 export class Flags {
   readonly operands: string[] = []
-  /** How many operands came before `--`; undefined without one. */
+  /**
+   * The number of operands before `--`, like pflag's `ArgsLenAtDash`. Undefined if there is no
+   * `--`.
+   */
   dash: number | undefined
   readonly #known: ReadonlyMap<string, Flag>
   readonly #given = new Map<string, string[]>()
@@ -39,12 +52,15 @@ export class Flags {
     else this.#given.set(name, [value])
   }
 
-  /** Whether the command has such a flag at all. */
+  /** Whether the command defines a flag with this name. */
   knows(name: string): boolean {
     return this.#known.has(name)
   }
 
-  /** The same values for some flags only: a command may have one of its own by a global name. */
+  /**
+   * Returns a copy restricted to the given flags. A command's own flag that shadows a global flag's
+   * name doesn't contribute its value.
+   */
   among(some: readonly Flag[]): Flags {
     const mine = some.filter((flag) => this.#known.get(flag.name) === flag)
     const flags = new Flags(new Map(some.map((flag) => [flag.name, flag])))
@@ -54,7 +70,7 @@ export class Flags {
     return flags
   }
 
-  /** All that was said, as `--name=value`. */
+  /** All flags that were set, each formatted as `--name=value`. */
   get written(): readonly string[] {
     return [...this.#given].map(([name, values]) => {
       const isList = ['array', 'strings'].includes(this.#flag(name).kind)
@@ -62,7 +78,7 @@ export class Flags {
     })
   }
 
-  /** Whether the user said it. */
+  /** Whether the flag was set, on the command line or by kuberc. pflag's `Changed`. */
   has(name: string): boolean {
     return this.#given.has(name)
   }
@@ -79,7 +95,7 @@ export class Flags {
     return Number(this.text(name) || '0')
   }
 
-  /** 0 when nothing is said. */
+  /** Returns the value of a duration flag, or 0 if it is unset and has no default. */
   duration(name: string): Micros {
     return Math.round(Number(parseGoDuration(this.text(name) || '0')))
   }
@@ -90,7 +106,7 @@ export class Flags {
     return kind === 'array' ? given : given.flatMap((value) => value.split(','))
   }
 
-  /** `a=1,b=2`, given once or several times. */
+  /** Returns the pairs of a flag of the form `a=1,b=2`, merged over all its occurrences. */
   pairs(name: string): ReadonlyMap<string, string> {
     const words = this.list(name).filter((word) => word !== '')
     return new Map(words.map((word) => splitPair(word)))
@@ -108,7 +124,7 @@ function splitPair(word: string): [string, string] {
   return at < 0 ? [word, ''] : [word.slice(0, at), word.slice(at + 1)]
 }
 
-/** Flags may stand before, between and after the operands, until `--`. */
+/** Parses a command line. Flags may appear before, between and after the operands, up to `--`. */
 export function readFlags(known: readonly Flag[], words: readonly string[]): Flags {
   const byName = new Map(known.map((flag) => [flag.name, flag]))
   const byLetter = new Map(known.flatMap((flag) => (flag.short ? [[flag.short, flag]] : [])))

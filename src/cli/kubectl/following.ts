@@ -7,23 +7,27 @@ import type { ObjectList } from './client'
 
 export interface Followed {
   readonly resource: ResourceRef
-  /** `''` for what belongs to the whole cluster. */
+  /** The object's namespace, or `''` for a cluster-scoped object. */
   readonly namespace: string
   readonly name: string
 }
 
 export interface Happened {
   readonly type: 'ADDED' | 'MODIFIED' | 'DELETED' | 'MISSING'
-  /** Absent when there was none at the beginning. */
+  /**
+   * The object's latest state. Undefined if a list request, rather than a watch event, showed that
+   * the object doesn't exist.
+   */
   readonly object?: KubeObject
 }
 
-/** What `follow` gives when the time is over. */
+/** The value that `watchObject` returns when its timeout expires. */
 export const timeIsOver = Symbol('time is over')
 
 /**
- * Tells how one object is now and each time that it changes, until `hear` gives a value. A watch
- * that breaks is begun anew.
+ * Calls `onEvent` with an object's current state and on every change, until it returns a value
+ * other than undefined. Lists and watches again if the watch ends. Corresponds to client-go's
+ * `UntilWithSync`.
  */
 export function* follow<T>(
   call: Call,

@@ -6,7 +6,9 @@ const nameWidthMin = 11
 
 const indent = (text: string) => text.replace(/^/gm, '  ')
 
-/** What `--help` prints. */
+/**
+ * Returns the output of `--help` for a command, in the layout of kubectl's `pkg/util/templates`.
+ */
 export function helpOf(command: Command, path: string): string {
   const { short, long, examples, commands = [], flags = [], usage = '[options]' } = command
   const parts = [long ?? `${short}.`]
@@ -26,7 +28,10 @@ export function helpOf(command: Command, path: string): string {
   return `${[...parts, hints.join('\n')].join('\n\n')}\n`
 }
 
-/** The commands under the headings of kubectl itself, or under one. */
+/**
+ * Formats the lists of subcommands: grouped under kubectl's headings for the root command, and
+ * under `Available Commands` for any other.
+ */
 function listsOf(commands: readonly Command[], isRoot: boolean): readonly string[] {
   const width = Math.max(nameWidthMin, ...commands.map(({ name }) => name.length))
   const listed = (some: readonly Command[]) =>

@@ -1,10 +1,12 @@
+// Loads and merges kubeconfig files, like client-go's `clientcmd` behind cli-runtime's
+// `ConfigFlags`.
 import { parseYaml } from '../../api/machinery/yaml-text'
 import { bytesOf, textOf } from '../../userland/files/bytes'
 import type { ConfigUser, Environment } from './environment'
 import { BareFailure, Failure } from './failure'
 import type { Flags } from './flags'
 
-/** A kubeconfig file as it is written. */
+/** The contents of a kubeconfig file. */
 export interface Kubeconfig {
   readonly apiVersion?: string
   readonly kind?: string
@@ -34,18 +36,24 @@ export interface NamedUser {
   readonly user: ConfigUser
 }
 
-/** The cluster, the user and the namespace that a command is for. */
+/**
+ * The server, user and namespace that a command uses: the kubeconfig context after applying the
+ * flags.
+ */
 export interface Chosen {
   readonly server: string
   readonly user: ConfigUser
   readonly namespace: string
-  /** The user said `-n`: objects of another namespace are refused. */
+  /** Whether the user passed `-n`. If so, manifests that name another namespace are rejected. */
   readonly isNamespaceGiven: boolean
 }
 
 const localServer = 'http://localhost:8080'
 
-/** The files that count, first ones first: `--kubeconfig`, `KUBECONFIG`, `~/.kube/config`. */
+/**
+ * Returns the kubeconfig paths, highest precedence first: from `--kubeconfig`, or else from
+ * `KUBECONFIG`, or else `~/.kube/config`.
+ */
 export function configPaths({ variables }: Environment, flags: Flags): readonly string[] {
   const given = flags.text('kubeconfig')
   if (given) return [given]
@@ -61,7 +69,7 @@ export function readConfigFile({ files }: Environment, path: string): Kubeconfig
   return (parsed.value ?? {}) as Kubeconfig
 }
 
-/** All files as one: of things with one name the first counts. */
+/** Reads and merges all kubeconfig files. Of several entries with the same name, the first wins. */
 export function readConfig(env: Environment, flags: Flags): Kubeconfig {
   const paths = configPaths(env, flags)
   const files = paths.flatMap((path) => readConfigFile(env, path) ?? [])

@@ -5,7 +5,7 @@ import { Future, type Task } from '../../sim/task'
 import type { Environment, Server } from './environment'
 import { runKubectl } from './kubectl'
 
-/** Freezes at every depth, so that a mutation throws. */
+/** Returns a deeply frozen copy of a value, so that a mutation throws. */
 const frozen = <T>(value: T): T =>
   JSON.parse(JSON.stringify(value), (_key, field) => Object.freeze(field))
 
@@ -39,7 +39,7 @@ const teaGroup = {
   versions: [{ version: 'v1', resources: [cupResource] }],
 }
 
-/** An API server with a single kind, which kubectl has no code for. */
+/** A mock API server that serves a single kind, which kubectl has no code for. */
 function respond({ path, accept }: ApiRequest): ApiResponse {
   if (path === '/api') return { status: 200, body: { items: [] } }
   if (path === '/apis') return { status: 200, body: { items: [teaGroup] } }

@@ -1,3 +1,5 @@
+// Describes the storage kinds, like kubectl's `describePersistentVolume`, `describeStorageClass`
+// and their siblings.
 import type {
   NodeSelectorTerm,
   PersistentVolume,

@@ -1,9 +1,10 @@
-/** Between the longest cell of a column and the next column. */
+/** The number of spaces between the longest cell of a column and the next column. */
 const gap = 2
 
 /**
- * Text whose tabs end the cells of columns. A column goes on while each line has a cell in it, so that
- * every part of a description finds its own width.
+ * Aligns tab-terminated cells in columns, like Go's `text/tabwriter` in kubectl's `tabbedString`. A
+ * column spans consecutive lines that have a cell in it, so each section of a description gets its
+ * own widths.
  */
 export function tabbed(text: string): string {
   const lines = text.split('\n').map((line) => line.split('\t'))
@@ -40,7 +41,9 @@ export function tabbed(text: string): string {
   return out.slice(0, -1)
 }
 
-/** What stands behind the last tab belongs to no column. */
+/**
+ * Whether a line has a cell in the column. The text after a line's last tab belongs to no column.
+ */
 const hasCell = (cells: readonly string[] | undefined, column: number) =>
   column < (cells?.length ?? 0) - 1
 

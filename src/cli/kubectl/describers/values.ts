@@ -1,3 +1,4 @@
+// Formats timestamps, selectors and other values for the describers.
 import type { LabelSelector } from '../../../api/generated/meta-v1'
 import { compareText } from '../../../api/machinery/go-text'
 import { formatRequirements, selectorRequirements } from '../../../api/machinery/selectors'
@@ -11,7 +12,10 @@ const monthNames = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ')
 const secondMicros = 1_000_000
 const daySeconds = 86_400
 
-/** `Thu, 01 Jan 2026 00:00:07 +0000`. */
+/**
+ * Formats a timestamp like Go's `time.RFC1123Z`: `Thu, 01 Jan 2026 00:00:07 +0000`. A missing
+ * timestamp is formatted as Go's zero time.
+ */
 export function stamp(time: string | undefined): string {
   const micros = parseTime(time ?? '')
   if (micros === undefined) return 'Mon, 01 Jan 0001 00:00:00 +0000'
@@ -25,18 +29,20 @@ export function stamp(time: string | undefined): string {
   return `${date} ${clock.join(':')} +0000`
 }
 
-/** How long ago, as people say it: `5m12s`. */
+/**
+ * Formats the time elapsed since a timestamp, such as `5m12s`. kubectl's `translateTimestampSince`.
+ */
 export function since(time: string | undefined, now: Micros): string {
   const micros = parseTime(time ?? '')
   return micros === undefined ? '<unknown>' : humanDuration(now - micros)
 }
 
-/** `app=web,tier in (a,b)`. */
+/** Formats a label selector as `app=web,tier in (a,b)`, or as `<none>` if it is empty. */
 export function selectorText(selector: LabelSelector | undefined): string {
   return formatRequirements(selectorRequirements(selector) ?? []) || '<none>'
 }
 
-/** `a=1,b=2`, by their keys. */
+/** Formats a map as `a=1,b=2`, sorted by key, or as `<none>` if it is empty. */
 export function pairsText(pairs: { readonly [key: string]: string } | undefined): string {
   const sorted = Object.entries(pairs ?? {}).sort(([a], [b]) => compareText(a, b))
   return sorted.map(([key, value]) => `${key}=${value}`).join(',') || '<none>'
@@ -44,7 +50,10 @@ export function pairsText(pairs: { readonly [key: string]: string } | undefined)
 
 export const sortedKeys = (map: object | undefined) => Object.keys(map ?? {}).sort(compareText)
 
-/** `ReplicaSet/web-5d8f`; undefined without one. */
+/**
+ * Formats an object's controller, such as `ReplicaSet/web-5d8f`. Undefined if the object has no
+ * controller.
+ */
 export function controllerName(object: KubeObject): string | undefined {
   const owner = controllerOf(object)
   return owner && `${owner.kind}/${owner.name}`

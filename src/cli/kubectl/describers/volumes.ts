@@ -1,3 +1,4 @@
+// Describes volume sources: kubectl's `describeVolumes`.
 import type {
   PersistentVolumeSpec,
   ProjectedVolumeSource,
@@ -7,7 +8,10 @@ import type { Description } from './description'
 import { sortedKeys } from './values'
 
 type Source = { readonly [field: string]: unknown }
-/** A field's title and its value, if it is not the field's own. */
+/**
+ * One line in the description of a volume source: its title, and a function that extracts its
+ * value.
+ */
 type Row = readonly [title: string, value: (source: Source) => unknown]
 
 const own =
@@ -16,7 +20,7 @@ const own =
     source[field] ?? missing
 const isSet = (field: string) => own(field, false)
 
-/** What each kind of source is called, and what is told of it. */
+/** The title and the rows of each volume source type, keyed by the type's field name. */
 const sources: { readonly [kind: string]: readonly [title: string, ...rows: readonly Row[]] } = {
   hostPath: [
     'HostPath (bare host directory volume)',
@@ -93,7 +97,7 @@ export function addVolumes(
   }
 }
 
-/** Of a pod's volume, or of a PersistentVolume. */
+/** Describes the source of a pod's volume or of a PersistentVolume. */
 export function addVolumeSource(to: Description, volume: Source | PersistentVolumeSpec): void {
   const all = volume as Source
   const { projected, downwardAPI } = all
@@ -120,7 +124,8 @@ export function addVolumeSource(to: Description, volume: Source | PersistentVolu
   const [title, ...rows] = known
   to.line(2, 'Type:', title)
   for (const [name, value] of rows) {
-    // A PersistentVolume's driver has its own name for the volume.
+    // The CSI source of a PersistentVolume also has a `volumeHandle`, the driver's ID for the
+    // volume.
     if (kind === 'csi' && name === 'ReadOnly' && source.volumeHandle !== undefined) {
       to.line(2, 'VolumeHandle:', source.volumeHandle)
     }

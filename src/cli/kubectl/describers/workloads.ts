@@ -1,3 +1,5 @@
+// Describes Deployments, ReplicaSets and the other workload kinds, like kubectl's
+// `describeDeployment` and its siblings.
 import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '../../../api/generated/apps-v1'
 import type {
   PersistentVolumeClaim,
@@ -151,7 +153,7 @@ function addConditions(to: Description, conditions: readonly Condition[] = []): 
 const plainSelector = (selector: LabelSelector | undefined) =>
   formatRequirements(selectorRequirements(selector) ?? [])
 
-/** The pods that a controller owns, by their phases. */
+/** Counts the pods that a controller owns by phase, for the `Pods Status` line. */
 function* podsText(call: Call, owner: KubeObject, labelSelector: string): Task<string> {
   const { namespace, uid } = owner.metadata
   const pods: readonly Pod[] = yield* call.client.list(PODS, namespace, { labelSelector })

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { helpOf } from '../help'
 import { interfaceOf } from './interface'
 
-test('help is that of the real program', () => {
+test("the help text matches the real kubectl's", () => {
   expect(
     helpOf(interfaceOf('create service externalname'), 'kubectl create service externalname'),
   ).toMatch(/^Create an ExternalName service with the specified name\.\n\n ExternalName service/)
@@ -26,6 +26,6 @@ Use "kubectl options" for a list of global command-line options (applies to all 
 `)
 })
 
-test('a command that nobody recorded is a fault', () => {
+test('interfaceOf throws for a command that was not recorded', () => {
   expect(() => interfaceOf('cordn')).toThrow('kubectl has no command cordn')
 })

@@ -12,7 +12,7 @@ interface Recorded {
 }
 
 interface Interface {
-  /** The headings of `kubectl --help`. */
+  /** The command names under each heading of `kubectl --help`. */
   readonly groups: { readonly [heading: string]: readonly string[] }
   readonly commands: { readonly [path: string]: Recorded }
   readonly globalFlags: readonly string[]
@@ -25,12 +25,13 @@ export const commandGroups = groups
 
 const flagsOf = (names: readonly string[]) => names.map((name) => flags[name] as Flag)
 
-/** What every command takes, in the order of `kubectl options`. */
+/** The flags that every command accepts, in the order of `kubectl options`. */
 export const globalFlags: readonly Flag[] = flagsOf(globalNames)
 
 /**
- * Name, texts and flags of a command as the real program's `--help` has them: what is left to write
- * is what it does. `path` is `rollout status`; `''` is kubectl itself.
+ * Returns a command's name, help text and flags, as recorded from the real kubectl's `--help`. The
+ * caller adds only the behaviour. `path` is a name such as `rollout status`, or `''` for kubectl
+ * itself.
  */
 export function interfaceOf(path: string): Command {
   const recorded = commands[path]

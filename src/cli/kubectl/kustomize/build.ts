@@ -13,19 +13,25 @@ import { patched } from './patches'
 import { withNewNames } from './references'
 import { withImages, withNames, withNamespace, withReplicas } from './transforms'
 
-/** An object on its way through the folders. */
+/**
+ * An object being built, as it passes from a base through its overlays. kustomize's
+ * `resource.Resource`.
+ */
 export interface Built {
   readonly object: KubeObject
-  /** Its name in the files, which patches use. */
+  /** The object's name in its source file, before any prefix or suffix. Patches can refer to it. */
   readonly written: string
-  /** What it holds becomes part of its name. */
+  /** Whether a hash of the object's content is appended to its name. */
   readonly isHashed?: boolean
 }
 
 const fileNames = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
 const depthMax = 50
 
-/** What `kubectl kustomize FOLDER` prints, and `-k` takes. */
+/**
+ * Builds a kustomization directory, for `kubectl kustomize DIR` and `-k`. Corresponds to
+ * kustomize's `Kustomizer.Run`, which cli-runtime calls in `KustomizeVisitor`.
+ */
 export function* buildFolder(call: Call, folder: string): Task<readonly KubeObject[]> {
   const { files } = call.env
   const real = files.realPath(folder)
@@ -49,7 +55,10 @@ function withHashes(built: readonly Built[]): readonly Built[] {
   return withNewNames(built, hashed)
 }
 
-/** All that one kustomization gives, after its own changes. */
+/**
+ * Returns all objects of one kustomization, with its generators, components and transformers
+ * applied.
+ */
 function* accumulate(call: Call, folder: string, depth: number): Task<readonly Built[]> {
   if (depth > depthMax) throw new Failure(`cycle detected: ${folder}`)
   const own = readKustomization(call, folder)
@@ -66,7 +75,10 @@ function* accumulate(call: Call, folder: string, depth: number): Task<readonly B
   return transformed(call, folder, own, all)
 }
 
-/** In kustomize's order: patches see the names of before. */
+/**
+ * Applies a kustomization's transformers in kustomize's order. Patches run first, so they see the
+ * names without this kustomization's prefix and suffix.
+ */
 function transformed(
   call: Call,
   folder: string,
