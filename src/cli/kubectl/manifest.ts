@@ -1,3 +1,5 @@
+// Reads the manifests that `-f` names, like cli-runtime's `Builder.FilenameParam` and
+// `StreamVisitor`.
 import { decodeValue, jsonType } from '../../api/machinery/decode-value'
 import { structOfKind } from '../../api/machinery/schema'
 import type { KubeObject } from '../../api/object'
@@ -8,10 +10,10 @@ import type { Call } from './call'
 import { readDocuments } from './documents'
 import { Failure, throwAll } from './failure'
 
-/** An object from a file, and which: errors name it. */
+/** An object read from a manifest, with its source for error messages. */
 export interface Written {
   readonly object: KubeObject
-  /** `web.yaml`, or `STDIN`. */
+  /** The manifest's path, such as `web.yaml`, or `STDIN`. */
   readonly source: string
 }
 
@@ -19,8 +21,9 @@ const isUrl = (path: string) => /^https?:\/\//.test(path)
 const extensions = /\.(json|yaml|yml)$/
 
 /**
- * What `-f` names: files, folders, `-` for the input. Lists come apart. What cannot be read is told at
- * the end, after all that could; without that, at once.
+ * Reads the objects from the `-f` paths: files, directories, or `-` for stdin. Lists are flattened.
+ * Parse errors are deferred to the end of the command, or thrown immediately if no object could be
+ * read.
  */
 export function* readManifests(
   call: Call,
@@ -77,7 +80,10 @@ function filesAt(call: Call, path: string, isRecursive: boolean, isTop: boolean)
   )
 }
 
-/** What editors on Windows save: a mark at the start tells UTF-16 from UTF-8. */
+/**
+ * Decodes a file as UTF-16 if it starts with a UTF-16 byte order mark, which some Windows editors
+ * write, and as UTF-8 otherwise.
+ */
 function markedText(bytes: Bytes): string {
   const low = bytes.startsWith('\xff\xfe') ? 0 : 1
   if (low === 1 && !bytes.startsWith('\xfe\xff')) return textOf(bytes.replace(/^\xef\xbb\xbf/, ''))
@@ -87,7 +93,7 @@ function markedText(bytes: Bytes): string {
     .join('')
 }
 
-/** The objects of one text, YAML or JSON. */
+/** Parses the objects in a YAML or JSON string. Throws at the first invalid document. */
 export function objectsIn(text: string, source: string): readonly Written[] {
   const { objects, failure } = readObjects(text, source)
   if (failure) throw failure
@@ -96,7 +102,7 @@ export function objectsIn(text: string, source: string): readonly Written[] {
 
 interface Read {
   readonly objects: readonly Written[]
-  /** What ended the reading. */
+  /** The error at which parsing stopped. Undefined if all documents are valid. */
   readonly failure?: Failure
 }
 
@@ -143,7 +149,10 @@ function checked(object: KubeObject, source: string): KubeObject {
   )
 }
 
-/** kubectl reads an object's metadata itself; all else is the server's to judge. */
+/**
+ * Returns the error from decoding an object's metadata, or undefined if it is valid. kubectl
+ * decodes only the metadata, and leaves all other fields to the API server.
+ */
 function faultOfMetadata({ metadata }: KubeObject): string | undefined {
   const type = jsonType(metadata)
   if (type !== 'null' && type !== 'object') {

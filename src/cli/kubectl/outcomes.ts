@@ -10,7 +10,10 @@ import { type Target, targetName } from './select'
 
 type Done = Pick<ObjectOutcome, 'operation' | 'before' | 'after'>
 
-/** As `forEach`, for who wants to hear of each object as data too. Undefined: nothing was done. */
+/**
+ * Like `tryEach`, but also reports each target's result or failure to `Environment.onOutcome`.
+ * `action` returns undefined if it did nothing, and then no outcome is reported.
+ */
 export function* forEachTarget(
   call: Call,
   targets: readonly Target[],
@@ -36,7 +39,10 @@ export function* forEachTarget(
   })
 }
 
-/** A patch is refused as a whole: then the object itself says which of its fields cannot be read. */
+/**
+ * Returns the Status to report for a failure. The API server rejects an undecodable patch as a
+ * whole, so in that case the manifest is decoded locally to find the invalid field.
+ */
 function reasonOf(failure: Failure, { resource, written }: Target): Partial<Status> {
   if (!(failure instanceof ServerFailure)) return { message: failure.message }
   const { answered } = failure

@@ -1,3 +1,5 @@
+// Selects the pods that `kubectl drain` evicts: `GetPodsForDeletion` and the filters in kubectl's
+// `pkg/drain`.
 import type { Pod } from '../../api/generated/core-v1'
 import { parseTime } from '../../api/machinery/time'
 import { controllerOf } from '../../api/object'
@@ -7,7 +9,9 @@ import { seconds } from '../../sim/time'
 import type { Call } from './call'
 import { Failure, ServerFailure, throwListed } from './failure'
 
-/** What `drain` does with one pod, and why. */
+/**
+ * Whether `drain` evicts a pod, with the warning or error to report. kubectl's `PodDeleteStatus`.
+ */
 interface Verdict {
   readonly leaves: boolean
   readonly warning?: string
@@ -16,11 +20,17 @@ interface Verdict {
 
 interface Leaving {
   readonly pods: readonly Pod[]
-  /** `ignoring DaemonSet-managed Pods: kube-system/kube-proxy-x; …`. */
+  /**
+   * All warnings on one line, such as `ignoring DaemonSet-managed Pods: kube-system/kube-proxy-x;
+   * …`.
+   */
   readonly warnings: string
 }
 
-/** The pods that must leave a node. Those that would be lost without a word are a failure. */
+/**
+ * Returns the pods to evict from a node. Throws if a pod blocks the drain and the flag that
+ * overrides it is not set.
+ */
 export function* podsToLeave(call: Call, node: string): Task<Leaving> {
   const labelSelector = call.flags.text('pod-selector')
   const all = yield* call.client.list<Pod>(PODS, undefined, {
@@ -44,7 +54,10 @@ export function* podsToLeave(call: Call, node: string): Task<Leaving> {
   return { pods, warnings: told.join('; ') }
 }
 
-/** The last reason that says something counts; the first that keeps the pod ends it. */
+/**
+ * Runs a pod through the drain filters in kubectl's order. The first filter that skips or rejects
+ * the pod decides.
+ */
 function* judge(call: Call, pod: Pod): Task<Verdict> {
   const { flags } = call
   if (isLongGone(call, pod)) return { leaves: false }
@@ -74,12 +87,17 @@ function* judge(call: Call, pod: Pod): Task<Verdict> {
     : { leaves: false, fault: 'Pods that declare no controller (use --force to override)' }
 }
 
+/** Whether the pod has been terminating for longer than `--skip-wait-for-delete-timeout`. */
 export function isLongGone({ env, flags }: Call, { metadata }: Pod): boolean {
   const limit = flags.number('skip-wait-for-delete-timeout')
   const at = metadata.deletionTimestamp && parseTime(metadata.deletionTimestamp)
   return limit > 0 && at !== undefined && at !== '' && env.now() - at > seconds(limit)
 }
 
+/**
+ * Returns the API server's error message if the pod's DaemonSet can't be read. Undefined if the
+ * DaemonSet exists.
+ */
 function* missingOwner(call: Call, pod: Pod, name: string): Task<string | undefined> {
   const { namespace = '' } = pod.metadata
   try {

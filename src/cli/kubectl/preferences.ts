@@ -1,3 +1,4 @@
+// User preferences (aliases and flag defaults) from the kuberc file: kubectl's `pkg/kuberc`.
 import { parseYaml } from '../../api/machinery/yaml-text'
 import { textOf } from '../../userland/files/bytes'
 import type { Environment } from './environment'
@@ -9,7 +10,9 @@ interface Option {
   readonly default: string
 }
 
-/** What the user wants a command to mean: the flags that it has unless others are given. */
+/**
+ * The user's default flag values for one command. They apply unless the command line sets the flag.
+ */
 export interface CommandDefaults {
   readonly command: string
   readonly options?: readonly Option[]
@@ -21,7 +24,7 @@ export interface Alias extends CommandDefaults {
   readonly appendArgs?: readonly string[]
 }
 
-/** The file `~/.kube/kuberc`. */
+/** The contents of the kuberc file, by default `~/.kube/kuberc`. */
 export interface Preferences {
   readonly kind?: string
   readonly apiVersion?: string
@@ -42,7 +45,10 @@ export function readPreferences({ files }: Environment, path: string): Preferenc
   return (parsed.value ?? {}) as Preferences
 }
 
-/** Those that count for a command line; the user may have switched them off. */
+/**
+ * Loads the preferences for a command line. Returns none if `KUBERC=off` or `KUBECTL_KUBERC=false`
+ * disables them.
+ */
 export function preferencesFor(env: Environment, args: readonly string[]): Preferences {
   const { variables } = env
   if (variables.get('KUBERC') === 'off' || variables.get('KUBECTL_KUBERC') === 'false') return {}
@@ -52,7 +58,7 @@ export function preferencesFor(env: Environment, args: readonly string[]): Prefe
   return readPreferences(env, preferencesPath(env, at < 0 ? '' : given)) ?? {}
 }
 
-/** The words that an alias stands for. */
+/** Returns the arguments that an alias expands to. */
 export function expandAlias(
   { command, prependArgs = [], appendArgs = [] }: Alias,
   rest: readonly string[],
@@ -60,7 +66,7 @@ export function expandAlias(
   return [...command.split(' '), ...prependArgs, ...rest, ...appendArgs]
 }
 
-/** Gives the flags that the user has not. */
+/** Sets each flag in `options` to its default, unless the flag is already set. */
 export function addDefaults(
   flags: Flags,
   known: readonly Flag[],

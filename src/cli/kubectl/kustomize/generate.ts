@@ -12,7 +12,10 @@ interface Generated extends KubeObject {
   readonly binaryData?: { readonly [key: string]: string }
 }
 
-/** ConfigMaps and Secrets of `…Generator`; one may add to that of a base. */
+/**
+ * Runs `configMapGenerator` and `secretGenerator`, like kustomize's generator plugins of those
+ * names. A generator with `behavior: merge` or `replace` modifies the object from a base.
+ */
 export function generate(
   call: Call,
   folder: string,
@@ -154,7 +157,10 @@ const firstKinds = `Namespace ResourceQuota StorageClass CustomResourceDefinitio
   PodDisruptionBudget`.split(/\s+/)
 const lastKinds = ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration']
 
-/** What others need comes first. */
+/**
+ * Sorts objects in kustomize's legacy order, in which kinds come before the kinds that depend on
+ * them.
+ */
 export function inOrderOfKinds(objects: readonly KubeObject[]): readonly KubeObject[] {
   const placeOf = (kind: string) => {
     const first = firstKinds.indexOf(kind)

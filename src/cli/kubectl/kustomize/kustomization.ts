@@ -1,6 +1,8 @@
 type Pairs = { readonly [key: string]: string }
 
-/** A `kustomization.yaml`. */
+/**
+ * The supported fields of a `kustomization.yaml`: a subset of kustomize's `types.Kustomization`.
+ */
 export interface Kustomization {
   readonly resources?: readonly string[]
   readonly bases?: readonly string[]
@@ -40,7 +42,10 @@ export interface PatchRule {
   readonly target?: PatchTarget
 }
 
-/** Each field is a regular expression for the whole of it, but for the selectors. */
+/**
+ * Selects the objects that a patch applies to. Every field except the two selectors is a regular
+ * expression that must match the entire value.
+ */
 export interface PatchTarget {
   readonly group?: string
   readonly version?: string

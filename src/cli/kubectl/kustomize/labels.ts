@@ -5,11 +5,14 @@ import type { Kustomization } from './kustomization'
 type Pairs = { readonly [key: string]: string }
 type Parts = { readonly [field: string]: unknown }
 
-/** Kinds whose selector is made when it is missing. */
+/** The kinds that get a `spec.selector.matchLabels` even if they had none. */
 const selecting = ['Deployment', 'ReplicaSet', 'DaemonSet', 'StatefulSet']
 const bySimpleSelector = ['Service', 'ReplicationController']
 
-/** `commonLabels`, `labels` and `commonAnnotations`. */
+/**
+ * Applies `labels`, `commonLabels` and `commonAnnotations`: kustomize's `LabelTransformer` and
+ * `AnnotationsTransformer`.
+ */
 export function withLabels(all: readonly Built[], own: Kustomization): readonly Built[] {
   const rules = [
     ...(own.labels ?? []),
@@ -40,7 +43,7 @@ function withMetadata(
   return hasTemplates ? (inTemplates(whole, field, pairs) as KubeObject) : whole
 }
 
-/** Every `template` and `jobTemplate` below `spec`. */
+/** Adds labels or annotations to every `template` and `jobTemplate` under `spec`, recursively. */
 function inTemplates(object: object, field: string, pairs: Pairs): object {
   const { spec } = object as Parts
   if (typeof spec !== 'object' || spec === null) return object

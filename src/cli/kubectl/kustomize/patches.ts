@@ -10,7 +10,10 @@ import { patchedAs, typeOfObject } from '../writing/local-patch'
 import type { Built } from './build'
 import type { Kustomization, PatchRule, PatchTarget } from './kustomization'
 
-/** All patches of one kustomization, in their order. */
+/**
+ * Applies a kustomization's `patchesStrategicMerge`, `patches` and `patchesJson6902`, in that
+ * order. kustomize's `PatchTransformer` and its two deprecated variants.
+ */
 export function patched(
   call: Call,
   folder: string,
@@ -65,7 +68,10 @@ function readPatch({ env }: Call, folder: string, path: string): string {
   )
 }
 
-/** kustomize has an older library for such patches than the server. */
+/**
+ * Applies a JSON patch. kustomize uses an older JSON patch library than the API server, which words
+ * the error for a missing path differently.
+ */
 function jsonPatched(object: KubeObject, patch: unknown): KubeObject {
   try {
     return patchedAs('json', object, patch)
@@ -75,7 +81,7 @@ function jsonPatched(object: KubeObject, patch: unknown): KubeObject {
   }
 }
 
-/** None when the patch deletes the object. */
+/** Applies one patch to one object. Returns an empty list if the patch deletes the object. */
 function changed(one: Built, value: unknown, isJson: boolean): readonly Built[] {
   const { object } = one
   if (isJson) return [{ ...one, object: jsonPatched(object, value) }]

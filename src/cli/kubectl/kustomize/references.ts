@@ -1,9 +1,13 @@
+// Updates references to renamed objects, like kustomize's `nameReferenceTransformer`.
 import type { KubeObject } from '../../../api/object'
 import type { Built } from './build'
 
 type Parts = { readonly [field: string]: unknown }
 
-/** Fields with an object that names another: `configMapRef: {name: settings}`. */
+/**
+ * The kind referenced by each field whose value is an object with a `name`, such as `configMapRef:
+ * {name: settings}`.
+ */
 const namedIn: { readonly [field: string]: string } = {
   configMap: 'ConfigMap',
   configMapRef: 'ConfigMap',
@@ -15,7 +19,7 @@ const namedIn: { readonly [field: string]: string } = {
   secrets: 'Secret',
   service: 'Service',
 }
-/** Fields that are a name themselves. */
+/** The kind referenced by each field whose value is the name itself, such as `secretName`. */
 const names: { readonly [field: string]: string } = {
   secretName: 'Secret',
   claimName: 'PersistentVolumeClaim',
@@ -25,10 +29,13 @@ const names: { readonly [field: string]: string } = {
   priorityClassName: 'PriorityClass',
   storageClassName: 'StorageClass',
 }
-/** Fields with an object that says the kind as well. */
+/** The fields whose value is a reference with both a `kind` and a `name`. */
 const typed = ['scaleTargetRef', 'roleRef', 'subjects']
 
-/** Whoever names an object by its old name gets the new one. Both lists have the same order. */
+/**
+ * Rewrites every reference to a renamed object so that it uses the new name. `before` and `after`
+ * must list the same objects in the same order.
+ */
 export function withNewNames(before: readonly Built[], after: readonly Built[]): readonly Built[] {
   const renamed = new Map<string, string>()
   before.forEach(({ object }, at) => {

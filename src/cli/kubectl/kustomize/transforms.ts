@@ -1,3 +1,4 @@
+// kustomize's transformers for `namespace`, `namePrefix`, `nameSuffix`, `replicas` and `images`.
 import { API_GROUPS } from '../../../api/machinery/discovery'
 import type { KubeObject } from '../../../api/object'
 import type { Built } from './build'
@@ -71,7 +72,7 @@ export function withImages(
   return all.map((one) => ({ ...one, object: imagesIn(one.object, images) as KubeObject }))
 }
 
-/** In all lists of containers, at any depth. */
+/** Applies the image rules to every `containers` and `initContainers` list, at any depth. */
 function imagesIn(value: unknown, rules: readonly ImageRule[]): unknown {
   if (Array.isArray(value)) return value.map((item) => imagesIn(item, rules))
   if (typeof value !== 'object' || value === null) return value

@@ -1,3 +1,4 @@
+// The client side of `exec` and `attach` streams: client-go's `remotecommand.Executor`.
 import type { Status } from '../../../api/generated/meta-v1'
 import type { ConnectionFrame } from '../../../client/connection'
 import { ReceiveBuffer } from '../../../client/receive-buffer'
@@ -16,12 +17,13 @@ export interface Ends {
 }
 
 /**
- * Joins the streams of a program in a container with these, until it ends. Gives its exit code; a
- * program that could not be started ends the command.
+ * Connects the local streams to a process in a container until the process exits, and returns its
+ * exit code. Throws if the process could not be started.
  */
 export function* converse(call: Call, request: ApiRequest, ends: Ends): Task<number> {
   const { env, client } = call
-  // kubectl pauses a command that it has started. Of a container's own output it drops the excess.
+  // When the receive buffer is full, `exec` pauses the remote command. `attach` can't pause the
+  // container, and drops the excess output.
   const isExec = request.command !== undefined
   const heard = new ReceiveBuffer<ConnectionFrame>((message) => {
     if (isExec) connection.controlFlow?.(message)
@@ -67,7 +69,10 @@ export function* converse(call: Call, request: ApiRequest, ends: Ends): Task<num
   }
 }
 
-/** Sends what has been read; undefined after the end. */
+/**
+ * Sends all input that has been read, and returns the next pending read. Undefined after the end of
+ * the input.
+ */
 function speak(
   reading: Reading,
   input: Input | undefined,
@@ -82,7 +87,7 @@ function speak(
   return current
 }
 
-/** The connection never became one. */
+/** Returns the failure for a request that was never upgraded to a stream. */
 function refusalOf({ status, body }: ApiResponse): Failure {
   if (status === 0) return new ServerFailure(statusOf(status, body))
   return new Failure(`unable to upgrade connection: ${statusOf(status, body).message}`)
@@ -97,7 +102,10 @@ function endOf({ status: httpStatus, body }: ApiResponse): number {
   return Number(code)
 }
 
-/** What kubectl says of a program that failed. */
+/**
+ * Returns 0 for exit code 0. For any other code, throws kubectl's `command terminated with exit
+ * code N`.
+ */
 export function endedWith(code: number): number {
   if (code === 0) return 0
   throw new Failure(`command terminated with exit code ${code}`, code)

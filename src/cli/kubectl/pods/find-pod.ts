@@ -1,3 +1,5 @@
+// Finds the pod and the container that `logs`, `exec` or `attach` acts on: kubectl's `GetFirstPod`
+// and `FindOrDefaultContainerByName`.
 import type { Pod } from '../../../api/generated/core-v1'
 import type { LabelSelector } from '../../../api/generated/meta-v1'
 import { readyCondition } from '../../../api/machinery/conditions'
@@ -15,13 +17,16 @@ import { readNames, type Target } from '../select'
 const lookEvery = millis(500)
 
 export interface FoundPods {
-  /** The best first. */
+  /** The matching pods, sorted so that the preferred pod is first. */
   readonly pods: readonly Pod[]
-  /** What the user named was a pod itself. */
+  /** Whether the user named a pod directly, rather than a workload or a Service. */
   readonly isNamed: boolean
 }
 
-/** `web`, `pod/web` or `deploy/web`: the pods behind it; waits for a workload's first one. */
+/**
+ * Resolves `web`, `pod/web` or `deploy/web` to pods. For a workload or a Service, waits up to
+ * `--pod-running-timeout` for the first pod to exist.
+ */
 export function* podsBehind(call: Call, typed: string, order: 'logs' | 'attach'): Task<FoundPods> {
   const [named] = yield* readNames(call, typed.includes('/') ? [typed] : ['pods', typed])
   const target = named as { resource: Target['resource']; names: readonly string[] }
@@ -62,7 +67,10 @@ function selectorOf(object: KubeObject, order: 'logs' | 'attach'): string {
 
 const phases = ['Running', 'Unknown', 'Pending']
 
-/** Those that work, and have for longest, first. Logs of what restarts often tell more. */
+/**
+ * Orders pods like kubectl's `ByLogging` and `ActivePods`: scheduled, running and longest ready
+ * first. For logs, pods with more restarts come first, because their logs are more informative.
+ */
 function comparisonFor(order: 'logs' | 'attach') {
   const restartsFirst = order === 'logs' ? -1 : 1
   return (a: Pod, b: Pod): number =>
@@ -83,13 +91,16 @@ function readySince(pod: Pod): number | undefined {
 const restartsOf = ({ status }: Pod) =>
   Math.max(0, ...(status.containerStatuses ?? []).map(({ restartCount }) => restartCount))
 
-/** The container that is meant; says so on the error output when it had to be guessed. */
+/**
+ * Returns the container from `-c` or from the default-container annotation, or else the first
+ * container. In the last case, prints a notice to stderr if the pod has other containers.
+ */
 export function* containerOf(call: Call, pod: Pod, isQuiet = false): Task<string> {
   const wanted = call.flags.text('container') || markedContainer(pod)
   return wanted ? knownContainer(pod, wanted) : yield* firstContainer(call, pod, isQuiet)
 }
 
-/** The one that an annotation makes the usual one. */
+/** Returns the container that the `default-container` annotation names, or `''`. */
 export const markedContainer = ({ metadata }: Pod): string =>
   metadata.annotations?.['kubectl.kubernetes.io/default-container'] ?? ''
 
@@ -100,7 +111,7 @@ export function hasContainer({ spec }: Pod, wanted: string): boolean {
   )
 }
 
-/** The same name, if the pod has such a container. */
+/** Returns `containerName` if the pod has that container, and throws otherwise. */
 export function knownContainer(pod: Pod, wanted: string): string {
   if (hasContainer(pod, wanted)) return wanted
   throw new Failure(

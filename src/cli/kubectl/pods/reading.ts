@@ -2,11 +2,13 @@ import type { Future, Task } from '../../../sim/task'
 import type { Bytes } from '../../../userland/files/bytes'
 import type { Input } from '../../../userland/shell/streams'
 
-/** A read that goes on while its task does something else. */
+/** A read from an `Input` that stays in progress while the calling task waits for other events. */
 export class Reading {
   readonly #task: Task<Bytes>
   #waitsFor: Future<unknown> | undefined
-  /** Undefined while nothing has come; `''` is the end. */
+  /**
+   * The bytes that were read, or `''` at the end of the input. Undefined while the read is pending.
+   */
   bytes: Bytes | undefined
 
   constructor(input: Input) {
@@ -14,7 +16,10 @@ export class Reading {
     this.#take(this.#task.next())
   }
 
-  /** To be waited for, then `goOn`; undefined once there are bytes. */
+  /**
+   * The future that the read is blocked on. The caller waits for it and then calls `resume`.
+   * Undefined once the read has completed.
+   */
   get next(): Future<unknown> | undefined {
     return this.#waitsFor
   }

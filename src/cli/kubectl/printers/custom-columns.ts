@@ -1,3 +1,4 @@
+// `-o custom-columns`: kubectl's `CustomColumnsPrinter`.
 import { goValue } from '../../../api/machinery/go-text'
 import type { KubeObject } from '../../../api/object'
 import { textOf } from '../../../userland/files/bytes'
@@ -12,7 +13,10 @@ export interface CustomColumn {
   readonly path: string
 }
 
-/** What `-o custom-columns=…` or `-o custom-columns-file=…` says; undefined: something else. */
+/**
+ * Parses `-o custom-columns=…` or `-o custom-columns-file=…`. Undefined for any other output
+ * format.
+ */
 export function customColumnsOf(call: Call): readonly CustomColumn[] | undefined {
   const output = call.flags.text('output')
   const [, name, given] = /^(custom-columns(?:-file)?)(?:=([\s\S]*))?$/.exec(output) ?? []
@@ -35,7 +39,10 @@ function columnsIn(text: string): readonly CustomColumn[] {
   })
 }
 
-/** Headings in the first line, paths below them. */
+/**
+ * Reads a custom columns file, which has the headings on its first line and the JSONPaths on its
+ * second.
+ */
 function columnsInFile({ env }: Call, path: string): readonly CustomColumn[] {
   const read = env.files.read(path)
   if (!read.ok) {
@@ -63,7 +70,7 @@ function checkedPath(text: string): string {
   }
 }
 
-/** The cells of one object; what it does not have is `<none>`. */
+/** Returns the cells of one object's row. A missing field is shown as `<none>`. */
 export function customCells(columns: readonly CustomColumn[], object: KubeObject): string[] {
   return columns.map(({ path }) => {
     try {

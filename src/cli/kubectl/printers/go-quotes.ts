@@ -11,7 +11,10 @@ const escapes: { readonly [char: string]: string } = {
 
 const escaped = /\\(?:x([\da-fA-F]{2})|u([\da-fA-F]{4})|U([\da-fA-F]{8})|([0-7]{3})|([\s\S]?))/g
 
-/** What stands between quotes, as Go reads it; undefined when it is not written well. */
+/**
+ * Decodes the escapes in the body of a Go string or rune literal, like `strconv.Unquote`. Undefined
+ * if an escape is invalid.
+ */
 export function unquoteGo(text: string, quote: string): string | undefined {
   let isGood = true
   const read = text.replace(escaped, (_, hex, short, long, octal, char) => {

@@ -1,4 +1,4 @@
-/** Ranges up to this length are sorted by insertion. */
+/** Ranges up to this length are sorted with insertion sort. */
 const shortMax = 12
 const nintherMin = 50
 const shiftMin = 50
@@ -6,8 +6,8 @@ const shiftsMax = 5
 const swapsMax = 12
 
 /**
- * Sorts as Go's `sort.Sort` does, the pattern-defeating quicksort: it is not stable, and what is equal
- * comes out in the very order in which a real program shows it.
+ * Sorts with pattern-defeating quicksort, exactly like Go's `sort.Sort`. The sort is unstable, and
+ * equal items must come out in the same order as in the real kubectl.
  */
 export function goSort<T>(items: readonly T[], compare: (a: T, b: T) => number): readonly T[] {
   const sorter = new Sorter([...items], compare)
@@ -20,7 +20,10 @@ const bitLength = (value: number) => (value === 0 ? 0 : 32 - Math.clz32(value))
 class Sorter<T> {
   readonly items: T[]
   readonly #compare: (a: T, b: T) => number
-  /** How often the search for a pivot had to change an order. */
+  /**
+   * The number of swaps made while choosing the last pivot. Zero suggests a sorted range, and
+   * `swapsMax` a reversed range.
+   */
   #swaps = 0
 
   constructor(items: T[], compare: (a: T, b: T) => number) {
@@ -38,7 +41,7 @@ class Sorter<T> {
     this.items[b] = kept
   }
 
-  /** From `start` up to, but not with, `end`; after `patience` bad pivots a heap takes over. */
+  /** Sorts the range [start, end). Falls back to heapsort after `limit` unbalanced partitions. */
   sort(start: number, end: number, patience: number): void {
     let [from, to, left] = [start, end, patience]
     let isBalanced = true
@@ -104,7 +107,7 @@ class Sorter<T> {
     }
   }
 
-  /** Smaller items before the pivot, all others behind it. */
+  /** Moves the items that are smaller than the pivot before it, and all other items after it. */
   #part(from: number, to: number, pivot: number): { middle: number; wasParted: boolean } {
     this.#swap(from, pivot)
     let [i, j] = [from + 1, to - 1]
@@ -120,7 +123,10 @@ class Sorter<T> {
     return { middle: j, wasParted }
   }
 
-  /** What equals the pivot first; gives where the rest begins. */
+  /**
+   * Moves the items that equal the pivot to the front, and returns the index of the first greater
+   * item.
+   */
   #partEqual(from: number, to: number, pivot: number): number {
     this.#swap(from, pivot)
     let [i, j] = [from + 1, to - 1]
@@ -132,7 +138,7 @@ class Sorter<T> {
     }
   }
 
-  /** Puts a few items right; true when everything is in order then. */
+  /** Moves a few out-of-order items into place. Returns true if the range is then sorted. */
   #isNearlySorted(from: number, to: number): boolean {
     let i = from + 1
     for (let shifts = 0; shifts < shiftsMax; shifts++) {
@@ -150,7 +156,10 @@ class Sorter<T> {
     return false
   }
 
-  /** Moves three items of the middle to places that only look random. */
+  /**
+   * Swaps three items in the middle of the range with pseudo-random items, to break patterns that
+   * cause bad pivots.
+   */
   #scatter(from: number, to: number): void {
     const size = to - from
     const mask = BigInt(2 ** bitLength(size) - 1)

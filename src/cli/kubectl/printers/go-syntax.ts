@@ -1,6 +1,6 @@
 import { compareText, goQuote } from '../../../api/machinery/go-text'
 
-/** A value as Go's `%#v` prints it: `map[string]interface {}{"a":1}`. */
+/** Formats a value like Go's `%#v`: `map[string]interface {}{"a":1}`. */
 export function goSyntax(value: unknown): string {
   if (value === null || value === undefined) return 'interface {}(nil)'
   if (typeof value === 'string') return goQuote(value)

@@ -1,3 +1,4 @@
+// The comparisons behind `eq`, `lt` and related functions in Go's `text/template`.
 import { TemplateFault } from './syntax'
 import { goType, shown, type Value } from './values'
 
@@ -31,7 +32,10 @@ function isEqual(a: Value, b: Value): boolean {
   return kindOf(a) === 'int' ? BigInt(a as number) === BigInt(b as number) : a === b
 }
 
-/** Below, at or above 0, as for sorting. */
+/**
+ * Returns a negative number, zero or a positive number if `a` is less than, equal to or greater
+ * than `b`. Throws if the types can't be ordered.
+ */
 export function compares(a: Value, b: Value): number {
   const [kind, other] = [kindOf(a), kindOf(b)]
   if (kind === undefined || other === undefined) throw new TemplateFault(invalid)

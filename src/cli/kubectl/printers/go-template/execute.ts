@@ -1,3 +1,5 @@
+// Executes a parsed template: `Template.Execute` of Go's `text/template`, as used by cli-runtime's
+// `GoTemplatePrinter`.
 import { compareText, goQuote } from '../../../../api/machinery/go-text'
 import { functions } from './functions'
 import {
@@ -12,12 +14,15 @@ import {
 import { goType, isMap, isTrue, shown, type Value } from './values'
 
 export interface TemplateOptions {
-  /** A field that is missing gives `<no value>` instead of an error. */
+  /**
+   * Whether a missing field prints `<no value>` instead of failing
+   * (`--allow-missing-template-keys`).
+   */
   readonly allowsMissing: boolean
 }
 
 export interface Executed {
-  /** Up to where it went wrong. */
+  /** The template's output. After an error, the output produced before the error. */
   readonly text: string
   readonly fault?: string
 }
@@ -32,12 +37,18 @@ interface Variable {
   value: Value
 }
 
-/** `{{break}}` and `{{continue}}` leave the parts that they stand in. */
+/**
+ * The `{{break}}` or `{{continue}}` that is unwinding the enclosing blocks. Undefined if execution
+ * continues normally.
+ */
 type Leaving = 'break' | 'continue' | undefined
 
-/** How deep template calls and the blocks in them may be nested. */
+/** The maximum nesting depth of template calls and the blocks inside them. */
 const depthMax = 1000
-/** A template runs in one go, without letting time pass. These bound its nodes and the characters it makes. */
+/**
+ * A template executes without yielding to the simulation, so the number of steps and of characters
+ * it produces are limited.
+ */
 const stepsMax = 2_000_000
 const charactersMax = 50_000_000
 
@@ -61,7 +72,7 @@ class Execution {
   readonly #template: ParsedTemplate
   readonly #options: TemplateOptions
   #variables: Variable[]
-  /** What is being worked out: an error is said to be there. */
+  /** The position of the node being evaluated, for error messages. */
   #place: Place = { at: 0, text: '' }
   #depth = 0
   #steps = 0
@@ -202,7 +213,10 @@ class Execution {
     return value
   }
 
-  /** `last` is what the command before it in the pipe has given. */
+  /**
+   * Evaluates one command of a pipeline. `piped` holds the previous command's result, and is empty
+   * for the first command.
+   */
   #command(command: Command, dot: Value, last: readonly Value[]): Value {
     const [first, ...rest] = command.words
     if (first.type === 'function') return this.#function(first, command, rest, dot, last)
@@ -238,7 +252,7 @@ class Execution {
       this.#count(1, typeof value === 'string' ? value.length : 0)
       if (texts.includes(args.length)) this.#checkText(word, value)
       args.push(value)
-      // What follows is not even looked at.
+      // `and` and `or` short-circuit: their remaining arguments are not evaluated.
       if (name === 'and' && !isTrue(value)) return value
       if (name === 'or' && isTrue(value)) return value
     }
@@ -256,7 +270,10 @@ class Execution {
     }
   }
 
-  /** `word` is undefined for the value that a pipe passes on. */
+  /**
+   * Throws unless the argument is a string. `operand` is undefined for a value passed through the
+   * pipeline.
+   */
   #checkText(word: Word | undefined, value: Value): void {
     if (typeof value === 'string') return
     if (word?.type === 'literal') throw new TemplateFault(`expected string; found ${word.text}`)

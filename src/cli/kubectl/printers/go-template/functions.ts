@@ -6,10 +6,10 @@ import { TemplateFault } from './syntax'
 import { type GoMap, goType, isMap, isTrue, shown, type Value } from './values'
 
 interface TemplateFunction {
-  /** How many arguments it takes at least; with `isOpen`, more are fine. */
+  /** The required number of arguments, or the minimum number if `isVariadic` is set. */
   readonly count: number
   readonly isOpen?: boolean
-  /** Positions that must hold a text. */
+  /** The indexes of the arguments that must be strings. */
   readonly texts?: readonly number[]
   run(args: readonly Value[]): Value
 }
@@ -20,7 +20,7 @@ const fail = (message: string): never => {
 
 const join = (args: readonly Value[]) => (args.length === 1 ? shown(args[0]) : print(args))
 
-/** Go's `Sprint`: spaces only between values that are both no texts. */
+/** Go's `fmt.Sprint`, which puts a space between two values only if neither is a string. */
 function print(args: readonly Value[]): string {
   return args
     .map((value, at) => {
@@ -30,7 +30,10 @@ function print(args: readonly Value[]): string {
     .join('')
 }
 
-/** What Go's templates have, and the two that kubectl adds. `and` and `or` stop early: see execute. */
+/**
+ * The built-in functions of Go's `text/template`, plus `exists` and `base64decode`, which
+ * cli-runtime adds. `execute.ts` implements the short-circuiting of `and` and `or`.
+ */
 export const functions: { readonly [name: string]: TemplateFunction } = {
   and: {
     count: 1,
