@@ -1,3 +1,5 @@
+// Resolves a command's arguments and flags to the objects it acts on: cli-runtime's
+// `resource.Builder`.
 import { matchesLabels, parseLabelSelector } from '../../api/machinery/selectors'
 import type { KubeObject } from '../../api/object'
 import type { Task } from '../../sim/task'
@@ -7,30 +9,42 @@ import { Failure, ServerFailure, throwAll } from './failure'
 import { buildFolder } from './kustomize/build'
 import { readManifests } from './manifest'
 
-/** One object that a command is for. */
+/** One object that a command acts on. cli-runtime's `resource.Info`. */
 export interface Target {
   readonly resource: ApiResource
-  /** `''` for what belongs to the whole cluster. */
+  /** The object's namespace, or `''` for a cluster-scoped object. */
   readonly namespace: string
   readonly name: string
-  /** As the manifest says it. */
+  /**
+   * The object from the manifest, with its namespace filled in. Undefined if the target didn't come
+   * from `-f` or `-k`.
+   */
   readonly written?: KubeObject
   readonly source?: string
-  /** Which one of all that stood in files, from 0. */
+  /**
+   * The object's zero-based index among all objects of the manifests. Undefined if it didn't come
+   * from a manifest.
+   */
   readonly index?: number
 }
 
-/** What the words after a command name: `pods`, `pod web`, `pod/web svc/web`, `deploy,svc`. */
+/**
+ * A resource and the object names that the arguments select from it, as in `pods`, `pod web`,
+ * `pod/web svc/web` or `deploy,svc`.
+ */
 export interface Named {
   readonly resource: ApiResource
-  /** Missing: all of them. */
+  /** The names of the selected objects. Undefined if the arguments name only the resource type. */
   readonly names?: readonly string[]
 }
 
 const slashHint =
   "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'"
 
-/** Reads the words; `all` and other categories become their resources. */
+/**
+ * Parses `TYPE[,TYPE…] [NAME…]` or `TYPE/NAME…` arguments. A category such as `all` expands to its
+ * resources.
+ */
 export function* readNames(call: Call, args: readonly string[]): Task<readonly Named[]> {
   const withSlash = args.filter((arg) => arg.includes('/'))
   if (withSlash.length > 0) {
@@ -62,11 +76,14 @@ export function* readNames(call: Call, args: readonly string[]): Task<readonly N
 }
 
 interface Wanted {
-  /** A type without names means all of its objects, as for `get`. */
+  /** Whether a type without names selects all of its objects, as it does for `get`. */
   readonly takesAll?: boolean
 }
 
-/** Commands that take `--all` for a selector: the others go by the names that are given beside it. */
+/**
+ * The commands that treat `--all` as a selector, and so reject it together with names. Other
+ * commands use the names and ignore `--all`.
+ */
 const everything = ['delete', 'annotate', 'wait']
 
 export const nothingNamed = `You must provide one or more resources by argument or filename.
@@ -77,8 +94,8 @@ Example resource specifications include:
    '<resource>'`
 
 /**
- * The objects that a command is for: from `-f`, or from its words, `-l`, `--all` and `-A`, if it has
- * these flags.
+ * Returns the objects that a command acts on: from `-f` or `-k`, or else from its arguments and
+ * whichever of `-l`, `--field-selector`, `--all` and `-A` it defines.
  */
 export function* targetsOf(
   call: Call,
@@ -118,7 +135,7 @@ export function* targetsOf(
 
 type Query = { readonly [name: string]: string }
 
-/** What `-l` and `--field-selector` ask the server for. */
+/** Returns the list query parameters for `-l` and `--field-selector`. */
 function selectionOf(call: Call): Query {
   const labelSelector = labelsSelected(call)
   const fieldSelector = hasFlag(call, 'field-selector') ? call.flags.text('field-selector') : ''
@@ -128,7 +145,10 @@ function selectionOf(call: Call): Query {
   }
 }
 
-/** `-l`; what `expose` and others call `--selector` is for the object that they make. */
+/**
+ * Returns the value of `-l`. In `expose` and a few other commands, `--selector` is a field of the
+ * new object instead, and is ignored here.
+ */
 function labelsSelected({ command, flags }: Call): string {
   const isSelection = command.flags?.some(({ name, short }) => name === 'selector' && short === 'l')
   return isSelection ? flags.text('selector') : ''
@@ -148,7 +168,10 @@ function* listed(call: Call, resource: ApiResource, query: Query): Task<readonly
   }))
 }
 
-/** What stands in files, with the server's resource of each. */
+/**
+ * Reads the manifests from `-f` or `-k`, and maps each object to its API resource. An unknown kind
+ * becomes a deferred failure.
+ */
 export function* writtenTargets(call: Call, paths: readonly string[]): Task<readonly Target[]> {
   const isRecursive = call.flags.knows('recursive') && call.flags.is('recursive')
   const folder = call.flags.knows('kustomize') ? call.flags.text('kustomize') : ''
@@ -172,7 +195,7 @@ export function* writtenTargets(call: Call, paths: readonly string[]): Task<read
     }
     const namespace = resource.namespaced ? namespaceOf(call, metadata?.namespace) : ''
     const name = metadata?.name ?? ''
-    // As kubectl does, but for what never leaves the computer.
+    // Like kubectl, fill in the namespace, except with `--local`.
     const isPlaced = namespace !== '' && !(hasFlag(call, 'local') && call.flags.is('local'))
     const whole = isPlaced ? { ...object, metadata: { ...metadata, namespace } } : object
     targets.push({ resource, namespace, name, written: whole as KubeObject, source, index })
@@ -181,7 +204,10 @@ export function* writtenTargets(call: Call, paths: readonly string[]): Task<read
   return targets
 }
 
-/** Where no server answers, the first object stands for all. */
+/**
+ * Returns the API resource for an object's kind, or undefined if it is unknown. If discovery fails,
+ * reports the failure as this object's outcome only, and rethrows it.
+ */
 function* resourceOf(
   { client, env }: Call,
   { apiVersion = '', kind = '' }: KubeObject,
@@ -195,7 +221,7 @@ function* resourceOf(
   }
 }
 
-/** With `-l`, only those of the files count that have the labels. */
+/** Returns a predicate that filters the objects of manifests by `-l`. */
 function selectedBy(call: Call): (object: KubeObject) => boolean {
   const text = labelsSelected(call)
   const parsed = parseLabelSelector(text)
@@ -213,17 +239,17 @@ function namespaceOf({ chosen }: Call, written: string | undefined): string {
   return written || namespace
 }
 
-/** `pod/web`, `deployment.apps/web`. */
+/** Formats a target's name as `-o name` does: `pod/web`, `deployment.apps/web`. */
 export const targetName = ({ resource, name }: Target) => nameOf(resource, name)
 
-/** An object as long messages describe it, in two lines. */
+/** Formats a target on two lines for long error messages, like cli-runtime's `Info.String`. */
 export function describedTarget({ resource, namespace, name }: Target): string {
   const { group, version, kind } = resource
   const gv = group ? `${group}/${version}` : `/${version}`
   return `Resource: "${gv}, Resource=${resource.resource}", GroupVersionKind: "${gv}, Kind=${kind}"\nName: "${name}", Namespace: "${namespace}"`
 }
 
-/** The object as the server has it now; undefined when it is gone. */
+/** Gets the target's current state from the API server. Undefined if the object doesn't exist. */
 export function* lookUp(
   call: Call,
   { resource, namespace, name }: Target,

@@ -10,8 +10,9 @@ type News<T> =
   | { readonly isInterrupted: true }
 
 /**
- * Hands on what a watch says until Ctrl+C or the server ends it; gives the exit code. `request` is of
- * the collection, with where to begin.
+ * Watches a collection and passes each event to `onEvent`, until Ctrl+C, `--request-timeout` or the
+ * end of the watch. `request` has the collection's path and the `resourceVersion` to start from.
+ * Returns the exit code.
  */
 export function* followWatch<T>(
   call: Call,

@@ -1,3 +1,4 @@
+// Parses JSONPath templates: the `Parser` of client-go's `util/jsonpath`.
 import { unquoteGo } from './go-quotes'
 
 export type PathNode =
@@ -9,15 +10,21 @@ export type PathNode =
   | { readonly type: 'union'; readonly paths: readonly Path[] }
   | { readonly type: 'wildcard' }
   | { readonly type: 'recursive' }
-  /** `range`, `end`: known only when it runs, as in Go. */
+  /**
+   * An identifier such as `range` or `end`. As in client-go, an unknown identifier fails only
+   * during evaluation.
+   */
   | { readonly type: 'word'; readonly word: string }
 
 export type Path = readonly PathNode[]
 
-/** `[1]`, `[1:3]`, `[-1:]`, `[::2]`. */
+/** An array index or slice: `[1]`, `[1:3]`, `[-1:]`, `[::2]`. */
 export interface Slice {
   readonly start?: number
-  /** Missing: to the end, unless it is a single index. */
+  /**
+   * The slice's exclusive end. If omitted, the slice runs to the end of the array, unless `isIndex`
+   * is set.
+   */
   readonly end?: number
   readonly step?: number
   readonly isIndex: boolean
@@ -25,19 +32,22 @@ export interface Slice {
 
 export interface Filter {
   readonly left: Path
-  /** `exists` without one. */
+  /** The filter's comparison operator, or `exists` if it has none. */
   readonly operator: string
   readonly right: Path
 }
 
-/** Text, or what stood in braces. */
+/** One part of a JSONPath template: literal text, or the path between a pair of braces. */
 export type TemplatePart = string | Path
 
 export class PathFault extends Error {}
 
 const ends = /[\s.,[\]$@{}]/
 
-/** `{range .items[*]}{.metadata.name}{"\n"}{end}` */
+/**
+ * Parses a JSONPath template such as `{range .items[*]}{.metadata.name}{"\n"}{end}`. Throws a
+ * `JsonPathError` on a syntax error.
+ */
 export function parseJsonPath(template: string): readonly TemplatePart[] {
   const parts: TemplatePart[] = []
   let at = 0
@@ -112,7 +122,7 @@ class ActionReader {
     )
   }
 
-  /** Up to a character that ends a name; a backslash takes the next one along. */
+  /** Reads up to the first character that matches `end`. A backslash escapes the next character. */
   #until(end: RegExp): string {
     const start = this.at
     while (this.at < this.#text.length && !end.test(this.#text[this.at] as string)) {

@@ -1,3 +1,5 @@
+// Evaluates JSONPath templates: client-go's `JSONPath.FindResults`, as used by cli-runtime's
+// `JSONPathPrinter`.
 import { compareText, goValue } from '../../../api/machinery/go-text'
 import { bytesOf } from '../../../userland/files/bytes'
 import { compactJson, jsonText } from './json'
@@ -12,29 +14,38 @@ import {
 } from './json-path-syntax'
 
 export interface PathOptions {
-  /** A field that is missing gives nothing instead of an error. */
+  /** Whether a missing field yields no values instead of an error. */
   readonly allowsMissing?: boolean
 }
 
 type Values = readonly unknown[]
 
-/** Where a template's `{range}` and `{end}` have led so far. */
+/** The state of `{range}` and `{end}` during the evaluation of a template. */
 interface Ranges {
-  /** How many are open. */
+  /** The number of `{range}` blocks that are open. */
   open: number
-  /** Just begun, or just ended, by the part that was read last. */
+  /**
+   * Whether the part that was just evaluated opened a range. `ended` is the same for closing a
+   * range.
+   */
   begun: boolean
   ended: boolean
-  /** The part that ended the last one. */
+  /** The index of the template part that closed the most recent range, or -1. */
   lastEnd: number
 }
 
-/** How deep `{range}` may be nested: it is evaluated recursively. */
+/** The maximum nesting depth of `{range}`. A limit is needed because evaluation is recursive. */
 const rangeDepthMax = 100
-/** Unions, `..` and `{range}` multiply values, and a path is evaluated without letting time pass. */
+/**
+ * The maximum number of values that one evaluation may produce. Unions, `..` and `{range}` multiply
+ * values, and evaluation never yields to the simulation.
+ */
 const valuesMax = 20_000_000
 
-/** What each part of a template finds in an object. Throws a `PathFault`. */
+/**
+ * Evaluates a JSONPath template against an object, and returns the values of each template part.
+ * Throws a `JsonPathError`.
+ */
 export function findByPath(
   template: string,
   object: unknown,
@@ -73,7 +84,7 @@ function findFrom(
     for (const value of values) {
       for (const inner of findFrom(parts, at + 1, value, reader)) found.push(inner)
     }
-    // What is inside is read even for nothing: only so its end is found.
+    // Evaluate the body of an empty range once anyway, to find its `{end}`.
     if (values.length === 0) findFrom(parts, at + 1, undefined, reader)
     ranges.open--
     if (ranges.lastEnd > at) at = ranges.lastEnd
@@ -186,7 +197,10 @@ const isMap = (value: unknown): value is GoMap =>
 
 const present = (values: Values) => values.filter((value) => value !== null && value !== undefined)
 
-/** Of a map, a list or, as in Go, the bytes of a text. */
+/**
+ * Returns the children of a value: a list's items, a map's values in key order or, as in Go, a
+ * string's bytes.
+ */
 function partsOf(value: unknown): Values {
   if (Array.isArray(value)) return value
   if (typeof value === 'string') return [...bytesOf(value)].map((byte) => byte.charCodeAt(0))
@@ -253,11 +267,11 @@ const orders: { readonly [operator: string]: (order: number) => boolean } = {
   '>=': (order) => order >= 0,
 }
 
-/** What `-o jsonpath=…` prints. */
+/** Formats JSONPath results for `-o jsonpath=…`. */
 export const pathText = (found: readonly Values[]) =>
   found.map((values) => values.map(valueText).join(' ')).join('')
 
-/** What `-o jsonpath-as-json=…` prints: a list for each part. */
+/** Formats JSONPath results for `-o jsonpath-as-json=…`, as one JSON array per template part. */
 export const pathJson = (found: readonly Values[]) =>
   found.map((values) => `${jsonText(values)}\n`).join('')
 
@@ -266,7 +280,10 @@ export function valueText(value: unknown): string {
   return typeof value === 'object' ? compactJson(value) : String(value)
 }
 
-/** `metadata.name`, `.metadata.name` and `{metadata.name}` mean `{.metadata.name}`. */
+/**
+ * Normalizes `metadata.name`, `.metadata.name` and `{metadata.name}` to `{.metadata.name}`.
+ * kubectl's `RelaxedJSONPathExpression`.
+ */
 export function relaxedPath(text: string): string {
   if (text === '') return text
   const found = /^\{\.?([^{}]+)\}$|^\.?([^{}]+)$/.exec(text)

@@ -2,7 +2,10 @@ import { compareText } from '../../../api/machinery/go-text'
 
 const usualStep = '    '
 
-/** JSON as Go writes it with an indent: `<`, `>` and `&` escaped. What is undefined is left out. */
+/**
+ * Formats a value like Go's `json.MarshalIndent` in cli-runtime's `JSONPrinter`, with `<`, `>` and
+ * `&` escaped. Undefined fields are omitted.
+ */
 export function jsonText(value: unknown, step = usualStep, margin = ''): string {
   if (value === null || typeof value !== 'object') return scalarJson(value)
   const inner = margin + step
@@ -17,7 +20,7 @@ export function jsonText(value: unknown, step = usualStep, margin = ''): string 
   return `${open}\n${inner}${parts.join(`,\n${inner}`)}\n${margin}${close}`
 }
 
-/** In one line: `{"a":1}`. */
+/** Formats a value as JSON on one line, like Go's `json.Marshal`: `{"a":1}`. */
 export function compactJson(value: unknown): string {
   if (value === null || typeof value !== 'object') return scalarJson(value)
   if (Array.isArray(value)) return `[${value.map(compactJson).join(',')}]`
@@ -35,7 +38,10 @@ function scalarJson(value: unknown): string {
 
 const codeOf = (char: string) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`
 
-/** The same value with the keys of each object in order, as Go keeps what has no type. */
+/**
+ * Returns a copy of a value with the keys of every object sorted, which is how Go marshals
+ * unstructured objects.
+ */
 export function sortKeys<T>(value: T): T {
   if (value === null || typeof value !== 'object') return value
   if (Array.isArray(value)) return value.map(sortKeys) as T

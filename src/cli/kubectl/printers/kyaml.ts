@@ -5,7 +5,10 @@ const words =
   /^(null|~|t|f|true|false|y|yes|on|n|no|off|[-+]?\.inf|\.nan|[-+]?(inf|infinity)|nan)$/i
 const bareKey = /^[\p{L}\p{N}_]([\p{L}\p{N}_./-]*[\p{L}\p{N}_])?$/u
 
-/** YAML that reads like JSON: every text in quotes, braces instead of indents. */
+/**
+ * Formats a value as KYAML, the JSON-like subset of YAML that quotes every string and uses braces.
+ * cli-runtime's `KYAMLPrinter`.
+ */
 export const kyamlText = (value: unknown) => `---\n${nodeText(value, '')}\n`
 
 function nodeText(value: unknown, margin: string): string {
@@ -37,7 +40,10 @@ function keyText(key: string): string {
   return isBare ? key : `"${[...key].map(charText).join('')}"`
 }
 
-/** Several lines stay several lines; a backslash at their end joins them. */
+/**
+ * Quotes a string. A multi-line string is printed on several lines, each ending in a backslash that
+ * continues it.
+ */
 function quoted(text: string, margin: string): string {
   if (!text.includes('\n')) return `"${[...text].map(charText).join('')}"`
   const inner = margin + step

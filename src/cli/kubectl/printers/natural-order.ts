@@ -1,4 +1,6 @@
-/** Orders texts as people do: `pod-2` before `pod-10`. */
+/**
+ * Compares strings in natural order, with `pod-2` before `pod-10`, as kubectl's `--sort-by` does.
+ */
 export function compareNaturally(a: string, b: string): number {
   let [i, j] = [0, 0]
   while (i < a.length && j < b.length) {
@@ -19,7 +21,10 @@ export function compareNaturally(a: string, b: string): number {
   return a.length - i - (b.length - j)
 }
 
-/** Of any length; with the same value, the one with fewer zeros before it comes first. */
+/**
+ * Compares two digit strings of any length by value. If the values are equal, the string with fewer
+ * leading zeros comes first.
+ */
 function compareDigits(a: string, b: string): number {
   const [left, right] = [a.replace(/^0+/, ''), b.replace(/^0+/, '')]
   if (left.length !== right.length) return left.length - right.length

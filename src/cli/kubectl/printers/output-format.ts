@@ -1,3 +1,4 @@
+// Selects the formatter for `-o`: cli-runtime's `PrintFlags.ToPrinter`.
 import { goQuote } from '../../../api/machinery/go-text'
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
@@ -15,13 +16,19 @@ import { PathFault, parseJsonPath } from './json-path-syntax'
 import { kyamlText } from './kyaml'
 import { yamlText } from './yaml'
 
-/** What comes of one object. A Go template may fail in its middle, when some is printed already. */
+/**
+ * The output for one object. A Go template can fail partway, in which case there is both partial
+ * output and a failure.
+ */
 interface Formatted {
   readonly text: string
   readonly failure?: Failure
 }
 
-/** A document before it has an effect on YAML. */
+/**
+ * Formats one object. `isFirst` matters only for YAML, which puts `---` before every later
+ * document.
+ */
 export type Format = (object: unknown, isFirst: boolean) => Formatted
 
 const plain: { readonly [name: string]: Format } = {
@@ -32,7 +39,10 @@ const plain: { readonly [name: string]: Format } = {
   kyaml: (object) => ({ text: kyamlText(object) }),
 }
 
-/** What a watch with `--output-watch-events` shows stands in one line. */
+/**
+ * Whether an object is a watch event from `--output-watch-events`. JSON prints such an event on one
+ * line.
+ */
 export const isEvent = (object: object): object is { readonly object: KubeObject } =>
   Object.keys(object).join() === 'type,object'
 
@@ -43,7 +53,10 @@ const templates: { readonly [name: string]: (template: string, call: Call) => Fo
   'jsonpath-as-json': jsonPathFormat(pathJson),
 }
 
-/** Names of the formats that take a file with a template, and what they are then. */
+/**
+ * Maps each format that reads its template from a file to the format that takes the template
+ * inline.
+ */
 const inFiles: { readonly [name: string]: string } = {
   'go-template-file': 'go-template',
   templatefile: 'template',
@@ -56,7 +69,10 @@ export const formatNames: readonly string[] = [
   ...Object.keys(inFiles),
 ]
 
-/** What `-o` asks for; undefined: a word that is no format, or one that the command knows itself. */
+/**
+ * Returns the formatter that `-o` selects. Undefined for an unknown format, and for formats that
+ * the command handles itself, such as `name` and `wide`.
+ */
 export function formatOf(call: Call): Format | undefined {
   const written = outputOf(call)
   if (Object.hasOwn(plain, written)) return plain[written]
@@ -69,7 +85,7 @@ export function formatOf(call: Call): Format | undefined {
   return template(isFile ? templateIn(call, argument) : argument, call)
 }
 
-/** `-o`, or a template that stands alone. */
+/** Returns the value of `-o`, or `go-template` if only `--template` is set. */
 export function outputOf({ flags }: Call): string {
   const said = (name: string) => (flags.knows(name) ? flags.text(name) : '')
   return said('output') || (said('template') ? 'go-template' : '')
@@ -126,7 +142,7 @@ function parsedTemplate(template: string) {
   }
 }
 
-/** Prints one object, and ends the command if its template could not go on. */
+/** Prints one object, then throws the failure of its template, if there was one. */
 export function* printFormatted(
   call: Call,
   format: Format,

@@ -10,19 +10,22 @@ import { type Format, formatNames, formatOf, outputOf, printFormatted } from './
 import { typedOrder } from './typed-order'
 
 export interface PrintOptions {
-  /** What was done, for the line without `-o`: `created` gives `pod/web created`. */
+  /**
+   * The verb in the status line that is printed without `-o`: `created` gives `pod/web created`.
+   */
   readonly operation: string
   /**
-   * kubectl knows the Go type of the objects, as `create deployment` does: JSON has their keys in its
-   * order (`kind`, `apiVersion`, `metadata`, `spec`).
+   * Whether the real kubectl holds these objects as Go structs, as `create deployment` does. JSON
+   * keys then follow the struct's order (`kind`, `apiVersion`, `metadata`, `spec`) instead of being
+   * sorted.
    */
   readonly isBuilt?: boolean
 }
 
 /**
- * Prints what a command has done as `-o` asks: a line `deployment.apps/web created`, or the objects.
- * `--dry-run` is told of. One printer serves all objects of a command: between documents of YAML it
- * writes `---`.
+ * Prints a command's results according to `-o`: the objects themselves, or a status line such as
+ * `deployment.apps/web created (dry run)`, like cli-runtime's `NamePrinter`. Use one printer for
+ * all objects of a command, so that YAML documents are separated by `---`.
  */
 export class ObjectPrinter {
   readonly #call: Call
@@ -61,13 +64,16 @@ export function* printObjects(
   for (const object of objects) yield* printer.print(object)
 }
 
-/** `pod/web`, `deployment.apps/web`. */
+/** Formats an object's name as `-o name` does: `pod/web`, `deployment.apps/web`. */
 export function objectName({ apiVersion = '', kind = '', metadata }: KubeObject): string {
   const group = apiVersion.includes('/') ? (apiVersion.split('/')[0] as string) : ''
   return nameOf({ group, version: '', resource: '', kind, namespaced: true }, metadata.name)
 }
 
-/** Who owns which field is shown only to those who ask; in a List, of each. */
+/**
+ * Removes `managedFields` from an object, or from each item of a List, unless
+ * `--show-managed-fields` is set. cli-runtime's `OmitManagedFieldsPrinter`.
+ */
 export function shownObject<T extends KubeObject>(call: Call, object: T): T {
   if (call.flags.is('show-managed-fields')) return object
   const { items } = object as { readonly items?: readonly KubeObject[] }

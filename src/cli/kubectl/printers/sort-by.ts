@@ -5,7 +5,10 @@ import { findByPath, relaxedPath } from './json-path'
 import { PathFault } from './json-path-syntax'
 import { compareNaturally } from './natural-order'
 
-/** Puts items in the order of a field, as `--sort-by` does. Those without it come first. */
+/**
+ * Sorts items by a JSONPath field for `--sort-by`, like kubectl's `RuntimeSort`. Items that lack
+ * the field come first.
+ */
 export function sortByPath<T>(
   items: readonly T[],
   field: string,
@@ -25,7 +28,8 @@ export function sortByPath<T>(
 }
 
 function compareValues(a: unknown, b: unknown): number {
-  // As the real program does, which puts two that lack the field in order all the same.
+  // Like kubectl, treat `a` as smaller even if both items lack the field. This affects the order of
+  // such items.
   if (a === undefined) return -1
   if (b === undefined) return 1
   if (a === null || b === null) return Number(a !== null) - Number(b !== null)

@@ -2,13 +2,13 @@ const gap = 3
 const widthMin = 6
 
 /**
- * Lines of cells under each other as kubectl shows them. It remembers how wide its columns are, so that
- * what a watch adds later stands under what came before.
+ * Aligns cells in columns, like the writer from cli-runtime's `GetNewTabWriter`. Column widths
+ * persist between calls, so rows that a watch prints later line up with earlier rows.
  */
 export class TabWriter {
   #widths: number[] = []
 
-  /** The last cell of a line is not filled up. */
+  /** Formats lines of cells. The last cell of a line is not padded. */
   text(lines: readonly (readonly string[])[]): string {
     for (const cells of lines) {
       for (let at = 0; at < cells.length - 1; at++) {
@@ -19,7 +19,7 @@ export class TabWriter {
     return lines.map((cells) => `${this.#line(cells)}\n`).join('')
   }
 
-  /** What follows has widths of its own. */
+  /** Resets the column widths, so that later lines are aligned independently. */
   forget(): void {
     this.#widths = []
   }
@@ -34,7 +34,7 @@ export class TabWriter {
   }
 }
 
-/** In characters, not in UTF-16 units. */
+/** Returns the length of a string in code points, not in UTF-16 code units. */
 function lengthOf(text: string): number {
   let length = 0
   for (const _ of text) length++

@@ -6,19 +6,25 @@ export interface TableOptions {
   readonly isWide?: boolean
   readonly hasNoHeaders?: boolean
   readonly withNamespace?: boolean
-  /** `deployment.apps`: stands before each name. */
+  /** The kind to prefix each name with, such as `deployment.apps`. */
   readonly kind?: string
   readonly showLabels?: boolean
-  /** Labels with a column of their own. */
+  /** The label keys that each get their own column (`-L`). */
   readonly labelColumns?: readonly string[]
 }
 
-/** A table of the server, or a part of one; parts that come later have no columns of their own. */
+/**
+ * A Table from the API server, or one page or watch event of it. Later parts may omit the column
+ * definitions.
+ */
 export type TablePart = Pick<Table, 'columnDefinitions' | 'rows'>
 
 type Shown = Pick<Column, 'name' | 'type' | 'format' | 'priority'>
 
-/** Turns the server's tables into lines of cells; a heading comes once for the same columns. */
+/**
+ * Converts the API server's Tables into lines of cells, like cli-runtime's `HumanReadablePrinter`.
+ * The heading is repeated only if the columns change.
+ */
 export class TablePrinter {
   readonly #options: TableOptions
   #columns: readonly Shown[] = []
@@ -28,7 +34,7 @@ export class TablePrinter {
     this.#options = options
   }
 
-  /** `event` is what a watch says of the rows. */
+  /** Returns the lines for a Table. `event` is the watch event type, shown in an `EVENT` column. */
   lines({ columnDefinitions, rows }: TablePart, event?: string): string[][] {
     const columns = columnDefinitions ?? []
     const areNew = columns.length > 0 && !isSame(columns, this.#columns)
@@ -82,7 +88,10 @@ const isSame = (a: readonly Shown[], b: readonly Shown[]) =>
   (a.length === b.length &&
     a.every(({ name, priority }, at) => name === b[at]?.name && priority === b[at]?.priority))
 
-/** One line, without what would act on a terminal. */
+/**
+ * Formats a cell's value: truncates it at the first line break, and neutralizes terminal escape
+ * sequences.
+ */
 export function cellText(cell: unknown): string {
   if (cell === null || cell === undefined) return ''
   const text = String(cell)

@@ -1,7 +1,10 @@
 import { structOfKind, type TypeNode } from '../../../api/machinery/schema'
 import type { KubeObject } from '../../../api/object'
 
-/** The object, or the list, with its keys in the order of its Go type; unknown kinds as they are. */
+/**
+ * Returns a copy of an object or list with its keys in the field order of its Go struct. An object
+ * of an unknown kind is returned unchanged.
+ */
 export function typedOrder<T extends object>(object: T): T {
   const { apiVersion = '', kind = '' } = object as Partial<KubeObject>
   const [version = '', group = ''] = apiVersion.split('/').reverse()

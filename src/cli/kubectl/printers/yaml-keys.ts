@@ -1,4 +1,7 @@
-/** The order in which Go's YAML library writes the keys of a map: `a2` before `a10`. */
+/**
+ * Compares map keys in the order that go-yaml writes them (its `keyList.Less`), with `a2` before
+ * `a10`.
+ */
 export function compareKeys(a: string, b: string): number {
   if (a === b) return 0
   const left = [...a]
@@ -14,14 +17,18 @@ export function compareKeys(a: string, b: string): number {
 const isLetter = (char: string) => /\p{L}/u.test(char)
 const isDigit = (char: string | undefined) => char !== undefined && /\p{Nd}/u.test(char)
 
-/** From the first place where they differ: letters last, numbers by their value. */
+/**
+ * Compares two keys from the first index at which they differ. Letters sort last, and numbers sort
+ * by value.
+ */
 function compareFrom(left: readonly string[], right: readonly string[], at: number): number {
   const a = left[at] as string
   const b = right[at] as string
   if (isLetter(a) !== isLetter(b)) return isLetter(b) ? -1 : 1
   const byCode = (a.codePointAt(0) as number) - (b.codePointAt(0) as number)
   if (isLetter(a)) return byCode
-  // A zero inside a longer number counts as a digit, not as a number of its own.
+  // A zero that follows a non-zero digit is significant, so it must not be treated as a leading
+  // zero.
   const isInside = (a === '0' || b === '0') && /[1-9]\d*$/.test(left.slice(0, at).join(''))
   const one = numberAt(left, at, isInside)
   const two = numberAt(right, at, isInside)

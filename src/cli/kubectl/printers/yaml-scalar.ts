@@ -1,7 +1,10 @@
-/** Lines are folded at the first space behind this column. */
+/** Long scalars are folded at the first space after this column. */
 const widthMax = 80
 
-/** What a plain scalar would be read as, if not as text. */
+/**
+ * The plain scalars that YAML 1.1 parses as null, a boolean or a special float instead of as a
+ * string.
+ */
 const words = new Set([
   '',
   '~',
@@ -61,22 +64,28 @@ export function readsAsNumber(text: string): boolean {
 
 export const readsAsTime = (text: string) => day.test(text) || moment.test(text)
 
-/** Neither control characters nor what lies beyond the first plane of Unicode. */
+/**
+ * Matches the characters that go-yaml escapes: control characters other than newline, the byte
+ * order mark, and everything outside the Basic Multilingual Plane.
+ */
 const unprintable = /[^\n\x20-\x7e\u00a0-\ud7ff\ue000-\ufefe\uff00-\ufffd]/
 const breaks = /[\r\n\u0085\u2028\u2029]/
 const startsAsSyntax = /^([#,[\]{}&*!|>'"%@`]|[-?:]([ \t\r\n]|$)|---|\.\.\.)/
 const holdsSyntax = /:([ \t\r\n]|$)|[ \t\r\n]#/
 
 export interface ScalarPlace {
-  /** Where its first character stands. */
+  /** The column at which the scalar starts. */
   readonly column: number
-  /** How far its further lines are indented. */
+  /** The indentation of the scalar's continuation lines. */
   readonly indent: number
-  /** A key stays in its line. */
+  /** Whether the scalar is a map key. Keys are never folded or written as blocks. */
   readonly isKey?: boolean
 }
 
-/** A text as Go's YAML library writes it: plain if it can be, in quotes or as a block if not. */
+/**
+ * Formats a string like go-yaml's emitter: as a plain scalar if possible, and otherwise quoted or
+ * as a literal block.
+ */
 export function scalarText(text: string, place: ScalarPlace): string {
   if (/^[A-Za-z][\w./-]*$/.test(text) && !words.has(text)) return text
   if (text.includes('\n')) {
@@ -101,7 +110,10 @@ function singleQuoted(text: string, place: ScalarPlace): string {
   return `'${folded(text, { ...place, column: place.column + 1 }, true)}'`
 }
 
-/** Goes on in a new line instead of a single space behind the last column. */
+/**
+ * Folds a long scalar by replacing the first single space after column `widthMax` on each line with
+ * a line break.
+ */
 function folded(text: string, { column, indent, isKey }: ScalarPlace, isQuoted = false): string {
   const written = isQuoted ? text.replace(/'/g, "''") : text
   if (isKey || column + written.length <= widthMax) return written
@@ -157,7 +169,7 @@ function doubleQuoted(text: string, { column, indent, isKey }: ScalarPlace): str
   chars.forEach((char, i) => {
     const isInside = i > 0 && i < chars.length - 1
     if (char === ' ' && !wasSpace && !isKey && at > widthMax && isInside) {
-      // A space at the start of a line would not count.
+      // YAML ignores a space at the start of a continuation line unless it is escaped.
       const next = chars[i + 1] === ' ' ? '\\' : ''
       out += `\n${' '.repeat(indent)}${next}`
       at = indent + next.length

@@ -5,7 +5,7 @@ import { yamlText } from './yaml'
 const long =
   'a long line with many words that goes on and on and on and on and on and on and on and on'
 
-// Recorded from the real program.
+// The expected output was recorded from the real kubectl.
 test.each([
   [{ a10: 1, a2: 1, A1: 1 }, 'A1: 1\na2: 1\na10: 1\n'],
   [
@@ -22,11 +22,11 @@ test.each([
   ],
   [{ a: [{ b: 1, c: [] }, ['x']], d: {}, e: null }, 'a:\n- b: 1\n  c: []\n- - x\nd: {}\ne: null\n'],
   [{ b: `${long}: end` }, `b: '${long.slice(0, 79)}\n  ${long.slice(80)}: end'\n`],
-])('YAML of %j', (value, text) => {
+])('formats %j as YAML', (value, text) => {
   expect(yamlText(value)).toBe(text)
 })
 
-test('KYAML has quotes and braces', () => {
+test('KYAML quotes strings and uses braces', () => {
   expect(kyamlText({ a: [1], y: [{ b: 'x\ny' }], c: {} })).toBe(
     '---\n{\n  a: [\n    1,\n  ],\n  "y": [{\n    b: "\\\n       x\\n\\\n       y\\\n      ",\n  }],\n  c: {},\n}\n',
   )

@@ -2,12 +2,12 @@ import { compareKeys } from './yaml-keys'
 import { scalarText } from './yaml-scalar'
 
 const step = 2
-/** Longer keys stand in a line of their own behind `?`. */
+/** A key longer than this is written on its own line, after `?`. */
 const keyLengthMax = 128
 
 /**
- * A value as `kubectl … -o yaml` shows it: keys in order, lists not indented, long texts folded.
- * What is undefined is left out.
+ * Formats a value like cli-runtime's `YAMLPrinter` (`-o yaml`): keys are sorted, lists are not
+ * indented and long strings are folded. Undefined fields are omitted.
  */
 export function yamlText(value: unknown): string {
   if (isEmpty(value) || typeof value !== 'object') return `${inline(value, 0, step)}\n`
@@ -21,7 +21,10 @@ const isEmpty = (value: unknown) =>
   value === undefined ||
   (typeof value === 'object' && Object.values(value).every((part) => part === undefined))
 
-/** `start` is what stands before the first line: `- ` in a list. */
+/**
+ * Appends the lines of a map or a list. `start` is the prefix of the first line, such as `- ` for a
+ * list item.
+ */
 function write(lines: string[], value: object, indent: number, start: string): void {
   let before = start
   const margin = ' '.repeat(indent)
@@ -66,7 +69,10 @@ function inline(value: unknown, column: number, indent: number): string {
   return typeof value === 'number' ? numberText(value) : String(value)
 }
 
-/** Whole numbers as they are, others in Go's shortest form: `1.5e+06`. */
+/**
+ * Formats a number in its shortest form, with a Go-style exponent only if it is very small or very
+ * large: `1.5e-07`.
+ */
 function numberText(value: number): string {
   if (Number.isInteger(value) && Math.abs(value) < 1e21) return String(value)
   const [digits = '', exponent = '0'] = value.toExponential().split('e')

@@ -12,15 +12,23 @@ import {
 } from './syntax'
 import { type Token, tokensOf } from './tokens'
 
-/** Reads a template of Go's `text/template`. Throws a `TemplateFault`. */
+/**
+ * Parses a template like Go's `text/template/parse`. Throws a `TemplateError` on a syntax error.
+ */
 export function parseTemplate(text: string): ParsedTemplate {
   return new Parser(text).parse()
 }
 
-/** How a block ended: `{{end}}`, `{{else}}` or, after it, `if` or `with`. */
+/**
+ * The action that ended a block: `{{end}}`, or `{{else}}` (including `{{else if}}` and `{{else
+ * with}}`).
+ */
 type BlockEnd = 'end' | 'else'
 
-/** How deep blocks and parentheses may be nested: parsing and executing them is recursive. */
+/**
+ * The maximum nesting depth of blocks and parentheses. A limit is needed because parsing and
+ * execution are recursive.
+ */
 const depthMax = 200
 
 class Parser {
@@ -52,7 +60,10 @@ class Parser {
     return new TemplateFault(`template: output:${line}: ${message}`)
   }
 
-  /** Up to the end of the text, or to an `{{end}}` or `{{else}}`, which is read. */
+  /**
+   * Parses nodes up to the end of the template, or up to and including the next `{{end}}` or `else`
+   * keyword.
+   */
   #block(): { readonly nodes: Nodes; readonly end: BlockEnd | undefined } {
     const nodes: TemplateNode[] = []
     for (;;) {
@@ -209,7 +220,7 @@ class Parser {
     return { variables, isAssignment, commands, at, text }
   }
 
-  /** `$x :=`, `$x =`, and in a range `$i, $x :=`. */
+  /** Parses a pipeline's optional variable prefix: `$x :=`, `$x =`, or `$i, $x :=` in a `range`. */
   #declaration(context: string): Pick<Pipe, 'variables' | 'isAssignment'> {
     const found = /^(\$[\p{L}\p{N}_]+)\s*(?:,\s*(\$[\p{L}\p{N}_]+)\s*)?(:?=)/u.exec(
       this.#text.slice(this.#token.at),
@@ -306,13 +317,15 @@ class Parser {
     return { type: 'function', name: text, at, text }
   }
 
-  /** Fields right behind a value: `.a.b`, `$x.a`, `(index .a 0).b`. */
+  /**
+   * Parses the field accesses that directly follow an operand: `.a.b`, `$x.a`, `(index .a 0).b`.
+   */
   #chained(word: Extract<Word, { names: readonly string[] }>): Word {
     const names = [...word.names]
     let text = word.text
     let at = word.at
     while (this.#token.type === 'field') {
-      // Go places a chain where its second part stands.
+      // Go reports the position of a field chain as the position of its second element.
       if (text === word.text) at = this.#token.at
       names.push(this.#token.text.slice(1))
       text += this.#token.text
@@ -329,7 +342,10 @@ class Parser {
   }
 }
 
-/** Whole numbers are Go's int, and stay apart from those of the data. Undefined for `09` or `1e999`. */
+/**
+ * Parses a number literal. An integer becomes a `bigint`, which stands for Go's `int` as distinct
+ * from the data's `int64`. Undefined for an illegal number such as `09` or `1e999`.
+ */
 function numberOf(text: string): bigint | number | undefined {
   const digits = text
     .replace(/_/g, '')

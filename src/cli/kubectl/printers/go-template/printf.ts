@@ -11,13 +11,16 @@ interface Verb {
 }
 
 const verbs = /%([-+# 0]*)(\d+|\*)?(?:\.(\d+|\*)?)?([\s\S])?/gu
-/** Go's limit for a width or a precision. */
+/** The largest width or precision that Go's `fmt` accepts. */
 const widthMax = 1_000_000
-/** JavaScript's limit for the digits after the point. */
+/** The largest number of fraction digits that JavaScript's `toFixed` accepts. */
 const precisionMax = 100
 const lengthMax = 10 * widthMax
 
-/** Go's `fmt.Sprintf`, with what it says of arguments that don't fit. */
+/**
+ * Go's `fmt.Sprintf`, including its markers for bad arguments, such as `%!d(MISSING)` and `%!(EXTRA
+ * …)`.
+ */
 export function sprintf(format: string, args: readonly Value[]): string {
   let next = 0
   let length = 0

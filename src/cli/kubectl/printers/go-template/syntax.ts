@@ -1,7 +1,9 @@
-/** A part of an action, and where it stands: errors name it. */
+// The syntax tree of a Go template, modelled on the nodes of `text/template/parse`.
+
+/** A syntax node's offset in the template and its source text, for error messages. */
 interface Placed {
   readonly at: number
-  /** As Go writes it again. */
+  /** The node's source text, normalized like Go's `Node.String`. */
   readonly text: string
 }
 
@@ -19,10 +21,12 @@ export interface Command extends Placed {
   readonly words: readonly [Word, ...Word[]]
 }
 
-/** `$x := .a | len` */
+/** A pipeline of commands, optionally assigned to variables: `$x := .a | len`. */
 export interface Pipe extends Placed {
   readonly variables: readonly string[]
-  /** `=` instead of `:=`. */
+  /**
+   * Whether the pipeline assigns to existing variables (`=`) instead of declaring new ones (`:=`).
+   */
   readonly isAssignment: boolean
   readonly commands: readonly Command[]
 }
@@ -46,12 +50,12 @@ export type TemplateNode =
 
 export type Nodes = readonly TemplateNode[]
 
-/** The template itself and what it defines. */
+/** A parsed template: its main body and the named templates from `define` and `block`. */
 export interface ParsedTemplate {
   readonly text: string
   readonly main: Nodes
   readonly defined: ReadonlyMap<string, Nodes>
 }
 
-/** What is wrong with a template, with Go's words before it. */
+/** An error in parsing or executing a template, with Go's message. */
 export class TemplateFault extends Error {}

@@ -34,7 +34,10 @@ const inside: readonly (readonly [Token['type'], RegExp])[] = [
   ['sign', /:=|[=|().,]/y],
 ]
 
-/** Text and actions in order; `{{-` and `-}}` have taken the spaces beside them along. */
+/**
+ * Splits a template into tokens, like the lexer of Go's `text/template/parse`. `{{-` and `-}}` trim
+ * the adjacent whitespace from text tokens.
+ */
 export function tokensOf(template: string, complain: Complain): readonly Token[] {
   const tokens: Token[] = []
   let at = 0

@@ -1,8 +1,8 @@
 import { compareText } from '../../../../api/machinery/go-text'
 
 /**
- * What a template works with: JSON, `bigint` for Go's int (numbers that the template itself has) and
- * `undefined` for what is not there.
+ * A value in a Go template: JSON data, a `bigint` for Go's `int` (integers that the template itself
+ * produces), or undefined for a missing value.
  */
 export type Value = unknown
 
@@ -27,7 +27,7 @@ export function isTrue(value: Value): boolean {
   return Boolean(value)
 }
 
-/** As `%v` prints it. */
+/** Formats a value like Go's `%v`. */
 export function shown(value: Value): string {
   if (value === null || value === undefined) return '<nil>'
   if (Array.isArray(value)) return `[${value.map(shown).join(' ')}]`
@@ -37,7 +37,10 @@ export function shown(value: Value): string {
   return `map[${keys.map((key) => `${key}:${shown(value[key])}`).join(' ')}]`
 }
 
-/** The shortest form: `1.5`, `1.5e+06`. */
+/**
+ * Formats a number in its shortest form, with an exponent if its magnitude is below 1e-4: `1.5`,
+ * `1.5e-07`.
+ */
 export function floatText(value: number): string {
   if (Number.isInteger(value)) return String(value)
   const [digits = '', exponent = '0'] = value.toExponential().split('e')
