@@ -1,3 +1,5 @@
+// Fetches the objects that a command modifies and sends the changes as patches, like
+// `CalculatePatch` in kubectl's `pkg/cmd/set`.
 import { mergeDiff, strategicDiff } from '../../../api/machinery/strategic-diff'
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
@@ -8,13 +10,18 @@ import { typeOfObject } from './local-patch'
 import { withCause } from './record'
 import { placeOf, type Writing } from './writing'
 
-/** An object that a command changes, as the server has it, or with `--local` as the file has it. */
+/**
+ * An object that a command modifies, in its current state: from the API server or, with `--local`,
+ * from the manifest.
+ */
 export interface Found {
   readonly target: Target
   readonly object: KubeObject
 }
 
-/** Whether only files count: nothing is asked of the server. */
+/**
+ * Whether `--local` is set, so that the command works on the manifests instead of the live objects.
+ */
 export const isLocal = ({ flags }: Call) => flags.knows('local') && flags.is('local')
 
 const localHint = `you must specify resources by --filename when --local is set.
@@ -22,7 +29,10 @@ Example resource specifications include:
    '-f rsrc.yaml'
    '--filename=rsrc.json'`
 
-/** The objects that the words and flags name; what cannot be had is told at the end of it all. */
+/**
+ * Resolves the arguments and flags to targets. With `--local`, each target already comes with its
+ * object from the manifest.
+ */
 function* lookedUp(call: Call, args: readonly string[]): Task<readonly (Found | Target)[]> {
   if (!isLocal(call)) return yield* targetsOf(call, args)
   if (call.flags.text('dry-run') === 'server') {
@@ -35,7 +45,10 @@ function* lookedUp(call: Call, args: readonly string[]): Task<readonly (Found | 
   return written.map((target) => ({ target, object: target.written! }))
 }
 
-/** Does something to each object that the words and flags name, and goes on when one fails. */
+/**
+ * Fetches each selected object and runs `action` on it. Continues after a failure, and throws all
+ * failures at the end. Returns the number of objects.
+ */
 export function* eachFound(
   call: Call,
   args: readonly string[],
@@ -48,14 +61,20 @@ export function* eachFound(
   return all.length
 }
 
-/** All of them, before anything is done: when one cannot be had, the command ends. */
+/**
+ * Fetches all selected objects before the command changes any. Throws if any of them can't be
+ * fetched.
+ */
 export function* allFound(call: Call, args: readonly string[]): Task<readonly Found[]> {
   const { all, failures } = yield* foundAndMissing(call, args)
   throwAll(failures)
   return all
 }
 
-/** Those that are there, and why others are not. */
+/**
+ * Fetches the selected objects, and returns them together with the failures of those that couldn't
+ * be fetched.
+ */
 export function* foundAndMissing(
   call: Call,
   args: readonly string[],
@@ -80,7 +99,10 @@ function* found(call: Call, target: Target): Task<Found> {
   return { target, object: yield* call.client.get(resource, place) }
 }
 
-/** Sends the difference; gives the object as the server has it now, or as it would be. */
+/**
+ * Sends the difference between the fetched object and `changed` as a patch, and returns the patched
+ * object. With `--local` or a client dry run, sends nothing and returns the changed object.
+ */
 export function* sendChange(
   call: Call,
   writing: Writing,

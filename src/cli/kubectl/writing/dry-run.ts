@@ -6,7 +6,10 @@ import { logWarning } from './log'
 
 export type DryRun = 'none' | 'client' | 'server'
 
-/** What `--dry-run` means, older spellings included; undefined: nothing. */
+/**
+ * Returns the mode that `--dry-run` selects, accepting its deprecated values. Undefined if the
+ * value is invalid.
+ */
 export function dryRunOf(flags: Flags): DryRun | undefined {
   const said = flags.knows('dry-run') ? flags.text('dry-run') : 'none'
   if (said === 'none' || said === 'client' || said === 'server') return said
@@ -15,7 +18,10 @@ export function dryRunOf(flags: Flags): DryRun | undefined {
   return /^(1|t|true)$/i.test(said) ? 'client' : 'none'
 }
 
-/** The same for a command that begins: it is told what is out of date, and what is wrong. */
+/**
+ * Parses `--dry-run` at the start of a command. Logs a warning for a deprecated value, and throws
+ * for an invalid value. kubectl's `GetDryRunStrategy`.
+ */
 export function* readDryRun(call: Call): Task<DryRun> {
   if (!call.flags.knows('dry-run')) return 'none'
   const mode = dryRunOf(call.flags)

@@ -4,7 +4,10 @@ import { readAll } from '../../../userland/shell/streams'
 import type { Call } from '../call'
 import { Failure } from '../failure'
 
-/** What `-f` names, for a command that needs it or `-k`. */
+/**
+ * Returns the `-f` paths of a command that requires exactly one of `-f` and `-k`. cli-runtime's
+ * `RequireFilenameOrKustomize`.
+ */
 export function requiredFiles({ flags }: Call): readonly string[] {
   const files = flags.list('filename')
   const isFolder = flags.text('kustomize') !== ''
@@ -13,7 +16,7 @@ export function requiredFiles({ flags }: Call): readonly string[] {
   return files
 }
 
-/** The text of a file, or of the input for `-`. */
+/** Reads a file, or stdin if `path` is `-`. */
 export function* textIn({ env }: Call, path: string): Task<string> {
   if (path === '-') return textOf(yield* readAll(env.input))
   const read = env.files.read(path)

@@ -10,7 +10,11 @@ const operators: { readonly [operator: string]: string } = {
   '!': 'DoesNotExist',
 }
 
-/** `app=web,tier in (a,b)` as an object's `selector`; `!=` has no form there. */
+/**
+ * Converts parsed requirements such as `app=web,tier in (a,b)` to a `LabelSelector`, like
+ * apimachinery's `ParseToLabelSelector`. Throws for operators that a `LabelSelector` can't express,
+ * such as `!=`.
+ */
 export function selectorOf(requirements: Requirements): LabelSelector {
   const matchLabels: { [key: string]: string } = {}
   const matchExpressions: { key: string; operator: string; values?: readonly string[] }[] = []

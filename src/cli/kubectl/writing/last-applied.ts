@@ -4,7 +4,10 @@ import { sortKeys } from '../printers/json'
 
 export const lastAppliedName = 'kubectl.kubernetes.io/last-applied-configuration'
 
-/** The object with itself, as text, in the annotation that the next apply compares with. */
+/**
+ * Returns the object with its own JSON in the last-applied-configuration annotation, which the next
+ * apply diffs against. kubectl's `CreateApplyAnnotation`.
+ */
 export function withLastApplied<T extends KubeObject>(object: T): T {
   const { [lastAppliedName]: _, ...annotations } = object.metadata.annotations ?? {}
   const bare = { ...object, metadata: { ...object.metadata, annotations } }

@@ -6,7 +6,7 @@ import type { KubeObject } from '../../../api/object'
 import { Failure } from '../failure'
 import type { PatchType } from './writing'
 
-/** The object as the patch makes it, without the server. */
+/** Applies a patch on the client, without the API server. kubectl's `getPatchedJSON`. */
 export function patchedAs<T extends KubeObject>(
   type: Exclude<PatchType, 'apply'>,
   object: T,
@@ -31,7 +31,7 @@ export function patchedAs<T extends KubeObject>(
   throw new Failure(patched.error)
 }
 
-/** Missing for kinds that are not built in. */
+/** Returns the schema of an object's kind. Undefined if the kind is not built in. */
 export function typeOfObject({ apiVersion = '', kind = '' }: KubeObject) {
   const slash = apiVersion.indexOf('/')
   const group = slash < 0 ? '' : apiVersion.slice(0, slash)

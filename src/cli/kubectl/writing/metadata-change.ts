@@ -1,3 +1,5 @@
+// The code shared by `kubectl label` and `kubectl annotate`, after kubectl's `LabelOptions` and
+// `AnnotateOptions`.
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
@@ -9,11 +11,11 @@ interface Asked {
   readonly resources: readonly string[]
   readonly changes: Changes
   readonly what: 'label' | 'annotation'
-  /** As the hint names a file. */
+  /** The base name of the example file in error messages, as in `-f pod.yaml`. */
   readonly file: 'pod' | 'rsrc'
 }
 
-/** What `label` and `annotate` refuse before they ask the server. */
+/** Validates the arguments and flags of `label` or `annotate`, before any request is sent. */
 export function checkChange(call: Call, { resources, changes, what, file }: Asked): void {
   const { flags } = call
   if (flags.is('list') && flags.text('output')) {
@@ -40,7 +42,7 @@ export function checkChange(call: Call, { resources, changes, what, file }: Aske
   }
 }
 
-/** `--list`. */
+/** Prints an object's labels or annotations for `--list`. */
 export function* listPairs(
   call: Call,
   isSingle: boolean,

@@ -6,7 +6,10 @@ import { sortKeys } from '../printers/json'
 
 const letters: { readonly [digit: string]: string } = { 0: 'g', 1: 'h', 3: 'k', a: 'm', e: 't' }
 
-/** Ten letters that stand for what a ConfigMap or Secret holds: `-m8mt92gg65` at its name. */
+/**
+ * Returns the ten-character content hash that is appended to the name of a ConfigMap or Secret,
+ * such as `m8mt92gg65`. kubectl's `ConfigMapHash` and `SecretHash`.
+ */
 export function hashOf(content: object): string {
   const bytes = toByteArray(bytesOf(goJson(sortKeys(content))))
   const digits = bytesToHex(sha256(bytes).subarray(0, 5))

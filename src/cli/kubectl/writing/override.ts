@@ -4,7 +4,7 @@ import type { Call } from '../call'
 import { Failure } from '../failure'
 import { patchedAs } from './local-patch'
 
-/** What `--overrides` changes of an object before it is created. */
+/** Applies `--overrides` to an object before it is created. kubectl's `Overrider`. */
 export function overridden<T extends KubeObject>({ flags }: Call, object: T): T {
   const text = flags.text('overrides')
   if (!text) return object

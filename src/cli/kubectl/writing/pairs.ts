@@ -1,6 +1,10 @@
+// Parses `key=value` and `key-` arguments: kubectl's `GetResourcesAndPairs` and `ParsePairs`.
 import { Failure } from '../failure'
 
-/** What `label`, `annotate` and `set image` are told: objects first, then `key=value` and `key-`. */
+/**
+ * The arguments of `label`, `annotate` or `set image`, split into the leading resource arguments
+ * and the `key=value` and `key-` arguments after them.
+ */
 export interface Pairs {
   readonly resources: readonly string[]
   readonly words: readonly string[]
@@ -36,7 +40,7 @@ export function readPairs(words: readonly string[], what: string, mayRemove = tr
   return { set, removed }
 }
 
-/** The map with the changes; keys that are gone leave no trace. */
+/** Returns a copy of a map with the changes applied. Removed keys are omitted, not set to null. */
 export function changedMap(
   before: { readonly [key: string]: string } | undefined,
   { set, removed }: Changes,

@@ -5,7 +5,7 @@ import { Failure } from '../failure'
 
 type Parts = { readonly [field: string]: unknown }
 
-/** Where kinds keep the pods that they make. */
+/** The path to the pod spec, for the kinds that don't keep it at `spec.template.spec`. */
 const paths: { readonly [kind: string]: readonly string[] } = {
   Pod: ['spec'],
   CronJob: ['spec', 'jobTemplate', 'spec', 'template', 'spec'],
@@ -20,7 +20,10 @@ const templated = [
 ]
 const templatePath = ['spec', 'template', 'spec']
 
-/** The object with another pod spec; all else of it is shared. */
+/**
+ * Returns the object with `change` applied to its pod spec. All other fields are shared with the
+ * original. kubectl's `updatePodSpecForObject`.
+ */
 export function withPodSpec<T extends KubeObject>(
   object: T,
   change: (spec: PodSpec) => PodSpec,
@@ -43,7 +46,10 @@ function changedAt(
   return after === before ? parts : { ...parts, [field]: after }
 }
 
-/** Each container and init container that is meant; the same spec when nothing changes. */
+/**
+ * Returns a copy of a pod spec with `change` applied to each container and init container whose
+ * name matches.
+ */
 export function withContainers(
   spec: PodSpec,
   isMeant: (name: string) => boolean,
@@ -68,7 +74,7 @@ export function containersOf(object: KubeObject): readonly Container[] {
   return found
 }
 
-/** `*` stands for any letters, as in `-c 'web*'`. */
+/** Returns a matcher for container names. `*` matches any characters, as in `-c 'web*'`. */
 export function matcherOf(pattern: string): (name: string) => boolean {
   return globMatcher(pattern.replace(/[\\?[\]]/g, '\\$&'))
 }

@@ -3,7 +3,10 @@ import type { Call } from '../call'
 
 const causeName = 'kubernetes.io/change-cause'
 
-/** What `--record` writes: the command line, which `rollout history` shows. */
+/**
+ * Returns the command line that `--record` stores in the change-cause annotation for `rollout
+ * history`. Undefined without `--record`. cli-runtime's `ChangeCauseRecorder`.
+ */
 export function causeOf(call: Call): string | undefined {
   if (!call.flags.knows('record') || !call.flags.is('record')) return undefined
   return [call.path, ...call.args, ...call.flags.written].join(' ')

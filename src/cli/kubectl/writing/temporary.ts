@@ -4,7 +4,10 @@ import { Failure } from '../failure'
 
 const tenDigits = 1_000_000_000
 
-/** A free name in the folder for such files: `/tmp/kubectl-edit-3141592653.yaml`. */
+/**
+ * Returns a random path in the temporary directory, such as `/tmp/kubectl-edit-3141592653.yaml`.
+ * The names resemble those of Go's `os.CreateTemp`.
+ */
 export function temporaryName({ random, variables }: Environment, begin: string, end = ''): string {
   const folder = variables.get('TMPDIR') || '/tmp'
   return `${folder}/${begin}${tenDigits + random(0x1_0000_0000 - tenDigits)}${end}`

@@ -9,7 +9,10 @@ import { type DryRun, readDryRun } from './dry-run'
 
 type Query = { readonly [name: string]: string }
 
-/** How a command writes: what its flags `--dry-run`, `--field-manager` and `--validate` say. */
+/**
+ * Sends a command's write requests with the options from `--dry-run`, `--field-manager` and
+ * `--validate`. The write methods of cli-runtime's `resource.Helper`.
+ */
 export class Writing {
   readonly dryRun: DryRun
   readonly #call: Call
@@ -21,7 +24,7 @@ export class Writing {
     this.#query = query
   }
 
-  /** The same under another name: `kubectl-last-applied`. */
+  /** Returns a writer that uses another field manager, such as `kubectl-last-applied`. */
   as(fieldManager: string): Writing {
     return new Writing(this.#call, this.dryRun, { ...this.#query, fieldManager })
   }
@@ -37,7 +40,10 @@ export class Writing {
     return yield* this.#send(ref, place, { method: 'PUT', body: object })
   }
 
-  /** `strategic`, `merge`, `json` or `apply`: as the content type says. */
+  /**
+   * Patches an object. The patch's `type` (`strategic`, `merge`, `json` or `apply`) selects the
+   * Content-Type.
+   */
   *patch<T extends KubeObject>(
     ref: ResourceRef,
     place: Place,
@@ -66,8 +72,8 @@ export class Writing {
 }
 
 /**
- * The API server refuses a new object that has a resourceVersion, as the output of `kubectl get` does.
- * kubectl clears the field first, in cli-runtime's `Helper.Create`.
+ * The API server rejects a new object that has a resourceVersion, which the output of `kubectl get`
+ * includes. kubectl clears the field first, in cli-runtime's `Helper.Create`.
  */
 function withoutResourceVersion(object: KubeObject): KubeObject {
   if (!object.metadata?.resourceVersion) return object
@@ -117,11 +123,14 @@ function validationOf(said: string): string {
   throw new Failure(`invalid - validate option ${goQuote(said)}; ${allowed}`)
 }
 
-/** Where an object is; what belongs to the whole cluster has no namespace. */
+/** Returns an object's location for a request. A cluster-scoped object has no namespace. */
 export const placeOf = (namespace: string, name: string): Place =>
   namespace ? { namespace, name } : { name }
 
-/** The server's refusal with what was being done: `error when creating "web.yaml": …`. */
+/**
+ * Runs a request, and prefixes its failure with the action and the source file: `error when
+ * creating "web.yaml": …`. kubectl's `AddSourceToErr`.
+ */
 export function* sourced<T>(task: Task<T>, doing: string, source: string | undefined): Task<T> {
   try {
     return yield* task
