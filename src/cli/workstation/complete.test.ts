@@ -13,13 +13,13 @@ function typed(line: string) {
   lab.advance(seconds(2))
 }
 
-/** The words that fit, joined with what stands before them. */
+/** Returns the line as it would read after each offered completion. */
 function offered(line: string): readonly string[] {
   let found: ReturnType<typeof lab.cluster.complete>
   sim.runReadOnly(() => {
     found = lab.cluster.complete({ kind: 'completion', shell: 'a', line })
   })
-  const { from, words } = found?.value ?? { from: 0, words: ['nobody answered'] }
+  const { from, words } = found?.value ?? { from: 0, words: ['no response'] }
   return words.map((word) => line.slice(0, from) + word)
 }
 
@@ -53,22 +53,22 @@ it.each([
   ['cat $HOME/work/we', ['cat $HOME/work/web.yaml']],
   ['echo $OLDP', ['echo $OLDPWD']],
   ['kubectl get nodes x', []],
-])('%s', (line, expected) => {
+])('completes `%s`', (line, expected) => {
   expect(offered(line)).toEqual(expected)
 })
 
-it('changes nothing of the run', () => {
+it("completion doesn't change the trace hash", () => {
   const before = sim.traceHash()
   offered('kubectl get pods et')
   expect(sim.traceHash()).toBe(before)
 })
 
-it('offers nothing while a program has the terminal', () => {
+it('offers nothing while a program is in the foreground', () => {
   typed('cat')
   expect(offered('kube')).toEqual([])
 })
 
-it('knows the files of a container in which somebody has a shell', () => {
+it("completes a container's files only while a shell is open in it", () => {
   const pod = 'kube-system/etcd-master-1'
   const request = { kind: 'completion', container: 'web', line: 'cat /etc/host' } as const
   typed('\x03')

@@ -9,19 +9,25 @@ import { noInput, outputTo } from '../../userland/shell/streams'
 import type { Environment } from '../kubectl/environment'
 import { runKubectl } from '../kubectl/kubectl'
 
-/** The way to a server and the clock of those who only look. */
+/**
+ * The API server connection and the clock that completion uses. Both run in the mirror, so
+ * completion doesn't affect the run.
+ */
 export type Aside = Pick<Environment, 'dial' | 'sleep'>
 
 export interface Completed {
-  /** Where the word begins that is completed. */
+  /** The index in the line at which the completed word starts. */
   readonly from: number
   readonly words: readonly string[]
 }
 
-/** What `kubectl __complete` says last when names of files fit as well. */
+/** The directive on the last line of `kubectl __complete` that allows file name completion. */
 const withFiles = ':0'
 
-/** What may stand at the end of a line. kubectl's words are kubectl's own answer. */
+/**
+ * Returns the completions for the last word of a line. The arguments of kubectl are completed by
+ * running `kubectl __complete`.
+ */
 export function* complete(shell: Shell, line: string, aside: Aside): Task<Completed> {
   const { from, before, prefix, candidates } = completionContextOf(shell, line)
   const [name = '', ...words] = before
@@ -36,12 +42,14 @@ export function* complete(shell: Shell, line: string, aside: Aside): Task<Comple
   const directive = lines.pop()
   const answers = lines.map((one) => one.split('\t')[0] as string)
   if (answers.length === 0) return { from, words: directive === withFiles ? candidates : [] }
-  // `--namespace=kube`: only the value is completed.
+  // In `--namespace=kube`, only the flag's value is completed.
   const flag = /^--[\w-]+=/.exec(prefix)?.[0] ?? ''
   return { from: from + flag.length, words: sanitizeCompletions(answers) }
 }
 
-/** What kubectl prints in this shell, with its folder and its variables. */
+/**
+ * Runs kubectl with the shell's working directory and exported variables, and returns its stdout.
+ */
 function* askKubectl(shell: Shell, args: readonly string[], aside: Aside): Task<string> {
   let printed = ''
   const { computer, pid } = shell.process
@@ -60,7 +68,7 @@ function* askKubectl(shell: Shell, args: readonly string[], aside: Aside): Task<
       now: () => computer.now(),
       random: () => 0,
       listen: () => false,
-      // biome-ignore lint/correctness/useYield: it starts nothing
+      // biome-ignore lint/correctness/useYield: completion never starts a program
       *run() {
         return 1
       },

@@ -3,15 +3,21 @@ import { Future } from '../../sim/task'
 
 type Shown = Extract<ConnectionFrame, { readonly type: 'edit' | 'editOver' }>
 
-/** A text that somebody edits now. */
+/** A file that is open in the page's editor. */
 interface OpenText {
-  /** As it was saved; undefined: it was given up. */
+  /** Resolves to the saved contents, or to undefined if the user discarded the edit. */
   readonly edited: Future<string | undefined>
-  /** Nobody waits for it any more. */
+  /**
+   * Closes the file in the editor if it is still open, because the program has stopped waiting for
+   * it.
+   */
   close(): void
 }
 
-/** The editor beside a terminal: programs put texts there, and the person gives them back. */
+/**
+ * Connects the programs on a terminal to the page's editor. A program opens a file in the editor,
+ * and receives the result when the user saves or discards it.
+ */
 export class Desk {
   readonly #show: (frame: Shown) => void
   readonly #open = new Map<number, Future<string | undefined>>()
@@ -34,6 +40,7 @@ export class Desk {
     }
   }
 
+  /** Completes an edit with the saved contents, or with undefined if the user discarded it. */
   take(id: number, text: string | undefined): void {
     const edited = this.#open.get(id)
     this.#open.delete(id)

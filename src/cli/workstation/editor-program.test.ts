@@ -33,7 +33,7 @@ beforeAll(() => {
   })
 })
 
-it('goes on when a file is saved', () => {
+it('the shell continues when the file is saved', () => {
   typed('vi +3 notes.yaml; cat notes.yaml\r')
   const { id, ...edit } = opened()
   expect(edit).toEqual({
@@ -49,7 +49,7 @@ it('goes on when a file is saved', () => {
   expect(shown()).toContain('tea: gr\xc3\xbcn\r\n~ $ ')
 })
 
-it('leaves the file when the text is given up, in the page or by Ctrl+C', () => {
+it('leaves the file unchanged when the edit is discarded in the page or with Ctrl+C', () => {
   typed('nano notes.yaml && echo on\r')
   save(opened().id)
   expect(shown()).toContain('on\r\n')
@@ -60,7 +60,7 @@ it('leaves the file when the text is given up, in the page or by Ctrl+C', () => 
   expect(shown()).toContain('tea:')
 })
 
-it('brings back what cannot be saved', () => {
+it('reopens a file that cannot be saved', () => {
   typed('vim /etc/hosts\r')
   const { id, text, shared } = opened()
   expect(shared).toBeUndefined()
@@ -69,7 +69,7 @@ it('brings back what cannot be saved', () => {
   save(opened().id)
 })
 
-it('opens a refused edit again with the reason on top', () => {
+it('reopens a rejected `kubectl edit` with the reason at the top', () => {
   type('kubectl create deployment web --image=nginx')
   typed('kubectl edit deployment web\r')
   const first = opened()
@@ -85,7 +85,7 @@ it('opens a refused edit again with the reason on top', () => {
   expect(shown()).toContain('Edit cancelled, no changes made.')
 })
 
-it('says where there is no editor', () => {
+it('prints an error when there is no terminal with an editor', () => {
   const { stderr, exitCode } = type('vi notes.yaml')
   expect(stderr).toContain("vi: there is no editor here, only in the page's terminal.")
   expect(exitCode).toBe(1)

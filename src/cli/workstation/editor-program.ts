@@ -7,7 +7,7 @@ import type { Input } from '../../userland/shell/streams'
 import type { Desk } from './desk'
 import { editedMax, isShared } from './shared-names'
 
-/** All of them open the page's editor. */
+/** The program names that open the page's editor. */
 export const editorNames = ['vi', 'vim', 'nano', 'code']
 
 const noEditor =
@@ -17,11 +17,14 @@ const takesValue = /^(-[cSTu]|--cmd)$/
 
 interface Asked {
   readonly paths: readonly string[]
-  /** `+12`, or `code --goto web.yaml:12`. */
+  /** The line to put the cursor on, from `+12` or `code --goto web.yaml:12`. */
   readonly line?: number
 }
 
-/** Opens its files in the editor beside the terminal, and ends when they are saved or given up. */
+/**
+ * The program behind `vi`, `nano` and the other editor names. Opens each file in the page's editor,
+ * and exits when all have been saved or discarded.
+ */
 export function pageEditor(desks: WeakMap<Terminal, Desk>): Program {
   return function* (process) {
     const desk = process.terminal && desks.get(process.terminal)
@@ -68,7 +71,10 @@ interface Place {
   readonly keys: Input
 }
 
-/** Why it could not be opened. What cannot be saved comes back, with the reason. */
+/**
+ * Edits one file, and reopens it with the error if saving fails. Returns an error message if the
+ * file can't be opened, and otherwise undefined.
+ */
 function* editFile(
   process: Process,
   place: Place,
@@ -101,7 +107,10 @@ function* editFile(
   }
 }
 
-/** Waits for the person; Ctrl+C at the terminal gives up. */
+/**
+ * Opens a file in the editor and waits for the user. Returns the saved contents, or undefined if
+ * the user discards the edit or presses Ctrl+C in the terminal.
+ */
 function* edit(
   process: Process,
   { desk, keys }: Place,
@@ -111,7 +120,7 @@ function* edit(
   const wasRaw = terminal.isRaw
   const name = asked.path.slice(asked.path.lastIndexOf('/') + 1)
   const hint = `${name} is open in the editor. Save it there, or press Ctrl+C to discard.`
-  // On one row, so that it can be taken away.
+  // Keep the hint on one row, so that it can be erased afterwards.
   yield* process.print(`\x1b[2m${hint.slice(0, terminal.columns - 1)}\x1b[0m`)
   terminal.isRaw = true
   const open = desk.put(asked)
@@ -130,7 +139,7 @@ function* edit(
     }
     return open.edited.value
   } finally {
-    // Whoever reads next gets what is typed from now on.
+    // Cancel the pending read, so that later keystrokes go to the next reader.
     reading.return('')
     open.close()
     terminal.isRaw = wasRaw
@@ -138,7 +147,10 @@ function* edit(
   }
 }
 
-/** What the person typed: the command that began this process and those above it. */
+/**
+ * Returns the command that the user typed, such as `kubectl edit …`: the process group leader's
+ * arguments, or the editor's own if the leader is a shell.
+ */
 function commandOf({ pid, args, computer }: Process): string {
   const group = computer.processes.find(pid)?.group
   const first = group === undefined ? undefined : computer.processes.find(group)
@@ -146,7 +158,10 @@ function commandOf({ pid, args, computer }: Process): string {
   return (isShell ? args : (first?.args ?? args)).join(' ')
 }
 
-/** The name in the home folder, for what the page keeps as a tab of its own. */
+/**
+ * Returns a file's name in the home directory, if the page syncs that file with an editor tab.
+ * Undefined for any other file.
+ */
 function sharedName({ files, variables }: Process, path: string): string | undefined {
   const found = files.find(path)
   const home = `${variables.get('HOME')}/`

@@ -7,22 +7,28 @@ import type { Output } from '../../userland/shell/streams'
 import type { Environment, Server, ServerAddress } from '../kubectl/environment'
 import { runKubectl } from '../kubectl/kubectl'
 
-/** Opens a way to a server. */
+/** Returns a handle to the API server at an address. */
 export type Dial = (address: ServerAddress) => Server
 
-/** Who wants more than printed lines of a command, by the stream of its errors. */
+/**
+ * The callbacks that receive kubectl's structured per-object outcomes. They are keyed by the stderr
+ * stream, which every process of a pipeline inherits.
+ */
 export type OutcomeListeners = WeakMap<Output, (outcome: ObjectOutcome) => void>
 
 export interface KubectlHost {
   readonly dial: Dial
   readonly listeners?: OutcomeListeners
-  /** Called unless a signal ends kubectl. `error` is undefined if it succeeded. */
+  /**
+   * Called when kubectl exits, unless a signal killed it. `error` is the start of its error output,
+   * or undefined if it succeeded or printed no error.
+   */
   onExit(args: readonly string[], error: string | undefined): void
 }
 
 const errorLengthMax = 500
 
-/** kubectl as a program like any other. */
+/** Wraps kubectl as a program that a shell can run. */
 export function kubectlProgram({ dial, listeners, onExit }: KubectlHost): Program {
   return function* (process) {
     const onOutcome = listeners?.get(process.errors)
@@ -36,7 +42,8 @@ export function kubectlProgram({ dial, listeners, onExit }: KubectlHost): Progra
       },
     }
     const code = yield* runKubectl({ ...environmentOf(process, dial), errors, onOutcome }, args)
-    // Without a message, the exit code is that of a command in a container, or of an interruption.
+    // A non-zero exit code without a message comes from a command in a container or from Ctrl+C,
+    // and is not reported as an error.
     onExit(args, code === 0 ? undefined : textOf(printed).trim() || undefined)
     return code
   }
@@ -67,7 +74,10 @@ function environmentOf(process: Process, dial: Dial): Environment {
   }
 }
 
-/** What a process has open ends with it, however it ends. */
+/**
+ * Wraps a server handle so that its watches and connections are closed when the process exits, for
+ * any reason.
+ */
 function endingWith({ computer, pid }: Process, server: Server): Server {
   const process = computer.processes.find(pid)
   const { exited } = process ?? {}

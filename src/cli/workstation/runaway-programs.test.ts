@@ -21,7 +21,7 @@ const podShell: ApiRequest = {
   command: ['bash'],
 }
 
-/** A terminal as the page opens it. */
+/** A terminal connection, opened the same way as by the page. */
 class Terminal {
   #connection: Connection | undefined
   #output = ''
@@ -83,7 +83,7 @@ describe('endless output', () => {
   })
 
   it.each(['kubectl exec -i box --', 'ssh worker-1'])(
-    'waits for a slow reader behind `%s`, and loses nothing',
+    'blocks on a slow reader of `%s`, and loses no output',
     (remote) => {
       const script = 'for i in $(seq 200); do head -c 100000 /dev/zero; done; touch /tmp/written'
       type(`${remote} tee /tmp/big.sh <<< '${script}'`)
@@ -115,7 +115,7 @@ describe('a fork bomb', () => {
     expect(failures).toBeLessThan(8 * processesMax)
     terminal.interrupt()
     expect(terminal.type('', seconds(20)).output.length).toBe(0)
-    // Fewer than 100 processes are left.
+    // Fewer than 100 processes remain after the fork bomb has died out.
     expect(terminal.type('ls -d /proc/[0-9]* | wc -l\r', seconds(1)).output).toMatch(/^\d{1,2}\r$/m)
   })
 

@@ -1,5 +1,11 @@
-/** Longer texts are nothing that somebody writes. */
+/**
+ * The size in bytes of the largest file that the page's editor opens. Larger files are unlikely to
+ * be written by hand.
+ */
 export const editedMax = 512 * 1024
 
-/** Files of the home folder that the page keeps as tabs of its editor: manifests and Dockerfiles. */
+/**
+ * Whether the page syncs a file in the home directory with an editor tab. True for manifests and
+ * Dockerfiles.
+ */
 export const isShared = (name: string) => /^[^./][^/]*\.(ya?ml|json)$|^Dockerfile[^/]*$/.test(name)

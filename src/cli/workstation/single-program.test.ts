@@ -4,7 +4,7 @@ import { shellPath } from '../../lab/lab'
 import { seconds } from '../../sim/time'
 import { scenario } from '../../testing/scenario/scenario'
 
-test('a button runs a program of the laptop and hears how it ends', () => {
+test('a single program runs on the laptop, and its output and exit code are sent back', () => {
   const lab = scenario({ workers: 1 })
   lab.boot()
   const { cluster } = lab
@@ -37,7 +37,7 @@ test('a button runs a program of the laptop and hears how it ends', () => {
   expect(heard(['kubectk'])).toContainEqual(done(127))
 })
 
-test('kubectl tells of each object of a file as data, through a pipe too', () => {
+test('kubectl reports an outcome for each object of a manifest, also in a pipeline', () => {
   const lab = scenario({ masters: 1, workers: 1 })
   lab.boot()
   const config = (name: string, data: string) =>

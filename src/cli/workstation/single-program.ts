@@ -4,9 +4,9 @@ import type { ShellPlace } from './typed-shell'
 import type { Workstation } from './workstation'
 
 interface Listener {
-  /** 1 is its output, 2 are its errors. */
+  /** Receives the program's output. Channel 1 is stdout, and channel 2 is stderr. */
   write(channel: 1 | 2, bytes: string): void
-  /** Of each object of a file that kubectl works through. */
+  /** Receives the outcome for each object of a manifest that kubectl processes. */
   onOutcome(outcome: ObjectOutcome): void
   onEnd(code: number): void
 }
@@ -16,7 +16,7 @@ export interface SingleProgram {
   hangUp(): void
 }
 
-/** Runs one program without a terminal and without input, as a button of the page does. */
+/** Runs one program without a terminal or stdin. The page's buttons run commands this way. */
 export function startProgram(
   { computer, files, variables }: ShellPlace & { readonly computer: Workstation },
   words: readonly string[],

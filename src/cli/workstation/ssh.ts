@@ -7,7 +7,10 @@ import { type SshInput, type SshOutput, type SshRequest, sshPort } from '../logi
 
 const takesValue = /^-[bcDEeFIiJLlmOopQRSWw]$/
 
-/** `ssh worker-1 [command]`: a shell on another machine, through the wires between them. */
+/**
+ * The OpenSSH client, `ssh worker-1 [command]`. Runs a shell or a command on another machine over
+ * the simulated network.
+ */
 export function ssh(env: ProcessEnv): Program {
   return function* (process) {
     const words = process.args.slice(1)

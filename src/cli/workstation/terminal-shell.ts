@@ -8,23 +8,26 @@ import type { Workstation } from './workstation'
 
 export interface TerminalScreen {
   show(bytes: string): void
-  /** Each key is wanted as it is typed, or whole lines again. */
+  /**
+   * Called when the terminal switches between raw mode (each key is sent as it is typed) and line
+   * mode.
+   */
   onMode(isRaw: boolean): void
   onEnd(code: number): void
-  /** A program wants a text edited, or waits no longer. */
+  /** Called when a program opens a file in the page's editor, or stops waiting for it. */
   onEdit: ConstructorParameters<typeof Desk>[0]
 }
 
-/** What somebody at the screen can do. */
+/** The operations that the page can perform on a terminal's shell. */
 export interface TerminalShell {
   type(bytes: string): void
-  /** Gives an edited text back; undefined: it was given up. */
+  /** Delivers the result of an edit: the saved contents, or undefined if the user discarded it. */
   edited(id: number, text: string | undefined): void
   resize(columns: number, rows: number): void
   hangUp(): void
-  /** What may stand at the end of the line; nothing of it is part of the run. */
+  /** Returns the completions for the last word of a line. Completion doesn't affect the run. */
   complete(line: string, aside: Aside): Task<Completed>
-  /** A program waits for what is typed next. */
+  /** Whether a program is blocked reading from the terminal, or the shell has exited. */
   readonly isWaiting: boolean
 }
 
@@ -34,7 +37,10 @@ interface Place {
   readonly variables: ReadonlyMap<string, string>
 }
 
-/** A login shell on a terminal whose lines are edited, and shown, where they are typed. */
+/**
+ * Starts a login shell on a terminal. The page does the line editing and the echo, so the terminal
+ * doesn't echo.
+ */
 export function openTerminalShell(place: Place, screen: TerminalScreen): TerminalShell {
   const { computer, files, variables } = place
   const { processes } = computer
@@ -44,7 +50,7 @@ export function openTerminalShell(place: Place, screen: TerminalScreen): Termina
     {
       hasEcho: false,
       onMode: (isRaw) => screen.onMode(isRaw),
-      // In raw mode ssh or kubectl relays a remote terminal, which is throttled already.
+      // In raw mode, ssh or kubectl relays a remote terminal whose output is already throttled.
       throttle: (bytes) => (terminal.isRaw ? undefined : processes.current?.busyWriting(bytes)),
     },
   )

@@ -9,9 +9,14 @@ import type { RunningProcess } from '../../userland/shell/running-process'
 import { type Input, outputTo } from '../../userland/shell/streams'
 
 const interrupt = '\x03'
-/** Ctrl+C is pressed when the program has been silent for so long; a new job may speak as long. */
+/**
+ * How long a program must be idle before a queued Ctrl+C is delivered, and how long to wait for the
+ * output of a new background job.
+ */
 const patience = seconds(1)
-/** What a program prints beyond this is not kept. */
+/**
+ * The maximum number of bytes retained from each of stdout and stderr. Further output is dropped.
+ */
 const outputMax = 8 * 2 ** 20
 
 const afterInterrupt = (typed: Bytes) =>
@@ -24,8 +29,8 @@ export interface ShellPlace {
 }
 
 /**
- * A shell that is typed at without a terminal. What a running program does not read, the shell does;
- * the end of what was typed is the end of the program's input.
+ * A shell without a terminal, driven by submitted lines of input. Input that the running program
+ * doesn't read goes to the shell, and the end of the submitted input is the program's EOF.
  */
 export class TypedShell implements Input {
   readonly #place: ShellPlace
@@ -37,17 +42,20 @@ export class TypedShell implements Input {
   #status = 0
   #stdout = ''
   #stderr = ''
-  /** Counts what was printed and read. */
+  /** A counter of reads and writes. If it doesn't change, the running program is idle. */
   #activity = 0
   #answer: Future<TypedAnswer> | undefined
-  /** What ran in the background when the shell last had its prompt back. */
+  /** The PIDs of the background jobs at the last prompt. */
   #jobs: ReadonlySet<number> = new Set()
 
   constructor(place: ShellPlace) {
     this.#place = place
   }
 
-  /** Resolves when the shell has its prompt back. Only one at a time. */
+  /**
+   * Submits input, and resolves to the output and exit code when the shell is back at its prompt.
+   * Only one call may be in progress at a time.
+   */
   type(text: string): Future<TypedAnswer> {
     const answer = new Future<TypedAnswer>()
     this.#answer = answer
@@ -59,7 +67,10 @@ export class TypedShell implements Input {
     return answer
   }
 
-  /** Presses Ctrl+C as often as it was typed; to be run beside the shell. */
+  /**
+   * Delivers each Ctrl+C in the submitted input once the running program is idle. The caller spawns
+   * this task alongside the shell.
+   */
   *interrupts(): Task<void> {
     const answer = this.#answer
     while (answer && !answer.done && this.#typed.includes(interrupt)) {
@@ -74,7 +85,10 @@ export class TypedShell implements Input {
     }
   }
 
-  /** Ends what runs in the shell; the shell itself only when nothing else does. */
+  /**
+   * Sends SIGINT to the other processes in the shell's process group, or to the shell itself if
+   * there are none.
+   */
   #interrupt(): void {
     const shell = this.#process
     const running = this.#place.computer.processes.all.filter(
@@ -87,7 +101,7 @@ export class TypedShell implements Input {
   *read(max = Number.POSITIVE_INFINITY): Task<Bytes> {
     for (;;) {
       if (this.#isAtPrompt) {
-        // There is nothing left to end.
+        // At the prompt, Ctrl+C has no program to interrupt, so skip it.
         while (this.#typed.startsWith(interrupt)) this.#typed = afterInterrupt(this.#typed)
         if (this.#typed === '') {
           if (this.#hasNewJob()) yield* wait(this.#place.computer.sleep(patience))
@@ -109,7 +123,10 @@ export class TypedShell implements Input {
     }
   }
 
-  /** Whether the last lines sent something to the background, which may have something to say. */
+  /**
+   * Whether a background job has started since the last prompt. Such a job may be about to print
+   * output.
+   */
   #hasNewJob(): boolean {
     const shell = this.#process
     const jobs = this.#place.computer.processes.all.filter(({ parent }) => parent === shell?.pid)
@@ -127,7 +144,8 @@ export class TypedShell implements Input {
     this.#process = computer.processes.start({
       program: (process) => runWithoutTerminal(process, onPrompt),
       args: ['bash'],
-      // The next one begins in the home folder, wherever this one goes.
+      // `files` holds the working directory. Copy it, so that `cd` in this shell does not affect
+      // where the next shell starts.
       files: files.copy(),
       variables,
       input: this,
@@ -145,7 +163,10 @@ export class TypedShell implements Input {
     })
   }
 
-  /** Output beyond `outputMax` is no activity, so that Ctrl+C reaches a program such as `yes`. */
+  /**
+   * Appends to the retained output. Bytes beyond `outputMax` don't count as activity, so that
+   * Ctrl+C reaches a program such as `yes`.
+   */
   #append(output: Bytes, bytes: Bytes): Bytes {
     if (output.length >= outputMax) return output
     this.#activity++

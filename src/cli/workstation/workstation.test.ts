@@ -18,13 +18,14 @@ it.each([
     'source <(kubectl completion bash)\nalias k=kubectl\ncomplete -o default -F __start_kubectl k\ncomplete',
     'complete -o default -F __start_kubectl kubectl\ncomplete -o default -F __start_kubectl k\n',
   ],
-  // A job may say something at once, and what it says later comes with the next line.
+  // A background job's early output is returned with its line. Later output is returned with the
+  // next line.
   ['(sleep 0.5; echo soon; sleep 60; echo late) &', 'soon\n'],
-])('%s', (line, stdout) => {
+])('runs `%s`', (line, stdout) => {
   expect(type(line)).toEqual({ stdout, stderr: '', exitCode: 0 })
 })
 
-it('has a static pod run as soon as its manifest is written on the machine', () => {
+it('a static pod starts as soon as its manifest is written on the machine', () => {
   const manifest =
     'apiVersion: v1\nkind: Pod\nmetadata: {name: beacon}\nspec: {containers: [{name: a, image: nginx}]}'
   type(`ssh worker-1\nsudo tee /etc/kubernetes/manifests/beacon.yaml <<EOF\n${manifest}\nEOF\nexit`)

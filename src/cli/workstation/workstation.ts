@@ -16,18 +16,21 @@ import { type KubectlHost, kubectlProgram, type OutcomeListeners } from './kubec
 import { ssh } from './ssh'
 
 export const home = '/home/user'
-/** Who sits at it. */
+/** The user account that the workstation's shells run as. Group 27 is `sudo`. */
 export const owner: User = { uid: 1000, gid: 1000, groups: [27] }
 
 export interface WorkstationOptions extends Pick<KubectlHost, 'dial' | 'onExit'> {
-  /** `https://load-balancer:6443`, as the kubeconfig names it. */
+  /** The API server's URL for the kubeconfig, such as `https://load-balancer:6443`. */
   readonly server: string
   readonly network: Network
 }
 
-/** The user's own computer: a home folder, a shell with its programs, a kubeconfig and kubectl. */
+/**
+ * The user's own computer, with a home directory, a shell and its programs, a kubeconfig and
+ * kubectl.
+ */
 export class Workstation extends HostComputer {
-  /** Of the terminals that have an editor beside them. */
+  /** The editor bridge of each terminal that the page has opened. */
   readonly desks: WeakMap<Terminal, Desk>
   readonly listeners: OutcomeListeners
 
@@ -47,7 +50,10 @@ export class Workstation extends HostComputer {
   }
 }
 
-/** Beside Debian's own programs; those that nobody has written yet are not there. */
+/**
+ * The packages installed on top of the Debian base system. Programs that the simulation doesn't
+ * implement are left out.
+ */
 const packages =
   'sudo curl jq less openssl wget procps psmisc dnsutils iproute2 iputils-ping net-tools netcat tree'
 
@@ -68,7 +74,7 @@ function installed(server: string): FileList {
   }
 }
 
-/** As kubeadm's admin.conf, for a user who has copied it. */
+/** Returns the user's kubeconfig, modelled on a copy of kubeadm's admin.conf. */
 const kubeconfigOf = (server: string) => `apiVersion: v1
 clusters:
 - cluster:
