@@ -1,3 +1,4 @@
+// `kubectl annotate`. Mirrors `AnnotateOptions.RunAnnotate` in k8s.io/kubectl.
 import type { KubeObject } from '../../../api/object'
 import type { Call } from '../call'
 import type { Command } from '../command'
@@ -49,6 +50,10 @@ export const annotate: Command = {
 
 const causeName = 'kubernetes.io/change-cause'
 
+/**
+ * Returns the object with the annotation changes applied. Replacing a value requires `--overwrite`,
+ * except for the change-cause annotation.
+ */
 function annotated({ flags }: Call, object: KubeObject, changes: Changes): KubeObject {
   const { annotations = {} } = object.metadata
   const others = [...changes.set].filter(

@@ -1,3 +1,4 @@
+// `kubectl api-resources`. Mirrors `APIResourceOptions.RunAPIResources` in k8s.io/kubectl.
 import { compareText } from '../../../api/machinery/go-text'
 import type { KubeObject } from '../../../api/object'
 import type { Command } from '../command'

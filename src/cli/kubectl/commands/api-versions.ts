@@ -1,3 +1,4 @@
+// `kubectl api-versions`. Mirrors `APIVersionsOptions.RunAPIVersions` in k8s.io/kubectl.
 import { compareText } from '../../../api/machinery/go-text'
 import type { Command } from '../command'
 import { groupVersionOf } from '../discovery'

@@ -1,3 +1,4 @@
+// `kubectl attach`. Mirrors `AttachOptions.Run` in k8s.io/kubectl.
 import type { Pod } from '../../../api/generated/core-v1'
 import { resourcePath } from '../../../api/object'
 import { PODS } from '../../../api/resources'
@@ -36,7 +37,10 @@ function* containerToAttach(call: Call, pod: Pod): Task<string> {
 const attachNote = `All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.
 If you don't see a command prompt, try pressing enter.`
 
-/** Joins the terminal, or the streams, with the container's first program. Gives its exit code. */
+/**
+ * Attaches the terminal, or the standard streams, to the container's main process. Returns the exit
+ * code of that process.
+ */
 export function* attachTo(call: Call, pod: Pod, container: string): Task<number> {
   const { flags, env } = call
   const { phase } = pod.status

@@ -1,3 +1,4 @@
+// `kubectl autoscale`. Mirrors `AutoscaleOptions.Run` in k8s.io/kubectl.
 import { canonicalQuantity, parseQuantity } from '../../../api/machinery/quantity'
 import { apiVersionOf, type KubeObject } from '../../../api/object'
 import { HORIZONTALPODAUTOSCALERS } from '../../../api/resources'
@@ -51,8 +52,9 @@ export const autoscale: Command = {
 }
 
 /**
- * The first version knows a share of the CPU only: then kubectl tries it, and tells its refusal. It
- * looks for the share in `--cpu` alone.
+ * Whether upstream kubectl would fall back to autoscaling/v1 after the v2 request fails, and so
+ * report the server's error. Version v1 supports only a CPU percentage, which the fallback reads
+ * from `--cpu` alone.
  */
 function isOfOldForm({ flags }: Call): boolean {
   return !flags.text('memory') && flags.text('cpu').endsWith('%')
@@ -96,7 +98,10 @@ function autoscalerOf(call: Call, { resource, name }: Target): KubeObject {
 
 const units = { cpu: 'm', memory: 'Mi' }
 
-/** `80%` of what is requested, or an amount: a bare number counts milli-CPUs or MiB. */
+/**
+ * Parses `--cpu` or `--memory` into a resource metric: either a percentage of the request (`80%`)
+ * or a quantity. A bare number means millicores or MiB.
+ */
 function metricOf(name: 'cpu' | 'memory', said: string): object {
   const text = said.trim()
   const resource = (target: object) => ({ type: 'Resource', resource: { name, target } })

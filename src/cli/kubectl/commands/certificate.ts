@@ -1,3 +1,5 @@
+// `kubectl certificate approve` and `deny`. Mirrors `CertificateOptions.modifyCertificateCondition`
+// in k8s.io/kubectl.
 import type {
   CertificateSigningRequest,
   CertificateSigningRequestCondition,

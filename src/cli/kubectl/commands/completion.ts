@@ -1,7 +1,11 @@
+// `kubectl completion`. Mirrors `RunCompletion` in k8s.io/kubectl.
 import type { Command } from '../command'
 import { interfaceOf } from '../interface/interface'
 
-/** All of them ask `kubectl __complete`, so they know what the cluster has. */
+/**
+ * Completion scripts by shell name. Each script calls `kubectl __complete`, so its suggestions
+ * include objects in the cluster.
+ */
 const scripts: { readonly [shell: string]: string } = {
   bash: `# Completes kubectl in bash: source <(kubectl completion bash)
 __start_kubectl() {

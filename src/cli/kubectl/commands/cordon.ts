@@ -1,3 +1,4 @@
+// `kubectl cordon` and `uncordon`. Mirrors `DrainCmdOptions.RunCordonOrUncordon` in k8s.io/kubectl.
 import type { Node } from '../../../api/generated/core-v1'
 import { NODES } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
@@ -24,7 +25,7 @@ export const uncordon: Command = {
   },
 }
 
-/** The nodes of the words, or of `-l`. */
+/** Fetches the nodes that the arguments name, or that match `--selector`. */
 export function* nodesOf(call: Call): Task<readonly Node[]> {
   const { flags, args, command } = call
   const selector = flags.text('selector')
@@ -45,7 +46,10 @@ export function* nodesOf(call: Call): Task<readonly Node[]> {
   return nodes
 }
 
-/** Tells of each node, also of one that is so already. */
+/**
+ * Cordons or uncordons the nodes. Prints a line for each, including nodes that are already in the
+ * requested state.
+ */
 export function* setSchedulable(
   call: Call,
   writing: Writing,

@@ -1,3 +1,5 @@
+// `kubectl cp`, which runs `tar` in the container through the exec subresource. Mirrors
+// `CopyOptions.copyToPod` and `copyFromPod` in k8s.io/kubectl.
 import type { Pod } from '../../../api/generated/core-v1'
 import { resourcePath } from '../../../api/object'
 import { PODS } from '../../../api/resources'
@@ -24,7 +26,7 @@ interface FileSpec {
   readonly path: string
 }
 
-/** What ends an archive. */
+/** The two zero-filled blocks that end a tar archive. */
 const end = '\0'.repeat(1024)
 
 export const cp: Command = {
@@ -42,7 +44,7 @@ export const cp: Command = {
   },
 }
 
-/** `namespace/pod:path`, `pod:path` or a local path. */
+/** Parses a `cp` argument: `namespace/pod:path`, `pod:path` or a local path. */
 function specOf({ namespace }: Call, arg: string): FileSpec {
   const colon = arg.indexOf(':')
   if (colon < 0) return { namespace, path: arg }
@@ -68,7 +70,7 @@ interface Streams {
   readonly errors?: Output
 }
 
-/** Runs a program in the pod's container; gives its exit code. */
+/** Runs a command in the pod's container and returns its exit code. */
 function* execute(
   call: Call,
   { namespace, pod }: FileSpec,
@@ -101,7 +103,10 @@ function* copyToPod(call: Call, local: string, to: FileSpec): Task<void> {
   endedWith(yield* execute(call, to, command, { input: archive, output, errors }))
 }
 
-/** A file or a folder with all below it, under another name. */
+/**
+ * Encodes a local file, or a directory and everything under it, as tar members rooted at `name`.
+ * The tar trailer is not included.
+ */
 function archiveOf(call: Call, path: string, name: string): Bytes {
   const { files } = call.env
   const found = files.stat(path)
@@ -141,7 +146,8 @@ function* copyFromPod(call: Call, from: FileSpec, local: string): Task<void> {
   const output = outputTo((bytes) => {
     archive += bytes
   })
-  // kubectl ends as soon as the archive does: what tar says after it, and how it ended, is not heard.
+  // Upstream kubectl exits as soon as the archive is complete, so later messages from tar and its
+  // exit code are ignored.
   const isWhole = () => archive.endsWith(end)
   const errors: Output = {
     write: (bytes) => (isWhole() ? nowhere() : call.env.output).write(bytes),

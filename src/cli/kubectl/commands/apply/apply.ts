@@ -1,3 +1,4 @@
+// `kubectl apply`. Mirrors `ApplyOptions.Run` and `applyOneObject` in k8s.io/kubectl.
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
@@ -51,7 +52,7 @@ export const apply: Command = {
   },
 }
 
-/** One object of a file, as `kubectl apply` brings it to the server. */
+/** Applies one object from a manifest, client-side or server-side depending on `--server-side`. */
 export function* applyOne(call: Call, writing: Writing, target: Target): Task<Applied> {
   const written = withCause(call, target.written!)
   const { generateName } = written.metadata ?? {}
@@ -67,7 +68,7 @@ export function* applyOne(call: Call, writing: Writing, target: Target): Task<Ap
 const listOf = (items: readonly KubeObject[]) =>
   ({ apiVersion: 'v1', items, kind: 'List', metadata: {} }) as unknown as KubeObject
 
-/** Flags that do not go together, in the order in which kubectl looks. */
+/** Rejects incompatible `apply` flags, checking them in the same order as upstream kubectl. */
 function check({ flags }: Call, { dryRun }: Writing): void {
   const is = (name: string) => flags.is(name)
   const wrong: readonly (readonly [boolean, string])[] = [

@@ -1,3 +1,4 @@
+// Client-side `kubectl apply`. Mirrors `Patcher` in k8s.io/kubectl/pkg/cmd/apply.
 import { parseJson } from '../../../../api/machinery/json'
 import { threeWayMergePatch, threeWayPatch } from '../../../../api/machinery/strategic-diff'
 import type { KubeObject } from '../../../../api/object'
@@ -18,11 +19,17 @@ const forceTimeout = seconds(300)
 export interface Applied {
   readonly object: KubeObject
   readonly operation: 'created' | 'configured' | 'unchanged' | 'serverside-applied'
-  /** As the server had it; missing when it had none. */
+  /**
+   * The live object before the apply. Undefined if the object did not exist, and for server-side
+   * apply.
+   */
   readonly before?: KubeObject
 }
 
-/** Creates it, or sends the difference of file, last application and server. */
+/**
+ * Creates the object if it does not exist. Otherwise sends a three-way patch computed from the
+ * manifest, the last-applied configuration and the live object.
+ */
 export function* applyClientSide(call: Call, writing: Writing, target: Target): Task<Applied> {
   const { resource, namespace, name, source } = target
   const wanted = withLastApplied(target.written!)
@@ -50,6 +57,7 @@ interface Sides {
   readonly live: KubeObject
 }
 
+/** Patches the live object. After a 409 Conflict, fetches the object again and retries. */
 function* patchLive(call: Call, writing: Writing, { target, wanted, live }: Sides): Task<Applied> {
   const { resource, namespace, name, source } = target
   const place = placeOf(namespace, name)
@@ -77,7 +85,10 @@ function* patchLive(call: Call, writing: Writing, { target, wanted, live }: Side
   }
 }
 
-/** `{}` when the server has all that is wanted. */
+/**
+ * Computes the three-way patch for client-side apply: a strategic merge patch for built-in kinds, a
+ * JSON merge patch for others. The body is `{}` if nothing needs to change.
+ */
 export function applyPatch(current: KubeObject, modified: KubeObject) {
   const text = current.metadata.annotations?.[lastAppliedName]
   const parsed = text === undefined ? undefined : parseJson(text)
@@ -89,7 +100,7 @@ export function applyPatch(current: KubeObject, modified: KubeObject) {
     : ({ type: 'merge', body: threeWayMergePatch(sides) } as const)
 }
 
-/** `--force`: what cannot be changed is deleted and made anew. */
+/** Deletes and recreates an object whose patch the server rejected, for `apply --force`. */
 function* replaceLive(
   call: Call,
   writing: Writing,
@@ -107,7 +118,10 @@ function* replaceLive(
   return { object, operation: 'configured', before: live }
 }
 
-/** A refused patch is told with all that led to it. */
+/**
+ * Adds the patch body, the target object and the source file to the error for a rejected patch.
+ * Connection errors are returned unchanged.
+ */
 function describedFailure(
   error: ServerFailure,
   { target, live }: Sides,

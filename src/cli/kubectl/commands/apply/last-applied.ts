@@ -1,3 +1,6 @@
+// `kubectl apply view-last-applied`, `set-last-applied` and `edit-last-applied`. Mirrors
+// `ViewLastAppliedOptions`, `SetLastAppliedOptions` and `NewCmdApplyEditLastApplied` in
+// k8s.io/kubectl.
 import { parseYaml } from '../../../../api/machinery/yaml-text'
 import type { KubeObject } from '../../../../api/object'
 import type { Command } from '../../command'

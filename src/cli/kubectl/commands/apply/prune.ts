@@ -1,3 +1,4 @@
+// `kubectl apply --prune`. Mirrors `pruner.pruneAll` in k8s.io/kubectl/pkg/cmd/apply.
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
@@ -9,7 +10,10 @@ import { lastAppliedName } from '../../writing/last-applied'
 import { logWarning } from '../../writing/log'
 import { placeOf, type Writing } from '../../writing/writing'
 
-/** What is looked through when nothing is said, as `--prune-allowlist` writes it. */
+/**
+ * The kinds that are pruned when `--prune-allowlist` is not set, in that flag's
+ * `group/version/kind` format.
+ */
 const usual = `core/v1/ConfigMap core/v1/Endpoints core/v1/PersistentVolumeClaim core/v1/Pod
   core/v1/ReplicationController core/v1/Secret core/v1/Service batch/v1/Job batch/v1/CronJob
   networking.k8s.io/v1/Ingress apps/v1/DaemonSet apps/v1/Deployment apps/v1/ReplicaSet
@@ -21,7 +25,9 @@ interface Kept {
   readonly propagationPolicy: string
 }
 
-/** Deletes what was applied once and is in the files no more. */
+/**
+ * Deletes objects that have a last-applied annotation but are no longer in the applied manifests.
+ */
 export function* prune(
   call: Call,
   writing: Writing,

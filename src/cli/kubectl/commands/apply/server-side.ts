@@ -1,3 +1,5 @@
+// `kubectl apply --server-side`. Mirrors the server-side branch of `ApplyOptions.applyOneObject`,
+// and `migrateToSSAIfNecessary`, in k8s.io/kubectl.
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
@@ -21,7 +23,10 @@ See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts`
 
 const updater = 'kubectl-client-side-apply'
 
-/** Sends the file as it is: the server knows who owns which field. */
+/**
+ * Sends the manifest unchanged as an apply patch. The API server merges it and tracks field
+ * ownership.
+ */
 export function* applyServerSide(call: Call, writing: Writing, target: Target): Task<Applied> {
   const { resource, namespace, name } = target
   const body = target.written!
@@ -40,8 +45,9 @@ export function* applyServerSide(call: Call, writing: Writing, target: Target): 
 }
 
 /**
- * Fields that client-side apply has set would stay for ever: their owner becomes the one of now, and
- * the annotation gets an owner of its own.
+ * Migrates an object from client-side to server-side apply: gives the last-applied annotation its
+ * own field manager and removes the client-side manager's `managedFields` entry. Returns true if
+ * the object was migrated, in which case the caller applies it again.
  */
 function* migrate(
   call: Call,

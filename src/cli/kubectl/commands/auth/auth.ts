@@ -1,3 +1,4 @@
+// The `kubectl auth` command group. Mirrors `NewCmdAuth` in k8s.io/kubectl.
 import type { Command } from '../../command'
 import { interfaceOf } from '../../interface/interface'
 import { canI } from './can-i'

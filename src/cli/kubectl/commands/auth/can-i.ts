@@ -1,3 +1,4 @@
+// `kubectl auth can-i`. Mirrors `CanIOptions.RunAccessCheck` and `RunAccessList` in k8s.io/kubectl.
 import type {
   SelfSubjectAccessReview,
   SelfSubjectAccessReviewSpec,

@@ -1,3 +1,4 @@
+// `kubectl auth reconcile`. Mirrors `ReconcileOptions.RunReconcile` in k8s.io/kubectl.
 import type { PolicyRule, Subject } from '../../../../api/generated/rbac-v1'
 import { type KubeObject, resourcePath } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
@@ -17,7 +18,10 @@ interface RbacObject extends KubeObject {
 
 const rbac = 'rbac.authorization.k8s.io'
 
-/** Adds what is missing to roles and bindings; what is more is taken away only when asked for. */
+/**
+ * Adds missing rules to roles and missing subjects to bindings. Extra ones are removed only with
+ * `--remove-extra-permissions` or `--remove-extra-subjects`.
+ */
 export const reconcile: Command = {
   ...interfaceOf('auth reconcile'),
   *run(call) {

@@ -1,3 +1,4 @@
+// `kubectl auth whoami`. Mirrors `WhoAmIOptions.Run` in k8s.io/kubectl.
 import type { UserInfo } from '../../../../api/generated/authentication-v1'
 import type { KubeObject } from '../../../../api/object'
 import type { Command } from '../../command'

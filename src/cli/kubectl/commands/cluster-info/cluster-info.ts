@@ -1,3 +1,4 @@
+// `kubectl cluster-info`. Mirrors `ClusterInfoOptions.Run` in k8s.io/kubectl.
 import type { Service } from '../../../../api/generated/core-v1'
 import type { Command } from '../../command'
 import { interfaceOf } from '../../interface/interface'
@@ -27,7 +28,10 @@ export const clusterInfo: Command = {
   },
 }
 
-/** A load balancer's own address, or the way through the API server. */
+/**
+ * Returns the URLs of a Service's load balancer if it has one, otherwise the Service's proxy URL on
+ * the API server.
+ */
 function addressOf({ metadata, spec, status }: Service, server: string): string {
   const { ports = [] } = spec ?? {}
   const [outside] = status?.loadBalancer?.ingress ?? []

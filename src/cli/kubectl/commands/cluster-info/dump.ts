@@ -1,3 +1,4 @@
+// `kubectl cluster-info dump`. Mirrors `ClusterInfoDumpOptions.Run` in k8s.io/kubectl.
 import type { Pod } from '../../../../api/generated/core-v1'
 import { type KubeObject, resourcePath } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
@@ -12,7 +13,7 @@ import { typedOrder } from '../../printers/typed-order'
 
 const systemNamespace = 'kube-system'
 
-/** What is dumped of each namespace, in this order. */
+/** The resources that are dumped for each namespace, in output order. */
 const dumped = [
   'events',
   'replicationcontrollers',
@@ -52,7 +53,9 @@ function* namespacesOf(call: Call): Task<readonly string[]> {
   return given.length > 0 ? given : [...new Set([systemNamespace, call.namespace])]
 }
 
-/** To the output, or into a folder for each namespace. */
+/**
+ * Writes the cluster dump to stdout or, with `--output-directory`, to one directory per namespace.
+ */
 class DumpWriter {
   readonly #call: Call
   readonly #format: Format

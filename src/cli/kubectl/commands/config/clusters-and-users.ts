@@ -1,3 +1,5 @@
+// The `kubectl config` subcommands that list, set and delete clusters and users. Mirrors
+// `setClusterOptions`, `setCredentialsOptions` and their siblings in k8s.io/kubectl/pkg/cmd/config.
 import { encodeBase64 } from '../../../../api/machinery/base64'
 import type { Call } from '../../call'
 import type { Command } from '../../command'
@@ -35,9 +37,14 @@ export const getUsers = listCommand('config get-users', 'users')
 export const deleteCluster = deleteCommand('config delete-cluster', 'clusters', 'cluster')
 export const deleteUser = deleteCommand('config delete-user', 'users', 'user')
 
-/** Flags that go into an entry as they are; files among them may be embedded. */
+/** The `set-cluster` flags that set the kubeconfig field of the same name. */
 const clusterFlags = ['server', 'tls-server-name', 'certificate-authority', 'proxy-url']
+/** The `set-credentials` flags that set the kubeconfig field of the same name. */
 const userFlags = ['client-certificate', 'client-key', 'token', 'username', 'password']
+/**
+ * The flags that name a file. With `--embed-certs`, the file's content goes into the matching
+ * `-data` field instead.
+ */
 const fileFlags = ['certificate-authority', 'client-certificate', 'client-key']
 
 function changesOf(call: Call, names: readonly string[]): { [name: string]: unknown } {
@@ -100,7 +107,7 @@ export const setCredentials: Command = {
     }
     const files = new ConfigFiles(call)
     const changes = changesOf(call, userFlags)
-    // One way to prove who somebody is takes the place of the other.
+    // //
     if (flags.has('token')) Object.assign(changes, { username: undefined, password: undefined })
     else if (flags.has('username') || flags.has('password')) changes.token = undefined
     files.set('users', name, { ...files.entries('users').get(name), ...changes })

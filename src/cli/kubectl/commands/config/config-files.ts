@@ -1,3 +1,5 @@
+// Reads and edits kubeconfig files for `kubectl config`. The counterpart is
+// `clientcmd.ModifyConfig` in client-go.
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
 import { configPaths, type Kubeconfig, readConfigFile, writeConfig } from '../../kubeconfig'
@@ -5,19 +7,19 @@ import { yamlText } from '../../printers/yaml'
 
 export type Section = 'clusters' | 'contexts' | 'users'
 
-/** What stands beside the name of an entry. */
+/** For each kubeconfig section, the key next to `name` that holds an entry's fields. */
 export const innerKey = { clusters: 'cluster', contexts: 'context', users: 'user' } as const
 
 export type Fields = { readonly [name: string]: unknown }
 
-/** Always written, even when they are empty. */
+/** The fields of a kubeconfig entry that are always written, even when empty. */
 const needed: { readonly [section in Section]: Fields } = {
   clusters: { server: '' },
   contexts: { cluster: '', user: '' },
   users: {},
 }
 
-/** In the order of the Go types: JSON keeps it. */
+/** Kubeconfig field names in the order of the Go structs, which JSON output preserves. */
 const order = [
   'server',
   'tls-server-name',
@@ -51,11 +53,15 @@ type Entries = ReadonlyMap<string, Fields>
 interface ConfigFile {
   readonly path: string
   readonly sections: { readonly [section in Section]: Map<string, Fields> }
+  /** The file's `current-context`, or `''` if it is not set. */
   current: string
   isChanged: boolean
 }
 
-/** Fields that name other files: relative ones begin where the configuration lies. */
+/**
+ * Kubeconfig fields that hold file paths. A relative path is resolved against the kubeconfig file's
+ * directory.
+ */
 const pathFields = ['certificate-authority', 'client-certificate', 'client-key', 'tokenFile']
 
 export const absolute = (folder: string, path: string) =>
@@ -82,14 +88,18 @@ function entriesIn(file: Kubeconfig, section: Section, folder: string): Map<stri
   )
 }
 
-/** Paths below the configuration's folder are written from there on. */
+/** Rewrites file paths under the kubeconfig file's directory as relative paths. */
 function relativeEntries(entries: Entries, folder: string): Entries {
   const shorten = (path: string) =>
     path.startsWith(`${folder}/`) ? path.slice(folder.length + 1) : path
   return new Map([...entries].map(([name, fields]) => [name, withPaths(fields, shorten)]))
 }
 
-/** All files of the configuration: what is changed goes where it stood, what is new into one of them. */
+/**
+ * A merged, editable view of all kubeconfig files. A changed entry is written back to the file it
+ * came from. A new entry goes to the first file that exists, or to the last one listed if none
+ * does.
+ */
 export class ConfigFiles {
   readonly #call: Call
   readonly #files: readonly ConfigFile[]
@@ -111,7 +121,7 @@ export class ConfigFiles {
     this.#main = existing ?? (this.#files.at(-1) as ConfigFile)
   }
 
-  /** The file that new things go to. */
+  /** The path of the kubeconfig file that receives new entries. */
   get path(): string {
     return this.#main.path
   }
@@ -126,7 +136,10 @@ export class ConfigFiles {
     file.isChanged = true
   }
 
-  /** By name, of all files; the first one counts. */
+  /**
+   * Returns a section's entries from all kubeconfig files, sorted by name. If several files define
+   * a name, the first file wins.
+   */
   entries(section: Section): Entries {
     const all = new Map<string, Fields>()
     for (const { sections } of this.#files) {
@@ -169,7 +182,7 @@ export class ConfigFiles {
     if (!made.ok) throw new Failure(`mkdir ${folder}: ${made.error}`)
   }
 
-  /** As one configuration. */
+  /** Returns all kubeconfig files merged into one `Config` object. */
   whole(): Fields {
     const sections = {
       clusters: this.entries('clusters'),

@@ -1,3 +1,4 @@
+// The `kubectl config` command group. Mirrors `NewCmdConfig` in k8s.io/kubectl.
 import type { Command } from '../../command'
 import { interfaceOf } from '../../interface/interface'
 import {

@@ -1,3 +1,5 @@
+// The `kubectl config` subcommands for contexts. Mirrors `GetContextsOptions`, `useContextOptions`,
+// `setContextOptions` and their siblings in k8s.io/kubectl/pkg/cmd/config.
 import type { Call } from '../../call'
 import type { Command } from '../../command'
 import { Failure, throwAll } from '../../failure'
@@ -6,7 +8,10 @@ import { interfaceOf } from '../../interface/interface'
 import { TabWriter } from '../../printers/tab-writer'
 import { ConfigFiles, type Fields } from './config-files'
 
-/** With a wrong number of words these commands show their help, and most of them fail. */
+/**
+ * Returns false if a `config` subcommand has exactly `count` arguments. Otherwise prints its help
+ * and throws, except for the `delete-*` subcommands, which don't fail: for those it returns true.
+ */
 export function* needsWords(call: Call, count: number) {
   const { args, command, path } = call
   if (args.length === count) return false

@@ -1,3 +1,5 @@
+// `kubectl config set` and `unset`. Mirrors `modifyConfig` and `newNavigationSteps` in
+// k8s.io/kubectl/pkg/cmd/config.
 import { encodeBase64 } from '../../../../api/machinery/base64'
 import { bytesOf } from '../../../../userland/files/bytes'
 import type { Command } from '../../command'
@@ -9,7 +11,10 @@ import { needsWords } from './contexts'
 interface Property {
   readonly section: Section
   readonly name: string
-  /** Missing: the whole entry. */
+  /**
+   * The field within the kubeconfig entry. Undefined if the property path refers to the whole
+   * entry.
+   */
   readonly field?: string
 }
 
@@ -40,7 +45,10 @@ const fields: { readonly [section in Section]: readonly string[] } = {
   ],
 }
 
-/** `clusters.NAME.server`; names may have dots of their own, if there is an entry with them. */
+/**
+ * Parses a property path such as `clusters.NAME.server`. `NAME` may contain dots if an entry with
+ * that name exists; the longest match wins.
+ */
 function propertyOf(files: ConfigFiles, path: string): Property {
   const [section = '', ...more] = path.split('.')
   if (!Object.hasOwn(types, section) || more.length === 0) {

@@ -1,3 +1,4 @@
+// `kubectl config view`. Mirrors `ViewOptions.Run` in k8s.io/kubectl/pkg/cmd/config.
 import type { KubeObject } from '../../../../api/object'
 import type { Command } from '../../command'
 import { Failure } from '../../failure'
@@ -7,7 +8,10 @@ import { ConfigFiles, configOf, type Fields } from './config-files'
 
 const omitted = 'DATA+OMITTED'
 
-/** What nobody should read over a shoulder. */
+/**
+ * Placeholders that `config view` prints instead of certificates and credentials, unless `--raw` is
+ * set.
+ */
 const hidden: Fields = {
   'certificate-authority-data': omitted,
   'client-certificate-data': omitted,

@@ -1,3 +1,5 @@
+// `kubectl create rolebinding` and `clusterrolebinding`. Mirrors `RoleBindingOptions` and
+// `ClusterRoleBindingOptions` in k8s.io/kubectl.
 import type { Subject } from '../../../../api/generated/rbac-v1'
 import type { KubeObject } from '../../../../api/object'
 import type { Call } from '../../call'

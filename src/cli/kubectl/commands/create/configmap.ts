@@ -1,3 +1,4 @@
+// `kubectl create configmap`. Mirrors `ConfigMapOptions.createConfigMap` in k8s.io/kubectl.
 import { encodeBase64 } from '../../../../api/machinery/base64'
 import { goQuote } from '../../../../api/machinery/go-text'
 import { isConfigMapKey } from '../../../../api/machinery/names'

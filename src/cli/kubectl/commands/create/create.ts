@@ -1,3 +1,4 @@
+// `kubectl create` and its subcommands. Mirrors `CreateOptions.RunCreate` in k8s.io/kubectl.
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import type { Command } from '../../command'
@@ -52,7 +53,7 @@ export const create: Command = {
   run: createWritten,
 }
 
-/** `kubectl create -f`. */
+/** Runs `kubectl create -f`: creates every object in the given manifests. */
 export function* createWritten(call: Call): Task<void> {
   const { flags } = call
   if (call.args.length > 0) throw call.misuse(`Unexpected args: [${call.args.join(' ')}]`)
@@ -77,7 +78,10 @@ export function* createWritten(call: Call): Task<void> {
   if (targets.length === 0) throw new Failure('no objects passed to create')
 }
 
-/** Sends a file as it stands, to any path of the server. */
+/**
+ * Runs `kubectl create --raw`: POSTs the first object of a file, unmodified, to an arbitrary API
+ * server path.
+ */
 function* createRaw(call: Call, path: string, files: readonly string[]): Task<void> {
   if (files.length !== 1) throw new Failure('--raw can only use a single local file or stdin')
   const [file = ''] = files

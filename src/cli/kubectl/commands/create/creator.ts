@@ -1,3 +1,5 @@
+// The steps that all `kubectl create KIND` subcommands share. In k8s.io/kubectl/pkg/cmd/create,
+// each subcommand's `Run` repeats them.
 import type { KubeObject, ResourceRef } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
@@ -9,18 +11,27 @@ import { withLastApplied } from '../../writing/last-applied'
 import { beginWriting } from '../../writing/writing'
 
 interface Creator {
-  /** Plural: `deployments`. */
+  /** The plural name of the resource to create, such as `deployments`. */
   readonly resource: string
   readonly isClusterWide?: boolean
-  /** Before the server's refusal: `failed to create deployment: `. */
+  /**
+   * The prefix for an error from the server, such as `failed to create deployment: `. If undefined,
+   * the error is reported unchanged.
+   */
   readonly failed?: string
-  /** Its flags that must be given. */
+  /** The names of the flags that the subcommand requires. */
   readonly needs?: readonly string[]
-  /** The object of what the user said, its fields in the order of the Go type. */
+  /**
+   * Builds the object from the command line. Its fields must be in the order of the Go struct,
+   * which JSON output preserves.
+   */
   build(call: Call, name: string): KubeObject | Task<KubeObject>
 }
 
-/** `kubectl create deployment` and all that make one object of flags. */
+/**
+ * Defines a subcommand, such as `kubectl create deployment`, that builds one object from flags and
+ * creates it.
+ */
 export function creator(path: string, kind: Creator): Command {
   return {
     ...interfaceOf(path),
@@ -49,17 +60,22 @@ export function requireFlags({ flags }: Call, names: readonly string[]): void {
   if (missing.length > 0) throw new Failure(`required flag(s) ${missing.join(', ')} not set`)
 }
 
-/** The one name before `--`. */
+/**
+ * Returns the NAME argument. Throws a usage error unless there is exactly one argument before `--`.
+ */
 export function nameIn(call: Call): string {
   const { operands, dash = operands.length } = call.flags
   if (dash !== 1) throw call.misuse(`exactly one NAME is required, got ${dash}`)
   return operands[0] as string
 }
 
-/** What comes after the name: the program of a container. */
+/** Returns the arguments after NAME, which form the container's command. */
 export const programIn = ({ flags }: Call): readonly string[] => flags.operands.slice(1)
 
-/** Name and namespace; the latter only if the user gave it. */
+/**
+ * Builds the metadata of a new object: its name, plus the namespace only if the user set one
+ * explicitly.
+ */
 export const metadataOf = ({ chosen }: Call, name: string) => ({
   name,
   ...(chosen.isNamespaceGiven ? { namespace: chosen.namespace } : {}),
@@ -73,6 +89,7 @@ function refOf({ apiVersion = '', kind = '' }: KubeObject, about: Creator): Reso
   return { group, version, resource, kind, namespaced: !isClusterWide }
 }
 
+/** Runs the task and puts `errorPrefix`, if there is one, before the message of a server error. */
 export function* explained<T>(task: Task<T>, failed: string | undefined): Task<T> {
   try {
     return yield* task

@@ -1,3 +1,5 @@
+// `kubectl create deployment`. Mirrors `CreateDeploymentOptions.createDeployment` in
+// k8s.io/kubectl.
 import { randomSuffix } from '../../../../api/kinds/generate-name'
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
@@ -40,7 +42,10 @@ function containersOf(call: Call): readonly object[] {
   }))
 }
 
-/** `nginx` of `registry:5000/library/nginx:1.29@sha256:…`. */
+/**
+ * Derives a container name from an image: `registry:5000/library/nginx:1.29@sha256:…` gives
+ * `nginx`. A name with `_` or `.` gets dashes instead, and a random suffix.
+ */
 function containerName({ env }: Call, image: string): string {
   const last = image.slice(image.lastIndexOf('/') + 1)
   const [name = ''] = last.split(/[:@]/)

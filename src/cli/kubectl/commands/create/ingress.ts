@@ -1,14 +1,18 @@
+// `kubectl create ingress`. Mirrors `CreateIngressOptions.createIngress` in k8s.io/kubectl.
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
 import { creator, metadataOf } from './creator'
 
-/** `foo.com/bar=service:8080,tls=secret`. */
+/** Matches a `--rule` value such as `foo.com/bar=service:8080,tls=secret`. */
 const ruleFormat = /^([\w*\-.]*)\/([^=]*)=([\w-]+):([\w-]+)(?:,tls(?:=([\w-]*))?)?$/
 
 interface Rule {
   readonly host: string
   readonly path: object
-  /** Missing without `tls`; '' for one without a secret. */
+  /**
+   * The name of the rule's TLS secret. Undefined if the rule has no `tls`, and `''` for `tls`
+   * without a secret name.
+   */
   readonly secret?: string
 }
 
@@ -84,7 +88,10 @@ function byHost(rules: readonly Rule[]): readonly object[] {
   }))
 }
 
-/** A host counts once, with the first secret that is named for it. */
+/**
+ * Builds `spec.tls`, grouping hosts by secret. Each host appears once, with the secret of its first
+ * TLS rule.
+ */
 function tlsOf(rules: readonly Rule[]): readonly object[] {
   const bySecret = new Map<string, string[]>()
   const seen = new Set<string>()

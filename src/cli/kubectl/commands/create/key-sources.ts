@@ -1,15 +1,23 @@
+// Reads the data for `kubectl create configmap` and `secret`. Mirrors `ParseLiteralSource`,
+// `ParseFileSource` and `AddFromEnvFile` in k8s.io/kubectl.
 import { goQuote } from '../../../../api/machinery/go-text'
 import { type Bytes, bytesOf, textOf } from '../../../../userland/files/bytes'
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
 
-/** One key of a ConfigMap or Secret, from `--from-literal`, `--from-file` or `--from-env-file`. */
+/**
+ * One data entry of a ConfigMap or Secret, from `--from-literal`, `--from-file` or
+ * `--from-env-file`.
+ */
 export interface KeyValue {
   readonly key: string
   readonly value: Bytes
 }
 
-/** In the order in which kubectl takes them: literals, files, files of variables. */
+/**
+ * Reads the data entries that the flags specify, in upstream kubectl's order: literals, then files,
+ * then env files.
+ */
 export function readKeys(call: Call, isValidKey: (key: string) => boolean): readonly KeyValue[] {
   const { flags } = call
   const literals = flags.knows('from-literal') ? flags.list('from-literal') : []
@@ -71,7 +79,10 @@ function read(files: Call['env']['files'], path: string): Bytes {
 
 const variableName = /^[-._a-zA-Z][-._a-zA-Z0-9]*$/
 
-/** Lines as `NAME=value`; a name alone takes its value from the environment. */
+/**
+ * Reads an env file of `NAME=value` lines. A line with only a name takes its value from kubectl's
+ * environment.
+ */
 function fromVariables({ env: { files, variables } }: Call, path: string): readonly KeyValue[] {
   const found = files.stat(path)
   if (!found.ok) throw new Failure(`error reading ${path}: no such file or directory`)

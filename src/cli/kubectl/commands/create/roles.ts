@@ -1,3 +1,5 @@
+// `kubectl create role` and `clusterrole`. Mirrors `CreateRoleOptions` and
+// `CreateClusterRoleOptions` in k8s.io/kubectl.
 import type { PolicyRule } from '../../../../api/generated/rbac-v1'
 import { compareText } from '../../../../api/machinery/go-text'
 import type { KubeObject } from '../../../../api/object'
@@ -16,7 +18,10 @@ const resourceVerbs =
   )
 const urlVerbs = '* get put post head options delete patch'.split(' ')
 
-/** Verbs that only some resources have, as `resource.group`. */
+/**
+ * RBAC verbs that apply only to certain resources, each mapped to those resources as
+ * `resource.group`.
+ */
 const specialVerbs: { readonly [verb: string]: readonly string[] } = {
   use: ['podsecuritypolicies.policy', 'podsecuritypolicies.extensions'],
   bind: [`roles.${rbac}`, `clusterroles.${rbac}`],
@@ -95,7 +100,10 @@ function checkUrls(urls: readonly string[], verbs: readonly string[]): void {
   }
 }
 
-/** One rule for each API group, with the full names that the server has for the resources. */
+/**
+ * Builds one policy rule per API group from `--resource`, using the full resource names from
+ * discovery.
+ */
 function* resourceRules(call: Call, verbs: readonly string[]): Task<readonly PolicyRule[]> {
   const byGroup = new Map<string, string[]>()
   for (const word of call.flags.list('resource')) {
@@ -113,7 +121,10 @@ function* resourceRules(call: Call, verbs: readonly string[]): Task<readonly Pol
   }))
 }
 
-/** `deploy.apps/scale` is `deployments/scale` of `apps`. */
+/**
+ * Resolves a `--resource` value through discovery: `deploy.apps/scale` becomes `deployments/scale`
+ * in the group `apps`. Throws if a special verb does not apply to the resource.
+ */
 function* namedResource(
   call: Call,
   word: string,

@@ -1,3 +1,5 @@
+// `kubectl create secret generic`, `docker-registry` and `tls`. Mirrors `CreateSecretOptions`,
+// `CreateSecretDockerRegistryOptions` and `CreateSecretTLSOptions` in k8s.io/kubectl.
 import { encodeBase64 } from '../../../../api/machinery/base64'
 import { goJson, goQuote } from '../../../../api/machinery/go-text'
 import { isConfigMapKey } from '../../../../api/machinery/names'

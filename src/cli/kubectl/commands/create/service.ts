@@ -1,3 +1,4 @@
+// `kubectl create service`. Mirrors `ServiceOptions.createService` in k8s.io/kubectl.
 import type { ServicePort } from '../../../../api/generated/core-v1'
 import {
   isDNS1123Subdomain,
@@ -56,7 +57,7 @@ function serviceCreator(type: ServiceType, needs: readonly string[] = []): Comma
   })
 }
 
-/** `80`, `5678:8080` or `80:http`. */
+/** Parses a `--tcp` value, such as `80`, `5678:8080` or `80:http`, into a Service port. */
 function portOf({ flags }: Call, pair: string): ServicePort {
   const [first = '', second] = pair.split(':')
   const port = numberOf(first)

@@ -1,3 +1,6 @@
+// `kubectl create namespace`, `serviceaccount`, `priorityclass`, `quota` and `poddisruptionbudget`.
+// Mirrors `NamespaceOptions`, `ServiceAccountOpts`, `PriorityClassOptions`, `QuotaOpts` and
+// `PodDisruptionBudgetOpts` in k8s.io/kubectl.
 import { canonicalQuantity, parseQuantity } from '../../../../api/machinery/quantity'
 import { parseLabelSelector } from '../../../../api/machinery/selectors'
 import type { KubeObject } from '../../../../api/object'
@@ -69,7 +72,7 @@ export const createQuota = creator('create quota', {
 const listOf = ({ flags }: Call, name: string) =>
   flags.text(name) === '' ? [] : flags.text(name).split(',')
 
-/** `cpu=1000m`, which is `cpu: "1"`. */
+/** Parses one `--hard` entry and canonicalizes its quantity: `cpu=1000m` becomes `['cpu', '1']`. */
 function amountOf(word: string): readonly [string, string] {
   const parts = word.split('=')
   if (parts.length !== 2) {

@@ -1,3 +1,4 @@
+// `kubectl create token`. Mirrors `TokenOptions.Run` in k8s.io/kubectl.
 import type { TokenRequest } from '../../../../api/generated/authentication-v1'
 import { SERVICEACCOUNTS } from '../../../../api/resources'
 import { seconds } from '../../../../sim/time'
@@ -9,7 +10,10 @@ import { ObjectPrinter } from '../../printers/print-objects'
 import { Writing } from '../../writing/writing'
 import { explained, nameIn } from './creator'
 
-/** API versions of what a token may end with. */
+/**
+ * The kinds that a token can be bound to, each mapped to its API version. A bound token becomes
+ * invalid when its object is deleted.
+ */
 const boundKinds: { readonly [kind: string]: string } = { Node: 'v1', Pod: 'v1', Secret: 'v1' }
 
 export const createToken: Command = {

@@ -1,3 +1,5 @@
+// `kubectl create job` and `cronjob`. Mirrors `CreateJobOptions` and `CreateCronJobOptions` in
+// k8s.io/kubectl.
 import type { JobSpec } from '../../../../api/generated/batch-v1'
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
@@ -74,7 +76,7 @@ interface CronJobLike extends KubeObject {
   }
 }
 
-/** What the CronJob would start now. */
+/** Builds a Job from a CronJob's job template, for `create job --from=cronjob/NAME`. */
 function* jobFrom(call: Call, name: string, from: string): Task<KubeObject> {
   const named = yield* readNames(call, [from])
   const [first] = named
