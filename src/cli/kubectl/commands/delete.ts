@@ -1,3 +1,4 @@
+// `kubectl delete`. Mirrors `DeleteOptions.RunDelete` in k8s.io/kubectl.
 import type { Task } from '../../../sim/task'
 import { textOf } from '../../../userland/files/bytes'
 import { readAll } from '../../../userland/shell/streams'

@@ -33,10 +33,10 @@ spec: {containers: [{name: a, image: 'nginx:no-such-tag'}]}
   lab.advance(seconds(20))
 })
 
-/** Each line of the text, as it stands there. */
+/** Runs `kubectl describe` with the given arguments and returns its output lines, untrimmed. */
 const linesOf = (words: string) => type(`kubectl describe ${words}`).stdout.split('\n')
 
-it('tells of a Deployment what it has and what became of it', () => {
+it('describes a Deployment with its spec, status and events', () => {
   const lines = linesOf('deploy web')
   expect(lines).toEqual(
     expect.arrayContaining([
@@ -52,7 +52,7 @@ it('tells of a Deployment what it has and what became of it', () => {
   )
 })
 
-it('lists the endpoints of a Service that are ready', () => {
+it('lists the ready endpoints of a Service', () => {
   const lines = linesOf('svc/web')
   expect(lines).toContain('TargetPort:               http/TCP')
   expect(lines.find((line) => line.startsWith('Endpoints:'))).toMatch(
@@ -60,13 +60,13 @@ it('lists the endpoints of a Service that are ready', () => {
   )
 })
 
-it('says why a pod does not run', () => {
+it('shows why a pod is not running', () => {
   const lines = linesOf('pod wrong')
   expect(lines.join('\n')).toMatch(/Reason: +(ErrImagePull|ImagePullBackOff)/)
   expect(lines.some((line) => line.includes('spec.containers{a}: Failed to pull image'))).toBe(true)
 })
 
-it('takes the beginning of a name, and many objects without their events', () => {
+it('matches a name prefix, and omits events for the matching objects', () => {
   const text = type('kubectl describe pod web').stdout
   expect(text.match(/^Name: +web-/gm)).toHaveLength(2)
   expect(text).not.toContain('Events:')
@@ -77,7 +77,7 @@ it('takes the beginning of a name, and many objects without their events', () =>
   })
 })
 
-it('gives each part of a text columns of its own', () => {
+it('aligns each block of tabbed lines separately', () => {
   expect(tabbed('a:\tb\nlong name:\tc\nplain\nd:\te\n')).toBe(
     ['a:          b', 'long name:  c', 'plain', 'd:  e', ''].join('\n'),
   )

@@ -1,3 +1,5 @@
+// `kubectl describe`. Mirrors `DescribeOptions.Run` and `DescribeMatchingResources` in
+// k8s.io/kubectl.
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
@@ -17,7 +19,7 @@ export const describe: Command = {
       )
     }
     const targets = yield* targetsOf(call, args, { takesAll: true })
-    // Of several objects events are told only when they are asked for.
+    // When several objects are described, events are shown only if the user passes `--show-events`.
     const isWanted = flags.has('show-events') && flags.is('show-events')
     const hasEvents = flags.has('show-events') ? isWanted : targets.length === 1
     const failures: Failure[] = []
@@ -48,7 +50,10 @@ export const describe: Command = {
   },
 }
 
-/** A name that no object has may be the beginning of some. */
+/**
+ * Returns the objects whose names start with the target's name. `describe` falls back to these when
+ * no name matches exactly.
+ */
 function* beginningWith(
   call: Call,
   target: Target,
@@ -56,7 +61,7 @@ function* beginningWith(
   const { resource, namespace, name } = target
   const all = yield* call.client.list(resource, namespace || undefined)
   const similar = all.filter((object) => object.metadata.name.startsWith(name))
-  // The server says that there is none.
+  // No name has this prefix. Request the object so that the server's NotFound error is thrown.
   if (similar.length === 0) yield* call.client.get(resource, { namespace, name })
   return similar.map((object) => [{ ...target, name: object.metadata.name }, object] as const)
 }

@@ -1,3 +1,4 @@
+// `kubectl diff`. Mirrors `DiffOptions.Run` in k8s.io/kubectl.
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
@@ -27,7 +28,9 @@ export const diff: Command = {
   },
 }
 
-/** 1 means that there are differences. */
+/**
+ * The exit code of `kubectl diff` after an error. Exit code 1 means that differences were found.
+ */
 const errorCode = 2
 
 function* compare(call: Call): Task<number> {
@@ -82,7 +85,10 @@ interface Sides {
 
 const triesMax = 4
 
-/** Of the same moment: when the object has changed in between, both are asked for again. */
+/**
+ * Returns the live object and the result of applying the manifest to that same version. Retries if
+ * the object changes between the two requests; the last attempt has no precondition.
+ */
 function* bothSides(call: Call, target: Target): Task<Sides> {
   for (let tries = 1; ; tries++) {
     const live = yield* lookUp(call, target)
@@ -95,7 +101,10 @@ function* bothSides(call: Call, target: Target): Task<Sides> {
   }
 }
 
-/** As the server would have it after `apply`. */
+/**
+ * Returns the object as it would be after `apply`, computed by a server-side dry run. Unless
+ * `isForced` is set, a client-side patch requires the `resourceVersion` of `live`.
+ */
 function* mergedWith(
   call: Call,
   target: Target,
@@ -130,7 +139,7 @@ interface SecretLike extends KubeObject {
   readonly data?: { readonly [key: string]: string }
 }
 
-/** What is secret stays so; whether it changes is seen. */
+/** Masks the values of a Secret on both sides of a diff, while still showing which keys changed. */
 function masked(
   from: KubeObject | undefined,
   to: KubeObject | undefined,

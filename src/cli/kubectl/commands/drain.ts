@@ -1,3 +1,4 @@
+// `kubectl drain`. Mirrors `DrainCmdOptions.RunDrain` in k8s.io/kubectl.
 import type { Node, Pod } from '../../../api/generated/core-v1'
 import { parseLabelSelector } from '../../../api/machinery/selectors'
 import { PODS } from '../../../api/resources'

@@ -1,3 +1,4 @@
+// `kubectl edit`. Mirrors `EditOptions.Run` in k8s.io/kubectl.
 import { mergeDiff, strategicDiff } from '../../../api/machinery/strategic-diff'
 import type { KubeObject } from '../../../api/object'
 import type { Command } from '../command'

@@ -1,3 +1,4 @@
+// `kubectl exec`. Mirrors `ExecOptions.Run` and `StreamOptions.SetupTTY` in k8s.io/kubectl.
 import { resourcePath } from '../../../api/object'
 import { PODS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
@@ -47,7 +48,10 @@ export const exec: Command = {
   },
 }
 
-/** `-t` without a terminal is told, and goes on without. */
+/**
+ * Returns whether to request a TTY, which needs `-t`, `-i` and a terminal on stdin. With `-it` but
+ * no terminal, prints a warning and returns false.
+ */
 export function* takesTerminal(call: Call): Task<boolean> {
   const { flags, env } = call
   if (!flags.is('tty')) return false
@@ -58,6 +62,10 @@ export function* takesTerminal(call: Call): Task<boolean> {
   return false
 }
 
+/**
+ * Builds the query of an exec or attach request. A TTY merges stderr into stdout, so stderr is
+ * requested only without one.
+ */
 export function streamQuery(container: string, hasInput: boolean, isTerminal: boolean) {
   return {
     container,

@@ -1,3 +1,4 @@
+// `kubectl expose`. Mirrors `ExposeServiceOptions.RunExpose` in k8s.io/kubectl.
 import type { Pod, ReplicationController, Service } from '../../../api/generated/core-v1'
 import type { LabelSelector } from '../../../api/generated/meta-v1'
 import type { KubeObject } from '../../../api/object'
@@ -81,7 +82,10 @@ interface KnownPort {
 
 const numberOf = ({ port }: KnownPort) => String(port)
 
-/** A port that the object has in several protocols becomes as many of the Service. */
+/**
+ * Builds the Service ports for one port number. If the exposed object serves that number over
+ * several protocols, the Service gets one port per protocol.
+ */
 function portsFor(
   text: string,
   at: number,
@@ -118,7 +122,10 @@ interface Workload extends KubeObject {
   readonly spec: { readonly selector?: LabelSelector; readonly template: Pod }
 }
 
-/** What an object says of its own ports and labels. */
+/**
+ * Reads the ports and the pod selector of the object to expose. The selector is computed lazily,
+ * because it can fail and is not needed with `--selector`.
+ */
 function exposed(object: KubeObject): Exposed {
   const { kind = '' } = object
   const unable = "couldn't retrieve selectors via --selector flag or introspection: "

@@ -43,7 +43,10 @@ import { top } from './top/top'
 import { version } from './version'
 import { wait } from './wait'
 
-/** In the order of `kubectl --help`. */
+/**
+ * All top-level kubectl commands, in the order of `kubectl --help`. Upstream registers them in
+ * `NewKubectlCommand`.
+ */
 export const commands: readonly Command[] = [
   create,
   expose,

@@ -1,3 +1,5 @@
+// `kubectl kuberc view` and `set`. Mirrors `ViewOptions.Run` and `SetOptions.Run` in
+// k8s.io/kubectl/pkg/cmd/kuberc.
 import type { Task } from '../../../sim/task'
 import { bytesOf, textOf } from '../../../userland/files/bytes'
 import type { Call } from '../call'
@@ -19,7 +21,9 @@ const sections = ['defaults', 'aliases', 'credentialplugin']
 
 const optionOrder = ['name', 'command', 'prependArgs', 'appendArgs', 'options', 'default']
 
-/** In the order of the Go types. */
+/**
+ * Recursively sorts the keys of kuberc entries into the order of the Go structs, for JSON output.
+ */
 const ordered = (value: unknown): unknown => {
   if (Array.isArray(value)) return value.map(ordered)
   if (value === null || typeof value !== 'object') return value
@@ -27,7 +31,10 @@ const ordered = (value: unknown): unknown => {
   return Object.fromEntries(keys.map((key) => [key, ordered(value[key as keyof typeof value])]))
 }
 
-/** What the real program offers to those who have no preferences yet. */
+/**
+ * The defaults that `kuberc view` offers to write when no kuberc file exists, as upstream kubectl
+ * does.
+ */
 const recommended: readonly CommandDefaults[] = [
   { command: 'apply', options: [{ name: 'server-side', default: 'true' }] },
   { command: 'delete', options: [{ name: 'interactive', default: 'true' }] },

@@ -1,3 +1,4 @@
+// `kubectl kustomize`. Mirrors `NewCmdKustomize` in k8s.io/kubectl, which wraps `kustomize build`.
 import { bytesOf } from '../../../userland/files/bytes'
 import type { Command } from '../command'
 import { Failure } from '../failure'

@@ -1,3 +1,4 @@
+// `kubectl label`. Mirrors `LabelOptions.RunLabel` in k8s.io/kubectl.
 import { goQuote } from '../../../api/machinery/go-text'
 import { isValidLabelValue } from '../../../api/machinery/names'
 import type { KubeObject } from '../../../api/object'
@@ -73,6 +74,10 @@ function* tellMissing(call: Call, { object }: Found, { removed }: Changes): Task
   }
 }
 
+/**
+ * Returns the object with the label changes applied, and the operation to print for it. Replacing a
+ * value requires `--overwrite`.
+ */
 function labelled(
   { flags }: Call,
   object: KubeObject,

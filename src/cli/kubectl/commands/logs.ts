@@ -1,3 +1,4 @@
+// `kubectl logs`. Mirrors `LogsOptions.RunLogs` in k8s.io/kubectl.
 import type { Pod } from '../../../api/generated/core-v1'
 import { resourcePath } from '../../../api/object'
 import { PODS } from '../../../api/resources'
@@ -20,7 +21,7 @@ import {
   podsBehind,
 } from '../pods/find-pod'
 
-/** Of many pods at once, so many lines of each unless told otherwise. */
+/** The default for `--tail`, in lines per container, when pods are selected with `--selector`. */
 const linesOfMany = 10
 const retryPeriod = seconds(1)
 
@@ -151,18 +152,22 @@ function* show(call: Call, source: Source): Task<void> {
   }
 }
 
-/** With `--prefix`, each line says whose it is. */
+/** With `--prefix` or `--all-pods`, starts each log line with `[pod/NAME/CONTAINER]`. */
 function marked({ flags }: Call, { pod, container }: Source, text: string): string {
   if (!flags.is('prefix') && !flags.is('all-pods')) return text
   return text.replace(/^(?=.|\n)/gm, `[pod/${pod.metadata.name}/${container}] `)
 }
 
+/** An event while logs are followed: new log text, the end of a stream, or a retry that is due. */
 type Heard =
   | { readonly text: string }
   | { readonly source: Source; readonly end: ApiResponse }
   | { readonly again: Source }
 
-/** All at once. A container that is not there yet is asked for again, each second. */
+/**
+ * Follows all logs concurrently. A request that the server rejects, for example because the
+ * container has not started, is retried every second until `--pod-running-timeout`.
+ */
 function* follow(call: Call, sources: readonly Source[]): Task<void> {
   const { env, flags } = call
   const heard = new ReceiveBuffer<Heard>()
@@ -172,7 +177,8 @@ function* follow(call: Call, sources: readonly Source[]): Task<void> {
     const watch = call.client.server.watch(requestFor(call, source), {
       onEvent: () => {},
       onText: (text) => {
-        // A reader that falls behind misses lines, as it does when a real log is rotated.
+        // Drop log lines while the buffer is full. A slow reader also loses lines when a real log
+        // is rotated.
         if (!heard.isFull) heard.push({ text: marked(call, source, text) }, text.length)
       },
       onClose: (end) => heard.push({ source, end }),

@@ -1,3 +1,4 @@
+// `kubectl options`. Mirrors `NewCmdOptions` in k8s.io/kubectl.
 import type { Command } from '../command'
 import { optionHelp } from '../help'
 import { globalFlags } from '../interface/interface'

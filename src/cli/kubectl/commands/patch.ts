@@ -1,3 +1,4 @@
+// `kubectl patch`. Mirrors `PatchOptions.RunPatch` in k8s.io/kubectl.
 import { goQuote } from '../../../api/machinery/go-text'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { parseYaml } from '../../../api/machinery/yaml-text'
@@ -59,7 +60,8 @@ function* patchIn(call: Call): Task<unknown> {
   const text = file ? yield* fileIn(call, file) : given
   const parsed = parseYaml(text)
   if (parsed.ok) return parsed.value
-  // What looks like JSON is for the server to read, and to refuse.
+  // A malformed patch that looks like JSON is sent unparsed, so that the error comes from the
+  // server.
   if (text.trimStart().startsWith('{') && !isLocal(call)) return text
   throw new Failure(`unable to parse ${goQuote(given)}: ${parsed.error}`)
 }

@@ -1,10 +1,11 @@
+// `kubectl plugin list`. Mirrors `PluginListOptions.Run` in k8s.io/kubectl.
 import type { Command } from '../command'
 import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
 
 const prefix = /^kubectl-./
 
-/** Programs named `kubectl-…` in the folders of PATH. */
+/** Lists the files named `kubectl-*` in the directories of `PATH`. */
 const list: Command = {
   ...interfaceOf('plugin list'),
   *run(call) {

@@ -56,7 +56,7 @@ it.each([
   else expect(answer.stderr).toMatch(stderr)
 })
 
-it('hands the input of exec on, to its end', () => {
+it('forwards stdin to the command of exec until EOF', () => {
   expect(type('echo "echo given; exit 4" | kubectl exec -i two -c web -- sh')).toMatchObject({
     stdout: 'given\n',
     exitCode: 4,
@@ -72,11 +72,11 @@ it('follows a log until Ctrl+C', () => {
   expect(exitCode).toBe(124)
 })
 
-it('attaches to the first program of a container', () => {
+it('attaches to the main process of a container', () => {
   expect(type('echo said | timeout 2 kubectl attach -i reader')).toMatchObject({ stdout: 'said\n' })
 })
 
-it('copies files both ways', () => {
+it('copies files to and from a pod', () => {
   const lines = [
     'mkdir -p site/deep; echo one > site/a; echo two > site/deep/b',
     'kubectl cp site two:/tmp/site -c web',
@@ -89,14 +89,14 @@ it('copies files both ways', () => {
   )
 })
 
-it('debugs with a guest, and on a node', () => {
+it('debugs a pod with an ephemeral container, and debugs a node', () => {
   const guest = 'kubectl debug two --image=busybox:1.36 -c guest -i -- hostname'
   expect(type(guest)).toMatchObject({ stdout: 'two\n', exitCode: 0 })
   const node = 'kubectl debug node/worker-1 --image=busybox:1.36 -qi -- cat /host/etc/hostname'
   expect(type(node)).toMatchObject({ stdout: 'worker-1\n', exitCode: 0 })
 })
 
-it('forwards a port to a pod, and the API to a port', () => {
+it('forwards a local port to a pod, and proxies the API on a local port', () => {
   const lines = [
     'kubectl port-forward two 8080:80 > said & sleep 1',
     'curl -s localhost:8080 | grep -o "Welcome to nginx!" | head -n 1',

@@ -1,3 +1,4 @@
+// `kubectl port-forward`. Mirrors `PortForwardOptions.RunPortForward` in k8s.io/kubectl.
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import { resourcePath } from '../../../api/object'
 import { PODS } from '../../../api/resources'
@@ -14,11 +15,12 @@ import { podsBehind } from '../pods/find-pod'
 import { readNames } from '../select'
 
 interface Forwarded {
+  /** The local port to listen on, or 0 to pick one at random. */
   readonly local: number
   readonly remote: number
 }
 
-/** The first port that is given where none is asked for. */
+/** The lowest local port that is picked at random when the user specifies none, as in `:80`. */
 const anyPortFrom = 30_000
 
 export const portForward: Command = {
@@ -49,7 +51,10 @@ function* serviceOf(call: Call, typed: string): Task<Service | undefined> {
   return (yield* call.client.get(named.resource, place)) as Service
 }
 
-/** `8080:80`, `80`, `:80` or `8080:http`. A Service's port is that of its pods. */
+/**
+ * Parses a port argument: `8080:80`, `80`, `:80` or `8080:http`. A Service port is translated to
+ * its target port on the pod.
+ */
 function portsOf(text: string, pod: Pod, service: Service | undefined): Forwarded {
   const [first = '', second] = text.split(':')
   const wanted = second ?? first
@@ -108,7 +113,10 @@ function* serve(call: Call, pod: Pod, forwarded: readonly Forwarded[]): Task<voi
   }
 }
 
-/** All requests go over one connection to the pod, each on a channel of its own. */
+/**
+ * Multiplexes HTTP requests over one port-forward connection to the pod, with one channel per
+ * request.
+ */
 class Tunnel {
   readonly #connection: Connection
   readonly #answers = new Map<number, { bytes: Bytes; readonly answer: Future<HttpResponse> }>()

@@ -1,3 +1,4 @@
+// `kubectl proxy`. Mirrors `ProxyOptions.RunProxy` in k8s.io/kubectl.
 import type { ApiRequest } from '../../../client/request'
 import { Future, wait } from '../../../sim/task'
 import { bytesOf, textOf } from '../../../userland/files/bytes'
@@ -24,6 +25,10 @@ export const proxy: Command = {
   },
 }
 
+/**
+ * Forwards a local HTTP request to the API server with kubectl's credentials. A connection error
+ * becomes a 502 response.
+ */
 function pass(server: Server, request: HttpRequest): Future<HttpResponse> {
   const [path = '/', search = ''] = request.path.split('?')
   const pairs = search.split('&').filter((pair) => pair !== '')

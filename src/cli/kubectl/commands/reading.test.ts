@@ -6,7 +6,7 @@ const lab = scenario({ workers: 1 })
 lab.boot()
 const { type } = workstationAt(lab)
 
-// What the real program answers to the same lines.
+// The expected output is what upstream kubectl prints for the same command lines.
 test.each([
   [
     'api-resources --api-group=batch',
@@ -59,7 +59,7 @@ test.each([
   expect(type(`kubectl ${line}`)).toMatchObject({ stderr: `${stderr}\n`, exitCode: 1 })
 })
 
-test('a request for a certificate is approved', () => {
+test('certificate approve approves a CertificateSigningRequest', () => {
   const csr = {
     apiVersion: 'certificates.k8s.io/v1',
     kind: 'CertificateSigningRequest',
@@ -73,7 +73,7 @@ test('a request for a certificate is approved', () => {
   expect(type('kubectl get csr ann --no-headers').stdout).toMatch(/Approved\n$/)
 })
 
-test('preferences give commands other names and other flags', () => {
+test('kuberc defines command aliases and default flags', () => {
   const set = 'kubectl kuberc set --section'
   const lines = [
     `${set} aliases --name places --command get --prependarg ns --option output=name`,
@@ -90,7 +90,7 @@ test('preferences give commands other names and other flags', () => {
   expect(answers[4]?.stderr).toMatch(/^error: unknown command "places" for "kubectl"/)
 })
 
-test('waits for a condition where conditions are null', () => {
+test('wait handles an object whose conditions are null', () => {
   const definition = {
     apiVersion: 'apiextensions.k8s.io/v1',
     kind: 'CustomResourceDefinition',

@@ -1,3 +1,4 @@
+// `kubectl replace`. Mirrors `ReplaceOptions.Run` and `forceReplace` in k8s.io/kubectl.
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
@@ -53,7 +54,10 @@ function* replaced(call: Call, writing: Writing, targets: readonly Target[]): Ta
   })
 }
 
-/** A file without a version replaces whatever is there. */
+/**
+ * Replaces the live object. If the manifest has no `resourceVersion`, the live object's is used, so
+ * any version is overwritten.
+ */
 function* unconditionally(
   call: Call,
   writing: Writing,
@@ -68,10 +72,13 @@ function* unconditionally(
   return yield* writing.replace(resource, place, { ...object, metadata } as KubeObject)
 }
 
-/** `--force`: deletes all, then creates all. */
+/**
+ * Runs `replace --force`: deletes all the objects, waits until they are gone, and then creates them
+ * again.
+ */
 function* remade(call: Call, writing: Writing, targets: readonly Target[]): Task<void> {
   const said = yield* readDeletion(call)
-  // Without a word on it, pods have a second to end.
+  // `--force` defaults the grace period to 0. Raise it so that pods get one second to terminate.
   const deletion = said.gracePeriodSeconds === 0 ? { ...said, gracePeriodSeconds: 1 } : said
   yield* deleteAll(call, writing, targets, { ...deletion, waits: true, ignoresMissing: true })
   const printer = new ObjectPrinter(call, { operation: 'replaced' })

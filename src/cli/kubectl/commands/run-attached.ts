@@ -1,3 +1,5 @@
+// The attached mode of `kubectl run`. Mirrors `handleAttachPod` and `waitForPod` in
+// k8s.io/kubectl/pkg/cmd/run.
 import type { Pod } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
 import { resourcePath } from '../../../api/object'
@@ -11,7 +13,10 @@ import type { Target } from '../select'
 import type { Writing } from '../writing/writing'
 import { attachTo } from './attach'
 
-/** `run -it`: joins the new pod's first container, and ends as it ends. */
+/**
+ * Attaches to the container of the pod that `kubectl run -it` created, and returns the exit code
+ * for kubectl. With `--rm`, deletes the pod afterwards.
+ */
 export function* runAttached(call: Call, writing: Writing, pod: Pod): Task<number> {
   const { flags } = call
   const { restartPolicy } = pod.spec
@@ -44,7 +49,7 @@ const hasBegun = (pod: Pod) => isOver(pod) || (pod.status.phase === 'Running' &&
 
 function* untilPod(call: Call, target: Target, isMeant: (pod: Pod) => boolean): Task<Pod> {
   const timeout = call.flags.duration('pod-running-timeout') || undefined
-  // biome-ignore lint/correctness/useYield: it never has to wait
+  // biome-ignore lint/correctness/useYield: the callback must be a task but never waits
   const found = yield* follow(call, target, timeout, function* ({ type, object }) {
     if (type === 'DELETED' || type === 'MISSING')
       throw new Failure(`pods "${target.name}" not found`)
@@ -64,7 +69,10 @@ function* showLog(call: Call, { metadata: { namespace = '', name } }: Pod): Task
   yield* call.print(text)
 }
 
-/** The container's exit code; what it is for the user to know is said. */
+/**
+ * Returns 0 for a pod that succeeded. For a failed pod, throws an error with the container's exit
+ * code and termination reason.
+ */
 function exitOf({ metadata: { namespace, name }, status }: Pod): number {
   if (status.phase === 'Succeeded') return 0
   const ended = status.containerStatuses?.[0]?.state?.terminated

@@ -1,3 +1,4 @@
+// `kubectl run`. Mirrors `RunOptions.Run` in k8s.io/kubectl.
 import type { Pod } from '../../../api/generated/core-v1'
 import { isRelaxedEnvVarName } from '../../../api/machinery/names'
 import type { KubeObject } from '../../../api/object'
@@ -69,7 +70,10 @@ function checkAttached(call: Call, { dryRun }: Writing, isAttached: boolean): vo
   }
 }
 
-/** In a dry run nobody is asked; else the server names the namespace. */
+/**
+ * Creates the pod or Service and returns the server's copy. A client dry run sends no request, and
+ * its result has a namespace only if the user set one explicitly.
+ */
 function* created(call: Call, writing: Writing, object: KubeObject): Task<KubeObject> {
   const named = withCause(call, object)
   const { namespace, isNamespaceGiven } = call.chosen
@@ -148,7 +152,7 @@ function labelsOf({ flags }: Call): { readonly [name: string]: string } | undefi
   return text ? parseLabels(text) : undefined
 }
 
-/** `app=web,tier=front`. */
+/** Parses a comma-separated list of labels, such as `app=web,tier=front`. */
 export function parseLabels(text: string): { readonly [name: string]: string } {
   const pairs = text.split(',').map((word) => {
     const parts = word.split('=')

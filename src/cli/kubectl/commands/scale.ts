@@ -1,3 +1,4 @@
+// `kubectl scale`. Mirrors `ScaleOptions.RunScale` and `genericScaler.Scale` in k8s.io/kubectl.
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import { wait } from '../../../sim/task'
@@ -55,7 +56,10 @@ function withReplicas(object: KubeObject, replicas: number): KubeObject {
   return { ...object, spec: { ...spec, replicas } } as KubeObject
 }
 
-/** Through the subresource `scale`, which all that has replicas has. */
+/**
+ * Sets the replica count through the `scale` subresource, which every scalable kind has. Checks the
+ * `--current-replicas` and `--resource-version` preconditions first.
+ */
 export function* scaleTo(
   call: Call,
   writing: Writing,
@@ -92,7 +96,10 @@ function expect(what: string, wanted: string, actual: string): void {
 
 const pollInterval = seconds(1)
 
-/** Until there are as many as wanted, or somebody wants another number. */
+/**
+ * Polls until the workload has the requested number of replicas, or until another client changes
+ * `spec.replicas`. Throws after `--timeout`.
+ */
 function* synced(call: Call, { resource, namespace, name }: Target, replicas: number): Task<void> {
   const place = { ...placeOf(namespace, name), subresource: 'scale' }
   const end = call.env.now() + call.flags.duration('timeout')

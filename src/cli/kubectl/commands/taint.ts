@@ -1,3 +1,4 @@
+// `kubectl taint`. Mirrors `TaintOptions.RunTaint` in k8s.io/kubectl.
 import type { Node, Taint } from '../../../api/generated/core-v1'
 import { goQuote } from '../../../api/machinery/go-text'
 import { isQualifiedName, isValidLabelValue } from '../../../api/machinery/names'
@@ -35,7 +36,7 @@ export const taint: Command = {
 
 interface TaintChanges {
   readonly added: readonly Taint[]
-  /** Without an effect: all of the key. */
+  /** The taints to remove. An entry without an effect removes all taints with that key. */
   readonly removed: readonly { readonly key: string; readonly effect?: string }[]
 }
 
@@ -74,7 +75,7 @@ function readTaints(call: Call, words: readonly string[]): TaintChanges {
   return { added, removed }
 }
 
-/** `key=value:effect`, `key:effect` or `key`. */
+/** Parses a taint written as `key=value:effect`, `key:effect` or `key`. */
 function parseTaint(call: Call, text: string): Taint {
   const wrong = (why = '') => call.misuse(`invalid taint spec: ${text}${why}`)
   const [pair = '', effect, ...more] = text.split(':')
@@ -114,6 +115,10 @@ function checkTaints(
   }
 }
 
+/**
+ * Returns the node with the taint changes applied, and the operation to print for it. Replacing a
+ * taint requires `--overwrite`.
+ */
 function tainted(node: Node, { added, removed }: TaintChanges, mayOverwrite: boolean) {
   const before = node.spec?.taints ?? []
   const taken = added.filter((one) => before.some((old) => isSame(old, one)))

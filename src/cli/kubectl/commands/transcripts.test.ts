@@ -4,8 +4,8 @@ import { scenario } from '../../../testing/scenario/scenario'
 import { workstationAt } from '../../../testing/workstation/workstation'
 
 /**
- * What the real kubectl v1.36 answers: `$ LINE`, its output, its errors with `! ` before them, and
- * `= CODE` when it is not 0.
+ * The directory of transcripts from upstream kubectl v1.36. Each step is `$ COMMAND`, its stdout,
+ * its stderr with `! ` before each line, and `= CODE` if the exit code is not 0.
  */
 const folder = new URL('./testdata/', import.meta.url)
 
@@ -25,7 +25,7 @@ function stepsOf(text: string): readonly Step[] {
 }
 
 for (const file of readdirSync(folder)) {
-  test(`${file}: as the real program`, () => {
+  test(`${file}: output matches upstream kubectl`, () => {
     const lab = scenario({ workers: 2 })
     lab.boot()
     const { type } = workstationAt(lab)

@@ -1,3 +1,4 @@
+// `kubectl version`. Mirrors `Options.Run` in k8s.io/kubectl/pkg/cmd/version.
 import type { Command } from '../command'
 import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
@@ -10,7 +11,9 @@ interface BuildInfo {
   readonly gitVersion?: string
 }
 
-/** The release whose words and ways these commands follow. */
+/**
+ * The build information of the kubectl release whose output and behavior these commands reproduce.
+ */
 const clientVersion = {
   major: '1',
   minor: '36',
@@ -24,7 +27,7 @@ const clientVersion = {
 }
 const kustomizeVersion = 'v5.8.1'
 
-/** Of the minor versions of client and server. */
+/** The largest supported difference between the minor versions of kubectl and the API server. */
 const skewMax = 1
 
 export const version: Command = {

@@ -1,3 +1,4 @@
+// `kubectl wait`. Mirrors `WaitOptions.RunWait` in k8s.io/kubectl.
 import { goQuote } from '../../../api/machinery/go-text'
 import type { KubeObject } from '../../../api/object'
 import { wait as pause, type Task } from '../../../sim/task'
@@ -13,7 +14,10 @@ import { PathFault } from '../printers/json-path-syntax'
 import { ObjectPrinter } from '../printers/print-objects'
 import { lookUp, type Target, targetsOf } from '../select'
 
-/** One `--for`. */
+/**
+ * One parsed `--for` flag: wait for an object's creation, its deletion, or a predicate on its
+ * state.
+ */
 type Condition =
   | { readonly type: 'create' | 'delete' }
   | { readonly type: 'state'; isMet(object: KubeObject): boolean }
@@ -71,7 +75,7 @@ function conditionOf(text: string): Condition {
 interface WithConditions extends KubeObject {
   readonly status?: {
     readonly observedGeneration?: number
-    /** `null` in a new CustomResourceDefinition. */
+    /** The status conditions, which are `null` in a newly created CustomResourceDefinition. */
     readonly conditions?:
       | readonly {
           readonly type: string
@@ -82,7 +86,10 @@ interface WithConditions extends KubeObject {
   }
 }
 
-/** A condition that was seen before the last change of the spec does not count yet. */
+/**
+ * Whether the object has the named status condition with this value, ignoring case. A condition
+ * whose `observedGeneration` is behind the object's generation does not count.
+ */
 function hasCondition(object: KubeObject, name: string, value: string): boolean {
   const isSame = (a: string, b: string) => a.toLowerCase() === b.toLowerCase()
   const { conditions, observedGeneration } = (object as WithConditions).status ?? {}
@@ -94,7 +101,10 @@ function hasCondition(object: KubeObject, name: string, value: string): boolean 
   return isSame(found.status, value)
 }
 
-/** `'{.status.phase}'=Running`; a `==` inside of a filter parts nothing. */
+/**
+ * Parses a JSONPath condition such as `'{.status.phase}'=Running`. A `==` inside a filter does not
+ * separate the path from the value.
+ */
 function pathCondition(text: string): Condition {
   const parts = text.split(/(?<!=)=(?!=)/)
   if (parts.length > 2) {
@@ -139,7 +149,7 @@ function readPath<T>(read: () => T): T {
   }
 }
 
-/** Until all that the words name is there. */
+/** Polls until all objects that the arguments select exist. Throws once the deadline has passed. */
 function* untilThere(call: Call, end: number): Task<void> {
   while (true) {
     try {
@@ -172,7 +182,8 @@ function* untilMet(
   }
   if (timeout < 0) throw over
   const met = yield* follow(call, target, timeout, function* ({ type, object }) {
-    // What is gone at the beginning is an error; what goes later may come back.
+    // An object that is missing at the start is a NotFound error. An object that is deleted later
+    // may be recreated, so keep waiting.
     if (type === 'MISSING') yield* call.client.get(resource, { namespace, name })
     return type !== 'DELETED' && object && condition.isMet(object) ? object : undefined
   })

@@ -1,3 +1,5 @@
+// Attaches to the container that `kubectl debug` created. Mirrors `DebugOptions.handleAttachPod` in
+// k8s.io/kubectl.
 import type { ContainerStatus, Pod } from '../../../../api/generated/core-v1'
 import { resourcePath } from '../../../../api/object'
 import { PODS } from '../../../../api/resources'
@@ -7,7 +9,10 @@ import { Failure } from '../../failure'
 import { follow, timeIsOver } from '../../following'
 import { attachTo } from '../attach'
 
-/** Goes in as soon as the container runs. Of one that has ended already, its log is shown. */
+/**
+ * Waits for the debug container to start and attaches to it. Prints the container's log instead if
+ * it has already terminated or the attach fails.
+ */
 export function* attachDebugger(call: Call, pod: Pod, container: string): Task<void> {
   const { namespace = '', name } = pod.metadata
   const told = new Set<string>()

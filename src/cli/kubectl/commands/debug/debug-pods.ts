@@ -1,3 +1,5 @@
+// The three modes of `kubectl debug`. Mirrors `debugByEphemeralContainer`, `debugByCopy` and
+// `generateNodeDebugPod` in k8s.io/kubectl.
 import type { Container, EphemeralContainer, Node, Pod } from '../../../../api/generated/core-v1'
 import { strategicDiff } from '../../../../api/machinery/strategic-diff'
 import { resourcePath } from '../../../../api/object'
@@ -11,14 +13,17 @@ import { type DebugStyle, profiled, withContainer } from './profiles'
 
 export interface Debugged {
   readonly pod: Pod
-  /** The one for debugging; `''`: there is none. */
+  /**
+   * The name of the debug container, or `''` if there is none (`--copy-to` with only
+   * `--set-image`).
+   */
   readonly container: string
 }
 
-/** Of `--custom`: fields for the container. */
+/** The container fields from the `--custom` file. Undefined if the flag is not set. */
 type Custom = Partial<Container> | undefined
 
-/** A guest beside the pod's own containers. */
+/** Adds an ephemeral debug container to a running pod. */
 export function* addGuest(call: Call, pod: Pod, custom: Custom): Task<Debugged> {
   const { flags } = call
   const name = yield* nameFor(call, pod)
@@ -42,7 +47,10 @@ export function* addGuest(call: Call, pod: Pod, custom: Custom): Task<Debugged> 
   return { pod: changed, container: name }
 }
 
-/** `--copy-to`: the same pod again with another container, or with one changed. */
+/**
+ * Creates a copy of the pod for `--copy-to`, with a debug container added or an existing container
+ * changed.
+ */
 export function* copyPod(call: Call, pod: Pod, custom: Custom): Task<Debugged> {
   const { flags, client } = call
   const { namespace = '', labels, annotations } = pod.metadata
@@ -98,7 +106,7 @@ function* withDebugger(call: Call, copy: Pod, custom: Custom): Task<Debugged> {
   return { pod: finished(call, grown, name, 'copy', custom), container: name }
 }
 
-/** A pod on the node itself. */
+/** Creates a debug pod that is bound to the node and tolerates all taints. */
 export function* createOnNode(call: Call, node: Node, custom: Custom): Task<Debugged> {
   const { client, flags, namespace } = call
   const container = flags.text('container') || 'debugger'
@@ -124,7 +132,10 @@ export function* createOnNode(call: Call, node: Node, custom: Custom): Task<Debu
   return { pod: yield* client.request<Pod>({ method: 'POST', path, body }), container }
 }
 
-/** With all that the profile and `--custom` say. */
+/**
+ * Applies the `--profile` profile to the pod, and then the `--custom` fields to its debug
+ * container.
+ */
 function finished(
   { flags }: Call,
   pod: Pod,
@@ -151,7 +162,10 @@ function newContainer(call: Call, name: string): Container {
   return { name, terminationMessagePolicy: 'File', ...changesOf(call) } as Container
 }
 
-/** What the flags say of a container. */
+/**
+ * Returns the container fields that the command line sets: command or args, env, image, pull
+ * policy, stdin and tty.
+ */
 function changesOf({ flags, args }: Call): Partial<Container> {
   const words = flags.dash === undefined ? [] : args.slice(flags.dash)
   const env = flags.list('env').map((pair) => {
@@ -171,7 +185,10 @@ function changesOf({ flags, args }: Call): Partial<Container> {
   } as Partial<Container>
 }
 
-/** `debugger-x7k2p`, unless it is named. */
+/**
+ * Returns the debug container's name: `--container` if set, otherwise an unused random name such as
+ * `debugger-x7k2p`.
+ */
 function* nameFor(call: Call, pod: Pod): Task<string> {
   const { flags } = call
   if (flags.text('container')) return flags.text('container')
@@ -185,7 +202,10 @@ const letters = 'bcdfghjklmnpqrstvwxz2456789'
 const suffixFor = ({ env }: Call) =>
   Array.from({ length: 5 }, () => letters[env.random(letters.length)]).join('')
 
-/** Capabilities are of no use to a user who is not root. */
+/**
+ * Warns if the debug container gets extra privileges in a pod that runs as a non-root user, where
+ * added capabilities may have no effect.
+ */
 function* warnOfUser(call: Call, { spec }: Pod, name: string): Task<void> {
   const all: readonly Container[] = [...spec.containers, ...(spec.ephemeralContainers ?? [])]
   const { securityContext } = all.find((one) => one.name === name) ?? {}

@@ -1,3 +1,4 @@
+// `kubectl debug`. Mirrors `DebugOptions.Run` in k8s.io/kubectl.
 import type { Container, Node, Pod } from '../../../../api/generated/core-v1'
 import { goQuote } from '../../../../api/machinery/go-text'
 import { parseYaml } from '../../../../api/machinery/yaml-text'
@@ -45,7 +46,9 @@ const isAttached = ({ flags }: Call) => flags.is(flags.has('attach') ? 'attach' 
 
 const pullPolicies = ['', 'Always', 'IfNotPresent', 'Never']
 
-/** In the order in which kubectl looks. */
+/**
+ * Validates the `debug` flags and prints related notices, in the same order as upstream kubectl.
+ */
 function* check(call: Call, targets: number, custom: Partial<Container> = {}): Task<void> {
   const { flags, args } = call
   const has = (name: string) => flags.text(name) !== ''
@@ -108,7 +111,7 @@ function* check(call: Call, targets: number, custom: Partial<Container> = {}): T
   }
 }
 
-/** `--custom`: a file with fields of a container. */
+/** Reads the partial container spec from the `--custom` file. Undefined if the flag is not set. */
 function customOf({ env, flags }: Call): Partial<Container> | undefined {
   const path = flags.text('custom')
   if (!path) return undefined

@@ -1,10 +1,18 @@
+// The profiles of `kubectl debug --profile`. Mirrors the `ProfileApplier` implementations in
+// k8s.io/kubectl.
 import type { Container, Pod, SecurityContext } from '../../../../api/generated/core-v1'
 import { Failure } from '../../failure'
 
-/** A guest in a running pod, a copy of a pod, or a pod that sees all of its node. */
+/**
+ * The mode of `kubectl debug`: an ephemeral container in a running pod (`guest`), a copy of a pod
+ * (`copy`), or a new pod on a node (`node`).
+ */
 export type DebugStyle = 'guest' | 'copy' | 'node'
 
-/** What a copy keeps of its pod: the flags `--keep-labels` and others. */
+/**
+ * Which parts of the original pod a debug copy keeps, from `--keep-labels` and the other `--keep-*`
+ * flags.
+ */
 export interface Kept {
   readonly labels: boolean
   readonly annotations: boolean
@@ -15,13 +23,19 @@ export interface Kept {
 }
 
 interface Profile {
-  /** What the container for debugging may. */
+  /**
+   * Computes the debug container's security context from its existing one; a result of undefined
+   * removes it. Without this function the context is left unchanged.
+   */
   readonly rights?: (before: SecurityContext | undefined) => SecurityContext | undefined
-  /** The node's folders appear below `/host`. */
+  /** Whether a node debug pod mounts the node's root file system at `/host`. */
   readonly mountsNode?: boolean
-  /** The node's own network and processes. */
+  /** Whether a node debug pod shares the node's network, PID and IPC namespaces. */
   readonly joinsNode?: boolean
-  /** A copy is made as it is, without labels. */
+  /**
+   * Whether a pod copy only loses its labels, ignoring the `--keep-*` flags, as in the legacy
+   * profile.
+   */
   readonly isPlain?: boolean
 }
 
@@ -39,7 +53,7 @@ const restricted: SecurityContext = {
   seccompProfile: { type: 'RuntimeDefault' },
 }
 
-/** What `--profile` names. */
+/** The debug profiles, by the name that `--profile` accepts. */
 const profiles: { readonly [name: string]: Profile } = {
   legacy: { mountsNode: true, joinsNode: true, isPlain: true },
   general: { mountsNode: true, joinsNode: true, rights: withCapabilities('SYS_PTRACE') },
@@ -60,15 +74,15 @@ export function requireProfile(name: string): void {
 interface Wish {
   readonly profile: string
   readonly style: DebugStyle
-  /** The container for debugging. */
+  /** The name of the debug container. */
   readonly container: string
   readonly kept: Kept
 }
 
-/** The pod as a profile wants it. */
+/** Returns the pod with the debug profile applied. */
 export function profiled(pod: Pod, { profile, style, container, kept }: Wish): Pod {
   const { rights, mountsNode, joinsNode, isPlain } = profiles[profile] as Profile
-  // The general profile gives a pod on a node no further rights.
+  // The general profile gives a node debug pod no extra capabilities.
   const isGeneralNode = profile === 'general' && style === 'node'
   let changed = rights
     ? withContainer(pod, container, ({ securityContext, ...one }) => {
@@ -82,7 +96,10 @@ export function profiled(pod: Pod, { profile, style, container, kept }: Wish): P
   return { ...changed, spec: { ...changed.spec, hostIPC: true, hostNetwork: true, hostPID: true } }
 }
 
-/** The pod with one of its containers, or guests, changed. */
+/**
+ * Returns the pod with `change` applied to the named container, which may be an ephemeral
+ * container.
+ */
 export function withContainer(
   pod: Pod,
   name: string,
@@ -100,6 +117,10 @@ function withoutLabels(pod: Pod): Pod {
   return { ...pod, metadata }
 }
 
+/**
+ * Prepares a pod copy: removes the labels, annotations, probes and init containers that the
+ * `--keep-*` flags don't keep, and shares the process namespace by default.
+ */
 function stripped({ metadata, spec, ...pod }: Pod, kept: Kept): Pod {
   const { labels, annotations, ...named } = metadata
   const { initContainers, shareProcessNamespace = true, ...rest } = spec

@@ -1,3 +1,4 @@
+// The table rows of `kubectl events`. Mirrors `EventPrinter` in k8s.io/kubectl.
 import type { Event } from '../../../../api/generated/core-v1'
 import { humanDuration, parseTime } from '../../../../api/machinery/time'
 import type { Micros } from '../../../../sim/time'
@@ -19,7 +20,7 @@ export function eventCells(event: Event, now: Micros, withNamespace: boolean): s
   ]
 }
 
-/** By which events are put in order. */
+/** Returns the time an event was last observed, which is the sort key of `kubectl events`. */
 export function timeOf({ series, lastTimestamp, eventTime, firstTimestamp }: Event): Micros {
   return (
     parseTime(series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? firstTimestamp ?? '') ?? 0

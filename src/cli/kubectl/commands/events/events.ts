@@ -1,3 +1,4 @@
+// `kubectl events`. Mirrors `EventsOptions.Run` in k8s.io/kubectl.
 import type { Event } from '../../../../api/generated/core-v1'
 import { resourcePath } from '../../../../api/object'
 import type { WatchEvent } from '../../../../client/request'
@@ -60,7 +61,10 @@ export const events: Command = {
   },
 }
 
-/** `--for pod/web` */
+/**
+ * Converts `--for pod/web` into a query with a field selector on `involvedObject`. The query is
+ * empty if the flag is not set.
+ */
 function* subjectQuery(call: Call): Task<{ readonly [name: string]: string }> {
   const subject = call.flags.text('for')
   if (subject === '') return {}
@@ -77,6 +81,10 @@ function* subjectQuery(call: Call): Task<{ readonly [name: string]: string }> {
   return { fieldSelector: selector.join(',') }
 }
 
+/**
+ * Returns a function that prints events in the requested output format. A table's heading is
+ * printed only on the first call.
+ */
 function eventScreen(call: Call): (events: readonly Event[]) => Task<unknown> {
   const output = outputOf(call)
   if (output === '') {
@@ -90,7 +98,7 @@ function eventScreen(call: Call): (events: readonly Event[]) => Task<unknown> {
       return call.print(writer.text(lines))
     }
   }
-  // The real program finds no names in a list of events.
+  // With `-o name`, upstream kubectl prints nothing for a list of events.
   if (output === 'name') return () => call.print('')
   const format = formatOf(call)
   if (!format) throw unknownFormat(output)

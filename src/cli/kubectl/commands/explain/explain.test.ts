@@ -22,7 +22,7 @@ beforeAll(() => {
 })
 afterAll(() => setDescriptionsLoader(() => undefined))
 
-it('describes once the texts can be read', () => {
+it('prints descriptions once they are loaded', () => {
   expect(explain('cronjob')).toContain('DESCRIPTION:\n    <empty>\n')
   isThere = true
   const text = explain('cronjob')
@@ -30,7 +30,7 @@ it('describes once the texts can be read', () => {
   expect(text).toContain('  spec\t<CronJobSpec> -required-\n    What to do:\n     - this\n\n')
 })
 
-it('says of a field what its type says, too, and breaks lines between words', () => {
+it("appends the type's description to a field's, and wraps lines between words", () => {
   expect(explain('cronjob.spec')).toContain(
     `DESCRIPTION:\n    What to do:\n     - this\n    Of the type.\n    \nFIELDS:\n`,
   )
@@ -38,12 +38,12 @@ it('says of a field what its type says, too, and breaks lines between words', ()
   expect(explain('cronjob.spec')).toContain(`    When. ${line}\n    word word`)
 })
 
-it('joins the lines of a paragraph in the older form', () => {
+it('reflows paragraphs with -o plaintext-openapiv2', () => {
   expect(explain('cronjob.spec -o plaintext-openapiv2')).toContain(
     'DESCRIPTION:\n     What to do:\n     - this\n\n     Of the type.\n\nFIELDS:\n',
   )
 })
 
-it('takes the name of a group for no field', () => {
+it('does not mistake an API group for a field', () => {
   expect(explain('cronjobs.batch.spec.schedule')).toMatch(/FIELD: schedule <string>/)
 })

@@ -1,3 +1,4 @@
+// `kubectl explain`. Mirrors `ExplainOptions.Run` in k8s.io/kubectl.
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import type { Command } from '../../command'
@@ -43,11 +44,15 @@ interface Explained {
   readonly path: readonly string[]
 }
 
+/**
+ * Splits an argument such as `cronjobs.batch.spec.schedule` into an API resource and a field path,
+ * honoring `--api-version`.
+ */
 function* explained(call: Call, typed: string): Task<Explained> {
   const [type = '', ...path] = typed.split('.')
   const all = yield* call.client.resources()
   const found = findResource(all, type)
-  // The one failure that kubectl tells without `error:`.
+  // Upstream `kubectl explain` prints this error without the usual `error:` prefix.
   if (!found) throw new BareFailure(`the server doesn't have a resource type "${type}"`)
   const version = call.flags.text('api-version')
   if (version === '') {
@@ -64,7 +69,10 @@ function* explained(call: Call, typed: string): Task<Explained> {
   throw new Failure(`couldn't find resource for "${group}/${name}, Resource=${found.resource}"`)
 }
 
-/** `toName`: which part of a path that leads nowhere the message names. */
+/**
+ * Follows a field path from a kind's schema. If the path does not exist, the error names either its
+ * last segment or the first missing one, depending on `reportedSegment`.
+ */
 function fieldAt(
   schemas: Schemas,
   {

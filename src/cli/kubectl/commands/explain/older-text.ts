@@ -1,3 +1,5 @@
+// The OpenAPI v2 renderer of `kubectl explain`. Mirrors `PrintModelDescription` in
+// k8s.io/kubectl/pkg/explain.
 import { compareText } from '../../../../api/machinery/go-text'
 import { type ApiResource, groupVersionOf } from '../../discovery'
 import type { Schema, Schemas } from './schema'
@@ -6,7 +8,7 @@ import { refilled } from './wrap'
 const textWidth = 75
 const margin = '     '
 
-/** The form of `-o plaintext-openapiv2`. */
+/** Formats the documentation of a kind or field for `explain -o plaintext-openapiv2`. */
 export function olderText(
   schemas: Schemas,
   resource: ApiResource,
@@ -30,7 +32,10 @@ export function olderText(
 const linesOf = (text: string) =>
   refilled(text, textWidth).map((line) => (line === '' ? '' : margin + line))
 
-/** Kinds have no names here, and an object of unknown fields is a map. */
+/**
+ * Returns a type name as the OpenAPI v2 renderer prints it: every struct is `Object`, and an object
+ * without declared properties is `map[string]`.
+ */
 function olderType(schemas: Schemas, schema: Schema): string {
   const { type, properties, items, additionalProperties: values } = schemas.resolve(schema)
   if (items) return `[]${olderType(schemas, items)}`

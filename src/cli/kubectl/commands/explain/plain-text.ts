@@ -1,3 +1,5 @@
+// The default renderer of `kubectl explain`. Mirrors `plaintext.tmpl` in
+// k8s.io/kubectl/pkg/explain/v2.
 import { compareText } from '../../../../api/machinery/go-text'
 import type { Schema, Schemas } from './schema'
 import { indented, wrapped } from './wrap'
@@ -6,7 +8,7 @@ const textWidth = 76
 const margin = '    '
 const enumShownMax = 4
 
-/** What `explain` prints of a kind, or of the field that a path has led to. */
+/** Formats the description and fields of a kind or, if `field` is set, of that field. */
 export function plainText(
   schemas: Schemas,
   schema: Schema,
@@ -33,7 +35,10 @@ function fieldsText(schemas: Schemas, schema: Schema, isRecursive: boolean): str
   return fieldLines(schemas, schema, isRecursive ? [schema] : undefined, '  ').join('')
 }
 
-/** `above`: what these fields are inside of, for a recursive view; it goes into no kind twice. */
+/**
+ * Formats the fields of a schema. With `--recursive`, `ancestors` holds the enclosing schemas, so
+ * that a recursive type is not expanded again; otherwise it is undefined.
+ */
 function fieldLines(
   schemas: Schemas,
   { properties = {}, required = [] }: Schema,

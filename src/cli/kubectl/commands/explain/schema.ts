@@ -1,9 +1,11 @@
+// Fetches and navigates the OpenAPI v3 schemas for `kubectl explain`, as
+// k8s.io/kubectl/pkg/explain/v2 does.
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { type ApiResource, groupVersionOf } from '../../discovery'
 import { Failure } from '../../failure'
 
-/** A schema of OpenAPI v3, as far as it is explained. */
+/** The parts of an OpenAPI v3 schema that `kubectl explain` reads. */
 export interface Schema {
   readonly $ref?: string
   readonly allOf?: readonly Schema[]
@@ -29,7 +31,7 @@ interface Document {
   readonly components?: { readonly schemas?: { readonly [name: string]: Schema } }
 }
 
-/** All schemas of one group and version. */
+/** All OpenAPI schemas of one API group and version. */
 export class Schemas {
   readonly #all: { readonly [name: string]: Schema }
 
@@ -47,7 +49,10 @@ export class Schemas {
     throw new Failure(`GVR (${group}/${version}, Resource=${kind}) not found in OpenAPI schema`)
   }
 
-  /** What a reference stands for; the only part of `allOf` is one, too. */
+  /**
+   * Resolves a `$ref`, including one that is wrapped in a single-element `allOf`. A schema with
+   * neither is returned unchanged.
+   */
   resolve(schema: Schema): Schema {
     const inner = schema.$ref ? schema : schema.allOf?.[0]
     if (!inner) return schema
@@ -55,7 +60,10 @@ export class Schemas {
     return name === undefined ? inner : (this.#all[name] ?? {})
   }
 
-  /** `PodSpec`, `[]string`, `map[string]string`. */
+  /**
+   * Returns the type name that `explain` prints for a schema, such as `PodSpec`, `[]string` or
+   * `map[string]string`.
+   */
   typeOf(schema: Schema): string {
     const target = schema.$ref ? schema : (schema.allOf?.[0] ?? schema)
     const name = refName(target)
@@ -70,7 +78,10 @@ export class Schemas {
     return schema.type === undefined || schema.type === 'object' ? 'Object' : schema.type
   }
 
-  /** The schema whose fields a value has: behind references, lists and maps. */
+  /**
+   * Follows references, array items and map values down to the schema that declares a value's
+   * fields.
+   */
   inside(schema: Schema): Schema {
     const found = this.resolve(schema)
     if (found.items) return this.inside(found.items)
@@ -78,7 +89,10 @@ export class Schemas {
     return values && typeof values === 'object' ? this.inside(values) : found
   }
 
-  /** What is said of a value, of its type, and of what is in it: one for each, empty or not. */
+  /**
+   * Returns the descriptions of a field, of its type and of its element type, outermost first. A
+   * missing description is `''`.
+   */
   descriptionsOf(schema: Schema): readonly string[] {
     const { description = '', $ref, allOf = [], items, additionalProperties: values } = schema
     const inner = $ref ? this.resolve(schema) : (allOf[0] ?? items ?? values)

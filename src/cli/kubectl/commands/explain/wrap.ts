@@ -1,4 +1,10 @@
-/** Breaks lines between words, whose own spaces stay; longer words stand in lines of their own. */
+// Word wrapping for `kubectl explain`. The reflowing variant mirrors `wrapString` in
+// k8s.io/kubectl/pkg/explain.
+
+/**
+ * Wraps each line at word boundaries and preserves the spacing within lines. A word longer than
+ * `width` gets a line of its own.
+ */
 export function wrapped(text: string, width: number): string {
   return text
     .split('\n')
@@ -24,8 +30,8 @@ export const indented = (text: string, margin: string) => text.replace(/^/gm, ma
 const startsList = /^(\d+\.?|-|\*)\s/
 
 /**
- * Lines as `-o plaintext-openapiv2` has them: those of a paragraph are joined, while code, lists and
- * what follows a colon keep their own.
+ * Reflows text for `-o plaintext-openapiv2`: joins the lines of a paragraph and wraps them.
+ * Indented code, list items and lines that follow a colon start a new line.
  */
 export function refilled(text: string, width: number): readonly string[] {
   const lines: string[] = []

@@ -1,3 +1,5 @@
+// Resolves the arguments of `kubectl get` into the objects and lists to request. Upstream uses
+// `resource.Builder` from k8s.io/cli-runtime.
 import { type ResourceRef, resourcePath } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
@@ -5,12 +7,15 @@ import type { ApiResource } from '../../discovery'
 import { Failure } from '../../failure'
 import { nothingNamed, readNames, writtenTargets } from '../../select'
 
-/** One object, or all of a resource, that `get` is for. */
+/** One object, or one list of objects, that `kubectl get` requests. */
 export interface Asked {
   readonly resource: ApiResource
-  /** Missing: of the whole cluster. */
+  /**
+   * The namespace to read from. Undefined for a cluster-scoped resource and with
+   * `--all-namespaces`.
+   */
   readonly namespace?: string
-  /** Missing: all. */
+  /** The name of the object to get. Undefined to list all objects of the resource. */
   readonly name?: string
 }
 
@@ -61,6 +66,8 @@ export function pathOf({ flags }: Call, { resource, namespace, name }: Asked): s
   })
 }
 
-/** `apps/v1, Resource=deployments`: as Go prints it. */
+/**
+ * Formats a resource as Go's `GroupVersionResource.String` does: `apps/v1, Resource=deployments`.
+ */
 export const resourceText = ({ group, version, resource }: ResourceRef) =>
   `${group}/${version}, Resource=${resource}`

@@ -1,8 +1,11 @@
+// Sends the requests of `kubectl get`. Mirrors `GetOptions.transformRequests` in k8s.io/kubectl and
+// `Selector.Visit` in k8s.io/cli-runtime.
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { type Failure, ServerFailure } from '../../failure'
 import { type Asked, pathOf, resourceText } from './asked'
 
+/** The `Accept` header that requests a server-side Table, with plain JSON as the fallback. */
 export const tableType =
   'application/json;as=Table;v=v1;g=meta.k8s.io,application/json;as=Table;v=v1beta1;g=meta.k8s.io,application/json'
 
@@ -10,7 +13,10 @@ interface Page {
   readonly metadata?: object
 }
 
-/** All parts of what the server has for one thing asked; the command goes on when it has nothing. */
+/**
+ * Fetches all pages of the response for one target. A server error is appended to `failures`
+ * instead of thrown, so that the command can continue with other targets.
+ */
 export function* fetchAll<T extends Page>(
   call: Call,
   asked: Asked,
@@ -41,7 +47,10 @@ export function* fetchAll<T extends Page>(
   return pages
 }
 
-/** Rows are put in order by fields that only whole objects have. */
+/**
+ * With `--sort-by`, requests the full object in each Table row, because the sort field can be
+ * anywhere in the object.
+ */
 const queryOfOne = ({ flags }: Call, accept: string | undefined): { [name: string]: string } =>
   accept && flags.text('sort-by') ? { includeObject: 'Object' } : {}
 
@@ -62,7 +71,10 @@ export function selectorQuery({ flags }: Call): { [name: string]: string } {
   }
 }
 
-/** A server that refuses a list does not say which. */
+/**
+ * Adds the resource and the selectors to a BadRequest or NotFound error from a list request, since
+ * the server's message names neither.
+ */
 function listFailure({ flags }: Call, { resource }: Asked, failure: ServerFailure): Failure {
   const { status } = failure
   if (status.reason !== 'BadRequest' && status.reason !== 'NotFound') return failure

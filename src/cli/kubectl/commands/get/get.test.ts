@@ -63,7 +63,7 @@ test.each([
   expect(type(`kubectl ${line}`)).toEqual({ stdout: '', stderr: `${stderr}\n`, exitCode: 1 })
 })
 
-test('nothing found is no failure', () => {
+test('an empty list is not an error', () => {
   expect(type('kubectl get pods')).toEqual({
     stdout: '',
     stderr: 'No resources found in default namespace.\n',

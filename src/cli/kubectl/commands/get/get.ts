@@ -1,3 +1,4 @@
+// `kubectl get`. Mirrors `GetOptions.Run` in k8s.io/kubectl.
 import type { Command } from '../../command'
 import { Failure, Failures } from '../../failure'
 import { interfaceOf } from '../../interface/interface'

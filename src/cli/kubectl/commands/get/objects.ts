@@ -1,3 +1,5 @@
+// `kubectl get` with a non-table output format. Mirrors `GetOptions.printGeneric` in
+// k8s.io/kubectl.
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
@@ -12,7 +14,9 @@ interface Answer extends KubeObject {
   readonly items?: readonly KubeObject[]
 }
 
-/** `get` with an output format: one object, or a list of all. */
+/**
+ * Prints the object itself if the user named exactly one, and otherwise a `List` of all results.
+ */
 export function* getObjects(call: Call): Task<void> {
   const asked = yield* askedOf(call)
   const isSingle = asked.length === 1 && asked[0]?.name !== undefined
@@ -32,7 +36,10 @@ export function* getObjects(call: Call): Task<void> {
   if (failures.length > 0) throw new Failures(failures)
 }
 
-/** Items of a list do not say what they are. */
+/**
+ * Returns the items of a list response with `apiVersion` and `kind` added, which the server omits
+ * from list items.
+ */
 export function typedItems({ resource }: Asked, { items = [] }: Answer): readonly KubeObject[] {
   const type = { apiVersion: groupVersionOf(resource), kind: resource.kind }
   return items.map((item) => ({ ...type, ...item }))

@@ -1,3 +1,5 @@
+// The fallback table of `kubectl get`, like the default columns of `HumanReadablePrinter` in
+// k8s.io/cli-runtime.
 import type { Table } from '../../../../api/machinery/table'
 import { age, NAME, text } from '../../../../api/machinery/table-column'
 import type { KubeObject } from '../../../../api/object'
@@ -5,7 +7,10 @@ import type { Micros } from '../../../../sim/time'
 
 const columns = [NAME, text('Age', '')]
 
-/** Names and ages, for a server or a user that wants no columns of the server. */
+/**
+ * Returns a Table response unchanged. Converts any other response, as with `--server-print=false`,
+ * into a table of names and ages.
+ */
 export function plainTable(answer: Table | KubeObject, now: Micros): Table {
   if (answer.kind === 'Table') return answer as Table
   const { items = [answer as KubeObject] } = answer as { items?: readonly KubeObject[] }

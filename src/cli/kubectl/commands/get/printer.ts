@@ -1,3 +1,5 @@
+// Selects the printer for `kubectl get -o`. Mirrors `PrintFlags.ToPrinter` in
+// k8s.io/kubectl/pkg/cmd/get.
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
@@ -9,9 +11,10 @@ import { TabWriter } from '../../printers/tab-writer'
 
 type Print = (object: KubeObject) => Task<unknown>
 
+/** The output formats that `kubectl get` supports in addition to the common ones. */
 const ownFormats = ['custom-columns', 'custom-columns-file', 'wide']
 
-/** What prints objects as `-o` says; a list may hold many. */
+/** Returns a function that prints an object, a list or a watch event in the `-o` format. */
 export function printerOf(call: Call): Print {
   const output = outputOf(call)
   if (output === 'name') return (object) => call.print(itemsOf(object).map(nameLine).join(''))

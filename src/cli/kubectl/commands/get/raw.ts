@@ -1,9 +1,13 @@
+// `kubectl get --raw`. Mirrors `rawhttp.RawGet` in k8s.io/kubectl.
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
 import { compactJson } from '../../printers/json'
 
-/** `get --raw /healthz`: what the server answers, as it comes. */
+/**
+ * Sends a GET request to the `--raw` path, such as `/healthz`, and prints the response body without
+ * formatting.
+ */
 export function* getRaw(call: Call): Task<void> {
   const { flags, args } = call
   if (args.length > 0) throw new Failure('arguments may not be passed when --raw is specified')

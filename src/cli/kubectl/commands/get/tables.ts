@@ -1,3 +1,5 @@
+// The table output of `kubectl get`. Mirrors the human-readable branch of `GetOptions.Run` in
+// k8s.io/kubectl.
 import type { Table, TableRow } from '../../../../api/machinery/table'
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
@@ -11,7 +13,7 @@ import { type Asked, askedOf } from './asked'
 import { fetchAll, tableType } from './fetch'
 import { plainTable } from './plain-table'
 
-/** `get` without `-o`, or with `-o wide`: a table for each resource. */
+/** Runs `kubectl get` without `-o`, or with `-o wide`: prints one table per resource. */
 export function* getTables(call: Call): Task<void> {
   const asked = yield* askedOf(call)
   const failures: Failure[] = []
@@ -50,7 +52,7 @@ export function* getTables(call: Call): Task<void> {
   if (failures.length > 0) throw new Failures(failures)
 }
 
-/** Neighbors of one resource stand in one table. */
+/** Groups consecutive results for the same resource, which are printed as one table. */
 function groupsOf<T extends { readonly asked: Asked }>(all: readonly T[]): readonly T[][] {
   const groups: T[][] = []
   for (const one of all) {
@@ -84,7 +86,10 @@ function tableText(call: Call, tables: readonly Table[], options: TableOptions):
   )
 }
 
-/** A field that no object has leaves an empty table, as the real program does. */
+/**
+ * Sorts table rows by a JSONPath field. If no object has the field, the table ends up empty, as in
+ * upstream kubectl.
+ */
 function sorted(table: Table, field: string): Table {
   try {
     const objectOf = ({ object }: TableRow) => object as KubeObject

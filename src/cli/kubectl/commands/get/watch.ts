@@ -1,3 +1,4 @@
+// `kubectl get --watch`. Mirrors `GetOptions.watch` in k8s.io/kubectl.
 import type { Table } from '../../../../api/machinery/table'
 import type { KubeObject } from '../../../../api/object'
 import type { WatchEvent } from '../../../../client/request'
@@ -15,14 +16,22 @@ import { plainTable } from './plain-table'
 import { printerOf } from './printer'
 import { tableOptions } from './tables'
 
-/** Shows what a watch says, however the user wants to see it. */
+/**
+ * Prints the initial objects and the events of a watch, either as table rows or in the `-o` format.
+ */
 interface Screen {
-  /** What is there when the watch begins. */
+  /**
+   * Prints one page of the initial get or list response. With `--watch-only`, `isShown` is false
+   * and the objects are left out.
+   */
   begin(answer: Table | KubeObject, isShown: boolean): Task<unknown>
   show(event: WatchEvent): Task<unknown>
 }
 
-/** `get -w` and `--watch-only`: goes on until Ctrl+C, or until the server ends the watch. */
+/**
+ * Runs `get --watch` or `--watch-only` until the user presses Ctrl+C or the server ends the watch.
+ * Returns the exit code.
+ */
 export function* getAndWatch(call: Call, isTable: boolean): Task<number> {
   const { flags } = call
   if (flags.text('sort-by')) {

@@ -1,3 +1,5 @@
+// `kubectl rollout history`. Mirrors `RolloutHistoryOptions.Run` and `HistoryViewer` in
+// k8s.io/kubectl.
 import type { KubeObject } from '../../../../api/object'
 import type { Command } from '../../command'
 import { Failure, forEach } from '../../failure'

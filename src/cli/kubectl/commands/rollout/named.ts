@@ -1,9 +1,13 @@
+// Argument handling that the `kubectl rollout` subcommands share.
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
 import { type Target, targetsOf } from '../../select'
 
-/** What `rollout …` is for: a type without a name means all of its objects. */
+/**
+ * Resolves the objects that a `rollout` subcommand acts on. A resource type without a name selects
+ * all of its objects.
+ */
 export function* rolloutTargets(call: Call): Task<readonly Target[]> {
   const { flags, args } = call
   if (args.length === 0 && flags.list('filename').length === 0 && !flags.text('kustomize')) {
@@ -12,7 +16,10 @@ export function* rolloutTargets(call: Call): Task<readonly Target[]> {
   return yield* targetsOf(call, args, { takesAll: true })
 }
 
-/** `Deployment.apps`, `Pod`. */
+/**
+ * Formats a target's kind and API group as Go's `GroupKind.String` does: `Deployment.apps`, or
+ * `Pod` for the core group.
+ */
 export const groupKind = ({ resource: { kind, group } }: Target) =>
   group ? `${kind}.${group}` : kind
 

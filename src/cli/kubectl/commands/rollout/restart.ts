@@ -1,3 +1,5 @@
+// `kubectl rollout restart`, `pause` and `resume`. Mirrors `RunRestart`, `RunPause` and `RunResume`
+// in k8s.io/kubectl.
 import type { Deployment } from '../../../../api/generated/apps-v1'
 import { goQuote } from '../../../../api/machinery/go-text'
 import { semanticEqual } from '../../../../api/machinery/semantic-equal'
@@ -33,9 +35,13 @@ export const resume = changer('resume', {
 })
 
 interface Changer {
+  /** The operation that is printed on success, such as `restarted`. */
   readonly done: string
   change(object: KubeObject, call: Call): KubeObject
-  /** What is wrong with no change; missing: it is told as `already paused`. */
+  /**
+   * Returns the error to report if the change leaves the object as it was. Without this method, the
+   * command prints a line such as `already paused`.
+   */
   same?(name: string): Failure
 }
 
@@ -80,7 +86,10 @@ function changed(change: () => KubeObject, subject: string): KubeObject {
   }
 }
 
-/** New pods for all: their template has another annotation. */
+/**
+ * Sets the `restartedAt` annotation on a workload's pod template, which makes its controller
+ * replace all pods.
+ */
 export function restarted<T extends KubeObject>(object: T, time: string): T {
   if (!['Deployment', 'DaemonSet', 'StatefulSet'].includes(object.kind ?? '')) {
     throw new Failure('restarting is not supported')

@@ -1,3 +1,5 @@
+// Reads a workload's revision history. Mirrors `getDeploymentReplicaSets` and `controlledHistory`
+// in k8s.io/kubectl/pkg/polymorphichelpers.
 import type { ControllerRevision, DaemonSet, Deployment } from '../../../../api/generated/apps-v1'
 import type { PodTemplateSpec } from '../../../../api/generated/core-v1'
 import { formatRequirements, selectorRequirements } from '../../../../api/machinery/selectors'
@@ -10,18 +12,24 @@ import { patchedAs } from '../../writing/local-patch'
 export const revisionName = 'deployment.kubernetes.io/revision'
 const causeName = 'kubernetes.io/change-cause'
 
-/** One state that a workload has had. */
+/** One revision in the rollout history of a Deployment, DaemonSet or StatefulSet. */
 export interface Revision {
   readonly number: number
   readonly cause: string
   readonly template: PodTemplateSpec
-  /** The ReplicaSet, or the workload as it was. */
+  /**
+   * For a Deployment, the revision's ReplicaSet. For other kinds, the workload as it was at this
+   * revision.
+   */
   readonly object: KubeObject
-  /** What brings it back, where a ControllerRevision keeps it. */
+  /**
+   * The ControllerRevision's strategic merge patch, which restores this revision. Undefined for a
+   * Deployment.
+   */
   readonly data?: unknown
 }
 
-/** Oldest first. */
+/** Lists the revisions of a workload, oldest first. */
 export function* revisionsOf(call: Call, workload: KubeObject): Task<readonly Revision[]> {
   const { spec, metadata } = workload as Deployment
   const labelSelector = formatRequirements(selectorRequirements(spec?.selector) ?? [])
@@ -37,6 +45,7 @@ export function* revisionsOf(call: Call, workload: KubeObject): Task<readonly Re
   return owned.toSorted((a, b) => a.number - b.number)
 }
 
+/** A revision together with the ReplicaSet or ControllerRevision that stores it (`owner`). */
 type Owned = Revision & { readonly owner: KubeObject }
 
 function ofReplicaSet(set: KubeObject): readonly Owned[] {

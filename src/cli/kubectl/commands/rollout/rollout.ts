@@ -1,3 +1,4 @@
+// The `kubectl rollout` command group. Mirrors `NewCmdRollout` in k8s.io/kubectl.
 import type { Command } from '../../command'
 import { interfaceOf } from '../../interface/interface'
 import { history } from './history'

@@ -1,3 +1,5 @@
+// `kubectl rollout status`. Mirrors `RolloutStatusOptions.Run` and `StatusViewer` in
+// k8s.io/kubectl.
 import type { DaemonSet, Deployment, StatefulSet } from '../../../../api/generated/apps-v1'
 import type { KubeObject } from '../../../../api/object'
 import type { Command } from '../../command'
@@ -47,7 +49,9 @@ const viewers: { readonly [kind: string]: (object: never, revision: number) => P
   StatefulSet: statefulSetProgress,
 }
 
-/** How far the new pods are, in one sentence. */
+/**
+ * Returns a one-line status message for a workload's rollout, and whether the rollout is complete.
+ */
 function progressOf(object: KubeObject, revision: number): Progress {
   return viewers[object.kind ?? '']!(object as never, revision)
 }

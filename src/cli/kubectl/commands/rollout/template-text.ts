@@ -2,7 +2,10 @@ import type { PodTemplateSpec } from '../../../../api/generated/core-v1'
 import { Description } from '../../describers/description'
 import { addPodTemplate } from '../../describers/pod'
 
-/** As `describe` has it, with the tabs that `rollout` leaves as they are. */
+/**
+ * Formats a pod template as `kubectl describe` does, but with tabs instead of aligned columns.
+ * Mirrors `printTemplate` in k8s.io/kubectl/pkg/polymorphichelpers.
+ */
 export function podTemplateText(template: PodTemplateSpec): string {
   const description = new Description()
   addPodTemplate(description, template)

@@ -1,3 +1,4 @@
+// `kubectl rollout undo`. Mirrors `UndoOptions.RunUndo` and `Rollbacker` in k8s.io/kubectl.
 import type { Deployment, ReplicaSet } from '../../../../api/generated/apps-v1'
 import type { PodTemplateSpec } from '../../../../api/generated/core-v1'
 import { semanticEqual } from '../../../../api/machinery/semantic-equal'
@@ -17,6 +18,10 @@ import { type Revision, revisionName, revisionsOf } from './revisions'
 import { podTemplateText } from './template-text'
 
 const hashName = 'pod-template-hash'
+/**
+ * The annotations that a rollback keeps from the Deployment instead of copying them from the old
+ * ReplicaSet (upstream's `annotationsToSkip`).
+ */
 const kept = [
   lastAppliedName,
   revisionName,
@@ -49,6 +54,7 @@ export const undo: Command = {
 const managedByApply = (name: string) =>
   `Warning: resource ${name} was previously managed with 'kubectl apply'. Rolling back will not update the ${lastAppliedName} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.`
 
+/** Rolls the workload back to `--to-revision` and returns the message to print. */
 function* rollBack(call: Call, writing: Writing, target: Target, object: KubeObject): Task<string> {
   const wanted = call.flags.number('to-revision')
   const all = yield* revisionsOf(call, object)
@@ -79,7 +85,7 @@ function* rollBack(call: Call, writing: Writing, target: Target, object: KubeObj
   return 'rolled back'
 }
 
-/** Without a number: the one before the last. */
+/** Finds the revision to roll back to. A `toRevision` of 0 selects the one before the latest. */
 function revisionFor(object: KubeObject, all: readonly Revision[], wanted: number): Revision {
   const found = wanted === 0 ? all.at(-2) : all.find(({ number }) => number === wanted)
   if (found) return found

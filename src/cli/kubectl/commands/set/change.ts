@@ -1,3 +1,5 @@
+// The patch loop that the `kubectl set` subcommands share. Mirrors `CalculatePatches` in
+// k8s.io/kubectl/pkg/cmd/set.
 import { semanticEqual } from '../../../../api/machinery/semantic-equal'
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
@@ -9,13 +11,19 @@ import type { Writing } from '../../writing/writing'
 
 interface Change {
   readonly operation: string
-  /** Before the server's refusal: `failed to patch image update to pod template: `. */
+  /**
+   * The prefix for an error from the server, such as `failed to patch image update to pod template:
+   * `.
+   */
   readonly failed: string
-  /** The same object when there is nothing to change. */
+  /** Returns the modified object. If the result equals the input, no patch is sent. */
   change(object: KubeObject): KubeObject
 }
 
-/** Changes all objects that are named; what goes wrong with one is told after the others. */
+/**
+ * Applies a change to each object and patches those that differ. Errors are collected and thrown
+ * after all objects have been processed.
+ */
 export function* changeEach(
   call: Call,
   writing: Writing,

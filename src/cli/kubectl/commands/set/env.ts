@@ -1,3 +1,4 @@
+// `kubectl set env`. Mirrors `EnvOptions.RunEnv` in k8s.io/kubectl.
 import type { ConfigMap, Container, EnvVar, Secret } from '../../../../api/generated/core-v1'
 import { compareText, goQuote } from '../../../../api/machinery/go-text'
 import type { KubeObject } from '../../../../api/object'
@@ -90,7 +91,10 @@ function check({ flags }: Call, resources: readonly string[]): void {
   }
 }
 
-/** `NAME=value`, `NAME-`, and `-` for more of them from the input. */
+/**
+ * Parses environment changes: `NAME=value` sets a variable, `NAME-` removes one, and `-` reads
+ * `NAME=value` lines from stdin.
+ */
 function* readVariables(call: Call, words: readonly string[]): Task<Variables> {
   const set: EnvVar[] = []
   const removed: string[] = []
@@ -124,7 +128,10 @@ const linesOf = (text: string): readonly EnvVar[] =>
 const badName = (name: string) =>
   `${goQuote(name)} is not a valid key name: a valid environment variable name must consist of alphabetic characters, digits, '_', '-', or '.', and must not start with a digit (e.g. 'my.env-name',  or 'MY_ENV.NAME',  or 'MyEnvName1', regex used for validation is '[-._a-zA-Z][-._a-zA-Z0-9]*')`
 
-/** `--from=configmap/settings`: a reference for each of its keys. */
+/**
+ * Returns one variable with a `valueFrom` reference for each selected key of the ConfigMap or
+ * Secret that `--from` names.
+ */
 function* variablesFrom(call: Call): Task<readonly EnvVar[]> {
   const from = call.flags.text('from')
   if (!from) return []
@@ -150,7 +157,10 @@ function* variablesFrom(call: Call): Task<readonly EnvVar[]> {
   return variables
 }
 
-/** A new value stands where the old one stood; new names come last. */
+/**
+ * Applies environment changes to a container. An updated variable keeps its position, and new
+ * variables are appended.
+ */
 function withVariables(
   { flags }: Call,
   container: Container,

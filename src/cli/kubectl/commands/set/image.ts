@@ -1,3 +1,4 @@
+// `kubectl set image`. Mirrors `SetImageOptions.Run` in k8s.io/kubectl.
 import { goQuote } from '../../../../api/machinery/go-text'
 import type { KubeObject } from '../../../../api/object'
 import type { Command } from '../../command'
@@ -41,7 +42,10 @@ export const setImage: Command = {
   },
 }
 
-/** `*` means all containers. */
+/**
+ * Returns the object with new container images. `images` is keyed by container name, and the key
+ * `*` matches all containers.
+ */
 export function withImages<T extends KubeObject>(
   object: T,
   images: ReadonlyMap<string, string>,

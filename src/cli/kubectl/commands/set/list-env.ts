@@ -1,3 +1,5 @@
+// `kubectl set env --list`. Mirrors `GetEnvVarRefString` and `GetEnvVarRefValue` in
+// k8s.io/kubectl/pkg/cmd/set/env.
 import type { ConfigMap, EnvVar, EnvVarSource, Secret } from '../../../../api/generated/core-v1'
 import { decodeBase64 } from '../../../../api/machinery/base64'
 import type { KubeObject } from '../../../../api/object'
@@ -7,7 +9,10 @@ import { textOf } from '../../../../userland/files/bytes'
 import type { Call } from '../../call'
 import { containersOf } from '../../writing/pod-spec'
 
-/** `kubectl set env --list`. */
+/**
+ * Prints the environment variables of the matching containers. With `--resolve`, ConfigMap and
+ * Secret references are replaced by their values.
+ */
 export function* listVariables(
   call: Call,
   object: KubeObject,

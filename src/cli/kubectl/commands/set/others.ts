@@ -1,3 +1,5 @@
+// `kubectl set selector`, `serviceaccount` and `subject`. Mirrors `SetSelectorOptions`,
+// `SetServiceAccountOptions` and `SubjectOptions` in k8s.io/kubectl.
 import type { Service } from '../../../../api/generated/core-v1'
 import type { ClusterRoleBinding, Subject } from '../../../../api/generated/rbac-v1'
 import { parseLabelSelector } from '../../../../api/machinery/selectors'

@@ -1,3 +1,4 @@
+// `kubectl set resources`. Mirrors `SetResourcesOptions.Run` in k8s.io/kubectl.
 import type { Container } from '../../../../api/generated/core-v1'
 import { canonicalQuantity, parseQuantity } from '../../../../api/machinery/quantity'
 import type { Command } from '../../command'

@@ -1,3 +1,4 @@
+// The `kubectl set` command group. Mirrors `NewCmdSet` in k8s.io/kubectl.
 import type { Command } from '../../command'
 import { interfaceOf } from '../../interface/interface'
 import { setEnv } from './env'

@@ -1,3 +1,5 @@
+// Reads the Metrics API for `kubectl top`. Mirrors `getMetricsFromMetricsAPI` and
+// `getNodeMetricsFromMetricsAPI` in k8s.io/kubectl.
 import { addQuantity, mustQuantity, type Quantity } from '../../../../api/machinery/quantity'
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
@@ -39,7 +41,10 @@ export const sumOf = (all: readonly Amounts[]): Amounts =>
     nothing,
   )
 
-/** What the metrics server says of nodes or pods; most clusters have none. */
+/**
+ * Fetches node or pod metrics from `metrics.k8s.io`. Throws if the cluster does not serve that API,
+ * which is the usual case.
+ */
 export function* metricsOf<T extends KubeObject>(
   call: Call,
   name: 'nodes' | 'pods',

@@ -1,3 +1,5 @@
+// `kubectl top node` and `top pod`. Mirrors `TopNodeOptions.RunTopNode` and
+// `TopPodOptions.RunTopPod` in k8s.io/kubectl.
 import type { Node } from '../../../../api/generated/core-v1'
 import { compareText } from '../../../../api/machinery/go-text'
 import {
@@ -30,7 +32,7 @@ interface Line {
   readonly amounts: Amounts
 }
 
-/** By name, or by what is used, most first. */
+/** Sorts usage lines by name or, with `--sort-by`, by descending CPU or memory usage. */
 function inOrder<T extends Line>({ flags }: Call, lines: readonly T[]): readonly T[] {
   const field = flags.text('sort-by')
   return lines.toSorted((a, b) => {
