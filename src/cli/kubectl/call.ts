@@ -19,8 +19,8 @@ export class Call {
   readonly path: string
   readonly flags: Flags
   /** Failures that don't stop the command. They are printed after it has finished. */
-  readonly postponed: Failure[] = []
-  #chosen: Chosen | undefined
+  readonly deferredFailures: Failure[] = []
+  #kubeContext: Chosen | undefined
   #client: Client | undefined
 
   constructor(env: Environment, command: Command, path: string, flags: Flags) {
@@ -35,13 +35,13 @@ export class Call {
     return this.flags.operands
   }
 
-  get chosen(): Chosen {
-    this.#chosen ??= chosenContext(this.env, this.flags.among(globalFlags))
-    return this.#chosen
+  get kubeContext(): Chosen {
+    this.#kubeContext ??= chosenContext(this.env, this.flags.among(globalFlags))
+    return this.#kubeContext
   }
 
   get client(): Client {
-    this.#client ??= new Client(this.env, this.chosen, this.flags.among(globalFlags))
+    this.#client ??= new Client(this.env, this.kubeContext, this.flags.among(globalFlags))
     return this.#client
   }
 
@@ -52,7 +52,7 @@ export class Call {
 
   /** The namespace from `-n`, or else from the kubeconfig context, or else `default`. */
   get namespace(): string {
-    return this.chosen.namespace
+    return this.kubeContext.namespace
   }
 
   /** Writes `text` to stdout, without adding a newline. */
@@ -61,12 +61,12 @@ export class Call {
   }
 
   /** Writes `text` and a newline to stderr. */
-  tell(text: string): Task<boolean> {
+  printError(text: string): Task<boolean> {
     return this.env.errors.write(bytesOf(`${text}\n`))
   }
 
   /** Creates the failure for a usage error, with a hint to run `-h`. kubectl's `UsageErrorf`. */
-  misuse(text: string): Failure {
+  usageError(text: string): Failure {
     return new Failure(`${text}\nSee '${this.path} -h' for help and examples`)
   }
 }

@@ -30,7 +30,7 @@ export interface ObjectList<T extends KubeObject = KubeObject> {
 }
 
 /** Identifies an object, a subresource or (without `name`) a collection within a resource. */
-export interface Place {
+export interface ObjectLocation {
   readonly namespace?: string
   readonly name?: string
   readonly subresource?: string
@@ -63,19 +63,19 @@ export class Client {
    * Sends a request and returns the response, whatever its status. Prints the `Warning` headers,
    * and throws if `--request-timeout` expires.
    */
-  *answer<T>(request: ApiRequest): Task<ApiResponse<T>> {
-    const asked = this.#withIdentity(request)
-    const answered = this.server.send<T>(asked)
-    const patience = patienceOf(this.#flags)
-    if (patience > 0) {
-      const first = yield* wait(firstOf(answered, this.#env.sleep(patience)))
+  *send<T>(request: ApiRequest): Task<ApiResponse<T>> {
+    const outgoing = this.#withImpersonation(request)
+    const pendingResponse = this.server.send<T>(outgoing)
+    const timeout = requestTimeoutOf(this.#flags)
+    if (timeout > 0) {
+      const first = yield* wait(firstOf(pendingResponse, this.#env.sleep(timeout)))
       if (first === 1) {
         throw new Failure(
           'Unable to connect to the server: context deadline exceeded (Client.Timeout exceeded while awaiting headers)',
         )
       }
     }
-    const response = yield* wait(answered)
+    const response = yield* wait(pendingResponse)
     const warning = response.headers?.Warning
     for (const [, text = ''] of warning?.matchAll(/299 - "((?:[^"\\]|\\.)*)"/g) ?? []) {
       if (yield* this.#warn(text.replace(/\\(.)/g, '$1'))) this.warningCount++
@@ -88,18 +88,18 @@ export class Client {
    * 2xx.
    */
   *request<T>(request: ApiRequest): Task<T> {
-    return bodyOf(yield* this.answer<T>(request))
+    return bodyOf(yield* this.send<T>(request))
   }
 
   *get<T extends KubeObject = KubeObject>(
     ref: ResourceRef<T> | ResourceRef,
-    place: Place,
+    location: ObjectLocation,
   ): Task<T> {
-    requireName(place)
+    requireName(location)
     try {
-      return yield* this.request<T>({ method: 'GET', path: resourcePath(ref, place) })
+      return yield* this.request<T>({ method: 'GET', path: resourcePath(ref, location) })
     } catch (failure) {
-      throw yield* this.whatIsMissing(failure, place.namespace)
+      throw yield* this.refineNotFound(failure, location.namespace)
     }
   }
 
@@ -107,12 +107,12 @@ export class Client {
    * If an object was not found because its namespace doesn't exist, returns the NotFound failure
    * for the namespace. Otherwise returns `failure` unchanged.
    */
-  *whatIsMissing(failure: unknown, namespace = 'default'): Task<unknown> {
+  *refineNotFound(failure: unknown, namespace = 'default'): Task<unknown> {
     const isMissing = failure instanceof ServerFailure && failure.isNotFound
     if (!isMissing || namespace === 'default' || namespace === '') return failure
     const path = `/api/v1/namespaces/${namespace}`
-    const answer = yield* this.answer({ method: 'GET', path })
-    return answer.status === 404 ? new ServerFailure(answer.body as Status) : failure
+    const response = yield* this.send({ method: 'GET', path })
+    return response.status === 404 ? new ServerFailure(response.body as Status) : failure
   }
 
   /** Lists all objects of a resource in pages of 500, kubectl's default chunk size. */
@@ -123,19 +123,21 @@ export class Client {
   ): Task<readonly T[]> {
     const path = resourcePath(ref, namespace ? { namespace } : {})
     const items: T[] = []
-    let next: string | undefined
+    let continueToken: string | undefined
     do {
-      const part: { readonly [name: string]: string } = next ? { continue: next } : {}
+      const continuation: { readonly [name: string]: string } = continueToken
+        ? { continue: continueToken }
+        : {}
       const list: ObjectList<T> = yield* this.request<ObjectList<T>>({
         method: 'GET',
         path,
-        query: { limit: '500', ...query, ...part },
+        query: { limit: '500', ...query, ...continuation },
       })
       // The items of a list response have no `apiVersion` and `kind`, so fill them in.
       const type = { apiVersion: list.apiVersion ?? 'v1', kind: ref.kind }
       for (const item of list.items) items.push({ ...type, ...item })
-      next = list.metadata.continue
-    } while (next)
+      continueToken = list.metadata.continue
+    } while (continueToken)
     return items
   }
 
@@ -152,27 +154,27 @@ export class Client {
    * Resolves a resource type that the user typed, such as `po`. Throws if the server has no such
    * type.
    */
-  *resource(typed: string): Task<ApiResource> {
+  *resource(typeName: string): Task<ApiResource> {
     const all = yield* this.resources()
-    const found = findResource(all, typed)
+    const found = findResource(all, typeName)
     if (found) {
-      yield* this.#tellOfOthers(all, found, typed)
+      yield* this.#warnIfAmbiguous(all, found, typeName)
       return found
     }
-    throw new Failure(`the server doesn't have a resource type "${typed.split('.')[0]}"`)
+    throw new Failure(`the server doesn't have a resource type "${typeName.split('.')[0]}"`)
   }
 
   /**
    * Warns if a short name matches several resources. For example, `ev` matches the events of two
    * API groups.
    */
-  *#tellOfOthers(all: readonly ApiResource[], found: ApiResource, typed: string): Task<void> {
-    if (!found.shortNames.includes(typed)) return
+  *#warnIfAmbiguous(all: readonly ApiResource[], found: ApiResource, typeName: string): Task<void> {
+    if (!found.shortNames.includes(typeName)) return
     for (const other of all) {
-      if (!other.isPreferred || !other.shortNames.includes(typed)) continue
+      if (!other.isPreferred || !other.shortNames.includes(typeName)) continue
       if (fullName(other) === fullName(found)) continue
       yield* this.#warn(
-        `short name "${typed}" could also match lower priority resource ${fullName(other)}`,
+        `short name "${typeName}" could also match lower priority resource ${fullName(other)}`,
       )
     }
   }
@@ -192,7 +194,7 @@ export class Client {
     return findKind(yield* this.resources(), apiVersion, kind)
   }
 
-  #withIdentity(request: ApiRequest): ApiRequest {
+  #withImpersonation(request: ApiRequest): ApiRequest {
     const user = this.#flags.text('as')
     if (!user) return request
     const groups = this.#flags.list('as-group')
@@ -201,12 +203,12 @@ export class Client {
 }
 
 /** Throws if the object's name is empty, because such an object can't be read or changed. */
-export function requireName({ name }: Place): void {
+export function requireName({ name }: ObjectLocation): void {
   if (name === '') throw new Failure('resource name may not be empty')
 }
 
 /** Parses `--request-timeout`. Zero means no timeout, and a number without a unit means seconds. */
-export function patienceOf(flags: Flags): Micros {
+export function requestTimeoutOf(flags: Flags): Micros {
   const text = flags.text('request-timeout') || '0'
   const duration = parseGoDuration(/^\d+$/.test(text) ? `${text}s` : text)
   if (typeof duration === 'number') return Math.round(duration)

@@ -57,13 +57,13 @@ export function* editObjects(
     const edited = read.ok ? textOf(read.value) : ''
     const bare = withoutComments(edited)
     if (refused !== undefined && bare === refused) {
-      yield* call.tell(`A copy of your changes has been stored to "${path}"`)
+      yield* call.printError(`A copy of your changes has been stored to "${path}"`)
       throw new Failure('Edit cancelled, no valid changes were saved.')
     }
     if (bare === withoutComments(original) || bare.trim() === '') {
       env.files.remove(path)
       const why = bare.trim() === '' ? 'saved file was empty' : 'no changes made'
-      yield* call.tell(`Edit cancelled, ${why}.`)
+      yield* call.printError(`Edit cancelled, ${why}.`)
       return 0
     }
     const reasons = yield* saveAll(call, objects, bare, { editing, path })
@@ -125,7 +125,7 @@ function* saveAll(
     const { apiVersion = '', kind = '', metadata } = before[0]!
     const resource = (yield* call.client.kind(apiVersion, kind))!
     const subject = `${fullName(resource)} "${metadata.name}"`
-    yield* call.tell(`error: ${subject} is invalid`)
+    yield* call.printError(`error: ${subject} is invalid`)
     const cause = `<nil>: Invalid value: "The edited file failed validation": ${edited}`
     return [{ head: `${subject} was not valid`, causes: [cause] }]
   }
@@ -135,7 +135,7 @@ function* saveAll(
   for (const object of edited) {
     const old = before.find((one) => isSame(one, object))
     if (!old) {
-      yield* call.tell(`A copy of your changes has been stored to "${path}"`)
+      yield* call.printError(`A copy of your changes has been stored to "${path}"`)
       throw new Failure('At least one of apiVersion, kind and name was changed')
     }
     if (semanticEqual(old, object)) {
@@ -155,14 +155,18 @@ function* saveAll(
       if (reason === 'Invalid') {
         const causes = (details?.causes ?? []).map((cause) => `${cause.field}: ${cause.message}`)
         reasons.push({ head: `${subject} was not valid`, causes })
-        yield* call.tell(`error: ${subject} is invalid`)
+        yield* call.printError(`error: ${subject} is invalid`)
       } else if (error.isNotFound) {
-        yield* call.tell(`error: ${subject} could not be found on the server`)
-        yield* call.tell(`The edits you made on deleted resources have been saved to "${path}"`)
+        yield* call.printError(`error: ${subject} could not be found on the server`)
+        yield* call.printError(
+          `The edits you made on deleted resources have been saved to "${path}"`,
+        )
         code = 1
       } else {
-        yield* call.tell(`error: ${subject} could not be patched: ${message}`)
-        yield* call.tell(`You can run \`kubectl replace -f ${path}\` to try this update again.`)
+        yield* call.printError(`error: ${subject} could not be patched: ${message}`)
+        yield* call.printError(
+          `You can run \`kubectl replace -f ${path}\` to try this update again.`,
+        )
         code = 1
       }
     }

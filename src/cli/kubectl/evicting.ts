@@ -97,7 +97,7 @@ function* ask(call: Call, writing: Writing, one: Leaving, { end, usesDelete }: H
         `error when evicting pods/"${name}" -n "${namespace}": ${error.status.message}`,
       )
     }
-    yield* call.tell(
+    yield* call.printError(
       `error when evicting pods/"${name}" -n "${namespace}" (will retry after 5s): ${error.status.message}`,
     )
     one.next = env.now() + retryDelay

@@ -38,31 +38,35 @@ function* run(env: Environment, args: readonly string[]): Task<number> {
   const alias = commands.some(({ name }) => name === args[0])
     ? undefined
     : preferences.aliases?.find(({ name }) => name === args[0])
-  const { command, path, words } = findCommand(alias ? expandAlias(alias, args.slice(1)) : args)
-  const known = [...globalFlags, helpFlag, ...(command.flags ?? [])]
+  const { command, path, remainingArgs } = findCommand(
+    alias ? expandAlias(alias, args.slice(1)) : args,
+  )
+  const definitions = [...globalFlags, helpFlag, ...(command.flags ?? [])]
   let flags: ReturnType<typeof readFlags>
   try {
-    flags = readFlags(known, words)
+    flags = readFlags(definitions, remainingArgs)
   } catch (error) {
     if (!(error instanceof Failure)) throw error
-    const wrong = `${error.message}\nSee '${path} --help' for usage.`
-    throw new Failure(wrong, error.code)
+    const message = `${error.message}\nSee '${path} --help' for usage.`
+    throw new Failure(message, error.code)
   }
-  const usual = preferences.defaults?.find((one) => path === `${root.name} ${one.command}`)
-  addDefaults(flags, known, alias?.options)
-  addDefaults(flags, known, usual?.options)
+  const commandDefaults = preferences.defaults?.find(
+    (one) => path === `${root.name} ${one.command}`,
+  )
+  addDefaults(flags, definitions, alias?.options)
+  addDefaults(flags, definitions, commandDefaults?.options)
   const call = new Call(env, command, path, flags)
-  for (const { name, deprecated } of known) {
+  for (const { name, deprecated } of definitions) {
     if (deprecated && flags.has(name)) {
-      yield* call.tell(`Flag --${name} has been deprecated, ${deprecated}`)
+      yield* call.printError(`Flag --${name} has been deprecated, ${deprecated}`)
     }
   }
   if (flags.is('help')) {
     yield* call.print(helpOf(command, path))
     return 0
   }
-  if (!command.run) return yield* showGroup(call)
-  const code = yield* runWhole(call, command.run(call))
+  if (!command.run) return yield* printGroupHelp(call)
+  const code = yield* runToCompletion(call, command.run(call))
   if (code !== 0) return code
   if (call.warningCount > 0 && flags.is('warnings-as-errors')) {
     throw new Failure(`${call.warningCount} warning${call.warningCount === 1 ? '' : 's'} received`)
@@ -74,30 +78,30 @@ function* run(env: Environment, args: readonly string[]): Task<number> {
  * Runs a command's task, then throws its deferred failures together with the failure that ended it,
  * if any.
  */
-function* runWhole(call: Call, task: Task<unknown>): Task<number> {
+function* runToCompletion(call: Call, task: Task<unknown>): Task<number> {
   let code: unknown
   try {
     code = yield* task
   } catch (error) {
     if (!(error instanceof Failure)) throw error
-    throwAll([error, ...call.postponed])
+    throwAll([error, ...call.deferredFailures])
   }
-  throwAll(call.postponed)
+  throwAll(call.deferredFailures)
   return typeof code === 'number' ? code : 0
 }
 
 /** Runs `kubectl help [COMMAND]`, such as `kubectl help rollout status`. */
 function* help(env: Environment, args: readonly string[]): Task<number> {
-  const { command, path, words } = findCommand(args)
+  const { command, path, remainingArgs } = findCommand(args)
   const text = helpOf(command, path)
-  const topics = words.filter((word) => !word.startsWith('-'))
+  const topics = remainingArgs.filter((word) => !word.startsWith('-'))
   if (command !== root || topics.length === 0) {
     yield* env.output.write(bytesOf(text))
     return 0
   }
   const [, commandList] = /\n\n(Basic[\s\S]*)$/.exec(text) ?? []
-  const shown = topics.map((topic) => `\`${topic}\``).join(' ')
-  yield* env.errors.write(bytesOf(`Unknown help topic [${shown}]\n\n\n${commandList}`))
+  const quotedTopics = topics.map((topic) => `\`${topic}\``).join(' ')
+  yield* env.errors.write(bytesOf(`Unknown help topic [${quotedTopics}]\n\n\n${commandList}`))
   return 0
 }
 
@@ -105,25 +109,25 @@ function* help(env: Environment, args: readonly string[]): Task<number> {
  * The command groups that print their help to stdout when run without a subcommand. All other
  * groups print it to stderr.
  */
-const openGroups = ['kubectl', 'kubectl certificate', 'kubectl rollout']
+const stdoutHelpGroups = ['kubectl', 'kubectl certificate', 'kubectl rollout']
 
-function* showGroup(call: Call): Task<number> {
+function* printGroupHelp(call: Call): Task<number> {
   const { command, path, args } = call
   if (args.length > 0) {
     if (path === root.name) throw unknownCommand(args[0] as string)
     if (path !== 'kubectl certificate') {
-      throw call.misuse(`unknown command "${args.join(' ')}"`)
+      throw call.usageError(`unknown command "${args.join(' ')}"`)
     }
   }
   const help = bytesOf(helpOf(command, path))
-  yield* (openGroups.includes(path) ? call.env.output : call.env.errors).write(help)
+  yield* (stdoutHelpGroups.includes(path) ? call.env.output : call.env.errors).write(help)
   return path === root.name || path === 'kubectl certificate' ? 0 : 1
 }
 
 interface FoundCommand {
   readonly command: Command
   readonly path: string
-  readonly words: readonly string[]
+  readonly remainingArgs: readonly string[]
 }
 
 /**
@@ -133,52 +137,54 @@ interface FoundCommand {
 function findCommand(args: readonly string[]): FoundCommand {
   let command = root
   let path = root.name
-  const words = [...args]
-  for (let at = 0; at < words.length; at++) {
-    const word = words[at] as string
-    if (word === '--') break
-    if (word.startsWith('-')) {
-      if (takesValue(command, word)) at++
+  const remainingArgs = [...args]
+  for (let at = 0; at < remainingArgs.length; at++) {
+    const arg = remainingArgs[at] as string
+    if (arg === '--') break
+    if (arg.startsWith('-')) {
+      if (takesValue(command, arg)) at++
       continue
     }
     const next = command.commands?.find(
-      ({ name, aliases = [] }) => name === word || aliases.includes(word),
+      ({ name, aliases = [] }) => name === arg || aliases.includes(arg),
     )
     if (!next) break
     command = next
     path += ` ${next.name}`
-    words.splice(at--, 1)
+    remainingArgs.splice(at--, 1)
   }
-  return { command, path, words }
+  return { command, path, remainingArgs }
 }
 
-function takesValue({ flags = [] }: Command, word: string): boolean {
-  if (word.includes('=')) return false
+function takesValue({ flags = [] }: Command, arg: string): boolean {
+  if (arg.includes('=')) return false
   const all = [...flags, ...globalFlags]
-  const flag = word.startsWith('--')
-    ? all.find(({ name }) => `--${name}` === word)
-    : all.find(({ short }) => short === word[1] && word.length === 2)
+  const flag = arg.startsWith('--')
+    ? all.find(({ name }) => `--${name}` === arg)
+    : all.find(({ short }) => short === arg[1] && arg.length === 2)
   return flag !== undefined && flag.kind !== 'bool' && flag.bare === undefined
 }
 
-function unknownCommand(word: string): Failure {
-  const similar = commands.filter(({ name }) => name.startsWith(word) || isNear(name, word))
-  const meant = similar.map(({ name }) => `\t${name}\n`).join('')
-  const hint = meant ? `\n\nDid you mean this?\n${meant}` : ''
-  return new Failure(`unknown command "${word}" for "kubectl"${hint}`)
+function unknownCommand(typedName: string): Failure {
+  const similar = commands.filter(
+    ({ name }) => name.startsWith(typedName) || isSimilar(name, typedName),
+  )
+  const suggestions = similar.map(({ name }) => `\t${name}\n`).join('')
+  const hint = suggestions ? `\n\nDid you mean this?\n${suggestions}` : ''
+  return new Failure(`unknown command "${typedName}" for "kubectl"${hint}`)
 }
 
 /**
  * Whether the Levenshtein distance between two strings is at most 2, cobra's threshold for
  * suggestions.
  */
-function isNear(a: string, b: string): boolean {
+function isSimilar(a: string, b: string): boolean {
   let row = Array.from({ length: b.length + 1 }, (_, at) => at)
   for (let i = 1; i <= a.length; i++) {
     const next = [i]
     for (let j = 1; j <= b.length; j++) {
-      const change = (row[j - 1] as number) + (a[i - 1] === b[j - 1] ? 0 : 1)
-      next.push(Math.min(change, (row[j] as number) + 1, (next[j - 1] as number) + 1))
+      const substitution = (row[j - 1] as number) + (a[i - 1] === b[j - 1] ? 0 : 1)
+      next.push(Math.min(substitution, (row[j] as number) + 1, (next[j - 1] as number) + 1))
     }
     row = next
   }

@@ -63,7 +63,7 @@ export function* readManifests(
     }
   }
   if (written.length === 0) throwAll(failures)
-  call.postponed.push(...failures)
+  call.deferredFailures.push(...failures)
   return written
 }
 

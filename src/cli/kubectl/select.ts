@@ -188,7 +188,7 @@ export function* writtenTargets(call: Call, paths: readonly string[]): Task<read
       const missing = new Failure(
         `resource mapping not found for name: "${metadata?.name ?? ''}" namespace: "${metadata?.namespace ?? ''}" from "${source}": no matches for kind "${kind}" in version "${apiVersion}"\nensure CRDs are installed first`,
       )
-      call.postponed.push(missing)
+      call.deferredFailures.push(missing)
       const message = `no matches for kind "${kind}" in version "${apiVersion}"`
       call.env.onOutcome?.({ index, failure: { reason: 'NoKindMatch', message } })
       continue
@@ -200,7 +200,7 @@ export function* writtenTargets(call: Call, paths: readonly string[]): Task<read
     const whole = isPlaced ? { ...object, metadata: { ...metadata, namespace } } : object
     targets.push({ resource, namespace, name, written: whole as KubeObject, source, index })
   }
-  if (targets.length === 0) throwAll(call.postponed.splice(0))
+  if (targets.length === 0) throwAll(call.deferredFailures.splice(0))
   return targets
 }
 
@@ -229,8 +229,8 @@ function selectedBy(call: Call): (object: KubeObject) => boolean {
   return ({ metadata }) => text === '' || matchesLabels(parsed.selector, metadata?.labels)
 }
 
-function namespaceOf({ chosen }: Call, written: string | undefined): string {
-  const { namespace, isNamespaceGiven } = chosen
+function namespaceOf({ kubeContext }: Call, written: string | undefined): string {
+  const { namespace, isNamespaceGiven } = kubeContext
   if (written && isNamespaceGiven && written !== namespace) {
     throw new Failure(
       `the namespace from the provided object "${written}" does not match the namespace "${namespace}". You must pass '--namespace=${written}' to perform this operation.`,

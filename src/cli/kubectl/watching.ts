@@ -1,7 +1,7 @@
 import type { ApiRequest, ApiResponse, WatchEvent } from '../../client/request'
 import { Channel, type Task, wait } from '../../sim/task'
 import type { Call } from './call'
-import { patienceOf } from './client'
+import { requestTimeoutOf } from './client'
 import { bodyOf } from './failure'
 
 type News<T> =
@@ -28,7 +28,7 @@ export function* followWatch<T>(
     },
   )
   call.env.onInterrupt(() => news.send({ isInterrupted: true }))
-  const patience = patienceOf(call.flags)
+  const patience = requestTimeoutOf(call.flags)
   if (patience > 0) {
     call.env.sleep(patience).onDone(() => news.send({ end: { status: 200, body: {} } }))
   }

@@ -14,7 +14,7 @@ export const apiResources: Command = {
   ...interfaceOf('api-resources'),
   *run(call) {
     const { flags, args } = call
-    if (args.length > 0) throw call.misuse(`unexpected arguments: [${args.join(' ')}]`)
+    if (args.length > 0) throw call.usageError(`unexpected arguments: [${args.join(' ')}]`)
     const order = flags.text('sort-by')
     if (!['', 'name', 'kind'].includes(order)) {
       throw new Failure('--sort-by accepts only name or kind')

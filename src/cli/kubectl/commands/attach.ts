@@ -15,9 +15,9 @@ export const attach: Command = {
   ...interfaceOf('attach'),
   *run(call) {
     const [typed, ...more] = call.args
-    if (typed === undefined) throw call.misuse('at least 1 argument is required for attach')
+    if (typed === undefined) throw call.usageError('at least 1 argument is required for attach')
     if (more.length > 0)
-      throw call.misuse('expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments)')
+      throw call.usageError('expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments)')
     const [pod] = (yield* podsBehind(call, typed, 'attach')).pods
     if (!pod) throw new Failure('timed out waiting for the condition')
     const container = yield* containerToAttach(call, pod)
@@ -51,7 +51,7 @@ export function* attachTo(call: Call, pod: Pod, container: string): Task<number>
   const found = [...containers, ...ephemeralContainers].find(({ name }) => name === container)
   const isTerminal = (yield* takesTerminal(call)) && found?.tty === true
   const hasInput = flags.is('stdin') && found?.stdin !== false
-  if (!flags.is('quiet')) yield* call.tell(attachNote)
+  if (!flags.is('quiet')) yield* call.printError(attachNote)
   const { namespace, name } = pod.metadata
   const request = {
     method: 'POST',

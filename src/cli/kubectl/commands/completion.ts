@@ -59,12 +59,12 @@ export const completion: Command = {
   ...interfaceOf('completion'),
   *run(call) {
     const [shell, ...more] = call.args
-    if (shell === undefined) throw call.misuse('Shell not specified.')
+    if (shell === undefined) throw call.usageError('Shell not specified.')
     if (more.length > 0) {
-      throw call.misuse('Too many arguments. Expected only the shell type.')
+      throw call.usageError('Too many arguments. Expected only the shell type.')
     }
     const script = Object.hasOwn(scripts, shell) ? scripts[shell] : undefined
-    if (script === undefined) throw call.misuse(`Unsupported shell type "${shell}".`)
+    if (script === undefined) throw call.usageError(`Unsupported shell type "${shell}".`)
     yield* call.print(script)
   },
 }

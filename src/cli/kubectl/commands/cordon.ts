@@ -30,10 +30,10 @@ export function* nodesOf(call: Call): Task<readonly Node[]> {
   const { flags, args, command } = call
   const selector = flags.text('selector')
   if (args.length === 0 && !flags.has('selector')) {
-    throw call.misuse(`USAGE: ${command.name} NODE [flags]`)
+    throw call.usageError(`USAGE: ${command.name} NODE [flags]`)
   }
   if (args.length > 0 && selector) {
-    throw call.misuse('error: cannot specify both a node name and a --selector option')
+    throw call.usageError('error: cannot specify both a node name and a --selector option')
   }
   if (args.length === 0) {
     return yield* call.client.list<Node>(NODES, undefined, { labelSelector: selector })
@@ -71,7 +71,7 @@ export function* setSchedulable(
       yield* printer.print(node)
     } catch (error) {
       if (!(error instanceof ServerFailure)) throw error
-      yield* call.tell(`error: unable to ${verb} node "${name}": ${error.status.message}`)
+      yield* call.printError(`error: unable to ${verb} node "${name}": ${error.status.message}`)
     }
   }
 }

@@ -32,7 +32,7 @@ const end = '\0'.repeat(1024)
 export const cp: Command = {
   ...interfaceOf('cp'),
   *run(call) {
-    if (call.args.length !== 2) throw call.misuse('source and destination are required')
+    if (call.args.length !== 2) throw call.usageError('source and destination are required')
     const [from, to] = call.args.map((arg) => specOf(call, arg)) as [FileSpec, FileSpec]
     if (from.pod && to.pod) {
       throw new Failure('one of src or dest must be a local file specification')
@@ -167,7 +167,7 @@ function* copyFromPod(call: Call, from: FileSpec, local: string): Task<void> {
       const written = files.write(path, member.content, member.mode)
       if (!written.ok) throw new Failure(`open ${path}: ${written.error}`)
     } else if (member.type === 'link') {
-      yield* call.tell(
+      yield* call.printError(
         `warning: skipping symlink: "${path}" -> "${member.target}" (consider using "kubectl exec -n "${from.namespace}" "${from.pod}" -- tar cf - "${from.path}" | tar xf -")`,
       )
     }

@@ -4,7 +4,7 @@ import { textOf } from '../../../userland/files/bytes'
 import { readAll } from '../../../userland/shell/streams'
 import type { Call } from '../call'
 import type { Command } from '../command'
-import { type Deletion, deleteAll, readDeletion } from '../deleting'
+import { type DeletionOptions, deleteAll, parseDeletionFlags } from '../deleting'
 import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { type Target, targetName, targetsOf } from '../select'
@@ -14,7 +14,7 @@ export const deleteCommand: Command = {
   ...interfaceOf('delete'),
   *run(call) {
     const { flags } = call
-    const deletion = yield* readDeletion(call)
+    const deletion = yield* parseDeletionFlags(call)
     const writing = yield* beginWriting(call)
     yield* check(call, deletion)
     const path = flags.text('raw')
@@ -32,7 +32,7 @@ export const deleteCommand: Command = {
   },
 }
 
-function* check(call: Call, { gracePeriodSeconds, isForced }: Deletion): Task<void> {
+function* check(call: Call, { gracePeriodSeconds, isForced }: DeletionOptions): Task<void> {
   const { flags } = call
   const output = flags.text('output')
   if (output && output !== 'name') {
@@ -46,7 +46,7 @@ function* check(call: Call, { gracePeriodSeconds, isForced }: Deletion): Task<vo
     throw new Failure('--force and --grace-period greater than 0 cannot be specified together')
   }
   if (isForced) {
-    yield* call.tell(
+    yield* call.printError(
       'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.',
     )
   }

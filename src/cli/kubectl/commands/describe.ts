@@ -45,7 +45,7 @@ export const describe: Command = {
     if (isFirst) {
       const everywhere = flags.is('all-namespaces')
       const where = everywhere ? '' : ` in ${call.namespace} namespace`
-      yield* call.tell(`No resources found${where}.`)
+      yield* call.printError(`No resources found${where}.`)
     }
   },
 }

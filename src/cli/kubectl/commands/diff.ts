@@ -22,7 +22,7 @@ export const diff: Command = {
       return yield* compare(call)
     } catch (error) {
       if (!(error instanceof Failure)) throw error
-      yield* call.tell(complaintOf(error))
+      yield* call.printError(complaintOf(error))
       return errorCode
     }
   },
@@ -35,7 +35,7 @@ const errorCode = 2
 
 function* compare(call: Call): Task<number> {
   const { flags, env } = call
-  if (call.args.length > 0) throw call.misuse(`Unexpected args: [${call.args.join(' ')}]`)
+  if (call.args.length > 0) throw call.usageError(`Unexpected args: [${call.args.join(' ')}]`)
   const files = requiredFiles(call)
   if (flags.is('force-conflicts') && !flags.is('server-side')) {
     throw new Failure('--force-conflicts only works with --server-side')
@@ -54,7 +54,7 @@ function* compare(call: Call): Task<number> {
         if (object) writeText(env, `${folders[at]}/${fileName(target)}`, yamlText(sortKeys(object)))
       })
     }
-    throwAll(call.postponed.splice(0))
+    throwAll(call.deferredFailures.splice(0))
     return yield* env.run([...programOf(call), ...folders])
   } finally {
     for (const folder of folders) remove(call, folder)

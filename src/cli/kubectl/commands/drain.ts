@@ -34,7 +34,7 @@ export const drain: Command = {
         yield* printer.print(node)
       } catch (error) {
         if (!(error instanceof Failure)) throw error
-        yield* call.tell(
+        yield* call.printError(
           `error: unable to drain node "${name}" due to error: ${error.message}, continuing command...`,
         )
         failures.push(error)
@@ -42,7 +42,7 @@ export const drain: Command = {
       }
     }
     if (left.length > 0) {
-      yield* call.tell(`There are pending nodes to be drained:\n${left.join('\n')}`)
+      yield* call.printError(`There are pending nodes to be drained:\n${left.join('\n')}`)
     }
     if (failures.length > 0)
       throw new BareFailure(failures.map(({ message }) => message).join('\n'))
@@ -52,7 +52,7 @@ export const drain: Command = {
 function* drainNode(call: Call, writing: Writing, node: Node): Task<void> {
   const { name } = node.metadata
   const { pods, warnings } = yield* podsToLeave(call, name)
-  if (warnings) yield* call.tell(`Warning: ${warnings}`)
+  if (warnings) yield* call.printError(`Warning: ${warnings}`)
   if (writing.dryRun === 'client') {
     for (const { metadata } of pods) {
       yield* call.print(`evicting pod ${metadata.namespace}/${metadata.name} (dry run)\n`)
@@ -70,7 +70,7 @@ function* drainNode(call: Call, writing: Writing, node: Node): Task<void> {
       pods.some(({ metadata }) => metadata.uid === pod.metadata.uid),
     )
     if (still.length > 0) {
-      yield* call.tell(
+      yield* call.printError(
         `There are pending pods in node "${name}" when an error occurred: ${error.message}\n${still.map(({ metadata }) => `pod/${metadata.name}`).join('\n')}`,
       )
     }

@@ -15,7 +15,7 @@ export const exec: Command = {
     const { flags, args, env } = call
     const [typed, ...command] = args
     if (flags.dash === undefined && args.length > 1) {
-      throw call.misuse(
+      throw call.usageError(
         'exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead',
       )
     }
@@ -57,7 +57,9 @@ export function* takesTerminal(call: Call): Task<boolean> {
   if (!flags.is('tty')) return false
   if (flags.is('stdin') && env.terminal) return true
   if (flags.is('stdin')) {
-    yield* call.tell('Unable to use a TTY - input is not a terminal or the right kind of file')
+    yield* call.printError(
+      'Unable to use a TTY - input is not a terminal or the right kind of file',
+    )
   }
   return false
 }

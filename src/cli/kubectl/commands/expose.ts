@@ -22,7 +22,7 @@ export const expose: Command = {
   *run(call) {
     const writing = yield* beginWriting(call)
     const printer = new ObjectPrinter(call, { operation: 'exposed', isBuilt: true })
-    const { namespace, isNamespaceGiven } = call.chosen
+    const { namespace, isNamespaceGiven } = call.kubeContext
     yield* eachFound(call, call.args, function* ({ object }) {
       const service = withCause(call, overridden(call, serviceFor(call, object)))
       if (writing.dryRun === 'client') {

@@ -53,9 +53,9 @@ const usage =
 function check(call: Call): void {
   const { flags, args } = call
   const isSelected = flags.text('selector') !== ''
-  if (args.length > 2 || (args.length === 0 && !isSelected)) throw call.misuse(usage)
+  if (args.length > 2 || (args.length === 0 && !isSelected)) throw call.usageError(usage)
   if (isSelected && args.length === 1) {
-    throw call.misuse('only a selector (-l) or a POD name is allowed')
+    throw call.usageError('only a selector (-l) or a POD name is allowed')
   }
   if (flags.text('since-time') && flags.duration('since') !== 0) {
     throw new Failure('at most one of `sinceTime` or `sinceSeconds` may be specified')
@@ -79,7 +79,7 @@ function* podsOf(call: Call): Task<readonly Pod[]> {
   const labelSelector = flags.text('selector')
   if (labelSelector) {
     const all = yield* client.list<Pod>(PODS, namespace, { labelSelector })
-    if (all.length === 0) yield* call.tell(`No resources found in ${namespace} namespace.`)
+    if (all.length === 0) yield* call.printError(`No resources found in ${namespace} namespace.`)
     return all
   }
   const { pods, isNamed } = yield* podsNamed(call, args[0] as string)
@@ -87,7 +87,7 @@ function* podsOf(call: Call): Task<readonly Pod[]> {
   if (!first) throw new Failure('timed out waiting for the condition')
   if (flags.is('all-pods')) return pods
   if (pods.length > 1 && !isNamed) {
-    yield* call.tell(`Found ${pods.length} pods, using pod/${first.metadata.name}`)
+    yield* call.printError(`Found ${pods.length} pods, using pod/${first.metadata.name}`)
   }
   return [first]
 }
@@ -120,7 +120,9 @@ function* containerIn(call: Call, pod: Pod): Task<string> {
   const marked = markedContainer(pod)
   if (marked && hasContainer(pod, marked)) return marked
   if (marked) {
-    yield* call.tell(`Default container name "${marked}" not found in pod ${pod.metadata.name}`)
+    yield* call.printError(
+      `Default container name "${marked}" not found in pod ${pod.metadata.name}`,
+    )
   }
   return yield* firstContainer(call, pod, call.flags.is('all-pods'))
 }
@@ -201,7 +203,7 @@ function* follow(call: Call, sources: readonly Source[]): Task<void> {
           continue
         }
         if (end.status === 0) throw new ServerFailure(status)
-        yield* call.tell(status.message ?? '')
+        yield* call.printError(status.message ?? '')
         if (env.now() + retryPeriod > until) throw new Failure('context deadline exceeded')
         env.sleep(retryPeriod).onDone(() => heard.push({ again: source }))
       }

@@ -28,7 +28,7 @@ export const portForward: Command = {
   *run(call) {
     const [typed, ...ports] = call.args
     if (typed === undefined || ports.length === 0) {
-      throw call.misuse('TYPE/NAME and list of ports are required for port-forward')
+      throw call.usageError('TYPE/NAME and list of ports are required for port-forward')
     }
     const [pod] = (yield* podsBehind(call, typed, 'attach')).pods
     if (!pod) throw new Failure('timed out waiting for the condition')
@@ -98,7 +98,7 @@ function* serve(call: Call, pod: Pod, forwarded: readonly Forwarded[]): Task<voi
       yield* call.print(`Forwarding from [::1]:${port} -> ${remote}\n`)
     } else {
       const taken = `unable to create listener: Error listen tcp4 127.0.0.1:${port}: bind: address already in use`
-      yield* call.tell(
+      yield* call.printError(
         `Unable to listen on port ${port}: Listeners failed to create with the following errors: [${taken}]`,
       )
     }

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
 import type { Command } from '../command'
-import { deleteAll, readDeletion } from '../deleting'
+import { deleteAll, parseDeletionFlags } from '../deleting'
 import { Failure, forEach } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
@@ -77,10 +77,10 @@ function* unconditionally(
  * again.
  */
 function* remade(call: Call, writing: Writing, targets: readonly Target[]): Task<void> {
-  const said = yield* readDeletion(call)
+  const said = yield* parseDeletionFlags(call)
   // `--force` defaults the grace period to 0. Raise it so that pods get one second to terminate.
   const deletion = said.gracePeriodSeconds === 0 ? { ...said, gracePeriodSeconds: 1 } : said
-  yield* deleteAll(call, writing, targets, { ...deletion, waits: true, ignoresMissing: true })
+  yield* deleteAll(call, writing, targets, { ...deletion, waits: true, ignoresNotFound: true })
   const printer = new ObjectPrinter(call, { operation: 'replaced' })
   yield* forEach(targets, function* ({ resource, namespace, name, ...target }) {
     const object = written(call, target.written!)

@@ -36,7 +36,7 @@ export function* runAttached(call: Call, writing: Writing, pod: Pod): Task<numbe
         propagationPolicy: 'Background',
         gracePeriodSeconds: -1,
         isForced: false,
-        ignoresMissing: true,
+        ignoresNotFound: true,
         waits: true,
       })
     }

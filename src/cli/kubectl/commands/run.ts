@@ -43,28 +43,28 @@ const imageFormat = /^[a-z0-9]+([._-]+[a-z0-9]+)*([:/@][\w.-]+)*(@[\w+.-]+:[0-9a
 function check(call: Call): void {
   const { flags, args } = call
   const image = flags.text('image')
-  if (args.length === 0 || flags.dash === 0) throw call.misuse('NAME is required for run')
+  if (args.length === 0 || flags.dash === 0) throw call.usageError('NAME is required for run')
   if (!imageFormat.test(image)) {
     throw new Failure(`Invalid image name "${image}": invalid reference format`)
   }
   if (flags.is('tty') && !flags.is('stdin')) {
-    throw call.misuse('-i/--stdin is required for containers with -t/--tty=true')
+    throw call.usageError('-i/--stdin is required for containers with -t/--tty=true')
   }
   const port = flags.text('port')
   if (port && !/^[-+]?\d+$/.test(port)) {
     throw new Failure(`strconv.Atoi: parsing "${port}": invalid syntax`)
   }
   if (flags.is('expose') && !port) {
-    throw call.misuse('--port must be set when exposing a service')
+    throw call.usageError('--port must be set when exposing a service')
   }
 }
 
 function checkAttached(call: Call, { dryRun }: Writing, isAttached: boolean): void {
   if (!isAttached && call.flags.is('rm')) {
-    throw call.misuse('--rm should only be used for attached containers')
+    throw call.usageError('--rm should only be used for attached containers')
   }
   if (isAttached && dryRun !== 'none') {
-    throw call.misuse(
+    throw call.usageError(
       "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)",
     )
   }
@@ -76,7 +76,7 @@ function checkAttached(call: Call, { dryRun }: Writing, isAttached: boolean): vo
  */
 function* created(call: Call, writing: Writing, object: KubeObject): Task<KubeObject> {
   const named = withCause(call, object)
-  const { namespace, isNamespaceGiven } = call.chosen
+  const { namespace, isNamespaceGiven } = call.kubeContext
   if (writing.dryRun === 'client') {
     if (!isNamespaceGiven) return named
     const { name, ...rest } = named.metadata
@@ -144,7 +144,7 @@ function restartPolicyOf(call: Call): string {
   const policy = call.flags.text('restart')
   if (policy === '') return 'Always'
   if (['Always', 'OnFailure', 'Never'].includes(policy)) return policy
-  throw call.misuse(`invalid restart policy: ${policy}`)
+  throw call.usageError(`invalid restart policy: ${policy}`)
 }
 
 function labelsOf({ flags }: Call): { readonly [name: string]: string } | undefined {

@@ -64,9 +64,9 @@ function readTaints(call: Call, words: readonly string[]): TaintChanges {
       removed.push({ key: one.key, ...(one.effect ? { effect: one.effect } : {}) })
       continue
     }
-    if (!one.effect) throw call.misuse(`invalid taint spec: ${word}`)
+    if (!one.effect) throw call.usageError(`invalid taint spec: ${word}`)
     if (added.some((other) => isSame(other, one))) {
-      throw call.misuse(
+      throw call.usageError(
         `duplicated taints with the same key and effect: {${one.key} ${one.value ?? ''} ${one.effect} <nil>}`,
       )
     }
@@ -77,11 +77,11 @@ function readTaints(call: Call, words: readonly string[]): TaintChanges {
 
 /** Parses a taint written as `key=value:effect`, `key:effect` or `key`. */
 function parseTaint(call: Call, text: string): Taint {
-  const wrong = (why = '') => call.misuse(`invalid taint spec: ${text}${why}`)
+  const wrong = (why = '') => call.usageError(`invalid taint spec: ${text}${why}`)
   const [pair = '', effect, ...more] = text.split(':')
   if (more.length > 0) throw wrong()
   if (effect !== undefined && !effects.includes(effect)) {
-    throw call.misuse(`invalid taint effect: ${effect}, unsupported taint effect`)
+    throw call.usageError(`invalid taint effect: ${effect}, unsupported taint effect`)
   }
   const [key = '', value, ...rest] = effect === undefined ? [pair] : pair.split('=')
   if (rest.length > 0) throw wrong()

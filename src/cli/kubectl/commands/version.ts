@@ -61,7 +61,7 @@ export const version: Command = {
     if (failure) throw failure
     const minor = Number.parseInt(serverVersion?.minor ?? clientVersion.minor, 10)
     if (Math.abs(minor - Number(clientVersion.minor)) > skewMax) {
-      yield* call.tell(
+      yield* call.printError(
         `WARNING: version difference between client (${clientVersion.major}.${clientVersion.minor}) and server (${serverVersion?.major}.${minor}) exceeds the supported minor version skew of +/-${skewMax}`,
       )
     }

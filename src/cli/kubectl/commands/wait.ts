@@ -5,7 +5,7 @@ import { wait as pause, type Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Call } from '../call'
 import type { Command } from '../command'
-import { untilGone, week } from '../deleting'
+import { oneWeek, waitForDeletion } from '../deleting'
 import { Failure, ServerFailure } from '../failure'
 import { follow, timeIsOver } from '../following'
 import { interfaceOf } from '../interface/interface'
@@ -29,7 +29,7 @@ export const wait: Command = {
   *run(call) {
     const { flags } = call
     const said = flags.duration('timeout')
-    const timeout = said < 0 ? week : said
+    const timeout = said < 0 ? oneWeek : said
     const conditions = flags.list('for').map(conditionOf)
     if (conditions.length === 0) throw new Failure('unrecognized condition: []')
     const printer = new ObjectPrinter(call, { operation: 'condition met' })
@@ -48,7 +48,7 @@ export const wait: Command = {
       for (const condition of conditions) {
         const left = timeout === 0 ? 0 : end - call.env.now()
         if (condition.type === 'delete') {
-          yield* untilGone(call, target, undefined, left)
+          yield* waitForDeletion(call, target, undefined, left)
         } else if (condition.type === 'state') {
           shown = yield* untilMet(call, target, condition, left)
         }

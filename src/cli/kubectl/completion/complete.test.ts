@@ -17,6 +17,6 @@ test.each([
   ['logs -n kube-system etcd-master-1 -c ""', 'etcd\n:4\n'],
   ['config use-context k', 'kubernetes-admin@kubernetes\n:4\n'],
   ['apply -f web', ':0\n'],
-])('completes "%s"', (words, stdout) => {
-  expect(type(`kubectl __complete ${words}`)).toMatchObject({ stdout, exitCode: 0 })
+])('completes "%s"', (args, stdout) => {
+  expect(type(`kubectl __complete ${args}`)).toMatchObject({ stdout, exitCode: 0 })
 })

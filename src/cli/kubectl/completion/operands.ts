@@ -16,16 +16,16 @@ const kinds: Operand = { type: 'kinds' }
 const pods: Operand = { type: 'names', resource: 'pods' }
 const nodes: Operand = { type: 'names', resource: 'nodes' }
 const contexts: Operand = { type: 'config', section: 'contexts' }
-const rolledOut: Operand = { type: 'kinds', only: ['deployment', 'daemonset', 'statefulset'] }
-const scaled: Operand = {
+const rolloutKinds: Operand = { type: 'kinds', only: ['deployment', 'daemonset', 'statefulset'] }
+const scalableKinds: Operand = {
   type: 'kinds',
   only: ['deployment', 'replicaset', 'replicationcontroller', 'statefulset'],
 }
 
-export const operandOf: { readonly [path: string]: Operand } = {
+export const operandByCommand: { readonly [path: string]: Operand } = {
   'kubectl annotate': kinds,
   'kubectl attach': pods,
-  'kubectl autoscale': scaled,
+  'kubectl autoscale': scalableKinds,
   'kubectl config delete-cluster': { type: 'config', section: 'clusters' },
   'kubectl config delete-context': contexts,
   'kubectl config delete-user': { type: 'config', section: 'users' },
@@ -50,13 +50,13 @@ export const operandOf: { readonly [path: string]: Operand } = {
   'kubectl logs': pods,
   'kubectl patch': kinds,
   'kubectl port-forward': pods,
-  'kubectl rollout history': rolledOut,
-  'kubectl rollout pause': rolledOut,
-  'kubectl rollout restart': rolledOut,
-  'kubectl rollout resume': rolledOut,
-  'kubectl rollout status': rolledOut,
-  'kubectl rollout undo': rolledOut,
-  'kubectl scale': scaled,
+  'kubectl rollout history': rolloutKinds,
+  'kubectl rollout pause': rolloutKinds,
+  'kubectl rollout restart': rolloutKinds,
+  'kubectl rollout resume': rolloutKinds,
+  'kubectl rollout status': rolloutKinds,
+  'kubectl rollout undo': rolloutKinds,
+  'kubectl scale': scalableKinds,
   'kubectl taint': { type: 'kinds', only: ['node'] },
   'kubectl top node': nodes,
   'kubectl top pod': pods,

@@ -7,7 +7,7 @@ import { fullName } from '../discovery'
 import type { Flag } from '../flags'
 import { globalFlags } from '../interface/interface'
 import { readConfig } from '../kubeconfig'
-import { type Operand, operandOf } from './operands'
+import { type Operand, operandByCommand } from './operands'
 
 export interface Suggestion {
   readonly value: string
@@ -16,7 +16,8 @@ export interface Suggestion {
 
 type Suggestions = readonly Suggestion[]
 
-const plain = (values: readonly string[]): Suggestions => values.map((value) => ({ value }))
+const withoutDescriptions = (values: readonly string[]): Suggestions =>
+  values.map((value) => ({ value }))
 
 /**
  * Returns the candidates for the argument being typed, not yet filtered by `prefix`. Undefined if
@@ -26,18 +27,18 @@ export function* suggest(call: Call, prefix: string): Task<Suggestions | undefin
   const { command, args, path } = call
   if (prefix.startsWith('-')) return flagNames(call)
   if (command.commands && args.length === 0) {
-    const shown = command.commands.filter(({ isHidden }) => !isHidden)
-    return shown
+    const visible = command.commands.filter(({ isHidden }) => !isHidden)
+    return visible
       .map(({ name, short }) => ({ value: name, description: short }))
       .sort((a, b) => compareText(a.value, b.value))
   }
-  const operand = operandOf[path]
+  const operand = operandByCommand[path]
   return operand ? yield* operandValues(call, operand, prefix) : undefined
 }
 
 function flagNames({ command }: Call): Suggestions {
-  const shown = [...globalFlags, ...(command.flags ?? [])].filter(({ isHidden }) => !isHidden)
-  return shown.flatMap(({ name, short, usage }) => [
+  const visible = [...globalFlags, ...(command.flags ?? [])].filter(({ isHidden }) => !isHidden)
+  return visible.flatMap(({ name, short, usage }) => [
     { value: `--${name}`, description: usage },
     ...(short ? [{ value: `-${short}`, description: usage }] : []),
   ])
@@ -55,30 +56,32 @@ function* operandValues(call: Call, operand: Operand, prefix: string): Task<Sugg
   }
   const slash = prefix.indexOf('/')
   if (slash > 0) {
-    const start = prefix.slice(0, slash + 1)
+    const typePrefix = prefix.slice(0, slash + 1)
     const names = yield* namesOf(call, prefix.slice(0, slash), [])
-    return names.map(({ value }) => ({ value: start + value }))
+    return names.map(({ value }) => ({ value: typePrefix + value }))
   }
-  if (operand.only) return plain(operand.only)
-  const before = prefix.slice(0, prefix.lastIndexOf(',') + 1)
+  if (operand.only) return withoutDescriptions(operand.only)
+  const listPrefix = prefix.slice(0, prefix.lastIndexOf(',') + 1)
   const all = (yield* call.client.resources()).filter(
     ({ isPreferred, verbs }) => isPreferred && verbs.includes('get'),
   )
-  return plain(all.map((resource) => before + fullName(resource)))
+  return withoutDescriptions(all.map((resource) => listPrefix + fullName(resource)))
 }
 
-function* namesOf(call: Call, type: string, given: readonly string[]): Task<Suggestions> {
+function* namesOf(call: Call, type: string, excluded: readonly string[]): Task<Suggestions> {
   const resource = yield* call.client.resource(type)
   const namespace = resource.namespaced ? call.namespace : undefined
   const objects = yield* call.client.list(resource, namespace)
-  return plain(objects.map(({ metadata }) => metadata.name).filter((name) => !given.includes(name)))
+  return withoutDescriptions(
+    objects.map(({ metadata }) => metadata.name).filter((name) => !excluded.includes(name)),
+  )
 }
 
 function configNames(
   { env, flags }: Call,
   section: 'clusters' | 'contexts' | 'users',
 ): Suggestions {
-  return plain((readConfig(env, flags)[section] ?? []).map(({ name }) => name))
+  return withoutDescriptions((readConfig(env, flags)[section] ?? []).map(({ name }) => name))
 }
 
 /**
@@ -91,7 +94,7 @@ export function* suggestValue(call: Call, { name, usage }: Flag): Task<Suggestio
   if (name === 'user') return configNames(call, 'users')
   if (name === 'container') return yield* containersOf(call)
   const formats = name === 'output' ? /One of: \(([^)]*)\)/.exec(usage)?.[1] : undefined
-  return formats === undefined ? undefined : plain(formats.split(', '))
+  return formats === undefined ? undefined : withoutDescriptions(formats.split(', '))
 }
 
 function* containersOf(call: Call): Task<Suggestions> {
@@ -103,5 +106,5 @@ function* containersOf(call: Call): Task<Suggestions> {
     name: name.replace(/^pods?\//, ''),
   })
   const { containers = [], initContainers = [] } = pod.spec ?? {}
-  return plain([...containers, ...initContainers].map((container) => container.name))
+  return withoutDescriptions([...containers, ...initContainers].map((container) => container.name))
 }

@@ -4,7 +4,7 @@ import type { ClusterRole, PolicyRule, RoleBinding } from '../../../api/generate
 import { compareText } from '../../../api/machinery/go-text'
 import type { Description } from './description'
 
-interface Part {
+interface RuleRow {
   readonly resource: string
   readonly group: string
   readonly url: string
@@ -23,18 +23,18 @@ export function addRole(to: Description, { metadata, rules }: ClusterRole): void
     .line(1, ...titles)
     .line(1, ...titles.map((one) => '-'.repeat(one.length)))
   const list = (value: string) => (value ? `[${value}]` : '[]')
-  for (const part of partsOf(rules ?? [])) {
-    to.line(1, resourceText(part), list(part.url), list(part.name), `[${part.verbs.join(' ')}]`)
+  for (const row of splitRules(rules ?? [])) {
+    to.line(1, resourceText(row), list(row.url), list(row.name), `[${row.verbs.join(' ')}]`)
   }
 }
 
-function partsOf(rules: readonly PolicyRule[]): readonly Part[] {
-  const parts = new Map<string, Part>()
-  const add = (part: Omit<Part, 'verbs'>, verbs: readonly string[]) => {
-    const key = JSON.stringify([part.resource, part.group, part.url, part.name])
-    const known = parts.get(key)
-    if (!known) parts.set(key, { ...part, verbs: [...verbs] })
-    else known.verbs.push(...verbs.filter((verb) => !known.verbs.includes(verb)))
+function splitRules(rules: readonly PolicyRule[]): readonly RuleRow[] {
+  const rows = new Map<string, RuleRow>()
+  const add = (row: Omit<RuleRow, 'verbs'>, verbs: readonly string[]) => {
+    const key = JSON.stringify([row.resource, row.group, row.url, row.name])
+    const existing = rows.get(key)
+    if (!existing) rows.set(key, { ...row, verbs: [...verbs] })
+    else existing.verbs.push(...verbs.filter((verb) => !existing.verbs.includes(verb)))
   }
   for (const { apiGroups = [], resources = [], resourceNames, nonResourceURLs, verbs } of rules) {
     for (const url of nonResourceURLs ?? []) add({ resource: '', group: '', url, name: '' }, verbs)
@@ -46,13 +46,13 @@ function partsOf(rules: readonly PolicyRule[]): readonly Part[] {
     }
   }
   // kubectl sorts the rows by the string form of the whole rule, so `pods/log` comes before `pods`.
-  const keyOf = ({ resource, group, url, name, verbs }: Part) =>
+  const keyOf = ({ resource, group, url, name, verbs }: RuleRow) =>
     `${verbs.join(' ')}],[${group}],[${resource}],[${name}],[${url}]`
-  return [...parts.values()].sort((a, b) => compareText(keyOf(a), keyOf(b)))
+  return [...rows.values()].sort((a, b) => compareText(keyOf(a), keyOf(b)))
 }
 
 /** Formats a row's resource with its group and subresource, such as `deployments.apps/scale`. */
-function resourceText({ resource, group }: Part): string {
+function resourceText({ resource, group }: RuleRow): string {
   const [name = '', sub] = resource.split('/')
   return `${name}${group ? `.${group}` : ''}${sub === undefined ? '' : `/${sub}`}`
 }

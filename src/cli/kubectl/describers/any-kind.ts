@@ -8,7 +8,7 @@ type Fields = { readonly [name: string]: unknown }
  * The metadata fields left out of the field listing: `managedFields`, and the fields already
  * printed in the header.
  */
-const told = new Set(['managedFields', 'name', 'namespace', 'labels', 'annotations'])
+const skippedMetadata = new Set(['managedFields', 'name', 'namespace', 'labels', 'annotations'])
 const acronyms = new Set(['API', 'URL', 'UID', 'OSB', 'GUID'])
 
 /**
@@ -19,7 +19,7 @@ export function addAnyKind(to: Description, object: KubeObject): void {
   const { name, namespace = '', labels, annotations } = object.metadata
   to.line(0, 'Name:', name).line(0, 'Namespace:', namespace)
   to.labels(labels).annotations(annotations)
-  const metadata = Object.entries(object.metadata).filter(([field]) => !told.has(field))
+  const metadata = Object.entries(object.metadata).filter(([field]) => !skippedMetadata.has(field))
   addFields(to, { ...object, metadata: Object.fromEntries(metadata) }, 0)
 }
 

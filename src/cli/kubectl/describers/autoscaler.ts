@@ -34,30 +34,39 @@ export function addAutoscaler(to: Description, object: HorizontalPodAutoscaler):
       .line(1, ...titles)
       .line(1, '----', '------', '------', '-------')
   }
-  for (const { type, status: is, reason, message } of status?.conditions ?? []) {
-    to.line(1, type, is, reason ?? '', message ?? '')
+  for (const { type, status: conditionStatus, reason, message } of status?.conditions ?? []) {
+    to.line(1, type, conditionStatus, reason ?? '', message ?? '')
   }
 }
 
-function addMetric(to: Description, metric: MetricSpec, now: MetricStatus | undefined): void {
+function addMetric(
+  to: Description,
+  metric: MetricSpec,
+  metricStatus: MetricStatus | undefined,
+): void {
   const { resource, containerResource, pods, object, external } = metric
   if (resource)
-    addResource(to, `resource ${resource.name} on pods`, resource.target, now?.resource?.current)
+    addResource(
+      to,
+      `resource ${resource.name} on pods`,
+      resource.target,
+      metricStatus?.resource?.current,
+    )
   else if (containerResource) {
     const { name, container, target } = containerResource
     const title = `resource ${name} of container "${container}" on pods`
-    addResource(to, title, target, now?.containerResource?.current)
+    addResource(to, title, target, metricStatus?.containerResource?.current)
   } else if (pods) {
-    const current = now?.pods?.current.averageValue ?? unknown
+    const current = metricStatus?.pods?.current.averageValue ?? unknown
     to.line(1, `"${pods.metric.name}" on pods:`, `${current} / ${pods.target.averageValue}`)
   } else if (object) {
-    const { metric: what, describedObject, target } = object
-    const title = `"${what.name}" on ${describedObject.kind}/${describedObject.name}`
-    addValue(to, title, target, now?.object?.current, target.type === 'AverageValue')
+    const { metric: identifier, describedObject, target } = object
+    const title = `"${identifier.name}" on ${describedObject.kind}/${describedObject.name}`
+    addValue(to, title, target, metricStatus?.object?.current, target.type === 'AverageValue')
   } else if (external) {
-    const { metric: what, target } = external
+    const { metric: identifier, target } = external
     const isAverage = target.averageValue !== undefined
-    addValue(to, `"${what.name}"`, target, now?.external?.current, isAverage)
+    addValue(to, `"${identifier.name}"`, target, metricStatus?.external?.current, isAverage)
   } else to.line(1, `<unknown metric type "${metric.type}">`)
 }
 
@@ -68,10 +77,10 @@ function addValue(
   current: MetricValueStatus | undefined,
   isAverage: boolean,
 ): void {
-  const [word, field] = isAverage
+  const [label, field] = isAverage
     ? (['average value', 'averageValue'] as const)
     : (['value', 'value'] as const)
-  to.line(1, `${title} (target ${word}):`, `${current?.[field] ?? unknown} / ${target[field]}`)
+  to.line(1, `${title} (target ${label}):`, `${current?.[field] ?? unknown} / ${target[field]}`)
 }
 
 function addResource(
@@ -85,10 +94,10 @@ function addResource(
     return
   }
   const used = current?.averageUtilization
-  const now = used === undefined ? unknown : `${used}% (${current?.averageValue})`
-  const wanted =
+  const currentText = used === undefined ? unknown : `${used}% (${current?.averageValue})`
+  const targetText =
     target.averageUtilization === undefined ? '<auto>' : `${target.averageUtilization}%`
-  to.line(1, `${title}  (as a percentage of request):`, `${now} / ${wanted}`)
+  to.line(1, `${title}  (as a percentage of request):`, `${currentText} / ${targetText}`)
 }
 
 function addBehavior(to: Description, title: string, rules: HPAScalingRules | undefined): void {

@@ -10,19 +10,19 @@ export function addConfigMap(to: Description, { metadata, data, binaryData }: Co
   }
   to.line(0, '').line(0, 'BinaryData').line(0, '====')
   for (const key of sortedKeys(binaryData)) {
-    to.line(0, `${key}: ${bytesIn(binaryData?.[key])} bytes`)
+    to.line(0, `${key}: ${decodedLength(binaryData?.[key])} bytes`)
   }
   to.line(0, '')
 }
 
 /** Returns the number of bytes that a base64 string decodes to. */
-const bytesIn = (base64 = '') => Math.floor((base64.replace(/[=\s]/g, '').length * 3) / 4)
+const decodedLength = (base64 = '') => Math.floor((base64.replace(/[=\s]/g, '').length * 3) / 4)
 
 export function addSecret(to: Description, { metadata, type, data }: Secret): void {
   to.head(metadata).line(0, '').line(0, 'Type:', type)
   to.line(0, '').line(0, 'Data').line(0, '====')
   for (const key of sortedKeys(data)) {
-    to.line(0, `${key}:`, `${bytesIn(data?.[key])} bytes`)
+    to.line(0, `${key}:`, `${decodedLength(data?.[key])} bytes`)
   }
 }
 

@@ -12,7 +12,7 @@ import type { Description } from './description'
 import { fieldValue, resourceValue } from './field-values'
 import { sortedKeys, stamp, truth } from './values'
 
-interface Owner {
+interface ContainerOwner {
   /**
    * The pod that the containers belong to. Undefined for a pod template, which has no running
    * containers.
@@ -29,7 +29,7 @@ export function addContainers(
   to: Description,
   title: string,
   containers: readonly Container[],
-  { pod, statuses = [] }: Owner = {},
+  { pod, statuses = [] }: ContainerOwner = {},
 ): void {
   const isTemplate = pod === undefined
   to.line(isTemplate ? 1 : 0, `${title}:${containers.length === 0 ? ' <none>' : ''}`)
@@ -37,13 +37,13 @@ export function addContainers(
     const status = statuses.find(({ name }) => name === container.name)
     to.line(1, `${isTemplate ? ' ' : ''}${container.name}:`)
     addBasics(to, container, status)
-    for (const [name, words] of [
+    for (const [name, values] of [
       ['Command', container.command],
       ['Args', container.args],
     ] as const) {
-      if (!words?.length) continue
+      if (!values?.length) continue
       to.line(2, `${name}:`)
-      for (const line of words.flatMap((word) => word.split('\n'))) to.line(3, line)
+      for (const line of values.flatMap((value) => value.split('\n'))) to.line(3, line)
     }
     if (status) {
       addState(to, 'State', status.state)
@@ -66,15 +66,15 @@ function addBasics(to: Description, container: Container, status?: ContainerStat
   to.line(2, 'Image:', image ?? '')
   if (status) to.line(2, 'Image ID:', status.imageID)
   const [s, none] = ports.length > 1 ? ['s', ''] : ['', '<none>']
-  const listed = (of: 'containerPort' | 'hostPort') =>
+  const formatPorts = (of: 'containerPort' | 'hostPort') =>
     ports
       .map((port) => {
         const name = port.name ? ` (${port.name})` : ''
         return `${port[of] ?? 0}/${port.protocol ?? 'TCP'}${name}`
       })
       .join(', ') || none
-  to.line(2, `Port${s}:`, listed('containerPort'))
-  to.line(2, `Host Port${s}:`, listed('hostPort'))
+  to.line(2, `Port${s}:`, formatPorts('containerPort'))
+  to.line(2, `Host Port${s}:`, formatPorts('hostPort'))
   const profile = securityContext?.seccompProfile
   if (profile) {
     to.line(2, 'SeccompProfile:', profile.type)
@@ -116,19 +116,19 @@ export function addResources(
 
 export function probeText(probe: Probe): string {
   const { exec, httpGet, tcpSocket, grpc } = probe
-  const times = [
+  const settings = [
     `delay=${probe.initialDelaySeconds ?? 0}s timeout=${probe.timeoutSeconds ?? 0}s`,
     `period=${probe.periodSeconds ?? 0}s #success=${probe.successThreshold ?? 0}`,
     `#failure=${probe.failureThreshold ?? 0}`,
   ].join(' ')
-  if (exec) return `exec [${(exec.command ?? []).join(' ')}] ${times}`
+  if (exec) return `exec [${(exec.command ?? []).join(' ')}] ${settings}`
   if (httpGet) {
     const { scheme = 'HTTP', host = '', port, path = '' } = httpGet
-    return `http-get ${scheme.toLowerCase()}://${host}:${port}${path} ${times}`
+    return `http-get ${scheme.toLowerCase()}://${host}:${port}${path} ${settings}`
   }
-  if (tcpSocket) return `tcp-socket ${tcpSocket.host ?? ''}:${tcpSocket.port} ${times}`
-  if (grpc) return `grpc <pod>:${grpc.port} ${grpc.service ?? ''} ${times}`
-  return `unknown ${times}`
+  if (tcpSocket) return `tcp-socket ${tcpSocket.host ?? ''}:${tcpSocket.port} ${settings}`
+  if (grpc) return `grpc <pod>:${grpc.port} ${grpc.service ?? ''} ${settings}`
+  return `unknown ${settings}`
 }
 
 function addVariables(to: Description, container: Container, pod: Pod | undefined): void {
@@ -137,8 +137,8 @@ function addVariables(to: Description, container: Container, pod: Pod | undefine
   for (const { configMapRef, secretRef, prefix } of envFrom) {
     const ref = configMapRef ?? secretRef
     const kind = configMapRef ? 'ConfigMap' : secretRef ? 'Secret' : ''
-    const how = prefix ? `${kind} with prefix '${prefix}'` : kind
-    to.line(3, ref?.name ?? '', how, `Optional: ${ref?.optional === true}`)
+    const source = prefix ? `${kind} with prefix '${prefix}'` : kind
+    to.line(3, ref?.name ?? '', source, `Optional: ${ref?.optional === true}`)
   }
   if (env.length === 0) to.line(2, 'Environment:', '<none>')
   else to.line(2, 'Environment:')
@@ -156,11 +156,11 @@ function addVariable(to: Description, variable: EnvVar, container: Container, po
   const { fieldRef, resourceFieldRef, secretKeyRef, configMapKeyRef } = valueFrom
   if (fieldRef) {
     const { apiVersion = 'v1', fieldPath } = fieldRef
-    const known = pod ? fieldValue(pod, fieldPath) : ''
-    to.line(3, `${name}:`, `${known} (${apiVersion}:${fieldPath})`)
+    const resolved = pod ? fieldValue(pod, fieldPath) : ''
+    to.line(3, `${name}:`, `${resolved} (${apiVersion}:${fieldPath})`)
   } else if (resourceFieldRef) {
-    const known = resourceValue(container, resourceFieldRef)
-    to.line(3, `${name}:`, `${known} (${resourceFieldRef.resource})`)
+    const resolved = resourceValue(container, resourceFieldRef)
+    to.line(3, `${name}:`, `${resolved} (${resourceFieldRef.resource})`)
   } else if (secretKeyRef) {
     const { key, name: secret, optional } = secretKeyRef
     const text = `<set to the key '${key}' in secret '${secret}'>`
@@ -177,8 +177,8 @@ function addMounts(to: Description, { volumeMounts = [], volumeDevices = [] }: C
   else to.line(2, 'Mounts:')
   for (const mount of volumeMounts.toSorted((a, b) => compareText(a.mountPath, b.mountPath))) {
     const { mountPath, name, readOnly, subPath } = mount
-    const how = `${readOnly ? 'ro' : 'rw'}${subPath ? `,path=${goQuote(subPath)}` : ''}`
-    to.line(3, `${mountPath} from ${name} (${how})`)
+    const mountOptions = `${readOnly ? 'ro' : 'rw'}${subPath ? `,path=${goQuote(subPath)}` : ''}`
+    to.line(3, `${mountPath} from ${name} (${mountOptions})`)
   }
   if (volumeDevices.length > 0) to.line(2, 'Devices:')
   for (const { devicePath, name } of volumeDevices) to.line(3, `${devicePath} from ${name}`)

@@ -78,7 +78,7 @@ const describers: { readonly [kind: string]: Describer } = {
 }
 
 /** The kinds whose description has no Events section. */
-const withoutEvents = new Set([
+const kindsWithoutEvents = new Set([
   'Namespace',
   'ResourceQuota',
   'LimitRange',
@@ -95,13 +95,13 @@ export function* describe(
   call: Call,
   { resource }: Target,
   found: KubeObject,
-  hasEvents: boolean,
+  showsEvents: boolean,
 ): Task<string> {
   const object = { ...found, kind: resource.kind, apiVersion: groupVersionOf(resource) }
   const to = new Description()
   const task = (describers[`${resource.group}/${resource.kind}`] ?? addAnyKind)(to, object, call)
   if (task) yield* task
-  if (hasEvents && !withoutEvents.has(resource.kind)) {
+  if (showsEvents && !kindsWithoutEvents.has(resource.kind)) {
     addEvents(to, yield* eventsOf(call, object), call.env.now())
   }
   return to.toString()

@@ -2,22 +2,22 @@ import type { ObjectMeta } from '../../../api/generated/meta-v1'
 import { compareText } from '../../../api/machinery/go-text'
 import { tabbed } from './tabbed'
 
-type Map = { readonly [key: string]: string } | undefined
+type StringMap = { readonly [key: string]: string } | undefined
 
-const annotationMax = 140
-const applied = 'kubectl.kubernetes.io/last-applied-configuration'
+const annotationLengthMax = 140
+const lastAppliedAnnotation = 'kubectl.kubernetes.io/last-applied-configuration'
 
 /**
  * Builds the output of `kubectl describe` for one object, line by line. Each level indents by two
  * spaces. The counterpart of kubectl's `PrefixWriter`.
  */
 export class Description {
-  #done = ''
-  #text = ''
+  #flushed = ''
+  #pending = ''
 
   /** Adds a line whose cells are aligned in columns with the neighbouring lines. */
   line(level: number, ...cells: readonly unknown[]): this {
-    this.#text += `${'  '.repeat(level)}${cells.join('\t')}\n`
+    this.#pending += `${'  '.repeat(level)}${cells.join('\t')}\n`
     return this
   }
 
@@ -28,7 +28,7 @@ export class Description {
     return this
   }
 
-  labels(labels: Map, title = 'Labels', level = 0): this {
+  labels(labels: StringMap, title = 'Labels', level = 0): this {
     const sorted = Object.entries(labels ?? {}).sort(([a], [b]) => compareText(a, b))
     return this.values(
       title,
@@ -41,14 +41,14 @@ export class Description {
    * Adds the annotations, except last-applied-configuration. Long and multi-line values go on the
    * lines below their key.
    */
-  annotations(annotations: Map, level = 0): this {
+  annotations(annotations: StringMap, level = 0): this {
     const sorted = Object.entries(annotations ?? {}).sort(([a], [b]) => compareText(a, b))
     const lines = sorted.flatMap(([key, text]) => {
-      if (key === applied) return []
+      if (key === lastAppliedAnnotation) return []
       const value = text.replace(/\n$/, '')
-      const isShort = value.length + key.length + 2 <= annotationMax && !value.includes('\n')
+      const isShort = value.length + key.length + 2 <= annotationLengthMax && !value.includes('\n')
       if (isShort) return [`${key}: ${value}`]
-      return [`${key}:`, ...value.split('\n').map((part) => `  ${shortened(part)}`)]
+      return [`${key}:`, ...value.split('\n').map((valueLine) => `  ${truncate(valueLine)}`)]
     })
     // Like kubectl, don't indent the continuation lines to `level`.
     this.line(level, 'Annotations:', lines[0] ?? '<none>')
@@ -66,21 +66,21 @@ export class Description {
   }
 
   /** Aligns the lines added so far, so that later lines get their own column widths. */
-  part(): this {
-    this.#done += tabbed(this.#text)
-    this.#text = ''
+  flush(): this {
+    this.#flushed += tabbed(this.#pending)
+    this.#pending = ''
     return this
   }
 
   /** The lines added since the last `flush`, with their cells still separated by tabs. */
-  get untabbed(): string {
-    return this.#text
+  get unaligned(): string {
+    return this.#pending
   }
 
   toString(): string {
-    return this.#done + tabbed(this.#text)
+    return this.#flushed + tabbed(this.#pending)
   }
 }
 
-const shortened = (text: string) =>
-  text.length > annotationMax - 2 ? `${text.slice(0, annotationMax - 2)}...` : text
+const truncate = (text: string) =>
+  text.length > annotationLengthMax - 2 ? `${text.slice(0, annotationLengthMax - 2)}...` : text

@@ -13,11 +13,11 @@ export function* eventsOf(call: Call, object: KubeObject): Task<readonly Event[]
   const { name, namespace = '', uid = '', annotations } = object.metadata
   // The kubelet records a static pod's events under the UID in the mirror annotation, not under the
   // mirror pod's UID.
-  const mirrored = annotations?.['kubernetes.io/config.mirror']
+  const staticPodUid = annotations?.['kubernetes.io/config.mirror']
   const fieldSelector = [
     `involvedObject.name=${name}`,
     `involvedObject.namespace=${namespace}`,
-    `involvedObject.uid=${mirrored ?? uid}`,
+    `involvedObject.uid=${staticPodUid ?? uid}`,
   ].join(',')
   const events = yield* call.client.list(EVENTS, namespace || undefined, { fieldSelector })
   if (object.kind !== 'Node') return events
@@ -33,7 +33,7 @@ export function addEvents(to: Description, events: readonly Event[], now: number
   }
   // Events created through `events.k8s.io` have no `lastTimestamp`, so they sort first.
   const timeOf = ({ lastTimestamp }: Event) => parseTime(lastTimestamp ?? '') ?? 0
-  to.part().line(0, 'Events:')
+  to.flush().line(0, 'Events:')
   to.line(1, 'Type', 'Reason', 'Age', 'From', 'Message')
   to.line(1, '----', '------', '----', '----', '-------')
   for (const event of events.toSorted((a, b) => timeOf(a) - timeOf(b))) {

@@ -11,7 +11,7 @@ import { controllerName, stamp, truth } from './values'
  * A list of completed indexes that is longer than this many characters is truncated at the next
  * comma.
  */
-const indexesMax = 50
+const indexesLengthMax = 50
 const unset = '<unset>'
 
 const plainSelector = (selector: LabelSelector | undefined) =>
@@ -36,8 +36,8 @@ export function addJob(to: Description, job: Job): void {
   if (startTime) to.line(0, 'Start Time:', stamp(startTime))
   if (completionTime) to.line(0, 'Completed At:', stamp(completionTime))
   if (startTime && completionTime) {
-    const lasted = (parseTime(completionTime) ?? 0) - (parseTime(startTime) ?? 0)
-    to.line(0, 'Duration:', humanDuration(lasted))
+    const duration = (parseTime(completionTime) ?? 0) - (parseTime(startTime) ?? 0)
+    to.line(0, 'Duration:', humanDuration(duration))
   }
   if (spec?.activeDeadlineSeconds !== undefined) {
     to.line(0, 'Active Deadline Seconds:', `${spec.activeDeadlineSeconds}s`)
@@ -53,7 +53,7 @@ export function addJob(to: Description, job: Job): void {
 }
 
 function indexesText(indexes = ''): string {
-  const end = indexes.indexOf(',', indexesMax)
+  const end = indexes.indexOf(',', indexesLengthMax)
   return end < 0 ? indexes || '<none>' : `${indexes.slice(0, end + 1)}...`
 }
 

@@ -37,15 +37,15 @@ export function addNetworkPolicy(to: Description, { metadata, spec }: NetworkPol
 
 /** Formats a timestamp like Go's `Time.String`: `2026-01-01 00:00:07 +0000 UTC`. */
 function createdText(time: string | undefined): string {
-  const isKnown = parseTime(time ?? '') !== undefined
-  return isKnown ? `${time?.replace('T', ' ').replace('Z', '')} +0000 UTC` : '<nil>'
+  const isValid = parseTime(time ?? '') !== undefined
+  return isValid ? `${time?.replace('T', ' ').replace('Z', '')} +0000 UTC` : '<nil>'
 }
 
 function addRules(
   to: Description,
   rules: readonly Rule[],
   direction: 'From' | 'To',
-  end: string,
+  peerRole: string,
   traffic: string,
 ): void {
   if (rules.length === 0) {
@@ -58,7 +58,8 @@ function addRules(
       const last = endPort === undefined ? '' : `-${endPort}`
       to.line(2, `To Port${range}: ${port ?? '<nil>'}${last}/${protocol}`)
     }
-    if (peers.length === 0) to.line(2, `${direction}: <any> (traffic not restricted by ${end})`)
+    if (peers.length === 0)
+      to.line(2, `${direction}: <any> (traffic not restricted by ${peerRole})`)
     for (const peer of peers) {
       to.line(2, `${direction}:`)
       addPeer(to, peer)

@@ -34,18 +34,18 @@ export function* addService(to: Description, service: Service, call: Call): Task
   const optional = (title: string, value: unknown) => {
     if (value) to.line(0, `${title}:`, value)
   }
-  const listed = (all: readonly string[] | undefined) => all?.join(',')
+  const join = (all: readonly string[] | undefined) => all?.join(',')
   optional('IP Family Policy', spec.ipFamilyPolicy)
-  to.line(0, 'IP Families:', listed(spec.ipFamilies) || '<none>')
+  to.line(0, 'IP Families:', join(spec.ipFamilies) || '<none>')
   to.line(0, 'IP:', spec.clusterIP ?? '')
-  to.line(0, 'IPs:', listed(spec.clusterIPs) || '<none>')
-  optional('External IPs', listed(spec.externalIPs))
+  to.line(0, 'IPs:', join(spec.clusterIPs) || '<none>')
+  optional('External IPs', join(spec.externalIPs))
   optional('Desired LoadBalancer IP', spec.loadBalancerIP)
   optional('External Name', spec.externalName)
-  const ways = (status?.loadBalancer?.ingress ?? []).map(({ ip, ipMode, hostname }) =>
+  const ingressAddresses = (status?.loadBalancer?.ingress ?? []).map(({ ip, ipMode, hostname }) =>
     ip ? `${ip}${ipMode ? ` (${ipMode})` : ''}` : hostname,
   )
-  optional('LoadBalancer Ingress', ways.join(', '))
+  optional('LoadBalancer Ingress', ingressAddresses.join(', '))
   const slices = yield* slicesOf(call, metadata.namespace, metadata.name)
   for (const { name, port, protocol = 'TCP', targetPort, nodePort } of spec.ports ?? []) {
     to.line(0, 'Port:', name || unset, `${port}/${protocol}`)
@@ -57,7 +57,7 @@ export function* addService(to: Description, service: Service, call: Call): Task
   optional('External Traffic Policy', spec.externalTrafficPolicy)
   optional('Internal Traffic Policy', spec.internalTrafficPolicy)
   optional('HealthCheck NodePort', spec.healthCheckNodePort)
-  optional('LoadBalancer Source Ranges', listed(spec.loadBalancerSourceRanges))
+  optional('LoadBalancer Source Ranges', join(spec.loadBalancerSourceRanges))
   optional('Traffic Distribution', spec.trafficDistribution)
 }
 
@@ -67,8 +67,8 @@ function endpointsText(slices: readonly EndpointSlice[], name: string): string {
   const all = slices.flatMap(({ ports, endpoints = [] }) => {
     const ready = endpoints.filter(({ conditions }) => conditions?.ready !== false)
     if (!ports?.length) return ready.map(({ addresses }) => addresses[0])
-    const meant = ports.filter((port) => (port.name ?? '') === name)
-    return meant.flatMap(({ port }) =>
+    const matchingPorts = ports.filter((port) => (port.name ?? '') === name)
+    return matchingPorts.flatMap(({ port }) =>
       ready.map(({ addresses: [address = ''] }) =>
         address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`,
       ),
@@ -81,9 +81,9 @@ function endpointsText(slices: readonly EndpointSlice[], name: string): string {
 export function addEndpoints(to: Description, { metadata, subsets = [] }: Endpoints): void {
   to.head(metadata).line(0, 'Subsets:')
   for (const { addresses = [], notReadyAddresses = [], ports = [] } of subsets) {
-    const listed = (all: readonly { ip: string }[]) => all.map(({ ip }) => ip).join(',') || '<none>'
-    to.line(1, 'Addresses:', listed(addresses))
-    to.line(1, 'NotReadyAddresses:', listed(notReadyAddresses))
+    const join = (all: readonly { ip: string }[]) => all.map(({ ip }) => ip).join(',') || '<none>'
+    to.line(1, 'Addresses:', join(addresses))
+    to.line(1, 'NotReadyAddresses:', join(notReadyAddresses))
     if (ports.length > 0) {
       to.line(1, 'Ports:')
       to.line(2, 'Name', 'Port', 'Protocol').line(2, '----', '----', '--------')
@@ -115,15 +115,17 @@ export function addEndpointSlice(to: Description, slice: EndpointSlice): void {
 export function* addIngress(to: Description, ingress: Ingress, call: Call): Task<void> {
   const { metadata, spec = {}, status } = ingress
   const { namespace } = metadata
-  const ways = (status?.loadBalancer?.ingress ?? []).flatMap(
+  const ingressAddresses = (status?.loadBalancer?.ingress ?? []).flatMap(
     ({ ip, hostname }) => ip || hostname || [],
   )
   to.line(0, 'Name:', metadata.name).labels(metadata.labels).line(0, 'Namespace:', namespace)
-  to.line(0, 'Address:', [...new Set(ways)].sort(compareText).join(','))
+  to.line(0, 'Address:', [...new Set(ingressAddresses)].sort(compareText).join(','))
   to.line(0, 'Ingress Class:', spec.ingressClassName ?? '<none>')
   const { defaultBackend, tls = [], rules = [] } = spec
-  const usual = defaultBackend ? yield* backendText(call, namespace, defaultBackend) : '<default>'
-  to.line(0, 'Default backend:', usual)
+  const defaultBackendText = defaultBackend
+    ? yield* backendText(call, namespace, defaultBackend)
+    : '<default>'
+  to.line(0, 'Default backend:', defaultBackendText)
   if (tls.length > 0) to.line(0, 'TLS:')
   for (const { secretName, hosts = [] } of tls) {
     to.line(1, `${secretName ? `${secretName} terminates` : 'SNI routes'} ${hosts.join(',')}`)
@@ -136,7 +138,7 @@ export function* addIngress(to: Description, ingress: Ingress, call: Call): Task
       to.line(2, '', `${path} `, yield* backendText(call, namespace, backend))
     }
   }
-  if (withPaths.length === 0) to.line(1, '*', '*', usual)
+  if (withPaths.length === 0) to.line(1, '*', '*', defaultBackendText)
   to.annotations(metadata.annotations)
 }
 
@@ -151,17 +153,17 @@ function* backendText(
   }
   if (!service) return ''
   const { name, port } = service
-  const what = `${name}:${port?.number || (port?.name ?? '')}`
+  const serviceAndPort = `${name}:${port?.number || (port?.name ?? '')}`
   try {
     const slices = yield* slicesOf(call, namespace, name)
     const { spec } = yield* call.client.get(SERVICES, { name, ...(namespace ? { namespace } : {}) })
     const found = spec?.ports?.find((one) =>
       port?.number ? one.port === port.number : one.name === port?.name,
     )
-    return `${what} (${endpointsText(slices, found?.name ?? '')})`
+    return `${serviceAndPort} (${endpointsText(slices, found?.name ?? '')})`
   } catch (error) {
     if (!(error instanceof ServerFailure)) throw error
-    return `${what} (<error: ${error.status.message}>)`
+    return `${serviceAndPort} (<error: ${error.status.message}>)`
   }
 }
 
@@ -192,7 +194,7 @@ export function addServiceCidr(to: Description, { metadata, spec, status }: Serv
     .line(0, 'Conditions:')
     .line(1, ...titles)
   to.line(1, ...titles.map((title) => '-'.repeat(title.length)))
-  for (const { type, status: is, lastTransitionTime, reason, message } of conditions) {
-    to.line(1, type, is, stamp(lastTransitionTime), reason, message)
+  for (const { type, status: conditionStatus, lastTransitionTime, reason, message } of conditions) {
+    to.line(1, type, conditionStatus, stamp(lastTransitionTime), reason, message)
   }
 }

@@ -11,7 +11,7 @@ import type { Description } from './description'
 import { since, sortedKeys, stamp } from './values'
 
 const rolePrefix = 'node-role.kubernetes.io/'
-const standard = new Set(['cpu', 'memory', 'ephemeral-storage', 'pods'])
+const standardResources = new Set(['cpu', 'memory', 'ephemeral-storage', 'pods'])
 
 export function* addNode(to: Description, node: Node, call: Call): Task<void> {
   const { metadata, spec, status } = node
@@ -89,43 +89,52 @@ function addSystem(to: Description, { status }: Node): void {
 }
 
 function addPods(to: Description, node: Node, pods: readonly Pod[], now: number): void {
-  const whole = amountsOf(node.status.allocatable ?? node.status.capacity)
-  const of = (amounts: Amounts, name: string) => {
+  const allocatable = amountsOf(node.status.allocatable ?? node.status.capacity)
+  const formatShare = (amounts: Amounts, name: string) => {
     const amount = amounts.get(name)
-    const all = whole.get(name)
+    const total = allocatable.get(name)
     const count = name === 'cpu' ? quantityMilliValue : quantityValue
-    const part = amount && all && count(all) > 0 ? (count(amount) / count(all)) * 100 : 0
-    return `${amount ? formatQuantity(amount) : '0'} (${Math.floor(part)}%)`
+    const percent = amount && total && count(total) > 0 ? (count(amount) / count(total)) * 100 : 0
+    return `${amount ? formatQuantity(amount) : '0'} (${Math.floor(percent)}%)`
   }
   to.line(0, 'Non-terminated Pods:', `(${pods.length} in total)`)
   const titles = ['CPU Requests', 'CPU Limits', 'Memory Requests', 'Memory Limits', 'Age']
-  const rule = (title: string) => '-'.repeat(title.length)
+  const underline = (title: string) => '-'.repeat(title.length)
   to.line(1, 'Namespace', 'Name', '', ...titles)
-  to.line(1, rule('Namespace'), rule('Name'), '', ...titles.map(rule))
+  to.line(1, underline('Namespace'), underline('Name'), '', ...titles.map(underline))
   let requests: Amounts = new Map()
   let limits: Amounts = new Map()
   for (const { metadata, spec } of pods) {
-    const asked = podAmounts(spec, 'requests')
-    const limit = podAmounts(spec, 'limits')
-    requests = sumOf(requests, asked)
-    limits = sumOf(limits, limit)
-    const cells = [of(asked, 'cpu'), of(limit, 'cpu'), of(asked, 'memory'), of(limit, 'memory')]
+    const podRequests = podAmounts(spec, 'requests')
+    const podLimits = podAmounts(spec, 'limits')
+    requests = sumOf(requests, podRequests)
+    limits = sumOf(limits, podLimits)
+    const cells = [
+      formatShare(podRequests, 'cpu'),
+      formatShare(podLimits, 'cpu'),
+      formatShare(podRequests, 'memory'),
+      formatShare(podLimits, 'memory'),
+    ]
     const age = since(metadata.creationTimestamp, now)
     to.line(1, metadata.namespace, metadata.name, '', ...cells, age)
   }
   to.line(0, 'Allocated resources:')
   to.line(1, '(Total limits may be over 100 percent, i.e., overcommitted.)')
   to.line(1, 'Resource', 'Requests', 'Limits').line(1, '--------', '--------', '------')
-  const huge = [...whole.keys()].filter((name) => name.startsWith('hugepages-')).sort(compareText)
-  for (const name of ['cpu', 'memory', 'ephemeral-storage', ...huge]) {
-    to.line(1, name, of(requests, name), of(limits, name))
+  const hugePages = [...allocatable.keys()]
+    .filter((name) => name.startsWith('hugepages-'))
+    .sort(compareText)
+  for (const name of ['cpu', 'memory', 'ephemeral-storage', ...hugePages]) {
+    to.line(1, name, formatShare(requests, name), formatShare(limits, name))
   }
-  const plain = (amounts: Amounts, name: string) => {
+  const formatAmount = (amounts: Amounts, name: string) => {
     const amount = amounts.get(name)
     return amount ? formatQuantity(amount) : '0'
   }
-  const others = [...whole.keys()].filter((name) => !standard.has(name) && !huge.includes(name))
+  const others = [...allocatable.keys()].filter(
+    (name) => !standardResources.has(name) && !hugePages.includes(name),
+  )
   for (const name of others.sort(compareText)) {
-    to.line(1, name, plain(requests, name), plain(limits, name))
+    to.line(1, name, formatAmount(requests, name), formatAmount(limits, name))
   }
 }

@@ -23,8 +23,8 @@ export function addPod(to: Description, pod: Pod, now: Micros): void {
   to.line(0, 'Node:', spec.nodeName ? `${spec.nodeName}/${status.hostIP ?? ''}` : '<none>')
   if (status.startTime) to.line(0, 'Start Time:', stamp(status.startTime))
   to.labels(metadata.labels).annotations(metadata.annotations)
-  const isOver = status.phase === 'Failed' || status.phase === 'Succeeded'
-  if (metadata.deletionTimestamp && !isOver) {
+  const isTerminal = status.phase === 'Failed' || status.phase === 'Succeeded'
+  if (metadata.deletionTimestamp && !isTerminal) {
     to.line(0, 'Status:', `Terminating (lasts ${since(metadata.deletionTimestamp, now)})`)
     to.line(0, 'Termination Grace Period:', `${metadata.deletionGracePeriodSeconds}s`)
   } else to.line(0, 'Status:', status.phase)
@@ -61,9 +61,9 @@ function addAllContainers(to: Description, pod: Pod): void {
   const statuses = status.containerStatuses
   addContainers(to, 'Containers', spec.containers, { pod, statuses })
   if (spec.ephemeralContainers?.length) {
-    const guests = spec.ephemeralContainers as readonly Container[]
-    const own = { pod, statuses: status.ephemeralContainerStatuses }
-    addContainers(to, 'Ephemeral Containers', guests, own)
+    const ephemeral = spec.ephemeralContainers as readonly Container[]
+    const owner = { pod, statuses: status.ephemeralContainerStatuses }
+    addContainers(to, 'Ephemeral Containers', ephemeral, owner)
   }
 }
 
@@ -87,9 +87,9 @@ function addPlacement(to: Description, spec: PodSpec, level: number): void {
 }
 
 function tolerationText({ key, value, effect, operator, tolerationSeconds }: Toleration): string {
-  const what = `${key ?? ''}${value ? `=${value}` : ''}${effect ? `:${effect}` : ''}`
+  const taint = `${key ?? ''}${value ? `=${value}` : ''}${effect ? `:${effect}` : ''}`
   const exists = operator === 'Exists' && !value ? `${key || effect ? ' ' : ''}op=Exists` : ''
-  return `${what}${exists}${tolerationSeconds === undefined ? '' : ` for ${tolerationSeconds}s`}`
+  return `${taint}${exists}${tolerationSeconds === undefined ? '' : ` for ${tolerationSeconds}s`}`
 }
 
 function addSpread(to: Description, spec: PodSpec, level: number): void {

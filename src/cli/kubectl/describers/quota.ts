@@ -37,7 +37,7 @@ const limitTitles = [
   'Default Limit',
   'Max Limit/Request Ratio',
 ]
-const rule = (title: string) => '-'.repeat(title.length)
+const underline = (title: string) => '-'.repeat(title.length)
 
 export function addResourceQuota(to: Description, { metadata, spec, status }: ResourceQuota): void {
   to.line(0, 'Name:', metadata.name).line(0, 'Namespace:', metadata.namespace)
@@ -52,25 +52,25 @@ function addScopes(
   to: Description,
   scopes: readonly string[] | undefined,
   level: number,
-  mark: string,
+  bullet: string,
 ): void {
   if (!scopes?.length) return
   const sorted = scopes.toSorted(compareText)
   to.line(level, 'Scopes:', sorted.join(', '))
-  for (const scope of sorted) if (scopeTexts[scope]) to.line(level, mark + scopeTexts[scope])
+  for (const scope of sorted) if (scopeTexts[scope]) to.line(level, bullet + scopeTexts[scope])
 }
 
 export function addLimitRange(to: Description, range: LimitRange): void {
   const { name, namespace } = range.metadata
   to.line(0, 'Name:', name).line(0, 'Namespace:', namespace)
-  to.line(0, ...limitTitles).line(0, ...limitTitles.map(rule))
+  to.line(0, ...limitTitles).line(0, ...limitTitles.map(underline))
   addLimits(to, range, '')
 }
 
 function addLimits(to: Description, { spec }: LimitRange, indent: string): void {
   for (const limit of spec?.limits ?? []) {
-    const { type, min, max, defaultRequest, default: usual, maxLimitRequestRatio } = limit
-    const maps = [min, max, defaultRequest, usual, maxLimitRequestRatio]
+    const { type, min, max, defaultRequest, default: defaultLimit, maxLimitRequestRatio } = limit
+    const maps = [min, max, defaultRequest, defaultLimit, maxLimitRequestRatio]
     const names = new Set(maps.flatMap((map) => sortedKeys(map)))
     for (const name of [...names].sort(compareText)) {
       to.line(0, indent + type, name, ...maps.map((map) => map?.[name] ?? '-'))
@@ -86,11 +86,16 @@ export function* addNamespace(to: Description, object: Namespace, call: Call): T
     const titles = ['Type', 'Status', 'LastTransitionTime', 'Reason', 'Message']
     to.line(0, 'Conditions:')
       .line(1, ...titles)
-      .line(1, ...titles.map(rule))
+      .line(1, ...titles.map(underline))
   }
-  for (const { type, status: is, lastTransitionTime, reason, message } of status?.conditions ??
-    []) {
-    to.line(1, type, is, stamp(lastTransitionTime), reason, message)
+  for (const {
+    type,
+    status: conditionStatus,
+    lastTransitionTime,
+    reason,
+    message,
+  } of status?.conditions ?? []) {
+    to.line(1, type, conditionStatus, stamp(lastTransitionTime), reason, message)
   }
   to.line(0, '')
   addQuotas(to, yield* call.client.list(RESOURCEQUOTAS, metadata.name))
@@ -102,7 +107,7 @@ export function* addNamespace(to: Description, object: Namespace, call: Call): T
   }
   const [first, ...more] = limitTitles
   to.line(0, 'Resource Limits').line(0, ` ${first}`, ...more)
-  to.line(0, ` ${rule(first as string)}`, ...more.map(rule))
+  to.line(0, ` ${underline(first as string)}`, ...more.map(underline))
   for (const range of ranges) addLimits(to, range, ' ')
 }
 

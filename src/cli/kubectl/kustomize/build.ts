@@ -153,7 +153,7 @@ const newerFields = {
 function* warnOfOldFields(call: Call, own: Kustomization): Task<void> {
   for (const [old, newer] of Object.entries(newerFields)) {
     if (!Object.hasOwn(own, old)) continue
-    yield* call.tell(
+    yield* call.printError(
       `# Warning: '${old}' is deprecated. Please use '${newer}' instead. Run 'kustomize edit fix' to update your Kustomization automatically.`,
     )
   }

@@ -124,7 +124,7 @@ export function* firstContainer(call: Call, pod: Pod, isQuiet: boolean): Task<st
   const first = containers[0]?.name ?? ''
   const count = containers.length + initContainers.length + ephemeralContainers.length
   if (count > 1 && !isQuiet) {
-    yield* call.tell(`Defaulted container "${first}" out of: ${namesIn(pod)}`)
+    yield* call.printError(`Defaulted container "${first}" out of: ${namesIn(pod)}`)
   }
   return first
 }

@@ -7,5 +7,5 @@ export function* logWarning(call: Call, source: string, text: string): Task<void
   const [, month, day, time] =
     /^\d+-(\d\d)-(\d\d)T(.*)Z$/.exec(formatMicroTime(call.env.now())) ?? []
   const pid = String(call.env.pid).padStart(7)
-  yield* call.tell(`W${month}${day} ${time} ${pid} ${source}] ${text}`)
+  yield* call.printError(`W${month}${day} ${time} ${pid} ${source}] ${text}`)
 }

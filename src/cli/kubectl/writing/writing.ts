@@ -3,7 +3,7 @@ import { type KubeObject, type ResourceRef, resourcePath } from '../../../api/ob
 import type { ApiRequest } from '../../../client/request'
 import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
-import { type Place, requireName } from '../client'
+import { type ObjectLocation, requireName } from '../client'
 import { Failure, ServerFailure } from '../failure'
 import { type DryRun, readDryRun } from './dry-run'
 
@@ -29,13 +29,13 @@ export class Writing {
     return new Writing(this.#call, this.dryRun, { ...this.#query, fieldManager })
   }
 
-  create<T extends KubeObject>(ref: ResourceRef, place: Place, object: T): Task<T> {
+  create<T extends KubeObject>(ref: ResourceRef, place: ObjectLocation, object: T): Task<T> {
     const { name: _, ...collection } = place
     const where = place.subresource ? place : collection
     return this.#send(ref, where, { method: 'POST', body: withoutResourceVersion(object) })
   }
 
-  *replace<T extends KubeObject>(ref: ResourceRef, place: Place, object: T): Task<T> {
+  *replace<T extends KubeObject>(ref: ResourceRef, place: ObjectLocation, object: T): Task<T> {
     requireName(place)
     return yield* this.#send(ref, place, { method: 'PUT', body: object })
   }
@@ -46,7 +46,7 @@ export class Writing {
    */
   *patch<T extends KubeObject>(
     ref: ResourceRef,
-    place: Place,
+    place: ObjectLocation,
     { type, body, query = {} }: Patch,
   ): Task<T> {
     requireName(place)
@@ -58,14 +58,14 @@ export class Writing {
     })
   }
 
-  *delete<T = unknown>(ref: ResourceRef, place: Place, options: object): Task<T> {
+  *delete<T = unknown>(ref: ResourceRef, place: ObjectLocation, options: object): Task<T> {
     requireName(place)
     const query: Query = this.dryRun === 'server' ? { dryRun: 'All' } : {}
     const path = resourcePath(ref, place)
     return yield* this.#call.client.request<T>({ method: 'DELETE', path, body: options, query })
   }
 
-  #send<T>(ref: ResourceRef, place: Place, request: Omit<ApiRequest, 'path'>): Task<T> {
+  #send<T>(ref: ResourceRef, place: ObjectLocation, request: Omit<ApiRequest, 'path'>): Task<T> {
     const query = { ...this.#query, ...request.query }
     return this.#call.client.request<T>({ ...request, path: resourcePath(ref, place), query })
   }
@@ -124,7 +124,7 @@ function validationOf(said: string): string {
 }
 
 /** Returns an object's location for a request. A cluster-scoped object has no namespace. */
-export const placeOf = (namespace: string, name: string): Place =>
+export const placeOf = (namespace: string, name: string): ObjectLocation =>
   namespace ? { namespace, name } : { name }
 
 /**

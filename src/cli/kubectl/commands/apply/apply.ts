@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import type { Command } from '../../command'
-import { readPolicy } from '../../deleting'
+import { parseCascadeFlag } from '../../deleting'
 import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { forEachTarget } from '../../outcomes'
@@ -22,13 +22,13 @@ export const apply: Command = {
   commands: [editLastApplied, setLastApplied, viewLastApplied],
   *run(call) {
     const { flags } = call
-    if (call.args.length > 0) throw call.misuse(`Unexpected args: [${call.args.join(' ')}]`)
+    if (call.args.length > 0) throw call.usageError(`Unexpected args: [${call.args.join(' ')}]`)
     const files = requiredFiles(call)
     const begun = yield* beginWriting(call)
     const isServerSide = flags.is('server-side')
     const writing = isServerSide && !flags.has('field-manager') ? begun.as('kubectl') : begun
     check(call, writing)
-    const propagationPolicy = yield* readPolicy(call)
+    const propagationPolicy = yield* parseCascadeFlag(call)
     const targets = yield* writtenTargets(call, files)
     if (targets.length === 0) throw new Failure('no objects passed to apply')
     const output = flags.text('output')
@@ -38,7 +38,7 @@ export const apply: Command = {
     yield* forEachTarget(call, targets, function* (target) {
       const { object, operation, before } = yield* applyOne(call, writing, target)
       if (object.metadata.deletionTimestamp) {
-        yield* call.tell(
+        yield* call.printError(
           `Warning: Detected changes to resource ${object.metadata.name} which is currently being deleted.`,
         )
       }

@@ -5,7 +5,7 @@ import type { KubeObject } from '../../../../api/object'
 import { type Task, wait } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import type { Call } from '../../call'
-import { readPolicy, untilGone } from '../../deleting'
+import { parseCascadeFlag, waitForDeletion } from '../../deleting'
 import { ServerFailure } from '../../failure'
 import { describedTarget, lookUp, type Target } from '../../select'
 import { lastAppliedName, withLastApplied } from '../../writing/last-applied'
@@ -43,7 +43,7 @@ export function* applyClientSide(call: Call, writing: Writing, target: Target): 
     return { object: yield* sourced(asked, 'creating', source), operation: 'created' }
   }
   if (live.metadata.annotations?.[lastAppliedName] === undefined) {
-    yield* call.tell(missingAnnotation(`${resource.resource}/${name}`))
+    yield* call.printError(missingAnnotation(`${resource.resource}/${name}`))
   }
   return yield* patchLive(call, writing, { target, wanted, live })
 }
@@ -110,10 +110,10 @@ function* replaceLive(
   const grace = call.flags.number('grace-period')
   yield* writing.delete(target.resource, place, {
     ...(grace >= 0 ? { gracePeriodSeconds: grace } : {}),
-    propagationPolicy: yield* readPolicy(call),
+    propagationPolicy: yield* parseCascadeFlag(call),
   })
   const timeout = call.flags.duration('timeout') || forceTimeout
-  yield* untilGone(call, target, live.metadata.uid, timeout)
+  yield* waitForDeletion(call, target, live.metadata.uid, timeout)
   const object = yield* writing.create(target.resource, place, withoutNulls(wanted))
   return { object, operation: 'configured', before: live }
 }

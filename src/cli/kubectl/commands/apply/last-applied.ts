@@ -22,7 +22,7 @@ export const viewLastApplied: Command = {
   *run(call) {
     const output = call.flags.text('output')
     if (output !== 'yaml' && output !== 'json') {
-      throw call.misuse(
+      throw call.usageError(
         `Unexpected -o output mode: ${output}, the flag 'output' must be one of yaml|json`,
       )
     }

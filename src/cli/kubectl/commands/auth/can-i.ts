@@ -96,7 +96,7 @@ function* specOf(call: Call): Task<SelfSubjectAccessReviewSpec> {
   }
 }
 
-const warn = (call: Call, text: string) => call.tell(`Warning: ${text}\n`)
+const warn = (call: Call, text: string) => call.printError(`Warning: ${text}\n`)
 
 function* listRules(call: Call): Task<void> {
   const { status } = yield* call.client.request<SelfSubjectRulesReview>({
@@ -110,7 +110,7 @@ function* listRules(call: Call): Task<void> {
     },
   })
   if (status.incomplete) {
-    yield* call.tell(
+    yield* call.printError(
       `warning: the list may be incomplete: ${status.evaluationError ?? ''}`.replace(/: $/, ''),
     )
   }

@@ -92,7 +92,7 @@ class DumpWriter {
       let text = ''
       for (const { name } of containers) {
         const path = resourcePath(resource, { namespace, name: metadata.name, subresource: 'log' })
-        const answer = yield* client.answer({ method: 'GET', path, query: { container: name } })
+        const answer = yield* client.send({ method: 'GET', path, query: { container: name } })
         const where = `container ${name} of pod ${namespace}/${metadata.name}`
         const log =
           typeof answer.body === 'string'

@@ -139,7 +139,7 @@ export const deleteContext: Command = {
       throw new Failure(`cannot delete context ${name}, not in ${files.path}`)
     }
     if (files.current === name) {
-      yield* call.tell(
+      yield* call.printError(
         'warning: this removed your active context, use "kubectl config use-context" to select a different one',
       )
     }

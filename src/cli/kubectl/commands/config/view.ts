@@ -25,7 +25,8 @@ type Entries = ReadonlyMap<string, Fields>
 export const view: Command = {
   ...interfaceOf('config view'),
   *run(call) {
-    if (call.args.length > 0) throw call.misuse(`unexpected arguments: [${call.args.join(' ')}]`)
+    if (call.args.length > 0)
+      throw call.usageError(`unexpected arguments: [${call.args.join(' ')}]`)
     const { flags } = call
     const files = new ConfigFiles(call)
     let sections = {

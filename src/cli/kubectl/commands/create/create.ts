@@ -56,7 +56,7 @@ export const create: Command = {
 /** Runs `kubectl create -f`: creates every object in the given manifests. */
 export function* createWritten(call: Call): Task<void> {
   const { flags } = call
-  if (call.args.length > 0) throw call.misuse(`Unexpected args: [${call.args.join(' ')}]`)
+  if (call.args.length > 0) throw call.usageError(`Unexpected args: [${call.args.join(' ')}]`)
   const files = requiredFiles(call)
   if (flags.text('raw')) {
     yield* createRaw(call, flags.text('raw'), files)

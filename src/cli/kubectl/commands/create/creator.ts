@@ -65,7 +65,7 @@ export function requireFlags({ flags }: Call, names: readonly string[]): void {
  */
 export function nameIn(call: Call): string {
   const { operands, dash = operands.length } = call.flags
-  if (dash !== 1) throw call.misuse(`exactly one NAME is required, got ${dash}`)
+  if (dash !== 1) throw call.usageError(`exactly one NAME is required, got ${dash}`)
   return operands[0] as string
 }
 
@@ -76,9 +76,9 @@ export const programIn = ({ flags }: Call): readonly string[] => flags.operands.
  * Builds the metadata of a new object: its name, plus the namespace only if the user set one
  * explicitly.
  */
-export const metadataOf = ({ chosen }: Call, name: string) => ({
+export const metadataOf = ({ kubeContext }: Call, name: string) => ({
   name,
-  ...(chosen.isNamespaceGiven ? { namespace: chosen.namespace } : {}),
+  ...(kubeContext.isNamespaceGiven ? { namespace: kubeContext.namespace } : {}),
 })
 
 function refOf({ apiVersion = '', kind = '' }: KubeObject, about: Creator): ResourceRef {

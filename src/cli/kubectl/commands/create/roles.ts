@@ -83,7 +83,7 @@ function verbsIn({ flags }: Call): readonly string[] {
 function* warnOfVerbs(call: Call, verbs: readonly string[]): Task<void> {
   for (const verb of verbs) {
     if (resourceVerbs.includes(verb)) continue
-    yield* call.tell(`Warning: '${verb}' is not a standard resource verb`)
+    yield* call.printError(`Warning: '${verb}' is not a standard resource verb`)
   }
 }
 

@@ -27,7 +27,7 @@ export function* attachDebugger(call: Call, pod: Pod, container: string): Task<v
       const why = state?.waiting?.message
       if (why && !told.has(why) && !call.flags.is('quiet')) {
         told.add(why)
-        yield* call.tell(`Warning: container ${container}: ${why}`)
+        yield* call.printError(`Warning: container ${container}: ${why}`)
       }
       return undefined
     },
@@ -40,7 +40,7 @@ export function* attachDebugger(call: Call, pod: Pod, container: string): Task<v
     } catch (error) {
       if (!(error instanceof Failure)) throw error
       const why = `couldn't attach to pod/${name}, falling back to streaming logs: ${error.message}`
-      yield* call.tell(`warning: ${why}`)
+      yield* call.printError(`warning: ${why}`)
     }
   }
   const path = resourcePath(PODS, { namespace, name, subresource: 'log' })

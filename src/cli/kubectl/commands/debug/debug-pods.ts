@@ -212,7 +212,7 @@ function* warnOfUser(call: Call, { spec }: Pod, name: string): Task<void> {
   const { runAsUser, privileged, capabilities } = securityContext ?? {}
   const mayMore = privileged === true || (capabilities?.add ?? []).length > 0
   if (!spec.securityContext?.runAsUser || runAsUser === 0 || !mayMore) return
-  yield* call.tell(
+  yield* call.printError(
     'Warning: Non-root user is configured for the entire target Pod, and some capabilities granted by debug profile may not work. Please consider using "--custom" with a custom profile that specifies "securityContext.runAsUser: 0".',
   )
 }

@@ -105,7 +105,7 @@ function* check(call: Call, targets: number, custom: Partial<Container> = {}): T
     )
   }
   if (flags.text('profile') === 'legacy') {
-    yield* call.tell(
+    yield* call.printError(
       '--profile=legacy is deprecated and planned to be removed in v1.39. It is recommended to specify other profile, for example "--profile=general".',
     )
   }

@@ -21,7 +21,7 @@ export const events: Command = {
   ...interfaceOf('events'),
   *run(call) {
     const { flags, args } = call
-    if (args.length > 0) throw call.misuse(`unexpected arguments: [${args.join(' ')}]`)
+    if (args.length > 0) throw call.usageError(`unexpected arguments: [${args.join(' ')}]`)
     const types = flags.list('types').filter((type) => type !== '')
     for (const type of types) {
       if (!typesKnown.some((known) => known.toLowerCase() === type.toLowerCase())) {
@@ -38,7 +38,7 @@ export const events: Command = {
     const found = goSort(all.filter(isWanted), (a, b) => timeOf(a) - timeOf(b))
     const show = eventScreen(call)
     if (found.length === 0 && outputOf(call) === '' && !flags.is('watch')) {
-      yield* call.tell(
+      yield* call.printError(
         isEverywhere ? 'No events found.' : `No events found in ${call.namespace} namespace.`,
       )
       return 0

@@ -37,7 +37,7 @@ export function* fetchAll<T extends Page>(
       next = (page.metadata as { continue?: string } | undefined)?.continue || undefined
     } catch (error) {
       const place = asked.name ? asked.namespace : undefined
-      const failure = yield* call.client.whatIsMissing(error, place)
+      const failure = yield* call.client.refineNotFound(error, place)
       if (!(failure instanceof ServerFailure)) throw failure
       const isFine = failure.isNotFound && call.flags.is('ignore-not-found')
       if (!isFine) failures.push(asked.name ? failure : listFailure(call, asked, failure))

@@ -23,10 +23,10 @@ export const get: Command = {
     const isTable = output === '' || output === 'wide'
     const isWatch = flags.is('watch') || flags.is('watch-only')
     if (!isWatch && args.length === 0 && !flags.has('filename') && !flags.has('kustomize')) {
-      yield* call.tell(
+      yield* call.printError(
         'You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported resources.\n',
       )
-      throw call.misuse(noResource)
+      throw call.usageError(noResource)
     }
     if (flags.is('show-labels') && !isTable) {
       throw new Failure(`--show-labels option cannot be used with ${output} printer`)
@@ -38,7 +38,7 @@ export const get: Command = {
     }
     if (isWatch) return yield* getAndWatch(call, isTable)
     yield* isTable ? getTables(call) : getObjects(call)
-    if (call.postponed.length > 0) throw new Failures(call.postponed.splice(0))
+    if (call.deferredFailures.length > 0) throw new Failures(call.deferredFailures.splice(0))
     return 0
   },
 }

@@ -47,7 +47,9 @@ export function* getTables(call: Call): Task<void> {
   }
   if (written === '' && failures.length === 0 && !call.flags.is('ignore-not-found')) {
     const isInNamespace = !isEverywhere && asked.every(({ resource }) => resource.namespaced)
-    yield* call.tell(`No resources found${isInNamespace ? ` in ${call.namespace} namespace.` : ''}`)
+    yield* call.printError(
+      `No resources found${isInNamespace ? ` in ${call.namespace} namespace.` : ''}`,
+    )
   }
   if (failures.length > 0) throw new Failures(failures)
 }

@@ -35,7 +35,7 @@ interface Screen {
 export function* getAndWatch(call: Call, isTable: boolean): Task<number> {
   const { flags } = call
   if (flags.text('sort-by')) {
-    yield* call.tell('warning: --watch or --watch-only requested, --sort-by will be ignored')
+    yield* call.printError('warning: --watch or --watch-only requested, --sort-by will be ignored')
   }
   const all = yield* askedOf(call)
   const [asked] = all as readonly [Asked, ...Asked[]]

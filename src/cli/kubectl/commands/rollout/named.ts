@@ -24,5 +24,5 @@ export const groupKind = ({ resource: { kind, group } }: Target) =>
   group ? `${kind}.${group}` : kind
 
 export function* tellNothing(call: Call): Task<void> {
-  yield* call.tell(`No resources found in ${call.namespace} namespace.`)
+  yield* call.printError(`No resources found in ${call.namespace} namespace.`)
 }

@@ -9,5 +9,5 @@ import { addPodTemplate } from '../../describers/pod'
 export function podTemplateText(template: PodTemplateSpec): string {
   const description = new Description()
   addPodTemplate(description, template)
-  return description.untabbed.replace(/^ +\t/gm, '\t')
+  return description.unaligned.replace(/^ +\t/gm, '\t')
 }

@@ -44,7 +44,7 @@ export const undo: Command = {
         throw new Failure(`no rollbacker has been implemented for "${groupKind(target)}"`)
       }
       if (object.metadata.annotations?.[lastAppliedName] !== undefined) {
-        yield* call.tell(managedByApply(`${target.resource.resource}/${target.name}`))
+        yield* call.printError(managedByApply(`${target.resource.resource}/${target.name}`))
       }
       yield* printer.print(object, yield* rollBack(call, writing, target, object))
     })

@@ -67,7 +67,7 @@ function* warnOfNone(
 ): Task<void> {
   if (containersOf(object).some(({ name }) => isMeant(name))) return
   const [{ kind, metadata }, pattern] = [object, call.flags.text('containers')]
-  yield* call.tell(
+  yield* call.printError(
     `Warning: ${kind}/${metadata.name} does not have any containers matching ${goQuote(pattern)}`,
   )
 }
@@ -146,7 +146,7 @@ function* variablesFrom(call: Call): Task<readonly EnvVar[]> {
     for (const key of Object.keys(source.data ?? {}).toSorted(compareText)) {
       if (keys.length > 0 && !keys.includes(key)) continue
       const known = key.replace(/[^a-zA-Z0-9_]/g, '_').toUpperCase()
-      if (known !== key) yield* call.tell(`Warning: key ${key} transferred to ${known}`)
+      if (known !== key) yield* call.printError(`Warning: key ${key} transferred to ${known}`)
       const ref = { name, key }
       variables.push({
         name: known,

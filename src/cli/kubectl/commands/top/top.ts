@@ -47,7 +47,7 @@ function check(call: Call, usage: string): void {
   if (!['', 'cpu', 'memory'].includes(flags.text('sort-by'))) {
     throw new Failure('--sort-by accepts only cpu or memory')
   }
-  if (args.length > 1 || (args.length === 1 && flags.text('selector'))) throw call.misuse(usage)
+  if (args.length > 1 || (args.length === 1 && flags.text('selector'))) throw call.usageError(usage)
 }
 
 const node: Command = {
@@ -104,7 +104,7 @@ const pod: Command = {
       })
     })
     if (rows.length === 0) {
-      yield* call.tell(
+      yield* call.printError(
         withNamespace ? 'No resources found' : `No resources found in ${call.namespace} namespace.`,
       )
       return
