@@ -6,7 +6,7 @@ import type { Environment } from './environment'
 import { Failure } from './failure'
 import type { Flags } from './flags'
 import { globalFlags } from './interface/interface'
-import { type Chosen, chosenContext } from './kubeconfig'
+import { type ResolvedContext, resolveKubeContext } from './kubeconfig'
 
 /**
  * One invocation of a kubectl command: its arguments, flags and environment, and a lazily created
@@ -20,7 +20,7 @@ export class Call {
   readonly flags: Flags
   /** Failures that don't stop the command. They are printed after it has finished. */
   readonly deferredFailures: Failure[] = []
-  #kubeContext: Chosen | undefined
+  #kubeContext: ResolvedContext | undefined
   #client: Client | undefined
 
   constructor(env: Environment, command: Command, path: string, flags: Flags) {
@@ -35,13 +35,13 @@ export class Call {
     return this.flags.operands
   }
 
-  get kubeContext(): Chosen {
-    this.#kubeContext ??= chosenContext(this.env, this.flags.among(globalFlags))
+  get kubeContext(): ResolvedContext {
+    this.#kubeContext ??= resolveKubeContext(this.env, this.flags.subset(globalFlags))
     return this.#kubeContext
   }
 
   get client(): Client {
-    this.#client ??= new Client(this.env, this.kubeContext, this.flags.among(globalFlags))
+    this.#client ??= new Client(this.env, this.kubeContext, this.flags.subset(globalFlags))
     return this.#client
   }
 

@@ -8,7 +8,7 @@ import { bytesOf } from '../../userland/files/bytes'
 import {
   type ApiResource,
   type Discovery,
-  discoveryType,
+  discoveryMediaType,
   findKind,
   findResource,
   fullName,
@@ -17,7 +17,7 @@ import {
 import type { Environment, Server } from './environment'
 import { bodyOf, Failure, ServerFailure } from './failure'
 import type { Flags } from './flags'
-import type { Chosen } from './kubeconfig'
+import type { ResolvedContext } from './kubeconfig'
 
 export interface ObjectList<T extends KubeObject = KubeObject> {
   readonly apiVersion?: string
@@ -52,7 +52,7 @@ export class Client {
   /** The number of printed warnings that came from the API server, as opposed to kubectl itself. */
   warningCount = 0
 
-  constructor(env: Environment, { server: url, user }: Chosen, flags: Flags) {
+  constructor(env: Environment, { server: url, user }: ResolvedContext, flags: Flags) {
     this.url = url
     this.server = env.dial({ url, user })
     this.#env = env
@@ -220,5 +220,5 @@ export function requestTimeoutOf(flags: Flags): Micros {
 const discoveryRequest = (path: string): ApiRequest => ({
   method: 'GET',
   path,
-  accept: discoveryType,
+  accept: discoveryMediaType,
 })

@@ -5,7 +5,7 @@ import type { Task } from '../../sim/task'
 import { seconds } from '../../sim/time'
 import type { Call } from './call'
 import { Failure, ServerFailure } from './failure'
-import { follow, timeIsOver } from './following'
+import { watchObject, watchTimedOut } from './following'
 import { forEachTarget } from './outcomes'
 import { lookUp, type Target } from './select'
 import { placeOf, sourced, type Writing } from './writing/writing'
@@ -37,20 +37,20 @@ export function* parseDeletionFlags(call: Call): Task<DeletionOptions> {
   const propagationPolicy = yield* parseCascadeFlag(call)
   const isForced = flags.is('force')
   let grace = flags.number('grace-period')
-  if (flags.knows('now') && flags.is('now')) {
+  if (flags.defines('now') && flags.is('now')) {
     if (grace !== -1) throw new Failure('--now and --grace-period cannot be specified together')
     grace = 1
   }
   if (grace === 0 && !isForced) grace = 1
   if (grace < 0 && isForced) grace = 0
   const usesSelector = ['all', 'selector', 'field-selector'].some(
-    (name) => flags.knows(name) && flags.has(name),
+    (name) => flags.defines(name) && flags.has(name),
   )
   return {
     propagationPolicy,
     gracePeriodSeconds: grace,
     isForced,
-    ignoresNotFound: flags.knows('ignore-not-found')
+    ignoresNotFound: flags.defines('ignore-not-found')
       ? flags.has('ignore-not-found')
         ? flags.is('ignore-not-found')
         : usesSelector
@@ -93,7 +93,7 @@ export function* deleteAll(
     propagationPolicy,
   }
   const deleted: { readonly target: Target; readonly uid: string | undefined }[] = []
-  let shouldWarn = call.kubeContext.isNamespaceGiven && !isAllNamespaces(call)
+  let shouldWarn = call.kubeContext.isNamespaceExplicit && !isAllNamespaces(call)
   yield* forEachTarget(call, targets, function* (target) {
     if (shouldWarn && !target.resource.namespaced) {
       shouldWarn = false
@@ -127,7 +127,7 @@ export function* deleteAll(
 }
 
 const isAllNamespaces = ({ flags }: Call) =>
-  flags.knows('all-namespaces') && flags.is('all-namespaces')
+  flags.defines('all-namespaces') && flags.is('all-namespaces')
 
 function uidOf(response: KubeObject | Status): string | undefined {
   if (response.kind === 'Status') return (response as Status).details?.uid
@@ -168,11 +168,11 @@ export function* waitForDeletion(
   if (!found || isReplacement(found)) return
   if (timeout === 0) throw new Failure(`condition not met for ${resource.resource}/${name}`)
   // biome-ignore lint/correctness/useYield: the callback never blocks
-  const end = yield* follow(call, target, timeout, function* ({ type, object }) {
+  const end = yield* watchObject(call, target, timeout, function* ({ type, object }) {
     const isDeleted = type === 'DELETED' || type === 'MISSING'
     return isDeleted || (object && isReplacement(object)) ? true : undefined
   })
-  if (end === timeIsOver) {
+  if (end === watchTimedOut) {
     throw new Failure(`timed out waiting for the condition on ${resource.resource}/${name}`)
   }
 }

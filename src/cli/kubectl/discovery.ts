@@ -39,7 +39,7 @@ interface DiscoveredResource {
   readonly subresources?: readonly { readonly subresource: string }[]
 }
 
-export const discoveryType =
+export const discoveryMediaType =
   'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json'
 
 export function resourcesOf({ items }: Discovery): readonly ApiResource[] {
@@ -67,9 +67,12 @@ export function resourcesOf({ items }: Discovery): readonly ApiResource[] {
  * groups match, the first in discovery order wins. Only short names are case-sensitive. Undefined
  * if nothing matches.
  */
-export function findResource(all: readonly ApiResource[], typed: string): ApiResource | undefined {
-  const short = typed.split('.')[0] as string
-  const [name = '', ...rest] = typed.toLowerCase().split('.')
+export function findResource(
+  all: readonly ApiResource[],
+  typeName: string,
+): ApiResource | undefined {
+  const short = typeName.split('.')[0] as string
+  const [name = '', ...rest] = typeName.toLowerCase().split('.')
   const isNamed = ({ resource, singular, kind, shortNames }: ApiResource) =>
     [resource, singular, kind.toLowerCase()].includes(name) || shortNames.includes(short)
   const named = all.filter(isNamed)

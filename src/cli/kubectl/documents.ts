@@ -16,12 +16,12 @@ export interface Documents {
  * apimachinery's `YAMLOrJSONDecoder`. Each document is parsed separately, so line numbers in errors
  * are relative to the document.
  */
-export function readDocuments(text: string): Documents {
-  const json = /^\s*\{/.test(text) ? readJson(text) : undefined
+export function parseDocumentStream(text: string): Documents {
+  const json = /^\s*\{/.test(text) ? parseJsonStream(text) : undefined
   if (json && json.error === undefined) return json
   // A single JSON object may be the start of a YAML stream, but two or more rule YAML out.
   if (json && json.values.length > 1) return json
-  const yaml = readYaml(json?.rest ?? text)
+  const yaml = parseYamlStream(json?.rest ?? text)
   const values = [...(json?.values ?? []), ...yaml.values]
   const isNeither = json?.error !== undefined && yaml.error !== undefined && !yaml.values.length
   const error = isNeither ? json.error : yaml.error
@@ -32,7 +32,7 @@ export function readDocuments(text: string): Documents {
  * Parses concatenated JSON objects. `rest` is the remaining input, starting at the first invalid
  * object.
  */
-function readJson(text: string): Documents & { readonly rest: string } {
+function parseJsonStream(text: string): Documents & { readonly rest: string } {
   const values: unknown[] = []
   for (let at = 0; ; ) {
     const rest = text.slice(at).trimStart()
@@ -42,14 +42,18 @@ function readJson(text: string): Documents & { readonly rest: string } {
     if (!parsed.ok) {
       const { error } = parsed
       const where = `json: offset ${offsetOf(rest, error)}`
-      return { values, rest, error: error === cut ? 'unexpected EOF' : `${where}: ${error}` }
+      return {
+        values,
+        rest,
+        error: error === truncatedJsonError ? 'unexpected EOF' : `${where}: ${error}`,
+      }
     }
     values.push(parsed.value)
     at = text.length - rest.length + end
   }
 }
 
-const cut = 'unexpected end of JSON input'
+const truncatedJsonError = 'unexpected end of JSON input'
 
 /**
  * Finds the offset of a JSON syntax error by binary search for the shortest prefix that fails with
@@ -72,17 +76,17 @@ function offsetOf(text: string, error: string): number {
  */
 function endOfObject(text: string): number {
   let depth = 0
-  for (const { 0: sign, index } of text.matchAll(/"(?:\\.|[^"\\])*"|[{}[\]]/g)) {
-    if (sign === '{' || sign === '[') depth++
-    else if (sign === '}' || sign === ']') depth--
-    if (depth === 0 && sign.length === 1) return index + 1
+  for (const { 0: token, index } of text.matchAll(/"(?:\\.|[^"\\])*"|[{}[\]]/g)) {
+    if (token === '{' || token === '[') depth++
+    else if (token === '}' || token === ']') depth--
+    if (depth === 0 && token.length === 1) return index + 1
   }
   return text.length
 }
 
-function readYaml(text: string): Documents {
+function parseYamlStream(text: string): Documents {
   const values: unknown[] = []
-  const { parts, error } = partsOf(text)
+  const { parts, error } = splitDocuments(text)
   for (const part of parts) {
     const parsed = parseYaml(part)
     if (!parsed.ok) {
@@ -97,14 +101,17 @@ function readYaml(text: string): Documents {
  * Splits a YAML stream into documents. A separator is a line that starts with `---`, optionally
  * followed by a comment.
  */
-function partsOf(text: string): { readonly parts: readonly string[]; readonly error?: string } {
+function splitDocuments(text: string): {
+  readonly parts: readonly string[]
+  readonly error?: string
+} {
   const parts: string[] = []
   let part = ''
   for (const line of text.replace(/\r?\n$/, '').split(/\r?\n/)) {
     if (line.startsWith('---')) {
-      const more = line.slice(3).trim()
-      if (more !== '' && !more.startsWith('#')) {
-        return { parts, error: `invalid Yaml document separator: ${more}` }
+      const trailing = line.slice(3).trim()
+      if (trailing !== '' && !trailing.startsWith('#')) {
+        return { parts, error: `invalid Yaml document separator: ${trailing}` }
       }
       if (part !== '') {
         parts.push(part)

@@ -17,7 +17,7 @@ import { temporaryName, writeText } from './writing/temporary'
 export const editHeading =
   "# Please edit the object below. Lines beginning with a '#' will be ignored,\n# and an empty file will abort the edit. If an error occurs while saving this file will be\n# reopened with the relevant failures.\n#\n"
 
-export interface Editing {
+export interface EditOptions {
   /** The comment placed above the objects when they are edited as YAML. */
   readonly heading: string
   readonly operation?: string
@@ -26,7 +26,7 @@ export interface Editing {
 }
 
 /** A reason for reopening the editor, shown as a comment at the top of the file. */
-interface Reason {
+interface EditReason {
   readonly head: string
   readonly causes: readonly string[]
 }
@@ -39,41 +39,41 @@ interface Reason {
 export function* editObjects(
   call: Call,
   objects: readonly KubeObject[],
-  editing: Editing,
+  editing: EditOptions,
 ): Task<number> {
   const { env } = call
   const isJson = call.flags.text('output') === 'json'
   const [first] = objects
-  const shown = objects.length === 1 ? first : listOf(objects)
-  const original = isJson ? `${jsonText(sortKeys(shown))}\n` : yamlText(sortKeys(shown))
+  const document = objects.length === 1 ? first : listOf(objects)
+  const original = isJson ? `${jsonText(sortKeys(document))}\n` : yamlText(sortKeys(document))
   const heading = isJson ? '' : editing.heading
   let text = heading + original
-  let refused: string | undefined
+  let rejectedText: string | undefined
   while (true) {
     const path = temporaryName(env, 'kubectl-edit-', isJson ? '.json' : '.yaml')
     writeText(env, path, text)
     yield* openEditor(call, path)
     const read = env.files.read(path)
     const edited = read.ok ? textOf(read.value) : ''
-    const bare = withoutComments(edited)
-    if (refused !== undefined && bare === refused) {
+    const stripped = withoutComments(edited)
+    if (rejectedText !== undefined && stripped === rejectedText) {
       yield* call.printError(`A copy of your changes has been stored to "${path}"`)
       throw new Failure('Edit cancelled, no valid changes were saved.')
     }
-    if (bare === withoutComments(original) || bare.trim() === '') {
+    if (stripped === withoutComments(original) || stripped.trim() === '') {
       env.files.remove(path)
-      const why = bare.trim() === '' ? 'saved file was empty' : 'no changes made'
-      yield* call.printError(`Edit cancelled, ${why}.`)
+      const outcome = stripped.trim() === '' ? 'saved file was empty' : 'no changes made'
+      yield* call.printError(`Edit cancelled, ${outcome}.`)
       return 0
     }
-    const reasons = yield* saveAll(call, objects, bare, { editing, path })
+    const reasons = yield* saveAll(call, objects, stripped, { editing, path })
     if (typeof reasons === 'number') return reasons
     if (reasons.length === 0) {
       env.files.remove(path)
       return 0
     }
-    refused = bare
-    text = heading + reasons.map(reasonText).join('') + bare
+    rejectedText = stripped
+    text = heading + reasons.map(reasonText).join('') + stripped
   }
 }
 
@@ -84,10 +84,10 @@ function* openEditor({ env }: Call, path: string): Task<void> {
   const editor = env.variables.get('KUBE_EDITOR') || env.variables.get('EDITOR') || 'vi'
   // As in kubectl, an editor command with quotes or backslashes runs through the shell. Any other
   // command is split at spaces.
-  const words = /["'\\]/.test(editor)
+  const argv = /["'\\]/.test(editor)
     ? ['sh', '-c', `${editor} ${path}`]
     : [...editor.split(' '), path]
-  const code = yield* env.run(words)
+  const code = yield* env.run(argv)
   if (code !== 0) {
     throw new Failure(`there was a problem with the editor ${JSON.stringify(editor)}`)
   }
@@ -99,14 +99,14 @@ const withoutComments = (text: string) =>
     .filter((line) => !line.trimStart().startsWith('#'))
     .join('\n')
 
-function reasonText({ head, causes }: Reason): string {
-  const commented = (text: string) => text.replace(/\n(?!#)/g, '\n# ')
-  const lines = causes.map((cause) => `# * ${commented(cause)}\n`)
-  return `# ${commented(head)}${causes.length > 0 ? ':' : ''}\n${lines.join('')}#\n`
+function reasonText({ head, causes }: EditReason): string {
+  const commentOut = (text: string) => text.replace(/\n(?!#)/g, '\n# ')
+  const lines = causes.map((cause) => `# * ${commentOut(cause)}\n`)
+  return `# ${commentOut(head)}${causes.length > 0 ? ':' : ''}\n${lines.join('')}#\n`
 }
 
-interface Saving {
-  readonly editing: Editing
+interface SaveContext {
+  readonly editing: EditOptions
   readonly path: string
 }
 
@@ -118,9 +118,9 @@ function* saveAll(
   call: Call,
   before: readonly KubeObject[],
   text: string,
-  { editing, path }: Saving,
-): Task<readonly Reason[] | number> {
-  const edited = parsed(text)
+  { editing, path }: SaveContext,
+): Task<readonly EditReason[] | number> {
+  const edited = parseEditedFile(text)
   if (typeof edited === 'string') {
     const { apiVersion = '', kind = '', metadata } = before[0]!
     const resource = (yield* call.client.kind(apiVersion, kind))!
@@ -130,10 +130,10 @@ function* saveAll(
     return [{ head: `${subject} was not valid`, causes: [cause] }]
   }
   const printer = new ObjectPrinter(call, { operation: editing.operation ?? 'edited' })
-  const reasons: Reason[] = []
+  const reasons: EditReason[] = []
   let code = 0
   for (const object of edited) {
-    const old = before.find((one) => isSame(one, object))
+    const old = before.find((one) => hasSameIdentity(one, object))
     if (!old) {
       yield* call.printError(`A copy of your changes has been stored to "${path}"`)
       throw new Failure('At least one of apiVersion, kind and name was changed')
@@ -175,7 +175,7 @@ function* saveAll(
 }
 
 /** Parses the edited file. Returns the error message if the file is invalid. */
-function parsed(text: string): readonly KubeObject[] | string {
+function parseEditedFile(text: string): readonly KubeObject[] | string {
   try {
     return objectsIn(text, 'edited-file').map(({ object }) => object)
   } catch (error) {
@@ -188,5 +188,5 @@ function parsed(text: string): readonly KubeObject[] | string {
  * Whether two objects have the same `apiVersion`, `kind` and name. An edit may not change any of
  * these.
  */
-const isSame = (a: KubeObject, b: KubeObject) =>
+const hasSameIdentity = (a: KubeObject, b: KubeObject) =>
   a.apiVersion === b.apiVersion && a.kind === b.kind && a.metadata.name === b.metadata?.name

@@ -68,5 +68,5 @@ export interface Server {
   send<T = unknown>(request: ApiRequest): Future<ApiResponse<T>>
   /** Opens a streaming request: a watch, or a followed pod log. */
   watch(request: ApiRequest, sink: WatchSink): WatchHandle
-  connect(request: ApiRequest, hear: (frame: ConnectionFrame) => void): Connection
+  connect(request: ApiRequest, onFrame: (frame: ConnectionFrame) => void): Connection
 }

@@ -4,7 +4,7 @@ import { PODS } from '../../api/resources'
 import { type Task, wait } from '../../sim/task'
 import { seconds } from '../../sim/time'
 import type { Call } from './call'
-import { Failure, ServerFailure, throwListed } from './failure'
+import { Failure, ServerFailure, throwJoined } from './failure'
 import { isLongGone } from './pods-to-leave'
 import { ObjectPrinter } from './printers/print-objects'
 import type { Writing } from './writing/writing'
@@ -16,7 +16,7 @@ const pollInterval = seconds(1)
  * The progress of one pod's eviction. `state` is `asked` until the API server accepts the eviction,
  * and `next` is the time of the next retry or poll.
  */
-interface Leaving {
+interface PodEviction {
   pod: Pod
   state: 'asked' | 'evicted'
   next: number
@@ -29,34 +29,34 @@ interface Leaving {
 export function* evictPods(call: Call, writing: Writing, pods: readonly Pod[]): Task<void> {
   const { env, flags } = call
   const timeout = flags.duration('timeout')
-  const end = timeout > 0 ? env.now() + timeout : Number.POSITIVE_INFINITY
+  const deadline = timeout > 0 ? env.now() + timeout : Number.POSITIVE_INFINITY
   const usesDelete = flags.is('disable-eviction')
   const failures: Failure[] = []
-  const leaving = new Set<Leaving>(pods.map((pod) => ({ pod, state: 'asked', next: 0 })))
-  while (leaving.size > 0) {
-    for (const one of [...leaving]) {
+  const pending = new Set<PodEviction>(pods.map((pod) => ({ pod, state: 'asked', next: 0 })))
+  while (pending.size > 0) {
+    for (const one of [...pending]) {
       if (one.next > env.now()) continue
       try {
         const isDone =
           one.state === 'asked'
-            ? yield* ask(call, writing, one, { end, usesDelete })
-            : yield* isGone(call, one, { end, usesDelete })
-        if (isDone) leaving.delete(one)
+            ? yield* requestEviction(call, writing, one, { deadline, usesDelete })
+            : yield* pollDeletion(call, one, { deadline, usesDelete })
+        if (isDone) pending.delete(one)
       } catch (error) {
         if (!(error instanceof Failure)) throw error
         failures.push(error)
-        leaving.delete(one)
+        pending.delete(one)
       }
     }
-    if (leaving.size === 0) break
-    const next = Math.min(...[...leaving].map((one) => one.next))
+    if (pending.size === 0) break
+    const next = Math.min(...[...pending].map((one) => one.next))
     if (next > env.now()) yield* wait(env.sleep(next - env.now()))
   }
-  throwListed(failures)
+  throwJoined(failures)
 }
 
-interface How {
-  readonly end: number
+interface EvictionOptions {
+  readonly deadline: number
   readonly usesDelete: boolean
 }
 
@@ -64,14 +64,21 @@ interface How {
  * Requests a pod's eviction, or its deletion with `--disable-eviction`. Schedules a retry after a
  * 429 response. Returns true if there is nothing left to wait for.
  */
-function* ask(call: Call, writing: Writing, one: Leaving, { end, usesDelete }: How): Task<boolean> {
+function* requestEviction(
+  call: Call,
+  writing: Writing,
+  eviction: PodEviction,
+  { deadline, usesDelete }: EvictionOptions,
+): Task<boolean> {
   const { env } = call
-  const { name, namespace = '' } = one.pod.metadata
-  const isTried = writing.dryRun === 'server'
+  const { name, namespace = '' } = eviction.pod.metadata
+  const isServerDryRun = writing.dryRun === 'server'
   if (!usesDelete) {
-    yield* call.print(`evicting pod ${namespace}/${name}${isTried ? ' (server dry run)' : ''}\n`)
+    yield* call.print(
+      `evicting pod ${namespace}/${name}${isServerDryRun ? ' (server dry run)' : ''}\n`,
+    )
   }
-  if (env.now() >= end) {
+  if (env.now() >= deadline) {
     throw new Failure(
       `error when evicting pods/"${name}" -n "${namespace}": global timeout reached: ${call.flags.text('timeout')}`,
     )
@@ -81,8 +88,8 @@ function* ask(call: Call, writing: Writing, one: Leaving, { end, usesDelete }: H
   try {
     if (usesDelete) yield* writing.delete(PODS, { namespace, name }, options)
     else {
-      const place = { namespace, name, subresource: 'eviction' }
-      yield* writing.create(PODS, place, {
+      const location = { namespace, name, subresource: 'eviction' }
+      yield* writing.create(PODS, location, {
         kind: 'Eviction',
         apiVersion: 'policy/v1',
         metadata: { name, namespace },
@@ -100,20 +107,24 @@ function* ask(call: Call, writing: Writing, one: Leaving, { end, usesDelete }: H
     yield* call.printError(
       `error when evicting pods/"${name}" -n "${namespace}" (will retry after 5s): ${error.status.message}`,
     )
-    one.next = env.now() + retryDelay
+    eviction.next = env.now() + retryDelay
     return false
   }
-  one.state = 'evicted'
-  return isTried
+  eviction.state = 'evicted'
+  return isServerDryRun
 }
 
 /**
  * Polls an evicted pod once. Returns true if the pod has been removed or replaced, or if waiting
  * for it is skipped.
  */
-function* isGone(call: Call, one: Leaving, { end, usesDelete }: How): Task<boolean> {
+function* pollDeletion(
+  call: Call,
+  eviction: PodEviction,
+  { deadline, usesDelete }: EvictionOptions,
+): Task<boolean> {
   const { env } = call
-  const { name, namespace = '', uid } = one.pod.metadata
+  const { name, namespace = '', uid } = eviction.pod.metadata
   const printer = new ObjectPrinter(call, { operation: usesDelete ? 'deleted' : 'evicted' })
   try {
     const pod = yield* call.client.get(PODS, { namespace, name })
@@ -125,17 +136,17 @@ function* isGone(call: Call, one: Leaving, { end, usesDelete }: How): Task<boole
         )
         return true
       }
-      if (env.now() >= end) {
+      if (env.now() >= deadline) {
         throw new Failure(
           `error when waiting for pod "${name}" in namespace "${namespace}" to terminate: context deadline exceeded`,
         )
       }
-      one.next = env.now() + pollInterval
+      eviction.next = env.now() + pollInterval
       return false
     }
   } catch (error) {
     if (!(error instanceof ServerFailure && error.isNotFound)) throw error
   }
-  yield* printer.print({ ...one.pod, kind: 'Pod', apiVersion: 'v1' })
+  yield* printer.print({ ...eviction.pod, kind: 'Pod', apiVersion: 'v1' })
   return true
 }

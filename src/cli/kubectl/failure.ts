@@ -24,12 +24,12 @@ export class ServerFailure extends Failure {
    * The server's Status without the context that kubectl prepends, such as `error when creating
    * "web.yaml": `.
    */
-  readonly answered: Status
+  readonly originalStatus: Status
 
-  constructor(status: Status, answered = status) {
-    super(serverText(status))
+  constructor(status: Status, originalStatus = status) {
+    super(formatServerFailure(status))
     this.status = status
-    this.answered = answered
+    this.originalStatus = originalStatus
   }
 
   get isNotFound(): boolean {
@@ -38,30 +38,30 @@ export class ServerFailure extends Failure {
 }
 
 /** A failure that is printed without the `error: ` prefix. */
-export class BareFailure extends Failure {}
+export class UnprefixedFailure extends Failure {}
 
 /**
  * Several failures, one per line, from a command that continued with the next object after each.
  * kubectl's `MultipleErrors`.
  */
-export class Failures extends BareFailure {
+export class AggregateFailure extends UnprefixedFailure {
   constructor(all: readonly Failure[]) {
     super(all.map(lineOf).join('\n'))
   }
 }
 
 const lineOf = (failure: Failure) =>
-  failure instanceof ServerFailure ? answerText(failure.status) : failure.message
+  failure instanceof ServerFailure ? formatStatus(failure.status) : failure.message
 
 /**
  * Runs `action` for every item, continues after a `Failure`, and throws all collected failures at
  * the end.
  */
-export function* forEach<T>(items: readonly T[], act: (item: T) => Task<unknown>): Task<void> {
+export function* tryEach<T>(items: readonly T[], action: (item: T) => Task<unknown>): Task<void> {
   const failures: Failure[] = []
   for (const item of items) {
     try {
-      yield* act(item)
+      yield* action(item)
     } catch (error) {
       if (!(error instanceof Failure)) throw error
       failures.push(error)
@@ -72,7 +72,7 @@ export function* forEach<T>(items: readonly T[], act: (item: T) => Task<unknown>
 
 /** Throws the failures, one per line. Does nothing if there are none. */
 export function throwAll(failures: readonly Failure[]): void {
-  if (failures.length > 1) throw new Failures(failures)
+  if (failures.length > 1) throw new AggregateFailure(failures)
   if (failures[0]) throw failures[0]
 }
 
@@ -80,10 +80,10 @@ export function throwAll(failures: readonly Failure[]): void {
  * Throws the failures as a one-line message, `[first, second]`, that can be embedded in another
  * message. Does nothing if there are none.
  */
-export function throwListed(failures: readonly Failure[]): void {
-  const texts = failures.map(({ message }) => message)
-  if (texts.length > 0)
-    throw new BareFailure(texts.length > 1 ? `[${texts.join(', ')}]` : texts[0]!)
+export function throwJoined(failures: readonly Failure[]): void {
+  const messages = failures.map(({ message }) => message)
+  if (messages.length > 0)
+    throw new UnprefixedFailure(messages.length > 1 ? `[${messages.join(', ')}]` : messages[0]!)
 }
 
 /** Returns the body of a 2xx response. Throws a `ServerFailure` for any other status. */
@@ -106,39 +106,39 @@ export function statusOf(code: number, body: unknown): Status {
  * Formats an error for stderr. Adds the `error: ` prefix unless kubectl prints that kind of message
  * without it.
  */
-export function complaintOf(error: Error): string {
+export function formatFailure(error: Error): string {
   const { message } = error
-  if (error instanceof BareFailure) return message
-  const isWhole =
+  if (error instanceof UnprefixedFailure) return message
+  const needsNoPrefix =
     /^(error: |Error from server|The .*is invalid|Unable to connect|The connection|command terminated)/
-  return isWhole.test(message) ? message : `error: ${message}`
+  return needsNoPrefix.test(message) ? message : `error: ${message}`
 }
 
-function serverText(status: Status): string {
+function formatServerFailure(status: Status): string {
   const { reason, details } = status
   if (reason === 'Invalid') {
     const { kind = '', name = '', causes = [] } = details ?? {}
     const isNamed = kind !== '' || name !== ''
     const subject = isNamed ? `The ${kind} "${name}" is invalid` : 'The request is invalid'
-    if (causes.length > 0) return manyLines(`${subject}: `, causes)
+    if (causes.length > 0) return formatCauses(`${subject}: `, causes)
     return isNamed || !status.message ? subject : `${subject}: ${status.message}`
   }
-  return answerText(status)
+  return formatStatus(status)
 }
 
-function answerText({ code, reason, message = '' }: Status): string {
-  if (code === 0) return connectionText(message)
+function formatStatus({ code, reason, message = '' }: Status): string {
+  if (code === 0) return formatConnectionError(message)
   if (reason === 'Unauthorized') return `error: You must be logged in to the server (${message})`
   return reason ? `Error from server (${reason}): ${message}` : `Error from server: ${message}`
 }
 
-function manyLines(prefix: string, causes: readonly StatusCause[]): string {
-  const texts = [...new Set(causes.map(({ field, message }) => `${field}: ${message}`))]
-  if (texts.length === 1) return `${prefix}${texts[0]}`
-  return `${prefix}\n${texts.map((text) => `* ${text}`).join('\n')}`
+function formatCauses(prefix: string, causes: readonly StatusCause[]): string {
+  const messages = [...new Set(causes.map(({ field, message }) => `${field}: ${message}`))]
+  if (messages.length === 1) return `${prefix}${messages[0]}`
+  return `${prefix}\n${messages.map((text) => `* ${text}`).join('\n')}`
 }
 
-function connectionText(message: string): string {
+function formatConnectionError(message: string): string {
   const address = /dial tcp ([^ ]+): connect: connection refused/.exec(message)?.[1]
   if (address === undefined) return `Unable to connect to the server: ${withoutUrl(message)}`
   return `The connection to the server ${address} was refused - did you specify the right host or port?`

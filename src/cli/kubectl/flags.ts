@@ -39,40 +39,40 @@ export class Flags {
    * `--`.
    */
   dash: number | undefined
-  readonly #known: ReadonlyMap<string, Flag>
-  readonly #given = new Map<string, string[]>()
+  readonly #definitions: ReadonlyMap<string, Flag>
+  readonly #values = new Map<string, string[]>()
 
-  constructor(known: ReadonlyMap<string, Flag>) {
-    this.#known = known
+  constructor(definitions: ReadonlyMap<string, Flag>) {
+    this.#definitions = definitions
   }
 
-  give({ name }: Flag, value: string): void {
-    const values = this.#given.get(name)
+  add({ name }: Flag, value: string): void {
+    const values = this.#values.get(name)
     if (values) values.push(value)
-    else this.#given.set(name, [value])
+    else this.#values.set(name, [value])
   }
 
   /** Whether the command defines a flag with this name. */
-  knows(name: string): boolean {
-    return this.#known.has(name)
+  defines(name: string): boolean {
+    return this.#definitions.has(name)
   }
 
   /**
    * Returns a copy restricted to the given flags. A command's own flag that shadows a global flag's
    * name doesn't contribute its value.
    */
-  among(some: readonly Flag[]): Flags {
-    const mine = some.filter((flag) => this.#known.get(flag.name) === flag)
-    const flags = new Flags(new Map(some.map((flag) => [flag.name, flag])))
-    for (const flag of mine) {
-      for (const value of this.#given.get(flag.name) ?? []) flags.give(flag, value)
+  subset(selected: readonly Flag[]): Flags {
+    const unshadowed = selected.filter((flag) => this.#definitions.get(flag.name) === flag)
+    const flags = new Flags(new Map(selected.map((flag) => [flag.name, flag])))
+    for (const flag of unshadowed) {
+      for (const value of this.#values.get(flag.name) ?? []) flags.add(flag, value)
     }
     return flags
   }
 
   /** All flags that were set, each formatted as `--name=value`. */
-  get written(): readonly string[] {
-    return [...this.#given].map(([name, values]) => {
+  get asArguments(): readonly string[] {
+    return [...this.#values].map(([name, values]) => {
       const isList = ['array', 'strings'].includes(this.#flag(name).kind)
       return `--${name}=${isList ? values.join(',') : values.at(-1)}`
     })
@@ -80,11 +80,11 @@ export class Flags {
 
   /** Whether the flag was set, on the command line or by kuberc. pflag's `Changed`. */
   has(name: string): boolean {
-    return this.#given.has(name)
+    return this.#values.has(name)
   }
 
   text(name: string): string {
-    return this.#given.get(name)?.at(-1) ?? this.#flag(name).default ?? ''
+    return this.#values.get(name)?.at(-1) ?? this.#flag(name).default ?? ''
   }
 
   is(name: string): boolean {
@@ -101,107 +101,111 @@ export class Flags {
   }
 
   list(name: string): readonly string[] {
-    const { kind, default: usual } = this.#flag(name)
-    const given = this.#given.get(name) ?? (usual ? [usual] : [])
-    return kind === 'array' ? given : given.flatMap((value) => value.split(','))
+    const { kind, default: defaultValue } = this.#flag(name)
+    const values = this.#values.get(name) ?? (defaultValue ? [defaultValue] : [])
+    return kind === 'array' ? values : values.flatMap((value) => value.split(','))
   }
 
   /** Returns the pairs of a flag of the form `a=1,b=2`, merged over all its occurrences. */
   pairs(name: string): ReadonlyMap<string, string> {
-    const words = this.list(name).filter((word) => word !== '')
-    return new Map(words.map((word) => splitPair(word)))
+    const entries = this.list(name).filter((entry) => entry !== '')
+    return new Map(entries.map((entry) => splitPair(entry)))
   }
 
   #flag(name: string): Flag {
-    const flag = this.#known.get(name)
+    const flag = this.#definitions.get(name)
     if (!flag) throw new RangeError(`the command has no flag ${name}`)
     return flag
   }
 }
 
-function splitPair(word: string): [string, string] {
-  const at = word.indexOf('=')
-  return at < 0 ? [word, ''] : [word.slice(0, at), word.slice(at + 1)]
+function splitPair(entry: string): [string, string] {
+  const at = entry.indexOf('=')
+  return at < 0 ? [entry, ''] : [entry.slice(0, at), entry.slice(at + 1)]
 }
 
 /** Parses a command line. Flags may appear before, between and after the operands, up to `--`. */
-export function readFlags(known: readonly Flag[], words: readonly string[]): Flags {
-  const byName = new Map(known.map((flag) => [flag.name, flag]))
-  const byLetter = new Map(known.flatMap((flag) => (flag.short ? [[flag.short, flag]] : [])))
+export function parseFlagSet(definitions: readonly Flag[], args: readonly string[]): Flags {
+  const byName = new Map(definitions.map((flag) => [flag.name, flag]))
+  const byShorthand = new Map(
+    definitions.flatMap((flag) => (flag.short ? [[flag.short, flag]] : [])),
+  )
   const flags = new Flags(byName)
-  const rest = words.toReversed()
-  for (let word = rest.pop(); word !== undefined; word = rest.pop()) {
-    if (word === '--') {
+  const rest = args.toReversed()
+  for (let arg = rest.pop(); arg !== undefined; arg = rest.pop()) {
+    if (arg === '--') {
       flags.dash = flags.operands.length
       flags.operands.push(...rest.reverse())
       return flags
     }
-    if (word.startsWith('--')) readLong(flags, byName, word, rest)
-    else if (word.startsWith('-') && word !== '-') readShort(flags, byLetter, word.slice(1), rest)
-    else flags.operands.push(word)
+    if (arg.startsWith('--')) parseLongFlag(flags, byName, arg, rest)
+    else if (arg.startsWith('-') && arg !== '-')
+      parseShortFlags(flags, byShorthand, arg.slice(1), rest)
+    else flags.operands.push(arg)
   }
   return flags
 }
 
-function readLong(
+function parseLongFlag(
   flags: Flags,
-  known: ReadonlyMap<string, Flag>,
-  word: string,
+  definitions: ReadonlyMap<string, Flag>,
+  arg: string,
   rest: string[],
 ): void {
-  const at = word.indexOf('=')
-  const name = at < 0 ? word.slice(2) : word.slice(2, at)
-  if (name === '' || name.startsWith('-')) throw new Failure(`bad flag syntax: ${word}`)
-  const flag = known.get(name)
+  const at = arg.indexOf('=')
+  const name = at < 0 ? arg.slice(2) : arg.slice(2, at)
+  if (name === '' || name.startsWith('-')) throw new Failure(`bad flag syntax: ${arg}`)
+  const flag = definitions.get(name)
   if (!flag) throw new Failure(`unknown flag: --${name}`)
-  if (at >= 0) take(flags, flag, word.slice(at + 1))
-  else if (bareOf(flag) !== undefined) take(flags, flag, bareOf(flag) as string)
-  else if (rest.length > 0) take(flags, flag, rest.pop() as string)
+  if (at >= 0) setFlag(flags, flag, arg.slice(at + 1))
+  else if (impliedValueOf(flag) !== undefined) setFlag(flags, flag, impliedValueOf(flag) as string)
+  else if (rest.length > 0) setFlag(flags, flag, rest.pop() as string)
   else throw new Failure(`flag needs an argument: --${name}`)
 }
 
-function readShort(
+function parseShortFlags(
   flags: Flags,
-  known: ReadonlyMap<string, Flag>,
-  letters: string,
+  definitions: ReadonlyMap<string, Flag>,
+  shorthands: string,
   rest: string[],
 ): void {
-  for (let i = 0; i < letters.length; i++) {
-    const letter = letters[i] as string
-    const flag = known.get(letter)
-    if (!flag) throw new Failure(`unknown shorthand flag: '${letter}' in -${letters.slice(i)}`)
-    const after = letters.slice(i + 1)
+  for (let i = 0; i < shorthands.length; i++) {
+    const shorthand = shorthands[i] as string
+    const flag = definitions.get(shorthand)
+    if (!flag)
+      throw new Failure(`unknown shorthand flag: '${shorthand}' in -${shorthands.slice(i)}`)
+    const after = shorthands.slice(i + 1)
     if (after.startsWith('=')) {
-      take(flags, flag, after.slice(1))
+      setFlag(flags, flag, after.slice(1))
       return
     }
-    const bare = bareOf(flag)
+    const bare = impliedValueOf(flag)
     if (bare !== undefined) {
-      take(flags, flag, bare)
+      setFlag(flags, flag, bare)
       continue
     }
     const value = after || rest.pop()
     if (value === undefined) {
-      throw new Failure(`flag needs an argument: '${letter}' in -${letters.slice(i)}`)
+      throw new Failure(`flag needs an argument: '${shorthand}' in -${shorthands.slice(i)}`)
     }
-    take(flags, flag, value)
+    setFlag(flags, flag, value)
     return
   }
 }
 
-const bareOf = ({ kind, bare }: Flag) => bare ?? (kind === 'bool' ? 'true' : undefined)
+const impliedValueOf = ({ kind, bare }: Flag) => bare ?? (kind === 'bool' ? 'true' : undefined)
 
-function take(flags: Flags, flag: Flag, value: string): void {
-  const why = faultOf(flag, value)
-  if (why === undefined) {
-    flags.give(flag, value)
+function setFlag(flags: Flags, flag: Flag, value: string): void {
+  const error = validateValue(flag, value)
+  if (error === undefined) {
+    flags.add(flag, value)
     return
   }
   const name = flag.short ? `-${flag.short}, --${flag.name}` : `--${flag.name}`
-  throw new Failure(`invalid argument "${value}" for "${name}" flag: ${why}`)
+  throw new Failure(`invalid argument "${value}" for "${name}" flag: ${error}`)
 }
 
-function faultOf({ kind }: Flag, value: string): string | undefined {
+function validateValue({ kind }: Flag, value: string): string | undefined {
   if (kind === 'bool' && !/^(1|0|t|f|true|false)$/i.test(value)) {
     return `strconv.ParseBool: parsing "${value}": invalid syntax`
   }

@@ -5,14 +5,14 @@ import type { Micros } from '../../sim/time'
 import type { Call } from './call'
 import type { ObjectList } from './client'
 
-export interface Followed {
+export interface WatchedObject {
   readonly resource: ResourceRef
   /** The object's namespace, or `''` for a cluster-scoped object. */
   readonly namespace: string
   readonly name: string
 }
 
-export interface Happened {
+export interface ObjectEvent {
   readonly type: 'ADDED' | 'MODIFIED' | 'DELETED' | 'MISSING'
   /**
    * The object's latest state. Undefined if a list request, rather than a watch event, showed that
@@ -22,36 +22,36 @@ export interface Happened {
 }
 
 /** The value that `watchObject` returns when its timeout expires. */
-export const timeIsOver = Symbol('time is over')
+export const watchTimedOut = Symbol('time is over')
 
 /**
  * Calls `onEvent` with an object's current state and on every change, until it returns a value
  * other than undefined. Lists and watches again if the watch ends. Corresponds to client-go's
  * `UntilWithSync`.
  */
-export function* follow<T>(
+export function* watchObject<T>(
   call: Call,
-  followed: Followed,
+  watched: WatchedObject,
   timeout: Micros | undefined,
-  hear: (happened: Happened) => Task<T | undefined>,
-): Task<T | typeof timeIsOver> {
-  const { resource, namespace, name } = followed
+  onEvent: (event: ObjectEvent) => Task<T | undefined>,
+): Task<T | typeof watchTimedOut> {
+  const { resource, namespace, name } = watched
   const path = resourcePath(resource, namespace ? { namespace } : {})
   const fieldSelector = `metadata.name=${name}`
-  const over = timeout === undefined ? undefined : call.env.sleep(timeout)
-  let isKnown = false
+  const timer = timeout === undefined ? undefined : call.env.sleep(timeout)
+  let exists = false
   while (true) {
     const query = { fieldSelector }
     const list = yield* call.client.request<ObjectList>({ method: 'GET', path, query })
     const [object] = list.items
     if (object) {
-      const found = yield* hear({ type: isKnown ? 'MODIFIED' : 'ADDED', object })
-      if (found !== undefined) return found
+      const result = yield* onEvent({ type: exists ? 'MODIFIED' : 'ADDED', object })
+      if (result !== undefined) return result
     } else {
-      const found = yield* hear({ type: isKnown ? 'DELETED' : 'MISSING' })
-      if (found !== undefined) return found
+      const result = yield* onEvent({ type: exists ? 'DELETED' : 'MISSING' })
+      if (result !== undefined) return result
     }
-    isKnown = object !== undefined
+    exists = object !== undefined
     const events = new Channel<WatchEvent<KubeObject> | ApiResponse>()
     const resourceVersion = list.metadata.resourceVersion ?? ''
     const watch = call.client.server.watch(
@@ -64,13 +64,13 @@ export function* follow<T>(
     try {
       while (true) {
         const next = events.receive()
-        if (over && (yield* wait(firstOf(next, over))) === 1 && !next.done) return timeIsOver
+        if (timer && (yield* wait(firstOf(next, timer))) === 1 && !next.done) return watchTimedOut
         const event = yield* wait(next)
         if ('status' in event || event.type === 'ERROR') break
         if (event.type === 'BOOKMARK') continue
-        isKnown = event.type !== 'DELETED'
-        const found = yield* hear({ type: event.type, object: event.object })
-        if (found !== undefined) return found
+        exists = event.type !== 'DELETED'
+        const result = yield* onEvent({ type: event.type, object: event.object })
+        if (result !== undefined) return result
       }
     } finally {
       watch.close()

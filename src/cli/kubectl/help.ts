@@ -14,15 +14,15 @@ export function helpOf(command: Command, path: string): string {
   const parts = [long ?? `${short}.`]
   if (command.aliases) parts.push(`Aliases:\n${[command.name, ...command.aliases].join(', ')}`)
   if (examples) parts.push(`Examples:\n${indent(examples)}`)
-  const shown = commands.filter(({ isHidden }) => !isHidden)
-  if (shown.length > 0) parts.push(...listsOf(shown, path === 'kubectl'))
+  const visible = commands.filter(({ isHidden }) => !isHidden)
+  if (visible.length > 0) parts.push(...formatCommandLists(visible, path === 'kubectl'))
   const options = flags.filter(({ isHidden }) => !isHidden)
   if (options.length > 0) parts.push(`Options:\n${options.map(optionHelp).join('\n\n')}`)
   parts.push(`Usage:\n  ${path} ${usage}`)
   const hints = [
     'Use "kubectl options" for a list of global command-line options (applies to all commands).',
   ]
-  if (shown.length > 0) {
+  if (visible.length > 0) {
     hints.unshift(`Use "${path} <command> --help" for more information about a given command.`)
   }
   return `${[...parts, hints.join('\n')].join('\n\n')}\n`
@@ -32,27 +32,27 @@ export function helpOf(command: Command, path: string): string {
  * Formats the lists of subcommands: grouped under kubectl's headings for the root command, and
  * under `Available Commands` for any other.
  */
-function listsOf(commands: readonly Command[], isRoot: boolean): readonly string[] {
+function formatCommandLists(commands: readonly Command[], isRoot: boolean): readonly string[] {
   const width = Math.max(nameWidthMin, ...commands.map(({ name }) => name.length))
-  const listed = (some: readonly Command[]) =>
+  const formatList = (some: readonly Command[]) =>
     some.map(({ name, short }) => `\n  ${name.padEnd(width)}   ${short}`).join('')
-  if (!isRoot) return [`Available Commands:${listed(commands)}`]
+  if (!isRoot) return [`Available Commands:${formatList(commands)}`]
   return Object.entries(commandGroups).map(([heading, names]) => {
     const members = names.flatMap((name) => commands.find((one) => one.name === name) ?? [])
-    return `${heading}:${listed(members)}`
+    return `${heading}:${formatList(members)}`
   })
 }
 
-export function optionHelp({ name, short, kind, default: usual = '', usage }: Flag): string {
-  const value = shownDefault(kind, usual)
+export function optionHelp({ name, short, kind, default: defaultValue = '', usage }: Flag): string {
+  const value = formatDefault(kind, defaultValue)
   return `    ${short ? `-${short}, ` : ''}--${name}=${value}:\n\t${usage}`
 }
 
-function shownDefault(kind: Flag['kind'], usual: string): string {
-  if (kind === 'strings' || kind === 'array') return `[${usual}]`
-  if (kind === 'pairs') return usual
-  if (kind === 'bool') return usual || 'false'
-  if (kind === 'int') return usual || '0'
-  if (kind === 'duration') return usual || '0s'
-  return `'${usual}'`
+function formatDefault(kind: Flag['kind'], defaultValue: string): string {
+  if (kind === 'strings' || kind === 'array') return `[${defaultValue}]`
+  if (kind === 'pairs') return defaultValue
+  if (kind === 'bool') return defaultValue || 'false'
+  if (kind === 'int') return defaultValue || '0'
+  if (kind === 'duration') return defaultValue || '0s'
+  return `'${defaultValue}'`
 }

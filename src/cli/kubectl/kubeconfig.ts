@@ -3,7 +3,7 @@
 import { parseYaml } from '../../api/machinery/yaml-text'
 import { bytesOf, textOf } from '../../userland/files/bytes'
 import type { ConfigUser, Environment } from './environment'
-import { BareFailure, Failure } from './failure'
+import { Failure, UnprefixedFailure } from './failure'
 import type { Flags } from './flags'
 
 /** The contents of a kubeconfig file. */
@@ -40,25 +40,25 @@ export interface NamedUser {
  * The server, user and namespace that a command uses: the kubeconfig context after applying the
  * flags.
  */
-export interface Chosen {
+export interface ResolvedContext {
   readonly server: string
   readonly user: ConfigUser
   readonly namespace: string
   /** Whether the user passed `-n`. If so, manifests that name another namespace are rejected. */
-  readonly isNamespaceGiven: boolean
+  readonly isNamespaceExplicit: boolean
 }
 
-const localServer = 'http://localhost:8080'
+const defaultServer = 'http://localhost:8080'
 
 /**
  * Returns the kubeconfig paths, highest precedence first: from `--kubeconfig`, or else from
  * `KUBECONFIG`, or else `~/.kube/config`.
  */
 export function configPaths({ variables }: Environment, flags: Flags): readonly string[] {
-  const given = flags.text('kubeconfig')
-  if (given) return [given]
-  const several = (variables.get('KUBECONFIG') ?? '').split(':').filter((path) => path !== '')
-  return several.length > 0 ? several : [`${variables.get('HOME') ?? '/'}/.kube/config`]
+  const explicitPath = flags.text('kubeconfig')
+  if (explicitPath) return [explicitPath]
+  const envPaths = (variables.get('KUBECONFIG') ?? '').split(':').filter((path) => path !== '')
+  return envPaths.length > 0 ? envPaths : [`${variables.get('HOME') ?? '/'}/.kube/config`]
 }
 
 export function readConfigFile({ files }: Environment, path: string): Kubeconfig | undefined {
@@ -80,23 +80,23 @@ export function readConfig(env: Environment, flags: Flags): Kubeconfig {
   return {
     apiVersion: 'v1',
     kind: 'Config',
-    clusters: firstOfEach(files.flatMap(({ clusters }) => clusters ?? [])),
-    contexts: firstOfEach(files.flatMap(({ contexts }) => contexts ?? [])),
-    users: firstOfEach(files.flatMap(({ users }) => users ?? [])),
+    clusters: uniqueByName(files.flatMap(({ clusters }) => clusters ?? [])),
+    contexts: uniqueByName(files.flatMap(({ contexts }) => contexts ?? [])),
+    users: uniqueByName(files.flatMap(({ users }) => users ?? [])),
     ...(current ? { 'current-context': current } : {}),
   }
 }
 
-function firstOfEach<T extends { readonly name: string }>(all: readonly T[]): readonly T[] {
+function uniqueByName<T extends { readonly name: string }>(all: readonly T[]): readonly T[] {
   return all.filter(({ name }, at) => all.findIndex((other) => other.name === name) === at)
 }
 
-export function chosenContext(env: Environment, flags: Flags): Chosen {
+export function resolveKubeContext(env: Environment, flags: Flags): ResolvedContext {
   const config = readConfig(env, flags)
   const name = flags.text('context') || config['current-context']
   const context = config.contexts?.find((one) => one.name === name)?.context
   if (name && !context && flags.has('context')) {
-    throw new BareFailure(
+    throw new UnprefixedFailure(
       `Error in configuration: context was not found for specified context: ${name}`,
     )
   }
@@ -109,10 +109,10 @@ export function chosenContext(env: Environment, flags: Flags): Chosen {
   if (flags.has('user') && !user) throw new Failure(`auth info "${userName}" does not exist`)
   const token = flags.text('token')
   return {
-    server: flags.text('server') || cluster?.server || localServer,
+    server: flags.text('server') || cluster?.server || defaultServer,
     user: token ? { token } : (user ?? {}),
     namespace: flags.text('namespace') || context?.namespace || 'default',
-    isNamespaceGiven: flags.has('namespace'),
+    isNamespaceExplicit: flags.has('namespace'),
   }
 }
 

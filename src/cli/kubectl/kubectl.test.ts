@@ -6,7 +6,7 @@ import type { Environment, Server } from './environment'
 import { runKubectl } from './kubectl'
 
 /** Returns a deeply frozen copy of a value, so that a mutation throws. */
-const frozen = <T>(value: T): T =>
+const frozenCopy = <T>(value: T): T =>
   JSON.parse(JSON.stringify(value), (_key, field) => Object.freeze(field))
 
 const cups = '/apis/tea.example/v1/namespaces/default/cups'
@@ -64,7 +64,7 @@ function kubectl(line: string, handle = respond) {
   const server: Server = {
     send<T>(request: ApiRequest) {
       const response = new Future<ApiResponse<T>>()
-      response.resolve(frozen(handle(request)) as ApiResponse<T>)
+      response.resolve(frozenCopy(handle(request)) as ApiResponse<T>)
       return response
     },
     watch(_request, sink) {

@@ -7,8 +7,8 @@ import type { Command } from './command'
 import { commands } from './commands'
 import { complete } from './completion/complete'
 import type { Environment } from './environment'
-import { complaintOf, Failure, throwAll } from './failure'
-import { type Flag, readFlags } from './flags'
+import { Failure, formatFailure, throwAll } from './failure'
+import { type Flag, parseFlagSet } from './flags'
 import { helpOf } from './help'
 import { globalFlags, interfaceOf } from './interface/interface'
 import { addDefaults, expandAlias, preferencesFor } from './preferences'
@@ -24,7 +24,7 @@ export function* runKubectl(env: Environment, args: readonly string[]): Task<num
   } catch (error) {
     if (!(error instanceof Failure)) throw error
     if (error.message !== '')
-      yield* env.errors.write(bytesOf(`${complaintOf(error).replace(/\n$/, '')}\n`))
+      yield* env.errors.write(bytesOf(`${formatFailure(error).replace(/\n$/, '')}\n`))
     return error.code
   }
 }
@@ -42,9 +42,9 @@ function* run(env: Environment, args: readonly string[]): Task<number> {
     alias ? expandAlias(alias, args.slice(1)) : args,
   )
   const definitions = [...globalFlags, helpFlag, ...(command.flags ?? [])]
-  let flags: ReturnType<typeof readFlags>
+  let flags: ReturnType<typeof parseFlagSet>
   try {
-    flags = readFlags(definitions, remainingArgs)
+    flags = parseFlagSet(definitions, remainingArgs)
   } catch (error) {
     if (!(error instanceof Failure)) throw error
     const message = `${error.message}\nSee '${path} --help' for usage.`

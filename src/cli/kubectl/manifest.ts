@@ -7,7 +7,7 @@ import type { Task } from '../../sim/task'
 import { type Bytes, textOf } from '../../userland/files/bytes'
 import { readAll } from '../../userland/shell/streams'
 import type { Call } from './call'
-import { readDocuments } from './documents'
+import { parseDocumentStream } from './documents'
 import { Failure, throwAll } from './failure'
 
 /** An object read from a manifest, with its source for error messages. */
@@ -107,7 +107,7 @@ interface Read {
 }
 
 function readObjects(text: string, source: string): Read {
-  const { values, error } = readDocuments(text)
+  const { values, error } = parseDocumentStream(text)
   const objects: Written[] = []
   try {
     for (const value of values) {

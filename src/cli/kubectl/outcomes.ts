@@ -5,7 +5,7 @@ import { resourcePath } from '../../api/object'
 import type { ObjectOutcome } from '../../client/connection'
 import type { Task } from '../../sim/task'
 import type { Call } from './call'
-import { Failure, forEach, ServerFailure } from './failure'
+import { Failure, ServerFailure, tryEach } from './failure'
 import { type Target, targetName } from './select'
 
 type Done = Pick<ObjectOutcome, 'operation' | 'before' | 'after'>
@@ -21,10 +21,10 @@ export function* forEachTarget(
 ): Task<void> {
   const { onOutcome } = call.env
   if (!onOutcome) {
-    yield* forEach(targets, act)
+    yield* tryEach(targets, act)
     return
   }
-  yield* forEach([...targets.entries()], function* ([position, target]) {
+  yield* tryEach([...targets.entries()], function* ([position, target]) {
     const { resource, namespace, name, index = position } = target
     const path = resourcePath(resource, { namespace, name })
     const tell = (how: Done | Pick<ObjectOutcome, 'failure'>) =>
@@ -45,10 +45,10 @@ export function* forEachTarget(
  */
 function reasonOf(failure: Failure, { resource, written }: Target): Partial<Status> {
   if (!(failure instanceof ServerFailure)) return { message: failure.message }
-  const { answered } = failure
-  const isPatch = answered.details?.causes?.some(({ field }) => field === 'patch')
+  const { originalStatus } = failure
+  const isPatch = originalStatus.details?.causes?.some(({ field }) => field === 'patch')
   const { group, version, kind } = resource
   const type = isPatch && written ? structOfKind(group, version, kind) : undefined
   const fault = type && decodeValue(type, written).error
-  return fault === undefined ? answered : { message: fault }
+  return fault === undefined ? originalStatus : { message: fault }
 }

@@ -7,7 +7,7 @@ import { DAEMONSETS, PODS } from '../../api/resources'
 import type { Task } from '../../sim/task'
 import { seconds } from '../../sim/time'
 import type { Call } from './call'
-import { Failure, ServerFailure, throwListed } from './failure'
+import { Failure, ServerFailure, throwJoined } from './failure'
 
 /**
  * Whether `drain` evicts a pod, with the warning or error to report. kubectl's `PodDeleteStatus`.
@@ -47,7 +47,7 @@ export function* podsToLeave(call: Call, node: string): Task<Leaving> {
     if (warning) warnings.set(warning, [...(warnings.get(warning) ?? []), name])
     if (fault) faults.set(fault, [...(faults.get(fault) ?? []), name])
   }
-  throwListed(
+  throwJoined(
     [...faults].map(([why, names]) => new Failure(`cannot delete ${why}: ${names.join(', ')}`)),
   )
   const told = [...warnings].map(([what, names]) => `${what}: ${names.join(', ')}`)

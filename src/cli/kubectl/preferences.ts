@@ -74,6 +74,6 @@ export function addDefaults(
 ): void {
   for (const { name, default: value } of options) {
     const flag = known.find((one) => one.name === name)
-    if (flag && !flags.has(name)) flags.give(flag, value)
+    if (flag && !flags.has(name)) flags.add(flag, value)
   }
 }

@@ -6,7 +6,7 @@ import type { Task } from '../../sim/task'
 import type { Call } from './call'
 import { type ApiResource, inCategory, nameOf } from './discovery'
 import { Failure, ServerFailure, throwAll } from './failure'
-import { buildFolder } from './kustomize/build'
+import { buildKustomization } from './kustomize/build'
 import { readManifests } from './manifest'
 
 /** One object that a command acts on. cli-runtime's `resource.Info`. */
@@ -173,10 +173,10 @@ function* listed(call: Call, resource: ApiResource, query: Query): Task<readonly
  * becomes a deferred failure.
  */
 export function* writtenTargets(call: Call, paths: readonly string[]): Task<readonly Target[]> {
-  const isRecursive = call.flags.knows('recursive') && call.flags.is('recursive')
-  const folder = call.flags.knows('kustomize') ? call.flags.text('kustomize') : ''
+  const isRecursive = call.flags.defines('recursive') && call.flags.is('recursive')
+  const folder = call.flags.defines('kustomize') ? call.flags.text('kustomize') : ''
   const written = folder
-    ? (yield* buildFolder(call, folder)).map((object) => ({ object, source: folder }))
+    ? (yield* buildKustomization(call, folder)).map((object) => ({ object, source: folder }))
     : yield* readManifests(call, paths, isRecursive)
   const targets: Target[] = []
   const selects = selectedBy(call)
@@ -216,7 +216,7 @@ function* resourceOf(
   try {
     return yield* client.kind(apiVersion, kind)
   } catch (error) {
-    if (error instanceof ServerFailure) env.onOutcome?.({ index, failure: error.answered })
+    if (error instanceof ServerFailure) env.onOutcome?.({ index, failure: error.originalStatus })
     throw error
   }
 }
@@ -230,8 +230,8 @@ function selectedBy(call: Call): (object: KubeObject) => boolean {
 }
 
 function namespaceOf({ kubeContext }: Call, written: string | undefined): string {
-  const { namespace, isNamespaceGiven } = kubeContext
-  if (written && isNamespaceGiven && written !== namespace) {
+  const { namespace, isNamespaceExplicit } = kubeContext
+  if (written && isNamespaceExplicit && written !== namespace) {
     throw new Failure(
       `the namespace from the provided object "${written}" does not match the namespace "${namespace}". You must pass '--namespace=${written}' to perform this operation.`,
     )

@@ -4,7 +4,7 @@ import { apiVersionOf, type KubeObject } from '../../../api/object'
 import { HORIZONTALPODAUTOSCALERS } from '../../../api/resources'
 import type { Call } from '../call'
 import type { Command } from '../command'
-import { Failure, forEach, ServerFailure } from '../failure'
+import { Failure, ServerFailure, tryEach } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
 import { type Target, targetsOf } from '../select'
@@ -22,7 +22,7 @@ export const autoscale: Command = {
     check(call)
     const printer = new ObjectPrinter(call, { operation: 'autoscaled', isBuilt: true })
     const targets = yield* targetsOf(call)
-    yield* forEach(targets, function* (target) {
+    yield* tryEach(targets, function* (target) {
       const { resource, namespace, name } = target
       yield* call.client.get(resource, placeOf(namespace, name))
       if (!resource.subresources.includes('scale')) {
@@ -68,7 +68,7 @@ function check({ flags }: Call): void {
       `--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`,
     )
   }
-  if (flags.knows('cpu-percent') && flags.number('cpu-percent') > 0 && flags.text('cpu')) {
+  if (flags.defines('cpu-percent') && flags.number('cpu-percent') > 0 && flags.text('cpu')) {
     throw new Failure('--cpu-percent and --cpu are mutually exclusive')
   }
 }
@@ -76,7 +76,7 @@ function check({ flags }: Call): void {
 function autoscalerOf(call: Call, { resource, name }: Target): KubeObject {
   const { flags } = call
   const min = flags.number('min')
-  const percent = flags.knows('cpu-percent') ? flags.number('cpu-percent') : -1
+  const percent = flags.defines('cpu-percent') ? flags.number('cpu-percent') : -1
   const metrics = [
     ...(percent > 0 ? [metricOf('cpu', `${percent}%`)] : []),
     ...(flags.text('cpu') ? [metricOf('cpu', flags.text('cpu'))] : []),

@@ -2,7 +2,7 @@ import { beforeAll, expect, it } from 'vitest'
 import { seconds } from '../../../sim/time'
 import { scenario } from '../../../testing/scenario/scenario'
 import { workstationAt } from '../../../testing/workstation/workstation'
-import { tabbed } from '../describers/tabbed'
+import { alignColumns } from '../describers/tabbed'
 
 const lab = scenario({ masters: 1, workers: 1 })
 const { type } = workstationAt(lab)
@@ -78,8 +78,8 @@ it('matches a name prefix, and omits events for the matching objects', () => {
 })
 
 it('aligns each block of tabbed lines separately', () => {
-  expect(tabbed('a:\tb\nlong name:\tc\nplain\nd:\te\n')).toBe(
+  expect(alignColumns('a:\tb\nlong name:\tc\nplain\nd:\te\n')).toBe(
     ['a:          b', 'long name:  c', 'plain', 'd:  e', ''].join('\n'),
   )
-  expect(tabbed('x\ty\tz\nlonger\t\tw\n')).toBe('x       y  z\nlonger     w\n')
+  expect(alignColumns('x\ty\tz\nlonger\t\tw\n')).toBe('x       y  z\nlonger     w\n')
 })

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
 import type { Command } from '../command'
-import { complaintOf, Failure, ServerFailure, throwAll } from '../failure'
+import { Failure, formatFailure, ServerFailure, throwAll } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { sortKeys } from '../printers/json'
 import { shownObject } from '../printers/print-objects'
@@ -22,7 +22,7 @@ export const diff: Command = {
       return yield* compare(call)
     } catch (error) {
       if (!(error instanceof Failure)) throw error
-      yield* call.printError(complaintOf(error))
+      yield* call.printError(formatFailure(error))
       return errorCode
     }
   },

@@ -6,7 +6,7 @@ import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
 import type { Command } from '../command'
 import { evictPods } from '../evicting'
-import { BareFailure, Failure } from '../failure'
+import { Failure, UnprefixedFailure } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { podsToLeave } from '../pods-to-leave'
 import { ObjectPrinter } from '../printers/print-objects'
@@ -45,7 +45,7 @@ export const drain: Command = {
       yield* call.printError(`There are pending nodes to be drained:\n${left.join('\n')}`)
     }
     if (failures.length > 0)
-      throw new BareFailure(failures.map(({ message }) => message).join('\n'))
+      throw new UnprefixedFailure(failures.map(({ message }) => message).join('\n'))
   },
 }
 

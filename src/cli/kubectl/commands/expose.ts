@@ -22,12 +22,12 @@ export const expose: Command = {
   *run(call) {
     const writing = yield* beginWriting(call)
     const printer = new ObjectPrinter(call, { operation: 'exposed', isBuilt: true })
-    const { namespace, isNamespaceGiven } = call.kubeContext
+    const { namespace, isNamespaceExplicit } = call.kubeContext
     yield* eachFound(call, call.args, function* ({ object }) {
       const service = withCause(call, overridden(call, serviceFor(call, object)))
       if (writing.dryRun === 'client') {
         const { name, ...rest } = service.metadata
-        const metadata = { name, ...(isNamespaceGiven ? { namespace } : {}), ...rest }
+        const metadata = { name, ...(isNamespaceExplicit ? { namespace } : {}), ...rest }
         yield* printer.print({ ...service, metadata })
         return
       }

@@ -3,7 +3,7 @@ import { bytesOf } from '../../../userland/files/bytes'
 import type { Command } from '../command'
 import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
-import { buildFolder } from '../kustomize/build'
+import { buildKustomization } from '../kustomize/build'
 import { sortKeys } from '../printers/json'
 import { yamlText } from '../printers/yaml'
 
@@ -14,7 +14,7 @@ export const kustomize: Command = {
     if (more.length > 0) {
       throw new Failure('specify one path to a kustomization.yaml')
     }
-    const objects = yield* buildFolder(call, folder)
+    const objects = yield* buildKustomization(call, folder)
     const text = objects.map((object) => yamlText(sortKeys(object))).join('---\n')
     const path = call.flags.text('output')
     if (!path) {

@@ -4,7 +4,7 @@ import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
 import type { Command } from '../command'
 import { deleteAll, parseDeletionFlags } from '../deleting'
-import { Failure, forEach } from '../failure'
+import { Failure, tryEach } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
 import { type Target, writtenTargets } from '../select'
@@ -42,7 +42,7 @@ const written = (call: Call, object: KubeObject) =>
 function* replaced(call: Call, writing: Writing, targets: readonly Target[]): Task<void> {
   const printer = new ObjectPrinter(call, { operation: 'replaced' })
   const subresource = call.flags.text('subresource')
-  yield* forEach(targets, function* ({ resource, namespace, name, source, ...target }) {
+  yield* tryEach(targets, function* ({ resource, namespace, name, source, ...target }) {
     const object = written(call, target.written!)
     if (writing.dryRun === 'client') {
       yield* printer.print(object)
@@ -82,7 +82,7 @@ function* remade(call: Call, writing: Writing, targets: readonly Target[]): Task
   const deletion = said.gracePeriodSeconds === 0 ? { ...said, gracePeriodSeconds: 1 } : said
   yield* deleteAll(call, writing, targets, { ...deletion, waits: true, ignoresNotFound: true })
   const printer = new ObjectPrinter(call, { operation: 'replaced' })
-  yield* forEach(targets, function* ({ resource, namespace, name, ...target }) {
+  yield* tryEach(targets, function* ({ resource, namespace, name, ...target }) {
     const object = written(call, target.written!)
     yield* printer.print(yield* writing.create(resource, placeOf(namespace, name), object))
   })

@@ -7,8 +7,8 @@ import { PODS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
 import { deleteAll } from '../deleting'
-import { BareFailure, Failure } from '../failure'
-import { follow, timeIsOver } from '../following'
+import { Failure, UnprefixedFailure } from '../failure'
+import { watchObject, watchTimedOut } from '../following'
 import type { Target } from '../select'
 import type { Writing } from '../writing/writing'
 import { attachTo } from './attach'
@@ -50,12 +50,12 @@ const hasBegun = (pod: Pod) => isOver(pod) || (pod.status.phase === 'Running' &&
 function* untilPod(call: Call, target: Target, isMeant: (pod: Pod) => boolean): Task<Pod> {
   const timeout = call.flags.duration('pod-running-timeout') || undefined
   // biome-ignore lint/correctness/useYield: the callback must be a task but never waits
-  const found = yield* follow(call, target, timeout, function* ({ type, object }) {
+  const found = yield* watchObject(call, target, timeout, function* ({ type, object }) {
     if (type === 'DELETED' || type === 'MISSING')
       throw new Failure(`pods "${target.name}" not found`)
     return object && isMeant(object as Pod) ? (object as Pod) : undefined
   })
-  if (found === timeIsOver) throw new Failure('timed out waiting for the condition')
+  if (found === watchTimedOut) throw new Failure('timed out waiting for the condition')
   return found
 }
 
@@ -78,5 +78,8 @@ function exitOf({ metadata: { namespace, name }, status }: Pod): number {
   const ended = status.containerStatuses?.[0]?.state?.terminated
   if (!ended?.exitCode) throw new Failure(`pod ${namespace}/${name} failed with unknown exit code`)
   const { exitCode, reason = '', message = '' } = ended
-  throw new BareFailure(`pod ${namespace}/${name} terminated (${reason})\n${message}`, exitCode)
+  throw new UnprefixedFailure(
+    `pod ${namespace}/${name} terminated (${reason})\n${message}`,
+    exitCode,
+  )
 }

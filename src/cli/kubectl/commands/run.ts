@@ -76,9 +76,9 @@ function checkAttached(call: Call, { dryRun }: Writing, isAttached: boolean): vo
  */
 function* created(call: Call, writing: Writing, object: KubeObject): Task<KubeObject> {
   const named = withCause(call, object)
-  const { namespace, isNamespaceGiven } = call.kubeContext
+  const { namespace, isNamespaceExplicit } = call.kubeContext
   if (writing.dryRun === 'client') {
-    if (!isNamespaceGiven) return named
+    if (!isNamespaceExplicit) return named
     const { name, ...rest } = named.metadata
     return { ...named, metadata: { name, namespace, ...rest } }
   }

@@ -7,7 +7,7 @@ import type { Call } from '../call'
 import type { Command } from '../command'
 import { oneWeek, waitForDeletion } from '../deleting'
 import { Failure, ServerFailure } from '../failure'
-import { follow, timeIsOver } from '../following'
+import { watchObject, watchTimedOut } from '../following'
 import { interfaceOf } from '../interface/interface'
 import { findByPath, relaxedPath, valueText } from '../printers/json-path'
 import { PathFault } from '../printers/json-path-syntax'
@@ -181,12 +181,12 @@ function* untilMet(
     throw new Failure(`condition not met for ${shown}`)
   }
   if (timeout < 0) throw over
-  const met = yield* follow(call, target, timeout, function* ({ type, object }) {
+  const met = yield* watchObject(call, target, timeout, function* ({ type, object }) {
     // An object that is missing at the start is a NotFound error. An object that is deleted later
     // may be recreated, so keep waiting.
     if (type === 'MISSING') yield* call.client.get(resource, { namespace, name })
     return type !== 'DELETED' && object && condition.isMet(object) ? object : undefined
   })
-  if (met === timeIsOver) throw over
+  if (met === watchTimedOut) throw over
   return met
 }

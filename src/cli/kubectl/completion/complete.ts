@@ -3,7 +3,7 @@ import { Call } from '../call'
 import type { Command } from '../command'
 import type { Environment } from '../environment'
 import { Failure } from '../failure'
-import { type Flag, Flags, readFlags } from '../flags'
+import { type Flag, Flags, parseFlagSet } from '../flags'
 import { globalFlags } from '../interface/interface'
 import { type Suggestion, suggest, suggestValue } from './suggest'
 
@@ -82,7 +82,7 @@ function findPendingFlag(
  */
 function parseFlagsLeniently(definitions: readonly Flag[], args: readonly string[]): Flags {
   try {
-    return readFlags(definitions, args)
+    return parseFlagSet(definitions, args)
   } catch (error) {
     if (!(error instanceof Failure)) throw error
     return new Flags(new Map(definitions.map((flag) => [flag.name, flag])))

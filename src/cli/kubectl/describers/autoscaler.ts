@@ -8,13 +8,13 @@ import type {
   MetricValueStatus,
 } from '../../../api/generated/autoscaling-v2'
 import type { Description } from './description'
-import { stamp } from './values'
+import { formatRfc1123 } from './values'
 
 const unknown = '<unknown>'
 
 export function addAutoscaler(to: Description, object: HorizontalPodAutoscaler): void {
   const { metadata, spec, status } = object
-  to.head(metadata).line(0, 'CreationTimestamp:', stamp(metadata.creationTimestamp))
+  to.head(metadata).line(0, 'CreationTimestamp:', formatRfc1123(metadata.creationTimestamp))
   const target = spec?.scaleTargetRef
   to.line(0, 'Reference:', `${target?.kind}/${target?.name}`)
   to.line(0, 'Metrics:', '( current / target )')

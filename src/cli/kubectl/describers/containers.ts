@@ -10,7 +10,7 @@ import type {
 import { compareText, goQuote } from '../../../api/machinery/go-text'
 import type { Description } from './description'
 import { fieldValue, resourceValue } from './field-values'
-import { sortedKeys, stamp, truth } from './values'
+import { formatRfc1123, formatTrueFalse, sortedKeys } from './values'
 
 interface ContainerOwner {
   /**
@@ -48,7 +48,7 @@ export function addContainers(
     if (status) {
       addState(to, 'State', status.state)
       if (status.lastState?.terminated) addState(to, 'Last State', status.lastState)
-      to.line(2, 'Ready:', truth(status.ready))
+      to.line(2, 'Ready:', formatTrueFalse(status.ready))
       to.line(2, 'Restart Count:', status.restartCount)
     }
     addResources(to, container.resources, 2)
@@ -84,15 +84,16 @@ function addBasics(to: Description, container: Container, status?: ContainerStat
 
 function addState(to: Description, title: string, state: ContainerState | undefined): void {
   const { running, terminated, waiting } = state ?? {}
-  if (running) to.line(2, `${title}:`, 'Running').line(3, 'Started:', stamp(running.startedAt))
+  if (running)
+    to.line(2, `${title}:`, 'Running').line(3, 'Started:', formatRfc1123(running.startedAt))
   else if (terminated) {
     to.line(2, `${title}:`, 'Terminated')
     if (terminated.reason) to.line(3, 'Reason:', terminated.reason)
     if (terminated.message) to.line(3, 'Message:', terminated.message)
     to.line(3, 'Exit Code:', terminated.exitCode)
     if (terminated.signal) to.line(3, 'Signal:', terminated.signal)
-    to.line(3, 'Started:', stamp(terminated.startedAt))
-    to.line(3, 'Finished:', stamp(terminated.finishedAt))
+    to.line(3, 'Started:', formatRfc1123(terminated.startedAt))
+    to.line(3, 'Finished:', formatRfc1123(terminated.finishedAt))
   } else {
     to.line(2, `${title}:`, 'Waiting')
     if (waiting?.reason) to.line(3, 'Reason:', waiting.reason)

@@ -1,6 +1,6 @@
 import type { ObjectMeta } from '../../../api/generated/meta-v1'
 import { compareText } from '../../../api/machinery/go-text'
-import { tabbed } from './tabbed'
+import { alignColumns } from './tabbed'
 
 type StringMap = { readonly [key: string]: string } | undefined
 
@@ -67,7 +67,7 @@ export class Description {
 
   /** Aligns the lines added so far, so that later lines get their own column widths. */
   flush(): this {
-    this.#flushed += tabbed(this.#pending)
+    this.#flushed += alignColumns(this.#pending)
     this.#pending = ''
     return this
   }
@@ -78,7 +78,7 @@ export class Description {
   }
 
   toString(): string {
-    return this.#flushed + tabbed(this.#pending)
+    return this.#flushed + alignColumns(this.#pending)
   }
 }
 

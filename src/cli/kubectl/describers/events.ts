@@ -6,7 +6,7 @@ import { EVENTS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
 import type { Description } from './description'
-import { since } from './values'
+import { formatSince } from './values'
 
 /** Lists the Events whose `involvedObject` is the given object. */
 export function* eventsOf(call: Call, object: KubeObject): Task<readonly Event[]> {
@@ -49,7 +49,7 @@ function ageOf(
   { series, count = 1, eventTime, firstTimestamp, lastTimestamp }: Event,
   now: number,
 ) {
-  const first = since(eventTime ?? firstTimestamp, now)
-  if (series) return `${since(series.lastObservedTime, now)} (x${series.count} over ${first})`
-  return count > 1 ? `${since(lastTimestamp, now)} (x${count} over ${first})` : first
+  const first = formatSince(eventTime ?? firstTimestamp, now)
+  if (series) return `${formatSince(series.lastObservedTime, now)} (x${series.count} over ${first})`
+  return count > 1 ? `${formatSince(lastTimestamp, now)} (x${count} over ${first})` : first
 }

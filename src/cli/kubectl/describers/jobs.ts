@@ -5,7 +5,7 @@ import { formatRequirements, selectorRequirements } from '../../../api/machinery
 import { humanDuration, parseTime } from '../../../api/machinery/time'
 import type { Description } from './description'
 import { addPodTemplate } from './pod'
-import { controllerName, stamp, truth } from './values'
+import { controllerName, formatRfc1123, formatTrueFalse } from './values'
 
 /**
  * A list of completed indexes that is longer than this many characters is truncated at the next
@@ -33,8 +33,8 @@ export function addJob(to: Description, job: Job): void {
   optional('Backoff Limit', spec?.backoffLimit)
   optional('TTL Seconds After Finished', spec?.ttlSecondsAfterFinished)
   const { startTime, completionTime } = status
-  if (startTime) to.line(0, 'Start Time:', stamp(startTime))
-  if (completionTime) to.line(0, 'Completed At:', stamp(completionTime))
+  if (startTime) to.line(0, 'Start Time:', formatRfc1123(startTime))
+  if (completionTime) to.line(0, 'Completed At:', formatRfc1123(completionTime))
   if (startTime && completionTime) {
     const duration = (parseTime(completionTime) ?? 0) - (parseTime(startTime) ?? 0)
     to.line(0, 'Duration:', humanDuration(duration))
@@ -61,7 +61,7 @@ export function addCronJob(to: Description, { metadata, spec, status }: CronJob)
   to.head(metadata)
   to.line(0, 'Schedule:', spec?.schedule)
   to.line(0, 'Concurrency Policy:', spec?.concurrencyPolicy)
-  to.line(0, 'Suspend:', spec?.suspend === undefined ? unset : truth(spec.suspend))
+  to.line(0, 'Suspend:', spec?.suspend === undefined ? unset : formatTrueFalse(spec.suspend))
   to.line(0, 'Time Zone:', spec?.timeZone ?? unset)
   to.line(0, 'Successful Job History Limit:', spec?.successfulJobsHistoryLimit ?? unset)
   to.line(0, 'Failed Job History Limit:', spec?.failedJobsHistoryLimit ?? unset)
@@ -76,7 +76,7 @@ export function addCronJob(to: Description, { metadata, spec, status }: CronJob)
   }
   addPodTemplate(to, job?.template)
   const last = status?.lastScheduleTime
-  to.line(0, 'Last Schedule Time:', last ? stamp(last) : unset)
+  to.line(0, 'Last Schedule Time:', last ? formatRfc1123(last) : unset)
   const active = (status?.active ?? []).map(({ name }) => name)
   to.line(0, 'Active Jobs:', active.join(', ') || '<none>')
 }

@@ -16,7 +16,7 @@ import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
 import { ServerFailure } from '../failure'
 import type { Description } from './description'
-import { pairsText, stamp } from './values'
+import { formatRfc1123, pairsText } from './values'
 
 /** The maximum number of endpoints listed per port. The rest appear as `+ N more...`. */
 const endpointsMax = 3
@@ -195,6 +195,6 @@ export function addServiceCidr(to: Description, { metadata, spec, status }: Serv
     .line(1, ...titles)
   to.line(1, ...titles.map((title) => '-'.repeat(title.length)))
   for (const { type, status: conditionStatus, lastTransitionTime, reason, message } of conditions) {
-    to.line(1, type, conditionStatus, stamp(lastTransitionTime), reason, message)
+    to.line(1, type, conditionStatus, formatRfc1123(lastTransitionTime), reason, message)
   }
 }

@@ -8,7 +8,7 @@ import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
 import { ServerFailure } from '../failure'
 import type { Description } from './description'
-import { since, sortedKeys, stamp } from './values'
+import { formatRfc1123, formatSince, sortedKeys } from './values'
 
 const rolePrefix = 'node-role.kubernetes.io/'
 const standardResources = new Set(['cpu', 'memory', 'ephemeral-storage', 'pods'])
@@ -21,7 +21,7 @@ export function* addNode(to: Description, node: Node, call: Call): Task<void> {
   )
   to.line(0, 'Name:', metadata.name).line(0, 'Roles:', roles.join(',') || '<none>')
   to.labels(labels).annotations(metadata.annotations)
-  to.line(0, 'CreationTimestamp:', stamp(metadata.creationTimestamp))
+  to.line(0, 'CreationTimestamp:', formatRfc1123(metadata.creationTimestamp))
   const taints = (spec.taints ?? [])
     .toSorted((a, b) => compareText(`${a.effect},${a.key}`, `${b.effect},${b.key}`))
     .map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`)
@@ -41,7 +41,10 @@ export function* addNode(to: Description, node: Node, call: Call): Task<void> {
     to.line(1, ...titles.map((title) => '-'.repeat(title.length)))
   }
   for (const one of status.conditions ?? []) {
-    const times = [`${stamp(one.lastHeartbeatTime)} `, `${stamp(one.lastTransitionTime)} `]
+    const times = [
+      `${formatRfc1123(one.lastHeartbeatTime)} `,
+      `${formatRfc1123(one.lastTransitionTime)} `,
+    ]
     to.line(1, `${one.type} `, `${one.status} `, ...times, `${one.reason} `, one.message)
   }
   to.line(0, 'Addresses:')
@@ -59,7 +62,7 @@ export function* addNode(to: Description, node: Node, call: Call): Task<void> {
 function* addLease(to: Description, name: string, call: Call): Task<void> {
   try {
     const { spec } = yield* call.client.get(LEASES, { namespace: 'kube-node-lease', name })
-    const time = (value: string | undefined) => (value ? stamp(value) : '<unset>')
+    const time = (value: string | undefined) => (value ? formatRfc1123(value) : '<unset>')
     to.line(0, 'Lease:').line(1, 'HolderIdentity:', spec?.holderIdentity ?? '<unset>')
     to.line(1, 'AcquireTime:', time(spec?.acquireTime))
     to.line(1, 'RenewTime:', time(spec?.renewTime))
@@ -115,7 +118,7 @@ function addPods(to: Description, node: Node, pods: readonly Pod[], now: number)
       formatShare(podRequests, 'memory'),
       formatShare(podLimits, 'memory'),
     ]
-    const age = since(metadata.creationTimestamp, now)
+    const age = formatSince(metadata.creationTimestamp, now)
     to.line(1, metadata.namespace, metadata.name, '', ...cells, age)
   }
   to.line(0, 'Allocated resources:')

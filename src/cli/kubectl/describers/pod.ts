@@ -10,7 +10,7 @@ import { compareText } from '../../../api/machinery/go-text'
 import type { Micros } from '../../../sim/time'
 import { addContainers, addResources } from './containers'
 import type { Description } from './description'
-import { controllerName, selectorText, since, stamp } from './values'
+import { controllerName, formatRfc1123, formatSince, selectorText } from './values'
 import { addVolumes } from './volumes'
 
 export function addPod(to: Description, pod: Pod, now: Micros): void {
@@ -21,11 +21,11 @@ export function addPod(to: Description, pod: Pod, now: Micros): void {
   if (spec.runtimeClassName) to.line(0, 'Runtime Class Name:', spec.runtimeClassName)
   if (spec.serviceAccountName) to.line(0, 'Service Account:', spec.serviceAccountName)
   to.line(0, 'Node:', spec.nodeName ? `${spec.nodeName}/${status.hostIP ?? ''}` : '<none>')
-  if (status.startTime) to.line(0, 'Start Time:', stamp(status.startTime))
+  if (status.startTime) to.line(0, 'Start Time:', formatRfc1123(status.startTime))
   to.labels(metadata.labels).annotations(metadata.annotations)
   const isTerminal = status.phase === 'Failed' || status.phase === 'Succeeded'
   if (metadata.deletionTimestamp && !isTerminal) {
-    to.line(0, 'Status:', `Terminating (lasts ${since(metadata.deletionTimestamp, now)})`)
+    to.line(0, 'Status:', `Terminating (lasts ${formatSince(metadata.deletionTimestamp, now)})`)
     to.line(0, 'Termination Grace Period:', `${metadata.deletionGracePeriodSeconds}s`)
   } else to.line(0, 'Status:', status.phase)
   if (status.reason) to.line(0, 'Reason:', status.reason)

@@ -6,7 +6,7 @@ import { RESOURCEQUOTAS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
 import type { Description } from './description'
-import { sortedKeys, stamp } from './values'
+import { formatRfc1123, sortedKeys } from './values'
 
 const LIMITRANGES: ResourceRef<LimitRange> = {
   group: '',
@@ -95,7 +95,7 @@ export function* addNamespace(to: Description, object: Namespace, call: Call): T
     reason,
     message,
   } of status?.conditions ?? []) {
-    to.line(1, type, conditionStatus, stamp(lastTransitionTime), reason, message)
+    to.line(1, type, conditionStatus, formatRfc1123(lastTransitionTime), reason, message)
   }
   to.line(0, '')
   addQuotas(to, yield* call.client.list(RESOURCEQUOTAS, metadata.name))

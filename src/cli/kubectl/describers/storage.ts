@@ -11,16 +11,17 @@ import { PODS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
 import type { Description } from './description'
-import { pairsText, since, stamp, truth } from './values'
+import { formatRfc1123, formatSince, formatTrueFalse, pairsText } from './values'
 import { addVolumeSource } from './volumes'
 
-const short: { readonly [mode: string]: string } = {
+const accessModeAbbreviations: { readonly [mode: string]: string } = {
   ReadWriteOnce: 'RWO',
   ReadOnlyMany: 'ROX',
   ReadWriteMany: 'RWX',
   ReadWriteOncePod: 'RWOP',
 }
-const modes = (all: readonly string[] = []) => all.map((mode) => short[mode] ?? mode).join(',')
+const formatAccessModes = (all: readonly string[] = []) =>
+  all.map((mode) => accessModeAbbreviations[mode] ?? mode).join(',')
 
 export function addVolume(to: Description, volume: PersistentVolume, call: Call): void {
   const { metadata, spec = {}, status } = volume
@@ -28,13 +29,13 @@ export function addVolume(to: Description, volume: PersistentVolume, call: Call)
   to.line(0, 'Finalizers:', goValue(metadata.finalizers ?? []))
   to.line(0, 'StorageClass:', spec.storageClassName ?? '')
   const { deletionTimestamp } = metadata
-  const ends =
-    deletionTimestamp && `Terminating (lasts ${since(deletionTimestamp, call.env.now())})`
-  to.line(0, 'Status:', ends ?? status?.phase)
+  const terminating =
+    deletionTimestamp && `Terminating (lasts ${formatSince(deletionTimestamp, call.env.now())})`
+  to.line(0, 'Status:', terminating ?? status?.phase)
   const { claimRef } = spec
   to.line(0, 'Claim:', claimRef ? `${claimRef.namespace}/${claimRef.name}` : '')
   to.line(0, 'Reclaim Policy:', spec.persistentVolumeReclaimPolicy)
-  to.line(0, 'Access Modes:', modes(spec.accessModes))
+  to.line(0, 'Access Modes:', formatAccessModes(spec.accessModes))
   if (spec.volumeMode) to.line(0, 'VolumeMode:', spec.volumeMode)
   to.line(0, 'Capacity:', spec.capacity?.storage ?? '0')
   const terms = spec.nodeAffinity?.required?.nodeSelectorTerms
@@ -51,8 +52,8 @@ export function addVolume(to: Description, volume: PersistentVolume, call: Call)
 
 const termLines = ({ matchExpressions = [] }: NodeSelectorTerm) =>
   matchExpressions.map(({ key, operator, values }) => {
-    const listed = values?.length ? ` [${values.join(', ')}]` : ''
-    return `${key} ${operator.toLowerCase()}${listed}`
+    const valueList = values?.length ? ` [${values.join(', ')}]` : ''
+    return `${key} ${operator.toLowerCase()}${valueList}`
   })
 
 export function* addClaim(to: Description, claim: PersistentVolumeClaim, call: Call): Task<void> {
@@ -60,14 +61,14 @@ export function* addClaim(to: Description, claim: PersistentVolumeClaim, call: C
   to.line(0, 'Name:', metadata.name).line(0, 'Namespace:', metadata.namespace)
   to.line(0, 'StorageClass:', spec.storageClassName ?? '')
   const { deletionTimestamp } = metadata
-  const ends =
-    deletionTimestamp && `Terminating (lasts ${since(deletionTimestamp, call.env.now())})`
-  to.line(0, 'Status:', ends ?? status?.phase).line(0, 'Volume:', spec.volumeName ?? '')
+  const terminating =
+    deletionTimestamp && `Terminating (lasts ${formatSince(deletionTimestamp, call.env.now())})`
+  to.line(0, 'Status:', terminating ?? status?.phase).line(0, 'Volume:', spec.volumeName ?? '')
   to.labels(metadata.labels).annotations(metadata.annotations)
   to.line(0, 'Finalizers:', goValue(metadata.finalizers ?? []))
   const isBound = Boolean(spec.volumeName)
   to.line(0, 'Capacity:', isBound ? (status?.capacity?.storage ?? '0') : '')
-  to.line(0, 'Access Modes:', isBound ? modes(status?.accessModes) : '')
+  to.line(0, 'Access Modes:', isBound ? formatAccessModes(status?.accessModes) : '')
   if (spec.volumeMode) to.line(0, 'VolumeMode:', spec.volumeMode)
   if (spec.dataSource) {
     const { apiGroup, kind, name } = spec.dataSource
@@ -85,7 +86,10 @@ export function* addClaim(to: Description, claim: PersistentVolumeClaim, call: C
   to.line(0, 'Conditions:').line(1, ...titles)
   to.line(1, '----', '------', '-----------------', '------------------', '------', '-------')
   for (const one of status.conditions) {
-    const times = [`${stamp(one.lastProbeTime)} `, `${stamp(one.lastTransitionTime)} `]
+    const times = [
+      `${formatRfc1123(one.lastProbeTime)} `,
+      `${formatRfc1123(one.lastTransitionTime)} `,
+    ]
     to.line(1, `${one.type} `, `${one.status} `, ...times, `${one.reason} `, one.message)
   }
 }
@@ -97,8 +101,9 @@ export function addStorageClass(to: Description, object: StorageClass): void {
   to.line(0, 'Name:', metadata.name).line(0, 'IsDefaultClass:', isDefault ? 'Yes' : 'No')
   to.line(0, 'Annotations:', pairsText(annotations)).line(0, 'Provisioner:', provisioner)
   to.line(0, 'Parameters:', pairsText(parameters))
-  const grows = allowVolumeExpansion === undefined ? '<unset>' : truth(allowVolumeExpansion)
-  to.line(0, 'AllowVolumeExpansion:', grows)
+  const expansion =
+    allowVolumeExpansion === undefined ? '<unset>' : formatTrueFalse(allowVolumeExpansion)
+  to.line(0, 'AllowVolumeExpansion:', expansion)
   if (!mountOptions?.length) to.line(0, 'MountOptions:', '<none>')
   else to.line(0, 'MountOptions:')
   for (const option of mountOptions ?? []) to.line(1, option)
@@ -114,7 +119,7 @@ export function addStorageClass(to: Description, object: StorageClass): void {
 
 export function addCsiNode(to: Description, { metadata, spec }: CSINode): void {
   to.line(0, 'Name:', metadata.name).labels(metadata.labels).annotations(metadata.annotations)
-  to.line(0, 'CreationTimestamp:', stamp(metadata.creationTimestamp)).line(0, 'Spec:')
+  to.line(0, 'CreationTimestamp:', formatRfc1123(metadata.creationTimestamp)).line(0, 'Spec:')
   if (spec.drivers) to.line(1, 'Drivers:')
   for (const { name, nodeID, allocatable, topologyKeys } of spec.drivers ?? []) {
     to.line(2, `${name}:`).line(3, 'Node ID:', nodeID)

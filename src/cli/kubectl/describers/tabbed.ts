@@ -1,12 +1,12 @@
 /** The number of spaces between the longest cell of a column and the next column. */
-const gap = 2
+const padding = 2
 
 /**
  * Aligns tab-terminated cells in columns, like Go's `text/tabwriter` in kubectl's `tabbedString`. A
  * column spans consecutive lines that have a cell in it, so each section of a description gets its
  * own widths.
  */
-export function tabbed(text: string): string {
+export function alignColumns(text: string): string {
   const lines = text.split('\n').map((line) => line.split('\t'))
   const widths: number[] = []
   let out = ''
@@ -14,7 +14,7 @@ export function tabbed(text: string): string {
   const write = (from: number, to: number): void => {
     for (const cells of lines.slice(from, to)) {
       cells.forEach((cell, at) => {
-        out += at < widths.length && at < cells.length - 1 ? padded(cell, widths[at] ?? 0) : cell
+        out += at < widths.length && at < cells.length - 1 ? pad(cell, widths[at] ?? 0) : cell
       })
       out += '\n'
     }
@@ -25,13 +25,13 @@ export function tabbed(text: string): string {
     for (let at = from; at < to; at++) {
       if (!hasCell(lines[at], column)) continue
       write(written, at)
-      const begin = at
+      const start = at
       let width = 0
       for (; at < to && hasCell(lines[at], column); at++) {
-        width = Math.max(width, lengthOf(lines[at]?.[column] ?? '') + gap)
+        width = Math.max(width, lengthOf(lines[at]?.[column] ?? '') + padding)
       }
       widths.push(width)
-      format(begin, at)
+      format(start, at)
       widths.pop()
       written = at
     }
@@ -49,5 +49,4 @@ const hasCell = (cells: readonly string[] | undefined, column: number) =>
 
 const lengthOf = (cell: string) => [...cell].length
 
-const padded = (cell: string, width: number) =>
-  cell + ' '.repeat(Math.max(0, width - lengthOf(cell)))
+const pad = (cell: string, width: number) => cell + ' '.repeat(Math.max(0, width - lengthOf(cell)))

@@ -16,23 +16,25 @@ const daySeconds = 86_400
  * Formats a timestamp like Go's `time.RFC1123Z`: `Thu, 01 Jan 2026 00:00:07 +0000`. A missing
  * timestamp is formatted as Go's zero time.
  */
-export function stamp(time: string | undefined): string {
+export function formatRfc1123(time: string | undefined): string {
   const micros = parseTime(time ?? '')
   if (micros === undefined) return 'Mon, 01 Jan 0001 00:00:00 +0000'
   const seconds = Math.floor(micros / secondMicros)
   const days = Math.floor(seconds / daySeconds)
-  const rest = seconds - days * daySeconds
+  const secondOfDay = seconds - days * daySeconds
   const { year, month, day } = dateOf(days)
-  const two = (value: number) => String(value).padStart(2, '0')
-  const clock = [rest / 3600, (rest / 60) % 60, rest % 60].map((part) => two(Math.floor(part)))
-  const date = `${dayNames[weekdayOf(days)]}, ${two(day)} ${monthNames[month - 1]} ${year}`
+  const twoDigits = (value: number) => String(value).padStart(2, '0')
+  const clock = [secondOfDay / 3600, (secondOfDay / 60) % 60, secondOfDay % 60].map((part) =>
+    twoDigits(Math.floor(part)),
+  )
+  const date = `${dayNames[weekdayOf(days)]}, ${twoDigits(day)} ${monthNames[month - 1]} ${year}`
   return `${date} ${clock.join(':')} +0000`
 }
 
 /**
  * Formats the time elapsed since a timestamp, such as `5m12s`. kubectl's `translateTimestampSince`.
  */
-export function since(time: string | undefined, now: Micros): string {
+export function formatSince(time: string | undefined, now: Micros): string {
   const micros = parseTime(time ?? '')
   return micros === undefined ? '<unknown>' : humanDuration(now - micros)
 }
@@ -59,4 +61,4 @@ export function controllerName(object: KubeObject): string | undefined {
   return owner && `${owner.kind}/${owner.name}`
 }
 
-export const truth = (value: boolean | undefined) => (value ? 'True' : 'False')
+export const formatTrueFalse = (value: boolean | undefined) => (value ? 'True' : 'False')

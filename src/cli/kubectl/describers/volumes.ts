@@ -7,66 +7,66 @@ import type {
 import type { Description } from './description'
 import { sortedKeys } from './values'
 
-type Source = { readonly [field: string]: unknown }
+type VolumeSourceFields = { readonly [field: string]: unknown }
 /**
  * One line in the description of a volume source: its title, and a function that extracts its
  * value.
  */
-type Row = readonly [title: string, value: (source: Source) => unknown]
+type Row = readonly [title: string, value: (source: VolumeSourceFields) => unknown]
 
-const own =
-  (field: string, missing: unknown = '') =>
-  (source: Source) =>
-    source[field] ?? missing
-const isSet = (field: string) => own(field, false)
+const fieldGetter =
+  (field: string, fallback: unknown = '') =>
+  (source: VolumeSourceFields) =>
+    source[field] ?? fallback
+const booleanGetter = (field: string) => fieldGetter(field, false)
 
 /** The title and the rows of each volume source type, keyed by the type's field name. */
 const sources: { readonly [kind: string]: readonly [title: string, ...rows: readonly Row[]] } = {
   hostPath: [
     'HostPath (bare host directory volume)',
-    ['Path', own('path')],
+    ['Path', fieldGetter('path')],
     ['HostPathType', (source) => source.type ?? '<none>'],
   ],
   emptyDir: [
     "EmptyDir (a temporary directory that shares a pod's lifetime)",
-    ['Medium', own('medium')],
-    ['SizeLimit', own('sizeLimit', '<unset>')],
+    ['Medium', fieldGetter('medium')],
+    ['SizeLimit', fieldGetter('sizeLimit', '<unset>')],
   ],
   secret: [
     'Secret (a volume populated by a Secret)',
-    ['SecretName', own('secretName')],
-    ['Optional', isSet('optional')],
+    ['SecretName', fieldGetter('secretName')],
+    ['Optional', booleanGetter('optional')],
   ],
   configMap: [
     'ConfigMap (a volume populated by a ConfigMap)',
-    ['Name', own('name')],
-    ['Optional', isSet('optional')],
+    ['Name', fieldGetter('name')],
+    ['Optional', booleanGetter('optional')],
   ],
   nfs: [
     'NFS (an NFS mount that lasts the lifetime of a pod)',
-    ['Server', own('server')],
-    ['Path', own('path')],
-    ['ReadOnly', isSet('readOnly')],
+    ['Server', fieldGetter('server')],
+    ['Path', fieldGetter('path')],
+    ['ReadOnly', booleanGetter('readOnly')],
   ],
   persistentVolumeClaim: [
     'PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)',
-    ['ClaimName', own('claimName')],
-    ['ReadOnly', isSet('readOnly')],
+    ['ClaimName', fieldGetter('claimName')],
+    ['ReadOnly', booleanGetter('readOnly')],
   ],
   local: [
     'LocalVolume (a persistent volume backed by local storage on a node)',
-    ['Path', own('path')],
+    ['Path', fieldGetter('path')],
   ],
   image: [
     'Image (a container image or OCI artifact)',
-    ['Reference', own('reference')],
-    ['PullPolicy', own('pullPolicy')],
+    ['Reference', fieldGetter('reference')],
+    ['PullPolicy', fieldGetter('pullPolicy')],
   ],
   csi: [
     'CSI (a Container Storage Interface (CSI) volume source)',
-    ['Driver', own('driver')],
-    ['FSType', own('fsType')],
-    ['ReadOnly', isSet('readOnly')],
+    ['Driver', fieldGetter('driver')],
+    ['FSType', fieldGetter('fsType')],
+    ['ReadOnly', booleanGetter('readOnly')],
   ],
   ephemeral: [
     'EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)',
@@ -74,9 +74,9 @@ const sources: { readonly [kind: string]: readonly [title: string, ...rows: read
   fc: [
     'FC (a Fibre Channel disk)',
     ['TargetWWNs', ({ targetWWNs }) => (targetWWNs as readonly string[] | undefined)?.join(', ')],
-    ['LUN', own('lun', '<none>')],
-    ['FSType', own('fsType')],
-    ['ReadOnly', isSet('readOnly')],
+    ['LUN', fieldGetter('lun', '<none>')],
+    ['FSType', fieldGetter('fsType')],
+    ['ReadOnly', booleanGetter('readOnly')],
   ],
 }
 
@@ -93,13 +93,16 @@ export function addVolumes(
   to.line(level, 'Volumes:')
   for (const { name, ...source } of volumes) {
     to.line(1, `${isTemplate ? ' ' : ''}${name}:`)
-    addVolumeSource(to, source as Source)
+    addVolumeSource(to, source as VolumeSourceFields)
   }
 }
 
 /** Describes the source of a pod's volume or of a PersistentVolume. */
-export function addVolumeSource(to: Description, volume: Source | PersistentVolumeSpec): void {
-  const all = volume as Source
+export function addVolumeSource(
+  to: Description,
+  volume: VolumeSourceFields | PersistentVolumeSpec,
+): void {
+  const all = volume as VolumeSourceFields
   const { projected, downwardAPI } = all
   if (projected) {
     addProjected(to, projected as ProjectedVolumeSource)
@@ -108,20 +111,20 @@ export function addVolumeSource(to: Description, volume: Source | PersistentVolu
   if (downwardAPI) {
     to.line(2, 'Type:', 'DownwardAPI (a volume populated by information about the pod)')
     to.line(2, 'Items:')
-    const { items = [] } = downwardAPI as { items?: readonly Item[] }
+    const { items = [] } = downwardAPI as { items?: readonly DownwardApiItem[] }
     for (const { fieldRef, resourceFieldRef, path } of items) {
       to.line(3, `${fieldRef?.fieldPath ?? resourceFieldRef?.resource} -> ${path}`)
     }
     return
   }
   const kind = Object.keys(sources).find((name) => all[name])
-  const known = kind && sources[kind]
-  if (!known) {
+  const layout = kind && sources[kind]
+  if (!layout) {
     to.line(1, '<unknown>')
     return
   }
-  const source = all[kind] as Source
-  const [title, ...rows] = known
+  const source = all[kind] as VolumeSourceFields
+  const [title, ...rows] = layout
   to.line(2, 'Type:', title)
   for (const [name, value] of rows) {
     // The CSI source of a PersistentVolume also has a `volumeHandle`, the driver's ID for the
@@ -138,7 +141,7 @@ export function addVolumeSource(to: Description, volume: Source | PersistentVolu
   }
 }
 
-interface Item {
+interface DownwardApiItem {
   readonly path: string
   readonly fieldRef?: { readonly fieldPath: string }
   readonly resourceFieldRef?: { readonly resource: string }

@@ -14,14 +14,14 @@ import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
 import type { Description } from './description'
 import { addPodTemplate } from './pod'
-import { controllerName, pairsText, selectorText, stamp } from './values'
+import { controllerName, formatRfc1123, pairsText, selectorText } from './values'
 
 type Condition = { readonly type: string; readonly status: string; readonly reason?: string }
 
 export function* addDeployment(to: Description, object: Deployment, call: Call): Task<void> {
   const { metadata, spec, status = {} } = object
   to.line(0, 'Name:', metadata.name).line(0, 'Namespace:', metadata.namespace)
-  to.line(0, 'CreationTimestamp:', stamp(metadata.creationTimestamp))
+  to.line(0, 'CreationTimestamp:', formatRfc1123(metadata.creationTimestamp))
   to.labels(metadata.labels).annotations(metadata.annotations)
   to.line(0, 'Selector:', plainSelector(spec.selector))
   const counts = [
@@ -41,12 +41,12 @@ export function* addDeployment(to: Description, object: Deployment, call: Call):
   }
   addPodTemplate(to, spec.template)
   addConditions(to, status.conditions)
-  const own = yield* replicaSetsOf(object, call)
-  if (own.length === 0) return
+  const owned = yield* replicaSetsOf(object, call)
+  if (owned.length === 0) return
   const revision = (set: ReplicaSet) =>
     Number(set.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0)
-  const newest = own.reduce((best, set) => (revision(set) > revision(best) ? set : best))
-  const old = own.filter((set) => set !== newest)
+  const newest = owned.reduce((best, set) => (revision(set) > revision(best) ? set : best))
+  const old = owned.filter((set) => set !== newest)
   to.line(0, 'OldReplicaSets:', old.map(replicaSetText).join(', ') || '<none>')
   to.line(0, 'NewReplicaSet:', replicaSetText(newest))
 }
@@ -110,7 +110,7 @@ export function* addStatefulSet(to: Description, object: StatefulSet, call: Call
   const { metadata, spec, status } = object
   const selector = plainSelector(spec?.selector)
   to.line(0, 'Name:', metadata.name).line(0, 'Namespace:', metadata.namespace)
-  to.line(0, 'CreationTimestamp:', stamp(metadata.creationTimestamp))
+  to.line(0, 'CreationTimestamp:', formatRfc1123(metadata.creationTimestamp))
   to.line(0, 'Selector:', selector)
   to.labels(metadata.labels).annotations(metadata.annotations)
   to.line(0, 'Replicas:', `${spec?.replicas ?? 1} desired | ${status?.replicas ?? 0} total`)
@@ -157,8 +157,8 @@ const plainSelector = (selector: LabelSelector | undefined) =>
 function* podsText(call: Call, owner: KubeObject, labelSelector: string): Task<string> {
   const { namespace, uid } = owner.metadata
   const pods: readonly Pod[] = yield* call.client.list(PODS, namespace, { labelSelector })
-  const own = pods.filter((pod) => controllerOf(pod)?.uid === uid)
-  const count = (phase: string) => own.filter(({ status }) => status.phase === phase).length
+  const owned = pods.filter((pod) => controllerOf(pod)?.uid === uid)
+  const count = (phase: string) => owned.filter(({ status }) => status.phase === phase).length
   return [
     `${count('Running')} Running`,
     `${count('Pending')} Waiting`,

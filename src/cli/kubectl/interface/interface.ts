@@ -2,7 +2,7 @@ import type { Command } from '../command'
 import type { Flag } from '../flags'
 import data from './data/commands.json'
 
-interface Recorded {
+interface RecordedCommand {
   readonly short: string
   readonly long?: string
   readonly aliases?: readonly string[]
@@ -11,15 +11,15 @@ interface Recorded {
   readonly flags: readonly string[]
 }
 
-interface Interface {
+interface RecordedInterface {
   /** The command names under each heading of `kubectl --help`. */
   readonly groups: { readonly [heading: string]: readonly string[] }
-  readonly commands: { readonly [path: string]: Recorded }
+  readonly commands: { readonly [path: string]: RecordedCommand }
   readonly globalFlags: readonly string[]
   readonly flags: { readonly [name: string]: Flag }
 }
 
-const { groups, commands, globalFlags: globalNames, flags } = data as unknown as Interface
+const { groups, commands, globalFlags: globalNames, flags } = data as unknown as RecordedInterface
 
 export const commandGroups = groups
 

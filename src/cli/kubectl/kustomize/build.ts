@@ -17,12 +17,12 @@ import { withImages, withNames, withNamespace, withReplicas } from './transforms
  * An object being built, as it passes from a base through its overlays. kustomize's
  * `resource.Resource`.
  */
-export interface Built {
+export interface KustomizeResource {
   readonly object: KubeObject
   /** The object's name in its source file, before any prefix or suffix. Patches can refer to it. */
   readonly written: string
   /** Whether a hash of the object's content is appended to its name. */
-  readonly isHashed?: boolean
+  readonly needsHashSuffix?: boolean
 }
 
 const fileNames = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
@@ -32,22 +32,22 @@ const depthMax = 50
  * Builds a kustomization directory, for `kubectl kustomize DIR` and `-k`. Corresponds to
  * kustomize's `Kustomizer.Run`, which cli-runtime calls in `KustomizeVisitor`.
  */
-export function* buildFolder(call: Call, folder: string): Task<readonly KubeObject[]> {
+export function* buildKustomization(call: Call, directory: string): Task<readonly KubeObject[]> {
   const { files } = call.env
-  const real = files.realPath(folder)
+  const real = files.realPath(directory)
   if (!real.ok) {
-    const path = folder.startsWith('/') ? folder : `${files.cwd}/${folder}`
+    const path = directory.startsWith('/') ? directory : `${files.cwd}/${directory}`
     throw new Failure(
-      `must build at directory: not a valid directory: evalsymlink failure on '${folder}' : lstat ${path}: no such file or directory`,
+      `must build at directory: not a valid directory: evalsymlink failure on '${directory}' : lstat ${path}: no such file or directory`,
     )
   }
   const built = yield* accumulate(call, real.value, 0)
-  return inOrderOfKinds(withHashes(built).map(({ object }) => object))
+  return inOrderOfKinds(withHashSuffixes(built).map(({ object }) => object))
 }
 
-function withHashes(built: readonly Built[]): readonly Built[] {
+function withHashSuffixes(built: readonly KustomizeResource[]): readonly KustomizeResource[] {
   const hashed = built.map((one) => {
-    if (!one.isHashed) return one
+    if (!one.needsHashSuffix) return one
     const { kind, metadata, apiVersion: _, ...content } = one.object
     const name = `${metadata.name}-${hashOf({ kind, name: '', data: '', ...content })}`
     return { ...one, object: { ...one.object, metadata: { ...metadata, name } } }
@@ -59,90 +59,102 @@ function withHashes(built: readonly Built[]): readonly Built[] {
  * Returns all objects of one kustomization, with its generators, components and transformers
  * applied.
  */
-function* accumulate(call: Call, folder: string, depth: number): Task<readonly Built[]> {
-  if (depth > depthMax) throw new Failure(`cycle detected: ${folder}`)
-  const own = readKustomization(call, folder)
-  yield* warnOfOldFields(call, own)
-  const built: Built[] = []
-  for (const path of own.resources ?? []) {
-    built.push(...(yield* resourcesAt(call, folder, path, depth)))
+function* accumulate(
+  call: Call,
+  directory: string,
+  depth: number,
+): Task<readonly KustomizeResource[]> {
+  if (depth > depthMax) throw new Failure(`cycle detected: ${directory}`)
+  const kustomization = readKustomization(call, directory)
+  yield* warnOfDeprecatedFields(call, kustomization)
+  const built: KustomizeResource[] = []
+  for (const path of kustomization.resources ?? []) {
+    built.push(...(yield* resourcesAt(call, directory, path, depth)))
   }
-  let all = generate(call, folder, own, built)
-  for (const path of own.components ?? []) {
-    const component = readKustomization(call, `${folder}/${path}`)
-    all = transformed(call, `${folder}/${path}`, component, generate(call, folder, component, all))
+  let all = generate(call, directory, kustomization, built)
+  for (const path of kustomization.components ?? []) {
+    const component = readKustomization(call, `${directory}/${path}`)
+    all = applyTransformers(
+      call,
+      `${directory}/${path}`,
+      component,
+      generate(call, directory, component, all),
+    )
   }
-  return transformed(call, folder, own, all)
+  return applyTransformers(call, directory, kustomization, all)
 }
 
 /**
  * Applies a kustomization's transformers in kustomize's order. Patches run first, so they see the
  * names without this kustomization's prefix and suffix.
  */
-function transformed(
+function applyTransformers(
   call: Call,
-  folder: string,
-  own: Kustomization,
-  before: readonly Built[],
-): readonly Built[] {
-  const afterPatches = patched(call, folder, own, before)
-  const renamed = withNames(withNamespace(afterPatches, own), own)
+  directory: string,
+  kustomization: Kustomization,
+  before: readonly KustomizeResource[],
+): readonly KustomizeResource[] {
+  const afterPatches = patched(call, directory, kustomization, before)
+  const renamed = withNames(withNamespace(afterPatches, kustomization), kustomization)
   const linked = withNewNames(afterPatches, renamed)
-  return withImages(withReplicas(withLabels(linked, own), own), own)
+  return withImages(withReplicas(withLabels(linked, kustomization), kustomization), kustomization)
 }
 
 function* resourcesAt(
   call: Call,
-  folder: string,
+  directory: string,
   path: string,
   depth: number,
-): Task<readonly Built[]> {
+): Task<readonly KustomizeResource[]> {
   const { files } = call.env
-  const whole = path.startsWith('/') ? path : `${folder}/${path}`
-  const found = files.stat(whole)
+  const absolutePath = path.startsWith('/') ? path : `${directory}/${path}`
+  const found = files.stat(absolutePath)
   if (!found.ok) {
-    const why = `evalsymlink failure on '${whole}' : lstat ${whole}: no such file or directory`
+    const cause = `evalsymlink failure on '${absolutePath}' : lstat ${absolutePath}: no such file or directory`
     throw new Failure(
-      `accumulating resources: accumulation err='accumulating resources from '${path}': ${why}': must build at directory: not a valid directory: ${why}`,
+      `accumulating resources: accumulation err='accumulating resources from '${path}': ${cause}': must build at directory: not a valid directory: ${cause}`,
     )
   }
   if (found.value.type === 'folder') {
-    const real = files.realPath(whole)
-    return yield* accumulate(call, real.ok ? real.value : whole, depth + 1)
+    const real = files.realPath(absolutePath)
+    return yield* accumulate(call, real.ok ? real.value : absolutePath, depth + 1)
   }
-  const real = files.realPath(whole)
-  if (real.ok && !real.value.startsWith(`${folder}/`)) {
+  const real = files.realPath(absolutePath)
+  if (real.ok && !real.value.startsWith(`${directory}/`)) {
     const { value } = real
     throw new Failure(
-      `accumulating resources: accumulation err='accumulating resources from '${path}': security; file '${value}' is not in or below '${folder}'': must build at directory: '${value}': file is not directory`,
+      `accumulating resources: accumulation err='accumulating resources from '${path}': security; file '${value}' is not in or below '${directory}'': must build at directory: '${value}': file is not directory`,
     )
   }
-  const read = files.read(whole)
-  if (!read.ok) throw new Failure(`accumulating resources: open ${whole}: permission denied`)
+  const read = files.read(absolutePath)
+  if (!read.ok) throw new Failure(`accumulating resources: open ${absolutePath}: permission denied`)
   return objectsIn(textOf(read.value), path).map(({ object }) => ({
     object,
     written: object.metadata?.name ?? '',
   }))
 }
 
-function readKustomization({ env: { files } }: Call, folder: string): Kustomization {
-  const name = fileNames.find((one) => files.exists(`${folder}/${one}`))
+function readKustomization({ env: { files } }: Call, directory: string): Kustomization {
+  const name = fileNames.find((one) => files.exists(`${directory}/${one}`))
   if (!name) {
     throw new Failure(
-      `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${folder}'`,
+      `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${directory}'`,
     )
   }
-  const read = files.read(`${folder}/${name}`)
+  const read = files.read(`${directory}/${name}`)
   const parsed = parseYaml(read.ok ? textOf(read.value) : '')
   if (!parsed.ok) throw new Failure(`invalid Kustomization: ${parsed.error}`)
   if (parsed.value === null) throw new Failure(`${name} is empty`)
-  const own = parsed.value as Kustomization
-  const unknown = Object.keys(own).find((field) => !knownFields.includes(field))
+  const kustomization = parsed.value as Kustomization
+  const unknown = Object.keys(kustomization).find((field) => !knownFields.includes(field))
   if (unknown) throw new Failure(`invalid Kustomization: json: unknown field "${unknown}"`)
-  return { ...own, resources: [...(own.resources ?? []), ...(own.bases ?? [])] }
+  return {
+    ...kustomization,
+    resources: [...(kustomization.resources ?? []), ...(kustomization.bases ?? [])],
+  }
 }
 
-const newerFields = {
+const deprecatedFields = {
   bases: 'resources',
   commonLabels: 'labels',
   patchesJson6902: 'patches',
@@ -150,11 +162,11 @@ const newerFields = {
   vars: 'replacements',
 } as const
 
-function* warnOfOldFields(call: Call, own: Kustomization): Task<void> {
-  for (const [old, newer] of Object.entries(newerFields)) {
-    if (!Object.hasOwn(own, old)) continue
+function* warnOfDeprecatedFields(call: Call, kustomization: Kustomization): Task<void> {
+  for (const [old, replacement] of Object.entries(deprecatedFields)) {
+    if (!Object.hasOwn(kustomization, old)) continue
     yield* call.printError(
-      `# Warning: '${old}' is deprecated. Please use '${newer}' instead. Run 'kustomize edit fix' to update your Kustomization automatically.`,
+      `# Warning: '${old}' is deprecated. Please use '${replacement}' instead. Run 'kustomize edit fix' to update your Kustomization automatically.`,
     )
   }
 }

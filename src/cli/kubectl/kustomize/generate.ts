@@ -4,7 +4,7 @@ import type { KubeObject } from '../../../api/object'
 import { type Bytes, bytesOf, textOf } from '../../../userland/files/bytes'
 import type { Call } from '../call'
 import { Failure } from '../failure'
-import type { Built } from './build'
+import type { KustomizeResource } from './build'
 import type { GeneratorRule, Kustomization } from './kustomization'
 
 interface Generated extends KubeObject {
@@ -20,21 +20,21 @@ export function generate(
   call: Call,
   folder: string,
   own: Kustomization,
-  before: readonly Built[],
-): readonly Built[] {
+  before: readonly KustomizeResource[],
+): readonly KustomizeResource[] {
   const rules = [
     ...(own.configMapGenerator ?? []).map((rule) => ({ rule, kind: 'ConfigMap' })),
     ...(own.secretGenerator ?? []).map((rule) => ({ rule, kind: 'Secret' })),
   ]
   return rules.reduce((all, { rule, kind }) => {
     const options = { ...own.generatorOptions, ...rule.options }
-    const isHashed = !options.disableNameSuffixHash
+    const needsHashSuffix = !options.disableNameSuffixHash
     const object = generatedBy(call, folder, rule, kind, options)
     const { behavior = 'create' } = rule
-    const isSame = (one: Built) => one.object.kind === kind && one.written === rule.name
+    const isSame = (one: KustomizeResource) => one.object.kind === kind && one.written === rule.name
     const old = all.find(isSame)
     if (behavior === 'create') {
-      if (!old) return all.concat({ object, written: rule.name, isHashed })
+      if (!old) return all.concat({ object, written: rule.name, needsHashSuffix })
       throw new Failure(
         `may not add resource with an already registered id: ${kind}.v1.[noGrp]/${rule.name}.[noNs]`,
       )

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../api/object'
-import type { Built } from './build'
+import type { KustomizeResource } from './build'
 import type { Kustomization } from './kustomization'
 
 type Pairs = { readonly [key: string]: string }
@@ -13,7 +13,10 @@ const bySimpleSelector = ['Service', 'ReplicationController']
  * Applies `labels`, `commonLabels` and `commonAnnotations`: kustomize's `LabelTransformer` and
  * `AnnotationsTransformer`.
  */
-export function withLabels(all: readonly Built[], own: Kustomization): readonly Built[] {
+export function withLabels(
+  all: readonly KustomizeResource[],
+  own: Kustomization,
+): readonly KustomizeResource[] {
   const rules = [
     ...(own.labels ?? []),
     ...(own.commonLabels

@@ -7,7 +7,7 @@ import { Expression } from '../../../userland/regex/expression'
 import type { Call } from '../call'
 import { Failure } from '../failure'
 import { patchedAs, typeOfObject } from '../writing/local-patch'
-import type { Built } from './build'
+import type { KustomizeResource } from './build'
 import type { Kustomization, PatchRule, PatchTarget } from './kustomization'
 
 /**
@@ -18,8 +18,8 @@ export function patched(
   call: Call,
   folder: string,
   own: Kustomization,
-  before: readonly Built[],
-): readonly Built[] {
+  before: readonly KustomizeResource[],
+): readonly KustomizeResource[] {
   const rules: readonly PatchRule[] = [
     ...(own.patchesStrategicMerge ?? []).map((said) =>
       said.includes('\n') ? { patch: said } : { path: said },
@@ -34,14 +34,14 @@ function patchedBy(
   call: Call,
   folder: string,
   { path, patch, target }: PatchRule,
-  all: readonly Built[],
-): readonly Built[] {
+  all: readonly KustomizeResource[],
+): readonly KustomizeResource[] {
   const text = path === undefined ? (patch ?? '') : readPatch(call, folder, path)
   const parsed = parseYamlDocuments(text)
   if (!parsed.ok) throw new Failure(`unable to parse SM or JSON patch from [${text}]`)
   return parsed.value
     .filter((value) => value !== null)
-    .reduce((now: readonly Built[], value) => {
+    .reduce((now: readonly KustomizeResource[], value) => {
       const isJson = Array.isArray(value)
       if (isJson && !target) {
         throw new Failure(`must specify a target for JSON patch [${text}]`)
@@ -82,7 +82,11 @@ function jsonPatched(object: KubeObject, patch: unknown): KubeObject {
 }
 
 /** Applies one patch to one object. Returns an empty list if the patch deletes the object. */
-function changed(one: Built, value: unknown, isJson: boolean): readonly Built[] {
+function changed(
+  one: KustomizeResource,
+  value: unknown,
+  isJson: boolean,
+): readonly KustomizeResource[] {
   const { object } = one
   if (isJson) return [{ ...one, object: jsonPatched(object, value) }]
   const patch = value as KubeObject & { readonly $patch?: string }
@@ -97,12 +101,12 @@ function changed(one: Built, value: unknown, isJson: boolean): readonly Built[] 
 
 const namedBy =
   ({ apiVersion, kind, metadata }: KubeObject) =>
-  ({ object, written }: Built) =>
+  ({ object, written }: KustomizeResource) =>
     object.kind === kind &&
     object.apiVersion === apiVersion &&
     [written, object.metadata.name].includes(metadata?.name)
 
-function matcherOf(target: PatchTarget): (one: Built) => boolean {
+function matcherOf(target: PatchTarget): (one: KustomizeResource) => boolean {
   const whole = (pattern: string | undefined, ...texts: readonly string[]) => {
     if (pattern === undefined) return true
     const regex = Expression.compile(pattern, { kind: 're2', whole: 'line' })

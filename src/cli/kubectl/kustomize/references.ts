@@ -1,6 +1,6 @@
 // Updates references to renamed objects, like kustomize's `nameReferenceTransformer`.
 import type { KubeObject } from '../../../api/object'
-import type { Built } from './build'
+import type { KustomizeResource } from './build'
 
 type Parts = { readonly [field: string]: unknown }
 
@@ -36,7 +36,10 @@ const typed = ['scaleTargetRef', 'roleRef', 'subjects']
  * Rewrites every reference to a renamed object so that it uses the new name. `before` and `after`
  * must list the same objects in the same order.
  */
-export function withNewNames(before: readonly Built[], after: readonly Built[]): readonly Built[] {
+export function withNewNames(
+  before: readonly KustomizeResource[],
+  after: readonly KustomizeResource[],
+): readonly KustomizeResource[] {
   const renamed = new Map<string, string>()
   before.forEach(({ object }, at) => {
     const { name } = after[at]!.object.metadata

@@ -1,7 +1,7 @@
 // kustomize's transformers for `namespace`, `namePrefix`, `nameSuffix`, `replicas` and `images`.
 import { API_GROUPS } from '../../../api/machinery/discovery'
 import type { KubeObject } from '../../../api/object'
-import type { Built } from './build'
+import type { KustomizeResource } from './build'
 import type { ImageRule, Kustomization } from './kustomization'
 
 const clusterWide = new Set(
@@ -13,9 +13,9 @@ const clusterWide = new Set(
 )
 
 export function withNamespace(
-  all: readonly Built[],
+  all: readonly KustomizeResource[],
   { namespace }: Kustomization,
-): readonly Built[] {
+): readonly KustomizeResource[] {
   if (!namespace) return all
   return all.map((one) => {
     const { object } = one
@@ -37,9 +37,9 @@ export function withNamespace(
 const unnamed = ['Namespace', 'CustomResourceDefinition', 'APIService']
 
 export function withNames(
-  all: readonly Built[],
+  all: readonly KustomizeResource[],
   { namePrefix = '', nameSuffix = '' }: Kustomization,
-): readonly Built[] {
+): readonly KustomizeResource[] {
   if (!namePrefix && !nameSuffix) return all
   return all.map((one) => {
     const { kind = '', metadata } = one.object
@@ -52,9 +52,9 @@ export function withNames(
 const scaled = ['Deployment', 'ReplicaSet', 'StatefulSet', 'ReplicationController']
 
 export function withReplicas(
-  all: readonly Built[],
+  all: readonly KustomizeResource[],
   { replicas = [] }: Kustomization,
-): readonly Built[] {
+): readonly KustomizeResource[] {
   return all.map((one) => {
     const rule = replicas.find(({ name }) => [one.written, one.object.metadata.name].includes(name))
     if (!rule || !scaled.includes(one.object.kind ?? '')) return one
@@ -65,9 +65,9 @@ export function withReplicas(
 }
 
 export function withImages(
-  all: readonly Built[],
+  all: readonly KustomizeResource[],
   { images = [] }: Kustomization,
-): readonly Built[] {
+): readonly KustomizeResource[] {
   if (images.length === 0) return all
   return all.map((one) => ({ ...one, object: imagesIn(one.object, images) as KubeObject }))
 }

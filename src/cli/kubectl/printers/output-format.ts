@@ -87,7 +87,7 @@ export function formatOf(call: Call): Format | undefined {
 
 /** Returns the value of `-o`, or `go-template` if only `--template` is set. */
 export function outputOf({ flags }: Call): string {
-  const said = (name: string) => (flags.knows(name) ? flags.text(name) : '')
+  const said = (name: string) => (flags.defines(name) ? flags.text(name) : '')
   return said('output') || (said('template') ? 'go-template' : '')
 }
 

@@ -4,7 +4,7 @@ import { mergeDiff, strategicDiff } from '../../../api/machinery/strategic-diff'
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
-import { Failure, forEach, throwAll } from '../failure'
+import { Failure, throwAll, tryEach } from '../failure'
 import { type Target, targetsOf, writtenTargets } from '../select'
 import { typeOfObject } from './local-patch'
 import { withCause } from './record'
@@ -22,7 +22,7 @@ export interface Found {
 /**
  * Whether `--local` is set, so that the command works on the manifests instead of the live objects.
  */
-export const isLocal = ({ flags }: Call) => flags.knows('local') && flags.is('local')
+export const isLocal = ({ flags }: Call) => flags.defines('local') && flags.is('local')
 
 const localHint = `you must specify resources by --filename when --local is set.
 Example resource specifications include:
@@ -55,7 +55,7 @@ export function* eachFound(
   act: (found: Found) => Task<unknown>,
 ): Task<number> {
   const all = yield* lookedUp(call, args)
-  yield* forEach(all, function* (one) {
+  yield* tryEach(all, function* (one) {
     yield* act('object' in one ? one : yield* found(call, one))
   })
   return all.length
@@ -94,7 +94,7 @@ export function* foundAndMissing(
 
 function* found(call: Call, target: Target): Task<Found> {
   const { resource, namespace, name } = target
-  const subresource = call.flags.knows('subresource') ? call.flags.text('subresource') : ''
+  const subresource = call.flags.defines('subresource') ? call.flags.text('subresource') : ''
   const place = { ...placeOf(namespace, name), ...(subresource ? { subresource } : {}) }
   return { target, object: yield* call.client.get(resource, place) }
 }

@@ -11,7 +11,7 @@ export type DryRun = 'none' | 'client' | 'server'
  * value is invalid.
  */
 export function dryRunOf(flags: Flags): DryRun | undefined {
-  const said = flags.knows('dry-run') ? flags.text('dry-run') : 'none'
+  const said = flags.defines('dry-run') ? flags.text('dry-run') : 'none'
   if (said === 'none' || said === 'client' || said === 'server') return said
   if (said === 'unchanged') return 'client'
   if (!/^(1|t|true|0|f|false)$/i.test(said)) return undefined
@@ -23,7 +23,7 @@ export function dryRunOf(flags: Flags): DryRun | undefined {
  * for an invalid value. kubectl's `GetDryRunStrategy`.
  */
 export function* readDryRun(call: Call): Task<DryRun> {
-  if (!call.flags.knows('dry-run')) return 'none'
+  if (!call.flags.defines('dry-run')) return 'none'
   const mode = dryRunOf(call.flags)
   const said = call.flags.text('dry-run')
   if (!mode) {

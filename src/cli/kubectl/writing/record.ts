@@ -8,8 +8,8 @@ const causeName = 'kubernetes.io/change-cause'
  * history`. Undefined without `--record`. cli-runtime's `ChangeCauseRecorder`.
  */
 export function causeOf(call: Call): string | undefined {
-  if (!call.flags.knows('record') || !call.flags.is('record')) return undefined
-  return [call.path, ...call.args, ...call.flags.written].join(' ')
+  if (!call.flags.defines('record') || !call.flags.is('record')) return undefined
+  return [call.path, ...call.args, ...call.flags.asArguments].join(' ')
 }
 
 export function withCause<T extends KubeObject>(call: Call, object: T): T {

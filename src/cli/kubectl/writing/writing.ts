@@ -107,10 +107,10 @@ const validations: Query = {
 export function* beginWriting(call: Call): Task<Writing> {
   const { flags } = call
   const dryRun = yield* readDryRun(call)
-  const fieldManager = flags.knows('field-manager') ? flags.text('field-manager') : ''
+  const fieldManager = flags.defines('field-manager') ? flags.text('field-manager') : ''
   const query = {
     ...(fieldManager ? { fieldManager } : {}),
-    ...(flags.knows('validate') ? { fieldValidation: validationOf(flags.text('validate')) } : {}),
+    ...(flags.defines('validate') ? { fieldValidation: validationOf(flags.text('validate')) } : {}),
     ...(dryRun === 'server' ? { dryRun: 'All' } : {}),
   }
   return new Writing(call, dryRun, query)
@@ -140,6 +140,9 @@ export function* sourced<T>(task: Task<T>, doing: string, source: string | undef
     if (!(error instanceof ServerFailure)) throw new Failure(begin + error.message, error.code)
     const { status } = error
     if (status.code === 0) throw error
-    throw new ServerFailure({ ...status, message: begin + (status.message ?? '') }, error.answered)
+    throw new ServerFailure(
+      { ...status, message: begin + (status.message ?? '') },
+      error.originalStatus,
+    )
   }
 }

@@ -132,7 +132,7 @@ function describedFailure(
   if (status.code === 0) return error
   const why = `error when patching "${source}": ${status.message}`
   const message = `error when applying patch:\n${JSON.stringify(body)}\nto:\n${describedTarget(target)}\nfor: "${source}": ${why}`
-  return live ? new ServerFailure({ ...status, message }, error.answered) : error
+  return live ? new ServerFailure({ ...status, message }, error.originalStatus) : error
 }
 
 function withoutNulls<T>(value: T): T {

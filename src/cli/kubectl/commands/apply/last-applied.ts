@@ -5,7 +5,7 @@ import { parseYaml } from '../../../../api/machinery/yaml-text'
 import type { KubeObject } from '../../../../api/object'
 import type { Command } from '../../command'
 import { editObjects } from '../../editing'
-import { Failure, forEach } from '../../failure'
+import { Failure, tryEach } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { compactJson } from '../../printers/json'
 import { ObjectPrinter } from '../../printers/print-objects'
@@ -52,7 +52,7 @@ export const setLastApplied: Command = {
     const writing = yield* beginWriting(call)
     const printer = new ObjectPrinter(call, { operation: 'configured' })
     const targets = yield* writtenTargets(call, flags.list('filename'))
-    yield* forEach(targets, function* ({ resource, namespace, name, written }) {
+    yield* tryEach(targets, function* ({ resource, namespace, name, written }) {
       const text = `${compactJson(written)}\n`
       const place = placeOf(namespace, name)
       const live: KubeObject = yield* call.client.get(resource, place)

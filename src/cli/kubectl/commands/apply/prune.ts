@@ -48,7 +48,7 @@ export function* prune(
   const query: { readonly [name: string]: string } = selector ? { labelSelector: selector } : {}
   const printer = new ObjectPrinter(call, { operation: 'pruned' })
   const namespaces = new Set(targets.map(({ namespace }) => namespace).filter(Boolean))
-  if (call.kubeContext.isNamespaceGiven) namespaces.add(call.namespace)
+  if (call.kubeContext.isNamespaceExplicit) namespaces.add(call.namespace)
   const grace = flags.number('grace-period')
   const options = { ...(grace >= 0 ? { gracePeriodSeconds: grace } : {}), propagationPolicy }
   const places = [

@@ -78,7 +78,7 @@ export const programIn = ({ flags }: Call): readonly string[] => flags.operands.
  */
 export const metadataOf = ({ kubeContext }: Call, name: string) => ({
   name,
-  ...(kubeContext.isNamespaceGiven ? { namespace: kubeContext.namespace } : {}),
+  ...(kubeContext.isNamespaceExplicit ? { namespace: kubeContext.namespace } : {}),
 })
 
 function refOf({ apiVersion = '', kind = '' }: KubeObject, about: Creator): ResourceRef {

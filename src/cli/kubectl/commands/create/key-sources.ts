@@ -20,8 +20,8 @@ export interface KeyValue {
  */
 export function readKeys(call: Call, isValidKey: (key: string) => boolean): readonly KeyValue[] {
   const { flags } = call
-  const literals = flags.knows('from-literal') ? flags.list('from-literal') : []
-  const lists = flags.knows('from-env-file') ? flags.list('from-env-file') : []
+  const literals = flags.defines('from-literal') ? flags.list('from-literal') : []
+  const lists = flags.defines('from-env-file') ? flags.list('from-env-file') : []
   const files = flags.list('from-file')
   if (lists.length > 0 && (literals.length > 0 || files.length > 0)) {
     throw new Failure('from-env-file cannot be combined with from-file or from-literal')

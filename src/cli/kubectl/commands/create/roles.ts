@@ -6,7 +6,7 @@ import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { findResource } from '../../discovery'
-import { BareFailure, Failure } from '../../failure'
+import { Failure, UnprefixedFailure } from '../../failure'
 import { creator, metadataOf } from './creator'
 
 const apiVersion = 'rbac.authorization.k8s.io/v1'
@@ -145,6 +145,6 @@ function* namedResource(
     if (special.includes(`${resource}.${group}`)) return { resource: resource + below, group }
     throw new Failure(`can not perform '${verb}' on '${resource}' in group '${group}'`)
   }
-  if (!found) throw new BareFailure(`the server doesn't have a resource type "${name}"`)
+  if (!found) throw new UnprefixedFailure(`the server doesn't have a resource type "${name}"`)
   return { resource: resource + below, group }
 }

@@ -31,8 +31,8 @@ function serviceCreator(type: ServiceType, needs: readonly string[] = []): Comma
     build(call, name) {
       const labels = { app: name }
       const { flags } = call
-      const clusterIP = flags.knows('clusterip') ? flags.text('clusterip') : ''
-      const externalName = flags.knows('external-name') ? flags.text('external-name') : ''
+      const clusterIP = flags.defines('clusterip') ? flags.text('clusterip') : ''
+      const externalName = flags.defines('external-name') ? flags.text('external-name') : ''
       const ports = flags.list('tcp').map((pair) => portOf(call, pair))
       if (ports.length === 0 && clusterIP !== 'None' && type !== 'ExternalName') {
         throw new Failure('at least one tcp port specifier must be provided')
@@ -61,7 +61,7 @@ function serviceCreator(type: ServiceType, needs: readonly string[] = []): Comma
 function portOf({ flags }: Call, pair: string): ServicePort {
   const [first = '', second] = pair.split(':')
   const port = numberOf(first)
-  const nodePort = flags.knows('node-port') ? flags.number('node-port') : 0
+  const nodePort = flags.defines('node-port') ? flags.number('node-port') : 0
   return {
     name: pair.replaceAll(':', '-'),
     protocol: 'TCP',

@@ -6,7 +6,7 @@ import { PODS } from '../../../../api/resources'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
-import { follow, timeIsOver } from '../../following'
+import { watchObject, watchTimedOut } from '../../following'
 import { attachTo } from '../attach'
 
 /**
@@ -16,7 +16,7 @@ import { attachTo } from '../attach'
 export function* attachDebugger(call: Call, pod: Pod, container: string): Task<void> {
   const { namespace = '', name } = pod.metadata
   const told = new Set<string>()
-  const begun = yield* follow(
+  const begun = yield* watchObject(
     call,
     { resource: PODS, namespace, name },
     undefined,
@@ -32,7 +32,7 @@ export function* attachDebugger(call: Call, pod: Pod, container: string): Task<v
       return undefined
     },
   )
-  if (begun === timeIsOver) return
+  if (begun === watchTimedOut) return
   if (!statusOf(begun, container)?.state?.terminated) {
     try {
       yield* attachTo(call, begun, container)

@@ -3,7 +3,7 @@ import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import type { Command } from '../../command'
 import { type ApiResource, findKind, findResource, fullName, groupVersionOf } from '../../discovery'
-import { BareFailure, Failure } from '../../failure'
+import { Failure, UnprefixedFailure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { olderText } from './older-text'
 import { plainText } from './plain-text'
@@ -53,7 +53,7 @@ function* explained(call: Call, typed: string): Task<Explained> {
   const all = yield* call.client.resources()
   const found = findResource(all, type)
   // Upstream `kubectl explain` prints this error without the usual `error:` prefix.
-  if (!found) throw new BareFailure(`the server doesn't have a resource type "${type}"`)
+  if (!found) throw new UnprefixedFailure(`the server doesn't have a resource type "${type}"`)
   const version = call.flags.text('api-version')
   if (version === '') {
     const named = [found, ...all.filter(({ isPreferred }) => isPreferred)].find(

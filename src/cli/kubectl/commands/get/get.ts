@@ -1,6 +1,6 @@
 // `kubectl get`. Mirrors `GetOptions.Run` in k8s.io/kubectl.
 import type { Command } from '../../command'
-import { Failure, Failures } from '../../failure'
+import { AggregateFailure, Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { outputOf } from '../../printers/output-format'
 import { getObjects } from './objects'
@@ -38,7 +38,8 @@ export const get: Command = {
     }
     if (isWatch) return yield* getAndWatch(call, isTable)
     yield* isTable ? getTables(call) : getObjects(call)
-    if (call.deferredFailures.length > 0) throw new Failures(call.deferredFailures.splice(0))
+    if (call.deferredFailures.length > 0)
+      throw new AggregateFailure(call.deferredFailures.splice(0))
     return 0
   },
 }

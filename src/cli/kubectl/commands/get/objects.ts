@@ -4,7 +4,7 @@ import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { groupVersionOf } from '../../discovery'
-import { type Failure, Failures } from '../../failure'
+import { AggregateFailure, type Failure } from '../../failure'
 import { sortByPath } from '../../printers/sort-by'
 import { type Asked, askedOf } from './asked'
 import { fetchAll } from './fetch'
@@ -33,7 +33,7 @@ export function* getObjects(call: Call): Task<void> {
   const print = printerOf(call)
   if (isSingle) yield* print(items[0] as KubeObject)
   else yield* print(listOf(call, items))
-  if (failures.length > 0) throw new Failures(failures)
+  if (failures.length > 0) throw new AggregateFailure(failures)
 }
 
 /**

@@ -5,7 +5,7 @@ import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { fullKind } from '../../discovery'
-import { Failure, Failures } from '../../failure'
+import { AggregateFailure, Failure } from '../../failure'
 import { sortByPath } from '../../printers/sort-by'
 import { TabWriter } from '../../printers/tab-writer'
 import { type TableOptions, TablePrinter } from '../../printers/table'
@@ -51,7 +51,7 @@ export function* getTables(call: Call): Task<void> {
       `No resources found${isInNamespace ? ` in ${call.namespace} namespace.` : ''}`,
     )
   }
-  if (failures.length > 0) throw new Failures(failures)
+  if (failures.length > 0) throw new AggregateFailure(failures)
 }
 
 /** Groups consecutive results for the same resource, which are printed as one table. */

@@ -2,7 +2,7 @@
 // k8s.io/kubectl.
 import type { KubeObject } from '../../../../api/object'
 import type { Command } from '../../command'
-import { Failure, forEach } from '../../failure'
+import { Failure, tryEach } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { placeOf } from '../../writing/writing'
@@ -20,7 +20,7 @@ export const history: Command = {
     const targets = yield* rolloutTargets(call)
     if (wanted < 0) throw new Failure(`revision must be a positive integer: ${wanted}`)
     const printer = new ObjectPrinter(call, { operation: '', isBuilt: true })
-    yield* forEach(targets, function* (target) {
+    yield* tryEach(targets, function* (target) {
       const place = placeOf(target.namespace, target.name)
       const object: KubeObject = yield* call.client.get(target.resource, place)
       if (!kinds.includes(target.resource.kind)) {

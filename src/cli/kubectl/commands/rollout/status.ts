@@ -4,7 +4,7 @@ import type { DaemonSet, Deployment, StatefulSet } from '../../../../api/generat
 import type { KubeObject } from '../../../../api/object'
 import type { Command } from '../../command'
 import { Failure } from '../../failure'
-import { follow, timeIsOver } from '../../following'
+import { watchObject, watchTimedOut } from '../../following'
 import { interfaceOf } from '../../interface/interface'
 import { groupKind, rolloutTargets, tellNothing } from './named'
 
@@ -29,7 +29,7 @@ export const status: Command = {
       if (!Object.hasOwn(viewers, target.resource.kind)) {
         throw new Failure(`no status viewer has been implemented for ${groupKind(target)}`)
       }
-      const end = yield* follow(call, target, timeout, function* ({ object }) {
+      const end = yield* watchObject(call, target, timeout, function* ({ object }) {
         if (!object || object.metadata.deletionTimestamp === null) {
           throw new Failure('object has been deleted')
         }
@@ -37,7 +37,7 @@ export const status: Command = {
         yield* call.print(text)
         return isDone || !flags.is('watch') ? true : undefined
       })
-      if (end === timeIsOver) throw new Failure('timed out waiting for the condition')
+      if (end === watchTimedOut) throw new Failure('timed out waiting for the condition')
     }
     if (targets.length === 0) yield* tellNothing(call)
   },

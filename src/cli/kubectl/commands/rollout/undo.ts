@@ -6,7 +6,7 @@ import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import type { Command } from '../../command'
-import { Failure, forEach, ServerFailure } from '../../failure'
+import { Failure, ServerFailure, tryEach } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
 import type { Target } from '../../select'
@@ -37,7 +37,7 @@ export const undo: Command = {
     const dryRun = yield* readDryRun(call)
     const writing = new Writing(call, dryRun, dryRun === 'server' ? { dryRun: 'All' } : {})
     const printer = new ObjectPrinter(call, { operation: 'rolled back', isBuilt: true })
-    yield* forEach(yield* rolloutTargets(call), function* (target) {
+    yield* tryEach(yield* rolloutTargets(call), function* (target) {
       const place = placeOf(target.namespace, target.name)
       const object: KubeObject = yield* call.client.get(target.resource, place)
       if (!['Deployment', 'DaemonSet', 'StatefulSet'].includes(target.resource.kind)) {

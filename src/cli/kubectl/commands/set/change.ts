@@ -4,7 +4,7 @@ import { semanticEqual } from '../../../../api/machinery/semantic-equal'
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
-import { BareFailure, Failure, ServerFailure, throwAll } from '../../failure'
+import { Failure, ServerFailure, throwAll, UnprefixedFailure } from '../../failure'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { type Found, sendChange } from '../../writing/change'
 import type { Writing } from '../../writing/writing'
@@ -36,7 +36,7 @@ export function* changeEach(
   for (const found of all) {
     const { resource, name } = found.target
     const fault = collect(() => changes.push({ found, after: change(found.object) }))
-    if (fault instanceof BareFailure) faults.push(fault)
+    if (fault instanceof UnprefixedFailure) faults.push(fault)
     else if (fault) {
       faults.push(new Failure(`error: ${resource.resource}/${name} ${fault.message}\n`))
     }

@@ -2,7 +2,7 @@
 import { goQuote } from '../../../../api/machinery/go-text'
 import type { KubeObject } from '../../../../api/object'
 import type { Command } from '../../command'
-import { BareFailure, Failure, throwAll } from '../../failure'
+import { Failure, throwAll, UnprefixedFailure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { allFound } from '../../writing/change'
 import { readPairs, splitPairs } from '../../writing/pairs'
@@ -54,7 +54,7 @@ export function withImages<T extends KubeObject>(
     const names = [...spec.containers, ...(spec.initContainers ?? [])].map(({ name }) => name)
     for (const name of images.keys()) {
       if (name === '*' || names.includes(name)) continue
-      throw new BareFailure(`error: unable to find container named ${goQuote(name)}`)
+      throw new UnprefixedFailure(`error: unable to find container named ${goQuote(name)}`)
     }
     const imageOf = (name: string) => images.get(name) ?? images.get('*')
     return withContainers(

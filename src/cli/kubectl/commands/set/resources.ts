@@ -2,7 +2,7 @@
 import type { Container } from '../../../../api/generated/core-v1'
 import { canonicalQuantity, parseQuantity } from '../../../../api/machinery/quantity'
 import type { Command } from '../../command'
-import { BareFailure, Failure } from '../../failure'
+import { Failure, UnprefixedFailure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { allFound } from '../../writing/change'
 import { matcherOf, withContainers, withPodSpec } from '../../writing/pod-spec'
@@ -34,7 +34,7 @@ export const setResources: Command = {
         withPodSpec(object, (spec) => {
           const all = [...spec.containers, ...(spec.initContainers ?? [])]
           if (!all.some(({ name }) => isMeant(name))) {
-            throw new BareFailure(`error: unable to find container named ${pattern}`)
+            throw new UnprefixedFailure(`error: unable to find container named ${pattern}`)
           }
           return withContainers(spec, isMeant, (container) => withAmounts(container, wanted))
         }),
