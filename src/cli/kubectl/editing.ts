@@ -7,7 +7,7 @@ import { textOf } from '../../userland/files/bytes'
 import type { Call } from './call'
 import { fullName } from './discovery'
 import { Failure, ServerFailure } from './failure'
-import { objectsIn } from './manifest'
+import { objectsInManifest } from './manifest'
 import { jsonText, sortKeys } from './printers/json'
 import { ObjectPrinter } from './printers/print-objects'
 import { yamlText } from './printers/yaml'
@@ -177,7 +177,7 @@ function* saveAll(
 /** Parses the edited file. Returns the error message if the file is invalid. */
 function parseEditedFile(text: string): readonly KubeObject[] | string {
   try {
-    return objectsIn(text, 'edited-file').map(({ object }) => object)
+    return objectsInManifest(text, 'edited-file').map(({ object }) => object)
   } catch (error) {
     if (error instanceof Failure) return error.message
     throw error

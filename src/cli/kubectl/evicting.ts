@@ -5,7 +5,7 @@ import { type Task, wait } from '../../sim/task'
 import { seconds } from '../../sim/time'
 import type { Call } from './call'
 import { Failure, ServerFailure, throwJoined } from './failure'
-import { isLongGone } from './pods-to-leave'
+import { isPastDeleteTimeout } from './pods-to-leave'
 import { ObjectPrinter } from './printers/print-objects'
 import type { Writing } from './writing/writing'
 
@@ -129,7 +129,7 @@ function* pollDeletion(
   try {
     const pod = yield* call.client.get(PODS, { namespace, name })
     if (pod.metadata.uid === uid) {
-      if (isLongGone(call, pod)) {
+      if (isPastDeleteTimeout(call, pod)) {
         const limit = call.flags.number('skip-wait-for-delete-timeout')
         yield* call.print(
           `pod "${name}" has DeletionTimestamp older than ${limit} seconds, skipping\n`,

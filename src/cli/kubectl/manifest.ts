@@ -11,7 +11,7 @@ import { parseDocumentStream } from './documents'
 import { Failure, throwAll } from './failure'
 
 /** An object read from a manifest, with its source for error messages. */
-export interface Written {
+export interface ManifestObject {
   readonly object: KubeObject
   /** The manifest's path, such as `web.yaml`, or `STDIN`. */
   readonly source: string
@@ -29,21 +29,21 @@ export function* readManifests(
   call: Call,
   paths: readonly string[],
   isRecursive = false,
-): Task<readonly Written[]> {
-  const written: Written[] = []
+): Task<readonly ManifestObject[]> {
+  const manifestObjects: ManifestObject[] = []
   const failures: Failure[] = []
   const isMissing = (path: string) => path !== '-' && !isUrl(path) && !call.env.files.exists(path)
   throwAll(paths.filter(isMissing).map((path) => new Failure(`the path "${path}" does not exist`)))
-  const take = (bytes: Bytes, source: string) => {
-    const { objects, failure } = readObjects(markedText(bytes), source)
-    written.push(...objects)
+  const addObjects = (bytes: Bytes, source: string) => {
+    const { objects, failure } = parseObjects(decodeWithBom(bytes), source)
+    manifestObjects.push(...objects)
     if (!failure) return
     failures.push(failure)
     const { message } = failure
-    call.env.onOutcome?.({ index: written.length, failure: { message } })
+    call.env.onOutcome?.({ index: manifestObjects.length, failure: { message } })
   }
   for (const path of paths) {
-    if (path === '-') take(yield* readAll(call.env.input), 'STDIN')
+    if (path === '-') addObjects(yield* readAll(call.env.input), 'STDIN')
     else if (isUrl(path)) {
       throw new Failure(
         `unable to read URL "${path}", server reported no answer: the internet is not part of the simulation`,
@@ -58,13 +58,13 @@ export function* readManifests(
       for (const file of found) {
         const read = call.env.files.read(file)
         if (!read.ok) throw new Failure(`open ${file}: permission denied`)
-        take(read.value, file)
+        addObjects(read.value, file)
       }
     }
   }
-  if (written.length === 0) throwAll(failures)
+  if (manifestObjects.length === 0) throwAll(failures)
   call.deferredFailures.push(...failures)
-  return written
+  return manifestObjects
 }
 
 function filesAt(call: Call, path: string, isRecursive: boolean, isTop: boolean): string[] {
@@ -74,8 +74,8 @@ function filesAt(call: Call, path: string, isRecursive: boolean, isTop: boolean)
   if (found.value.type !== 'folder') return isTop || extensions.test(path) ? [path] : []
   if (!isTop && !isRecursive) return []
   const names = files.list(path)
-  const inside = names.ok ? names.value : []
-  return inside.flatMap((name) =>
+  const entries = names.ok ? names.value : []
+  return entries.flatMap((name) =>
     filesAt(call, `${path.replace(/\/$/, '')}/${name}`, isRecursive, false),
   )
 }
@@ -84,7 +84,7 @@ function filesAt(call: Call, path: string, isRecursive: boolean, isTop: boolean)
  * Decodes a file as UTF-16 if it starts with a UTF-16 byte order mark, which some Windows editors
  * write, and as UTF-8 otherwise.
  */
-function markedText(bytes: Bytes): string {
+function decodeWithBom(bytes: Bytes): string {
   const low = bytes.startsWith('\xff\xfe') ? 0 : 1
   if (low === 1 && !bytes.startsWith('\xfe\xff')) return textOf(bytes.replace(/^\xef\xbb\xbf/, ''))
   const pairs = bytes.slice(2).match(/[\s\S]{2}/g) ?? []
@@ -94,25 +94,25 @@ function markedText(bytes: Bytes): string {
 }
 
 /** Parses the objects in a YAML or JSON string. Throws at the first invalid document. */
-export function objectsIn(text: string, source: string): readonly Written[] {
-  const { objects, failure } = readObjects(text, source)
+export function objectsInManifest(text: string, source: string): readonly ManifestObject[] {
+  const { objects, failure } = parseObjects(text, source)
   if (failure) throw failure
   return objects
 }
 
-interface Read {
-  readonly objects: readonly Written[]
+interface ParseResult {
+  readonly objects: readonly ManifestObject[]
   /** The error at which parsing stopped. Undefined if all documents are valid. */
   readonly failure?: Failure
 }
 
-function readObjects(text: string, source: string): Read {
+function parseObjects(text: string, source: string): ParseResult {
   const { values, error } = parseDocumentStream(text)
-  const objects: Written[] = []
+  const objects: ManifestObject[] = []
   try {
     for (const value of values) {
-      for (const object of partsOf(value as KubeObject)) {
-        objects.push({ object: checked(object, source), source })
+      for (const object of flattenList(value as KubeObject)) {
+        objects.push({ object: requireValidObject(object, source), source })
       }
     }
   } catch (failure) {
@@ -123,12 +123,14 @@ function readObjects(text: string, source: string): Read {
   return { objects, failure: new Failure(`error parsing ${source}: ${error}`) }
 }
 
-function partsOf(value: KubeObject): readonly KubeObject[] {
+function flattenList(value: KubeObject): readonly KubeObject[] {
   const { items } = (value ?? {}) as { items?: readonly KubeObject[] }
-  return value?.kind?.endsWith('List') && Array.isArray(items) ? items.flatMap(partsOf) : [value]
+  return value?.kind?.endsWith('List') && Array.isArray(items)
+    ? items.flatMap(flattenList)
+    : [value]
 }
 
-function checked(object: KubeObject, source: string): KubeObject {
+function requireValidObject(object: KubeObject, source: string): KubeObject {
   if (typeof object !== 'object' || object === null || Array.isArray(object)) {
     throw new Failure(
       `error validating "${source}": error validating data: invalid object to validate; if you choose to ignore these errors, turn validation off with --validate=false`,
@@ -139,9 +141,9 @@ function checked(object: KubeObject, source: string): KubeObject {
     ...(object.kind ? [] : ['kind not set']),
   ]
   if (missing.length === 0) {
-    const why = faultOfMetadata(object)
-    if (why === undefined) return object
-    throw new Failure(`unable to decode "${source}": ${why}`)
+    const decodeError = validateMetadata(object)
+    if (decodeError === undefined) return object
+    throw new Failure(`unable to decode "${source}": ${decodeError}`)
   }
   const list = missing.length > 1 ? `[${missing.join(', ')}]` : missing[0]
   throw new Failure(
@@ -153,7 +155,7 @@ function checked(object: KubeObject, source: string): KubeObject {
  * Returns the error from decoding an object's metadata, or undefined if it is valid. kubectl
  * decodes only the metadata, and leaves all other fields to the API server.
  */
-function faultOfMetadata({ metadata }: KubeObject): string | undefined {
+function validateMetadata({ metadata }: KubeObject): string | undefined {
   const type = jsonType(metadata)
   if (type !== 'null' && type !== 'object') {
     return `json: cannot unmarshal ${type} into Go struct field metadataOnlyObject.metadata of type v1.ObjectMeta`

@@ -8,7 +8,7 @@ import type { Call } from './call'
 import { Failure, ServerFailure, tryEach } from './failure'
 import { type Target, targetName } from './select'
 
-type Done = Pick<ObjectOutcome, 'operation' | 'before' | 'after'>
+type TargetResult = Pick<ObjectOutcome, 'operation' | 'before' | 'after'>
 
 /**
  * Like `tryEach`, but also reports each target's result or failure to `Environment.onOutcome`.
@@ -17,23 +17,23 @@ type Done = Pick<ObjectOutcome, 'operation' | 'before' | 'after'>
 export function* forEachTarget(
   call: Call,
   targets: readonly Target[],
-  act: (target: Target) => Task<Done | undefined>,
+  action: (target: Target) => Task<TargetResult | undefined>,
 ): Task<void> {
   const { onOutcome } = call.env
   if (!onOutcome) {
-    yield* tryEach(targets, act)
+    yield* tryEach(targets, action)
     return
   }
   yield* tryEach([...targets.entries()], function* ([position, target]) {
     const { resource, namespace, name, index = position } = target
     const path = resourcePath(resource, { namespace, name })
-    const tell = (how: Done | Pick<ObjectOutcome, 'failure'>) =>
-      onOutcome({ index, name: targetName(target), path, ...how })
+    const report = (outcome: TargetResult | Pick<ObjectOutcome, 'failure'>) =>
+      onOutcome({ index, name: targetName(target), path, ...outcome })
     try {
-      const done = yield* act(target)
-      if (done) tell(done)
+      const result = yield* action(target)
+      if (result) report(result)
     } catch (error) {
-      if (error instanceof Failure) tell({ failure: reasonOf(error, target) })
+      if (error instanceof Failure) report({ failure: reasonOf(error, target) })
       throw error
     }
   })
@@ -49,6 +49,6 @@ function reasonOf(failure: Failure, { resource, written }: Target): Partial<Stat
   const isPatch = originalStatus.details?.causes?.some(({ field }) => field === 'patch')
   const { group, version, kind } = resource
   const type = isPatch && written ? structOfKind(group, version, kind) : undefined
-  const fault = type && decodeValue(type, written).error
-  return fault === undefined ? originalStatus : { message: fault }
+  const decodeError = type && decodeValue(type, written).error
+  return decodeError === undefined ? originalStatus : { message: decodeError }
 }

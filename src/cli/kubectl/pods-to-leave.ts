@@ -12,13 +12,13 @@ import { Failure, ServerFailure, throwJoined } from './failure'
 /**
  * Whether `drain` evicts a pod, with the warning or error to report. kubectl's `PodDeleteStatus`.
  */
-interface Verdict {
-  readonly leaves: boolean
+interface PodDeleteStatus {
+  readonly shouldDelete: boolean
   readonly warning?: string
-  readonly fault?: string
+  readonly error?: string
 }
 
-interface Leaving {
+interface PodDeleteList {
   readonly pods: readonly Pod[]
   /**
    * All warnings on one line, such as `ignoring DaemonSet-managed Pods: kube-system/kube-proxy-x;
@@ -31,7 +31,7 @@ interface Leaving {
  * Returns the pods to evict from a node. Throws if a pod blocks the drain and the flag that
  * overrides it is not set.
  */
-export function* podsToLeave(call: Call, node: string): Task<Leaving> {
+export function* podsForDeletion(call: Call, node: string): Task<PodDeleteList> {
   const labelSelector = call.flags.text('pod-selector')
   const all = yield* call.client.list<Pod>(PODS, undefined, {
     fieldSelector: `spec.nodeName=${node}`,
@@ -39,56 +39,59 @@ export function* podsToLeave(call: Call, node: string): Task<Leaving> {
   })
   const pods: Pod[] = []
   const warnings = new Map<string, string[]>()
-  const faults = new Map<string, string[]>()
+  const errors = new Map<string, string[]>()
   for (const pod of all) {
-    const { leaves, warning, fault } = yield* judge(call, pod)
+    const { shouldDelete, warning, error } = yield* filterPod(call, pod)
     const name = `${pod.metadata.namespace}/${pod.metadata.name}`
-    if (leaves) pods.push(pod)
+    if (shouldDelete) pods.push(pod)
     if (warning) warnings.set(warning, [...(warnings.get(warning) ?? []), name])
-    if (fault) faults.set(fault, [...(faults.get(fault) ?? []), name])
+    if (error) errors.set(error, [...(errors.get(error) ?? []), name])
   }
   throwJoined(
-    [...faults].map(([why, names]) => new Failure(`cannot delete ${why}: ${names.join(', ')}`)),
+    [...errors].map(
+      ([reason, names]) => new Failure(`cannot delete ${reason}: ${names.join(', ')}`),
+    ),
   )
-  const told = [...warnings].map(([what, names]) => `${what}: ${names.join(', ')}`)
-  return { pods, warnings: told.join('; ') }
+  const warningTexts = [...warnings].map(([message, names]) => `${message}: ${names.join(', ')}`)
+  return { pods, warnings: warningTexts.join('; ') }
 }
 
 /**
  * Runs a pod through the drain filters in kubectl's order. The first filter that skips or rejects
  * the pod decides.
  */
-function* judge(call: Call, pod: Pod): Task<Verdict> {
+function* filterPod(call: Call, pod: Pod): Task<PodDeleteStatus> {
   const { flags } = call
-  if (isLongGone(call, pod)) return { leaves: false }
-  const isOver = pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed'
+  if (isPastDeleteTimeout(call, pod)) return { shouldDelete: false }
+  const isTerminal = pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed'
   const owner = controllerOf(pod)
-  if (owner?.kind === 'DaemonSet' && !isOver) {
-    const missing = yield* missingOwner(call, pod, owner.name)
-    if (missing)
+  if (owner?.kind === 'DaemonSet' && !isTerminal) {
+    const ownerError = yield* checkDaemonSet(call, pod, owner.name)
+    if (ownerError)
       return flags.is('force')
-        ? { leaves: true, warning: missing }
-        : { leaves: false, fault: missing }
+        ? { shouldDelete: true, warning: ownerError }
+        : { shouldDelete: false, error: ownerError }
     return flags.is('ignore-daemonsets')
-      ? { leaves: false, warning: 'ignoring DaemonSet-managed Pods' }
-      : { leaves: false, fault: 'DaemonSet-managed Pods (use --ignore-daemonsets to ignore)' }
+      ? { shouldDelete: false, warning: 'ignoring DaemonSet-managed Pods' }
+      : { shouldDelete: false, error: 'DaemonSet-managed Pods (use --ignore-daemonsets to ignore)' }
   }
-  if (pod.metadata.annotations?.['kubernetes.io/config.mirror']) return { leaves: false }
-  const isLocal = !isOver && pod.spec?.volumes?.some(({ emptyDir }) => emptyDir !== undefined)
-  if (isLocal && !flags.is('delete-emptydir-data')) {
+  if (pod.metadata.annotations?.['kubernetes.io/config.mirror']) return { shouldDelete: false }
+  const hasLocalStorage =
+    !isTerminal && pod.spec?.volumes?.some(({ emptyDir }) => emptyDir !== undefined)
+  if (hasLocalStorage && !flags.is('delete-emptydir-data')) {
     return {
-      leaves: false,
-      fault: 'Pods with local storage (use --delete-emptydir-data to override)',
+      shouldDelete: false,
+      error: 'Pods with local storage (use --delete-emptydir-data to override)',
     }
   }
-  if (isOver || owner) return { leaves: true }
+  if (isTerminal || owner) return { shouldDelete: true }
   return flags.is('force')
-    ? { leaves: true, warning: 'deleting Pods that declare no controller' }
-    : { leaves: false, fault: 'Pods that declare no controller (use --force to override)' }
+    ? { shouldDelete: true, warning: 'deleting Pods that declare no controller' }
+    : { shouldDelete: false, error: 'Pods that declare no controller (use --force to override)' }
 }
 
 /** Whether the pod has been terminating for longer than `--skip-wait-for-delete-timeout`. */
-export function isLongGone({ env, flags }: Call, { metadata }: Pod): boolean {
+export function isPastDeleteTimeout({ env, flags }: Call, { metadata }: Pod): boolean {
   const limit = flags.number('skip-wait-for-delete-timeout')
   const at = metadata.deletionTimestamp && parseTime(metadata.deletionTimestamp)
   return limit > 0 && at !== undefined && at !== '' && env.now() - at > seconds(limit)
@@ -98,7 +101,7 @@ export function isLongGone({ env, flags }: Call, { metadata }: Pod): boolean {
  * Returns the API server's error message if the pod's DaemonSet can't be read. Undefined if the
  * DaemonSet exists.
  */
-function* missingOwner(call: Call, pod: Pod, name: string): Task<string | undefined> {
+function* checkDaemonSet(call: Call, pod: Pod, name: string): Task<string | undefined> {
   const { namespace = '' } = pod.metadata
   try {
     yield* call.client.get(DAEMONSETS, { namespace, name })

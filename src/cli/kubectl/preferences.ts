@@ -33,8 +33,8 @@ export interface Preferences {
   readonly [field: string]: unknown
 }
 
-export function preferencesPath({ variables }: Environment, given: string): string {
-  return given || variables.get('KUBERC') || `${variables.get('HOME') ?? ''}/.kube/kuberc`
+export function preferencesPath({ variables }: Environment, explicitPath: string): string {
+  return explicitPath || variables.get('KUBERC') || `${variables.get('HOME') ?? ''}/.kube/kuberc`
 }
 
 export function readPreferences({ files }: Environment, path: string): Preferences | undefined {
@@ -52,10 +52,10 @@ export function readPreferences({ files }: Environment, path: string): Preferenc
 export function preferencesFor(env: Environment, args: readonly string[]): Preferences {
   const { variables } = env
   if (variables.get('KUBERC') === 'off' || variables.get('KUBECTL_KUBERC') === 'false') return {}
-  const at = args.findIndex((word) => /^--kuberc(=|$)/.test(word))
-  const word = args[at] ?? ''
-  const given = word.includes('=') ? word.slice(word.indexOf('=') + 1) : (args[at + 1] ?? '')
-  return readPreferences(env, preferencesPath(env, at < 0 ? '' : given)) ?? {}
+  const at = args.findIndex((arg) => /^--kuberc(=|$)/.test(arg))
+  const arg = args[at] ?? ''
+  const explicitPath = arg.includes('=') ? arg.slice(arg.indexOf('=') + 1) : (args[at + 1] ?? '')
+  return readPreferences(env, preferencesPath(env, at < 0 ? '' : explicitPath)) ?? {}
 }
 
 /** Returns the arguments that an alias expands to. */
@@ -69,11 +69,11 @@ export function expandAlias(
 /** Sets each flag in `options` to its default, unless the flag is already set. */
 export function addDefaults(
   flags: Flags,
-  known: readonly Flag[],
+  definitions: readonly Flag[],
   options: readonly Option[] = [],
 ): void {
   for (const { name, default: value } of options) {
-    const flag = known.find((one) => one.name === name)
+    const flag = definitions.find((one) => one.name === name)
     if (flag && !flags.has(name)) flags.add(flag, value)
   }
 }

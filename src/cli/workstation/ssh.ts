@@ -2,7 +2,7 @@ import { ReceiveBuffer } from '../../client/receive-buffer'
 import type { ProcessEnv } from '../../sim/process'
 import { type Future, firstOf, wait } from '../../sim/task'
 import type { Program } from '../../userland/shell/process'
-import { Reading } from '../kubectl/pods/reading'
+import { BackgroundRead } from '../kubectl/pods/reading'
 import { type SshInput, type SshOutput, type SshRequest, sshPort } from '../login/ssh-wire'
 
 const takesValue = /^-[bcDEeFIiJLlmOopQRSWw]$/
@@ -44,18 +44,18 @@ export function ssh(env: ProcessEnv): Program {
     const say = (input: SshInput) => {
       if (stream.open) stream.send(input)
     }
-    let reading: Reading | undefined = new Reading(process.input)
+    let reading: BackgroundRead | undefined = new BackgroundRead(process.input)
     try {
       let next = heard.receive()
       for (;;) {
         while (reading?.bytes !== undefined) {
           const { bytes }: { bytes: string } = reading as { bytes: string }
           say(bytes === '' ? { type: 'end' } : { type: 'bytes', bytes })
-          reading = bytes === '' ? undefined : new Reading(process.input)
+          reading = bytes === '' ? undefined : new BackgroundRead(process.input)
         }
-        const waited: Future<unknown>[] = reading?.next ? [next, reading.next] : [next]
+        const waited: Future<unknown>[] = reading?.blockedOn ? [next, reading.blockedOn] : [next]
         yield* wait(firstOf(...waited))
-        reading?.goOn()
+        reading?.resume()
         if (!next.done) continue
         const output = next.value as SshOutput | string
         next = heard.receive()

@@ -7,8 +7,8 @@ import type { Call } from '../call'
 import type { Command } from '../command'
 import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
-import { converse, endedWith } from '../pods/converse'
-import { containerOf, podsBehind } from '../pods/find-pod'
+import { checkRemoteExitCode, streamRemoteCommand } from '../pods/converse'
+import { containerOf, resolvePods } from '../pods/find-pod'
 import { streamQuery, takesTerminal } from './exec'
 
 export const attach: Command = {
@@ -18,10 +18,10 @@ export const attach: Command = {
     if (typed === undefined) throw call.usageError('at least 1 argument is required for attach')
     if (more.length > 0)
       throw call.usageError('expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments)')
-    const [pod] = (yield* podsBehind(call, typed, 'attach')).pods
+    const [pod] = (yield* resolvePods(call, typed, 'attach')).pods
     if (!pod) throw new Failure('timed out waiting for the condition')
     const container = yield* containerToAttach(call, pod)
-    return endedWith(yield* attachTo(call, pod, container))
+    return checkRemoteExitCode(yield* attachTo(call, pod, container))
   },
 }
 
@@ -59,5 +59,9 @@ export function* attachTo(call: Call, pod: Pod, container: string): Task<number>
     query: streamQuery(container, hasInput, isTerminal),
   } as const
   const { input, output, errors } = env
-  return yield* converse(call, request, { input: hasInput ? input : undefined, output, errors })
+  return yield* streamRemoteCommand(call, request, {
+    input: hasInput ? input : undefined,
+    output,
+    errors,
+  })
 }

@@ -16,7 +16,7 @@ import type { Call } from '../call'
 import type { Command } from '../command'
 import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
-import { converse, endedWith } from '../pods/converse'
+import { checkRemoteExitCode, streamRemoteCommand } from '../pods/converse'
 import { containerOf } from '../pods/find-pod'
 import { streamQuery } from './exec'
 
@@ -86,7 +86,7 @@ function* execute(
     command,
   } as const
   const read = input === undefined ? undefined : inputOf(input)
-  return yield* converse(call, request, { input: read, output, errors })
+  return yield* streamRemoteCommand(call, request, { input: read, output, errors })
 }
 
 const nowhere = () => outputTo(() => {})
@@ -100,7 +100,7 @@ function* copyToPod(call: Call, local: string, to: FileSpec): Task<void> {
   const keeps = call.flags.is('no-preserve') ? ['--no-same-permissions', '--no-same-owner'] : []
   const command = ['tar', ...keeps, '-xmf', '-', '-C', folderOf(path)]
   const { output, errors } = call.env
-  endedWith(yield* execute(call, to, command, { input: archive, output, errors }))
+  checkRemoteExitCode(yield* execute(call, to, command, { input: archive, output, errors }))
 }
 
 /**
@@ -153,7 +153,7 @@ function* copyFromPod(call: Call, from: FileSpec, local: string): Task<void> {
     write: (bytes) => (isWhole() ? nowhere() : call.env.output).write(bytes),
   }
   const code = yield* execute(call, from, ['tar', 'cf', '-', from.path], { output, errors })
-  if (!isWhole()) endedWith(code)
+  if (!isWhole()) checkRemoteExitCode(code)
   const { files } = call.env
   const stat = files.stat(local)
   const isFolder = stat.ok && stat.value.type === 'folder'

@@ -8,7 +8,7 @@ import type { Command } from '../command'
 import { evictPods } from '../evicting'
 import { Failure, UnprefixedFailure } from '../failure'
 import { interfaceOf } from '../interface/interface'
-import { podsToLeave } from '../pods-to-leave'
+import { podsForDeletion } from '../pods-to-leave'
 import { ObjectPrinter } from '../printers/print-objects'
 import { beginWriting, type Writing } from '../writing/writing'
 import { nodesOf, setSchedulable } from './cordon'
@@ -51,7 +51,7 @@ export const drain: Command = {
 
 function* drainNode(call: Call, writing: Writing, node: Node): Task<void> {
   const { name } = node.metadata
-  const { pods, warnings } = yield* podsToLeave(call, name)
+  const { pods, warnings } = yield* podsForDeletion(call, name)
   if (warnings) yield* call.printError(`Warning: ${warnings}`)
   if (writing.dryRun === 'client') {
     for (const { metadata } of pods) {

@@ -6,8 +6,8 @@ import type { Call } from '../call'
 import type { Command } from '../command'
 import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
-import { converse, endedWith } from '../pods/converse'
-import { containerOf, podsBehind } from '../pods/find-pod'
+import { checkRemoteExitCode, streamRemoteCommand } from '../pods/converse'
+import { containerOf, resolvePods } from '../pods/find-pod'
 
 export const exec: Command = {
   ...interfaceOf('exec'),
@@ -25,7 +25,7 @@ export const exec: Command = {
     if (command.length === 0) {
       throw new Failure('you must specify at least one command for the container')
     }
-    const [pod] = (yield* podsBehind(call, typed, 'attach')).pods
+    const [pod] = (yield* resolvePods(call, typed, 'attach')).pods
     if (!pod) throw new Failure('timed out waiting for the condition')
     const { phase } = pod.status
     if (phase === 'Succeeded' || phase === 'Failed') {
@@ -44,7 +44,7 @@ export const exec: Command = {
     } as const
     const { input, output, errors } = env
     const ends = { input: flags.is('stdin') ? input : undefined, output, errors }
-    return endedWith(yield* converse(call, request, ends))
+    return checkRemoteExitCode(yield* streamRemoteCommand(call, request, ends))
   },
 }
 

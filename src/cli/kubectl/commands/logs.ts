@@ -13,12 +13,12 @@ import type { Command } from '../command'
 import { Failure, ServerFailure, statusOf } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import {
+  annotatedDefaultContainer,
   type FoundPods,
   firstContainer,
   hasContainer,
-  knownContainer,
-  markedContainer,
-  podsBehind,
+  requireContainer,
+  resolvePods,
 } from '../pods/find-pod'
 
 /** The default for `--tail`, in lines per container, when pods are selected with `--selector`. */
@@ -94,7 +94,7 @@ function* podsOf(call: Call): Task<readonly Pod[]> {
 
 function* podsNamed(call: Call, typed: string): Task<FoundPods> {
   try {
-    return yield* podsBehind(call, typed, 'logs')
+    return yield* resolvePods(call, typed, 'logs')
   } catch (error) {
     if (!(error instanceof ServerFailure) || !error.isNotFound) throw error
     const where = `in namespace "${call.namespace}"`
@@ -116,8 +116,8 @@ function* sourcesOf(call: Call, pods: readonly Pod[]): Task<readonly Source[]> {
 
 function* containerIn(call: Call, pod: Pod): Task<string> {
   const wanted = call.args[1] ?? call.flags.text('container')
-  if (wanted) return knownContainer(pod, wanted)
-  const marked = markedContainer(pod)
+  if (wanted) return requireContainer(pod, wanted)
+  const marked = annotatedDefaultContainer(pod)
   if (marked && hasContainer(pod, marked)) return marked
   if (marked) {
     yield* call.printError(

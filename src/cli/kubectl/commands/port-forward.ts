@@ -11,7 +11,7 @@ import type { Call } from '../call'
 import type { Command } from '../command'
 import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
-import { podsBehind } from '../pods/find-pod'
+import { resolvePods } from '../pods/find-pod'
 import { readNames } from '../select'
 
 interface Forwarded {
@@ -30,7 +30,7 @@ export const portForward: Command = {
     if (typed === undefined || ports.length === 0) {
       throw call.usageError('TYPE/NAME and list of ports are required for port-forward')
     }
-    const [pod] = (yield* podsBehind(call, typed, 'attach')).pods
+    const [pod] = (yield* resolvePods(call, typed, 'attach')).pods
     if (!pod) throw new Failure('timed out waiting for the condition')
     if (pod.status.phase !== 'Running') {
       throw new Failure(

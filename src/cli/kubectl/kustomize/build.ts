@@ -4,14 +4,14 @@ import type { Task } from '../../../sim/task'
 import { textOf } from '../../../userland/files/bytes'
 import type { Call } from '../call'
 import { Failure } from '../failure'
-import { objectsIn } from '../manifest'
+import { objectsInManifest } from '../manifest'
 import { hashOf } from '../writing/name-hash'
-import { generate, inOrderOfKinds } from './generate'
-import { type Kustomization, knownFields } from './kustomization'
+import { generate, sortInLegacyOrder } from './generate'
+import { type Kustomization, supportedFields } from './kustomization'
 import { withLabels } from './labels'
-import { patched } from './patches'
-import { withNewNames } from './references'
-import { withImages, withNames, withNamespace, withReplicas } from './transforms'
+import { applyKustomizePatches } from './patches'
+import { withUpdatedReferences } from './references'
+import { withImages, withNamespace, withPrefixAndSuffix, withReplicas } from './transforms'
 
 /**
  * An object being built, as it passes from a base through its overlays. kustomize's
@@ -42,7 +42,7 @@ export function* buildKustomization(call: Call, directory: string): Task<readonl
     )
   }
   const built = yield* accumulate(call, real.value, 0)
-  return inOrderOfKinds(withHashSuffixes(built).map(({ object }) => object))
+  return sortInLegacyOrder(withHashSuffixes(built).map(({ object }) => object))
 }
 
 function withHashSuffixes(built: readonly KustomizeResource[]): readonly KustomizeResource[] {
@@ -52,7 +52,7 @@ function withHashSuffixes(built: readonly KustomizeResource[]): readonly Kustomi
     const name = `${metadata.name}-${hashOf({ kind, name: '', data: '', ...content })}`
     return { ...one, object: { ...one.object, metadata: { ...metadata, name } } }
   })
-  return withNewNames(built, hashed)
+  return withUpdatedReferences(built, hashed)
 }
 
 /**
@@ -94,9 +94,9 @@ function applyTransformers(
   kustomization: Kustomization,
   before: readonly KustomizeResource[],
 ): readonly KustomizeResource[] {
-  const afterPatches = patched(call, directory, kustomization, before)
-  const renamed = withNames(withNamespace(afterPatches, kustomization), kustomization)
-  const linked = withNewNames(afterPatches, renamed)
+  const afterPatches = applyKustomizePatches(call, directory, kustomization, before)
+  const renamed = withPrefixAndSuffix(withNamespace(afterPatches, kustomization), kustomization)
+  const linked = withUpdatedReferences(afterPatches, renamed)
   return withImages(withReplicas(withLabels(linked, kustomization), kustomization), kustomization)
 }
 
@@ -128,7 +128,7 @@ function* resourcesAt(
   }
   const read = files.read(absolutePath)
   if (!read.ok) throw new Failure(`accumulating resources: open ${absolutePath}: permission denied`)
-  return objectsIn(textOf(read.value), path).map(({ object }) => ({
+  return objectsInManifest(textOf(read.value), path).map(({ object }) => ({
     object,
     written: object.metadata?.name ?? '',
   }))
@@ -146,7 +146,7 @@ function readKustomization({ env: { files } }: Call, directory: string): Kustomi
   if (!parsed.ok) throw new Failure(`invalid Kustomization: ${parsed.error}`)
   if (parsed.value === null) throw new Failure(`${name} is empty`)
   const kustomization = parsed.value as Kustomization
-  const unknown = Object.keys(kustomization).find((field) => !knownFields.includes(field))
+  const unknown = Object.keys(kustomization).find((field) => !supportedFields.includes(field))
   if (unknown) throw new Failure(`invalid Kustomization: json: unknown field "${unknown}"`)
   return {
     ...kustomization,

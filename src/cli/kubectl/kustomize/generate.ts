@@ -18,18 +18,18 @@ interface Generated extends KubeObject {
  */
 export function generate(
   call: Call,
-  folder: string,
-  own: Kustomization,
+  directory: string,
+  kustomization: Kustomization,
   before: readonly KustomizeResource[],
 ): readonly KustomizeResource[] {
   const rules = [
-    ...(own.configMapGenerator ?? []).map((rule) => ({ rule, kind: 'ConfigMap' })),
-    ...(own.secretGenerator ?? []).map((rule) => ({ rule, kind: 'Secret' })),
+    ...(kustomization.configMapGenerator ?? []).map((rule) => ({ rule, kind: 'ConfigMap' })),
+    ...(kustomization.secretGenerator ?? []).map((rule) => ({ rule, kind: 'Secret' })),
   ]
   return rules.reduce((all, { rule, kind }) => {
-    const options = { ...own.generatorOptions, ...rule.options }
+    const options = { ...kustomization.generatorOptions, ...rule.options }
     const needsHashSuffix = !options.disableNameSuffixHash
-    const object = generatedBy(call, folder, rule, kind, options)
+    const object = generateObject(call, directory, rule, kind, options)
     const { behavior = 'create' } = rule
     const isSame = (one: KustomizeResource) => one.object.kind === kind && one.written === rule.name
     const old = all.find(isSame)
@@ -44,7 +44,7 @@ export function generate(
         `id '${kind}.v1.[noGrp]/${rule.name}.[noNs]' does not exist; cannot merge or replace`,
       )
     }
-    const joined = behavior === 'merge' ? merged(old.object, object) : object
+    const joined = behavior === 'merge' ? mergeGenerated(old.object, object) : object
     return all.map((one) =>
       isSame(one)
         ? {
@@ -56,7 +56,7 @@ export function generate(
   }, before)
 }
 
-function merged(old: Generated, object: Generated): KubeObject {
+function mergeGenerated(old: Generated, object: Generated): KubeObject {
   const { metadata } = object
   return {
     ...old,
@@ -71,26 +71,26 @@ function merged(old: Generated, object: Generated): KubeObject {
   } as KubeObject
 }
 
-function generatedBy(
+function generateObject(
   call: Call,
-  folder: string,
+  directory: string,
   rule: GeneratorRule,
   kind: string,
   options: NonNullable<Kustomization['generatorOptions']>,
 ): KubeObject {
   const entries = new Map<string, Bytes>()
-  for (const [key, value] of entriesOf(call, folder, rule)) {
+  for (const [key, value] of entriesOf(call, directory, rule)) {
     if (entries.has(key))
       throw new Failure(`cannot add key ${key}, another key by that name already exists: map`)
     entries.set(key, value)
   }
   const isSecret = kind === 'Secret'
   const isText = (value: Bytes) => bytesOf(textOf(value)) === value
-  const pick = (isWanted: (value: Bytes) => boolean, write: (value: Bytes) => string) =>
+  const pick = (include: (value: Bytes) => boolean, encode: (value: Bytes) => string) =>
     Object.fromEntries(
       [...entries]
-        .filter(([, value]) => isWanted(value))
-        .map(([key, value]) => [key, write(value)]),
+        .filter(([, value]) => include(value))
+        .map(([key, value]) => [key, encode(value)]),
     )
   const data = isSecret ? pick(() => true, encodeBase64) : pick(isText, textOf)
   const binaryData = isSecret ? {} : pick((value) => !isText(value), encodeBase64)
@@ -113,14 +113,14 @@ function generatedBy(
 
 function entriesOf(
   call: Call,
-  folder: string,
+  directory: string,
   { envs = [], env, literals = [], files = [] }: GeneratorRule,
 ): readonly (readonly [string, Bytes])[] {
   const read = (path: string): Bytes => {
-    const found = call.env.files.read(`${folder}/${path}`)
+    const found = call.env.files.read(`${directory}/${path}`)
     if (found.ok) return found.value
     throw new Failure(
-      `loading KV pairs: file sources: [${files.join(' ')}]: evalsymlink failure on '${folder}/${path}' : lstat ${folder}/${path}: no such file or directory`,
+      `loading KV pairs: file sources: [${files.join(' ')}]: evalsymlink failure on '${directory}/${path}' : lstat ${directory}/${path}: no such file or directory`,
     )
   }
   const lines = [...envs, ...(env ? [env] : [])].flatMap((path) =>
@@ -130,9 +130,9 @@ function entriesOf(
       .filter((line) => line !== '' && !line.startsWith('#')),
   )
   return [
-    ...lines.map(pairOf),
+    ...lines.map(parsePair),
     ...literals.map((literal): readonly [string, Bytes] => {
-      const [key, value] = pairOf(literal)
+      const [key, value] = parsePair(literal)
       const quoted = /^(["'])([\s\S]*)\1$/.exec(value)
       return [key, quoted ? (quoted[2] as string) : value]
     }),
@@ -145,7 +145,7 @@ function entriesOf(
   ]
 }
 
-function pairOf(text: string): readonly [string, Bytes] {
+function parsePair(text: string): readonly [string, Bytes] {
   const at = text.indexOf('=')
   if (at < 1) throw new Failure(`invalid literal source ${text}, expected key=value`)
   return [text.slice(0, at), bytesOf(text.slice(at + 1))]
@@ -161,18 +161,19 @@ const lastKinds = ['MutatingWebhookConfiguration', 'ValidatingWebhookConfigurati
  * Sorts objects in kustomize's legacy order, in which kinds come before the kinds that depend on
  * them.
  */
-export function inOrderOfKinds(objects: readonly KubeObject[]): readonly KubeObject[] {
-  const placeOf = (kind: string) => {
+export function sortInLegacyOrder(objects: readonly KubeObject[]): readonly KubeObject[] {
+  const rankOf = (kind: string) => {
     const first = firstKinds.indexOf(kind)
     if (first >= 0) return first
     const last = lastKinds.indexOf(kind)
     return firstKinds.length + (last < 0 ? 0 : last + 1)
   }
-  const nameOf = ({ apiVersion = '', kind = '', metadata }: KubeObject) => {
+  const sortKeyOf = ({ apiVersion = '', kind = '', metadata }: KubeObject) => {
     const [group, version] = apiVersion.includes('/') ? apiVersion.split('/') : ['~G', apiVersion]
     return `${group}_${version}_${kind}|${metadata.namespace || '~X'}|${metadata.name}`
   }
   return objects.toSorted(
-    (a, b) => placeOf(a.kind ?? '') - placeOf(b.kind ?? '') || compareText(nameOf(a), nameOf(b)),
+    (a, b) =>
+      rankOf(a.kind ?? '') - rankOf(b.kind ?? '') || compareText(sortKeyOf(a), sortKeyOf(b)),
   )
 }

@@ -75,6 +75,7 @@ export interface GeneratorRule {
   readonly options?: GeneratorOptions
 }
 
-export const knownFields = `apiVersion kind metadata resources bases components namespace namePrefix
+export const supportedFields =
+  `apiVersion kind metadata resources bases components namespace namePrefix
   nameSuffix commonLabels commonAnnotations labels images replicas patches patchesStrategicMerge
   patchesJson6902 configMapGenerator secretGenerator generatorOptions`.split(/\s+/)

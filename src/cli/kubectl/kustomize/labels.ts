@@ -3,11 +3,11 @@ import type { KustomizeResource } from './build'
 import type { Kustomization } from './kustomization'
 
 type Pairs = { readonly [key: string]: string }
-type Parts = { readonly [field: string]: unknown }
+type Fields = { readonly [field: string]: unknown }
 
 /** The kinds that get a `spec.selector.matchLabels` even if they had none. */
-const selecting = ['Deployment', 'ReplicaSet', 'DaemonSet', 'StatefulSet']
-const bySimpleSelector = ['Service', 'ReplicationController']
+const matchLabelsKinds = ['Deployment', 'ReplicaSet', 'DaemonSet', 'StatefulSet']
+const mapSelectorKinds = ['Service', 'ReplicationController']
 
 /**
  * Applies `labels`, `commonLabels` and `commonAnnotations`: kustomize's `LabelTransformer` and
@@ -15,15 +15,15 @@ const bySimpleSelector = ['Service', 'ReplicationController']
  */
 export function withLabels(
   all: readonly KustomizeResource[],
-  own: Kustomization,
+  kustomization: Kustomization,
 ): readonly KustomizeResource[] {
   const rules = [
-    ...(own.labels ?? []),
-    ...(own.commonLabels
-      ? [{ pairs: own.commonLabels, includeSelectors: true, includeTemplates: true }]
+    ...(kustomization.labels ?? []),
+    ...(kustomization.commonLabels
+      ? [{ pairs: kustomization.commonLabels, includeSelectors: true, includeTemplates: true }]
       : []),
   ]
-  const { commonAnnotations } = own
+  const { commonAnnotations } = kustomization
   return all.map((one) => {
     let { object } = one
     for (const { pairs = {}, includeSelectors = false, includeTemplates = false } of rules) {
@@ -39,36 +39,36 @@ function withMetadata(
   object: KubeObject,
   field: 'labels' | 'annotations',
   pairs: Pairs,
-  hasTemplates: boolean,
+  includesTemplates: boolean,
 ): KubeObject {
   const metadata = { ...object.metadata, [field]: { ...object.metadata[field], ...pairs } }
-  const whole = { ...object, metadata } as KubeObject
-  return hasTemplates ? (inTemplates(whole, field, pairs) as KubeObject) : whole
+  const updated = { ...object, metadata } as KubeObject
+  return includesTemplates ? (withTemplateMetadata(updated, field, pairs) as KubeObject) : updated
 }
 
 /** Adds labels or annotations to every `template` and `jobTemplate` under `spec`, recursively. */
-function inTemplates(object: object, field: string, pairs: Pairs): object {
-  const { spec } = object as Parts
+function withTemplateMetadata(object: object, field: string, pairs: Pairs): object {
+  const { spec } = object as Fields
   if (typeof spec !== 'object' || spec === null) return object
   const changed = Object.entries(spec).map(([name, part]) => {
     if (name !== 'template' && name !== 'jobTemplate') return [name, part]
-    const { metadata = {} } = part as { readonly metadata?: Parts }
+    const { metadata = {} } = part as { readonly metadata?: Fields }
     const before = metadata[field] as Pairs | undefined
     const template = { ...part, metadata: { ...metadata, [field]: { ...before, ...pairs } } }
-    return [name, inTemplates(template, field, pairs)]
+    return [name, withTemplateMetadata(template, field, pairs)]
   })
   return { ...object, spec: Object.fromEntries(changed) }
 }
 
 function withSelector(object: KubeObject, pairs: Pairs): KubeObject {
   const { kind = '' } = object
-  const { spec } = object as KubeObject & { readonly spec?: Parts }
+  const { spec } = object as KubeObject & { readonly spec?: Fields }
   if (!spec) return object
-  const selector = spec.selector as Parts | undefined
-  if (bySimpleSelector.includes(kind)) {
+  const selector = spec.selector as Fields | undefined
+  if (mapSelectorKinds.includes(kind)) {
     return { ...object, spec: { ...spec, selector: { ...selector, ...pairs } } } as KubeObject
   }
-  if (!selecting.includes(kind) && !selector?.matchLabels) return object
+  if (!matchLabelsKinds.includes(kind) && !selector?.matchLabels) return object
   const matchLabels = { ...(selector?.matchLabels as Pairs | undefined), ...pairs }
   return { ...object, spec: { ...spec, selector: { ...selector, matchLabels } } } as KubeObject
 }

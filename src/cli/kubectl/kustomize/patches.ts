@@ -14,40 +14,40 @@ import type { Kustomization, PatchRule, PatchTarget } from './kustomization'
  * Applies a kustomization's `patchesStrategicMerge`, `patches` and `patchesJson6902`, in that
  * order. kustomize's `PatchTransformer` and its two deprecated variants.
  */
-export function patched(
+export function applyKustomizePatches(
   call: Call,
-  folder: string,
-  own: Kustomization,
+  directory: string,
+  kustomization: Kustomization,
   before: readonly KustomizeResource[],
 ): readonly KustomizeResource[] {
   const rules: readonly PatchRule[] = [
-    ...(own.patchesStrategicMerge ?? []).map((said) =>
-      said.includes('\n') ? { patch: said } : { path: said },
+    ...(kustomization.patchesStrategicMerge ?? []).map((entry) =>
+      entry.includes('\n') ? { patch: entry } : { path: entry },
     ),
-    ...(own.patches ?? []),
-    ...(own.patchesJson6902 ?? []),
+    ...(kustomization.patches ?? []),
+    ...(kustomization.patchesJson6902 ?? []),
   ]
-  return rules.reduce((all, rule) => patchedBy(call, folder, rule, all), before)
+  return rules.reduce((all, rule) => applyPatchRule(call, directory, rule, all), before)
 }
 
-function patchedBy(
+function applyPatchRule(
   call: Call,
-  folder: string,
+  directory: string,
   { path, patch, target }: PatchRule,
   all: readonly KustomizeResource[],
 ): readonly KustomizeResource[] {
-  const text = path === undefined ? (patch ?? '') : readPatch(call, folder, path)
+  const text = path === undefined ? (patch ?? '') : readPatch(call, directory, path)
   const parsed = parseYamlDocuments(text)
   if (!parsed.ok) throw new Failure(`unable to parse SM or JSON patch from [${text}]`)
   return parsed.value
     .filter((value) => value !== null)
-    .reduce((now: readonly KustomizeResource[], value) => {
+    .reduce((resources: readonly KustomizeResource[], value) => {
       const isJson = Array.isArray(value)
       if (isJson && !target) {
         throw new Failure(`must specify a target for JSON patch [${text}]`)
       }
-      const isMeant = target ? matcherOf(target) : namedBy(value as KubeObject)
-      if (!target && !now.some(isMeant)) {
+      const isTarget = target ? matcherOfTarget(target) : matcherOfPatch(value as KubeObject)
+      if (!target && !resources.some(isTarget)) {
         const { kind, apiVersion = '', metadata } = value as KubeObject
         const [group, version] = apiVersion.includes('/')
           ? apiVersion.split('/')
@@ -56,15 +56,15 @@ function patchedBy(
           `no resource matches strategic merge patch "${kind}.${version}.${group}/${metadata?.name}.${metadata?.namespace ?? '[noNs]'}": no matches for Id ${kind}.${version}.${group}/${metadata?.name}.${metadata?.namespace ?? '[noNs]'}; failed to find unique target for patch ${kind}.${version}.${group}/${metadata?.name}.${metadata?.namespace ?? '[noNs]'}`,
         )
       }
-      return now.flatMap((one) => (isMeant(one) ? changed(one, value, isJson) : [one]))
+      return resources.flatMap((one) => (isTarget(one) ? patchResource(one, value, isJson) : [one]))
     }, all)
 }
 
-function readPatch({ env }: Call, folder: string, path: string): string {
-  const read = env.files.read(`${folder}/${path}`)
+function readPatch({ env }: Call, directory: string, path: string): string {
+  const read = env.files.read(`${directory}/${path}`)
   if (read.ok) return textOf(read.value)
   throw new Failure(
-    `failed to get the patch file from path(${path}): evalsymlink failure on '${folder}/${path}' : lstat ${folder}/${path}: no such file or directory`,
+    `failed to get the patch file from path(${path}): evalsymlink failure on '${directory}/${path}' : lstat ${directory}/${path}: no such file or directory`,
   )
 }
 
@@ -72,7 +72,7 @@ function readPatch({ env }: Call, folder: string, path: string): string {
  * Applies a JSON patch. kustomize uses an older JSON patch library than the API server, which words
  * the error for a missing path differently.
  */
-function jsonPatched(object: KubeObject, patch: unknown): KubeObject {
+function patchWithJson(object: KubeObject, patch: unknown): KubeObject {
   try {
     return patchedAs('json', object, patch)
   } catch (error) {
@@ -82,13 +82,13 @@ function jsonPatched(object: KubeObject, patch: unknown): KubeObject {
 }
 
 /** Applies one patch to one object. Returns an empty list if the patch deletes the object. */
-function changed(
-  one: KustomizeResource,
+function patchResource(
+  resource: KustomizeResource,
   value: unknown,
   isJson: boolean,
 ): readonly KustomizeResource[] {
-  const { object } = one
-  if (isJson) return [{ ...one, object: jsonPatched(object, value) }]
+  const { object } = resource
+  if (isJson) return [{ ...resource, object: patchWithJson(object, value) }]
   const patch = value as KubeObject & { readonly $patch?: string }
   if (patch.$patch === 'delete') return []
   const { name: _, ...metadata } = patch.metadata ?? {}
@@ -96,21 +96,21 @@ function changed(
   const after = typeOfObject(object)
     ? patchedAs('strategic', object, body)
     : (applyMergePatch(object, body) as KubeObject)
-  return [{ ...one, object: after }]
+  return [{ ...resource, object: after }]
 }
 
-const namedBy =
+const matcherOfPatch =
   ({ apiVersion, kind, metadata }: KubeObject) =>
   ({ object, written }: KustomizeResource) =>
     object.kind === kind &&
     object.apiVersion === apiVersion &&
     [written, object.metadata.name].includes(metadata?.name)
 
-function matcherOf(target: PatchTarget): (one: KustomizeResource) => boolean {
-  const whole = (pattern: string | undefined, ...texts: readonly string[]) => {
+function matcherOfTarget(target: PatchTarget): (one: KustomizeResource) => boolean {
+  const matchesFully = (pattern: string | undefined, ...values: readonly string[]) => {
     if (pattern === undefined) return true
     const regex = Expression.compile(pattern, { kind: 're2', whole: 'line' })
-    if (regex instanceof Expression) return texts.some((text) => regex.exec(text))
+    if (regex instanceof Expression) return values.some((text) => regex.exec(text))
     throw new Failure(`error parsing regexp: ${regex.message}: \`^(?:${pattern})$\``)
   }
   const selects = (text: string | undefined, pairs: { readonly [key: string]: string } = {}) => {
@@ -122,11 +122,11 @@ function matcherOf(target: PatchTarget): (one: KustomizeResource) => boolean {
     const { apiVersion = '', kind = '', metadata } = object
     const slash = apiVersion.indexOf('/')
     return (
-      whole(target.kind, kind) &&
-      whole(target.name, written, metadata.name) &&
-      whole(target.namespace, metadata.namespace ?? 'default') &&
-      whole(target.group, slash < 0 ? '' : apiVersion.slice(0, slash)) &&
-      whole(target.version, apiVersion.slice(slash + 1)) &&
+      matchesFully(target.kind, kind) &&
+      matchesFully(target.name, written, metadata.name) &&
+      matchesFully(target.namespace, metadata.namespace ?? 'default') &&
+      matchesFully(target.group, slash < 0 ? '' : apiVersion.slice(0, slash)) &&
+      matchesFully(target.version, apiVersion.slice(slash + 1)) &&
       selects(target.labelSelector, metadata.labels) &&
       selects(target.annotationSelector, metadata.annotations)
     )

@@ -2,13 +2,13 @@
 import type { KubeObject } from '../../../api/object'
 import type { KustomizeResource } from './build'
 
-type Parts = { readonly [field: string]: unknown }
+type Fields = { readonly [field: string]: unknown }
 
 /**
  * The kind referenced by each field whose value is an object with a `name`, such as `configMapRef:
  * {name: settings}`.
  */
-const namedIn: { readonly [field: string]: string } = {
+const objectReferenceFields: { readonly [field: string]: string } = {
   configMap: 'ConfigMap',
   configMapRef: 'ConfigMap',
   configMapKeyRef: 'ConfigMap',
@@ -20,7 +20,7 @@ const namedIn: { readonly [field: string]: string } = {
   service: 'Service',
 }
 /** The kind referenced by each field whose value is the name itself, such as `secretName`. */
-const names: { readonly [field: string]: string } = {
+const nameReferenceFields: { readonly [field: string]: string } = {
   secretName: 'Secret',
   claimName: 'PersistentVolumeClaim',
   volumeName: 'PersistentVolume',
@@ -30,13 +30,13 @@ const names: { readonly [field: string]: string } = {
   storageClassName: 'StorageClass',
 }
 /** The fields whose value is a reference with both a `kind` and a `name`. */
-const typed = ['scaleTargetRef', 'roleRef', 'subjects']
+const typedReferenceFields = ['scaleTargetRef', 'roleRef', 'subjects']
 
 /**
  * Rewrites every reference to a renamed object so that it uses the new name. `before` and `after`
  * must list the same objects in the same order.
  */
-export function withNewNames(
+export function withUpdatedReferences(
   before: readonly KustomizeResource[],
   after: readonly KustomizeResource[],
 ): readonly KustomizeResource[] {
@@ -46,37 +46,37 @@ export function withNewNames(
     if (object.metadata.name !== name) renamed.set(`${object.kind}/${object.metadata.name}`, name)
   })
   if (renamed.size === 0) return after
-  const newName = (kind: string, name: unknown) => renamed.get(`${kind}/${name}`) ?? name
+  const resolveName = (kind: string, name: unknown) => renamed.get(`${kind}/${name}`) ?? name
   return after.map((one) => {
     const { metadata, ...rest } = one.object
-    const linked = { metadata, ...(linkedParts(rest, newName) as object) } as KubeObject
-    return { ...one, object: { ...one.object, ...linked } }
+    const updated = { metadata, ...(rewriteReferences(rest, resolveName) as object) } as KubeObject
+    return { ...one, object: { ...one.object, ...updated } }
   })
 }
 
-type NewName = (kind: string, name: unknown) => unknown
+type NameResolver = (kind: string, name: unknown) => unknown
 
-function linkedParts(value: unknown, newName: NewName): unknown {
-  if (Array.isArray(value)) return value.map((item) => linkedParts(item, newName))
+function rewriteReferences(value: unknown, resolveName: NameResolver): unknown {
+  if (Array.isArray(value)) return value.map((item) => rewriteReferences(item, resolveName))
   if (typeof value !== 'object' || value === null) return value
   return Object.fromEntries(
-    Object.entries(value).map(([field, part]) => [field, linkedField(field, part, newName)]),
+    Object.entries(value).map(([field, part]) => [field, rewriteField(field, part, resolveName)]),
   )
 }
 
-function linkedField(field: string, part: unknown, newName: NewName): unknown {
-  const own = (table: { readonly [field: string]: string }) =>
+function rewriteField(field: string, part: unknown, resolveName: NameResolver): unknown {
+  const kindIn = (table: { readonly [field: string]: string }) =>
     Object.hasOwn(table, field) ? table[field] : undefined
-  const nameKind = own(names)
-  if (nameKind && typeof part === 'string') return newName(nameKind, part)
-  const deep = linkedParts(part, newName)
-  const kind = own(namedIn)
-  if (!kind && !typed.includes(field)) return deep
+  const nameKind = kindIn(nameReferenceFields)
+  if (nameKind && typeof part === 'string') return resolveName(nameKind, part)
+  const rewritten = rewriteReferences(part, resolveName)
+  const kind = kindIn(objectReferenceFields)
+  if (!kind && !typedReferenceFields.includes(field)) return rewritten
   const rename = (item: unknown) => {
     if (typeof item !== 'object' || item === null) return item
-    const parts = item as Parts
-    if (typeof parts.name !== 'string') return item
-    return { ...parts, name: newName(kind ?? String(parts.kind), parts.name) }
+    const reference = item as Fields
+    if (typeof reference.name !== 'string') return item
+    return { ...reference, name: resolveName(kind ?? String(reference.kind), reference.name) }
   }
-  return Array.isArray(deep) ? deep.map(rename) : rename(deep)
+  return Array.isArray(rewritten) ? rewritten.map(rename) : rename(rewritten)
 }

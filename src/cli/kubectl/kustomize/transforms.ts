@@ -4,7 +4,7 @@ import type { KubeObject } from '../../../api/object'
 import type { KustomizeResource } from './build'
 import type { ImageRule, Kustomization } from './kustomization'
 
-const clusterWide = new Set(
+const clusterScopedKinds = new Set(
   API_GROUPS.flatMap(({ versions }) =>
     versions.flatMap(({ resources }) =>
       resources.filter(({ namespaced }) => !namespaced).map(({ kind }) => kind),
@@ -24,32 +24,32 @@ export function withNamespace(
       return { ...one, object: { ...object, metadata: { ...metadata, name: namespace } } }
     }
     const { subjects } = object as { readonly subjects?: readonly KubeObject[] }
-    const bound = subjects && {
+    const updatedSubjects = subjects && {
       subjects: subjects.map((subject) =>
         subject.kind === 'ServiceAccount' ? { ...subject, namespace } : subject,
       ),
     }
-    const placed = clusterWide.has(kind) ? metadata : { ...metadata, namespace }
-    return { ...one, object: { ...object, ...bound, metadata: placed } }
+    const updatedMetadata = clusterScopedKinds.has(kind) ? metadata : { ...metadata, namespace }
+    return { ...one, object: { ...object, ...updatedSubjects, metadata: updatedMetadata } }
   })
 }
 
-const unnamed = ['Namespace', 'CustomResourceDefinition', 'APIService']
+const kindsNeverRenamed = ['Namespace', 'CustomResourceDefinition', 'APIService']
 
-export function withNames(
+export function withPrefixAndSuffix(
   all: readonly KustomizeResource[],
   { namePrefix = '', nameSuffix = '' }: Kustomization,
 ): readonly KustomizeResource[] {
   if (!namePrefix && !nameSuffix) return all
   return all.map((one) => {
     const { kind = '', metadata } = one.object
-    if (unnamed.includes(kind)) return one
+    if (kindsNeverRenamed.includes(kind)) return one
     const name = `${namePrefix}${metadata.name}${nameSuffix}`
     return { ...one, object: { ...one.object, metadata: { ...metadata, name } } }
   })
 }
 
-const scaled = ['Deployment', 'ReplicaSet', 'StatefulSet', 'ReplicationController']
+const scalableKinds = ['Deployment', 'ReplicaSet', 'StatefulSet', 'ReplicationController']
 
 export function withReplicas(
   all: readonly KustomizeResource[],
@@ -57,7 +57,7 @@ export function withReplicas(
 ): readonly KustomizeResource[] {
   return all.map((one) => {
     const rule = replicas.find(({ name }) => [one.written, one.object.metadata.name].includes(name))
-    if (!rule || !scaled.includes(one.object.kind ?? '')) return one
+    if (!rule || !scalableKinds.includes(one.object.kind ?? '')) return one
     const { spec } = one.object as KubeObject & { readonly spec?: object }
     const object = { ...one.object, spec: { ...spec, replicas: rule.count } }
     return { ...one, object }
@@ -69,16 +69,16 @@ export function withImages(
   { images = [] }: Kustomization,
 ): readonly KustomizeResource[] {
   if (images.length === 0) return all
-  return all.map((one) => ({ ...one, object: imagesIn(one.object, images) as KubeObject }))
+  return all.map((one) => ({ ...one, object: replaceImages(one.object, images) as KubeObject }))
 }
 
 /** Applies the image rules to every `containers` and `initContainers` list, at any depth. */
-function imagesIn(value: unknown, rules: readonly ImageRule[]): unknown {
-  if (Array.isArray(value)) return value.map((item) => imagesIn(item, rules))
+function replaceImages(value: unknown, rules: readonly ImageRule[]): unknown {
+  if (Array.isArray(value)) return value.map((item) => replaceImages(item, rules))
   if (typeof value !== 'object' || value === null) return value
   const changed = Object.entries(value).map(([field, part]) => {
     if ((field !== 'containers' && field !== 'initContainers') || !Array.isArray(part)) {
-      return [field, imagesIn(part, rules)]
+      return [field, replaceImages(part, rules)]
     }
     return [
       field,
@@ -92,10 +92,10 @@ function imagesIn(value: unknown, rules: readonly ImageRule[]): unknown {
 
 function newImage(image: string, rules: readonly ImageRule[]): string {
   const [, name = '', tag = ''] = /^(.+?)((?::[\w.-]+)?(?:@.+)?)$/.exec(image) ?? []
-  return rules.reduce((now, rule) => {
-    if (rule.name !== name) return now
-    const newer = rule.newName ?? name
-    if (rule.digest) return `${newer}@${rule.digest}`
-    return newer + (rule.newTag === undefined ? tag : `:${rule.newTag}`)
+  return rules.reduce((current, rule) => {
+    if (rule.name !== name) return current
+    const repository = rule.newName ?? name
+    if (rule.digest) return `${repository}@${rule.digest}`
+    return repository + (rule.newTag === undefined ? tag : `:${rule.newTag}`)
   }, image)
 }

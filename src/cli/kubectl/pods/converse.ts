@@ -8,9 +8,9 @@ import type { Bytes } from '../../../userland/files/bytes'
 import type { Input, Output } from '../../../userland/shell/streams'
 import type { Call } from '../call'
 import { Failure, ServerFailure, statusOf } from '../failure'
-import { Reading } from './reading'
+import { BackgroundRead } from './reading'
 
-export interface Ends {
+export interface LocalStreams {
   readonly input?: Input | undefined
   readonly output: Output
   readonly errors: Output
@@ -20,47 +20,53 @@ export interface Ends {
  * Connects the local streams to a process in a container until the process exits, and returns its
  * exit code. Throws if the process could not be started.
  */
-export function* converse(call: Call, request: ApiRequest, ends: Ends): Task<number> {
+export function* streamRemoteCommand(
+  call: Call,
+  request: ApiRequest,
+  streams: LocalStreams,
+): Task<number> {
   const { env, client } = call
   // When the receive buffer is full, `exec` pauses the remote command. `attach` can't pause the
   // container, and drops the excess output.
   const isExec = request.command !== undefined
-  const heard = new ReceiveBuffer<ConnectionFrame>((message) => {
+  const received = new ReceiveBuffer<ConnectionFrame>((message) => {
     if (isExec) connection.controlFlow?.(message)
   })
   const isTerminal = request.query?.tty === 'true' && env.terminal !== undefined
   const connection = client.server.connect(request, (frame) => {
-    if (frame.type !== 'bytes') heard.push(frame)
-    else if (isExec || !heard.isFull) heard.push(frame, frame.bytes.length)
+    if (frame.type !== 'bytes') received.push(frame)
+    else if (isExec || !received.isFull) received.push(frame, frame.bytes.length)
   })
   if (isTerminal && env.terminal) {
     const { columns, rows } = env.terminal
     env.terminal.isRaw = true
     connection.send({ type: 'resize', columns, rows })
   }
-  let reading = ends.input && new Reading(ends.input)
+  let pendingRead = streams.input && new BackgroundRead(streams.input)
   let isOpen = false
   try {
-    let next = heard.receive()
+    let next = received.receive()
     for (;;) {
-      if (reading)
-        reading = speak(reading, ends.input, (bytes) => {
+      if (pendingRead)
+        pendingRead = sendInput(pendingRead, streams.input, (bytes) => {
           connection.send(
             bytes === '' ? { type: 'end', channel: 0 } : { type: 'bytes', channel: 0, bytes },
           )
         })
-      const waited: Future<unknown>[] = reading?.next ? [next, reading.next] : [next]
-      yield* wait(firstOf(...waited))
-      reading?.goOn()
+      const futures: Future<unknown>[] = pendingRead?.blockedOn
+        ? [next, pendingRead.blockedOn]
+        : [next]
+      yield* wait(firstOf(...futures))
+      pendingRead?.resume()
       if (!next.done) continue
       const frame = next.value as ConnectionFrame
-      next = heard.receive()
+      next = received.receive()
       if (frame.type === 'bytes') {
-        yield* (frame.channel === 2 ? ends.errors : ends.output).write(frame.bytes)
+        yield* (frame.channel === 2 ? streams.errors : streams.output).write(frame.bytes)
       } else if (frame.type === 'open') isOpen = true
       else if (frame.type === 'done') {
-        if (!isOpen) throw refusalOf(frame.response)
-        return endOf(frame.response)
+        if (!isOpen) throw upgradeFailureOf(frame.response)
+        return exitCodeOf(frame.response)
       }
     }
   } finally {
@@ -73,27 +79,27 @@ export function* converse(call: Call, request: ApiRequest, ends: Ends): Task<num
  * Sends all input that has been read, and returns the next pending read. Undefined after the end of
  * the input.
  */
-function speak(
-  reading: Reading,
+function sendInput(
+  pendingRead: BackgroundRead,
   input: Input | undefined,
   send: (bytes: Bytes) => void,
-): Reading | undefined {
-  let current = reading
+): BackgroundRead | undefined {
+  let current = pendingRead
   while (current.bytes !== undefined) {
     send(current.bytes)
     if (current.bytes === '' || !input) return undefined
-    current = new Reading(input)
+    current = new BackgroundRead(input)
   }
   return current
 }
 
 /** Returns the failure for a request that was never upgraded to a stream. */
-function refusalOf({ status, body }: ApiResponse): Failure {
+function upgradeFailureOf({ status, body }: ApiResponse): Failure {
   if (status === 0) return new ServerFailure(statusOf(status, body))
   return new Failure(`unable to upgrade connection: ${statusOf(status, body).message}`)
 }
 
-function endOf({ status: httpStatus, body }: ApiResponse): number {
+function exitCodeOf({ status: httpStatus, body }: ApiResponse): number {
   if (httpStatus !== 200) throw new ServerFailure(statusOf(httpStatus, body))
   const status = body as Status
   if (status.status === 'Success') return 0
@@ -106,7 +112,7 @@ function endOf({ status: httpStatus, body }: ApiResponse): number {
  * Returns 0 for exit code 0. For any other code, throws kubectl's `command terminated with exit
  * code N`.
  */
-export function endedWith(code: number): number {
+export function checkRemoteExitCode(code: number): number {
   if (code === 0) return 0
   throw new Failure(`command terminated with exit code ${code}`, code)
 }

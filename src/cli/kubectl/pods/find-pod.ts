@@ -14,7 +14,7 @@ import type { Call } from '../call'
 import { Failure } from '../failure'
 import { readNames, type Target } from '../select'
 
-const lookEvery = millis(500)
+const pollInterval = millis(500)
 
 export interface FoundPods {
   /** The matching pods, sorted so that the preferred pod is first. */
@@ -27,41 +27,48 @@ export interface FoundPods {
  * Resolves `web`, `pod/web` or `deploy/web` to pods. For a workload or a Service, waits up to
  * `--pod-running-timeout` for the first pod to exist.
  */
-export function* podsBehind(call: Call, typed: string, order: 'logs' | 'attach'): Task<FoundPods> {
-  const [named] = yield* readNames(call, typed.includes('/') ? [typed] : ['pods', typed])
+export function* resolvePods(
+  call: Call,
+  reference: string,
+  order: 'logs' | 'attach',
+): Task<FoundPods> {
+  const [named] = yield* readNames(
+    call,
+    reference.includes('/') ? [reference] : ['pods', reference],
+  )
   const target = named as { resource: Target['resource']; names: readonly string[] }
   const name = target.names[0] as string
   const { namespace, client } = call
   const object = yield* client.get(target.resource, { namespace, name })
   if (target.resource.kind === 'Pod') return { pods: [object as Pod], isNamed: true }
   const labelSelector = selectorOf(object, order)
-  const until = call.env.now() + call.flags.duration('pod-running-timeout')
+  const deadline = call.env.now() + call.flags.duration('pod-running-timeout')
   for (;;) {
     const pods = yield* client.list<Pod>(PODS, namespace, { labelSelector })
     if (pods.length > 0) return { pods: pods.toSorted(comparisonFor(order)), isNamed: false }
-    if (call.env.now() >= until) throw new Failure('timed out waiting for the condition')
-    yield* wait(call.env.sleep(lookEvery))
+    if (call.env.now() >= deadline) throw new Failure('timed out waiting for the condition')
+    yield* wait(call.env.sleep(pollInterval))
   }
 }
 
-const selecting = ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job']
-const selectingPlainly = ['Service', 'ReplicationController']
+const labelSelectorKinds = ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job']
+const mapSelectorKinds = ['Service', 'ReplicationController']
 
 function selectorOf(object: KubeObject, order: 'logs' | 'attach'): string {
   const { apiVersion = '', kind = '', metadata } = object
   const { selector } = (object as { spec?: { selector?: object } }).spec ?? {}
-  const isPlain = selectingPlainly.includes(kind)
+  const isMapSelector = mapSelectorKinds.includes(kind)
   const type = `*${apiVersion.slice(apiVersion.indexOf('/') + 1)}.${kind}`
-  const doing = order === 'logs' ? 'get the logs from' : 'attach to'
-  if (!isPlain && !selecting.includes(kind)) {
-    throw new Failure(`cannot ${doing} ${type}: selector for ${type} not implemented`)
+  const action = order === 'logs' ? 'get the logs from' : 'attach to'
+  if (!isMapSelector && !labelSelectorKinds.includes(kind)) {
+    throw new Failure(`cannot ${action} ${type}: selector for ${type} not implemented`)
   }
   if (kind === 'Service' && Object.keys(selector ?? {}).length === 0) {
-    const why = `invalid service '${metadata.name}': Service is defined without a selector`
-    throw new Failure(`cannot ${doing} ${type}: ${why}`)
+    const reason = `invalid service '${metadata.name}': Service is defined without a selector`
+    throw new Failure(`cannot ${action} ${type}: ${reason}`)
   }
-  const whole = (isPlain ? { matchLabels: selector } : selector) as LabelSelector
-  const requirements = selectorRequirements(whole)
+  const labelSelector = (isMapSelector ? { matchLabels: selector } : selector) as LabelSelector
+  const requirements = selectorRequirements(labelSelector)
   return formatRequirements(Array.isArray(requirements) ? requirements : [])
 }
 
@@ -96,26 +103,28 @@ const restartsOf = ({ status }: Pod) =>
  * container. In the last case, prints a notice to stderr if the pod has other containers.
  */
 export function* containerOf(call: Call, pod: Pod, isQuiet = false): Task<string> {
-  const wanted = call.flags.text('container') || markedContainer(pod)
-  return wanted ? knownContainer(pod, wanted) : yield* firstContainer(call, pod, isQuiet)
+  const containerName = call.flags.text('container') || annotatedDefaultContainer(pod)
+  return containerName
+    ? requireContainer(pod, containerName)
+    : yield* firstContainer(call, pod, isQuiet)
 }
 
 /** Returns the container that the `default-container` annotation names, or `''`. */
-export const markedContainer = ({ metadata }: Pod): string =>
+export const annotatedDefaultContainer = ({ metadata }: Pod): string =>
   metadata.annotations?.['kubectl.kubernetes.io/default-container'] ?? ''
 
-export function hasContainer({ spec }: Pod, wanted: string): boolean {
+export function hasContainer({ spec }: Pod, containerName: string): boolean {
   const { containers, initContainers = [], ephemeralContainers = [] } = spec
   return [...containers, ...initContainers, ...ephemeralContainers].some(
-    ({ name }) => name === wanted,
+    ({ name }) => name === containerName,
   )
 }
 
 /** Returns `containerName` if the pod has that container, and throws otherwise. */
-export function knownContainer(pod: Pod, wanted: string): string {
-  if (hasContainer(pod, wanted)) return wanted
+export function requireContainer(pod: Pod, containerName: string): string {
+  if (hasContainer(pod, containerName)) return containerName
   throw new Failure(
-    `container ${wanted} is not valid for pod ${pod.metadata.name} out of: ${namesIn(pod)}`,
+    `container ${containerName} is not valid for pod ${pod.metadata.name} out of: ${formatContainerNames(pod)}`,
   )
 }
 
@@ -124,12 +133,12 @@ export function* firstContainer(call: Call, pod: Pod, isQuiet: boolean): Task<st
   const first = containers[0]?.name ?? ''
   const count = containers.length + initContainers.length + ephemeralContainers.length
   if (count > 1 && !isQuiet) {
-    yield* call.printError(`Defaulted container "${first}" out of: ${namesIn(pod)}`)
+    yield* call.printError(`Defaulted container "${first}" out of: ${formatContainerNames(pod)}`)
   }
   return first
 }
 
-function namesIn({ spec }: Pod): string {
+function formatContainerNames({ spec }: Pod): string {
   const { containers, initContainers = [], ephemeralContainers = [] } = spec
   return [
     ...containers.map(({ name }) => name),

@@ -3,9 +3,9 @@ import type { Bytes } from '../../../userland/files/bytes'
 import type { Input } from '../../../userland/shell/streams'
 
 /** A read from an `Input` that stays in progress while the calling task waits for other events. */
-export class Reading {
+export class BackgroundRead {
   readonly #task: Task<Bytes>
-  #waitsFor: Future<unknown> | undefined
+  #blockedOn: Future<unknown> | undefined
   /**
    * The bytes that were read, or `''` at the end of the input. Undefined while the read is pending.
    */
@@ -13,24 +13,24 @@ export class Reading {
 
   constructor(input: Input) {
     this.#task = input.read()
-    this.#take(this.#task.next())
+    this.#handleStep(this.#task.next())
   }
 
   /**
    * The future that the read is blocked on. The caller waits for it and then calls `resume`.
    * Undefined once the read has completed.
    */
-  get next(): Future<unknown> | undefined {
-    return this.#waitsFor
+  get blockedOn(): Future<unknown> | undefined {
+    return this.#blockedOn
   }
 
-  goOn(): void {
-    while (this.#waitsFor?.done) this.#take(this.#task.next(this.#waitsFor.value))
+  resume(): void {
+    while (this.#blockedOn?.done) this.#handleStep(this.#task.next(this.#blockedOn.value))
   }
 
-  #take(step: IteratorResult<Future<unknown>, Bytes>): void {
-    this.#waitsFor = step.done ? undefined : step.value
+  #handleStep(step: IteratorResult<Future<unknown>, Bytes>): void {
+    this.#blockedOn = step.done ? undefined : step.value
     if (step.done) this.bytes = step.value
-    else if (step.value.done) this.goOn()
+    else if (step.value.done) this.resume()
   }
 }

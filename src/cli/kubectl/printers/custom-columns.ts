@@ -19,15 +19,15 @@ export interface CustomColumn {
  */
 export function customColumnsOf(call: Call): readonly CustomColumn[] | undefined {
   const output = call.flags.text('output')
-  const [, name, given] = /^(custom-columns(?:-file)?)(?:=([\s\S]*))?$/.exec(output) ?? []
+  const [, name, inlineArgument] = /^(custom-columns(?:-file)?)(?:=([\s\S]*))?$/.exec(output) ?? []
   if (name === undefined) return undefined
-  const argument = given || call.flags.text('template')
+  const argument = inlineArgument || call.flags.text('template')
   if (argument === '')
     throw new Failure('custom-columns format specified but no custom columns given')
-  return name === 'custom-columns' ? columnsIn(argument) : columnsInFile(call, argument)
+  return name === 'custom-columns' ? parseColumns(argument) : readColumnsFile(call, argument)
 }
 
-function columnsIn(text: string): readonly CustomColumn[] {
+function parseColumns(text: string): readonly CustomColumn[] {
   return text.split(',').map((part) => {
     const colon = part.indexOf(':')
     if (colon < 0) {
@@ -35,7 +35,7 @@ function columnsIn(text: string): readonly CustomColumn[] {
         `unexpected custom-columns spec: ${part}, expected <header>:<json-path-expr>`,
       )
     }
-    return { heading: part.slice(0, colon), path: checkedPath(part.slice(colon + 1)) }
+    return { heading: part.slice(0, colon), path: parseColumnPath(part.slice(colon + 1)) }
   })
 }
 
@@ -43,30 +43,30 @@ function columnsIn(text: string): readonly CustomColumn[] {
  * Reads a custom columns file, which has the headings on its first line and the JSONPaths on its
  * second.
  */
-function columnsInFile({ env }: Call, path: string): readonly CustomColumn[] {
+function readColumnsFile({ env }: Call, path: string): readonly CustomColumn[] {
   const read = env.files.read(path)
   if (!read.ok) {
     throw new Failure(`error reading template ${path}, open ${path}: no such file or directory\n`)
   }
   const [first = '', second = ''] = textOf(read.value).split('\n')
-  const words = (line: string) => line.split(/\s+/).filter((word) => word !== '')
-  const headings = words(first)
-  const paths = words(second)
+  const splitFields = (line: string) => line.split(/\s+/).filter((field) => field !== '')
+  const headings = splitFields(first)
+  const paths = splitFields(second)
   if (headings.length !== paths.length) {
     throw new Failure(
       `number of headers (${headings.length}) and field specifications (${paths.length}) don't match`,
     )
   }
-  return headings.map((heading, at) => ({ heading, path: checkedPath(paths[at] as string) }))
+  return headings.map((heading, at) => ({ heading, path: parseColumnPath(paths[at] as string) }))
 }
 
-function checkedPath(text: string): string {
+function parseColumnPath(text: string): string {
   try {
     const path = relaxedPath(text)
     parseJsonPath(path)
     return path
-  } catch (fault) {
-    throw fault instanceof PathFault ? new Failure(fault.message) : fault
+  } catch (error) {
+    throw error instanceof PathFault ? new Failure(error.message) : error
   }
 }
 
@@ -76,8 +76,8 @@ export function customCells(columns: readonly CustomColumn[], object: KubeObject
     try {
       const values = findByPath(path, object, { allowsMissing: true })[0] ?? []
       return values.length === 0 ? '<none>' : values.map(cellText).join(',')
-    } catch (fault) {
-      throw fault instanceof PathFault ? new Failure(fault.message) : fault
+    } catch (error) {
+      throw error instanceof PathFault ? new Failure(error.message) : error
     }
   })
 }

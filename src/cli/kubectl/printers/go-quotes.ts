@@ -9,21 +9,22 @@ const escapes: { readonly [char: string]: string } = {
   '\\': '\\',
 }
 
-const escaped = /\\(?:x([\da-fA-F]{2})|u([\da-fA-F]{4})|U([\da-fA-F]{8})|([0-7]{3})|([\s\S]?))/g
+const escapePattern =
+  /\\(?:x([\da-fA-F]{2})|u([\da-fA-F]{4})|U([\da-fA-F]{8})|([0-7]{3})|([\s\S]?))/g
 
 /**
  * Decodes the escapes in the body of a Go string or rune literal, like `strconv.Unquote`. Undefined
  * if an escape is invalid.
  */
 export function unquoteGo(text: string, quote: string): string | undefined {
-  let isGood = true
-  const read = text.replace(escaped, (_, hex, short, long, octal, char) => {
+  let isValid = true
+  const unquoted = text.replace(escapePattern, (_, hex, short, long, octal, char) => {
     const code = hex ?? short ?? long
     if (code !== undefined) return String.fromCodePoint(Number.parseInt(code, 16))
     if (octal !== undefined) return String.fromCodePoint(Number.parseInt(octal, 8))
-    const meant = char === quote ? quote : escapes[char]
-    if (meant === undefined) isGood = false
-    return meant ?? ''
+    const decoded = char === quote ? quote : escapes[char]
+    if (decoded === undefined) isValid = false
+    return decoded ?? ''
   })
-  return isGood ? read : undefined
+  return isValid ? unquoted : undefined
 }

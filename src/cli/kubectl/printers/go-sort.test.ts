@@ -10,7 +10,7 @@ test.each([
     'NNWWNWNNNNNNNNNNNNNNNNNNNN',
     '12 22 25 24 4 23 6 7 8 9 10 11 1 0 18 15 16 17 14 19 20 21 13 5 3 2',
   ],
-])('goSort orders the equal keys of %s as Go does', (letters, places) => {
+])('goSort orders the equal keys of %s as Go does', (letters, indexes) => {
   const items = [...letters].map((letter, at) => ({ letter, at }))
   const compare = (a: { letter: string }, b: { letter: string }) =>
     a.letter < b.letter ? -1 : a.letter > b.letter ? 1 : 0
@@ -18,14 +18,14 @@ test.each([
     goSort(items, compare)
       .map(({ at }) => at)
       .join(' '),
-  ).toBe(places)
+  ).toBe(indexes)
 })
 
 test('goSort sorts long lists that are ordered, reversed or shuffled', () => {
   for (const size of [100, 1000]) {
     const sorted = Array.from({ length: size }, (_, at) => at)
-    const hills = sorted.map((at) => (at * 7919) % size)
-    for (const items of [sorted, sorted.toReversed(), hills]) {
+    const shuffled = sorted.map((at) => (at * 7919) % size)
+    for (const items of [sorted, sorted.toReversed(), shuffled]) {
       expect(goSort(items, (a, b) => a - b)).toEqual(items.toSorted((a, b) => a - b))
     }
   }

@@ -1,5 +1,5 @@
 /** Ranges up to this length are sorted with insertion sort. */
-const shortMax = 12
+const insertionSortMax = 12
 const nintherMin = 50
 const shiftMin = 50
 const shiftsMax = 5
@@ -36,47 +36,47 @@ class Sorter<T> {
   }
 
   #swap(a: number, b: number): void {
-    const kept = this.items[a] as T
+    const item = this.items[a] as T
     this.items[a] = this.items[b] as T
-    this.items[b] = kept
+    this.items[b] = item
   }
 
   /** Sorts the range [start, end). Falls back to heapsort after `limit` unbalanced partitions. */
-  sort(start: number, end: number, patience: number): void {
-    let [from, to, left] = [start, end, patience]
+  sort(start: number, end: number, limit: number): void {
+    let [from, to, remaining] = [start, end, limit]
     let isBalanced = true
     let isPartitioned = true
-    while (to - from > shortMax) {
-      if (left === 0) {
+    while (to - from > insertionSortMax) {
+      if (remaining === 0) {
         this.#heapSort(from, to)
         return
       }
       if (!isBalanced) {
-        this.#scatter(from, to)
-        left--
+        this.#breakPatterns(from, to)
+        remaining--
       }
-      let pivot = this.#pivotOf(from, to)
+      let pivot = this.#choosePivot(from, to)
       let looksSorted = this.#swaps === 0
       if (this.#swaps === swapsMax) {
         this.#reverse(from, to)
         pivot = to - 1 - (pivot - from)
         looksSorted = true
       }
-      if (isBalanced && isPartitioned && looksSorted && this.#isNearlySorted(from, to)) return
+      if (isBalanced && isPartitioned && looksSorted && this.#partialInsertionSort(from, to)) return
       if (from > 0 && !this.#less(from - 1, pivot)) {
-        from = this.#partEqual(from, to, pivot)
+        from = this.#partitionEqual(from, to, pivot)
         continue
       }
-      const parted = this.#part(from, to, pivot)
-      isPartitioned = parted.wasParted
-      const [before, after] = [parted.middle - from, to - parted.middle]
+      const partition = this.#partition(from, to, pivot)
+      isPartitioned = partition.wasPartitioned
+      const [before, after] = [partition.middle - from, to - partition.middle]
       isBalanced = Math.min(before, after) >= Math.floor((to - from) / 8)
       if (before < after) {
-        this.sort(from, parted.middle, left)
-        from = parted.middle + 1
+        this.sort(from, partition.middle, remaining)
+        from = partition.middle + 1
       } else {
-        this.sort(parted.middle + 1, to, left)
-        to = parted.middle
+        this.sort(partition.middle + 1, to, remaining)
+        to = partition.middle
       }
     }
     this.#insertionSort(from, to)
@@ -90,14 +90,14 @@ class Sorter<T> {
 
   #heapSort(from: number, to: number): void {
     const size = to - from
-    for (let i = Math.floor((size - 1) / 2); i >= 0; i--) this.#sink(i, size, from)
+    for (let i = Math.floor((size - 1) / 2); i >= 0; i--) this.#siftDown(i, size, from)
     for (let i = size - 1; i >= 0; i--) {
       this.#swap(from, from + i)
-      this.#sink(0, i, from)
+      this.#siftDown(0, i, from)
     }
   }
 
-  #sink(top: number, size: number, from: number): void {
+  #siftDown(top: number, size: number, from: number): void {
     let parent = top
     for (let child = 2 * parent + 1; child < size; child = 2 * parent + 1) {
       if (child + 1 < size && this.#less(from + child, from + child + 1)) child++
@@ -108,26 +108,26 @@ class Sorter<T> {
   }
 
   /** Moves the items that are smaller than the pivot before it, and all other items after it. */
-  #part(from: number, to: number, pivot: number): { middle: number; wasParted: boolean } {
+  #partition(from: number, to: number, pivot: number): { middle: number; wasPartitioned: boolean } {
     this.#swap(from, pivot)
     let [i, j] = [from + 1, to - 1]
-    let wasParted = true
+    let wasPartitioned = true
     for (;;) {
       while (i <= j && this.#less(i, from)) i++
       while (i <= j && !this.#less(j, from)) j--
       if (i > j) break
-      wasParted = false
+      wasPartitioned = false
       this.#swap(i++, j--)
     }
     this.#swap(j, from)
-    return { middle: j, wasParted }
+    return { middle: j, wasPartitioned }
   }
 
   /**
    * Moves the items that equal the pivot to the front, and returns the index of the first greater
    * item.
    */
-  #partEqual(from: number, to: number, pivot: number): number {
+  #partitionEqual(from: number, to: number, pivot: number): number {
     this.#swap(from, pivot)
     let [i, j] = [from + 1, to - 1]
     for (;;) {
@@ -139,7 +139,7 @@ class Sorter<T> {
   }
 
   /** Moves a few out-of-order items into place. Returns true if the range is then sorted. */
-  #isNearlySorted(from: number, to: number): boolean {
+  #partialInsertionSort(from: number, to: number): boolean {
     let i = from + 1
     for (let shifts = 0; shifts < shiftsMax; shifts++) {
       while (i < to && !this.#less(i, i - 1)) i++
@@ -160,7 +160,7 @@ class Sorter<T> {
    * Swaps three items in the middle of the range with pseudo-random items, to break patterns that
    * cause bad pivots.
    */
-  #scatter(from: number, to: number): void {
+  #breakPatterns(from: number, to: number): void {
     const size = to - from
     const mask = BigInt(2 ** bitLength(size) - 1)
     const middle = from + Math.floor(size / 4) * 2
@@ -174,12 +174,14 @@ class Sorter<T> {
     }
   }
 
-  #pivotOf(from: number, to: number): number {
+  #choosePivot(from: number, to: number): number {
     this.#swaps = 0
     const quarter = Math.floor((to - from) / 4)
-    const places = [from + quarter, from + quarter * 2, from + quarter * 3]
+    const candidates = [from + quarter, from + quarter * 2, from + quarter * 3]
     const [a, b, c] = (
-      to - from >= nintherMin ? places.map((at) => this.#median(at - 1, at, at + 1)) : places
+      to - from >= nintherMin
+        ? candidates.map((at) => this.#median(at - 1, at, at + 1))
+        : candidates
     ) as [number, number, number]
     return this.#median(a, b, c)
   }

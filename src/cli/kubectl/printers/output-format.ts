@@ -125,10 +125,10 @@ function goTemplateFormat(template: string, { flags }: Call): Format {
   const parsed = parsedTemplate(template)
   return (object) => {
     const sorted = sortKeys(object)
-    const { text, fault } = executeTemplate(parsed, sorted, { allowsMissing })
-    if (fault === undefined) return { text }
-    const more = `Error executing template: ${fault}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\traw data was:\n\t\t${compactJson(sorted)}\n\tobject given to template engine was:\n\t\t${shown(sorted)}\n\n`
-    const failure = new Failure(`error executing template ${goQuote(template)}: ${fault}`)
+    const { text, error } = executeTemplate(parsed, sorted, { allowsMissing })
+    if (error === undefined) return { text }
+    const more = `Error executing template: ${error}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\traw data was:\n\t\t${compactJson(sorted)}\n\tobject given to template engine was:\n\t\t${shown(sorted)}\n\n`
+    const failure = new Failure(`error executing template ${goQuote(template)}: ${error}`)
     return { text: `${text}${more}`, failure }
   }
 }

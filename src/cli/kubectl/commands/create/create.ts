@@ -4,7 +4,7 @@ import type { Call } from '../../call'
 import type { Command } from '../../command'
 import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
-import { objectsIn } from '../../manifest'
+import { objectsInManifest } from '../../manifest'
 import { forEachTarget } from '../../outcomes'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { writtenTargets } from '../../select'
@@ -85,7 +85,7 @@ export function* createWritten(call: Call): Task<void> {
 function* createRaw(call: Call, path: string, files: readonly string[]): Task<void> {
   if (files.length !== 1) throw new Failure('--raw can only use a single local file or stdin')
   const [file = ''] = files
-  const [written] = objectsIn(yield* textIn(call, file), file)
+  const [written] = objectsInManifest(yield* textIn(call, file), file)
   const answer = yield* call.client.request({ method: 'POST', path, body: written?.object })
   yield* call.print(JSON.stringify(answer))
 }

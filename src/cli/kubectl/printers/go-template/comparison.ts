@@ -36,7 +36,7 @@ function isEqual(a: Value, b: Value): boolean {
  * Returns a negative number, zero or a positive number if `a` is less than, equal to or greater
  * than `b`. Throws if the types can't be ordered.
  */
-export function compares(a: Value, b: Value): number {
+export function compareTemplateValues(a: Value, b: Value): number {
   const [kind, other] = [kindOf(a), kindOf(b)]
   if (kind === undefined || other === undefined) throw new TemplateFault(invalid)
   if (kind !== other) throw new TemplateFault(`${incompatible}: ${goType(a)} and ${goType(b)}`)

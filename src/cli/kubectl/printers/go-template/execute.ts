@@ -21,13 +21,13 @@ export interface TemplateOptions {
   readonly allowsMissing: boolean
 }
 
-export interface Executed {
+export interface TemplateResult {
   /** The template's output. After an error, the output produced before the error. */
   readonly text: string
-  readonly fault?: string
+  readonly error?: string
 }
 
-interface Place {
+interface Position {
   readonly at: number
   readonly text: string
 }
@@ -41,7 +41,7 @@ interface Variable {
  * The `{{break}}` or `{{continue}}` that is unwinding the enclosing blocks. Undefined if execution
  * continues normally.
  */
-type Leaving = 'break' | 'continue' | undefined
+type LoopControl = 'break' | 'continue' | undefined
 
 /** The maximum nesting depth of template calls and the blocks inside them. */
 const depthMax = 1000
@@ -56,14 +56,14 @@ export function executeTemplate(
   template: ParsedTemplate,
   data: Value,
   options: TemplateOptions,
-): Executed {
+): TemplateResult {
   const execution = new Execution(template, data, options)
   try {
     execution.walk(template.main, data)
     return { text: execution.text }
-  } catch (fault) {
-    if (!(fault instanceof TemplateFault)) throw fault
-    return { text: execution.text, fault: execution.located(fault.message) }
+  } catch (error) {
+    if (!(error instanceof TemplateFault)) throw error
+    return { text: execution.text, error: execution.formatError(error.message) }
   }
 }
 
@@ -73,7 +73,7 @@ class Execution {
   readonly #options: TemplateOptions
   #variables: Variable[]
   /** The position of the node being evaluated, for error messages. */
-  #place: Place = { at: 0, text: '' }
+  #position: Position = { at: 0, text: '' }
   #depth = 0
   #steps = 0
   #characters = 0
@@ -84,24 +84,24 @@ class Execution {
     this.#variables = [{ name: '$', value: data }]
   }
 
-  located(message: string): string {
-    const before = this.#template.text.slice(0, this.#place.at).split('\n')
+  formatError(message: string): string {
+    const before = this.#template.text.slice(0, this.#position.at).split('\n')
     const column = (before.at(-1) as string).length
-    return `template: output:${before.length}:${column}: executing "output" at <${this.#place.text}>: ${message}`
+    return `template: output:${before.length}:${column}: executing "output" at <${this.#position.text}>: ${message}`
   }
 
-  walk(nodes: Nodes, dot: Value): Leaving {
+  walk(nodes: Nodes, dot: Value): LoopControl {
     if (++this.#depth > depthMax) {
       throw new TemplateFault(`exceeded maximum template depth (${depthMax})`)
     }
     this.#count(1 + nodes.length, 0)
-    let leaving: Leaving
+    let control: LoopControl
     for (const node of nodes) {
-      leaving = this.#step(node, dot)
-      if (leaving) break
+      control = this.#step(node, dot)
+      if (control) break
     }
     this.#depth--
-    return leaving
+    return control
   }
 
   #count(steps: number, characters: number): void {
@@ -118,14 +118,14 @@ class Execution {
     this.text += text
   }
 
-  #step(node: TemplateNode, dot: Value): Leaving {
+  #step(node: TemplateNode, dot: Value): LoopControl {
     switch (node.type) {
       case 'text':
         this.#write(node.text)
         return undefined
       case 'print': {
         const value = this.#pipe(node.pipe, dot)
-        if (node.pipe.variables.length === 0) this.#write(printed(value))
+        if (node.pipe.variables.length === 0) this.#write(formatOutput(value))
         return undefined
       }
       case 'template':
@@ -134,17 +134,20 @@ class Execution {
       case 'if':
       case 'with':
       case 'range': {
-        const known = this.#variables.length
-        const leaving = node.type === 'range' ? this.#range(node, dot) : this.#choose(node, dot)
-        this.#variables.length = known
-        return leaving
+        const scopeStart = this.#variables.length
+        const control = node.type === 'range' ? this.#range(node, dot) : this.#ifOrWith(node, dot)
+        this.#variables.length = scopeStart
+        return control
       }
       default:
         return node.type
     }
   }
 
-  #choose(node: Extract<TemplateNode, { type: 'if' | 'with' | 'range' }>, dot: Value): Leaving {
+  #ifOrWith(
+    node: Extract<TemplateNode, { type: 'if' | 'with' | 'range' }>,
+    dot: Value,
+  ): LoopControl {
     const value = this.#pipe(node.pipe, dot)
     if (!isTrue(value)) return this.walk(node.otherwise, dot)
     return this.walk(node.body, node.type === 'with' ? value : dot)
@@ -156,15 +159,15 @@ class Execution {
     const entries = this.#entries(found)
     if (entries.length === 0) this.walk(node.otherwise, dot)
     for (const [key, value] of entries) {
-      const known = this.#variables.length
+      const scopeStart = this.#variables.length
       const [first, second] = variables
       if (second !== undefined) {
         this.#set(first as string, key, isAssignment)
         this.#set(second, value, isAssignment)
       } else if (first !== undefined) this.#set(first, value, isAssignment)
-      const leaving = this.walk(node.body, value)
-      this.#variables.length = known
-      if (leaving === 'break') break
+      const control = this.walk(node.body, value)
+      this.#variables.length = scopeStart
+      if (control === 'break') break
     }
     return undefined
   }
@@ -185,7 +188,7 @@ class Execution {
   }
 
   #call(node: Extract<TemplateNode, { type: 'template' }>, dot: Value): void {
-    this.#place = node.place
+    this.#position = node.place
     const nodes = this.#template.defined.get(node.name)
     if (!nodes) throw new TemplateFault(`template ${goQuote(node.name)} not defined`)
     const data = node.pipe ? this.#pipe(node.pipe, dot) : undefined
@@ -196,13 +199,13 @@ class Execution {
   }
 
   #set(name: string, value: Value, isAssignment: boolean): void {
-    const known = isAssignment ? this.#variables.findLast((one) => one.name === name) : undefined
-    if (known) known.value = value
+    const existing = isAssignment ? this.#variables.findLast((one) => one.name === name) : undefined
+    if (existing) existing.value = value
     else this.#variables.push({ name, value })
   }
 
   #pipe(pipe: Pipe, dot: Value): Value {
-    this.#place = pipe
+    this.#position = pipe
     let value: Value
     let hasValue = false
     for (const command of pipe.commands) {
@@ -217,12 +220,12 @@ class Execution {
    * Evaluates one command of a pipeline. `piped` holds the previous command's result, and is empty
    * for the first command.
    */
-  #command(command: Command, dot: Value, last: readonly Value[]): Value {
+  #command(command: Command, dot: Value, piped: readonly Value[]): Value {
     const [first, ...rest] = command.words
-    if (first.type === 'function') return this.#function(first, command, rest, dot, last)
-    this.#place = first
-    const value = first.type === 'nil' ? undefined : this.#word(first, dot)
-    if (rest.length === 0 && last.length === 0) {
+    if (first.type === 'function') return this.#function(first, command, rest, dot, piped)
+    this.#position = first
+    const value = first.type === 'nil' ? undefined : this.#operand(first, dot)
+    if (rest.length === 0 && piped.length === 0) {
       if (first.type === 'nil') throw new TemplateFault('nil is not a command')
       return value
     }
@@ -235,38 +238,45 @@ class Execution {
   #function(
     { name, at, text }: Extract<Word, { type: 'function' }>,
     command: Command,
-    words: readonly Word[],
+    operands: readonly Word[],
     dot: Value,
-    last: readonly Value[],
+    piped: readonly Value[],
   ): Value {
-    this.#place = { at, text }
-    const { count, isOpen, texts = [], run } = functions[name] as (typeof functions)[string]
-    const given = words.length + last.length
-    if (given < count || (given > count && !isOpen)) {
-      const wanted = `${isOpen ? 'at least ' : ''}${count}`
-      throw new TemplateFault(`wrong number of args for ${name}: want ${wanted} got ${given}`)
+    this.#position = { at, text }
+    const {
+      count,
+      isVariadic,
+      stringArgs = [],
+      run,
+    } = functions[name] as (typeof functions)[string]
+    const argumentCount = operands.length + piped.length
+    if (argumentCount < count || (argumentCount > count && !isVariadic)) {
+      const expected = `${isVariadic ? 'at least ' : ''}${count}`
+      throw new TemplateFault(
+        `wrong number of args for ${name}: want ${expected} got ${argumentCount}`,
+      )
     }
     const args: Value[] = []
-    for (const word of words) {
-      const value = this.#argument(word, dot)
+    for (const operand of operands) {
+      const value = this.#argument(operand, dot)
       this.#count(1, typeof value === 'string' ? value.length : 0)
-      if (texts.includes(args.length)) this.#checkText(word, value)
+      if (stringArgs.includes(args.length)) this.#checkString(operand, value)
       args.push(value)
       // `and` and `or` short-circuit: their remaining arguments are not evaluated.
       if (name === 'and' && !isTrue(value)) return value
       if (name === 'or' && isTrue(value)) return value
     }
-    for (const value of last) {
+    for (const value of piped) {
       this.#count(1, typeof value === 'string' ? value.length : 0)
-      if (texts.includes(args.length)) this.#checkText(undefined, value)
+      if (stringArgs.includes(args.length)) this.#checkString(undefined, value)
       args.push(value)
     }
     try {
       return run(args)
-    } catch (fault) {
-      if (!(fault instanceof TemplateFault)) throw fault
-      this.#place = command
-      throw new TemplateFault(`error calling ${name}: ${fault.message}`)
+    } catch (error) {
+      if (!(error instanceof TemplateFault)) throw error
+      this.#position = command
+      throw new TemplateFault(`error calling ${name}: ${error.message}`)
     }
   }
 
@@ -274,36 +284,37 @@ class Execution {
    * Throws unless the argument is a string. `operand` is undefined for a value passed through the
    * pipeline.
    */
-  #checkText(word: Word | undefined, value: Value): void {
+  #checkString(operand: Word | undefined, value: Value): void {
     if (typeof value === 'string') return
-    if (word?.type === 'literal') throw new TemplateFault(`expected string; found ${word.text}`)
+    if (operand?.type === 'literal')
+      throw new TemplateFault(`expected string; found ${operand.text}`)
     if (value === undefined) throw new TemplateFault('invalid value; expected string')
     throw new TemplateFault(`wrong type for value; expected string; got ${goType(value)}`)
   }
 
-  #argument(word: Word, dot: Value): Value {
-    this.#place = word
-    return word.type === 'function'
-      ? this.#function(word, { ...word, words: [word] }, [], dot, [])
-      : this.#word(word, dot)
+  #argument(operand: Word, dot: Value): Value {
+    this.#position = operand
+    return operand.type === 'function'
+      ? this.#function(operand, { ...operand, words: [operand] }, [], dot, [])
+      : this.#operand(operand, dot)
   }
 
-  #word(word: Exclude<Word, { type: 'function' }>, dot: Value): Value {
-    switch (word.type) {
+  #operand(operand: Exclude<Word, { type: 'function' }>, dot: Value): Value {
+    switch (operand.type) {
       case 'dot':
         return dot
       case 'nil':
         return undefined
       case 'literal':
-        return word.value
+        return operand.value
       case 'field':
-        return this.#fields(dot, word.names)
+        return this.#fields(dot, operand.names)
       case 'variable': {
-        const variable = this.#variables.findLast(({ name }) => name === word.name)
-        return this.#fields(variable?.value, word.names)
+        const variable = this.#variables.findLast(({ name }) => name === operand.name)
+        return this.#fields(variable?.value, operand.names)
       }
       case 'pipe':
-        return this.#fields(this.#pipe(word.pipe, dot), word.names)
+        return this.#fields(this.#pipe(operand.pipe, dot), operand.names)
     }
   }
 
@@ -327,5 +338,5 @@ class Execution {
   }
 }
 
-const printed = (value: Value) =>
+const formatOutput = (value: Value) =>
   value === undefined || value === null ? '<no value>' : shown(value)

@@ -1,6 +1,6 @@
 import { decodeBase64, invalidBase64Offset } from '../../../../api/machinery/base64'
 import { bytesOf, textOf } from '../../../../userland/files/bytes'
-import { compares, isEqualToAny } from './comparison'
+import { compareTemplateValues, isEqualToAny } from './comparison'
 import { sprintf } from './printf'
 import { TemplateFault } from './syntax'
 import { type GoMap, goType, isMap, isTrue, shown, type Value } from './values'
@@ -8,9 +8,9 @@ import { type GoMap, goType, isMap, isTrue, shown, type Value } from './values'
 interface TemplateFunction {
   /** The required number of arguments, or the minimum number if `isVariadic` is set. */
   readonly count: number
-  readonly isOpen?: boolean
+  readonly isVariadic?: boolean
   /** The indexes of the arguments that must be strings. */
-  readonly texts?: readonly number[]
+  readonly stringArgs?: readonly number[]
   run(args: readonly Value[]): Value
 }
 
@@ -37,45 +37,45 @@ function print(args: readonly Value[]): string {
 export const functions: { readonly [name: string]: TemplateFunction } = {
   and: {
     count: 1,
-    isOpen: true,
+    isVariadic: true,
     run: (args) => args.find((value) => !isTrue(value)) ?? args.at(-1),
   },
-  or: { count: 1, isOpen: true, run: (args) => args.find(isTrue) ?? args.at(-1) },
+  or: { count: 1, isVariadic: true, run: (args) => args.find(isTrue) ?? args.at(-1) },
   not: { count: 1, run: ([value]) => !isTrue(value) },
   len: { count: 1, run: ([value]) => lengthOf(value) },
-  index: { count: 1, isOpen: true, run: ([value, ...keys]) => keys.reduce(itemAt, value) },
-  slice: { count: 1, isOpen: true, run: ([value, ...bounds]) => sliceOf(value, bounds) },
-  print: { count: 0, isOpen: true, run: print },
+  index: { count: 1, isVariadic: true, run: ([value, ...keys]) => keys.reduce(itemAt, value) },
+  slice: { count: 1, isVariadic: true, run: ([value, ...bounds]) => sliceOf(value, bounds) },
+  print: { count: 0, isVariadic: true, run: print },
   printf: {
     count: 1,
-    isOpen: true,
-    texts: [0],
+    isVariadic: true,
+    stringArgs: [0],
     run: ([format, ...args]) => sprintf(format as string, args),
   },
-  println: { count: 0, isOpen: true, run: (args) => `${args.map(shown).join(' ')}\n` },
+  println: { count: 0, isVariadic: true, run: (args) => `${args.map(shown).join(' ')}\n` },
   call: {
     count: 1,
-    isOpen: true,
+    isVariadic: true,
     run: ([value]) => fail(`non-function ${shown(value)} of type ${goType(value)}`),
   },
-  html: { count: 0, isOpen: true, run: (args) => escapeHtml(join(args)) },
-  js: { count: 0, isOpen: true, run: (args) => escapeScript(join(args)) },
+  html: { count: 0, isVariadic: true, run: (args) => escapeHtml(join(args)) },
+  js: { count: 0, isVariadic: true, run: (args) => escapeScript(join(args)) },
   urlquery: {
     count: 0,
-    isOpen: true,
+    isVariadic: true,
     run: (args) =>
       encodeURIComponent(textOf(bytesOf(join(args))))
         .replace(/%20/g, '+')
         .replace(/[!'()*]/g, percent),
   },
-  eq: { count: 1, isOpen: true, run: ([value, ...others]) => isEqualToAny(value, others) },
+  eq: { count: 1, isVariadic: true, run: ([value, ...others]) => isEqualToAny(value, others) },
   ne: { count: 2, run: ([a, b]) => !isEqualToAny(a, [b]) },
-  lt: { count: 2, run: ([a, b]) => compares(a, b) < 0 },
-  le: { count: 2, run: ([a, b]) => compares(a, b) <= 0 },
-  gt: { count: 2, run: ([a, b]) => compares(a, b) > 0 },
-  ge: { count: 2, run: ([a, b]) => compares(a, b) >= 0 },
-  exists: { count: 1, isOpen: true, run: ([value, ...keys]) => exists(value, keys) },
-  base64decode: { count: 1, texts: [0], run: ([text]) => decoded(text as string) },
+  lt: { count: 2, run: ([a, b]) => compareTemplateValues(a, b) < 0 },
+  le: { count: 2, run: ([a, b]) => compareTemplateValues(a, b) <= 0 },
+  gt: { count: 2, run: ([a, b]) => compareTemplateValues(a, b) > 0 },
+  ge: { count: 2, run: ([a, b]) => compareTemplateValues(a, b) >= 0 },
+  exists: { count: 1, isVariadic: true, run: ([value, ...keys]) => exists(value, keys) },
+  base64decode: { count: 1, stringArgs: [0], run: ([text]) => base64Decode(text as string) },
 }
 
 function lengthOf(value: Value): bigint {
@@ -136,9 +136,10 @@ function exists(value: Value, keys: readonly Value[]): boolean {
   return true
 }
 
-function decoded(text: string): string {
-  const fault = invalidBase64Offset(text)
-  if (fault >= 0) return fail(`base64 decode failed: illegal base64 data at input byte ${fault}`)
+function base64Decode(text: string): string {
+  const invalidOffset = invalidBase64Offset(text)
+  if (invalidOffset >= 0)
+    return fail(`base64 decode failed: illegal base64 data at input byte ${invalidOffset}`)
   return textOf(decodeBase64(text))
 }
 
