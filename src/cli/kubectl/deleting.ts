@@ -7,7 +7,7 @@ import type { Call } from './call'
 import { Failure, ServerFailure } from './failure'
 import { watchObject, watchTimedOut } from './following'
 import { forEachTarget } from './outcomes'
-import { lookUp, type Target } from './select'
+import { getLiveObject, type Target } from './select'
 import { placeOf, sourced, type Writing } from './writing/writing'
 
 /** The timeout that stands in for waiting indefinitely. kubectl uses one week. */
@@ -164,7 +164,7 @@ export function* waitForDeletion(
 ): Task<void> {
   const { resource, name } = target
   const isReplacement = (object: KubeObject) => uid !== undefined && object.metadata.uid !== uid
-  const found = yield* lookUp(call, target)
+  const found = yield* getLiveObject(call, target)
   if (!found || isReplacement(found)) return
   if (timeout === 0) throw new Failure(`condition not met for ${resource.resource}/${name}`)
   // biome-ignore lint/correctness/useYield: the callback never blocks

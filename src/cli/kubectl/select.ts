@@ -32,7 +32,7 @@ export interface Target {
  * A resource and the object names that the arguments select from it, as in `pods`, `pod web`,
  * `pod/web svc/web` or `deploy,svc`.
  */
-export interface Named {
+export interface ResourceSelection {
   readonly resource: ApiResource
   /** The names of the selected objects. Undefined if the arguments name only the resource type. */
   readonly names?: readonly string[]
@@ -45,11 +45,14 @@ const slashHint =
  * Parses `TYPE[,TYPE…] [NAME…]` or `TYPE/NAME…` arguments. A category such as `all` expands to its
  * resources.
  */
-export function* readNames(call: Call, args: readonly string[]): Task<readonly Named[]> {
+export function* parseResourceArgs(
+  call: Call,
+  args: readonly string[],
+): Task<readonly ResourceSelection[]> {
   const withSlash = args.filter((arg) => arg.includes('/'))
   if (withSlash.length > 0) {
     if (withSlash.length < args.length) throw new Failure(slashHint)
-    const named: Named[] = []
+    const selections: ResourceSelection[] = []
     for (const arg of args) {
       const [type = '', name = '', ...more] = arg.split('/')
       if (more.length > 0) {
@@ -58,9 +61,9 @@ export function* readNames(call: Call, args: readonly string[]): Task<readonly N
       if (type === '' || name === '') {
         throw new Failure('arguments in resource/name form must have a single resource and name')
       }
-      named.push({ resource: yield* call.client.resource(type), names: [name] })
+      selections.push({ resource: yield* call.client.resource(type), names: [name] })
     }
-    return named
+    return selections
   }
   const [types = '', ...names] = args
   if (types === '') return []
@@ -75,18 +78,18 @@ export function* readNames(call: Call, args: readonly string[]): Task<readonly N
   )
 }
 
-interface Wanted {
+interface TargetOptions {
   /** Whether a type without names selects all of its objects, as it does for `get`. */
-  readonly takesAll?: boolean
+  readonly selectsAll?: boolean
 }
 
 /**
  * The commands that treat `--all` as a selector, and so reject it together with names. Other
  * commands use the names and ignore `--all`.
  */
-const everything = ['delete', 'annotate', 'wait']
+const allAsSelectorCommands = ['delete', 'annotate', 'wait']
 
-export const nothingNamed = `You must provide one or more resources by argument or filename.
+export const noResourcesMessage = `You must provide one or more resources by argument or filename.
 Example resource specifications include:
    '-f rsrc.yaml'
    '--filename=rsrc.json'
@@ -100,7 +103,7 @@ Example resource specifications include:
 export function* targetsOf(
   call: Call,
   args: readonly string[] = call.args,
-  { takesAll = false }: Wanted = {},
+  { selectsAll = false }: TargetOptions = {},
 ): Task<readonly Target[]> {
   const has = (name: string) => hasFlag(call, name)
   const files = has('filename') ? call.flags.list('filename') : []
@@ -110,24 +113,25 @@ export function* targetsOf(
         'when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well',
       )
     }
-    return yield* writtenTargets(call, files)
+    return yield* manifestTargets(call, files)
   }
-  const query = selectionOf(call)
-  const isSelected = Object.keys(query).length > 0
-  const all = takesAll || (has('all') && call.flags.is('all'))
-  if (args.length === 0) throw new Failure(nothingNamed)
-  const named = yield* readNames(call, args)
+  const query = selectorQueryOf(call)
+  const hasSelector = Object.keys(query).length > 0
+  const all = selectsAll || (has('all') && call.flags.is('all'))
+  if (args.length === 0) throw new Failure(noResourcesMessage)
+  const selections = yield* parseResourceArgs(call, args)
   const targets: Target[] = []
-  for (const { resource, names } of named) {
+  for (const { resource, names } of selections) {
     if (names) {
-      const isAll = has('all') && call.flags.is('all') && everything.includes(call.command.name)
-      if (isSelected || isAll) {
+      const isAll =
+        has('all') && call.flags.is('all') && allAsSelectorCommands.includes(call.command.name)
+      if (hasSelector || isAll) {
         throw new Failure('name cannot be provided when a selector is specified')
       }
       const namespace = resource.namespaced ? call.namespace : ''
       targets.push(...names.map((name) => ({ resource, namespace, name })))
-    } else if (isSelected || all) {
-      targets.push(...(yield* listed(call, resource, query)))
+    } else if (hasSelector || all) {
+      targets.push(...(yield* listTargets(call, resource, query)))
     } else throw new Failure('resource(s) were provided, but no name was specified')
   }
   return targets
@@ -136,8 +140,8 @@ export function* targetsOf(
 type Query = { readonly [name: string]: string }
 
 /** Returns the list query parameters for `-l` and `--field-selector`. */
-function selectionOf(call: Call): Query {
-  const labelSelector = labelsSelected(call)
+function selectorQueryOf(call: Call): Query {
+  const labelSelector = labelSelectorOf(call)
   const fieldSelector = hasFlag(call, 'field-selector') ? call.flags.text('field-selector') : ''
   return {
     ...(labelSelector ? { labelSelector } : {}),
@@ -149,7 +153,7 @@ function selectionOf(call: Call): Query {
  * Returns the value of `-l`. In `expose` and a few other commands, `--selector` is a field of the
  * new object instead, and is ignored here.
  */
-function labelsSelected({ command, flags }: Call): string {
+function labelSelectorOf({ command, flags }: Call): string {
   const isSelection = command.flags?.some(({ name, short }) => name === 'selector' && short === 'l')
   return isSelection ? flags.text('selector') : ''
 }
@@ -157,10 +161,10 @@ function labelsSelected({ command, flags }: Call): string {
 const hasFlag = ({ command }: Call, name: string) =>
   command.flags?.some((flag) => flag.name === name) ?? false
 
-function* listed(call: Call, resource: ApiResource, query: Query): Task<readonly Target[]> {
-  const isEverywhere =
+function* listTargets(call: Call, resource: ApiResource, query: Query): Task<readonly Target[]> {
+  const isClusterWide =
     !resource.namespaced || (hasFlag(call, 'all-namespaces') && call.flags.is('all-namespaces'))
-  const items = yield* call.client.list(resource, isEverywhere ? undefined : call.namespace, query)
+  const items = yield* call.client.list(resource, isClusterWide ? undefined : call.namespace, query)
   return items.map(({ metadata }) => ({
     resource,
     namespace: metadata.namespace ?? '',
@@ -172,15 +176,15 @@ function* listed(call: Call, resource: ApiResource, query: Query): Task<readonly
  * Reads the manifests from `-f` or `-k`, and maps each object to its API resource. An unknown kind
  * becomes a deferred failure.
  */
-export function* writtenTargets(call: Call, paths: readonly string[]): Task<readonly Target[]> {
+export function* manifestTargets(call: Call, paths: readonly string[]): Task<readonly Target[]> {
   const isRecursive = call.flags.defines('recursive') && call.flags.is('recursive')
-  const folder = call.flags.defines('kustomize') ? call.flags.text('kustomize') : ''
-  const written = folder
-    ? (yield* buildKustomization(call, folder)).map((object) => ({ object, source: folder }))
+  const directory = call.flags.defines('kustomize') ? call.flags.text('kustomize') : ''
+  const manifestObjects = directory
+    ? (yield* buildKustomization(call, directory)).map((object) => ({ object, source: directory }))
     : yield* readManifests(call, paths, isRecursive)
   const targets: Target[] = []
-  const selects = selectedBy(call)
-  for (const [index, { object, source }] of written.entries()) {
+  const selects = labelFilterOf(call)
+  for (const [index, { object, source }] of manifestObjects.entries()) {
     if (!selects(object)) continue
     const { apiVersion = '', kind = '', metadata } = object
     const resource = yield* resourceOf(call, object, index)
@@ -196,9 +200,11 @@ export function* writtenTargets(call: Call, paths: readonly string[]): Task<read
     const namespace = resource.namespaced ? namespaceOf(call, metadata?.namespace) : ''
     const name = metadata?.name ?? ''
     // Like kubectl, fill in the namespace, except with `--local`.
-    const isPlaced = namespace !== '' && !(hasFlag(call, 'local') && call.flags.is('local'))
-    const whole = isPlaced ? { ...object, metadata: { ...metadata, namespace } } : object
-    targets.push({ resource, namespace, name, written: whole as KubeObject, source, index })
+    const setsNamespace = namespace !== '' && !(hasFlag(call, 'local') && call.flags.is('local'))
+    const withNamespace = setsNamespace
+      ? { ...object, metadata: { ...metadata, namespace } }
+      : object
+    targets.push({ resource, namespace, name, written: withNamespace as KubeObject, source, index })
   }
   if (targets.length === 0) throwAll(call.deferredFailures.splice(0))
   return targets
@@ -222,35 +228,35 @@ function* resourceOf(
 }
 
 /** Returns a predicate that filters the objects of manifests by `-l`. */
-function selectedBy(call: Call): (object: KubeObject) => boolean {
-  const text = labelsSelected(call)
+function labelFilterOf(call: Call): (object: KubeObject) => boolean {
+  const text = labelSelectorOf(call)
   const parsed = parseLabelSelector(text)
   if (!parsed.ok) throw new Failure(parsed.error)
   return ({ metadata }) => text === '' || matchesLabels(parsed.selector, metadata?.labels)
 }
 
-function namespaceOf({ kubeContext }: Call, written: string | undefined): string {
+function namespaceOf({ kubeContext }: Call, manifestNamespace: string | undefined): string {
   const { namespace, isNamespaceExplicit } = kubeContext
-  if (written && isNamespaceExplicit && written !== namespace) {
+  if (manifestNamespace && isNamespaceExplicit && manifestNamespace !== namespace) {
     throw new Failure(
-      `the namespace from the provided object "${written}" does not match the namespace "${namespace}". You must pass '--namespace=${written}' to perform this operation.`,
+      `the namespace from the provided object "${manifestNamespace}" does not match the namespace "${namespace}". You must pass '--namespace=${manifestNamespace}' to perform this operation.`,
     )
   }
-  return written || namespace
+  return manifestNamespace || namespace
 }
 
 /** Formats a target's name as `-o name` does: `pod/web`, `deployment.apps/web`. */
 export const targetName = ({ resource, name }: Target) => nameOf(resource, name)
 
 /** Formats a target on two lines for long error messages, like cli-runtime's `Info.String`. */
-export function describedTarget({ resource, namespace, name }: Target): string {
+export function describeTargetForError({ resource, namespace, name }: Target): string {
   const { group, version, kind } = resource
   const gv = group ? `${group}/${version}` : `/${version}`
   return `Resource: "${gv}, Resource=${resource.resource}", GroupVersionKind: "${gv}, Kind=${kind}"\nName: "${name}", Namespace: "${namespace}"`
 }
 
 /** Gets the target's current state from the API server. Undefined if the object doesn't exist. */
-export function* lookUp(
+export function* getLiveObject(
   call: Call,
   { resource, namespace, name }: Target,
 ): Task<KubeObject | undefined> {

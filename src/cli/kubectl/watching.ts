@@ -4,7 +4,7 @@ import type { Call } from './call'
 import { requestTimeoutOf } from './client'
 import { bodyOf } from './failure'
 
-type News<T> =
+type WatchMessage<T> =
   | { readonly event: WatchEvent<T> }
   | { readonly end: ApiResponse }
   | { readonly isInterrupted: true }
@@ -14,33 +14,33 @@ type News<T> =
  * end of the watch. `request` has the collection's path and the `resourceVersion` to start from.
  * Returns the exit code.
  */
-export function* followWatch<T>(
+export function* watchCollection<T>(
   call: Call,
   request: ApiRequest,
-  hear: (event: WatchEvent<T>) => Task<unknown>,
+  onEvent: (event: WatchEvent<T>) => Task<unknown>,
 ): Task<number> {
-  const news = new Channel<News<T>>()
+  const messages = new Channel<WatchMessage<T>>()
   const watch = call.client.server.watch(
     { ...request, query: { ...request.query, watch: 'true' } },
     {
-      onEvent: (event) => news.send({ event: event as WatchEvent<T> }),
-      onClose: (end) => news.send({ end }),
+      onEvent: (event) => messages.send({ event: event as WatchEvent<T> }),
+      onClose: (end) => messages.send({ end }),
     },
   )
-  call.env.onInterrupt(() => news.send({ isInterrupted: true }))
-  const patience = requestTimeoutOf(call.flags)
-  if (patience > 0) {
-    call.env.sleep(patience).onDone(() => news.send({ end: { status: 200, body: {} } }))
+  call.env.onInterrupt(() => messages.send({ isInterrupted: true }))
+  const timeout = requestTimeoutOf(call.flags)
+  if (timeout > 0) {
+    call.env.sleep(timeout).onDone(() => messages.send({ end: { status: 200, body: {} } }))
   }
   try {
     for (;;) {
-      const next = yield* wait(news.receive())
+      const next = yield* wait(messages.receive())
       if ('isInterrupted' in next) return 1
       if ('end' in next) {
         if (next.end.status !== 0) bodyOf(next.end)
         return 0
       }
-      if (next.event.type !== 'BOOKMARK') yield* hear(next.event)
+      if (next.event.type !== 'BOOKMARK') yield* onEvent(next.event)
     }
   } finally {
     watch.close()

@@ -9,9 +9,9 @@ import { afterReply, type PluginDeps, type Query } from '../../add-ons/coredns/p
 import { CorefileError } from '../../add-ons/coredns/tokens'
 import { executeTemplate } from '../../cli/kubectl/printers/go-template/execute'
 import { parseTemplate } from '../../cli/kubectl/printers/go-template/parse'
-import { TemplateFault } from '../../cli/kubectl/printers/go-template/syntax'
+import { TemplateError } from '../../cli/kubectl/printers/go-template/syntax'
 import { findByPath, pathText } from '../../cli/kubectl/printers/json-path'
-import { PathFault } from '../../cli/kubectl/printers/json-path-syntax'
+import { JsonPathError } from '../../cli/kubectl/printers/json-path-syntax'
 import { buildImage } from '../../node/runtime/build/build-image'
 import { parseImageName } from '../../node/runtime/image-name'
 import { UserImages } from '../../node/runtime/user-images'
@@ -168,14 +168,14 @@ export const targets: { readonly [name: string]: Target } = {
   'Go template': {
     samples: samples.goTemplates,
     run: (text) =>
-      accepts(TemplateFault, () =>
+      accepts(TemplateError, () =>
         executeTemplate(parseTemplate(text), object, { allowsMissing: true }),
       ),
   },
   JSONPath: {
     samples: samples.jsonPaths,
     run: (text) =>
-      accepts(PathFault, () => pathText(findByPath(text, object, { allowsMissing: true }))),
+      accepts(JsonPathError, () => pathText(findByPath(text, object, { allowsMissing: true }))),
   },
   'regular expression': { samples: samples.regularExpressions, run: match },
 }

@@ -12,7 +12,7 @@ import type { Command } from '../command'
 import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
-import { writtenTargets } from '../select'
+import { manifestTargets } from '../select'
 
 interface Verdict {
   readonly type: 'Approved' | 'Denied'
@@ -61,7 +61,7 @@ const verdict = (name: string, { type, reason, operation }: Verdict): Command =>
 })
 
 function* requestNames(call: Call): Task<readonly string[]> {
-  const written = yield* writtenTargets(call, call.flags.list('filename'))
+  const written = yield* manifestTargets(call, call.flags.list('filename'))
   return [...call.args, ...written.map(({ name }) => name)]
 }
 

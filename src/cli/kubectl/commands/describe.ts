@@ -7,7 +7,7 @@ import type { Command } from '../command'
 import { describe as textOf } from '../describers/describe'
 import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
-import { lookUp, type Target, targetsOf } from '../select'
+import { getLiveObject, type Target, targetsOf } from '../select'
 
 export const describe: Command = {
   ...interfaceOf('describe'),
@@ -18,7 +18,7 @@ export const describe: Command = {
         'You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.',
       )
     }
-    const targets = yield* targetsOf(call, args, { takesAll: true })
+    const targets = yield* targetsOf(call, args, { selectsAll: true })
     // When several objects are described, events are shown only if the user passes `--show-events`.
     const isWanted = flags.has('show-events') && flags.is('show-events')
     const hasEvents = flags.has('show-events') ? isWanted : targets.length === 1
@@ -26,7 +26,7 @@ export const describe: Command = {
     let isFirst = true
     for (const target of targets) {
       try {
-        const object = yield* lookUp(call, target)
+        const object = yield* getLiveObject(call, target)
         if (object) {
           const text = yield* textOf(call, target, object, hasEvents)
           yield* call.print(isFirst ? text : `\n\n${text}`)

@@ -6,9 +6,9 @@ import type { Command } from '../command'
 import { Failure, formatFailure, ServerFailure, throwAll } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { sortKeys } from '../printers/json'
-import { shownObject } from '../printers/print-objects'
+import { omitManagedFields } from '../printers/print-objects'
 import { yamlText } from '../printers/yaml'
-import { lookUp, type Target, writtenTargets } from '../select'
+import { getLiveObject, manifestTargets, type Target } from '../select'
 import { requiredFiles } from '../writing/files'
 import { lastAppliedName } from '../writing/last-applied'
 import { temporaryName, writeText } from '../writing/temporary'
@@ -43,9 +43,9 @@ function* compare(call: Call): Task<number> {
   const folders = [temporaryName(env, 'LIVE-'), temporaryName(env, 'MERGED-')] as const
   for (const folder of folders) env.files.makeDirectory(folder, 0o700)
   try {
-    for (const target of yield* writtenTargets(call, files)) {
+    for (const target of yield* manifestTargets(call, files)) {
       const { live, merged } = yield* bothSides(call, target)
-      const sides = [live, merged].map((one) => one && shownObject(call, one))
+      const sides = [live, merged].map((one) => one && omitManagedFields(call, one))
       const shown =
         target.resource.kind === 'Secret' && !flags.is('show-secrets')
           ? masked(sides[0], sides[1])
@@ -91,7 +91,7 @@ const triesMax = 4
  */
 function* bothSides(call: Call, target: Target): Task<Sides> {
   for (let tries = 1; ; tries++) {
-    const live = yield* lookUp(call, target)
+    const live = yield* getLiveObject(call, target)
     try {
       return { live, merged: yield* mergedWith(call, target, live, tries === triesMax) }
     } catch (error) {

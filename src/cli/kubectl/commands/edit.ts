@@ -5,7 +5,7 @@ import type { Command } from '../command'
 import { editHeading, editObjects } from '../editing'
 import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
-import { shownObject } from '../printers/print-objects'
+import { omitManagedFields } from '../printers/print-objects'
 import { targetsOf } from '../select'
 import { withLastApplied } from '../writing/last-applied'
 import { typeOfObject } from '../writing/local-patch'
@@ -18,10 +18,10 @@ export const edit: Command = {
     const { flags } = call
     const writing = yield* beginWriting(call)
     const objects: KubeObject[] = []
-    for (const target of yield* targetsOf(call, call.args, { takesAll: true })) {
+    for (const target of yield* targetsOf(call, call.args, { selectsAll: true })) {
       const { resource, namespace, name } = target
       const place = placeOf(namespace, name)
-      objects.push(shownObject(call, yield* call.client.get(resource, place)))
+      objects.push(omitManagedFields(call, yield* call.client.get(resource, place)))
     }
     if (objects.length === 0) throw new Failure('edit cancelled, no objects found')
     const subresource = flags.text('subresource')

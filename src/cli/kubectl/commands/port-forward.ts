@@ -12,7 +12,7 @@ import type { Command } from '../command'
 import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { resolvePods } from '../pods/find-pod'
-import { readNames } from '../select'
+import { parseResourceArgs } from '../select'
 
 interface Forwarded {
   /** The local port to listen on, or 0 to pick one at random. */
@@ -45,7 +45,7 @@ export const portForward: Command = {
 
 function* serviceOf(call: Call, typed: string): Task<Service | undefined> {
   if (!typed.includes('/')) return undefined
-  const [named] = yield* readNames(call, [typed])
+  const [named] = yield* parseResourceArgs(call, [typed])
   if (named?.resource.kind !== 'Service') return undefined
   const place = { namespace: call.namespace, name: named.names?.[0] as string }
   return (yield* call.client.get(named.resource, place)) as Service

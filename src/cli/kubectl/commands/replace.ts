@@ -7,7 +7,7 @@ import { deleteAll, parseDeletionFlags } from '../deleting'
 import { Failure, tryEach } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
-import { type Target, writtenTargets } from '../select'
+import { manifestTargets, type Target } from '../select'
 import { requiredFiles } from '../writing/files'
 import { withLastApplied } from '../writing/last-applied'
 import { withCause } from '../writing/record'
@@ -29,7 +29,7 @@ export const replace: Command = {
     if (isForced && writing.dryRun !== 'none') {
       throw new Failure('--dry-run can not be used when --force is set')
     }
-    const targets = yield* writtenTargets(call, files)
+    const targets = yield* manifestTargets(call, files)
     if (targets.length === 0) throw new Failure('no objects passed to replace')
     if (isForced) yield* remade(call, writing, targets)
     else yield* replaced(call, writing, targets)

@@ -10,9 +10,9 @@ import { Failure, ServerFailure } from '../failure'
 import { watchObject, watchTimedOut } from '../following'
 import { interfaceOf } from '../interface/interface'
 import { findByPath, relaxedPath, valueText } from '../printers/json-path'
-import { PathFault } from '../printers/json-path-syntax'
+import { JsonPathError } from '../printers/json-path-syntax'
 import { ObjectPrinter } from '../printers/print-objects'
-import { lookUp, type Target, targetsOf } from '../select'
+import { getLiveObject, type Target, targetsOf } from '../select'
 
 /**
  * One parsed `--for` flag: wait for an object's creation, its deletion, or a predicate on its
@@ -39,7 +39,7 @@ export const wait: Command = {
     const targets = yield* targetsOf(call)
     if (targets.length === 0 && !has('delete')) throw new Failure('no matching resources found')
     for (const target of targets) {
-      const object = yield* lookUp(call, target)
+      const object = yield* getLiveObject(call, target)
       if (!object) {
         if (has('delete')) continue
         yield* call.client.get(target.resource, { namespace: target.namespace, name: target.name })
@@ -144,7 +144,7 @@ function readPath<T>(read: () => T): T {
   try {
     return read()
   } catch (fault) {
-    if (fault instanceof PathFault) throw new Failure(fault.message)
+    if (fault instanceof JsonPathError) throw new Failure(fault.message)
     throw fault
   }
 }

@@ -12,7 +12,7 @@ import { wait } from '../../../sim/task'
 import { millis } from '../../../sim/time'
 import type { Call } from '../call'
 import { Failure } from '../failure'
-import { readNames, type Target } from '../select'
+import { parseResourceArgs, type Target } from '../select'
 
 const pollInterval = millis(500)
 
@@ -32,7 +32,7 @@ export function* resolvePods(
   reference: string,
   order: 'logs' | 'attach',
 ): Task<FoundPods> {
-  const [named] = yield* readNames(
+  const [named] = yield* parseResourceArgs(
     call,
     reference.includes('/') ? [reference] : ['pods', reference],
   )

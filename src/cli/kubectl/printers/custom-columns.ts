@@ -5,7 +5,7 @@ import { textOf } from '../../../userland/files/bytes'
 import type { Call } from '../call'
 import { Failure } from '../failure'
 import { findByPath, relaxedPath } from './json-path'
-import { PathFault, parseJsonPath } from './json-path-syntax'
+import { JsonPathError, parseJsonPath } from './json-path-syntax'
 import { withoutEscapes } from './table'
 
 export interface CustomColumn {
@@ -66,7 +66,7 @@ function parseColumnPath(text: string): string {
     parseJsonPath(path)
     return path
   } catch (error) {
-    throw error instanceof PathFault ? new Failure(error.message) : error
+    throw error instanceof JsonPathError ? new Failure(error.message) : error
   }
 }
 
@@ -77,7 +77,7 @@ export function customCells(columns: readonly CustomColumn[], object: KubeObject
       const values = findByPath(path, object, { allowsMissing: true })[0] ?? []
       return values.length === 0 ? '<none>' : values.map(cellText).join(',')
     } catch (error) {
-      throw error instanceof PathFault ? new Failure(error.message) : error
+      throw error instanceof JsonPathError ? new Failure(error.message) : error
     }
   })
 }

@@ -40,9 +40,9 @@ export interface Filter {
 /** One part of a JSONPath template: literal text, or the path between a pair of braces. */
 export type TemplatePart = string | Path
 
-export class PathFault extends Error {}
+export class JsonPathError extends Error {}
 
-const ends = /[\s.,[\]$@{}]/
+const terminators = /[\s.,[\]$@{}]/
 
 /**
  * Parses a JSONPath template such as `{range .items[*]}{.metadata.name}{"\n"}{end}`. Throws a
@@ -55,16 +55,16 @@ export function parseJsonPath(template: string): readonly TemplatePart[] {
     const brace = template.indexOf('{', at)
     if (brace < 0) return [...parts, template.slice(at)]
     if (brace > at) parts.push(template.slice(at, brace))
-    const action = new ActionReader(template, brace + 1)
-    parts.push(action.read())
+    const action = new ActionParser(template, brace + 1)
+    parts.push(action.parse())
     at = action.at
   }
   return parts
 }
 
-const parseAction = (text: string): Path => new ActionReader(`${text}}`, 0).read()
+const parseAction = (text: string): Path => new ActionParser(`${text}}`, 0).parse()
 
-class ActionReader {
+class ActionParser {
   at: number
   readonly #text: string
   readonly #nodes: PathNode[] = []
@@ -74,56 +74,57 @@ class ActionReader {
     this.at = at
   }
 
-  read(): Path {
-    while (!this.#takes('}')) {
-      if (this.#takes('[?(')) this.#filter()
-      else if (this.#takes('..')) this.#recursive()
-      else this.#one()
+  parse(): Path {
+    while (!this.#consume('}')) {
+      if (this.#consume('[?(')) this.#filter()
+      else if (this.#consume('..')) this.#recursive()
+      else this.#node()
     }
     return this.#nodes
   }
 
-  #takes(prefix: string): boolean {
+  #consume(prefix: string): boolean {
     if (!this.#text.startsWith(prefix, this.at)) return false
     this.at += prefix.length
     return true
   }
 
-  #one(): void {
+  #node(): void {
     const char = this.#text[this.at]
-    if (char === undefined || char === '\n' || char === '\r') throw new PathFault('unclosed action')
+    if (char === undefined || char === '\n' || char === '\r')
+      throw new JsonPathError('unclosed action')
     if (char === ' ' || char === '@' || char === '$') this.at++
     else if (char === '[') this.#brackets()
-    else if (char === '"' || char === "'") this.#quoted(char)
+    else if (char === '"' || char === "'") this.#string(char)
     else if (char === '.') {
       this.at++
       this.#field()
     } else if (/[-+\d]/.test(char)) this.#number()
-    else if (/[\p{L}_]/u.test(char)) this.#word()
+    else if (/[\p{L}_]/u.test(char)) this.#identifier()
     else {
       const code = (this.#text.codePointAt(this.at) as number).toString(16).toUpperCase()
-      const shown = `U+${code.padStart(4, '0')} '${String.fromCodePoint(Number.parseInt(code, 16))}'`
-      throw new PathFault(`unrecognized character in action: ${shown}`)
+      const description = `U+${code.padStart(4, '0')} '${String.fromCodePoint(Number.parseInt(code, 16))}'`
+      throw new JsonPathError(`unrecognized character in action: ${description}`)
     }
   }
 
   #recursive(): void {
     if (this.#nodes.at(-1)?.type === 'recursive') {
-      throw new PathFault('invalid multiple recursive descent')
+      throw new JsonPathError('invalid multiple recursive descent')
     }
     this.#nodes.push({ type: 'recursive' })
     if (/[\p{L}\d_]/u.test(this.#text[this.at] ?? '')) this.#field()
   }
 
   #field(): void {
-    const name = this.#until(ends)
+    const name = this.#readUntil(terminators)
     this.#nodes.push(
       name === '*' ? { type: 'wildcard' } : { type: 'field', name: name.replace(/\\/g, '') },
     )
   }
 
   /** Reads up to the first character that matches `end`. A backslash escapes the next character. */
-  #until(end: RegExp): string {
+  #readUntil(end: RegExp): string {
     const start = this.at
     while (this.at < this.#text.length && !end.test(this.#text[this.at] as string)) {
       this.at += this.#text[this.at] === '\\' ? 2 : 1
@@ -131,9 +132,10 @@ class ActionReader {
     return this.#text.slice(start, this.at)
   }
 
-  #word(): void {
+  #identifier(): void {
     const start = this.at
-    while (this.at < this.#text.length && !ends.test(this.#text[this.at] as string)) this.at++
+    while (this.at < this.#text.length && !terminators.test(this.#text[this.at] as string))
+      this.at++
     const word = this.#text.slice(start, this.at)
     this.#nodes.push(
       word === 'true' || word === 'false'
@@ -145,21 +147,22 @@ class ActionReader {
   #number(): void {
     const [text = ''] = /^[-+]?[\d.]*/.exec(this.#text.slice(this.at)) ?? []
     this.at += text.length
-    if (!/^[-+]?(\d+\.?\d*|\.\d+)$/.test(text)) throw new PathFault(`cannot parse number ${text}`)
+    if (!/^[-+]?(\d+\.?\d*|\.\d+)$/.test(text))
+      throw new JsonPathError(`cannot parse number ${text}`)
     this.#nodes.push({ type: 'literal', value: Number(text) })
   }
 
-  #quoted(quote: string): void {
+  #string(quote: string): void {
     const start = this.at++
     for (;;) {
       const char = this.#text[this.at++]
-      if (char === undefined || char === '\n') throw new PathFault('unterminated quoted string')
+      if (char === undefined || char === '\n') throw new JsonPathError('unterminated quoted string')
       if (char === quote && this.#text[this.at - 2] !== '\\') break
     }
-    const written = this.#text.slice(start, this.at)
-    const text = unquoteGo(written.slice(1, -1), quote)
+    const literal = this.#text.slice(start, this.at)
+    const text = unquoteGo(literal.slice(1, -1), quote)
     if (text === undefined) {
-      throw new PathFault(`unquote string ${written} error invalid syntax`)
+      throw new JsonPathError(`unquote string ${literal} error invalid syntax`)
     }
     this.#nodes.push({ type: 'text', text })
   }
@@ -167,7 +170,7 @@ class ActionReader {
   #brackets(): void {
     const end = this.#text.indexOf(']', this.at)
     const inside = this.#text.slice(this.at + 1, end)
-    if (end < 0 || inside.includes('\n')) throw new PathFault('unterminated array')
+    if (end < 0 || inside.includes('\n')) throw new JsonPathError('unterminated array')
     this.at = end + 1
     const parts = inside.split(',')
     if (parts.length > 1) {
@@ -177,7 +180,7 @@ class ActionReader {
     }
     const key = /^'([^']*)'$/.exec(inside)?.[1]
     if (key !== undefined) this.#nodes.push(...parseAction(`.${key}`))
-    else this.#nodes.push({ type: 'slice', slice: sliceOf(inside === '*' ? ':' : inside) })
+    else this.#nodes.push({ type: 'slice', slice: parseSlice(inside === '*' ? ':' : inside) })
   }
 
   #filter(): void {
@@ -186,7 +189,7 @@ class ActionReader {
     let isClosed = false
     for (;;) {
       const char = this.#text[this.at++]
-      if (char === undefined || char === '\n') throw new PathFault('unterminated filter')
+      if (char === undefined || char === '\n') throw new JsonPathError('unterminated filter')
       if (char === '"' || char === "'") {
         if (quote === undefined) quote = char
         else if (char === quote && this.#text[this.at - 2] !== '\\') isClosed = true
@@ -194,7 +197,7 @@ class ActionReader {
       if (char === ')' && (quote !== undefined) === isClosed) break
     }
     const text = this.#text.slice(start, this.at - 1)
-    if (!this.#takes(']')) throw new PathFault('unclosed array expect ]')
+    if (!this.#consume(']')) throw new JsonPathError('unclosed array expect ]')
     const [, left, operator = '', right = ''] = /^([^!<>=]+)([!<>=]+)(.+?)$/.exec(text) ?? []
     const filter =
       left === undefined
@@ -204,10 +207,10 @@ class ActionReader {
   }
 }
 
-function sliceOf(text: string): Slice {
+function parseSlice(text: string): Slice {
   const found = /^(-?\d*)(:-?\d*)?(:-?\d*)?$/.exec(text)
-  if (!found) throw new PathFault(`invalid array index ${text}`)
-  const [start, end, step] = found.slice(1).map((part) => numberIn(part?.replace(':', '')))
+  if (!found) throw new JsonPathError(`invalid array index ${text}`)
+  const [start, end, step] = found.slice(1).map((part) => parseIndex(part?.replace(':', '')))
   return {
     ...(start === undefined ? {} : { start }),
     ...(end === undefined ? {} : { end }),
@@ -216,8 +219,8 @@ function sliceOf(text: string): Slice {
   }
 }
 
-function numberIn(text: string | undefined): number | undefined {
+function parseIndex(text: string | undefined): number | undefined {
   if (text === undefined || text === '') return undefined
-  if (text === '-') throw new PathFault('array index - is not a number')
+  if (text === '-') throw new JsonPathError('array index - is not a number')
   return Number(text)
 }

@@ -5,8 +5,8 @@ import { bytesOf } from '../../../userland/files/bytes'
 import { compactJson, jsonText } from './json'
 import {
   type Filter,
+  JsonPathError,
   type Path,
-  PathFault,
   type PathNode,
   parseJsonPath,
   type Slice,
@@ -21,14 +21,14 @@ export interface PathOptions {
 type Values = readonly unknown[]
 
 /** The state of `{range}` and `{end}` during the evaluation of a template. */
-interface Ranges {
+interface RangeState {
   /** The number of `{range}` blocks that are open. */
   open: number
   /**
    * Whether the part that was just evaluated opened a range. `ended` is the same for closing a
    * range.
    */
-  begun: boolean
+  started: boolean
   ended: boolean
   /** The index of the template part that closed the most recent range, or -1. */
   lastEnd: number
@@ -52,57 +52,57 @@ export function findByPath(
   options: PathOptions = {},
 ): readonly Values[] {
   const parts = parseJsonPath(template)
-  const ranges: Ranges = { open: 0, begun: false, ended: false, lastEnd: -1 }
-  return findFrom(parts, 0, object, new PathReader(options, ranges))
+  const ranges: RangeState = { open: 0, started: false, ended: false, lastEnd: -1 }
+  return findFrom(parts, 0, object, new PathEvaluator(options, ranges))
 }
 
 function findFrom(
   parts: readonly TemplatePart[],
   first: number,
   object: unknown,
-  reader: PathReader,
+  evaluator: PathEvaluator,
 ): readonly Values[] {
-  const { ranges } = reader
+  const { ranges } = evaluator
   const found: Values[] = []
   for (let at = first; at < parts.length; at++) {
     const part = parts[at] as TemplatePart
-    reader.count(typeof part === 'string' ? part.length : 1)
-    const values = typeof part === 'string' ? [part] : reader.read(part, [object])
+    evaluator.count(typeof part === 'string' ? part.length : 1)
+    const values = typeof part === 'string' ? [part] : evaluator.evaluate(part, [object])
     if (ranges.ended) {
       ranges.ended = false
       ranges.lastEnd = at
       break
     }
-    if (!ranges.begun) {
+    if (!ranges.started) {
       found.push(values)
       continue
     }
-    ranges.begun = false
+    ranges.started = false
     if (++ranges.open > rangeDepthMax) {
-      throw new PathFault(`range is nested more than ${rangeDepthMax} levels deep`)
+      throw new JsonPathError(`range is nested more than ${rangeDepthMax} levels deep`)
     }
     for (const value of values) {
-      for (const inner of findFrom(parts, at + 1, value, reader)) found.push(inner)
+      for (const inner of findFrom(parts, at + 1, value, evaluator)) found.push(inner)
     }
     // Evaluate the body of an empty range once anyway, to find its `{end}`.
-    if (values.length === 0) findFrom(parts, at + 1, undefined, reader)
+    if (values.length === 0) findFrom(parts, at + 1, undefined, evaluator)
     ranges.open--
     if (ranges.lastEnd > at) at = ranges.lastEnd
   }
   return found
 }
 
-class PathReader {
-  readonly ranges: Ranges
+class PathEvaluator {
+  readonly ranges: RangeState
   readonly #options: PathOptions
-  #values = 0
+  #valueCount = 0
 
-  constructor(options: PathOptions, ranges: Ranges) {
+  constructor(options: PathOptions, ranges: RangeState) {
     this.#options = options
     this.ranges = ranges
   }
 
-  read(path: Path, from: Values): Values {
+  evaluate(path: Path, from: Values): Values {
     let values = from
     for (const node of path) {
       values = this.#step(node, values)
@@ -112,9 +112,9 @@ class PathReader {
   }
 
   count(values: number): void {
-    this.#values += values
-    if (this.#values > valuesMax) {
-      throw new PathFault(`the path exceeds Kubarium's limit of ${valuesMax} values`)
+    this.#valueCount += values
+    if (this.#valueCount > valuesMax) {
+      throw new JsonPathError(`the path exceeds Kubarium's limit of ${valuesMax} values`)
     }
   }
 
@@ -127,27 +127,27 @@ class PathReader {
       case 'field':
         return this.#field(node.name, values)
       case 'slice':
-        return present(values).flatMap((value) => sliced(value, node.slice))
+        return present(values).flatMap((value) => applySlice(value, node.slice))
       case 'filter':
-        return values.flatMap((value) => this.#filtered(value, node.filter))
+        return values.flatMap((value) => this.#filter(value, node.filter))
       case 'union':
-        return node.paths.flatMap((path) => this.read(path, values))
+        return node.paths.flatMap((path) => this.evaluate(path, values))
       case 'wildcard':
-        return present(values).flatMap(partsOf)
+        return present(values).flatMap(childrenOf)
       case 'recursive':
         return descend(values)
       case 'word':
-        return this.#word(node.word, values)
+        return this.#identifier(node.word, values)
     }
   }
 
-  #word(word: string, values: Values): Values {
+  #identifier(word: string, values: Values): Values {
     if (word === 'range') {
-      this.ranges.begun = true
+      this.ranges.started = true
       return values
     }
-    if (word !== 'end') throw new PathFault(`unrecognized identifier ${word}`)
-    if (this.ranges.open === 0) throw new PathFault('not in range, nothing to end')
+    if (word !== 'end') throw new JsonPathError(`unrecognized identifier ${word}`)
+    if (this.ranges.open === 0) throw new JsonPathError('not in range, nothing to end')
     this.ranges.ended = true
     return []
   }
@@ -157,35 +157,35 @@ class PathReader {
       isMap(value) && Object.hasOwn(value, name) ? [value[name]] : [],
     )
     if (found.length === 0 && values.length > 0 && !this.#options.allowsMissing) {
-      throw new PathFault(`${name} is not found`)
+      throw new JsonPathError(`${name} is not found`)
     }
     return found
   }
 
-  #filtered(value: unknown, { left, operator, right }: Filter): Values {
+  #filter(value: unknown, { left, operator, right }: Filter): Values {
     if (!Array.isArray(value)) {
-      throw new PathFault(`${goValue(value)} is not array or slice and cannot be filtered`)
+      throw new JsonPathError(`${goValue(value)} is not array or slice and cannot be filtered`)
     }
     return value.filter((item) => {
       if (operator === 'exists') return this.#exists(left, item)
       const one = this.#single(left, item)
       const other = this.#single(right, item)
-      return one.length > 0 && other.length > 0 && compares(one[0], operator, other[0])
+      return one.length > 0 && other.length > 0 && evaluateComparison(one[0], operator, other[0])
     })
   }
 
   #exists(path: Path, item: unknown): boolean {
     try {
-      return this.read(path, [item]).length > 0
-    } catch (fault) {
-      if (fault instanceof PathFault) return false
-      throw fault
+      return this.evaluate(path, [item]).length > 0
+    } catch (error) {
+      if (error instanceof JsonPathError) return false
+      throw error
     }
   }
 
   #single(path: Path, item: unknown): Values {
-    const found = this.read(path, [item])
-    if (found.length > 1) throw new PathFault('can only compare one element at a time')
+    const found = this.evaluate(path, [item])
+    if (found.length > 1) throw new JsonPathError('can only compare one element at a time')
     return found
   }
 }
@@ -201,7 +201,7 @@ const present = (values: Values) => values.filter((value) => value !== null && v
  * Returns the children of a value: a list's items, a map's values in key order or, as in Go, a
  * string's bytes.
  */
-function partsOf(value: unknown): Values {
+function childrenOf(value: unknown): Values {
   if (Array.isArray(value)) return value
   if (typeof value === 'string') return [...bytesOf(value)].map((byte) => byte.charCodeAt(0))
   if (!isMap(value)) return []
@@ -213,26 +213,29 @@ function partsOf(value: unknown): Values {
 function descend(values: Values): Values {
   return present(values).flatMap((value) => {
     if (typeof value === 'string') return value === '' ? [] : [value]
-    const parts = partsOf(value)
+    const parts = childrenOf(value)
     return parts.length === 0 ? [] : [value, ...descend(parts)]
   })
 }
 
-function sliced(value: unknown, { start: from = 0, end: to, step = 1, isIndex }: Slice): Values {
-  if (!Array.isArray(value)) throw new PathFault(`${typeName(value)} is not array or slice`)
+function applySlice(
+  value: unknown,
+  { start: from = 0, end: to, step = 1, isIndex }: Slice,
+): Values {
+  if (!Array.isArray(value)) throw new JsonPathError(`${typeName(value)} is not array or slice`)
   const { length } = value
   const start = from < 0 ? from + length : from
   let end = isIndex ? from + 1 : (to ?? length)
   if (end < 0 || (end === 0 && isIndex)) end += length
   if (start === end) return []
   const outOfBounds = (index: number) =>
-    new PathFault(`array index out of bounds: index ${index}, length ${length}`)
+    new JsonPathError(`array index out of bounds: index ${index}, length ${length}`)
   if (start >= length || start < 0) throw outOfBounds(start)
   if (end > length || end < 0) throw outOfBounds(end - 1)
   if (start > end) {
-    throw new PathFault(`starting index ${start} is greater than ending index ${end}`)
+    throw new JsonPathError(`starting index ${start} is greater than ending index ${end}`)
   }
-  if (step <= 0) throw new PathFault('step must be > 0')
+  if (step <= 0) throw new JsonPathError('step must be > 0')
   return value.slice(start, end).filter((_, at) => at % step === 0)
 }
 
@@ -244,23 +247,24 @@ export function typeName(value: unknown): string {
   return 'map[string]interface {}'
 }
 
-function compares(left: unknown, operator: string, right: unknown): boolean {
+function evaluateComparison(left: unknown, operator: string, right: unknown): boolean {
   for (const value of [left, right]) {
     if (value === null || typeof value === 'object') {
-      throw new PathFault('invalid type for comparison')
+      throw new JsonPathError('invalid type for comparison')
     }
   }
-  if (typeName(left) !== typeName(right)) throw new PathFault('incompatible types for comparison')
+  if (typeName(left) !== typeName(right))
+    throw new JsonPathError('incompatible types for comparison')
   if (operator === '==') return left === right
   if (operator === '!=') return left !== right
-  const order = orders[operator]
-  if (!order) throw new PathFault(`unrecognized filter operator ${operator}`)
-  if (typeof left === 'boolean') throw new PathFault('invalid type for comparison')
+  const order = orderOperators[operator]
+  if (!order) throw new JsonPathError(`unrecognized filter operator ${operator}`)
+  if (typeof left === 'boolean') throw new JsonPathError('invalid type for comparison')
   const [a, b] = [left as string, right as string]
   return order(a < b ? -1 : a > b ? 1 : 0)
 }
 
-const orders: { readonly [operator: string]: (order: number) => boolean } = {
+const orderOperators: { readonly [operator: string]: (order: number) => boolean } = {
   '<': (order) => order < 0,
   '<=': (order) => order <= 0,
   '>': (order) => order > 0,
@@ -288,7 +292,7 @@ export function relaxedPath(text: string): string {
   if (text === '') return text
   const found = /^\{\.?([^{}]+)\}$|^\.?([^{}]+)$/.exec(text)
   if (found) return `{.${found[1] ?? found[2]}}`
-  throw new PathFault(
+  throw new JsonPathError(
     `unexpected path string, expected a 'name1.name2' or '.name1.name2' or '{name1.name2}' or '{.name1.name2}'`,
   )
 }

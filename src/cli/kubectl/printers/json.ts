@@ -1,19 +1,19 @@
 import { compareText } from '../../../api/machinery/go-text'
 
-const usualStep = '    '
+const defaultIndent = '    '
 
 /**
  * Formats a value like Go's `json.MarshalIndent` in cli-runtime's `JSONPrinter`, with `<`, `>` and
  * `&` escaped. Undefined fields are omitted.
  */
-export function jsonText(value: unknown, step = usualStep, margin = ''): string {
+export function jsonText(value: unknown, indent = defaultIndent, margin = ''): string {
   if (value === null || typeof value !== 'object') return scalarJson(value)
-  const inner = margin + step
+  const inner = margin + indent
   const isList = Array.isArray(value)
   const parts = isList
-    ? value.map((item) => jsonText(item, step, inner))
+    ? value.map((item) => jsonText(item, indent, inner))
     : Object.entries(value).flatMap(([key, part]) =>
-        part === undefined ? [] : [`${scalarJson(key)}: ${jsonText(part, step, inner)}`],
+        part === undefined ? [] : [`${scalarJson(key)}: ${jsonText(part, indent, inner)}`],
       )
   const [open, close] = isList ? '[]' : '{}'
   if (parts.length === 0) return `${open}${close}`
@@ -33,10 +33,10 @@ export function compactJson(value: unknown): string {
 function scalarJson(value: unknown): string {
   if (typeof value === 'bigint') return String(value)
   const text = JSON.stringify(value ?? null)
-  return typeof value === 'string' ? text.replace(/[<>&\u2028\u2029]/g, codeOf) : text
+  return typeof value === 'string' ? text.replace(/[<>&\u2028\u2029]/g, unicodeEscape) : text
 }
 
-const codeOf = (char: string) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`
+const unicodeEscape = (char: string) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`
 
 /**
  * Returns a copy of a value with the keys of every object sorted, which is how Go marshals

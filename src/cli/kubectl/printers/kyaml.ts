@@ -1,7 +1,7 @@
-import { readsAsNumber, readsAsTime } from './yaml-scalar'
+import { parsesAsYamlNumber, parsesAsYamlTime } from './yaml-scalar'
 
-const step = '  '
-const words =
+const indent = '  '
+const reservedScalars =
   /^(null|~|t|f|true|false|y|yes|on|n|no|off|[-+]?\.inf|\.nan|[-+]?(inf|infinity)|nan)$/i
 const bareKey = /^[\p{L}\p{N}_]([\p{L}\p{N}_./-]*[\p{L}\p{N}_])?$/u
 
@@ -13,7 +13,7 @@ export const kyamlText = (value: unknown) => `---\n${nodeText(value, '')}\n`
 
 function nodeText(value: unknown, margin: string): string {
   if (value === null || value === undefined) return 'null'
-  if (typeof value === 'string') return quoted(value, margin)
+  if (typeof value === 'string') return quoteString(value, margin)
   if (typeof value !== 'object') return String(value)
   return Array.isArray(value) ? listText(value, margin) : mapText(value, margin)
 }
@@ -23,12 +23,12 @@ function listText(items: readonly unknown[], margin: string): string {
   if (items.every((item) => item !== null && typeof item === 'object')) {
     return `[${items.map((item) => nodeText(item, margin)).join(', ')}]`
   }
-  const inner = margin + step
+  const inner = margin + indent
   return `[\n${items.map((item) => `${inner}${nodeText(item, inner)},\n`).join('')}${margin}]`
 }
 
 function mapText(value: object, margin: string): string {
-  const inner = margin + step
+  const inner = margin + indent
   const lines = Object.entries(value).flatMap(([key, part]) =>
     part === undefined ? [] : [`${inner}${keyText(key)}: ${nodeText(part, inner)},\n`],
   )
@@ -36,7 +36,11 @@ function mapText(value: object, margin: string): string {
 }
 
 function keyText(key: string): string {
-  const isBare = bareKey.test(key) && !words.test(key) && !readsAsNumber(key) && !readsAsTime(key)
+  const isBare =
+    bareKey.test(key) &&
+    !reservedScalars.test(key) &&
+    !parsesAsYamlNumber(key) &&
+    !parsesAsYamlTime(key)
   return isBare ? key : `"${[...key].map(charText).join('')}"`
 }
 
@@ -44,17 +48,17 @@ function keyText(key: string): string {
  * Quotes a string. A multi-line string is printed on several lines, each ending in a backslash that
  * continues it.
  */
-function quoted(text: string, margin: string): string {
+function quoteString(text: string, margin: string): string {
   if (!text.includes('\n')) return `"${[...text].map(charText).join('')}"`
-  const inner = margin + step
+  const inner = margin + indent
   const lines = text.split('\n')
   const last = lines.pop() as string
   const lineText = (line: string) => {
     const start = /^\s/.test(line) ? '\\' : ' '
     return `${inner}${start}${[...line].map(charText).join('')}`
   }
-  const whole = lines.map((line) => `${lineText(line)}\\n\\\n`).join('')
-  return `"\\\n${whole}${last === '' ? '' : `${lineText(last)}\\\n`}${inner}"`
+  const completeLines = lines.map((line) => `${lineText(line)}\\n\\\n`).join('')
+  return `"\\\n${completeLines}${last === '' ? '' : `${lineText(last)}\\\n`}${inner}"`
 }
 
 const escapes: { readonly [char: string]: string } = {
@@ -75,8 +79,8 @@ const escapes: { readonly [char: string]: string } = {
 }
 
 function charText(char: string): string {
-  const known = escapes[char]
-  if (known !== undefined) return known
+  const escapeSequence = escapes[char]
+  if (escapeSequence !== undefined) return escapeSequence
   if (/[\p{L}\p{M}\p{N}\p{P}\p{S} \t]/u.test(char)) return char
   const code = char.codePointAt(0) as number
   if (code < 0x20 || code === 0x7f) return `\\x${code.toString(16).padStart(2, '0')}`

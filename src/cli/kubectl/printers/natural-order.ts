@@ -5,18 +5,18 @@ export function compareNaturally(a: string, b: string): number {
   let [i, j] = [0, 0]
   while (i < a.length && j < b.length) {
     const [left, right] = [a.slice(i), b.slice(j)]
-    const [one = ''] = /^\d+/.exec(left) ?? []
-    const [two = ''] = /^\d+/.exec(right) ?? []
-    if (one === '' || two === '') {
+    const [leftDigits = ''] = /^\d+/.exec(left) ?? []
+    const [rightDigits = ''] = /^\d+/.exec(right) ?? []
+    if (leftDigits === '' || rightDigits === '') {
       if (left[0] !== right[0]) return (left[0] as string) < (right[0] as string) ? -1 : 1
       i++
       j++
       continue
     }
-    const byValue = compareDigits(one, two)
+    const byValue = compareDigits(leftDigits, rightDigits)
     if (byValue !== 0) return byValue
-    i += one.length
-    j += two.length
+    i += leftDigits.length
+    j += rightDigits.length
   }
   return a.length - i - (b.length - j)
 }

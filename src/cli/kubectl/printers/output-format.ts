@@ -8,11 +8,11 @@ import { Failure } from '../failure'
 import { goSyntax } from './go-syntax'
 import { executeTemplate } from './go-template/execute'
 import { parseTemplate } from './go-template/parse'
-import { TemplateFault } from './go-template/syntax'
-import { shown } from './go-template/values'
+import { TemplateError } from './go-template/syntax'
+import { formatTemplateValue } from './go-template/values'
 import { compactJson, jsonText, sortKeys } from './json'
 import { findByPath, pathJson, pathText } from './json-path'
-import { PathFault, parseJsonPath } from './json-path-syntax'
+import { JsonPathError, parseJsonPath } from './json-path-syntax'
 import { kyamlText } from './kyaml'
 import { yamlText } from './yaml'
 
@@ -31,9 +31,9 @@ interface Formatted {
  */
 export type Format = (object: unknown, isFirst: boolean) => Formatted
 
-const plain: { readonly [name: string]: Format } = {
+const plainFormats: { readonly [name: string]: Format } = {
   json: (object) => ({
-    text: `${isEvent(object as object) ? compactJson(object) : jsonText(object)}\n`,
+    text: `${isWatchEvent(object as object) ? compactJson(object) : jsonText(object)}\n`,
   }),
   yaml: (object, isFirst) => ({ text: `${isFirst ? '' : '---\n'}${yamlText(object)}` }),
   kyaml: (object) => ({ text: kyamlText(object) }),
@@ -43,10 +43,10 @@ const plain: { readonly [name: string]: Format } = {
  * Whether an object is a watch event from `--output-watch-events`. JSON prints such an event on one
  * line.
  */
-export const isEvent = (object: object): object is { readonly object: KubeObject } =>
+export const isWatchEvent = (object: object): object is { readonly object: KubeObject } =>
   Object.keys(object).join() === 'type,object'
 
-const templates: { readonly [name: string]: (template: string, call: Call) => Format } = {
+const templateFormats: { readonly [name: string]: (template: string, call: Call) => Format } = {
   'go-template': goTemplateFormat,
   template: goTemplateFormat,
   jsonpath: jsonPathFormat(pathText),
@@ -57,16 +57,16 @@ const templates: { readonly [name: string]: (template: string, call: Call) => Fo
  * Maps each format that reads its template from a file to the format that takes the template
  * inline.
  */
-const inFiles: { readonly [name: string]: string } = {
+const fileFormats: { readonly [name: string]: string } = {
   'go-template-file': 'go-template',
   templatefile: 'template',
   'jsonpath-file': 'jsonpath',
 }
 
 export const formatNames: readonly string[] = [
-  ...Object.keys(plain),
-  ...Object.keys(templates),
-  ...Object.keys(inFiles),
+  ...Object.keys(plainFormats),
+  ...Object.keys(templateFormats),
+  ...Object.keys(fileFormats),
 ]
 
 /**
@@ -74,24 +74,24 @@ export const formatNames: readonly string[] = [
  * the command handles itself, such as `name` and `wide`.
  */
 export function formatOf(call: Call): Format | undefined {
-  const written = outputOf(call)
-  if (Object.hasOwn(plain, written)) return plain[written]
-  const [, name = written, given = ''] = /^([^=]*)=([\s\S]*)$/.exec(written) ?? []
-  const isFile = Object.hasOwn(inFiles, name)
-  const template = templates[isFile ? (inFiles[name] as string) : name]
-  if (!template || !(isFile || Object.hasOwn(templates, name))) return undefined
-  const argument = given || call.flags.text('template')
+  const output = outputOf(call)
+  if (Object.hasOwn(plainFormats, output)) return plainFormats[output]
+  const [, name = output, inlineArgument = ''] = /^([^=]*)=([\s\S]*)$/.exec(output) ?? []
+  const isFile = Object.hasOwn(fileFormats, name)
+  const template = templateFormats[isFile ? (fileFormats[name] as string) : name]
+  if (!template || !(isFile || Object.hasOwn(templateFormats, name))) return undefined
+  const argument = inlineArgument || call.flags.text('template')
   if (argument === '') throw new Failure('template format specified but no template given')
-  return template(isFile ? templateIn(call, argument) : argument, call)
+  return template(isFile ? readTemplateFile(call, argument) : argument, call)
 }
 
 /** Returns the value of `-o`, or `go-template` if only `--template` is set. */
 export function outputOf({ flags }: Call): string {
-  const said = (name: string) => (flags.defines(name) ? flags.text(name) : '')
-  return said('output') || (said('template') ? 'go-template' : '')
+  const flagValue = (name: string) => (flags.defines(name) ? flags.text(name) : '')
+  return flagValue('output') || (flagValue('template') ? 'go-template' : '')
 }
 
-function templateIn({ env }: Call, path: string): string {
+function readTemplateFile({ env }: Call, path: string): string {
   const read = env.files.read(path)
   if (read.ok) return textOf(read.value)
   throw new Failure(`error reading --template ${path}, open ${path}: no such file or directory\n`)
@@ -102,18 +102,18 @@ function jsonPathFormat(print: typeof pathText) {
     const allowsMissing = flags.is('allow-missing-template-keys')
     try {
       parseJsonPath(template)
-    } catch (fault) {
-      if (!(fault instanceof PathFault)) throw fault
-      throw new Failure(`error parsing jsonpath ${template}, ${fault.message}\n`)
+    } catch (error) {
+      if (!(error instanceof JsonPathError)) throw error
+      throw new Failure(`error parsing jsonpath ${template}, ${error.message}\n`)
     }
     return (object) => {
       const sorted = sortKeys(object)
       try {
         return { text: print(findByPath(template, sorted, { allowsMissing })) }
-      } catch (fault) {
-        if (!(fault instanceof PathFault)) throw fault
+      } catch (error) {
+        if (!(error instanceof JsonPathError)) throw error
         throw new Failure(
-          `error executing jsonpath ${goQuote(template)}: Error executing template: ${fault.message}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\tobject given to jsonpath engine was:\n\t\t${goSyntax(sorted)}\n\n\n`,
+          `error executing jsonpath ${goQuote(template)}: Error executing template: ${error.message}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\tobject given to jsonpath engine was:\n\t\t${goSyntax(sorted)}\n\n\n`,
         )
       }
     }
@@ -122,23 +122,23 @@ function jsonPathFormat(print: typeof pathText) {
 
 function goTemplateFormat(template: string, { flags }: Call): Format {
   const allowsMissing = flags.is('allow-missing-template-keys')
-  const parsed = parsedTemplate(template)
+  const parsed = parseTemplateOrFail(template)
   return (object) => {
     const sorted = sortKeys(object)
     const { text, error } = executeTemplate(parsed, sorted, { allowsMissing })
     if (error === undefined) return { text }
-    const more = `Error executing template: ${error}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\traw data was:\n\t\t${compactJson(sorted)}\n\tobject given to template engine was:\n\t\t${shown(sorted)}\n\n`
+    const debugInfo = `Error executing template: ${error}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\traw data was:\n\t\t${compactJson(sorted)}\n\tobject given to template engine was:\n\t\t${formatTemplateValue(sorted)}\n\n`
     const failure = new Failure(`error executing template ${goQuote(template)}: ${error}`)
-    return { text: `${text}${more}`, failure }
+    return { text: `${text}${debugInfo}`, failure }
   }
 }
 
-function parsedTemplate(template: string) {
+function parseTemplateOrFail(template: string) {
   try {
     return parseTemplate(template)
-  } catch (fault) {
-    if (!(fault instanceof TemplateFault)) throw fault
-    throw new Failure(`error parsing template ${template}, ${fault.message}\n`)
+  } catch (error) {
+    if (!(error instanceof TemplateError)) throw error
+    throw new Failure(`error parsing template ${template}, ${error.message}\n`)
   }
 }
 

@@ -44,13 +44,13 @@ export class ObjectPrinter {
   *print(object: KubeObject, operation = this.#options.operation): Task<void> {
     const output = outputOf(this.#call)
     if (this.#format) {
-      const shown = shownObject(this.#call, object)
-      const ordered = this.#options.isBuilt ? typedOrder(shown) : sortKeys(shown)
+      const visible = omitManagedFields(this.#call, object)
+      const ordered = this.#options.isBuilt ? typedOrder(visible) : sortKeys(visible)
       yield* printFormatted(this.#call, this.#format, ordered, this.#isFirst)
       this.#isFirst = false
     } else {
-      const done = output === 'name' ? '' : ` ${operation}${dryRunNote(this.#call)}`
-      yield* this.#call.print(`${objectName(object)}${done}\n`)
+      const suffix = output === 'name' ? '' : ` ${operation}${dryRunNote(this.#call)}`
+      yield* this.#call.print(`${objectName(object)}${suffix}\n`)
     }
   }
 }
@@ -74,10 +74,10 @@ export function objectName({ apiVersion = '', kind = '', metadata }: KubeObject)
  * Removes `managedFields` from an object, or from each item of a List, unless
  * `--show-managed-fields` is set. cli-runtime's `OmitManagedFieldsPrinter`.
  */
-export function shownObject<T extends KubeObject>(call: Call, object: T): T {
+export function omitManagedFields<T extends KubeObject>(call: Call, object: T): T {
   if (call.flags.is('show-managed-fields')) return object
   const { items } = object as { readonly items?: readonly KubeObject[] }
-  if (items) return { ...object, items: items.map((item) => shownObject(call, item)) }
+  if (items) return { ...object, items: items.map((item) => omitManagedFields(call, item)) }
   if (!object.metadata?.managedFields) return object
   const { managedFields: _, ...metadata } = object.metadata
   return { ...object, metadata }
@@ -88,8 +88,8 @@ function dryRunNote({ flags }: Call): string {
   return mode === 'server' ? ' (server dry run)' : mode === 'client' ? ' (dry run)' : ''
 }
 
-export function unknownFormat(output: string, more: readonly string[] = []): Failure {
-  return unknownFormatOf(output, [...formatNames, 'name', ...more])
+export function unknownFormat(output: string, extraFormats: readonly string[] = []): Failure {
+  return unknownFormatOf(output, [...formatNames, 'name', ...extraFormats])
 }
 
 export function unknownFormatOf(output: string, allowed: readonly string[]): Failure {

@@ -2,7 +2,7 @@ import { compareQuantity, parseQuantity } from '../../../api/machinery/quantity'
 import { Failure } from '../failure'
 import { goSort } from './go-sort'
 import { findByPath, relaxedPath } from './json-path'
-import { PathFault } from './json-path-syntax'
+import { JsonPathError } from './json-path-syntax'
 import { compareNaturally } from './natural-order'
 
 /**
@@ -22,8 +22,8 @@ export function sortByPath<T>(
       throw new Failure(`couldn't find any field with path "${path}" in the list of objects`)
     }
     return goSort(keyed, (a, b) => compareValues(a.value, b.value)).map(({ item }) => item)
-  } catch (fault) {
-    throw fault instanceof PathFault ? new Failure(fault.message) : fault
+  } catch (error) {
+    throw error instanceof JsonPathError ? new Failure(error.message) : error
   }
 }
 

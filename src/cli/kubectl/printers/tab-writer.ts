@@ -1,4 +1,4 @@
-const gap = 3
+const padding = 3
 const widthMin = 6
 
 /**
@@ -12,7 +12,7 @@ export class TabWriter {
   text(lines: readonly (readonly string[])[]): string {
     for (const cells of lines) {
       for (let at = 0; at < cells.length - 1; at++) {
-        const width = lengthOf(cells[at] as string) + gap
+        const width = lengthOf(cells[at] as string) + padding
         this.#widths[at] = Math.max(this.#widths[at] ?? widthMin, width)
       }
     }
@@ -20,7 +20,7 @@ export class TabWriter {
   }
 
   /** Resets the column widths, so that later lines are aligned independently. */
-  forget(): void {
+  resetWidths(): void {
     this.#widths = []
   }
 

@@ -19,7 +19,7 @@ export interface TableOptions {
  */
 export type TablePart = Pick<Table, 'columnDefinitions' | 'rows'>
 
-type Shown = Pick<Column, 'name' | 'type' | 'format' | 'priority'>
+type PrintedColumn = Pick<Column, 'name' | 'type' | 'format' | 'priority'>
 
 /**
  * Converts the API server's Tables into lines of cells, like cli-runtime's `HumanReadablePrinter`.
@@ -27,7 +27,7 @@ type Shown = Pick<Column, 'name' | 'type' | 'format' | 'priority'>
  */
 export class TablePrinter {
   readonly #options: TableOptions
-  #columns: readonly Shown[] = []
+  #columns: readonly PrintedColumn[] = []
   #isHeadingShown = false
 
   constructor(options: TableOptions) {
@@ -37,7 +37,7 @@ export class TablePrinter {
   /** Returns the lines for a Table. `event` is the watch event type, shown in an `EVENT` column. */
   lines({ columnDefinitions, rows }: TablePart, event?: string): string[][] {
     const columns = columnDefinitions ?? []
-    const areNew = columns.length > 0 && !isSame(columns, this.#columns)
+    const areNew = columns.length > 0 && !areSameColumns(columns, this.#columns)
     if (areNew) {
       this.#columns = columns
       this.#isHeadingShown = false
@@ -65,25 +65,25 @@ export class TablePrinter {
     const { withNamespace, labelColumns = [], showLabels, isWide, kind } = this.#options
     const metadata = (object as KubeObject | undefined)?.metadata
     const labels: { readonly [name: string]: string } = metadata?.labels ?? {}
-    const named = this.#columns.findIndex(
+    const nameColumn = this.#columns.findIndex(
       ({ type, format }) => type === 'string' && format === 'name',
     )
-    const shown = this.#columns.flatMap(({ priority }, at) => {
+    const visibleCells = this.#columns.flatMap(({ priority }, at) => {
       if (!isWide && priority !== 0) return []
       const text = cellText(cells[at])
-      return [at === named && kind ? `${kind}/${text}` : text]
+      return [at === nameColumn && kind ? `${kind}/${text}` : text]
     })
     return [
       ...(event === undefined ? [] : [event.padEnd(8)]),
       ...(withNamespace ? [metadata?.namespace ?? ''] : []),
-      ...shown,
+      ...visibleCells,
       ...labelColumns.map((label) => labels[label] ?? ''),
       ...(showLabels ? [labelsText(labels)] : []),
     ]
   }
 }
 
-const isSame = (a: readonly Shown[], b: readonly Shown[]) =>
+const areSameColumns = (a: readonly PrintedColumn[], b: readonly PrintedColumn[]) =>
   a === b ||
   (a.length === b.length &&
     a.every(({ name, priority }, at) => name === b[at]?.name && priority === b[at]?.priority))

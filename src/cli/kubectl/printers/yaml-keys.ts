@@ -29,15 +29,15 @@ function compareFrom(left: readonly string[], right: readonly string[], at: numb
   if (isLetter(a)) return byCode
   // A zero that follows a non-zero digit is significant, so it must not be treated as a leading
   // zero.
-  const isInside = (a === '0' || b === '0') && /[1-9]\d*$/.test(left.slice(0, at).join(''))
-  const one = numberAt(left, at, isInside)
-  const two = numberAt(right, at, isInside)
-  return one.value - two.value || one.length - two.length || byCode
+  const isInsideNumber = (a === '0' || b === '0') && /[1-9]\d*$/.test(left.slice(0, at).join(''))
+  const leftNumber = numberAt(left, at, isInsideNumber)
+  const rightNumber = numberAt(right, at, isInsideNumber)
+  return leftNumber.value - rightNumber.value || leftNumber.length - rightNumber.length || byCode
 }
 
-function numberAt(chars: readonly string[], at: number, isInside: boolean) {
+function numberAt(chars: readonly string[], at: number, isInsideNumber: boolean) {
   let end = at
   while (isDigit(chars[end])) end++
-  const digits = `${isInside ? '1' : ''}${chars.slice(at, end).join('')}`
+  const digits = `${isInsideNumber ? '1' : ''}${chars.slice(at, end).join('')}`
   return { value: Number(digits || '0'), length: end - at }
 }

@@ -5,7 +5,7 @@ const widthMax = 80
  * The plain scalars that YAML 1.1 parses as null, a boolean or a special float instead of as a
  * string.
  */
-const words = new Set([
+const reservedScalars = new Set([
   '',
   '~',
   'null',
@@ -49,20 +49,22 @@ const words = new Set([
 const integer = /^[-+]?(0[xX][\da-fA-F]+|0[oO]?[0-7]+|0[bB][01]+|0|[1-9]\d*)$/
 const float = /^[-+]?(\.\d+|\d+(\.\d*)?)([eE][-+]?\d+)?$/
 const base60 = /^[-+]?\d[\d_]*(:[0-5]?\d)+(\.[\d_]*)?$/
-const day = /^\d{4}-\d{1,2}-\d{1,2}$/
-const moment = /^\d{4}-\d{1,2}-\d{1,2}([Tt]| )\d{1,2}:\d{1,2}:\d{1,2}(\.\d+)?(Z|[-+]\d{2}:\d{2})?$/
+const datePattern = /^\d{4}-\d{1,2}-\d{1,2}$/
+const timestampPattern =
+  /^\d{4}-\d{1,2}-\d{1,2}([Tt]| )\d{1,2}:\d{1,2}:\d{1,2}(\.\d+)?(Z|[-+]\d{2}:\d{2})?$/
 
-function readsAsText(text: string): boolean {
-  if (words.has(text)) return false
-  return !/^[-+.\d]/.test(text) || (!readsAsNumber(text) && !readsAsTime(text))
+function parsesAsString(text: string): boolean {
+  if (reservedScalars.has(text)) return false
+  return !/^[-+.\d]/.test(text) || (!parsesAsYamlNumber(text) && !parsesAsYamlTime(text))
 }
 
-export function readsAsNumber(text: string): boolean {
+export function parsesAsYamlNumber(text: string): boolean {
   const plain = text.replace(/_/g, '')
   return integer.test(plain) || float.test(plain) || base60.test(text)
 }
 
-export const readsAsTime = (text: string) => day.test(text) || moment.test(text)
+export const parsesAsYamlTime = (text: string) =>
+  datePattern.test(text) || timestampPattern.test(text)
 
 /**
  * Matches the characters that go-yaml escapes: control characters other than newline, the byte
@@ -70,10 +72,10 @@ export const readsAsTime = (text: string) => day.test(text) || moment.test(text)
  */
 const unprintable = /[^\n\x20-\x7e\u00a0-\ud7ff\ue000-\ufefe\uff00-\ufffd]/
 const breaks = /[\r\n\u0085\u2028\u2029]/
-const startsAsSyntax = /^([#,[\]{}&*!|>'"%@`]|[-?:]([ \t\r\n]|$)|---|\.\.\.)/
-const holdsSyntax = /:([ \t\r\n]|$)|[ \t\r\n]#/
+const startsWithIndicator = /^([#,[\]{}&*!|>'"%@`]|[-?:]([ \t\r\n]|$)|---|\.\.\.)/
+const containsIndicator = /:([ \t\r\n]|$)|[ \t\r\n]#/
 
-export interface ScalarPlace {
+export interface ScalarPosition {
   /** The column at which the scalar starts. */
   readonly column: number
   /** The indentation of the scalar's continuation lines. */
@@ -86,16 +88,17 @@ export interface ScalarPlace {
  * Formats a string like go-yaml's emitter: as a plain scalar if possible, and otherwise quoted or
  * as a literal block.
  */
-export function scalarText(text: string, place: ScalarPlace): string {
-  if (/^[A-Za-z][\w./-]*$/.test(text) && !words.has(text)) return text
+export function scalarText(text: string, position: ScalarPosition): string {
+  if (/^[A-Za-z][\w./-]*$/.test(text) && !reservedScalars.has(text)) return text
   if (text.includes('\n')) {
-    const isBlock = !place.isKey && !unprintable.test(text) && !/ (\n|$)/.test(text)
-    return isBlock ? blockText(text, place.indent) : doubleQuoted(text, place)
+    const isBlock = !position.isKey && !unprintable.test(text) && !/ (\n|$)/.test(text)
+    return isBlock ? blockText(text, position.indent) : doubleQuote(text, position)
   }
-  if (!readsAsText(text)) return doubleQuoted(text, place)
-  if (unprintable.test(text) || breaks.test(text)) return doubleQuoted(text, place)
-  const isPlain = !/^ | $/.test(text) && !startsAsSyntax.test(text) && !holdsSyntax.test(text)
-  return isPlain ? folded(text, place) : singleQuoted(text, place)
+  if (!parsesAsString(text)) return doubleQuote(text, position)
+  if (unprintable.test(text) || breaks.test(text)) return doubleQuote(text, position)
+  const isPlain =
+    !/^ | $/.test(text) && !startsWithIndicator.test(text) && !containsIndicator.test(text)
+  return isPlain ? fold(text, position) : singleQuote(text, position)
 }
 
 function blockText(text: string, indent: number): string {
@@ -106,17 +109,17 @@ function blockText(text: string, indent: number): string {
   return `|${start}${end}\n${lines.map((line) => (line === '' ? '' : `${margin}${line}`)).join('\n')}`
 }
 
-function singleQuoted(text: string, place: ScalarPlace): string {
-  return `'${folded(text, { ...place, column: place.column + 1 }, true)}'`
+function singleQuote(text: string, position: ScalarPosition): string {
+  return `'${fold(text, { ...position, column: position.column + 1 }, true)}'`
 }
 
 /**
  * Folds a long scalar by replacing the first single space after column `widthMax` on each line with
  * a line break.
  */
-function folded(text: string, { column, indent, isKey }: ScalarPlace, isQuoted = false): string {
-  const written = isQuoted ? text.replace(/'/g, "''") : text
-  if (isKey || column + written.length <= widthMax) return written
+function fold(text: string, { column, indent, isKey }: ScalarPosition, isQuoted = false): string {
+  const unfolded = isQuoted ? text.replace(/'/g, "''") : text
+  if (isKey || column + unfolded.length <= widthMax) return unfolded
   let out = ''
   let at = column
   const last = text.length - 1
@@ -127,9 +130,9 @@ function folded(text: string, { column, indent, isKey }: ScalarPlace, isQuoted =
       out += `\n${' '.repeat(indent)}`
       at = indent
     } else {
-      const shown = isQuoted && char === "'" ? "''" : char
-      out += shown
-      at += shown.length
+      const encoded = isQuoted && char === "'" ? "''" : char
+      out += encoded
+      at += encoded.length
     }
   }
   return out
@@ -152,16 +155,16 @@ const escapes: { readonly [char: string]: string } = {
   '\u2029': 'P',
 }
 
-function escaped(char: string): string {
-  const known = escapes[char]
-  if (known !== undefined) return `\\${known}`
+function escapeCharacter(char: string): string {
+  const escapeCode = escapes[char]
+  if (escapeCode !== undefined) return `\\${escapeCode}`
   if (!unprintable.test(char)) return char
   const code = (char.codePointAt(0) as number).toString(16).toUpperCase()
   if (code.length <= 2) return `\\x${code.padStart(2, '0')}`
   return code.length <= 4 ? `\\u${code.padStart(4, '0')}` : `\\U${code.padStart(8, '0')}`
 }
 
-function doubleQuoted(text: string, { column, indent, isKey }: ScalarPlace): string {
+function doubleQuote(text: string, { column, indent, isKey }: ScalarPosition): string {
   const chars = [...text]
   let out = '"'
   let at = column + 1
@@ -174,9 +177,9 @@ function doubleQuoted(text: string, { column, indent, isKey }: ScalarPlace): str
       out += `\n${' '.repeat(indent)}${next}`
       at = indent + next.length
     } else {
-      const shown = escaped(char)
-      out += shown
-      at += shown.length
+      const encoded = escapeCharacter(char)
+      out += encoded
+      at += encoded.length
     }
     wasSpace = char === ' '
   })

@@ -1,7 +1,7 @@
 import { compareKeys } from './yaml-keys'
 import { scalarText } from './yaml-scalar'
 
-const step = 2
+const indentWidth = 2
 /** A key longer than this is written on its own line, after `?`. */
 const keyLengthMax = 128
 
@@ -10,7 +10,7 @@ const keyLengthMax = 128
  * indented and long strings are folded. Undefined fields are omitted.
  */
 export function yamlText(value: unknown): string {
-  if (isEmpty(value) || typeof value !== 'object') return `${inline(value, 0, step)}\n`
+  if (isEmpty(value) || typeof value !== 'object') return `${inline(value, 0, indentWidth)}\n`
   const lines: string[] = []
   write(lines, value as object, 0, '')
   return `${lines.join('\n')}\n`
@@ -38,7 +38,7 @@ function write(lines: string[], value: object, indent: number, start: string): v
   const fields = value as { readonly [key: string]: unknown }
   const keys = Object.keys(fields).filter((key) => fields[key] !== undefined)
   for (const key of keys.sort(compareKeys)) {
-    const name = scalarText(key, { column: indent, indent: indent + step, isKey: true })
+    const name = scalarText(key, { column: indent, indent: indent + indentWidth, isKey: true })
     const isLong = key.length > keyLengthMax
     if (isLong) lines.push(`${before}? ${name}`)
     writeValue(lines, fields[key], indent, isLong ? `${margin}:` : `${before}${name}:`)
@@ -48,17 +48,17 @@ function write(lines: string[], value: object, indent: number, start: string): v
 
 function writeItem(lines: string[], item: unknown, indent: number, start: string): void {
   if (isEmpty(item) || typeof item !== 'object') {
-    lines.push(`${start}${inline(item, indent + step, indent + step)}`)
-  } else write(lines, item as object, indent + step, start)
+    lines.push(`${start}${inline(item, indent + indentWidth, indent + indentWidth)}`)
+  } else write(lines, item as object, indent + indentWidth, start)
 }
 
 function writeValue(lines: string[], value: unknown, indent: number, start: string): void {
   if (isEmpty(value) || typeof value !== 'object') {
-    lines.push(`${start} ${inline(value, start.length + 1, indent + step)}`)
+    lines.push(`${start} ${inline(value, start.length + 1, indent + indentWidth)}`)
     return
   }
   lines.push(start)
-  const inner = Array.isArray(value) ? indent : indent + step
+  const inner = Array.isArray(value) ? indent : indent + indentWidth
   write(lines, value as object, inner, ' '.repeat(inner))
 }
 

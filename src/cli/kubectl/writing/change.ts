@@ -5,7 +5,7 @@ import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
 import { Failure, throwAll, tryEach } from '../failure'
-import { type Target, targetsOf, writtenTargets } from '../select'
+import { manifestTargets, type Target, targetsOf } from '../select'
 import { typeOfObject } from './local-patch'
 import { withCause } from './record'
 import { placeOf, type Writing } from './writing'
@@ -41,7 +41,7 @@ function* lookedUp(call: Call, args: readonly string[]): Task<readonly (Found | 
     )
   }
   if (args.length > 0) throw new Failure(localHint)
-  const written = yield* writtenTargets(call, call.flags.list('filename'))
+  const written = yield* manifestTargets(call, call.flags.list('filename'))
   return written.map((target) => ({ target, object: target.written! }))
 }
 

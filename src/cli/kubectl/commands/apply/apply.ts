@@ -8,7 +8,7 @@ import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { forEachTarget } from '../../outcomes'
 import { ObjectPrinter } from '../../printers/print-objects'
-import { type Target, writtenTargets } from '../../select'
+import { manifestTargets, type Target } from '../../select'
 import { requiredFiles } from '../../writing/files'
 import { withCause } from '../../writing/record'
 import { beginWriting, type Writing } from '../../writing/writing'
@@ -29,7 +29,7 @@ export const apply: Command = {
     const writing = isServerSide && !flags.has('field-manager') ? begun.as('kubectl') : begun
     check(call, writing)
     const propagationPolicy = yield* parseCascadeFlag(call)
-    const targets = yield* writtenTargets(call, files)
+    const targets = yield* manifestTargets(call, files)
     if (targets.length === 0) throw new Failure('no objects passed to apply')
     const output = flags.text('output')
     const isShown = output !== '' && output !== 'name'

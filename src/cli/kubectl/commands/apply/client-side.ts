@@ -7,7 +7,7 @@ import { seconds } from '../../../../sim/time'
 import type { Call } from '../../call'
 import { parseCascadeFlag, waitForDeletion } from '../../deleting'
 import { ServerFailure } from '../../failure'
-import { describedTarget, lookUp, type Target } from '../../select'
+import { describeTargetForError, getLiveObject, type Target } from '../../select'
 import { lastAppliedName, withLastApplied } from '../../writing/last-applied'
 import { patchedAs, typeOfObject } from '../../writing/local-patch'
 import { placeOf, sourced, type Writing } from '../../writing/writing'
@@ -34,8 +34,8 @@ export function* applyClientSide(call: Call, writing: Writing, target: Target): 
   const { resource, namespace, name, source } = target
   const wanted = withLastApplied(target.written!)
   const place = placeOf(namespace, name)
-  const finding = `retrieving current configuration of:\n${describedTarget(target)}\nfrom server for:`
-  const live = yield* sourced(lookUp(call, target), finding, source)
+  const finding = `retrieving current configuration of:\n${describeTargetForError(target)}\nfrom server for:`
+  const live = yield* sourced(getLiveObject(call, target), finding, source)
   if (!live) {
     const object = withoutNulls(wanted)
     if (writing.dryRun === 'client') return { object, operation: 'created' }
@@ -131,7 +131,7 @@ function describedFailure(
   const { status } = error
   if (status.code === 0) return error
   const why = `error when patching "${source}": ${status.message}`
-  const message = `error when applying patch:\n${JSON.stringify(body)}\nto:\n${describedTarget(target)}\nfor: "${source}": ${why}`
+  const message = `error when applying patch:\n${JSON.stringify(body)}\nto:\n${describeTargetForError(target)}\nfor: "${source}": ${why}`
   return live ? new ServerFailure({ ...status, message }, error.originalStatus) : error
 }
 

@@ -10,7 +10,7 @@ import { interfaceOf } from '../../interface/interface'
 import { compactJson } from '../../printers/json'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { yamlText } from '../../printers/yaml'
-import { writtenTargets } from '../../select'
+import { manifestTargets } from '../../select'
 import { allFound, eachFound } from '../../writing/change'
 import { lastAppliedName } from '../../writing/last-applied'
 import { beginWriting, placeOf } from '../../writing/writing'
@@ -51,7 +51,7 @@ export const setLastApplied: Command = {
     const { flags } = call
     const writing = yield* beginWriting(call)
     const printer = new ObjectPrinter(call, { operation: 'configured' })
-    const targets = yield* writtenTargets(call, flags.list('filename'))
+    const targets = yield* manifestTargets(call, flags.list('filename'))
     yield* tryEach(targets, function* ({ resource, namespace, name, written }) {
       const text = `${compactJson(written)}\n`
       const place = placeOf(namespace, name)

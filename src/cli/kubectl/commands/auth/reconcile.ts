@@ -8,7 +8,7 @@ import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { compactJson, sortKeys } from '../../printers/json'
 import { ObjectPrinter } from '../../printers/print-objects'
-import { lookUp, type Target, writtenTargets } from '../../select'
+import { getLiveObject, manifestTargets, type Target } from '../../select'
 
 interface RbacObject extends KubeObject {
   readonly rules?: readonly PolicyRule[]
@@ -30,7 +30,7 @@ export const reconcile: Command = {
     const files = flags.list('filename')
     if (files.length === 0) throw new Failure('must specify one of -f and -k')
     const printer = new ObjectPrinter(call, { operation: 'reconciled' })
-    for (const target of yield* writtenTargets(call, files)) {
+    for (const target of yield* manifestTargets(call, files)) {
       if (target.resource.group !== rbac) continue
       yield* printer.print(yield* reconcileOne(call, target))
     }
@@ -40,7 +40,7 @@ export const reconcile: Command = {
 function* reconcileOne(call: Call, target: Target): Task<KubeObject> {
   const { resource, namespace, name } = target
   const written = target.written as RbacObject
-  const live = (yield* lookUp(call, target)) as RbacObject | undefined
+  const live = (yield* getLiveObject(call, target)) as RbacObject | undefined
   const wanted = live ? merged(call, live, written) : written
   if (call.flags.text('dry-run') === 'client') return wanted
   const query: { readonly [name: string]: string } =

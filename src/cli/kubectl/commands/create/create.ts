@@ -7,7 +7,7 @@ import { interfaceOf } from '../../interface/interface'
 import { objectsInManifest } from '../../manifest'
 import { forEachTarget } from '../../outcomes'
 import { ObjectPrinter } from '../../printers/print-objects'
-import { writtenTargets } from '../../select'
+import { manifestTargets } from '../../select'
 import { requiredFiles, textIn } from '../../writing/files'
 import { withLastApplied } from '../../writing/last-applied'
 import { withCause } from '../../writing/record'
@@ -64,7 +64,7 @@ export function* createWritten(call: Call): Task<void> {
   }
   const writing = yield* beginWriting(call)
   const printer = new ObjectPrinter(call, { operation: 'created' })
-  const targets = yield* writtenTargets(call, files)
+  const targets = yield* manifestTargets(call, files)
   yield* forEachTarget(call, targets, function* (target) {
     const { resource, namespace, name, source } = target
     const written = withCause(call, target.written!)

@@ -5,7 +5,7 @@ import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
-import { readNames } from '../../select'
+import { parseResourceArgs } from '../../select'
 import { creator, metadataOf, programIn } from './creator'
 
 export const createJob = creator('create job', {
@@ -78,7 +78,7 @@ interface CronJobLike extends KubeObject {
 
 /** Builds a Job from a CronJob's job template, for `create job --from=cronjob/NAME`. */
 function* jobFrom(call: Call, name: string, from: string): Task<KubeObject> {
-  const named = yield* readNames(call, [from])
+  const named = yield* parseResourceArgs(call, [from])
   const [first] = named
   if (named.length !== 1 || !first?.names?.[0]) {
     throw new Failure('resource(s) were provided, but no name was specified')

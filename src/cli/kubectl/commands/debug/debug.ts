@@ -9,7 +9,7 @@ import type { Command } from '../../command'
 import { groupVersionOf } from '../../discovery'
 import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
-import { readNames } from '../../select'
+import { parseResourceArgs } from '../../select'
 import { placeOf } from '../../writing/writing'
 import { attachDebugger } from './attach-debugger'
 import { addGuest, copyPod, createOnNode, type Debugged } from './debug-pods'
@@ -24,7 +24,7 @@ export const debug: Command = {
     const targets = flags.dash === undefined ? args : args.slice(0, flags.dash)
     yield* check(call, targets.length, custom)
     const typed = targets.every((one) => one.includes('/')) ? targets : ['pods', ...targets]
-    for (const { resource, names = [] } of yield* readNames(call, typed)) {
+    for (const { resource, names = [] } of yield* parseResourceArgs(call, typed)) {
       for (const name of names) {
         const place = placeOf(resource.namespaced ? call.namespace : '', name)
         const object = yield* call.client.get(resource, place)

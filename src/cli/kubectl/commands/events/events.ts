@@ -12,7 +12,7 @@ import { formatOf, outputOf, printFormatted } from '../../printers/output-format
 import { unknownFormat } from '../../printers/print-objects'
 import { TabWriter } from '../../printers/tab-writer'
 import { typedOrder } from '../../printers/typed-order'
-import { followWatch } from '../../watching'
+import { watchCollection } from '../../watching'
 import { eventCells, eventHeading, timeOf } from './event-cells'
 
 const typesKnown = ['Normal', 'Warning']
@@ -54,10 +54,14 @@ export const events: Command = {
       query,
     }
     const seen = new Set(found.map(({ metadata }) => metadata.resourceVersion))
-    return yield* followWatch(call, request, function* next({ type, object }: WatchEvent<Event>) {
-      if (type === 'DELETED' || seen.has(object.metadata.resourceVersion)) return
-      if (isWanted(object)) yield* show([object])
-    })
+    return yield* watchCollection(
+      call,
+      request,
+      function* next({ type, object }: WatchEvent<Event>) {
+        if (type === 'DELETED' || seen.has(object.metadata.resourceVersion)) return
+        if (isWanted(object)) yield* show([object])
+      },
+    )
   },
 }
 

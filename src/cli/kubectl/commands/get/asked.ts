@@ -5,7 +5,7 @@ import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import type { ApiResource } from '../../discovery'
 import { Failure } from '../../failure'
-import { nothingNamed, readNames, writtenTargets } from '../../select'
+import { manifestTargets, noResourcesMessage, parseResourceArgs } from '../../select'
 
 /** One object, or one list of objects, that `kubectl get` requests. */
 export interface Asked {
@@ -28,7 +28,7 @@ export function* askedOf(call: Call): Task<readonly Asked[]> {
         'when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well',
       )
     }
-    const targets = yield* writtenTargets(call, files)
+    const targets = yield* manifestTargets(call, files)
     return targets.map(({ resource, namespace, name }) => ({
       resource,
       name,
@@ -36,8 +36,8 @@ export function* askedOf(call: Call): Task<readonly Asked[]> {
     }))
   }
   const isEverywhere = flags.is('all-namespaces')
-  const named = yield* readNames(call, args)
-  if (named.length === 0) throw new Failure(nothingNamed)
+  const named = yield* parseResourceArgs(call, args)
+  if (named.length === 0) throw new Failure(noResourcesMessage)
   return named.flatMap(({ resource, names }) => {
     const isBound = resource.namespaced && !isEverywhere
     const place = isBound ? { namespace: call.namespace } : {}

@@ -5,8 +5,8 @@ import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { type CustomColumn, customCells, customColumnsOf } from '../../printers/custom-columns'
 import { sortKeys } from '../../printers/json'
-import { formatOf, isEvent, outputOf, printFormatted } from '../../printers/output-format'
-import { objectName, shownObject, unknownFormat } from '../../printers/print-objects'
+import { formatOf, isWatchEvent, outputOf, printFormatted } from '../../printers/output-format'
+import { objectName, omitManagedFields, unknownFormat } from '../../printers/print-objects'
 import { TabWriter } from '../../printers/tab-writer'
 
 type Print = (object: KubeObject) => Task<unknown>
@@ -28,7 +28,7 @@ export function printerOf(call: Call): Print {
     const shown = isPlain ? withoutManagers(call, object) : object
     const wasFirst = isFirst
     isFirst = false
-    return printFormatted(call, format, isEvent(object) ? object : sortKeys(shown), wasFirst)
+    return printFormatted(call, format, isWatchEvent(object) ? object : sortKeys(shown), wasFirst)
   }
 }
 
@@ -46,13 +46,14 @@ function columnPrinter(call: Call, columns: readonly CustomColumn[]): Print {
   }
 }
 
-const nameLine = (object: KubeObject) => `${objectName(isEvent(object) ? object.object : object)}\n`
+const nameLine = (object: KubeObject) =>
+  `${objectName(isWatchEvent(object) ? object.object : object)}\n`
 
 const itemsOf = (object: KubeObject): readonly KubeObject[] =>
   (object as { items?: readonly KubeObject[] }).items ?? [object]
 
 function withoutManagers(call: Call, object: KubeObject): KubeObject {
   const { items } = object as { items?: readonly KubeObject[] }
-  if (!items) return shownObject(call, object)
-  return { ...object, items: items.map((item) => shownObject(call, item)) } as KubeObject
+  if (!items) return omitManagedFields(call, object)
+  return { ...object, items: items.map((item) => omitManagedFields(call, item)) } as KubeObject
 }

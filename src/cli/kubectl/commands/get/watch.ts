@@ -8,7 +8,7 @@ import { Failure } from '../../failure'
 import { sortKeys } from '../../printers/json'
 import { TabWriter } from '../../printers/tab-writer'
 import { TablePrinter } from '../../printers/table'
-import { followWatch } from '../../watching'
+import { watchCollection } from '../../watching'
 import { type Asked, askedOf, pathOf } from './asked'
 import { fetchAll, selectorQuery, tableType } from './fetch'
 import { typedItems } from './objects'
@@ -80,7 +80,7 @@ function* follow(
     },
     ...(accept ? { accept } : {}),
   }
-  return yield* followWatch(call, request, (event) => screen.show(event))
+  return yield* watchCollection(call, request, (event) => screen.show(event))
 }
 
 function tableScreen(call: Call): Screen {

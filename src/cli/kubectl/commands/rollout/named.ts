@@ -13,7 +13,7 @@ export function* rolloutTargets(call: Call): Task<readonly Target[]> {
   if (args.length === 0 && flags.list('filename').length === 0 && !flags.text('kustomize')) {
     throw new Failure('required resource not specified')
   }
-  return yield* targetsOf(call, args, { takesAll: true })
+  return yield* targetsOf(call, args, { selectsAll: true })
 }
 
 /**

@@ -1,6 +1,6 @@
 // The comparisons behind `eq`, `lt` and related functions in Go's `text/template`.
-import { TemplateFault } from './syntax'
-import { goType, shown, type Value } from './values'
+import { TemplateError } from './syntax'
+import { formatTemplateValue, goType, type Value } from './values'
 
 const incompatible = 'incompatible types for comparison'
 const invalid = 'invalid type for comparison'
@@ -17,17 +17,17 @@ function kindOf(value: Value): Kind {
 const isMissing = (value: Value) => value === undefined || value === null
 
 export function isEqualToAny(value: Value, others: readonly Value[]): boolean {
-  if (others.length === 0) throw new TemplateFault('missing argument for comparison')
+  if (others.length === 0) throw new TemplateError('missing argument for comparison')
   return others.some((other) => isEqual(value, other))
 }
 
 function isEqual(a: Value, b: Value): boolean {
   if (isMissing(a) || isMissing(b)) return isMissing(a) === isMissing(b)
   if (kindOf(a) !== kindOf(b)) {
-    throw new TemplateFault(`${incompatible}: ${goType(a)} and ${goType(b)}`)
+    throw new TemplateError(`${incompatible}: ${goType(a)} and ${goType(b)}`)
   }
   if (kindOf(a) === undefined) {
-    throw new TemplateFault(`non-comparable type ${shown(a)}: ${goType(a)}`)
+    throw new TemplateError(`non-comparable type ${formatTemplateValue(a)}: ${goType(a)}`)
   }
   return kindOf(a) === 'int' ? BigInt(a as number) === BigInt(b as number) : a === b
 }
@@ -38,9 +38,9 @@ function isEqual(a: Value, b: Value): boolean {
  */
 export function compareTemplateValues(a: Value, b: Value): number {
   const [kind, other] = [kindOf(a), kindOf(b)]
-  if (kind === undefined || other === undefined) throw new TemplateFault(invalid)
-  if (kind !== other) throw new TemplateFault(`${incompatible}: ${goType(a)} and ${goType(b)}`)
-  if (kind === 'bool') throw new TemplateFault(invalid)
+  if (kind === undefined || other === undefined) throw new TemplateError(invalid)
+  if (kind !== other) throw new TemplateError(`${incompatible}: ${goType(a)} and ${goType(b)}`)
+  if (kind === 'bool') throw new TemplateError(invalid)
   const [left, right] = [a as string, b as string]
   return left < right ? -1 : left > right ? 1 : 0
 }

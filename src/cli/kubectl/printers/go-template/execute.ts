@@ -7,11 +7,11 @@ import {
   type Nodes,
   type ParsedTemplate,
   type Pipe,
-  TemplateFault,
+  TemplateError,
   type TemplateNode,
-  type Word,
+  type TemplateOperand,
 } from './syntax'
-import { goType, isMap, isTrue, shown, type Value } from './values'
+import { formatTemplateValue, goType, isMap, isTrue, type Value } from './values'
 
 export interface TemplateOptions {
   /**
@@ -62,7 +62,7 @@ export function executeTemplate(
     execution.walk(template.main, data)
     return { text: execution.text }
   } catch (error) {
-    if (!(error instanceof TemplateFault)) throw error
+    if (!(error instanceof TemplateError)) throw error
     return { text: execution.text, error: execution.formatError(error.message) }
   }
 }
@@ -92,7 +92,7 @@ class Execution {
 
   walk(nodes: Nodes, dot: Value): LoopControl {
     if (++this.#depth > depthMax) {
-      throw new TemplateFault(`exceeded maximum template depth (${depthMax})`)
+      throw new TemplateError(`exceeded maximum template depth (${depthMax})`)
     }
     this.#count(1 + nodes.length, 0)
     let control: LoopControl
@@ -109,7 +109,7 @@ class Execution {
     this.#characters += characters
     if (this.#steps > stepsMax || this.#characters > charactersMax) {
       const limits = `${stepsMax} steps or ${charactersMax} characters`
-      throw new TemplateFault(`the template exceeds Kubarium's limit of ${limits}`)
+      throw new TemplateError(`the template exceeds Kubarium's limit of ${limits}`)
     }
   }
 
@@ -149,7 +149,7 @@ class Execution {
     dot: Value,
   ): LoopControl {
     const value = this.#pipe(node.pipe, dot)
-    if (!isTrue(value)) return this.walk(node.otherwise, dot)
+    if (!isTrue(value)) return this.walk(node.elseBody, dot)
     return this.walk(node.body, node.type === 'with' ? value : dot)
   }
 
@@ -157,7 +157,7 @@ class Execution {
     const { variables, isAssignment } = node.pipe
     const found = this.#pipe({ ...node.pipe, variables: [] }, dot)
     const entries = this.#entries(found)
-    if (entries.length === 0) this.walk(node.otherwise, dot)
+    if (entries.length === 0) this.walk(node.elseBody, dot)
     for (const [key, value] of entries) {
       const scopeStart = this.#variables.length
       const [first, second] = variables
@@ -184,13 +184,13 @@ class Execution {
       this.#count(Math.max(0, Number(value)), 0)
       return Array.from({ length: Number(value) }, (_, at) => [BigInt(at), BigInt(at)])
     }
-    throw new TemplateFault(`range can't iterate over ${shown(value)}`)
+    throw new TemplateError(`range can't iterate over ${formatTemplateValue(value)}`)
   }
 
   #call(node: Extract<TemplateNode, { type: 'template' }>, dot: Value): void {
-    this.#position = node.place
+    this.#position = node.position
     const nodes = this.#template.defined.get(node.name)
-    if (!nodes) throw new TemplateFault(`template ${goQuote(node.name)} not defined`)
+    if (!nodes) throw new TemplateError(`template ${goQuote(node.name)} not defined`)
     const data = node.pipe ? this.#pipe(node.pipe, dot) : undefined
     const outer = this.#variables
     this.#variables = [{ name: '$', value: data }]
@@ -221,24 +221,24 @@ class Execution {
    * for the first command.
    */
   #command(command: Command, dot: Value, piped: readonly Value[]): Value {
-    const [first, ...rest] = command.words
+    const [first, ...rest] = command.operands
     if (first.type === 'function') return this.#function(first, command, rest, dot, piped)
     this.#position = first
     const value = first.type === 'nil' ? undefined : this.#operand(first, dot)
     if (rest.length === 0 && piped.length === 0) {
-      if (first.type === 'nil') throw new TemplateFault('nil is not a command')
+      if (first.type === 'nil') throw new TemplateError('nil is not a command')
       return value
     }
     if (first.type === 'field' || (first.type === 'variable' && first.names.length > 0)) {
-      throw new TemplateFault(`${first.names.at(-1)} is not a method but has arguments`)
+      throw new TemplateError(`${first.names.at(-1)} is not a method but has arguments`)
     }
-    throw new TemplateFault(`can't give argument to non-function ${first.text}`)
+    throw new TemplateError(`can't give argument to non-function ${first.text}`)
   }
 
   #function(
-    { name, at, text }: Extract<Word, { type: 'function' }>,
+    { name, at, text }: Extract<TemplateOperand, { type: 'function' }>,
     command: Command,
-    operands: readonly Word[],
+    operands: readonly TemplateOperand[],
     dot: Value,
     piped: readonly Value[],
   ): Value {
@@ -252,7 +252,7 @@ class Execution {
     const argumentCount = operands.length + piped.length
     if (argumentCount < count || (argumentCount > count && !isVariadic)) {
       const expected = `${isVariadic ? 'at least ' : ''}${count}`
-      throw new TemplateFault(
+      throw new TemplateError(
         `wrong number of args for ${name}: want ${expected} got ${argumentCount}`,
       )
     }
@@ -274,9 +274,9 @@ class Execution {
     try {
       return run(args)
     } catch (error) {
-      if (!(error instanceof TemplateFault)) throw error
+      if (!(error instanceof TemplateError)) throw error
       this.#position = command
-      throw new TemplateFault(`error calling ${name}: ${error.message}`)
+      throw new TemplateError(`error calling ${name}: ${error.message}`)
     }
   }
 
@@ -284,22 +284,22 @@ class Execution {
    * Throws unless the argument is a string. `operand` is undefined for a value passed through the
    * pipeline.
    */
-  #checkString(operand: Word | undefined, value: Value): void {
+  #checkString(operand: TemplateOperand | undefined, value: Value): void {
     if (typeof value === 'string') return
     if (operand?.type === 'literal')
-      throw new TemplateFault(`expected string; found ${operand.text}`)
-    if (value === undefined) throw new TemplateFault('invalid value; expected string')
-    throw new TemplateFault(`wrong type for value; expected string; got ${goType(value)}`)
+      throw new TemplateError(`expected string; found ${operand.text}`)
+    if (value === undefined) throw new TemplateError('invalid value; expected string')
+    throw new TemplateError(`wrong type for value; expected string; got ${goType(value)}`)
   }
 
-  #argument(operand: Word, dot: Value): Value {
+  #argument(operand: TemplateOperand, dot: Value): Value {
     this.#position = operand
     return operand.type === 'function'
-      ? this.#function(operand, { ...operand, words: [operand] }, [], dot, [])
+      ? this.#function(operand, { ...operand, operands: [operand] }, [], dot, [])
       : this.#operand(operand, dot)
   }
 
-  #operand(operand: Exclude<Word, { type: 'function' }>, dot: Value): Value {
+  #operand(operand: Exclude<TemplateOperand, { type: 'function' }>, dot: Value): Value {
     switch (operand.type) {
       case 'dot':
         return dot
@@ -325,18 +325,18 @@ class Execution {
   #field(value: Value, name: string, isFirst: boolean): Value {
     if (value === undefined) {
       if (this.#options.allowsMissing) return undefined
-      throw new TemplateFault(`nil data; no entry for key ${goQuote(name)}`)
+      throw new TemplateError(`nil data; no entry for key ${goQuote(name)}`)
     }
-    if (value === null) throw new TemplateFault(`nil pointer evaluating interface {}.${name}`)
+    if (value === null) throw new TemplateError(`nil pointer evaluating interface {}.${name}`)
     if (!isMap(value)) {
       const type = isFirst ? goType(value) : 'interface {}'
-      throw new TemplateFault(`can't evaluate field ${name} in type ${type}`)
+      throw new TemplateError(`can't evaluate field ${name} in type ${type}`)
     }
     if (Object.hasOwn(value, name)) return value[name]
     if (this.#options.allowsMissing) return undefined
-    throw new TemplateFault(`map has no entry for key ${goQuote(name)}`)
+    throw new TemplateError(`map has no entry for key ${goQuote(name)}`)
   }
 }
 
 const formatOutput = (value: Value) =>
-  value === undefined || value === null ? '<no value>' : shown(value)
+  value === undefined || value === null ? '<no value>' : formatTemplateValue(value)

@@ -2,8 +2,8 @@ import { decodeBase64, invalidBase64Offset } from '../../../../api/machinery/bas
 import { bytesOf, textOf } from '../../../../userland/files/bytes'
 import { compareTemplateValues, isEqualToAny } from './comparison'
 import { sprintf } from './printf'
-import { TemplateFault } from './syntax'
-import { type GoMap, goType, isMap, isTrue, shown, type Value } from './values'
+import { TemplateError } from './syntax'
+import { formatTemplateValue, type GoMap, goType, isMap, isTrue, type Value } from './values'
 
 interface TemplateFunction {
   /** The required number of arguments, or the minimum number if `isVariadic` is set. */
@@ -15,17 +15,18 @@ interface TemplateFunction {
 }
 
 const fail = (message: string): never => {
-  throw new TemplateFault(message)
+  throw new TemplateError(message)
 }
 
-const join = (args: readonly Value[]) => (args.length === 1 ? shown(args[0]) : print(args))
+const join = (args: readonly Value[]) =>
+  args.length === 1 ? formatTemplateValue(args[0]) : print(args)
 
 /** Go's `fmt.Sprint`, which puts a space between two values only if neither is a string. */
 function print(args: readonly Value[]): string {
   return args
     .map((value, at) => {
       const needsSpace = at > 0 && typeof value !== 'string' && typeof args[at - 1] !== 'string'
-      return `${needsSpace ? ' ' : ''}${shown(value)}`
+      return `${needsSpace ? ' ' : ''}${formatTemplateValue(value)}`
     })
     .join('')
 }
@@ -52,11 +53,15 @@ export const functions: { readonly [name: string]: TemplateFunction } = {
     stringArgs: [0],
     run: ([format, ...args]) => sprintf(format as string, args),
   },
-  println: { count: 0, isVariadic: true, run: (args) => `${args.map(shown).join(' ')}\n` },
+  println: {
+    count: 0,
+    isVariadic: true,
+    run: (args) => `${args.map(formatTemplateValue).join(' ')}\n`,
+  },
   call: {
     count: 1,
     isVariadic: true,
-    run: ([value]) => fail(`non-function ${shown(value)} of type ${goType(value)}`),
+    run: ([value]) => fail(`non-function ${formatTemplateValue(value)} of type ${goType(value)}`),
   },
   html: { count: 0, isVariadic: true, run: (args) => escapeHtml(join(args)) },
   js: { count: 0, isVariadic: true, run: (args) => escapeScript(join(args)) },

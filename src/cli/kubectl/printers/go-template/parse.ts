@@ -6,11 +6,11 @@ import {
   type Nodes,
   type ParsedTemplate,
   type Pipe,
-  TemplateFault,
+  TemplateError,
   type TemplateNode,
-  type Word,
+  type TemplateOperand,
 } from './syntax'
-import { type Token, tokensOf } from './tokens'
+import { type Token, tokenizeTemplate } from './tokens'
 
 /**
  * Parses a template like Go's `text/template/parse`. Throws a `TemplateError` on a syntax error.
@@ -37,17 +37,17 @@ class Parser {
   readonly #defined = new Map<string, Nodes>()
   #next = 0
   #variables = ['$']
-  #ranges = 0
+  #rangeDepth = 0
   #depth = 0
 
   constructor(text: string) {
     this.#text = text
-    this.#tokens = tokensOf(text, (at, message) => this.#fault(at, message))
+    this.#tokens = tokenizeTemplate(text, (at, message) => this.#error(at, message))
   }
 
   parse(): ParsedTemplate {
     const { nodes, end } = this.#block()
-    if (end) throw this.#fault(this.#token.at, `unexpected {{${end}}}`)
+    if (end) throw this.#error(this.#token.at, `unexpected {{${end}}}`)
     return { text: this.#text, main: nodes, defined: this.#defined }
   }
 
@@ -55,9 +55,9 @@ class Parser {
     return this.#tokens[this.#next] as Token
   }
 
-  #fault(at: number, message: string): TemplateFault {
+  #error(at: number, message: string): TemplateError {
     const line = this.#text.slice(0, at).split('\n').length
-    return new TemplateFault(`template: output:${line}: ${message}`)
+    return new TemplateError(`template: output:${line}: ${message}`)
   }
 
   /**
@@ -74,38 +74,39 @@ class Parser {
         nodes.push({ type: 'text', text: token.text })
         continue
       }
-      this.#space()
-      const word = this.#token.type === 'word' ? this.#token.text : ''
-      if (word === 'end' || word === 'else') {
+      this.#skipSpace()
+      const keyword = this.#token.type === 'word' ? this.#token.text : ''
+      if (keyword === 'end' || keyword === 'else') {
         this.#next++
-        if (word === 'end') this.#close('end')
-        return { nodes, end: word }
+        if (keyword === 'end') this.#expectClose('end')
+        return { nodes, end: keyword }
       }
-      const node = this.#nest(() => this.#action(word))
+      const node = this.#nest(() => this.#action(keyword))
       if (node) nodes.push(node)
     }
   }
 
   #nest<T>(parse: () => T): T {
-    if (++this.#depth > depthMax) throw this.#fault(this.#token.at, 'max expression depth exceeded')
+    if (++this.#depth > depthMax) throw this.#error(this.#token.at, 'max expression depth exceeded')
     const result = parse()
     this.#depth--
     return result
   }
 
-  #action(word: string): TemplateNode | undefined {
-    switch (word) {
+  #action(keyword: string): TemplateNode | undefined {
+    switch (keyword) {
       case 'if':
       case 'with':
       case 'range':
         this.#next++
-        return this.#control(word)
+        return this.#control(keyword)
       case 'break':
       case 'continue':
         this.#next++
-        this.#close(word)
-        if (this.#ranges === 0) throw this.#fault(this.#token.at, `{{${word}}} outside {{range}}`)
-        return { type: word }
+        this.#expectClose(keyword)
+        if (this.#rangeDepth === 0)
+          throw this.#error(this.#token.at, `{{${keyword}}} outside {{range}}`)
+        return { type: keyword }
       case 'define':
         this.#next++
         this.#define()
@@ -113,7 +114,7 @@ class Parser {
       case 'template':
       case 'block':
         this.#next++
-        return this.#template(word)
+        return this.#template(keyword)
       default: {
         const pipe = this.#pipe('command', ['close'])
         this.#next++
@@ -123,35 +124,35 @@ class Parser {
   }
 
   #control(type: 'if' | 'with' | 'range'): TemplateNode {
-    const known = this.#variables.length
+    const scopeStart = this.#variables.length
     const pipe = this.#pipe(type, ['close'])
     this.#next++
-    if (type === 'range') this.#ranges++
+    if (type === 'range') this.#rangeDepth++
     const { nodes: body, end } = this.#block()
-    if (type === 'range') this.#ranges--
-    let otherwise: Nodes = []
-    if (end === undefined) throw this.#fault(this.#token.at, 'unexpected EOF')
-    if (end === 'else') otherwise = this.#otherwise(type)
-    this.#variables.length = known
-    return { type, pipe, body, otherwise }
+    if (type === 'range') this.#rangeDepth--
+    let elseBody: Nodes = []
+    if (end === undefined) throw this.#error(this.#token.at, 'unexpected EOF')
+    if (end === 'else') elseBody = this.#elseBranch(type)
+    this.#variables.length = scopeStart
+    return { type, pipe, body, elseBody }
   }
 
-  #otherwise(type: 'if' | 'with' | 'range'): Nodes {
-    this.#space()
+  #elseBranch(type: 'if' | 'with' | 'range'): Nodes {
+    this.#skipSpace()
     if (this.#token.type === 'word' && this.#token.text === type && type !== 'range') {
       this.#next++
       return [this.#nest(() => this.#control(type))]
     }
-    this.#close('else')
+    this.#expectClose('else')
     const { nodes, end } = this.#block()
-    if (end === 'else') throw this.#fault(this.#token.at, 'expected end; found {{else}}')
-    if (end === undefined) throw this.#fault(this.#token.at, 'unexpected EOF')
+    if (end === 'else') throw this.#error(this.#token.at, 'expected end; found {{else}}')
+    if (end === undefined) throw this.#error(this.#token.at, 'unexpected EOF')
     return nodes
   }
 
   #define(): void {
     const name = this.#string('define clause')
-    this.#close('define clause')
+    this.#expectClose('define clause')
     this.#defined.set(name, this.#definition())
   }
 
@@ -159,7 +160,7 @@ class Parser {
     const outer = this.#variables
     this.#variables = ['$']
     const { nodes, end } = this.#block()
-    if (end !== 'end') throw this.#fault(this.#token.at, 'unexpected EOF')
+    if (end !== 'end') throw this.#error(this.#token.at, 'unexpected EOF')
     this.#variables = outer
     return nodes
   }
@@ -167,49 +168,49 @@ class Parser {
   #template(type: 'template' | 'block'): TemplateNode {
     const start = this.#token
     const name = this.#string(`${type} clause`)
-    this.#space()
+    this.#skipSpace()
     const pipe = this.#token.type === 'close' ? undefined : this.#pipe(`${type} clause`, ['close'])
     this.#next++
     if (type === 'block') this.#defined.set(name, this.#definition())
     const text = `{{template ${goQuote(name)}${pipe ? ` ${pipe.text}` : ''}}}`
-    return { type: 'template', name, pipe, place: { at: start.at + 1, text } }
+    return { type: 'template', name, pipe, position: { at: start.at + 1, text } }
   }
 
   #string(context: string): string {
-    this.#space()
+    this.#skipSpace()
     const token = this.#token
     if (token.type !== 'string') throw this.#unexpected(token, context)
     this.#next++
-    return this.#unquoted(token)
+    return this.#unquote(token)
   }
 
-  #space(): void {
+  #skipSpace(): void {
     if (this.#token.type === 'space') this.#next++
   }
 
-  #close(context: string): void {
-    this.#space()
+  #expectClose(context: string): void {
+    this.#skipSpace()
     if (this.#token.type !== 'close') throw this.#unexpected(this.#token, context)
     this.#next++
   }
 
-  #unexpected(token: Token, context: string): TemplateFault {
-    const shown =
+  #unexpected(token: Token, context: string): TemplateError {
+    const description =
       token.type === 'end' ? 'EOF' : token.type === 'word' ? `<${token.text}>` : goQuote(token.text)
-    return this.#fault(token.at, `unexpected ${shown} in ${context}`)
+    return this.#error(token.at, `unexpected ${description} in ${context}`)
   }
 
   #pipe(context: string, ends: readonly string[]): Pipe {
-    this.#space()
+    this.#skipSpace()
     const { at } = this.#token
     const { variables, isAssignment } = this.#declaration(context)
     const commands: Command[] = []
     for (;;) {
-      this.#space()
+      this.#skipSpace()
       const token = this.#token
       const isEnd = ends.includes(token.type) || ends.includes(token.text)
       if (isEnd && commands.length === 0)
-        throw this.#fault(token.at, `missing value for ${context}`)
+        throw this.#error(token.at, `missing value for ${context}`)
       if (isEnd) break
       commands.push(this.#command(context, commands.length))
       if (this.#token.text === '|') this.#next++
@@ -226,14 +227,14 @@ class Parser {
       this.#text.slice(this.#token.at),
     )
     if (!found) return { variables: [], isAssignment: false }
-    const [whole, first = '', second, sign] = found
-    const end = this.#token.at + whole.length
+    const [declaration, first = '', second, operator] = found
+    const end = this.#token.at + declaration.length
     while (this.#token.at < end) this.#next++
     if (second !== undefined && context !== 'range') {
-      throw this.#fault(end, `too many declarations in ${context}`)
+      throw this.#error(end, `too many declarations in ${context}`)
     }
     const variables = second === undefined ? [first] : [first, second]
-    const isAssignment = sign === '='
+    const isAssignment = operator === '='
     if (isAssignment) for (const name of variables) this.#checkVariable(name, end)
     else this.#variables.push(...variables)
     return { variables, isAssignment }
@@ -241,12 +242,12 @@ class Parser {
 
   #checkVariable(name: string, at: number): void {
     if (!this.#variables.includes(name)) {
-      throw this.#fault(at, `undefined variable ${goQuote(name)}`)
+      throw this.#error(at, `undefined variable ${goQuote(name)}`)
     }
   }
 
   #command(context: string, stage: number): Command {
-    const words: Word[] = []
+    const operands: TemplateOperand[] = []
     for (;;) {
       const token = this.#token
       if (token.type === 'space') {
@@ -254,65 +255,65 @@ class Parser {
         continue
       }
       if (token.type === 'close' || token.text === ')' || token.text === '|') break
-      if (token.type === 'end') throw this.#fault(token.at, 'unexpected EOF')
-      words.push(this.#word(context))
+      if (token.type === 'end') throw this.#error(token.at, 'unexpected EOF')
+      operands.push(this.#operand(context))
       const after = this.#token
       if (!['space', 'close'].includes(after.type) && !/^[|)]$/.test(after.text)) {
-        throw this.#fault(after.at, `unexpected ${goQuote(after.text)} in operand`)
+        throw this.#error(after.at, `unexpected ${goQuote(after.text)} in operand`)
       }
     }
-    const [first] = words
-    if (!first) throw this.#fault(this.#token.at, 'empty command')
+    const [first] = operands
+    if (!first) throw this.#error(this.#token.at, 'empty command')
     if (stage > 0 && ['literal', 'dot', 'nil'].includes(first.type)) {
-      throw this.#fault(first.at, `non executable command in pipeline stage ${stage + 1}`)
+      throw this.#error(first.at, `non executable command in pipeline stage ${stage + 1}`)
     }
-    const text = words.map((word) => word.text).join(' ')
-    return { words: words as [Word, ...Word[]], at: first.at, text }
+    const text = operands.map((operand) => operand.text).join(' ')
+    return { operands: operands as [TemplateOperand, ...TemplateOperand[]], at: first.at, text }
   }
 
-  #word(context: string): Word {
+  #operand(context: string): TemplateOperand {
     const token = this.#token
     this.#next++
     const { text, at } = token
     switch (token.type) {
       case 'string':
-        return { type: 'literal', value: this.#unquoted(token), at, text }
+        return { type: 'literal', value: this.#unquote(token), at, text }
       case 'char':
         return {
           type: 'literal',
-          value: BigInt(this.#unquoted(token).codePointAt(0) ?? 0),
+          value: BigInt(this.#unquote(token).codePointAt(0) ?? 0),
           at,
           text,
         }
       case 'number':
         return { type: 'literal', value: numberOf(text) ?? this.#illegalNumber(token), at, text }
       case 'field':
-        return this.#chained({ type: 'field', names: [text.slice(1)], at, text })
+        return this.#fieldChain({ type: 'field', names: [text.slice(1)], at, text })
       case 'variable':
         this.#checkVariable(text, at)
-        return this.#chained({ type: 'variable', name: text, names: [], at, text })
+        return this.#fieldChain({ type: 'variable', name: text, names: [], at, text })
       case 'word':
-        return this.#named(token)
+        return this.#identifier(token)
       default:
     }
     if (text === '.') return { type: 'dot', at, text }
     if (text !== '(') throw this.#unexpected(token, context === 'command' ? 'command' : context)
     const pipe = this.#nest(() => this.#pipe('parenthesized pipeline', [')']))
     this.#next++
-    return this.#chained({ type: 'pipe', pipe, names: [], at, text: `(${pipe.text})` })
+    return this.#fieldChain({ type: 'pipe', pipe, names: [], at, text: `(${pipe.text})` })
   }
 
   #illegalNumber({ text, at }: Token): never {
-    throw this.#fault(at, `illegal number syntax: ${goQuote(text)}`)
+    throw this.#error(at, `illegal number syntax: ${goQuote(text)}`)
   }
 
-  #named({ text, at }: Token): Word {
+  #identifier({ text, at }: Token): TemplateOperand {
     if (text === 'true' || text === 'false') {
       return { type: 'literal', value: text === 'true', at, text }
     }
     if (text === 'nil') return { type: 'nil', at, text }
     if (!Object.hasOwn(functions, text)) {
-      throw this.#fault(at, `function ${goQuote(text)} not defined`)
+      throw this.#error(at, `function ${goQuote(text)} not defined`)
     }
     return { type: 'function', name: text, at, text }
   }
@@ -320,25 +321,25 @@ class Parser {
   /**
    * Parses the field accesses that directly follow an operand: `.a.b`, `$x.a`, `(index .a 0).b`.
    */
-  #chained(word: Extract<Word, { names: readonly string[] }>): Word {
-    const names = [...word.names]
-    let text = word.text
-    let at = word.at
+  #fieldChain(operand: Extract<TemplateOperand, { names: readonly string[] }>): TemplateOperand {
+    const names = [...operand.names]
+    let text = operand.text
+    let at = operand.at
     while (this.#token.type === 'field') {
       // Go reports the position of a field chain as the position of its second element.
-      if (text === word.text) at = this.#token.at
+      if (text === operand.text) at = this.#token.at
       names.push(this.#token.text.slice(1))
       text += this.#token.text
       this.#next++
     }
-    return { ...word, names, text, at }
+    return { ...operand, names, text, at }
   }
 
-  #unquoted({ text, at }: Token): string {
+  #unquote({ text, at }: Token): string {
     if (text.startsWith('`')) return text.slice(1, -1)
-    const read = unquoteGo(text.slice(1, -1), text[0] as string)
-    if (read === undefined) throw this.#fault(at, 'invalid syntax')
-    return read
+    const unquoted = unquoteGo(text.slice(1, -1), text[0] as string)
+    if (unquoted === undefined) throw this.#error(at, 'invalid syntax')
+    return unquoted
   }
 }
 

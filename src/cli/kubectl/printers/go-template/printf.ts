@@ -1,7 +1,7 @@
 import { goQuote } from '../../../../api/machinery/go-text'
 import { bytesOf } from '../../../../userland/files/bytes'
-import { TemplateFault } from './syntax'
-import { exponentText, floatText, goType, isMap, shown, type Value } from './values'
+import { TemplateError } from './syntax'
+import { exponentText, floatText, formatTemplateValue, goType, isMap, type Value } from './values'
 
 interface Verb {
   readonly flags: string
@@ -10,7 +10,7 @@ interface Verb {
   readonly letter: string
 }
 
-const verbs = /%([-+# 0]*)(\d+|\*)?(?:\.(\d+|\*)?)?([\s\S])?/gu
+const verbPattern = /%([-+# 0]*)(\d+|\*)?(?:\.(\d+|\*)?)?([\s\S])?/gu
 /** The largest width or precision that Go's `fmt` accepts. */
 const widthMax = 1_000_000
 /** The largest number of fraction digits that JavaScript's `toFixed` accepts. */
@@ -24,7 +24,7 @@ const lengthMax = 10 * widthMax
 export function sprintf(format: string, args: readonly Value[]): string {
   let next = 0
   let length = 0
-  const text = format.replace(verbs, (whole, flags, width, precision, letter) => {
+  const text = format.replace(verbPattern, (specifier, flags, width, precision, letter) => {
     if (letter === undefined) return '%!(NOVERB)'
     if (letter === '%') return '%'
     const number = (part: string | undefined) =>
@@ -32,24 +32,24 @@ export function sprintf(format: string, args: readonly Value[]): string {
     const verb: Verb = {
       flags,
       width: number(width),
-      precision: precision === undefined && whole.includes('.') ? 0 : number(precision),
+      precision: precision === undefined && specifier.includes('.') ? 0 : number(precision),
       letter,
     }
     if (next >= args.length) return `%!${letter}(MISSING)`
     const value = args[next++]
     if (!(Math.abs(verb.width ?? 0) <= widthMax)) return '%!(BADWIDTH)'
     if (!((verb.precision ?? 0) >= 0 && (verb.precision ?? 0) <= widthMax)) return '%!(BADPREC)'
-    const part = padded(formatted(value, verb), verb)
+    const part = pad(formatVerb(value, verb), verb)
     length += part.length
-    if (length > lengthMax) throw new TemplateFault(`the result exceeds ${lengthMax} characters`)
+    if (length > lengthMax) throw new TemplateError(`the result exceeds ${lengthMax} characters`)
     return part
   })
   if (next >= args.length) return text
-  const extra = args.slice(next).map((value) => `${goType(value)}=${shown(value)}`)
+  const extra = args.slice(next).map((value) => `${goType(value)}=${formatTemplateValue(value)}`)
   return `${text}%!(EXTRA ${extra.join(', ')})`
 }
 
-function padded(text: string, { flags, width = 0, letter }: Verb): string {
+function pad(text: string, { flags, width = 0, letter }: Verb): string {
   const missing = width - [...text].length
   if (missing <= 0) return text
   if (flags.includes('-')) return text + ' '.repeat(missing)
@@ -58,31 +58,31 @@ function padded(text: string, { flags, width = 0, letter }: Verb): string {
   return sign + '0'.repeat(missing) + text.slice(sign.length)
 }
 
-function formatted(value: Value, verb: Verb): string {
+function formatVerb(value: Value, verb: Verb): string {
   const { letter, precision } = verb
   if (letter === 'T') return goType(value)
   if (letter === 'v')
     return verb.flags.includes('+') && typeof value === 'number' && value >= 0
-      ? `+${shown(value)}`
-      : shown(value)
+      ? `+${formatTemplateValue(value)}`
+      : formatTemplateValue(value)
   if (value === null || value === undefined) return `%!${letter}(<nil>)`
-  if (Array.isArray(value)) return `[${value.map((item) => formatted(item, verb)).join(' ')}]`
+  if (Array.isArray(value)) return `[${value.map((item) => formatVerb(item, verb)).join(' ')}]`
   if (isMap(value)) {
     const parts = Object.keys(value)
       .sort()
-      .map((key) => `${formatted(key, verb)}:${formatted(value[key], verb)}`)
+      .map((key) => `${formatVerb(key, verb)}:${formatVerb(value[key], verb)}`)
     return `map[${parts.join(' ')}]`
   }
   const text = scalarText(value, verb)
-  if (text === undefined) return `%!${letter}(${goType(value)}=${shown(value)})`
+  if (text === undefined) return `%!${letter}(${goType(value)}=${formatTemplateValue(value)})`
   return letter === 's' && precision !== undefined ? [...text].slice(0, precision).join('') : text
 }
 
 function scalarText(value: Value, verb: Verb): string | undefined {
   if (typeof value === 'string') return stringText(value, verb)
   if (typeof value === 'boolean') return verb.letter === 't' ? String(value) : undefined
-  const isWhole = typeof value === 'bigint' || Number.isInteger(value)
-  const text = isWhole
+  const isInteger = typeof value === 'bigint' || Number.isInteger(value)
+  const text = isInteger
     ? integerText(BigInt(value as number), verb)
     : floatingText(value as number, verb)
   return text !== undefined && verb.flags.includes('+') && !/^[-+]/.test(text) ? `+${text}` : text

@@ -1,13 +1,13 @@
 // The syntax tree of a Go template, modelled on the nodes of `text/template/parse`.
 
 /** A syntax node's offset in the template and its source text, for error messages. */
-interface Placed {
+interface Positioned {
   readonly at: number
   /** The node's source text, normalized like Go's `Node.String`. */
   readonly text: string
 }
 
-export type Word = Placed &
+export type TemplateOperand = Positioned &
   (
     | { readonly type: 'dot' | 'nil' }
     | { readonly type: 'literal'; readonly value: unknown }
@@ -17,12 +17,12 @@ export type Word = Placed &
     | { readonly type: 'pipe'; readonly pipe: Pipe; readonly names: readonly string[] }
   )
 
-export interface Command extends Placed {
-  readonly words: readonly [Word, ...Word[]]
+export interface Command extends Positioned {
+  readonly operands: readonly [TemplateOperand, ...TemplateOperand[]]
 }
 
 /** A pipeline of commands, optionally assigned to variables: `$x := .a | len`. */
-export interface Pipe extends Placed {
+export interface Pipe extends Positioned {
   readonly variables: readonly string[]
   /**
    * Whether the pipeline assigns to existing variables (`=`) instead of declaring new ones (`:=`).
@@ -38,13 +38,13 @@ export type TemplateNode =
       readonly type: 'if' | 'with' | 'range'
       readonly pipe: Pipe
       readonly body: Nodes
-      readonly otherwise: Nodes
+      readonly elseBody: Nodes
     }
   | {
       readonly type: 'template'
       readonly name: string
       readonly pipe: Pipe | undefined
-      readonly place: Placed
+      readonly position: Positioned
     }
   | { readonly type: 'break' | 'continue' }
 
@@ -58,4 +58,4 @@ export interface ParsedTemplate {
 }
 
 /** An error in parsing or executing a template, with Go's message. */
-export class TemplateFault extends Error {}
+export class TemplateError extends Error {}

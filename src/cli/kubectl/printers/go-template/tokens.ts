@@ -18,9 +18,9 @@ export interface Token {
   readonly at: number
 }
 
-type Complain = (at: number, message: string) => Error
+type ErrorFactory = (at: number, message: string) => Error
 
-const inside: readonly (readonly [Token['type'], RegExp])[] = [
+const actionTokenPatterns: readonly (readonly [Token['type'], RegExp])[] = [
   ['space', /\s+/y],
   ['string', /"(?:[^"\\\n]|\\.)*"|`[^`]*`/y],
   ['char', /'(?:[^'\\\n]|\\.)+'/y],
@@ -38,7 +38,7 @@ const inside: readonly (readonly [Token['type'], RegExp])[] = [
  * Splits a template into tokens, like the lexer of Go's `text/template/parse`. `{{-` and `-}}` trim
  * the adjacent whitespace from text tokens.
  */
-export function tokensOf(template: string, complain: Complain): readonly Token[] {
+export function tokenizeTemplate(template: string, createError: ErrorFactory): readonly Token[] {
   const tokens: Token[] = []
   let at = 0
   let trims = false
@@ -57,13 +57,13 @@ export function tokensOf(template: string, complain: Complain): readonly Token[]
       const close = /\*\/(\s+-)?\}\}/g
       close.lastIndex = start
       const found = close.exec(template)
-      if (!found) throw complain(open, 'unclosed comment')
+      if (!found) throw createError(open, 'unclosed comment')
       trims = found[1] !== undefined
       at = close.lastIndex
       continue
     }
     tokens.push({ type: 'open', text: '{{', at: open })
-    const action = readAction(template, start, tokens, complain)
+    const action = readAction(template, start, tokens, createError)
     trims = action.trims
     at = action.at
   }
@@ -71,7 +71,7 @@ export function tokensOf(template: string, complain: Complain): readonly Token[]
   return tokens
 }
 
-function readAction(template: string, start: number, tokens: Token[], complain: Complain) {
+function readAction(template: string, start: number, tokens: Token[], createError: ErrorFactory) {
   let at = start
   let depth = 0
   for (;;) {
@@ -79,34 +79,34 @@ function readAction(template: string, start: number, tokens: Token[], complain: 
     close.lastIndex = at
     const closing = close.exec(template)
     if (closing) {
-      if (depth > 0) throw complain(at, 'unclosed left paren')
+      if (depth > 0) throw createError(at, 'unclosed left paren')
       tokens.push({ type: 'close', text: '}}', at })
       return { at: close.lastIndex, trims: closing[1] !== undefined }
     }
-    if (at >= template.length) throw complain(at, 'unclosed action')
-    const token = readToken(template, at, complain)
+    if (at >= template.length) throw createError(at, 'unclosed action')
+    const token = readToken(template, at, createError)
     if (token.text === '(') depth++
-    if (token.text === ')' && depth-- === 0) throw complain(at, 'unexpected right paren')
+    if (token.text === ')' && depth-- === 0) throw createError(at, 'unexpected right paren')
     tokens.push(token)
     at += token.text.length
   }
 }
 
-function readToken(template: string, at: number, complain: Complain): Token {
-  for (const [type, form] of inside) {
-    form.lastIndex = at
-    const text = form.exec(template)?.[0]
+function readToken(template: string, at: number, createError: ErrorFactory): Token {
+  for (const [type, pattern] of actionTokenPatterns) {
+    pattern.lastIndex = at
+    const text = pattern.exec(template)?.[0]
     if (text === undefined) continue
     const next = template[at + text.length] ?? ''
     if (type === 'number' && /[\p{L}\p{N}_]/u.test(next)) {
-      throw complain(at, `bad number syntax: ${goQuote(text + next)}`)
+      throw createError(at, `bad number syntax: ${goQuote(text + next)}`)
     }
     return { type, text, at }
   }
   const char = template[at] as string
-  if (char === '"') throw complain(at, 'unterminated quoted string')
-  if (char === '`') throw complain(at, 'unterminated raw quoted string')
-  if (char === "'") throw complain(at, 'unterminated character constant')
+  if (char === '"') throw createError(at, 'unterminated quoted string')
+  if (char === '`') throw createError(at, 'unterminated raw quoted string')
+  if (char === "'") throw createError(at, 'unterminated character constant')
   const code = (template.codePointAt(at) as number).toString(16).toUpperCase().padStart(4, '0')
-  throw complain(at, `bad character U+${code} '${char}'`)
+  throw createError(at, `bad character U+${code} '${char}'`)
 }

@@ -28,13 +28,13 @@ export function isTrue(value: Value): boolean {
 }
 
 /** Formats a value like Go's `%v`. */
-export function shown(value: Value): string {
+export function formatTemplateValue(value: Value): string {
   if (value === null || value === undefined) return '<nil>'
-  if (Array.isArray(value)) return `[${value.map(shown).join(' ')}]`
+  if (Array.isArray(value)) return `[${value.map(formatTemplateValue).join(' ')}]`
   if (typeof value === 'number') return floatText(value)
   if (!isMap(value)) return String(value)
   const keys = Object.keys(value).sort(compareText)
-  return `map[${keys.map((key) => `${key}:${shown(value[key])}`).join(' ')}]`
+  return `map[${keys.map((key) => `${key}:${formatTemplateValue(value[key])}`).join(' ')}]`
 }
 
 /**
