@@ -8,7 +8,7 @@ import { Failure, ServerFailure } from './failure'
 import { watchObject, watchTimedOut } from './following'
 import { forEachTarget } from './outcomes'
 import { getLiveObject, type Target } from './select'
-import { placeOf, sourced, type Writing } from './writing/writing'
+import { type ObjectWriter, objectLocation, withSourceInErrors } from './writing/writing'
 
 /** The timeout that stands in for waiting indefinitely. kubectl uses one week. */
 export const oneWeek = seconds(7 * 24 * 3600)
@@ -83,7 +83,7 @@ export function* parseCascadeFlag(call: Call): Task<string> {
  */
 export function* deleteAll(
   call: Call,
-  writing: Writing,
+  writer: ObjectWriter,
   targets: readonly Target[],
   deletion: DeletionOptions,
 ): Task<number> {
@@ -101,17 +101,17 @@ export function* deleteAll(
         'Warning: deleting cluster-scoped resources, not scoped to the provided namespace',
       )
     }
-    if (writing.dryRun === 'client') {
+    if (writer.dryRun === 'client') {
       deleted.push({ target, uid: undefined })
-      yield* printDeleted(call, writing, target, grace)
+      yield* printDeleted(call, writer, target, grace)
       return { operation: 'deleted' }
     }
-    const location = placeOf(target.namespace, target.name)
+    const location = objectLocation(target.namespace, target.name)
     try {
-      const request = writing.delete<KubeObject | Status>(target.resource, location, options)
-      const response = yield* sourced(request, 'deleting', target.source)
+      const request = writer.delete<KubeObject | Status>(target.resource, location, options)
+      const response = yield* withSourceInErrors(request, 'deleting', target.source)
       deleted.push({ target, uid: uidOf(response) })
-      yield* printDeleted(call, writing, target, grace)
+      yield* printDeleted(call, writer, target, grace)
       return { operation: 'deleted' }
     } catch (error) {
       const isNotFound = error instanceof ServerFailure && error.isNotFound
@@ -119,7 +119,7 @@ export function* deleteAll(
       return undefined
     }
   })
-  if (deletion.waits && writing.dryRun === 'none') {
+  if (deletion.waits && writer.dryRun === 'none') {
     const timeout = call.flags.duration('timeout') || oneWeek
     for (const { target, uid } of deleted) yield* waitForDeletion(call, target, uid, timeout)
   }
@@ -136,7 +136,7 @@ function uidOf(response: KubeObject | Status): string | undefined {
 
 function* printDeleted(
   call: Call,
-  { dryRun }: Writing,
+  { dryRun }: ObjectWriter,
   { resource, namespace, name }: Target,
   grace: number,
 ): Task<void> {

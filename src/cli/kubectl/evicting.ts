@@ -7,7 +7,7 @@ import type { Call } from './call'
 import { Failure, ServerFailure, throwJoined } from './failure'
 import { isPastDeleteTimeout } from './pods-to-leave'
 import { ObjectPrinter } from './printers/print-objects'
-import type { Writing } from './writing/writing'
+import type { ObjectWriter } from './writing/writing'
 
 const retryDelay = seconds(5)
 const pollInterval = seconds(1)
@@ -26,7 +26,7 @@ interface PodEviction {
  * Evicts all pods concurrently for `kubectl drain`, and prints a line as each pod is removed. The
  * `evictPods` of kubectl's `drain.Helper`.
  */
-export function* evictPods(call: Call, writing: Writing, pods: readonly Pod[]): Task<void> {
+export function* evictPods(call: Call, writer: ObjectWriter, pods: readonly Pod[]): Task<void> {
   const { env, flags } = call
   const timeout = flags.duration('timeout')
   const deadline = timeout > 0 ? env.now() + timeout : Number.POSITIVE_INFINITY
@@ -39,7 +39,7 @@ export function* evictPods(call: Call, writing: Writing, pods: readonly Pod[]): 
       try {
         const isDone =
           one.state === 'asked'
-            ? yield* requestEviction(call, writing, one, { deadline, usesDelete })
+            ? yield* requestEviction(call, writer, one, { deadline, usesDelete })
             : yield* pollDeletion(call, one, { deadline, usesDelete })
         if (isDone) pending.delete(one)
       } catch (error) {
@@ -66,13 +66,13 @@ interface EvictionOptions {
  */
 function* requestEviction(
   call: Call,
-  writing: Writing,
+  writer: ObjectWriter,
   eviction: PodEviction,
   { deadline, usesDelete }: EvictionOptions,
 ): Task<boolean> {
   const { env } = call
   const { name, namespace = '' } = eviction.pod.metadata
-  const isServerDryRun = writing.dryRun === 'server'
+  const isServerDryRun = writer.dryRun === 'server'
   if (!usesDelete) {
     yield* call.print(
       `evicting pod ${namespace}/${name}${isServerDryRun ? ' (server dry run)' : ''}\n`,
@@ -86,10 +86,10 @@ function* requestEviction(
   const grace = call.flags.number('grace-period')
   const options = grace >= 0 ? { gracePeriodSeconds: grace } : {}
   try {
-    if (usesDelete) yield* writing.delete(PODS, { namespace, name }, options)
+    if (usesDelete) yield* writer.delete(PODS, { namespace, name }, options)
     else {
       const location = { namespace, name, subresource: 'eviction' }
-      yield* writing.create(PODS, location, {
+      yield* writer.create(PODS, location, {
         kind: 'Eviction',
         apiVersion: 'policy/v1',
         metadata: { name, namespace },

@@ -5,19 +5,19 @@ import type { Command } from '../command'
 import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
-import { allFound, sendChange } from '../writing/change'
-import { checkChange, listPairs } from '../writing/metadata-change'
-import { type Changes, changedMap, readPairs, splitPairs } from '../writing/pairs'
-import { beginWriting } from '../writing/writing'
+import { fetchAllObjects, sendChange } from '../writing/change'
+import { listPairs, validateMetadataChange } from '../writing/metadata-change'
+import { applyPairChanges, type Changes, parsePairArgs, splitPairs } from '../writing/pairs'
+import { createObjectWriter } from '../writing/writing'
 
 export const annotate: Command = {
   ...interfaceOf('annotate'),
   *run(call) {
     const { flags } = call
-    const writing = yield* beginWriting(call)
-    const { resources, words } = splitPairs(call.args, 'annotation')
-    const changes = readPairs(words, 'annotation')
-    checkChange(call, { resources, changes, what: 'annotation', file: 'rsrc' })
+    const writing = yield* createObjectWriter(call)
+    const { resources, pairArgs: words } = splitPairs(call.args, 'annotation')
+    const changes = parsePairArgs(words, 'annotation')
+    validateMetadataChange(call, { resources, changes, what: 'annotation', file: 'rsrc' })
     const both = changes.removed.filter((key) => changes.set.has(key))
     if (both.length > 0) {
       throw new Failure(
@@ -25,7 +25,7 @@ export const annotate: Command = {
       )
     }
     const printer = new ObjectPrinter(call, { operation: 'annotated' })
-    const found = yield* allFound(call, resources)
+    const found = yield* fetchAllObjects(call, resources)
     const version = flags.text('resource-version')
     if (version && found.length !== 1) {
       throw new Failure('--resource-version may only be used with a single resource')
@@ -66,6 +66,6 @@ function annotated({ flags }: Call, object: KubeObject, changes: Changes): KubeO
       `--overwrite is false but found the following declared annotation(s): ${told.join('; ')}`,
     )
   }
-  const metadata = { ...object.metadata, annotations: changedMap(annotations, changes) }
+  const metadata = { ...object.metadata, annotations: applyPairChanges(annotations, changes) }
   return { ...object, metadata }
 }

@@ -9,8 +9,8 @@ import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
 import { type Target, targetsOf } from '../select'
 import { withLastApplied } from '../writing/last-applied'
-import { withCause } from '../writing/record'
-import { beginWriting, placeOf } from '../writing/writing'
+import { withChangeCause } from '../writing/record'
+import { createObjectWriter, objectLocation } from '../writing/writing'
 import { metadataOf, requireFlags } from './create/creator'
 
 export const autoscale: Command = {
@@ -18,20 +18,20 @@ export const autoscale: Command = {
   *run(call) {
     const { flags } = call
     requireFlags(call, ['max'])
-    const writing = yield* beginWriting(call)
+    const writing = yield* createObjectWriter(call)
     check(call)
     const printer = new ObjectPrinter(call, { operation: 'autoscaled', isBuilt: true })
     const targets = yield* targetsOf(call)
     yield* tryEach(targets, function* (target) {
       const { resource, namespace, name } = target
-      yield* call.client.get(resource, placeOf(namespace, name))
+      yield* call.client.get(resource, objectLocation(namespace, name))
       if (!resource.subresources.includes('scale')) {
         const gv = apiVersionOf(resource)
         throw new Failure(
           `cannot autoscale a ${resource.kind}: could not find scale subresource for ${gv.includes('/') ? gv : `/${gv}`}, Resource=${resource.resource} in discovery information`,
         )
       }
-      const object = withCause(call, autoscalerOf(call, target))
+      const object = withChangeCause(call, autoscalerOf(call, target))
       if (writing.dryRun === 'client') {
         yield* printer.print(object, 'created')
         return

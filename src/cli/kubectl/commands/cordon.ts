@@ -7,12 +7,12 @@ import type { Command } from '../command'
 import { ServerFailure } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
-import { beginWriting, type Writing } from '../writing/writing'
+import { createObjectWriter, type ObjectWriter } from '../writing/writing'
 
 export const cordon: Command = {
   ...interfaceOf('cordon'),
   *run(call) {
-    const writing = yield* beginWriting(call)
+    const writing = yield* createObjectWriter(call)
     yield* setSchedulable(call, writing, yield* nodesOf(call), false)
   },
 }
@@ -20,7 +20,7 @@ export const cordon: Command = {
 export const uncordon: Command = {
   ...interfaceOf('uncordon'),
   *run(call) {
-    const writing = yield* beginWriting(call)
+    const writing = yield* createObjectWriter(call)
     yield* setSchedulable(call, writing, yield* nodesOf(call), true)
   },
 }
@@ -52,7 +52,7 @@ export function* nodesOf(call: Call): Task<readonly Node[]> {
  */
 export function* setSchedulable(
   call: Call,
-  writing: Writing,
+  writing: ObjectWriter,
   nodes: readonly Node[],
   isSchedulable: boolean,
 ): Task<void> {

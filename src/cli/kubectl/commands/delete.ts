@@ -8,14 +8,14 @@ import { type DeletionOptions, deleteAll, parseDeletionFlags } from '../deleting
 import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { type Target, targetName, targetsOf } from '../select'
-import { beginWriting } from '../writing/writing'
+import { createObjectWriter } from '../writing/writing'
 
 export const deleteCommand: Command = {
   ...interfaceOf('delete'),
   *run(call) {
     const { flags } = call
     const deletion = yield* parseDeletionFlags(call)
-    const writing = yield* beginWriting(call)
+    const writing = yield* createObjectWriter(call)
     yield* check(call, deletion)
     const path = flags.text('raw')
     if (path) {

@@ -10,9 +10,9 @@ import { omitManagedFields } from '../printers/print-objects'
 import { yamlText } from '../printers/yaml'
 import { getLiveObject, manifestTargets, type Target } from '../select'
 import { requiredFiles } from '../writing/files'
-import { lastAppliedName } from '../writing/last-applied'
+import { lastAppliedAnnotationKey } from '../writing/last-applied'
 import { temporaryName, writeText } from '../writing/temporary'
-import { placeOf, Writing } from '../writing/writing'
+import { ObjectWriter, objectLocation } from '../writing/writing'
 import { applyPatch } from './apply/client-side'
 
 export const diff: Command = {
@@ -113,11 +113,11 @@ function* mergedWith(
 ): Task<KubeObject> {
   const { flags } = call
   const { resource, namespace, name, written } = target
-  const place = placeOf(namespace, name)
+  const place = objectLocation(namespace, name)
   const isServerSide = flags.is('server-side')
   const said = flags.text('field-manager')
   const fieldManager = isServerSide && !flags.has('field-manager') ? 'kubectl' : said
-  const writing = new Writing(call, 'server', { dryRun: 'All', fieldManager })
+  const writing = new ObjectWriter(call, 'server', { dryRun: 'All', fieldManager })
   const object = written!
   const { metadata } = object
   if (isServerSide) {
@@ -125,7 +125,7 @@ function* mergedWith(
     return yield* writing.patch(resource, place, { type: 'apply', body: object, query })
   }
   if (!live) return yield* writing.create(resource, place, object)
-  const { [lastAppliedName]: _, ...annotations } = metadata.annotations ?? {}
+  const { [lastAppliedAnnotationKey]: _, ...annotations } = metadata.annotations ?? {}
   const modified = { ...object, metadata: { ...metadata, annotations } }
   const { type, body } = applyPatch(live, modified)
   if (Object.keys(body).length === 0) return live

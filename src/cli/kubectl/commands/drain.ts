@@ -10,7 +10,7 @@ import { Failure, UnprefixedFailure } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { podsForDeletion } from '../pods-to-leave'
 import { ObjectPrinter } from '../printers/print-objects'
-import { beginWriting, type Writing } from '../writing/writing'
+import { createObjectWriter, type ObjectWriter } from '../writing/writing'
 import { nodesOf, setSchedulable } from './cordon'
 
 export const drain: Command = {
@@ -22,7 +22,7 @@ export const drain: Command = {
       throw new Failure('--pod-selector=<pod_selector> must be a valid label selector')
     }
     const nodes = yield* nodesOf(call)
-    const writing = yield* beginWriting(call)
+    const writing = yield* createObjectWriter(call)
     yield* setSchedulable(call, writing, nodes, false)
     const printer = new ObjectPrinter(call, { operation: 'drained' })
     const failures: Failure[] = []
@@ -49,7 +49,7 @@ export const drain: Command = {
   },
 }
 
-function* drainNode(call: Call, writing: Writing, node: Node): Task<void> {
+function* drainNode(call: Call, writing: ObjectWriter, node: Node): Task<void> {
   const { name } = node.metadata
   const { pods, warnings } = yield* podsForDeletion(call, name)
   if (warnings) yield* call.printError(`Warning: ${warnings}`)

@@ -9,18 +9,18 @@ import { omitManagedFields } from '../printers/print-objects'
 import { targetsOf } from '../select'
 import { withLastApplied } from '../writing/last-applied'
 import { typeOfObject } from '../writing/local-patch'
-import { withCause } from '../writing/record'
-import { beginWriting, placeOf } from '../writing/writing'
+import { withChangeCause } from '../writing/record'
+import { createObjectWriter, objectLocation } from '../writing/writing'
 
 export const edit: Command = {
   ...interfaceOf('edit'),
   *run(call) {
     const { flags } = call
-    const writing = yield* beginWriting(call)
+    const writing = yield* createObjectWriter(call)
     const objects: KubeObject[] = []
     for (const target of yield* targetsOf(call, call.args, { selectsAll: true })) {
       const { resource, namespace, name } = target
-      const place = placeOf(namespace, name)
+      const place = objectLocation(namespace, name)
       objects.push(omitManagedFields(call, yield* call.client.get(resource, place)))
     }
     if (objects.length === 0) throw new Failure('edit cancelled, no objects found')
@@ -29,13 +29,16 @@ export const edit: Command = {
       heading: editHeading,
       *save({ resource, namespace, name }, edited, before) {
         const saved = flags.is('save-config') ? withLastApplied(edited) : edited
-        const after = withCause(call, saved)
+        const after = withChangeCause(call, saved)
         const type = typeOfObject(after)
         const body = type
           ? strategicDiff(type, before, after)
           : mergeDiff({ ...before }, { ...after })
         if (flags.is('output-patch')) yield* call.print(`Patch: ${JSON.stringify(body)}\n`)
-        const place = { ...placeOf(namespace, name), ...(subresource ? { subresource } : {}) }
+        const place = {
+          ...objectLocation(namespace, name),
+          ...(subresource ? { subresource } : {}),
+        }
         return yield* writing.patch(resource, place, { type: type ? 'strategic' : 'merge', body })
       },
     })

@@ -8,11 +8,11 @@ import type { Command } from '../command'
 import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
-import { eachFound } from '../writing/change'
+import { forEachFetched } from '../writing/change'
 import { withLastApplied } from '../writing/last-applied'
-import { overridden } from '../writing/override'
-import { withCause } from '../writing/record'
-import { beginWriting } from '../writing/writing'
+import { applyOverrides } from '../writing/override'
+import { withChangeCause } from '../writing/record'
+import { createObjectWriter } from '../writing/writing'
 import { parseLabels } from './run'
 
 const nameLengthMax = 63
@@ -20,11 +20,11 @@ const nameLengthMax = 63
 export const expose: Command = {
   ...interfaceOf('expose'),
   *run(call) {
-    const writing = yield* beginWriting(call)
+    const writing = yield* createObjectWriter(call)
     const printer = new ObjectPrinter(call, { operation: 'exposed', isBuilt: true })
     const { namespace, isNamespaceExplicit } = call.kubeContext
-    yield* eachFound(call, call.args, function* ({ object }) {
-      const service = withCause(call, overridden(call, serviceFor(call, object)))
+    yield* forEachFetched(call, call.args, function* ({ object }) {
+      const service = withChangeCause(call, applyOverrides(call, serviceFor(call, object)))
       if (writing.dryRun === 'client') {
         const { name, ...rest } = service.metadata
         const metadata = { name, ...(isNamespaceExplicit ? { namespace } : {}), ...rest }

@@ -8,21 +8,21 @@ import type { Command } from '../command'
 import { Failure, throwAll } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
-import { allFound, type Found, isLocal, sendChange } from '../writing/change'
-import { checkChange, listPairs } from '../writing/metadata-change'
-import { type Changes, changedMap, splitPairs } from '../writing/pairs'
-import { beginWriting } from '../writing/writing'
+import { type FetchedObject, fetchAllObjects, isLocal, sendChange } from '../writing/change'
+import { listPairs, validateMetadataChange } from '../writing/metadata-change'
+import { applyPairChanges, type Changes, splitPairs } from '../writing/pairs'
+import { createObjectWriter } from '../writing/writing'
 
 export const label: Command = {
   ...interfaceOf('label'),
   *run(call) {
     const { flags } = call
-    const writing = yield* beginWriting(call)
-    const { resources, words } = splitPairs(call.args, 'label')
+    const writing = yield* createObjectWriter(call)
+    const { resources, pairArgs: words } = splitPairs(call.args, 'label')
     const changes = labelChanges(words)
-    checkChange(call, { resources, changes, what: 'label', file: 'pod' })
+    validateMetadataChange(call, { resources, changes, what: 'label', file: 'pod' })
     const printer = new ObjectPrinter(call, { operation: 'labeled' })
-    const found = yield* allFound(call, resources)
+    const found = yield* fetchAllObjects(call, resources)
     const version = flags.text('resource-version')
     if (version && found.length !== 1) {
       throw new Failure('--resource-version may only be used with a single resource')
@@ -67,7 +67,7 @@ function labelChanges(words: readonly string[]): Changes {
   return { set, removed }
 }
 
-function* tellMissing(call: Call, { object }: Found, { removed }: Changes): Task<void> {
+function* tellMissing(call: Call, { object }: FetchedObject, { removed }: Changes): Task<void> {
   for (const key of removed) {
     if (object.metadata.labels?.[key] !== undefined) continue
     yield* call.print(`label ${goQuote(key)} not found.\n`)
@@ -104,6 +104,6 @@ function labelled(
     : isRemoved
       ? 'unlabeled'
       : 'not labeled'
-  const metadata = { ...object.metadata, labels: changedMap(labels, changes) }
+  const metadata = { ...object.metadata, labels: applyPairChanges(labels, changes) }
   return { object: { ...object, metadata }, operation }
 }

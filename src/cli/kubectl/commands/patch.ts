@@ -8,11 +8,11 @@ import type { Command } from '../command'
 import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
-import { eachFound, isLocal } from '../writing/change'
-import { textIn } from '../writing/files'
-import { patchedAs } from '../writing/local-patch'
-import { withCause } from '../writing/record'
-import { beginWriting, placeOf } from '../writing/writing'
+import { forEachFetched, isLocal } from '../writing/change'
+import { readFileOrStdin } from '../writing/files'
+import { patchLocally } from '../writing/local-patch'
+import { withChangeCause } from '../writing/record'
+import { createObjectWriter, objectLocation } from '../writing/writing'
 
 const types = ['json', 'merge', 'strategic'] as const
 type Type = (typeof types)[number]
@@ -21,7 +21,7 @@ export const patch: Command = {
   ...interfaceOf('patch'),
   *run(call) {
     const { flags, args } = call
-    const writing = yield* beginWriting(call)
+    const writing = yield* createObjectWriter(call)
     if (isLocal(call) && args.length > 0) {
       throw new Failure('cannot specify --local and server resources')
     }
@@ -29,14 +29,14 @@ export const patch: Command = {
     const type = typeIn(call)
     const printer = new ObjectPrinter(call, { operation: 'patched' })
     const subresource = flags.text('subresource')
-    const count = yield* eachFound(call, args, function* ({ target, object }) {
-      const place = placeOf(target.namespace, target.name)
+    const count = yield* forEachFetched(call, args, function* ({ target, object }) {
+      const place = objectLocation(target.namespace, target.name)
       const where = subresource ? { ...place, subresource } : place
       let changed = object
-      if (writing.dryRun === 'client' || isLocal(call)) changed = patchedAs(type, object, body)
+      if (writing.dryRun === 'client' || isLocal(call)) changed = patchLocally(type, object, body)
       else {
         changed = yield* writing.patch(target.resource, where, { type, body })
-        const caused = withCause(call, changed)
+        const caused = withChangeCause(call, changed)
         if (caused !== changed) {
           const { annotations } = caused.metadata
           const cause = { type: 'merge', body: { metadata: { annotations } } } as const
@@ -68,7 +68,7 @@ function* patchIn(call: Call): Task<unknown> {
 
 function* fileIn(call: Call, path: string): Task<string> {
   try {
-    return yield* textIn(call, path)
+    return yield* readFileOrStdin(call, path)
   } catch (error) {
     if (!(error instanceof Failure)) throw error
     throw new Failure(`unable to read patch file: ${error.message}`)

@@ -10,14 +10,19 @@ import { ObjectPrinter } from '../printers/print-objects'
 import { manifestTargets, type Target } from '../select'
 import { requiredFiles } from '../writing/files'
 import { withLastApplied } from '../writing/last-applied'
-import { withCause } from '../writing/record'
-import { beginWriting, placeOf, sourced, type Writing } from '../writing/writing'
+import { withChangeCause } from '../writing/record'
+import {
+  createObjectWriter,
+  type ObjectWriter,
+  objectLocation,
+  withSourceInErrors,
+} from '../writing/writing'
 
 export const replace: Command = {
   ...interfaceOf('replace'),
   *run(call) {
     const { flags } = call
-    const writing = yield* beginWriting(call)
+    const writing = yield* createObjectWriter(call)
     const isForced = flags.is('force')
     const files = requiredFiles(call)
     if (flags.number('grace-period') >= 0 && !isForced) {
@@ -37,9 +42,9 @@ export const replace: Command = {
 }
 
 const written = (call: Call, object: KubeObject) =>
-  withCause(call, call.flags.is('save-config') ? withLastApplied(object) : object)
+  withChangeCause(call, call.flags.is('save-config') ? withLastApplied(object) : object)
 
-function* replaced(call: Call, writing: Writing, targets: readonly Target[]): Task<void> {
+function* replaced(call: Call, writing: ObjectWriter, targets: readonly Target[]): Task<void> {
   const printer = new ObjectPrinter(call, { operation: 'replaced' })
   const subresource = call.flags.text('subresource')
   yield* tryEach(targets, function* ({ resource, namespace, name, source, ...target }) {
@@ -48,9 +53,9 @@ function* replaced(call: Call, writing: Writing, targets: readonly Target[]): Ta
       yield* printer.print(object)
       return
     }
-    const place = { ...placeOf(namespace, name), ...(subresource ? { subresource } : {}) }
+    const place = { ...objectLocation(namespace, name), ...(subresource ? { subresource } : {}) }
     const asked = unconditionally(call, writing, { resource, namespace, name }, object, place)
-    yield* printer.print(yield* sourced(asked, 'replacing', source))
+    yield* printer.print(yield* withSourceInErrors(asked, 'replacing', source))
   })
 }
 
@@ -60,13 +65,13 @@ function* replaced(call: Call, writing: Writing, targets: readonly Target[]): Ta
  */
 function* unconditionally(
   call: Call,
-  writing: Writing,
+  writing: ObjectWriter,
   { resource, namespace, name }: Target,
   object: KubeObject,
-  place: ReturnType<typeof placeOf>,
+  place: ReturnType<typeof objectLocation>,
 ): Task<KubeObject> {
   if (object.metadata.resourceVersion) return yield* writing.replace(resource, place, object)
-  const live = yield* call.client.get(resource, placeOf(namespace, name))
+  const live = yield* call.client.get(resource, objectLocation(namespace, name))
   const { resourceVersion } = live.metadata
   const metadata = { ...object.metadata, resourceVersion }
   return yield* writing.replace(resource, place, { ...object, metadata } as KubeObject)
@@ -76,7 +81,7 @@ function* unconditionally(
  * Runs `replace --force`: deletes all the objects, waits until they are gone, and then creates them
  * again.
  */
-function* remade(call: Call, writing: Writing, targets: readonly Target[]): Task<void> {
+function* remade(call: Call, writing: ObjectWriter, targets: readonly Target[]): Task<void> {
   const said = yield* parseDeletionFlags(call)
   // `--force` defaults the grace period to 0. Raise it so that pods get one second to terminate.
   const deletion = said.gracePeriodSeconds === 0 ? { ...said, gracePeriodSeconds: 1 } : said
@@ -84,6 +89,6 @@ function* remade(call: Call, writing: Writing, targets: readonly Target[]): Task
   const printer = new ObjectPrinter(call, { operation: 'replaced' })
   yield* tryEach(targets, function* ({ resource, namespace, name, ...target }) {
     const object = written(call, target.written!)
-    yield* printer.print(yield* writing.create(resource, placeOf(namespace, name), object))
+    yield* printer.print(yield* writing.create(resource, objectLocation(namespace, name), object))
   })
 }

@@ -10,14 +10,14 @@ import { deleteAll } from '../deleting'
 import { Failure, UnprefixedFailure } from '../failure'
 import { watchObject, watchTimedOut } from '../following'
 import type { Target } from '../select'
-import type { Writing } from '../writing/writing'
+import type { ObjectWriter } from '../writing/writing'
 import { attachTo } from './attach'
 
 /**
  * Attaches to the container of the pod that `kubectl run -it` created, and returns the exit code
  * for kubectl. With `--rm`, deletes the pod afterwards.
  */
-export function* runAttached(call: Call, writing: Writing, pod: Pod): Task<number> {
+export function* runAttached(call: Call, writing: ObjectWriter, pod: Pod): Task<number> {
   const { flags } = call
   const { restartPolicy } = pod.spec
   const { name } = pod.metadata

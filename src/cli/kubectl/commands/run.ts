@@ -11,9 +11,9 @@ import { interfaceOf } from '../interface/interface'
 import { sortKeys } from '../printers/json'
 import { ObjectPrinter } from '../printers/print-objects'
 import { withLastApplied } from '../writing/last-applied'
-import { overridden } from '../writing/override'
-import { withCause } from '../writing/record'
-import { beginWriting, type Writing } from '../writing/writing'
+import { applyOverrides } from '../writing/override'
+import { withChangeCause } from '../writing/record'
+import { createObjectWriter, type ObjectWriter } from '../writing/writing'
 import { requireFlags } from './create/creator'
 import { runAttached } from './run-attached'
 
@@ -22,7 +22,7 @@ export const run: Command = {
   *run(call) {
     requireFlags(call, ['image'])
     check(call)
-    const writing = yield* beginWriting(call)
+    const writing = yield* createObjectWriter(call)
     const isAttached = call.flags.is(call.flags.has('attach') ? 'attach' : 'stdin')
     checkAttached(call, writing, isAttached)
     const printer = new ObjectPrinter(call, { operation: 'created', isBuilt: true })
@@ -31,7 +31,7 @@ export const run: Command = {
       yield* printer.print(service)
       if (call.flags.text('output') === 'yaml') yield* call.print('---\n')
     }
-    const pod = yield* created(call, writing, overridden(call, podOf(call)))
+    const pod = yield* created(call, writing, applyOverrides(call, podOf(call)))
     if (isAttached) return yield* runAttached(call, writing, pod as Pod)
     yield* printer.print(pod)
     return 0
@@ -59,7 +59,7 @@ function check(call: Call): void {
   }
 }
 
-function checkAttached(call: Call, { dryRun }: Writing, isAttached: boolean): void {
+function checkAttached(call: Call, { dryRun }: ObjectWriter, isAttached: boolean): void {
   if (!isAttached && call.flags.is('rm')) {
     throw call.usageError('--rm should only be used for attached containers')
   }
@@ -74,8 +74,8 @@ function checkAttached(call: Call, { dryRun }: Writing, isAttached: boolean): vo
  * Creates the pod or Service and returns the server's copy. A client dry run sends no request, and
  * its result has a namespace only if the user set one explicitly.
  */
-function* created(call: Call, writing: Writing, object: KubeObject): Task<KubeObject> {
-  const named = withCause(call, object)
+function* created(call: Call, writing: ObjectWriter, object: KubeObject): Task<KubeObject> {
+  const named = withChangeCause(call, object)
   const { namespace, isNamespaceExplicit } = call.kubeContext
   if (writing.dryRun === 'client') {
     if (!isNamespaceExplicit) return named

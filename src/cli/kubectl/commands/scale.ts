@@ -9,9 +9,9 @@ import { Failure, throwAll } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
 import type { Target } from '../select'
-import { foundAndMissing } from '../writing/change'
-import { causeOf } from '../writing/record'
-import { beginWriting, placeOf, type Writing } from '../writing/writing'
+import { tryFetchObjects } from '../writing/change'
+import { changeCauseOf } from '../writing/record'
+import { createObjectWriter, type ObjectWriter, objectLocation } from '../writing/writing'
 import { requireFlags } from './create/creator'
 
 interface Scale extends KubeObject {
@@ -24,7 +24,7 @@ export const scale: Command = {
   *run(call) {
     const { flags } = call
     requireFlags(call, ['replicas'])
-    const writing = yield* beginWriting(call)
+    const writing = yield* createObjectWriter(call)
     const replicas = flags.number('replicas')
     if (replicas < 0) {
       throw new Failure(
@@ -35,7 +35,7 @@ export const scale: Command = {
       throw new Failure('The --current-replicas must specify an integer of -1 or greater')
     }
     const printer = new ObjectPrinter(call, { operation: 'scaled' })
-    const { all: found, failures } = yield* foundAndMissing(call, call.args)
+    const { all: found, failures } = yield* tryFetchObjects(call, call.args)
     if (flags.text('resource-version') && found.length > 1) {
       throw new Failure('cannot use --resource-version with multiple resources')
     }
@@ -62,12 +62,12 @@ function withReplicas(object: KubeObject, replicas: number): KubeObject {
  */
 export function* scaleTo(
   call: Call,
-  writing: Writing,
+  writing: ObjectWriter,
   { resource, namespace, name }: Target,
   replicas: number,
 ): Task<void> {
   const { flags } = call
-  const place = { ...placeOf(namespace, name), subresource: 'scale' }
+  const place = { ...objectLocation(namespace, name), subresource: 'scale' }
   const size = flags.number('current-replicas')
   const version = flags.text('resource-version')
   if (size !== -1 || version) {
@@ -78,10 +78,10 @@ export function* scaleTo(
   } else {
     yield* writing.patch(resource, place, { type: 'merge', body: { spec: { replicas } } })
   }
-  const cause = causeOf(call)
+  const cause = changeCauseOf(call)
   if (cause !== undefined) {
     const body = { metadata: { annotations: { 'kubernetes.io/change-cause': cause } } }
-    yield* writing.patch(resource, placeOf(namespace, name), { type: 'merge', body })
+    yield* writing.patch(resource, objectLocation(namespace, name), { type: 'merge', body })
   }
   if (flags.duration('timeout') > 0 && writing.dryRun === 'none') {
     yield* synced(call, { resource, namespace, name }, replicas)
@@ -101,7 +101,7 @@ const pollInterval = seconds(1)
  * `spec.replicas`. Throws after `--timeout`.
  */
 function* synced(call: Call, { resource, namespace, name }: Target, replicas: number): Task<void> {
-  const place = { ...placeOf(namespace, name), subresource: 'scale' }
+  const place = { ...objectLocation(namespace, name), subresource: 'scale' }
   const end = call.env.now() + call.flags.duration('timeout')
   while (call.env.now() < end) {
     const { spec, status } = yield* call.client.get<Scale>(resource, place)

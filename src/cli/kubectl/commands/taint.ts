@@ -7,8 +7,8 @@ import type { Command } from '../command'
 import { Failure, throwAll } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
-import { eachFound, sendChange } from '../writing/change'
-import { beginWriting } from '../writing/writing'
+import { forEachFetched, sendChange } from '../writing/change'
+import { createObjectWriter } from '../writing/writing'
 
 const effects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute']
 
@@ -16,7 +16,7 @@ export const taint: Command = {
   ...interfaceOf('taint'),
   *run(call) {
     const { flags } = call
-    const writing = yield* beginWriting(call)
+    const writing = yield* createObjectWriter(call)
     const { resources, words } = splitTaints(call)
     const changes = readTaints(call, words)
     const [type = ''] = resources
@@ -27,7 +27,7 @@ export const taint: Command = {
     checkTaints(call, resources, changes)
     const printer = new ObjectPrinter(call, { operation: 'tainted', isBuilt: true })
     const isMany = flags.is('all') || flags.text('selector') !== ''
-    yield* eachFound(call, isMany ? [type] : resources, function* (found) {
+    yield* forEachFetched(call, isMany ? [type] : resources, function* (found) {
       const { node, operation } = tainted(found.object as Node, changes, flags.is('overwrite'))
       yield* printer.print(yield* sendChange(call, writing, found, node), operation)
     })

@@ -5,7 +5,7 @@ import { textOf } from '../../../userland/files/bytes'
 import type { Call } from '../call'
 import { Failure } from '../failure'
 import { objectsInManifest } from '../manifest'
-import { hashOf } from '../writing/name-hash'
+import { nameSuffixHash } from '../writing/name-hash'
 import { generate, sortInLegacyOrder } from './generate'
 import { type Kustomization, supportedFields } from './kustomization'
 import { withLabels } from './labels'
@@ -49,7 +49,7 @@ function withHashSuffixes(built: readonly KustomizeResource[]): readonly Kustomi
   const hashed = built.map((one) => {
     if (!one.needsHashSuffix) return one
     const { kind, metadata, apiVersion: _, ...content } = one.object
-    const name = `${metadata.name}-${hashOf({ kind, name: '', data: '', ...content })}`
+    const name = `${metadata.name}-${nameSuffixHash({ kind, name: '', data: '', ...content })}`
     return { ...one, object: { ...one.object, metadata: { ...metadata, name } } }
   })
   return withUpdatedReferences(built, hashed)

@@ -6,7 +6,7 @@ import { textOf } from '../../../userland/files/bytes'
 import { Expression } from '../../../userland/regex/expression'
 import type { Call } from '../call'
 import { Failure } from '../failure'
-import { patchedAs, typeOfObject } from '../writing/local-patch'
+import { patchLocally, typeOfObject } from '../writing/local-patch'
 import type { KustomizeResource } from './build'
 import type { Kustomization, PatchRule, PatchTarget } from './kustomization'
 
@@ -74,7 +74,7 @@ function readPatch({ env }: Call, directory: string, path: string): string {
  */
 function patchWithJson(object: KubeObject, patch: unknown): KubeObject {
   try {
-    return patchedAs('json', object, patch)
+    return patchLocally('json', object, patch)
   } catch (error) {
     if (!(error instanceof Failure)) throw error
     throw new Failure(error.message.replace(/missing path: "([^"]*)"/, 'missing key: $1'))
@@ -94,7 +94,7 @@ function patchResource(
   const { name: _, ...metadata } = patch.metadata ?? {}
   const body = { ...patch, metadata }
   const after = typeOfObject(object)
-    ? patchedAs('strategic', object, body)
+    ? patchLocally('strategic', object, body)
     : (applyMergePatch(object, body) as KubeObject)
   return [{ ...resource, object: after }]
 }

@@ -7,14 +7,14 @@ import type { Call } from '../call'
 import { Failure, throwAll, tryEach } from '../failure'
 import { manifestTargets, type Target, targetsOf } from '../select'
 import { typeOfObject } from './local-patch'
-import { withCause } from './record'
-import { placeOf, type Writing } from './writing'
+import { withChangeCause } from './record'
+import { type ObjectWriter, objectLocation } from './writing'
 
 /**
  * An object that a command modifies, in its current state: from the API server or, with `--local`,
  * from the manifest.
  */
-export interface Found {
+export interface FetchedObject {
   readonly target: Target
   readonly object: KubeObject
 }
@@ -33,7 +33,10 @@ Example resource specifications include:
  * Resolves the arguments and flags to targets. With `--local`, each target already comes with its
  * object from the manifest.
  */
-function* lookedUp(call: Call, args: readonly string[]): Task<readonly (Found | Target)[]> {
+function* resolveTargets(
+  call: Call,
+  args: readonly string[],
+): Task<readonly (FetchedObject | Target)[]> {
   if (!isLocal(call)) return yield* targetsOf(call, args)
   if (call.flags.text('dry-run') === 'server') {
     throw new Failure(
@@ -41,22 +44,22 @@ function* lookedUp(call: Call, args: readonly string[]): Task<readonly (Found | 
     )
   }
   if (args.length > 0) throw new Failure(localHint)
-  const written = yield* manifestTargets(call, call.flags.list('filename'))
-  return written.map((target) => ({ target, object: target.written! }))
+  const targets = yield* manifestTargets(call, call.flags.list('filename'))
+  return targets.map((target) => ({ target, object: target.written! }))
 }
 
 /**
  * Fetches each selected object and runs `action` on it. Continues after a failure, and throws all
  * failures at the end. Returns the number of objects.
  */
-export function* eachFound(
+export function* forEachFetched(
   call: Call,
   args: readonly string[],
-  act: (found: Found) => Task<unknown>,
+  action: (fetched: FetchedObject) => Task<unknown>,
 ): Task<number> {
-  const all = yield* lookedUp(call, args)
+  const all = yield* resolveTargets(call, args)
   yield* tryEach(all, function* (one) {
-    yield* act('object' in one ? one : yield* found(call, one))
+    yield* action('object' in one ? one : yield* fetchObject(call, one))
   })
   return all.length
 }
@@ -65,8 +68,11 @@ export function* eachFound(
  * Fetches all selected objects before the command changes any. Throws if any of them can't be
  * fetched.
  */
-export function* allFound(call: Call, args: readonly string[]): Task<readonly Found[]> {
-  const { all, failures } = yield* foundAndMissing(call, args)
+export function* fetchAllObjects(
+  call: Call,
+  args: readonly string[],
+): Task<readonly FetchedObject[]> {
+  const { all, failures } = yield* tryFetchObjects(call, args)
   throwAll(failures)
   return all
 }
@@ -75,15 +81,15 @@ export function* allFound(call: Call, args: readonly string[]): Task<readonly Fo
  * Fetches the selected objects, and returns them together with the failures of those that couldn't
  * be fetched.
  */
-export function* foundAndMissing(
+export function* tryFetchObjects(
   call: Call,
   args: readonly string[],
-): Task<{ readonly all: readonly Found[]; readonly failures: readonly Failure[] }> {
-  const all: Found[] = []
+): Task<{ readonly all: readonly FetchedObject[]; readonly failures: readonly Failure[] }> {
+  const all: FetchedObject[] = []
   const failures: Failure[] = []
-  for (const one of yield* lookedUp(call, args)) {
+  for (const one of yield* resolveTargets(call, args)) {
     try {
-      all.push('object' in one ? one : yield* found(call, one))
+      all.push('object' in one ? one : yield* fetchObject(call, one))
     } catch (error) {
       if (!(error instanceof Failure)) throw error
       failures.push(error)
@@ -92,11 +98,11 @@ export function* foundAndMissing(
   return { all, failures }
 }
 
-function* found(call: Call, target: Target): Task<Found> {
+function* fetchObject(call: Call, target: Target): Task<FetchedObject> {
   const { resource, namespace, name } = target
   const subresource = call.flags.defines('subresource') ? call.flags.text('subresource') : ''
-  const place = { ...placeOf(namespace, name), ...(subresource ? { subresource } : {}) }
-  return { target, object: yield* call.client.get(resource, place) }
+  const location = { ...objectLocation(namespace, name), ...(subresource ? { subresource } : {}) }
+  return { target, object: yield* call.client.get(resource, location) }
 }
 
 /**
@@ -105,14 +111,17 @@ function* found(call: Call, target: Target): Task<Found> {
  */
 export function* sendChange(
   call: Call,
-  writing: Writing,
-  { target, object }: Found,
+  writer: ObjectWriter,
+  { target, object }: FetchedObject,
   changed: KubeObject,
 ): Task<KubeObject> {
-  const after = withCause(call, changed)
-  if (writing.dryRun === 'client' || isLocal(call)) return after
+  const after = withChangeCause(call, changed)
+  if (writer.dryRun === 'client' || isLocal(call)) return after
   const type = typeOfObject(object)
-  const place = placeOf(target.namespace, target.name)
+  const location = objectLocation(target.namespace, target.name)
   const body = type ? strategicDiff(type, object, after) : mergeDiff({ ...object }, { ...after })
-  return yield* writing.patch(target.resource, place, { type: type ? 'strategic' : 'merge', body })
+  return yield* writer.patch(target.resource, location, {
+    type: type ? 'strategic' : 'merge',
+    body,
+  })
 }

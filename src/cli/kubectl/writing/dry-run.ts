@@ -11,30 +11,30 @@ export type DryRun = 'none' | 'client' | 'server'
  * value is invalid.
  */
 export function dryRunOf(flags: Flags): DryRun | undefined {
-  const said = flags.defines('dry-run') ? flags.text('dry-run') : 'none'
-  if (said === 'none' || said === 'client' || said === 'server') return said
-  if (said === 'unchanged') return 'client'
-  if (!/^(1|t|true|0|f|false)$/i.test(said)) return undefined
-  return /^(1|t|true)$/i.test(said) ? 'client' : 'none'
+  const value = flags.defines('dry-run') ? flags.text('dry-run') : 'none'
+  if (value === 'none' || value === 'client' || value === 'server') return value
+  if (value === 'unchanged') return 'client'
+  if (!/^(1|t|true|0|f|false)$/i.test(value)) return undefined
+  return /^(1|t|true)$/i.test(value) ? 'client' : 'none'
 }
 
 /**
  * Parses `--dry-run` at the start of a command. Logs a warning for a deprecated value, and throws
  * for an invalid value. kubectl's `GetDryRunStrategy`.
  */
-export function* readDryRun(call: Call): Task<DryRun> {
+export function* parseDryRunFlag(call: Call): Task<DryRun> {
   if (!call.flags.defines('dry-run')) return 'none'
   const mode = dryRunOf(call.flags)
-  const said = call.flags.text('dry-run')
+  const value = call.flags.text('dry-run')
   if (!mode) {
-    throw new Failure(`Invalid dry-run value (${said}). Must be "none", "server", or "client".`)
+    throw new Failure(`Invalid dry-run value (${value}). Must be "none", "server", or "client".`)
   }
-  if (said === mode) return mode
-  const [line, what, why] =
-    said === 'unchanged'
+  if (value === mode) return mode
+  const [line, usage, note] =
+    value === 'unchanged'
       ? ['719', '--dry-run', '']
-      : ['733', `--dry-run=${said}`, ' (boolean value)']
-  const text = `${what} is deprecated${why} and can be replaced with --dry-run=${mode}.`
+      : ['733', `--dry-run=${value}`, ' (boolean value)']
+  const text = `${usage} is deprecated${note} and can be replaced with --dry-run=${mode}.`
   yield* logWarning(call, `helpers.go:${line}`, text)
   return mode
 }

@@ -10,14 +10,15 @@ import { Failure } from '../failure'
  */
 export function requiredFiles({ flags }: Call): readonly string[] {
   const files = flags.list('filename')
-  const isFolder = flags.text('kustomize') !== ''
-  if (files.length === 0 && !isFolder) throw new Failure('must specify one of -f and -k')
-  if (files.length > 0 && isFolder) throw new Failure('only one of -f or -k can be specified')
+  const hasKustomization = flags.text('kustomize') !== ''
+  if (files.length === 0 && !hasKustomization) throw new Failure('must specify one of -f and -k')
+  if (files.length > 0 && hasKustomization)
+    throw new Failure('only one of -f or -k can be specified')
   return files
 }
 
 /** Reads a file, or stdin if `path` is `-`. */
-export function* textIn({ env }: Call, path: string): Task<string> {
+export function* readFileOrStdin({ env }: Call, path: string): Task<string> {
   if (path === '-') return textOf(yield* readAll(env.input))
   const read = env.files.read(path)
   if (read.ok) return textOf(read.value)

@@ -15,7 +15,7 @@ const operators: { readonly [operator: string]: string } = {
  * apimachinery's `ParseToLabelSelector`. Throws for operators that a `LabelSelector` can't express,
  * such as `!=`.
  */
-export function selectorOf(requirements: Requirements): LabelSelector {
+export function toLabelSelector(requirements: Requirements): LabelSelector {
   const matchLabels: { [key: string]: string } = {}
   const matchExpressions: { key: string; operator: string; values?: readonly string[] }[] = []
   for (const { key, operator, values } of requirements) {
@@ -23,9 +23,10 @@ export function selectorOf(requirements: Requirements): LabelSelector {
       matchLabels[key] = values[0] ?? ''
       continue
     }
-    const named = operators[operator]
-    if (!named) throw new Failure(`${goQuote(operator)} is not a valid label selector operator`)
-    matchExpressions.push({ key, operator: named, ...(values.length > 0 ? { values } : {}) })
+    const apiOperator = operators[operator]
+    if (!apiOperator)
+      throw new Failure(`${goQuote(operator)} is not a valid label selector operator`)
+    matchExpressions.push({ key, operator: apiOperator, ...(values.length > 0 ? { values } : {}) })
   }
   return {
     ...(Object.keys(matchLabels).length > 0 ? { matchLabels } : {}),

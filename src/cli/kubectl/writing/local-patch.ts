@@ -7,7 +7,7 @@ import { Failure } from '../failure'
 import type { PatchType } from './writing'
 
 /** Applies a patch on the client, without the API server. kubectl's `getPatchedJSON`. */
-export function patchedAs<T extends KubeObject>(
+export function patchLocally<T extends KubeObject>(
   type: Exclude<PatchType, 'apply'>,
   object: T,
   patch: unknown,

@@ -7,7 +7,7 @@ import { Failure } from '../failure'
 import { isLocal } from './change'
 import type { Changes } from './pairs'
 
-interface Asked {
+interface MetadataChange {
   readonly resources: readonly string[]
   readonly changes: Changes
   readonly what: 'label' | 'annotation'
@@ -16,7 +16,10 @@ interface Asked {
 }
 
 /** Validates the arguments and flags of `label` or `annotate`, before any request is sent. */
-export function checkChange(call: Call, { resources, changes, what, file }: Asked): void {
+export function validateMetadataChange(
+  call: Call,
+  { resources, changes, what, file }: MetadataChange,
+): void {
   const { flags } = call
   if (flags.is('list') && flags.text('output')) {
     throw new Failure('--list and --output may not be specified together')
@@ -26,12 +29,12 @@ export function checkChange(call: Call, { resources, changes, what, file }: Aske
     throw new Failure(`cannot set --all and --${selector} at the same time`)
   }
   const hasFiles = flags.list('filename').length > 0 || flags.text('kustomize') !== ''
-  const names = `-f ${file}.yaml or --filename=${file}.json`
+  const fileHint = `-f ${file}.yaml or --filename=${file}.json`
   if (isLocal(call)) {
     if (resources.length > 0) {
-      throw new Failure(`can only use local files by ${names} when --local=true is set`)
+      throw new Failure(`can only use local files by ${fileHint} when --local=true is set`)
     }
-    if (!hasFiles) throw new Failure(`one or more files must be specified as ${names}`)
+    if (!hasFiles) throw new Failure(`one or more files must be specified as ${fileHint}`)
   } else if (resources.length === 0 && !hasFiles) {
     throw new Failure(
       'one or more resources must be specified as <resource> <name> or <resource>/<name>',

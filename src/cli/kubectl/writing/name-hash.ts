@@ -4,14 +4,20 @@ import { goJson } from '../../../api/machinery/go-text'
 import { bytesOf, toByteArray } from '../../../userland/files/bytes'
 import { sortKeys } from '../printers/json'
 
-const letters: { readonly [digit: string]: string } = { 0: 'g', 1: 'h', 3: 'k', a: 'm', e: 't' }
+const substitutions: { readonly [digit: string]: string } = {
+  0: 'g',
+  1: 'h',
+  3: 'k',
+  a: 'm',
+  e: 't',
+}
 
 /**
  * Returns the ten-character content hash that is appended to the name of a ConfigMap or Secret,
  * such as `m8mt92gg65`. kubectl's `ConfigMapHash` and `SecretHash`.
  */
-export function hashOf(content: object): string {
+export function nameSuffixHash(content: object): string {
   const bytes = toByteArray(bytesOf(goJson(sortKeys(content))))
   const digits = bytesToHex(sha256(bytes).subarray(0, 5))
-  return digits.replace(/[013ae]/g, (digit) => letters[digit] as string)
+  return digits.replace(/[013ae]/g, (digit) => substitutions[digit] as string)
 }

@@ -2,17 +2,17 @@ import { parseYaml } from '../../../api/machinery/yaml-text'
 import type { KubeObject } from '../../../api/object'
 import type { Call } from '../call'
 import { Failure } from '../failure'
-import { patchedAs } from './local-patch'
+import { patchLocally } from './local-patch'
 
 /** Applies `--overrides` to an object before it is created. kubectl's `Overrider`. */
-export function overridden<T extends KubeObject>({ flags }: Call, object: T): T {
+export function applyOverrides<T extends KubeObject>({ flags }: Call, object: T): T {
   const text = flags.text('overrides')
   if (!text) return object
   const parsed = parseYaml(text)
   if (!parsed.ok) throw new Failure(`error decoding overrides: ${parsed.error}`)
   const type = flags.text('override-type') || 'merge'
   if (type === 'merge' || type === 'strategic' || type === 'json') {
-    return patchedAs(type, object, parsed.value)
+    return patchLocally(type, object, parsed.value)
   }
   throw new Failure(`invalid override type: ${type}`)
 }

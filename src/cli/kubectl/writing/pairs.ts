@@ -5,20 +5,20 @@ import { Failure } from '../failure'
  * The arguments of `label`, `annotate` or `set image`, split into the leading resource arguments
  * and the `key=value` and `key-` arguments after them.
  */
-export interface Pairs {
+export interface ResourcesAndPairs {
   readonly resources: readonly string[]
-  readonly words: readonly string[]
+  readonly pairArgs: readonly string[]
 }
 
-const isPair = (word: string) => /^[^=]+=/.test(word) || (word.endsWith('-') && word !== '-')
+const isPair = (arg: string) => /^[^=]+=/.test(arg) || (arg.endsWith('-') && arg !== '-')
 
-export function splitPairs(args: readonly string[], what: string): Pairs {
+export function splitPairs(args: readonly string[], what: string): ResourcesAndPairs {
   const first = args.findIndex(isPair)
-  if (first < 0) return { resources: args, words: [] }
-  const words = args.slice(first)
-  const late = words.find((word) => !isPair(word))
-  if (late === undefined) return { resources: args.slice(0, first), words }
-  throw new Failure(`all resources must be specified before ${what} changes: ${late}`)
+  if (first < 0) return { resources: args, pairArgs: [] }
+  const pairArgs = args.slice(first)
+  const misplaced = pairArgs.find((arg) => !isPair(arg))
+  if (misplaced === undefined) return { resources: args.slice(0, first), pairArgs }
+  throw new Failure(`all resources must be specified before ${what} changes: ${misplaced}`)
 }
 
 export interface Changes {
@@ -26,22 +26,26 @@ export interface Changes {
   readonly removed: readonly string[]
 }
 
-export function readPairs(words: readonly string[], what: string, mayRemove = true): Changes {
+export function parsePairArgs(
+  pairArgs: readonly string[],
+  what: string,
+  mayRemove = true,
+): Changes {
   const set = new Map<string, string>()
   const removed: string[] = []
-  const wrong: string[] = []
-  for (const word of words) {
-    const at = word.indexOf('=')
-    if (at > 0) set.set(word.slice(0, at), word.slice(at + 1))
-    else if (mayRemove && word.endsWith('-')) removed.push(word.slice(0, -1))
-    else wrong.push(word)
+  const invalid: string[] = []
+  for (const arg of pairArgs) {
+    const at = arg.indexOf('=')
+    if (at > 0) set.set(arg.slice(0, at), arg.slice(at + 1))
+    else if (mayRemove && arg.endsWith('-')) removed.push(arg.slice(0, -1))
+    else invalid.push(arg)
   }
-  if (wrong.length > 0) throw new Failure(`invalid ${what} format: ${wrong.join(', ')}`)
+  if (invalid.length > 0) throw new Failure(`invalid ${what} format: ${invalid.join(', ')}`)
   return { set, removed }
 }
 
 /** Returns a copy of a map with the changes applied. Removed keys are omitted, not set to null. */
-export function changedMap(
+export function applyPairChanges(
   before: { readonly [key: string]: string } | undefined,
   { set, removed }: Changes,
 ): { readonly [key: string]: string } {

@@ -3,14 +3,14 @@ import type { KubeObject } from '../../../api/object'
 import { globMatcher } from '../../../userland/regex/glob'
 import { Failure } from '../failure'
 
-type Parts = { readonly [field: string]: unknown }
+type Fields = { readonly [field: string]: unknown }
 
 /** The path to the pod spec, for the kinds that don't keep it at `spec.template.spec`. */
-const paths: { readonly [kind: string]: readonly string[] } = {
+const podSpecPaths: { readonly [kind: string]: readonly string[] } = {
   Pod: ['spec'],
   CronJob: ['spec', 'jobTemplate', 'spec', 'template', 'spec'],
 }
-const templated = [
+const templateKinds = [
   'Deployment',
   'DaemonSet',
   'StatefulSet',
@@ -29,21 +29,21 @@ export function withPodSpec<T extends KubeObject>(
   change: (spec: PodSpec) => PodSpec,
 ): T {
   const { apiVersion = '', kind = '' } = object
-  const path = templated.includes(kind) ? templatePath : paths[kind]
-  if (path) return changedAt(object as unknown as Parts, path, change) as unknown as T
+  const path = templateKinds.includes(kind) ? templatePath : podSpecPaths[kind]
+  if (path) return updateAtPath(object as unknown as Fields, path, change) as unknown as T
   const version = apiVersion.slice(apiVersion.indexOf('/') + 1)
   throw new Failure(`the object is not a pod or does not have a pod template: *${version}.${kind}`)
 }
 
-function changedAt(
-  parts: Parts,
-  [field = '', ...below]: readonly string[],
+function updateAtPath(
+  fields: Fields,
+  [field = '', ...rest]: readonly string[],
   change: (spec: PodSpec) => PodSpec,
-): Parts {
-  const before = (parts[field] ?? {}) as Parts
+): Fields {
+  const before = (fields[field] ?? {}) as Fields
   const after =
-    below.length === 0 ? change(before as unknown as PodSpec) : changedAt(before, below, change)
-  return after === before ? parts : { ...parts, [field]: after }
+    rest.length === 0 ? change(before as unknown as PodSpec) : updateAtPath(before, rest, change)
+  return after === before ? fields : { ...fields, [field]: after }
 }
 
 /**
@@ -52,16 +52,16 @@ function changedAt(
  */
 export function withContainers(
   spec: PodSpec,
-  isMeant: (name: string) => boolean,
+  matchesName: (name: string) => boolean,
   change: (container: Container) => Container,
 ): PodSpec {
-  const each = (containers: readonly Container[] | undefined) =>
-    containers?.map((one) => (isMeant(one.name) ? change(one) : one))
+  const mapContainers = (containers: readonly Container[] | undefined) =>
+    containers?.map((one) => (matchesName(one.name) ? change(one) : one))
   const { containers, initContainers } = spec
   return {
     ...spec,
-    containers: each(containers) ?? [],
-    ...(initContainers ? { initContainers: each(initContainers)! } : {}),
+    containers: mapContainers(containers) ?? [],
+    ...(initContainers ? { initContainers: mapContainers(initContainers)! } : {}),
   }
 }
 
@@ -75,6 +75,6 @@ export function containersOf(object: KubeObject): readonly Container[] {
 }
 
 /** Returns a matcher for container names. `*` matches any characters, as in `-c 'web*'`. */
-export function matcherOf(pattern: string): (name: string) => boolean {
+export function containerNameMatcher(pattern: string): (name: string) => boolean {
   return globMatcher(pattern.replace(/[\\?[\]]/g, '\\$&'))
 }

@@ -2,15 +2,19 @@ import { bytesOf } from '../../../userland/files/bytes'
 import type { Environment } from '../environment'
 import { Failure } from '../failure'
 
-const tenDigits = 1_000_000_000
+const tenDigitsMin = 1_000_000_000
 
 /**
  * Returns a random path in the temporary directory, such as `/tmp/kubectl-edit-3141592653.yaml`.
  * The names resemble those of Go's `os.CreateTemp`.
  */
-export function temporaryName({ random, variables }: Environment, begin: string, end = ''): string {
-  const folder = variables.get('TMPDIR') || '/tmp'
-  return `${folder}/${begin}${tenDigits + random(0x1_0000_0000 - tenDigits)}${end}`
+export function temporaryName(
+  { random, variables }: Environment,
+  prefix: string,
+  suffix = '',
+): string {
+  const directory = variables.get('TMPDIR') || '/tmp'
+  return `${directory}/${prefix}${tenDigitsMin + random(0x1_0000_0000 - tenDigitsMin)}${suffix}`
 }
 
 export function writeText({ files }: Environment, path: string, text: string): void {

@@ -5,7 +5,7 @@ import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
 import { type ObjectLocation, requireName } from '../client'
 import { Failure, ServerFailure } from '../failure'
-import { type DryRun, readDryRun } from './dry-run'
+import { type DryRun, parseDryRunFlag } from './dry-run'
 
 type Query = { readonly [name: string]: string }
 
@@ -13,7 +13,7 @@ type Query = { readonly [name: string]: string }
  * Sends a command's write requests with the options from `--dry-run`, `--field-manager` and
  * `--validate`. The write methods of cli-runtime's `resource.Helper`.
  */
-export class Writing {
+export class ObjectWriter {
   readonly dryRun: DryRun
   readonly #call: Call
   readonly #query: Query
@@ -25,19 +25,19 @@ export class Writing {
   }
 
   /** Returns a writer that uses another field manager, such as `kubectl-last-applied`. */
-  as(fieldManager: string): Writing {
-    return new Writing(this.#call, this.dryRun, { ...this.#query, fieldManager })
+  withFieldManager(fieldManager: string): ObjectWriter {
+    return new ObjectWriter(this.#call, this.dryRun, { ...this.#query, fieldManager })
   }
 
-  create<T extends KubeObject>(ref: ResourceRef, place: ObjectLocation, object: T): Task<T> {
-    const { name: _, ...collection } = place
-    const where = place.subresource ? place : collection
-    return this.#send(ref, where, { method: 'POST', body: withoutResourceVersion(object) })
+  create<T extends KubeObject>(ref: ResourceRef, location: ObjectLocation, object: T): Task<T> {
+    const { name: _, ...collection } = location
+    const target = location.subresource ? location : collection
+    return this.#send(ref, target, { method: 'POST', body: withoutResourceVersion(object) })
   }
 
-  *replace<T extends KubeObject>(ref: ResourceRef, place: ObjectLocation, object: T): Task<T> {
-    requireName(place)
-    return yield* this.#send(ref, place, { method: 'PUT', body: object })
+  *replace<T extends KubeObject>(ref: ResourceRef, location: ObjectLocation, object: T): Task<T> {
+    requireName(location)
+    return yield* this.#send(ref, location, { method: 'PUT', body: object })
   }
 
   /**
@@ -46,11 +46,11 @@ export class Writing {
    */
   *patch<T extends KubeObject>(
     ref: ResourceRef,
-    place: ObjectLocation,
+    location: ObjectLocation,
     { type, body, query = {} }: Patch,
   ): Task<T> {
-    requireName(place)
-    return yield* this.#send(ref, place, {
+    requireName(location)
+    return yield* this.#send(ref, location, {
       method: 'PATCH',
       body,
       contentType: contentTypes[type],
@@ -58,16 +58,16 @@ export class Writing {
     })
   }
 
-  *delete<T = unknown>(ref: ResourceRef, place: ObjectLocation, options: object): Task<T> {
-    requireName(place)
+  *delete<T = unknown>(ref: ResourceRef, location: ObjectLocation, options: object): Task<T> {
+    requireName(location)
     const query: Query = this.dryRun === 'server' ? { dryRun: 'All' } : {}
-    const path = resourcePath(ref, place)
+    const path = resourcePath(ref, location)
     return yield* this.#call.client.request<T>({ method: 'DELETE', path, body: options, query })
   }
 
-  #send<T>(ref: ResourceRef, place: ObjectLocation, request: Omit<ApiRequest, 'path'>): Task<T> {
+  #send<T>(ref: ResourceRef, location: ObjectLocation, request: Omit<ApiRequest, 'path'>): Task<T> {
     const query = { ...this.#query, ...request.query }
-    return this.#call.client.request<T>({ ...request, path: resourcePath(ref, place), query })
+    return this.#call.client.request<T>({ ...request, path: resourcePath(ref, location), query })
   }
 }
 
@@ -104,44 +104,48 @@ const validations: Query = {
   false: 'Ignore',
 }
 
-export function* beginWriting(call: Call): Task<Writing> {
+export function* createObjectWriter(call: Call): Task<ObjectWriter> {
   const { flags } = call
-  const dryRun = yield* readDryRun(call)
+  const dryRun = yield* parseDryRunFlag(call)
   const fieldManager = flags.defines('field-manager') ? flags.text('field-manager') : ''
   const query = {
     ...(fieldManager ? { fieldManager } : {}),
     ...(flags.defines('validate') ? { fieldValidation: validationOf(flags.text('validate')) } : {}),
     ...(dryRun === 'server' ? { dryRun: 'All' } : {}),
   }
-  return new Writing(call, dryRun, query)
+  return new ObjectWriter(call, dryRun, query)
 }
 
-function validationOf(said: string): string {
-  const found = Object.hasOwn(validations, said) ? validations[said] : undefined
+function validationOf(value: string): string {
+  const found = Object.hasOwn(validations, value) ? validations[value] : undefined
   if (found) return found
   const allowed = 'must be one of: strict (or true), warn, ignore (or false)'
-  throw new Failure(`invalid - validate option ${goQuote(said)}; ${allowed}`)
+  throw new Failure(`invalid - validate option ${goQuote(value)}; ${allowed}`)
 }
 
 /** Returns an object's location for a request. A cluster-scoped object has no namespace. */
-export const placeOf = (namespace: string, name: string): ObjectLocation =>
+export const objectLocation = (namespace: string, name: string): ObjectLocation =>
   namespace ? { namespace, name } : { name }
 
 /**
  * Runs a request, and prefixes its failure with the action and the source file: `error when
  * creating "web.yaml": …`. kubectl's `AddSourceToErr`.
  */
-export function* sourced<T>(task: Task<T>, doing: string, source: string | undefined): Task<T> {
+export function* withSourceInErrors<T>(
+  task: Task<T>,
+  verb: string,
+  source: string | undefined,
+): Task<T> {
   try {
     return yield* task
   } catch (error) {
     if (!source || !(error instanceof Failure)) throw error
-    const begin = `error when ${doing} ${goQuote(source)}: `
-    if (!(error instanceof ServerFailure)) throw new Failure(begin + error.message, error.code)
+    const prefix = `error when ${verb} ${goQuote(source)}: `
+    if (!(error instanceof ServerFailure)) throw new Failure(prefix + error.message, error.code)
     const { status } = error
     if (status.code === 0) throw error
     throw new ServerFailure(
-      { ...status, message: begin + (status.message ?? '') },
+      { ...status, message: prefix + (status.message ?? '') },
       error.originalStatus,
     )
   }

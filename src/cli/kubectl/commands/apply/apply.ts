@@ -10,8 +10,8 @@ import { forEachTarget } from '../../outcomes'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { manifestTargets, type Target } from '../../select'
 import { requiredFiles } from '../../writing/files'
-import { withCause } from '../../writing/record'
-import { beginWriting, type Writing } from '../../writing/writing'
+import { withChangeCause } from '../../writing/record'
+import { createObjectWriter, type ObjectWriter } from '../../writing/writing'
 import { type Applied, applyClientSide } from './client-side'
 import { editLastApplied, setLastApplied, viewLastApplied } from './last-applied'
 import { prune } from './prune'
@@ -24,9 +24,10 @@ export const apply: Command = {
     const { flags } = call
     if (call.args.length > 0) throw call.usageError(`Unexpected args: [${call.args.join(' ')}]`)
     const files = requiredFiles(call)
-    const begun = yield* beginWriting(call)
+    const begun = yield* createObjectWriter(call)
     const isServerSide = flags.is('server-side')
-    const writing = isServerSide && !flags.has('field-manager') ? begun.as('kubectl') : begun
+    const writing =
+      isServerSide && !flags.has('field-manager') ? begun.withFieldManager('kubectl') : begun
     check(call, writing)
     const propagationPolicy = yield* parseCascadeFlag(call)
     const targets = yield* manifestTargets(call, files)
@@ -53,8 +54,8 @@ export const apply: Command = {
 }
 
 /** Applies one object from a manifest, client-side or server-side depending on `--server-side`. */
-export function* applyOne(call: Call, writing: Writing, target: Target): Task<Applied> {
-  const written = withCause(call, target.written!)
+export function* applyOne(call: Call, writing: ObjectWriter, target: Target): Task<Applied> {
+  const written = withChangeCause(call, target.written!)
   const { generateName } = written.metadata ?? {}
   if (!target.name && generateName) {
     throw new Failure(`from ${generateName}: cannot use generate name with apply`)
@@ -69,7 +70,7 @@ const listOf = (items: readonly KubeObject[]) =>
   ({ apiVersion: 'v1', items, kind: 'List', metadata: {} }) as unknown as KubeObject
 
 /** Rejects incompatible `apply` flags, checking them in the same order as upstream kubectl. */
-function check({ flags }: Call, { dryRun }: Writing): void {
+function check({ flags }: Call, { dryRun }: ObjectWriter): void {
   const is = (name: string) => flags.is(name)
   const wrong: readonly (readonly [boolean, string])[] = [
     [

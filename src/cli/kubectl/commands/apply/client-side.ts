@@ -8,9 +8,9 @@ import type { Call } from '../../call'
 import { parseCascadeFlag, waitForDeletion } from '../../deleting'
 import { ServerFailure } from '../../failure'
 import { describeTargetForError, getLiveObject, type Target } from '../../select'
-import { lastAppliedName, withLastApplied } from '../../writing/last-applied'
-import { patchedAs, typeOfObject } from '../../writing/local-patch'
-import { placeOf, sourced, type Writing } from '../../writing/writing'
+import { lastAppliedAnnotationKey, withLastApplied } from '../../writing/last-applied'
+import { patchLocally, typeOfObject } from '../../writing/local-patch'
+import { type ObjectWriter, objectLocation, withSourceInErrors } from '../../writing/writing'
 
 const triesMax = 5
 const retryDelay = seconds(1)
@@ -30,26 +30,26 @@ export interface Applied {
  * Creates the object if it does not exist. Otherwise sends a three-way patch computed from the
  * manifest, the last-applied configuration and the live object.
  */
-export function* applyClientSide(call: Call, writing: Writing, target: Target): Task<Applied> {
+export function* applyClientSide(call: Call, writing: ObjectWriter, target: Target): Task<Applied> {
   const { resource, namespace, name, source } = target
   const wanted = withLastApplied(target.written!)
-  const place = placeOf(namespace, name)
+  const place = objectLocation(namespace, name)
   const finding = `retrieving current configuration of:\n${describeTargetForError(target)}\nfrom server for:`
-  const live = yield* sourced(getLiveObject(call, target), finding, source)
+  const live = yield* withSourceInErrors(getLiveObject(call, target), finding, source)
   if (!live) {
     const object = withoutNulls(wanted)
     if (writing.dryRun === 'client') return { object, operation: 'created' }
     const asked = writing.create(resource, place, object)
-    return { object: yield* sourced(asked, 'creating', source), operation: 'created' }
+    return { object: yield* withSourceInErrors(asked, 'creating', source), operation: 'created' }
   }
-  if (live.metadata.annotations?.[lastAppliedName] === undefined) {
+  if (live.metadata.annotations?.[lastAppliedAnnotationKey] === undefined) {
     yield* call.printError(missingAnnotation(`${resource.resource}/${name}`))
   }
   return yield* patchLive(call, writing, { target, wanted, live })
 }
 
 const missingAnnotation = (name: string) =>
-  `Warning: resource ${name} is missing the ${lastAppliedName} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.`
+  `Warning: resource ${name} is missing the ${lastAppliedAnnotationKey} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.`
 
 interface Sides {
   readonly target: Target
@@ -58,16 +58,20 @@ interface Sides {
 }
 
 /** Patches the live object. After a 409 Conflict, fetches the object again and retries. */
-function* patchLive(call: Call, writing: Writing, { target, wanted, live }: Sides): Task<Applied> {
+function* patchLive(
+  call: Call,
+  writing: ObjectWriter,
+  { target, wanted, live }: Sides,
+): Task<Applied> {
   const { resource, namespace, name, source } = target
-  const place = placeOf(namespace, name)
+  const place = objectLocation(namespace, name)
   let current = live
   for (let tries = 1; ; tries++) {
     const { type, body } = applyPatch(current, wanted)
     if (Object.keys(body).length === 0)
       return { object: current, operation: 'unchanged', before: current }
     if (writing.dryRun === 'client') {
-      return { object: patchedAs(type, current, body), operation: 'configured', before: current }
+      return { object: patchLocally(type, current, body), operation: 'configured', before: current }
     }
     try {
       const object = yield* writing.patch<KubeObject>(resource, place, { type, body })
@@ -90,7 +94,7 @@ function* patchLive(call: Call, writing: Writing, { target, wanted, live }: Side
  * JSON merge patch for others. The body is `{}` if nothing needs to change.
  */
 export function applyPatch(current: KubeObject, modified: KubeObject) {
-  const text = current.metadata.annotations?.[lastAppliedName]
+  const text = current.metadata.annotations?.[lastAppliedAnnotationKey]
   const parsed = text === undefined ? undefined : parseJson(text)
   const original = parsed?.ok ? parsed.value : undefined
   const type = typeOfObject(modified)
@@ -103,10 +107,10 @@ export function applyPatch(current: KubeObject, modified: KubeObject) {
 /** Deletes and recreates an object whose patch the server rejected, for `apply --force`. */
 function* replaceLive(
   call: Call,
-  writing: Writing,
+  writing: ObjectWriter,
   { target, wanted, live }: Sides,
 ): Task<Applied> {
-  const place = placeOf(target.namespace, target.name)
+  const place = objectLocation(target.namespace, target.name)
   const grace = call.flags.number('grace-period')
   yield* writing.delete(target.resource, place, {
     ...(grace >= 0 ? { gracePeriodSeconds: grace } : {}),

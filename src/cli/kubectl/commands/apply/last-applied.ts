@@ -11,11 +11,11 @@ import { compactJson } from '../../printers/json'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { yamlText } from '../../printers/yaml'
 import { manifestTargets } from '../../select'
-import { allFound, eachFound } from '../../writing/change'
-import { lastAppliedName } from '../../writing/last-applied'
-import { beginWriting, placeOf } from '../../writing/writing'
+import { fetchAllObjects, forEachFetched } from '../../writing/change'
+import { lastAppliedAnnotationKey } from '../../writing/last-applied'
+import { createObjectWriter, objectLocation } from '../../writing/writing'
 
-const appliedTo = ({ metadata }: KubeObject) => metadata.annotations?.[lastAppliedName]
+const appliedTo = ({ metadata }: KubeObject) => metadata.annotations?.[lastAppliedAnnotationKey]
 
 export const viewLastApplied: Command = {
   ...interfaceOf('apply view-last-applied'),
@@ -26,7 +26,7 @@ export const viewLastApplied: Command = {
         `Unexpected -o output mode: ${output}, the flag 'output' must be one of yaml|json`,
       )
     }
-    yield* eachFound(call, call.args, function* ({ object }) {
+    yield* forEachFetched(call, call.args, function* ({ object }) {
       const text = appliedTo(object)
       if (text === undefined) {
         throw new Failure(
@@ -49,12 +49,12 @@ export const setLastApplied: Command = {
   ...interfaceOf('apply set-last-applied'),
   *run(call) {
     const { flags } = call
-    const writing = yield* beginWriting(call)
+    const writing = yield* createObjectWriter(call)
     const printer = new ObjectPrinter(call, { operation: 'configured' })
     const targets = yield* manifestTargets(call, flags.list('filename'))
     yield* tryEach(targets, function* ({ resource, namespace, name, written }) {
       const text = `${compactJson(written)}\n`
-      const place = placeOf(namespace, name)
+      const place = objectLocation(namespace, name)
       const live: KubeObject = yield* call.client.get(resource, place)
       const before = appliedTo(live)
       if (before === undefined && !flags.is('create-annotation')) {
@@ -66,7 +66,7 @@ export const setLastApplied: Command = {
         yield* call.print(`set-last-applied ${name}: no changes required.\n`)
         return
       }
-      const body = { metadata: { annotations: { [lastAppliedName]: text } } }
+      const body = { metadata: { annotations: { [lastAppliedAnnotationKey]: text } } }
       if (writing.dryRun === 'client') yield* printer.print(live)
       else yield* printer.print(yield* writing.patch(resource, place, { type: 'merge', body }))
     })
@@ -76,7 +76,7 @@ export const setLastApplied: Command = {
 export const editLastApplied: Command = {
   ...interfaceOf('apply edit-last-applied'),
   *run(call) {
-    const applied = (yield* allFound(call, call.args)).flatMap(({ object }) => {
+    const applied = (yield* fetchAllObjects(call, call.args)).flatMap(({ object }) => {
       const text = appliedTo(object)
       return text === undefined ? [] : [configurationIn(text)]
     })
@@ -85,15 +85,15 @@ export const editLastApplied: Command = {
         'no last-applied-configuration annotation found on resources, to create the annotation, use command `kubectl apply set-last-applied --create-annotation`',
       )
     }
-    const writing = yield* beginWriting(call)
+    const writing = yield* createObjectWriter(call)
     const heading =
       "# Please edit the 'last-applied-configuration' annotations below.\n# Lines beginning with a '#' will be ignored, and an empty file will abort the edit.\n#\n"
     return yield* editObjects(call, applied, {
       heading,
       *save({ resource, namespace, name }, object) {
         const text = `${compactJson(object)}\n`
-        const body = { metadata: { annotations: { [lastAppliedName]: text } } }
-        yield* writing.patch(resource, placeOf(namespace, name), { type: 'merge', body })
+        const body = { metadata: { annotations: { [lastAppliedAnnotationKey]: text } } }
+        yield* writing.patch(resource, objectLocation(namespace, name), { type: 'merge', body })
         return object
       },
     })

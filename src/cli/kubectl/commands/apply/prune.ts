@@ -6,9 +6,9 @@ import { type ApiResource, findKind } from '../../discovery'
 import { Failure } from '../../failure'
 import { ObjectPrinter } from '../../printers/print-objects'
 import type { Target } from '../../select'
-import { lastAppliedName } from '../../writing/last-applied'
+import { lastAppliedAnnotationKey } from '../../writing/last-applied'
 import { logWarning } from '../../writing/log'
-import { placeOf, type Writing } from '../../writing/writing'
+import { type ObjectWriter, objectLocation } from '../../writing/writing'
 
 /**
  * The kinds that are pruned when `--prune-allowlist` is not set, in that flag's
@@ -30,7 +30,7 @@ interface Kept {
  */
 export function* prune(
   call: Call,
-  writing: Writing,
+  writing: ObjectWriter,
   { targets, results, propagationPolicy }: Kept,
 ): Task<void> {
   const { flags } = call
@@ -62,9 +62,9 @@ export function* prune(
   for (const { resource, namespace } of places) {
     for (const object of yield* call.client.list(resource, namespace || undefined, query)) {
       const { annotations, uid, name } = object.metadata
-      if (annotations?.[lastAppliedName] === undefined || known.has(uid)) continue
+      if (annotations?.[lastAppliedAnnotationKey] === undefined || known.has(uid)) continue
       if (writing.dryRun !== 'client')
-        yield* writing.delete(resource, placeOf(namespace, name), options)
+        yield* writing.delete(resource, objectLocation(namespace, name), options)
       yield* printer.print(object)
     }
   }

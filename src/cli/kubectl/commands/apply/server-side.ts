@@ -5,8 +5,8 @@ import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { Failure, ServerFailure } from '../../failure'
 import type { Target } from '../../select'
-import { lastAppliedName } from '../../writing/last-applied'
-import { placeOf, type Writing } from '../../writing/writing'
+import { lastAppliedAnnotationKey } from '../../writing/last-applied'
+import { type ObjectWriter, objectLocation } from '../../writing/writing'
 import type { Applied } from './client-side'
 
 const conflictHelp = `Please review the fields above--they currently have other managers. Here
@@ -27,11 +27,11 @@ const updater = 'kubectl-client-side-apply'
  * Sends the manifest unchanged as an apply patch. The API server merges it and tracks field
  * ownership.
  */
-export function* applyServerSide(call: Call, writing: Writing, target: Target): Task<Applied> {
+export function* applyServerSide(call: Call, writing: ObjectWriter, target: Target): Task<Applied> {
   const { resource, namespace, name } = target
   const body = target.written!
   const subresource = call.flags.text('subresource')
-  const place = { ...placeOf(namespace, name), ...(subresource ? { subresource } : {}) }
+  const place = { ...objectLocation(namespace, name), ...(subresource ? { subresource } : {}) }
   const query = { force: String(call.flags.is('force-conflicts')) }
   const send = () => writing.patch<KubeObject>(resource, place, { type: 'apply', body, query })
   try {
@@ -51,25 +51,25 @@ export function* applyServerSide(call: Call, writing: Writing, target: Target): 
  */
 function* migrate(
   call: Call,
-  writing: Writing,
+  writing: ObjectWriter,
   { resource, namespace, name }: Target,
   object: KubeObject,
 ): Task<boolean> {
   const { managedFields = [], annotations } = object.metadata
-  const text = annotations?.[lastAppliedName]
+  const text = annotations?.[lastAppliedAnnotationKey]
   const old = managedFields.find(
     ({ manager, operation, subresource }) =>
       manager === updater && operation === 'Update' && !subresource,
   )
   if (text === undefined || !old || call.flags.has('field-manager')) return false
-  const place = placeOf(namespace, name)
+  const place = objectLocation(namespace, name)
   const { apiVersion, kind } = object
   const metadata = {
     name,
     ...(namespace ? { namespace } : {}),
-    annotations: { [lastAppliedName]: text },
+    annotations: { [lastAppliedAnnotationKey]: text },
   }
-  yield* writing.as('kubectl-last-applied').patch(resource, place, {
+  yield* writing.withFieldManager('kubectl-last-applied').patch(resource, place, {
     type: 'apply',
     body: { apiVersion, kind, metadata },
     query: { force: 'true' },

@@ -5,7 +5,7 @@ import { isConfigMapKey } from '../../../../api/machinery/names'
 import { bytesOf, textOf } from '../../../../userland/files/bytes'
 import { Failure } from '../../failure'
 import { sortKeys } from '../../printers/json'
-import { hashOf } from '../../writing/name-hash'
+import { nameSuffixHash } from '../../writing/name-hash'
 import { creator, metadataOf } from './creator'
 import { readKeys } from './key-sources'
 
@@ -40,7 +40,7 @@ export const createConfigMap = creator('create configmap', {
       ...(Object.keys(binaryData).length > 0 ? { binaryData: sortKeys(binaryData) } : {}),
     }
     const hashed = { kind: 'ConfigMap', name, data: null, ...content }
-    const whole = call.flags.is('append-hash') ? `${name}-${hashOf(hashed)}` : name
+    const whole = call.flags.is('append-hash') ? `${name}-${nameSuffixHash(hashed)}` : name
     return {
       kind: 'ConfigMap',
       apiVersion: 'v1',

@@ -8,10 +8,10 @@ import { objectsInManifest } from '../../manifest'
 import { forEachTarget } from '../../outcomes'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { manifestTargets } from '../../select'
-import { requiredFiles, textIn } from '../../writing/files'
+import { readFileOrStdin, requiredFiles } from '../../writing/files'
 import { withLastApplied } from '../../writing/last-applied'
-import { withCause } from '../../writing/record'
-import { beginWriting, placeOf, sourced } from '../../writing/writing'
+import { withChangeCause } from '../../writing/record'
+import { createObjectWriter, objectLocation, withSourceInErrors } from '../../writing/writing'
 import { createClusterRoleBinding, createRoleBinding } from './bindings'
 import { createConfigMap } from './configmap'
 import { createDeployment } from './deployment'
@@ -62,16 +62,16 @@ export function* createWritten(call: Call): Task<void> {
     yield* createRaw(call, flags.text('raw'), files)
     return
   }
-  const writing = yield* beginWriting(call)
+  const writing = yield* createObjectWriter(call)
   const printer = new ObjectPrinter(call, { operation: 'created' })
   const targets = yield* manifestTargets(call, files)
   yield* forEachTarget(call, targets, function* (target) {
     const { resource, namespace, name, source } = target
-    const written = withCause(call, target.written!)
+    const written = withChangeCause(call, target.written!)
     const object = flags.is('save-config') ? withLastApplied(written) : written
-    const create = () => writing.create(resource, placeOf(namespace, name), object)
+    const create = () => writing.create(resource, objectLocation(namespace, name), object)
     const after =
-      writing.dryRun === 'client' ? object : yield* sourced(create(), 'creating', source)
+      writing.dryRun === 'client' ? object : yield* withSourceInErrors(create(), 'creating', source)
     yield* printer.print(after)
     return { operation: 'created', after }
   })
@@ -85,7 +85,7 @@ export function* createWritten(call: Call): Task<void> {
 function* createRaw(call: Call, path: string, files: readonly string[]): Task<void> {
   if (files.length !== 1) throw new Failure('--raw can only use a single local file or stdin')
   const [file = ''] = files
-  const [written] = objectsInManifest(yield* textIn(call, file), file)
+  const [written] = objectsInManifest(yield* readFileOrStdin(call, file), file)
   const answer = yield* call.client.request({ method: 'POST', path, body: written?.object })
   yield* call.print(JSON.stringify(answer))
 }

@@ -8,7 +8,7 @@ import { Failure, ServerFailure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { withLastApplied } from '../../writing/last-applied'
-import { beginWriting } from '../../writing/writing'
+import { createObjectWriter } from '../../writing/writing'
 
 interface Creator {
   /** The plural name of the resource to create, such as `deployments`. */
@@ -38,7 +38,7 @@ export function creator(path: string, kind: Creator): Command {
     *run(call) {
       requireFlags(call, kind.needs ?? [])
       const name = nameIn(call)
-      const writing = yield* beginWriting(call)
+      const writing = yield* createObjectWriter(call)
       const printer = new ObjectPrinter(call, { operation: 'created', isBuilt: true })
       const built = kind.build(call, name)
       const plain = 'metadata' in built ? built : yield* built

@@ -10,7 +10,7 @@ import type { Command } from '../../command'
 import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { sortKeys } from '../../printers/json'
-import { hashOf } from '../../writing/name-hash'
+import { nameSuffixHash } from '../../writing/name-hash'
 import { creator, metadataOf } from './creator'
 import { type KeyValue, readKeys } from './key-sources'
 
@@ -94,7 +94,7 @@ function secretOf(call: Call, name: string, type: string, keys: readonly KeyValu
     data[key] = encodeBase64(value)
   }
   const hashed = { kind: 'Secret', type, name, data }
-  const whole = call.flags.is('append-hash') ? `${name}-${hashOf(hashed)}` : name
+  const whole = call.flags.is('append-hash') ? `${name}-${nameSuffixHash(hashed)}` : name
   return {
     kind: 'Secret',
     apiVersion: 'v1',

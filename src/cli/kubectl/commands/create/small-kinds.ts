@@ -6,7 +6,7 @@ import { parseLabelSelector } from '../../../../api/machinery/selectors'
 import type { KubeObject } from '../../../../api/object'
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
-import { selectorOf } from '../../writing/label-selector'
+import { toLabelSelector } from '../../writing/label-selector'
 import { creator, metadataOf } from './creator'
 
 export const createNamespace = creator('create namespace', {
@@ -113,7 +113,7 @@ export const createBudget = creator('create poddisruptionbudget', {
       metadata: metadataOf(call, name),
       spec: {
         ...(least ? { minAvailable: amount } : {}),
-        selector: selectorOf(parsed.selector),
+        selector: toLabelSelector(parsed.selector),
         ...(most ? { maxUnavailable: amount } : {}),
       },
       status: { disruptionsAllowed: 0, currentHealthy: 0, desiredHealthy: 0, expectedPods: 0 },

@@ -7,7 +7,7 @@ import type { Command } from '../../command'
 import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
-import { Writing } from '../../writing/writing'
+import { ObjectWriter } from '../../writing/writing'
 import { explained, nameIn } from './creator'
 
 /**
@@ -26,7 +26,7 @@ export const createToken: Command = {
       metadata: {},
       spec: specOf(call),
     } as unknown as TokenRequest
-    const writing = new Writing(call, 'none', {})
+    const writing = new ObjectWriter(call, 'none', {})
     const asked = writing.create(SERVICEACCOUNTS, place, request)
     const answer = yield* explained(asked, 'failed to create token: ')
     if (call.flags.has('output')) {

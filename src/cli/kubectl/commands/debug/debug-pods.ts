@@ -8,7 +8,7 @@ import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
 import { hasContainer } from '../../pods/find-pod'
-import { patchedAs, typeOfObject } from '../../writing/local-patch'
+import { patchLocally, typeOfObject } from '../../writing/local-patch'
 import { type DebugStyle, profiled, withContainer } from './profiles'
 
 export interface Debugged {
@@ -155,7 +155,7 @@ function finished(
   if (!custom) return whole
   const field = style === 'guest' ? 'ephemeralContainers' : 'containers'
   const patch = { spec: { [field]: [{ ...custom, name: container }] } }
-  return patchedAs('strategic', whole, patch)
+  return patchLocally('strategic', whole, patch)
 }
 
 function newContainer(call: Call, name: string): Container {

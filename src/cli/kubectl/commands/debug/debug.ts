@@ -10,7 +10,7 @@ import { groupVersionOf } from '../../discovery'
 import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { parseResourceArgs } from '../../select'
-import { placeOf } from '../../writing/writing'
+import { objectLocation } from '../../writing/writing'
 import { attachDebugger } from './attach-debugger'
 import { addGuest, copyPod, createOnNode, type Debugged } from './debug-pods'
 import { requireProfile } from './profiles'
@@ -26,7 +26,7 @@ export const debug: Command = {
     const typed = targets.every((one) => one.includes('/')) ? targets : ['pods', ...targets]
     for (const { resource, names = [] } of yield* parseResourceArgs(call, typed)) {
       for (const name of names) {
-        const place = placeOf(resource.namespaced ? call.namespace : '', name)
+        const place = objectLocation(resource.namespaced ? call.namespace : '', name)
         const object = yield* call.client.get(resource, place)
         let debugged: Debugged
         if (resource.kind === 'Node') debugged = yield* createOnNode(call, object as Node, custom)

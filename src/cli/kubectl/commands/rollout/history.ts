@@ -5,7 +5,7 @@ import type { Command } from '../../command'
 import { Failure, tryEach } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
-import { placeOf } from '../../writing/writing'
+import { objectLocation } from '../../writing/writing'
 import { groupKind, rolloutTargets } from './named'
 import { type Revision, revisionsOf } from './revisions'
 import { podTemplateText } from './template-text'
@@ -21,7 +21,7 @@ export const history: Command = {
     if (wanted < 0) throw new Failure(`revision must be a positive integer: ${wanted}`)
     const printer = new ObjectPrinter(call, { operation: '', isBuilt: true })
     yield* tryEach(targets, function* (target) {
-      const place = placeOf(target.namespace, target.name)
+      const place = objectLocation(target.namespace, target.name)
       const object: KubeObject = yield* call.client.get(target.resource, place)
       if (!kinds.includes(target.resource.kind)) {
         throw new Failure(`no history viewer has been implemented for "${groupKind(target)}"`)

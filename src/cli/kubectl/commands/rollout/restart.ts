@@ -12,7 +12,7 @@ import { Failure, ServerFailure, throwAll } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { sendChange } from '../../writing/change'
-import { placeOf, Writing } from '../../writing/writing'
+import { ObjectWriter, objectLocation } from '../../writing/writing'
 import { rolloutTargets, tellNothing } from './named'
 
 export const restart = changer('restart', {
@@ -50,12 +50,14 @@ function changer(name: string, { done, change, same }: Changer): Command {
     ...interfaceOf(`rollout ${name}`),
     *run(call) {
       const targets = yield* rolloutTargets(call)
-      const writing = new Writing(call, 'none', { fieldManager: call.flags.text('field-manager') })
+      const writing = new ObjectWriter(call, 'none', {
+        fieldManager: call.flags.text('field-manager'),
+      })
       const printer = new ObjectPrinter(call, { operation: done, isBuilt: true })
       const failures: Failure[] = []
       for (const target of targets) {
         try {
-          const place = placeOf(target.namespace, target.name)
+          const place = objectLocation(target.namespace, target.name)
           const object = yield* call.client.get(target.resource, place)
           const after = changed(
             () => change(object, call),

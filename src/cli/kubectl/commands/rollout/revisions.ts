@@ -7,7 +7,7 @@ import { controllerOf, type KubeObject } from '../../../../api/object'
 import { CONTROLLERREVISIONS, REPLICASETS } from '../../../../api/resources'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
-import { patchedAs } from '../../writing/local-patch'
+import { patchLocally } from '../../writing/local-patch'
 
 export const revisionName = 'deployment.kubernetes.io/revision'
 const causeName = 'kubernetes.io/change-cause'
@@ -65,7 +65,7 @@ function withCause(template: PodTemplateSpec, cause: string): PodTemplateSpec {
 
 function ofRevision(workload: KubeObject, revision: ControllerRevision): Owned {
   const { data, metadata } = revision
-  const object = patchedAs('strategic', workload, data) as DaemonSet
+  const object = patchLocally('strategic', workload, data) as DaemonSet
   return {
     number: revision.revision,
     cause: metadata.annotations?.[causeName] ?? '',

@@ -10,9 +10,9 @@ import { Failure, ServerFailure, tryEach } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
 import type { Target } from '../../select'
-import { readDryRun } from '../../writing/dry-run'
-import { lastAppliedName } from '../../writing/last-applied'
-import { type Patch, placeOf, Writing } from '../../writing/writing'
+import { parseDryRunFlag } from '../../writing/dry-run'
+import { lastAppliedAnnotationKey } from '../../writing/last-applied'
+import { ObjectWriter, objectLocation, type Patch } from '../../writing/writing'
 import { groupKind, rolloutTargets } from './named'
 import { type Revision, revisionName, revisionsOf } from './revisions'
 import { podTemplateText } from './template-text'
@@ -23,7 +23,7 @@ const hashName = 'pod-template-hash'
  * ReplicaSet (upstream's `annotationsToSkip`).
  */
 const kept = [
-  lastAppliedName,
+  lastAppliedAnnotationKey,
   revisionName,
   'deployment.kubernetes.io/revision-history',
   'deployment.kubernetes.io/desired-replicas',
@@ -34,16 +34,16 @@ const kept = [
 export const undo: Command = {
   ...interfaceOf('rollout undo'),
   *run(call) {
-    const dryRun = yield* readDryRun(call)
-    const writing = new Writing(call, dryRun, dryRun === 'server' ? { dryRun: 'All' } : {})
+    const dryRun = yield* parseDryRunFlag(call)
+    const writing = new ObjectWriter(call, dryRun, dryRun === 'server' ? { dryRun: 'All' } : {})
     const printer = new ObjectPrinter(call, { operation: 'rolled back', isBuilt: true })
     yield* tryEach(yield* rolloutTargets(call), function* (target) {
-      const place = placeOf(target.namespace, target.name)
+      const place = objectLocation(target.namespace, target.name)
       const object: KubeObject = yield* call.client.get(target.resource, place)
       if (!['Deployment', 'DaemonSet', 'StatefulSet'].includes(target.resource.kind)) {
         throw new Failure(`no rollbacker has been implemented for "${groupKind(target)}"`)
       }
-      if (object.metadata.annotations?.[lastAppliedName] !== undefined) {
+      if (object.metadata.annotations?.[lastAppliedAnnotationKey] !== undefined) {
         yield* call.printError(managedByApply(`${target.resource.resource}/${target.name}`))
       }
       yield* printer.print(object, yield* rollBack(call, writing, target, object))
@@ -52,10 +52,15 @@ export const undo: Command = {
 }
 
 const managedByApply = (name: string) =>
-  `Warning: resource ${name} was previously managed with 'kubectl apply'. Rolling back will not update the ${lastAppliedName} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.`
+  `Warning: resource ${name} was previously managed with 'kubectl apply'. Rolling back will not update the ${lastAppliedAnnotationKey} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.`
 
 /** Rolls the workload back to `--to-revision` and returns the message to print. */
-function* rollBack(call: Call, writing: Writing, target: Target, object: KubeObject): Task<string> {
+function* rollBack(
+  call: Call,
+  writing: ObjectWriter,
+  target: Target,
+  object: KubeObject,
+): Task<string> {
   const wanted = call.flags.number('to-revision')
   const all = yield* revisionsOf(call, object)
   const revision = revisionFor(object, all, wanted)
@@ -77,7 +82,7 @@ function* rollBack(call: Call, writing: Writing, target: Target, object: KubeObj
     ? { type: 'json', body: deploymentPatch(object, revision.object, before) }
     : { type: 'strategic', body: revision.data }
   try {
-    yield* writing.patch(target.resource, placeOf(target.namespace, target.name), patch)
+    yield* writing.patch(target.resource, objectLocation(target.namespace, target.name), patch)
   } catch (error) {
     if (!(error instanceof ServerFailure)) throw error
     throw new Failure(`failed restoring revision ${wanted}: ${error.status.message}`)

@@ -6,8 +6,8 @@ import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { Failure, ServerFailure, throwAll, UnprefixedFailure } from '../../failure'
 import { ObjectPrinter } from '../../printers/print-objects'
-import { type Found, sendChange } from '../../writing/change'
-import type { Writing } from '../../writing/writing'
+import { type FetchedObject, sendChange } from '../../writing/change'
+import type { ObjectWriter } from '../../writing/writing'
 
 interface Change {
   readonly operation: string
@@ -26,13 +26,13 @@ interface Change {
  */
 export function* changeEach(
   call: Call,
-  writing: Writing,
-  all: readonly Found[],
+  writing: ObjectWriter,
+  all: readonly FetchedObject[],
   { operation, failed, change }: Change,
 ): Task<void> {
   const printer = new ObjectPrinter(call, { operation, isBuilt: true })
   const faults: Failure[] = []
-  const changes: { readonly found: Found; readonly after: KubeObject }[] = []
+  const changes: { readonly found: FetchedObject; readonly after: KubeObject }[] = []
   for (const found of all) {
     const { resource, name } = found.target
     const fault = collect(() => changes.push({ found, after: change(found.object) }))

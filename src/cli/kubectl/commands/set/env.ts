@@ -10,9 +10,14 @@ import type { Command } from '../../command'
 import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { targetsOf } from '../../select'
-import { allFound } from '../../writing/change'
-import { containersOf, matcherOf, withContainers, withPodSpec } from '../../writing/pod-spec'
-import { beginWriting, placeOf } from '../../writing/writing'
+import { fetchAllObjects } from '../../writing/change'
+import {
+  containerNameMatcher,
+  containersOf,
+  withContainers,
+  withPodSpec,
+} from '../../writing/pod-spec'
+import { createObjectWriter, objectLocation } from '../../writing/writing'
 import { changeEach, checkSelection, noResources } from './change'
 import { listVariables } from './list-env'
 
@@ -29,7 +34,7 @@ export const setEnv: Command = {
     const { flags } = call
     checkSelection(call)
     const { resources, words } = splitWords(call.args)
-    const writing = yield* beginWriting(call)
+    const writing = yield* createObjectWriter(call)
     check(call, resources)
     const typed = yield* readVariables(call, [...flags.list('env'), ...words])
     const prefix = flags.text('prefix')
@@ -37,7 +42,7 @@ export const setEnv: Command = {
       ...one,
       name: prefix + one.name,
     }))
-    const isMeant = matcherOf(flags.text('containers'))
+    const isMeant = containerNameMatcher(flags.text('containers'))
     const change = (object: KubeObject) =>
       withPodSpec(object, (spec) =>
         withContainers(spec, isMeant, (container) =>
@@ -45,12 +50,12 @@ export const setEnv: Command = {
         ),
       )
     if (flags.is('list')) {
-      for (const { object } of yield* allFound(call, resources)) {
+      for (const { object } of yield* fetchAllObjects(call, resources)) {
         yield* listVariables(call, change(object), isMeant)
       }
       return
     }
-    const found = yield* allFound(call, resources)
+    const found = yield* fetchAllObjects(call, resources)
     for (const { object } of found) yield* warnOfNone(call, object, isMeant)
     yield* changeEach(call, writing, found, {
       operation: 'env updated',
@@ -138,7 +143,10 @@ function* variablesFrom(call: Call): Task<readonly EnvVar[]> {
   const keys = call.flags.list('keys')
   const variables: EnvVar[] = []
   for (const { resource, namespace, name } of yield* targetsOf(call, [from])) {
-    const source = yield* call.client.get<ConfigMap | Secret>(resource, placeOf(namespace, name))
+    const source = yield* call.client.get<ConfigMap | Secret>(
+      resource,
+      objectLocation(namespace, name),
+    )
     const isSecret = resource.kind === 'Secret'
     if (!isSecret && resource.kind !== 'ConfigMap') {
       throw new Failure('unsupported resource specified in --from')

@@ -4,20 +4,20 @@ import type { KubeObject } from '../../../../api/object'
 import type { Command } from '../../command'
 import { Failure, throwAll, UnprefixedFailure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
-import { allFound } from '../../writing/change'
-import { readPairs, splitPairs } from '../../writing/pairs'
+import { fetchAllObjects } from '../../writing/change'
+import { parsePairArgs, splitPairs } from '../../writing/pairs'
 import { withContainers, withPodSpec } from '../../writing/pod-spec'
-import { beginWriting } from '../../writing/writing'
+import { createObjectWriter } from '../../writing/writing'
 import { changeEach, noResources } from './change'
 
 export const setImage: Command = {
   ...interfaceOf('set image'),
   *run(call) {
     const { flags } = call
-    const writing = yield* beginWriting(call)
-    const { resources, words } = splitPairs(call.args, 'image')
-    const { set: images } = readPairs(words, 'image', false)
-    const found = yield* allFound(call, resources)
+    const writing = yield* createObjectWriter(call)
+    const { resources, pairArgs: words } = splitPairs(call.args, 'image')
+    const { set: images } = parsePairArgs(words, 'image', false)
+    const found = yield* fetchAllObjects(call, resources)
     const faults: Failure[] = []
     if (flags.is('all') && flags.text('selector')) {
       faults.push(new Failure('cannot set --all and --selector at the same time'))

@@ -9,23 +9,23 @@ import type { Command } from '../../command'
 import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
-import { allFound, eachFound, sendChange } from '../../writing/change'
-import { selectorOf } from '../../writing/label-selector'
+import { fetchAllObjects, forEachFetched, sendChange } from '../../writing/change'
+import { toLabelSelector } from '../../writing/label-selector'
 import { withPodSpec } from '../../writing/pod-spec'
-import { beginWriting } from '../../writing/writing'
+import { createObjectWriter } from '../../writing/writing'
 import { changeEach, checkSelection } from './change'
 
 export const setSelector: Command = {
   ...interfaceOf('set selector'),
   *run(call) {
-    const writing = yield* beginWriting(call)
+    const writing = yield* createObjectWriter(call)
     const last = call.args.at(-1)
     if (last === undefined) throw new Failure('one selector is required')
     const parsed = parseLabelSelector(last)
     if (!parsed.ok) throw new Failure(parsed.error)
-    const { matchLabels, matchExpressions = [] } = selectorOf(parsed.selector)
+    const { matchLabels, matchExpressions = [] } = toLabelSelector(parsed.selector)
     const printer = new ObjectPrinter(call, { operation: 'selector updated' })
-    yield* eachFound(call, call.args.slice(0, -1), function* (found) {
+    yield* forEachFetched(call, call.args.slice(0, -1), function* (found) {
       if (found.object.kind !== 'Service') {
         throw new Failure('setting a selector is only supported for Services')
       }
@@ -45,10 +45,10 @@ export const setSelector: Command = {
 export const setServiceAccount: Command = {
   ...interfaceOf('set serviceaccount'),
   *run(call) {
-    const writing = yield* beginWriting(call)
+    const writing = yield* createObjectWriter(call)
     const serviceAccountName = call.args.at(-1)
     if (serviceAccountName === undefined) throw new Failure('serviceaccount is required')
-    const found = yield* allFound(call, call.args.slice(0, -1))
+    const found = yield* fetchAllObjects(call, call.args.slice(0, -1))
     yield* changeEach(call, writing, found, {
       operation: 'serviceaccount updated',
       failed: 'failed to patch ServiceAccountName ',
@@ -62,8 +62,8 @@ const rbac = 'rbac.authorization.k8s.io'
 export const setSubject: Command = {
   ...interfaceOf('set subject'),
   *run(call) {
-    const writing = yield* beginWriting(call)
-    const found = yield* allFound(call, call.args)
+    const writing = yield* createObjectWriter(call)
+    const found = yield* fetchAllObjects(call, call.args)
     checkSelection(call)
     const added = subjectsIn(call)
     yield* changeEach(call, writing, found, {

@@ -4,9 +4,9 @@ import { canonicalQuantity, parseQuantity } from '../../../../api/machinery/quan
 import type { Command } from '../../command'
 import { Failure, UnprefixedFailure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
-import { allFound } from '../../writing/change'
-import { matcherOf, withContainers, withPodSpec } from '../../writing/pod-spec'
-import { beginWriting } from '../../writing/writing'
+import { fetchAllObjects } from '../../writing/change'
+import { containerNameMatcher, withContainers, withPodSpec } from '../../writing/pod-spec'
+import { createObjectWriter } from '../../writing/writing'
 import { changeEach, checkSelection } from './change'
 
 type Amounts = { readonly [resource: string]: string }
@@ -15,8 +15,8 @@ export const setResources: Command = {
   ...interfaceOf('set resources'),
   *run(call) {
     const { flags, args } = call
-    const writing = yield* beginWriting(call)
-    const found = yield* allFound(call, args)
+    const writing = yield* createObjectWriter(call)
+    const found = yield* fetchAllObjects(call, args)
     checkSelection(call)
     const [limits, requests] = [flags.text('limits'), flags.text('requests')]
     if (!limits && !requests) {
@@ -26,7 +26,7 @@ export const setResources: Command = {
     }
     const wanted = { limits: amountsIn(limits), requests: amountsIn(requests) }
     const pattern = flags.text('containers')
-    const isMeant = matcherOf(pattern)
+    const isMeant = containerNameMatcher(pattern)
     yield* changeEach(call, writing, found, {
       operation: 'resource requirements updated',
       failed: 'failed to patch resources update to pod template ',
