@@ -1,7 +1,7 @@
-import { editedMax, isShared } from '../cli/workstation/shared-names'
+import { editableSizeMax, isSyncedFile } from '../cli/workstation/shared-names'
 import { startProgram } from '../cli/workstation/single-program'
 import { openTerminalShell, type TerminalShell } from '../cli/workstation/terminal-shell'
-import { TypedShell } from '../cli/workstation/typed-shell'
+import { HeadlessShell } from '../cli/workstation/typed-shell'
 import { home, owner, Workstation } from '../cli/workstation/workstation'
 import type { Connection, ConnectionFrame } from '../client/connection'
 import type { ApiRequest } from '../client/request'
@@ -37,7 +37,7 @@ function* asInspection(completed: ReturnType<TerminalShell['complete']>) {
 export class Laptop {
   readonly #env: ProcessEnv
   readonly #server: string
-  readonly #shells = new Map<string, TypedShell>()
+  readonly #shells = new Map<string, HeadlessShell>()
   /** The open interactive shells, by the name that the page gave each when it opened it. */
   readonly #terminals = new Map<string, TerminalShell>()
   #workstation: Workstation | undefined
@@ -56,11 +56,11 @@ export class Laptop {
     if (!shell) {
       const computer = this.workstation
       const variables = variablesFor('dumb')
-      shell = new TypedShell({ computer, variables, files: computer.files.for(owner, home) })
+      shell = new HeadlessShell({ computer, variables, files: computer.files.for(owner, home) })
       this.#shells.set(session, shell)
     }
     const result = shell.type(line)
-    if (line.includes('\x03')) this.#env.spawn(shell.interrupts())
+    if (line.includes('\x03')) this.#env.spawn(shell.deliverInterrupts())
     return result
   }
 
@@ -98,8 +98,8 @@ export class Laptop {
     return {
       kind: 'files',
       files: listed.map((name) => {
-        const read = isShared(name) ? files?.read(name) : undefined
-        if (!read?.ok || read.value.length > editedMax) return { name }
+        const read = isSyncedFile(name) ? files?.read(name) : undefined
+        if (!read?.ok || read.value.length > editableSizeMax) return { name }
         return { name, text: textOf(read.value) }
       }),
     }
@@ -141,7 +141,7 @@ export class Laptop {
     return {
       send: (input) => {
         if (input.type === 'bytes') shell.type(input.bytes)
-        else if (input.type === 'edited') shell.edited(input.id, input.text)
+        else if (input.type === 'edited') shell.finishEdit(input.id, input.text)
         else if (input.type === 'resize') shell.resize(input.columns, input.rows)
         else if (input.type === 'hangUp') shell.hangUp()
       },
@@ -195,7 +195,7 @@ export class Laptop {
       send: (input) => {
         if (input.type === 'hangUp') program.hangUp()
       },
-      isWaiting: () => program.isOver,
+      isWaiting: () => program.hasExited,
     }
   }
 

@@ -8,13 +8,13 @@ const lab = scenario({ masters: 1, workers: 1 })
 const { sim } = lab.cluster
 let terminal: Connection
 
-function typed(line: string) {
+function typeLine(line: string) {
   sim.inject('test.type', () => terminal.send({ type: 'bytes', channel: 0, bytes: `${line}\r` }))
   lab.advance(seconds(2))
 }
 
 /** Returns the line as it would read after each offered completion. */
-function offered(line: string): readonly string[] {
+function completionsFor(line: string): readonly string[] {
   let found: ReturnType<typeof lab.cluster.complete>
   sim.runReadOnly(() => {
     found = lab.cluster.complete({ kind: 'completion', shell: 'a', line })
@@ -29,8 +29,8 @@ beforeAll(() => {
     const request = { method: 'POST', path: shellPath, query: { shell: 'a' } } as const
     terminal = lab.cluster.connect(request, () => {})
   })
-  typed('mkdir -p work/deep; cd work; touch web.yaml "my notes"; alias k=kubectl')
-  typed('kubectl config set-context --current --namespace=kube-system')
+  typeLine('mkdir -p work/deep; cd work; touch web.yaml "my notes"; alias k=kubectl')
+  typeLine('kubectl config set-context --current --namespace=kube-system')
 })
 
 it.each([
@@ -54,28 +54,28 @@ it.each([
   ['echo $OLDP', ['echo $OLDPWD']],
   ['kubectl get nodes x', []],
 ])('completes `%s`', (line, expected) => {
-  expect(offered(line)).toEqual(expected)
+  expect(completionsFor(line)).toEqual(expected)
 })
 
 it("completion doesn't change the trace hash", () => {
   const before = sim.traceHash()
-  offered('kubectl get pods et')
+  completionsFor('kubectl get pods et')
   expect(sim.traceHash()).toBe(before)
 })
 
 it('offers nothing while a program is in the foreground', () => {
-  typed('cat')
-  expect(offered('kube')).toEqual([])
+  typeLine('cat')
+  expect(completionsFor('kube')).toEqual([])
 })
 
 it("completes a container's files only while a shell is open in it", () => {
   const pod = 'kube-system/etcd-master-1'
   const request = { kind: 'completion', container: 'web', line: 'cat /etc/host' } as const
-  typed('\x03')
-  typed('kubectl run web -n default --image=nginx')
+  typeLine('\x03')
+  typeLine('kubectl run web -n default --image=nginx')
   lab.advance(seconds(20))
   expect(lab.cluster.inspect({ ...request, pod: 'default/web' })).toBeUndefined()
-  typed('kubectl exec -it -n default web -- bash')
+  typeLine('kubectl exec -it -n default web -- bash')
   expect(lab.cluster.inspect({ ...request, pod: 'default/web' })).toEqual({
     kind: 'completion',
     from: 4,

@@ -13,49 +13,58 @@ import { runKubectl } from '../kubectl/kubectl'
  * The API server connection and the clock that completion uses. Both run in the mirror, so
  * completion doesn't affect the run.
  */
-export type Aside = Pick<Environment, 'dial' | 'sleep'>
+export type CompletionDeps = Pick<Environment, 'dial' | 'sleep'>
 
-export interface Completed {
+export interface ShellCompletions {
   /** The index in the line at which the completed word starts. */
   readonly from: number
   readonly words: readonly string[]
 }
 
 /** The directive on the last line of `kubectl __complete` that allows file name completion. */
-const withFiles = ':0'
+const filesDirective = ':0'
 
 /**
  * Returns the completions for the last word of a line. The arguments of kubectl are completed by
  * running `kubectl __complete`.
  */
-export function* complete(shell: Shell, line: string, aside: Aside): Task<Completed> {
+export function* complete(
+  shell: Shell,
+  line: string,
+  deps: CompletionDeps,
+): Task<ShellCompletions> {
   const { from, before, prefix, candidates } = completionContextOf(shell, line)
   const [name = '', ...words] = before
   if (!/^(.*\/)?kubectl$/.test(name)) return { from, words: candidates }
-  let answer = ''
+  let output = ''
   try {
-    answer = yield* askKubectl(shell, ['__complete', ...words, prefix], aside)
+    output = yield* captureKubectl(shell, ['__complete', ...words, prefix], deps)
   } catch (error) {
     shell.process.computer.onException(name, error)
   }
-  const lines = answer.trimEnd().split('\n')
+  const lines = output.trimEnd().split('\n')
   const directive = lines.pop()
-  const answers = lines.map((one) => one.split('\t')[0] as string)
-  if (answers.length === 0) return { from, words: directive === withFiles ? candidates : [] }
+  const suggestions = lines.map((one) => one.split('\t')[0] as string)
+  if (suggestions.length === 0)
+    return { from, words: directive === filesDirective ? candidates : [] }
   // In `--namespace=kube`, only the flag's value is completed.
   const flag = /^--[\w-]+=/.exec(prefix)?.[0] ?? ''
-  return { from: from + flag.length, words: sanitizeCompletions(answers) }
+  return { from: from + flag.length, words: sanitizeCompletions(suggestions) }
 }
 
 /**
  * Runs kubectl with the shell's working directory and exported variables, and returns its stdout.
  */
-function* askKubectl(shell: Shell, args: readonly string[], aside: Aside): Task<string> {
+function* captureKubectl(
+  shell: Shell,
+  args: readonly string[],
+  deps: CompletionDeps,
+): Task<string> {
   let printed = ''
   const { computer, pid } = shell.process
   yield* runKubectl(
     {
-      ...aside,
+      ...deps,
       pid,
       input: noInput,
       terminal: undefined,

@@ -7,21 +7,23 @@ import { workstationAt } from '../../testing/workstation/workstation'
 
 const lab = scenario({ masters: 1, workers: 1 })
 const { type } = workstationAt(lab)
-let heard: ConnectionFrame[] = []
+let frames: ConnectionFrame[] = []
 let terminal: Connection
 
 const inject = (action: () => void) => {
-  heard = []
+  frames = []
   lab.cluster.sim.inject('test.type', action)
   lab.advance(seconds(2))
 }
-const typed = (bytes: string) => inject(() => terminal.send({ type: 'bytes', channel: 0, bytes }))
+const sendKeys = (bytes: string) =>
+  inject(() => terminal.send({ type: 'bytes', channel: 0, bytes }))
 const save = (id: number, text?: string) =>
   inject(() => terminal.send({ type: 'edited', id, ...(text === undefined ? {} : { text }) }))
-const shown = () => heard.map((frame) => (frame.type === 'bytes' ? frame.bytes : '')).join('')
-const opened = (): TextToEdit => {
-  const frame = heard.find((one) => one.type === 'edit')
-  if (frame?.type !== 'edit') throw new Error(`nothing was opened: ${shown()}`)
+const terminalOutput = () =>
+  frames.map((frame) => (frame.type === 'bytes' ? frame.bytes : '')).join('')
+const openedFile = (): TextToEdit => {
+  const frame = frames.find((one) => one.type === 'edit')
+  if (frame?.type !== 'edit') throw new Error(`nothing was opened: ${terminalOutput()}`)
   return frame.edit
 }
 
@@ -29,13 +31,13 @@ beforeAll(() => {
   lab.boot()
   inject(() => {
     const request = { method: 'POST', path: shellPath } as const
-    terminal = lab.cluster.connect(request, (frame) => heard.push(frame))
+    terminal = lab.cluster.connect(request, (frame) => frames.push(frame))
   })
 })
 
 it('the shell continues when the file is saved', () => {
-  typed('vi +3 notes.yaml; cat notes.yaml\r')
-  const { id, ...edit } = opened()
+  sendKeys('vi +3 notes.yaml; cat notes.yaml\r')
+  const { id, ...edit } = openedFile()
   expect(edit).toEqual({
     path: 'notes.yaml',
     text: '',
@@ -43,46 +45,46 @@ it('the shell continues when the file is saved', () => {
     shared: 'notes.yaml',
     line: 3,
   })
-  expect(shown()).toContain('notes.yaml is open in the editor.')
+  expect(terminalOutput()).toContain('notes.yaml is open in the editor.')
   save(id, 'tea: gr\u00fcn')
-  expect(heard).toContainEqual({ type: 'mode', isRaw: false })
-  expect(shown()).toContain('tea: gr\xc3\xbcn\r\n~ $ ')
+  expect(frames).toContainEqual({ type: 'mode', isRaw: false })
+  expect(terminalOutput()).toContain('tea: gr\xc3\xbcn\r\n~ $ ')
 })
 
 it('leaves the file unchanged when the edit is discarded in the page or with Ctrl+C', () => {
-  typed('nano notes.yaml && echo on\r')
-  save(opened().id)
-  expect(shown()).toContain('on\r\n')
-  typed('code notes.yaml\r')
-  typed('\x03')
-  expect(heard).toContainEqual({ type: 'editOver', id: 3 })
-  typed('cat notes.yaml\r')
-  expect(shown()).toContain('tea:')
+  sendKeys('nano notes.yaml && echo on\r')
+  save(openedFile().id)
+  expect(terminalOutput()).toContain('on\r\n')
+  sendKeys('code notes.yaml\r')
+  sendKeys('\x03')
+  expect(frames).toContainEqual({ type: 'editOver', id: 3 })
+  sendKeys('cat notes.yaml\r')
+  expect(terminalOutput()).toContain('tea:')
 })
 
 it('reopens a file that cannot be saved', () => {
-  typed('vim /etc/hosts\r')
-  const { id, text, shared } = opened()
+  sendKeys('vim /etc/hosts\r')
+  const { id, text, shared } = openedFile()
   expect(shared).toBeUndefined()
   save(id, `${text}10.0.0.9 shop\n`)
-  expect(opened()).toMatchObject({ problem: 'Permission denied', path: '/etc/hosts' })
-  save(opened().id)
+  expect(openedFile()).toMatchObject({ problem: 'Permission denied', path: '/etc/hosts' })
+  save(openedFile().id)
 })
 
 it('reopens a rejected `kubectl edit` with the reason at the top', () => {
   type('kubectl create deployment web --image=nginx')
-  typed('kubectl edit deployment web\r')
-  const first = opened()
+  sendKeys('kubectl edit deployment web\r')
+  const first = openedFile()
   expect(first.command).toBe('kubectl edit deployment web')
   save(first.id, first.text.replace('replicas: 1', 'replicas: -1'))
-  expect(shown()).toContain('error: deployments.apps "web" is invalid')
-  const second = opened()
+  expect(terminalOutput()).toContain('error: deployments.apps "web" is invalid')
+  const second = openedFile()
   expect(second.text).toContain('# * spec.replicas: Invalid value: -1')
   save(second.id, second.text.replace('replicas: -1', 'replicas: 2'))
-  expect(shown()).toContain('deployment.apps/web edited\r\n')
-  typed('kubectl edit deployment web\r')
-  save(opened().id)
-  expect(shown()).toContain('Edit cancelled, no changes made.')
+  expect(terminalOutput()).toContain('deployment.apps/web edited\r\n')
+  sendKeys('kubectl edit deployment web\r')
+  save(openedFile().id)
+  expect(terminalOutput()).toContain('Edit cancelled, no changes made.')
 })
 
 it('prints an error when there is no terminal with an editor', () => {

@@ -4,8 +4,8 @@ import { errorText } from '../../userland/files/errno'
 import type { Process, Program, Terminal } from '../../userland/shell/process'
 import { keyboardOf } from '../../userland/shell/programs/text/terminal-streams'
 import type { Input } from '../../userland/shell/streams'
-import type { Desk } from './desk'
-import { editedMax, isShared } from './shared-names'
+import type { EditorBridge } from './desk'
+import { editableSizeMax, isSyncedFile } from './shared-names'
 
 /** The program names that open the page's editor. */
 export const editorNames = ['vi', 'vim', 'nano', 'code']
@@ -15,7 +15,7 @@ const noEditor =
   "for kubectl edit, set KUBE_EDITOR='sed -i …'"
 const takesValue = /^(-[cSTu]|--cmd)$/
 
-interface Asked {
+interface EditorArgs {
   readonly paths: readonly string[]
   /** The line to put the cursor on, from `+12` or `code --goto web.yaml:12`. */
   readonly line?: number
@@ -25,49 +25,49 @@ interface Asked {
  * The program behind `vi`, `nano` and the other editor names. Opens each file in the page's editor,
  * and exits when all have been saved or discarded.
  */
-export function pageEditor(desks: WeakMap<Terminal, Desk>): Program {
+export function pageEditor(bridges: WeakMap<Terminal, EditorBridge>): Program {
   return function* (process) {
-    const desk = process.terminal && desks.get(process.terminal)
+    const bridge = process.terminal && bridges.get(process.terminal)
     const keyboard = keyboardOf(process)
-    if (!desk || !keyboard) {
+    if (!bridge || !keyboard) {
       yield* process.reportError(noEditor)
       return 1
     }
-    const { paths, line } = readWords(process.args.slice(1))
+    const { paths, line } = parseEditorArgs(process.args.slice(1))
     if (paths.length === 0) {
       yield* process.reportError(`which file? For example: ${process.args[0]} web.yaml`)
       return 1
     }
     for (const path of paths) {
-      const fault = yield* editFile(process, { desk, keys: keyboard.keys }, path, line)
-      if (fault === undefined) continue
-      yield* process.reportError(`${path}: ${fault}`)
+      const error = yield* editFile(process, { bridge, keys: keyboard.keys }, path, line)
+      if (error === undefined) continue
+      yield* process.reportError(`${path}: ${error}`)
       return 1
     }
     return 0
   }
 }
 
-function readWords(words: readonly string[]): Asked {
+function parseEditorArgs(args: readonly string[]): EditorArgs {
   const paths: string[] = []
   let line: number | undefined
   let isGoto = false
-  for (let at = 0; at < words.length; at++) {
-    const word = words[at] as string
-    const [, path, place] = (isGoto && /^(.+?):(\d+)(?::\d+)?$/.exec(word)) || []
-    if (/^\+\d+/.test(word)) line = Number.parseInt(word.slice(1), 10)
-    else if (takesValue.test(word)) at++
+  for (let at = 0; at < args.length; at++) {
+    const arg = args[at] as string
+    const [, path, lineNumber] = (isGoto && /^(.+?):(\d+)(?::\d+)?$/.exec(arg)) || []
+    if (/^\+\d+/.test(arg)) line = Number.parseInt(arg.slice(1), 10)
+    else if (takesValue.test(arg)) at++
     else if (path !== undefined) {
       paths.push(path)
-      line = Number(place)
-    } else if (!/^[-+]./.test(word)) paths.push(word)
-    isGoto = word === '-g' || word === '--goto'
+      line = Number(lineNumber)
+    } else if (!/^[-+]./.test(arg)) paths.push(arg)
+    isGoto = arg === '-g' || arg === '--goto'
   }
   return { paths, ...(line ? { line } : {}) }
 }
 
-interface Place {
-  readonly desk: Desk
+interface EditDeps {
+  readonly bridge: EditorBridge
   readonly keys: Input
 }
 
@@ -77,7 +77,7 @@ interface Place {
  */
 function* editFile(
   process: Process,
-  place: Place,
+  deps: EditDeps,
   path: string,
   line: number | undefined,
 ): Task<string | undefined> {
@@ -85,13 +85,13 @@ function* editFile(
   const read = files.read(path)
   if (!read.ok && read.error !== 'ENOENT') return errorText(read.error)
   const before = read.ok ? read.value : ''
-  if (before.length > editedMax) return 'this file is too large for the editor'
+  if (before.length > editableSizeMax) return 'this file is too large for the editor'
   if (before.includes('\0')) return 'this file is not a text'
-  const shared = sharedName(process, path)
+  const shared = syncedFileName(process, path)
   let text = textOf(before)
   let problem: string | undefined
   for (;;) {
-    const edited = yield* edit(process, place, {
+    const edited = yield* edit(process, deps, {
       path,
       text,
       command: commandOf(process),
@@ -113,34 +113,34 @@ function* editFile(
  */
 function* edit(
   process: Process,
-  { desk, keys }: Place,
-  asked: Parameters<Desk['put']>[0],
+  { bridge, keys }: EditDeps,
+  request: Parameters<EditorBridge['open']>[0],
 ): Task<string | undefined> {
   const terminal = process.terminal as Terminal
   const wasRaw = terminal.isRaw
-  const name = asked.path.slice(asked.path.lastIndexOf('/') + 1)
+  const name = request.path.slice(request.path.lastIndexOf('/') + 1)
   const hint = `${name} is open in the editor. Save it there, or press Ctrl+C to discard.`
   // Keep the hint on one row, so that it can be erased afterwards.
   yield* process.print(`\x1b[2m${hint.slice(0, terminal.columns - 1)}\x1b[0m`)
   terminal.isRaw = true
-  const open = desk.put(asked)
-  let reading = keys.read()
-  let step = reading.next()
+  const open = bridge.open(request)
+  let readTask = keys.read()
+  let step = readTask.next()
   try {
     while (!open.edited.done) {
       if (!step.done) {
         if (!step.value.done) yield* wait(firstOf(open.edited, step.value))
-        if (step.value.done) step = reading.next(step.value.value)
+        if (step.value.done) step = readTask.next(step.value.value)
         continue
       }
       if (step.value === '' || step.value.includes('\x03')) return undefined
-      reading = keys.read()
-      step = reading.next()
+      readTask = keys.read()
+      step = readTask.next()
     }
     return open.edited.value
   } finally {
     // Cancel the pending read, so that later keystrokes go to the next reader.
-    reading.return('')
+    readTask.return('')
     open.close()
     terminal.isRaw = wasRaw
     yield* process.print('\r\x1b[K')
@@ -162,10 +162,10 @@ function commandOf({ pid, args, computer }: Process): string {
  * Returns a file's name in the home directory, if the page syncs that file with an editor tab.
  * Undefined for any other file.
  */
-function sharedName({ files, variables }: Process, path: string): string | undefined {
+function syncedFileName({ files, variables }: Process, path: string): string | undefined {
   const found = files.find(path)
   const home = `${variables.get('HOME')}/`
   if (!found.ok || !found.value.path.startsWith(home)) return undefined
   const name = found.value.path.slice(home.length)
-  return isShared(name) ? name : undefined
+  return isSyncedFile(name) ? name : undefined
 }

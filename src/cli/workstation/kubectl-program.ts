@@ -70,7 +70,7 @@ function environmentOf(process: Process, dial: Dial): Environment {
     },
     run: (args) => runChild(process, args),
     onInterrupt: (handler) => process.handle('INT', handler),
-    dial: (address) => endingWith(process, dial(address)),
+    dial: (address) => bindToProcess(process, dial(address)),
   }
 }
 
@@ -78,7 +78,7 @@ function environmentOf(process: Process, dial: Dial): Environment {
  * Wraps a server handle so that its watches and connections are closed when the process exits, for
  * any reason.
  */
-function endingWith({ computer, pid }: Process, server: Server): Server {
+function bindToProcess({ computer, pid }: Process, server: Server): Server {
   const process = computer.processes.find(pid)
   const { exited } = process ?? {}
   const guard =
@@ -97,8 +97,8 @@ function endingWith({ computer, pid }: Process, server: Server): Server {
       exited?.onDone(() => handle.close())
       return handle
     },
-    connect: (request, hear) => {
-      const connection = server.connect(request, guard(hear))
+    connect: (request, onFrame) => {
+      const connection = server.connect(request, guard(onFrame))
       exited?.onDone(() => connection.send({ type: 'hangUp' }))
       return connection
     },

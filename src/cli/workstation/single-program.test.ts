@@ -8,7 +8,7 @@ test('a single program runs on the laptop, and its output and exit code are sent
   const lab = scenario({ workers: 1 })
   lab.boot()
   const { cluster } = lab
-  const heard = (command: readonly string[]) => {
+  const framesOf = (command: readonly string[]) => {
     const frames: ConnectionFrame[] = []
     cluster.sim.inject('test.run', () => {
       cluster.connect({ method: 'POST', path: shellPath, command }, (frame) => frames.push(frame))
@@ -20,12 +20,12 @@ test('a single program runs on the laptop, and its output and exit code are sent
     type: 'done',
     response: { status: 200, body: { kind: 'Status', code } },
   })
-  expect(heard(['kubectl', 'create', 'deployment', 'web', '--image=nginx'])).toEqual([
+  expect(framesOf(['kubectl', 'create', 'deployment', 'web', '--image=nginx'])).toEqual([
     { type: 'open' },
     { type: 'bytes', channel: 1, bytes: 'deployment.apps/web created\n' },
     done(0),
   ])
-  expect(heard(['kubectl', 'scale', 'deployment/api', '--replicas=2'])).toEqual([
+  expect(framesOf(['kubectl', 'scale', 'deployment/api', '--replicas=2'])).toEqual([
     { type: 'open' },
     {
       type: 'bytes',
@@ -34,7 +34,7 @@ test('a single program runs on the laptop, and its output and exit code are sent
     },
     done(1),
   ])
-  expect(heard(['kubectk'])).toContainEqual(done(127))
+  expect(framesOf(['kubectk'])).toContainEqual(done(127))
 })
 
 test('kubectl reports an outcome for each object of a manifest, also in a pipeline', () => {
@@ -54,16 +54,20 @@ test('kubectl reports an outcome for each object of a manifest, also in a pipeli
     return frames.flatMap((frame) => (frame.type === 'outcome' ? frame.outcome : []))
   }
   const path = '/api/v1/namespaces/default/configmaps/tea'
-  const known = { index: 0, name: 'configmap/tea', path }
+  const identity = { index: 0, name: 'configmap/tea', path }
   const green = config('tea', '{leaf: green}')
   expect(outcomes('kubectl apply -f tea.yaml', green)).toEqual([
-    { ...known, operation: 'created', after: expect.objectContaining({ data: { leaf: 'green' } }) },
+    {
+      ...identity,
+      operation: 'created',
+      after: expect.objectContaining({ data: { leaf: 'green' } }),
+    },
   ])
   const black = `${config('tea', '{leaf: black}')}---\n${config('milk', '{fat: 3}')}---\nkind: Cup\n`
   expect(outcomes('sed -n 1,99p tea.yaml | kubectl apply -f -', black)).toMatchObject([
     { index: 2, failure: { message: expect.stringContaining('apiVersion not set') } },
     {
-      ...known,
+      ...identity,
       operation: 'configured',
       before: { data: { leaf: 'green' } },
       after: { data: { leaf: 'black' } },
@@ -74,9 +78,9 @@ test('kubectl reports an outcome for each object of a manifest, also in a pipeli
       failure: { message: expect.stringContaining('json: cannot unmarshal number into') },
     },
   ])
-  const gone = { ...known, operation: 'deleted' }
-  expect(outcomes('kubectl delete -f tea.yaml --wait=false', green)).toEqual([gone])
+  const deleted = { ...identity, operation: 'deleted' }
+  expect(outcomes('kubectl delete -f tea.yaml --wait=false', green)).toEqual([deleted])
   expect(outcomes('kubectl delete -f tea.yaml --wait=false', green)).toMatchObject([
-    { ...known, failure: { reason: 'NotFound' } },
+    { ...identity, failure: { reason: 'NotFound' } },
   ])
 })

@@ -1,9 +1,9 @@
 import type { ObjectOutcome } from '../../client/connection'
 import { noInput, outputTo } from '../../userland/shell/streams'
-import type { ShellPlace } from './typed-shell'
+import type { HeadlessShellOptions } from './typed-shell'
 import type { Workstation } from './workstation'
 
-interface Listener {
+interface ProgramCallbacks {
   /** Receives the program's output. Channel 1 is stdout, and channel 2 is stderr. */
   write(channel: 1 | 2, bytes: string): void
   /** Receives the outcome for each object of a manifest that kubectl processes. */
@@ -12,17 +12,17 @@ interface Listener {
 }
 
 export interface SingleProgram {
-  readonly isOver: boolean
+  readonly hasExited: boolean
   hangUp(): void
 }
 
 /** Runs one program without a terminal or stdin. The page's buttons run commands this way. */
 export function startProgram(
-  { computer, files, variables }: ShellPlace & { readonly computer: Workstation },
-  words: readonly string[],
-  { write, onOutcome, onEnd }: Listener,
+  { computer, files, variables }: HeadlessShellOptions & { readonly computer: Workstation },
+  args: readonly string[],
+  { write, onOutcome, onEnd }: ProgramCallbacks,
 ): SingleProgram {
-  const [name = ''] = words
+  const [name = ''] = args
   const program = computer.program(name)
   const errors = outputTo((bytes) => write(2, bytes))
   computer.listeners.set(errors, onOutcome)
@@ -32,7 +32,7 @@ export function startProgram(
       program,
       files,
       variables,
-      args: words,
+      args,
       parent: 1,
       input: noInput,
       errors,
@@ -45,7 +45,7 @@ export function startProgram(
   }
   return {
     hangUp: () => process && computer.processes.signalGroup(process.group, 'HUP'),
-    get isOver() {
+    get hasExited() {
       return !process || process.exited.done
     },
   }

@@ -13,13 +13,13 @@ const takesValue = /^-[bcDEeFIiJLlmOopQRSWw]$/
  */
 export function ssh(env: ProcessEnv): Program {
   return function* (process) {
-    const words = process.args.slice(1)
+    const args = process.args.slice(1)
     let wantsTerminal = false
-    while (words[0]?.startsWith('-')) {
-      wantsTerminal ||= /^-t+$/.test(words[0])
-      words.splice(0, takesValue.test(words[0]) ? 2 : 1)
+    while (args[0]?.startsWith('-')) {
+      wantsTerminal ||= /^-t+$/.test(args[0])
+      args.splice(0, takesValue.test(args[0]) ? 2 : 1)
     }
-    const [target, ...command] = words
+    const [target, ...command] = args
     if (target === undefined) {
       yield* process.errors.write('usage: ssh [-t] destination [command [argument ...]]\n')
       return 255
@@ -33,35 +33,37 @@ export function ssh(env: ProcessEnv): Program {
         ? { terminal: { columns: terminal.columns, rows: terminal.rows } }
         : {}),
     }
-    const heard = new ReceiveBuffer<SshOutput | string>((message) => say(message))
+    const received = new ReceiveBuffer<SshOutput | string>((message) => send(message))
     const stream = env.network.stream(`${host}:${sshPort}`, request, 'ssh')
     stream.onMessage = (message) => {
       const output = message as SshOutput
-      heard.push(output, output.type === 'bytes' ? output.bytes.length : 0)
+      received.push(output, output.type === 'bytes' ? output.bytes.length : 0)
     }
-    stream.onClose = (reason) => heard.push(reason)
+    stream.onClose = (reason) => received.push(reason)
     if (hasTerminal && terminal) terminal.isRaw = true
-    const say = (input: SshInput) => {
+    const send = (input: SshInput) => {
       if (stream.open) stream.send(input)
     }
-    let reading: BackgroundRead | undefined = new BackgroundRead(process.input)
+    let pendingRead: BackgroundRead | undefined = new BackgroundRead(process.input)
     try {
-      let next = heard.receive()
+      let next = received.receive()
       for (;;) {
-        while (reading?.bytes !== undefined) {
-          const { bytes }: { bytes: string } = reading as { bytes: string }
-          say(bytes === '' ? { type: 'end' } : { type: 'bytes', bytes })
-          reading = bytes === '' ? undefined : new BackgroundRead(process.input)
+        while (pendingRead?.bytes !== undefined) {
+          const { bytes }: { bytes: string } = pendingRead as { bytes: string }
+          send(bytes === '' ? { type: 'end' } : { type: 'bytes', bytes })
+          pendingRead = bytes === '' ? undefined : new BackgroundRead(process.input)
         }
-        const waited: Future<unknown>[] = reading?.blockedOn ? [next, reading.blockedOn] : [next]
-        yield* wait(firstOf(...waited))
-        reading?.resume()
+        const futures: Future<unknown>[] = pendingRead?.blockedOn
+          ? [next, pendingRead.blockedOn]
+          : [next]
+        yield* wait(firstOf(...futures))
+        pendingRead?.resume()
         if (!next.done) continue
         const output = next.value as SshOutput | string
-        next = heard.receive()
+        next = received.receive()
         if (typeof output === 'string') {
-          const why = whyNot[output] ?? 'Connection closed by remote host'
-          yield* process.errors.write(`ssh: connect to host ${host} port ${sshPort}: ${why}\n`)
+          const message = closeMessages[output] ?? 'Connection closed by remote host'
+          yield* process.errors.write(`ssh: connect to host ${host} port ${sshPort}: ${message}\n`)
           return 255
         }
         if (output.type === 'exit') return output.code
@@ -74,7 +76,7 @@ export function ssh(env: ProcessEnv): Program {
   }
 }
 
-const whyNot: { readonly [reason: string]: string } = {
+const closeMessages: { readonly [reason: string]: string } = {
   refused: 'Connection refused',
   timeout: 'Connection timed out',
   'no route': 'No route to host',

@@ -2,8 +2,8 @@ import type { Task } from '../../sim/task'
 import type { UserFiles } from '../../userland/files/file-system'
 import { shellInGroup } from '../../userland/shell/language/typing/interactive'
 import { TerminalLine } from '../../userland/shell/terminal-line'
-import { type Aside, type Completed, complete } from './complete'
-import { Desk } from './desk'
+import { type CompletionDeps, complete, type ShellCompletions } from './complete'
+import { EditorBridge } from './desk'
 import type { Workstation } from './workstation'
 
 export interface TerminalScreen {
@@ -15,23 +15,23 @@ export interface TerminalScreen {
   onMode(isRaw: boolean): void
   onEnd(code: number): void
   /** Called when a program opens a file in the page's editor, or stops waiting for it. */
-  onEdit: ConstructorParameters<typeof Desk>[0]
+  onEdit: ConstructorParameters<typeof EditorBridge>[0]
 }
 
 /** The operations that the page can perform on a terminal's shell. */
 export interface TerminalShell {
   type(bytes: string): void
   /** Delivers the result of an edit: the saved contents, or undefined if the user discarded it. */
-  edited(id: number, text: string | undefined): void
+  finishEdit(id: number, text: string | undefined): void
   resize(columns: number, rows: number): void
   hangUp(): void
   /** Returns the completions for the last word of a line. Completion doesn't affect the run. */
-  complete(line: string, aside: Aside): Task<Completed>
+  complete(line: string, deps: CompletionDeps): Task<ShellCompletions>
   /** Whether a program is blocked reading from the terminal, or the shell has exited. */
   readonly isWaiting: boolean
 }
 
-interface Place {
+interface TerminalShellOptions {
   readonly computer: Workstation
   readonly files: UserFiles
   readonly variables: ReadonlyMap<string, string>
@@ -41,8 +41,11 @@ interface Place {
  * Starts a login shell on a terminal. The page does the line editing and the echo, so the terminal
  * doesn't echo.
  */
-export function openTerminalShell(place: Place, screen: TerminalScreen): TerminalShell {
-  const { computer, files, variables } = place
+export function openTerminalShell(
+  options: TerminalShellOptions,
+  screen: TerminalScreen,
+): TerminalShell {
+  const { computer, files, variables } = options
   const { processes } = computer
   const terminal: TerminalLine = new TerminalLine(
     (bytes) => screen.show(bytes),
@@ -54,8 +57,8 @@ export function openTerminalShell(place: Place, screen: TerminalScreen): Termina
       throttle: (bytes) => (terminal.isRaw ? undefined : processes.current?.busyWriting(bytes)),
     },
   )
-  const desk = new Desk((frame) => screen.onEdit(frame))
-  computer.desks.set(terminal, desk)
+  const bridge = new EditorBridge((frame) => screen.onEdit(frame))
+  computer.editorBridges.set(terminal, bridge)
   const program = computer.program('bash')
   const process =
     program &&
@@ -74,11 +77,13 @@ export function openTerminalShell(place: Place, screen: TerminalScreen): Termina
   process?.exited.onDone((code) => screen.onEnd(code))
   return {
     type: (bytes) => terminal.type(bytes),
-    edited: (id, text) => desk.take(id, text),
+    finishEdit: (id, text) => bridge.finish(id, text),
     resize: (columns, rows) => terminal.resize(columns, rows),
-    *complete(line, aside) {
-      const typedInto = shellInGroup(computer, terminal.foreground)
-      return typedInto ? yield* complete(typedInto, line, aside) : { from: line.length, words: [] }
+    *complete(line, deps) {
+      const foregroundShell = shellInGroup(computer, terminal.foreground)
+      return foregroundShell
+        ? yield* complete(foregroundShell, line, deps)
+        : { from: line.length, words: [] }
     },
     hangUp: () => {
       terminal.close()

@@ -8,21 +8,20 @@ import type { Computer } from '../../userland/shell/process'
 import type { RunningProcess } from '../../userland/shell/running-process'
 import { type Input, outputTo } from '../../userland/shell/streams'
 
-const interrupt = '\x03'
+const ctrlC = '\x03'
 /**
  * How long a program must be idle before a queued Ctrl+C is delivered, and how long to wait for the
  * output of a new background job.
  */
-const patience = seconds(1)
+const idleTimeout = seconds(1)
 /**
  * The maximum number of bytes retained from each of stdout and stderr. Further output is dropped.
  */
 const outputMax = 8 * 2 ** 20
 
-const afterInterrupt = (typed: Bytes) =>
-  typed.slice(typed.indexOf(interrupt) + 1).replace(/^\n/, '')
+const afterInterrupt = (input: Bytes) => input.slice(input.indexOf(ctrlC) + 1).replace(/^\n/, '')
 
-export interface ShellPlace {
+export interface HeadlessShellOptions {
   readonly computer: Computer
   readonly files: UserFiles
   readonly variables: ReadonlyMap<string, string>
@@ -32,24 +31,24 @@ export interface ShellPlace {
  * A shell without a terminal, driven by submitted lines of input. Input that the running program
  * doesn't read goes to the shell, and the end of the submitted input is the program's EOF.
  */
-export class TypedShell implements Input {
-  readonly #place: ShellPlace
+export class HeadlessShell implements Input {
+  readonly #options: HeadlessShellOptions
   #process: RunningProcess | undefined
-  #typed: Bytes = ''
-  #more = new Future<void>()
-  #pressed = new Future<void>()
+  #input: Bytes = ''
+  #inputAvailable = new Future<void>()
+  #interrupted = new Future<void>()
   #isAtPrompt = false
   #status = 0
   #stdout = ''
   #stderr = ''
   /** A counter of reads and writes. If it doesn't change, the running program is idle. */
   #activity = 0
-  #answer: Future<TypedAnswer> | undefined
+  #result: Future<TypedAnswer> | undefined
   /** The PIDs of the background jobs at the last prompt. */
   #jobs: ReadonlySet<number> = new Set()
 
-  constructor(place: ShellPlace) {
-    this.#place = place
+  constructor(options: HeadlessShellOptions) {
+    this.#options = options
   }
 
   /**
@@ -57,31 +56,31 @@ export class TypedShell implements Input {
    * Only one call may be in progress at a time.
    */
   type(text: string): Future<TypedAnswer> {
-    const answer = new Future<TypedAnswer>()
-    this.#answer = answer
-    this.#typed = bytesOf(text.endsWith('\n') ? text : `${text}\n`)
-    if (!this.#process) this.#begin()
-    const more = this.#more
-    this.#more = new Future()
-    more.resolve()
-    return answer
+    const result = new Future<TypedAnswer>()
+    this.#result = result
+    this.#input = bytesOf(text.endsWith('\n') ? text : `${text}\n`)
+    if (!this.#process) this.#start()
+    const inputAvailable = this.#inputAvailable
+    this.#inputAvailable = new Future()
+    inputAvailable.resolve()
+    return result
   }
 
   /**
    * Delivers each Ctrl+C in the submitted input once the running program is idle. The caller spawns
    * this task alongside the shell.
    */
-  *interrupts(): Task<void> {
-    const answer = this.#answer
-    while (answer && !answer.done && this.#typed.includes(interrupt)) {
+  *deliverInterrupts(): Task<void> {
+    const result = this.#result
+    while (result && !result.done && this.#input.includes(ctrlC)) {
       const before = this.#activity
-      yield* wait(this.#place.computer.sleep(patience))
-      if (answer.done || before !== this.#activity) continue
-      this.#typed = afterInterrupt(this.#typed)
-      const pressed = this.#pressed
-      this.#pressed = new Future()
+      yield* wait(this.#options.computer.sleep(idleTimeout))
+      if (result.done || before !== this.#activity) continue
+      this.#input = afterInterrupt(this.#input)
+      const interrupted = this.#interrupted
+      this.#interrupted = new Future()
       this.#interrupt()
-      pressed.resolve()
+      interrupted.resolve()
     }
   }
 
@@ -91,7 +90,7 @@ export class TypedShell implements Input {
    */
   #interrupt(): void {
     const shell = this.#process
-    const running = this.#place.computer.processes.all.filter(
+    const running = this.#options.computer.processes.all.filter(
       (process) => process !== shell && process.group === shell?.group,
     )
     if (running.length === 0) shell?.signal('INT')
@@ -102,21 +101,21 @@ export class TypedShell implements Input {
     for (;;) {
       if (this.#isAtPrompt) {
         // At the prompt, Ctrl+C has no program to interrupt, so skip it.
-        while (this.#typed.startsWith(interrupt)) this.#typed = afterInterrupt(this.#typed)
-        if (this.#typed === '') {
-          if (this.#hasNewJob()) yield* wait(this.#place.computer.sleep(patience))
-          this.#tell(this.#status)
-          yield* wait(this.#more)
+        while (this.#input.startsWith(ctrlC)) this.#input = afterInterrupt(this.#input)
+        if (this.#input === '') {
+          if (this.#hasNewJob()) yield* wait(this.#options.computer.sleep(idleTimeout))
+          this.#resolveResult(this.#status)
+          yield* wait(this.#inputAvailable)
           continue
         }
       }
-      const stop = this.#typed.indexOf(interrupt)
+      const stop = this.#input.indexOf(ctrlC)
       if (stop === 0) {
-        yield* wait(this.#pressed)
+        yield* wait(this.#interrupted)
         continue
       }
-      const part = this.#typed.slice(0, Math.min(max, stop < 0 ? this.#typed.length : stop))
-      this.#typed = this.#typed.slice(part.length)
+      const part = this.#input.slice(0, Math.min(max, stop < 0 ? this.#input.length : stop))
+      this.#input = this.#input.slice(part.length)
       this.#activity++
       if (part !== '') this.#isAtPrompt = false
       return part
@@ -129,14 +128,14 @@ export class TypedShell implements Input {
    */
   #hasNewJob(): boolean {
     const shell = this.#process
-    const jobs = this.#place.computer.processes.all.filter(({ parent }) => parent === shell?.pid)
+    const jobs = this.#options.computer.processes.all.filter(({ parent }) => parent === shell?.pid)
     const isNew = jobs.some(({ pid }) => !this.#jobs.has(pid))
     this.#jobs = new Set(jobs.map(({ pid }) => pid))
     return isNew
   }
 
-  #begin(): void {
-    const { computer, files, variables } = this.#place
+  #start(): void {
+    const { computer, files, variables } = this.#options
     const onPrompt = (status: number) => {
       this.#status = status
       this.#isAtPrompt = true
@@ -159,7 +158,7 @@ export class TypedShell implements Input {
     })
     this.#process?.exited.onDone((code) => {
       this.#process = undefined
-      this.#tell(code)
+      this.#resolveResult(code)
     })
   }
 
@@ -173,14 +172,14 @@ export class TypedShell implements Input {
     return output + bytes
   }
 
-  #tell(exitCode: number): void {
-    const answer = this.#answer
+  #resolveResult(exitCode: number): void {
+    const result = this.#result
     const { stdout, stderr } = { stdout: textOf(this.#stdout), stderr: textOf(this.#stderr) }
-    this.#answer = undefined
-    if (answer) {
+    this.#result = undefined
+    if (result) {
       this.#stdout = ''
       this.#stderr = ''
     }
-    answer?.resolve({ stdout, stderr, exitCode })
+    result?.resolve({ stdout, stderr, exitCode })
   }
 }

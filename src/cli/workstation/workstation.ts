@@ -10,7 +10,7 @@ import { packagePrograms } from '../../userland/images/packages/contents'
 import type { Network } from '../../userland/net/network'
 import type { Terminal } from '../../userland/shell/process'
 import { HostComputer } from '../login/host-computer'
-import type { Desk } from './desk'
+import type { EditorBridge } from './desk'
 import { editorNames, pageEditor } from './editor-program'
 import { type KubectlHost, kubectlProgram, type OutcomeListeners } from './kubectl-program'
 import { ssh } from './ssh'
@@ -31,21 +31,21 @@ export interface WorkstationOptions extends Pick<KubectlHost, 'dial' | 'onExit'>
  */
 export class Workstation extends HostComputer {
   /** The editor bridge of each terminal that the page has opened. */
-  readonly desks: WeakMap<Terminal, Desk>
+  readonly editorBridges: WeakMap<Terminal, EditorBridge>
   readonly listeners: OutcomeListeners
 
   constructor(env: ProcessEnv, { server, network, dial, onExit }: WorkstationOptions) {
-    installSystem(env.host, () => treeOf(installed(server), debian().files()))
-    const desks = new WeakMap<Terminal, Desk>()
+    installSystem(env.host, () => treeOf(installedFiles(server), debian().files()))
+    const editorBridges = new WeakMap<Terminal, EditorBridge>()
     const listeners: OutcomeListeners = new WeakMap()
-    const editor = pageEditor(desks)
-    const own = {
+    const editor = pageEditor(editorBridges)
+    const extraPrograms = {
       ...Object.fromEntries(editorNames.map((name) => [name, editor])),
       kubectl: kubectlProgram({ dial, listeners, onExit }),
       ssh: ssh(env),
     }
-    super(env, { hostname: 'laptop', network, programs: own })
-    this.desks = desks
+    super(env, { hostname: 'laptop', network, programs: extraPrograms })
+    this.editorBridges = editorBridges
     this.listeners = listeners
   }
 }
@@ -57,12 +57,12 @@ export class Workstation extends HostComputer {
 const packages =
   'sudo curl jq less openssl wget procps psmisc dnsutils iproute2 iputils-ping net-tools netcat tree'
 
-function installed(server: string): FileList {
+function installedFiles(server: string): FileList {
   const { passwd = '', group = '' } = debian()
   const names = packages.split(' ').flatMap((name) => packagePrograms(name) ?? [])
-  const known = names.filter((name) => Object.hasOwn(programs, name))
+  const implemented = names.filter((name) => Object.hasOwn(programs, name))
   return {
-    ...programsIn('usr/bin', known.join(' '), 'gnu/'),
+    ...programsIn('usr/bin', implemented.join(' '), 'gnu/'),
     ...programsIn('usr/bin', editorNames.join(' ')),
     'usr/local/bin/kubectl': newProgram('kubectl'),
     'usr/bin/ssh': newProgram('ssh'),
