@@ -15,8 +15,8 @@ export const annotate: Command = {
   *run(call) {
     const { flags } = call
     const writing = yield* createObjectWriter(call)
-    const { resources, pairArgs: words } = splitPairs(call.args, 'annotation')
-    const changes = parsePairArgs(words, 'annotation')
+    const { resources, pairArgs } = splitPairs(call.args, 'annotation')
+    const changes = parsePairArgs(pairArgs, 'annotation')
     validateMetadataChange(call, { resources, changes, what: 'annotation', file: 'rsrc' })
     const both = changes.removed.filter((key) => changes.set.has(key))
     if (both.length > 0) {
@@ -31,7 +31,7 @@ export const annotate: Command = {
       throw new Failure('--resource-version may only be used with a single resource')
     }
     for (const one of found) {
-      const object = annotated(call, one.object, changes)
+      const object = updateAnnotations(call, one.object, changes)
       if (flags.is('list')) {
         yield* listPairs(
           call,
@@ -48,22 +48,26 @@ export const annotate: Command = {
   },
 }
 
-const causeName = 'kubernetes.io/change-cause'
+const changeCauseAnnotation = 'kubernetes.io/change-cause'
 
 /**
  * Returns the object with the annotation changes applied. Replacing a value requires `--overwrite`,
  * except for the change-cause annotation.
  */
-function annotated({ flags }: Call, object: KubeObject, changes: Changes): KubeObject {
+function updateAnnotations({ flags }: Call, object: KubeObject, changes: Changes): KubeObject {
   const { annotations = {} } = object.metadata
-  const others = [...changes.set].filter(
+  const overwritten = [...changes.set].filter(
     ([key, value]) =>
-      key !== causeName && Object.hasOwn(annotations, key) && annotations[key] !== value,
+      key !== changeCauseAnnotation &&
+      Object.hasOwn(annotations, key) &&
+      annotations[key] !== value,
   )
-  if (others.length > 0 && !flags.is('overwrite')) {
-    const told = others.map(([key]) => `'${key}' already has a value (${annotations[key]})`)
+  if (overwritten.length > 0 && !flags.is('overwrite')) {
+    const messages = overwritten.map(
+      ([key]) => `'${key}' already has a value (${annotations[key]})`,
+    )
     throw new Failure(
-      `--overwrite is false but found the following declared annotation(s): ${told.join('; ')}`,
+      `--overwrite is false but found the following declared annotation(s): ${messages.join('; ')}`,
     )
   }
   const metadata = { ...object.metadata, annotations: applyPairChanges(annotations, changes) }

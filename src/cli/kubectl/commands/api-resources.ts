@@ -23,7 +23,7 @@ export const apiResources: Command = {
     if (!/^(|wide|name|json|k?yaml)$/.test(output)) {
       throw unknownFormatOf(output, ['json', 'kyaml', 'name', 'wide', 'yaml'])
     }
-    const found = inOrder((yield* call.client.resources()).filter(wantedBy(flags)), order)
+    const found = sortResources((yield* call.client.resources()).filter(matchesFlags(flags)), order)
     if (output === 'name') {
       yield* call.print(found.map((resource) => `${fullName(resource)}\n`).join(''))
       return
@@ -42,7 +42,7 @@ export const apiResources: Command = {
   },
 }
 
-const wantedBy = (flags: Flags) => (resource: ApiResource) => {
+const matchesFlags = (flags: Flags) => (resource: ApiResource) => {
   const { group, namespaced, isPreferred, verbs, categories } = resource
   return (
     isPreferred &&
@@ -53,7 +53,7 @@ const wantedBy = (flags: Flags) => (resource: ApiResource) => {
   )
 }
 
-function inOrder(found: readonly ApiResource[], order: string): readonly ApiResource[] {
+function sortResources(found: readonly ApiResource[], order: string): readonly ApiResource[] {
   if (order === 'name') return found.toSorted((a, b) => compareText(a.resource, b.resource))
   if (order === 'kind') return found.toSorted((a, b) => compareText(a.kind, b.kind))
   return found.toSorted(

@@ -14,11 +14,11 @@ import { streamQuery, takesTerminal } from './exec'
 export const attach: Command = {
   ...interfaceOf('attach'),
   *run(call) {
-    const [typed, ...more] = call.args
-    if (typed === undefined) throw call.usageError('at least 1 argument is required for attach')
+    const [podArg, ...more] = call.args
+    if (podArg === undefined) throw call.usageError('at least 1 argument is required for attach')
     if (more.length > 0)
       throw call.usageError('expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments)')
-    const [pod] = (yield* resolvePods(call, typed, 'attach')).pods
+    const [pod] = (yield* resolvePods(call, podArg, 'attach')).pods
     if (!pod) throw new Failure('timed out waiting for the condition')
     const container = yield* containerToAttach(call, pod)
     return checkRemoteExitCode(yield* attachTo(call, pod, container))
@@ -34,7 +34,7 @@ function* containerToAttach(call: Call, pod: Pod): Task<string> {
   }
 }
 
-const attachNote = `All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.
+const attachNotice = `All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.
 If you don't see a command prompt, try pressing enter.`
 
 /**
@@ -51,7 +51,7 @@ export function* attachTo(call: Call, pod: Pod, container: string): Task<number>
   const found = [...containers, ...ephemeralContainers].find(({ name }) => name === container)
   const isTerminal = (yield* takesTerminal(call)) && found?.tty === true
   const hasInput = flags.is('stdin') && found?.stdin !== false
-  if (!flags.is('quiet')) yield* call.printError(attachNote)
+  if (!flags.is('quiet')) yield* call.printError(attachNotice)
   const { namespace, name } = pod.metadata
   const request = {
     method: 'POST',

@@ -19,7 +19,7 @@ export const autoscale: Command = {
     const { flags } = call
     requireFlags(call, ['max'])
     const writing = yield* createObjectWriter(call)
-    check(call)
+    validateFlags(call)
     const printer = new ObjectPrinter(call, { operation: 'autoscaled', isBuilt: true })
     const targets = yield* targetsOf(call)
     yield* tryEach(targets, function* (target) {
@@ -36,14 +36,16 @@ export const autoscale: Command = {
         yield* printer.print(object, 'created')
         return
       }
-      const whole = flags.is('save-config') ? withLastApplied(object) : object
+      const toCreate = flags.is('save-config') ? withLastApplied(object) : object
       try {
-        yield* printer.print(yield* writing.create(HORIZONTALPODAUTOSCALERS, { namespace }, whole))
+        yield* printer.print(
+          yield* writing.create(HORIZONTALPODAUTOSCALERS, { namespace }, toCreate),
+        )
       } catch (error) {
-        if (!(error instanceof ServerFailure) || isOfOldForm(call)) throw error
-        const why = flags.text('cpu') ? '%!w(<nil>)' : 'empty input'
+        if (!(error instanceof ServerFailure) || canFallBackToV1(call)) throw error
+        const reason = flags.text('cpu') ? '%!w(<nil>)' : 'empty input'
         throw new Failure(
-          `failed to create autoscaling/v2 HPA and the configuration is incompatible with autoscaling/v1: ${why}`,
+          `failed to create autoscaling/v2 HPA and the configuration is incompatible with autoscaling/v1: ${reason}`,
         )
       }
     })
@@ -56,11 +58,11 @@ export const autoscale: Command = {
  * report the server's error. Version v1 supports only a CPU percentage, which the fallback reads
  * from `--cpu` alone.
  */
-function isOfOldForm({ flags }: Call): boolean {
+function canFallBackToV1({ flags }: Call): boolean {
   return !flags.text('memory') && flags.text('cpu').endsWith('%')
 }
 
-function check({ flags }: Call): void {
+function validateFlags({ flags }: Call): void {
   const [min, max] = [flags.number('min'), flags.number('max')]
   if (max < 1) throw new Failure(`--max=MAXPODS is required and must be at least 1, max: ${max}`)
   if (max < min) {
@@ -78,9 +80,9 @@ function autoscalerOf(call: Call, { resource, name }: Target): KubeObject {
   const min = flags.number('min')
   const percent = flags.defines('cpu-percent') ? flags.number('cpu-percent') : -1
   const metrics = [
-    ...(percent > 0 ? [metricOf('cpu', `${percent}%`)] : []),
-    ...(flags.text('cpu') ? [metricOf('cpu', flags.text('cpu'))] : []),
-    ...(flags.text('memory') ? [metricOf('memory', flags.text('memory'))] : []),
+    ...(percent > 0 ? [parseMetric('cpu', `${percent}%`)] : []),
+    ...(flags.text('cpu') ? [parseMetric('cpu', flags.text('cpu'))] : []),
+    ...(flags.text('memory') ? [parseMetric('memory', flags.text('memory'))] : []),
   ]
   return {
     kind: 'HorizontalPodAutoscaler',
@@ -96,21 +98,23 @@ function autoscalerOf(call: Call, { resource, name }: Target): KubeObject {
   } as KubeObject
 }
 
-const units = { cpu: 'm', memory: 'Mi' }
+const defaultUnits = { cpu: 'm', memory: 'Mi' }
 
 /**
  * Parses `--cpu` or `--memory` into a resource metric: either a percentage of the request (`80%`)
  * or a quantity. A bare number means millicores or MiB.
  */
-function metricOf(name: 'cpu' | 'memory', said: string): object {
-  const text = said.trim()
+function parseMetric(name: 'cpu' | 'memory', input: string): object {
+  const text = input.trim()
   const resource = (target: object) => ({ type: 'Resource', resource: { name, target } })
   if (text.endsWith('%')) {
     const percent = text.slice(0, -1)
     if (!/^\+?\d+$/.test(percent)) throw new Failure(`invalid percentage value: ${percent}`)
     return resource({ type: 'Utilization', averageUtilization: Number(percent) })
   }
-  const amount = /^[-+]?(\d+\.?\d*|\.\d+)$/.test(text) ? `${Number(text)}${units[name]}` : text
+  const amount = /^[-+]?(\d+\.?\d*|\.\d+)$/.test(text)
+    ? `${Number(text)}${defaultUnits[name]}`
+    : text
   if (!parseQuantity(amount).ok) throw new Failure(`invalid resource ${name} value: ${text}`)
   return resource({ type: 'AverageValue', averageValue: canonicalQuantity(amount) })
 }

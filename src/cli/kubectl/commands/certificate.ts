@@ -14,16 +14,16 @@ import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
 import { manifestTargets } from '../select'
 
-interface Verdict {
+interface CsrDecision {
   readonly type: 'Approved' | 'Denied'
   readonly reason: string
   readonly operation: string
 }
 
-const verdict = (name: string, { type, reason, operation }: Verdict): Command => ({
+const decisionCommand = (name: string, { type, reason, operation }: CsrDecision): Command => ({
   ...interfaceOf(`certificate ${name}`),
   *run(call) {
-    const names = yield* requestNames(call)
+    const names = yield* csrNames(call)
     if (names.length === 0) {
       throw new Failure('one or more CSRs must be specified as <name> or -f <filename>')
     }
@@ -36,8 +36,8 @@ const verdict = (name: string, { type, reason, operation }: Verdict): Command =>
       if (conditions.some((condition) => condition.type === opposite)) {
         throw new Failure(`certificate signing request "${csrName}" is already ${opposite}`)
       }
-      const isDone = conditions.some((condition) => condition.type === type)
-      if (isDone && !call.flags.is('force')) {
+      const hasCondition = conditions.some((condition) => condition.type === type)
+      if (hasCondition && !call.flags.is('force')) {
         yield* printer.print({ ...csr, kind: resource.kind })
         continue
       }
@@ -60,15 +60,19 @@ const verdict = (name: string, { type, reason, operation }: Verdict): Command =>
   },
 })
 
-function* requestNames(call: Call): Task<readonly string[]> {
-  const written = yield* manifestTargets(call, call.flags.list('filename'))
-  return [...call.args, ...written.map(({ name }) => name)]
+function* csrNames(call: Call): Task<readonly string[]> {
+  const fileTargets = yield* manifestTargets(call, call.flags.list('filename'))
+  return [...call.args, ...fileTargets.map(({ name }) => name)]
 }
 
 export const certificate: Command = {
   ...interfaceOf('certificate'),
   commands: [
-    verdict('approve', { type: 'Approved', reason: 'KubectlApprove', operation: 'approved' }),
-    verdict('deny', { type: 'Denied', reason: 'KubectlDeny', operation: 'denied' }),
+    decisionCommand('approve', {
+      type: 'Approved',
+      reason: 'KubectlApprove',
+      operation: 'approved',
+    }),
+    decisionCommand('deny', { type: 'Denied', reason: 'KubectlDeny', operation: 'denied' }),
   ],
 }

@@ -13,7 +13,7 @@ export const cordon: Command = {
   ...interfaceOf('cordon'),
   *run(call) {
     const writing = yield* createObjectWriter(call)
-    yield* setSchedulable(call, writing, yield* nodesOf(call), false)
+    yield* setSchedulable(call, writing, yield* selectNodes(call), false)
   },
 }
 
@@ -21,12 +21,12 @@ export const uncordon: Command = {
   ...interfaceOf('uncordon'),
   *run(call) {
     const writing = yield* createObjectWriter(call)
-    yield* setSchedulable(call, writing, yield* nodesOf(call), true)
+    yield* setSchedulable(call, writing, yield* selectNodes(call), true)
   },
 }
 
 /** Fetches the nodes that the arguments name, or that match `--selector`. */
-export function* nodesOf(call: Call): Task<readonly Node[]> {
+export function* selectNodes(call: Call): Task<readonly Node[]> {
   const { flags, args, command } = call
   const selector = flags.text('selector')
   if (args.length === 0 && !flags.has('selector')) {
@@ -39,8 +39,8 @@ export function* nodesOf(call: Call): Task<readonly Node[]> {
     return yield* call.client.list<Node>(NODES, undefined, { labelSelector: selector })
   }
   const nodes: Node[] = []
-  for (const word of args) {
-    const name = word.replace(/^(nodes?|no)\//, '')
+  for (const arg of args) {
+    const name = arg.replace(/^(nodes?|no)\//, '')
     nodes.push(yield* call.client.get<Node>(NODES, { name }))
   }
   return nodes

@@ -27,13 +27,13 @@ interface FileSpec {
 }
 
 /** The two zero-filled blocks that end a tar archive. */
-const end = '\0'.repeat(1024)
+const tarTrailer = '\0'.repeat(1024)
 
 export const cp: Command = {
   ...interfaceOf('cp'),
   *run(call) {
     if (call.args.length !== 2) throw call.usageError('source and destination are required')
-    const [from, to] = call.args.map((arg) => specOf(call, arg)) as [FileSpec, FileSpec]
+    const [from, to] = call.args.map((arg) => parseFileSpec(call, arg)) as [FileSpec, FileSpec]
     if (from.pod && to.pod) {
       throw new Failure('one of src or dest must be a local file specification')
     }
@@ -45,7 +45,7 @@ export const cp: Command = {
 }
 
 /** Parses a `cp` argument: `namespace/pod:path`, `pod:path` or a local path. */
-function specOf({ namespace }: Call, arg: string): FileSpec {
+function parseFileSpec({ namespace }: Call, arg: string): FileSpec {
   const colon = arg.indexOf(':')
   if (colon < 0) return { namespace, path: arg }
   const path = arg.slice(colon + 1)
@@ -57,8 +57,8 @@ function specOf({ namespace }: Call, arg: string): FileSpec {
   throw new Failure('filespec must match the canonical format: [[namespace/]pod:]file/path')
 }
 
-const baseOf = (path: string) => path.replace(/\/+$/, '').split('/').at(-1) ?? ''
-const folderOf = (path: string) => {
+const basename = (path: string) => path.replace(/\/+$/, '').split('/').at(-1) ?? ''
+const dirname = (path: string) => {
   const trimmed = path.replace(/(.)\/+$/, '$1')
   const slash = trimmed.lastIndexOf('/')
   return slash < 0 ? '.' : trimmed.slice(0, slash) || '/'
@@ -75,7 +75,7 @@ function* execute(
   call: Call,
   { namespace, pod }: FileSpec,
   command: readonly string[],
-  { input, output = nowhere(), errors = nowhere() }: Streams,
+  { input, output = discardOutput(), errors = discardOutput() }: Streams,
 ): Task<number> {
   const found: Pod = yield* call.client.get(PODS, { namespace, name: pod as string })
   const container = yield* containerOf(call, found)
@@ -85,20 +85,22 @@ function* execute(
     query: streamQuery(container, input !== undefined, false),
     command,
   } as const
-  const read = input === undefined ? undefined : inputOf(input)
-  return yield* streamRemoteCommand(call, request, { input: read, output, errors })
+  const stdin = input === undefined ? undefined : inputOf(input)
+  return yield* streamRemoteCommand(call, request, { input: stdin, output, errors })
 }
 
-const nowhere = () => outputTo(() => {})
+const discardOutput = () => outputTo(() => {})
 
 function* copyToPod(call: Call, local: string, to: FileSpec): Task<void> {
   const { files } = call.env
   if (!files.exists(local)) throw new Failure(`${local} doesn't exist in local filesystem`)
-  const isFolder = (yield* execute(call, to, ['test', '-d', to.path], {})) === 0
-  const path = isFolder ? `${to.path.replace(/\/+$/, '')}/${baseOf(local)}` : to.path
-  const archive = archiveOf(call, local, baseOf(path)) + end
-  const keeps = call.flags.is('no-preserve') ? ['--no-same-permissions', '--no-same-owner'] : []
-  const command = ['tar', ...keeps, '-xmf', '-', '-C', folderOf(path)]
+  const isDirectory = (yield* execute(call, to, ['test', '-d', to.path], {})) === 0
+  const path = isDirectory ? `${to.path.replace(/\/+$/, '')}/${basename(local)}` : to.path
+  const archive = archiveOf(call, local, basename(path)) + tarTrailer
+  const noPreserveFlags = call.flags.is('no-preserve')
+    ? ['--no-same-permissions', '--no-same-owner']
+    : []
+  const command = ['tar', ...noPreserveFlags, '-xmf', '-', '-C', dirname(path)]
   const { output, errors } = call.env
   checkRemoteExitCode(yield* execute(call, to, command, { input: archive, output, errors }))
 }
@@ -118,10 +120,10 @@ function archiveOf(call: Call, path: string, name: string): Bytes {
     return encodeTarMember({ ...member, content: content?.ok ? content.value : '' }, true)
   }
   const names = files.list(path)
-  const inside = names.ok ? names.value : []
+  const children = names.ok ? names.value : []
   return (
     encodeTarMember(member, true) +
-    inside.map((one) => archiveOf(call, `${path}/${one}`, `${name}/${one}`)).join('')
+    children.map((one) => archiveOf(call, `${path}/${one}`, `${name}/${one}`)).join('')
   )
 }
 
@@ -148,16 +150,16 @@ function* copyFromPod(call: Call, from: FileSpec, local: string): Task<void> {
   })
   // Upstream kubectl exits as soon as the archive is complete, so later messages from tar and its
   // exit code are ignored.
-  const isWhole = () => archive.endsWith(end)
+  const isArchiveComplete = () => archive.endsWith(tarTrailer)
   const errors: Output = {
-    write: (bytes) => (isWhole() ? nowhere() : call.env.output).write(bytes),
+    write: (bytes) => (isArchiveComplete() ? discardOutput() : call.env.output).write(bytes),
   }
   const code = yield* execute(call, from, ['tar', 'cf', '-', from.path], { output, errors })
-  if (!isWhole()) checkRemoteExitCode(code)
+  if (!isArchiveComplete()) checkRemoteExitCode(code)
   const { files } = call.env
   const stat = files.stat(local)
-  const isFolder = stat.ok && stat.value.type === 'folder'
-  const target = isFolder ? `${local.replace(/\/+$/, '')}/${baseOf(from.path)}` : local
+  const isDirectory = stat.ok && stat.value.type === 'folder'
+  const target = isDirectory ? `${local.replace(/\/+$/, '')}/${basename(from.path)}` : local
   const prefix = from.path.replace(/^\/+|\/+$/g, '')
   for (const member of parseTarArchive(archive).members) {
     const rest = member.path.replace(/^\/+/, '').slice(prefix.length).replace(/\/$/, '')

@@ -13,7 +13,7 @@ import { requiredFiles } from '../writing/files'
 import { lastAppliedAnnotationKey } from '../writing/last-applied'
 import { temporaryName, writeText } from '../writing/temporary'
 import { ObjectWriter, objectLocation } from '../writing/writing'
-import { applyPatch } from './apply/client-side'
+import { computeApplyPatch } from './apply/client-side'
 
 export const diff: Command = {
   ...interfaceOf('diff'),
@@ -127,7 +127,7 @@ function* mergedWith(
   if (!live) return yield* writing.create(resource, place, object)
   const { [lastAppliedAnnotationKey]: _, ...annotations } = metadata.annotations ?? {}
   const modified = { ...object, metadata: { ...metadata, annotations } }
-  const { type, body } = applyPatch(live, modified)
+  const { type, body } = computeApplyPatch(live, modified)
   if (Object.keys(body).length === 0) return live
   if (isForced) return yield* writing.patch(resource, place, { type, body })
   const { resourceVersion } = live.metadata

@@ -11,7 +11,7 @@ import { interfaceOf } from '../interface/interface'
 import { podsForDeletion } from '../pods-to-leave'
 import { ObjectPrinter } from '../printers/print-objects'
 import { createObjectWriter, type ObjectWriter } from '../writing/writing'
-import { nodesOf, setSchedulable } from './cordon'
+import { selectNodes, setSchedulable } from './cordon'
 
 export const drain: Command = {
   ...interfaceOf('drain'),
@@ -21,7 +21,7 @@ export const drain: Command = {
     if (selector && !parseLabelSelector(selector).ok) {
       throw new Failure('--pod-selector=<pod_selector> must be a valid label selector')
     }
-    const nodes = yield* nodesOf(call)
+    const nodes = yield* selectNodes(call)
     const writing = yield* createObjectWriter(call)
     yield* setSchedulable(call, writing, nodes, false)
     const printer = new ObjectPrinter(call, { operation: 'drained' })

@@ -12,7 +12,7 @@ import { manifestTargets, type Target } from '../../select'
 import { requiredFiles } from '../../writing/files'
 import { withChangeCause } from '../../writing/record'
 import { createObjectWriter, type ObjectWriter } from '../../writing/writing'
-import { type Applied, applyClientSide } from './client-side'
+import { type ApplyResult, applyClientSide } from './client-side'
 import { editLastApplied, setLastApplied, viewLastApplied } from './last-applied'
 import { prune } from './prune'
 import { applyServerSide } from './server-side'
@@ -24,16 +24,18 @@ export const apply: Command = {
     const { flags } = call
     if (call.args.length > 0) throw call.usageError(`Unexpected args: [${call.args.join(' ')}]`)
     const files = requiredFiles(call)
-    const begun = yield* createObjectWriter(call)
+    const defaultWriter = yield* createObjectWriter(call)
     const isServerSide = flags.is('server-side')
     const writing =
-      isServerSide && !flags.has('field-manager') ? begun.withFieldManager('kubectl') : begun
-    check(call, writing)
+      isServerSide && !flags.has('field-manager')
+        ? defaultWriter.withFieldManager('kubectl')
+        : defaultWriter
+    validateFlags(call, writing)
     const propagationPolicy = yield* parseCascadeFlag(call)
     const targets = yield* manifestTargets(call, files)
     if (targets.length === 0) throw new Failure('no objects passed to apply')
     const output = flags.text('output')
-    const isShown = output !== '' && output !== 'name'
+    const printsObjects = output !== '' && output !== 'name'
     const printer = new ObjectPrinter(call, { operation: 'configured' })
     const results: KubeObject[] = []
     yield* forEachTarget(call, targets, function* (target) {
@@ -44,35 +46,35 @@ export const apply: Command = {
         )
       }
       results.push(object)
-      if (!isShown) yield* printer.print(object, operation)
+      if (!printsObjects) yield* printer.print(object, operation)
       return { operation, after: object, ...(before ? { before } : {}) }
     })
     const [first] = results
-    if (isShown && first) yield* printer.print(results.length > 1 ? listOf(results) : first)
+    if (printsObjects && first) yield* printer.print(results.length > 1 ? listOf(results) : first)
     if (flags.is('prune')) yield* prune(call, writing, { targets, results, propagationPolicy })
   },
 }
 
 /** Applies one object from a manifest, client-side or server-side depending on `--server-side`. */
-export function* applyOne(call: Call, writing: ObjectWriter, target: Target): Task<Applied> {
+export function* applyOne(call: Call, writing: ObjectWriter, target: Target): Task<ApplyResult> {
   const written = withChangeCause(call, target.written!)
   const { generateName } = written.metadata ?? {}
   if (!target.name && generateName) {
     throw new Failure(`from ${generateName}: cannot use generate name with apply`)
   }
-  const whole = { ...target, written }
+  const recordedTarget = { ...target, written }
   return yield* call.flags.is('server-side')
-    ? applyServerSide(call, writing, whole)
-    : applyClientSide(call, writing, whole)
+    ? applyServerSide(call, writing, recordedTarget)
+    : applyClientSide(call, writing, recordedTarget)
 }
 
 const listOf = (items: readonly KubeObject[]) =>
   ({ apiVersion: 'v1', items, kind: 'List', metadata: {} }) as unknown as KubeObject
 
 /** Rejects incompatible `apply` flags, checking them in the same order as upstream kubectl. */
-function check({ flags }: Call, { dryRun }: ObjectWriter): void {
+function validateFlags({ flags }: Call, { dryRun }: ObjectWriter): void {
   const is = (name: string) => flags.is(name)
-  const wrong: readonly (readonly [boolean, string])[] = [
+  const rules: readonly (readonly [boolean, string])[] = [
     [
       is('force-conflicts') && !is('server-side'),
       '--force-conflicts only works with --server-side',
@@ -97,6 +99,6 @@ function check({ flags }: Call, { dryRun }: ObjectWriter): void {
       "--prune is in alpha and doesn't currently work on objects created by server-side apply",
     ],
   ]
-  const found = wrong.find(([isWrong]) => isWrong)
+  const found = rules.find(([isViolated]) => isViolated)
   if (found) throw new Failure(found[1])
 }

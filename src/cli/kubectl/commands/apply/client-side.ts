@@ -12,11 +12,11 @@ import { lastAppliedAnnotationKey, withLastApplied } from '../../writing/last-ap
 import { patchLocally, typeOfObject } from '../../writing/local-patch'
 import { type ObjectWriter, objectLocation, withSourceInErrors } from '../../writing/writing'
 
-const triesMax = 5
+const maxPatchRetries = 5
 const retryDelay = seconds(1)
 const forceTimeout = seconds(300)
 
-export interface Applied {
+export interface ApplyResult {
   readonly object: KubeObject
   readonly operation: 'created' | 'configured' | 'unchanged' | 'serverside-applied'
   /**
@@ -30,30 +30,34 @@ export interface Applied {
  * Creates the object if it does not exist. Otherwise sends a three-way patch computed from the
  * manifest, the last-applied configuration and the live object.
  */
-export function* applyClientSide(call: Call, writing: ObjectWriter, target: Target): Task<Applied> {
+export function* applyClientSide(
+  call: Call,
+  writing: ObjectWriter,
+  target: Target,
+): Task<ApplyResult> {
   const { resource, namespace, name, source } = target
-  const wanted = withLastApplied(target.written!)
+  const desired = withLastApplied(target.written!)
   const place = objectLocation(namespace, name)
-  const finding = `retrieving current configuration of:\n${describeTargetForError(target)}\nfrom server for:`
-  const live = yield* withSourceInErrors(getLiveObject(call, target), finding, source)
+  const action = `retrieving current configuration of:\n${describeTargetForError(target)}\nfrom server for:`
+  const live = yield* withSourceInErrors(getLiveObject(call, target), action, source)
   if (!live) {
-    const object = withoutNulls(wanted)
+    const object = withoutNulls(desired)
     if (writing.dryRun === 'client') return { object, operation: 'created' }
-    const asked = writing.create(resource, place, object)
-    return { object: yield* withSourceInErrors(asked, 'creating', source), operation: 'created' }
+    const creation = writing.create(resource, place, object)
+    return { object: yield* withSourceInErrors(creation, 'creating', source), operation: 'created' }
   }
   if (live.metadata.annotations?.[lastAppliedAnnotationKey] === undefined) {
-    yield* call.printError(missingAnnotation(`${resource.resource}/${name}`))
+    yield* call.printError(missingAnnotationWarning(`${resource.resource}/${name}`))
   }
-  return yield* patchLive(call, writing, { target, wanted, live })
+  return yield* patchLive(call, writing, { target, desired, live })
 }
 
-const missingAnnotation = (name: string) =>
+const missingAnnotationWarning = (name: string) =>
   `Warning: resource ${name} is missing the ${lastAppliedAnnotationKey} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.`
 
-interface Sides {
+interface PatchInput {
   readonly target: Target
-  readonly wanted: KubeObject
+  readonly desired: KubeObject
   readonly live: KubeObject
 }
 
@@ -61,13 +65,13 @@ interface Sides {
 function* patchLive(
   call: Call,
   writing: ObjectWriter,
-  { target, wanted, live }: Sides,
-): Task<Applied> {
+  { target, desired, live }: PatchInput,
+): Task<ApplyResult> {
   const { resource, namespace, name, source } = target
   const place = objectLocation(namespace, name)
   let current = live
   for (let tries = 1; ; tries++) {
-    const { type, body } = applyPatch(current, wanted)
+    const { type, body } = computeApplyPatch(current, desired)
     if (Object.keys(body).length === 0)
       return { object: current, operation: 'unchanged', before: current }
     if (writing.dryRun === 'client') {
@@ -79,12 +83,12 @@ function* patchLive(
     } catch (error) {
       if (!(error instanceof ServerFailure)) throw error
       const { code } = error.status
-      if (code === 409 && tries <= triesMax) {
+      if (code === 409 && tries <= maxPatchRetries) {
         if (tries > 1) yield* wait(call.env.sleep(retryDelay))
         current = yield* call.client.get(resource, place)
       } else if ((code === 409 || code === 422) && call.flags.is('force')) {
-        return yield* replaceLive(call, writing, { target, wanted, live })
-      } else throw describedFailure(error, { target, wanted, live }, body, source)
+        return yield* deleteAndCreate(call, writing, { target, desired, live })
+      } else throw describePatchFailure(error, { target, desired, live }, body, source)
     }
   }
 }
@@ -93,7 +97,7 @@ function* patchLive(
  * Computes the three-way patch for client-side apply: a strategic merge patch for built-in kinds, a
  * JSON merge patch for others. The body is `{}` if nothing needs to change.
  */
-export function applyPatch(current: KubeObject, modified: KubeObject) {
+export function computeApplyPatch(current: KubeObject, modified: KubeObject) {
   const text = current.metadata.annotations?.[lastAppliedAnnotationKey]
   const parsed = text === undefined ? undefined : parseJson(text)
   const original = parsed?.ok ? parsed.value : undefined
@@ -105,11 +109,11 @@ export function applyPatch(current: KubeObject, modified: KubeObject) {
 }
 
 /** Deletes and recreates an object whose patch the server rejected, for `apply --force`. */
-function* replaceLive(
+function* deleteAndCreate(
   call: Call,
   writing: ObjectWriter,
-  { target, wanted, live }: Sides,
-): Task<Applied> {
+  { target, desired, live }: PatchInput,
+): Task<ApplyResult> {
   const place = objectLocation(target.namespace, target.name)
   const grace = call.flags.number('grace-period')
   yield* writing.delete(target.resource, place, {
@@ -118,7 +122,7 @@ function* replaceLive(
   })
   const timeout = call.flags.duration('timeout') || forceTimeout
   yield* waitForDeletion(call, target, live.metadata.uid, timeout)
-  const object = yield* writing.create(target.resource, place, withoutNulls(wanted))
+  const object = yield* writing.create(target.resource, place, withoutNulls(desired))
   return { object, operation: 'configured', before: live }
 }
 
@@ -126,22 +130,22 @@ function* replaceLive(
  * Adds the patch body, the target object and the source file to the error for a rejected patch.
  * Connection errors are returned unchanged.
  */
-function describedFailure(
+function describePatchFailure(
   error: ServerFailure,
-  { target, live }: Sides,
+  { target, live }: PatchInput,
   body: object,
   source = '',
 ): ServerFailure {
   const { status } = error
   if (status.code === 0) return error
-  const why = `error when patching "${source}": ${status.message}`
-  const message = `error when applying patch:\n${JSON.stringify(body)}\nto:\n${describeTargetForError(target)}\nfor: "${source}": ${why}`
+  const reason = `error when patching "${source}": ${status.message}`
+  const message = `error when applying patch:\n${JSON.stringify(body)}\nto:\n${describeTargetForError(target)}\nfor: "${source}": ${reason}`
   return live ? new ServerFailure({ ...status, message }, error.originalStatus) : error
 }
 
 function withoutNulls<T>(value: T): T {
   if (Array.isArray(value)) return value.map(withoutNulls) as T
   if (typeof value !== 'object' || value === null) return value
-  const kept = Object.entries(value).filter(([, item]) => item !== null)
-  return Object.fromEntries(kept.map(([key, item]) => [key, withoutNulls(item)])) as T
+  const entries = Object.entries(value).filter(([, item]) => item !== null)
+  return Object.fromEntries(entries.map(([key, item]) => [key, withoutNulls(item)])) as T
 }

@@ -15,7 +15,7 @@ import { fetchAllObjects, forEachFetched } from '../../writing/change'
 import { lastAppliedAnnotationKey } from '../../writing/last-applied'
 import { createObjectWriter, objectLocation } from '../../writing/writing'
 
-const appliedTo = ({ metadata }: KubeObject) => metadata.annotations?.[lastAppliedAnnotationKey]
+const lastAppliedOf = ({ metadata }: KubeObject) => metadata.annotations?.[lastAppliedAnnotationKey]
 
 export const viewLastApplied: Command = {
   ...interfaceOf('apply view-last-applied'),
@@ -27,19 +27,19 @@ export const viewLastApplied: Command = {
       )
     }
     yield* forEachFetched(call, call.args, function* ({ object }) {
-      const text = appliedTo(object)
+      const text = lastAppliedOf(object)
       if (text === undefined) {
         throw new Failure(
           `no last-applied-configuration annotation found on resource: ${object.metadata.name}\n`,
         )
       }
-      const value = configurationIn(text)
+      const value = parseConfiguration(text)
       yield* call.print(output === 'yaml' ? yamlText(value) : `${JSON.stringify(value, null, 2)}\n`)
     })
   },
 }
 
-function configurationIn(text: string): KubeObject {
+function parseConfiguration(text: string): KubeObject {
   const parsed = parseYaml(text)
   if (parsed.ok) return parsed.value as KubeObject
   throw new Failure(parsed.error)
@@ -56,7 +56,7 @@ export const setLastApplied: Command = {
       const text = `${compactJson(written)}\n`
       const place = objectLocation(namespace, name)
       const live: KubeObject = yield* call.client.get(resource, place)
-      const before = appliedTo(live)
+      const before = lastAppliedOf(live)
       if (before === undefined && !flags.is('create-annotation')) {
         throw new Failure(
           `no last-applied-configuration annotation found on resource: ${name}, to create the annotation, run the command with --create-annotation`,
@@ -77,8 +77,8 @@ export const editLastApplied: Command = {
   ...interfaceOf('apply edit-last-applied'),
   *run(call) {
     const applied = (yield* fetchAllObjects(call, call.args)).flatMap(({ object }) => {
-      const text = appliedTo(object)
-      return text === undefined ? [] : [configurationIn(text)]
+      const text = lastAppliedOf(object)
+      return text === undefined ? [] : [parseConfiguration(text)]
     })
     if (applied.length === 0) {
       throw new Failure(

@@ -14,12 +14,13 @@ import { type ObjectWriter, objectLocation } from '../../writing/writing'
  * The kinds that are pruned when `--prune-allowlist` is not set, in that flag's
  * `group/version/kind` format.
  */
-const usual = `core/v1/ConfigMap core/v1/Endpoints core/v1/PersistentVolumeClaim core/v1/Pod
+const defaultAllowlist =
+  `core/v1/ConfigMap core/v1/Endpoints core/v1/PersistentVolumeClaim core/v1/Pod
   core/v1/ReplicationController core/v1/Secret core/v1/Service batch/v1/Job batch/v1/CronJob
   networking.k8s.io/v1/Ingress apps/v1/DaemonSet apps/v1/Deployment apps/v1/ReplicaSet
   apps/v1/StatefulSet core/v1/Namespace core/v1/PersistentVolume`.split(/\s+/)
 
-interface Kept {
+interface PruneOptions {
   readonly targets: readonly Target[]
   readonly results: readonly KubeObject[]
   readonly propagationPolicy: string
@@ -31,11 +32,11 @@ interface Kept {
 export function* prune(
   call: Call,
   writing: ObjectWriter,
-  { targets, results, propagationPolicy }: Kept,
+  { targets, results, propagationPolicy }: PruneOptions,
 ): Task<void> {
   const { flags } = call
   const allowed = flags.list('prune-allowlist')
-  const resources = yield* resourcesOf(call, allowed.length > 0 ? allowed : usual)
+  const resources = yield* resolveAllowlist(call, allowed.length > 0 ? allowed : defaultAllowlist)
   if (allowed.length === 0 && call.namespace) {
     yield* logWarning(
       call,
@@ -43,7 +44,7 @@ export function* prune(
       'Deprecated: kubectl apply will no longer prune non-namespaced resources by default when used with the --namespace flag in a future release. To preserve the current behaviour, list the resources you want to target explicitly in the --prune-allowlist flag.',
     )
   }
-  const known = new Set(results.map(({ metadata }) => metadata.uid))
+  const appliedUids = new Set(results.map(({ metadata }) => metadata.uid))
   const selector = flags.text('selector')
   const query: { readonly [name: string]: string } = selector ? { labelSelector: selector } : {}
   const printer = new ObjectPrinter(call, { operation: 'pruned' })
@@ -51,7 +52,7 @@ export function* prune(
   if (call.kubeContext.isNamespaceExplicit) namespaces.add(call.namespace)
   const grace = flags.number('grace-period')
   const options = { ...(grace >= 0 ? { gracePeriodSeconds: grace } : {}), propagationPolicy }
-  const places = [
+  const scopes = [
     ...[...namespaces].flatMap((namespace) =>
       resources.filter(({ namespaced }) => namespaced).map((resource) => ({ resource, namespace })),
     ),
@@ -59,10 +60,10 @@ export function* prune(
       .filter(({ namespaced }) => !namespaced)
       .map((resource) => ({ resource, namespace: '' })),
   ]
-  for (const { resource, namespace } of places) {
+  for (const { resource, namespace } of scopes) {
     for (const object of yield* call.client.list(resource, namespace || undefined, query)) {
       const { annotations, uid, name } = object.metadata
-      if (annotations?.[lastAppliedAnnotationKey] === undefined || known.has(uid)) continue
+      if (annotations?.[lastAppliedAnnotationKey] === undefined || appliedUids.has(uid)) continue
       if (writing.dryRun !== 'client')
         yield* writing.delete(resource, objectLocation(namespace, name), options)
       yield* printer.print(object)
@@ -70,7 +71,7 @@ export function* prune(
   }
 }
 
-function* resourcesOf(call: Call, names: readonly string[]): Task<readonly ApiResource[]> {
+function* resolveAllowlist(call: Call, names: readonly string[]): Task<readonly ApiResource[]> {
   const all = yield* call.client.resources()
   return names.map((name) => {
     const [group = '', version = '', kind = '', ...more] = name.split('/')

@@ -7,7 +7,7 @@ import { Failure, ServerFailure } from '../../failure'
 import type { Target } from '../../select'
 import { lastAppliedAnnotationKey } from '../../writing/last-applied'
 import { type ObjectWriter, objectLocation } from '../../writing/writing'
-import type { Applied } from './client-side'
+import type { ApplyResult } from './client-side'
 
 const conflictHelp = `Please review the fields above--they currently have other managers. Here
 are the ways you can resolve this warning:
@@ -21,13 +21,17 @@ are the ways you can resolve this warning:
   stop managing the field (remove it from their configuration).
 See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts`
 
-const updater = 'kubectl-client-side-apply'
+const clientSideManager = 'kubectl-client-side-apply'
 
 /**
  * Sends the manifest unchanged as an apply patch. The API server merges it and tracks field
  * ownership.
  */
-export function* applyServerSide(call: Call, writing: ObjectWriter, target: Target): Task<Applied> {
+export function* applyServerSide(
+  call: Call,
+  writing: ObjectWriter,
+  target: Target,
+): Task<ApplyResult> {
   const { resource, namespace, name } = target
   const body = target.written!
   const subresource = call.flags.text('subresource')
@@ -36,7 +40,7 @@ export function* applyServerSide(call: Call, writing: ObjectWriter, target: Targ
   const send = () => writing.patch<KubeObject>(resource, place, { type: 'apply', body, query })
   try {
     const object = yield* send()
-    const migrated = yield* migrate(call, writing, target, object)
+    const migrated = yield* migrateToServerSide(call, writing, target, object)
     return { object: migrated ? yield* send() : object, operation: 'serverside-applied' }
   } catch (error) {
     if (!(error instanceof ServerFailure) || error.status.code !== 409) throw error
@@ -49,7 +53,7 @@ export function* applyServerSide(call: Call, writing: ObjectWriter, target: Targ
  * own field manager and removes the client-side manager's `managedFields` entry. Returns true if
  * the object was migrated, in which case the caller applies it again.
  */
-function* migrate(
+function* migrateToServerSide(
   call: Call,
   writing: ObjectWriter,
   { resource, namespace, name }: Target,
@@ -57,11 +61,11 @@ function* migrate(
 ): Task<boolean> {
   const { managedFields = [], annotations } = object.metadata
   const text = annotations?.[lastAppliedAnnotationKey]
-  const old = managedFields.find(
+  const clientSideEntry = managedFields.find(
     ({ manager, operation, subresource }) =>
-      manager === updater && operation === 'Update' && !subresource,
+      manager === clientSideManager && operation === 'Update' && !subresource,
   )
-  if (text === undefined || !old || call.flags.has('field-manager')) return false
+  if (text === undefined || !clientSideEntry || call.flags.has('field-manager')) return false
   const place = objectLocation(namespace, name)
   const { apiVersion, kind } = object
   const metadata = {
@@ -77,7 +81,7 @@ function* migrate(
   const current = yield* call.client.get(resource, place)
   const fields = (current.metadata.managedFields ?? []).filter(
     ({ manager, operation, subresource }) =>
-      !(manager === updater && operation === 'Update' && !subresource),
+      !(manager === clientSideManager && operation === 'Update' && !subresource),
   )
   yield* writing.patch(resource, place, {
     type: 'json',

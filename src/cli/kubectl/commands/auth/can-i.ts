@@ -31,7 +31,7 @@ const verbs = [
   'attest',
 ]
 const urlVerbs = ['get', 'put', 'post', 'head', 'options', 'delete', 'patch', '*']
-const api = '/apis/authorization.k8s.io/v1'
+const authorizationApiPath = '/apis/authorization.k8s.io/v1'
 
 export const canI: Command = {
   ...interfaceOf('auth can-i'),
@@ -45,7 +45,7 @@ export const canI: Command = {
     const spec = yield* specOf(call)
     const { status } = yield* call.client.request<SelfSubjectAccessReview>({
       method: 'POST',
-      path: `${api}/selfsubjectaccessreviews`,
+      path: `${authorizationApiPath}/selfsubjectaccessreviews`,
       body: {
         kind: 'SelfSubjectAccessReview',
         apiVersion: 'authorization.k8s.io/v1',
@@ -53,12 +53,12 @@ export const canI: Command = {
         spec,
       },
     })
-    if (!flags.is('quiet')) yield* call.print(`${status.allowed ? 'yes' : noText(status)}\n`)
+    if (!flags.is('quiet')) yield* call.print(`${status.allowed ? 'yes' : formatDenial(status)}\n`)
     return status.allowed ? 0 : 1
   },
 }
 
-const noText = ({ reason, evaluationError }: SelfSubjectAccessReview['status']) =>
+const formatDenial = ({ reason, evaluationError }: SelfSubjectAccessReview['status']) =>
   `no${reason ? ` - ${reason}` : ''}${evaluationError ? ` - ${evaluationError}` : ''}`
 
 function* specOf(call: Call): Task<SelfSubjectAccessReviewSpec> {
@@ -80,8 +80,8 @@ function* specOf(call: Call): Task<SelfSubjectAccessReviewSpec> {
   const found = type === '*' ? undefined : findResource(yield* call.client.resources(), type)
   if (!found && type !== '*') yield* warn(call, `the server doesn't have a resource type '${type}'`)
   if (found && !found.namespaced && !flags.is('all-namespaces')) {
-    const where = found.group ? ` in group '${found.group}'` : ''
-    yield* warn(call, `resource '${found.resource}' is not namespace scoped${where}`)
+    const groupSuffix = found.group ? ` in group '${found.group}'` : ''
+    yield* warn(call, `resource '${found.resource}' is not namespace scoped${groupSuffix}`)
   }
   const [resource = '', ...group] = type.split('.')
   return {
@@ -101,7 +101,7 @@ const warn = (call: Call, text: string) => call.printError(`Warning: ${text}\n`)
 function* listRules(call: Call): Task<void> {
   const { status } = yield* call.client.request<SelfSubjectRulesReview>({
     method: 'POST',
-    path: `${api}/selfsubjectrulesreviews`,
+    path: `${authorizationApiPath}/selfsubjectrulesreviews`,
     body: {
       kind: 'SelfSubjectRulesReview',
       apiVersion: 'authorization.k8s.io/v1',
@@ -114,8 +114,8 @@ function* listRules(call: Call): Task<void> {
       `warning: the list may be incomplete: ${status.evaluationError ?? ''}`.replace(/: $/, ''),
     )
   }
-  const list = (words: readonly string[] = []) => `[${words.join(' ')}]`
-  const named = status.resourceRules.flatMap(
+  const list = (values: readonly string[] = []) => `[${values.join(' ')}]`
+  const resourceRows = status.resourceRules.flatMap(
     ({ apiGroups = [], resources = [], resourceNames, verbs: allowed }) =>
       apiGroups.flatMap((group) =>
         resources.map((resource) => [
@@ -126,14 +126,14 @@ function* listRules(call: Call): Task<void> {
         ]),
       ),
   )
-  const urls = status.nonResourceRules.map(({ nonResourceURLs, verbs: allowed }) => [
+  const urlRows = status.nonResourceRules.map(({ nonResourceURLs, verbs: allowed }) => [
     '',
     list(nonResourceURLs),
     list(),
     list(allowed),
   ])
   const heading = ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs']
-  const rows = [...named.sort(([a = ''], [b = '']) => (a < b ? -1 : 1)), ...urls]
+  const rows = [...resourceRows.sort(([a = ''], [b = '']) => (a < b ? -1 : 1)), ...urlRows]
   const lines = call.flags.is('no-headers') ? rows : [heading, ...rows]
   yield* call.print(new TabWriter().text(lines))
 }

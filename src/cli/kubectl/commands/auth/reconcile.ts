@@ -16,7 +16,7 @@ interface RbacObject extends KubeObject {
   readonly roleRef?: unknown
 }
 
-const rbac = 'rbac.authorization.k8s.io'
+const rbacGroup = 'rbac.authorization.k8s.io'
 
 /**
  * Adds missing rules to roles and missing subjects to bindings. Extra ones are removed only with
@@ -31,7 +31,7 @@ export const reconcile: Command = {
     if (files.length === 0) throw new Failure('must specify one of -f and -k')
     const printer = new ObjectPrinter(call, { operation: 'reconciled' })
     for (const target of yield* manifestTargets(call, files)) {
-      if (target.resource.group !== rbac) continue
+      if (target.resource.group !== rbacGroup) continue
       yield* printer.print(yield* reconcileOne(call, target))
     }
   },
@@ -41,19 +41,19 @@ function* reconcileOne(call: Call, target: Target): Task<KubeObject> {
   const { resource, namespace, name } = target
   const written = target.written as RbacObject
   const live = (yield* getLiveObject(call, target)) as RbacObject | undefined
-  const wanted = live ? merged(call, live, written) : written
-  if (call.flags.text('dry-run') === 'client') return wanted
+  const desired = live ? mergeRbacObject(call, live, written) : written
+  if (call.flags.text('dry-run') === 'client') return desired
   const query: { readonly [name: string]: string } =
     call.flags.text('dry-run') === 'server' ? { dryRun: 'All' } : {}
   return yield* call.client.request<KubeObject>({
     method: live ? 'PUT' : 'POST',
     path: resourcePath(resource, { namespace, ...(live ? { name } : {}) }),
     query,
-    body: wanted,
+    body: desired,
   })
 }
 
-function merged({ flags }: Call, live: RbacObject, written: RbacObject): RbacObject {
+function mergeRbacObject({ flags }: Call, live: RbacObject, written: RbacObject): RbacObject {
   const { metadata } = written
   const labels = { ...live.metadata.labels, ...metadata.labels }
   const annotations = { ...live.metadata.annotations, ...metadata.annotations }
@@ -69,8 +69,8 @@ function merged({ flags }: Call, live: RbacObject, written: RbacObject): RbacObj
   }
 }
 
-function union<T>(live: readonly T[] = [], wanted: readonly T[], removesExtra: boolean) {
-  if (removesExtra) return wanted
-  const known = new Set(live.map((one) => compactJson(sortKeys(one))))
-  return [...live, ...wanted.filter((one) => !known.has(compactJson(sortKeys(one))))]
+function union<T>(live: readonly T[] = [], desired: readonly T[], removesExtra: boolean) {
+  if (removesExtra) return desired
+  const existing = new Set(live.map((one) => compactJson(sortKeys(one))))
+  return [...live, ...desired.filter((one) => !existing.has(compactJson(sortKeys(one))))]
 }

@@ -7,14 +7,14 @@ import { outputOf } from '../../printers/output-format'
 import { printObjects } from '../../printers/print-objects'
 import { TabWriter } from '../../printers/tab-writer'
 
-interface Review extends KubeObject {
+interface SelfSubjectReview extends KubeObject {
   readonly status?: { readonly userInfo?: UserInfo }
 }
 
 export const whoami: Command = {
   ...interfaceOf('auth whoami'),
   *run(call) {
-    const review = yield* call.client.request<Review>({
+    const review = yield* call.client.request<SelfSubjectReview>({
       method: 'POST',
       path: '/apis/authentication.k8s.io/v1/selfsubjectreviews',
       body: { kind: 'SelfSubjectReview', apiVersion: 'authentication.k8s.io/v1', metadata: {} },

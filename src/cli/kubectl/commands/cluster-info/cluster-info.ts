@@ -19,8 +19,8 @@ export const clusterInfo: Command = {
     yield* call.print(`Kubernetes control plane is running at ${client.url}\n`)
     for (const service of services) {
       const { labels, name } = service.metadata
-      const shown = labels?.['kubernetes.io/name'] || name
-      yield* call.print(`${shown} is running at ${addressOf(service, client.url)}\n`)
+      const displayName = labels?.['kubernetes.io/name'] || name
+      yield* call.print(`${displayName} is running at ${serviceUrl(service, client.url)}\n`)
     }
     yield* call.print(
       "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n",
@@ -32,11 +32,11 @@ export const clusterInfo: Command = {
  * Returns the URLs of a Service's load balancer if it has one, otherwise the Service's proxy URL on
  * the API server.
  */
-function addressOf({ metadata, spec, status }: Service, server: string): string {
+function serviceUrl({ metadata, spec, status }: Service, server: string): string {
   const { ports = [] } = spec ?? {}
-  const [outside] = status?.loadBalancer?.ingress ?? []
-  if (outside) {
-    return ports.map(({ port }) => `http://${outside.ip || outside.hostname}:${port} `).join('')
+  const [ingress] = status?.loadBalancer?.ingress ?? []
+  if (ingress) {
+    return ports.map(({ port }) => `http://${ingress.ip || ingress.hostname}:${port} `).join('')
   }
   const [port] = ports
   const scheme = port && /^https|^443$/.test(port.name ?? String(port.port)) ? 'https:' : ''

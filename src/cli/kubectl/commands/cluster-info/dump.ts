@@ -14,7 +14,7 @@ import { typedOrder } from '../../printers/typed-order'
 const systemNamespace = 'kube-system'
 
 /** The resources that are dumped for each namespace, in output order. */
-const dumped = [
+const dumpedResources = [
   'events',
   'replicationcontrollers',
   'services',
@@ -36,21 +36,21 @@ export const dump: Command = {
     const writer = new DumpWriter(call, format)
     yield* writer.list('nodes')
     for (const namespace of yield* namespacesOf(call)) {
-      for (const resource of dumped) yield* writer.list(resource, namespace)
+      for (const resource of dumpedResources) yield* writer.list(resource, namespace)
       yield* writer.logs(namespace)
     }
-    const folder = flags.text('output-directory')
-    if (folder && folder !== '-') yield* call.print(`Cluster info dumped to ${folder}\n`)
+    const directory = flags.text('output-directory')
+    if (directory && directory !== '-') yield* call.print(`Cluster info dumped to ${directory}\n`)
   },
 }
 
 function* namespacesOf(call: Call): Task<readonly string[]> {
-  const given = call.flags.list('namespaces').filter((name) => name !== '')
+  const requested = call.flags.list('namespaces').filter((name) => name !== '')
   if (call.flags.is('all-namespaces')) {
     const all = yield* call.client.list(yield* call.client.resource('namespaces'), undefined)
     return all.map(({ metadata }) => metadata.name)
   }
-  return given.length > 0 ? given : [...new Set([systemNamespace, call.namespace])]
+  return requested.length > 0 ? requested : [...new Set([systemNamespace, call.namespace])]
 }
 
 /**
@@ -59,14 +59,14 @@ function* namespacesOf(call: Call): Task<readonly string[]> {
 class DumpWriter {
   readonly #call: Call
   readonly #format: Format
-  readonly #folder: string
+  readonly #directory: string
   #isFirst = true
 
   constructor(call: Call, format: Format) {
     this.#call = call
     this.#format = format
-    const folder = call.flags.text('output-directory')
-    this.#folder = folder === '-' ? '' : folder
+    const directory = call.flags.text('output-directory')
+    this.#directory = directory === '-' ? '' : directory
   }
 
   *list(name: string, namespace = ''): Task<void> {
@@ -74,9 +74,11 @@ class DumpWriter {
     const resource = yield* client.resource(name)
     const path = resourcePath(resource, { namespace })
     const list = yield* client.request<ObjectList>({ method: 'GET', path })
-    const items = flags.is('show-managed-fields') ? list.items : list.items.map(withoutManagers)
+    const items = flags.is('show-managed-fields')
+      ? list.items
+      : list.items.map(withoutManagedFields)
     const { text } = this.#format(typedOrder({ ...list, items }), this.#isFirst)
-    if (this.#folder === '') this.#isFirst = false
+    if (this.#directory === '') this.#isFirst = false
     yield* this.#write(
       text,
       namespace,
@@ -92,26 +94,26 @@ class DumpWriter {
       let text = ''
       for (const { name } of containers) {
         const path = resourcePath(resource, { namespace, name: metadata.name, subresource: 'log' })
-        const answer = yield* client.send({ method: 'GET', path, query: { container: name } })
-        const where = `container ${name} of pod ${namespace}/${metadata.name}`
+        const response = yield* client.send({ method: 'GET', path, query: { container: name } })
+        const subject = `container ${name} of pod ${namespace}/${metadata.name}`
         const log =
-          typeof answer.body === 'string'
-            ? answer.body
+          typeof response.body === 'string'
+            ? response.body
             : 'Request log error: container is not running\n'
-        text += `==== START logs for ${where} ====\n${log}==== END logs for ${where} ====\n`
+        text += `==== START logs for ${subject} ====\n${log}==== END logs for ${subject} ====\n`
       }
       yield* this.#write(text, `${namespace}/${metadata.name}`, 'logs.txt')
     }
   }
 
-  *#write(text: string, folder: string, name: string): Task<void> {
-    if (this.#folder === '') {
+  *#write(text: string, directory: string, name: string): Task<void> {
+    if (this.#directory === '') {
       yield* this.#call.print(text)
       return
     }
     const { files } = this.#call.env
     let path = ''
-    for (const part of `${this.#folder}/${folder}`.split('/')) {
+    for (const part of `${this.#directory}/${directory}`.split('/')) {
       path += path === '' && part !== '' ? part : `/${part}`
       if (part !== '' && !files.stat(path).ok) files.makeDirectory(path)
     }
@@ -126,7 +128,7 @@ const fileNames: { readonly [resource: string]: string } = {
 
 const extensionOf = (output: string) => (/^(json|yaml)$/.test(output) ? output : 'txt')
 
-function withoutManagers(object: KubeObject): KubeObject {
+function withoutManagedFields(object: KubeObject): KubeObject {
   const { managedFields: _, ...metadata } = object.metadata
   return { ...object, metadata }
 }

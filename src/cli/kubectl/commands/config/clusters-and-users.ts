@@ -5,8 +5,8 @@ import type { Call } from '../../call'
 import type { Command } from '../../command'
 import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
-import { absolute, ConfigFiles, type Section } from './config-files'
-import { needsWords } from './contexts'
+import { absolutePath, ConfigFiles, type Section } from './config-files'
+import { rejectWrongArgCount } from './contexts'
 
 const listCommand = (path: string, section: Section): Command => ({
   ...interfaceOf(path),
@@ -16,18 +16,18 @@ const listCommand = (path: string, section: Section): Command => ({
   },
 })
 
-const deleteCommand = (path: string, section: Section, word: string): Command => ({
+const deleteCommand = (path: string, section: Section, noun: string): Command => ({
   ...interfaceOf(path),
   *run(call) {
-    if (yield* needsWords(call, 1)) return 0
+    if (yield* rejectWrongArgCount(call, 1)) return 0
     const [name = ''] = call.args
     const files = new ConfigFiles(call)
     if (!files.entries(section).has(name)) {
-      throw new Failure(`cannot delete ${word} ${name}, not in ${files.path}`)
+      throw new Failure(`cannot delete ${noun} ${name}, not in ${files.path}`)
     }
     files.delete(section, name)
     files.save()
-    yield* call.print(`deleted ${word} ${name} from ${files.path}\n`)
+    yield* call.print(`deleted ${noun} ${name} from ${files.path}\n`)
     return 0
   },
 })
@@ -55,17 +55,17 @@ function changesOf(call: Call, names: readonly string[]): { [name: string]: unkn
     const value = flags.text(name)
     if (!fileFlags.includes(name)) changes[name] = value
     else if (flags.is('embed-certs')) {
-      changes[`${name}-data`] = embedded(call, value)
+      changes[`${name}-data`] = readBase64(call, value)
       changes[name] = undefined
     } else {
-      changes[name] = absolute(call.env.files.cwd, value)
+      changes[name] = absolutePath(call.env.files.cwd, value)
       changes[`${name}-data`] = undefined
     }
   }
   return changes
 }
 
-function embedded({ env }: Call, path: string): string {
+function readBase64({ env }: Call, path: string): string {
   const read = env.files.read(path)
   if (read.ok) return encodeBase64(read.value)
   throw new Failure(`could not stat ${path}: stat ${path}: no such file or directory`)
@@ -74,7 +74,7 @@ function embedded({ env }: Call, path: string): string {
 export const setCluster: Command = {
   ...interfaceOf('config set-cluster'),
   *run(call) {
-    if (yield* needsWords(call, 1)) return 1
+    if (yield* rejectWrongArgCount(call, 1)) return 1
     const { flags, args } = call
     const [name = ''] = args
     const files = new ConfigFiles(call)
@@ -97,7 +97,7 @@ export const setCluster: Command = {
 export const setCredentials: Command = {
   ...interfaceOf('config set-credentials'),
   *run(call) {
-    if (yield* needsWords(call, 1)) return 1
+    if (yield* rejectWrongArgCount(call, 1)) return 1
     const { flags, args } = call
     const [name = ''] = args
     if (flags.text('token') && (flags.text('username') || flags.text('password'))) {

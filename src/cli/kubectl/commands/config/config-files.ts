@@ -8,19 +8,19 @@ import { yamlText } from '../../printers/yaml'
 export type Section = 'clusters' | 'contexts' | 'users'
 
 /** For each kubeconfig section, the key next to `name` that holds an entry's fields. */
-export const innerKey = { clusters: 'cluster', contexts: 'context', users: 'user' } as const
+export const entryKey = { clusters: 'cluster', contexts: 'context', users: 'user' } as const
 
 export type Fields = { readonly [name: string]: unknown }
 
 /** The fields of a kubeconfig entry that are always written, even when empty. */
-const needed: { readonly [section in Section]: Fields } = {
+const requiredFields: { readonly [section in Section]: Fields } = {
   clusters: { server: '' },
   contexts: { cluster: '', user: '' },
   users: {},
 }
 
 /** Kubeconfig field names in the order of the Go structs, which JSON output preserves. */
-const order = [
+const fieldOrder = [
   'server',
   'tls-server-name',
   'insecure-skip-tls-verify',
@@ -64,10 +64,10 @@ interface ConfigFile {
  */
 const pathFields = ['certificate-authority', 'client-certificate', 'client-key', 'tokenFile']
 
-export const absolute = (folder: string, path: string) =>
-  path === '' || path.startsWith('/') ? path : `${folder}/${path.replace(/^\.\//, '')}`
+export const absolutePath = (directory: string, path: string) =>
+  path === '' || path.startsWith('/') ? path : `${directory}/${path.replace(/^\.\//, '')}`
 
-const folderOf = (path: string) => path.slice(0, path.lastIndexOf('/'))
+const dirname = (path: string) => path.slice(0, path.lastIndexOf('/'))
 
 function withPaths(fields: Fields, change: (path: string) => string): Fields {
   const changed = pathFields.flatMap((name) =>
@@ -76,22 +76,22 @@ function withPaths(fields: Fields, change: (path: string) => string): Fields {
   return { ...fields, ...Object.fromEntries(changed) }
 }
 
-function entriesIn(file: Kubeconfig, section: Section, folder: string): Map<string, Fields> {
+function entriesIn(file: Kubeconfig, section: Section, directory: string): Map<string, Fields> {
   const entries = (file[section] ?? []) as unknown as readonly ({
     readonly name: string
   } & Fields)[]
   return new Map(
     entries.map((entry) => {
-      const fields = (entry[innerKey[section]] ?? {}) as Fields
-      return [entry.name, withPaths(fields, (path) => absolute(folder, path))]
+      const fields = (entry[entryKey[section]] ?? {}) as Fields
+      return [entry.name, withPaths(fields, (path) => absolutePath(directory, path))]
     }),
   )
 }
 
 /** Rewrites file paths under the kubeconfig file's directory as relative paths. */
-function relativeEntries(entries: Entries, folder: string): Entries {
+function relativeEntries(entries: Entries, directory: string): Entries {
   const shorten = (path: string) =>
-    path.startsWith(`${folder}/`) ? path.slice(folder.length + 1) : path
+    path.startsWith(`${directory}/`) ? path.slice(directory.length + 1) : path
   return new Map([...entries].map(([name, fields]) => [name, withPaths(fields, shorten)]))
 }
 
@@ -103,7 +103,7 @@ function relativeEntries(entries: Entries, folder: string): Entries {
 export class ConfigFiles {
   readonly #call: Call
   readonly #files: readonly ConfigFile[]
-  readonly #main: ConfigFile
+  readonly #defaultFile: ConfigFile
 
   constructor(call: Call) {
     this.#call = call
@@ -111,19 +111,19 @@ export class ConfigFiles {
     this.#files = paths.map((path) => {
       const file = readConfigFile(call.env, path) ?? {}
       const sections = {
-        clusters: entriesIn(file, 'clusters', folderOf(path)),
-        contexts: entriesIn(file, 'contexts', folderOf(path)),
-        users: entriesIn(file, 'users', folderOf(path)),
+        clusters: entriesIn(file, 'clusters', dirname(path)),
+        contexts: entriesIn(file, 'contexts', dirname(path)),
+        users: entriesIn(file, 'users', dirname(path)),
       }
       return { path, sections, current: file['current-context'] ?? '', isChanged: false }
     })
     const existing = this.#files.find(({ path }) => call.env.files.stat(path).ok)
-    this.#main = existing ?? (this.#files.at(-1) as ConfigFile)
+    this.#defaultFile = existing ?? (this.#files.at(-1) as ConfigFile)
   }
 
   /** The path of the kubeconfig file that receives new entries. */
   get path(): string {
-    return this.#main.path
+    return this.#defaultFile.path
   }
 
   get current(): string {
@@ -131,7 +131,7 @@ export class ConfigFiles {
   }
 
   set current(name: string) {
-    const file = this.#files.find(({ current }) => current !== '') ?? this.#main
+    const file = this.#files.find(({ current }) => current !== '') ?? this.#defaultFile
     file.current = name
     file.isChanged = true
   }
@@ -149,9 +149,12 @@ export class ConfigFiles {
   }
 
   set(section: Section, name: string, fields: Fields): void {
-    const file = this.#files.find(({ sections }) => sections[section].has(name)) ?? this.#main
-    const kept = Object.entries(fields).filter(([, value]) => value !== '' && value !== undefined)
-    file.sections[section].set(name, Object.fromEntries(kept))
+    const file =
+      this.#files.find(({ sections }) => sections[section].has(name)) ?? this.#defaultFile
+    const nonEmpty = Object.entries(fields).filter(
+      ([, value]) => value !== '' && value !== undefined,
+    )
+    file.sections[section].set(name, Object.fromEntries(nonEmpty))
     file.isChanged = true
   }
 
@@ -164,26 +167,26 @@ export class ConfigFiles {
   save(): void {
     for (const { path, sections, current, isChanged } of this.#files) {
       if (!isChanged) continue
-      this.#makeFolder(path)
-      const written = {
+      this.#makeParentDirectory(path)
+      const toWrite = {
         ...sections,
-        clusters: relativeEntries(sections.clusters, folderOf(path)),
-        users: relativeEntries(sections.users, folderOf(path)),
+        clusters: relativeEntries(sections.clusters, dirname(path)),
+        users: relativeEntries(sections.users, dirname(path)),
       }
-      writeConfig(this.#call.env, path, yamlText(configOf(written, current)))
+      writeConfig(this.#call.env, path, yamlText(configOf(toWrite, current)))
     }
   }
 
-  #makeFolder(path: string): void {
-    const folder = folderOf(path)
+  #makeParentDirectory(path: string): void {
+    const directory = dirname(path)
     const { files } = this.#call.env
-    if (folder === '' || files.stat(folder).ok) return
-    const made = files.makeDirectory(folder)
-    if (!made.ok) throw new Failure(`mkdir ${folder}: ${made.error}`)
+    if (directory === '' || files.stat(directory).ok) return
+    const result = files.makeDirectory(directory)
+    if (!result.ok) throw new Failure(`mkdir ${directory}: ${result.error}`)
   }
 
   /** Returns all kubeconfig files merged into one `Config` object. */
-  whole(): Fields {
+  toMergedConfig(): Fields {
     const sections = {
       clusters: this.entries('clusters'),
       contexts: this.entries('contexts'),
@@ -211,8 +214,8 @@ function listOf(section: Section, entries: Entries): readonly Fields[] | null {
   if (entries.size === 0) return null
   const names = [...entries.keys()].sort()
   return names.map((name) => {
-    const fields: Fields = { ...needed[section], ...entries.get(name) }
-    const keys = Object.keys(fields).sort((a, b) => order.indexOf(a) - order.indexOf(b))
-    return { name, [innerKey[section]]: Object.fromEntries(keys.map((key) => [key, fields[key]])) }
+    const fields: Fields = { ...requiredFields[section], ...entries.get(name) }
+    const keys = Object.keys(fields).sort((a, b) => fieldOrder.indexOf(a) - fieldOrder.indexOf(b))
+    return { name, [entryKey[section]]: Object.fromEntries(keys.map((key) => [key, fields[key]])) }
   })
 }

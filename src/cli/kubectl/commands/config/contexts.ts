@@ -12,7 +12,7 @@ import { ConfigFiles, type Fields } from './config-files'
  * Returns false if a `config` subcommand has exactly `count` arguments. Otherwise prints its help
  * and throws, except for the `delete-*` subcommands, which don't fail: for those it returns true.
  */
-export function* needsWords(call: Call, count: number) {
+export function* rejectWrongArgCount(call: Call, count: number) {
   const { args, command, path } = call
   if (args.length === count) return false
   yield* call.print(helpOf(command, path))
@@ -43,9 +43,9 @@ export const getContexts: Command = {
     }
     const files = new ConfigFiles(call)
     const all = files.entries('contexts')
-    const wanted = args.length > 0 ? args : [...all.keys()]
-    const missing = wanted.filter((name) => !all.has(name))
-    const found = wanted.filter((name) => all.has(name))
+    const requested = args.length > 0 ? args : [...all.keys()]
+    const missing = requested.filter((name) => !all.has(name))
+    const found = requested.filter((name) => all.has(name))
     if (output === 'name') yield* call.print(found.map((name) => `${name}\n`).join(''))
     else {
       const heading = ['CURRENT', 'NAME', 'CLUSTER', 'AUTHINFO', 'NAMESPACE']
@@ -63,7 +63,7 @@ export const getContexts: Command = {
 export const useContext: Command = {
   ...interfaceOf('config use-context'),
   *run(call) {
-    if (yield* needsWords(call, 1)) return 1
+    if (yield* rejectWrongArgCount(call, 1)) return 1
     const [name = ''] = call.args
     const files = new ConfigFiles(call)
     if (!files.entries('contexts').has(name)) {
@@ -81,7 +81,7 @@ export const setContext: Command = {
   *run(call) {
     const { flags, args } = call
     if (args.length > 1) {
-      yield* needsWords(call, 1)
+      yield* rejectWrongArgCount(call, 1)
       return 1
     }
     const files = new ConfigFiles(call)
@@ -94,12 +94,12 @@ export const setContext: Command = {
     }
     const name = isCurrent ? files.current : (args[0] as string)
     if (name === '') throw new Failure('no current context is set')
-    const known = files.entries('contexts').get(name)
-    const given = ['cluster', 'user', 'namespace'].filter((flag) => flags.has(flag))
-    const changed = Object.fromEntries(given.map((flag) => [flag, flags.text(flag)]))
-    files.set('contexts', name, { ...known, ...changed })
+    const existing = files.entries('contexts').get(name)
+    const providedFlags = ['cluster', 'user', 'namespace'].filter((flag) => flags.has(flag))
+    const changed = Object.fromEntries(providedFlags.map((flag) => [flag, flags.text(flag)]))
+    files.set('contexts', name, { ...existing, ...changed })
     files.save()
-    yield* call.print(`Context "${name}" ${known ? 'modified' : 'created'}.\n`)
+    yield* call.print(`Context "${name}" ${existing ? 'modified' : 'created'}.\n`)
     return 0
   },
 }
@@ -107,24 +107,24 @@ export const setContext: Command = {
 export const renameContext: Command = {
   ...interfaceOf('config rename-context'),
   *run(call) {
-    if (yield* needsWords(call, 2)) return 1
-    const [name = '', next = ''] = call.args
+    if (yield* rejectWrongArgCount(call, 2)) return 1
+    const [name = '', newName = ''] = call.args
     const files = new ConfigFiles(call)
     const contexts = files.entries('contexts')
     const fields = contexts.get(name)
     if (!fields) {
       throw new Failure(`cannot rename the context "${name}", it's not in ${files.path}`)
     }
-    if (contexts.has(next)) {
+    if (contexts.has(newName)) {
       throw new Failure(
-        `cannot rename the context "${name}", the context "${next}" already exists in ${files.path}`,
+        `cannot rename the context "${name}", the context "${newName}" already exists in ${files.path}`,
       )
     }
     files.delete('contexts', name)
-    files.set('contexts', next, fields)
-    if (files.current === name) files.current = next
+    files.set('contexts', newName, fields)
+    if (files.current === name) files.current = newName
     files.save()
-    yield* call.print(`Context "${name}" renamed to "${next}".\n`)
+    yield* call.print(`Context "${name}" renamed to "${newName}".\n`)
     return 0
   },
 }
@@ -132,7 +132,7 @@ export const renameContext: Command = {
 export const deleteContext: Command = {
   ...interfaceOf('config delete-context'),
   *run(call) {
-    if (yield* needsWords(call, 1)) return 0
+    if (yield* rejectWrongArgCount(call, 1)) return 0
     const [name = ''] = call.args
     const files = new ConfigFiles(call)
     if (!files.entries('contexts').has(name)) {

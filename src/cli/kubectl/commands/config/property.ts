@@ -6,7 +6,7 @@ import type { Command } from '../../command'
 import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { ConfigFiles, type Section } from './config-files'
-import { needsWords } from './contexts'
+import { rejectWrongArgCount } from './contexts'
 
 interface Property {
   readonly section: Section
@@ -18,9 +18,9 @@ interface Property {
   readonly field?: string
 }
 
-const types = { clusters: 'Cluster', contexts: 'Context', users: 'AuthInfo' } as const
+const goTypeNames = { clusters: 'Cluster', contexts: 'Context', users: 'AuthInfo' } as const
 
-const fields: { readonly [section in Section]: readonly string[] } = {
+const settableFields: { readonly [section in Section]: readonly string[] } = {
   clusters: [
     'server',
     'tls-server-name',
@@ -49,20 +49,20 @@ const fields: { readonly [section in Section]: readonly string[] } = {
  * Parses a property path such as `clusters.NAME.server`. `NAME` may contain dots if an entry with
  * that name exists; the longest match wins.
  */
-function propertyOf(files: ConfigFiles, path: string): Property {
+function parseProperty(files: ConfigFiles, path: string): Property {
   const [section = '', ...more] = path.split('.')
-  if (!Object.hasOwn(types, section) || more.length === 0) {
+  if (!Object.hasOwn(goTypeNames, section) || more.length === 0) {
     throw new Failure(`unable to parse ${path} after [] at api.Config`)
   }
   const rest = more.join('.')
-  const known = [...files.entries(section as Section).keys()]
-  const found = known.filter((name) => rest === name || rest.startsWith(`${name}.`))
+  const entryNames = [...files.entries(section as Section).keys()]
+  const found = entryNames.filter((name) => rest === name || rest.startsWith(`${name}.`))
   const name = found.toSorted((a, b) => b.length - a.length)[0] ?? (more[0] as string)
   const field = rest.slice(name.length + 1)
   const property = { section: section as Section, name }
   if (field === '') return property
-  if (!fields[property.section].includes(field)) {
-    throw new Failure(`unable to parse ${path} after [] at api.${types[property.section]}`)
+  if (!settableFields[property.section].includes(field)) {
+    throw new Failure(`unable to parse ${path} after [] at api.${goTypeNames[property.section]}`)
   }
   return { ...property, field }
 }
@@ -70,16 +70,16 @@ function propertyOf(files: ConfigFiles, path: string): Property {
 export const setProperty: Command = {
   ...interfaceOf('config set'),
   *run(call) {
-    if (yield* needsWords(call, 2)) return 1
+    if (yield* rejectWrongArgCount(call, 2)) return 1
     const [path = '', value = ''] = call.args
     const files = new ConfigFiles(call)
     if (path === 'current-context') files.current = value
     else {
-      const { section, name, field } = propertyOf(files, path)
+      const { section, name, field } = parseProperty(files, path)
       if (!field) throw new Failure(`unable to set ${path}: it has fields of its own`)
-      const known = files.entries(section).get(name)
-      const given = typedValue(field, value, call.flags.is('set-raw-bytes'))
-      files.set(section, name, { ...known, [field]: given })
+      const existing = files.entries(section).get(name)
+      const parsedValue = parseValue(field, value, call.flags.is('set-raw-bytes'))
+      files.set(section, name, { ...existing, [field]: parsedValue })
     }
     files.save()
     yield* call.print(`Property "${path}" set.\n`)
@@ -87,7 +87,7 @@ export const setProperty: Command = {
   },
 }
 
-function typedValue(field: string, value: string, isRaw: boolean): unknown {
+function parseValue(field: string, value: string, isRaw: boolean): unknown {
   if (/^(insecure-skip-tls-verify|disable-compression)$/.test(field))
     return /^(1|t|true)$/i.test(value)
   if (!field.endsWith('-data') || !isRaw) return value
@@ -97,16 +97,16 @@ function typedValue(field: string, value: string, isRaw: boolean): unknown {
 export const unsetProperty: Command = {
   ...interfaceOf('config unset'),
   *run(call) {
-    if (yield* needsWords(call, 1)) return 1
+    if (yield* rejectWrongArgCount(call, 1)) return 1
     const [path = ''] = call.args
     const files = new ConfigFiles(call)
     if (path === 'current-context') files.current = ''
-    else if (Object.hasOwn(types, path)) {
+    else if (Object.hasOwn(goTypeNames, path)) {
       for (const name of files.entries(path as Section).keys()) files.delete(path as Section, name)
     } else {
-      const { section, name, field } = propertyOf(files, path)
-      const known = files.entries(section).get(name)
-      if (field) files.set(section, name, { ...known, [field]: undefined })
+      const { section, name, field } = parseProperty(files, path)
+      const existing = files.entries(section).get(name)
+      if (field) files.set(section, name, { ...existing, [field]: undefined })
       else files.delete(section, name)
     }
     files.save()

@@ -12,7 +12,7 @@ const omitted = 'DATA+OMITTED'
  * Placeholders that `config view` prints instead of certificates and credentials, unless `--raw` is
  * set.
  */
-const hidden: Fields = {
+const redactions: Fields = {
   'certificate-authority-data': omitted,
   'client-certificate-data': omitted,
   'client-key-data': omitted,
@@ -45,24 +45,26 @@ export const view: Command = {
         )
       }
       sections = {
-        clusters: only(sections.clusters, context.cluster),
-        contexts: only(sections.contexts, current),
-        users: only(sections.users, context.user),
+        clusters: selectEntry(sections.clusters, context.cluster),
+        contexts: selectEntry(sections.contexts, current),
+        users: selectEntry(sections.users, context.user),
       }
     }
     if (!flags.is('raw')) {
-      sections = { ...sections, clusters: shown(sections.clusters), users: shown(sections.users) }
+      sections = { ...sections, clusters: redact(sections.clusters), users: redact(sections.users) }
     }
     const config = configOf(sections, current) as unknown as KubeObject
     yield* printObjects(call, [config], { operation: '', isBuilt: true })
   },
 }
 
-const only = (entries: Entries, wanted: unknown): Entries =>
-  new Map([...entries].filter(([name]) => name === wanted))
+const selectEntry = (entries: Entries, entryName: unknown): Entries =>
+  new Map([...entries].filter(([name]) => name === entryName))
 
-function shown(entries: Entries): Entries {
-  const hide = (fields: Fields) =>
-    Object.fromEntries(Object.entries(fields).map(([key, value]) => [key, hidden[key] ?? value]))
-  return new Map([...entries].map(([name, fields]) => [name, hide(fields)]))
+function redact(entries: Entries): Entries {
+  const redactFields = (fields: Fields) =>
+    Object.fromEntries(
+      Object.entries(fields).map(([key, value]) => [key, redactions[key] ?? value]),
+    )
+  return new Map([...entries].map(([name, fields]) => [name, redactFields(fields)]))
 }

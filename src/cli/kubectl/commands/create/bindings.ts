@@ -4,12 +4,12 @@ import type { Subject } from '../../../../api/generated/rbac-v1'
 import type { KubeObject } from '../../../../api/object'
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
-import { creator, metadataOf } from './creator'
+import { createSubcommand, metadataOf } from './creator'
 
-const rbac = 'rbac.authorization.k8s.io'
-const apiVersion = `${rbac}/v1`
+const rbacGroup = 'rbac.authorization.k8s.io'
+const apiVersion = `${rbacGroup}/v1`
 
-export const createRoleBinding = creator('create rolebinding', {
+export const createRoleBinding = createSubcommand('create rolebinding', {
   resource: 'rolebindings',
   failed: 'failed to create rolebinding: ',
   build(call, name) {
@@ -22,37 +22,41 @@ export const createRoleBinding = creator('create rolebinding', {
       apiVersion,
       metadata: metadataOf(call, name),
       ...subjectsOf(call),
-      roleRef: { apiGroup: rbac, kind: role ? 'Role' : 'ClusterRole', name: role || clusterRole },
+      roleRef: {
+        apiGroup: rbacGroup,
+        kind: role ? 'Role' : 'ClusterRole',
+        name: role || clusterRole,
+      },
     } as KubeObject
   },
 })
 
-export const createClusterRoleBinding = creator('create clusterrolebinding', {
+export const createClusterRoleBinding = createSubcommand('create clusterrolebinding', {
   resource: 'clusterrolebindings',
   isClusterWide: true,
   failed: 'failed to create clusterrolebinding: ',
-  needs: ['clusterrole'],
+  requiredFlags: ['clusterrole'],
   build: (call, name) =>
     ({
       kind: 'ClusterRoleBinding',
       apiVersion,
       metadata: { name },
       ...subjectsOf(call),
-      roleRef: { apiGroup: rbac, kind: 'ClusterRole', name: call.flags.text('clusterrole') },
+      roleRef: { apiGroup: rbacGroup, kind: 'ClusterRole', name: call.flags.text('clusterrole') },
     }) as KubeObject,
 })
 
 function subjectsOf({ flags }: Call): { readonly subjects?: readonly Subject[] } {
   const subjects = [
-    ...flags.list('user').map((name) => ({ kind: 'User', apiGroup: rbac, name })),
-    ...flags.list('group').map((name) => ({ kind: 'Group', apiGroup: rbac, name })),
-    ...flags.list('serviceaccount').map(accountOf),
+    ...flags.list('user').map((name) => ({ kind: 'User', apiGroup: rbacGroup, name })),
+    ...flags.list('group').map((name) => ({ kind: 'Group', apiGroup: rbacGroup, name })),
+    ...flags.list('serviceaccount').map(parseServiceAccountSubject),
   ]
   return subjects.length > 0 ? { subjects } : {}
 }
 
-export function accountOf(word: string): Subject {
-  const [namespace, name, ...more] = word.split(':')
+export function parseServiceAccountSubject(arg: string): Subject {
+  const [namespace, name, ...more] = arg.split(':')
   if (!namespace || !name || more.length > 0) {
     throw new Failure('serviceaccount must be <namespace>:<name>')
   }

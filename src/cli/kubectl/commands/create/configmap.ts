@@ -6,29 +6,29 @@ import { bytesOf, textOf } from '../../../../userland/files/bytes'
 import { Failure } from '../../failure'
 import { sortKeys } from '../../printers/json'
 import { nameSuffixHash } from '../../writing/name-hash'
-import { creator, metadataOf } from './creator'
+import { createSubcommand, metadataOf } from './creator'
 import { readKeys } from './key-sources'
 
-export const createConfigMap = creator('create configmap', {
+export const createConfigMap = createSubcommand('create configmap', {
   resource: 'configmaps',
   failed: 'failed to create configmap: ',
   build(call, name) {
     const data: { [key: string]: string } = {}
     const binaryData: { [key: string]: string } = {}
     for (const { key, value } of readKeys(call, (one) => isConfigMapKey(one).length === 0)) {
-      const faults = isConfigMapKey(key)
-      if (faults.length > 0) {
+      const errors = isConfigMapKey(key)
+      if (errors.length > 0) {
         throw new Failure(
-          `${goQuote(key)} is not a valid key name for a ConfigMap: ${faults.join(',')}`,
+          `${goQuote(key)} is not a valid key name for a ConfigMap: ${errors.join(',')}`,
         )
       }
-      for (const [held, where] of [
+      for (const [entries, fieldName] of [
         [data, 'Data'],
         [binaryData, 'BinaryData'],
       ] as const) {
-        if (!Object.hasOwn(held, key)) continue
+        if (!Object.hasOwn(entries, key)) continue
         throw new Failure(
-          `cannot add key ${goQuote(key)}, another key by that name already exists in ${where} for ConfigMap ${goQuote(name)}`,
+          `cannot add key ${goQuote(key)}, another key by that name already exists in ${fieldName} for ConfigMap ${goQuote(name)}`,
         )
       }
       const text = textOf(value)
@@ -39,12 +39,12 @@ export const createConfigMap = creator('create configmap', {
       ...(Object.keys(data).length > 0 ? { data: sortKeys(data) } : {}),
       ...(Object.keys(binaryData).length > 0 ? { binaryData: sortKeys(binaryData) } : {}),
     }
-    const hashed = { kind: 'ConfigMap', name, data: null, ...content }
-    const whole = call.flags.is('append-hash') ? `${name}-${nameSuffixHash(hashed)}` : name
+    const hashInput = { kind: 'ConfigMap', name, data: null, ...content }
+    const finalName = call.flags.is('append-hash') ? `${name}-${nameSuffixHash(hashInput)}` : name
     return {
       kind: 'ConfigMap',
       apiVersion: 'v1',
-      metadata: metadataOf(call, whole),
+      metadata: metadataOf(call, finalName),
       ...content,
     }
   },

@@ -20,8 +20,8 @@ import { createClusterRole, createRole } from './roles'
 import { createSecret } from './secret'
 import { createService } from './service'
 import {
-  createBudget,
   createNamespace,
+  createPodDisruptionBudget,
   createPriorityClass,
   createQuota,
   createServiceAccount,
@@ -40,7 +40,7 @@ export const create: Command = {
     createIngress,
     createJob,
     createNamespace,
-    createBudget,
+    createPodDisruptionBudget,
     createPriorityClass,
     createQuota,
     createRole,
@@ -50,11 +50,11 @@ export const create: Command = {
     createServiceAccount,
     createToken,
   ],
-  run: createWritten,
+  run: createFromFiles,
 }
 
 /** Runs `kubectl create -f`: creates every object in the given manifests. */
-export function* createWritten(call: Call): Task<void> {
+export function* createFromFiles(call: Call): Task<void> {
   const { flags } = call
   if (call.args.length > 0) throw call.usageError(`Unexpected args: [${call.args.join(' ')}]`)
   const files = requiredFiles(call)
@@ -86,6 +86,6 @@ function* createRaw(call: Call, path: string, files: readonly string[]): Task<vo
   if (files.length !== 1) throw new Failure('--raw can only use a single local file or stdin')
   const [file = ''] = files
   const [written] = objectsInManifest(yield* readFileOrStdin(call, file), file)
-  const answer = yield* call.client.request({ method: 'POST', path, body: written?.object })
-  yield* call.print(JSON.stringify(answer))
+  const response = yield* call.client.request({ method: 'POST', path, body: written?.object })
+  yield* call.print(JSON.stringify(response))
 }

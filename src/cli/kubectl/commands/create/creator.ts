@@ -10,7 +10,7 @@ import { ObjectPrinter } from '../../printers/print-objects'
 import { withLastApplied } from '../../writing/last-applied'
 import { createObjectWriter } from '../../writing/writing'
 
-interface Creator {
+interface CreateSubcommandSpec {
   /** The plural name of the resource to create, such as `deployments`. */
   readonly resource: string
   readonly isClusterWide?: boolean
@@ -20,7 +20,7 @@ interface Creator {
    */
   readonly failed?: string
   /** The names of the flags that the subcommand requires. */
-  readonly needs?: readonly string[]
+  readonly requiredFlags?: readonly string[]
   /**
    * Builds the object from the command line. Its fields must be in the order of the Go struct,
    * which JSON output preserves.
@@ -32,24 +32,24 @@ interface Creator {
  * Defines a subcommand, such as `kubectl create deployment`, that builds one object from flags and
  * creates it.
  */
-export function creator(path: string, kind: Creator): Command {
+export function createSubcommand(path: string, spec: CreateSubcommandSpec): Command {
   return {
     ...interfaceOf(path),
     *run(call) {
-      requireFlags(call, kind.needs ?? [])
-      const name = nameIn(call)
+      requireFlags(call, spec.requiredFlags ?? [])
+      const name = nameFromArgs(call)
       const writing = yield* createObjectWriter(call)
       const printer = new ObjectPrinter(call, { operation: 'created', isBuilt: true })
-      const built = kind.build(call, name)
+      const built = spec.build(call, name)
       const plain = 'metadata' in built ? built : yield* built
       const object = call.flags.is('save-config') ? withLastApplied(plain) : plain
       if (writing.dryRun === 'client') {
         yield* printer.print(object)
         return
       }
-      const ref = refOf(object, kind)
-      const place = kind.isClusterWide ? {} : { namespace: call.namespace }
-      const created = yield* explained(writing.create(ref, place, object), kind.failed)
+      const ref = refOf(object, spec)
+      const place = spec.isClusterWide ? {} : { namespace: call.namespace }
+      const created = yield* withErrorPrefix(writing.create(ref, place, object), spec.failed)
       yield* printer.print(created)
     },
   }
@@ -63,14 +63,14 @@ export function requireFlags({ flags }: Call, names: readonly string[]): void {
 /**
  * Returns the NAME argument. Throws a usage error unless there is exactly one argument before `--`.
  */
-export function nameIn(call: Call): string {
+export function nameFromArgs(call: Call): string {
   const { operands, dash = operands.length } = call.flags
   if (dash !== 1) throw call.usageError(`exactly one NAME is required, got ${dash}`)
   return operands[0] as string
 }
 
 /** Returns the arguments after NAME, which form the container's command. */
-export const programIn = ({ flags }: Call): readonly string[] => flags.operands.slice(1)
+export const commandFromArgs = ({ flags }: Call): readonly string[] => flags.operands.slice(1)
 
 /**
  * Builds the metadata of a new object: its name, plus the namespace only if the user set one
@@ -81,20 +81,23 @@ export const metadataOf = ({ kubeContext }: Call, name: string) => ({
   ...(kubeContext.isNamespaceExplicit ? { namespace: kubeContext.namespace } : {}),
 })
 
-function refOf({ apiVersion = '', kind = '' }: KubeObject, about: Creator): ResourceRef {
+function refOf(
+  { apiVersion = '', kind = '' }: KubeObject,
+  spec: CreateSubcommandSpec,
+): ResourceRef {
   const [group = '', version = ''] = apiVersion.includes('/')
     ? apiVersion.split('/')
     : ['', apiVersion]
-  const { resource, isClusterWide = false } = about
+  const { resource, isClusterWide = false } = spec
   return { group, version, resource, kind, namespaced: !isClusterWide }
 }
 
 /** Runs the task and puts `errorPrefix`, if there is one, before the message of a server error. */
-export function* explained<T>(task: Task<T>, failed: string | undefined): Task<T> {
+export function* withErrorPrefix<T>(task: Task<T>, errorPrefix: string | undefined): Task<T> {
   try {
     return yield* task
   } catch (error) {
-    if (!failed || !(error instanceof ServerFailure)) throw error
-    throw new Failure(`${failed}${error.status.message ?? ''}`)
+    if (!errorPrefix || !(error instanceof ServerFailure)) throw error
+    throw new Failure(`${errorPrefix}${error.status.message ?? ''}`)
   }
 }

@@ -3,12 +3,12 @@
 import { randomSuffix } from '../../../../api/kinds/generate-name'
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
-import { creator, metadataOf, programIn } from './creator'
+import { commandFromArgs, createSubcommand, metadataOf } from './creator'
 
-export const createDeployment = creator('create deployment', {
+export const createDeployment = createSubcommand('create deployment', {
   resource: 'deployments',
   failed: 'failed to create deployment: ',
-  needs: ['image'],
+  requiredFlags: ['image'],
   build(call, name) {
     const labels = { app: name }
     return {
@@ -28,7 +28,7 @@ export const createDeployment = creator('create deployment', {
 
 function containersOf(call: Call): readonly object[] {
   const images = call.flags.list('image')
-  const command = programIn(call)
+  const command = commandFromArgs(call)
   const port = call.flags.number('port')
   if (images.length > 1 && command.length > 0) {
     throw new Failure('cannot specify multiple --image options and command')

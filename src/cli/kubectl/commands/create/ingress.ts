@@ -1,7 +1,7 @@
 // `kubectl create ingress`. Mirrors `CreateIngressOptions.createIngress` in k8s.io/kubectl.
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
-import { creator, metadataOf } from './creator'
+import { createSubcommand, metadataOf } from './creator'
 
 /** Matches a `--rule` value such as `foo.com/bar=service:8080,tls=secret`. */
 const ruleFormat = /^([\w*\-.]*)\/([^=]*)=([\w-]+):([\w-]+)(?:,tls(?:=([\w-]*))?)?$/
@@ -16,21 +16,21 @@ interface Rule {
   readonly secret?: string
 }
 
-export const createIngress = creator('create ingress', {
+export const createIngress = createSubcommand('create ingress', {
   resource: 'ingresses',
   failed: 'failed to create ingress: ',
   build(call, name) {
     const { flags } = call
     const ingressClassName = flags.text('class')
     const backend = flags.text('default-backend')
-    const written = flags.list('rule')
-    if (!backend && written.length === 0) {
+    const ruleArgs = flags.list('rule')
+    if (!backend && ruleArgs.length === 0) {
       throw new Failure(
         'not enough information provided: every ingress has to either specify a default-backend (which catches all traffic) or a list of rules (which catch specific paths)',
       )
     }
-    const rules = written.map(ruleOf)
-    const annotations = annotationsIn(call)
+    const rules = ruleArgs.map(parseRule)
+    const annotations = parseAnnotations(call)
     if (backend && backend.split(':').length !== 2) {
       throw new Failure('default-backend should be in format servicename:serviceport')
     }
@@ -44,23 +44,23 @@ export const createIngress = creator('create ingress', {
         ...(ingressClassName ? { ingressClassName } : {}),
         ...(backend ? { defaultBackend: backendOf(service, port) } : {}),
         ...(tls.length > 0 ? { tls } : {}),
-        ...(rules.length > 0 ? { rules: byHost(rules) } : {}),
+        ...(rules.length > 0 ? { rules: groupRulesByHost(rules) } : {}),
       },
       status: { loadBalancer: {} },
     }
   },
 })
 
-function annotationsIn({ flags }: Call): object {
-  const pairs = flags.list('annotation').map((word) => {
-    const at = word.indexOf('=')
-    if (at >= 0) return [word.slice(0, at), word.slice(at + 1)]
-    throw new Failure(`annotation ${word} is invalid and should be in format key=[value]`)
+function parseAnnotations({ flags }: Call): object {
+  const pairs = flags.list('annotation').map((arg) => {
+    const at = arg.indexOf('=')
+    if (at >= 0) return [arg.slice(0, at), arg.slice(at + 1)]
+    throw new Failure(`annotation ${arg} is invalid and should be in format key=[value]`)
   })
   return pairs.length > 0 ? { annotations: Object.fromEntries(pairs) } : {}
 }
 
-function ruleOf(text: string): Rule {
+function parseRule(text: string): Rule {
   const [, host = '', path = '', service = '', port = '', secret] = ruleFormat.exec(text) ?? []
   if (service === '') {
     throw new Failure(
@@ -80,7 +80,7 @@ const backendOf = (name: string, port: string) => ({
   service: { name, port: /^\d+$/.test(port) ? { number: Number(port) } : { name: port } },
 })
 
-function byHost(rules: readonly Rule[]): readonly object[] {
+function groupRulesByHost(rules: readonly Rule[]): readonly object[] {
   const hosts = [...new Set(rules.map(({ host }) => host))]
   return hosts.map((host) => ({
     ...(host ? { host } : {}),

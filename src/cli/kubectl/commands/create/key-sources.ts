@@ -21,47 +21,47 @@ export interface KeyValue {
 export function readKeys(call: Call, isValidKey: (key: string) => boolean): readonly KeyValue[] {
   const { flags } = call
   const literals = flags.defines('from-literal') ? flags.list('from-literal') : []
-  const lists = flags.defines('from-env-file') ? flags.list('from-env-file') : []
+  const envFiles = flags.defines('from-env-file') ? flags.list('from-env-file') : []
   const files = flags.list('from-file')
-  if (lists.length > 0 && (literals.length > 0 || files.length > 0)) {
+  if (envFiles.length > 0 && (literals.length > 0 || files.length > 0)) {
     throw new Failure('from-env-file cannot be combined with from-file or from-literal')
   }
   return [
-    ...literals.map(literalOf),
-    ...files.flatMap((source) => fromFile(call, source, isValidKey)),
-    ...lists.flatMap((path) => fromVariables(call, path)),
+    ...literals.map(parseLiteralSource),
+    ...files.flatMap((source) => readFileSource(call, source, isValidKey)),
+    ...envFiles.flatMap((path) => readEnvFile(call, path)),
   ]
 }
 
-function literalOf(source: string): KeyValue {
+function parseLiteralSource(source: string): KeyValue {
   const at = source.indexOf('=')
   if (at < 1) throw new Failure(`invalid literal source ${source}, expected key=value`)
   return { key: source.slice(0, at), value: bytesOf(source.slice(at + 1)) }
 }
 
-function fromFile(
+function readFileSource(
   { env: { files } }: Call,
   source: string,
   isValidKey: (key: string) => boolean,
 ): readonly KeyValue[] {
-  const { key, path } = partsOf(source)
+  const { key, path } = parseFileSource(source)
   const found = files.stat(path)
   if (!found.ok) throw new Failure(`error reading ${path}: no such file or directory`)
   if (found.value.type !== 'folder') {
-    return [{ key: key ?? path.slice(path.lastIndexOf('/') + 1), value: read(files, path) }]
+    return [{ key: key ?? path.slice(path.lastIndexOf('/') + 1), value: readFile(files, path) }]
   }
   if (key !== undefined) throw new Failure('cannot give a key name for a directory path')
   const names = files.list(path)
   return (names.ok ? names.value : []).toSorted().flatMap((name) => {
-    const inside = `${path.replace(/\/$/, '')}/${name}`
-    const node = files.stat(inside, false)
+    const childPath = `${path.replace(/\/$/, '')}/${name}`
+    const node = files.stat(childPath, false)
     if (!node.ok || node.value.type !== 'file') return []
     if (!isValidKey(name)) return [{ key: name, value: '' }]
-    return [{ key: name, value: read(files, inside) }]
+    return [{ key: name, value: readFile(files, childPath) }]
   })
 }
 
-function partsOf(source: string): { readonly key?: string; readonly path: string } {
+function parseFileSource(source: string): { readonly key?: string; readonly path: string } {
   const parts = source.split('=')
   if (parts.length === 1) return { path: source }
   const [key = '', path = ''] = parts
@@ -71,33 +71,33 @@ function partsOf(source: string): { readonly key?: string; readonly path: string
   return { key, path }
 }
 
-function read(files: Call['env']['files'], path: string): Bytes {
+function readFile(files: Call['env']['files'], path: string): Bytes {
   const found = files.read(path)
   if (!found.ok) throw new Failure(`open ${path}: permission denied`)
   return found.value
 }
 
-const variableName = /^[-._a-zA-Z][-._a-zA-Z0-9]*$/
+const envVarNamePattern = /^[-._a-zA-Z][-._a-zA-Z0-9]*$/
 
 /**
  * Reads an env file of `NAME=value` lines. A line with only a name takes its value from kubectl's
  * environment.
  */
-function fromVariables({ env: { files, variables } }: Call, path: string): readonly KeyValue[] {
+function readEnvFile({ env: { files, variables } }: Call, path: string): readonly KeyValue[] {
   const found = files.stat(path)
   if (!found.ok) throw new Failure(`error reading ${path}: no such file or directory`)
   if (found.value.type === 'folder') throw new Failure('env config file cannot be a directory')
-  const text = textOf(read(files, path)).replace(/^\ufeff/, '')
+  const text = textOf(readFile(files, path)).replace(/^\ufeff/, '')
   return text.split(/\r?\n/).flatMap((line) => {
-    const said = line.trimStart()
-    if (said === '' || said.startsWith('#')) return []
-    const at = said.indexOf('=')
-    const key = at < 0 ? said : said.slice(0, at)
-    if (!variableName.test(key)) throw new Failure(badVariable(key))
-    const value = at < 0 ? (variables.get(key) ?? '') : said.slice(at + 1)
+    const trimmed = line.trimStart()
+    if (trimmed === '' || trimmed.startsWith('#')) return []
+    const at = trimmed.indexOf('=')
+    const key = at < 0 ? trimmed : trimmed.slice(0, at)
+    if (!envVarNamePattern.test(key)) throw new Failure(invalidEnvVarMessage(key))
+    const value = at < 0 ? (variables.get(key) ?? '') : trimmed.slice(at + 1)
     return [{ key, value: bytesOf(value) }]
   })
 }
 
-const badVariable = (key: string) =>
+const invalidEnvVarMessage = (key: string) =>
   `${goQuote(key)} is not a valid key name: a valid environment variable name must consist of alphabetic characters, digits, '_', '-', or '.', and must not start with a digit (e.g. 'my.env-name',  or 'MY_ENV.NAME',  or 'MyEnvName1', regex used for validation is '[-._a-zA-Z][-._a-zA-Z0-9]*')`

@@ -7,10 +7,10 @@ import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { findResource } from '../../discovery'
 import { Failure, UnprefixedFailure } from '../../failure'
-import { creator, metadataOf } from './creator'
+import { createSubcommand, metadataOf } from './creator'
 
 const apiVersion = 'rbac.authorization.k8s.io/v1'
-const rbac = 'rbac.authorization.k8s.io'
+const rbacGroup = 'rbac.authorization.k8s.io'
 
 const resourceVerbs =
   '* get delete list create update patch watch proxy deletecollection use bind escalate impersonate'.split(
@@ -24,17 +24,17 @@ const urlVerbs = '* get put post head options delete patch'.split(' ')
  */
 const specialVerbs: { readonly [verb: string]: readonly string[] } = {
   use: ['podsecuritypolicies.policy', 'podsecuritypolicies.extensions'],
-  bind: [`roles.${rbac}`, `clusterroles.${rbac}`],
-  escalate: [`roles.${rbac}`, `clusterroles.${rbac}`],
+  bind: [`roles.${rbacGroup}`, `clusterroles.${rbacGroup}`],
+  escalate: [`roles.${rbacGroup}`, `clusterroles.${rbacGroup}`],
   impersonate: ['users.', 'serviceaccounts.', 'groups.', 'userextras.authentication.k8s.io'],
 }
 
-export const createRole = creator('create role', {
+export const createRole = createSubcommand('create role', {
   resource: 'roles',
   *build(call, name) {
-    const verbs = verbsIn(call)
+    const verbs = verbsFromFlags(call)
     if (verbs.length === 0) throw new Failure('at least one verb must be specified')
-    yield* warnOfVerbs(call, verbs)
+    yield* warnAboutUnknownVerbs(call, verbs)
     if (call.flags.list('resource').length === 0) {
       throw new Failure('at least one resource must be specified')
     }
@@ -43,13 +43,13 @@ export const createRole = creator('create role', {
   },
 })
 
-export const createClusterRole = creator('create clusterrole', {
+export const createClusterRole = createSubcommand('create clusterrole', {
   resource: 'clusterroles',
   isClusterWide: true,
   *build(call, name) {
     const { flags } = call
-    const whole = { kind: 'ClusterRole', apiVersion, metadata: { name } }
-    const verbs = verbsIn(call)
+    const base = { kind: 'ClusterRole', apiVersion, metadata: { name } }
+    const verbs = verbsFromFlags(call)
     const urls = [...new Set(flags.list('non-resource-url'))]
     const resources = flags.list('resource')
     const matchLabels = Object.fromEntries(flags.pairs('aggregation-rule'))
@@ -61,33 +61,33 @@ export const createClusterRole = creator('create clusterrole', {
         )
       }
       const aggregationRule = { clusterRoleSelectors: [{ matchLabels }] }
-      return { ...whole, rules: null, aggregationRule } as KubeObject
+      return { ...base, rules: null, aggregationRule } as KubeObject
     }
     if (verbs.length === 0) throw new Failure('at least one verb must be specified')
     if (resources.length === 0 && urls.length === 0) {
       throw new Failure('one of resource or nonResourceURL must be specified')
     }
-    if (resources.length > 0) yield* warnOfVerbs(call, verbs)
+    if (resources.length > 0) yield* warnAboutUnknownVerbs(call, verbs)
     const rules = resources.length > 0 ? yield* resourceRules(call, verbs) : []
-    checkUrls(urls, verbs)
+    validateUrls(urls, verbs)
     const urlRules = urls.length > 0 ? [{ verbs, nonResourceURLs: urls }] : []
-    return { ...whole, rules: [...rules, ...urlRules] } as KubeObject
+    return { ...base, rules: [...rules, ...urlRules] } as KubeObject
   },
 })
 
-function verbsIn({ flags }: Call): readonly string[] {
+function verbsFromFlags({ flags }: Call): readonly string[] {
   const verbs = flags.list('verb')
   return verbs.includes('*') ? ['*'] : [...new Set(verbs)]
 }
 
-function* warnOfVerbs(call: Call, verbs: readonly string[]): Task<void> {
+function* warnAboutUnknownVerbs(call: Call, verbs: readonly string[]): Task<void> {
   for (const verb of verbs) {
     if (resourceVerbs.includes(verb)) continue
     yield* call.printError(`Warning: '${verb}' is not a standard resource verb`)
   }
 }
 
-function checkUrls(urls: readonly string[], verbs: readonly string[]): void {
+function validateUrls(urls: readonly string[], verbs: readonly string[]): void {
   if (urls.length === 0) return
   const unknown = verbs.find((verb) => !urlVerbs.includes(verb))
   if (unknown) throw new Failure(`invalid verb: '${unknown}' for nonResourceURL`)
@@ -106,11 +106,11 @@ function checkUrls(urls: readonly string[], verbs: readonly string[]): void {
  */
 function* resourceRules(call: Call, verbs: readonly string[]): Task<readonly PolicyRule[]> {
   const byGroup = new Map<string, string[]>()
-  for (const word of call.flags.list('resource')) {
-    const { resource, group } = yield* namedResource(call, word, verbs)
-    const known = byGroup.get(group) ?? []
-    if (!known.includes(resource)) byGroup.set(group, [...known, resource])
-    if (word === '*') break
+  for (const arg of call.flags.list('resource')) {
+    const { resource, group } = yield* resolveResource(call, arg, verbs)
+    const existing = byGroup.get(group) ?? []
+    if (!existing.includes(resource)) byGroup.set(group, [...existing, resource])
+    if (arg === '*') break
   }
   const resourceNames = [...new Set(call.flags.list('resource-name'))]
   return [...byGroup.keys()].toSorted(compareText).map((group) => ({
@@ -125,26 +125,28 @@ function* resourceRules(call: Call, verbs: readonly string[]): Task<readonly Pol
  * Resolves a `--resource` value through discovery: `deploy.apps/scale` becomes `deployments/scale`
  * in the group `apps`. Throws if a special verb does not apply to the resource.
  */
-function* namedResource(
+function* resolveResource(
   call: Call,
-  word: string,
+  arg: string,
   verbs: readonly string[],
 ): Task<{ readonly resource: string; readonly group: string }> {
-  const slash = word.indexOf('/')
-  const typed = slash < 0 ? word : word.slice(0, slash)
-  const dot = typed.indexOf('.')
-  const [name, typedGroup] = dot < 0 ? [typed, ''] : [typed.slice(0, dot), typed.slice(dot + 1)]
-  const below = slash < 0 ? '' : word.slice(slash)
+  const slash = arg.indexOf('/')
+  const resourceArg = slash < 0 ? arg : arg.slice(0, slash)
+  const dot = resourceArg.indexOf('.')
+  const [name, groupArg] =
+    dot < 0 ? [resourceArg, ''] : [resourceArg.slice(0, dot), resourceArg.slice(dot + 1)]
+  const subresourceSuffix = slash < 0 ? '' : arg.slice(slash)
   if (name === '') throw new Failure('resource must be specified if apiGroup/subresource specified')
-  if (name === '*') return { resource: `*${below}`, group: typedGroup }
-  const found = findResource(yield* call.client.resources(), typed)
-  const { resource, group } = found ?? { resource: name, group: typedGroup }
+  if (name === '*') return { resource: `*${subresourceSuffix}`, group: groupArg }
+  const found = findResource(yield* call.client.resources(), resourceArg)
+  const { resource, group } = found ?? { resource: name, group: groupArg }
   for (const verb of verbs) {
     const special = Object.hasOwn(specialVerbs, verb) ? specialVerbs[verb] : undefined
     if (!special) continue
-    if (special.includes(`${resource}.${group}`)) return { resource: resource + below, group }
+    if (special.includes(`${resource}.${group}`))
+      return { resource: resource + subresourceSuffix, group }
     throw new Failure(`can not perform '${verb}' on '${resource}' in group '${group}'`)
   }
   if (!found) throw new UnprefixedFailure(`the server doesn't have a resource type "${name}"`)
-  return { resource: resource + below, group }
+  return { resource: resource + subresourceSuffix, group }
 }

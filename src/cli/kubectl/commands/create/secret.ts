@@ -11,20 +11,20 @@ import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { sortKeys } from '../../printers/json'
 import { nameSuffixHash } from '../../writing/name-hash'
-import { creator, metadataOf } from './creator'
+import { createSubcommand, metadataOf } from './creator'
 import { type KeyValue, readKeys } from './key-sources'
 
-const about = { resource: 'secrets', failed: 'failed to create secret ' }
+const sharedSpec = { resource: 'secrets', failed: 'failed to create secret ' }
 
-const createGeneric = creator('create secret generic', {
-  ...about,
+const createGeneric = createSubcommand('create secret generic', {
+  ...sharedSpec,
   build: (call, name) => secretOf(call, name, call.flags.text('type'), readKeys(call, isValidKey)),
 })
 
 const dockerKey = '.dockerconfigjson'
 
-const createDocker = creator('create secret docker-registry', {
-  ...about,
+const createDocker = createSubcommand('create secret docker-registry', {
+  ...sharedSpec,
   build(call, name) {
     const type = 'kubernetes.io/dockerconfigjson'
     const files = readKeys(call, isValidKey)
@@ -38,32 +38,32 @@ const createDocker = creator('create secret docker-registry', {
       )
     }
     const auth = encodeBase64(bytesOf(`${username}:${password}`))
-    const login = [
+    const credentialFields = [
       ['username', username],
       ['password', password],
       ['email', email],
       ['auth', auth],
     ].flatMap(([field, value]) => (value ? [`"${field}":${goJson(value)}`] : []))
-    const text = `{"auths":{${goJson(server)}:{${login.join(',')}}}}`
+    const text = `{"auths":{${goJson(server)}:{${credentialFields.join(',')}}}}`
     return secretOf(call, name, type, [{ key: dockerKey, value: bytesOf(text) }])
   },
 })
 
-const createTls = creator('create secret tls', {
-  ...about,
+const createTls = createSubcommand('create secret tls', {
+  ...sharedSpec,
   build(call, name) {
     const [cert, key] = [call.flags.text('cert'), call.flags.text('key')]
     if (!cert || !key) throw new Failure('key and cert must be specified')
-    const [certificate, secret] = [readPem(call, cert), readPem(call, key)]
+    const [certificate, privateKey] = [readPem(call, cert), readPem(call, key)]
     if (!/-----BEGIN CERTIFICATE-----/.test(certificate)) {
       throw new Failure('tls: failed to find any PEM data in certificate input')
     }
-    if (!/-----BEGIN (\w+ )?PRIVATE KEY-----/.test(secret)) {
+    if (!/-----BEGIN (\w+ )?PRIVATE KEY-----/.test(privateKey)) {
       throw new Failure('tls: failed to find any PEM data in key input')
     }
     return secretOf(call, name, 'kubernetes.io/tls', [
       { key: 'tls.crt', value: certificate },
-      { key: 'tls.key', value: secret },
+      { key: 'tls.key', value: privateKey },
     ])
   },
 })
@@ -84,21 +84,21 @@ function readPem({ env }: Call, path: string): Bytes {
 function secretOf(call: Call, name: string, type: string, keys: readonly KeyValue[]): KubeObject {
   const data: { [key: string]: string } = {}
   for (const { key, value } of keys) {
-    const faults = isConfigMapKey(key)
-    if (faults.length > 0) {
-      throw new Failure(`${goQuote(key)} is not valid key name for a Secret ${faults.join(';')}`)
+    const errors = isConfigMapKey(key)
+    if (errors.length > 0) {
+      throw new Failure(`${goQuote(key)} is not valid key name for a Secret ${errors.join(';')}`)
     }
     if (Object.hasOwn(data, key)) {
       throw new Failure(`cannot add key ${key}, another key by that name already exists`)
     }
     data[key] = encodeBase64(value)
   }
-  const hashed = { kind: 'Secret', type, name, data }
-  const whole = call.flags.is('append-hash') ? `${name}-${nameSuffixHash(hashed)}` : name
+  const hashInput = { kind: 'Secret', type, name, data }
+  const finalName = call.flags.is('append-hash') ? `${name}-${nameSuffixHash(hashInput)}` : name
   return {
     kind: 'Secret',
     apiVersion: 'v1',
-    metadata: metadataOf(call, whole),
+    metadata: metadataOf(call, finalName),
     ...(keys.length > 0 ? { data: sortKeys(data) } : {}),
     ...(type ? { type } : {}),
   } as KubeObject

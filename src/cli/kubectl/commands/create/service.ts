@@ -9,31 +9,31 @@ import type { Call } from '../../call'
 import type { Command } from '../../command'
 import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
-import { creator, metadataOf } from './creator'
+import { createSubcommand, metadataOf } from './creator'
 
 type ServiceType = 'ClusterIP' | 'NodePort' | 'LoadBalancer' | 'ExternalName'
 
 export const createService: Command = {
   ...interfaceOf('create service'),
   commands: [
-    serviceCreator('ClusterIP'),
-    serviceCreator('ExternalName', ['external-name']),
-    serviceCreator('LoadBalancer'),
-    serviceCreator('NodePort'),
+    serviceSubcommand('ClusterIP'),
+    serviceSubcommand('ExternalName', ['external-name']),
+    serviceSubcommand('LoadBalancer'),
+    serviceSubcommand('NodePort'),
   ],
 }
 
-function serviceCreator(type: ServiceType, needs: readonly string[] = []): Command {
-  return creator(`create service ${type.toLowerCase()}`, {
+function serviceSubcommand(type: ServiceType, requiredFlags: readonly string[] = []): Command {
+  return createSubcommand(`create service ${type.toLowerCase()}`, {
     resource: 'services',
     failed: `failed to create ${type} service: `,
-    needs,
+    requiredFlags,
     build(call, name) {
       const labels = { app: name }
       const { flags } = call
       const clusterIP = flags.defines('clusterip') ? flags.text('clusterip') : ''
       const externalName = flags.defines('external-name') ? flags.text('external-name') : ''
-      const ports = flags.list('tcp').map((pair) => portOf(call, pair))
+      const ports = flags.list('tcp').map((pair) => parseServicePort(call, pair))
       if (ports.length === 0 && clusterIP !== 'None' && type !== 'ExternalName') {
         throw new Failure('at least one tcp port specifier must be provided')
       }
@@ -58,20 +58,20 @@ function serviceCreator(type: ServiceType, needs: readonly string[] = []): Comma
 }
 
 /** Parses a `--tcp` value, such as `80`, `5678:8080` or `80:http`, into a Service port. */
-function portOf({ flags }: Call, pair: string): ServicePort {
+function parseServicePort({ flags }: Call, pair: string): ServicePort {
   const [first = '', second] = pair.split(':')
-  const port = numberOf(first)
+  const port = parsePortNumber(first)
   const nodePort = flags.defines('node-port') ? flags.number('node-port') : 0
   return {
     name: pair.replaceAll(':', '-'),
     protocol: 'TCP',
     port,
-    targetPort: second === undefined ? port : targetOf(second),
+    targetPort: second === undefined ? port : parseTargetPort(second),
     ...(nodePort > 0 ? { nodePort } : {}),
   }
 }
 
-function numberOf(text: string): number {
+function parsePortNumber(text: string): number {
   if (!/^\d+$/.test(text)) throw new Failure(`strconv.ParseUint: parsing "${text}": invalid syntax`)
   if (Number(text) > 65_535) {
     throw new Failure(`strconv.ParseUint: parsing "${text}": value out of range`)
@@ -79,9 +79,9 @@ function numberOf(text: string): number {
   return Number(text)
 }
 
-function targetOf(text: string): number | string {
+function parseTargetPort(text: string): number | string {
   const isNumber = /^[-+]?\d+$/.test(text)
-  const faults = isNumber ? isValidPortNum(Number(text)) : isValidPortName(text)
-  if (faults.length > 0) throw new Failure(faults.join(','))
+  const errors = isNumber ? isValidPortNum(Number(text)) : isValidPortName(text)
+  if (errors.length > 0) throw new Failure(errors.join(','))
   return isNumber ? Number(text) : text
 }

@@ -7,9 +7,9 @@ import type { KubeObject } from '../../../../api/object'
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
 import { toLabelSelector } from '../../writing/label-selector'
-import { creator, metadataOf } from './creator'
+import { createSubcommand, metadataOf } from './creator'
 
-export const createNamespace = creator('create namespace', {
+export const createNamespace = createSubcommand('create namespace', {
   resource: 'namespaces',
   isClusterWide: true,
   build: (_, name) => ({
@@ -21,7 +21,7 @@ export const createNamespace = creator('create namespace', {
   }),
 })
 
-export const createServiceAccount = creator('create serviceaccount', {
+export const createServiceAccount = createSubcommand('create serviceaccount', {
   resource: 'serviceaccounts',
   failed: 'failed to create serviceaccount: ',
   build: (call, name) => ({
@@ -31,7 +31,7 @@ export const createServiceAccount = creator('create serviceaccount', {
   }),
 })
 
-export const createPriorityClass = creator('create priorityclass', {
+export const createPriorityClass = createSubcommand('create priorityclass', {
   resource: 'priorityclasses',
   isClusterWide: true,
   failed: 'failed to create priorityclass: ',
@@ -49,12 +49,12 @@ export const createPriorityClass = creator('create priorityclass', {
   },
 })
 
-export const createQuota = creator('create quota', {
+export const createQuota = createSubcommand('create quota', {
   resource: 'resourcequotas',
   failed: 'failed to create quota: ',
   build(call, name) {
-    const hard = Object.fromEntries(listOf(call, 'hard').map(amountOf))
-    const scopes = listOf(call, 'scopes')
+    const hard = Object.fromEntries(splitFlag(call, 'hard').map(parseHardLimit))
+    const scopes = splitFlag(call, 'scopes')
     if (scopes.includes('')) throw new Failure('invalid resource quota scope ""')
     return {
       kind: 'ResourceQuota',
@@ -69,14 +69,14 @@ export const createQuota = creator('create quota', {
   },
 })
 
-const listOf = ({ flags }: Call, name: string) =>
+const splitFlag = ({ flags }: Call, name: string) =>
   flags.text(name) === '' ? [] : flags.text(name).split(',')
 
 /** Parses one `--hard` entry and canonicalizes its quantity: `cpu=1000m` becomes `['cpu', '1']`. */
-function amountOf(word: string): readonly [string, string] {
-  const parts = word.split('=')
+function parseHardLimit(entry: string): readonly [string, string] {
+  const parts = entry.split('=')
   if (parts.length !== 2) {
-    throw new Failure(`Invalid argument syntax ${word}, expected <resource>=<value>`)
+    throw new Failure(`Invalid argument syntax ${entry}, expected <resource>=<value>`)
   }
   const [name = '', amount = ''] = parts
   const parsed = parseQuantity(amount)
@@ -84,24 +84,27 @@ function amountOf(word: string): readonly [string, string] {
   return [name, canonicalQuantity(amount) ?? amount]
 }
 
-export const createBudget = creator('create poddisruptionbudget', {
+export const createPodDisruptionBudget = createSubcommand('create poddisruptionbudget', {
   resource: 'poddisruptionbudgets',
   failed: 'failed to create poddisruptionbudgets: ',
   build(call, name) {
     const { flags } = call
-    const [least, most] = [flags.text('min-available'), flags.text('max-unavailable')]
+    const [minAvailable, maxUnavailable] = [
+      flags.text('min-available'),
+      flags.text('max-unavailable'),
+    ]
     const selector = flags.text('selector')
     if (!selector) throw new Failure('a selector must be specified')
-    if (!least && !most) {
+    if (!minAvailable && !maxUnavailable) {
       throw new Failure('one of min-available or max-unavailable must be specified')
     }
-    if (least && most) {
+    if (minAvailable && maxUnavailable) {
       throw new Failure('min-available and max-unavailable cannot be both specified')
     }
-    const count = least || most
+    const count = minAvailable || maxUnavailable
     if (!/^\d+%?$/.test(count)) {
       throw new Failure(
-        `invalid format specified for ${least ? 'min-available' : 'max-unavailable'}`,
+        `invalid format specified for ${minAvailable ? 'min-available' : 'max-unavailable'}`,
       )
     }
     const amount = count.endsWith('%') ? count : Number(count)
@@ -112,9 +115,9 @@ export const createBudget = creator('create poddisruptionbudget', {
       apiVersion: 'policy/v1',
       metadata: metadataOf(call, name),
       spec: {
-        ...(least ? { minAvailable: amount } : {}),
+        ...(minAvailable ? { minAvailable: amount } : {}),
         selector: toLabelSelector(parsed.selector),
-        ...(most ? { maxUnavailable: amount } : {}),
+        ...(maxUnavailable ? { maxUnavailable: amount } : {}),
       },
       status: { disruptionsAllowed: 0, currentHealthy: 0, desiredHealthy: 0, expectedPods: 0 },
     }

@@ -8,7 +8,7 @@ import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { ObjectWriter } from '../../writing/writing'
-import { explained, nameIn } from './creator'
+import { nameFromArgs, withErrorPrefix } from './creator'
 
 /**
  * The kinds that a token can be bound to, each mapped to its API version. A bound token becomes
@@ -19,7 +19,7 @@ const boundKinds: { readonly [kind: string]: string } = { Node: 'v1', Pod: 'v1',
 export const createToken: Command = {
   ...interfaceOf('create token'),
   *run(call) {
-    const place = { namespace: call.namespace, name: nameIn(call), subresource: 'token' }
+    const place = { namespace: call.namespace, name: nameFromArgs(call), subresource: 'token' }
     const request = {
       kind: 'TokenRequest',
       apiVersion: 'authentication.k8s.io/v1',
@@ -27,14 +27,14 @@ export const createToken: Command = {
       spec: specOf(call),
     } as unknown as TokenRequest
     const writing = new ObjectWriter(call, 'none', {})
-    const asked = writing.create(SERVICEACCOUNTS, place, request)
-    const answer = yield* explained(asked, 'failed to create token: ')
+    const creation = writing.create(SERVICEACCOUNTS, place, request)
+    const response = yield* withErrorPrefix(creation, 'failed to create token: ')
     if (call.flags.has('output')) {
       const printer = new ObjectPrinter(call, { operation: 'created', isBuilt: true })
-      yield* printer.print(answer)
+      yield* printer.print(response)
       return
     }
-    yield* call.print(`${answer.status?.token ?? ''}${call.env.terminal ? '\n' : ''}`)
+    yield* call.print(`${response.status?.token ?? ''}${call.env.terminal ? '\n' : ''}`)
   },
 }
 
@@ -54,8 +54,8 @@ function specOf({ flags }: Call): object {
     throw new Failure('--bound-object-uid can only be set if --bound-object-kind is provided')
   }
   if (kind && !Object.hasOwn(boundKinds, kind)) {
-    const known = Object.keys(boundKinds).join(', ')
-    throw new Failure(`supported --bound-object-kind values are ${known}`)
+    const supported = Object.keys(boundKinds).join(', ')
+    throw new Failure(`supported --bound-object-kind values are ${supported}`)
   }
   if (kind && !name) {
     throw new Failure('--bound-object-name is required if --bound-object-kind is provided')

@@ -6,9 +6,9 @@ import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
 import { parseResourceArgs } from '../../select'
-import { creator, metadataOf, programIn } from './creator'
+import { commandFromArgs, createSubcommand, metadataOf } from './creator'
 
-export const createJob = creator('create job', {
+export const createJob = createSubcommand('create job', {
   resource: 'jobs',
   failed: 'failed to create job: ',
   build(call, name) {
@@ -16,10 +16,10 @@ export const createJob = creator('create job', {
     if (Boolean(image) === Boolean(from)) {
       throw new Failure('either --image or --from must be specified')
     }
-    if (from && programIn(call).length > 0) {
+    if (from && commandFromArgs(call).length > 0) {
       throw new Failure('cannot specify --from and command')
     }
-    if (from) return jobFrom(call, name, from)
+    if (from) return jobFromCronJob(call, name, from)
     return {
       kind: 'Job',
       apiVersion: 'batch/v1',
@@ -30,10 +30,10 @@ export const createJob = creator('create job', {
   },
 })
 
-export const createCronJob = creator('create cronjob', {
+export const createCronJob = createSubcommand('create cronjob', {
   resource: 'cronjobs',
   failed: 'failed to create cronjob: ',
-  needs: ['image', 'schedule'],
+  requiredFlags: ['image', 'schedule'],
   build: (call, name) => ({
     kind: 'CronJob',
     apiVersion: 'batch/v1',
@@ -50,7 +50,7 @@ export const createCronJob = creator('create cronjob', {
 })
 
 function templateOf(call: Call, name: string, restartPolicy: string): object {
-  const command = programIn(call)
+  const command = commandFromArgs(call)
   return {
     metadata: {},
     spec: {
@@ -77,7 +77,7 @@ interface CronJobLike extends KubeObject {
 }
 
 /** Builds a Job from a CronJob's job template, for `create job --from=cronjob/NAME`. */
-function* jobFrom(call: Call, name: string, from: string): Task<KubeObject> {
+function* jobFromCronJob(call: Call, name: string, from: string): Task<KubeObject> {
   const named = yield* parseResourceArgs(call, [from])
   const [first] = named
   if (named.length !== 1 || !first?.names?.[0]) {
