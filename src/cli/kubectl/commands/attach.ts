@@ -9,7 +9,7 @@ import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { checkRemoteExitCode, streamRemoteCommand } from '../pods/converse'
 import { containerOf, resolvePods } from '../pods/find-pod'
-import { streamQuery, takesTerminal } from './exec'
+import { shouldUseTty, streamQuery } from './exec'
 
 export const attach: Command = {
   ...interfaceOf('attach'),
@@ -49,7 +49,7 @@ export function* attachTo(call: Call, pod: Pod, container: string): Task<number>
   }
   const { containers, ephemeralContainers = [] } = pod.spec
   const found = [...containers, ...ephemeralContainers].find(({ name }) => name === container)
-  const isTerminal = (yield* takesTerminal(call)) && found?.tty === true
+  const isTerminal = (yield* shouldUseTty(call)) && found?.tty === true
   const hasInput = flags.is('stdin') && found?.stdin !== false
   if (!flags.is('quiet')) yield* call.printError(attachNotice)
   const { namespace, name } = pod.metadata

@@ -16,14 +16,14 @@ export const deleteCommand: Command = {
     const { flags } = call
     const deletion = yield* parseDeletionFlags(call)
     const writing = yield* createObjectWriter(call)
-    yield* check(call, deletion)
+    yield* validateFlags(call, deletion)
     const path = flags.text('raw')
     if (path) {
       yield* call.print(JSON.stringify(yield* call.client.request({ method: 'DELETE', path })))
       return
     }
     const targets = yield* targetsOf(call)
-    if (flags.is('interactive') && targets.length > 0 && !(yield* isConfirmed(call, targets))) {
+    if (flags.is('interactive') && targets.length > 0 && !(yield* confirmDeletion(call, targets))) {
       yield* call.print('deletion is cancelled\n')
       return
     }
@@ -32,7 +32,7 @@ export const deleteCommand: Command = {
   },
 }
 
-function* check(call: Call, { gracePeriodSeconds, isForced }: DeletionOptions): Task<void> {
+function* validateFlags(call: Call, { gracePeriodSeconds, isForced }: DeletionOptions): Task<void> {
   const { flags } = call
   const output = flags.text('output')
   if (output && output !== 'name') {
@@ -52,12 +52,12 @@ function* check(call: Call, { gracePeriodSeconds, isForced }: DeletionOptions): 
   }
 }
 
-function* isConfirmed(call: Call, targets: readonly Target[]): Task<boolean> {
+function* confirmDeletion(call: Call, targets: readonly Target[]): Task<boolean> {
   const names = targets.map((target) => `${targetName(target)}\n`).join('')
   yield* call.print(
     `You are about to delete the following ${targets.length} resource(s):\n${names}`,
   )
   yield* call.print('Do you want to continue? (y/N): ')
-  const answer = call.env.terminal ? yield* call.env.input.read() : yield* readAll(call.env.input)
-  return textOf(answer).split('\n')[0]?.trim().toLowerCase() === 'y'
+  const reply = call.env.terminal ? yield* call.env.input.read() : yield* readAll(call.env.input)
+  return textOf(reply).split('\n')[0]?.trim().toLowerCase() === 'y'
 }

@@ -34,10 +34,10 @@ spec: {containers: [{name: a, image: 'nginx:no-such-tag'}]}
 })
 
 /** Runs `kubectl describe` with the given arguments and returns its output lines, untrimmed. */
-const linesOf = (words: string) => type(`kubectl describe ${words}`).stdout.split('\n')
+const describeLines = (args: string) => type(`kubectl describe ${args}`).stdout.split('\n')
 
 it('describes a Deployment with its spec, status and events', () => {
-  const lines = linesOf('deploy web')
+  const lines = describeLines('deploy web')
   expect(lines).toEqual(
     expect.arrayContaining([
       'Labels:                 app=web',
@@ -53,7 +53,7 @@ it('describes a Deployment with its spec, status and events', () => {
 })
 
 it('lists the ready endpoints of a Service', () => {
-  const lines = linesOf('svc/web')
+  const lines = describeLines('svc/web')
   expect(lines).toContain('TargetPort:               http/TCP')
   expect(lines.find((line) => line.startsWith('Endpoints:'))).toMatch(
     /^Endpoints: {16}10\.\S+:80,10\.\S+:80$/,
@@ -61,7 +61,7 @@ it('lists the ready endpoints of a Service', () => {
 })
 
 it('shows why a pod is not running', () => {
-  const lines = linesOf('pod wrong')
+  const lines = describeLines('pod wrong')
   expect(lines.join('\n')).toMatch(/Reason: +(ErrImagePull|ImagePullBackOff)/)
   expect(lines.some((line) => line.includes('spec.containers{a}: Failed to pull image'))).toBe(true)
 })

@@ -20,19 +20,19 @@ export const describe: Command = {
     }
     const targets = yield* targetsOf(call, args, { selectsAll: true })
     // When several objects are described, events are shown only if the user passes `--show-events`.
-    const isWanted = flags.has('show-events') && flags.is('show-events')
-    const hasEvents = flags.has('show-events') ? isWanted : targets.length === 1
+    const areEventsRequested = flags.has('show-events') && flags.is('show-events')
+    const showsEvents = flags.has('show-events') ? areEventsRequested : targets.length === 1
     const failures: Failure[] = []
     let isFirst = true
     for (const target of targets) {
       try {
         const object = yield* getLiveObject(call, target)
         if (object) {
-          const text = yield* textOf(call, target, object, hasEvents)
+          const text = yield* textOf(call, target, object, showsEvents)
           yield* call.print(isFirst ? text : `\n\n${text}`)
         } else {
-          for (const [one, similar] of yield* beginningWith(call, target)) {
-            yield* call.print(`${yield* textOf(call, one, similar, isWanted)}\n`)
+          for (const [one, match] of yield* findByPrefix(call, target)) {
+            yield* call.print(`${yield* textOf(call, one, match, areEventsRequested)}\n`)
           }
         }
         isFirst = false
@@ -43,9 +43,9 @@ export const describe: Command = {
     }
     if (failures.length > 0) throw new Failure(failures.map(({ message }) => message).join('\n'))
     if (isFirst) {
-      const everywhere = flags.is('all-namespaces')
-      const where = everywhere ? '' : ` in ${call.namespace} namespace`
-      yield* call.printError(`No resources found${where}.`)
+      const isAllNamespaces = flags.is('all-namespaces')
+      const namespaceSuffix = isAllNamespaces ? '' : ` in ${call.namespace} namespace`
+      yield* call.printError(`No resources found${namespaceSuffix}.`)
     }
   },
 }
@@ -54,14 +54,14 @@ export const describe: Command = {
  * Returns the objects whose names start with the target's name. `describe` falls back to these when
  * no name matches exactly.
  */
-function* beginningWith(
+function* findByPrefix(
   call: Call,
   target: Target,
 ): Task<readonly (readonly [Target, KubeObject])[]> {
   const { resource, namespace, name } = target
   const all = yield* call.client.list(resource, namespace || undefined)
-  const similar = all.filter((object) => object.metadata.name.startsWith(name))
+  const matches = all.filter((object) => object.metadata.name.startsWith(name))
   // No name has this prefix. Request the object so that the server's NotFound error is thrown.
-  if (similar.length === 0) yield* call.client.get(resource, { namespace, name })
-  return similar.map((object) => [{ ...target, name: object.metadata.name }, object] as const)
+  if (matches.length === 0) yield* call.client.get(resource, { namespace, name })
+  return matches.map((object) => [{ ...target, name: object.metadata.name }, object] as const)
 }

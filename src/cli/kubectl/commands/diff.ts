@@ -23,7 +23,7 @@ export const diff: Command = {
     } catch (error) {
       if (!(error instanceof Failure)) throw error
       yield* call.printError(formatFailure(error))
-      return errorCode
+      return errorExitCode
     }
   },
 }
@@ -31,7 +31,7 @@ export const diff: Command = {
 /**
  * The exit code of `kubectl diff` after an error. Exit code 1 means that differences were found.
  */
-const errorCode = 2
+const errorExitCode = 2
 
 function* compare(call: Call): Task<number> {
   const { flags, env } = call
@@ -40,63 +40,64 @@ function* compare(call: Call): Task<number> {
   if (flags.is('force-conflicts') && !flags.is('server-side')) {
     throw new Failure('--force-conflicts only works with --server-side')
   }
-  const folders = [temporaryName(env, 'LIVE-'), temporaryName(env, 'MERGED-')] as const
-  for (const folder of folders) env.files.makeDirectory(folder, 0o700)
+  const directories = [temporaryName(env, 'LIVE-'), temporaryName(env, 'MERGED-')] as const
+  for (const directory of directories) env.files.makeDirectory(directory, 0o700)
   try {
     for (const target of yield* manifestTargets(call, files)) {
-      const { live, merged } = yield* bothSides(call, target)
+      const { live, merged } = yield* fetchLiveAndMerged(call, target)
       const sides = [live, merged].map((one) => one && omitManagedFields(call, one))
-      const shown =
+      const printable =
         target.resource.kind === 'Secret' && !flags.is('show-secrets')
-          ? masked(sides[0], sides[1])
+          ? maskSecret(sides[0], sides[1])
           : sides
-      shown.forEach((object, at) => {
-        if (object) writeText(env, `${folders[at]}/${fileName(target)}`, yamlText(sortKeys(object)))
+      printable.forEach((object, at) => {
+        if (object)
+          writeText(env, `${directories[at]}/${fileName(target)}`, yamlText(sortKeys(object)))
       })
     }
     throwAll(call.deferredFailures.splice(0))
-    return yield* env.run([...programOf(call), ...folders])
+    return yield* env.run([...diffCommand(call), ...directories])
   } finally {
-    for (const folder of folders) remove(call, folder)
+    for (const directory of directories) removeDirectory(call, directory)
   }
 }
 
-function remove({ env: { files } }: Call, folder: string): void {
-  const names = files.list(folder)
-  for (const name of names.ok ? names.value : []) files.remove(`${folder}/${name}`)
-  files.remove(folder)
+function removeDirectory({ env: { files } }: Call, directory: string): void {
+  const names = files.list(directory)
+  for (const name of names.ok ? names.value : []) files.remove(`${directory}/${name}`)
+  files.remove(directory)
 }
 
-function programOf({ env }: Call): readonly string[] {
-  const own = env.variables.get('KUBECTL_EXTERNAL_DIFF')
-  if (!own) return ['diff', '-u', '-N']
-  const [program = '', ...words] = own.split(' ')
-  return [program, ...words.filter((word) => /^[a-zA-Z0-9-=]+$/.test(word))]
+function diffCommand({ env }: Call): readonly string[] {
+  const externalDiff = env.variables.get('KUBECTL_EXTERNAL_DIFF')
+  if (!externalDiff) return ['diff', '-u', '-N']
+  const [program = '', ...args] = externalDiff.split(' ')
+  return [program, ...args.filter((arg) => /^[a-zA-Z0-9-=]+$/.test(arg))]
 }
 
 function fileName({ resource: { group, version, kind }, namespace, name }: Target): string {
   return `${group ? `${group}.` : ''}${version}.${kind}.${namespace}.${name}`
 }
 
-interface Sides {
+interface DiffSides {
   readonly live: KubeObject | undefined
   readonly merged: KubeObject
 }
 
-const triesMax = 4
+const maxAttempts = 4
 
 /**
  * Returns the live object and the result of applying the manifest to that same version. Retries if
  * the object changes between the two requests; the last attempt has no precondition.
  */
-function* bothSides(call: Call, target: Target): Task<Sides> {
+function* fetchLiveAndMerged(call: Call, target: Target): Task<DiffSides> {
   for (let tries = 1; ; tries++) {
     const live = yield* getLiveObject(call, target)
     try {
-      return { live, merged: yield* mergedWith(call, target, live, tries === triesMax) }
+      return { live, merged: yield* dryRunApply(call, target, live, tries === maxAttempts) }
     } catch (error) {
-      const isChanged = error instanceof ServerFailure && error.status.reason === 'Conflict'
-      if (!isChanged || tries === triesMax) throw error
+      const isConflict = error instanceof ServerFailure && error.status.reason === 'Conflict'
+      if (!isConflict || tries === maxAttempts) throw error
     }
   }
 }
@@ -105,7 +106,7 @@ function* bothSides(call: Call, target: Target): Task<Sides> {
  * Returns the object as it would be after `apply`, computed by a server-side dry run. Unless
  * `isForced` is set, a client-side patch requires the `resourceVersion` of `live`.
  */
-function* mergedWith(
+function* dryRunApply(
   call: Call,
   target: Target,
   live: KubeObject | undefined,
@@ -115,8 +116,8 @@ function* mergedWith(
   const { resource, namespace, name, written } = target
   const place = objectLocation(namespace, name)
   const isServerSide = flags.is('server-side')
-  const said = flags.text('field-manager')
-  const fieldManager = isServerSide && !flags.has('field-manager') ? 'kubectl' : said
+  const managerFlag = flags.text('field-manager')
+  const fieldManager = isServerSide && !flags.has('field-manager') ? 'kubectl' : managerFlag
   const writing = new ObjectWriter(call, 'server', { dryRun: 'All', fieldManager })
   const object = written!
   const { metadata } = object
@@ -140,19 +141,19 @@ interface SecretLike extends KubeObject {
 }
 
 /** Masks the values of a Secret on both sides of a diff, while still showing which keys changed. */
-function masked(
+function maskSecret(
   from: KubeObject | undefined,
   to: KubeObject | undefined,
 ): readonly (KubeObject | undefined)[] {
   const [before = {}, after = {}] = [(from as SecretLike)?.data, (to as SecretLike)?.data]
-  const hidden = (data: object, ending: string) =>
+  const maskValues = (data: object, side: string) =>
     Object.fromEntries(
       Object.keys(data).map((key) => {
-        const isBoth = Object.hasOwn(before, key) && Object.hasOwn(after, key)
-        return [key, isBoth && before[key] !== after[key] ? `*** (${ending})` : '***']
+        const isOnBothSides = Object.hasOwn(before, key) && Object.hasOwn(after, key)
+        return [key, isOnBothSides && before[key] !== after[key] ? `*** (${side})` : '***']
       }),
     )
-  const withData = (object: KubeObject | undefined, data: object, ending: string) =>
-    object && Object.keys(data).length > 0 ? { ...object, data: hidden(data, ending) } : object
+  const withData = (object: KubeObject | undefined, data: object, side: string) =>
+    object && Object.keys(data).length > 0 ? { ...object, data: maskValues(data, side) } : object
   return [withData(from, before, 'before'), withData(to, after, 'after')]
 }

@@ -26,7 +26,7 @@ export const drain: Command = {
     yield* setSchedulable(call, writing, nodes, false)
     const printer = new ObjectPrinter(call, { operation: 'drained' })
     const failures: Failure[] = []
-    const left: string[] = []
+    const pendingNodes: string[] = []
     for (const node of nodes) {
       const { name } = node.metadata
       try {
@@ -38,11 +38,11 @@ export const drain: Command = {
           `error: unable to drain node "${name}" due to error: ${error.message}, continuing command...`,
         )
         failures.push(error)
-        left.push(` ${name}`)
+        pendingNodes.push(` ${name}`)
       }
     }
-    if (left.length > 0) {
-      yield* call.printError(`There are pending nodes to be drained:\n${left.join('\n')}`)
+    if (pendingNodes.length > 0) {
+      yield* call.printError(`There are pending nodes to be drained:\n${pendingNodes.join('\n')}`)
     }
     if (failures.length > 0)
       throw new UnprefixedFailure(failures.map(({ message }) => message).join('\n'))
@@ -63,15 +63,15 @@ function* drainNode(call: Call, writing: ObjectWriter, node: Node): Task<void> {
     yield* evictPods(call, writing, pods)
   } catch (error) {
     if (!(error instanceof Failure)) throw error
-    const pending = yield* call.client.list<Pod>(PODS, undefined, {
+    const podsOnNode = yield* call.client.list<Pod>(PODS, undefined, {
       fieldSelector: `spec.nodeName=${name}`,
     })
-    const still = pending.filter((pod) =>
+    const remaining = podsOnNode.filter((pod) =>
       pods.some(({ metadata }) => metadata.uid === pod.metadata.uid),
     )
-    if (still.length > 0) {
+    if (remaining.length > 0) {
       yield* call.printError(
-        `There are pending pods in node "${name}" when an error occurred: ${error.message}\n${still.map(({ metadata }) => `pod/${metadata.name}`).join('\n')}`,
+        `There are pending pods in node "${name}" when an error occurred: ${error.message}\n${remaining.map(({ metadata }) => `pod/${metadata.name}`).join('\n')}`,
       )
     }
     throw error

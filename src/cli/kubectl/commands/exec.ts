@@ -13,19 +13,19 @@ export const exec: Command = {
   ...interfaceOf('exec'),
   *run(call) {
     const { flags, args, env } = call
-    const [typed, ...command] = args
+    const [podArg, ...command] = args
     if (flags.dash === undefined && args.length > 1) {
       throw call.usageError(
         'exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead',
       )
     }
-    if (typed === undefined || flags.dash === 0) {
+    if (podArg === undefined || flags.dash === 0) {
       throw new Failure('pod, type/name or --filename must be specified')
     }
     if (command.length === 0) {
       throw new Failure('you must specify at least one command for the container')
     }
-    const [pod] = (yield* resolvePods(call, typed, 'attach')).pods
+    const [pod] = (yield* resolvePods(call, podArg, 'attach')).pods
     if (!pod) throw new Failure('timed out waiting for the condition')
     const { phase } = pod.status
     if (phase === 'Succeeded' || phase === 'Failed') {
@@ -34,7 +34,7 @@ export const exec: Command = {
       )
     }
     const container = yield* containerOf(call, pod, flags.is('quiet'))
-    const isTerminal = yield* takesTerminal(call)
+    const isTerminal = yield* shouldUseTty(call)
     const { namespace, name } = pod.metadata
     const request = {
       method: 'POST',
@@ -43,8 +43,8 @@ export const exec: Command = {
       command,
     } as const
     const { input, output, errors } = env
-    const ends = { input: flags.is('stdin') ? input : undefined, output, errors }
-    return checkRemoteExitCode(yield* streamRemoteCommand(call, request, ends))
+    const streams = { input: flags.is('stdin') ? input : undefined, output, errors }
+    return checkRemoteExitCode(yield* streamRemoteCommand(call, request, streams))
   },
 }
 
@@ -52,7 +52,7 @@ export const exec: Command = {
  * Returns whether to request a TTY, which needs `-t`, `-i` and a terminal on stdin. With `-it` but
  * no terminal, prints a warning and returns false.
  */
-export function* takesTerminal(call: Call): Task<boolean> {
+export function* shouldUseTty(call: Call): Task<boolean> {
   const { flags, env } = call
   if (!flags.is('tty')) return false
   if (flags.is('stdin') && env.terminal) return true

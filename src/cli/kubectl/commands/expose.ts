@@ -15,7 +15,7 @@ import { withChangeCause } from '../writing/record'
 import { createObjectWriter } from '../writing/writing'
 import { parseLabels } from './run'
 
-const nameLengthMax = 63
+const maxNameLength = 63
 
 export const expose: Command = {
   ...interfaceOf('expose'),
@@ -31,33 +31,37 @@ export const expose: Command = {
         yield* printer.print({ ...service, metadata })
         return
       }
-      const whole = call.flags.is('save-config') ? withLastApplied(service) : service
-      yield* printer.print(yield* writing.create(SERVICES, { namespace }, whole))
+      const toCreate = call.flags.is('save-config') ? withLastApplied(service) : service
+      yield* printer.print(yield* writing.create(SERVICES, { namespace }, toCreate))
     })
   },
 }
 
 function serviceFor({ flags }: Call, object: KubeObject): KubeObject {
-  const said = (name: string) => flags.text(name)
-  const known = exposed(object)
-  const selector = said('selector') ? parseLabels(said('selector')) : known.selector()
-  const clusterIP = said('cluster-ip')
-  const numbers = said('port') ? said('port').split(',') : [...new Set(known.ports.map(numberOf))]
+  const flag = (name: string) => flags.text(name)
+  const exposedObject = introspect(object)
+  const selector = flag('selector') ? parseLabels(flag('selector')) : exposedObject.selector()
+  const clusterIP = flag('cluster-ip')
+  const numbers = flag('port')
+    ? flag('port').split(',')
+    : [...new Set(exposedObject.ports.map(numberOf))]
   if (numbers.length === 0 && clusterIP !== 'None') {
     throw new Failure("couldn't find port via --port flag or introspection")
   }
-  const labels = said('labels') ? parseLabels(said('labels')) : object.metadata.labels
-  const type = said('type')
-  const affinity = said('session-affinity')
+  const labels = flag('labels') ? parseLabels(flag('labels')) : object.metadata.labels
+  const type = flag('type')
+  const affinity = flag('session-affinity')
   if (affinity && affinity !== 'None' && affinity !== 'ClientIP') {
     throw new Failure(`unknown session affinity: ${affinity}`)
   }
-  const ports = numbers.flatMap((port, at) => portsFor(port, at, numbers.length, known.ports, said))
+  const ports = numbers.flatMap((port, at) =>
+    portsFor(port, at, numbers.length, exposedObject.ports, flag),
+  )
   return {
     kind: 'Service',
     apiVersion: 'v1',
     metadata: {
-      name: said('name') || object.metadata.name.slice(0, nameLengthMax),
+      name: flag('name') || object.metadata.name.slice(0, maxNameLength),
       ...(labels && Object.keys(labels).length > 0 ? { labels } : {}),
     },
     spec: {
@@ -65,22 +69,22 @@ function serviceFor({ flags }: Call, object: KubeObject): KubeObject {
       selector,
       ...(clusterIP ? { clusterIP } : {}),
       ...(type ? { type } : {}),
-      ...(said('external-ip') ? { externalIPs: [said('external-ip')] } : {}),
+      ...(flag('external-ip') ? { externalIPs: [flag('external-ip')] } : {}),
       ...(affinity ? { sessionAffinity: affinity } : {}),
-      ...(type === 'LoadBalancer' && said('load-balancer-ip')
-        ? { loadBalancerIP: said('load-balancer-ip') }
+      ...(type === 'LoadBalancer' && flag('load-balancer-ip')
+        ? { loadBalancerIP: flag('load-balancer-ip') }
         : {}),
     },
     status: { loadBalancer: {} },
   } as KubeObject
 }
 
-interface KnownPort {
+interface ObjectPort {
   readonly port: number
   readonly protocol: string
 }
 
-const numberOf = ({ port }: KnownPort) => String(port)
+const numberOf = ({ port }: ObjectPort) => String(port)
 
 /**
  * Builds the Service ports for one port number. If the exposed object serves that number over
@@ -88,33 +92,35 @@ const numberOf = ({ port }: KnownPort) => String(port)
  */
 function portsFor(
   text: string,
-  at: number,
+  index: number,
   count: number,
-  known: readonly KnownPort[],
-  said: (name: string) => string,
+  objectPorts: readonly ObjectPort[],
+  flag: (name: string) => string,
 ): readonly object[] {
   const port = Number(text)
   if (!/^[-+]?\d+$/.test(text)) {
     throw new Failure(`strconv.Atoi: parsing "${text}": invalid syntax`)
   }
-  const target = said('target-port')
+  const target = flag('target-port')
   const targetPort = target === '' ? port : /^\d+$/.test(target) ? Number(target) : target
-  const same = known.filter((one) => one.port === port).map(({ protocol }) => protocol)
-  const protocols = said('protocol') ? [said('protocol')] : [...new Set(same)]
-  const base = count > 1 ? `port-${at + 1}` : ''
+  const objectProtocols = objectPorts
+    .filter((one) => one.port === port)
+    .map(({ protocol }) => protocol)
+  const protocols = flag('protocol') ? [flag('protocol')] : [...new Set(objectProtocols)]
+  const base = count > 1 ? `port-${index + 1}` : ''
   if (protocols.length < 2) {
     return [{ ...(base ? { name: base } : {}), protocol: protocols[0] ?? 'TCP', port, targetPort }]
   }
   return protocols.map((protocol) => ({
-    name: `port-${at + 1}-${protocol.toLowerCase()}`,
+    name: `port-${index + 1}-${protocol.toLowerCase()}`,
     protocol,
     port,
     targetPort,
   }))
 }
 
-interface Exposed {
-  readonly ports: readonly KnownPort[]
+interface ExposedObject {
+  readonly ports: readonly ObjectPort[]
   selector(): { readonly [label: string]: string }
 }
 
@@ -126,16 +132,16 @@ interface Workload extends KubeObject {
  * Reads the ports and the pod selector of the object to expose. The selector is computed lazily,
  * because it can fail and is not needed with `--selector`.
  */
-function exposed(object: KubeObject): Exposed {
+function introspect(object: KubeObject): ExposedObject {
   const { kind = '' } = object
-  const unable = "couldn't retrieve selectors via --selector flag or introspection: "
+  const errorPrefix = "couldn't retrieve selectors via --selector flag or introspection: "
   if (kind === 'Service') {
     const { ports = [], selector } = (object as Service).spec!
     return {
       ports: ports.map(({ port, protocol = 'TCP' }) => ({ port, protocol })),
       selector() {
         if (selector && Object.keys(selector).length > 0) return selector
-        throw new Failure(`${unable}the service has no pod selector set`)
+        throw new Failure(`${errorPrefix}the service has no pod selector set`)
       },
     }
   }
@@ -145,7 +151,7 @@ function exposed(object: KubeObject): Exposed {
       ports: portsOf(object as Pod),
       selector() {
         if (Object.keys(labels).length > 0) return labels
-        throw new Failure(`${unable}the pod has no labels and cannot be exposed`)
+        throw new Failure(`${errorPrefix}the pod has no labels and cannot be exposed`)
       },
     }
   }
@@ -160,15 +166,15 @@ function exposed(object: KubeObject): Exposed {
     selector() {
       const { matchLabels = {}, matchExpressions = [] } = selector ?? {}
       if (matchExpressions.length === 0) return matchLabels
-      const shown = JSON.stringify(matchExpressions)
+      const formatted = JSON.stringify(matchExpressions)
       throw new Failure(
-        `${unable}couldn't convert expressions - "${shown}" to map-based selector format`,
+        `${errorPrefix}couldn't convert expressions - "${formatted}" to map-based selector format`,
       )
     },
   }
 }
 
-const portsOf = ({ spec }: Pod): readonly KnownPort[] =>
+const portsOf = ({ spec }: Pod): readonly ObjectPort[] =>
   (spec?.containers ?? []).flatMap(({ ports = [] }) =>
     ports.map(({ containerPort, protocol = 'TCP' }) => ({ port: containerPort, protocol })),
   )

@@ -10,11 +10,11 @@ import { yamlText } from '../printers/yaml'
 export const kustomize: Command = {
   ...interfaceOf('kustomize'),
   *run(call) {
-    const [folder = '.', ...more] = call.args
+    const [directory = '.', ...more] = call.args
     if (more.length > 0) {
       throw new Failure('specify one path to a kustomization.yaml')
     }
-    const objects = yield* buildKustomization(call, folder)
+    const objects = yield* buildKustomization(call, directory)
     const text = objects.map((object) => yamlText(sortKeys(object))).join('---\n')
     const path = call.flags.text('output')
     if (!path) {

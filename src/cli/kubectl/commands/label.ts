@@ -18,8 +18,8 @@ export const label: Command = {
   *run(call) {
     const { flags } = call
     const writing = yield* createObjectWriter(call)
-    const { resources, pairArgs: words } = splitPairs(call.args, 'label')
-    const changes = labelChanges(words)
+    const { resources, pairArgs: labelArgs } = splitPairs(call.args, 'label')
+    const changes = parseLabelChanges(labelArgs)
     validateMetadataChange(call, { resources, changes, what: 'label', file: 'pod' })
     const printer = new ObjectPrinter(call, { operation: 'labeled' })
     const found = yield* fetchAllObjects(call, resources)
@@ -28,9 +28,9 @@ export const label: Command = {
       throw new Failure('--resource-version may only be used with a single resource')
     }
     for (const one of found) {
-      const isTried = writing.dryRun === 'client' || isLocal(call) || flags.is('list')
-      if (!isTried) yield* tellMissing(call, one, changes)
-      const { object, operation } = labelled(call, one.object, changes)
+      const isClientOnly = writing.dryRun === 'client' || isLocal(call) || flags.is('list')
+      if (!isClientOnly) yield* printMissingLabels(call, one, changes)
+      const { object, operation } = updateLabels(call, one.object, changes)
       if (flags.is('list')) {
         yield* listPairs(call, found.length === 1, object, object.metadata.labels, 'labels')
         continue
@@ -39,25 +39,25 @@ export const label: Command = {
       const versioned = version
         ? { ...object, metadata: { ...object.metadata, resourceVersion: version } }
         : object
-      if (isChanged && !isTried) yield* sendChange(call, writing, one, versioned)
+      if (isChanged && !isClientOnly) yield* sendChange(call, writing, one, versioned)
       yield* printer.print(object, operation)
     }
   },
 }
 
-function labelChanges(words: readonly string[]): Changes {
+function parseLabelChanges(labelArgs: readonly string[]): Changes {
   const set = new Map<string, string>()
   const removed: string[] = []
-  for (const word of words) {
-    const [key = '', value, ...more] = word.split('=')
+  for (const arg of labelArgs) {
+    const [key = '', value, ...more] = arg.split('=')
     if (value === undefined) {
-      removed.push(word.slice(0, -1))
+      removed.push(arg.slice(0, -1))
       continue
     }
-    if (more.length > 0) throw new Failure(`invalid label spec: ${word}`)
-    const faults = isValidLabelValue(value)
-    if (faults.length > 0) {
-      throw new Failure(`invalid label value: ${goQuote(word)}: ${faults.join(';')}`)
+    if (more.length > 0) throw new Failure(`invalid label spec: ${arg}`)
+    const errors = isValidLabelValue(value)
+    if (errors.length > 0) {
+      throw new Failure(`invalid label value: ${goQuote(arg)}: ${errors.join(';')}`)
     }
     set.set(key, value)
   }
@@ -67,7 +67,11 @@ function labelChanges(words: readonly string[]): Changes {
   return { set, removed }
 }
 
-function* tellMissing(call: Call, { object }: FetchedObject, { removed }: Changes): Task<void> {
+function* printMissingLabels(
+  call: Call,
+  { object }: FetchedObject,
+  { removed }: Changes,
+): Task<void> {
   for (const key of removed) {
     if (object.metadata.labels?.[key] !== undefined) continue
     yield* call.print(`label ${goQuote(key)} not found.\n`)
@@ -78,18 +82,18 @@ function* tellMissing(call: Call, { object }: FetchedObject, { removed }: Change
  * Returns the object with the label changes applied, and the operation to print for it. Replacing a
  * value requires `--overwrite`.
  */
-function labelled(
+function updateLabels(
   { flags }: Call,
   object: KubeObject,
   changes: Changes,
 ): { readonly object: KubeObject; readonly operation: string } {
   const { labels = {} } = object.metadata
-  const others = [...changes.set].filter(
+  const overwritten = [...changes.set].filter(
     ([key, value]) => Object.hasOwn(labels, key) && labels[key] !== value,
   )
   if (!flags.is('overwrite')) {
     throwAll(
-      others.map(
+      overwritten.map(
         ([key]) =>
           new Failure(`'${key}' already has a value (${labels[key]}), and --overwrite is false`),
       ),

@@ -22,10 +22,10 @@ import {
 } from '../pods/find-pod'
 
 /** The default for `--tail`, in lines per container, when pods are selected with `--selector`. */
-const linesOfMany = 10
+const selectorTail = 10
 const retryPeriod = seconds(1)
 
-interface Source {
+interface LogSource {
   readonly pod: Pod
   readonly container: string
 }
@@ -34,7 +34,7 @@ export const logs: Command = {
   ...interfaceOf('logs'),
   *run(call) {
     const { flags } = call
-    check(call)
+    validateFlags(call)
     const sources = yield* sourcesOf(call, yield* podsOf(call))
     const max = flags.number('max-log-requests')
     if (flags.is('follow') && sources.length > 1 && sources.length > max) {
@@ -42,19 +42,19 @@ export const logs: Command = {
         `you are attempting to follow ${sources.length} log streams, but maximum allowed concurrency is ${max}, use --max-log-requests to increase the limit`,
       )
     }
-    if (flags.is('follow')) yield* follow(call, sources)
-    else for (const source of sources) yield* show(call, source)
+    if (flags.is('follow')) yield* followLogs(call, sources)
+    else for (const source of sources) yield* printLog(call, source)
   },
 }
 
 const usage =
   "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command"
 
-function check(call: Call): void {
+function validateFlags(call: Call): void {
   const { flags, args } = call
-  const isSelected = flags.text('selector') !== ''
-  if (args.length > 2 || (args.length === 0 && !isSelected)) throw call.usageError(usage)
-  if (isSelected && args.length === 1) {
+  const hasSelector = flags.text('selector') !== ''
+  if (args.length > 2 || (args.length === 0 && !hasSelector)) throw call.usageError(usage)
+  if (hasSelector && args.length === 1) {
     throw call.usageError('only a selector (-l) or a POD name is allowed')
   }
   if (flags.text('since-time') && flags.duration('since') !== 0) {
@@ -82,7 +82,7 @@ function* podsOf(call: Call): Task<readonly Pod[]> {
     if (all.length === 0) yield* call.printError(`No resources found in ${namespace} namespace.`)
     return all
   }
-  const { pods, isNamed } = yield* podsNamed(call, args[0] as string)
+  const { pods, isNamed } = yield* podsForArg(call, args[0] as string)
   const [first] = pods
   if (!first) throw new Failure('timed out waiting for the condition')
   if (flags.is('all-pods')) return pods
@@ -92,45 +92,45 @@ function* podsOf(call: Call): Task<readonly Pod[]> {
   return [first]
 }
 
-function* podsNamed(call: Call, typed: string): Task<FoundPods> {
+function* podsForArg(call: Call, arg: string): Task<FoundPods> {
   try {
-    return yield* resolvePods(call, typed, 'logs')
+    return yield* resolvePods(call, arg, 'logs')
   } catch (error) {
     if (!(error instanceof ServerFailure) || !error.isNotFound) throw error
-    const where = `in namespace "${call.namespace}"`
-    throw new Failure(`error from server (NotFound): ${error.status.message} ${where}`)
+    const namespaceSuffix = `in namespace "${call.namespace}"`
+    throw new Failure(`error from server (NotFound): ${error.status.message} ${namespaceSuffix}`)
   }
 }
 
-function* sourcesOf(call: Call, pods: readonly Pod[]): Task<readonly Source[]> {
-  const sources: Source[] = []
+function* sourcesOf(call: Call, pods: readonly Pod[]): Task<readonly LogSource[]> {
+  const sources: LogSource[] = []
   for (const pod of pods) {
     if (call.flags.is('all-containers')) {
       const { containers, initContainers = [], ephemeralContainers = [] } = pod.spec
       const all = [...initContainers, ...containers, ...ephemeralContainers]
       sources.push(...all.map(({ name }) => ({ pod, container: name })))
-    } else sources.push({ pod, container: yield* containerIn(call, pod) })
+    } else sources.push({ pod, container: yield* selectContainer(call, pod) })
   }
   return sources
 }
 
-function* containerIn(call: Call, pod: Pod): Task<string> {
-  const wanted = call.args[1] ?? call.flags.text('container')
-  if (wanted) return requireContainer(pod, wanted)
-  const marked = annotatedDefaultContainer(pod)
-  if (marked && hasContainer(pod, marked)) return marked
-  if (marked) {
+function* selectContainer(call: Call, pod: Pod): Task<string> {
+  const requested = call.args[1] ?? call.flags.text('container')
+  if (requested) return requireContainer(pod, requested)
+  const defaultName = annotatedDefaultContainer(pod)
+  if (defaultName && hasContainer(pod, defaultName)) return defaultName
+  if (defaultName) {
     yield* call.printError(
-      `Default container name "${marked}" not found in pod ${pod.metadata.name}`,
+      `Default container name "${defaultName}" not found in pod ${pod.metadata.name}`,
     )
   }
   return yield* firstContainer(call, pod, call.flags.is('all-pods'))
 }
 
-function requestFor({ flags }: Call, { pod, container }: Source): ApiRequest {
+function requestFor({ flags }: Call, { pod, container }: LogSource): ApiRequest {
   const { namespace, name } = pod.metadata
-  const isMany = flags.text('selector') !== '' && !flags.has('tail')
-  const tail = isMany ? linesOfMany : flags.number('tail')
+  const usesSelectorTail = flags.text('selector') !== '' && !flags.has('tail')
+  const tail = usesSelectorTail ? selectorTail : flags.number('tail')
   const since = Math.round(flags.duration('since') / seconds(1))
   const query: { [name: string]: string } = { container }
   if (flags.is('follow')) query.follow = 'true'
@@ -144,10 +144,10 @@ function requestFor({ flags }: Call, { pod, container }: Source): ApiRequest {
   return { method: 'GET', path, query }
 }
 
-function* show(call: Call, source: Source): Task<void> {
+function* printLog(call: Call, source: LogSource): Task<void> {
   try {
     const text = yield* call.client.request<string>(requestFor(call, source))
-    yield* call.print(marked(call, source, text))
+    yield* call.print(addPrefix(call, source, text))
   } catch (error) {
     if (!(error instanceof ServerFailure) || !call.flags.is('ignore-errors')) throw error
     yield* call.print(`error: ${error.status.message}\n`)
@@ -155,44 +155,44 @@ function* show(call: Call, source: Source): Task<void> {
 }
 
 /** With `--prefix` or `--all-pods`, starts each log line with `[pod/NAME/CONTAINER]`. */
-function marked({ flags }: Call, { pod, container }: Source, text: string): string {
+function addPrefix({ flags }: Call, { pod, container }: LogSource, text: string): string {
   if (!flags.is('prefix') && !flags.is('all-pods')) return text
   return text.replace(/^(?=.|\n)/gm, `[pod/${pod.metadata.name}/${container}] `)
 }
 
 /** An event while logs are followed: new log text, the end of a stream, or a retry that is due. */
-type Heard =
+type FollowEvent =
   | { readonly text: string }
-  | { readonly source: Source; readonly end: ApiResponse }
-  | { readonly again: Source }
+  | { readonly source: LogSource; readonly end: ApiResponse }
+  | { readonly again: LogSource }
 
 /**
  * Follows all logs concurrently. A request that the server rejects, for example because the
  * container has not started, is retried every second until `--pod-running-timeout`.
  */
-function* follow(call: Call, sources: readonly Source[]): Task<void> {
+function* followLogs(call: Call, sources: readonly LogSource[]): Task<void> {
   const { env, flags } = call
-  const heard = new ReceiveBuffer<Heard>()
-  const watches = new Map<Source, WatchHandle>()
-  const until = env.now() + flags.duration('pod-running-timeout')
-  const listen = (source: Source) => {
+  const events = new ReceiveBuffer<FollowEvent>()
+  const watches = new Map<LogSource, WatchHandle>()
+  const deadline = env.now() + flags.duration('pod-running-timeout')
+  const openStream = (source: LogSource) => {
     const watch = call.client.server.watch(requestFor(call, source), {
       onEvent: () => {},
       onText: (text) => {
         // Drop log lines while the buffer is full. A slow reader also loses lines when a real log
         // is rotated.
-        if (!heard.isFull) heard.push({ text: marked(call, source, text) }, text.length)
+        if (!events.isFull) events.push({ text: addPrefix(call, source, text) }, text.length)
       },
-      onClose: (end) => heard.push({ source, end }),
+      onClose: (end) => events.push({ source, end }),
     })
     watches.set(source, watch)
   }
   try {
-    for (const source of sources) listen(source)
+    for (const source of sources) openStream(source)
     for (let open = sources.length; open > 0; ) {
-      const next = yield* wait(heard.receive())
+      const next = yield* wait(events.receive())
       if ('text' in next) yield* env.output.write(bytesOf(next.text))
-      else if ('again' in next) listen(next.again)
+      else if ('again' in next) openStream(next.again)
       else if (next.end.status >= 200 && next.end.status < 300) open--
       else {
         const { source, end } = next
@@ -204,8 +204,8 @@ function* follow(call: Call, sources: readonly Source[]): Task<void> {
         }
         if (end.status === 0) throw new ServerFailure(status)
         yield* call.printError(status.message ?? '')
-        if (env.now() + retryPeriod > until) throw new Failure('context deadline exceeded')
-        env.sleep(retryPeriod).onDone(() => heard.push({ again: source }))
+        if (env.now() + retryPeriod > deadline) throw new Failure('context deadline exceeded')
+        env.sleep(retryPeriod).onDone(() => events.push({ again: source }))
       }
     }
   } finally {

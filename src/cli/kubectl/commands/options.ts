@@ -8,9 +8,9 @@ export const options: Command = {
   short: 'Print the list of flags inherited by all commands',
   isHidden: true,
   *run(call) {
-    const shown = globalFlags.filter(({ isHidden }) => !isHidden).map(optionHelp)
+    const entries = globalFlags.filter(({ isHidden }) => !isHidden).map(optionHelp)
     yield* call.print(
-      `The following options can be passed to any command:\n\n${shown.join('\n\n')}\n`,
+      `The following options can be passed to any command:\n\n${entries.join('\n\n')}\n`,
     )
   },
 }

@@ -14,8 +14,8 @@ import { patchLocally } from '../writing/local-patch'
 import { withChangeCause } from '../writing/record'
 import { createObjectWriter, objectLocation } from '../writing/writing'
 
-const types = ['json', 'merge', 'strategic'] as const
-type Type = (typeof types)[number]
+const patchTypes = ['json', 'merge', 'strategic'] as const
+type PatchType = (typeof patchTypes)[number]
 
 export const patch: Command = {
   ...interfaceOf('patch'),
@@ -25,22 +25,22 @@ export const patch: Command = {
     if (isLocal(call) && args.length > 0) {
       throw new Failure('cannot specify --local and server resources')
     }
-    const body = yield* patchIn(call)
-    const type = typeIn(call)
+    const body = yield* readPatch(call)
+    const type = parsePatchType(call)
     const printer = new ObjectPrinter(call, { operation: 'patched' })
     const subresource = flags.text('subresource')
     const count = yield* forEachFetched(call, args, function* ({ target, object }) {
       const place = objectLocation(target.namespace, target.name)
-      const where = subresource ? { ...place, subresource } : place
+      const patchLocation = subresource ? { ...place, subresource } : place
       let changed = object
       if (writing.dryRun === 'client' || isLocal(call)) changed = patchLocally(type, object, body)
       else {
-        changed = yield* writing.patch(target.resource, where, { type, body })
-        const caused = withChangeCause(call, changed)
-        if (caused !== changed) {
-          const { annotations } = caused.metadata
-          const cause = { type: 'merge', body: { metadata: { annotations } } } as const
-          changed = yield* writing.patch(target.resource, where, cause)
+        changed = yield* writing.patch(target.resource, patchLocation, { type, body })
+        const recorded = withChangeCause(call, changed)
+        if (recorded !== changed) {
+          const { annotations } = recorded.metadata
+          const causePatch = { type: 'merge', body: { metadata: { annotations } } } as const
+          changed = yield* writing.patch(target.resource, patchLocation, causePatch)
         }
       }
       const isSame = semanticEqual(object, changed)
@@ -50,23 +50,23 @@ export const patch: Command = {
   },
 }
 
-function* patchIn(call: Call): Task<unknown> {
+function* readPatch(call: Call): Task<unknown> {
   const { flags } = call
-  const [given, file] = [flags.text('patch'), flags.text('patch-file')]
-  if (given && file) throw new Failure('cannot specify --patch and --patch-file together')
-  if (!given && !file) {
+  const [inlinePatch, file] = [flags.text('patch'), flags.text('patch-file')]
+  if (inlinePatch && file) throw new Failure('cannot specify --patch and --patch-file together')
+  if (!inlinePatch && !file) {
     throw new Failure('must specify --patch or --patch-file containing the contents of the patch')
   }
-  const text = file ? yield* fileIn(call, file) : given
+  const text = file ? yield* readPatchFile(call, file) : inlinePatch
   const parsed = parseYaml(text)
   if (parsed.ok) return parsed.value
   // A malformed patch that looks like JSON is sent unparsed, so that the error comes from the
   // server.
   if (text.trimStart().startsWith('{') && !isLocal(call)) return text
-  throw new Failure(`unable to parse ${goQuote(given)}: ${parsed.error}`)
+  throw new Failure(`unable to parse ${goQuote(inlinePatch)}: ${parsed.error}`)
 }
 
-function* fileIn(call: Call, path: string): Task<string> {
+function* readPatchFile(call: Call, path: string): Task<string> {
   try {
     return yield* readFileOrStdin(call, path)
   } catch (error) {
@@ -75,9 +75,9 @@ function* fileIn(call: Call, path: string): Task<string> {
   }
 }
 
-function typeIn({ flags }: Call): Type {
-  const said = flags.text('type')
-  const type = types.find((one) => one === said.toLowerCase())
+function parsePatchType({ flags }: Call): PatchType {
+  const input = flags.text('type')
+  const type = patchTypes.find((one) => one === input.toLowerCase())
   if (type) return type
-  throw new Failure(`--type must be one of [${types.join(' ')}], not ${goQuote(said)}`)
+  throw new Failure(`--type must be one of [${patchTypes.join(' ')}], not ${goQuote(input)}`)
 }

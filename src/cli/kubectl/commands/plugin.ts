@@ -10,11 +10,13 @@ const list: Command = {
   ...interfaceOf('plugin list'),
   *run(call) {
     const { files, variables } = call.env
-    const folders = (variables.get('PATH') ?? '').split(':').filter((folder) => folder !== '')
-    const found = [...new Set(folders)].flatMap((folder) => {
-      const names = files.list(folder)
+    const directories = (variables.get('PATH') ?? '')
+      .split(':')
+      .filter((directory) => directory !== '')
+    const found = [...new Set(directories)].flatMap((directory) => {
+      const names = files.list(directory)
       const plugins = names.ok ? names.value.filter((name) => prefix.test(name)) : []
-      return plugins.map((name) => (call.flags.is('name-only') ? name : `${folder}/${name}`))
+      return plugins.map((name) => (call.flags.is('name-only') ? name : `${directory}/${name}`))
     })
     if (found.length === 0) throw new Failure('unable to find any kubectl plugins in your PATH')
     yield* call.print('The following compatible plugins are available:\n\n')

@@ -49,11 +49,11 @@ it.each([
     /^error: container side,web is not valid .* out of: web, side\n$/,
     1,
   ],
-])('kubectl %s', (words, stdout, stderr, exitCode) => {
-  const answer = type(`kubectl ${words}`)
-  expect(answer).toMatchObject({ stdout, exitCode })
-  if (typeof stderr === 'string') expect(answer.stderr).toBe(stderr)
-  else expect(answer.stderr).toMatch(stderr)
+])('kubectl %s', (args, stdout, stderr, exitCode) => {
+  const result = type(`kubectl ${args}`)
+  expect(result).toMatchObject({ stdout, exitCode })
+  if (typeof stderr === 'string') expect(result.stderr).toBe(stderr)
+  else expect(result.stderr).toMatch(stderr)
 })
 
 it('forwards stdin to the command of exec until EOF', () => {
@@ -90,8 +90,8 @@ it('copies files to and from a pod', () => {
 })
 
 it('debugs a pod with an ephemeral container, and debugs a node', () => {
-  const guest = 'kubectl debug two --image=busybox:1.36 -c guest -i -- hostname'
-  expect(type(guest)).toMatchObject({ stdout: 'two\n', exitCode: 0 })
+  const ephemeral = 'kubectl debug two --image=busybox:1.36 -c guest -i -- hostname'
+  expect(type(ephemeral)).toMatchObject({ stdout: 'two\n', exitCode: 0 })
   const node = 'kubectl debug node/worker-1 --image=busybox:1.36 -qi -- cat /host/etc/hostname'
   expect(type(node)).toMatchObject({ stdout: 'worker-1\n', exitCode: 0 })
 })

@@ -14,38 +14,38 @@ import { interfaceOf } from '../interface/interface'
 import { resolvePods } from '../pods/find-pod'
 import { parseResourceArgs } from '../select'
 
-interface Forwarded {
+interface ForwardedPort {
   /** The local port to listen on, or 0 to pick one at random. */
   readonly local: number
   readonly remote: number
 }
 
 /** The lowest local port that is picked at random when the user specifies none, as in `:80`. */
-const anyPortFrom = 30_000
+const minRandomPort = 30_000
 
 export const portForward: Command = {
   ...interfaceOf('port-forward'),
   *run(call) {
-    const [typed, ...ports] = call.args
-    if (typed === undefined || ports.length === 0) {
+    const [podArg, ...ports] = call.args
+    if (podArg === undefined || ports.length === 0) {
       throw call.usageError('TYPE/NAME and list of ports are required for port-forward')
     }
-    const [pod] = (yield* resolvePods(call, typed, 'attach')).pods
+    const [pod] = (yield* resolvePods(call, podArg, 'attach')).pods
     if (!pod) throw new Failure('timed out waiting for the condition')
     if (pod.status.phase !== 'Running') {
       throw new Failure(
         `unable to forward port because pod is not running. Current status=${pod.status.phase}`,
       )
     }
-    const service = yield* serviceOf(call, typed)
-    const forwarded = ports.map((port) => portsOf(port, pod, service))
+    const service = yield* serviceOf(call, podArg)
+    const forwarded = ports.map((port) => parseForwardedPort(port, pod, service))
     yield* serve(call, pod, forwarded)
   },
 }
 
-function* serviceOf(call: Call, typed: string): Task<Service | undefined> {
-  if (!typed.includes('/')) return undefined
-  const [named] = yield* parseResourceArgs(call, [typed])
+function* serviceOf(call: Call, podArg: string): Task<Service | undefined> {
+  if (!podArg.includes('/')) return undefined
+  const [named] = yield* parseResourceArgs(call, [podArg])
   if (named?.resource.kind !== 'Service') return undefined
   const place = { namespace: call.namespace, name: named.names?.[0] as string }
   return (yield* call.client.get(named.resource, place)) as Service
@@ -55,16 +55,16 @@ function* serviceOf(call: Call, typed: string): Task<Service | undefined> {
  * Parses a port argument: `8080:80`, `80`, `:80` or `8080:http`. A Service port is translated to
  * its target port on the pod.
  */
-function portsOf(text: string, pod: Pod, service: Service | undefined): Forwarded {
+function parseForwardedPort(text: string, pod: Pod, service: Service | undefined): ForwardedPort {
   const [first = '', second] = text.split(':')
-  const wanted = second ?? first
+  const requested = second ?? first
   const spec = service?.spec?.ports?.find(
-    ({ port, name }) => String(port) === wanted || name === wanted,
+    ({ port, name }) => String(port) === requested || name === requested,
   )
   if (service && !spec) {
-    throw new Failure(`Service ${service.metadata.name} does not have a service port ${wanted}`)
+    throw new Failure(`Service ${service.metadata.name} does not have a service port ${requested}`)
   }
-  const target = String(spec ? (spec.targetPort ?? spec.port) : wanted)
+  const target = String(spec ? (spec.targetPort ?? spec.port) : requested)
   const all = pod.spec.containers.flatMap(({ ports = [] }) => ports)
   const remote = /^\d+$/.test(target)
     ? Number(target)
@@ -76,30 +76,30 @@ function portsOf(text: string, pod: Pod, service: Service | undefined): Forwarde
   return { local, remote }
 }
 
-function* serve(call: Call, pod: Pod, forwarded: readonly Forwarded[]): Task<void> {
+function* serve(call: Call, pod: Pod, forwarded: readonly ForwardedPort[]): Task<void> {
   const { env, client } = call
   const { namespace = '', name } = pod.metadata
   const path = resourcePath(PODS, { namespace, name, subresource: 'portforward' })
-  const heard = new Channel<string>()
-  const tunnel = new Tunnel((hear) => client.server.connect({ method: 'POST', path }, hear))
+  const logLines = new Channel<string>()
+  const tunnel = new Tunnel((onFrame) => client.server.connect({ method: 'POST', path }, onFrame))
   let open = 0
   for (const { local, remote } of forwarded) {
-    const port = local || anyPortFrom + env.random(10_000)
-    const isFree = env.listen(port, {
+    const port = local || minRandomPort + env.random(10_000)
+    const isListening = env.listen(port, {
       name: 'kubectl',
       http: (request) => {
-        heard.send(`Handling connection for ${port}\n`)
-        return tunnel.ask(remote, request)
+        logLines.send(`Handling connection for ${port}\n`)
+        return tunnel.send(remote, request)
       },
     })
-    if (isFree) {
+    if (isListening) {
       open++
       yield* call.print(`Forwarding from 127.0.0.1:${port} -> ${remote}\n`)
       yield* call.print(`Forwarding from [::1]:${port} -> ${remote}\n`)
     } else {
-      const taken = `unable to create listener: Error listen tcp4 127.0.0.1:${port}: bind: address already in use`
+      const reason = `unable to create listener: Error listen tcp4 127.0.0.1:${port}: bind: address already in use`
       yield* call.printError(
-        `Unable to listen on port ${port}: Listeners failed to create with the following errors: [${taken}]`,
+        `Unable to listen on port ${port}: Listeners failed to create with the following errors: [${reason}]`,
       )
     }
   }
@@ -108,7 +108,7 @@ function* serve(call: Call, pod: Pod, forwarded: readonly Forwarded[]): Task<voi
     throw new Failure(`unable to listen on any of the requested ports: [${pairs}]`)
   }
   for (;;) {
-    const text = yield* wait(heard.receive())
+    const text = yield* wait(logLines.receive())
     yield* call.print(text)
   }
 }
@@ -119,17 +119,20 @@ function* serve(call: Call, pod: Pod, forwarded: readonly Forwarded[]): Task<voi
  */
 class Tunnel {
   readonly #connection: Connection
-  readonly #answers = new Map<number, { bytes: Bytes; readonly answer: Future<HttpResponse> }>()
-  #last = 0
+  readonly #pendingRequests = new Map<
+    number,
+    { bytes: Bytes; readonly response: Future<HttpResponse> }
+  >()
+  #lastChannel = 0
 
-  constructor(connect: (hear: (frame: ConnectionFrame) => void) => Connection) {
-    this.#connection = connect((frame) => this.#hear(frame))
+  constructor(connect: (onFrame: (frame: ConnectionFrame) => void) => Connection) {
+    this.#connection = connect((frame) => this.#handleFrame(frame))
   }
 
-  ask(port: number, request: HttpRequest): Future<HttpResponse> {
-    const channel = ++this.#last
-    const answer = new Future<HttpResponse>()
-    this.#answers.set(channel, { bytes: '', answer })
+  send(port: number, request: HttpRequest): Future<HttpResponse> {
+    const channel = ++this.#lastChannel
+    const response = new Future<HttpResponse>()
+    this.#pendingRequests.set(channel, { bytes: '', response })
     const headers = {
       ...request.headers,
       connection: 'close',
@@ -141,19 +144,19 @@ class Tunnel {
       channel,
       bytes: formatHttpRequest({ ...request, headers }),
     })
-    return answer
+    return response
   }
 
-  #hear(frame: ConnectionFrame): void {
+  #handleFrame(frame: ConnectionFrame): void {
     if (frame.type !== 'bytes' && frame.type !== 'end') return
-    const waiting = this.#answers.get(frame.channel)
-    if (!waiting) return
-    if (frame.type === 'bytes') waiting.bytes += frame.bytes
+    const pending = this.#pendingRequests.get(frame.channel)
+    if (!pending) return
+    if (frame.type === 'bytes') pending.bytes += frame.bytes
     else {
-      this.#answers.delete(frame.channel)
-      const isRefused = waiting.bytes === ''
-      waiting.answer.resolve(
-        isRefused ? { status: 502, body: frame.error ?? '' } : parseHttpResponse(waiting.bytes),
+      this.#pendingRequests.delete(frame.channel)
+      const isRefused = pending.bytes === ''
+      pending.response.resolve(
+        isRefused ? { status: 502, body: frame.error ?? '' } : parseHttpResponse(pending.bytes),
       )
     }
   }

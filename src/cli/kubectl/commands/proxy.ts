@@ -13,11 +13,11 @@ export const proxy: Command = {
   *run(call) {
     const port = call.flags.number('port') || 8001
     const { server } = call.client
-    const isFree = call.env.listen(port, {
+    const isListening = call.env.listen(port, {
       name: 'kubectl',
-      http: (request) => pass(server, request),
+      http: (request) => forwardRequest(server, request),
     })
-    if (!isFree) {
+    if (!isListening) {
       throw new Failure(`listen tcp 127.0.0.1:${port}: bind: address already in use`)
     }
     yield* call.print(`Starting to serve on 127.0.0.1:${port}\n`)
@@ -29,7 +29,7 @@ export const proxy: Command = {
  * Forwards a local HTTP request to the API server with kubectl's credentials. A connection error
  * becomes a 502 response.
  */
-function pass(server: Server, request: HttpRequest): Future<HttpResponse> {
+function forwardRequest(server: Server, request: HttpRequest): Future<HttpResponse> {
   const [path = '/', search = ''] = request.path.split('?')
   const pairs = search.split('&').filter((pair) => pair !== '')
   const query = Object.fromEntries(
@@ -38,8 +38,8 @@ function pass(server: Server, request: HttpRequest): Future<HttpResponse> {
       return [decodeURIComponent(name), decodeURIComponent(value)]
     }),
   )
-  const answer = new Future<HttpResponse>()
-  const asked: ApiRequest = {
+  const response = new Future<HttpResponse>()
+  const apiRequest: ApiRequest = {
     method: request.method as ApiRequest['method'],
     path,
     query,
@@ -47,13 +47,13 @@ function pass(server: Server, request: HttpRequest): Future<HttpResponse> {
     accept: request.headers.accept,
     ...(request.body ? { body: textOf(request.body) } : {}),
   }
-  server.send(asked).onDone(({ status, body }) => {
+  server.send(apiRequest).onDone(({ status, body }) => {
     const text = typeof body === 'string' ? body : `${JSON.stringify(body, null, 2)}\n`
-    answer.resolve({
+    response.resolve({
       status: status || 502,
       headers: { 'content-type': typeof body === 'string' ? 'text/plain' : 'application/json' },
       body: bytesOf(text),
     })
   })
-  return answer
+  return response
 }

@@ -83,11 +83,11 @@ test('kuberc defines command aliases and default flags', () => {
     'KUBERC=off kubectl places',
     'rm ~/.kube/kuberc',
   ]
-  const answers = lines.map(type)
-  expect(answers[1]?.stdout).toMatch(/^Updated \S+\/.kube\/kuberc\n$/)
-  expect(answers[2]?.stdout).toBe('namespace/default\n')
-  expect(answers[3]?.stdout).toMatch(/^default +Active/)
-  expect(answers[4]?.stderr).toMatch(/^error: unknown command "places" for "kubectl"/)
+  const results = lines.map(type)
+  expect(results[1]?.stdout).toMatch(/^Updated \S+\/.kube\/kuberc\n$/)
+  expect(results[2]?.stdout).toBe('namespace/default\n')
+  expect(results[3]?.stdout).toMatch(/^default +Active/)
+  expect(results[4]?.stderr).toMatch(/^error: unknown command "places" for "kubectl"/)
 })
 
 test('wait handles an object whose conditions are null', () => {

@@ -36,26 +36,26 @@ export const replace: Command = {
     }
     const targets = yield* manifestTargets(call, files)
     if (targets.length === 0) throw new Failure('no objects passed to replace')
-    if (isForced) yield* remade(call, writing, targets)
-    else yield* replaced(call, writing, targets)
+    if (isForced) yield* forceReplace(call, writing, targets)
+    else yield* replaceAll(call, writing, targets)
   },
 }
 
-const written = (call: Call, object: KubeObject) =>
+const withRequestedAnnotations = (call: Call, object: KubeObject) =>
   withChangeCause(call, call.flags.is('save-config') ? withLastApplied(object) : object)
 
-function* replaced(call: Call, writing: ObjectWriter, targets: readonly Target[]): Task<void> {
+function* replaceAll(call: Call, writing: ObjectWriter, targets: readonly Target[]): Task<void> {
   const printer = new ObjectPrinter(call, { operation: 'replaced' })
   const subresource = call.flags.text('subresource')
   yield* tryEach(targets, function* ({ resource, namespace, name, source, ...target }) {
-    const object = written(call, target.written!)
+    const object = withRequestedAnnotations(call, target.written!)
     if (writing.dryRun === 'client') {
       yield* printer.print(object)
       return
     }
     const place = { ...objectLocation(namespace, name), ...(subresource ? { subresource } : {}) }
-    const asked = unconditionally(call, writing, { resource, namespace, name }, object, place)
-    yield* printer.print(yield* withSourceInErrors(asked, 'replacing', source))
+    const replacement = replaceObject(call, writing, { resource, namespace, name }, object, place)
+    yield* printer.print(yield* withSourceInErrors(replacement, 'replacing', source))
   })
 }
 
@@ -63,7 +63,7 @@ function* replaced(call: Call, writing: ObjectWriter, targets: readonly Target[]
  * Replaces the live object. If the manifest has no `resourceVersion`, the live object's is used, so
  * any version is overwritten.
  */
-function* unconditionally(
+function* replaceObject(
   call: Call,
   writing: ObjectWriter,
   { resource, namespace, name }: Target,
@@ -81,14 +81,15 @@ function* unconditionally(
  * Runs `replace --force`: deletes all the objects, waits until they are gone, and then creates them
  * again.
  */
-function* remade(call: Call, writing: ObjectWriter, targets: readonly Target[]): Task<void> {
-  const said = yield* parseDeletionFlags(call)
+function* forceReplace(call: Call, writing: ObjectWriter, targets: readonly Target[]): Task<void> {
+  const requested = yield* parseDeletionFlags(call)
   // `--force` defaults the grace period to 0. Raise it so that pods get one second to terminate.
-  const deletion = said.gracePeriodSeconds === 0 ? { ...said, gracePeriodSeconds: 1 } : said
+  const deletion =
+    requested.gracePeriodSeconds === 0 ? { ...requested, gracePeriodSeconds: 1 } : requested
   yield* deleteAll(call, writing, targets, { ...deletion, waits: true, ignoresNotFound: true })
   const printer = new ObjectPrinter(call, { operation: 'replaced' })
   yield* tryEach(targets, function* ({ resource, namespace, name, ...target }) {
-    const object = written(call, target.written!)
+    const object = withRequestedAnnotations(call, target.written!)
     yield* printer.print(yield* writing.create(resource, objectLocation(namespace, name), object))
   })
 }

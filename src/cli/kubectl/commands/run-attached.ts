@@ -24,12 +24,12 @@ export function* runAttached(call: Call, writing: ObjectWriter, pod: Pod): Task<
   const resource = (yield* call.client.kind('v1', 'Pod'))!
   const target = { resource, namespace: call.namespace, name }
   try {
-    const begun = yield* untilPod(call, target, hasBegun)
-    if (isOver(begun)) yield* showLog(call, begun)
-    else yield* attachTo(call, begun, target.name)
+    const startedPod = yield* waitForPod(call, target, hasStarted)
+    if (isTerminated(startedPod)) yield* printLog(call, startedPod)
+    else yield* attachTo(call, startedPod, target.name)
     if (flags.is('leave-stdin-open') || restartPolicy === 'Always') return 0
-    const isDone = restartPolicy === 'OnFailure' ? hasSucceeded : isOver
-    return exitOf(yield* untilPod(call, target, isDone))
+    const isDone = restartPolicy === 'OnFailure' ? hasSucceeded : isTerminated
+    return exitCodeOf(yield* waitForPod(call, target, isDone))
   } finally {
     if (flags.is('rm')) {
       yield* deleteAll(call, writing, [target], {
@@ -44,22 +44,23 @@ export function* runAttached(call: Call, writing: ObjectWriter, pod: Pod): Task<
 }
 
 const hasSucceeded = ({ status }: Pod) => status.phase === 'Succeeded'
-const isOver = (pod: Pod) => hasSucceeded(pod) || pod.status.phase === 'Failed'
-const hasBegun = (pod: Pod) => isOver(pod) || (pod.status.phase === 'Running' && isReady(pod))
+const isTerminated = (pod: Pod) => hasSucceeded(pod) || pod.status.phase === 'Failed'
+const hasStarted = (pod: Pod) =>
+  isTerminated(pod) || (pod.status.phase === 'Running' && isReady(pod))
 
-function* untilPod(call: Call, target: Target, isMeant: (pod: Pod) => boolean): Task<Pod> {
+function* waitForPod(call: Call, target: Target, predicate: (pod: Pod) => boolean): Task<Pod> {
   const timeout = call.flags.duration('pod-running-timeout') || undefined
   // biome-ignore lint/correctness/useYield: the callback must be a task but never waits
   const found = yield* watchObject(call, target, timeout, function* ({ type, object }) {
     if (type === 'DELETED' || type === 'MISSING')
       throw new Failure(`pods "${target.name}" not found`)
-    return object && isMeant(object as Pod) ? (object as Pod) : undefined
+    return object && predicate(object as Pod) ? (object as Pod) : undefined
   })
   if (found === watchTimedOut) throw new Failure('timed out waiting for the condition')
   return found
 }
 
-function* showLog(call: Call, { metadata: { namespace = '', name } }: Pod): Task<void> {
+function* printLog(call: Call, { metadata: { namespace = '', name } }: Pod): Task<void> {
   const path = resourcePath(PODS, { namespace, name, subresource: 'log' })
   const text = yield* call.client.request<string>({
     method: 'GET',
@@ -73,11 +74,12 @@ function* showLog(call: Call, { metadata: { namespace = '', name } }: Pod): Task
  * Returns 0 for a pod that succeeded. For a failed pod, throws an error with the container's exit
  * code and termination reason.
  */
-function exitOf({ metadata: { namespace, name }, status }: Pod): number {
+function exitCodeOf({ metadata: { namespace, name }, status }: Pod): number {
   if (status.phase === 'Succeeded') return 0
-  const ended = status.containerStatuses?.[0]?.state?.terminated
-  if (!ended?.exitCode) throw new Failure(`pod ${namespace}/${name} failed with unknown exit code`)
-  const { exitCode, reason = '', message = '' } = ended
+  const terminated = status.containerStatuses?.[0]?.state?.terminated
+  if (!terminated?.exitCode)
+    throw new Failure(`pod ${namespace}/${name} failed with unknown exit code`)
+  const { exitCode, reason = '', message = '' } = terminated
   throw new UnprefixedFailure(
     `pod ${namespace}/${name} terminated (${reason})\n${message}`,
     exitCode,

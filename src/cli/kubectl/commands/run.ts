@@ -21,18 +21,18 @@ export const run: Command = {
   ...interfaceOf('run'),
   *run(call) {
     requireFlags(call, ['image'])
-    check(call)
+    validateFlags(call)
     const writing = yield* createObjectWriter(call)
-    const isAttached = call.flags.is(call.flags.has('attach') ? 'attach' : 'stdin')
-    checkAttached(call, writing, isAttached)
+    const shouldAttach = call.flags.is(call.flags.has('attach') ? 'attach' : 'stdin')
+    validateAttachFlags(call, writing, shouldAttach)
     const printer = new ObjectPrinter(call, { operation: 'created', isBuilt: true })
     if (call.flags.is('expose')) {
-      const service = yield* created(call, writing, serviceOf(call))
+      const service = yield* createObject(call, writing, serviceOf(call))
       yield* printer.print(service)
       if (call.flags.text('output') === 'yaml') yield* call.print('---\n')
     }
-    const pod = yield* created(call, writing, applyOverrides(call, podOf(call)))
-    if (isAttached) return yield* runAttached(call, writing, pod as Pod)
+    const pod = yield* createObject(call, writing, applyOverrides(call, podOf(call)))
+    if (shouldAttach) return yield* runAttached(call, writing, pod as Pod)
     yield* printer.print(pod)
     return 0
   },
@@ -40,7 +40,7 @@ export const run: Command = {
 
 const imageFormat = /^[a-z0-9]+([._-]+[a-z0-9]+)*([:/@][\w.-]+)*(@[\w+.-]+:[0-9a-fA-F]{32,})?$/
 
-function check(call: Call): void {
+function validateFlags(call: Call): void {
   const { flags, args } = call
   const image = flags.text('image')
   if (args.length === 0 || flags.dash === 0) throw call.usageError('NAME is required for run')
@@ -59,11 +59,11 @@ function check(call: Call): void {
   }
 }
 
-function checkAttached(call: Call, { dryRun }: ObjectWriter, isAttached: boolean): void {
-  if (!isAttached && call.flags.is('rm')) {
+function validateAttachFlags(call: Call, { dryRun }: ObjectWriter, shouldAttach: boolean): void {
+  if (!shouldAttach && call.flags.is('rm')) {
     throw call.usageError('--rm should only be used for attached containers')
   }
-  if (isAttached && dryRun !== 'none') {
+  if (shouldAttach && dryRun !== 'none') {
     throw call.usageError(
       "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)",
     )
@@ -74,37 +74,39 @@ function checkAttached(call: Call, { dryRun }: ObjectWriter, isAttached: boolean
  * Creates the pod or Service and returns the server's copy. A client dry run sends no request, and
  * its result has a namespace only if the user set one explicitly.
  */
-function* created(call: Call, writing: ObjectWriter, object: KubeObject): Task<KubeObject> {
-  const named = withChangeCause(call, object)
+function* createObject(call: Call, writing: ObjectWriter, object: KubeObject): Task<KubeObject> {
+  const recorded = withChangeCause(call, object)
   const { namespace, isNamespaceExplicit } = call.kubeContext
   if (writing.dryRun === 'client') {
-    if (!isNamespaceExplicit) return named
-    const { name, ...rest } = named.metadata
-    return { ...named, metadata: { name, namespace, ...rest } }
+    if (!isNamespaceExplicit) return recorded
+    const { name, ...rest } = recorded.metadata
+    return { ...recorded, metadata: { name, namespace, ...rest } }
   }
-  const whole = call.flags.is('save-config') ? withLastApplied(named) : named
-  return yield* writing.create(object.kind === 'Pod' ? PODS : SERVICES, { namespace }, whole)
+  const toCreate = call.flags.is('save-config') ? withLastApplied(recorded) : recorded
+  return yield* writing.create(object.kind === 'Pod' ? PODS : SERVICES, { namespace }, toCreate)
 }
 
 function podOf(call: Call): KubeObject {
   const { flags, args } = call
-  const [name = '', ...words] = args
-  const annotations = Object.fromEntries(flags.list('annotations').map(pairOf))
+  const [name = '', ...containerArgs] = args
+  const annotations = Object.fromEntries(flags.list('annotations').map(parseAnnotation))
   const port = flags.text('port')
   const policy = flags.text('image-pull-policy')
-  const isOpen = flags.is('stdin')
-  const env = flags.list('env').map(variableOf)
+  const hasStdin = flags.is('stdin')
+  const env = flags.list('env').map(parseEnvVar)
   const container = {
     name,
     image: flags.text('image'),
-    ...(words.length > 0 ? { [flags.is('command') ? 'command' : 'args']: words } : {}),
+    ...(containerArgs.length > 0
+      ? { [flags.is('command') ? 'command' : 'args']: containerArgs }
+      : {}),
     ...(port ? { ports: [{ containerPort: Number(port) }] } : {}),
     ...(env.length > 0 ? { env } : {}),
     resources: {},
     ...(policy ? { imagePullPolicy: policy } : {}),
     ...(flags.is('privileged') ? { securityContext: { privileged: true } } : {}),
-    ...(isOpen ? { stdin: true } : {}),
-    ...(isOpen && !flags.is('leave-stdin-open') ? { stdinOnce: true } : {}),
+    ...(hasStdin ? { stdin: true } : {}),
+    ...(hasStdin && !flags.is('leave-stdin-open') ? { stdinOnce: true } : {}),
     ...(flags.is('tty') ? { tty: true } : {}),
   }
   return {
@@ -154,25 +156,25 @@ function labelsOf({ flags }: Call): { readonly [name: string]: string } | undefi
 
 /** Parses a comma-separated list of labels, such as `app=web,tier=front`. */
 export function parseLabels(text: string): { readonly [name: string]: string } {
-  const pairs = text.split(',').map((word) => {
-    const parts = word.split('=')
-    if (parts.length !== 2) throw new Failure(`unexpected label spec: ${word}`)
+  const pairs = text.split(',').map((arg) => {
+    const parts = arg.split('=')
+    if (parts.length !== 2) throw new Failure(`unexpected label spec: ${arg}`)
     if (parts[0] === '') throw new Failure('unexpected empty label key')
     return parts
   })
   return sortKeys(Object.fromEntries(pairs))
 }
 
-function pairOf(word: string): readonly [string, string] {
-  const at = word.indexOf('=')
-  if (at < 1) throw new Failure(`unknown annotation spec: ${word}`)
-  return [word.slice(0, at), word.slice(at + 1)]
+function parseAnnotation(arg: string): readonly [string, string] {
+  const at = arg.indexOf('=')
+  if (at < 1) throw new Failure(`unknown annotation spec: ${arg}`)
+  return [arg.slice(0, at), arg.slice(at + 1)]
 }
 
-function variableOf(word: string): { readonly name: string; readonly value?: string } {
-  const at = word.indexOf('=')
-  const name = word.slice(0, at)
-  if (at < 1 || isRelaxedEnvVarName(name).length > 0) throw new Failure(`invalid env: ${word}`)
-  const value = word.slice(at + 1)
+function parseEnvVar(arg: string): { readonly name: string; readonly value?: string } {
+  const at = arg.indexOf('=')
+  const name = arg.slice(0, at)
+  if (at < 1 || isRelaxedEnvVarName(name).length > 0) throw new Failure(`invalid env: ${arg}`)
+  const value = arg.slice(at + 1)
   return value ? { name, value } : { name }
 }

@@ -72,8 +72,12 @@ export function* scaleTo(
   const version = flags.text('resource-version')
   if (size !== -1 || version) {
     const current = yield* call.client.get<Scale>(resource, place)
-    expect('replicas', size === -1 ? '' : String(size), String(current.spec?.replicas ?? 0))
-    expect('resource version', version, current.metadata.resourceVersion ?? '')
+    checkPrecondition(
+      'replicas',
+      size === -1 ? '' : String(size),
+      String(current.spec?.replicas ?? 0),
+    )
+    checkPrecondition('resource version', version, current.metadata.resourceVersion ?? '')
     yield* writing.replace(resource, place, withReplicas(current, replicas))
   } else {
     yield* writing.patch(resource, place, { type: 'merge', body: { spec: { replicas } } })
@@ -84,13 +88,13 @@ export function* scaleTo(
     yield* writing.patch(resource, objectLocation(namespace, name), { type: 'merge', body })
   }
   if (flags.duration('timeout') > 0 && writing.dryRun === 'none') {
-    yield* synced(call, { resource, namespace, name }, replicas)
+    yield* waitForReplicas(call, { resource, namespace, name }, replicas)
   }
 }
 
-function expect(what: string, wanted: string, actual: string): void {
-  if (wanted && wanted !== actual) {
-    throw new Failure(`Expected ${what} to be ${wanted}, was ${actual}`)
+function checkPrecondition(field: string, expected: string, actual: string): void {
+  if (expected && expected !== actual) {
+    throw new Failure(`Expected ${field} to be ${expected}, was ${actual}`)
   }
 }
 
@@ -100,10 +104,14 @@ const pollInterval = seconds(1)
  * Polls until the workload has the requested number of replicas, or until another client changes
  * `spec.replicas`. Throws after `--timeout`.
  */
-function* synced(call: Call, { resource, namespace, name }: Target, replicas: number): Task<void> {
+function* waitForReplicas(
+  call: Call,
+  { resource, namespace, name }: Target,
+  replicas: number,
+): Task<void> {
   const place = { ...objectLocation(namespace, name), subresource: 'scale' }
-  const end = call.env.now() + call.flags.duration('timeout')
-  while (call.env.now() < end) {
+  const deadline = call.env.now() + call.flags.duration('timeout')
+  while (call.env.now() < deadline) {
     const { spec, status } = yield* call.client.get<Scale>(resource, place)
     if (spec?.replicas !== replicas || (status?.replicas ?? 0) === replicas) return
     yield* wait(call.env.sleep(pollInterval))

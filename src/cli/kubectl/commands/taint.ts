@@ -17,18 +17,18 @@ export const taint: Command = {
   *run(call) {
     const { flags } = call
     const writing = yield* createObjectWriter(call)
-    const { resources, words } = splitTaints(call)
-    const changes = readTaints(call, words)
+    const { resources, words: taintArgs } = splitTaints(call)
+    const changes = parseTaintChanges(call, taintArgs)
     const [type = ''] = resources
     const resource = yield* call.client.resource(type)
     if (resource.kind !== 'Node') {
       throw new Failure(`invalid resource type ${type}, only node types are supported`)
     }
-    checkTaints(call, resources, changes)
+    validateTaints(call, resources, changes)
     const printer = new ObjectPrinter(call, { operation: 'tainted', isBuilt: true })
-    const isMany = flags.is('all') || flags.text('selector') !== ''
-    yield* forEachFetched(call, isMany ? [type] : resources, function* (found) {
-      const { node, operation } = tainted(found.object as Node, changes, flags.is('overwrite'))
+    const selectsMany = flags.is('all') || flags.text('selector') !== ''
+    yield* forEachFetched(call, selectsMany ? [type] : resources, function* (found) {
+      const { node, operation } = updateTaints(found.object as Node, changes, flags.is('overwrite'))
       yield* printer.print(yield* sendChange(call, writing, found, node), operation)
     })
   },
@@ -41,31 +41,32 @@ interface TaintChanges {
 }
 
 function splitTaints({ args }: Call) {
-  const isTaint = (word: string) => /[=:]|-$/.test(word)
+  const isTaint = (arg: string) => /[=:]|-$/.test(arg)
   const first = args.findIndex(isTaint)
   const resources = first < 0 ? args : args.slice(0, first)
-  const words = first < 0 ? [] : args.slice(first)
-  const late = words.find((word) => !isTaint(word))
-  if (late) throw new Failure(`all resources must be specified before taint changes: ${late}`)
+  const taintArgs = first < 0 ? [] : args.slice(first)
+  const misplaced = taintArgs.find((arg) => !isTaint(arg))
+  if (misplaced)
+    throw new Failure(`all resources must be specified before taint changes: ${misplaced}`)
   if (resources.length === 0) {
     throw new Failure('one or more resources must be specified as <resource> <name>')
   }
-  if (words.length === 0) throw new Failure('at least one taint update is required')
-  return { resources, words }
+  if (taintArgs.length === 0) throw new Failure('at least one taint update is required')
+  return { resources, words: taintArgs }
 }
 
-function readTaints(call: Call, words: readonly string[]): TaintChanges {
+function parseTaintChanges(call: Call, taintArgs: readonly string[]): TaintChanges {
   const added: Taint[] = []
   const removed: { key: string; effect?: string }[] = []
-  for (const word of words) {
-    const isRemoved = word.endsWith('-')
-    const one = parseTaint(call, isRemoved ? word.slice(0, -1) : word)
+  for (const arg of taintArgs) {
+    const isRemoved = arg.endsWith('-')
+    const one = parseTaint(call, isRemoved ? arg.slice(0, -1) : arg)
     if (isRemoved) {
       removed.push({ key: one.key, ...(one.effect ? { effect: one.effect } : {}) })
       continue
     }
-    if (!one.effect) throw call.usageError(`invalid taint spec: ${word}`)
-    if (added.some((other) => isSame(other, one))) {
+    if (!one.effect) throw call.usageError(`invalid taint spec: ${arg}`)
+    if (added.some((other) => matchesTaint(other, one))) {
       throw call.usageError(
         `duplicated taints with the same key and effect: {${one.key} ${one.value ?? ''} ${one.effect} <nil>}`,
       )
@@ -77,32 +78,32 @@ function readTaints(call: Call, words: readonly string[]): TaintChanges {
 
 /** Parses a taint written as `key=value:effect`, `key:effect` or `key`. */
 function parseTaint(call: Call, text: string): Taint {
-  const wrong = (why = '') => call.usageError(`invalid taint spec: ${text}${why}`)
+  const invalidSpec = (detail = '') => call.usageError(`invalid taint spec: ${text}${detail}`)
   const [pair = '', effect, ...more] = text.split(':')
-  if (more.length > 0) throw wrong()
+  if (more.length > 0) throw invalidSpec()
   if (effect !== undefined && !effects.includes(effect)) {
     throw call.usageError(`invalid taint effect: ${effect}, unsupported taint effect`)
   }
   const [key = '', value, ...rest] = effect === undefined ? [pair] : pair.split('=')
-  if (rest.length > 0) throw wrong()
-  const faults = [...(value ? isValidLabelValue(value) : []), ...isQualifiedName(key)]
-  if (faults.length > 0) throw wrong(`, ${faults.join('; ')}`)
+  if (rest.length > 0) throw invalidSpec()
+  const errors = [...(value ? isValidLabelValue(value) : []), ...isQualifiedName(key)]
+  if (errors.length > 0) throw invalidSpec(`, ${errors.join('; ')}`)
   return { key, ...(value ? { value } : {}), effect: effect ?? '' }
 }
 
-const isSame = (a: Taint, b: { readonly key: string; readonly effect?: string }) =>
+const matchesTaint = (a: Taint, b: { readonly key: string; readonly effect?: string }) =>
   a.key === b.key && (b.effect === undefined || a.effect === b.effect)
 
-function checkTaints(
+function validateTaints(
   { flags }: Call,
   resources: readonly string[],
   { added, removed }: TaintChanges,
 ): void {
-  const both = removed.filter((gone) => added.some((one) => isSame(one, gone)))
+  const both = removed.filter((removal) => added.some((one) => matchesTaint(one, removal)))
   if (both.length > 0) {
-    const shown = both.map(({ key, effect = '' }) => `${key}=${effect}`).join(', ')
+    const formatted = both.map(({ key, effect = '' }) => `${key}=${effect}`).join(', ')
     throw new Failure(
-      `can not both modify and remove the following taint(s) in the same command: ${shown}`,
+      `can not both modify and remove the following taint(s) in the same command: ${formatted}`,
     )
   }
   if (flags.is('all') && flags.text('selector')) {
@@ -119,19 +120,19 @@ function checkTaints(
  * Returns the node with the taint changes applied, and the operation to print for it. Replacing a
  * taint requires `--overwrite`.
  */
-function tainted(node: Node, { added, removed }: TaintChanges, mayOverwrite: boolean) {
+function updateTaints(node: Node, { added, removed }: TaintChanges, mayOverwrite: boolean) {
   const before = node.spec?.taints ?? []
-  const taken = added.filter((one) => before.some((old) => isSame(old, one)))
-  if (taken.length > 0 && !mayOverwrite) {
-    const keys = taken.map(({ key }) => key).join(',')
+  const overwritten = added.filter((one) => before.some((old) => matchesTaint(old, one)))
+  if (overwritten.length > 0 && !mayOverwrite) {
+    const keys = overwritten.map(({ key }) => key).join(',')
     throw new Failure(
       `node ${node.metadata.name} already has ${keys} taint(s) with same effect(s) and --overwrite is false`,
     )
   }
-  const kept = before.filter((old) => !added.some((one) => isSame(old, one)))
-  const all = [...added, ...kept]
-  const left = all.filter((one) => !removed.some((gone) => isSame(one, gone)))
-  const missing = removed.filter((gone) => !all.some((one) => isSame(one, gone)))
+  const unchanged = before.filter((old) => !added.some((one) => matchesTaint(old, one)))
+  const all = [...added, ...unchanged]
+  const remaining = all.filter((one) => !removed.some((removal) => matchesTaint(one, removal)))
+  const missing = removed.filter((removal) => !all.some((one) => matchesTaint(one, removal)))
   throwAll(
     missing.map(({ key, effect }) => {
       const name = effect ? `${key}:${effect}` : key
@@ -139,10 +140,13 @@ function tainted(node: Node, { added, removed }: TaintChanges, mayOverwrite: boo
     }),
   )
   const isAdded = all.length !== before.length
-  const isRemoved = left.length !== all.length
+  const isRemoved = remaining.length !== all.length
   const operation =
     (isAdded && isRemoved) || mayOverwrite ? 'modified' : isAdded ? 'tainted' : 'untainted'
   const { taints: _, ...spec } = node.spec ?? {}
-  const changed: Node = { ...node, spec: left.length > 0 ? { ...spec, taints: left } : spec }
+  const changed: Node = {
+    ...node,
+    spec: remaining.length > 0 ? { ...spec, taints: remaining } : spec,
+  }
   return { node: changed, operation }
 }

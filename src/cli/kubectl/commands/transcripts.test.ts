@@ -7,14 +7,14 @@ import { workstationAt } from '../../../testing/workstation/workstation'
  * The directory of transcripts from upstream kubectl v1.36. Each step is `$ COMMAND`, its stdout,
  * its stderr with `! ` before each line, and `= CODE` if the exit code is not 0.
  */
-const folder = new URL('./testdata/', import.meta.url)
+const transcriptDirectory = new URL('./testdata/', import.meta.url)
 
 interface Step {
   readonly line: string
   readonly answer: string
 }
 
-function stepsOf(text: string): readonly Step[] {
+function parseTranscript(text: string): readonly Step[] {
   return text
     .split(/^\$ /m)
     .slice(1)
@@ -24,12 +24,14 @@ function stepsOf(text: string): readonly Step[] {
     })
 }
 
-for (const file of readdirSync(folder)) {
+for (const file of readdirSync(transcriptDirectory)) {
   test(`${file}: output matches upstream kubectl`, () => {
     const lab = scenario({ workers: 2 })
     lab.boot()
     const { type } = workstationAt(lab)
-    for (const { line, answer } of stepsOf(readFileSync(new URL(file, folder), 'utf8'))) {
+    for (const { line, answer } of parseTranscript(
+      readFileSync(new URL(file, transcriptDirectory), 'utf8'),
+    )) {
       const { stdout, stderr, exitCode } = type(line)
       const errors = stderr.replace(/^(?=.)/gm, '! ')
       expect(stdout + errors + (exitCode === 0 ? '' : `= ${exitCode}\n`), line).toBe(answer)

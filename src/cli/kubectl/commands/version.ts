@@ -28,7 +28,7 @@ const clientVersion = {
 const kustomizeVersion = 'v5.8.1'
 
 /** The largest supported difference between the minor versions of kubectl and the API server. */
-const skewMax = 1
+const maxMinorVersionSkew = 1
 
 export const version: Command = {
   ...interfaceOf('version'),
@@ -60,9 +60,9 @@ export const version: Command = {
     }
     if (failure) throw failure
     const minor = Number.parseInt(serverVersion?.minor ?? clientVersion.minor, 10)
-    if (Math.abs(minor - Number(clientVersion.minor)) > skewMax) {
+    if (Math.abs(minor - Number(clientVersion.minor)) > maxMinorVersionSkew) {
       yield* call.printError(
-        `WARNING: version difference between client (${clientVersion.major}.${clientVersion.minor}) and server (${serverVersion?.major}.${minor}) exceeds the supported minor version skew of +/-${skewMax}`,
+        `WARNING: version difference between client (${clientVersion.major}.${clientVersion.minor}) and server (${serverVersion?.major}.${minor}) exceeds the supported minor version skew of +/-${maxMinorVersionSkew}`,
       )
     }
   },

@@ -22,20 +22,20 @@ type Condition =
   | { readonly type: 'create' | 'delete' }
   | { readonly type: 'state'; isMet(object: KubeObject): boolean }
 
-const createInterval = seconds(0.5)
+const createPollInterval = seconds(0.5)
 
 export const wait: Command = {
   ...interfaceOf('wait'),
   *run(call) {
     const { flags } = call
-    const said = flags.duration('timeout')
-    const timeout = said < 0 ? oneWeek : said
-    const conditions = flags.list('for').map(conditionOf)
+    const timeoutFlag = flags.duration('timeout')
+    const timeout = timeoutFlag < 0 ? oneWeek : timeoutFlag
+    const conditions = flags.list('for').map(parseCondition)
     if (conditions.length === 0) throw new Failure('unrecognized condition: []')
     const printer = new ObjectPrinter(call, { operation: 'condition met' })
     const has = (type: Condition['type']) => conditions.some((one) => one.type === type)
-    const end = call.env.now() + timeout
-    if (has('create')) yield* untilThere(call, end)
+    const deadline = call.env.now() + timeout
+    if (has('create')) yield* waitForCreation(call, deadline)
     const targets = yield* targetsOf(call)
     if (targets.length === 0 && !has('delete')) throw new Failure('no matching resources found')
     for (const target of targets) {
@@ -44,23 +44,23 @@ export const wait: Command = {
         if (has('delete')) continue
         yield* call.client.get(target.resource, { namespace: target.namespace, name: target.name })
       }
-      let shown = object!
+      let latest = object!
       for (const condition of conditions) {
-        const left = timeout === 0 ? 0 : end - call.env.now()
+        const remaining = timeout === 0 ? 0 : deadline - call.env.now()
         if (condition.type === 'delete') {
-          yield* waitForDeletion(call, target, undefined, left)
+          yield* waitForDeletion(call, target, undefined, remaining)
         } else if (condition.type === 'state') {
-          shown = yield* untilMet(call, target, condition, left)
+          latest = yield* waitForCondition(call, target, condition, remaining)
         }
-        yield* printer.print(shown)
+        yield* printer.print(latest)
       }
     }
   },
 }
 
-function conditionOf(text: string): Condition {
-  const word = text.toLowerCase()
-  if (word === 'create' || word === 'delete') return { type: word }
+function parseCondition(text: string): Condition {
+  const keyword = text.toLowerCase()
+  if (keyword === 'create' || keyword === 'delete') return { type: keyword }
   if (text.startsWith('condition=')) {
     const [name = '', ...value] = text.slice('condition='.length).split('=')
     return {
@@ -68,7 +68,7 @@ function conditionOf(text: string): Condition {
       isMet: (object) => hasCondition(object, name, value.join('=') || 'true'),
     }
   }
-  if (text.startsWith('jsonpath=')) return pathCondition(text.slice('jsonpath='.length))
+  if (text.startsWith('jsonpath=')) return parseJsonPathCondition(text.slice('jsonpath='.length))
   throw new Failure(`unrecognized condition: ${goQuote(text)}`)
 }
 
@@ -91,40 +91,40 @@ interface WithConditions extends KubeObject {
  * whose `observedGeneration` is behind the object's generation does not count.
  */
 function hasCondition(object: KubeObject, name: string, value: string): boolean {
-  const isSame = (a: string, b: string) => a.toLowerCase() === b.toLowerCase()
+  const equalsIgnoringCase = (a: string, b: string) => a.toLowerCase() === b.toLowerCase()
   const { conditions, observedGeneration } = (object as WithConditions).status ?? {}
-  const found = conditions?.find(({ type }) => isSame(type, name))
+  const found = conditions?.find(({ type }) => equalsIgnoringCase(type, name))
   if (!found) return false
-  const seen = found.observedGeneration ?? observedGeneration
+  const observed = found.observedGeneration ?? observedGeneration
   const { generation } = object.metadata
-  if (generation !== undefined && seen !== undefined && seen < generation) return false
-  return isSame(found.status, value)
+  if (generation !== undefined && observed !== undefined && observed < generation) return false
+  return equalsIgnoringCase(found.status, value)
 }
 
 /**
  * Parses a JSONPath condition such as `'{.status.phase}'=Running`. A `==` inside a filter does not
  * separate the path from the value.
  */
-function pathCondition(text: string): Condition {
+function parseJsonPathCondition(text: string): Condition {
   const parts = text.split(/(?<!=)=(?!=)/)
   if (parts.length > 2) {
     throw new Failure(
       "jsonpath wait format must be --for=jsonpath='{.status.readyReplicas}'=3 or --for=jsonpath='{.status.readyReplicas}'",
     )
   }
-  const path = readPath(() => relaxedPath(parts[0] ?? ''))
+  const path = withPathErrors(() => relaxedPath(parts[0] ?? ''))
   if (path === '') throw new Failure('jsonpath expression cannot be empty')
-  const wanted = parts[1]?.replace(/^['"]+|['"]+$/g, '')
-  if (wanted === '') {
+  const expected = parts[1]?.replace(/^['"]+|['"]+$/g, '')
+  if (expected === '') {
     throw new Failure(
       "jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3",
     )
   }
-  return { type: 'state', isMet: (object) => isAt(object, path, wanted) }
+  return { type: 'state', isMet: (object) => matchesJsonPath(object, path, expected) }
 }
 
-function isAt(object: KubeObject, path: string, wanted: string | undefined): boolean {
-  const found = readPath(() => findByPath(path, object, { allowsMissing: true }))
+function matchesJsonPath(object: KubeObject, path: string, expected: string | undefined): boolean {
+  const found = withPathErrors(() => findByPath(path, object, { allowsMissing: true }))
   const [first = []] = found
   if (first.length === 0) return false
   if (found.length > 1) {
@@ -133,24 +133,24 @@ function isAt(object: KubeObject, path: string, wanted: string | undefined): boo
   if (first.length > 1) {
     throw new Failure('given jsonpath expression matches more than one value')
   }
-  if (wanted === undefined) return true
+  if (expected === undefined) return true
   if (typeof first[0] === 'object' && first[0] !== null) {
     throw new Failure('jsonpath leads to a nested object or list which is not supported')
   }
-  return valueText(first[0]).trim() === wanted.trim()
+  return valueText(first[0]).trim() === expected.trim()
 }
 
-function readPath<T>(read: () => T): T {
+function withPathErrors<T>(read: () => T): T {
   try {
     return read()
-  } catch (fault) {
-    if (fault instanceof JsonPathError) throw new Failure(fault.message)
-    throw fault
+  } catch (error) {
+    if (error instanceof JsonPathError) throw new Failure(error.message)
+    throw error
   }
 }
 
 /** Polls until all objects that the arguments select exist. Throws once the deadline has passed. */
-function* untilThere(call: Call, end: number): Task<void> {
+function* waitForCreation(call: Call, deadline: number): Task<void> {
   while (true) {
     try {
       const targets = yield* targetsOf(call)
@@ -161,32 +161,32 @@ function* untilThere(call: Call, end: number): Task<void> {
     } catch (error) {
       if (!(error instanceof ServerFailure && error.isNotFound)) throw error
     }
-    if (call.env.now() >= end) throw new Failure('timed out waiting for the condition')
-    yield* pause(call.env.sleep(createInterval))
+    if (call.env.now() >= deadline) throw new Failure('timed out waiting for the condition')
+    yield* pause(call.env.sleep(createPollInterval))
   }
 }
 
-function* untilMet(
+function* waitForCondition(
   call: Call,
   target: Target,
   condition: Extract<Condition, { type: 'state' }>,
   timeout: number,
 ): Task<KubeObject> {
   const { resource, namespace, name } = target
-  const shown = `${resource.resource}/${name}`
-  const over = new Failure(`timed out waiting for the condition on ${shown}`)
+  const displayName = `${resource.resource}/${name}`
+  const timeoutError = new Failure(`timed out waiting for the condition on ${displayName}`)
   if (timeout === 0) {
     const object = yield* call.client.get(resource, { namespace, name })
     if (condition.isMet(object)) return object
-    throw new Failure(`condition not met for ${shown}`)
+    throw new Failure(`condition not met for ${displayName}`)
   }
-  if (timeout < 0) throw over
+  if (timeout < 0) throw timeoutError
   const met = yield* watchObject(call, target, timeout, function* ({ type, object }) {
     // An object that is missing at the start is a NotFound error. An object that is deleted later
     // may be recreated, so keep waiting.
     if (type === 'MISSING') yield* call.client.get(resource, { namespace, name })
     return type !== 'DELETED' && object && condition.isMet(object) ? object : undefined
   })
-  if (met === watchTimedOut) throw over
+  if (met === watchTimedOut) throw timeoutError
   return met
 }

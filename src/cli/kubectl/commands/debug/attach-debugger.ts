@@ -15,8 +15,8 @@ import { attachTo } from '../attach'
  */
 export function* attachDebugger(call: Call, pod: Pod, container: string): Task<void> {
   const { namespace = '', name } = pod.metadata
-  const told = new Set<string>()
-  const begun = yield* watchObject(
+  const printedWarnings = new Set<string>()
+  const startedPod = yield* watchObject(
     call,
     { resource: PODS, namespace, name },
     undefined,
@@ -24,23 +24,23 @@ export function* attachDebugger(call: Call, pod: Pod, container: string): Task<v
       if (!object || type === 'DELETED') throw new Failure('pods "" not found')
       const { state } = statusOf(object as Pod, container) ?? {}
       if (state?.running || state?.terminated) return object as Pod
-      const why = state?.waiting?.message
-      if (why && !told.has(why) && !call.flags.is('quiet')) {
-        told.add(why)
-        yield* call.printError(`Warning: container ${container}: ${why}`)
+      const reason = state?.waiting?.message
+      if (reason && !printedWarnings.has(reason) && !call.flags.is('quiet')) {
+        printedWarnings.add(reason)
+        yield* call.printError(`Warning: container ${container}: ${reason}`)
       }
       return undefined
     },
   )
-  if (begun === watchTimedOut) return
-  if (!statusOf(begun, container)?.state?.terminated) {
+  if (startedPod === watchTimedOut) return
+  if (!statusOf(startedPod, container)?.state?.terminated) {
     try {
-      yield* attachTo(call, begun, container)
+      yield* attachTo(call, startedPod, container)
       return
     } catch (error) {
       if (!(error instanceof Failure)) throw error
-      const why = `couldn't attach to pod/${name}, falling back to streaming logs: ${error.message}`
-      yield* call.printError(`warning: ${why}`)
+      const reason = `couldn't attach to pod/${name}, falling back to streaming logs: ${error.message}`
+      yield* call.printError(`warning: ${reason}`)
     }
   }
   const path = resourcePath(PODS, { namespace, name, subresource: 'log' })

@@ -9,9 +9,9 @@ import type { Call } from '../../call'
 import { Failure } from '../../failure'
 import { hasContainer } from '../../pods/find-pod'
 import { patchLocally, typeOfObject } from '../../writing/local-patch'
-import { type DebugStyle, profiled, withContainer } from './profiles'
+import { applyProfile, type DebugStyle, withContainer } from './profiles'
 
-export interface Debugged {
+export interface DebugResult {
   readonly pod: Pod
   /**
    * The name of the debug container, or `''` if there is none (`--copy-to` with only
@@ -21,28 +21,32 @@ export interface Debugged {
 }
 
 /** The container fields from the `--custom` file. Undefined if the flag is not set. */
-type Custom = Partial<Container> | undefined
+type CustomProfile = Partial<Container> | undefined
 
 /** Adds an ephemeral debug container to a running pod. */
-export function* addGuest(call: Call, pod: Pod, custom: Custom): Task<Debugged> {
+export function* debugByEphemeralContainer(
+  call: Call,
+  pod: Pod,
+  custom: CustomProfile,
+): Task<DebugResult> {
   const { flags } = call
-  const name = yield* nameFor(call, pod)
+  const name = yield* debugContainerName(call, pod)
   const target = flags.text('target')
-  const guest = {
+  const debugContainer = {
     ...newContainer(call, name),
     ...(target ? { targetContainerName: target } : {}),
   } as EphemeralContainer
-  const guests = [...(pod.spec.ephemeralContainers ?? []), guest]
-  const whole = { ...pod, spec: { ...pod.spec, ephemeralContainers: guests } }
-  const wanted = finished(call, whole, name, 'guest', custom)
-  yield* warnOfUser(call, wanted, name)
+  const ephemeralContainers = [...(pod.spec.ephemeralContainers ?? []), debugContainer]
+  const extendedPod = { ...pod, spec: { ...pod.spec, ephemeralContainers } }
+  const desired = applyProfiles(call, extendedPod, name, 'guest', custom)
+  yield* warnIfNonRoot(call, desired, name)
   const { namespace = '' } = pod.metadata
   const place = { namespace, name: pod.metadata.name, subresource: 'ephemeralcontainers' }
   const changed = yield* call.client.request<Pod>({
     method: 'PATCH',
     path: resourcePath(PODS, place),
     contentType: 'application/strategic-merge-patch+json',
-    body: strategicDiff(typeOfObject(pod)!, pod, wanted),
+    body: strategicDiff(typeOfObject(pod)!, pod, desired),
   })
   return { pod: changed, container: name }
 }
@@ -51,7 +55,7 @@ export function* addGuest(call: Call, pod: Pod, custom: Custom): Task<Debugged> 
  * Creates a copy of the pod for `--copy-to`, with a debug container added or an existing container
  * changed.
  */
-export function* copyPod(call: Call, pod: Pod, custom: Custom): Task<Debugged> {
+export function* debugByCopy(call: Call, pod: Pod, custom: CustomProfile): Task<DebugResult> {
   const { flags, client } = call
   const { namespace = '', labels, annotations } = pod.metadata
   const { ephemeralContainers: _, nodeName, ...spec } = pod.spec
@@ -78,42 +82,48 @@ export function* copyPod(call: Call, pod: Pod, custom: Custom): Task<Debugged> {
     },
     status: {},
   }
-  const { pod: wanted, container } = yield* withDebugger(call, copy, custom)
-  yield* warnOfUser(call, wanted, container)
+  const { pod: desired, container } = yield* withDebugContainer(call, copy, custom)
+  yield* warnIfNonRoot(call, desired, container)
   const path = resourcePath(PODS, { namespace })
-  const made = yield* client.request<Pod>({ method: 'POST', path, body: wanted })
+  const created = yield* client.request<Pod>({ method: 'POST', path, body: desired })
   if (flags.is('replace')) {
-    const old = resourcePath(PODS, { namespace, name: pod.metadata.name })
-    yield* client.request({ method: 'DELETE', path: old, body: { gracePeriodSeconds: 0 } })
+    const originalPath = resourcePath(PODS, { namespace, name: pod.metadata.name })
+    yield* client.request({ method: 'DELETE', path: originalPath, body: { gracePeriodSeconds: 0 } })
   }
-  return { pod: made, container }
+  return { pod: created, container }
 }
 
-function* withDebugger(call: Call, copy: Pod, custom: Custom): Task<Debugged> {
+function* withDebugContainer(call: Call, copy: Pod, custom: CustomProfile): Task<DebugResult> {
   const { flags } = call
-  const named = flags.text('container')
-  if (named && hasContainer(copy, named)) {
-    const changed = withContainer(copy, named, (one) => ({ ...one, ...changesOf(call) }))
-    return { pod: finished(call, changed, named, 'copy', custom), container: named }
+  const containerName = flags.text('container')
+  if (containerName && hasContainer(copy, containerName)) {
+    const changed = withContainer(copy, containerName, (one) => ({
+      ...one,
+      ...containerFieldsFromFlags(call),
+    }))
+    return {
+      pod: applyProfiles(call, changed, containerName, 'copy', custom),
+      container: containerName,
+    }
   }
   if (!flags.text('image')) {
     if (flags.has('set-image')) return { pod: copy, container: '' }
     throw new Failure('you must specify image when creating new container')
   }
-  const name = yield* nameFor(call, copy)
+  const name = yield* debugContainerName(call, copy)
   const containers = [...copy.spec.containers, newContainer(call, name)]
-  const grown = { ...copy, spec: { ...copy.spec, containers } }
-  return { pod: finished(call, grown, name, 'copy', custom), container: name }
+  const extendedPod = { ...copy, spec: { ...copy.spec, containers } }
+  return { pod: applyProfiles(call, extendedPod, name, 'copy', custom), container: name }
 }
 
 /** Creates a debug pod that is bound to the node and tolerates all taints. */
-export function* createOnNode(call: Call, node: Node, custom: Custom): Task<Debugged> {
+export function* debugNode(call: Call, node: Node, custom: CustomProfile): Task<DebugResult> {
   const { client, flags, namespace } = call
   const container = flags.text('container') || 'debugger'
-  const name = `node-debugger-${node.metadata.name}-${suffixFor(call)}`
+  const name = `node-debugger-${node.metadata.name}-${randomNameSuffix(call)}`
   if (!flags.is('quiet')) {
-    const where = `with container ${container} on node ${node.metadata.name}`
-    yield* call.print(`Creating debugging pod ${name} ${where}.\n`)
+    const details = `with container ${container} on node ${node.metadata.name}`
+    yield* call.print(`Creating debugging pod ${name} ${details}.\n`)
   }
   const pod: Pod = {
     apiVersion: 'v1',
@@ -127,7 +137,7 @@ export function* createOnNode(call: Call, node: Node, custom: Custom): Task<Debu
     },
     status: {},
   }
-  const body = finished(call, pod, container, 'node', custom)
+  const body = applyProfiles(call, pod, container, 'node', custom)
   const path = resourcePath(PODS, { namespace })
   return { pod: yield* client.request<Pod>({ method: 'POST', path, body }), container }
 }
@@ -136,14 +146,14 @@ export function* createOnNode(call: Call, node: Node, custom: Custom): Task<Debu
  * Applies the `--profile` profile to the pod, and then the `--custom` fields to its debug
  * container.
  */
-function finished(
+function applyProfiles(
   { flags }: Call,
   pod: Pod,
   container: string,
   style: DebugStyle,
-  custom: Custom,
+  custom: CustomProfile,
 ): Pod {
-  const kept = {
+  const keep = {
     labels: flags.is('keep-labels'),
     annotations: flags.is('keep-annotations'),
     livenessProbe: flags.is('keep-liveness'),
@@ -151,30 +161,32 @@ function finished(
     startupProbe: flags.is('keep-startup'),
     initContainers: flags.is('keep-init-containers'),
   }
-  const whole = profiled(pod, { profile: flags.text('profile'), style, container, kept })
-  if (!custom) return whole
+  const profiledPod = applyProfile(pod, { profile: flags.text('profile'), style, container, keep })
+  if (!custom) return profiledPod
   const field = style === 'guest' ? 'ephemeralContainers' : 'containers'
   const patch = { spec: { [field]: [{ ...custom, name: container }] } }
-  return patchLocally('strategic', whole, patch)
+  return patchLocally('strategic', profiledPod, patch)
 }
 
 function newContainer(call: Call, name: string): Container {
-  return { name, terminationMessagePolicy: 'File', ...changesOf(call) } as Container
+  return { name, terminationMessagePolicy: 'File', ...containerFieldsFromFlags(call) } as Container
 }
 
 /**
  * Returns the container fields that the command line sets: command or args, env, image, pull
  * policy, stdin and tty.
  */
-function changesOf({ flags, args }: Call): Partial<Container> {
-  const words = flags.dash === undefined ? [] : args.slice(flags.dash)
+function containerFieldsFromFlags({ flags, args }: Call): Partial<Container> {
+  const commandArgs = flags.dash === undefined ? [] : args.slice(flags.dash)
   const env = flags.list('env').map((pair) => {
     const at = pair.indexOf('=')
     return { name: pair.slice(0, at), value: pair.slice(at + 1) }
   })
-  const said = flags.is('arguments-only') ? { args: words } : { command: words }
+  const commandFields = flags.is('arguments-only')
+    ? { args: commandArgs }
+    : { command: commandArgs }
   return {
-    ...(words.length > 0 ? { args: undefined, ...said } : {}),
+    ...(commandArgs.length > 0 ? { args: undefined, ...commandFields } : {}),
     ...(env.length > 0 ? { env } : {}),
     ...(flags.text('image') ? { image: flags.text('image') } : {}),
     ...(flags.text('image-pull-policy')
@@ -189,29 +201,29 @@ function changesOf({ flags, args }: Call): Partial<Container> {
  * Returns the debug container's name: `--container` if set, otherwise an unused random name such as
  * `debugger-x7k2p`.
  */
-function* nameFor(call: Call, pod: Pod): Task<string> {
+function* debugContainerName(call: Call, pod: Pod): Task<string> {
   const { flags } = call
   if (flags.text('container')) return flags.text('container')
   let name = ''
-  while (name === '' || hasContainer(pod, name)) name = `debugger-${suffixFor(call)}`
+  while (name === '' || hasContainer(pod, name)) name = `debugger-${randomNameSuffix(call)}`
   if (!flags.is('quiet')) yield* call.print(`Defaulting debug container name to ${name}.\n`)
   return name
 }
 
-const letters = 'bcdfghjklmnpqrstvwxz2456789'
-const suffixFor = ({ env }: Call) =>
-  Array.from({ length: 5 }, () => letters[env.random(letters.length)]).join('')
+const suffixAlphabet = 'bcdfghjklmnpqrstvwxz2456789'
+const randomNameSuffix = ({ env }: Call) =>
+  Array.from({ length: 5 }, () => suffixAlphabet[env.random(suffixAlphabet.length)]).join('')
 
 /**
  * Warns if the debug container gets extra privileges in a pod that runs as a non-root user, where
  * added capabilities may have no effect.
  */
-function* warnOfUser(call: Call, { spec }: Pod, name: string): Task<void> {
+function* warnIfNonRoot(call: Call, { spec }: Pod, name: string): Task<void> {
   const all: readonly Container[] = [...spec.containers, ...(spec.ephemeralContainers ?? [])]
   const { securityContext } = all.find((one) => one.name === name) ?? {}
   const { runAsUser, privileged, capabilities } = securityContext ?? {}
-  const mayMore = privileged === true || (capabilities?.add ?? []).length > 0
-  if (!spec.securityContext?.runAsUser || runAsUser === 0 || !mayMore) return
+  const hasExtraPrivileges = privileged === true || (capabilities?.add ?? []).length > 0
+  if (!spec.securityContext?.runAsUser || runAsUser === 0 || !hasExtraPrivileges) return
   yield* call.printError(
     'Warning: Non-root user is configured for the entire target Pod, and some capabilities granted by debug profile may not work. Please consider using "--custom" with a custom profile that specifies "securityContext.runAsUser: 0".',
   )

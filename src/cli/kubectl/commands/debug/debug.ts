@@ -12,7 +12,7 @@ import { interfaceOf } from '../../interface/interface'
 import { parseResourceArgs } from '../../select'
 import { objectLocation } from '../../writing/writing'
 import { attachDebugger } from './attach-debugger'
-import { addGuest, copyPod, createOnNode, type Debugged } from './debug-pods'
+import { type DebugResult, debugByCopy, debugByEphemeralContainer, debugNode } from './debug-pods'
 import { requireProfile } from './profiles'
 
 export const debug: Command = {
@@ -20,51 +20,55 @@ export const debug: Command = {
   *run(call) {
     const { flags, args } = call
     requireProfile(flags.text('profile'))
-    const custom = customOf(call)
+    const custom = readCustomProfile(call)
     const targets = flags.dash === undefined ? args : args.slice(0, flags.dash)
-    yield* check(call, targets.length, custom)
-    const typed = targets.every((one) => one.includes('/')) ? targets : ['pods', ...targets]
-    for (const { resource, names = [] } of yield* parseResourceArgs(call, typed)) {
+    yield* validateFlags(call, targets.length, custom)
+    const resourceArgs = targets.every((one) => one.includes('/')) ? targets : ['pods', ...targets]
+    for (const { resource, names = [] } of yield* parseResourceArgs(call, resourceArgs)) {
       for (const name of names) {
         const place = objectLocation(resource.namespaced ? call.namespace : '', name)
         const object = yield* call.client.get(resource, place)
-        let debugged: Debugged
-        if (resource.kind === 'Node') debugged = yield* createOnNode(call, object as Node, custom)
+        let result: DebugResult
+        if (resource.kind === 'Node') result = yield* debugNode(call, object as Node, custom)
         else if (resource.kind !== 'Pod') {
           const kind = `${groupVersionOf(resource)}, Kind=${resource.kind}`
           throw new Failure(`${goQuote(kind)} not supported by debug`)
-        } else if (flags.text('copy-to')) debugged = yield* copyPod(call, object as Pod, custom)
-        else debugged = yield* addGuest(call, object as Pod, custom)
-        const { pod, container } = debugged
-        if (isAttached(call) && container) yield* attachDebugger(call, pod, container)
+        } else if (flags.text('copy-to')) result = yield* debugByCopy(call, object as Pod, custom)
+        else result = yield* debugByEphemeralContainer(call, object as Pod, custom)
+        const { pod, container } = result
+        if (shouldAttach(call) && container) yield* attachDebugger(call, pod, container)
       }
     }
   },
 }
 
-const isAttached = ({ flags }: Call) => flags.is(flags.has('attach') ? 'attach' : 'stdin')
+const shouldAttach = ({ flags }: Call) => flags.is(flags.has('attach') ? 'attach' : 'stdin')
 
 const pullPolicies = ['', 'Always', 'IfNotPresent', 'Never']
 
 /**
  * Validates the `debug` flags and prints related notices, in the same order as upstream kubectl.
  */
-function* check(call: Call, targets: number, custom: Partial<Container> = {}): Task<void> {
+function* validateFlags(
+  call: Call,
+  targetCount: number,
+  custom: Partial<Container> = {},
+): Task<void> {
   const { flags, args } = call
   const has = (name: string) => flags.text(name) !== ''
-  const words = args.length - targets
+  const commandArgCount = args.length - targetCount
   const isCopy = has('copy-to')
-  const wrong: readonly (readonly [boolean, string])[] = [
+  const rules: readonly (readonly [boolean, string])[] = [
     [
       flags.has('attach') && flags.is('attach') && !has('image') && !has('container'),
       'you must specify --container or create a new container using --image in order to attach.',
     ],
     [
-      isCopy && !has('image') && !flags.has('set-image') && words === 0,
+      isCopy && !has('image') && !flags.has('set-image') && commandArgCount === 0,
       'you must specify --image, --set-image or command arguments.',
     ],
     [
-      isCopy && words > 0 && !has('container') && !has('image'),
+      isCopy && commandArgCount > 0 && !has('container') && !has('image'),
       'you must specify an existing container or a new image when specifying args.',
     ],
     [!isCopy && flags.is('replace'), '--replace may only be used with --copy-to.'],
@@ -76,7 +80,7 @@ function* check(call: Call, targets: number, custom: Partial<Container> = {}): T
       `invalid image name ${goQuote(flags.text('image'))}: invalid reference format`,
     ],
     [
-      targets === 0 && flags.list('filename').length === 0,
+      targetCount === 0 && flags.list('filename').length === 0,
       'NAME or filename is required for debug',
     ],
     [
@@ -88,7 +92,7 @@ function* check(call: Call, targets: number, custom: Partial<Container> = {}): T
       '--target is incompatible with --copy-to. Use --share-processes instead.',
     ],
   ]
-  const found = wrong.find(([isWrong]) => isWrong)
+  const found = rules.find(([isViolated]) => isViolated)
   if (found) throw new Failure(found[1])
   if (has('target') && !flags.is('quiet')) {
     yield* call.print(
@@ -98,8 +102,8 @@ function* check(call: Call, targets: number, custom: Partial<Container> = {}): T
   if (flags.is('tty') && !flags.is('stdin')) {
     throw new Failure('-i/--stdin is required for containers with -t/--tty=true')
   }
-  const fixed = ['name', 'command', 'image', 'lifecycle', 'volumeDevices']
-  if (fixed.some((field) => Object.hasOwn(custom, field))) {
+  const forbiddenFields = ['name', 'command', 'image', 'lifecycle', 'volumeDevices']
+  if (forbiddenFields.some((field) => Object.hasOwn(custom, field))) {
     throw new Failure(
       'name, command, image, lifecycle and volume devices are not modifiable via custom profile',
     )
@@ -112,13 +116,13 @@ function* check(call: Call, targets: number, custom: Partial<Container> = {}): T
 }
 
 /** Reads the partial container spec from the `--custom` file. Undefined if the flag is not set. */
-function customOf({ env, flags }: Call): Partial<Container> | undefined {
+function readCustomProfile({ env, flags }: Call): Partial<Container> | undefined {
   const path = flags.text('custom')
   if (!path) return undefined
   const read = env.files.read(path)
   if (!read.ok) {
-    const why = `open ${path}: no such file or directory`
-    throw new Failure(`must pass a container spec json file for custom profile: ${why}`)
+    const reason = `open ${path}: no such file or directory`
+    throw new Failure(`must pass a container spec json file for custom profile: ${reason}`)
   }
   const parsed = parseYaml(textOf(read.value))
   if (parsed.ok) return (parsed.value ?? {}) as Partial<Container>

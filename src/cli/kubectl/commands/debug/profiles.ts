@@ -13,7 +13,7 @@ export type DebugStyle = 'guest' | 'copy' | 'node'
  * Which parts of the original pod a debug copy keeps, from `--keep-labels` and the other `--keep-*`
  * flags.
  */
-export interface Kept {
+export interface KeepFlags {
   readonly labels: boolean
   readonly annotations: boolean
   readonly livenessProbe: boolean
@@ -27,16 +27,16 @@ interface Profile {
    * Computes the debug container's security context from its existing one; a result of undefined
    * removes it. Without this function the context is left unchanged.
    */
-  readonly rights?: (before: SecurityContext | undefined) => SecurityContext | undefined
+  readonly securityContextFor?: (before: SecurityContext | undefined) => SecurityContext | undefined
   /** Whether a node debug pod mounts the node's root file system at `/host`. */
-  readonly mountsNode?: boolean
+  readonly mountsHostRoot?: boolean
   /** Whether a node debug pod shares the node's network, PID and IPC namespaces. */
-  readonly joinsNode?: boolean
+  readonly usesHostNamespaces?: boolean
   /**
    * Whether a pod copy only loses its labels, ignoring the `--keep-*` flags, as in the legacy
    * profile.
    */
-  readonly isPlain?: boolean
+  readonly onlyRemovesLabels?: boolean
 }
 
 const withCapabilities =
@@ -55,15 +55,22 @@ const restricted: SecurityContext = {
 
 /** The debug profiles, by the name that `--profile` accepts. */
 const profiles: { readonly [name: string]: Profile } = {
-  legacy: { mountsNode: true, joinsNode: true, isPlain: true },
-  general: { mountsNode: true, joinsNode: true, rights: withCapabilities('SYS_PTRACE') },
-  baseline: { rights: () => undefined },
-  restricted: { rights: () => restricted },
-  netadmin: { joinsNode: true, rights: withCapabilities('NET_ADMIN', 'NET_RAW') },
+  legacy: { mountsHostRoot: true, usesHostNamespaces: true, onlyRemovesLabels: true },
+  general: {
+    mountsHostRoot: true,
+    usesHostNamespaces: true,
+    securityContextFor: withCapabilities('SYS_PTRACE'),
+  },
+  baseline: { securityContextFor: () => undefined },
+  restricted: { securityContextFor: () => restricted },
+  netadmin: {
+    usesHostNamespaces: true,
+    securityContextFor: withCapabilities('NET_ADMIN', 'NET_RAW'),
+  },
   sysadmin: {
-    mountsNode: true,
-    joinsNode: true,
-    rights: (before) => ({ ...before, privileged: true }),
+    mountsHostRoot: true,
+    usesHostNamespaces: true,
+    securityContextFor: (before) => ({ ...before, privileged: true }),
   },
 }
 
@@ -71,28 +78,30 @@ export function requireProfile(name: string): void {
   if (!Object.hasOwn(profiles, name)) throw new Failure(`unknown profile: ${name}`)
 }
 
-interface Wish {
+interface ProfileOptions {
   readonly profile: string
   readonly style: DebugStyle
   /** The name of the debug container. */
   readonly container: string
-  readonly kept: Kept
+  readonly keep: KeepFlags
 }
 
 /** Returns the pod with the debug profile applied. */
-export function profiled(pod: Pod, { profile, style, container, kept }: Wish): Pod {
-  const { rights, mountsNode, joinsNode, isPlain } = profiles[profile] as Profile
+export function applyProfile(pod: Pod, { profile, style, container, keep }: ProfileOptions): Pod {
+  const { securityContextFor, mountsHostRoot, usesHostNamespaces, onlyRemovesLabels } = profiles[
+    profile
+  ] as Profile
   // The general profile gives a node debug pod no extra capabilities.
   const isGeneralNode = profile === 'general' && style === 'node'
-  let changed = rights
+  let changed = securityContextFor
     ? withContainer(pod, container, ({ securityContext, ...one }) => {
-        const own = isGeneralNode ? undefined : rights(securityContext)
-        return own ? { ...one, securityContext: own } : one
+        const context = isGeneralNode ? undefined : securityContextFor(securityContext)
+        return context ? { ...one, securityContext: context } : one
       })
     : pod
-  if (style === 'copy') return isPlain ? withoutLabels(changed) : stripped(changed, kept)
-  if (style === 'node' && mountsNode) changed = withNodeFiles(changed, container)
-  if (style !== 'node' || !joinsNode) return changed
+  if (style === 'copy') return onlyRemovesLabels ? withoutLabels(changed) : stripCopy(changed, keep)
+  if (style === 'node' && mountsHostRoot) changed = mountHostRoot(changed, container)
+  if (style !== 'node' || !usesHostNamespaces) return changed
   return { ...changed, spec: { ...changed.spec, hostIPC: true, hostNetwork: true, hostPID: true } }
 }
 
@@ -105,11 +114,13 @@ export function withContainer(
   name: string,
   change: (container: Container) => Container,
 ): Pod {
-  const each = <T extends Container>(all: readonly T[]) =>
+  const changeAll = <T extends Container>(all: readonly T[]) =>
     all.map((one) => (one.name === name ? (change(one) as T) : one))
   const { containers, ephemeralContainers } = pod.spec
-  const guests = ephemeralContainers ? { ephemeralContainers: each(ephemeralContainers) } : {}
-  return { ...pod, spec: { ...pod.spec, containers: each(containers), ...guests } }
+  const ephemeral = ephemeralContainers
+    ? { ephemeralContainers: changeAll(ephemeralContainers) }
+    : {}
+  return { ...pod, spec: { ...pod.spec, containers: changeAll(containers), ...ephemeral } }
 }
 
 function withoutLabels(pod: Pod): Pod {
@@ -121,34 +132,34 @@ function withoutLabels(pod: Pod): Pod {
  * Prepares a pod copy: removes the labels, annotations, probes and init containers that the
  * `--keep-*` flags don't keep, and shares the process namespace by default.
  */
-function stripped({ metadata, spec, ...pod }: Pod, kept: Kept): Pod {
-  const { labels, annotations, ...named } = metadata
+function stripCopy({ metadata, spec, ...pod }: Pod, keep: KeepFlags): Pod {
+  const { labels, annotations, ...otherMetadata } = metadata
   const { initContainers, shareProcessNamespace = true, ...rest } = spec
   const containers = rest.containers.map(
     ({ livenessProbe, readinessProbe, startupProbe, ...container }) => ({
       ...container,
-      ...(kept.livenessProbe && livenessProbe ? { livenessProbe } : {}),
-      ...(kept.readinessProbe && readinessProbe ? { readinessProbe } : {}),
-      ...(kept.startupProbe && startupProbe ? { startupProbe } : {}),
+      ...(keep.livenessProbe && livenessProbe ? { livenessProbe } : {}),
+      ...(keep.readinessProbe && readinessProbe ? { readinessProbe } : {}),
+      ...(keep.startupProbe && startupProbe ? { startupProbe } : {}),
     }),
   )
   return {
     ...pod,
     metadata: {
-      ...named,
-      ...(kept.labels && labels ? { labels } : {}),
-      ...(kept.annotations && annotations ? { annotations } : {}),
+      ...otherMetadata,
+      ...(keep.labels && labels ? { labels } : {}),
+      ...(keep.annotations && annotations ? { annotations } : {}),
     },
     spec: {
       ...rest,
-      ...(kept.initContainers && initContainers ? { initContainers } : {}),
+      ...(keep.initContainers && initContainers ? { initContainers } : {}),
       shareProcessNamespace,
       containers,
     },
   }
 }
 
-function withNodeFiles(pod: Pod, container: string): Pod {
+function mountHostRoot(pod: Pod, container: string): Pod {
   const name = 'host-root'
   const { volumes = [] } = pod.spec
   const mounted = withContainer(pod, container, ({ volumeMounts = [], ...one }) => ({

@@ -21,7 +21,12 @@ export function eventCells(event: Event, now: Micros, withNamespace: boolean): s
 }
 
 /** Returns the time an event was last observed, which is the sort key of `kubectl events`. */
-export function timeOf({ series, lastTimestamp, eventTime, firstTimestamp }: Event): Micros {
+export function lastObservedTimeOf({
+  series,
+  lastTimestamp,
+  eventTime,
+  firstTimestamp,
+}: Event): Micros {
   return (
     parseTime(series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? firstTimestamp ?? '') ?? 0
   )

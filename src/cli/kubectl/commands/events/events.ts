@@ -13,9 +13,9 @@ import { unknownFormat } from '../../printers/print-objects'
 import { TabWriter } from '../../printers/tab-writer'
 import { typedOrder } from '../../printers/typed-order'
 import { watchCollection } from '../../watching'
-import { eventCells, eventHeading, timeOf } from './event-cells'
+import { eventCells, eventHeading, lastObservedTimeOf } from './event-cells'
 
-const typesKnown = ['Normal', 'Warning']
+const validTypes = ['Normal', 'Warning']
 
 export const events: Command = {
   ...interfaceOf('events'),
@@ -24,30 +24,33 @@ export const events: Command = {
     if (args.length > 0) throw call.usageError(`unexpected arguments: [${args.join(' ')}]`)
     const types = flags.list('types').filter((type) => type !== '')
     for (const type of types) {
-      if (!typesKnown.some((known) => known.toLowerCase() === type.toLowerCase())) {
+      if (!validTypes.some((validType) => validType.toLowerCase() === type.toLowerCase())) {
         throw new Failure('valid --types are Normal or Warning')
       }
     }
     const resource = yield* call.client.resource('events')
-    const isEverywhere = flags.is('all-namespaces')
-    const namespace = isEverywhere ? undefined : call.namespace
-    const query = yield* subjectQuery(call)
-    const isWanted = ({ type = '' }: Event) =>
+    const isAllNamespaces = flags.is('all-namespaces')
+    const namespace = isAllNamespaces ? undefined : call.namespace
+    const query = yield* involvedObjectQuery(call)
+    const matchesTypes = ({ type = '' }: Event) =>
       types.length === 0 || types.some((one) => one.toLowerCase() === type.toLowerCase())
     const all = yield* call.client.list<Event>(resource, namespace, query)
-    const found = goSort(all.filter(isWanted), (a, b) => timeOf(a) - timeOf(b))
-    const show = eventScreen(call)
+    const found = goSort(
+      all.filter(matchesTypes),
+      (a, b) => lastObservedTimeOf(a) - lastObservedTimeOf(b),
+    )
+    const printEvents = createEventPrinter(call)
     if (found.length === 0 && outputOf(call) === '' && !flags.is('watch')) {
       yield* call.printError(
-        isEverywhere ? 'No events found.' : `No events found in ${call.namespace} namespace.`,
+        isAllNamespaces ? 'No events found.' : `No events found in ${call.namespace} namespace.`,
       )
       return 0
     }
     if (!flags.is('watch')) {
-      yield* show(found)
+      yield* printEvents(found)
       return 0
     }
-    for (const event of found) yield* show([event])
+    for (const event of found) yield* printEvents([event])
     const request = {
       method: 'GET' as const,
       path: resourcePath(resource, namespace ? { namespace } : {}),
@@ -59,7 +62,7 @@ export const events: Command = {
       request,
       function* next({ type, object }: WatchEvent<Event>) {
         if (type === 'DELETED' || seen.has(object.metadata.resourceVersion)) return
-        if (isWanted(object)) yield* show([object])
+        if (matchesTypes(object)) yield* printEvents([object])
       },
     )
   },
@@ -69,7 +72,7 @@ export const events: Command = {
  * Converts `--for pod/web` into a query with a field selector on `involvedObject`. The query is
  * empty if the flag is not set.
  */
-function* subjectQuery(call: Call): Task<{ readonly [name: string]: string }> {
+function* involvedObjectQuery(call: Call): Task<{ readonly [name: string]: string }> {
   const subject = call.flags.text('for')
   if (subject === '') return {}
   const [type = '', name = '', ...more] = subject.split('/')
@@ -89,14 +92,14 @@ function* subjectQuery(call: Call): Task<{ readonly [name: string]: string }> {
  * Returns a function that prints events in the requested output format. A table's heading is
  * printed only on the first call.
  */
-function eventScreen(call: Call): (events: readonly Event[]) => Task<unknown> {
+function createEventPrinter(call: Call): (events: readonly Event[]) => Task<unknown> {
   const output = outputOf(call)
   if (output === '') {
-    const isEverywhere = call.flags.is('all-namespaces')
+    const isAllNamespaces = call.flags.is('all-namespaces')
     const writer = new TabWriter()
-    let heading = call.flags.is('no-headers') ? [] : [eventHeading(isEverywhere)]
+    let heading = call.flags.is('no-headers') ? [] : [eventHeading(isAllNamespaces)]
     return (found) => {
-      const rows = found.map((event) => eventCells(event, call.env.now(), isEverywhere))
+      const rows = found.map((event) => eventCells(event, call.env.now(), isAllNamespaces))
       const lines = [...heading, ...rows]
       heading = []
       return call.print(writer.text(lines))

@@ -3,28 +3,28 @@ import { setDescriptionsLoader } from '../../../../api/machinery/descriptions'
 import { scenario } from '../../../../testing/scenario/scenario'
 import { workstationAt } from '../../../../testing/workstation/workstation'
 
-const texts = {
+const descriptions = {
   'io.k8s.api.batch.v1.CronJob': { '': 'A made-up text.', spec: 'What to do:\n - this' },
   'io.k8s.api.batch.v1.CronJobSpec': {
     '': 'Of the type.',
     schedule: `When. ${'word '.repeat(20)}`,
   },
 }
-let isThere = false
+let isLoaded = false
 
 const lab = scenario({ masters: 1, workers: 0 })
 const { type } = workstationAt(lab)
-const explain = (words: string) => type(`kubectl explain ${words}`).stdout
+const explain = (args: string) => type(`kubectl explain ${args}`).stdout
 
 beforeAll(() => {
-  setDescriptionsLoader(() => (isThere ? texts : undefined))
+  setDescriptionsLoader(() => (isLoaded ? descriptions : undefined))
   lab.boot()
 })
 afterAll(() => setDescriptionsLoader(() => undefined))
 
 it('prints descriptions once they are loaded', () => {
   expect(explain('cronjob')).toContain('DESCRIPTION:\n    <empty>\n')
-  isThere = true
+  isLoaded = true
   const text = explain('cronjob')
   expect(text).toContain('DESCRIPTION:\n    A made-up text.\n    \nFIELDS:\n')
   expect(text).toContain('  spec\t<CronJobSpec> -required-\n    What to do:\n     - this\n\n')

@@ -5,11 +5,11 @@ import type { Command } from '../../command'
 import { type ApiResource, findKind, findResource, fullName, groupVersionOf } from '../../discovery'
 import { Failure, UnprefixedFailure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
-import { olderText } from './older-text'
-import { plainText } from './plain-text'
-import { type Schema, type Schemas, schemasOf } from './schema'
+import { formatOpenApiV2Text } from './older-text'
+import { formatPlainText } from './plain-text'
+import { fetchSchemas, type Schema, type Schemas } from './schema'
 
-const outputs = ['plaintext', 'plaintext-openapiv2']
+const outputFormats = ['plaintext', 'plaintext-openapiv2']
 
 export const explain: Command = {
   ...interfaceOf('explain'),
@@ -22,24 +22,27 @@ export const explain: Command = {
     }
     if (args.length > 1) throw new Failure('We accept only this format: explain RESOURCE')
     const output = flags.text('output')
-    const { resource, path } = yield* explained(call, (args[0] as string).replace(/\.$/, ''))
-    if (!outputs.includes(output)) throw new Failure(`unrecognized format: ${output}`)
-    const schemas = yield* schemasOf(call, resource)
+    const { resource, path } = yield* parseExplainTarget(
+      call,
+      (args[0] as string).replace(/\.$/, ''),
+    )
+    if (!outputFormats.includes(output)) throw new Failure(`unrecognized format: ${output}`)
+    const schemas = yield* fetchSchemas(call, resource)
     const kind = schemas.ofKind(resource)
     const isRecursive = flags.is('recursive')
     if (output === 'plaintext-openapiv2') {
-      const schema = fieldAt(schemas, { kind, path, toName: 'missing' })
-      yield* call.print(olderText(schemas, resource, schema, path.at(-1), isRecursive))
+      const schema = fieldAt(schemas, { kind, path, reportedSegment: 'missing' })
+      yield* call.print(formatOpenApiV2Text(schemas, resource, schema, path.at(-1), isRecursive))
       return
     }
     const group = resource.group ? `GROUP:      ${resource.group}\n` : ''
     yield* call.print(`${group}KIND:       ${resource.kind}\nVERSION:    ${resource.version}\n\n`)
-    const schema = fieldAt(schemas, { kind, path, toName: 'last' })
-    yield* call.print(plainText(schemas, schema, path.at(-1), isRecursive))
+    const schema = fieldAt(schemas, { kind, path, reportedSegment: 'last' })
+    yield* call.print(formatPlainText(schemas, schema, path.at(-1), isRecursive))
   },
 }
 
-interface Explained {
+interface ExplainTarget {
   readonly resource: ApiResource
   readonly path: readonly string[]
 }
@@ -48,19 +51,19 @@ interface Explained {
  * Splits an argument such as `cronjobs.batch.spec.schedule` into an API resource and a field path,
  * honoring `--api-version`.
  */
-function* explained(call: Call, typed: string): Task<Explained> {
-  const [type = '', ...path] = typed.split('.')
+function* parseExplainTarget(call: Call, arg: string): Task<ExplainTarget> {
+  const [type = '', ...path] = arg.split('.')
   const all = yield* call.client.resources()
   const found = findResource(all, type)
   // Upstream `kubectl explain` prints this error without the usual `error:` prefix.
   if (!found) throw new UnprefixedFailure(`the server doesn't have a resource type "${type}"`)
   const version = call.flags.text('api-version')
   if (version === '') {
-    const named = [found, ...all.filter(({ isPreferred }) => isPreferred)].find(
-      (one) => one.resource === found.resource && typed.startsWith(fullName(one)),
+    const qualified = [found, ...all.filter(({ isPreferred }) => isPreferred)].find(
+      (one) => one.resource === found.resource && arg.startsWith(fullName(one)),
     )
-    if (!named) return { resource: found, path }
-    return { resource: named, path: typed.slice(fullName(named).length).split('.').slice(1) }
+    if (!qualified) return { resource: found, path }
+    return { resource: qualified, path: arg.slice(fullName(qualified).length).split('.').slice(1) }
   }
   if (version === groupVersionOf(found)) return { resource: found, path }
   const other = findKind(all, version, found.kind)
@@ -78,18 +81,18 @@ function fieldAt(
   {
     kind,
     path,
-    toName,
+    reportedSegment,
   }: {
     readonly kind: Schema
     readonly path: readonly string[]
-    readonly toName: 'last' | 'missing'
+    readonly reportedSegment: 'last' | 'missing'
   },
 ): Schema {
   let schema = kind
   for (const name of path) {
-    const field = schemas.inside(schema).properties?.[name]
+    const field = schemas.elementOf(schema).properties?.[name]
     if (!field) {
-      throw new Failure(`field "${toName === 'last' ? path.at(-1) : name}" does not exist`)
+      throw new Failure(`field "${reportedSegment === 'last' ? path.at(-1) : name}" does not exist`)
     }
     schema = field
   }

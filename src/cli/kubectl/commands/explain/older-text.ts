@@ -3,43 +3,44 @@
 import { compareText } from '../../../../api/machinery/go-text'
 import { type ApiResource, groupVersionOf } from '../../discovery'
 import type { Schema, Schemas } from './schema'
-import { refilled } from './wrap'
+import { reflowText } from './wrap'
 
 const textWidth = 75
 const margin = '     '
 
 /** Formats the documentation of a kind or field for `explain -o plaintext-openapiv2`. */
-export function olderText(
+export function formatOpenApiV2Text(
   schemas: Schemas,
   resource: ApiResource,
   schema: Schema,
   field: string | undefined,
   isRecursive: boolean,
 ): string {
-  const inside = schemas.inside(schema)
-  const lines = fieldLines(schemas, inside, isRecursive ? [schema] : undefined, '   ')
-  const word = lines.length > 0 ? 'RESOURCE: ' : 'FIELD:    '
-  const heading = field === undefined ? '' : `${word}${field} <${olderType(schemas, schema)}>\n\n`
-  const said = schemas
+  const element = schemas.elementOf(schema)
+  const lines = fieldLines(schemas, element, isRecursive ? [schema] : undefined, '   ')
+  const label = lines.length > 0 ? 'RESOURCE: ' : 'FIELD:    '
+  const heading =
+    field === undefined ? '' : `${label}${field} <${openApiV2TypeName(schemas, schema)}>\n\n`
+  const descriptionLines = schemas
     .descriptionsOf(schema)
-    .flatMap((text, at) => (text === '' ? [] : [...(at > 0 ? [''] : []), ...linesOf(text)]))
-  const text = said.length > 0 ? said.join('\n') : `${margin}<empty>`
+    .flatMap((text, at) => (text === '' ? [] : [...(at > 0 ? [''] : []), ...wrapDescription(text)]))
+  const text = descriptionLines.length > 0 ? descriptionLines.join('\n') : `${margin}<empty>`
   const gap = isRecursive ? '' : '\n'
   const fields = lines.length > 0 ? `\nFIELDS:\n${lines.join(gap)}${gap}` : ''
   return `KIND:     ${resource.kind}\nVERSION:  ${groupVersionOf(resource)}\n\n${heading}DESCRIPTION:\n${text}\n${fields}`
 }
 
-const linesOf = (text: string) =>
-  refilled(text, textWidth).map((line) => (line === '' ? '' : margin + line))
+const wrapDescription = (text: string) =>
+  reflowText(text, textWidth).map((line) => (line === '' ? '' : margin + line))
 
 /**
  * Returns a type name as the OpenAPI v2 renderer prints it: every struct is `Object`, and an object
  * without declared properties is `map[string]`.
  */
-function olderType(schemas: Schemas, schema: Schema): string {
+function openApiV2TypeName(schemas: Schemas, schema: Schema): string {
   const { type, properties, items, additionalProperties: values } = schemas.resolve(schema)
-  if (items) return `[]${olderType(schemas, items)}`
-  if (typeof values === 'object') return `map[string]${olderType(schemas, values)}`
+  if (items) return `[]${openApiV2TypeName(schemas, items)}`
+  if (typeof values === 'object') return `map[string]${openApiV2TypeName(schemas, values)}`
   if (type !== undefined && type !== 'object') return type
   return properties ? 'Object' : 'map[string]'
 }
@@ -47,20 +48,20 @@ function olderType(schemas: Schemas, schema: Schema): string {
 function fieldLines(
   schemas: Schemas,
   { properties = {}, required = [] }: Schema,
-  above: readonly Schema[] | undefined,
+  ancestors: readonly Schema[] | undefined,
   indent: string,
 ): string[] {
   const names = Object.keys(properties).sort(compareText)
   return names.flatMap((name) => {
     const field = properties[name] as Schema
-    const need = !above && required.includes(name) ? ' -required-' : ''
-    const line = `${indent}${name}\t<${olderType(schemas, field)}>${need}\n`
-    if (!above) {
+    const requiredMark = !ancestors && required.includes(name) ? ' -required-' : ''
+    const line = `${indent}${name}\t<${openApiV2TypeName(schemas, field)}>${requiredMark}\n`
+    if (!ancestors) {
       const { description = '' } = field
-      return [[line, ...linesOf(description).map((text) => `${text}\n`)].join('')]
+      return [[line, ...wrapDescription(description).map((text) => `${text}\n`)].join('')]
     }
-    const inside = schemas.inside(field)
-    if (above.includes(inside)) return [line]
-    return [line, ...fieldLines(schemas, inside, [...above, inside], `${indent}   `)]
+    const element = schemas.elementOf(field)
+    if (ancestors.includes(element)) return [line]
+    return [line, ...fieldLines(schemas, element, [...ancestors, element], `${indent}   `)]
   })
 }

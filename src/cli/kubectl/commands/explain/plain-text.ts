@@ -2,25 +2,26 @@
 // k8s.io/kubectl/pkg/explain/v2.
 import { compareText } from '../../../../api/machinery/go-text'
 import type { Schema, Schemas } from './schema'
-import { indented, wrapped } from './wrap'
+import { indentText, wrapText } from './wrap'
 
 const textWidth = 76
 const margin = '    '
-const enumShownMax = 4
+const maxEnumValuesShown = 4
 
 /** Formats the description and fields of a kind or, if `field` is set, of that field. */
-export function plainText(
+export function formatPlainText(
   schemas: Schemas,
   schema: Schema,
   field: string | undefined,
   isRecursive: boolean,
 ): string {
-  const inside = schemas.inside(schema)
+  const element = schemas.elementOf(schema)
   const heading = field === undefined ? '' : fieldHeading(schemas, schema, field)
-  const said = schemas.descriptionsOf(schema).filter((text) => text !== '')
-  const text = said.length > 0 ? wrapped(`${said.join('\n')}\n`, textWidth) : '<empty>'
-  const fields = fieldsText(schemas, inside, isRecursive)
-  return `${heading}DESCRIPTION:\n${indented(text, margin)}\n${fields && `FIELDS:\n${fields}`}\n`
+  const descriptions = schemas.descriptionsOf(schema).filter((text) => text !== '')
+  const text =
+    descriptions.length > 0 ? wrapText(`${descriptions.join('\n')}\n`, textWidth) : '<empty>'
+  const fields = fieldsText(schemas, element, isRecursive)
+  return `${heading}DESCRIPTION:\n${indentText(text, margin)}\n${fields && `FIELDS:\n${fields}`}\n`
 }
 
 function fieldHeading(schemas: Schemas, schema: Schema, field: string): string {
@@ -42,29 +43,29 @@ function fieldsText(schemas: Schemas, schema: Schema, isRecursive: boolean): str
 function fieldLines(
   schemas: Schemas,
   { properties = {}, required = [] }: Schema,
-  above: readonly Schema[] | undefined,
+  ancestors: readonly Schema[] | undefined,
   indent: string,
 ): string[] {
   const names = Object.keys(properties).sort(compareText)
   return names.flatMap((name) => {
     const field = properties[name] as Schema
-    const need = required.includes(name) ? ' -required-' : ''
-    const line = `${indent}${name}\t<${schemas.typeOf(field)}>${need}\n${enumLine(schemas, field, indent)}`
-    if (!above) return [line, `${descriptionText(field)}\n\n`]
-    const inside = schemas.inside(field)
-    if (above.includes(inside)) return [line]
-    return [line, ...fieldLines(schemas, inside, [...above, inside], `${indent}  `)]
+    const requiredMark = required.includes(name) ? ' -required-' : ''
+    const line = `${indent}${name}\t<${schemas.typeOf(field)}>${requiredMark}\n${enumLine(schemas, field, indent)}`
+    if (!ancestors) return [line, `${descriptionText(field)}\n\n`]
+    const element = schemas.elementOf(field)
+    if (ancestors.includes(element)) return [line]
+    return [line, ...fieldLines(schemas, element, [...ancestors, element], `${indent}  `)]
   })
 }
 
 function enumLine(schemas: Schemas, field: Schema, indent: string): string {
   const values = schemas.resolve(field).enum ?? []
   if (values.length === 0) return ''
-  const shown = values.slice(0, enumShownMax).map(enumText)
-  if (values.length > enumShownMax) shown.push('....')
+  const shown = values.slice(0, maxEnumValuesShown).map(enumText)
+  if (values.length > maxEnumValuesShown) shown.push('....')
   return `${indent}enum: ${shown.join(', ')}\n`
 }
 
 function descriptionText({ description }: Schema): string {
-  return indented(description ? wrapped(description, textWidth) : '<no description>', margin)
+  return indentText(description ? wrapText(description, textWidth) : '<no description>', margin)
 }

@@ -23,11 +23,11 @@ export interface Schema {
   }[]
 }
 
-interface Index {
+interface OpenApiIndex {
   readonly paths: { readonly [path: string]: { readonly serverRelativeURL: string } }
 }
 
-interface Document {
+interface OpenApiDocument {
   readonly components?: { readonly schemas?: { readonly [name: string]: Schema } }
 }
 
@@ -82,11 +82,11 @@ export class Schemas {
    * Follows references, array items and map values down to the schema that declares a value's
    * fields.
    */
-  inside(schema: Schema): Schema {
+  elementOf(schema: Schema): Schema {
     const found = this.resolve(schema)
-    if (found.items) return this.inside(found.items)
+    if (found.items) return this.elementOf(found.items)
     const { additionalProperties: values } = found
-    return values && typeof values === 'object' ? this.inside(values) : found
+    return values && typeof values === 'object' ? this.elementOf(values) : found
   }
 
   /**
@@ -96,25 +96,27 @@ export class Schemas {
   descriptionsOf(schema: Schema): readonly string[] {
     const { description = '', $ref, allOf = [], items, additionalProperties: values } = schema
     const inner = $ref ? this.resolve(schema) : (allOf[0] ?? items ?? values)
-    const own = $ref && allOf.length === 0 ? [] : [description]
-    return typeof inner === 'object' ? [...own, ...this.descriptionsOf(inner)] : own
+    const ownDescriptions = $ref && allOf.length === 0 ? [] : [description]
+    return typeof inner === 'object'
+      ? [...ownDescriptions, ...this.descriptionsOf(inner)]
+      : ownDescriptions
   }
 }
 
 const refName = ({ $ref }: Schema) => $ref?.slice($ref.lastIndexOf('/') + 1)
 
-export function* schemasOf(call: Call, resource: ApiResource): Task<Schemas> {
+export function* fetchSchemas(call: Call, resource: ApiResource): Task<Schemas> {
   const { client } = call
-  const { paths } = yield* client.request<Index>({ method: 'GET', path: '/openapi/v3' })
+  const { paths } = yield* client.request<OpenApiIndex>({ method: 'GET', path: '/openapi/v3' })
   const name = `${resource.group ? 'apis' : 'api'}/${groupVersionOf(resource)}`
-  const address = paths[name]?.serverRelativeURL
-  if (address === undefined) {
+  const url = paths[name]?.serverRelativeURL
+  if (url === undefined) {
     throw new Failure(
       `couldn't find resource for "${resource.group}/${resource.version}, Resource=${resource.resource}"`,
     )
   }
-  const [path = '', query = ''] = address.split('?')
-  const document = yield* client.request<Document>({
+  const [path = '', query = ''] = url.split('?')
+  const document = yield* client.request<OpenApiDocument>({
     method: 'GET',
     path,
     query: Object.fromEntries(query.split('&').map((part) => part.split('=') as [string, string])),

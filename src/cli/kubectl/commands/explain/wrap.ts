@@ -5,14 +5,14 @@
  * Wraps each line at word boundaries and preserves the spacing within lines. A word longer than
  * `width` gets a line of its own.
  */
-export function wrapped(text: string, width: number): string {
+export function wrapText(text: string, width: number): string {
   return text
     .split('\n')
-    .map((line) => wrappedLine(line, width))
+    .map((line) => wrapLine(line, width))
     .join('\n')
 }
 
-function wrappedLine(line: string, width: number): string {
+function wrapLine(line: string, width: number): string {
   const lines = ['']
   for (const [, space = '', word = ''] of line.matchAll(/(\s*)(\S*)/g)) {
     const current = lines.at(-1) as string
@@ -25,15 +25,15 @@ function wrappedLine(line: string, width: number): string {
   return lines.join('\n')
 }
 
-export const indented = (text: string, margin: string) => text.replace(/^/gm, margin)
+export const indentText = (text: string, margin: string) => text.replace(/^/gm, margin)
 
-const startsList = /^(\d+\.?|-|\*)\s/
+const listItemPattern = /^(\d+\.?|-|\*)\s/
 
 /**
  * Reflows text for `-o plaintext-openapiv2`: joins the lines of a paragraph and wraps them.
  * Indented code, list items and lines that follow a colon start a new line.
  */
-export function refilled(text: string, width: number): readonly string[] {
+export function reflowText(text: string, width: number): readonly string[] {
   const lines: string[] = []
   let current = ''
   const flush = () => {
@@ -47,7 +47,7 @@ export function refilled(text: string, width: number): readonly string[] {
       lines.push(line === '' ? '' : source)
       continue
     }
-    if (line === '' || current.endsWith(':') || startsList.test(line)) flush()
+    if (line === '' || current.endsWith(':') || listItemPattern.test(line)) flush()
     if (line === '') continue
     for (const word of line.split(/\s+/)) {
       if (current !== '' && current.length + 1 + word.length > width) flush()

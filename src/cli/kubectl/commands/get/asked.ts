@@ -8,7 +8,7 @@ import { Failure } from '../../failure'
 import { manifestTargets, noResourcesMessage, parseResourceArgs } from '../../select'
 
 /** One object, or one list of objects, that `kubectl get` requests. */
-export interface Asked {
+export interface GetTarget {
   readonly resource: ApiResource
   /**
    * The namespace to read from. Undefined for a cluster-scoped resource and with
@@ -19,7 +19,7 @@ export interface Asked {
   readonly name?: string
 }
 
-export function* askedOf(call: Call): Task<readonly Asked[]> {
+export function* resolveGetTargets(call: Call): Task<readonly GetTarget[]> {
   const { flags, args } = call
   const files = flags.list('filename')
   if (files.length > 0 || flags.text('kustomize')) {
@@ -35,29 +35,29 @@ export function* askedOf(call: Call): Task<readonly Asked[]> {
       ...(namespace ? { namespace } : {}),
     }))
   }
-  const isEverywhere = flags.is('all-namespaces')
+  const isAllNamespaces = flags.is('all-namespaces')
   const named = yield* parseResourceArgs(call, args)
   if (named.length === 0) throw new Failure(noResourcesMessage)
   return named.flatMap(({ resource, names }) => {
-    const isBound = resource.namespaced && !isEverywhere
-    const place = isBound ? { namespace: call.namespace } : {}
+    const isInNamespace = resource.namespaced && !isAllNamespaces
+    const scope = isInNamespace ? { namespace: call.namespace } : {}
     if (!names) {
       if (flags.text('subresource')) {
         throw new Failure('subresource cannot be used when bulk resources are specified')
       }
-      return [{ resource, ...place }]
+      return [{ resource, ...scope }]
     }
     if (flags.text('selector') || flags.text('field-selector')) {
       throw new Failure('name cannot be provided when a selector is specified')
     }
-    if (isEverywhere && resource.namespaced) {
+    if (isAllNamespaces && resource.namespaced) {
       throw new Failure('a resource cannot be retrieved by name across all namespaces')
     }
-    return names.map((name) => ({ resource, name, ...place }))
+    return names.map((name) => ({ resource, name, ...scope }))
   })
 }
 
-export function pathOf({ flags }: Call, { resource, namespace, name }: Asked): string {
+export function pathOf({ flags }: Call, { resource, namespace, name }: GetTarget): string {
   const subresource = flags.text('subresource')
   return resourcePath(resource, {
     ...(namespace ? { namespace } : {}),
@@ -69,5 +69,5 @@ export function pathOf({ flags }: Call, { resource, namespace, name }: Asked): s
 /**
  * Formats a resource as Go's `GroupVersionResource.String` does: `apps/v1, Resource=deployments`.
  */
-export const resourceText = ({ group, version, resource }: ResourceRef) =>
+export const formatGroupVersionResource = ({ group, version, resource }: ResourceRef) =>
   `${group}/${version}, Resource=${resource}`

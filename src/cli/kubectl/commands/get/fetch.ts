@@ -3,10 +3,10 @@
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { type Failure, ServerFailure } from '../../failure'
-import { type Asked, pathOf, resourceText } from './asked'
+import { formatGroupVersionResource, type GetTarget, pathOf } from './asked'
 
 /** The `Accept` header that requests a server-side Table, with plain JSON as the fallback. */
-export const tableType =
+export const tableAcceptHeader =
   'application/json;as=Table;v=v1;g=meta.k8s.io,application/json;as=Table;v=v1beta1;g=meta.k8s.io,application/json'
 
 interface Page {
@@ -19,28 +19,30 @@ interface Page {
  */
 export function* fetchAll<T extends Page>(
   call: Call,
-  asked: Asked,
+  target: GetTarget,
   failures: Failure[],
   accept?: string,
 ): Task<readonly T[]> {
   const pages: T[] = []
-  let next: string | undefined = ''
-  while (next !== undefined) {
+  let continueToken: string | undefined = ''
+  while (continueToken !== undefined) {
     try {
       const page: T = yield* call.client.request<T>({
         method: 'GET',
-        path: pathOf(call, asked),
-        query: asked.name ? queryOfOne(call, accept) : queryOf(call, accept, next),
+        path: pathOf(call, target),
+        query: target.name
+          ? includeObjectQuery(call, accept)
+          : listQuery(call, accept, continueToken),
         ...(accept ? { accept } : {}),
       })
       pages.push(page)
-      next = (page.metadata as { continue?: string } | undefined)?.continue || undefined
+      continueToken = (page.metadata as { continue?: string } | undefined)?.continue || undefined
     } catch (error) {
-      const place = asked.name ? asked.namespace : undefined
-      const failure = yield* call.client.refineNotFound(error, place)
+      const namespace = target.name ? target.namespace : undefined
+      const failure = yield* call.client.refineNotFound(error, namespace)
       if (!(failure instanceof ServerFailure)) throw failure
-      const isFine = failure.isNotFound && call.flags.is('ignore-not-found')
-      if (!isFine) failures.push(asked.name ? failure : listFailure(call, asked, failure))
+      const isIgnored = failure.isNotFound && call.flags.is('ignore-not-found')
+      if (!isIgnored) failures.push(target.name ? failure : listFailure(call, target, failure))
       return pages
     }
   }
@@ -51,15 +53,18 @@ export function* fetchAll<T extends Page>(
  * With `--sort-by`, requests the full object in each Table row, because the sort field can be
  * anywhere in the object.
  */
-const queryOfOne = ({ flags }: Call, accept: string | undefined): { [name: string]: string } =>
+const includeObjectQuery = (
+  { flags }: Call,
+  accept: string | undefined,
+): { [name: string]: string } =>
   accept && flags.text('sort-by') ? { includeObject: 'Object' } : {}
 
-function queryOf(call: Call, accept: string | undefined, next: string) {
+function listQuery(call: Call, accept: string | undefined, continueToken: string) {
   const { flags } = call
-  const query = { ...queryOfOne(call, accept), ...selectorQuery(call) }
+  const query = { ...includeObjectQuery(call, accept), ...selectorQuery(call) }
   const size = flags.text('sort-by') ? 0 : flags.number('chunk-size')
   if (size > 0) query.limit = String(size)
-  if (next) query.continue = next
+  if (continueToken) query.continue = continueToken
   return query
 }
 
@@ -75,14 +80,14 @@ export function selectorQuery({ flags }: Call): { [name: string]: string } {
  * Adds the resource and the selectors to a BadRequest or NotFound error from a list request, since
  * the server's message names neither.
  */
-function listFailure({ flags }: Call, { resource }: Asked, failure: ServerFailure): Failure {
+function listFailure({ flags }: Call, { resource }: GetTarget, failure: ServerFailure): Failure {
   const { status } = failure
   if (status.reason !== 'BadRequest' && status.reason !== 'NotFound') return failure
   const [labels, fields] = [flags.text('selector'), flags.text('field-selector')]
-  const what = `"${resourceText(resource)}"`
-  const wanted =
+  const subject = `"${formatGroupVersionResource(resource)}"`
+  const action =
     labels || fields
-      ? `find ${what} that match label selector "${labels}", field selector "${fields}"`
-      : `list ${what}`
-  return new ServerFailure({ ...status, message: `Unable to ${wanted}: ${status.message}` })
+      ? `find ${subject} that match label selector "${labels}", field selector "${fields}"`
+      : `list ${subject}`
+  return new ServerFailure({ ...status, message: `Unable to ${action}: ${status.message}` })
 }

@@ -8,7 +8,7 @@ import { getRaw } from './raw'
 import { getTables } from './tables'
 import { getAndWatch } from './watch'
 
-const noResource = `Required resource not specified.
+const noResourceMessage = `Required resource not specified.
 Use "kubectl explain <resource>" for a detailed description of that resource (e.g. kubectl explain pods).`
 
 export const get: Command = {
@@ -26,7 +26,7 @@ export const get: Command = {
       yield* call.printError(
         'You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported resources.\n',
       )
-      throw call.usageError(noResource)
+      throw call.usageError(noResourceMessage)
     }
     if (flags.is('show-labels') && !isTable) {
       throw new Failure(`--show-labels option cannot be used with ${output} printer`)

@@ -6,11 +6,11 @@ import type { Call } from '../../call'
 import { groupVersionOf } from '../../discovery'
 import { AggregateFailure, type Failure } from '../../failure'
 import { sortByPath } from '../../printers/sort-by'
-import { type Asked, askedOf } from './asked'
+import { type GetTarget, resolveGetTargets } from './asked'
 import { fetchAll } from './fetch'
 import { printerOf } from './printer'
 
-interface Answer extends KubeObject {
+interface GetResponse extends KubeObject {
   readonly items?: readonly KubeObject[]
 }
 
@@ -18,13 +18,13 @@ interface Answer extends KubeObject {
  * Prints the object itself if the user named exactly one, and otherwise a `List` of all results.
  */
 export function* getObjects(call: Call): Task<void> {
-  const asked = yield* askedOf(call)
-  const isSingle = asked.length === 1 && asked[0]?.name !== undefined
+  const targets = yield* resolveGetTargets(call)
+  const isSingle = targets.length === 1 && targets[0]?.name !== undefined
   const failures: Failure[] = []
   const items: KubeObject[] = []
-  for (const one of asked) {
-    for (const answer of yield* fetchAll<Answer>(call, one, failures)) {
-      items.push(...(one.name ? [answer] : typedItems(one, answer)))
+  for (const target of targets) {
+    for (const response of yield* fetchAll<GetResponse>(call, target, failures)) {
+      items.push(...(target.name ? [response] : typedItems(target, response)))
     }
   }
   const [failure] = failures
@@ -40,7 +40,10 @@ export function* getObjects(call: Call): Task<void> {
  * Returns the items of a list response with `apiVersion` and `kind` added, which the server omits
  * from list items.
  */
-export function typedItems({ resource }: Asked, { items = [] }: Answer): readonly KubeObject[] {
+export function typedItems(
+  { resource }: GetTarget,
+  { items = [] }: GetResponse,
+): readonly KubeObject[] {
   const type = { apiVersion: groupVersionOf(resource), kind: resource.kind }
   return items.map((item) => ({ ...type, ...item }))
 }

@@ -11,9 +11,9 @@ const columns = [NAME, text('Age', '')]
  * Returns a Table response unchanged. Converts any other response, as with `--server-print=false`,
  * into a table of names and ages.
  */
-export function plainTable(answer: Table | KubeObject, now: Micros): Table {
-  if (answer.kind === 'Table') return answer as Table
-  const { items = [answer as KubeObject] } = answer as { items?: readonly KubeObject[] }
+export function toTable(response: Table | KubeObject, now: Micros): Table {
+  if (response.kind === 'Table') return response as Table
+  const { items = [response as KubeObject] } = response as { items?: readonly KubeObject[] }
   return {
     kind: 'Table',
     apiVersion: 'meta.k8s.io/v1',

@@ -12,7 +12,7 @@ import { TabWriter } from '../../printers/tab-writer'
 type Print = (object: KubeObject) => Task<unknown>
 
 /** The output formats that `kubectl get` supports in addition to the common ones. */
-const ownFormats = ['custom-columns', 'custom-columns-file', 'wide']
+const getOnlyFormats = ['custom-columns', 'custom-columns-file', 'wide']
 
 /** Returns a function that prints an object, a list or a watch event in the `-o` format. */
 export function printerOf(call: Call): Print {
@@ -21,14 +21,19 @@ export function printerOf(call: Call): Print {
   const columns = customColumnsOf(call)
   if (columns) return columnPrinter(call, columns)
   const format = formatOf(call)
-  if (!format) throw unknownFormat(output, ownFormats)
-  const isPlain = /^(json|k?yaml)$/.test(output)
+  if (!format) throw unknownFormat(output, getOnlyFormats)
+  const hidesManagedFields = /^(json|k?yaml)$/.test(output)
   let isFirst = true
   return (object) => {
-    const shown = isPlain ? withoutManagers(call, object) : object
+    const printable = hidesManagedFields ? withoutManagedFields(call, object) : object
     const wasFirst = isFirst
     isFirst = false
-    return printFormatted(call, format, isWatchEvent(object) ? object : sortKeys(shown), wasFirst)
+    return printFormatted(
+      call,
+      format,
+      isWatchEvent(object) ? object : sortKeys(printable),
+      wasFirst,
+    )
   }
 }
 
@@ -52,7 +57,7 @@ const nameLine = (object: KubeObject) =>
 const itemsOf = (object: KubeObject): readonly KubeObject[] =>
   (object as { items?: readonly KubeObject[] }).items ?? [object]
 
-function withoutManagers(call: Call, object: KubeObject): KubeObject {
+function withoutManagedFields(call: Call, object: KubeObject): KubeObject {
   const { items } = object as { items?: readonly KubeObject[] }
   if (!items) return omitManagedFields(call, object)
   return { ...object, items: items.map((item) => omitManagedFields(call, item)) } as KubeObject

@@ -17,29 +17,29 @@ export function* getRaw(call: Call): Task<void> {
     )
   }
   if (flags.text('output')) throw new Failure('--raw and --output are mutually exclusive')
-  const address = flags.text('raw')
-  if (!address.startsWith('/')) {
-    throw new Failure(`--raw must be a valid URL path: parse "${address}": invalid URI for request`)
+  const url = flags.text('raw')
+  if (!url.startsWith('/')) {
+    throw new Failure(`--raw must be a valid URL path: parse "${url}": invalid URI for request`)
   }
-  const [path = '', query = ''] = address.split('?')
+  const [path = '', query = ''] = url.split('?')
   const body = yield* call.client.request<unknown>({
     method: 'GET',
     path,
-    ...(query ? { query: queryIn(query) } : {}),
+    ...(query ? { query: parseQuery(query) } : {}),
   })
   yield* call.print(typeof body === 'string' ? body : `${compactJson(body)}\n`)
 }
 
-function queryIn(text: string): { readonly [name: string]: string } {
+function parseQuery(text: string): { readonly [name: string]: string } {
   return Object.fromEntries(
     text.split('&').map((part) => {
       const [name = '', value = ''] = part.split('=')
-      return [decoded(name), decoded(value)]
+      return [decodeQueryComponent(name), decodeQueryComponent(value)]
     }),
   )
 }
 
-function decoded(text: string): string {
+function decodeQueryComponent(text: string): string {
   try {
     return decodeURIComponent(text.replaceAll('+', ' '))
   } catch {

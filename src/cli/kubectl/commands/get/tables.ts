@@ -9,27 +9,27 @@ import { AggregateFailure, Failure } from '../../failure'
 import { sortByPath } from '../../printers/sort-by'
 import { TabWriter } from '../../printers/tab-writer'
 import { type TableOptions, TablePrinter } from '../../printers/table'
-import { type Asked, askedOf } from './asked'
-import { fetchAll, tableType } from './fetch'
-import { plainTable } from './plain-table'
+import { type GetTarget, resolveGetTargets } from './asked'
+import { fetchAll, tableAcceptHeader } from './fetch'
+import { toTable } from './plain-table'
 
 /** Runs `kubectl get` without `-o`, or with `-o wide`: prints one table per resource. */
 export function* getTables(call: Call): Task<void> {
-  const asked = yield* askedOf(call)
+  const requested = yield* resolveGetTargets(call)
   const failures: Failure[] = []
-  const found: { readonly asked: Asked; readonly table: Table }[] = []
-  const accept = call.flags.is('server-print') ? tableType : undefined
-  for (const one of asked) {
+  const found: { readonly asked: GetTarget; readonly table: Table }[] = []
+  const accept = call.flags.is('server-print') ? tableAcceptHeader : undefined
+  for (const one of requested) {
     const pages = yield* fetchAll<Table>(call, one, failures, accept)
-    found.push(...pages.map((page) => ({ asked: one, table: plainTable(page, call.env.now()) })))
+    found.push(...pages.map((page) => ({ asked: one, table: toTable(page, call.env.now()) })))
   }
   const kinds = new Set(found.map(({ asked: { resource } }) => resource))
-  const isEverywhere = call.flags.is('all-namespaces')
+  const isAllNamespaces = call.flags.is('all-namespaces')
   let withNamespace = false
-  let written = ''
-  for (const group of groupsOf(found)) {
+  let lastPrinted = ''
+  for (const group of groupByResource(found)) {
     const { resource } = (group[0] as (typeof found)[number]).asked
-    withNamespace ||= isEverywhere && resource.namespaced
+    withNamespace ||= isAllNamespaces && resource.namespaced
     const options = tableOptions(
       call,
       withNamespace,
@@ -41,12 +41,12 @@ export function* getTables(call: Call): Task<void> {
       options,
     )
     if (text === '') continue
-    const gap = written && !call.flags.is('no-headers') ? '\n' : ''
+    const gap = lastPrinted && !call.flags.is('no-headers') ? '\n' : ''
     yield* call.print(gap + text)
-    written = text
+    lastPrinted = text
   }
-  if (written === '' && failures.length === 0 && !call.flags.is('ignore-not-found')) {
-    const isInNamespace = !isEverywhere && asked.every(({ resource }) => resource.namespaced)
+  if (lastPrinted === '' && failures.length === 0 && !call.flags.is('ignore-not-found')) {
+    const isInNamespace = !isAllNamespaces && requested.every(({ resource }) => resource.namespaced)
     yield* call.printError(
       `No resources found${isInNamespace ? ` in ${call.namespace} namespace.` : ''}`,
     )
@@ -55,7 +55,9 @@ export function* getTables(call: Call): Task<void> {
 }
 
 /** Groups consecutive results for the same resource, which are printed as one table. */
-function groupsOf<T extends { readonly asked: Asked }>(all: readonly T[]): readonly T[][] {
+function groupByResource<T extends { readonly asked: GetTarget }>(
+  all: readonly T[],
+): readonly T[][] {
   const groups: T[][] = []
   for (const one of all) {
     const last = groups.at(-1)
@@ -84,7 +86,7 @@ function tableText(call: Call, tables: readonly Table[], options: TableOptions):
   const field = call.flags.text('sort-by')
   const printer = new TablePrinter(options)
   return new TabWriter().text(
-    tables.flatMap((table) => printer.lines(field ? sorted(table, field) : table)),
+    tables.flatMap((table) => printer.lines(field ? sortTable(table, field) : table)),
   )
 }
 
@@ -92,7 +94,7 @@ function tableText(call: Call, tables: readonly Table[], options: TableOptions):
  * Sorts table rows by a JSONPath field. If no object has the field, the table ends up empty, as in
  * upstream kubectl.
  */
-function sorted(table: Table, field: string): Table {
+function sortTable(table: Table, field: string): Table {
   try {
     const objectOf = ({ object }: TableRow) => object as KubeObject
     return { ...table, rows: sortByPath(table.rows ?? [], field, objectOf) }

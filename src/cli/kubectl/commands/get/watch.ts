@@ -9,23 +9,23 @@ import { sortKeys } from '../../printers/json'
 import { TabWriter } from '../../printers/tab-writer'
 import { TablePrinter } from '../../printers/table'
 import { watchCollection } from '../../watching'
-import { type Asked, askedOf, pathOf } from './asked'
-import { fetchAll, selectorQuery, tableType } from './fetch'
+import { type GetTarget, pathOf, resolveGetTargets } from './asked'
+import { fetchAll, selectorQuery, tableAcceptHeader } from './fetch'
 import { typedItems } from './objects'
-import { plainTable } from './plain-table'
+import { toTable } from './plain-table'
 import { printerOf } from './printer'
 import { tableOptions } from './tables'
 
 /**
  * Prints the initial objects and the events of a watch, either as table rows or in the `-o` format.
  */
-interface Screen {
+interface WatchPrinter {
   /**
    * Prints one page of the initial get or list response. With `--watch-only`, `isShown` is false
    * and the objects are left out.
    */
-  begin(answer: Table | KubeObject, isShown: boolean): Task<unknown>
-  show(event: WatchEvent): Task<unknown>
+  printInitial(response: Table | KubeObject, isShown: boolean): Task<unknown>
+  printEvent(event: WatchEvent): Task<unknown>
 }
 
 /**
@@ -37,15 +37,15 @@ export function* getAndWatch(call: Call, isTable: boolean): Task<number> {
   if (flags.text('sort-by')) {
     yield* call.printError('warning: --watch or --watch-only requested, --sort-by will be ignored')
   }
-  const all = yield* askedOf(call)
-  const [asked] = all as readonly [Asked, ...Asked[]]
-  if (all.some(({ resource }) => resource !== asked.resource)) {
+  const targets = yield* resolveGetTargets(call)
+  const [target] = targets as readonly [GetTarget, ...GetTarget[]]
+  if (targets.some(({ resource }) => resource !== target.resource)) {
     throw new Failure('you may only specify a single resource type')
   }
-  const accept = isTable && flags.is('server-print') ? tableType : undefined
+  const accept = isTable && flags.is('server-print') ? tableAcceptHeader : undefined
   const failures: Failure[] = []
-  if (all.length > 1) {
-    for (const one of all) yield* fetchAll(call, one, failures)
+  if (targets.length > 1) {
+    for (const one of targets) yield* fetchAll(call, one, failures)
     throw (
       failures[0] ??
       new Failure(
@@ -53,23 +53,23 @@ export function* getAndWatch(call: Call, isTable: boolean): Task<number> {
       )
     )
   }
-  const pages = yield* fetchAll<Table & KubeObject>(call, asked, failures, accept)
+  const pages = yield* fetchAll<Table & KubeObject>(call, target, failures, accept)
   const [failure] = failures
   if (failure) throw failure
-  const screen = isTable ? tableScreen(call) : objectScreen(call, asked)
-  for (const page of pages) yield* screen.begin(page, !flags.is('watch-only'))
+  const watchPrinter = isTable ? tableWatchPrinter(call) : objectWatchPrinter(call, target)
+  for (const page of pages) yield* watchPrinter.printInitial(page, !flags.is('watch-only'))
   const version = pages.at(-1)?.metadata.resourceVersion ?? '0'
-  return yield* follow(call, asked, version, accept, screen)
+  return yield* watchFrom(call, target, version, accept, watchPrinter)
 }
 
-function* follow(
+function* watchFrom(
   call: Call,
-  asked: Asked,
+  target: GetTarget,
   version: string,
   accept: string | undefined,
-  screen: Screen,
+  watchPrinter: WatchPrinter,
 ): Task<number> {
-  const { name, ...collection } = asked
+  const { name, ...collection } = target
   const request = {
     method: 'GET' as const,
     path: pathOf(call, collection),
@@ -80,38 +80,40 @@ function* follow(
     },
     ...(accept ? { accept } : {}),
   }
-  return yield* watchCollection(call, request, (event) => screen.show(event))
+  return yield* watchCollection(call, request, (event) => watchPrinter.printEvent(event))
 }
 
-function tableScreen(call: Call): Screen {
-  const isEverywhere = call.flags.is('all-namespaces')
-  const printer = new TablePrinter(tableOptions(call, isEverywhere, undefined))
+function tableWatchPrinter(call: Call): WatchPrinter {
+  const isAllNamespaces = call.flags.is('all-namespaces')
+  const printer = new TablePrinter(tableOptions(call, isAllNamespaces, undefined))
   const writer = new TabWriter()
   const withEvents = call.flags.is('output-watch-events')
-  const textOf = (answer: Table | KubeObject, event: string) => {
-    const table = plainTable(answer, call.env.now())
+  const textOf = (response: Table | KubeObject, event: string) => {
+    const table = toTable(response, call.env.now())
     return writer.text(printer.lines(table, withEvents ? event : undefined))
   }
   return {
-    begin: (answer, isShown) => {
-      const table = plainTable(answer, call.env.now())
+    printInitial: (response, isShown) => {
+      const table = toTable(response, call.env.now())
       return call.print(textOf(isShown ? table : { ...table, rows: [] }, 'ADDED'))
     },
-    show: ({ type, object }) => call.print(textOf(object as Table, type)),
+    printEvent: ({ type, object }) => call.print(textOf(object as Table, type)),
   }
 }
 
-function objectScreen(call: Call, asked: Asked): Screen {
+function objectWatchPrinter(call: Call, target: GetTarget): WatchPrinter {
   const print = printerOf(call)
   const withEvents = call.flags.is('output-watch-events')
-  const show = (type: string, object: KubeObject) =>
+  const printObject = (type: string, object: KubeObject) =>
     print(withEvents ? ({ type, object: sortKeys(object) } as unknown as KubeObject) : object)
   return {
-    *begin(answer, isShown) {
+    *printInitial(response, isShown) {
       if (!isShown) return
-      const items = asked.name ? [answer as KubeObject] : typedItems(asked, answer as KubeObject)
-      for (const item of items) yield* show('ADDED', item)
+      const items = target.name
+        ? [response as KubeObject]
+        : typedItems(target, response as KubeObject)
+      for (const item of items) yield* printObject('ADDED', item)
     },
-    show: ({ type, object }) => show(type, object as KubeObject),
+    printEvent: ({ type, object }) => printObject(type, object as KubeObject),
   }
 }

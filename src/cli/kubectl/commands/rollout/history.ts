@@ -7,35 +7,36 @@ import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { objectLocation } from '../../writing/writing'
 import { groupKind, rolloutTargets } from './named'
-import { type Revision, revisionsOf } from './revisions'
+import { listRevisions, type Revision } from './revisions'
 import { podTemplateText } from './template-text'
 
-const kinds = ['Deployment', 'DaemonSet', 'StatefulSet']
+const supportedKinds = ['Deployment', 'DaemonSet', 'StatefulSet']
 
 export const history: Command = {
   ...interfaceOf('rollout history'),
   *run(call) {
     const { flags } = call
-    const wanted = flags.number('revision')
+    const requestedRevision = flags.number('revision')
     const targets = yield* rolloutTargets(call)
-    if (wanted < 0) throw new Failure(`revision must be a positive integer: ${wanted}`)
+    if (requestedRevision < 0)
+      throw new Failure(`revision must be a positive integer: ${requestedRevision}`)
     const printer = new ObjectPrinter(call, { operation: '', isBuilt: true })
     yield* tryEach(targets, function* (target) {
       const place = objectLocation(target.namespace, target.name)
       const object: KubeObject = yield* call.client.get(target.resource, place)
-      if (!kinds.includes(target.resource.kind)) {
+      if (!supportedKinds.includes(target.resource.kind)) {
         throw new Failure(`no history viewer has been implemented for "${groupKind(target)}"`)
       }
-      const all = yield* revisionsOf(call, object)
-      const found = all.find(({ number }) => number === wanted)
-      if (wanted > 0 && !found && (all.length > 0 || flags.has('output'))) {
+      const all = yield* listRevisions(call, object)
+      const found = all.find(({ number }) => number === requestedRevision)
+      if (requestedRevision > 0 && !found && (all.length > 0 || flags.has('output'))) {
         throw new Failure('unable to find the specified revision')
       }
       if (flags.has('output')) {
         for (const one of found ? [found] : all) yield* printer.print(one.object)
         return
       }
-      const heading = wanted > 0 ? `with revision #${wanted}` : ''
+      const heading = requestedRevision > 0 ? `with revision #${requestedRevision}` : ''
       const text = found ? podTemplateText(found.template) : tableOf(all)
       yield* printer.print(object, `${heading}\n${text}`)
     })

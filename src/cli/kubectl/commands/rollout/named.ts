@@ -23,6 +23,6 @@ export function* rolloutTargets(call: Call): Task<readonly Target[]> {
 export const groupKind = ({ resource: { kind, group } }: Target) =>
   group ? `${kind}.${group}` : kind
 
-export function* tellNothing(call: Call): Task<void> {
+export function* printNoResourcesFound(call: Call): Task<void> {
   yield* call.printError(`No resources found in ${call.namespace} namespace.`)
 }

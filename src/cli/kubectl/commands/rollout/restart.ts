@@ -13,28 +13,28 @@ import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { sendChange } from '../../writing/change'
 import { ObjectWriter, objectLocation } from '../../writing/writing'
-import { rolloutTargets, tellNothing } from './named'
+import { printNoResourcesFound, rolloutTargets } from './named'
 
-export const restart = changer('restart', {
+export const restart = rolloutChangeCommand('restart', {
   done: 'restarted',
-  change: (object, call) => restarted(object, formatTime(call.env.now())),
-  same: (name) =>
+  change: (object, call) => withRestartAnnotation(object, formatTime(call.env.now())),
+  unchangedError: (name) =>
     new Failure(
       `failed to create patch for ${name}: if restart has already been triggered within the past second, please wait before attempting to trigger another`,
     ),
 })
 
-export const pause = changer('pause', {
+export const pause = rolloutChangeCommand('pause', {
   done: 'paused',
   change: (object) => withPause(object, true),
 })
 
-export const resume = changer('resume', {
+export const resume = rolloutChangeCommand('resume', {
   done: 'resumed',
   change: (object) => withPause(object, false),
 })
 
-interface Changer {
+interface RolloutChange {
   /** The operation that is printed on success, such as `restarted`. */
   readonly done: string
   change(object: KubeObject, call: Call): KubeObject
@@ -42,10 +42,13 @@ interface Changer {
    * Returns the error to report if the change leaves the object as it was. Without this method, the
    * command prints a line such as `already paused`.
    */
-  same?(name: string): Failure
+  unchangedError?(name: string): Failure
 }
 
-function changer(name: string, { done, change, same }: Changer): Command {
+function rolloutChangeCommand(
+  name: string,
+  { done, change, unchangedError }: RolloutChange,
+): Command {
   return {
     ...interfaceOf(`rollout ${name}`),
     *run(call) {
@@ -59,27 +62,29 @@ function changer(name: string, { done, change, same }: Changer): Command {
         try {
           const place = objectLocation(target.namespace, target.name)
           const object = yield* call.client.get(target.resource, place)
-          const after = changed(
+          const after = withErrorSubject(
             () => change(object, call),
             `${fullName(target.resource)} ${goQuote(target.name)}`,
           )
           if (semanticEqual(object, after)) {
-            if (same) throw same(target.name)
+            if (unchangedError) throw unchangedError(target.name)
             yield* printer.print(object, `already ${done}`)
           } else yield* printer.print(yield* sendChange(call, writing, { target, object }, after))
         } catch (error) {
           if (!(error instanceof Failure)) throw error
-          const isPatch = error instanceof ServerFailure && !error.isNotFound
-          failures.push(isPatch ? new Failure(`failed to patch: ${error.status.message}`) : error)
+          const isPatchError = error instanceof ServerFailure && !error.isNotFound
+          failures.push(
+            isPatchError ? new Failure(`failed to patch: ${error.status.message}`) : error,
+          )
         }
       }
-      if (targets.length === 0) yield* tellNothing(call)
+      if (targets.length === 0) yield* printNoResourcesFound(call)
       throwAll(failures)
     },
   }
 }
 
-function changed(change: () => KubeObject, subject: string): KubeObject {
+function withErrorSubject(change: () => KubeObject, subject: string): KubeObject {
   try {
     return change()
   } catch (error) {
@@ -92,7 +97,7 @@ function changed(change: () => KubeObject, subject: string): KubeObject {
  * Sets the `restartedAt` annotation on a workload's pod template, which makes its controller
  * replace all pods.
  */
-export function restarted<T extends KubeObject>(object: T, time: string): T {
+export function withRestartAnnotation<T extends KubeObject>(object: T, time: string): T {
   if (!['Deployment', 'DaemonSet', 'StatefulSet'].includes(object.kind ?? '')) {
     throw new Failure('restarting is not supported')
   }

@@ -9,8 +9,8 @@ import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { patchLocally } from '../../writing/local-patch'
 
-export const revisionName = 'deployment.kubernetes.io/revision'
-const causeName = 'kubernetes.io/change-cause'
+export const revisionAnnotation = 'deployment.kubernetes.io/revision'
+const changeCauseAnnotation = 'kubernetes.io/change-cause'
 
 /** One revision in the rollout history of a Deployment, DaemonSet or StatefulSet. */
 export interface Revision {
@@ -30,45 +30,56 @@ export interface Revision {
 }
 
 /** Lists the revisions of a workload, oldest first. */
-export function* revisionsOf(call: Call, workload: KubeObject): Task<readonly Revision[]> {
+export function* listRevisions(call: Call, workload: KubeObject): Task<readonly Revision[]> {
   const { spec, metadata } = workload as Deployment
   const labelSelector = formatRequirements(selectorRequirements(spec?.selector) ?? [])
   const isOwned = (one: KubeObject) => controllerOf(one)?.uid === metadata.uid
   const { namespace } = metadata
   const all =
     workload.kind === 'Deployment'
-      ? (yield* call.client.list(REPLICASETS, namespace, { labelSelector })).flatMap(ofReplicaSet)
+      ? (yield* call.client.list(REPLICASETS, namespace, { labelSelector })).flatMap(fromReplicaSet)
       : (yield* call.client.list(CONTROLLERREVISIONS, namespace, { labelSelector })).map((one) =>
-          ofRevision(workload, one),
+          fromControllerRevision(workload, one),
         )
   const owned = all.filter(({ owner }) => isOwned(owner))
   return owned.toSorted((a, b) => a.number - b.number)
 }
 
 /** A revision together with the ReplicaSet or ControllerRevision that stores it (`owner`). */
-type Owned = Revision & { readonly owner: KubeObject }
+type StoredRevision = Revision & { readonly owner: KubeObject }
 
-function ofReplicaSet(set: KubeObject): readonly Owned[] {
+function fromReplicaSet(set: KubeObject): readonly StoredRevision[] {
   const { annotations = {} } = set.metadata
-  const number = Number(annotations[revisionName])
+  const number = Number(annotations[revisionAnnotation])
   if (!number) return []
-  const cause = annotations[causeName] ?? ''
+  const cause = annotations[changeCauseAnnotation] ?? ''
   const template = (set as Deployment).spec!.template
-  return [{ number, cause, template: withCause(template, cause), object: set, owner: set }]
+  return [
+    {
+      number,
+      cause,
+      template: withChangeCauseAnnotation(template, cause),
+      object: set,
+      owner: set,
+    },
+  ]
 }
 
-function withCause(template: PodTemplateSpec, cause: string): PodTemplateSpec {
+function withChangeCauseAnnotation(template: PodTemplateSpec, cause: string): PodTemplateSpec {
   if (!cause) return template
-  const annotations = { ...template.metadata?.annotations, [causeName]: cause }
+  const annotations = { ...template.metadata?.annotations, [changeCauseAnnotation]: cause }
   return { ...template, metadata: { ...template.metadata, annotations } } as PodTemplateSpec
 }
 
-function ofRevision(workload: KubeObject, revision: ControllerRevision): Owned {
+function fromControllerRevision(
+  workload: KubeObject,
+  revision: ControllerRevision,
+): StoredRevision {
   const { data, metadata } = revision
   const object = patchLocally('strategic', workload, data) as DaemonSet
   return {
     number: revision.revision,
-    cause: metadata.annotations?.[causeName] ?? '',
+    cause: metadata.annotations?.[changeCauseAnnotation] ?? '',
     template: object.spec!.template,
     object,
     data,

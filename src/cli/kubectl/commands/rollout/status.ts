@@ -6,9 +6,9 @@ import type { Command } from '../../command'
 import { Failure } from '../../failure'
 import { watchObject, watchTimedOut } from '../../following'
 import { interfaceOf } from '../../interface/interface'
-import { groupKind, rolloutTargets, tellNothing } from './named'
+import { groupKind, printNoResourcesFound, rolloutTargets } from './named'
 
-const revisionName = 'deployment.kubernetes.io/revision'
+const revisionAnnotation = 'deployment.kubernetes.io/revision'
 
 interface Progress {
   readonly text: string
@@ -39,7 +39,7 @@ export const status: Command = {
       })
       if (end === watchTimedOut) throw new Failure('timed out waiting for the condition')
     }
-    if (targets.length === 0) yield* tellNothing(call)
+    if (targets.length === 0) yield* printNoResourcesFound(call)
   },
 }
 
@@ -56,76 +56,80 @@ function progressOf(object: KubeObject, revision: number): Progress {
   return viewers[object.kind ?? '']!(object as never, revision)
 }
 
-const going = (text: string): Progress => ({ text: `${text}...\n`, isDone: false })
+const inProgress = (text: string): Progress => ({ text: `${text}...\n`, isDone: false })
 
 function deploymentProgress({ metadata, spec, status = {} }: Deployment, revision: number) {
   const { name, generation = 0, annotations } = metadata
-  const running = Number(annotations?.[revisionName] ?? 0)
+  const running = Number(annotations?.[revisionAnnotation] ?? 0)
   if (revision > 0 && revision !== running) {
     throw new Failure(
       `desired revision (${revision}) is different from the running revision (${running})`,
     )
   }
   if (generation > (status.observedGeneration ?? 0)) {
-    return going('Waiting for deployment spec update to be observed')
+    return inProgress('Waiting for deployment spec update to be observed')
   }
   const condition = status.conditions?.find(({ type }) => type === 'Progressing')
   if (condition?.reason === 'ProgressDeadlineExceeded') {
     throw new Failure(`deployment "${name}" exceeded its progress deadline`)
   }
   const { updatedReplicas = 0, replicas = 0, availableReplicas = 0 } = status
-  const wanted = spec?.replicas ?? 1
-  const begin = `Waiting for deployment "${name}" rollout to finish:`
-  if (updatedReplicas < wanted) {
-    return going(`${begin} ${updatedReplicas} out of ${wanted} new replicas have been updated`)
+  const desired = spec?.replicas ?? 1
+  const prefix = `Waiting for deployment "${name}" rollout to finish:`
+  if (updatedReplicas < desired) {
+    return inProgress(
+      `${prefix} ${updatedReplicas} out of ${desired} new replicas have been updated`,
+    )
   }
   if (replicas > updatedReplicas) {
-    return going(`${begin} ${replicas - updatedReplicas} old replicas are pending termination`)
+    return inProgress(
+      `${prefix} ${replicas - updatedReplicas} old replicas are pending termination`,
+    )
   }
   if (availableReplicas < updatedReplicas) {
-    return going(
-      `${begin} ${availableReplicas} of ${updatedReplicas} updated replicas are available`,
+    return inProgress(
+      `${prefix} ${availableReplicas} of ${updatedReplicas} updated replicas are available`,
     )
   }
   return { text: `deployment "${name}" successfully rolled out\n`, isDone: true }
 }
 
-const onlyRolling = 'rollout status is only available for RollingUpdate strategy type'
+const rollingUpdateOnlyMessage = 'rollout status is only available for RollingUpdate strategy type'
 
 function daemonSetProgress({ metadata, spec, status }: DaemonSet): Progress {
   const { name, generation = 0 } = metadata
-  if (spec?.updateStrategy?.type !== 'RollingUpdate') throw new Failure(onlyRolling)
+  if (spec?.updateStrategy?.type !== 'RollingUpdate') throw new Failure(rollingUpdateOnlyMessage)
   if (generation > (status?.observedGeneration ?? 0)) {
-    return going('Waiting for daemon set spec update to be observed')
+    return inProgress('Waiting for daemon set spec update to be observed')
   }
-  const wanted = status?.desiredNumberScheduled ?? 0
+  const desired = status?.desiredNumberScheduled ?? 0
   const [updated, available] = [status?.updatedNumberScheduled ?? 0, status?.numberAvailable ?? 0]
-  const begin = `Waiting for daemon set "${name}" rollout to finish:`
-  if (updated < wanted) {
-    return going(`${begin} ${updated} out of ${wanted} new pods have been updated`)
+  const prefix = `Waiting for daemon set "${name}" rollout to finish:`
+  if (updated < desired) {
+    return inProgress(`${prefix} ${updated} out of ${desired} new pods have been updated`)
   }
-  if (available < wanted) {
-    return going(`${begin} ${available} of ${wanted} updated pods are available`)
+  if (available < desired) {
+    return inProgress(`${prefix} ${available} of ${desired} updated pods are available`)
   }
   return { text: `daemon set "${name}" successfully rolled out\n`, isDone: true }
 }
 
 function statefulSetProgress({ metadata, spec, status }: StatefulSet): Progress {
   const { type, rollingUpdate } = spec?.updateStrategy ?? {}
-  if (type !== 'RollingUpdate') throw new Failure(onlyRolling)
+  if (type !== 'RollingUpdate') throw new Failure(rollingUpdateOnlyMessage)
   const observed = status?.observedGeneration ?? 0
   if (observed === 0 || (metadata.generation ?? 0) > observed) {
-    return going('Waiting for statefulset spec update to be observed')
+    return inProgress('Waiting for statefulset spec update to be observed')
   }
-  const wanted = spec?.replicas ?? 1
+  const desired = spec?.replicas ?? 1
   const ready = status?.readyReplicas ?? 0
   const updated = status?.updatedReplicas ?? 0
-  if (ready < wanted) return going(`Waiting for ${wanted - ready} pods to be ready`)
+  if (ready < desired) return inProgress(`Waiting for ${desired - ready} pods to be ready`)
   if (rollingUpdate) {
-    const share = wanted - (rollingUpdate.partition ?? 0)
-    if (rollingUpdate.partition !== undefined && updated < share) {
-      return going(
-        `Waiting for partitioned roll out to finish: ${updated} out of ${share} new pods have been updated`,
+    const desiredUpdated = desired - (rollingUpdate.partition ?? 0)
+    if (rollingUpdate.partition !== undefined && updated < desiredUpdated) {
+      return inProgress(
+        `Waiting for partitioned roll out to finish: ${updated} out of ${desiredUpdated} new pods have been updated`,
       )
     }
     const text = `partitioned roll out complete: ${updated} new pods have been updated...\n`
@@ -133,7 +137,7 @@ function statefulSetProgress({ metadata, spec, status }: StatefulSet): Progress 
   }
   const { updateRevision, currentRevision, currentReplicas = 0 } = status ?? {}
   if (updateRevision !== currentRevision) {
-    return going(
+    return inProgress(
       `waiting for statefulset rolling update to complete ${updated} pods at revision ${updateRevision}`,
     )
   }

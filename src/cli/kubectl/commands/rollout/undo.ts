@@ -14,17 +14,17 @@ import { parseDryRunFlag } from '../../writing/dry-run'
 import { lastAppliedAnnotationKey } from '../../writing/last-applied'
 import { ObjectWriter, objectLocation, type Patch } from '../../writing/writing'
 import { groupKind, rolloutTargets } from './named'
-import { type Revision, revisionName, revisionsOf } from './revisions'
+import { listRevisions, type Revision, revisionAnnotation } from './revisions'
 import { podTemplateText } from './template-text'
 
-const hashName = 'pod-template-hash'
+const templateHashLabel = 'pod-template-hash'
 /**
  * The annotations that a rollback keeps from the Deployment instead of copying them from the old
  * ReplicaSet (upstream's `annotationsToSkip`).
  */
-const kept = [
+const preservedAnnotations = [
   lastAppliedAnnotationKey,
-  revisionName,
+  revisionAnnotation,
   'deployment.kubernetes.io/revision-history',
   'deployment.kubernetes.io/desired-replicas',
   'deployment.kubernetes.io/max-replicas',
@@ -44,14 +44,14 @@ export const undo: Command = {
         throw new Failure(`no rollbacker has been implemented for "${groupKind(target)}"`)
       }
       if (object.metadata.annotations?.[lastAppliedAnnotationKey] !== undefined) {
-        yield* call.printError(managedByApply(`${target.resource.resource}/${target.name}`))
+        yield* call.printError(managedByApplyWarning(`${target.resource.resource}/${target.name}`))
       }
       yield* printer.print(object, yield* rollBack(call, writing, target, object))
     })
   },
 }
 
-const managedByApply = (name: string) =>
+const managedByApplyWarning = (name: string) =>
   `Warning: resource ${name} was previously managed with 'kubectl apply'. Rolling back will not update the ${lastAppliedAnnotationKey} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.`
 
 /** Rolls the workload back to `--to-revision` and returns the message to print. */
@@ -61,13 +61,15 @@ function* rollBack(
   target: Target,
   object: KubeObject,
 ): Task<string> {
-  const wanted = call.flags.number('to-revision')
-  const all = yield* revisionsOf(call, object)
-  const revision = revisionFor(object, all, wanted)
+  const toRevision = call.flags.number('to-revision')
+  const all = yield* listRevisions(call, object)
+  const revision = revisionFor(object, all, toRevision)
   const isDeployment = object.kind === 'Deployment'
-  const before = isDeployment ? (revision.object as ReplicaSet).spec!.template! : revision.template
+  const targetTemplate = isDeployment
+    ? (revision.object as ReplicaSet).spec!.template!
+    : revision.template
   if (writing.dryRun === 'client') {
-    return `${isDeployment ? '' : 'will roll back to '}${podTemplateText(before)}`
+    return `${isDeployment ? '' : 'will roll back to '}${podTemplateText(targetTemplate)}`
   }
   const { paused, template } = (object as Deployment).spec!
   if (paused) {
@@ -75,26 +77,27 @@ function* rollBack(
       "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again",
     )
   }
-  if (semanticEqual(withoutHash(before), withoutHash(template))) {
-    return `skipped rollback (current template already matches revision ${wanted})`
+  if (semanticEqual(withoutHash(targetTemplate), withoutHash(template))) {
+    return `skipped rollback (current template already matches revision ${toRevision})`
   }
   const patch: Patch = isDeployment
-    ? { type: 'json', body: deploymentPatch(object, revision.object, before) }
+    ? { type: 'json', body: deploymentPatch(object, revision.object, targetTemplate) }
     : { type: 'strategic', body: revision.data }
   try {
     yield* writing.patch(target.resource, objectLocation(target.namespace, target.name), patch)
   } catch (error) {
     if (!(error instanceof ServerFailure)) throw error
-    throw new Failure(`failed restoring revision ${wanted}: ${error.status.message}`)
+    throw new Failure(`failed restoring revision ${toRevision}: ${error.status.message}`)
   }
   return 'rolled back'
 }
 
 /** Finds the revision to roll back to. A `toRevision` of 0 selects the one before the latest. */
-function revisionFor(object: KubeObject, all: readonly Revision[], wanted: number): Revision {
-  const found = wanted === 0 ? all.at(-2) : all.find(({ number }) => number === wanted)
+function revisionFor(object: KubeObject, all: readonly Revision[], toRevision: number): Revision {
+  const found = toRevision === 0 ? all.at(-2) : all.find(({ number }) => number === toRevision)
   if (found) return found
-  if (wanted !== 0) throw new Failure(`unable to find specified revision ${wanted} in history`)
+  if (toRevision !== 0)
+    throw new Failure(`unable to find specified revision ${toRevision} in history`)
   throw new Failure(
     object.kind === 'Deployment'
       ? `no rollout history found for deployment "${object.metadata.name}"`
@@ -103,7 +106,7 @@ function revisionFor(object: KubeObject, all: readonly Revision[], wanted: numbe
 }
 
 function withoutHash(template: PodTemplateSpec): PodTemplateSpec {
-  const { [hashName]: _, ...labels } = template.metadata?.labels ?? {}
+  const { [templateHashLabel]: _, ...labels } = template.metadata?.labels ?? {}
   return { ...template, metadata: { ...template.metadata, labels } } as PodTemplateSpec
 }
 
@@ -112,8 +115,10 @@ function deploymentPatch(
   set: KubeObject,
   template: PodTemplateSpec,
 ): readonly object[] {
-  const entries = (from: KubeObject['metadata'], isKept: boolean) =>
-    Object.entries(from.annotations ?? {}).filter(([name]) => kept.includes(name) === isKept)
+  const entries = (from: KubeObject['metadata'], isPreserved: boolean) =>
+    Object.entries(from.annotations ?? {}).filter(
+      ([name]) => preservedAnnotations.includes(name) === isPreserved,
+    )
   const annotations = [...entries(metadata, true), ...entries(set.metadata, false)]
   return [
     { op: 'replace', path: '/spec/template', value: withoutHash(template) },

@@ -9,7 +9,7 @@ import { ObjectPrinter } from '../../printers/print-objects'
 import { type FetchedObject, sendChange } from '../../writing/change'
 import type { ObjectWriter } from '../../writing/writing'
 
-interface Change {
+interface SetChange {
   readonly operation: string
   /**
    * The prefix for an error from the server, such as `failed to patch image update to pod template:
@@ -28,17 +28,17 @@ export function* changeEach(
   call: Call,
   writing: ObjectWriter,
   all: readonly FetchedObject[],
-  { operation, failed, change }: Change,
+  { operation, failed: errorPrefix, change }: SetChange,
 ): Task<void> {
   const printer = new ObjectPrinter(call, { operation, isBuilt: true })
-  const faults: Failure[] = []
+  const failures: Failure[] = []
   const changes: { readonly found: FetchedObject; readonly after: KubeObject }[] = []
   for (const found of all) {
     const { resource, name } = found.target
-    const fault = collect(() => changes.push({ found, after: change(found.object) }))
-    if (fault instanceof UnprefixedFailure) faults.push(fault)
-    else if (fault) {
-      faults.push(new Failure(`error: ${resource.resource}/${name} ${fault.message}\n`))
+    const failure = catchFailure(() => changes.push({ found, after: change(found.object) }))
+    if (failure instanceof UnprefixedFailure) failures.push(failure)
+    else if (failure) {
+      failures.push(new Failure(`error: ${resource.resource}/${name} ${failure.message}\n`))
     }
   }
   for (const { found, after } of changes) {
@@ -47,15 +47,15 @@ export function* changeEach(
       yield* printer.print(yield* sendChange(call, writing, found, after))
     } catch (error) {
       if (!(error instanceof ServerFailure)) throw error
-      faults.push(new Failure(failed + (error.status.message ?? '')))
+      failures.push(new Failure(errorPrefix + (error.status.message ?? '')))
     }
   }
-  throwAll(faults)
+  throwAll(failures)
 }
 
-function collect(act: () => void): Failure | undefined {
+function catchFailure(action: () => void): Failure | undefined {
   try {
-    act()
+    action()
     return undefined
   } catch (error) {
     if (error instanceof Failure) return error
@@ -63,10 +63,10 @@ function collect(act: () => void): Failure | undefined {
   }
 }
 
-export const noResources =
+export const noResourcesMessage =
   'one or more resources must be specified as <resource> <name> or <resource>/<name>'
 
-export function checkSelection({ flags }: Call): void {
+export function validateSelection({ flags }: Call): void {
   if (!flags.is('all') || !flags.text('selector')) return
   throw new Failure('cannot set --all and --selector at the same time')
 }

@@ -18,12 +18,12 @@ import {
   withPodSpec,
 } from '../../writing/pod-spec'
 import { createObjectWriter, objectLocation } from '../../writing/writing'
-import { changeEach, checkSelection, noResources } from './change'
+import { changeEach, noResourcesMessage, validateSelection } from './change'
 import { listVariables } from './list-env'
 
-const variableName = /^[-._a-zA-Z][-._a-zA-Z0-9]*$/
+const envVarNamePattern = /^[-._a-zA-Z][-._a-zA-Z0-9]*$/
 
-interface Variables {
+interface EnvChanges {
   readonly set: readonly EnvVar[]
   readonly removed: readonly string[]
 }
@@ -32,31 +32,31 @@ export const setEnv: Command = {
   ...interfaceOf('set env'),
   *run(call) {
     const { flags } = call
-    checkSelection(call)
-    const { resources, words } = splitWords(call.args)
+    validateSelection(call)
+    const { resources, words: envArgs } = splitEnvArgs(call.args)
     const writing = yield* createObjectWriter(call)
-    check(call, resources)
-    const typed = yield* readVariables(call, [...flags.list('env'), ...words])
+    validateFlags(call, resources)
+    const explicitChanges = yield* readEnvChanges(call, [...flags.list('env'), ...envArgs])
     const prefix = flags.text('prefix')
-    const set = [...typed.set, ...(yield* variablesFrom(call))].map((one) => ({
+    const set = [...explicitChanges.set, ...(yield* envVarsFromSource(call))].map((one) => ({
       ...one,
       name: prefix + one.name,
     }))
-    const isMeant = containerNameMatcher(flags.text('containers'))
+    const matchesContainer = containerNameMatcher(flags.text('containers'))
     const change = (object: KubeObject) =>
       withPodSpec(object, (spec) =>
-        withContainers(spec, isMeant, (container) =>
-          withVariables(call, container, { set, removed: typed.removed }),
+        withContainers(spec, matchesContainer, (container) =>
+          updateEnv(call, container, { set, removed: explicitChanges.removed }),
         ),
       )
     if (flags.is('list')) {
       for (const { object } of yield* fetchAllObjects(call, resources)) {
-        yield* listVariables(call, change(object), isMeant)
+        yield* listVariables(call, change(object), matchesContainer)
       }
       return
     }
     const found = yield* fetchAllObjects(call, resources)
-    for (const { object } of found) yield* warnOfNone(call, object, isMeant)
+    for (const { object } of found) yield* warnIfNoContainerMatches(call, object, matchesContainer)
     yield* changeEach(call, writing, found, {
       operation: 'env updated',
       failed: 'failed to patch env update to pod template: ',
@@ -65,29 +65,30 @@ export const setEnv: Command = {
   },
 }
 
-function* warnOfNone(
+function* warnIfNoContainerMatches(
   call: Call,
   object: KubeObject,
-  isMeant: (name: string) => boolean,
+  matchesContainer: (name: string) => boolean,
 ): Task<void> {
-  if (containersOf(object).some(({ name }) => isMeant(name))) return
+  if (containersOf(object).some(({ name }) => matchesContainer(name))) return
   const [{ kind, metadata }, pattern] = [object, call.flags.text('containers')]
   yield* call.printError(
     `Warning: ${kind}/${metadata.name} does not have any containers matching ${goQuote(pattern)}`,
   )
 }
 
-function splitWords(args: readonly string[]) {
-  const isVariable = (word: string) => word.indexOf('=') > 0 || word.endsWith('-')
+function splitEnvArgs(args: readonly string[]) {
+  const isVariable = (arg: string) => arg.indexOf('=') > 0 || arg.endsWith('-')
   const first = args.findIndex(isVariable)
   if (first < 0) return { resources: args, words: [] }
-  const words = args.slice(first)
-  if (words.every(isVariable)) return { resources: args.slice(0, first), words }
+  const envArgs = args.slice(first)
+  if (envArgs.every(isVariable)) return { resources: args.slice(0, first), words: envArgs }
   throw new Failure(`all resources must be specified before environment changes: ${args.join(' ')}`)
 }
 
-function check({ flags }: Call, resources: readonly string[]): void {
-  if (flags.list('filename').length === 0 && resources.length === 0) throw new Failure(noResources)
+function validateFlags({ flags }: Call, resources: readonly string[]): void {
+  if (flags.list('filename').length === 0 && resources.length === 0)
+    throw new Failure(noResourcesMessage)
   if (flags.is('list') && flags.text('output')) {
     throw new Failure('--list and --output may not be specified together')
   }
@@ -100,18 +101,18 @@ function check({ flags }: Call, resources: readonly string[]): void {
  * Parses environment changes: `NAME=value` sets a variable, `NAME-` removes one, and `-` reads
  * `NAME=value` lines from stdin.
  */
-function* readVariables(call: Call, words: readonly string[]): Task<Variables> {
+function* readEnvChanges(call: Call, envArgs: readonly string[]): Task<EnvChanges> {
   const set: EnvVar[] = []
   const removed: string[] = []
-  for (const word of words) {
-    const at = word.indexOf('=')
-    if (word === '-') set.push(...linesOf(textOf(yield* readAll(call.env.input))))
+  for (const arg of envArgs) {
+    const at = arg.indexOf('=')
+    if (arg === '-') set.push(...parseEnvLines(textOf(yield* readAll(call.env.input))))
     else if (at >= 0) {
-      const name = word.slice(0, at)
-      if (!variableName.test(name)) throw new Failure(badName(name))
-      set.push(variable(name, word.slice(at + 1)))
-    } else if (word.endsWith('-')) removed.push(word.slice(0, -1))
-    else throw new Failure(`unknown environment variable: ${word}`)
+      const name = arg.slice(0, at)
+      if (!envVarNamePattern.test(name)) throw new Failure(invalidEnvVarMessage(name))
+      set.push(variable(name, arg.slice(at + 1)))
+    } else if (arg.endsWith('-')) removed.push(arg.slice(0, -1))
+    else throw new Failure(`unknown environment variable: ${arg}`)
   }
   if (removed.some((name) => set.some((one) => one.name === name))) {
     throw new Failure(
@@ -123,21 +124,21 @@ function* readVariables(call: Call, words: readonly string[]): Task<Variables> {
 
 const variable = (name: string, value: string): EnvVar => (value ? { name, value } : { name })
 
-const linesOf = (text: string): readonly EnvVar[] =>
+const parseEnvLines = (text: string): readonly EnvVar[] =>
   text.split('\n').flatMap((line) => {
-    const said = line.replace(/#.*/, '')
-    const at = said.indexOf('=')
-    return at < 0 ? [] : [variable(said.slice(0, at), said.slice(at + 1))]
+    const uncommented = line.replace(/#.*/, '')
+    const at = uncommented.indexOf('=')
+    return at < 0 ? [] : [variable(uncommented.slice(0, at), uncommented.slice(at + 1))]
   })
 
-const badName = (name: string) =>
+const invalidEnvVarMessage = (name: string) =>
   `${goQuote(name)} is not a valid key name: a valid environment variable name must consist of alphabetic characters, digits, '_', '-', or '.', and must not start with a digit (e.g. 'my.env-name',  or 'MY_ENV.NAME',  or 'MyEnvName1', regex used for validation is '[-._a-zA-Z][-._a-zA-Z0-9]*')`
 
 /**
  * Returns one variable with a `valueFrom` reference for each selected key of the ConfigMap or
  * Secret that `--from` names.
  */
-function* variablesFrom(call: Call): Task<readonly EnvVar[]> {
+function* envVarsFromSource(call: Call): Task<readonly EnvVar[]> {
   const from = call.flags.text('from')
   if (!from) return []
   const keys = call.flags.list('keys')
@@ -153,11 +154,11 @@ function* variablesFrom(call: Call): Task<readonly EnvVar[]> {
     }
     for (const key of Object.keys(source.data ?? {}).toSorted(compareText)) {
       if (keys.length > 0 && !keys.includes(key)) continue
-      const known = key.replace(/[^a-zA-Z0-9_]/g, '_').toUpperCase()
-      if (known !== key) yield* call.printError(`Warning: key ${key} transferred to ${known}`)
+      const envName = key.replace(/[^a-zA-Z0-9_]/g, '_').toUpperCase()
+      if (envName !== key) yield* call.printError(`Warning: key ${key} transferred to ${envName}`)
       const ref = { name, key }
       variables.push({
-        name: known,
+        name: envName,
         valueFrom: isSecret ? { secretKeyRef: ref } : { configMapKeyRef: ref },
       })
     }
@@ -169,29 +170,25 @@ function* variablesFrom(call: Call): Task<readonly EnvVar[]> {
  * Applies environment changes to a container. An updated variable keeps its position, and new
  * variables are appended.
  */
-function withVariables(
-  { flags }: Call,
-  container: Container,
-  { set, removed }: Variables,
-): Container {
+function updateEnv({ flags }: Call, container: Container, { set, removed }: EnvChanges): Container {
   const before = container.env ?? []
   if (!flags.is('overwrite')) {
-    const taken = before.find((old) => set.some(({ name }) => name === old.name))
-    if (taken) {
+    const overwritten = before.find((old) => set.some(({ name }) => name === old.name))
+    if (overwritten) {
       throw new Failure(
-        `'${taken.name}' already has a value (${taken.value ?? ''}), and --overwrite is false`,
+        `'${overwritten.name}' already has a value (${overwritten.value ?? ''}), and --overwrite is false`,
       )
     }
   }
-  const wanted = new Map(set.map((one) => [one.name, one]))
-  for (const name of removed) wanted.delete(name)
+  const pending = new Map(set.map((one) => [one.name, one]))
+  for (const name of removed) pending.delete(name)
   const env = before.flatMap((old) => {
     if (removed.includes(old.name)) return []
-    const newer = wanted.get(old.name)
-    wanted.delete(old.name)
+    const newer = pending.get(old.name)
+    pending.delete(old.name)
     return [newer ?? old]
   })
   const { env: _, ...rest } = container
-  const all = [...env, ...wanted.values()]
+  const all = [...env, ...pending.values()]
   return all.length > 0 ? { ...rest, env: all } : rest
 }

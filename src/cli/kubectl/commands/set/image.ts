@@ -8,32 +8,32 @@ import { fetchAllObjects } from '../../writing/change'
 import { parsePairArgs, splitPairs } from '../../writing/pairs'
 import { withContainers, withPodSpec } from '../../writing/pod-spec'
 import { createObjectWriter } from '../../writing/writing'
-import { changeEach, noResources } from './change'
+import { changeEach, noResourcesMessage } from './change'
 
 export const setImage: Command = {
   ...interfaceOf('set image'),
   *run(call) {
     const { flags } = call
     const writing = yield* createObjectWriter(call)
-    const { resources, pairArgs: words } = splitPairs(call.args, 'image')
-    const { set: images } = parsePairArgs(words, 'image', false)
+    const { resources, pairArgs } = splitPairs(call.args, 'image')
+    const { set: images } = parsePairArgs(pairArgs, 'image', false)
     const found = yield* fetchAllObjects(call, resources)
-    const faults: Failure[] = []
+    const failures: Failure[] = []
     if (flags.is('all') && flags.text('selector')) {
-      faults.push(new Failure('cannot set --all and --selector at the same time'))
+      failures.push(new Failure('cannot set --all and --selector at the same time'))
     }
     if (resources.length === 0 && flags.list('filename').length === 0 && !flags.text('kustomize')) {
-      faults.push(new Failure(noResources))
+      failures.push(new Failure(noResourcesMessage))
     }
-    if (images.size === 0) faults.push(new Failure('at least one image update is required'))
+    if (images.size === 0) failures.push(new Failure('at least one image update is required'))
     if (images.size > 1 && images.has('*')) {
-      faults.push(
+      failures.push(
         new Failure(
           'all containers are already specified by *, but saw more than one container_name=container_image pairs',
         ),
       )
     }
-    throwAll(faults)
+    throwAll(failures)
     yield* changeEach(call, writing, found, {
       operation: 'image updated',
       failed: 'failed to patch image update to pod template: ',

@@ -16,9 +16,11 @@ import { containersOf } from '../../writing/pod-spec'
 export function* listVariables(
   call: Call,
   object: KubeObject,
-  isMeant: (name: string) => boolean,
+  matchesContainer: (name: string) => boolean,
 ): Task<void> {
-  for (const { name, env = [] } of containersOf(object).filter((one) => isMeant(one.name))) {
+  for (const { name, env = [] } of containersOf(object).filter((one) =>
+    matchesContainer(one.name),
+  )) {
     yield* call.print(`# ${object.kind} ${object.metadata.name}, container ${name}\n`)
     for (const variable of env) yield* call.print(`${yield* lineOf(call, variable)}\n`)
   }
@@ -26,8 +28,12 @@ export function* listVariables(
 
 function* lineOf(call: Call, { name, value = '', valueFrom }: EnvVar): Task<string> {
   if (!valueFrom) return `${name}=${value}`
-  const known = call.flags.is('resolve') ? yield* resolved(call, valueFrom) : undefined
-  return known === undefined ? `# ${name} from ${sourceText(valueFrom)}` : `${name}=${known}`
+  const resolvedValue = call.flags.is('resolve')
+    ? yield* resolveReference(call, valueFrom)
+    : undefined
+  return resolvedValue === undefined
+    ? `# ${name} from ${sourceText(valueFrom)}`
+    : `${name}=${resolvedValue}`
 }
 
 function sourceText({ configMapKeyRef, secretKeyRef, fieldRef, resourceFieldRef }: EnvVarSource) {
@@ -39,7 +45,7 @@ function sourceText({ configMapKeyRef, secretKeyRef, fieldRef, resourceFieldRef 
   return `resource field ${containerName ? `${containerName}/` : ''}${resource}`
 }
 
-function* resolved(
+function* resolveReference(
   { client, namespace }: Call,
   { configMapKeyRef, secretKeyRef }: EnvVarSource,
 ): Task<string | undefined> {

@@ -13,7 +13,7 @@ import { fetchAllObjects, forEachFetched, sendChange } from '../../writing/chang
 import { toLabelSelector } from '../../writing/label-selector'
 import { withPodSpec } from '../../writing/pod-spec'
 import { createObjectWriter } from '../../writing/writing'
-import { changeEach, checkSelection } from './change'
+import { changeEach, validateSelection } from './change'
 
 export const setSelector: Command = {
   ...interfaceOf('set selector'),
@@ -30,10 +30,10 @@ export const setSelector: Command = {
         throw new Failure('setting a selector is only supported for Services')
       }
       if (matchExpressions.length > 0) {
-        const shown = matchExpressions
+        const formatted = matchExpressions
           .map(({ key, operator, values = [] }) => `{${key} ${operator} [${values.join(' ')}]}`)
           .join(' ')
-        throw new Failure(`match expression [${shown}] not supported on this object`)
+        throw new Failure(`match expression [${formatted}] not supported on this object`)
       }
       const { spec } = found.object as Service
       const changed = { ...found.object, spec: { ...spec, selector: matchLabels } } as KubeObject
@@ -57,15 +57,15 @@ export const setServiceAccount: Command = {
   },
 }
 
-const rbac = 'rbac.authorization.k8s.io'
+const rbacGroup = 'rbac.authorization.k8s.io'
 
 export const setSubject: Command = {
   ...interfaceOf('set subject'),
   *run(call) {
     const writing = yield* createObjectWriter(call)
     const found = yield* fetchAllObjects(call, call.args)
-    checkSelection(call)
-    const added = subjectsIn(call)
+    validateSelection(call)
+    const added = subjectsFromFlags(call)
     yield* changeEach(call, writing, found, {
       operation: 'subjects updated',
       failed: 'failed to patch subjects to rolebinding: ',
@@ -74,12 +74,12 @@ export const setSubject: Command = {
           throw new Failure('setting subjects is only supported for RoleBinding/ClusterRoleBinding')
         }
         const { subjects = [] } = object as ClusterRoleBinding
-        const isThere = (one: Subject) =>
+        const isPresent = (one: Subject) =>
           subjects.some(
             (old) =>
               old.kind === one.kind && old.name === one.name && old.namespace === one.namespace,
           )
-        const missing = added.filter((one) => !isThere(one))
+        const missing = added.filter((one) => !isPresent(one))
         if (missing.length === 0) return object
         return { ...object, subjects: [...subjects, ...missing] } as KubeObject
       },
@@ -87,16 +87,16 @@ export const setSubject: Command = {
   },
 }
 
-function subjectsIn({ flags, namespace: usual }: Call): readonly Subject[] {
-  const sorted = (name: string) => [...new Set(flags.list(name))].toSorted()
-  const accounts = sorted('serviceaccount').map((word): Subject => {
-    const [namespace, name, ...more] = word.split(':')
+function subjectsFromFlags({ flags, namespace: defaultNamespace }: Call): readonly Subject[] {
+  const sortedFlagValues = (name: string) => [...new Set(flags.list(name))].toSorted()
+  const accounts = sortedFlagValues('serviceaccount').map((arg): Subject => {
+    const [namespace, name, ...more] = arg.split(':')
     if (!name || more.length > 0) throw new Failure('serviceaccount must be <namespace>:<name>')
-    return { kind: 'ServiceAccount', namespace: namespace || usual, name }
+    return { kind: 'ServiceAccount', namespace: namespace || defaultNamespace, name }
   })
   const subjects: readonly Subject[] = [
-    ...sorted('user').map((name) => ({ kind: 'User', apiGroup: rbac, name })),
-    ...sorted('group').map((name) => ({ kind: 'Group', apiGroup: rbac, name })),
+    ...sortedFlagValues('user').map((name) => ({ kind: 'User', apiGroup: rbacGroup, name })),
+    ...sortedFlagValues('group').map((name) => ({ kind: 'Group', apiGroup: rbacGroup, name })),
     ...accounts,
   ]
   if (subjects.length > 0) return subjects

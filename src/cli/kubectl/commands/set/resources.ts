@@ -7,9 +7,9 @@ import { interfaceOf } from '../../interface/interface'
 import { fetchAllObjects } from '../../writing/change'
 import { containerNameMatcher, withContainers, withPodSpec } from '../../writing/pod-spec'
 import { createObjectWriter } from '../../writing/writing'
-import { changeEach, checkSelection } from './change'
+import { changeEach, validateSelection } from './change'
 
-type Amounts = { readonly [resource: string]: string }
+type ResourceList = { readonly [resource: string]: string }
 
 export const setResources: Command = {
   ...interfaceOf('set resources'),
@@ -17,37 +17,42 @@ export const setResources: Command = {
     const { flags, args } = call
     const writing = yield* createObjectWriter(call)
     const found = yield* fetchAllObjects(call, args)
-    checkSelection(call)
+    validateSelection(call)
     const [limits, requests] = [flags.text('limits'), flags.text('requests')]
     if (!limits && !requests) {
       throw new Failure(
         'you must specify an update to requests or limits (in the form of --requests/--limits)',
       )
     }
-    const wanted = { limits: amountsIn(limits), requests: amountsIn(requests) }
+    const requirements = {
+      limits: parseResourceList(limits),
+      requests: parseResourceList(requests),
+    }
     const pattern = flags.text('containers')
-    const isMeant = containerNameMatcher(pattern)
+    const matchesContainer = containerNameMatcher(pattern)
     yield* changeEach(call, writing, found, {
       operation: 'resource requirements updated',
       failed: 'failed to patch resources update to pod template ',
       change: (object) =>
         withPodSpec(object, (spec) => {
           const all = [...spec.containers, ...(spec.initContainers ?? [])]
-          if (!all.some(({ name }) => isMeant(name))) {
+          if (!all.some(({ name }) => matchesContainer(name))) {
             throw new UnprefixedFailure(`error: unable to find container named ${pattern}`)
           }
-          return withContainers(spec, isMeant, (container) => withAmounts(container, wanted))
+          return withContainers(spec, matchesContainer, (container) =>
+            withRequirements(container, requirements),
+          )
         }),
     })
   },
 }
 
-function withAmounts(
+function withRequirements(
   container: Container,
-  { limits, requests }: { readonly limits: Amounts; readonly requests: Amounts },
+  { limits, requests }: { readonly limits: ResourceList; readonly requests: ResourceList },
 ): Container {
   const { resources = {} } = container
-  const has = (amounts: Amounts) => Object.keys(amounts).length > 0
+  const has = (list: ResourceList) => Object.keys(list).length > 0
   return {
     ...container,
     resources: {
@@ -58,13 +63,13 @@ function withAmounts(
   }
 }
 
-function amountsIn(text: string): Amounts {
+function parseResourceList(text: string): ResourceList {
   if (text === '') return {}
-  const pairs = text.split(',').map((word) => {
-    const parts = word.split('=')
+  const pairs = text.split(',').map((entry) => {
+    const parts = entry.split('=')
     const [name = '', amount = ''] = parts
     if (parts.length !== 2) {
-      throw new Failure(`invalid argument syntax ${word}, expected <resource>=<value>`)
+      throw new Failure(`invalid argument syntax ${entry}, expected <resource>=<value>`)
     }
     const parsed = parseQuantity(amount)
     if (!parsed.ok) throw new Failure(parsed.error)

@@ -6,61 +6,61 @@ import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
 
-interface Usage {
+interface RawUsage {
   readonly cpu?: string
   readonly memory?: string
 }
 
 export interface NodeMetrics extends KubeObject {
-  readonly usage: Usage
+  readonly usage: RawUsage
 }
 
 export interface PodMetrics extends KubeObject {
-  readonly containers: readonly { readonly name: string; readonly usage: Usage }[]
+  readonly containers: readonly { readonly name: string; readonly usage: RawUsage }[]
 }
 
-export interface Amounts {
+export interface ResourceUsage {
   readonly cpu: Quantity
   readonly memory: Quantity
 }
 
-const group = 'metrics.k8s.io'
-export const nothing: Amounts = { cpu: mustQuantity('0'), memory: mustQuantity('0') }
+const metricsGroup = 'metrics.k8s.io'
+export const zeroUsage: ResourceUsage = { cpu: mustQuantity('0'), memory: mustQuantity('0') }
 
-export const amountsOf = ({ cpu = '0', memory = '0' }: Usage): Amounts => ({
+export const parseUsage = ({ cpu = '0', memory = '0' }: RawUsage): ResourceUsage => ({
   cpu: mustQuantity(cpu),
   memory: mustQuantity(memory),
 })
 
-export const sumOf = (all: readonly Amounts[]): Amounts =>
+export const sumUsage = (all: readonly ResourceUsage[]): ResourceUsage =>
   all.reduce(
     (sum, { cpu, memory }) => ({
       cpu: addQuantity(sum.cpu, cpu),
       memory: addQuantity(sum.memory, memory),
     }),
-    nothing,
+    zeroUsage,
   )
 
 /**
  * Fetches node or pod metrics from `metrics.k8s.io`. Throws if the cluster does not serve that API,
  * which is the usual case.
  */
-export function* metricsOf<T extends KubeObject>(
+export function* fetchMetrics<T extends KubeObject>(
   call: Call,
   name: 'nodes' | 'pods',
 ): Task<readonly T[]> {
   const { client, flags, args } = call
   const resources = yield* client.resources()
-  const resource = resources.find((one) => one.group === group && one.resource === name)
+  const resource = resources.find((one) => one.group === metricsGroup && one.resource === name)
   if (!resource) throw new Failure('Metrics API not available')
-  const isEverywhere = name === 'nodes' || flags.is('all-namespaces')
-  const namespace = isEverywhere ? undefined : call.namespace
-  const [wanted] = args
-  if (wanted)
+  const isClusterWide = name === 'nodes' || flags.is('all-namespaces')
+  const namespace = isClusterWide ? undefined : call.namespace
+  const [objectName] = args
+  if (objectName)
     return [
       yield* client.get<T>(resource, {
         ...(namespace ? { namespace } : {}),
-        name: wanted,
+        name: objectName,
       }),
     ]
   const selector = flags.text('selector')

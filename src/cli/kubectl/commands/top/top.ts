@@ -14,35 +14,36 @@ import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { TabWriter } from '../../printers/tab-writer'
 import {
-  type Amounts,
-  amountsOf,
-  metricsOf,
+  fetchMetrics,
   type NodeMetrics,
   type PodMetrics,
-  sumOf,
+  parseUsage,
+  type ResourceUsage,
+  sumUsage,
 } from './metrics'
 
 const mebibyte = 2 ** 20
 
-const cpuText = ({ cpu }: Amounts) => `${quantityMilliValue(cpu)}m`
-const memoryText = ({ memory }: Amounts) => `${Math.floor(quantityValue(memory) / mebibyte)}Mi`
+const cpuText = ({ cpu }: ResourceUsage) => `${quantityMilliValue(cpu)}m`
+const memoryText = ({ memory }: ResourceUsage) =>
+  `${Math.floor(quantityValue(memory) / mebibyte)}Mi`
 
-interface Line {
+interface UsageLine {
   readonly key: string
-  readonly amounts: Amounts
+  readonly amounts: ResourceUsage
 }
 
 /** Sorts usage lines by name or, with `--sort-by`, by descending CPU or memory usage. */
-function inOrder<T extends Line>({ flags }: Call, lines: readonly T[]): readonly T[] {
+function sortLines<T extends UsageLine>({ flags }: Call, lines: readonly T[]): readonly T[] {
   const field = flags.text('sort-by')
   return lines.toSorted((a, b) => {
     if (field === '') return compareText(a.key, b.key)
-    const of = ({ amounts }: T) => amounts[field as 'cpu' | 'memory']
-    return compareQuantity(of(b), of(a))
+    const usageOf = ({ amounts }: T) => amounts[field as 'cpu' | 'memory']
+    return compareQuantity(usageOf(b), usageOf(a))
   })
 }
 
-function check(call: Call, usage: string): void {
+function validateFlags(call: Call, usage: string): void {
   const { flags, args } = call
   if (!['', 'cpu', 'memory'].includes(flags.text('sort-by'))) {
     throw new Failure('--sort-by accepts only cpu or memory')
@@ -53,26 +54,26 @@ function check(call: Call, usage: string): void {
 const node: Command = {
   ...interfaceOf('top node'),
   *run(call) {
-    check(call, 'node [NAME | -l label]')
+    validateFlags(call, 'node [NAME | -l label]')
     const { client, flags } = call
-    const metrics = yield* metricsOf<NodeMetrics>(call, 'nodes')
+    const metrics = yield* fetchMetrics<NodeMetrics>(call, 'nodes')
     const nodes = yield* client.list<Node>(yield* client.resource('nodes'), undefined)
     const lines = metrics.map(({ metadata, usage }) => ({
       key: metadata.name,
-      amounts: amountsOf(usage),
+      amounts: parseUsage(usage),
     }))
-    const rows = inOrder(call, lines).map(({ key, amounts }) => {
+    const rows = sortLines(call, lines).map(({ key, amounts }) => {
       const { status } = nodes.find(({ metadata }) => metadata.name === key) ?? {}
       const all = (flags.is('show-capacity') ? status?.capacity : status?.allocatable) ?? {}
-      const share = (used: number, whole: number) => `${Math.floor((used * 100) / whole)}%`
+      const formatPercent = (used: number, total: number) => `${Math.floor((used * 100) / total)}%`
       const cpu = quantityMilliValue(mustQuantity(String(all.cpu ?? '0')))
       const memory = quantityValue(mustQuantity(String(all.memory ?? '0')))
       return [
         key,
         cpuText(amounts),
-        share(quantityMilliValue(amounts.cpu), cpu),
+        formatPercent(quantityMilliValue(amounts.cpu), cpu),
         memoryText(amounts),
-        share(quantityValue(amounts.memory), memory),
+        formatPercent(quantityValue(amounts.memory), memory),
       ]
     })
     const heading = ['NAME', 'CPU(cores)', 'CPU(%)', 'MEMORY(bytes)', 'MEMORY(%)']
@@ -83,23 +84,23 @@ const node: Command = {
 const pod: Command = {
   ...interfaceOf('top pod'),
   *run(call) {
-    check(call, 'pod [NAME | -l label]')
+    validateFlags(call, 'pod [NAME | -l label]')
     const { flags } = call
     const withNamespace = flags.is('all-namespaces')
     const perContainer = flags.is('containers')
-    const metrics = yield* metricsOf<PodMetrics>(call, 'pods')
+    const metrics = yield* fetchMetrics<PodMetrics>(call, 'pods')
     const lines = metrics.map(({ metadata: { namespace = '', name }, containers }) => ({
       key: `${namespace}/${name}`,
       namespace,
       name,
       containers,
-      amounts: sumOf(containers.map(({ usage }) => amountsOf(usage))),
+      amounts: sumUsage(containers.map(({ usage }) => parseUsage(usage))),
     }))
-    const rows = inOrder(call, lines).flatMap(({ namespace, name, containers, amounts }) => {
+    const rows = sortLines(call, lines).flatMap(({ namespace, name, containers, amounts }) => {
       const start = withNamespace ? [namespace, name] : [name]
       if (!perContainer) return [[...start, cpuText(amounts), memoryText(amounts)]]
       return containers.map((container) => {
-        const used = amountsOf(container.usage)
+        const used = parseUsage(container.usage)
         return [...start, container.name, cpuText(used), memoryText(used)]
       })
     })
@@ -118,7 +119,7 @@ const pod: Command = {
     const table = flags.is('no-headers') ? rows : [heading, ...rows]
     if (flags.is('sum')) {
       const empty = heading.slice(0, -2).map(() => '')
-      const sum = sumOf(lines.map(({ amounts }) => amounts))
+      const sum = sumUsage(lines.map(({ amounts }) => amounts))
       table.push([...empty, '________', '________'], [...empty, cpuText(sum), memoryText(sum)])
     }
     yield* call.print(new TabWriter().text(table))
