@@ -242,7 +242,7 @@ class ClusterAutoscaler implements Process {
     this.#recordStatusEvent('ScaledUpGroup', `Scale-up: setting group ${group.name} size ${change}`)
     const resized = yield* this.#provider.call('resizeGroup', { name: group.name, size })
     if (!resized.ok) {
-      const why = `Scale-up failed for group ${group.name}: ${formatProviderError(resized.fault)}`
+      const why = `Scale-up failed for group ${group.name}: ${formatProviderError(resized.error)}`
       this.#recordStatusEvent('FailedToScaleUpGroup', why, 'Warning')
       this.#backOff(group.name)
       return false

@@ -93,7 +93,7 @@ export class NodeRemoval {
     const deleted = yield* provider.call('deleteInstance', { name })
     return deleted.ok
       ? undefined
-      : `failed to delete empty node: ${formatProviderError(deleted.fault)}`
+      : `failed to delete empty node: ${formatProviderError(deleted.error)}`
   }
 
   #podsOn(node: string): Pod[] {

@@ -74,7 +74,7 @@ class CloudNodeLifecycle {
       if (isStopped && !hasTaint(node, shutdownTaint)) {
         yield* swapTaints(this.#client, node, [shutdownTaint], [])
       }
-    } else if (isProviderNotFound(found.fault)) yield* this.#delete(node)
+    } else if (isProviderNotFound(found.error)) yield* this.#delete(node)
   }
 
   *#delete(node: Node): Task<void> {

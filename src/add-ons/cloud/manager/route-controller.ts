@@ -55,17 +55,17 @@ class RouteController {
     const { env, nodes, provider } = this.#context
     this.#lastSync = env.clock.monotonic()
     const listed = yield* provider.call('listRoutes', {})
-    if (!listed.ok) return failed(`error listing routes: ${formatProviderError(listed.fault)}`)
+    if (!listed.ok) return failed(`error listing routes: ${formatProviderError(listed.error)}`)
     const { add, remove } = planRoutes([...nodes.values()], listed.value)
     let allSucceeded = true
     for (const { cidr } of remove) {
       const deleted = yield* provider.call('deleteRoute', { cidr })
-      if (!deleted.ok && !isProviderNotFound(deleted.fault)) allSucceeded = false
+      if (!deleted.ok && !isProviderNotFound(deleted.error)) allSucceeded = false
     }
     // Create the routes concurrently, because each call to the provider is slow.
     const puts = add.flatMap((route) => {
       const node = nodes.get(route.target)
-      return node ? [env.spawn(this.#put(node, route))] : []
+      return node ? [env.spawn(this.#createRoute(node, route))] : []
     })
     for (const put of puts) allSucceeded = (yield* wait(put)) && allSucceeded
     // Clear NetworkUnavailable on Nodes whose route exists: a create call can succeed even though
@@ -78,14 +78,14 @@ class RouteController {
     return allSucceeded ? synced : failed('not all routes could be created or deleted')
   }
 
-  *#put(node: Node, route: Route): Task<boolean> {
+  *#createRoute(node: Node, route: Route): Task<boolean> {
     const { name, uid } = node.metadata
     const startedAt = this.#context.env.clock.monotonic()
     const put = yield* this.#context.provider.call('putRoute', route)
     if (!put.ok) {
       const took = `${(this.#context.env.clock.monotonic() - startedAt) / seconds(1)}s`
       const what = `Could not create route ${uid} ${route.cidr} for node ${name} after ${took}`
-      const message = `${what}: ${formatProviderError(put.fault)}`
+      const message = `${what}: ${formatProviderError(put.error)}`
       this.#recorder.event(node, 'Warning', 'FailedToCreateRoute', message)
     }
     return (yield* this.#updateNetworkCondition(node, put.ok)) && put.ok

@@ -149,7 +149,7 @@ class ServiceController {
       targets = this.#targetNames()
       put = yield* provider.call('putBalancer', loadBalancerSpecOf(service, targets))
     }
-    if (!put.ok) return `failed to ensure load balancer: ${formatProviderError(put.fault)}`
+    if (!put.ok) return `failed to ensure load balancer: ${formatProviderError(put.error)}`
     this.#recordEvent(service, 'EnsuredLoadBalancer', 'Ensured load balancer')
     const ingress = put.value.ips.map((ip) => ({ ip, ipMode: 'VIP' }))
     return yield* this.#writeIngress(service, ingress)
@@ -158,15 +158,15 @@ class ServiceController {
   *#cleanUp(service: Service): Task<string | undefined> {
     const name = loadBalancerNameOf(service)
     const found = yield* this.#context.provider.call('getBalancer', { name })
-    if (!found.ok && !isProviderNotFound(found.fault)) {
-      return `failed to check if load balancer exists before cleanup: ${formatProviderError(found.fault)}`
+    if (!found.ok && !isProviderNotFound(found.error)) {
+      return `failed to check if load balancer exists before cleanup: ${formatProviderError(found.error)}`
     }
     if (found.ok) {
       this.#log('I', `Deleting existing load balancer for service ${keyOf(service)}`)
       this.#recordEvent(service, 'DeletingLoadBalancer', 'Deleting load balancer')
       const deleted = yield* this.#context.provider.call('deleteBalancer', { name })
-      if (!deleted.ok && !isProviderNotFound(deleted.fault)) {
-        return `failed to delete load balancer: ${formatProviderError(deleted.fault)}`
+      if (!deleted.ok && !isProviderNotFound(deleted.error)) {
+        return `failed to delete load balancer: ${formatProviderError(deleted.error)}`
       }
     }
     const finalizerError = yield* this.#setFinalizer(service, false)
@@ -184,7 +184,7 @@ class ServiceController {
     this.#recordEvent(service, 'DeletingLoadBalancer', 'Deleting load balancer')
     const name = loadBalancerNameOf(service)
     const deleted = yield* this.#context.provider.call('deleteBalancer', { name })
-    if (!deleted.ok && !isProviderNotFound(deleted.fault)) return formatProviderError(deleted.fault)
+    if (!deleted.ok && !isProviderNotFound(deleted.error)) return formatProviderError(deleted.error)
     this.#recordEvent(service, 'DeletedLoadBalancer', 'Deleted load balancer')
     return undefined
   }
@@ -220,10 +220,10 @@ class ServiceController {
       const params = { name: loadBalancerNameOf(service), targets }
       const put = yield* this.#context.provider.call('setTargets', params)
       // Skip a load balancer that doesn't exist yet: it gets the current nodes when it is created.
-      if (!put.ok && isProviderNotFound(put.fault)) continue
+      if (!put.ok && isProviderNotFound(put.error)) continue
       if (!put.ok) {
         const hosts = `map[${targets.map((target) => `${target}:{}`).join(' ')}]`
-        const message = `Error updating load balancer with new hosts ${hosts}: ${formatProviderError(put.fault)}`
+        const message = `Error updating load balancer with new hosts ${hosts}: ${formatProviderError(put.error)}`
         this.#recordEvent(service, 'UpdateLoadBalancerFailed', message, 'Warning')
         allUpdated = false
       } else if (targets.length === 0) this.#recordNoNodes(service)

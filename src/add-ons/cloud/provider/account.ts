@@ -87,7 +87,7 @@ interface Group extends GroupSize {
 }
 
 export interface Balancer {
-  readonly wish: LoadBalancerSpec
+  readonly spec: LoadBalancerSpec
   /** The IPv4 address reserved for the load balancer, even if it serves only IPv6. */
   readonly ip: string
   /** The load balancer's public addresses, one for each requested IP family. */
@@ -122,7 +122,7 @@ const stateOf: { readonly [power in MachinePower]: Instance['state'] } = {
 
 const noCapacity = {
   ok: false,
-  fault: { code: 'LimitExceeded', message: 'There is no capacity left in this region.' },
+  error: { code: 'LimitExceeded', message: 'There is no capacity left in this region.' },
 } as const
 
 /**
@@ -265,17 +265,17 @@ export class CloudAccount {
    */
   resize(name: string, size: number): ProviderResult<{ readonly unmet?: ResizeShortfall }> {
     const group = this.#groups.find((one) => one.name === name)
-    if (!group) return { ok: false, fault: { code: 'NotFound', message: `no group "${name}"` } }
+    if (!group) return { ok: false, error: { code: 'NotFound', message: `no group "${name}"` } }
     const { members, max, cpu } = group
     if (size > max || size < members.size) {
       const message = `size must be from ${members.size} to ${max}`
-      return { ok: false, fault: { code: 'InvalidParameter', message } }
+      return { ok: false, error: { code: 'InvalidParameter', message } }
     }
     const requested = size - members.size
     const error = requested > 0 ? this.checkInstanceQuota(cpu, requested) : undefined
     const granted = error ? this.#instancesLeft(cpu) : requested
     const { outOfQuota } = this.#flavor
-    if (error && (granted === 0 || !outOfQuota)) return { ok: false, fault: error }
+    if (error && (granted === 0 || !outOfQuota)) return { ok: false, error }
     this.version++
     for (let left = granted; left > 0; left--) {
       const machine = this.#datacenter.add(group)
@@ -317,23 +317,23 @@ export class CloudAccount {
   /**
    * Creates a load balancer, or updates the existing one with that name, which keeps its address.
    */
-  put(wish: LoadBalancerSpec, readyAt: Micros): ProviderResult<Balancer> {
-    const old = this.balancers.get(wish.name)
-    const ip = old?.ip ?? this.#allocateAddress(wish.ip)
-    const portless = wish.ports.find(({ nodePort }) => nodePort === 0)
+  putBalancer(spec: LoadBalancerSpec, readyAt: Micros): ProviderResult<Balancer> {
+    const old = this.balancers.get(spec.name)
+    const ip = old?.ip ?? this.#allocateAddress(spec.ip)
+    const portless = spec.ports.find(({ nodePort }) => nodePort === 0)
     if (portless) {
       const message = `port ${portless.port} has no node port to send traffic to`
-      return { ok: false, fault: { code: 'InvalidParameter', message } }
+      return { ok: false, error: { code: 'InvalidParameter', message } }
     }
     const error = old ? undefined : this.#checkQuota('loadBalancers', 1)
-    if (error) return { ok: false, fault: error }
+    if (error) return { ok: false, error }
     if (ip === undefined) {
-      const message = `the address ${wish.ip} is not free, or not one of ${publicRange}`
-      return { ok: false, fault: { code: 'InvalidParameter', message } }
+      const message = `the address ${spec.ip} is not free, or not one of ${publicRange}`
+      return { ok: false, error: { code: 'InvalidParameter', message } }
     }
-    const ips = wish.families.map((family) => (family === 'IPv6' ? ipv6For(ip) : ip))
-    const balancer = { wish, ip, ips, readyAt: old?.readyAt ?? readyAt }
-    this.#balancers.set(wish.name, balancer)
+    const ips = spec.families.map((family) => (family === 'IPv6' ? ipv6For(ip) : ip))
+    const balancer = { spec, ip, ips, readyAt: old?.readyAt ?? readyAt }
+    this.#balancers.set(spec.name, balancer)
     for (const oldIp of old?.ips ?? []) if (!ips.includes(oldIp)) this.#internet.withdraw(oldIp)
     for (const newIp of ips) this.#internet.publish(newIp, { machine: providerName })
     this.version++
@@ -360,10 +360,10 @@ export class CloudAccount {
       return { id, machine: name, type, zone, state, ...group, millsPerHour }
     })
     const balancers = [...this.balancers.values()].map((balancer) => ({
-      name: balancer.wish.name,
+      name: balancer.spec.name,
       ip: balancer.ips.join(', '),
-      service: balancer.wish.service,
-      targets: balancer.wish.targets.map((machine) => ({
+      service: balancer.spec.service,
+      targets: balancer.spec.targets.map((machine) => ({
         machine,
         isHealthy: isHealthy(balancer, machine),
       })),

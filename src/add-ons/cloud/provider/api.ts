@@ -123,7 +123,7 @@ export type Operation = keyof Operations
 
 export interface ProviderRequest<O extends Operation = Operation> {
   readonly operation: O
-  readonly ask: Operations[O]['params']
+  readonly params: Operations[O]['params']
 }
 
 export type ProviderErrorCode =
@@ -147,7 +147,7 @@ export interface ProviderError {
 
 export type ProviderResult<T> =
   | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly fault: ProviderError }
+  | { readonly ok: false; readonly error: ProviderError }
 
 /** The client's request timeout, which is longer than the slowest operation. */
 export const providerTimeout: Micros = 60_000_000

@@ -20,15 +20,15 @@ export class ProviderClient {
 
   *call<O extends Operation>(
     operation: O,
-    call: Operations[O]['params'],
+    params: Operations[O]['params'],
   ): Task<ProviderResult<Operations[O]['answer']>> {
     const to = `${providerName}:${providerPort}`
-    const request = { operation, ask: call }
+    const request = { operation, params }
     const called = this.#env.network.call(to, request, providerTimeout, 'cloud.request')
     const result = yield* wait(called)
     if (result.ok) return result.value as ProviderResult<Operations[O]['answer']>
     const message = `Post "https://${providerName}/${operation}": ${result.error}`
-    return { ok: false, fault: { code: 'Unreachable', message } }
+    return { ok: false, error: { code: 'Unreachable', message } }
   }
 }
 

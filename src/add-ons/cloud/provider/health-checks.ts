@@ -15,7 +15,7 @@ export interface HealthCheckTarget {
 interface Check extends HealthCheckTarget {
   isHealthy: boolean
   failures: number
-  isOver: boolean
+  isStopped: boolean
 }
 
 const keyOf = ({ host, port, path }: HealthCheckTarget) => `${host}:${port}${path}`
@@ -39,12 +39,12 @@ export class HealthChecks {
     const desired = new Map(all.map((one) => [keyOf(one), one]))
     for (const [key, check] of this.#checks) {
       if (desired.has(key)) continue
-      check.isOver = true
+      check.isStopped = true
       this.#checks.delete(key)
     }
     for (const [key, { host, port, path }] of desired) {
       if (this.#checks.has(key)) continue
-      const check = { host, port, path, isHealthy: false, failures: 0, isOver: false }
+      const check = { host, port, path, isHealthy: false, failures: 0, isStopped: false }
       this.#checks.set(key, check)
       this.#probe(check)
     }
@@ -58,13 +58,13 @@ export class HealthChecks {
     const { host, port, path } = check
     const { clock } = this.#env
     const probeAgain = () => {
-      if (!check.isOver) this.#probe(check)
+      if (!check.isStopped) this.#probe(check)
     }
     const http = { method: 'GET', path, headers: { host: `${host}:${port}` }, body: '' }
     const network = this.#env.host.find<MachineHttp>(machineHttpName)
     const response = network?.send('node', { host, port }, { http }, timeout)
     response?.onDone(({ status }) => {
-      if (check.isOver) return
+      if (check.isStopped) return
       check.failures = status === 200 ? 0 : check.failures + 1
       const isHealthy = status === 200 || (check.isHealthy && check.failures < unhealthyThreshold)
       const changed = isHealthy !== check.isHealthy

@@ -43,7 +43,7 @@ type Handlers = {
 
 const done = { ok: true, value: null } as const
 const missing = (what: string) =>
-  ({ ok: false, fault: { code: 'NotFound', message: `There is no ${what}.` } }) as const
+  ({ ok: false, error: { code: 'NotFound', message: `There is no ${what}.` } }) as const
 
 /**
  * The process that serves the provider's API and runs its load balancers. `balancerService` is the
@@ -91,12 +91,12 @@ export class ProviderServer implements Process {
     return this.#account.snapshot((balancer, target) => this.#isHealthy(balancer, target))
   }
 
-  *#handle({ operation, ask: params }: ProviderRequest): Task<ProviderResult<unknown>> {
+  *#handle({ operation, params }: ProviderRequest): Task<ProviderResult<unknown>> {
     yield* this.#pause(responseLatency)
     const { api } = this.#account
-    if (api === 'failing') return { ok: false, fault: failing }
+    if (api === 'failing') return { ok: false, error: failing }
     const bucket = api === 'throttled' ? this.#throttledBucket : this.#normalBucket
-    if (!bucket.tryTake()) return { ok: false, fault: throttled }
+    if (!bucket.tryTake()) return { ok: false, error: throttled }
     const outcome = (this.#handlers[operation] as (params: unknown) => Outcome<unknown>)(params)
     return 'ok' in outcome ? outcome : yield* outcome
   }
@@ -131,7 +131,7 @@ export class ProviderServer implements Process {
       setTargets({ name, targets }) {
         const existing = account.balancers.get(name)
         if (!existing) return missing(`load balancer "${name}"`)
-        const put = account.put({ ...existing.wish, targets }, existing.readyAt)
+        const put = account.putBalancer({ ...existing.spec, targets }, existing.readyAt)
         server.#watchTargets()
         return put
       },
@@ -161,7 +161,7 @@ export class ProviderServer implements Process {
     const provisioningTime = balancers.has(spec.name)
       ? 0
       : balancerTime + random.below(balancerSpread)
-    const put = this.#account.put(spec, clock.monotonic() + provisioningTime)
+    const put = this.#account.putBalancer(spec, clock.monotonic() + provisioningTime)
     if (!put.ok) return put
     this.#watchTargets()
     yield* this.#pause(Math.max(0, put.value.readyAt - clock.monotonic()))
@@ -176,7 +176,7 @@ export class ProviderServer implements Process {
   #watchTargets(): void {
     const all: HealthCheckTarget[] = []
     for (const balancer of this.#account.balancers.values()) {
-      for (const target of balancer.wish.targets) {
+      for (const target of balancer.spec.targets) {
         const endpoint = this.#checkOf(balancer, target)
         if (endpoint) all.push(endpoint)
       }
@@ -184,9 +184,9 @@ export class ProviderServer implements Process {
     this.#checks.watch(all)
   }
 
-  #checkOf({ wish }: Balancer, target: string): HealthCheckTarget | undefined {
+  #checkOf({ spec }: Balancer, target: string): HealthCheckTarget | undefined {
     const host = this.#account.machine(target)?.ip
-    return host === undefined ? undefined : { host, ...wish.health }
+    return host === undefined ? undefined : { host, ...spec.health }
   }
 
   #isHealthy(balancer: Balancer, target: string): boolean {

@@ -46,20 +46,20 @@ export class BalancerTraffic {
   }: IncomingConnection): ForwardTarget | 'dropped' | undefined {
     const balancer = this.#account.balancerAt(address)
     if (!balancer || balancer.readyAt > this.#env.clock.monotonic()) return undefined
-    const { wish } = balancer
-    const found = wish.ports.find(
+    const { spec } = balancer
+    const found = spec.ports.find(
       (one) => one.port === port && one.protocol.toLowerCase() === protocol,
     )
-    if (!found || !isAdmitted(wish, source)) return 'dropped'
-    const healthy = wish.targets.filter((target) => this.#isHealthy(balancer, target))
+    if (!found || !isAdmitted(spec, source)) return 'dropped'
+    const healthy = spec.targets.filter((target) => this.#isHealthy(balancer, target))
     // Fail open: if no target is healthy, the health check itself may be wrong, so use all targets.
-    const targets = healthy.length > 0 ? healthy : wish.targets
-    const index = wish.hasClientAffinity
+    const targets = healthy.length > 0 ? healthy : spec.targets
+    const index = spec.hasClientAffinity
       ? hash32(source) % Math.max(1, targets.length)
       : this.#env.random.below(Math.max(1, targets.length))
     const ip = this.#account.targetIp(targets[index] ?? '', address)
     if (ip === undefined) return 'dropped'
-    return { ip, port: found.nodePort, keepsSource: wish.preservesClientIp }
+    return { ip, port: found.nodePort, keepsSource: spec.preservesClientIp }
   }
 }
 
