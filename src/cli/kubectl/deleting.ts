@@ -5,9 +5,9 @@ import type { Task } from '../../sim/task'
 import { seconds } from '../../sim/time'
 import type { Call } from './call'
 import { Failure, ServerFailure } from './failure'
-import { watchObject, watchTimedOut } from './following'
 import { forEachTarget } from './outcomes'
 import { getLiveObject, type Target } from './select'
+import { watchObject, watchTimedOut } from './watch-object'
 import { type ObjectWriter, objectLocation, withSourceInErrors } from './writing/writing'
 
 /** The timeout that stands in for waiting indefinitely. kubectl uses one week. */

@@ -2,7 +2,7 @@ import { beforeAll, expect, it } from 'vitest'
 import { seconds } from '../../../sim/time'
 import { scenario } from '../../../testing/scenario/scenario'
 import { workstationAt } from '../../../testing/workstation/workstation'
-import { alignColumns } from '../describers/tabbed'
+import { alignColumns } from '../describers/align-columns'
 
 const lab = scenario({ masters: 1, workers: 1 })
 const { type } = workstationAt(lab)

@@ -7,12 +7,12 @@ import type { Call } from '../call'
 import type { Command } from '../command'
 import { oneWeek, waitForDeletion } from '../deleting'
 import { Failure, ServerFailure } from '../failure'
-import { watchObject, watchTimedOut } from '../following'
 import { interfaceOf } from '../interface/interface'
 import { findByPath, relaxedPath, valueText } from '../printers/json-path'
 import { JsonPathError } from '../printers/json-path-syntax'
 import { ObjectPrinter } from '../printers/print-objects'
 import { getLiveObject, type Target, targetsOf } from '../select'
+import { watchObject, watchTimedOut } from '../watch-object'
 
 /**
  * One parsed `--for` flag: wait for an object's creation, its deletion, or a predicate on its

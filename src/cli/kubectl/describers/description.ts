@@ -1,6 +1,6 @@
 import type { ObjectMeta } from '../../../api/generated/meta-v1'
 import { compareText } from '../../../api/machinery/go-text'
-import { alignColumns } from './tabbed'
+import { alignColumns } from './align-columns'
 
 type StringMap = { readonly [key: string]: string } | undefined
 

@@ -6,7 +6,7 @@ import { PODS } from '../../../../api/resources'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
-import { watchObject, watchTimedOut } from '../../following'
+import { watchObject, watchTimedOut } from '../../watch-object'
 import { attachTo } from '../attach'
 
 /**

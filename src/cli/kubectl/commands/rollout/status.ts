@@ -4,8 +4,8 @@ import type { DaemonSet, Deployment, StatefulSet } from '../../../../api/generat
 import type { KubeObject } from '../../../../api/object'
 import type { Command } from '../../command'
 import { Failure } from '../../failure'
-import { watchObject, watchTimedOut } from '../../following'
 import { interfaceOf } from '../../interface/interface'
+import { watchObject, watchTimedOut } from '../../watch-object'
 import { groupKind, printNoResourcesFound, rolloutTargets } from './named'
 
 const revisionAnnotation = 'deployment.kubernetes.io/revision'
