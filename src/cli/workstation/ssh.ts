@@ -2,7 +2,7 @@ import { ReceiveBuffer } from '../../client/receive-buffer'
 import type { ProcessEnv } from '../../sim/process'
 import { type Future, firstOf, wait } from '../../sim/task'
 import type { Program } from '../../userland/shell/process'
-import { BackgroundRead } from '../kubectl/pods/reading'
+import { BackgroundRead } from '../kubectl/pods/background-read'
 import { type SshInput, type SshOutput, type SshRequest, sshPort } from '../login/ssh-wire'
 
 const takesValue = /^-[bcDEeFIiJLlmOopQRSWw]$/

@@ -7,8 +7,8 @@ import type { Call } from '../call'
 import type { Command } from '../command'
 import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
-import { checkRemoteExitCode, streamRemoteCommand } from '../pods/converse'
 import { containerOf, resolvePods } from '../pods/find-pod'
+import { checkRemoteExitCode, streamRemoteCommand } from '../pods/remote-command'
 import { shouldUseTty, streamQuery } from './exec'
 
 export const attach: Command = {

@@ -16,8 +16,8 @@ import type { Call } from '../call'
 import type { Command } from '../command'
 import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
-import { checkRemoteExitCode, streamRemoteCommand } from '../pods/converse'
 import { containerOf } from '../pods/find-pod'
+import { checkRemoteExitCode, streamRemoteCommand } from '../pods/remote-command'
 import { streamQuery } from './exec'
 
 interface FileSpec {

@@ -6,8 +6,8 @@ import type { Call } from '../call'
 import type { Command } from '../command'
 import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
-import { checkRemoteExitCode, streamRemoteCommand } from '../pods/converse'
 import { containerOf, resolvePods } from '../pods/find-pod'
+import { checkRemoteExitCode, streamRemoteCommand } from '../pods/remote-command'
 
 export const exec: Command = {
   ...interfaceOf('exec'),

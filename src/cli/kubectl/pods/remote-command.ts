@@ -8,7 +8,7 @@ import type { Bytes } from '../../../userland/files/bytes'
 import type { Input, Output } from '../../../userland/shell/streams'
 import type { Call } from '../call'
 import { Failure, ServerFailure, statusOf } from '../failure'
-import { BackgroundRead } from './reading'
+import { BackgroundRead } from './background-read'
 
 export interface LocalStreams {
   readonly input?: Input | undefined
