@@ -12,7 +12,7 @@ import { formatOf, outputOf, printFormatted } from '../../printers/output-format
 import { unknownFormat } from '../../printers/print-objects'
 import { TabWriter } from '../../printers/tab-writer'
 import { typedOrder } from '../../printers/typed-order'
-import { watchCollection } from '../../watching'
+import { watchCollection } from '../../watch-collection'
 import { eventCells, eventHeading, lastObservedTimeOf } from './event-cells'
 
 const validTypes = ['Normal', 'Warning']
