@@ -4,8 +4,8 @@ import { errorText } from '../../userland/files/errno'
 import type { Process, Program, Terminal } from '../../userland/shell/process'
 import { keyboardOf } from '../../userland/shell/programs/text/terminal-streams'
 import type { Input } from '../../userland/shell/streams'
-import type { EditorBridge } from './desk'
-import { editableSizeMax, isSyncedFile } from './shared-names'
+import type { EditorBridge } from './editor-bridge'
+import { editableSizeMax, isSyncedFile } from './synced-files'
 
 /** The program names that open the page's editor. */
 export const editorNames = ['vi', 'vim', 'nano', 'code']

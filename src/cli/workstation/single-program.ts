@@ -1,6 +1,6 @@
 import type { ObjectOutcome } from '../../client/connection'
 import { noInput, outputTo } from '../../userland/shell/streams'
-import type { HeadlessShellOptions } from './typed-shell'
+import type { HeadlessShellOptions } from './headless-shell'
 import type { Workstation } from './workstation'
 
 interface ProgramCallbacks {

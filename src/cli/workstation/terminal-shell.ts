@@ -3,7 +3,7 @@ import type { UserFiles } from '../../userland/files/file-system'
 import { shellInGroup } from '../../userland/shell/language/typing/interactive'
 import { TerminalLine } from '../../userland/shell/terminal-line'
 import { type CompletionDeps, complete, type ShellCompletions } from './complete'
-import { EditorBridge } from './desk'
+import { EditorBridge } from './editor-bridge'
 import type { Workstation } from './workstation'
 
 export interface TerminalScreen {
