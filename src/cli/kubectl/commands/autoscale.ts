@@ -11,7 +11,7 @@ import { type Target, targetsOf } from '../select'
 import { withLastApplied } from '../writing/last-applied'
 import { withChangeCause } from '../writing/record'
 import { createObjectWriter, objectLocation } from '../writing/writing'
-import { metadataOf, requireFlags } from './create/creator'
+import { metadataOf, requireFlags } from './create/subcommand'
 
 export const autoscale: Command = {
   ...interfaceOf('autoscale'),

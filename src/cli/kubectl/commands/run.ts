@@ -14,7 +14,7 @@ import { withLastApplied } from '../writing/last-applied'
 import { applyOverrides } from '../writing/override'
 import { withChangeCause } from '../writing/record'
 import { createObjectWriter, type ObjectWriter } from '../writing/writing'
-import { requireFlags } from './create/creator'
+import { requireFlags } from './create/subcommand'
 import { runAttached } from './run-attached'
 
 export const run: Command = {

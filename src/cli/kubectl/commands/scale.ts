@@ -12,7 +12,7 @@ import type { Target } from '../select'
 import { tryFetchObjects } from '../writing/change'
 import { changeCauseOf } from '../writing/record'
 import { createObjectWriter, type ObjectWriter, objectLocation } from '../writing/writing'
-import { requireFlags } from './create/creator'
+import { requireFlags } from './create/subcommand'
 
 interface Scale extends KubeObject {
   readonly spec?: { readonly replicas?: number }

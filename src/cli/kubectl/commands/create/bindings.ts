@@ -4,7 +4,7 @@ import type { Subject } from '../../../../api/generated/rbac-v1'
 import type { KubeObject } from '../../../../api/object'
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
-import { createSubcommand, metadataOf } from './creator'
+import { createSubcommand, metadataOf } from './subcommand'
 
 const rbacGroup = 'rbac.authorization.k8s.io'
 const apiVersion = `${rbacGroup}/v1`

@@ -6,8 +6,8 @@ import { bytesOf, textOf } from '../../../../userland/files/bytes'
 import { Failure } from '../../failure'
 import { sortKeys } from '../../printers/json'
 import { nameSuffixHash } from '../../writing/name-hash'
-import { createSubcommand, metadataOf } from './creator'
 import { readKeys } from './key-sources'
+import { createSubcommand, metadataOf } from './subcommand'
 
 export const createConfigMap = createSubcommand('create configmap', {
   resource: 'configmaps',

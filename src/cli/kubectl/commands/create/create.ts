@@ -25,7 +25,7 @@ import {
   createPriorityClass,
   createQuota,
   createServiceAccount,
-} from './small-kinds'
+} from './simple-kinds'
 import { createToken } from './token'
 import { createCronJob, createJob } from './workloads'
 

@@ -3,7 +3,7 @@
 import { randomSuffix } from '../../../../api/kinds/generate-name'
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
-import { commandFromArgs, createSubcommand, metadataOf } from './creator'
+import { commandFromArgs, createSubcommand, metadataOf } from './subcommand'
 
 export const createDeployment = createSubcommand('create deployment', {
   resource: 'deployments',

@@ -1,7 +1,7 @@
 // `kubectl create ingress`. Mirrors `CreateIngressOptions.createIngress` in k8s.io/kubectl.
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
-import { createSubcommand, metadataOf } from './creator'
+import { createSubcommand, metadataOf } from './subcommand'
 
 /** Matches a `--rule` value such as `foo.com/bar=service:8080,tls=secret`. */
 const ruleFormat = /^([\w*\-.]*)\/([^=]*)=([\w-]+):([\w-]+)(?:,tls(?:=([\w-]*))?)?$/

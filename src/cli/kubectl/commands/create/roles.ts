@@ -7,7 +7,7 @@ import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { findResource } from '../../discovery'
 import { Failure, UnprefixedFailure } from '../../failure'
-import { createSubcommand, metadataOf } from './creator'
+import { createSubcommand, metadataOf } from './subcommand'
 
 const apiVersion = 'rbac.authorization.k8s.io/v1'
 const rbacGroup = 'rbac.authorization.k8s.io'

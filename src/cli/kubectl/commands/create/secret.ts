@@ -11,8 +11,8 @@ import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { sortKeys } from '../../printers/json'
 import { nameSuffixHash } from '../../writing/name-hash'
-import { createSubcommand, metadataOf } from './creator'
 import { type KeyValue, readKeys } from './key-sources'
+import { createSubcommand, metadataOf } from './subcommand'
 
 const sharedSpec = { resource: 'secrets', failed: 'failed to create secret ' }
 

@@ -9,7 +9,7 @@ import type { Call } from '../../call'
 import type { Command } from '../../command'
 import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
-import { createSubcommand, metadataOf } from './creator'
+import { createSubcommand, metadataOf } from './subcommand'
 
 type ServiceType = 'ClusterIP' | 'NodePort' | 'LoadBalancer' | 'ExternalName'
 

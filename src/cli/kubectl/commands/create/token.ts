@@ -8,7 +8,7 @@ import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { ObjectWriter } from '../../writing/writing'
-import { nameFromArgs, withErrorPrefix } from './creator'
+import { nameFromArgs, withErrorPrefix } from './subcommand'
 
 /**
  * The kinds that a token can be bound to, each mapped to its API version. A bound token becomes

@@ -6,7 +6,7 @@ import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
 import { parseResourceArgs } from '../../select'
-import { commandFromArgs, createSubcommand, metadataOf } from './creator'
+import { commandFromArgs, createSubcommand, metadataOf } from './subcommand'
 
 export const createJob = createSubcommand('create job', {
   resource: 'jobs',

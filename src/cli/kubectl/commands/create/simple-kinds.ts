@@ -7,7 +7,7 @@ import type { KubeObject } from '../../../../api/object'
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
 import { toLabelSelector } from '../../writing/label-selector'
-import { createSubcommand, metadataOf } from './creator'
+import { createSubcommand, metadataOf } from './subcommand'
 
 export const createNamespace = createSubcommand('create namespace', {
   resource: 'namespaces',
