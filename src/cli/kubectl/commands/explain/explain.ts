@@ -5,7 +5,7 @@ import type { Command } from '../../command'
 import { type ApiResource, findKind, findResource, fullName, groupVersionOf } from '../../discovery'
 import { Failure, UnprefixedFailure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
-import { formatOpenApiV2Text } from './older-text'
+import { formatOpenApiV2Text } from './openapi-v2-text'
 import { formatPlainText } from './plain-text'
 import { fetchSchemas, type Schema, type Schemas } from './schema'
 

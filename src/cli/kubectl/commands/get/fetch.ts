@@ -3,7 +3,7 @@
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { type Failure, ServerFailure } from '../../failure'
-import { formatGroupVersionResource, type GetTarget, pathOf } from './asked'
+import { formatGroupVersionResource, type GetTarget, pathOf } from './targets'
 
 /** The `Accept` header that requests a server-side Table, with plain JSON as the fallback. */
 export const tableAcceptHeader =

@@ -6,9 +6,9 @@ import type { Call } from '../../call'
 import { groupVersionOf } from '../../discovery'
 import { AggregateFailure, type Failure } from '../../failure'
 import { sortByPath } from '../../printers/sort-by'
-import { type GetTarget, resolveGetTargets } from './asked'
 import { fetchAll } from './fetch'
 import { printerOf } from './printer'
+import { type GetTarget, resolveGetTargets } from './targets'
 
 interface GetResponse extends KubeObject {
   readonly items?: readonly KubeObject[]

@@ -9,9 +9,9 @@ import { AggregateFailure, Failure } from '../../failure'
 import { sortByPath } from '../../printers/sort-by'
 import { TabWriter } from '../../printers/tab-writer'
 import { type TableOptions, TablePrinter } from '../../printers/table'
-import { type GetTarget, resolveGetTargets } from './asked'
 import { fetchAll, tableAcceptHeader } from './fetch'
 import { toTable } from './plain-table'
+import { type GetTarget, resolveGetTargets } from './targets'
 
 /** Runs `kubectl get` without `-o`, or with `-o wide`: prints one table per resource. */
 export function* getTables(call: Call): Task<void> {

@@ -9,12 +9,12 @@ import { sortKeys } from '../../printers/json'
 import { TabWriter } from '../../printers/tab-writer'
 import { TablePrinter } from '../../printers/table'
 import { watchCollection } from '../../watch-collection'
-import { type GetTarget, pathOf, resolveGetTargets } from './asked'
 import { fetchAll, selectorQuery, tableAcceptHeader } from './fetch'
 import { typedItems } from './objects'
 import { toTable } from './plain-table'
 import { printerOf } from './printer'
 import { tableOptions } from './tables'
+import { type GetTarget, pathOf, resolveGetTargets } from './targets'
 
 /**
  * Prints the initial objects and the events of a watch, either as table rows or in the `-o` format.

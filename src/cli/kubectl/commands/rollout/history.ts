@@ -6,8 +6,8 @@ import { Failure, tryEach } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { objectLocation } from '../../writing/writing'
-import { groupKind, rolloutTargets } from './named'
 import { listRevisions, type Revision } from './revisions'
+import { groupKind, rolloutTargets } from './targets'
 import { podTemplateText } from './template-text'
 
 const supportedKinds = ['Deployment', 'DaemonSet', 'StatefulSet']

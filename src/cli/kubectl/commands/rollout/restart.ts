@@ -13,7 +13,7 @@ import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { sendChange } from '../../writing/change'
 import { ObjectWriter, objectLocation } from '../../writing/writing'
-import { printNoResourcesFound, rolloutTargets } from './named'
+import { printNoResourcesFound, rolloutTargets } from './targets'
 
 export const restart = rolloutChangeCommand('restart', {
   done: 'restarted',

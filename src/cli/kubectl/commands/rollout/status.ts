@@ -6,7 +6,7 @@ import type { Command } from '../../command'
 import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { watchObject, watchTimedOut } from '../../watch-object'
-import { groupKind, printNoResourcesFound, rolloutTargets } from './named'
+import { groupKind, printNoResourcesFound, rolloutTargets } from './targets'
 
 const revisionAnnotation = 'deployment.kubernetes.io/revision'
 
