@@ -60,7 +60,7 @@ class Lab {
     this.send('PATCH', path, body)
   }
 
-  ask(from: string, url: string): TrafficResponse {
+  request(from: string, url: string): TrafficResponse {
     let response: TrafficResponse | undefined
     this.cluster.sim.inject('test', () => {
       const sent = this.cluster.request(from, url)
@@ -82,9 +82,9 @@ describe('a request from the internet', () => {
 
   it('reaches node ports and external IPs', () => {
     const node = lab.cluster.machine('worker-2')?.ip
-    expect(lab.ask('internet', `http://${node}:30080`).status).toBe(200)
-    expect(lab.ask('internet', 'http://192.0.2.80').pod).toBe('default/web')
-    expect(lab.ask('internet', `http://${node}:81`).error).toBe('Connection refused')
+    expect(lab.request('internet', `http://${node}:30080`).status).toBe(200)
+    expect(lab.request('internet', 'http://192.0.2.80').pod).toBe('default/web')
+    expect(lab.request('internet', `http://${node}:81`).error).toBe('Connection refused')
   })
 
   it("can't reach cluster IPs, pod IPs or cluster DNS names, unlike a request from `outside`", () => {
@@ -92,11 +92,11 @@ describe('a request from the internet', () => {
     const service = lab.send('GET', `${path}/services/web`) as Service
     const pod = lab.send('GET', `${path}/pods/web`) as { status: { podIP: string } }
     for (const ip of [service.spec?.clusterIP, pod.status.podIP]) {
-      expect(lab.ask('internet', `http://${ip}`).error).toBe('Connection timed out')
-      expect(lab.ask('outside', `http://${ip}`).status).toBe(200)
+      expect(lab.request('internet', `http://${ip}`).error).toBe('Connection timed out')
+      expect(lab.request('outside', `http://${ip}`).status).toBe(200)
     }
-    expect(lab.ask('internet', 'http://web.default').error).toMatch('Could not resolve host')
-    expect(lab.ask('outside', 'http://web.default').status).toBe(200)
+    expect(lab.request('internet', 'http://web.default').error).toMatch('Could not resolve host')
+    expect(lab.request('outside', 'http://web.default').status).toBe(200)
   })
 
   it("reaches a load balancer's public address, by IP and by name", () => {
@@ -119,12 +119,12 @@ describe('a request from the internet', () => {
       publicAddresses.setDnsRecord('shop.example.com', publicIp)
     })
     for (const host of [publicIp, 'shop.example.com', `shop.${publicIp}.nip.io`]) {
-      expect(lab.ask('internet', `http://${host}`).pod).toBe('default/web')
+      expect(lab.request('internet', `http://${host}`).pod).toBe('default/web')
     }
-    expect(lab.ask('pod/default/web', `http://${publicIp}`).pod).toBe('default/web')
-    expect(lab.ask('internet', `http://${publicIp}:81`).error).toBe('Connection refused')
+    expect(lab.request('pod/default/web', `http://${publicIp}`).pod).toBe('default/web')
+    expect(lab.request('internet', `http://${publicIp}:81`).error).toBe('Connection refused')
     lab.cluster.sim.inject('test', () => publicAddresses.withdraw(publicIp))
-    expect(lab.ask('internet', `http://${publicIp}`).error).toBe('Connection timed out')
+    expect(lab.request('internet', `http://${publicIp}`).error).toBe('Connection timed out')
   })
 })
 
@@ -144,7 +144,7 @@ describe('the trace of a request', () => {
   const client = 'pod/default/client'
 
   it('shows the DNS lookup, the chosen endpoint, the link and the responding pod', () => {
-    const response = lab.ask(client, 'http://web')
+    const response = lab.request(client, 'http://web')
     expect(response.status).toBe(200)
     expect(way(response)).toEqual([
       expect.stringMatching(/^web resolved to 10\./),
@@ -161,12 +161,12 @@ describe('the trace of a request', () => {
       spec: { ports: [{ port: 80 }], selector: { a: 'b' } },
     })
     lab.advance(seconds(5))
-    const refused = lab.ask(client, 'http://typo')
+    const refused = lab.request(client, 'http://typo')
     expect(refused.error).toBe('Connection refused')
     expect(way(refused).at(-1)).toBe('Service typo has no ready endpoints, so it refused.')
     expect(refused.mend).toMatch(/^Check the selector/)
-    expect(way(lab.ask(client, 'http://nobody'))).toEqual(["The name nobody doesn't exist."])
-    const inside = lab.ask('internet', 'http://10.96.0.1')
+    expect(way(lab.request(client, 'http://nobody'))).toEqual(["The name nobody doesn't exist."])
+    const inside = lab.request('internet', 'http://10.96.0.1')
     expect(way(inside)).toEqual(["10.96.0.1 can't be reached from the internet."])
   })
 
@@ -177,7 +177,7 @@ describe('the trace of a request', () => {
     }
     lab.send('POST', policies, closed)
     lab.advance(seconds(5))
-    const dropped = lab.ask(client, 'http://web')
+    const dropped = lab.request(client, 'http://web')
     expect(dropped.error).toBe('Connection timed out')
     expect(way(dropped).at(-1)).toBe(
       'NetworkPolicy closed allows no ingress from client to web on port 80, so it was dropped.',
@@ -191,12 +191,12 @@ describe('the trace of a request', () => {
     }
     lab.send('POST', policies, open)
     lab.advance(seconds(5))
-    expect(lab.ask(client, 'http://web').status).toBe(0)
+    expect(lab.request(client, 'http://web').status).toBe(0)
     lab.patch('/api/v1/namespaces/default/pods/client', {
       metadata: { labels: { role: 'client' } },
     })
     lab.advance(seconds(5))
-    const passed = lab.ask(client, 'http://web')
+    const passed = lab.request(client, 'http://web')
     expect(passed.status).toBe(200)
     expect(way(passed)).toContain('NetworkPolicy open allows ingress from client to web.')
   })
@@ -210,7 +210,7 @@ describe('the trace of a request', () => {
     }
     lab.send('POST', policies, { metadata: { name: 'out' }, spec })
     lab.advance(seconds(5))
-    const lost = lab.ask(client, 'http://web')
+    const lost = lab.request(client, 'http://web')
     expect(lost.error).toBe('Could not resolve host: web')
     expect(way(lost)).toEqual([
       expect.stringMatching(
@@ -225,7 +225,7 @@ describe('the trace of a request', () => {
   it('shows no NetworkPolicy after the last one is deleted', () => {
     for (const name of ['closed', 'open']) lab.send('DELETE', `${policies}/${name}`)
     lab.advance(seconds(5))
-    const response = lab.ask('worker-2', 'http://web.default')
+    const response = lab.request('worker-2', 'http://web.default')
     expect(response.status).toBe(200)
     expect(way(response).join()).not.toMatch('NetworkPolicy')
   })
@@ -280,7 +280,7 @@ it("a trace names the machine that doesn't respond", () => {
   lab.cluster.sim.inject('test', () => {
     lab.cluster.perform({ type: 'powerOff', machine: 'worker-1', how: 'abrupt' })
   })
-  const response = lab.ask('worker-2', 'http://web.default')
+  const response = lab.request('worker-2', 'http://web.default')
   expect(way(response).at(-1)).toBe("worker-1 didn't answer.")
   expect(response.mend).toBe('Check whether worker-1 is on, and its connections.')
 })
