@@ -137,7 +137,7 @@ export interface ContainerConfig extends ContainerLimits {
   readonly readOnlyRoot?: boolean
   readonly mounts?: readonly Mount[]
   /**
-   * Whether the container is expected to exit: an init or ephemeral container, or one whose restart
+   * Whether the container is expected to exit: a regular init or ephemeral container, or one whose restart
    * policy is not Always.
    */
   readonly isTask?: boolean
