@@ -202,7 +202,7 @@ describe('kubelet decisions', () => {
         { name: 'N', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
       ],
     }
-    const place = {
+    const context = {
       podIps: [''],
       runtime: 'containerd',
       hostIps: [''],
@@ -212,12 +212,12 @@ describe('kubelet decisions', () => {
     }
     const secret = { metadata: { name: 's' }, data: { password: 'w6TDtg==' } }
     const sources = { configMaps: new Map(), secrets: new Map([['s', secret]]) }
-    expect(containerEnv(pod, container, sources, place)).toEqual({
+    expect(containerEnv(pod, container, sources, context)).toEqual({
       ok: true,
       env: { A: '1', B: '1-$(A)-$(C)', P: 'äö', N: 'web' },
     })
     const none = { configMaps: new Map(), secrets: new Map() }
-    expect(containerEnv(pod, container, none, place)).toEqual({
+    expect(containerEnv(pod, container, none, context)).toEqual({
       ok: false,
       error: 'secret "s" not found',
     })

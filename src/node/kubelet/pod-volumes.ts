@@ -42,7 +42,7 @@ export class PodVolumes {
   }
 
   /** The files of the pod's config volumes. Undefined until all volumes are set up. */
-  get given(): ConfigVolumes | undefined {
+  get configVolumes(): ConfigVolumes | undefined {
     return this.#configVolumes
   }
 
@@ -54,8 +54,8 @@ export class PodVolumes {
     const { recorder, configs, options, allocatable, env } = this.#context
     const pod = this.#owner.pod
     const { nodeName } = options
-    const place = { hostIps: nodeAddresses(options), nodeName, allocatable: allocatable() }
-    const sources = { configs, tokens: this.#tokens, place, rootCertificate: options.rootCa }
+    const downward = { hostIps: nodeAddresses(options), nodeName, allocatable: allocatable() }
+    const sources = { configs, tokens: this.#tokens, downward, rootCertificate: options.rootCa }
     this.#unsubscribes ??= configSources(pod).map((source) =>
       configs.subscribe(source, () => this.#onSourceChange()),
     )

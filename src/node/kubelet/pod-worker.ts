@@ -360,13 +360,18 @@ export class PodWorker {
     let hasStartedAny = false
     const backOffs: Micros[] = []
     const starter = new ContainerStarter(this.#context)
-    if (!this.#volumes.given && !(yield* this.#mount())) return hasStartedAny
+    if (!this.#volumes.configVolumes && !(yield* this.#mount())) return hasStartedAny
     for (const container of containers) {
       const sandbox = sandboxOf(cri.pod(this.uid))
-      const { given } = this.#volumes
-      if (!sandbox?.ready || this.#interrupt.done || !given) return hasStartedAny
-      const outcome = yield* starter.start(cri, this.#pod, container, sandbox, given, (future) =>
-        this.#waitInterruptibly(future),
+      const { configVolumes } = this.#volumes
+      if (!sandbox?.ready || this.#interrupt.done || !configVolumes) return hasStartedAny
+      const outcome = yield* starter.start(
+        cri,
+        this.#pod,
+        container,
+        sandbox,
+        configVolumes,
+        (future) => this.#waitInterruptibly(future),
       )
       if (outcome.ok) {
         this.#setWaiting(container.name, undefined)

@@ -47,7 +47,7 @@ export interface VolumeSources {
    */
   readonly configs: ConfigWatch
   readonly tokens: PodTokens
-  readonly place: DownwardContext
+  readonly downward: DownwardContext
   /** The cluster's CA certificate: the content of each namespace's `kube-root-ca.crt` ConfigMap. */
   readonly rootCertificate?: string
 }
@@ -101,7 +101,7 @@ function* volumeFiles(
 }
 
 function* sourceFiles(
-  { configs, tokens, place, rootCertificate }: VolumeSources,
+  { configs, tokens, downward, rootCertificate }: VolumeSources,
   pod: Pod,
   { configMap, secret, downwardAPI, serviceAccountToken }: VolumeProjection,
 ): Task<FileSet | string | undefined> {
@@ -117,7 +117,7 @@ function* sourceFiles(
   if (secret) return yield* secretFiles(configs, namespace, secret)
   if (downwardAPI) {
     const { items = [] } = downwardAPI
-    return { files: mapToBytes(downwardFiles(items, pod, place), bytesOf), ...modesOf(items) }
+    return { files: mapToBytes(downwardFiles(items, pod, downward), bytesOf), ...modesOf(items) }
   }
   if (!serviceAccountToken) return undefined
   const issued = yield* tokens.get(pod, serviceAccountToken)

@@ -391,8 +391,8 @@ export class Containerd implements Process, Cri {
     this.#records.putContainer({ ...status, config: { ...status.config, ...limits } })
   }
 
-  updateVolume(id: string, path: string, response: ConfigVolumeFiles): void {
-    this.#running(id)?.updateVolume(path, response)
+  updateVolume(id: string, path: string, configVolume: ConfigVolumeFiles): void {
+    this.#running(id)?.updateVolume(path, configVolume)
   }
 
   exec(id: string, command: readonly string[], timeout: Micros): Future<ExecResult> {
@@ -468,17 +468,16 @@ export class Containerd implements Process, Cri {
       result.resolve({ ok: false, error: 'refused' })
       return result
     }
-    const result2 = this.#shim.answer(sandboxId, port, payload, ip)
+    const reply = this.#shim.answer(sandboxId, port, payload, ip)
     const { clock } = this.#env
-    if (result2 instanceof Future) {
+    if (reply instanceof Future) {
       const timeOut = () => result.resolve({ ok: false, error: 'timeout' })
       const timer = clock.after(timeout, timeOut, 'pod.http')
-      result2.onDone((response) => {
+      reply.onDone((response) => {
         timer.cancel()
         respond(response)
       })
-    } else if (result2)
-      clock.after(Math.min(timeout, millis(1)), () => respond(result2), 'pod.http')
+    } else if (reply) clock.after(Math.min(timeout, millis(1)), () => respond(reply), 'pod.http')
     else clock.after(timeout, () => result.resolve({ ok: false, error: 'timeout' }), 'pod.http')
     return result
   }
