@@ -1,12 +1,15 @@
+// Membership change types, after etcd-io/raft's `raftpb/confchange.go`.
 import type { Entry } from './types'
 
-/** A configuration as stored in snapshots; ids ascending. */
+/** A Raft group's membership, as stored in snapshots. Ids are in ascending order. */
 export interface ConfState {
   readonly voters: readonly number[]
   readonly learners: readonly number[]
-  /** Voters of the configuration being left; empty unless joint. */
+  /**
+   * The voters of the configuration that is being left. Empty unless the configuration is joint.
+   */
   readonly votersOutgoing: readonly number[]
-  /** Voters that become learners when the joint configuration is left. */
+  /** The voters that become learners when the joint configuration is left. */
   readonly learnersNext: readonly number[]
   readonly autoLeave: boolean
 }
@@ -25,24 +28,37 @@ export type ConfChangeType =
   | 'ConfChangeUpdateNode'
   | 'ConfChangeAddLearnerNode'
 
-/** One change of one member. `nodeId` 0 makes it a no-op (the owner decided not to apply it). */
+/**
+ * A change to one member. The application can cancel it by setting `nodeId` to 0, which makes it a
+ * no-op.
+ */
 export interface ConfChangeSingle {
   readonly type: ConfChangeType
   readonly nodeId: number
 }
 
-/** The original one-at-a-time change; `context` is the owner's. */
+/**
+ * The original conf change format, which changes one member at a time. `context` is opaque
+ * application data.
+ */
 export interface ConfChangeV1 extends ConfChangeSingle {
   readonly context?: unknown
 }
 
-/** auto: joint consensus only if needed, left automatically; implicit and explicit force it. */
+/**
+ * How a change uses joint consensus. `Auto` uses it only if needed and leaves it automatically.
+ * `JointImplicit` always uses it and leaves it automatically. `JointExplicit` always uses it, and
+ * the application must propose leaving it.
+ */
 export type ConfChangeTransition =
   | 'ConfChangeTransitionAuto'
   | 'ConfChangeTransitionJointImplicit'
   | 'ConfChangeTransitionJointExplicit'
 
-/** Several changes at once. Without changes and transition it leaves a joint configuration. */
+/**
+ * Several membership changes that are applied together. With no changes and no transition, it
+ * leaves the joint configuration.
+ */
 export interface ConfChangeV2 {
   readonly transition?: ConfChangeTransition
   readonly changes: readonly ConfChangeSingle[]
@@ -65,7 +81,10 @@ export function asV2(change: ConfChange): ConfChangeV2 {
   }
 }
 
-/** The change an entry carries; undefined for normal entries. Empty data leaves a joint config. */
+/**
+ * Returns the conf change in an entry, or undefined for a normal entry. A conf change entry without
+ * data leaves the joint configuration.
+ */
 export function confChangeOf(entry: Pick<Entry, 'type' | 'data'>): ConfChange | undefined {
   if (entry.type === 'normal') return undefined
   return entry.data === undefined ? LEAVE_JOINT : (entry.data as ConfChange)
@@ -76,7 +95,10 @@ export function leavesJoint(change: ConfChangeV2): boolean {
   return transition === 'ConfChangeTransitionAuto' && change.changes.length === 0
 }
 
-/** How the change enters a joint configuration; undefined if the simple protocol does. */
+/**
+ * Returns how a change enters a joint configuration. Undefined if the change doesn't need joint
+ * consensus.
+ */
 export function entersJoint(change: ConfChangeV2): { readonly autoLeave: boolean } | undefined {
   const transition = change.transition ?? 'ConfChangeTransitionAuto'
   if (transition === 'ConfChangeTransitionAuto' && change.changes.length <= 1) return undefined

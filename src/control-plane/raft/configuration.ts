@@ -1,3 +1,4 @@
+// Applies membership changes to a member: etcd-io/raft's `applyConfChange` and `switchToConfig`.
 import { asV2, type ConfChange, type ConfState, entersJoint, leavesJoint } from './conf-change'
 import {
   type ChangeBase,
@@ -23,7 +24,7 @@ function changeBase(r: Raft): ChangeBase {
   }
 }
 
-/** Applies a committed membership change; the caller applies changes in log order (R15). */
+/** Applies a committed membership change. The caller must apply changes in log order (R15). */
 export function applyConfChange(r: Raft, change: ConfChange): ConfState {
   const v2 = asV2(change)
   const base = changeBase(r)
@@ -35,7 +36,7 @@ export function applyConfChange(r: Raft, change: ConfChange): ConfState {
   return switchTo(r, outcome)
 }
 
-/** Replaces the configuration by the one stored with a snapshot or at start (R17). */
+/** Replaces the configuration with a stored one, at startup or from a snapshot (R17). */
 export function restoreConfState(r: Raft, confState: ConfState): void {
   const empty = { ...changeBase(r), config: EMPTY_CONFIG, progress: new Map() }
   const restored = switchTo(r, restoreConfig(empty, confState))

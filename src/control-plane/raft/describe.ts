@@ -1,3 +1,4 @@
+// Formats Raft's types exactly as the `Describe…` functions in etcd-io/raft's `util.go` do.
 import {
   asV2,
   type ConfChangeSingle,
@@ -19,7 +20,7 @@ import {
   type SoftState,
 } from './types'
 
-/** Renders an entry's data; the default quotes strings. */
+/** Formats an entry's data. The default formatter quotes strings. */
 type EntryFormatter = (data: unknown) => string
 
 const ENTRY_TYPE_NAMES: Readonly<Record<EntryType, string>> = {
@@ -39,12 +40,12 @@ function quoteData(data: unknown): string {
   return JSON.stringify(data === undefined ? '' : data)
 }
 
-/** `v1 l2 r3`: voter, learner, remove, update. */
+/** Formats membership changes as in `v1 l2 r3 u4`, for voter, learner, remove and update. */
 function describeChanges(changes: readonly ConfChangeSingle[]): string {
   return changes.map(({ type, nodeId }) => `${CHANGE_LETTERS[type]}${nodeId}`).join(' ')
 }
 
-/** A conf change in protobuf's text form, as etcd logs it. */
+/** Formats a conf change in protobuf's text format, as etcd logs it. */
 export function describeConfChange(entry: Pick<Entry, 'type' | 'data'>): string {
   const change = confChangeOf(entry)
   if (change === undefined) return ''
@@ -82,7 +83,7 @@ function describeEntry(entry: Entry, format: EntryFormatter = quoteData): string
   return `${entry.term}/${entry.index} ${ENTRY_TYPE_NAMES[entry.type]}${text === '' ? '' : ` ${text}`}`
 }
 
-/** One line per entry, each with its newline. */
+/** Formats log entries, one per line, each with a trailing newline. */
 export function describeEntries(entries: readonly Entry[], format?: EntryFormatter): string {
   return entries.map((entry) => `${describeEntry(entry, format)}\n`).join('')
 }
@@ -93,7 +94,9 @@ function describeTarget(id: number): string {
   return id === LOCAL_APPEND_THREAD ? 'AppendThread' : 'ApplyThread'
 }
 
-/** `1->2 MsgApp Term:1 Log:1/11 Commit:11 Entries:[1/12 EntryNormal "x"]` */
+/**
+ * Formats a message, as in `1->2 MsgApp Term:1 Log:1/11 Commit:11 Entries:[1/12 EntryNormal "x"]`.
+ */
 export function describeMessage(m: Message, format?: EntryFormatter, indent = ''): string {
   let text = `${indent}${describeTarget(m.from)}->${describeTarget(m.to)} ${m.type} Term:${m.term} Log:${m.logTerm}/${m.index}`
   if (m.reject) text += ` Rejected (Hint: ${m.rejectHint})`
@@ -115,7 +118,7 @@ export function describeMessage(m: Message, format?: EntryFormatter, indent = ''
   return text
 }
 
-/** The whole of a Ready, one item per line. */
+/** Formats all the contents of a `Ready`, one item per line. */
 export function describeReady(rd: Ready, format?: EntryFormatter): string {
   let text = ''
   if (rd.softState !== undefined) text += `${describeSoftState(rd.softState)}\n`

@@ -1,3 +1,4 @@
+// Leader election: etcd-io/raft's `hup`, `campaign` and `poll`.
 import { broken, hex } from './invariant'
 import { voteResponseType } from './message'
 import type { VoteResult } from './quorum/majority'
@@ -5,12 +6,18 @@ import type { Raft } from './raft'
 import { appendEntries } from './replication'
 import type { Message, MessageType } from './types'
 
-/** pre-election asks first; transfer is exempt from pre-vote and from the receivers' leases. */
+/**
+ * The kind of campaign. A pre-election polls the voters before raising the term. A transfer skips
+ * the pre-vote and overrides the voters' leader leases.
+ */
 type CampaignType = 'CampaignPreElection' | 'CampaignElection' | 'CampaignTransfer'
 
 const EMPTY_ENTRY = [{ type: 'normal', data: undefined }] as const
 
-/** Starts an election unless this member leads, may not lead, or has membership changes to apply. */
+/**
+ * Starts an election, unless this member is already the leader, is not promotable, or has unapplied
+ * membership changes.
+ */
 export function hup(r: Raft, type: CampaignType): void {
   const self = hex(r.id)
   if (r.state === 'StateLeader') {
@@ -44,7 +51,10 @@ function hasUnappliedConfChanges(r: Raft): boolean {
   return false
 }
 
-/** Asks every voter, itself included (that answer waits until the vote is durable: R10). */
+/**
+ * Requests a vote from every voter. This member's own vote is sent as a response to itself, so that
+ * it counts only once it is durable (R10).
+ */
 export function campaign(r: Raft, type: CampaignType): void {
   let term: number
   let voteType: MessageType
@@ -72,7 +82,7 @@ export function campaign(r: Raft, type: CampaignType): void {
   }
 }
 
-/** Counts a vote and tells how the election stands. */
+/** Records a vote and returns whether the election is won, lost or still pending. */
 export function poll(r: Raft, m: Message): VoteResult {
   const rejection = m.reject ? ' rejection' : ''
   r.logger?.info(
@@ -86,14 +96,20 @@ export function poll(r: Raft, m: Message): VoteResult {
   return result
 }
 
-/** Takes office: the empty entry lets entries of earlier terms commit (R12). */
+/**
+ * Becomes the leader and appends an empty entry, which allows entries from earlier terms to commit
+ * (R12).
+ */
 export function lead(r: Raft): void {
   r.becomeLeader()
   if (!appendEntries(r, EMPTY_ENTRY)) broken('empty entry was dropped')
   r.logger?.info(`${hex(r.id)} became leader at term ${r.term}`)
 }
 
-/** Handles MsgVote and MsgPreVote of our term, or a pre-vote for a later one (Raft 5.2, 5.4.1). */
+/**
+ * Handles a MsgVote or MsgPreVote for the current term, or a MsgPreVote for a later term (Raft 5.2,
+ * 5.4.1).
+ */
 export function handleVoteRequest(r: Raft, m: Message): void {
   const canVote =
     r.vote === m.from ||
@@ -113,7 +129,10 @@ export function handleVoteRequest(r: Raft, m: Message): void {
   r.send({ type, to: m.from, term: r.term, reject: true })
 }
 
-/** `1 [logterm: 1, index: 11, vote: 0] rejected MsgVote from 2 [logterm: 1, index: 10]` */
+/**
+ * Formats the log line for a vote request, as in `1 [logterm: 1, index: 11, vote: 0] rejected
+ * MsgVote from 2 [logterm: 1, index: 10]`.
+ */
 export function describeBallot(r: Raft, verb: string, m: Message, preposition: string): string {
   return `${hex(r.id)} [logterm: ${r.log.lastTerm()}, index: ${r.log.lastIndex()}, vote: ${hex(r.vote)}] ${verb} ${m.type}${preposition} ${hex(m.from)} [logterm: ${m.logTerm}, index: ${m.index}]`
 }

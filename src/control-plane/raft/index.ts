@@ -1,3 +1,6 @@
+// The public interface of the Raft library, which follows etcd-io/raft. See SPEC.md for the
+// differences.
+
 export {
   asV2,
   type ConfChange,

@@ -1,14 +1,17 @@
-/** Thrown when the protocol's own invariants are broken: a defect, never an expected failure. */
+/** Thrown when a Raft invariant is violated, which is always a bug. */
 export class RaftInvariantError extends Error {
   override readonly name = 'RaftInvariantError'
 }
 
-/** Stops the member: its state can no longer be trusted. */
+/**
+ * Throws a `RaftInvariantError`, because the member's state can no longer be trusted. Used where
+ * etcd-io/raft panics.
+ */
 export function broken(message: string): never {
   throw new RaftInvariantError(message)
 }
 
-/** Member ids are printed in hexadecimal, as etcd does. */
+/** Formats a member id in hexadecimal, as etcd does. */
 export function hex(id: number): string {
   return id.toString(16)
 }

@@ -1,4 +1,7 @@
-/** Receives the core's log lines (etcd-io/raft's wording). Omit it and no line is ever formatted. */
+/**
+ * Receives Raft's log lines, which are worded as in etcd-io/raft. Without a logger, no line is ever
+ * formatted.
+ */
 export interface Logger {
   debug(line: string): void
   info(line: string): void

@@ -1,3 +1,4 @@
+// Builds and classifies Raft messages. The predicates are those in etcd-io/raft's `util.go`.
 import { broken } from './invariant'
 import {
   type Entry,
@@ -12,12 +13,13 @@ export const NO_ENTRIES: readonly Entry[] = Object.freeze([])
 export const NO_MESSAGES: readonly Message[] = Object.freeze([])
 
 /**
- * Context of a MsgApp that only tells a replicating follower the new commit index: who accepts it
- * stays silent, since the leader would learn nothing. Heartbeats find out what was lost.
+ * The context of a MsgApp that only carries a new commit index to a replicating follower. A
+ * follower that accepts it doesn't respond, because the leader would learn nothing. Heartbeats
+ * reveal any lost message.
  */
 export const COMMIT_NEWS = 'CommitNews'
 
-/** Fields a caller sets; everything else is zero. */
+/** The fields of a message to build. Omitted fields get their zero value. */
 export interface MessageFields {
   readonly type: MessageType
   readonly to?: number
@@ -35,7 +37,10 @@ export interface MessageFields {
   readonly responses?: readonly Message[]
 }
 
-/** Builds a message with every field in one fixed order, so that all share one hidden class. */
+/**
+ * Builds a message with all fields in a fixed order, so that all messages share one hidden class in
+ * V8.
+ */
 export function makeMessage(f: MessageFields, from = f.from ?? 0, term = f.term ?? 0): Message {
   return {
     type: f.type,
@@ -55,7 +60,10 @@ export function makeMessage(f: MessageFields, from = f.from ?? 0, term = f.term 
   }
 }
 
-/** A heartbeat or its answer: an idle cluster sends little else, so it is made without a detour. */
+/**
+ * Builds a heartbeat or its response. A fast path for `makeMessage`, because an idle cluster sends
+ * little else.
+ */
 export function makeBeat(
   type: 'MsgHeartbeat' | 'MsgHeartbeatResp',
   { from, to, term }: Pick<Message, 'from' | 'to' | 'term'>,
@@ -80,7 +88,7 @@ export function makeBeat(
   }
 }
 
-/** What replication sends, made without a detour too. */
+/** Builds a MsgApp. A fast path for `makeMessage`. */
 export function makeAppend(
   route: Pick<Message, 'from' | 'to' | 'term'>,
   before: Pick<Message, 'index' | 'logTerm'>,
@@ -106,7 +114,9 @@ export function makeAppend(
   }
 }
 
-/** Says that the log is as its leader's up to `index`. */
+/**
+ * Builds a MsgAppResp, which acknowledges that the sender's log matches the leader's up to `index`.
+ */
 export function makeAccepted(from: number, to: number, term: number, index: number): Message {
   return {
     type: 'MsgAppResp',
@@ -126,7 +136,7 @@ export function makeAccepted(from: number, to: number, term: number, index: numb
   }
 }
 
-/** Types that never travel between machines. */
+/** Whether a message type is local to a member and is never sent over the network. */
 export function isLocalMessage(type: MessageType): boolean {
   switch (type) {
     case 'MsgHup':

@@ -19,8 +19,8 @@ import {
 const DEFAULT_MAX_INFLIGHT_MSGS = 256
 
 /**
- * One member's protocol state. It is changed only by the step functions and by the `becomeX`
- * transitions; nothing here performs I/O.
+ * One member's protocol state: etcd-io/raft's `raft` struct. Only the step functions and the
+ * `becomeX` transitions change it, and it performs no I/O.
  */
 export class Raft {
   readonly id: number
@@ -52,21 +52,24 @@ export class Raft {
   state: RaftState = 'StateFollower'
   lead = NONE
   isLearner = false
-  /** Target of a running leadership transfer (Raft thesis 3.10). */
+  /** The target of the leadership transfer in progress, or `NONE` (Raft thesis 3.10). */
   leadTransferee = NONE
-  /** No conf change is proposed until the log is applied up to here (R15). */
+  /** The leader accepts no new conf change until the log is applied up to this index (R15). */
   pendingConfIndex = 0
   uncommittedSize = 0
   readStates: ReadState[] = []
-  /** Messages that may leave at once. */
+  /** Outgoing messages that can be sent immediately. */
   messages: Message[] = []
-  /** Messages that may leave only when everything unstable is durable (R8, R10). */
+  /** Outgoing messages that can be sent only after all unstable state is durable (R8, R10). */
   messagesAfterAppend: Message[] = []
-  /** Reads that came before the first commit of this leader's term. */
+  /** Read requests that are waiting for the leader's first commit in its term. */
   pendingReadIndexMessages: Message[] = []
-  /** Nobody else can lead now (R16). */
+  /** Whether the application guarantees that no other member can be the leader right now (R16). */
   isLeaseSure = false
-  /** batchAppends: followers may need a MsgApp, and the leader's own append an acknowledgement. */
+  /**
+   * With `batchAppends`, whether the next `ready()` must send MsgApps to the followers.
+   * `selfAckPending` does the same for the leader's acknowledgement of its own entries.
+   */
   broadcastPending = false
   selfAckPending = false
   electionElapsed = 0
@@ -110,7 +113,10 @@ export class Raft {
     return { term: this.term, vote: this.vote, commit: this.log.committed }
   }
 
-  /** Queues a message; responses that promise durability wait for it. */
+  /**
+   * Queues an outgoing message. Votes and append acknowledgements wait until the state that they
+   * promise is durable.
+   */
   send(fields: MessageFields): void {
     const message = this.#stamp(fields)
     switch (message.type) {
@@ -127,12 +133,18 @@ export class Raft {
     }
   }
 
-  /** Tells a leader, or this leader itself, how far the log is right. */
+  /**
+   * Queues an acknowledgement of the log up to `index` for the leader, which may be this member
+   * itself.
+   */
   accept(to: number, index: number): void {
     this.messagesAfterAppend.push(makeAccepted(this.id, to, this.term, index))
   }
 
-  /** Votes name their own term; proposals and reads travel without one; the rest carry ours. */
+  /**
+   * Fills in a message's sender and term. Vote messages bring their own term, proposals and read
+   * requests have none, and all others get the current term.
+   */
   #stamp(fields: MessageFields): Message {
     const from = fields.from || this.id
     const term = fields.term ?? 0
@@ -168,7 +180,7 @@ export class Raft {
     this.logger?.info(`${hex(this.id)} became candidate at term ${this.term}`)
   }
 
-  /** Neither the term nor the vote changes: a pre-vote only asks (Raft thesis 9.6). */
+  /** Starts a pre-vote, which changes neither the term nor the vote (Raft thesis 9.6). */
   becomePreCandidate(): void {
     if (this.state === 'StateLeader') broken('invalid transition [leader -> pre-candidate]')
     this.tracker.resetVotes()
@@ -177,7 +189,7 @@ export class Raft {
     this.logger?.info(`${hex(this.id)} became pre-candidate at term ${this.term}`)
   }
 
-  /** The caller appends the new term's empty entry right after (R12 needs one). */
+  /** Switches to the leader state. The caller must then append the new term's empty entry (R12). */
   becomeLeader(): void {
     if (this.state === 'StateFollower') broken('invalid transition [follower -> leader]')
     this.#reset(this.term)
@@ -222,7 +234,10 @@ export class Raft {
     this.pendingReadIndexMessages = []
   }
 
-  /** Whether this member may lead: a voter that is not installing a snapshot. */
+  /**
+   * Whether this member can become the leader: it must be a voter and must not be installing a
+   * snapshot.
+   */
   promotable(): boolean {
     const own = this.tracker.get(this.id)
     return own !== undefined && !own.isLearner && this.log.unstable.snapshot === undefined

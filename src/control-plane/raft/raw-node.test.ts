@@ -23,7 +23,10 @@ function confStateOf(voters: number[], learners: number[] = []): ConfState {
   return { ...EMPTY_CONF_STATE, voters, learners }
 }
 
-/** Members 1..n with perfect wires; `lost` decides which messages vanish. */
+/**
+ * A Raft group of members 1 to n on an instant network. `shouldDrop` selects the messages that are
+ * lost.
+ */
 class Group {
   readonly nodes: RawNode[] = []
   readonly storages: MemoryStorage[] = []
@@ -136,7 +139,7 @@ describe('elections', () => {
     expect(restarted.ready().messages).toMatchObject([{ to: 2, reject: true }])
   })
 
-  it('R10: a vote in a term already known is a hard state of its own', () => {
+  it('R10: a vote in the current term produces a new hard state that must be synced', () => {
     const group = new Group(3)
     const ask = (from: number, index: number): Message =>
       makeMessage({ type: 'MsgVote', from, to: 3, term: 2, index, logTerm: 1 })
@@ -148,7 +151,7 @@ describe('elections', () => {
     expect(rd).toMatchObject({ hardState: { term: 2, vote: 2 }, mustSync: true })
   })
 
-  it('R18: with preVote a cut-off member raises no term, and does not depose on return', () => {
+  it('R18: with preVote, a partitioned member keeps its term and does not depose the leader when it returns', () => {
     const group = new Group(3, { preVote: true, checkQuorum: true })
     group.elect(1)
     group.cutOff(3)
@@ -168,7 +171,7 @@ describe('elections', () => {
     expect(group.node(1).status().raftState).toBe('StateFollower')
   })
 
-  it('R18: votes are refused while the lease of the leader holds', () => {
+  it("R18: vote requests are ignored while the leader's lease holds", () => {
     const group = new Group(3, { checkQuorum: true })
     group.elect(1)
     group.node(2).campaign()
@@ -176,7 +179,7 @@ describe('elections', () => {
     expect(group.node(3).status()).toMatchObject({ term: 2, lead: 1 })
   })
 
-  it('hands leadership over at once, lease or not', () => {
+  it("transfers leadership immediately, despite the leader's lease", () => {
     const group = new Group(3, { checkQuorum: true, preVote: true })
     group.elect(1).transferLeader(3)
     group.settle()
@@ -208,7 +211,7 @@ describe('replication', () => {
     expect(rd.entries).toHaveLength(100)
   })
 
-  it('hands data through by reference', () => {
+  it('passes entry data by reference', () => {
     const group = new Group(3)
     const data = Object.freeze({ key: 'value' })
     group.elect(1).propose(data)
@@ -235,7 +238,7 @@ describe('replication', () => {
     expect(group.applied[2]).toEqual([undefined, 'old', undefined])
   })
 
-  it('a follower forwards proposals; without a leader they are dropped', () => {
+  it('a follower forwards proposals, and drops them if there is no leader', () => {
     const group = new Group(3)
     expect(group.node(2).propose('x')).toBe('raft proposal dropped')
     group.elect(1)
@@ -253,7 +256,7 @@ describe('replication', () => {
     expect(leader.propose(5)).toBeUndefined()
   })
 
-  it('R17: a follower behind the compacted log gets a snapshot, whole', () => {
+  it('R17: a follower that is behind the compacted log receives a snapshot', () => {
     const group = new Group(3)
     const leader = group.elect(1)
     group.cutOff(3)
@@ -275,7 +278,7 @@ describe('replication', () => {
 })
 
 describe('reads', () => {
-  it('R16: are answered only after the first commit of the term and by a quorum', () => {
+  it("R16: are served only after the term's first commit and a quorum's acknowledgement", () => {
     const group = new Group(3)
     group.lost = (m) => m.type === 'MsgAppResp'
     const leader = group.elect(1)
@@ -292,7 +295,7 @@ describe('reads', () => {
     expect(group.reads[0]).toEqual([{ index: 2, context: 'a' }])
   })
 
-  it('R16: a follower asks its leader; several contexts at once', () => {
+  it('R16: are forwarded to the leader by a follower, several at a time', () => {
     const group = new Group(3)
     group.elect(1)
     const contexts = [{ read: 1 }, { read: 2 }]
@@ -301,7 +304,7 @@ describe('reads', () => {
     expect(group.reads[1]).toEqual(contexts.map((context) => ({ index: 2, context })))
   })
 
-  it('R16: need no answers while nobody else can lead', () => {
+  it("R16: need no heartbeat round while the leader's lease is guaranteed", () => {
     const group = new Group(3)
     const leader = group.elect(1)
     group.lost = (m) => m.type === 'MsgHeartbeat'
@@ -315,7 +318,7 @@ describe('reads', () => {
     expect(group.reads[0]).toEqual([])
   })
 
-  it('R16: a lone leader waits for its term, too, after a restart', () => {
+  it("R16: wait for the term's first commit even in a single-member group", () => {
     const group = new Group(1)
     group.node(1).campaign()
     const rd = group.node(1).ready()
@@ -328,7 +331,7 @@ describe('reads', () => {
   })
 })
 
-describe('the interface', () => {
+describe('the RawNode interface', () => {
   it('bootstraps a new cluster from its peers', () => {
     const storage = new MemoryStorage()
     const node = new RawNode(configOf(1, storage, {}))
@@ -342,7 +345,7 @@ describe('the interface', () => {
     expect(() => node.bootstrap([{ id: 1 }])).toThrow('nonempty')
   })
 
-  it('R9: what a snapshot or the owner has applied counts as committed after a restart', () => {
+  it('R9: treats applied entries as committed after a restart, even if the hard state is behind', () => {
     const group = new Group(1)
     group.elect(1).propose('x')
     group.settle()
@@ -359,7 +362,7 @@ describe('the interface', () => {
     expect(leader.hasReady()).toBe(false)
   })
 
-  it('stops on a broken contract and returns expected refusals', () => {
+  it('throws on a violated invariant, and returns expected errors as values', () => {
     const group = new Group(3)
     group.node(1).campaign()
     group.node(1).ready()

@@ -35,7 +35,7 @@ import {
 
 const NO_READ_STATES: readonly ReadState[] = Object.freeze([])
 
-/** A member of the first configuration of a new cluster. */
+/** A member of a new cluster's initial configuration. */
 export interface Peer {
   readonly id: number
   readonly context?: unknown
@@ -51,13 +51,14 @@ export interface Status {
   readonly raftState: RaftState
   readonly leadTransferee: number
   readonly config: TrackerConfig
-  /** Copies; filled on the leader only. */
+  /** A copy of each member's progress. Empty unless this member is the leader. */
   readonly progress: ReadonlyMap<number, Progress>
 }
 
 /**
- * A member of a Raft group. The owner feeds it ticks, proposals and messages, and does the work
- * that `ready()` names. It never performs I/O, waits, or asks for the time.
+ * A member of a Raft group: etcd-io/raft's `RawNode`. The application feeds it ticks, proposals and
+ * messages, and performs the work that `ready()` returns. It never performs I/O, blocks or reads a
+ * clock.
  */
 export class RawNode {
   readonly #raft: Raft
@@ -66,11 +67,11 @@ export class RawNode {
   #raftState: RaftState
   #hardState: HardState
   #stepsOnAdvance: Message[] = []
-  /** Applied by the time of the next `advance()`. */
+  /** The committed entries of the last `Ready`, which the next `advance()` marks as applied. */
   #appliedOnAdvance: readonly Entry[] = NO_ENTRIES
   #readyTaken = false
 
-  /** Restores the member from `config.storage`. Throws on a configuration that cannot work. */
+  /** Restores the member from `config.storage`. Throws if the configuration is invalid. */
   constructor(config: Config) {
     const r = new Raft(config)
     const { hardState, confState } = config.storage.initialState()
@@ -93,7 +94,7 @@ export class RawNode {
 
   /**
    * Starts a new cluster on empty storage: appends and applies one AddNode entry per peer, all
-   * committed at term 1. Every first member must do the same with the same peers.
+   * committed at term 1. Every initial member must call it with the same peers.
    */
   bootstrap(peers: readonly Peer[]): void {
     const r = this.#raft
@@ -117,8 +118,8 @@ export class RawNode {
   }
 
   /**
-   * The heartbeats that a leader would send until something changes, one for each other member;
-   * undefined when it has more to say. Until then it needs no ticks.
+   * Returns the heartbeats, one per peer, that an idle leader would keep sending. While they are
+   * quiesced, the leader needs no ticks. Undefined unless this member is an idle leader.
    */
   steadyBeats(): readonly Message[] | undefined {
     const r = this.#raft
@@ -130,22 +131,31 @@ export class RawNode {
     )
   }
 
-  /** Whether such a heartbeat is all that this member waits for. While it comes, it needs no ticks. */
+  /**
+   * Whether `heartbeat` would only reset this follower's election timer. While it is quiesced, the
+   * follower needs no ticks.
+   */
   isHeldBy(heartbeat: Message): boolean {
     return followsSteadily(this.#raft, heartbeat)
   }
 
-  /** Told by who knows for certain whether nobody else can lead: then reads need no word of a quorum. */
+  /**
+   * Sets whether the application guarantees that no other member can be the leader. While it does,
+   * reads skip the heartbeat round (R16).
+   */
   trustLease(isSure: boolean): void {
     this.#raft.isLeaseSure = isSure
   }
 
-  /** Starts an election now. */
+  /** Starts an election immediately. */
   campaign(): void {
     step(this.#raft, makeMessage({ type: 'MsgHup' }))
   }
 
-  /** Proposes a log entry; a follower forwards it. No error does not mean it will commit. */
+  /**
+   * Proposes a log entry; a follower forwards it to the leader. Even without an error, the entry
+   * may never be committed.
+   */
   propose(data: unknown): ProposeError | undefined {
     return this.#propose({ type: 'normal', data })
   }
@@ -163,12 +173,15 @@ export class RawNode {
     return error as ProposeError | undefined
   }
 
-  /** To be called for every committed conf change entry, in log order. */
+  /**
+   * Applies a membership change. The application must call it for every committed conf change
+   * entry, in log order.
+   */
   applyConfChange(change: ConfChange): ConfState {
     return applyConfChange(this.#raft, change)
   }
 
-  /** Takes a message from another member or a local storage thread. */
+  /** Processes a message from another member or from a local storage thread. */
   step(m: Message): StepError | undefined {
     if (isLocalMessage(m.type) && !isLocalTarget(m.from)) {
       return 'raft: cannot step raft local message'
@@ -207,8 +220,8 @@ export class RawNode {
   }
 
   /**
-   * Hands out the outstanding work. The owner must do it and then call `advance()`, or, with
-   * `asyncStorageWrites`, have the storage threads deliver the responses.
+   * Returns the outstanding work. The application must perform it and then call `advance()`, or,
+   * with `asyncStorageWrites`, have the storage threads deliver the responses.
    */
   ready(): Ready {
     const r = this.#raft
@@ -285,7 +298,10 @@ export class RawNode {
     }
   }
 
-  /** The last Ready is persisted, sent and applied. Not for `asyncStorageWrites`. */
+  /**
+   * Reports that the last `Ready` has been persisted, sent and applied. Must not be called with
+   * `asyncStorageWrites`.
+   */
   advance(): void {
     if (this.#async) broken('Advance must not be called when using AsyncStorageWrites')
     this.#readyTaken = false
@@ -300,7 +316,10 @@ export class RawNode {
     entriesApplied(this.#raft, applied)
   }
 
-  /** Asks for a read index; the answer comes as a read state with the same context. */
+  /**
+   * Requests a read index. The result appears in a later `Ready`, as a read state with the same
+   * context.
+   */
   readIndex(context: unknown): void {
     const entries = [{ term: 0, index: 0, type: 'normal' as const, data: context }]
     step(this.#raft, makeMessage({ type: 'MsgReadIndex', entries }))
@@ -310,7 +329,10 @@ export class RawNode {
     step(this.#raft, makeMessage({ type: 'MsgTransferLeader', from: transferee }))
   }
 
-  /** A follower forgets its leader, so that it may vote before its election timeout. */
+  /**
+   * Makes a follower forget its leader, so that it can grant a vote before its election timeout has
+   * passed.
+   */
   forgetLeader(): void {
     step(this.#raft, makeMessage({ type: 'MsgForgetLeader' }))
   }
@@ -319,12 +341,15 @@ export class RawNode {
     step(this.#raft, makeMessage({ type: 'MsgUnreachable', from: id }))
   }
 
-  /** Tells the leader whether the MsgSnap to `id` arrived. */
+  /** Reports to the leader whether its MsgSnap to member `id` was delivered. */
   reportSnapshot(id: number, ok: boolean): void {
     step(this.#raft, makeMessage({ type: 'MsgSnapStatus', from: id, reject: !ok }))
   }
 
-  /** Overrides the randomised election timeout until the next change of role (scripted elections). */
+  /**
+   * Overrides the randomized election timeout until the next role change. For tests that script
+   * elections.
+   */
   setRandomizedElectionTimeout(ticks: number): void {
     this.#raft.randomizedElectionTimeout = ticks
   }
@@ -350,7 +375,10 @@ export class RawNode {
   }
 }
 
-/** What a snapshot holds was committed, even if the hard state that says so was not written. */
+/**
+ * Restores the term, vote and commit index. Everything in a snapshot counts as committed, even if
+ * the hard state that recorded the commit was never written.
+ */
 function loadHardState(r: Raft, { term, vote, commit }: HardState): void {
   const last = r.log.lastIndex()
   if (commit > last) {

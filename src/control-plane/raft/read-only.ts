@@ -2,16 +2,20 @@ import { type JointConfig, jointCommittedIndex } from './quorum/joint'
 import type { AckedIndexer } from './quorum/majority'
 import type { Message } from './types'
 
-/** A read waiting for proof that its leader still led when it arrived. */
+/**
+ * A read request that waits for a quorum to confirm that this member was still the leader when it
+ * arrived.
+ */
 interface PendingRead {
   readonly request: Message
-  /** Commit index when the request arrived. */
+  /** The commit index at the time the request arrived. */
   readonly index: number
 }
 
 /**
- * Linearizable reads without log writes (Raft thesis 6.4, rule R16). Reads are numbered; heartbeats
- * carry the number of the latest one, and an answer confirms all reads up to the number it returns.
+ * Tracks linearizable reads, which bypass the log (Raft thesis 6.4, R16): etcd-io/raft's
+ * `readOnly`. Reads are numbered. A heartbeat carries the latest number, and its response confirms
+ * all reads up to that number.
  */
 export class ReadOnly implements AckedIndexer {
   #acks = new Map<number, number>()
@@ -30,7 +34,7 @@ export class ReadOnly implements AckedIndexer {
     return this.#acks.get(id)
   }
 
-  /** Reads that a quorum has confirmed by now, in order of arrival. */
+  /** Removes and returns the reads that a quorum has confirmed, in order of arrival. */
   takeConfirmed(voters: JointConfig): readonly PendingRead[] {
     const confirmed = jointCommittedIndex(voters, this)
     if (confirmed <= this.#confirmed) return []
@@ -39,7 +43,10 @@ export class ReadOnly implements AckedIndexer {
     return ready
   }
 
-  /** What heartbeats must carry to confirm every pending read; undefined if none is pending. */
+  /**
+   * Returns the number that heartbeats must carry to confirm all pending reads. Undefined if no
+   * read is pending.
+   */
   position(): number | undefined {
     return this.#pending.length === 0 ? undefined : this.#confirmed + this.#pending.length
   }

@@ -1,15 +1,20 @@
+// The leader's side of ReadIndex: etcd-io/raft's `sendMsgReadIndexResponse` and
+// `releasePendingReadIndexMessages`.
 import { broken } from './invariant'
 import type { Raft } from './raft'
 import { broadcastHeartbeat } from './replication'
 import { type Message, NONE } from './types'
 
-/** A read request at the leader; it waits until this term has committed something (R16). */
+/**
+ * Handles a read request on the leader. The request is deferred until an entry of the current term
+ * is committed (R16).
+ */
 export function receiveReadRequest(r: Raft, request: Message): void {
   if (r.committedEntryInCurrentTerm()) startRead(r, request)
   else r.pendingReadIndexMessages.push(request)
 }
 
-/** Starts the reads that waited for the term's first commit. */
+/** Starts the reads that were waiting for the term's first commit. */
 export function releasePendingReads(r: Raft): void {
   if (r.pendingReadIndexMessages.length === 0 || !r.committedEntryInCurrentTerm()) return
   const requests = r.pendingReadIndexMessages
@@ -29,7 +34,7 @@ function startRead(r: Raft, request: Message): void {
   broadcastHeartbeat(r)
 }
 
-/** Hands a confirmed read index to whoever asked: this member's owner or another member. */
+/** Returns a confirmed read index to the requester: the local application or another member. */
 export function answerRead(r: Raft, request: Message, index: number): void {
   if (request.from === NONE || request.from === r.id) {
     r.readStates.push({ index, context: request.entries[0]?.data })

@@ -1,3 +1,4 @@
+// Log replication on the leader: etcd-io/raft's `appendEntry`, `bcastAppend` and `maybeSendAppend`.
 import { broken, hex } from './invariant'
 import { payloadSize } from './log/entry-size'
 import { COMMIT_NEWS, makeAppend, makeBeat, NO_ENTRIES } from './message'
@@ -5,10 +6,13 @@ import type { Raft } from './raft'
 import type { Progress } from './tracker/progress'
 import type { Entry } from './types'
 
-/** What a proposer gives; the leader adds term and index. */
+/** A proposed log entry. The leader adds the term and the index. */
 export type Proposal = Pick<Entry, 'type' | 'data'>
 
-/** Appends to the leader's own log; false if the uncommitted tail would grow too large. */
+/**
+ * Appends entries to the leader's log. Returns false if they would exceed
+ * `maxUncommittedEntriesSize`.
+ */
 export function appendEntries(r: Raft, proposals: readonly Proposal[]): boolean {
   const last = r.log.lastIndex()
   const entries = proposals.map(({ type, data }, i) => ({
@@ -32,7 +36,10 @@ export function appendEntries(r: Raft, proposals: readonly Proposal[]): boolean 
   return true
 }
 
-/** Sends every follower what it lacks: now, or with `batchAppends` at the next `ready()`. */
+/**
+ * Sends each follower the entries that it is missing. With `batchAppends`, this is deferred until
+ * the next `ready()`.
+ */
 export function broadcastAppend(r: Raft): void {
   if (r.options.batchAppends) {
     r.broadcastPending = true
@@ -41,7 +48,7 @@ export function broadcastAppend(r: Raft): void {
   for (const id of r.tracker.ids) if (id !== r.id) maybeSendAppend(r, id, true)
 }
 
-/** Does what {@link broadcastAppend} and {@link appendEntries} put off. */
+/** Sends the messages that {@link broadcastAppend} and {@link appendEntries} deferred. */
 export function flushAppends(r: Raft): void {
   if (r.selfAckPending) {
     r.selfAckPending = false
@@ -58,8 +65,8 @@ export function flushAppends(r: Raft): void {
 }
 
 /**
- * Sends one MsgApp (or MsgSnap) to `to`; false if nothing was sent. `whenEmpty` is its context if it
- * carries no entries.
+ * Sends one MsgApp or MsgSnap to the member `to`, and returns false if nothing was sent. A MsgApp
+ * without entries gets `contextIfEmpty` as its context.
  */
 export function maybeSendAppend(
   r: Raft,
@@ -115,7 +122,10 @@ function maybeSendSnapshot(r: Raft, to: number, pr: Progress): boolean {
   return true
 }
 
-/** Heartbeats never name a commit index beyond what the follower is known to have. */
+/**
+ * Sends a heartbeat to every follower. Its commit index is capped at the last entry that the
+ * follower is known to have.
+ */
 export function broadcastHeartbeat(r: Raft): void {
   const context = r.readOnly.position()
   for (const to of r.tracker.ids) {
@@ -127,7 +137,10 @@ export function broadcastHeartbeat(r: Raft): void {
   }
 }
 
-/** Advances the commit index to what a quorum has; true if it moved (R8, R12). */
+/**
+ * Advances the commit index to the highest index that a quorum has acknowledged (R8, R12). Returns
+ * true if it changed.
+ */
 export function maybeCommit(r: Raft): boolean {
   return r.log.maybeCommit(r.tracker.committed(), r.term)
 }

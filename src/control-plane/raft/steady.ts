@@ -1,7 +1,11 @@
+// Decides when an idle Raft group can quiesce its heartbeats. etcd-io/raft has no such check.
 import type { Raft } from './raft'
 import { type Message, NONE } from './types'
 
-/** Whether a leader's heartbeats have nothing to say but that it leads, and their answers nothing at all. */
+/**
+ * Whether the leader is idle: every follower is active and has the whole committed log, and no read
+ * or leadership transfer is pending.
+ */
 export function leadsSteadily(r: Raft): boolean {
   const last = r.log.lastIndex()
   if (r.state !== 'StateLeader' || r.leadTransferee !== NONE) return false
@@ -14,7 +18,7 @@ export function leadsSteadily(r: Raft): boolean {
   return true
 }
 
-/** Whether this heartbeat would change nothing here but the time at which the leader was last heard. */
+/** Whether a heartbeat would change nothing on this follower except its election timer. */
 export function followsSteadily(r: Raft, { type, from, term, commit }: Message): boolean {
   const isKnown = r.state === 'StateFollower' && r.lead === from && r.term === term
   return type === 'MsgHeartbeat' && isKnown && r.log.committed === commit

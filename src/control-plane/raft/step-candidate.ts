@@ -5,7 +5,10 @@ import { broadcastAppend } from './replication'
 import { handleAppendEntries, handleHeartbeat, handleSnapshot } from './step-follower'
 import { type Message, NONE, type StepError } from './types'
 
-/** Candidates and pre-candidates differ only in the answers they count. */
+/**
+ * Handles a message on a candidate or pre-candidate, which differ only in the vote responses that
+ * they count. etcd-io/raft's `stepCandidate`.
+ */
 export function stepCandidate(r: Raft, m: Message): StepError | undefined {
   switch (m.type) {
     case 'MsgProp':

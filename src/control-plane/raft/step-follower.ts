@@ -6,7 +6,10 @@ import { COMMIT_NEWS, makeBeat } from './message'
 import type { Raft } from './raft'
 import { type Message, NONE, type Snapshot, type StepError } from './types'
 
-/** A follower obeys its leader and forwards what only a leader can do. */
+/**
+ * Handles a message on a follower, which forwards proposals, reads and transfer requests to its
+ * leader. etcd-io/raft's `stepFollower`.
+ */
 export function stepFollower(r: Raft, m: Message): StepError | undefined {
   switch (m.type) {
     case 'MsgProp':
@@ -95,7 +98,10 @@ function receiveReadIndex(r: Raft, m: Message): void {
   r.readStates.push({ index: m.index, context: request.data })
 }
 
-/** Log matching (R3): accept entries that connect to our log, else hint where they might. */
+/**
+ * Handles a MsgApp. Appends its entries if the preceding entry matches this log (R3), and otherwise
+ * rejects it with a hint of where the logs may match.
+ */
 export function handleAppendEntries(r: Raft, m: Message): void {
   const accepted =
     m.index < r.log.committed
@@ -125,7 +131,10 @@ export function handleHeartbeat(r: Raft, m: Message): void {
   r.messages.push(makeBeat('MsgHeartbeatResp', route, 0, m.context))
 }
 
-/** Installs a snapshot whole or not at all (R17), and reports how far our log goes now. */
+/**
+ * Handles a MsgSnap. Installs the snapshot atomically or ignores it (R17), and responds with the
+ * index up to which this log matches the leader's.
+ */
 export function handleSnapshot(r: Raft, m: Message): void {
   const snapshot = m.snapshot
   const index = snapshot?.metadata.index ?? 0

@@ -15,7 +15,10 @@ import { describeConfig } from './tracker/config'
 import type { Progress } from './tracker/progress'
 import { type Message, NONE, type StepError } from './types'
 
-/** A leader replicates its log, counts acknowledgements and answers reads. */
+/**
+ * Handles a message on the leader, which replicates its log, counts acknowledgements and serves
+ * reads. etcd-io/raft's `stepLeader`.
+ */
 export function stepLeader(r: Raft, m: Message): StepError | undefined {
   switch (m.type) {
     case 'MsgBeat':
@@ -63,7 +66,10 @@ export function stepLeader(r: Raft, m: Message): StepError | undefined {
   }
 }
 
-/** Steps down if no quorum was heard within an election timeout, then starts a new count (R18). */
+/**
+ * Steps down unless a quorum was active during the last election timeout, and then resets the
+ * followers' activity flags (R18).
+ */
 function checkQuorum(r: Raft): void {
   if (!r.tracker.quorumActive()) {
     r.logger?.warning(`${hex(r.id)} stepped down to follower since quorum is not active`)
@@ -72,7 +78,10 @@ function checkQuorum(r: Raft): void {
   for (const [id, pr] of r.tracker.progress) if (id !== r.id) pr.recentActive = false
 }
 
-/** Appends proposals to the log and sends them out; refuses while it cannot lead (R11, R15). */
+/**
+ * Appends proposals to the log and replicates them (R11, R15). Drops them if this member has been
+ * removed, is transferring leadership, or has too many uncommitted entries.
+ */
 export function propose(r: Raft, proposals: readonly Proposal[]): StepError | undefined {
   if (proposals.length === 0) broken(`${hex(r.id)} stepped empty MsgProp`)
   if (r.tracker.get(r.id) === undefined) return 'raft proposal dropped'
@@ -89,7 +98,7 @@ export function propose(r: Raft, proposals: readonly Proposal[]): StepError | un
 
 const REFUSED: Proposal = { type: 'normal', data: undefined }
 
-/** A conf change that may not be proposed now becomes an empty entry. */
+/** Replaces each conf change that is not allowed right now with an empty entry. */
 function admitConfChanges(r: Raft, proposals: readonly Proposal[]): readonly Proposal[] {
   let admitted: Proposal[] | undefined
   for (const [i, proposal] of proposals.entries()) {
@@ -121,7 +130,9 @@ function confChangeRefusal(r: Raft, proposal: Proposal): string | undefined {
   return undefined
 }
 
-/** Moves a follower's probe position back to where the logs may match. */
+/**
+ * Handles a rejected MsgApp by moving the follower's next index back to where the logs may match.
+ */
 function handleRejection(r: Raft, m: Message, pr: Progress): void {
   pr.recentActive = true
   r.logger?.debug(
@@ -158,7 +169,8 @@ function handleAcknowledgement(r: Raft, m: Message, pr: Progress): void {
   }
   if (m.from !== r.id) {
     while (maybeSendAppend(r, m.from, false)) {
-      // One message per size limit, until the follower's window is full.
+      // Send one message per `maxSizePerMsg`, until the follower has everything or its window is
+      // full.
     }
   }
   if (m.from === r.leadTransferee && pr.match === r.log.lastIndex()) {

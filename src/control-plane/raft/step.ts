@@ -9,7 +9,10 @@ import { propose, stepLeader } from './step-leader'
 import { describeConfig } from './tracker/config'
 import { type Entry, type Message, NONE, type Snapshot, type StepError } from './types'
 
-/** Feeds one message to the state machine: first the term rules (Raft 5.1), then the role. */
+/**
+ * Processes one message: first the term rules (Raft 5.1), then the step function of the current
+ * role. etcd-io/raft's `raft.Step`.
+ */
 export function step(r: Raft, m: Message): StepError | undefined {
   if (m.term > r.term) {
     if (!receiveHigherTerm(r, m)) return undefined
@@ -49,7 +52,10 @@ function stepRole(r: Raft, m: Message): StepError | undefined {
   }
 }
 
-/** False if the message is to be ignored because the current leader's lease holds (R18). */
+/**
+ * Handles a message with a higher term, usually by becoming a follower. Returns false for a vote
+ * request that must be ignored because the current leader's lease holds (R18).
+ */
 function receiveHigherTerm(r: Raft, m: Message): boolean {
   if (m.type === 'MsgVote' || m.type === 'MsgPreVote') {
     const force = m.context === 'CampaignTransfer'
@@ -61,7 +67,8 @@ function receiveHigherTerm(r: Raft, m: Message): boolean {
       return false
     }
   }
-  // A pre-vote, asked or granted, is about a term nobody has entered yet.
+  // A pre-vote request or grant carries a term that no member has entered yet, so keep the current
+  // term.
   if (m.type === 'MsgPreVote' || (m.type === 'MsgPreVoteResp' && !m.reject)) return true
   r.logger?.info(
     `${hex(r.id)} [term: ${r.term}] received a ${m.type} message with higher term from ${hex(m.from)} [term: ${m.term}]`,
@@ -74,7 +81,8 @@ function receiveHigherTerm(r: Raft, m: Message): boolean {
 function receiveLowerTerm(r: Raft, m: Message): void {
   const { checkQuorum, preVote } = r.options
   if ((checkQuorum || preVote) && (m.type === 'MsgHeartbeat' || m.type === 'MsgApp')) {
-    // Lets a deposed leader learn our term, which no vote request of ours may raise (R18).
+    // Respond so that the stale leader learns this member's term, because this member's vote
+    // requests can't raise the leader's term (R18).
     r.send({ type: 'MsgAppResp', to: m.from })
   } else if (m.type === 'MsgPreVote') {
     r.logger?.info(`${describeBallot(r, 'rejected', m, ' from')} at term ${r.term}`)
@@ -93,7 +101,7 @@ function receiveLowerTerm(r: Raft, m: Message): void {
   }
 }
 
-/** What a MsgStorageApplyResp says: the owner has applied these entries. */
+/** Records that the application has applied these entries, as a MsgStorageApplyResp reports. */
 export function entriesApplied(r: Raft, entries: readonly Entry[]): void {
   const last = entries.at(-1)
   if (last === undefined) return
@@ -107,7 +115,10 @@ function appliedSnapshot(r: Raft, snapshot: Snapshot): void {
   appliedTo(r, index, 0)
 }
 
-/** Applied indexes never fall (R9); leaves a joint configuration that is to be left by itself. */
+/**
+ * Advances the applied index, which never decreases (R9). On the leader, also proposes leaving a
+ * joint configuration that has `autoLeave` set.
+ */
 function appliedTo(r: Raft, index: number, size: number): void {
   const applied = Math.max(index, r.log.applied)
   r.log.appliedTo(applied, size)
@@ -125,7 +136,7 @@ function appliedTo(r: Raft, index: number, size: number): void {
   }
 }
 
-/** One tick of the logical clock. Allocates nothing unless a timer fires. */
+/** Advances the logical clock by one tick. Allocates nothing unless a timer fires. */
 export function tick(r: Raft): void {
   if (r.state === 'StateLeader') tickLeader(r)
   else tickElection(r)
@@ -144,7 +155,7 @@ function tickLeader(r: Raft): void {
   if (r.electionElapsed >= r.options.electionTick) {
     r.electionElapsed = 0
     if (r.options.checkQuorum) step(r, makeMessage({ type: 'MsgCheckQuorum', from: r.id }))
-    // A transfer that did not finish within an election timeout has failed.
+    // Abort a leadership transfer that hasn't finished within an election timeout.
     r.leadTransferee = NONE
   }
   if (r.state !== 'StateLeader' || r.heartbeatElapsed < r.options.heartbeatTick) return

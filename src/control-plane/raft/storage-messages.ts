@@ -1,3 +1,5 @@
+// Messages for the local storage threads: etcd-io/raft's `newStorageAppendMsg` and related
+// functions.
 import { makeMessage } from './message'
 import type { Raft } from './raft'
 import {
@@ -9,14 +11,18 @@ import {
   type Snapshot,
 } from './types'
 
-/** The write order to the local append thread; undefined if nothing has to be written. */
+/**
+ * Builds the MsgStorageAppend for the local append thread. Undefined if there is nothing to write
+ * and no response is waiting.
+ */
 export function appendMessage(
   r: Raft,
   entries: readonly Entry[],
   hardState: HardState | undefined,
   snapshot: Snapshot | undefined,
 ): Message | undefined {
-  // Never the live array: it goes on being filled if it is empty now.
+  // Copy the array. If `messagesAfterAppend` is empty now, it isn't replaced, and later messages
+  // are pushed onto it.
   const responses = [...r.messagesAfterAppend]
   if (
     entries.length === 0 &&
@@ -42,9 +48,10 @@ export function appendMessage(
 }
 
 /**
- * Says that everything unstable is durable. It names the log's end and the current term, not only
- * what this Ready carries: if the term has changed when it comes back, a newer write may be under
- * way to the same indexes, and it is ignored (the ABA race of asynchronous appends).
+ * Builds the MsgStorageAppendResp that marks all unstable entries as durable, or undefined if
+ * nothing is unstable. It carries the log's last index and the current term, not just those of this
+ * `Ready`. If the term has changed by the time it is delivered, it is ignored, because a newer
+ * write to the same indexes may be in progress (the ABA problem of asynchronous appends).
  */
 export function appendResponse(r: Raft, snapshot: Snapshot | undefined): Message | undefined {
   const hasEntries = r.log.unstable.length > 0
@@ -60,7 +67,7 @@ export function appendResponse(r: Raft, snapshot: Snapshot | undefined): Message
   })
 }
 
-/** The order to apply committed entries, for the local apply thread. */
+/** Builds the MsgStorageApply that passes committed entries to the local apply thread. */
 export function applyMessage(r: Raft, entries: readonly Entry[]): Message {
   return makeMessage({
     type: 'MsgStorageApply',

@@ -38,7 +38,7 @@ const FIRST_CONF: ConfState = {
   autoLeave: false,
 }
 
-/** What the state machine remembers: a digest of everything applied. */
+/** The state of the test's state machine: a digest of all applied entries. */
 interface State {
   readonly index: number
   readonly digest: number
@@ -55,7 +55,7 @@ function mix(digest: number, entry: Entry): number {
   return (Math.imul(digest, 31) + entry.index * 7 + entry.term * 13 + value) | 0
 }
 
-/** Stands outside and knows what must be true, over all members and all restarts. */
+/** Checks Raft's safety rules across all members and all restarts. */
 class Checker {
   readonly leaders = new Map<number, number>()
   readonly votes = new Map<string, number>()
@@ -90,8 +90,8 @@ class Checker {
 }
 
 /**
- * Hands out a snapshot of what is applied now: an older one may lack the member that asks for it,
- * which would then refuse it.
+ * A storage that always returns a snapshot of the current applied state. An older snapshot might
+ * not include the member that needs it, which would then reject it.
  */
 class FreshStorage extends MemoryStorage {
   current: State | undefined
@@ -114,7 +114,10 @@ class Machine {
   hard: HardState = { term: 0, vote: 0, commit: 0 }
   alive = true
   seen = { term: 0, commit: 0, leaderOf: 0 }
-  /** The last entry it has told its owner to write, and the term it led then. */
+  /**
+   * The last index that Raft has handed out to be written, and the term that this member led at
+   * that time, or 0.
+   */
   logged = { index: 0, leaderOf: 0 }
   work: Message[] = []
 
@@ -150,7 +153,7 @@ class Machine {
     this.alive = true
   }
 
-  /** What a crash spares: the storage as far as it was written. */
+  /** Crashes the member. Only what was written to its storage survives. */
   crash(): void {
     this.alive = false
     this.swarm.reads = this.swarm.reads.filter((read) => read.id !== this.id)
@@ -182,7 +185,7 @@ class Machine {
 
   apply(entries: readonly Entry[]): void {
     for (const entry of entries) {
-      // With two storage threads a snapshot may overtake older apply orders.
+      // With two storage threads, a snapshot can overtake older MsgStorageApply messages.
       if (this.swarm.options.asyncStorageWrites && entry.index <= this.state.index) continue
       if (entry.index !== this.state.index + 1) throw new Error('R9: applied out of order')
       const change = confChangeOf(entry)
@@ -233,7 +236,7 @@ class Machine {
     this.answer(rd)
   }
 
-  /** Runs the oldest order of one storage thread. */
+  /** Processes the oldest message that is queued for one storage thread. */
   runThread(target: number): void {
     const at = this.work.findIndex((m) => m.to === target)
     if (at < 0) return
@@ -260,7 +263,10 @@ class Machine {
     }
   }
 
-  /** Entry's term in durable storage; Infinity if a snapshot covers the index. */
+  /**
+   * Returns the term of an entry in durable storage: Infinity if a snapshot covers the index,
+   * undefined if the entry is missing.
+   */
   durable(index: number): number | undefined {
     if (index < this.storage.firstIndex()) return Number.POSITIVE_INFINITY
     const term = this.storage.term(index)
@@ -324,7 +330,9 @@ class Swarm {
     }
   }
 
-  /** Delivers a message, any of the first few: reordering without starvation. */
+  /**
+   * Delivers a random one of the oldest few messages, which reorders messages without starving any.
+   */
   deliver(): void {
     if (this.wire.length === 0) return
     const at = this.random(Math.min(this.wire.length, this.faults ? 8 : 1))
@@ -339,7 +347,7 @@ class Swarm {
     this.check(target)
   }
 
-  /** Part of the owner's contract: a sender is told what became of its snapshots. */
+  /** Reports the outcome of a MsgSnap to its sender, as the application is required to. */
   reportSnapshot(m: Message, ok: boolean): void {
     const sender = this.machine(m.from)
     if (m.type === 'MsgSnap' && sender.alive) sender.node.reportSnapshot(m.to, ok)
@@ -393,7 +401,9 @@ class Swarm {
     }
   }
 
-  /** A commit by counting is an entry of the leader's term that a quorum has on disk (R5, R8, R12). */
+  /**
+   * Checks that a quorum has a newly committed entry of the leader's term on disk (R5, R8, R12).
+   */
   checkDurable(index: number, term: number, voters: ReadonlySet<number>): void {
     let count = 0
     for (const id of voters) {
@@ -468,7 +478,10 @@ class Swarm {
     return { transition: 'ConfChangeTransitionAuto', changes }
   }
 
-  /** Faults end; a leader must appear and a proposal must reach every voter (R20). */
+  /**
+   * Stops injecting faults, and checks that a leader is elected and a proposal reaches every voter
+   * (R20).
+   */
   converge(): void {
     this.faults = false
     this.cut.clear()
@@ -511,7 +524,7 @@ class Swarm {
     for (let i = this.wire.length; i > 0; i--) this.deliver()
   }
 
-  /** Compares the logs on disk, pair by pair. */
+  /** Compares the durable logs of every pair of members. */
   checkLogs(): void {
     for (const a of this.machines) {
       for (const b of this.machines) {
@@ -529,7 +542,10 @@ function isBehind(a: MemoryStorage, b: MemoryStorage): boolean {
   return left === right ? a.lastIndex() < b.lastIndex() : left < right
 }
 
-/** The log of `ahead` is at least as up to date: it has all that the other knows to be committed. */
+/**
+ * Checks that `ahead`, whose log is at least as up to date, has every entry that `behind` knows to
+ * be committed (R6).
+ */
 function checkCommitted(ahead: Machine, behind: Machine): void {
   const from = Math.max(ahead.storage.firstIndex(), behind.storage.firstIndex())
   for (let i = from; i <= behind.hard.commit; i++) {
@@ -538,7 +554,7 @@ function checkCommitted(ahead: Machine, behind: Machine): void {
   }
 }
 
-/** Equal (index, term) means equal logs up to there (R3). */
+/** Checks that two logs with the same term at an index are identical up to that index (R3). */
 function checkMatching(a: MemoryStorage, b: MemoryStorage): void {
   let matched = false
   const last = Math.min(a.lastIndex(), b.lastIndex())
@@ -564,7 +580,7 @@ function runSeed(seed: number, steps: number): Swarm {
   return swarm
 }
 
-describe('a group with loss, reordering, duplicates, cuts, crashes and membership changes', () => {
+describe('a group with message loss, reordering, duplicates, partitions, crashes and membership changes', () => {
   const seeds = Number(process.env.RAFT_SEEDS ?? 250)
 
   it(`R1–R17 R20 hold over ${seeds} seeds`, { timeout: 600_000 }, () => {
@@ -586,7 +602,7 @@ describe('a group with loss, reordering, duplicates, cuts, crashes and membershi
     expect(changes / seeds).toBeGreaterThan(1)
   })
 
-  it('runs the same twice from the same seed', () => {
+  it('is deterministic for a given seed', () => {
     const digest = (): unknown => {
       const { checker, answeredReads, wire } = runSeed(7, 1500)
       return [[...checker.leaders], [...checker.digests], answeredReads, wire.length]

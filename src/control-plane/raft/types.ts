@@ -1,17 +1,18 @@
+// Raft's public types, after etcd-io/raft's `raftpb`, `Config`, `Ready` and `Storage`.
 import type { ConfState } from './conf-change'
 import type { Logger } from './logger'
 
-/** Placeholder id: no leader, no vote, no member. Member ids are integers from 1. */
+/** The placeholder id for no leader, no vote or no member. Real member ids start at 1. */
 export const NONE = 0
 
-/** Target of MsgStorageAppend when `asyncStorageWrites` is on. */
+/** The destination of MsgStorageAppend when `asyncStorageWrites` is on. */
 export const LOCAL_APPEND_THREAD = -1
-/** Target of MsgStorageApply when `asyncStorageWrites` is on. */
+/** The destination of MsgStorageApply when `asyncStorageWrites` is on. */
 export const LOCAL_APPLY_THREAD = -2
 
 export type EntryType = 'normal' | 'confChange' | 'confChangeV2'
 
-/** One log record. `data` is handed through by reference; undefined is an empty entry. */
+/** One entry of the Raft log. `data` is passed by reference, and is undefined in an empty entry. */
 export interface Entry {
   readonly term: number
   readonly index: number
@@ -19,10 +20,10 @@ export interface Entry {
   readonly data: unknown
 }
 
-/** What must be durable before any message that depends on it leaves the machine. */
+/** The state that must be durable before any message that depends on it is sent. */
 export interface HardState {
   readonly term: number
-  /** Member voted for in `term`; 0 = none. */
+  /** The member that this one voted for in `term`, or 0 if it hasn't voted. */
   readonly vote: number
   readonly commit: number
 }
@@ -40,7 +41,7 @@ export interface Snapshot {
 
 export type RaftState = 'StateFollower' | 'StateCandidate' | 'StateLeader' | 'StatePreCandidate'
 
-/** Volatile state, useful for logs and pictures; never needs to be persisted. */
+/** A member's volatile state, which is useful for logging and inspection and is never persisted. */
 export interface SoftState {
   readonly lead: number
   readonly raftState: RaftState
@@ -72,7 +73,7 @@ export type MessageType =
   | 'MsgStorageApplyResp'
   | 'MsgForgetLeader'
 
-/** One message between members (or to a local storage thread). Immutable once made. */
+/** An immutable message to another member or to a local storage thread. */
 export interface Message {
   readonly type: MessageType
   readonly to: number
@@ -86,20 +87,24 @@ export interface Message {
   readonly snapshot?: Snapshot
   readonly reject: boolean
   readonly rejectHint: number
-  /** Opaque: a campaign kind (votes), a read position (heartbeats), or that it is commit news. */
+  /**
+   * Extra data by message type: the campaign type in a vote request, the read position in a
+   * heartbeat, or `COMMIT_ONLY` in a MsgApp.
+   */
   readonly context: unknown
   readonly responses?: readonly Message[]
 }
 
-/** Answer to `readIndex(context)`: reads are linearizable once `index` is applied. */
+/** The result of `readIndex(context)`. The read is linearizable once `index` has been applied. */
 export interface ReadState {
   readonly index: number
   readonly context: unknown
 }
 
 /**
- * Work the owner must do, in this order: persist `snapshot`, `entries` and `hardState` (synced if
- * `mustSync`), then send `messages`, then apply `snapshot` and `committedEntries`, then `advance()`.
+ * The work that the application must do, in this order: persist `snapshot`, `entries` and
+ * `hardState` (with a sync if `mustSync`), send `messages`, apply `snapshot` and
+ * `committedEntries`, and call `advance()`.
  */
 export interface Ready {
   readonly softState?: SoftState
@@ -114,38 +119,55 @@ export interface Ready {
 
 export type StorageError = 'compacted' | 'unavailable'
 
-/** What raft reads back of the stable log. Implementations must not change entries they returned. */
+/**
+ * Raft's read access to the stable log. An implementation must not mutate entries that it has
+ * returned.
+ */
 export interface Storage {
   initialState(): { readonly hardState: HardState; readonly confState: ConfState }
-  /** Entries in [lo, hi), cut so that their size stays within `maxSize`, but at least one. */
+  /**
+   * Returns the entries in [lo, hi), limited to a total size of `maxSize`, but always at least one.
+   */
   entries(lo: number, hi: number, maxSize: number): readonly Entry[] | StorageError
-  /** Term of entry `i`, for `i` in [firstIndex()-1, lastIndex()]. */
+  /** Returns the term of entry `i`, which must be in [firstIndex() - 1, lastIndex()]. */
   term(i: number): number | StorageError
   firstIndex(): number
   lastIndex(): number
-  /** The latest snapshot; undefined while one cannot be had yet (raft asks again later). */
+  /**
+   * Returns the latest snapshot. Undefined if it is temporarily unavailable, in which case Raft
+   * retries later.
+   */
   snapshot(): Snapshot | undefined
 }
 
-/** Size of an entry in the unit of all size limits (bytes, if the owner counts bytes). */
+/** Returns an entry's size, in the unit that all size limits use, such as bytes. */
 export type EntrySize = (entry: Entry) => number
 
 export interface Config {
   readonly id: number
-  /** Ticks without a leader's message before an election starts (randomised up to twice that). */
+  /**
+   * The number of ticks without a message from the leader before an election starts. The actual
+   * timeout is randomized, up to twice this value.
+   */
   readonly electionTick: number
-  /** Ticks between a leader's heartbeats; less than `electionTick`. */
+  /** The number of ticks between the leader's heartbeats. It must be less than `electionTick`. */
   readonly heartbeatTick: number
   readonly storage: Storage
-  /** Last applied index, set when restarting. */
+  /** The last index that the application has applied. Set it only when restarting. */
   readonly applied?: number
-  /** Size limit of one MsgApp's entries; 0 = one entry per message; default unlimited. */
+  /**
+   * The size limit for the entries in one MsgApp. 0 means one entry per message; the default is
+   * unlimited.
+   */
   readonly maxSizePerMsg?: number
-  /** Size limit of committed entries being applied; default `maxSizePerMsg`. */
+  /** The size limit for committed entries that are being applied. Defaults to `maxSizePerMsg`. */
   readonly maxCommittedSizePerReady?: number
-  /** Size limit of the leader's uncommitted tail; above it proposals are dropped. */
+  /**
+   * The size limit for the leader's uncommitted entries. Proposals that would exceed it are
+   * dropped.
+   */
   readonly maxUncommittedEntriesSize?: number
-  /** MsgApps in flight per follower; default 256. */
+  /** The maximum number of MsgApps in flight to each follower. Defaults to 256. */
   readonly maxInflightMsgs?: number
   readonly maxInflightBytes?: number
   readonly checkQuorum: boolean
@@ -156,19 +178,22 @@ export interface Config {
   readonly asyncStorageWrites?: boolean
   readonly disableConfChangeValidation?: boolean
   /**
-   * Hold a leader's appends back until `ready()`, so that all proposals between two `ready()` calls
-   * travel in one MsgApp per follower. Default true; false sends one MsgApp per proposal at once,
-   * as etcd-io/raft does and its transcripts expect.
+   * Defers the leader's appends until `ready()`, so that all proposals between two `ready()` calls
+   * share one MsgApp per follower. Defaults to true. If false, each proposal is sent immediately in
+   * its own MsgApp, as etcd-io/raft does and its test data expects.
    */
   readonly batchAppends?: boolean
-  /** A uniform integer in [0, below); the only source of chance. */
+  /** Returns a uniform random integer in [0, below). This is Raft's only source of randomness. */
   readonly random: (below: number) => number
-  /** Default: every entry counts 1, so that limits count entries. */
+  /**
+   * Measures entries for the size limits. By default every entry has size 1, so that the limits
+   * count entries.
+   */
   readonly entrySize?: EntrySize
   readonly logger?: Logger
 }
 
-/** The proposal was ignored; the proposer may try again, here or elsewhere. */
+/** The proposal was dropped. The proposer can retry it, on this member or another. */
 export type ProposeError = 'raft proposal dropped'
 
 export type StepError =

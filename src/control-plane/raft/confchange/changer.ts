@@ -1,16 +1,17 @@
+// Membership changes as pure functions: etcd-io/raft's `confchange.Changer`.
 import type { ConfChangeSingle } from '../conf-change'
 import { jointIds } from '../quorum/joint'
 import type { TrackerConfig } from '../tracker/config'
 import { Inflights } from '../tracker/inflights'
 import { Progress, type ProgressMap } from '../tracker/progress'
 
-/** What a change starts from. */
+/** The configuration and progress that a membership change starts from. */
 export interface ChangeBase {
   readonly config: TrackerConfig
   readonly progress: ReadonlyMap<number, Progress>
   readonly maxInflightMsgs: number
   readonly maxInflightBytes: number
-  /** Last index of the log; new members are probed from there. */
+  /** The last index of the log, from which new members are probed. */
   readonly lastIndex: number
 }
 
@@ -18,7 +19,10 @@ export type ChangeOutcome =
   | { readonly ok: true; readonly config: TrackerConfig; readonly progress: ProgressMap }
   | { readonly ok: false; readonly reason: string }
 
-/** A configuration under construction; optional sets are empty instead of undefined. */
+/**
+ * A mutable copy of the configuration that changes are applied to. Its optional sets are empty
+ * instead of undefined.
+ */
 interface Draft {
   readonly base: ChangeBase
   readonly incoming: Set<number>
@@ -29,7 +33,10 @@ interface Draft {
   autoLeave: boolean
 }
 
-/** (1 2 3) -> (changed)&&(1 2 3): both majorities decide until the joint configuration is left. */
+/**
+ * Applies the changes and enters a joint configuration: `(1 2 3)` becomes `(changed)&&(1 2 3)`.
+ * Decisions need both majorities until it is left.
+ */
 export function enterJoint(
   base: ChangeBase,
   autoLeave: boolean,
@@ -46,7 +53,10 @@ export function enterJoint(
   return finish(draft)
 }
 
-/** (changed)&&(1 2 3) -> (changed): staged learners become learners. */
+/**
+ * Leaves the joint configuration: `(changed)&&(1 2 3)` becomes `(changed)`, and the members in
+ * `learnersNext` become learners.
+ */
 export function leaveJoint(base: ChangeBase): ChangeOutcome {
   const draft = draftOf(base)
   if (typeof draft === 'string') return refuse(draft)
@@ -64,7 +74,10 @@ export function leaveJoint(base: ChangeBase): ChangeOutcome {
   return finish(draft)
 }
 
-/** Changes at most one voter, so that old and new majorities overlap (Raft thesis 4.1). */
+/**
+ * Applies changes without joint consensus. At most one voter may change, so that the old and new
+ * majorities overlap (Raft thesis 4.1).
+ */
 export function simpleChange(
   base: ChangeBase,
   changes: readonly ConfChangeSingle[],
@@ -176,7 +189,10 @@ function remove(draft: Draft, id: number): void {
   if (!draft.outgoing.has(id)) draft.progress.delete(id)
 }
 
-/** A new member starts recently active, so that CheckQuorum grants it one election timeout. */
+/**
+ * Adds the progress of a new member. It starts as recently active, so that CheckQuorum gives it one
+ * election timeout to respond.
+ */
 function addProgress(draft: Draft, id: number, isLearner: boolean): void {
   const { lastIndex, maxInflightMsgs, maxInflightBytes } = draft.base
   draft.progress.set(
@@ -191,7 +207,10 @@ function addProgress(draft: Draft, id: number, isLearner: boolean): void {
   )
 }
 
-/** Rule R15; the empty configuration is legal, as every configuration starts from it. */
+/**
+ * Checks the invariants of a configuration (R15) and describes the first violation, or returns
+ * undefined. The empty configuration is valid, because every configuration is built from it.
+ */
 function findViolation(config: TrackerConfig, progress: ProgressMap): string | undefined {
   const { incoming, outgoing } = config.voters
   const learners = config.learners ?? []

@@ -1,7 +1,10 @@
 import type { ConfChangeSingle, ConfChangeType, ConfState } from '../conf-change'
 import { type ChangeBase, type ChangeOutcome, enterJoint, simpleChange } from './changer'
 
-/** Replays the changes that lead from the empty configuration `base` to `confState`. */
+/**
+ * Rebuilds `confState` by applying changes to the empty configuration in `base`. etcd-io/raft's
+ * `confchange.Restore`.
+ */
 export function restoreConfig(base: ChangeBase, confState: ConfState): ChangeOutcome {
   const outgoing = changesOf('ConfChangeAddNode', confState.votersOutgoing)
   const incoming = [

@@ -1,9 +1,13 @@
+// Size limits for log entries: `limitSize` and `payloadsSize` in etcd-io/raft's `util.go`.
 import type { Entry, EntrySize } from '../types'
 
-/** The default measure: limits count entries. */
+/** The default `EntrySize`. Every entry has size 1, so that size limits count entries. */
 export const countEntries: EntrySize = () => 1
 
-/** How many leading entries fit into `maxSize`; at least one if there is any. */
+/**
+ * Returns how many of the entries in [from, to) fit into `maxSize`. A non-empty range always yields
+ * at least one.
+ */
 export function limitSize(
   entries: readonly Entry[],
   from: number,
@@ -27,7 +31,10 @@ export function totalSize(entries: readonly Entry[], sizeOf: EntrySize): number 
   return size
 }
 
-/** Like {@link totalSize}, but empty entries weigh nothing, so that they are never refused. */
+/**
+ * Like {@link totalSize}, but empty entries have size 0, so that they are never dropped for their
+ * size.
+ */
 export function payloadSize(entries: readonly Entry[], sizeOf: EntrySize): number {
   let size = 0
   for (const entry of entries) if (entry.data !== undefined) size += sizeOf(entry)

@@ -11,14 +11,14 @@ const EMPTY_SNAPSHOT: Snapshot = Object.freeze({
 })
 
 /**
- * The stable log as an array in memory: what a member has read back from its disk. The owner
- * writes through to the disk first; this object only answers raft's questions.
+ * An in-memory copy of the stable log: etcd-io/raft's `MemoryStorage`. The application writes to
+ * disk first and then to this object, which only serves Raft's reads.
  */
 export class MemoryStorage implements Storage {
   readonly #sizeOf: EntrySize
   #hardState: HardState = EMPTY_HARD_STATE
   #snapshot: Snapshot = EMPTY_SNAPSHOT
-  /** Index and term of the entry before `#entries[0]`. */
+  /** The index of the entry before `#entries[0]`. `#offsetTerm` is that entry's term. */
   #offset = 0
   #offsetTerm = 0
   #entries: Entry[] = []
@@ -69,7 +69,10 @@ export class MemoryStorage implements Storage {
     this.#hardState = hardState
   }
 
-  /** Appends after, or overwrites from, `entries[0].index`; entries already compacted are skipped. */
+  /**
+   * Appends entries, overwriting any existing entries from `entries[0].index` on. Entries that are
+   * already compacted are skipped.
+   */
   append(entries: readonly Entry[]): void {
     const first = entries[0]
     if (first === undefined) return
@@ -82,7 +85,10 @@ export class MemoryStorage implements Storage {
     for (let i = Math.max(0, -at); i < entries.length; i++) this.#entries.push(entries[i]!)
   }
 
-  /** Replaces everything by the snapshot; false (and no change) if it is not newer. */
+  /**
+   * Replaces the whole log with a snapshot. Returns false and changes nothing if the snapshot is
+   * not newer than the current one.
+   */
   applySnapshot(snapshot: Snapshot): boolean {
     const { index, term } = snapshot.metadata
     const current = this.#snapshot.metadata.index
@@ -95,8 +101,8 @@ export class MemoryStorage implements Storage {
   }
 
   /**
-   * Records a snapshot at `index` (applied, still in the log). The log is kept; see
-   * {@link compact}. Undefined if an equal or newer snapshot exists.
+   * Creates a snapshot at `index`, which must be applied and still in the log. The log is not
+   * truncated; see {@link compact}. Undefined if an equal or newer snapshot exists.
    */
   createSnapshot(
     index: number,
@@ -114,7 +120,10 @@ export class MemoryStorage implements Storage {
     return this.#snapshot
   }
 
-  /** Drops entries up to and including `index`; 'compacted' if they are gone already. */
+  /**
+   * Discards the entries up to and including `index`. Returns `compacted` if they are already
+   * discarded.
+   */
   compact(index: number): 'compacted' | undefined {
     if (index <= this.#offset) return 'compacted'
     if (index > this.lastIndex()) {

@@ -9,11 +9,17 @@ interface RaftLogOptions {
   readonly storage: Storage
   readonly logger: Logger | undefined
   readonly sizeOf: EntrySize
-  /** Limit of the committed entries that are being applied. */
+  /**
+   * The size limit for committed entries that have been handed to the application and are not yet
+   * applied.
+   */
   readonly maxApplyingSize: number
 }
 
-/** Stable storage plus the unstable tail, seen as one log (applied <= applying, committed: R9). */
+/**
+ * The stable storage and the unstable tail, combined into one log: etcd-io/raft's `raftLog`.
+ * `applied` never exceeds `applying` or `committed` (R9).
+ */
 export class RaftLog {
   readonly storage: Storage
   readonly unstable: Unstable
@@ -21,7 +27,7 @@ export class RaftLog {
   readonly #logger: Logger | undefined
   readonly #sizeOf: EntrySize
   committed: number
-  /** Highest index handed to the owner for applying. */
+  /** The highest index that has been handed to the application to apply. */
   applying: number
   applied: number
   #applyingSize = 0
@@ -43,7 +49,10 @@ export class RaftLog {
     return `committed=${this.committed}, applied=${this.applied}, applying=${this.applying}, unstable.offset=${offset}, unstable.offsetInProgress=${offsetInProgress}, len(unstable.Entries)=${length}`
   }
 
-  /** Index of the last new entry, or undefined if the entry before them does not match (R3). */
+  /**
+   * Appends a leader's entries and returns the index of the last one. Undefined if the log doesn't
+   * match at `prevIndex` (R3).
+   */
   maybeAppend(
     prevIndex: number,
     prevTerm: number,
@@ -74,7 +83,10 @@ export class RaftLog {
     return this.lastIndex()
   }
 
-  /** First index whose term differs or is missing here; 0 if all entries are present. */
+  /**
+   * Returns the index of the first of `entries` that is missing from this log or has a different
+   * term in it, or 0 if all are present.
+   */
   #findConflict(entries: readonly Entry[]): number {
     const first = entries[0]
     if (first === undefined || first.index === this.lastIndex() + 1) return first?.index ?? 0
@@ -90,7 +102,10 @@ export class RaftLog {
     return 0
   }
 
-  /** Largest index at most `index` whose term is at most `term`, or unknown (then term 0). */
+  /**
+   * Finds the last entry at or before `index` whose term is at most `term` or is unknown. An
+   * unknown term is returned as 0.
+   */
   findConflictByTerm(index: number, term: number): { index: number; term: number } {
     for (let i = index; i > 0; i--) {
       const ours = this.term(i)
@@ -105,7 +120,10 @@ export class RaftLog {
     return this.applying < this.#maxAppliable(allowUnstable)
   }
 
-  /** Committed entries to apply next; only durable ones unless `allowUnstable`. */
+  /**
+   * Returns the committed entries to apply next. They are limited to durable entries unless
+   * `allowUnstable` is set.
+   */
   nextCommitted(allowUnstable: boolean): readonly Entry[] {
     if (!this.hasNextCommitted(allowUnstable)) return NO_ENTRIES
     const room = this.maxApplyingSize - this.#applyingSize
@@ -144,7 +162,10 @@ export class RaftLog {
       : broken(`unexpected error when getting the last term (${term})`)
   }
 
-  /** Never decreases; committing what is not in the log means that the log was damaged. */
+  /**
+   * Advances the commit index, which never decreases. An index beyond the end of the log means that
+   * the log is corrupt.
+   */
   commitTo(index: number): void {
     if (this.committed >= index) return
     if (this.lastIndex() < index) {
@@ -187,7 +208,7 @@ export class RaftLog {
     return this.storage.term(i)
   }
 
-  /** 0 where the term is not known. */
+  /** Returns the term of entry `i`, or 0 if the entry is compacted or unavailable. */
   termOrZero(i: number): number {
     const term = this.term(i)
     return typeof term === 'number' ? term : 0
@@ -197,13 +218,19 @@ export class RaftLog {
     return this.term(index) === term
   }
 
-  /** Whether a log ending at (index, term) is at least as complete as ours (Raft 5.4.1). */
+  /**
+   * Whether a log that ends at (`index`, `term`) is at least as up to date as this one (Raft
+   * 5.4.1).
+   */
   isUpToDate(index: number, term: number): boolean {
     const ours = this.lastTerm()
     return term > ours || (term === ours && index >= this.lastIndex())
   }
 
-  /** Commits `index` if its entry is of `term`: older terms commit only by implication (R12). */
+  /**
+   * Commits `index` only if its entry is from `term`. Entries from older terms are committed only
+   * indirectly (R12).
+   */
   maybeCommit(index: number, term: number): boolean {
     if (index <= this.committed || term === 0 || this.term(index) !== term) return false
     this.commitTo(index)
@@ -224,7 +251,10 @@ export class RaftLog {
     return from > last ? NO_ENTRIES : this.slice(from, last + 1, maxSize)
   }
 
-  /** Copy of entries [lo, hi), cut to `maxSize` but never empty. */
+  /**
+   * Returns a copy of the entries in [lo, hi), limited to `maxSize`. A non-empty range always
+   * yields at least one entry.
+   */
   slice(lo: number, hi: number, maxSize: number): readonly Entry[] | StorageError {
     if (lo > hi) broken(`invalid slice ${lo} > ${hi}`)
     if (lo < this.firstIndex()) return 'compacted'

@@ -4,15 +4,18 @@ import { NO_ENTRIES } from '../message'
 import type { Entry, Snapshot } from '../types'
 
 /**
- * The tail of the log (and a snapshot to install) that storage does not have yet. Entries stay here
- * while they are being written, until `stableTo` says a reader of storage will see them.
+ * The log entries, and possibly a snapshot, that are not yet in storage: etcd-io/raft's `unstable`.
+ * Entries stay here while they are being written, until `stableTo` confirms that storage has them.
  */
 export class Unstable {
   snapshot: Snapshot | undefined
   snapshotInProgress = false
-  /** Index of `#entries[0]`; may be less than storage's last index, whose tail is then void. */
+  /**
+   * The log index of `#entries[0]`. If storage has entries at or after this index, they are
+   * obsolete.
+   */
   offset: number
-  /** First index that was not yet handed out for writing. */
+  /** The first index that has not yet been handed to the application to write. */
   offsetInProgress: number
   #entries: Entry[] = []
   readonly #logger: Logger | undefined
@@ -46,7 +49,7 @@ export class Unstable {
     return this.#entries.length > this.offsetInProgress - this.offset
   }
 
-  /** Entries not yet handed out for writing, as a copy. */
+  /** Returns a copy of the entries that have not yet been handed to the application to write. */
   nextEntries(): readonly Entry[] {
     if (!this.hasNextEntries()) return NO_ENTRIES
     return this.#entries.slice(this.offsetInProgress - this.offset)
@@ -56,13 +59,16 @@ export class Unstable {
     return this.snapshotInProgress ? undefined : this.snapshot
   }
 
-  /** Everything present is being written from now on. */
+  /** Marks all current entries, and the snapshot, as being written. */
   acceptInProgress(): void {
     if (this.#entries.length > 0) this.offsetInProgress = this.offset + this.#entries.length
     if (this.snapshot !== undefined) this.snapshotInProgress = true
   }
 
-  /** Entries up to `index` are durable, provided that the one there still has that term. */
+  /**
+   * Marks the entries up to `index` as durable. Ignored unless the entry at `index` still has
+   * `term`.
+   */
   stableTo(index: number, term: number): void {
     const ours = this.term(index)
     if (ours === undefined) {
@@ -91,7 +97,7 @@ export class Unstable {
     this.snapshotInProgress = false
   }
 
-  /** The snapshot replaces everything. */
+  /** Replaces all unstable entries with a snapshot. */
   restore(snapshot: Snapshot): void {
     this.offset = snapshot.metadata.index + 1
     this.offsetInProgress = this.offset
@@ -117,7 +123,7 @@ export class Unstable {
     for (const entry of entries) this.#entries.push(entry)
   }
 
-  /** Copy of entries [lo, hi), all of which must be here. */
+  /** Returns a copy of the entries in [lo, hi), all of which must be unstable. */
   slice(lo: number, hi: number): Entry[] {
     const upper = this.offset + this.#entries.length
     if (lo > hi) broken(`invalid unstable.slice ${lo} > ${hi}`)

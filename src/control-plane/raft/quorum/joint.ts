@@ -7,13 +7,16 @@ import {
   type VoteResult,
 } from './majority'
 
-/** Two majorities that must both agree; `outgoing` is undefined outside a transition. */
+/**
+ * Two majorities that must both agree: etcd-io/raft's `quorum.JointConfig`. `outgoing` is undefined
+ * unless the configuration is joint.
+ */
 export interface JointConfig {
   readonly incoming: MajorityConfig
   readonly outgoing: MajorityConfig | undefined
 }
 
-/** The largest index committed in both halves. */
+/** Returns the highest index that both majorities have acknowledged. */
 export function jointCommittedIndex(config: JointConfig, acked: AckedIndexer): number {
   const incoming = majorityCommittedIndex(config.incoming, acked)
   if (config.outgoing === undefined) return incoming
@@ -31,12 +34,12 @@ export function jointVoteResult(
   return incoming === 'VoteLost' || outgoing === 'VoteLost' ? 'VoteLost' : 'VotePending'
 }
 
-/** Members of either half. */
+/** Returns the ids of the voters in either majority. */
 export function jointIds(config: JointConfig): Set<number> {
   return new Set([...config.incoming, ...(config.outgoing ?? [])])
 }
 
-/** `(1 2)&&(1 2 3)` */
+/** Formats a joint configuration, as in `(1 2)&&(1 2 3)`. */
 export function describeJoint(config: JointConfig): string {
   const incoming = describeMajority(config.incoming)
   if (config.outgoing === undefined || config.outgoing.size === 0) return incoming

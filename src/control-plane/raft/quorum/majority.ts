@@ -1,7 +1,13 @@
-/** Members that decide by majority. Iteration order is insertion order; results do not depend on it. */
+/**
+ * A set of voters that decide by majority: etcd-io/raft's `quorum.MajorityConfig`. No result
+ * depends on the set's iteration order.
+ */
 export type MajorityConfig = ReadonlySet<number>
 
-/** Looks up the log index a member has acknowledged; undefined if it has not reported. */
+/**
+ * Looks up the log index that a member has acknowledged. Undefined if the member hasn't
+ * acknowledged any.
+ */
 export interface AckedIndexer {
   ackedIndex(id: number): number | undefined
 }
@@ -9,8 +15,8 @@ export interface AckedIndexer {
 export type VoteResult = 'VotePending' | 'VoteLost' | 'VoteWon'
 
 /**
- * The largest index acknowledged by a majority. The empty configuration commits everything
- * (Infinity), so that half a joint configuration may be empty.
+ * Returns the highest index that a majority has acknowledged. An empty configuration returns
+ * Infinity, so that an empty half of a joint configuration never limits the result.
  */
 export function majorityCommittedIndex(config: MajorityConfig, acked: AckedIndexer): number {
   if (config.size === 0) return Number.POSITIVE_INFINITY
@@ -29,7 +35,10 @@ function countAtLeast(config: MajorityConfig, acked: AckedIndexer, index: number
   return count
 }
 
-/** Outcome of an election. The empty configuration wins, see {@link majorityCommittedIndex}. */
+/**
+ * Returns the outcome of an election. An empty configuration always wins, for the same reason as in
+ * {@link majorityCommittedIndex}.
+ */
 export function majorityVoteResult(
   config: MajorityConfig,
   votes: ReadonlyMap<number, boolean>,
@@ -51,7 +60,7 @@ export function sortedIds(ids: Iterable<number>): number[] {
   return [...ids].sort((a, b) => a - b)
 }
 
-/** `(1 2 3)` */
+/** Formats a set of voters, as in `(1 2 3)`. */
 export function describeMajority(config: MajorityConfig): string {
   return `(${sortedIds(config).join(' ')})`
 }

@@ -3,8 +3,9 @@ import { describeJoint, type JointConfig } from '../quorum/joint'
 import { describeMajority, sortedIds } from '../quorum/majority'
 
 /**
- * The active membership. Voters and learners are disjoint; `learnersNext` holds outgoing voters
- * that become learners when the joint configuration is left. Empty optional sets are undefined.
+ * The active membership: etcd-io/raft's `tracker.Config`. Voters and learners are disjoint.
+ * `learnersNext` holds the outgoing voters that become learners when the joint configuration is
+ * left. An optional set is undefined when it is empty.
  */
 export interface TrackerConfig {
   readonly voters: JointConfig

@@ -1,6 +1,9 @@
 import { broken } from '../invariant'
 
-/** Sliding window of the MsgApps sent to one follower and not yet acknowledged. */
+/**
+ * A sliding window of the unacknowledged MsgApps to one follower: etcd-io/raft's
+ * `tracker.Inflights`.
+ */
 export class Inflights {
   readonly #maxMessages: number
   readonly #maxBytes: number
@@ -23,7 +26,7 @@ export class Inflights {
     return this.#count === this.#maxMessages || this.#bytes >= this.#maxBytes
   }
 
-  /** Records a message whose last entry has the given index. Indexes must not decrease. */
+  /** Records a sent message whose last entry has the given index. Indexes must not decrease. */
   add(index: number, bytes: number): void {
     if (this.full) broken('cannot add into a Full inflights')
     if (this.#count === this.#indexes.length) this.#grow()
@@ -61,7 +64,7 @@ export class Inflights {
     return copy
   }
 
-  /** Doubles the ring (its capacity is a power of two). */
+  /** Doubles the capacity of the ring buffer, which is always a power of two. */
   #grow(): void {
     const capacity = this.#indexes.length
     const indexes: number[] = []

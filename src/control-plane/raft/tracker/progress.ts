@@ -2,8 +2,9 @@ import { broken } from '../invariant'
 import type { Inflights } from './inflights'
 
 /**
- * probe: one MsgApp per heartbeat interval until the follower's position is known; replicate: the
- * fast path, sends optimistically; snapshot: paused until a snapshot is applied.
+ * How the leader replicates to a follower. `StateProbe` sends one MsgApp per heartbeat interval
+ * until the follower's position is known. `StateReplicate` is the fast path, which sends
+ * optimistically. `StateSnapshot` pauses until a snapshot has been delivered.
  */
 export type ProgressState = 'StateProbe' | 'StateReplicate' | 'StateSnapshot'
 
@@ -15,20 +16,25 @@ interface ProgressInit {
   readonly inflights: Inflights
 }
 
-/** A leader's view of one member (rule R14: match < next at all times). */
+/**
+ * The leader's view of one member's replication: etcd-io/raft's `tracker.Progress`. `match` is
+ * always less than `next` (R14).
+ */
 export class Progress {
-  /** Highest index known to be replicated there. */
+  /** The highest index known to be replicated on the member. */
   match: number
-  /** Next index to send; (match, next) is in flight. */
+  /** The next index to send. The entries between `match` and `next` are in flight. */
   next: number
-  /** Highest commit index sent so far. */
+  /** The highest commit index that has been sent to the member. */
   sentCommit = 0
   state: ProgressState = 'StateProbe'
-  /** Index of the snapshot being sent; 0 = none. */
+  /** The index of the snapshot that is being sent, or 0 if there is none. */
   pendingSnapshot = 0
-  /** Whether anything was heard within the current election timeout. */
+  /** Whether the member has responded during the current election timeout. */
   recentActive: boolean
-  /** No MsgApp until the next heartbeat response or acknowledgement. */
+  /**
+   * Whether MsgApps to the member are paused until its next heartbeat response or acknowledgement.
+   */
   msgAppFlowPaused = false
   readonly inflights: Inflights
   isLearner: boolean
@@ -41,7 +47,7 @@ export class Progress {
     this.inflights = init.inflights
   }
 
-  /** Copies everything; the in-flight window is shared unless `deep`. */
+  /** Returns a copy of this progress. The copy shares the in-flight window unless `deep` is set. */
   clone(deep = false): Progress {
     const copy = new Progress({
       ...this,
@@ -54,7 +60,7 @@ export class Progress {
     return copy
   }
 
-  /** Probes from match+1, or after the snapshot that was just sent successfully. */
+  /** Switches to probing, from `match` + 1 or from after the snapshot that was just delivered. */
   becomeProbe(): void {
     const pending = this.state === 'StateSnapshot' ? this.pendingSnapshot : 0
     this.#resetState('StateProbe')
@@ -82,7 +88,7 @@ export class Progress {
     this.inflights.reset()
   }
 
-  /** Notes that a MsgApp with `count` entries from `next` on was sent. */
+  /** Records that a MsgApp with `count` entries, starting at `next`, was sent. */
   sentEntries(count: number, bytes: number): void {
     switch (this.state) {
       case 'StateReplicate':
@@ -100,12 +106,12 @@ export class Progress {
     }
   }
 
-  /** Whether telling this commit index could still move the follower's. */
+  /** Whether sending this commit index could still advance the follower's commit index. */
   canBumpCommit(index: number): boolean {
     return index > this.sentCommit && this.sentCommit < this.next - 1
   }
 
-  /** Takes an acknowledgement of `index`; false if it is stale. */
+  /** Handles an acknowledgement of `index`. Returns false if it is stale. */
   maybeUpdate(index: number): boolean {
     if (index <= this.match) return false
     this.match = index
@@ -114,7 +120,10 @@ export class Progress {
     return true
   }
 
-  /** Takes a rejection of the MsgApp after `rejected`; false if it is stale. */
+  /**
+   * Handles the rejection of a MsgApp whose previous index was `rejected`, by lowering `next`.
+   * Returns false if the rejection is stale.
+   */
   maybeDecreaseTo(rejected: number, matchHint: number): boolean {
     if (this.state === 'StateReplicate') {
       if (rejected <= this.match) return false

@@ -4,7 +4,10 @@ import { EMPTY_CONFIG, type TrackerConfig } from './config'
 import { Inflights } from './inflights'
 import type { Progress, ProgressMap } from './progress'
 
-/** The active configuration, each member's progress, and the votes of the current election. */
+/**
+ * Tracks the active configuration, each member's progress and the votes of the current election:
+ * etcd-io/raft's `tracker.ProgressTracker`.
+ */
 export class ProgressTracker implements AckedIndexer {
   readonly maxInflightMsgs: number
   readonly maxInflightBytes: number
@@ -26,7 +29,7 @@ export class ProgressTracker implements AckedIndexer {
     return this.#progress
   }
 
-  /** Tracked members, ascending. */
+  /** The ids of all tracked members, in ascending order. */
   get ids(): readonly number[] {
     return this.#ids
   }
@@ -63,7 +66,7 @@ export class ProgressTracker implements AckedIndexer {
     return (this.#config.voters.outgoing?.size ?? 0) > 0
   }
 
-  /** Whether one voter decides alone. */
+  /** Whether the group has exactly one voter and is not in a joint configuration. */
   isSingleton(): boolean {
     return this.#config.voters.incoming.size === 1 && !this.isJoint()
   }
@@ -72,12 +75,12 @@ export class ProgressTracker implements AckedIndexer {
     return this.#progress.get(id)?.match
   }
 
-  /** The largest index the voters have made durable by quorum. */
+  /** Returns the highest index that a quorum of voters has made durable. */
   committed(): number {
     return jointCommittedIndex(this.#config.voters, this)
   }
 
-  /** Whether a quorum was heard from since activity was last reset. */
+  /** Whether a quorum has been active since the activity flags were last reset. */
   quorumActive(): boolean {
     const active = new Map<number, boolean>()
     for (const [id, pr] of this.#progress) if (!pr.isLearner) active.set(id, pr.recentActive)
@@ -88,7 +91,7 @@ export class ProgressTracker implements AckedIndexer {
     this.#votes.clear()
   }
 
-  /** The first vote of a member counts; later ones are ignored (rule R10). */
+  /** Records a member's vote. Only its first vote counts (R10). */
   recordVote(id: number, granted: boolean): void {
     if (!this.#votes.has(id)) this.#votes.set(id, granted)
   }
