@@ -1,11 +1,18 @@
+// Validators for untrusted JSON: lab commands, cluster specs and stored runs.
 import { parseQuantity, quantityValue } from '../api/machinery/quantity'
 
-/** Says what is wrong with a value, as the rest of a sentence that names it. */
+/**
+ * Validates a value. Returns the error as the rest of a sentence that starts with the value's name,
+ * such as "must be a list". Undefined if the value is valid.
+ */
 export type Check = (value: unknown) => string | undefined
 
 export type Checks = { readonly [field: string]: Check }
 
-/** A pebibyte; no machine has as many cores. */
+/**
+ * The largest CPU or memory quantity of a machine: a pebibyte, which is also more than any number
+ * of cores.
+ */
 const sizeMax = 2 ** 50
 
 export const text: Check = (value) =>
@@ -30,7 +37,7 @@ export const anything: Check = () => undefined
 
 export const count = wholeNumber(0, 2 ** 31 - 1)
 
-/** A string with one character for each byte. */
+/** Accepts a binary string, which has one character for each byte. */
 export const bytes: Check = (value) =>
   typeof value === 'string' && !/[^\0-\xff]/.test(value) ? undefined : 'must be bytes'
 
@@ -42,7 +49,7 @@ export const listOf =
     return index < 0 ? undefined : `has a wrong item ${index}: it ${check(value[index])}`
   }
 
-/** An object with these fields and no others. */
+/** Accepts an object that has the given fields and no others. */
 export const fields =
   (checks: Checks): Check =>
   (value) => {
@@ -60,7 +67,7 @@ export const oneOf =
       ? undefined
       : `must be one of ${words.map((word) => `"${word}"`).join(', ')}`
 
-/** As a machine's size: of what Kubernetes can read, what a machine could have. */
+/** Accepts a machine's CPU or memory size: a positive Kubernetes quantity of at most `sizeMax`. */
 export const size: Check = (value) => {
   const read = typeof value === 'string' ? parseQuantity(value) : undefined
   const found = read?.ok ? quantityValue(read.quantity) : 0
@@ -69,7 +76,7 @@ export const size: Check = (value) => {
     : 'must be a quantity above zero, such as "4" or "8Gi"'
 }
 
-/** As the value of a node's zone label. */
+/** Accepts a non-empty Kubernetes label value, such as a node's zone. */
 export const label: Check = (value) =>
   typeof value === 'string' && /^[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/.test(value)
     ? undefined
@@ -79,7 +86,10 @@ export function isPlainObject(value: unknown): value is { readonly [field: strin
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-/** The first field that is unknown or wrong, in a sentence; `known` fields are not looked at. */
+/**
+ * Returns an error message for the first field that is unknown or invalid. Undefined if all fields
+ * are valid. Fields listed in `ignored` are allowed without being checked.
+ */
 export function faultOf(
   name: string,
   value: { readonly [field: string]: unknown },

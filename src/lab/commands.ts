@@ -3,15 +3,18 @@ import type { ImageDescription, ImageNames } from './own-image'
 import type { RuntimeName } from './spec'
 import type { ProviderApiState, QuotaName } from './state'
 
-/** The lab channel's commands: what no API server could be asked to do. Plain data, replayable. */
+/**
+ * A command of the lab channel, for actions that the Kubernetes API can't perform. Commands are
+ * plain data, so that they can be replayed.
+ */
 export type LabCommand =
   | { readonly type: 'powerOff'; readonly machine: string; readonly how?: 'abrupt' | 'graceful' }
   | { readonly type: 'powerOn'; readonly machine: string }
-  /** Off at once and on again: what is in memory is lost, what is on disk stays. */
+  /** Cuts a machine's power and boots it again. Its memory is lost and its disk is kept. */
   | { readonly type: 'restart'; readonly machine: string }
   /**
-   * Cuts the wires to `peers` (the other masters) or, unless told so, to `all` machines: both
-   * ways, or only what comes `in` to the machine, or only what goes `out` of it.
+   * Cuts a machine's links to `all` machines (the default) or only to its `peers`, the other
+   * masters. `direction` selects both directions, only incoming traffic or only outgoing traffic.
    */
   | {
       readonly type: 'isolate'
@@ -19,51 +22,58 @@ export type LabCommand =
       readonly from?: 'peers' | 'all'
       readonly direction?: 'both' | 'in' | 'out'
     }
-  /** Every wire of the machine, both ways: `latency` is added to each message's way. */
+  /** Adds latency, and optionally packet loss, to all of a machine's links in both directions. */
   | {
       readonly type: 'slowLinks'
       readonly machine: string
-      /** A duration: `200ms`. */
+      /** The latency to add to each message, as a duration such as `200ms`. */
       readonly latency: string
-      /** Of a thousand messages, how many are lost; 0 unless given. */
+      /** How many messages out of 1,000 are lost. Defaults to 0. */
       readonly lossPermille?: number
     }
-  /** Ends every fault of the machine's wires. */
+  /** Clears all faults on a machine's links. */
   | { readonly type: 'reconnect'; readonly machine: string }
   | { readonly type: 'cutLink'; readonly from: string; readonly to: string }
   | { readonly type: 'healLink'; readonly from: string; readonly to: string }
   | {
       readonly type: 'crashContainer'
-      /** `default` unless given here or in `pod`. */
+      /** The pod's namespace. Defaults to `default`, unless `pod` includes a namespace. */
       readonly namespace?: string
-      /** A name, or `namespace/name`. */
+      /** The pod, as `name` or `namespace/name`. */
       readonly pod: string
       readonly container?: string
     }
   | { readonly type: 'crashProcess'; readonly machine: string; readonly process: string }
   | { readonly type: 'speed'; readonly speed: number | 'max' }
   | { readonly type: 'advance'; readonly by: string }
-  /** Runs to a moment, in virtual microseconds; at once when it has passed. */
+  /**
+   * Runs the simulation until `time`, in virtual microseconds. Returns immediately if that time has
+   * passed.
+   */
   | { readonly type: 'advanceTo'; readonly time: number }
   | { readonly type: 'settle'; readonly within?: string }
-  /** To the next event of the simulation (the default), or to the next committed write of the API. */
+  /** Runs the simulation to its next event (the default) or to the next committed API write. */
   | { readonly type: 'step'; readonly to?: 'event' | 'apiWrite' }
   | { readonly type: 'request'; readonly from: string; readonly url: string }
-  /** Requests one after the other, until they are stopped; the lab's state tells how they fare. */
+  /**
+   * Sends a stream of HTTP requests until it is stopped. `LabState.traffic` reports the results.
+   */
   | {
       readonly type: 'startTraffic'
-      /** `traffic` unless given. One of the same name is replaced. */
+      /**
+       * The stream's name, `traffic` by default. An existing stream with the same name is replaced.
+       */
       readonly name?: string
       readonly from: string
       readonly url: string
-      /** 10 unless given. */
+      /** The number of requests per second. Defaults to 10. */
       readonly perSecond?: number
     }
-  /** Without a name: all of them. */
+  /** Stops the named traffic stream, or all streams if `name` is undefined. */
   | { readonly type: 'stopTraffic'; readonly name?: string }
   /**
-   * A line at a shell of the user's own computer, or of another machine, and all that is typed after
-   * it. A session keeps its folder, files and variables.
+   * Types a command line, and any input that follows it, into a shell on the user's computer or on
+   * another machine. A session keeps its working directory, files and variables between lines.
    */
   | {
       readonly type: 'typeLine'
@@ -71,7 +81,7 @@ export type LabCommand =
       readonly line: string
       readonly machine?: string
     }
-  /** A file in the home folder of the user's own computer, as the editor has it. */
+  /** Writes a file from the editor into the home directory on the user's computer. */
   | { readonly type: 'writeFile'; readonly path: string; readonly text: string }
   | {
       readonly type: 'addWorker'
@@ -79,33 +89,41 @@ export type LabCommand =
       readonly memory?: string
       readonly zone?: string
       readonly runtime?: RuntimeName
-      /** In a cloud: a machine of your own, not the provider's. */
+      /**
+       * In a cloud cluster, adds a machine that the user owns instead of one rented from the
+       * provider.
+       */
       readonly own?: boolean
     }
-  /** Takes the machine away for good: off, and out of the lab's list. Its Node object stays. */
+  /**
+   * Powers a worker off and removes it from the lab permanently. Its Node object is not deleted.
+   */
   | { readonly type: 'removeWorker'; readonly machine: string }
-  /** What the provider's console does with an instance; a deleted one is gone for good. */
+  /** Stops, starts or permanently deletes a cloud instance, as the provider's console would. */
   | {
       readonly type: 'stopInstance' | 'startInstance' | 'deleteInstance'
       readonly machine: string
     }
-  /** How much of something the provider gives from now on; what is there stays. */
+  /** Sets one of the cloud provider's quotas. Existing resources are not affected. */
   | { readonly type: 'setCloudQuota'; readonly quota: QuotaName; readonly max: number }
-  /** The provider puts its newest release on the masters that it runs, one after the other. */
+  /** Makes the cloud provider upgrade its hosted masters to its newest release, one at a time. */
   | { readonly type: 'upgradeMasters' }
-  /** How the provider's API answers from now on. */
+  /** Makes the cloud provider's API work normally, throttle requests or fail. */
   | { readonly type: 'setCloudApi'; readonly state: ProviderApiState }
-  /** Tells what an image does that nobody here knows. Every machine can pull it from then on. */
+  /**
+   * Describes the behavior of an image that Kubarium doesn't simulate. Every machine can then pull
+   * it.
+   */
   | ({ readonly type: 'describeImage' } & ImageNames & ImageDescription)
-  /** Builds an image on the user's own computer, and loads it onto every machine. */
+  /** Builds an image on the user's computer and loads it onto every machine. */
   | ({
       readonly type: 'buildImage'
       readonly dockerfile: string
-      /** What lies beside the Dockerfile: texts by name. */
+      /** The build context: file contents by file name. */
       readonly files?: { readonly [name: string]: string }
     } & ImageNames)
 
-/** Something said of a line, which counts from 1. */
+/** A message about one line of a Dockerfile. Lines are numbered from 1. */
 export interface LineNote {
   readonly line: number
   readonly text: string
@@ -113,44 +131,53 @@ export interface LineNote {
 
 export type TypedLine = Omit<Extract<LabCommand, { type: 'typeLine' }>, 'type'>
 
-/** How a command ended, and when: virtual time in microseconds. */
+/** The outcome of a lab command, and the virtual time in microseconds at which it finished. */
 export type CommandResult =
   | {
       readonly ok: true
       readonly time: number
-      /** Of a `request`. */
+      /** The HTTP response, for a `request` command. */
       readonly response?: TrafficResponse
-      /** Of a `typeLine`. */
+      /** The shell's output, for a `typeLine` command. */
       readonly typed?: TypedAnswer
-      /** Of a `step` to the next write: the keys in etcd that it changed. */
+      /** The etcd keys that the write changed, for a `step` to the next API write. */
       readonly written?: readonly string[]
-      /** Of a `buildImage`: lines of the Dockerfile that were taken otherwise than Docker would. */
+      /**
+       * The Dockerfile lines that were handled differently than Docker would, for a `buildImage`
+       * command.
+       */
       readonly notes?: readonly LineNote[]
     }
   | {
       readonly ok: false
       readonly time: number
       readonly error: string
-      /** Of the Dockerfile, where that is what is wrong. */
+      /** The number of the Dockerfile line that caused the error, if any. */
       readonly line?: number
     }
 
-/** How one simulated HTTP request ended. `status` 0: no answer; `error` says why. */
+/**
+ * The outcome of one simulated HTTP request. If there was no response, `status` is 0 and `error`
+ * gives the reason.
+ */
 export interface TrafficResponse {
   readonly status: number
   readonly body: string
-  /** `namespace/name` of the pod that answered. */
+  /** The pod that responded, as `namespace/name`. */
   readonly pod?: string
   readonly node?: string
   readonly error?: string
   readonly latencyMicros: number
-  /** Its way, in order. */
+  /** The hops that the request took, in order. */
   readonly hops?: readonly Hop[]
-  /** Where it ended without an answer: what would help. */
+  /** A suggested fix, if the request failed or got an unsuccessful response. */
   readonly mend?: string
 }
 
-/** What a typed line printed, once the shell had its prompt back. */
+/**
+ * The output and exit code of a typed command line, collected until the shell showed its prompt
+ * again.
+ */
 export interface TypedAnswer {
   readonly stdout: string
   readonly stderr: string

@@ -1,19 +1,24 @@
-/** A Dockerfile as instructions, with the lines that they begin at. What they mean is for the build. */
+// Splits a Dockerfile into instructions, like BuildKit's `frontend/dockerfile/parser`.
+
+/**
+ * One instruction of a Dockerfile. The parser doesn't interpret its arguments; the image build
+ * does.
+ */
 export interface Instruction {
-  /** From 1. */
+  /** The number of the line on which the instruction starts, counted from 1. */
   readonly line: number
-  /** In capitals: `COPY`. */
+  /** The instruction's keyword in upper case, such as `COPY`. */
   readonly name: string
-  /** All that follows, its lines joined. */
+  /** The instruction's arguments, with continuation lines joined. */
   readonly text: string
-  /** Texts that stand below it: `COPY <<EOF /app/page.html`. */
+  /** The here-documents that follow the instruction, as in `COPY <<EOF /app/page.html`. */
   readonly documents: readonly HereDocument[]
 }
 
 export interface HereDocument {
   readonly name: string
   readonly text: string
-  /** Its name stood in quotes: variables in it stay as they are. */
+  /** Whether the delimiter was quoted, so that variables in the document are not expanded. */
   readonly isRaw: boolean
 }
 
@@ -30,11 +35,11 @@ const known =
   `ADD ARG CMD COPY ENTRYPOINT ENV EXPOSE FROM HEALTHCHECK LABEL MAINTAINER ONBUILD RUN SHELL
   STOPSIGNAL USER VOLUME WORKDIR`.split(/\s+/)
 const instructionsMax = 500
-/** What a text is shows in its first lines. */
+/** How many leading characters of a file are examined to detect a Dockerfile. */
 const headMax = 4_000
 const hereDocument = /<<(-?)(["']?)([A-Za-z_][\w.]*)\2/g
 
-/** Whether a text is a Dockerfile: by its name, or because it begins as one. */
+/** Whether a file is a Dockerfile, judging by its name or its first instruction. */
 export function isDockerfile(name: string, text: string): boolean {
   if (/(^|[/.])(dockerfile|containerfile)([.-][\w-]+)?$/i.test(name)) return true
   const first =
@@ -93,7 +98,10 @@ export function readDockerfile(text: string): ReadDockerfile {
 
 const isBlank = (line = '') => /^\s*(#|$)/.test(line)
 
-/** A line that ends with a backslash goes on; comments between its parts are left out. */
+/**
+ * Joins the line at `from` with its continuation lines, skipping comments and blank lines between
+ * them. Returns the text and the index of the next line.
+ */
 function joinedLines(lines: readonly string[], from: number, lineEnd: string) {
   let text = ''
   let at = from

@@ -1,9 +1,17 @@
-/** Where a page lets kubectl on the same computer into its cluster. */
+/**
+ * The WebSocket path of the kubectl bridge, through which a real kubectl on the same computer
+ * reaches the page's cluster.
+ */
 export const doorPath = '/door'
-/** The name of the `<meta>` element that a server with a door adds to the page. */
+/**
+ * The name of the `<meta>` element that a server adds to the page if it offers the kubectl bridge.
+ */
 export const doorMetaName = 'kubarium-door'
 
-/** The first message through the door: the line that makes a terminal use this cluster. */
+/**
+ * The server's first message on the kubectl bridge. `line` is the shell command that points a
+ * terminal's kubectl at this cluster.
+ */
 export interface DoorGreeting {
   readonly type: 'door'
   readonly line: string

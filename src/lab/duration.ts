@@ -1,7 +1,7 @@
 import { parseGoDuration } from '../api/machinery/go-duration'
 import type { Micros } from '../sim/time'
 
-/** The longest stretch of virtual time one command may ask for. */
+/** The longest duration that a lab command accepts: 30 days of virtual time. */
 export const durationMax: Micros = 30 * 24 * 3_600_000_000
 
 /**

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { mendText } from './hop-mend'
 import type { RuleHop } from './hops'
 
-it('leads to the conditions of a route in any namespace', () => {
+it('suggests describing an ignored route, with its namespace', () => {
   const hop: RuleHop = {
     type: 'rule',
     machine: 'worker-1',

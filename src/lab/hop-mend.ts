@@ -3,14 +3,17 @@ import type { Hop, NameHop, RuleHop, ServerHop, ServiceHop } from './hops'
 
 const isDone = (status: number): boolean => status >= 200 && status < 300
 
-/** What would help a request that ended early or was answered otherwise than one hopes; else undefined. */
+/**
+ * Suggests how the user can fix a request that failed or got an unsuccessful response. Undefined if
+ * there is nothing to suggest.
+ */
 export function mendText(hops: readonly Hop[], status: number): string | undefined {
   const faults = hops.filter((hop) => 'fault' in hop)
-  // What a proxy has mended by a second try needs no advice.
+  // A failure that a proxy recovered from by retrying needs no fix.
   const end = isDone(status) ? faults.find(({ type }) => type === 'certificate') : faults[0]
   if (!end) return isDone(status) ? undefined : answerMend(hops)
   const isChosen = hops.some(({ type }) => type === 'service')
-  // A Service sends nobody to a pod that has gone, but nodes hear of it a moment later.
+  // A deleted pod is removed from its Service's endpoints, but nodes learn of that a moment later.
   if (isChosen && end?.type === 'route' && end.fault === 'no route') {
     return 'The pod was deleted a moment ago. A preStop hook that sleeps 5 s keeps it until then.'
   }
@@ -20,7 +23,7 @@ export function mendText(hops: readonly Hop[], status: number): string | undefin
   return mendOf(end)
 }
 
-/** For an answer that nobody on the way is to blame for. */
+/** Suggests a fix for a 404, a redirect or a server error, when no hop of the request failed. */
 function answerMend(hops: readonly Hop[]): string | undefined {
   const rule = hops.find((hop) => hop.type === 'rule')
   for (const hop of hops) {
@@ -93,7 +96,10 @@ function nameMend({ fault, gate = '', className }: NameHop): string {
   }
 }
 
-/** Of `shop/tea`: `kubectl describe httproute tea -n shop`. */
+/**
+ * Builds a command such as `kubectl describe httproute tea -n shop` from a kind and a
+ * `namespace/name` key.
+ */
 function describeLine(kind: string, key: string): string {
   const [namespace = '', name = ''] = key.split('/')
   const inNamespace = namespace === 'default' ? '' : ` -n ${namespace}`

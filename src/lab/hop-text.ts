@@ -13,10 +13,16 @@ import type {
   WireHop,
 } from './hops'
 
-/** `default/web` is called web: the namespace is said where it isn't `default`. `Ingress default/shop` too. */
+/**
+ * Drops the `default` namespace from a key: `default/web` becomes `web`, and `Ingress default/shop`
+ * becomes `Ingress shop`.
+ */
 export const shortName = (key: string): string => key.replace(/(^| )default\//, '$1')
 
-/** Who gave an answer: behind a proxy, the pod that it asked. */
+/**
+ * Returns the pod that produced a response. Behind a proxy, that is the backend pod and not the
+ * proxy.
+ */
 export function answeringPod({
   pod,
   hops = [],
@@ -27,7 +33,7 @@ export function answeringPod({
   return pod
 }
 
-/** What happened at a hop, in a sentence. */
+/** Describes what happened at a hop, in a sentence for the user. */
 export function hopText(hop: Hop): string {
   switch (hop.type) {
     case 'name':
@@ -141,7 +147,7 @@ function routeText({ address, fault }: RouteHop): string {
     : `${address} can't be reached from the internet.`
 }
 
-/** `class nginx` or `Gateway site`. */
+/** Names a proxy's kind of rule: `Ingress of class nginx` or `route of Gateway site`. */
 const amongText = (among: string): string =>
   among.startsWith('class ') ? `Ingress of ${among}` : `route of ${shortName(among)}`
 

@@ -1,4 +1,7 @@
-/** One step on the way of a request, where it happened. `fault` says that the way ends there. */
+/**
+ * One step on the path of a traced request. A hop with a `fault` is one at which something went
+ * wrong, which usually ends the request.
+ */
 export type Hop =
   | NameHop
   | ServiceHop
@@ -14,93 +17,104 @@ export type Hop =
   | RelayHop
 
 /**
- * Writes down the way of a request that somebody follows. It travels with the request, as the eyes of
- * the lab: programs hand it on and never read it.
+ * Records the hops of a traced request for the lab. It travels with the request; programs pass it
+ * on and never read from it.
  */
 export interface Witness {
   add(hop: Hop): void
-  /** For a proxy that sends the request on: each try has a way of its own. */
+  /** Returns a new sink for one attempt by a proxy to forward the request. */
   next(): Witness
 }
 
 interface HopAt {
-  /** The machine that did it. */
+  /** The machine on which the hop happened. */
   readonly machine: string
 }
 
-/** A name was looked up. */
+/** A DNS lookup of the request's host name. */
 export interface NameHop extends HopAt {
   readonly type: 'name'
   readonly name: string
   readonly addresses: readonly string[]
   /**
-   * The Ingress or Gateway that wants this host, as `Ingress default/shop`, where no name server knows
-   * it: the lab takes its address, as a DNS record would.
+   * The Ingress or Gateway that declares this host, such as `Ingress default/shop`, if no name
+   * server knows the host. The lab then uses that object's address in place of a DNS record.
    */
   readonly gate?: string
-  /** The class of the gate. */
+  /** The IngressClass or GatewayClass of the object in `gate`. */
   readonly className?: string
   /**
-   * `silent`: no name server answered. The others tell why the gate has no address; `no controller`: none
-   * serves its class.
+   * Why the lookup failed. `unknown`: the name doesn't exist. `silent`: no name server responded.
+   * The other values explain why `gate` has no address; `no controller` means that none serves its
+   * class.
    */
   readonly fault?: 'unknown' | 'silent' | 'no class' | 'unknown class' | 'no controller'
 }
 
-/** kube-proxy's rules, or a proxy that asks pods itself, chose an endpoint, or had none. */
+/**
+ * The choice of a Service's endpoint, made by kube-proxy's rules or by a proxy that connects to
+ * pods directly.
+ */
 export interface ServiceHop extends HopAt {
   readonly type: 'service'
-  /** `namespace/name`. */
+  /** The Service, as `namespace/name`. */
   readonly service: string
   readonly reach: 'clusterIP' | 'externalIP' | 'balancer' | 'nodePort' | 'proxy'
-  /** The proxy's pod, `namespace/name`. */
+  /**
+   * The pod of the proxy that chose the endpoint, as `namespace/name`. Undefined if kube-proxy's
+   * rules chose it.
+   */
   readonly by?: string
-  /** What was asked: `10.96.0.10:80`; of a proxy the port of the Service: `80`. */
+  /**
+   * The requested address, such as `10.96.0.10:80`. For a proxy, only the Service's port, such as
+   * `80`.
+   */
   readonly address: string
-  /** Among which it chose: pods by `namespace/name`, others by address. */
+  /** The candidate endpoints: pods as `namespace/name`, and other endpoints as addresses. */
   readonly endpoints: readonly string[]
   readonly chosen?: string
-  /** `10.244.1.7:8080`. */
+  /** The address of the chosen endpoint, such as `10.244.1.7:8080`. */
   readonly to?: string
-  /** The client stays with its endpoint: `sessionAffinity`. */
+  /** Set if `sessionAffinity` sent the client to the same endpoint as before. */
   readonly isKept?: true
   /**
-   * `no endpoints`: no pod is ready, or there is none. `none here`: the traffic policy is `Local`, and
-   * the node has none. `not allowed`: `loadBalancerSourceRanges`.
+   * Why no endpoint was chosen. `no endpoints`: the Service has no ready pod. `none here`: the
+   * traffic policy is `Local` and this node has no endpoint. `not allowed`:
+   * `loadBalancerSourceRanges` excludes the client.
    */
   readonly fault?: 'no endpoints' | 'none here' | 'not allowed'
 }
 
-/** Network policies isolate a pod, and let the request pass or not. */
+/** The decision of the NetworkPolicies that isolate a pod to allow or drop the request. */
 export interface PolicyHop extends HopAt {
   readonly type: 'policy'
   readonly direction: 'ingress' | 'egress'
-  /** The isolated pod, `namespace/name`. */
+  /** The isolated pod, as `namespace/name`. */
   readonly pod: string
-  /** Policies that isolate it, `namespace/name`. */
+  /** The NetworkPolicies that isolate the pod, each as `namespace/name`. */
   readonly policies: readonly string[]
   readonly allowedBy?: string
-  /** Who is on the other side: a pod, or an address. */
+  /** The other end of the connection: a pod or an address. */
   readonly peer: string
   readonly port: number
   readonly fault?: 'dropped'
 }
 
-/** The sender's address was replaced by the machine's own. */
+/** Source NAT: the machine replaced the sender's address with its own. */
 export interface SourceHop extends HopAt {
   readonly type: 'source'
   readonly from: string
   readonly to: string
 }
 
-/** A port of the machine leads to a pod. */
+/** A host port of the machine forwarded the request to a pod. */
 export interface HostPortHop extends HopAt {
   readonly type: 'hostPort'
   readonly port: number
   readonly to: string
 }
 
-/** A balancer outside the cluster passed it on. */
+/** A load balancer outside the cluster forwarded the request, or failed to. */
 export interface BalancerHop extends HopAt {
   readonly type: 'balancer'
   readonly address: string
@@ -108,77 +122,92 @@ export interface BalancerHop extends HopAt {
   readonly fault?: 'refused' | 'dropped'
 }
 
-/** From machine to machine. */
+/** The request crossed the link from one machine to another. */
 export interface WireHop extends HopAt {
   readonly type: 'wire'
-  /** A machine, or the address of one that never answered. */
+  /** The destination machine's name, or its address if it never responded. */
   readonly to: string
   readonly fault?: 'timeout' | 'refused' | 'reset' | 'no route'
 }
 
-/** The end: something listens there, or not. */
+/** The request reached its destination port, where a program may or may not be listening. */
 export interface ServerHop extends HopAt {
   readonly type: 'server'
-  /** `namespace/name`; missing: the machine itself. */
+  /**
+   * The destination pod, as `namespace/name`. Undefined if the destination is the machine itself.
+   */
   readonly pod?: string
   readonly port: number
-  /** Of an answer over HTTP. */
+  /** The status code, if the server sent an HTTP response. */
   readonly status?: number
   /**
-   * `closed`: connected, but the question was not understood. `silent`: it has the request, and did not
-   * answer in time.
+   * Why there was no response. `refused`: nothing listens on the port. `closed`: the server
+   * accepted the connection but didn't understand the request. `silent`: the server received the
+   * request but didn't respond in time.
    */
   readonly fault?: 'refused' | 'closed' | 'silent'
 }
 
-/** Nobody has the address. */
+/** The request's destination address could not be routed. */
 export interface RouteHop extends HopAt {
   readonly type: 'route'
   readonly address: string
-  /** `inside only`: addresses of the cluster mean nothing on the internet. */
+  /**
+   * `no route`: no machine or pod has the address. `inside only`: the address is internal to the
+   * cluster and can't be reached from the internet.
+   */
   readonly fault: 'no route' | 'inside only'
 }
 
-/** A proxy, such as an ingress controller, looked for a rule that takes the request. */
+/** A proxy, such as an ingress controller, matched the request against its routing rules. */
 export interface RuleHop extends HopAt {
   readonly type: 'rule'
-  /** The proxy's pod, `namespace/name`. */
+  /** The proxy's pod, as `namespace/name`. */
   readonly pod: string
-  /** What was asked for. */
+  /** The host that the client requested. */
   readonly host: string
   readonly path: string
-  /** Whose rules it has: `class nginx`, `Gateway default/site`. */
+  /** The set of rules that the proxy serves, such as `class nginx` or `Gateway default/site`. */
   readonly among: string
-  /** Whose rule it is, or would be: `Ingress default/shop`. */
+  /**
+   * The object whose rule matched, or would match if it were served, such as `Ingress
+   * default/shop`.
+   */
   readonly object?: string
-  /** As it is written: `shop.example.com/tea`. Missing: a default backend. */
+  /**
+   * The matching rule as written, such as `shop.example.com/tea`. Undefined for a default backend.
+   */
   readonly rule?: string
-  /** Where it leads, `namespace/name`. */
+  /** The rule's backend Service, as `namespace/name`. */
   readonly service?: string
-  /** The proxy answered this itself. */
+  /** The status code, if the proxy responded itself instead of forwarding the request. */
   readonly status?: number
-  /** To where it sends the client. */
+  /** The URL that the proxy redirected the client to. */
   readonly location?: string
-  /** Why a rule is not served, or leads nowhere. */
+  /** Why the rule is not served or has no usable backend. */
   readonly reason?: string
   /**
-   * `no host`, `no path`: there is no such rule. `ignored`: the proxy doesn't serve `object`. `no backend`:
-   * its Service can't be asked. `refused`: its annotations or filters did not let the request pass.
+   * Why the request was not forwarded. `no host`, `no path`: no rule matches. `ignored`: the proxy
+   * doesn't serve `object`. `no backend`: the rule's Service is unusable. `refused`: the rule's
+   * annotations or filters rejected the request.
    */
   readonly fault?: 'no host' | 'no path' | 'ignored' | 'no backend' | 'refused'
 }
 
-/** Over TLS, a proxy had no certificate for the host and showed its own. */
+/** A proxy had no TLS certificate for the host, and presented its default certificate instead. */
 export interface CertificateHop extends HopAt {
   readonly type: 'certificate'
   readonly pod: string
   readonly host: string
-  /** The Secret that should have it, `namespace/name`; missing: no one names any. */
+  /**
+   * The Secret that should hold the certificate, as `namespace/name`. Undefined if no Secret is
+   * configured for the host.
+   */
   readonly secret?: string
   readonly fault: 'missing'
 }
 
-/** A proxy reached no endpoint, and answered itself. */
+/** A proxy failed to reach any endpoint, and sent an error response itself. */
 export interface RelayHop extends HopAt {
   readonly type: 'relay'
   readonly pod: string

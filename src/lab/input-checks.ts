@@ -1,3 +1,4 @@
+// Validates the entries of a stored run's journal.
 import type { ConnectionInput } from '../client/connection'
 import type { ApiRequest } from '../client/request'
 import {
@@ -54,7 +55,10 @@ const saidChecks: { readonly [type in ConnectionInput['type']]: Checks } = {
   hangUp: {},
 }
 
-/** What an exec, attach or port-forward begins with, or what was said over it. */
+/**
+ * Validates a journal entry that opens an exec, attach or port-forward connection, or sends input
+ * over one. Undefined if it is valid.
+ */
 function connectionFault(
   what: { readonly [field: string]: unknown },
   name: string,
@@ -73,7 +77,10 @@ function connectionFault(
 
 export const pending: Check = fields({ objects: count, commands: count })
 
-/** Why this version can't play an entry of a journal, whatever its time. Undefined if it can. */
+/**
+ * Validates a journal entry, except for its time. Returns why this version can't replay it, or
+ * undefined if it can.
+ */
 export function inputFault(input: object, name: string): string | undefined {
   const { at: _, pending: unfinished, ...what } = input as { readonly [field: string]: unknown }
   const fault = optional(pending)(unfinished)

@@ -1,15 +1,21 @@
-/** What the lab can look into beyond the state that it sends by itself. Times: virtual microseconds. */
+/**
+ * A request for details that are not part of `LabState`. All times in the results are virtual
+ * microseconds.
+ */
 export type InspectRequest =
   | { readonly kind: 'machine'; readonly machine: string }
   | { readonly kind: 'pod'; readonly namespace: string; readonly name: string }
-  /** The home folder of the user's own computer. */
+  /** Lists the files in the home directory on the user's computer. */
   | { readonly kind: 'files' }
-  /** What Tab offers at the end of a line, in a shell that named itself when it was opened. */
+  /**
+   * Requests Tab completions for the end of `line`, in the shell that was opened under the name
+   * `shell`.
+   */
   | { readonly kind: 'completion'; readonly shell: string; readonly line: string }
-  /** The same in the latest shell of a container. */
+  /** Requests Tab completions in a container's most recently opened shell. */
   | {
       readonly kind: 'completion'
-      /** `namespace/name`. */
+      /** The pod, as `namespace/name`. */
       readonly pod: string
       readonly container: string
       readonly line: string
@@ -20,7 +26,7 @@ export interface MachineInspection {
   readonly machine: string
   readonly processes: readonly ProcessInspection[]
   readonly disk: DiskInspection
-  /** Images in the container runtime's store. */
+  /** The images in the container runtime's store. */
   readonly images: readonly { readonly name: string; readonly bytes: number }[]
   readonly etcd?: EtcdInspection
 }
@@ -34,13 +40,13 @@ export interface ProcessInspection {
 
 export interface DiskInspection {
   readonly files: number
-  /** Records that were written and are not yet safe from a power failure. */
+  /** The number of writes that a power cut could still lose. */
   readonly unsynced: number
 }
 
 export interface EtcdInspection {
   readonly term: number
-  /** Machine that got this member's vote in this term; '' for none. */
+  /** The machine that this member voted for in the current term, or '' if it hasn't voted. */
   readonly votedFor: string
   readonly role: 'leader' | 'follower' | 'candidate' | 'pre-candidate' | 'learner'
   readonly leader: string
@@ -51,11 +57,11 @@ export interface EtcdInspection {
   readonly revision: number
   readonly compactRevision: number
   readonly keys: number
-  /** Machines that vote. */
+  /** The machines of the voting members. */
   readonly voters: readonly string[]
-  /** The log's tail, oldest first. */
+  /** The last entries of the Raft log, oldest first. */
   readonly log: readonly { readonly index: number; readonly term: number; readonly kind: string }[]
-  /** What a leader knows of its followers. */
+  /** The replication progress of each follower. Empty unless this member is the leader. */
   readonly progress: readonly {
     readonly machine: string
     readonly match: number
@@ -69,45 +75,53 @@ export interface FilesInspection {
   readonly kind: 'files'
   readonly files: readonly {
     readonly name: string
-    /** Of a manifest or a Dockerfile that is not too long to edit. */
+    /** The file's content. Set only for a manifest or a Dockerfile that is small enough to edit. */
     readonly text?: string
   }[]
 }
 
 export interface CompletionInspection {
   readonly kind: 'completion'
-  /** Where the word begins that is completed. */
+  /** The offset in the line at which the word being completed starts. */
   readonly from: number
-  /** All that it may become. */
+  /** The possible completions of the word. */
   readonly words: readonly string[]
 }
 
 export interface PodInspection {
   readonly kind: 'pod'
-  /** Machine whose runtime has it; absent when none has. */
+  /** The machine whose container runtime has the pod. Undefined if no machine has it. */
   readonly machine?: string
   readonly containers: readonly ContainerInspection[]
-  /** The active scheduler's last decision about it. */
+  /** The active scheduler's last decision about the pod. */
   readonly decision?: SchedulingDecision
 }
 
 export interface ContainerInspection {
   readonly name: string
   readonly probes: readonly ProbeInspection[]
-  /** When the kubelet tries to start it again. */
+  /** The time at which the kubelet will next try to restart the container. */
   readonly backOffUntil?: number
-  /** Its program isn't known here: the user described what it does, or it is guessed. */
+  /**
+   * Set if Kubarium doesn't simulate the container's image, so that its behavior is either
+   * described by the user or guessed.
+   */
   readonly source?: 'described' | 'guessed'
 }
 
 export interface ProbeInspection {
   readonly type: 'startup' | 'liveness' | 'readiness'
-  /** `HTTP GET :80/`, `TCP :5432`, `exec cat /tmp/ok`, `gRPC :9000`. */
+  /**
+   * The probe's action, such as `HTTP GET :80/`, `TCP :5432`, `exec cat /tmp/ok` or `gRPC :9000`.
+   */
   readonly check: string
-  /** Absent while one is on its way. */
+  /** The time of the next probe. Undefined while a probe is in progress or none is scheduled. */
   readonly nextAt?: number
   readonly periodMicros: number
-  /** Results in a row, and which: what the threshold counts. */
+  /**
+   * The number of consecutive probes with the result in `passing`. The kubelet compares it with
+   * `threshold`.
+   */
   readonly streak: number
   readonly passing: boolean
   readonly threshold: number
@@ -116,19 +130,19 @@ export interface ProbeInspection {
 export interface SchedulingDecision {
   readonly at: number
   readonly node?: string
-  /** FailedScheduling's text. */
+  /** The message of the FailedScheduling event, if no node fits. */
   readonly message?: string
   readonly nodes: number
   readonly evaluated: number
   readonly feasible: number
-  /** By plugin, in the order asked: how many nodes each took out. */
+  /** How many nodes each filter plugin rejected, in the order the plugins ran. */
   readonly rejectedBy: { readonly [plugin: string]: number }
   readonly rejected: readonly {
     readonly node: string
     readonly plugin: string
     readonly reasons: readonly string[]
   }[]
-  /** Best first; `points` by plugin, weighted. */
+  /** The nodes' scores, highest first. `points` has each plugin's weighted score. */
   readonly scores: readonly {
     readonly node: string
     readonly total: number
@@ -139,26 +153,28 @@ export interface SchedulingDecision {
 
 export type Inspection = CompletionInspection | FilesInspection | MachineInspection | PodInspection
 
-/** What of the finer truth the lab is asked to send: nothing unless somebody looks. */
+/** Selects optional details for the lab to send. All are off unless a client enables them. */
 export interface Observation {
-  /** `MachineState.pods`. */
+  /** Includes `MachineState.pods` in the lab's state. */
   readonly pods?: boolean
-  /** Messages on the wires, sent to `subscribeMessages` while the speed is at most 1/10. */
+  /**
+   * Sends network messages to the `subscribeMessages` listeners, while the speed is at most 0.1.
+   */
   readonly messages?: boolean
 }
 
 export type MessageKind = 'raft' | 'etcd' | 'api' | 'watch' | 'probe' | 'traffic' | 'other'
 
-/** One message on its way between two machines. */
+/** One message in flight between two machines. */
 export interface WireMessage {
   readonly id: number
   readonly kind: MessageKind
-  /** What it is, for people: `MsgApp`, `PUT /api/v1/…/pods/web-1/status`. */
+  /** A label for the user, such as `MsgApp` or `PUT /api/v1/…/pods/web-1/status`. */
   readonly label: string
   readonly from: string
   readonly to: string
   readonly sentAt: number
   readonly arrivesAt: number
-  /** The wire will lose it. */
+  /** Whether the message will be lost instead of delivered. */
   readonly lost: boolean
 }

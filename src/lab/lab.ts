@@ -5,39 +5,57 @@ import type { RestoreReport } from './outcome'
 import type { Run } from './run'
 import type { LabState, TraceRecord } from './state'
 
-/** Where a connection leads to a shell on the user's own computer. */
+/** The path of the connection that opens a shell on the user's computer. */
 export const shellPath = '/lab/v1/shell'
 
-/** The body of a connection there that is for one program. */
+/** The request body of a connection to `shellPath` that runs a single program. */
 export interface ProgramBody {
-  /** Texts that are written first, by path; one without a folder is in the home folder. */
+  /**
+   * Files to write before the program starts, as contents by path. A bare file name refers to the
+   * home directory.
+   */
   readonly files?: { readonly [path: string]: string }
 }
 
-/** The lab channel as its users see it, in the page and over HTTP alike. */
+/** The client interface of the lab channel, which is the same in the page and over HTTP. */
 export interface LabChannel {
   state(): Promise<LabState>
-  /** Calls back at most ten times a second, and only after a change. Returns the unsubscriber. */
+  /**
+   * Calls `listener` when the state changes, at most ten times a second. Returns a function that
+   * unsubscribes.
+   */
   subscribe(listener: (state: LabState) => void): () => void
-  /** Commands run in the order given; the answer comes when the last one is done. */
+  /** Runs the commands in order, and resolves with their results when the last one has finished. */
   command(commands: readonly LabCommand[]): Promise<readonly CommandResult[]>
-  /** All that led to the present. `from`: leaves out so many of the first inputs. */
+  /** Returns the run so far, omitting the first `from` inputs of its journal. */
   run(from?: number): Promise<Run>
-  /** What restoring a run from another engine came to. Undefined for any other cluster. */
+  /**
+   * Returns the result of restoring a run that another engine recorded. Undefined if the cluster
+   * wasn't restored that way.
+   */
   restoreReport(): Promise<RestoreReport | undefined>
-  /** All objects of these kinds as etcd has them, whether an API server answers or not. */
+  /** Returns all objects of these kinds directly from etcd, even if no API server is available. */
   objects(kinds: readonly string[]): Promise<readonly KubeObject[]>
-  /** Remembered events with an id above `from`, oldest first. */
+  /** Returns up to `limit` trace events with an id greater than `from`, oldest first. */
   trace(from: number, limit: number): Promise<readonly TraceRecord[]>
   /**
-   * Ends the `advance`, `advanceTo`, `settle` or `step` that is running: it answers where it is, as
-   * not ok with the error `cancelled`.
+   * Cancels the running `advance`, `advanceTo`, `settle` or `step` command, which then fails at the
+   * current time with the error `cancelled`.
    */
   cancel(): void
-  /** A look inside a machine or a pod; undefined when there is no such thing. */
+  /**
+   * Returns details about a machine, a pod, the user's files or a Tab completion. Undefined if the
+   * subject doesn't exist.
+   */
   inspect(request: InspectRequest): Promise<Inspection | undefined>
-  /** What finer truth to send from now on; the last call counts. */
+  /**
+   * Selects the optional details that the lab sends from now on. Each call replaces the previous
+   * selection.
+   */
   observe(what: Observation): void
-  /** Messages as they are sent, in batches. Returns the unsubscriber. */
+  /**
+   * Calls `listener` with batches of network messages as they are sent. Returns a function that
+   * unsubscribes.
+   */
   subscribeMessages(listener: (messages: readonly WireMessage[]) => void): () => void
 }

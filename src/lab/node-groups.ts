@@ -1,11 +1,17 @@
 import { parseSpec } from './parse-spec'
 import type { NodeGroup } from './spec'
 
-/** `big=16,64Gi,3`: name, processors, memory, and how many instances there may be. */
+/**
+ * Formats a node group as in `big=16,64Gi,3`: its name, CPUs, memory and maximum number of
+ * instances.
+ */
 export const nodeGroupText = ({ name, cpu, memory, max }: NodeGroup): string =>
   `${name}=${cpu},${memory},${max}`
 
-/** Several groups, with spaces between them; a text says what is wrong. */
+/**
+ * Parses space-separated node groups in the format of `formatNodeGroup`. Returns an error message
+ * if they are invalid.
+ */
 export function parseNodeGroups(text: string): readonly NodeGroup[] | string {
   const words = text.split(/\s+/).filter((word) => word !== '')
   const groups: NodeGroup[] = []

@@ -46,7 +46,7 @@ const machine = fields({
   stoppedUnits: optional(listOf(text)),
 })
 
-/** For the fields of a stored run that make up its `Outcome`. */
+/** Validators for the fields of a stored run that make up its `Outcome`. */
 export const outcomeChecks: Checks = {
   objects: optional(manifests),
   state: optional(

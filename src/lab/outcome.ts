@@ -3,8 +3,8 @@ import type { LabCommand } from './commands'
 import type { LinkState } from './state'
 
 /**
- * What the user's actions came to, in terms that don't depend on the engine. It holds only what the user
- * wrote or did, never a status. A later version compares its replay with it.
+ * The end result of the user's actions, in terms that don't depend on the engine. It holds only
+ * what the user wrote or did, never a status. A later version compares its replay with it.
  */
 export interface Outcome {
   /** The objects that the user created, as manifests. */
@@ -19,13 +19,16 @@ export interface FinalState {
    * created, and fields that the user removed from their own.
    */
   readonly changes: readonly KubeObject[]
-  /** Kind and name of the objects that the user deleted and that haven't come back. */
+  /** The kind and name of each object that the user deleted and that hasn't been recreated. */
   readonly deleted: readonly KubeObject[]
-  /** Only the machines that the user added or removed, or that have a fault. */
+  /** The machines that the user added or removed, or that have a fault. All others are omitted. */
   readonly machines: readonly MachineChanges[]
-  /** The home folder, without hidden files and the editor's tabs. */
+  /** The files in the home directory, except for hidden files and the editor's tabs. */
   readonly files: readonly HomeFile[]
-  /** The commands whose last attempt failed, so that a replay can tell new failures from old ones. */
+  /**
+   * The commands whose last attempt failed, so that a replay can distinguish new failures from old
+   * ones.
+   */
   readonly failed: readonly string[]
   readonly pending: Pending
 }
@@ -35,39 +38,49 @@ export interface MachineChanges {
   readonly addedBy?: Extract<LabCommand, { type: 'addWorker' }> | undefined
   readonly isRemoved?: true | undefined
   readonly isOff?: true | undefined
-  /** Faulty links that begin at this machine. */
+  /** The machine's outgoing links that have a fault. */
   readonly links?: readonly LinkState[] | undefined
-  /** Stopped with `systemctl stop`. */
+  /** The systemd units that the user stopped with `systemctl stop`. */
   readonly stoppedUnits?: readonly string[] | undefined
 }
 
 export interface HomeFile {
-  /** Relative to the home folder. */
+  /** The file's path, relative to the home directory. */
   readonly path: string
   readonly mode: number
-  /** One character for each byte. Undefined if the file is too large to store. */
+  /**
+   * The file's content, with one character for each byte. Undefined if the file is too large to
+   * store.
+   */
   readonly content?: string | undefined
 }
 
-/** How much was unfinished at some moment. A replay on another engine waits until no more is. */
+/**
+ * How much work was in progress at some moment. A replay on another engine waits until it has no
+ * more than that in progress.
+ */
 export interface Pending {
-  /** Pods that were starting, rollouts, and machines that were joining. */
+  /**
+   * The number of pods that were starting, rollouts in progress, and machines that were joining.
+   */
   readonly objects: number
-  /** Commands and requests that were running. */
+  /** The number of commands and requests that were running. */
   readonly commands: number
 }
 
-/** What a replay on another engine could not bring back, and the names that changed. */
+/** The things that a replay on another engine could not restore, and the names that changed. */
 export interface RestoreReport {
   readonly problems: readonly RestoreProblem[]
-  /** Generated names of the stored run, and those of their counterparts. */
+  /**
+   * Maps each generated name in the stored run to the corresponding name in the restored cluster.
+   */
   readonly renamed: { readonly [name: string]: string }
 }
 
 export interface RestoreProblem {
-  /** A command, an object, a machine or a file. */
+  /** The command, object, machine or file that could not be restored. */
   readonly what: string
   readonly why: string
-  /** The stored run doesn't record whether this command failed the first time too. */
+  /** Set if the stored run doesn't record whether this command also failed originally. */
   readonly mayBeOld?: true | undefined
 }

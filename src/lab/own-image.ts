@@ -1,3 +1,4 @@
+// The fields and validators of the `describeImage` and `buildImage` commands.
 import type { Micros } from '../sim/time'
 import {
   type Check,
@@ -10,36 +11,42 @@ import {
 } from './checks'
 import { durationMax, parseDuration } from './duration'
 
-/** What an image does that nobody here knows, as its author tells it. */
+/** The user's description of how an image behaves, for an image that Kubarium doesn't simulate. */
 export interface ImageDescription {
-  /** Where it listens; without any it serves nobody. */
+  /** The ports that the program listens on. Without ports, it serves no requests. */
   readonly ports?: readonly number[]
-  /** By path; the longest one that a request's begins with counts. */
+  /** The HTTP responses by path. A request gets the response of the longest matching prefix. */
   readonly answers?: { readonly [path: string]: PathAnswer }
-  /** From its start until it listens: `2s`. */
+  /** The time from the container's start until the program listens, such as `2s`. */
   readonly startsIn?: string
-  /** What it prints then. */
+  /** The log output that the program prints once it has started. */
   readonly logs?: string
-  /** It ends by itself after that time: `5s`. */
+  /** The time after which the program exits by itself, such as `5s`. */
   readonly runsFor?: string
-  /** Of that end; alone it means that the program ends at once. */
+  /**
+   * The program's exit code. If it is set without `runsFor`, the program exits as soon as it has
+   * started.
+   */
   readonly exitCode?: number
-  /** What it holds: `64Mi`. */
+  /** The memory that the program uses, such as `64Mi`. */
   readonly memory?: string
 }
 
-/** In texts `$HOSTNAME`, or any other variable of the container, stands for its value. */
+/**
+ * A described image's HTTP response for one path. In `text`, `$HOSTNAME` and the container's other
+ * environment variables are expanded.
+ */
 export interface PathAnswer {
-  /** 200 unless given. */
+  /** The HTTP status code. Defaults to 200. */
   readonly status?: number
   readonly text?: string
 }
 
-/** Names that an image gets, as `docker build -t` takes them. */
+/** An image's name and tags, in the format of `docker build -t`. */
 export interface ImageNames {
-  /** `my-app:1.0`; without a tag `latest`. */
+  /** The image's name, such as `my-app:1.0`. The tag defaults to `latest`. */
   readonly image: string
-  /** Further tags of the same image. */
+  /** Additional tags for the same image. */
   readonly tags?: readonly string[]
 }
 
@@ -48,7 +55,7 @@ const portsMax = 20
 const pathsMax = 100
 const tagsMax = 20
 const imageNameMax = 255
-/** What a build may copy: a page has 40 tabs. */
+/** The maximum number of files in a build context. It leaves room for the editor's 40 tabs. */
 const contextFilesMax = 100
 const contextTextMax = 2 ** 20
 const startMicrosMax: Micros = 600_000_000
@@ -59,7 +66,10 @@ const tag = '[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}'
 const namePattern = new RegExp(`^(?:${host}/)?${part}(?:/${part})*(?::${tag})?$`)
 const tagPattern = new RegExp(`^${tag}$`)
 
-/** As container runtimes read it, without a digest: that comes from what is in an image. */
+/**
+ * Accepts an image reference as container runtimes parse it, but without a digest, which is derived
+ * from the image's content.
+ */
 export const imageName: Check = (value) =>
   typeof value === 'string' && value.length <= imageNameMax && namePattern.test(value)
     ? undefined
@@ -70,7 +80,7 @@ const shortText: Check = (value) =>
     ? undefined
     : `must be a text of 1 to ${textMax} characters`
 
-/** A list that says something, and nothing twice. */
+/** Accepts a list of 1 to `max` valid items without duplicates. */
 const listOf =
   (check: Check, max: number, what: string): Check =>
   (value) => {

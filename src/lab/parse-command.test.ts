@@ -102,17 +102,17 @@ const good: { readonly [type in LabCommand['type']]: readonly object[] } = {
 const cases = Object.entries(good).flatMap(([type, all]) => all.map((rest) => ({ type, ...rest })))
 
 describe('commands', () => {
-  it.each(cases)('takes %j', (command) => {
+  it.each(cases)('accepts %j', (command) => {
     expect(parseCommand(command)).toEqual({ ok: true, command })
   })
 
-  it.each(cases)('refuses %j with a field too many or of a wrong type', (command) => {
+  it.each(cases)('rejects %j with an unknown field or a field of the wrong type', (command) => {
     const { type } = command
     const extra = parseCommand({ ...command, colour: 'red' })
     expect(extra).toEqual({ ok: false, error: `${type}: unknown field "colour"` })
     for (const field of Object.keys(command).filter((name) => name !== 'type')) {
       const given = (command as { readonly [name: string]: unknown })[field]
-      // A file may be empty.
+      // An empty string is valid as the content of a file.
       const valid = type === 'writeFile' && field === 'text' ? '' : given
       for (const wrong of [null, -7.5, '', [], {}, true].filter((one) => one !== valid)) {
         const parsed = parseCommand({ ...command, [field]: wrong })
@@ -193,15 +193,15 @@ describe('commands', () => {
     ['null', null, 'a command must be an object with a "type"'],
     ['text', 'step', 'a command must be an object with a "type"'],
     ['array', [[{ type: 'step' }]], 'a command must be an object with a "type"'],
-  ])('refuses %s', (_, command, error) => {
+  ])('rejects %s', (_, command, error) => {
     const parsed = parseCommand(command)
-    if (parsed.ok) expect.fail('it was taken')
+    if (parsed.ok) expect.fail('the command was accepted')
     if (error instanceof RegExp) expect(parsed.error).toMatch(error)
     else expect(parsed.error).toBe(error)
     expect(({} as { polluted?: number }).polluted).toBeUndefined()
   })
 
-  it('takes one, none or up to a thousand, and refuses all for one that is wrong', () => {
+  it('accepts one command or a list of up to 1000, and rejects the whole list if one is invalid', () => {
     const step: LabCommand = { type: 'step' }
     expect(parseCommands(step)).toEqual({ ok: true, commands: [step] })
     expect(parseCommands([])).toEqual({ ok: true, commands: [] })

@@ -47,11 +47,17 @@ const typed: Check = (value) =>
 const fileText: Check = (value) => (typeof value === 'string' ? undefined : 'must be a text')
 
 export const speedMax = 10_000
-/** More than anybody types at once; manifests are pasted. */
+/**
+ * The maximum length of a `typeLine` line. It is far more than a user types, to allow for pasted
+ * manifests.
+ */
 const typedMax = 1_000_000
-/** A slower wire than this would look cut to everyone. */
+/** The maximum latency of `slowLinks`. A slower link would be indistinguishable from a cut one. */
 const linkLatencyMax: Micros = 60_000_000
-/** Above it nothing would ever get through: cut the wire instead. */
+/**
+ * The maximum packet loss of `slowLinks`. With more, nothing would get through, which is what
+ * cutting a link is for.
+ */
 const lossPermilleMax = 990
 const loss = wholeNumber(
   0,
@@ -110,7 +116,7 @@ const fields: { readonly [type in LabCommand['type']]: Checks } = {
   buildImage: buildChecks,
 }
 
-/** Takes a command only when every field is known and right; says which is not. */
+/** Validates a lab command. The error names the first field that is unknown or invalid. */
 export function parseCommand(value: unknown): ParsedCommand {
   if (!isPlainObject(value)) {
     return { ok: false, error: 'a command must be an object with a "type"' }
@@ -124,7 +130,7 @@ export function parseCommand(value: unknown): ParsedCommand {
   return error ? { ok: false, error } : { ok: true, command: value as unknown as LabCommand }
 }
 
-/** One command or an array of them; the first that is wrong refuses all. */
+/** Validates one command or an array of commands. One invalid command rejects them all. */
 export function parseCommands(
   value: unknown,
 ): { ok: true; commands: readonly LabCommand[] } | { ok: false; error: string } {

@@ -40,11 +40,14 @@ const network: Check = (value) =>
     : 'must be an IPv4 network, such as "10.96.0.0/16"'
 
 const groupsMax = 6
-/** Of the manners whose names look like those that one can choose. */
+/**
+ * The names that providers give their first node group, which the user's own groups therefore can't
+ * use.
+ */
 const firstGroups = new Set(['workers', 'nodepool1'])
 const groupMax = 1_000
 const group: Checks = {
-  // Also a part of its machines' names.
+  // The group's name is also part of its machines' names.
   name: (value) =>
     typeof value === 'string' && /^[a-z][a-z0-9]{0,11}$/.test(value) && !firstGroups.has(value)
       ? undefined
@@ -99,7 +102,9 @@ export type ParsedSpec =
   | { readonly ok: true; readonly spec: ClusterSpec }
   | { readonly ok: false; readonly error: string }
 
-/** A cluster's make-up from outside: what is left out has its default. */
+/**
+ * Validates a cluster spec from an untrusted source, and fills in defaults for the missing fields.
+ */
 export function parseSpec(value: unknown): ParsedSpec {
   if (!isPlainObject(value)) return { ok: false, error: 'spec must be an object' }
   const spec = { ...defaultSpec, ...value }

@@ -1,11 +1,11 @@
 import { regions } from './regions'
 import { type ClusterSpec, defaultSpec, type ManagedName, newCluster } from './spec'
 
-/** A cluster worth looking at, and what for. */
+/** A predefined cluster spec that demonstrates something. */
 export interface Preset {
   readonly id: string
   readonly title: string
-  /** What is to be learnt from it, in a sentence. */
+  /** A one-sentence summary of what the preset teaches. */
   readonly about: string
   readonly spec: Partial<ClusterSpec>
 }
@@ -22,7 +22,10 @@ const podsPerNodeOf: { readonly [managed in ManagedName]: number } = {
   aks: 30,
 }
 
-/** Masters run by a provider in its own manner, in its first region. */
+/**
+ * Returns the spec fields for a cluster whose masters the given provider hosts, in that provider's
+ * first region.
+ */
 export function managedBy(managed: ManagedName): Partial<ClusterSpec> {
   const [region] = regions[managed]
   const podsPerNode = podsPerNodeOf[managed]
@@ -30,7 +33,7 @@ export function managedBy(managed: ManagedName): Partial<ClusterSpec> {
   return { hosted: true, provider: 'cloud', managed, podsPerNode, ...place }
 }
 
-/** The first is what a new page begins with. The seed is never part of one. */
+/** The presets, by topic. A new page starts with the first preset. No preset sets the seed. */
 export const presetGroups: readonly PresetGroup[] = [
   {
     title: 'Control plane',
@@ -172,7 +175,10 @@ export const presetGroups: readonly PresetGroup[] = [
 
 export const presets: readonly Preset[] = presetGroups.flatMap((group) => group.presets)
 
-/** Everything but the seed: what a preset says, and the default for what it does not. */
+/**
+ * Builds a complete spec from a preset and a seed, with defaults for the fields that the preset
+ * omits.
+ */
 export function specOf(preset: Preset, seed: number): ClusterSpec {
   return { ...defaultSpec, ...newCluster, ...preset.spec, seed }
 }

@@ -10,7 +10,7 @@ const zonesOf = (name: string, ends: string): Region => ({
   zones: ends.split(' ').map((end) => `${name}${end}`),
 })
 
-/** Where each provider has data centers; any other name will do, too. */
+/** The predefined regions and zones of each provider. A spec may also use any other name. */
 export const regions: { readonly [managed in ManagedName]: readonly Region[] } = {
   plain: [
     { name: 'lab', zones: ['a', 'b', 'c'] },

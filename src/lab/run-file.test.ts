@@ -29,18 +29,18 @@ const run: RunFile = {
   objects: [],
 }
 
-/** The file with other fields. */
+/** Returns the sample run's file with some top-level fields replaced. */
 function changed(changes: object): string {
   return JSON.stringify({ ...JSON.parse(writeRun(run)), ...changes })
 }
 
-describe("a run's file", () => {
-  it.each(fs.readdirSync(kept))('opens as it was kept in each format: %s', (name) => {
+describe('a run file', () => {
+  it.each(fs.readdirSync(kept))('can be read in every stored format: %s', (name) => {
     const parsed = parseRun(fs.readFileSync(path.join(kept, name), 'utf8'))
     expect(parsed).toMatchObject({ ok: true, run: { inputs: [{ at: 22_001_000 }, {}, {}] } })
   })
 
-  it('is read as it was written, with a line for each input', () => {
+  it('round-trips, with one line for each input', () => {
     expect(parseRun(writeRun(run))).toEqual({ ok: true, run })
     expect(
       writeRun(run)
@@ -50,7 +50,7 @@ describe("a run's file", () => {
     expect(parseRun(writeRun({ ...run, inputs: [] }))).toMatchObject({ ok: true })
   })
 
-  it('is read however large its texts are, and however long it ran', () => {
+  it('can be read regardless of its size and duration', () => {
     const write = (text: string) =>
       ({ at: 1, command: { type: 'writeFile', path: 'a', text } }) as const
     const inputs = [
@@ -61,7 +61,7 @@ describe("a run's file", () => {
     expect(parseRun(writeRun({ ...run, inputs, time: 40 * days })).ok).toBe(true)
   })
 
-  it("may hold inputs that this version can't play, if another engine wrote it", () => {
+  it("may contain inputs that this version can't replay, if another engine wrote it", () => {
     const content = changed({ inputs: [{ at: 1, command: { type: 'explode' } }] })
     expect(parseRun(content, 'another').ok).toBe(true)
     expect(parseRun(content, run.engine).ok).toBe(false)
@@ -124,9 +124,9 @@ describe("a run's file", () => {
       }),
       'inputs[0].said.bytes must be bytes',
     ],
-  ])('is refused where it is wrong: %.60s', (content, error) => {
+  ])('is rejected if it is invalid: %.60s', (content, error) => {
     const parsed = parseRun(content)
-    if (parsed.ok) expect.fail('it was taken')
+    if (parsed.ok) expect.fail('the run was accepted')
     if (error instanceof RegExp) expect(parsed.error).toMatch(error)
     else expect(parsed.error).toBe(error)
   })

@@ -5,11 +5,11 @@ import { outcomeChecks } from './outcome-checks'
 import { parseSpec } from './parse-spec'
 import type { Input, Run } from './run'
 
-/** A run as users keep it: in a file or in a link. */
+/** A run as it is stored in a file or a link. */
 export interface RunFile extends Run {
-  /** The engine that recorded it. Any other has to adapt the inputs. */
+  /** Identifies the engine that recorded the run. Any other engine has to adapt the inputs. */
   readonly engine: string
-  /** The task, the editor's tabs and the view. The page validates it. */
+  /** The page's state: the task, the editor's tabs and the view. The page validates it. */
   readonly page?: unknown
 }
 
@@ -17,12 +17,21 @@ export type ParsedRun =
   | { readonly ok: true; readonly run: RunFile }
   | { readonly ok: false; readonly error: string }
 
-/** See `docs/stored-formats.md`. Format 2 only adds fields to format 1. */
+/**
+ * The version of the run file format; see `docs/stored-formats.md`. Format 2 only adds fields to
+ * format 1.
+ */
 const format = 2
 const knownFormats: readonly unknown[] = [1, 2]
-/** The deepest object that the API server accepts, inside the fields of a run. */
+/**
+ * The nesting limit of a run file: the API server's limit for an object, plus room for the run's
+ * enclosing fields.
+ */
 const depthMax = DEPTH_MAX + 10
-/** A century. Beyond it, microseconds since 1970 are no longer exact numbers. */
+/**
+ * The longest run: a century. Much beyond that, microseconds since 1970 no longer fit exactly in a
+ * number.
+ */
 const runTimeMax = 100 * 365 * 24 * 3_600_000_000
 const runTime: Check = (end) =>
   time(end) ?? ((end as number) > runTimeMax ? 'is over 100 years' : undefined)
@@ -41,7 +50,10 @@ export function writeRun(run: RunFile): string {
   return `${fields.join(',\n  ')}\n}\n`
 }
 
-/** `isStrict`: an input that this version can't play makes the whole run invalid. */
+/**
+ * Validates a journal's inputs and their order. If `isStrict` is set, an input that this version
+ * can't replay makes the whole run invalid. Undefined if the inputs are valid.
+ */
 function inputsFault(inputs: unknown, end: number, isStrict: boolean): string | undefined {
   if (!Array.isArray(inputs)) return 'inputs must be a list'
   let last = 0
@@ -71,8 +83,8 @@ function isTooDeep(value: unknown): boolean {
 }
 
 /**
- * Validates a stored run. If it comes from another engine than `engine`, it may have inputs that this
- * version can't play: restoring it skips and names them.
+ * Validates a stored run. A run from an engine other than `engine` may have inputs that this
+ * version can't replay; restoring it skips and reports them.
  */
 export function parseRun(content: string, engine?: string): ParsedRun {
   let value: unknown

@@ -5,43 +5,67 @@ import type { LabCommand } from './commands'
 import type { Outcome, Pending } from './outcome'
 import type { ClusterSpec } from './spec'
 
-/** What enters a cluster from outside. Reads are not inputs, and a `speed` only sets the pace. */
+/**
+ * An input to a cluster from outside. Reads are not inputs, and a `speed` command only affects
+ * pacing.
+ */
 export type Action =
   | { readonly request: ApiRequest }
   | { readonly command: LabCommand }
-  /** Opens a shell, exec, attach or port-forward. Later inputs refer to it by its number. */
+  /**
+   * Opens a shell, exec, attach or port-forward connection. Later inputs refer to it by its
+   * `connection` number.
+   */
   | { readonly connection: number; readonly open: ApiRequest }
   | { readonly connection: number; readonly said: ConnectionInput }
 
-/** An entry of a run's journal. */
+/** An entry of a run's journal: an action and the virtual time at which it happened. */
 export type Input = Action & {
   readonly at: Micros
-  /** Undefined if nothing was unfinished, and in runs of format 1. */
+  /**
+   * The work that was in progress at the time of the input. Undefined if there was none, and in
+   * runs of format 1.
+   */
   readonly pending?: Pending | undefined
 }
 
-/** What a cluster has been through. */
+/** A cluster's history, from which it can be replayed. */
 export interface Past {
   readonly inputs: readonly Input[]
-  /** Up to this moment, with all that happened in it. */
+  /** The virtual time at which the history ends, including all events at that time. */
   readonly time: Micros
-  /** Undefined if this engine recorded the inputs, so that they replay exactly. */
+  /**
+   * The state that the replay must restore. Undefined if this engine recorded the inputs, so that
+   * they replay exactly.
+   */
   readonly restore?: RestoreTarget | undefined
 }
 
-/** Where a past has to lead when its inputs come from another engine, or some were left out. */
+/**
+ * The state that a replay must reach when its inputs come from another engine, or when some of them
+ * were dropped.
+ */
 export interface RestoreTarget extends Outcome {
-  /** More text with generated names that need their counterparts: the task and the selection. */
+  /**
+   * Additional text whose generated names must be mapped to those in the restored cluster: the task
+   * and the selection.
+   */
   readonly mentions: string
 }
 
-/** All that decides a run, and what it came to. Replayed on the same engine, it has the same trace. */
+/**
+ * Everything that determines a run, together with its outcome. Replaying it on the same engine
+ * produces the same trace.
+ */
 export interface Run extends Past, Outcome {
   readonly spec: ClusterSpec
   readonly traceHash: string
 }
 
-/** Speeds are noted once the cluster has booted, the first one too. */
+/**
+ * Whether the cluster finished booting in this history. Speed commands, including the initial one,
+ * are recorded only after the boot.
+ */
 export function hasBooted({ inputs }: Pick<Past, 'inputs'>): boolean {
   return inputs.some(isSpeed)
 }
@@ -61,7 +85,10 @@ const setupCommands: ReadonlySet<string> = new Set([
   'stopTraffic',
 ])
 
-/** A past that reaches the same outcome in seconds, without the history that led to it. */
+/**
+ * Reduces a history to its setup commands and a restore target, so that it reaches the same outcome
+ * in seconds.
+ */
 export function withoutHistory({ inputs }: Past, restore: RestoreTarget): Past {
   const kept = inputs.flatMap((input) =>
     'command' in input && setupCommands.has(input.command.type)

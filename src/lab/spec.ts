@@ -1,23 +1,31 @@
-/** What containers can run by: containerd, CRI-O, or Docker through its shim. */
+/**
+ * The container runtimes that a node can use: containerd, CRI-O, or Docker through its CRI shim.
+ */
 export const runtimeNames = ['containerd', 'cri-o', 'docker'] as const
 export type RuntimeName = (typeof runtimeNames)[number]
 
 /**
- * Who gives Services of type LoadBalancer their addresses: nobody, a pool on bare metal, or a simulated
- * cloud, which rents out the machines, too.
+ * The source of addresses for LoadBalancer Services: none, a MetalLB pool on bare metal, or a
+ * simulated cloud, which also provides the machines.
  */
 export const providerNames = ['none', 'metallb', 'cloud'] as const
 export type ProviderName = (typeof providerNames)[number]
 
-/** Whose manner hosted masters, names and errors follow; `plain` is that of no provider in particular. */
+/**
+ * The managed offering whose hosted masters, names and errors are imitated. `plain` is a generic
+ * provider.
+ */
 export const managedNames = ['plain', 'gke', 'eks', 'aks'] as const
 export type ManagedName = (typeof managedNames)[number]
 
-/** By what the cluster autoscaler chooses among groups that could all help; the first is its default. */
+/**
+ * The cluster autoscaler's expanders, which choose between node groups that could all fit the
+ * pending pods. The first is the default.
+ */
 export const expanderNames = ['least-waste', 'most-pods', 'least-nodes', 'price', 'random'] as const
 export type ExpanderName = (typeof expanderNames)[number]
 
-/** Instances of one size, of which the autoscaler orders more or fewer. */
+/** A group of instances of one size, which the cluster autoscaler scales up and down. */
 export interface NodeGroup {
   readonly name: string
   readonly cpu: string
@@ -25,23 +33,28 @@ export interface NodeGroup {
   readonly max: number
 }
 
-/** What a cluster is made of. With the seed and the command log it determines the whole run. */
+/** The configuration of a cluster. Together with the journal, it determines the whole run. */
 export interface ClusterSpec {
   readonly seed: number
   readonly masters: number
   readonly workers: number
-  /** With etcd members on machines of their own, and none on the masters: so many. 0: on the masters. */
+  /** The number of dedicated machines for external etcd. If it is 0, etcd runs on the masters. */
   readonly etcdMachines: number
-  /** Masters run outside the user's sight and are not registered as Nodes (managed offerings). */
+  /**
+   * Whether the masters are hidden from the user and not registered as Nodes, as in managed
+   * offerings.
+   */
   readonly hosted: boolean
   readonly provider: ProviderName
-  /** Of hosted masters in a cloud. */
+  /** The managed offering to imitate. Applies only to hosted masters in a cloud. */
   readonly managed: ManagedName
-  /** Of the provider. */
+  /** The cloud provider's region. */
   readonly region: string
-  /** Of the workers in a cloud, the last so many are your own machines, not the provider's. */
+  /**
+   * In a cloud, how many of the last workers are the user's own machines instead of the provider's.
+   */
   readonly ownWorkers: number
-  /** Beside the group of the first workers; they begin without instances. */
+  /** Node groups in addition to that of the initial workers. They start with no instances. */
   readonly nodeGroups: readonly NodeGroup[]
   readonly expander: ExpanderName
   readonly workerCpu: string
@@ -49,44 +62,61 @@ export interface ClusterSpec {
   readonly masterCpu: string
   readonly masterMemory: string
   readonly podsPerNode: number
-  /** Of the workers, in turn; masters have containerd. */
+  /** The container runtimes, assigned to the workers round-robin. Masters always use containerd. */
   readonly runtimes: readonly RuntimeName[]
   readonly zones: readonly string[]
-  /** One-way delay between two machines: this, plus up to a fifth of it as jitter. */
+  /** The one-way latency between two machines. Jitter adds up to a fifth. */
   readonly latencyMicros: number
-  /** What every message to or from a worker takes longer, one way: workers at the edge are far off. */
+  /**
+   * Extra one-way latency of every message to or from a worker, for workers at remote edge sites.
+   */
   readonly edgeLatencyMicros: number
-  /** Wall clock of virtual time 0, in milliseconds since 1970. */
+  /** The wall-clock time at virtual time 0, in milliseconds since the Unix epoch. */
   readonly epochMs: number
   readonly serviceCidr: string
   readonly podCidr: string
-  /** Nodes, pods and Services have IPv6 addresses beside those of IPv4. */
+  /** Whether nodes, pods and Services have IPv6 addresses in addition to IPv4. */
   readonly dualStack: boolean
-  /** It begins with an ingress controller, whose class is the default, and with a GatewayClass. */
+  /**
+   * Whether the cluster starts with an ingress controller, whose class is the default, and with a
+   * GatewayClass.
+   */
   readonly ingress: boolean
-  /** etcd's --snapshot-count: log entries between two snapshots; half as many stay behind one. */
+  /**
+   * etcd's `--snapshot-count`: the number of log entries between snapshots. Half as many are
+   * retained before a snapshot.
+   */
   readonly etcdSnapshotCount: number
 }
 
-/** Only who runs the masters has a manner of its own. */
+/**
+ * Returns the managed offering in effect, which is `plain` unless a cloud provider hosts the
+ * masters.
+ */
 export const managedOf = ({ hosted, provider, managed }: ClusterSpec): ManagedName =>
   hosted && provider === 'cloud' ? managed : 'plain'
 
-/** A /16 has a /24 for this many nodes, and a /56 a /64. */
+/**
+ * The number of nodes that the default pod CIDRs can serve, with a /24 each from a /16, or a /64
+ * each from a /56.
+ */
 const nodesPerPodCidr = 254
-/** Where a larger cluster gets its pod ranges from: 32 768 nodes. */
+/** The pod CIDR of larger clusters, which has room for 32,768 nodes. */
 const widePodCidr = '10.128.0.0/9'
 const podCidr6 = 'fd00:10:244::/56'
 const widePodCidr6 = 'fd00:10:244::/48'
 const serviceCidr6 = 'fd00:10:96::/112'
 
-/** The network that nodes get their pod ranges from: wider than asked where it would run out. */
+/**
+ * Returns the IPv4 CIDR from which nodes get their pod ranges. A /16 that is too small for the
+ * cluster is replaced with a wider one.
+ */
 export function podNetworkOf(spec: ClusterSpec): string {
   const nodes = spec.masters + spec.workers
   return nodes > nodesPerPodCidr && spec.podCidr.endsWith('/16') ? widePodCidr : spec.podCidr
 }
 
-/** One for each family of addresses, as `--cluster-cidr` takes them. */
+/** Returns the pod CIDRs, one per IP family, in the format of `--cluster-cidr`. */
 export function podNetworksOf(spec: ClusterSpec): string {
   const first = podNetworkOf(spec)
   if (!spec.dualStack) return first
@@ -94,7 +124,7 @@ export function podNetworksOf(spec: ClusterSpec): string {
   return `${first},${isWide ? widePodCidr6 : podCidr6}`
 }
 
-/** The same for Services, as `--service-cluster-ip-range` takes them. */
+/** Returns the Service CIDRs, one per IP family, in the format of `--service-cluster-ip-range`. */
 export const serviceNetworksOf = ({ serviceCidr, dualStack }: ClusterSpec): string =>
   dualStack ? `${serviceCidr},${serviceCidr6}` : serviceCidr
 
@@ -130,5 +160,8 @@ export const defaultSpec: ClusterSpec = {
   etcdSnapshotCount: 10_000,
 }
 
-/** What a new cluster has where nobody says anything else. Earlier ones were saved without it. */
+/**
+ * Defaults that apply only to new clusters. They are not in `defaultSpec`, because that also fills
+ * in stored specs that predate these fields.
+ */
 export const newCluster = { ingress: true } as const

@@ -1,9 +1,15 @@
 import type { TrafficResponse } from './commands'
 
-/** Physical truth at one instant. All times are virtual, in microseconds. Fields may be added. */
+/**
+ * The actual state of the simulated cluster at one instant, regardless of what the API reports. All
+ * times are virtual microseconds. Later versions may add fields.
+ */
 export interface LabState {
   readonly time: number
-  /** Wall clock of virtual time 0, milliseconds since 1970: what timestamps in objects count from. */
+  /**
+   * The wall-clock time at virtual time 0, in milliseconds since the Unix epoch. Timestamps in
+   * objects count from it.
+   */
   readonly epochMs: number
   readonly speed: number | 'max'
   readonly seed: number
@@ -11,32 +17,32 @@ export interface LabState {
   readonly machines: readonly MachineState[]
   readonly etcd: readonly EtcdState[]
   readonly leases: readonly LeaseState[]
-  /** Every control-plane machine and worker is Ready and nothing is being started. */
+  /** Whether every control-plane machine and worker is Ready and nothing is still starting. */
   readonly settled: boolean
   /**
-   * What the engine is doing beside real-time play: `booting`, `replaying` an earlier run,
-   * `advancing`, `settling`, or idle.
+   * The engine's current activity. It is `playing` or `paused` unless it is booting, replaying an
+   * earlier run, or running an `advance` or `settle` command.
    */
   readonly activity: 'booting' | 'replaying' | 'advancing' | 'settling' | 'playing' | 'paused'
-  /** Streams of requests that go on; missing without any. */
+  /** The running traffic streams. Undefined if there are none. */
   readonly traffic?: readonly TrafficState[]
-  /** The cloud around the cluster, where there is one. */
+  /** The state of the cloud provider. Undefined unless the cluster runs in a cloud. */
   readonly provider?: ProviderState
 }
 
-/** How a stream of requests fares. */
+/** The results so far of a traffic stream that `startTraffic` started. */
 export interface TrafficState {
   readonly name: string
   readonly from: string
   readonly url: string
   readonly perSecond: number
   readonly sent: number
-  /** With a status below 500. */
+  /** The number of requests that got a response with a status below 500. */
   readonly answered: number
   readonly failed: number
-  /** Answers by pod, `namespace/name`. */
+  /** The number of responses from each pod, keyed by `namespace/name`. */
   readonly pods: { readonly [pod: string]: number }
-  /** The latest minute, oldest first. */
+  /** Per-second results for the last minute, oldest first. */
   readonly seconds: readonly TrafficSecond[]
   readonly lastFailure?: { readonly at: number; readonly response: TrafficResponse }
 }
@@ -45,11 +51,11 @@ export interface TrafficSecond {
   readonly at: number
   readonly answered: number
   readonly failed: number
-  /** On average. */
+  /** The mean latency of the successful requests in this second. */
   readonly latencyMicros: number
 }
 
-/** What the cloud's console shows. */
+/** The cloud provider's resources, as its console would show them. */
 export interface ProviderState {
   readonly region: string
   readonly api: ProviderApiState
@@ -57,11 +63,11 @@ export interface ProviderState {
   readonly balancers: readonly BalancerState[]
   readonly groups: readonly InstanceGroupState[]
   readonly quotas: readonly QuotaState[]
-  /** What all of it costs, in thousandths of a dollar. */
+  /** The total cost of all resources per hour, in thousandths of a dollar. */
   readonly millsPerHour: number
 }
 
-/** What an account at the provider has limits for. */
+/** The resources for which an account at the cloud provider has a quota. */
 export const quotaNames = ['instances', 'cpus', 'loadBalancers'] as const
 export type QuotaName = (typeof quotaNames)[number]
 
@@ -71,7 +77,10 @@ export interface QuotaState {
   readonly max: number
 }
 
-/** How the cloud answers requests: as it should, with errors, or to very few of them. */
+/**
+ * The states of the cloud provider's API: working normally, throttling most requests, or returning
+ * errors.
+ */
 export const providerApiStates = ['ok', 'throttled', 'failing'] as const
 export type ProviderApiState = (typeof providerApiStates)[number]
 
@@ -81,14 +90,14 @@ export interface InstanceState {
   readonly type: string
   readonly zone?: string
   readonly state: 'pending' | 'running' | 'stopping' | 'stopped'
-  /** Of instances that are bought and given back by themselves. */
+  /** The name of the instance's group, if it belongs to one that is scaled automatically. */
   readonly group?: string
   readonly millsPerHour: number
 }
 
 export interface InstanceGroupState {
   readonly name: string
-  /** Of its instances. */
+  /** The instance type of the group's instances. */
   readonly type: string
   readonly size: number
   readonly min: number
@@ -97,9 +106,9 @@ export interface InstanceGroupState {
 
 export interface BalancerState {
   readonly name: string
-  /** Where it has one of each family: both, with a comma. */
+  /** The load balancer's address. For dual-stack, both addresses, separated by a comma. */
   readonly ip: string
-  /** `namespace/name` of the Service it was made for. */
+  /** The Service that the load balancer was created for, as `namespace/name`. */
   readonly service: string
   readonly targets: readonly BalancerTargetState[]
 }
@@ -120,26 +129,34 @@ export interface MachineState {
   readonly zone?: string
   readonly cpu: string
   readonly memory: string
-  /** It stands far off: every message to or from it takes so much longer, one way. */
+  /**
+   * Extra one-way latency of every message to or from this machine. Set only for a machine at a
+   * remote site.
+   */
   readonly remoteMicros?: number
   readonly processes: readonly ProcessState[]
   readonly links: readonly LinkState[]
-  /** Time of the last change of power. */
+  /** The time at which the machine's power state last changed. */
   readonly since: number
-  /** Images being pulled now. */
+  /** The image pulls that are in progress on the machine. */
   readonly pulls?: readonly PullState[]
-  /** What its container runtime really has, while `Observation.pods` is on. */
+  /**
+   * The pods that the machine's container runtime actually has. Set only while `Observation.pods`
+   * is enabled.
+   */
   readonly pods?: readonly PhysicalPod[]
 }
 
 export interface PullState {
   readonly image: string
   readonly startedAt: number
-  /** When the last byte will have come, as things stand; absent while the registry is silent. */
+  /**
+   * The estimated time at which the pull finishes. Undefined while the registry isn't responding.
+   */
   readonly endsAt?: number
 }
 
-/** A pod as the machine's runtime knows it, whatever the API server says. */
+/** A pod as the machine's container runtime sees it, regardless of what the API server reports. */
 export interface PhysicalPod {
   readonly uid: string
   readonly namespace: string
@@ -154,7 +171,7 @@ export interface ProcessState {
   readonly state: 'running' | 'exited' | 'crashed'
 }
 
-/** A one-way wire that is not in order; healthy links are left out. */
+/** A one-way link that has a fault. Healthy links are not reported. */
 export interface LinkState {
   readonly to: string
   readonly state: 'cut' | 'slow'
@@ -166,21 +183,24 @@ export interface EtcdState {
   readonly machine: string
   readonly term: number
   readonly role: 'leader' | 'follower' | 'candidate' | 'pre-candidate' | 'learner' | 'down'
-  /** Machine that this member believes to lead; '' when it knows of none. */
+  /** The machine that this etcd member considers the leader, or '' if it knows of none. */
   readonly leader: string
   readonly commitIndex: number
   readonly appliedIndex: number
   readonly revision: number
 }
 
-/** Who holds a component's leader lease, as the holder itself believes. */
+/** The holder of a component's leader election lease, according to the holder itself. */
 export interface LeaseState {
   readonly name: string
   readonly holder: string
   readonly machine: string
 }
 
-/** One remembered event of the simulation. `cause` is the id of the event that led to it, or 0. */
+/**
+ * One event in the simulation's trace. `cause` is the id of the event that led to it, or 0 if there
+ * is none.
+ */
 export interface TraceRecord {
   readonly id: number
   readonly cause: number
