@@ -26,6 +26,6 @@ export function machineNetwork(env: ProcessEnv): LoopbackNetwork {
       crash: (error) => env.reportProgramError('the server', error),
     },
     hosts: () => read('/etc/hosts'),
-    resolver: () => read('/etc/resolv.conf'),
+    resolvConf: () => read('/etc/resolv.conf'),
   })
 }

@@ -230,13 +230,13 @@ function resolve(
   const client = new StubResolver({
     address: typeof source === 'string' ? '' : source.ip,
     plugin: {
-      ask: (_, to, payload, timeout) => datapath.send(source, to, payload, timeout, toServer),
+      request: (_, to, payload, timeout) => datapath.send(source, to, payload, timeout, toServer),
     },
     now: () => sim.now,
     // Use only the pod's host aliases: the entry for its own host name would shadow a Service with
     // the same name.
     hosts: () => names?.aliases() ?? '',
-    resolver: () => names?.resolver ?? '',
+    resolvConf: () => names?.resolvConf ?? '',
   })
   const resolved = new Future<NameResolution>()
   client.resolve(name, dnsTimeout).onDone((found) => {

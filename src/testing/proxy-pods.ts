@@ -123,7 +123,7 @@ export class ProxyPods {
       name,
       labels: {},
       listens: (port, protocol) => port === podPort && protocol === 'tcp',
-      answer: (_, { http }, from) => http && answer(http, from),
+      handle: (_, { http }, from) => http && answer(http, from),
     }
   }
 

@@ -38,7 +38,7 @@ class Sshd implements Process {
     const streams = new AttachableStreams(
       { stdin: true, tty: terminal !== undefined },
       () => computer.processes,
-      { show: (stream, bytes) => send({ type: 'bytes', stream, bytes }) },
+      { emit: (stream, bytes) => send({ type: 'bytes', stream, bytes }) },
     )
     if (terminal) streams.resize(terminal.columns, terminal.rows)
     const { input, output, errors, terminal: own } = streams

@@ -172,7 +172,7 @@ export class ContainerStarter {
     if (!serviceEnvironments.hasSynced && !isStatic(pod))
       return { ok: false, error: servicesNotSyncedMessage }
     const links = pod.spec?.enableServiceLinks ?? true
-    const services = serviceEnvironments.of(pod.metadata.namespace ?? '', links)
+    const services = serviceEnvironments.forNamespace(pod.metadata.namespace ?? '', links)
     if (!container.env && !container.envFrom) return { ok: true, env: services }
     const refs = configRefs(container)
     const context = {

@@ -108,7 +108,7 @@ export class KubeletServer {
     }
     const stop = cri.followLogs(found.id, {
       lines: (added) => {
-        sendText(added.map((line) => text.of(line)).join(''))
+        sendText(added.map((line) => text.formatLine(line)).join(''))
         if (!text.isFull) return
         stop()
         end(200, '')

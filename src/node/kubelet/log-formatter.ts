@@ -56,10 +56,10 @@ export class LogFormatter {
     const { tailLines } = this.#options
     const last =
       tailLines === undefined ? lines : lines.slice(Math.max(0, lines.length - tailLines))
-    return last.map((line) => this.of(line)).join('')
+    return last.map((line) => this.formatLine(line)).join('')
   }
 
-  of({ at, text, isPartial }: LogLine): string {
+  formatLine({ at, text, isPartial }: LogLine): string {
     const { since, timestamps } = this.#options
     if (this.isFull || (since !== undefined && at < since)) return ''
     const time = timestamps && !this.#isMidLine ? `${formatNanoTime(at)} ` : ''

@@ -58,7 +58,7 @@ export function sandboxConfig(
     hostname: podHostname(pod, nodeName),
     hostNetwork,
     handler,
-    resolver: podResolvConf(pod, () => readInstalledFile(env, '/etc/resolv.conf'), clusterDns),
+    resolvConf: podResolvConf(pod, () => readInstalledFile(env, '/etc/resolv.conf'), clusterDns),
     sharesProcesses: shareProcessNamespace,
     hostPorts: hostNetwork ? noPorts : hostPortsOf(pod),
   }

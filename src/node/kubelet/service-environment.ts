@@ -27,7 +27,7 @@ export class ServiceEnvironments {
    * Returns the Service variables for a pod in this namespace. `links` is the pod's
    * `enableServiceLinks`.
    */
-  of(namespace: string, links: boolean): Environment {
+  forNamespace(namespace: string, links: boolean): Environment {
     const key = links ? namespace : ''
     let environment = this.#byNamespace.get(key)
     if (!environment) {

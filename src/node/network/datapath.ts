@@ -587,7 +587,7 @@ export class Datapath implements Process, MachineHttp {
     const { source } = packet.masquerade === 'due' ? this.#masquerade(packet) : packet
     way?.recordReceived(hop)
     const http = way && payload.http && { ...payload.http, way }
-    const handled = pod.answer(port, http ? { http } : payload, packet.loopback ?? source)
+    const handled = pod.handle(port, http ? { http } : payload, packet.loopback ?? source)
     const reply = (response: HttpResponse) => {
       way?.recordResponse(response.status)
       const send = () => result.resolve({ type: 'answer', response, pod: name, node: this.#name })

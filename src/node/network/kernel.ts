@@ -13,7 +13,7 @@ import { VirtualServers } from './virtual-servers'
  * A pod's name resolution settings: the contents of its `/etc/resolv.conf`, and its `hostAliases`.
  */
 export interface PodNames {
-  readonly resolver: string
+  readonly resolvConf: string
   aliases(): string
 }
 
@@ -31,7 +31,7 @@ export interface PodPort {
    * Delivers a payload to the server on a port. Undefined if the server accepts the connection but
    * doesn't understand the protocol.
    */
-  answer(
+  handle(
     port: number,
     payload: NetworkPayload,
     from: string,

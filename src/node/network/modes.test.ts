@@ -103,12 +103,12 @@ describe('differences between kube-proxy modes', () => {
       install({ mode: 'ipvs', scheduler })
       const [slow] = pods as [TestPod]
       let requests = 0
-      const answer = () => {
+      const handle = () => {
         requests++
         return new Future<HttpResponse>()
       }
       const { namespace, name } = slow
-      slow.node.kernel.pods.set(slow.ip, { namespace, name, listens: () => true, answer })
+      slow.node.kernel.pods.set(slow.ip, { namespace, name, listens: () => true, handle })
       const statuses = Array.from({ length: 6 }, () => request().status)
       // The first server gets the first request. lblc stays with it until it is overloaded and
       // another server is idle.

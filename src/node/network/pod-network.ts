@@ -118,7 +118,12 @@ export class PodNetwork {
   }
 
   /** Sends a request from a program in a pod to a server. */
-  ask(fromIp: string, to: Target, payload: NetworkPayload, timeout: Micros): Future<HttpOutcome> {
+  request(
+    fromIp: string,
+    to: Target,
+    payload: NetworkPayload,
+    timeout: Micros,
+  ): Future<HttpOutcome> {
     const datapath = this.#datapath
     if (datapath) return datapath.send({ ip: fromIp }, to, payload, timeout)
     const unreachable = new Future<HttpOutcome>()

@@ -40,14 +40,14 @@ export class AttachedSandbox implements AttachedPod {
 
   get names(): AttachedPod['names'] {
     const aliases = () => this.#aliases(this.#id)
-    return { resolver: this.#config.resolver ?? '', aliases }
+    return { resolvConf: this.#config.resolvConf ?? '', aliases }
   }
 
   listens(port: number, protocol: Protocol): boolean {
     return this.#shim.listens(this.#id, port, protocol)
   }
 
-  answer(port: number, payload: NetworkPayload, from: string): ReturnType<AttachedPod['answer']> {
-    return this.#shim.answer(this.#id, port, payload, from)
+  handle(port: number, payload: NetworkPayload, from: string): ReturnType<AttachedPod['handle']> {
+    return this.#shim.handle(this.#id, port, payload, from)
   }
 }

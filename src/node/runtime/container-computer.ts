@@ -26,7 +26,7 @@ const retainedBytesMax = 64 * 2 ** 20
 const blockBytes = 2 ** 20
 
 export interface ComputerOwner extends NetworkOwner {
-  memoryIsFull(): void
+  onOutOfMemory(): void
   /** Records that a generic substitute has run in place of an unknown program. */
   noteGuess(): void
 }
@@ -161,8 +161,8 @@ export class ContainerComputer implements Computer {
       computer: this,
       image: image.files,
       config,
-      folder: config.workingDir ?? image.workingDir ?? '/',
-      resolvConf: sandbox.config.resolver ?? '',
+      workingDir: config.workingDir ?? image.workingDir ?? '/',
+      resolvConf: sandbox.config.resolvConf ?? '',
       machine: host.machineFiles,
       imageFiles,
       onMountAccess: (path) => {
@@ -184,7 +184,7 @@ export class ContainerComputer implements Computer {
       owner: this.#owner,
       now: () => host.env.clock.monotonic(),
       hosts: () => this.#readFile('/etc/hosts'),
-      resolver: () => this.#readFile('/etc/resolv.conf'),
+      resolvConf: () => this.#readFile('/etc/resolv.conf'),
     })
     return this.#network
   }
@@ -233,7 +233,7 @@ export class ContainerComputer implements Computer {
       return undefined
     const listeners = this.#options.sockets.all.filter(({ owner }) => owner === this.#owner)
     const ports = listeners.map(({ port, protocol, pid }) => ({ port, protocol, pid }))
-    return { after: opened.last - start, ports, seen: this.#accessedMounts ?? new Set() }
+    return { after: opened.last - start, ports, accessedMounts: this.#accessedMounts ?? new Set() }
   }
 
   /** Ends the replay, so that the programs follow the simulation's clock again. */
@@ -294,7 +294,7 @@ export class ContainerComputer implements Computer {
     if (Math.abs(bytes) < blockBytes) this.#retainedBytes = Math.max(0, this.#retainedBytes + bytes)
     const { memoryLimitBytes = machineMemoryBytes } = this.#config
     if (this.#heldBytes > memoryLimitBytes || this.#retainedBytes > retainedBytesMax)
-      this.#owner.memoryIsFull()
+      this.#owner.onOutOfMemory()
   }
 
   /** Kills all processes and closes all sockets, after the init process has exited. */

@@ -16,7 +16,7 @@ export interface FilesSource {
   readonly image: () => Directory
   readonly config: ContainerConfig
   /** The working directory of the init process, which is created if it is missing. */
-  readonly folder: string
+  readonly workingDir: string
   /** The contents of the container's `/etc/resolv.conf`. */
   readonly resolvConf: string
   /** Returns the node's file system, for hostPath and emptyDir mounts. */
@@ -78,7 +78,7 @@ export function containerFiles(source: FilesSource): FileSystem {
     const log = lazy(() => new FileTree(treeOf({ log: newFile('', { mode: 0o666 }) })))
     system.mount(new LazyMount(at, log, { part: ['log'], source: disk }))
   }
-  if (source.folder !== '/') makePath(files, source.folder)
+  if (source.workingDir !== '/') makePath(files, source.workingDir)
   const mounts = [...(config.mounts ?? [])].sort((a, b) => depthOf(a) - depthOf(b))
   for (const mount of mounts) mountVolume(source, system, mount)
   if (config.readOnlyRoot) system.mount({ at: '', tree, readOnly: true, source: 'overlay' })

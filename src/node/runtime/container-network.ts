@@ -26,7 +26,7 @@ export interface NetworkOwner extends PortOwner {
 }
 
 export interface ContainerNetworkDeps extends StubResolverDeps {
-  readonly plugin: Pick<PodNetworkPlugin, 'ask' | 'otherFamily'>
+  readonly plugin: Pick<PodNetworkPlugin, 'request' | 'otherFamily'>
   readonly sandboxId: string
   readonly sockets: Sockets
   readonly owner: NetworkOwner
@@ -213,7 +213,7 @@ export class ContainerNetwork implements Network {
     const until = now() + timeout
     const sendTo = (address: string) => {
       const left = Math.max(0, until - now())
-      plugin.ask(this.address, { host: address, port }, payload, left).onDone((outcome) => {
+      plugin.request(this.address, { host: address, port }, payload, left).onDone((outcome) => {
         if (outcome.error === undefined) resolve({ ok: true, value: convert(outcome) })
         else resolve({ ok: false, fault: classifyError(outcome.error) })
       })

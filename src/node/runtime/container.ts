@@ -51,7 +51,7 @@ export interface ContainerHost {
    * profiling a startup.
    */
   readonly machine: ProcessEnv | undefined
-  readonly network: Pick<PodNetworkPlugin, 'ask' | 'otherFamily'>
+  readonly network: Pick<PodNetworkPlugin, 'request' | 'otherFamily'>
   readonly machineFiles: () => FileSystem
   readonly userland: () => Userland
   readonly logs: Pick<ContainerLogs, 'write' | 'batch' | 'isFollowed'>
@@ -181,7 +181,7 @@ export class RunningContainer implements ComputerOwner, ProfileSource {
     this.#isGuess = true
   }
 
-  memoryIsFull(): void {
+  onOutOfMemory(): void {
     this.#end({ code: exitKilled, reason: 'OOMKilled' })
   }
 
@@ -321,7 +321,7 @@ export class RunningContainer implements ComputerOwner, ProfileSource {
     const launch = resolveCommand(this.#launchContext(owner), args)
     if (!launch.ok && !launch.isBroken) return launch.why
     if (!launch.ok) {
-      this.show('stderr', `${launch.why}\n`)
+      this.emit('stderr', `${launch.why}\n`)
       host.env.clock.after(0, () => this.#end({ code: exitNoProgram }), 'container.program')
       return undefined
     }
@@ -347,7 +347,7 @@ export class RunningContainer implements ComputerOwner, ProfileSource {
 
   #launchContext({ user }: ResolvedUser & { ok: true }) {
     const { image, config } = this.#options
-    return { computer: this.#computer, image, config, user, folder: this.#workingDir }
+    return { computer: this.#computer, image, config, user, workingDir: this.#workingDir }
   }
 
   #processContext(owner: ResolvedUser & { ok: true }): ContainerProcessContext {
@@ -360,7 +360,7 @@ export class RunningContainer implements ComputerOwner, ProfileSource {
       image,
       config,
       owner,
-      folder: this.#workingDir,
+      workingDir: this.#workingDir,
     }
   }
 
@@ -495,7 +495,7 @@ export class RunningContainer implements ComputerOwner, ProfileSource {
     const started = this.startExec(
       { command, stdin: false, tty: false },
       {
-        show: (_, bytes) => {
+        emit: (_, bytes) => {
           if (output.length < execOutputMax) output += bytes
         },
       },
@@ -549,9 +549,9 @@ export class RunningContainer implements ComputerOwner, ProfileSource {
   }
 
   /** Writes the init process's output to the container's log and to attached clients. */
-  show(stream: StreamName, bytes: Bytes): void {
+  emit(stream: StreamName, bytes: Bytes): void {
     if (this.#state.kind === 'replaying') return
-    if (this.#attached) for (const session of this.#attached) session.show(stream, bytes)
+    if (this.#attached) for (const session of this.#attached) session.emit(stream, bytes)
     const { id, host } = this.#options
     host.logs.batch(id, () => this.#logOutput(stream, bytes))
   }

@@ -454,7 +454,7 @@ export class Containerd implements Process, Cri {
       result.resolve({ ok: true, status, body: textOf(body) })
     const { ip } = this.#env.self
     if (address !== undefined && address !== this.#records.sandbox(sandboxId)?.ip) {
-      this.#network.ask(ip, { host: address, port }, payload, timeout).onDone((outcome) => {
+      this.#network.request(ip, { host: address, port }, payload, timeout).onDone((outcome) => {
         if (outcome.status > 0) respond(outcome)
         else
           result.resolve({
@@ -468,7 +468,7 @@ export class Containerd implements Process, Cri {
       result.resolve({ ok: false, error: 'refused' })
       return result
     }
-    const reply = this.#shim.answer(sandboxId, port, payload, ip)
+    const reply = this.#shim.handle(sandboxId, port, payload, ip)
     const { clock } = this.#env
     if (reply instanceof Future) {
       const timeOut = () => result.resolve({ ok: false, error: 'timeout' })

@@ -30,7 +30,7 @@ export interface SandboxConfig {
   /** The runtime handler from the pod's RuntimeClass. Empty or absent for the default. */
   readonly handler?: string
   /** The contents of the pod's `/etc/resolv.conf`. */
-  readonly resolver?: string
+  readonly resolvConf?: string
   /** The node's ports that are forwarded into this sandbox. */
   readonly hostPorts: readonly HostPort[]
 }

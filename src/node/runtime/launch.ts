@@ -31,7 +31,7 @@ export interface LaunchContext {
   readonly config: ContainerConfig
   readonly user: User
   /** The working directory of the new process. */
-  readonly folder: string
+  readonly workingDir: string
 }
 
 /** Resolves a command to the executable that it runs in a container, or to runc's error message. */
@@ -65,16 +65,16 @@ function reasonOf(name: string, why: string): string {
  * the command, so that the container's file system stays lazy.
  */
 function filesToSearch(context: LaunchContext, name: string, path: string): UserFiles {
-  const { computer, image, config, user, folder } = context
-  const searchPaths = name.includes('/') ? [absolute(folder, name)] : path.split(':')
+  const { computer, image, config, user, workingDir } = context
+  const searchPaths = name.includes('/') ? [absolute(workingDir, name)] : path.split(':')
   const isUnrelated = (mount: string) =>
     ![...searchPaths, '/usr/bin', '/bin'].some(
       (one) => isWithin(one, mount) || isWithin(mount, one),
     )
   if (!(config.mounts ?? []).every((mount) => isUnrelated(mount.path))) {
-    return computer.files.for(user, folder)
+    return computer.files.for(user, workingDir)
   }
-  return filesOf(image).for(user, folder)
+  return filesOf(image).for(user, workingDir)
 }
 
 function filesOf(image: Image): FileSystem {
@@ -100,7 +100,7 @@ function resolveInitCommand(
   program: Computer['program'],
 ): Launch {
   const computer = { program, files: filesOf(image) }
-  const context = { computer, image, config, user: root, folder: config.workingDir ?? '/' }
+  const context = { computer, image, config, user: root, workingDir: config.workingDir ?? '/' }
   return resolveCommand(context, argvOf(image, config))
 }
 

@@ -14,7 +14,7 @@ const config: ContainerConfig = {
   annotations: {},
 }
 const ignore = () => {}
-const noopOwner = { wake: ignore, memoryIsFull: ignore, noteGuess: ignore, log: ignore }
+const noopOwner = { wake: ignore, onOutOfMemory: ignore, noteGuess: ignore, log: ignore }
 const user = { uid: 65_535, gid: 65_535 }
 const nullOutput = outputTo(() => {})
 

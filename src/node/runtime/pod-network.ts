@@ -30,7 +30,7 @@ export interface AttachedPod {
    * Delivers a payload to one of the pod's ports. Returns undefined if the connection is accepted
    * but the server doesn't speak the payload's protocol.
    */
-  answer(
+  handle(
     port: number,
     payload: NetworkPayload,
     from: string,
@@ -39,7 +39,7 @@ export interface AttachedPod {
    * The pod's name resolution: its `/etc/resolv.conf`, and the `hostAliases` lines of its
    * `/etc/hosts`.
    */
-  readonly names: { readonly resolver: string; aliases(): string }
+  readonly names: { readonly resolvConf: string; aliases(): string }
 }
 
 /** The CNI plugin, as the runtime calls it. The composition root provides the implementation. */
@@ -72,7 +72,7 @@ export interface PodNetworkPlugin {
   /**
    * Sends a payload from a pod or node address to a host and port, and resolves with the outcome.
    */
-  ask(
+  request(
     fromIp: string,
     to: { readonly host: string; readonly port: number },
     payload: NetworkPayload,

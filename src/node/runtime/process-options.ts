@@ -21,7 +21,7 @@ export interface ContainerProcessContext {
   readonly image: Image
   readonly config: ContainerConfig
   readonly owner: ResolvedUser & { readonly ok: true }
-  readonly folder: string
+  readonly workingDir: string
 }
 
 /**
@@ -54,8 +54,8 @@ export class ContainerProcessOptions implements ProcessStartOptions {
   }
 
   get files(): UserFiles {
-    const { computer, owner, folder } = this.#context
-    return computer.files.for(owner.user, folder)
+    const { computer, owner, workingDir } = this.#context
+    return computer.files.for(owner.user, workingDir)
   }
 
   get input(): Input {

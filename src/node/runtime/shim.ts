@@ -193,7 +193,7 @@ export class Shim implements Process {
     return this.#componentAt(sandboxId, port) !== undefined
   }
 
-  answer(
+  handle(
     sandboxId: string,
     port: number,
     payload: NetworkPayload,

@@ -18,7 +18,7 @@ const stepsMax = 64
 interface ProfilingRun {
   readonly config: ContainerConfig
   /** The mounts that the container accessed. With other files in them, it may start differently. */
-  readonly seen: ReadonlySet<string>
+  readonly accessedMounts: ReadonlySet<string>
   readonly start: StartupProfile | undefined
 }
 
@@ -58,7 +58,7 @@ export function profileStartup(
   const hasExternalMounts = config.mounts?.some((mount) => mount.hostPath ?? mount.image)
   if (config.command || config.isTask || hasExternalMounts) return undefined
   let last = profileCache.get(image)
-  if (!last || !startsAlike(last.config, config, last.seen)) {
+  if (!last || !startsAlike(last.config, config, last.accessedMounts)) {
     last = runProfiling(image, config, userland)
     profileCache.set(image, last)
   }
@@ -84,7 +84,7 @@ function runProfiling(
   })
   const hasStarted = container.start() === undefined
   const start = hasStarted && host.run() ? container.startupProfile : undefined
-  return { config, seen: container.accessedMounts ?? noMounts, start }
+  return { config, accessedMounts: container.accessedMounts ?? noMounts, start }
 }
 
 interface ScheduledAction {
@@ -107,7 +107,7 @@ class ProfilingHost implements ContainerHost {
     isFollowed: () => false,
   }
   readonly startupProfiles = { find: () => undefined, learnFrom: () => {} }
-  readonly network = { ask: () => new Future<never>(), otherFamily: () => undefined }
+  readonly network = { request: () => new Future<never>(), otherFamily: () => undefined }
   readonly machineFiles = () => new FileSystem([], () => this.#now)
   readonly env: ContainerHost['env'] = {
     clock: {

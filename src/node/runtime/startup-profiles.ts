@@ -13,7 +13,7 @@ export interface StartupProfile {
   readonly after: Micros
   readonly ports: readonly Pick<Listener, 'port' | 'protocol' | 'pid'>[]
   /** The container-specific mounts that the server accessed while starting. */
-  readonly seen: ReadonlySet<string>
+  readonly accessedMounts: ReadonlySet<string>
 }
 
 /** A container that ran its startup, and whose profile identical containers can reuse. */
@@ -43,7 +43,7 @@ export class StartupProfiles {
   find(image: Image, config: ContainerConfig): StartupProfile | undefined {
     const source = this.#sources.get(image)
     const learned = source?.startupProfile
-    if (learned && startsAlike(source.config, config, learned.seen)) return learned
+    if (learned && startsAlike(source.config, config, learned.accessedMounts)) return learned
     return this.#profile(image, config)
   }
 

@@ -12,7 +12,7 @@ export type StreamName = 'stdout' | 'stderr'
 
 /** The destination of a process's stdout and stderr, such as a container's log or a client. */
 export interface OutputSink {
-  show(stream: StreamName, bytes: Bytes): void
+  emit(stream: StreamName, bytes: Bytes): void
   /**
    * Returns a future that the writing process must wait for after `emit`. Undefined if it may
    * continue.
@@ -31,7 +31,7 @@ export class SinkOutput implements Output {
   }
 
   *write(bytes: Bytes): Task<boolean> {
-    this.#sink.show(this.#stream, bytes)
+    this.#sink.emit(this.#stream, bytes)
     const throttled = this.#sink.throttle?.(bytes)
     if (throttled) yield* wait(throttled)
     return true
@@ -90,7 +90,7 @@ export class AttachableStreams {
     this.#sink = sink
     if (kind.tty) {
       this.#terminal = new TerminalLine(
-        (bytes) => sink.show('stdout', bytes),
+        (bytes) => sink.emit('stdout', bytes),
         (group, signal) => processes().signalGroup(group, signal),
         {
           hasEcho: true,
@@ -192,7 +192,7 @@ export class StreamSession implements ExecSession {
     for (const [stream, bytes] of this.#buffered.splice(0)) listener(stream, bytes)
   }
 
-  show(stream: StreamName, bytes: Bytes): void {
+  emit(stream: StreamName, bytes: Bytes): void {
     if (this.#listener) this.#listener(stream, bytes)
     else this.#buffered.push([stream, bytes])
   }

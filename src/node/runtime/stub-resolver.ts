@@ -12,7 +12,7 @@ import type { PodNetworkPlugin } from './pod-network'
 
 export interface StubResolverDeps {
   readonly address: string
-  readonly plugin: Pick<PodNetworkPlugin, 'ask'>
+  readonly plugin: Pick<PodNetworkPlugin, 'request'>
   /** Whether the client has both an IPv4 and an IPv6 address. */
   readonly isDual?: boolean
   /** Returns the monotonic virtual time. */
@@ -20,7 +20,7 @@ export interface StubResolverDeps {
   /** Returns the contents of the client's `/etc/hosts`. */
   readonly hosts: () => string
   /** Returns the contents of the client's `/etc/resolv.conf`. */
-  readonly resolver: () => string
+  readonly resolvConf: () => string
 }
 
 const nameServerPort = 53
@@ -55,18 +55,18 @@ export class StubResolver {
       packet: string,
       attemptTimeout: Micros,
     ) => {
-      const answer = new Future<string | undefined>()
+      const response = new Future<string | undefined>()
       const left = Math.min(attemptTimeout, until - now())
       if (left <= 0) {
-        answer.resolve(undefined)
-        return answer
+        response.resolve(undefined)
+        return response
       }
       const talk = { protocol: protocol === 'udp' ? 'udp' : 'dns', session: '', text: packet }
       const to = { host: server, port: nameServerPort }
-      plugin.ask(address, to, { talk }, left).onDone(({ error, body }) => {
-        answer.resolve(error === undefined ? body : undefined)
+      plugin.request(address, to, { talk }, left).onDone(({ error, body }) => {
+        response.resolve(error === undefined ? body : undefined)
       })
-      return answer
+      return response
     }
     const settings = this.#deps.isDual
       ? { ...this.#currentSettings(), isDual: true }
@@ -80,7 +80,7 @@ export class StubResolver {
 
   /** Returns the parsed `/etc/resolv.conf`, and parses it again only if it has changed. */
   #currentSettings(): ResolverSettings {
-    const text = this.#deps.resolver()
+    const text = this.#deps.resolvConf()
     if (!this.#settings || text !== this.#text) this.#settings = parseResolvConf(text)
     this.#text = text
     return this.#settings

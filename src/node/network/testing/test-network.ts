@@ -81,7 +81,7 @@ export class TestNetwork {
       namespace,
       labels,
       listens: (port, transport) => port === podPort && transport === protocol,
-      answer: (_port, _payload, from) => ({ status: 200, headers: { pod: name }, body: from }),
+      handle: (_port, _payload, from) => ({ status: 200, headers: { pod: name }, body: from }),
     }
     for (const address of [ip, ip6]) node.kernel.pods.set(address, port)
     const pod = { ...spec, ip, ip6 }

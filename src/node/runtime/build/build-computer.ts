@@ -48,7 +48,7 @@ export class BuildComputer implements Computer {
       computer: this,
       image: image.files,
       config: emptyConfig,
-      folder: '/',
+      workingDir: '/',
       resolvConf: '',
       machine: () => new FileSystem([], () => 0),
       imageFiles: () => undefined,

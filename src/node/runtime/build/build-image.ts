@@ -215,7 +215,13 @@ function checkStart(image: Image): string | undefined {
   )
   const computer = { program: (name: string) => findProgram(image, name), files }
   const user = { uid: 0, gid: 0 }
-  const context = { computer, image, config: emptyConfig, user, folder: image.workingDir ?? '/' }
+  const context = {
+    computer,
+    image,
+    config: emptyConfig,
+    user,
+    workingDir: image.workingDir ?? '/',
+  }
   const launch = resolveCommand(context, unwrapShellForm(args))
   return launch.ok ? undefined : `${launch.why}.`
 }
