@@ -101,7 +101,7 @@ export class RaftDriver {
       address: options.address,
       interval: options.tickMicros,
       onUnquiesce: () => {
-        this.#node.trustLease(false)
+        this.#node.setLeaseGuaranteed(false)
         options.machine.onTicksNeeded()
       },
     })
@@ -158,10 +158,10 @@ export class RaftDriver {
     if (!this.#quiescer.isQuiesced) this.#node.tick()
     this.work()
     if (this.#quiescer.isQuiesced || !this.isLeader) return
-    const heartbeats = this.#node.steadyBeats()
+    const heartbeats = this.#node.heartbeatsToQuiesce()
     if (!heartbeats) return
     this.#quiescer.quiesceLeader(heartbeats)
-    this.#node.trustLease(this.#quiescer.isQuiesced)
+    this.#node.setLeaseGuaranteed(this.#quiescer.isQuiesced)
   }
 
   /** Whether heartbeats are quiesced, so that Raft needs no ticks. */
@@ -174,7 +174,7 @@ export class RaftDriver {
    * callback that ends quiescence, or undefined to decline.
    */
   acceptQuiescence(heartbeat: Message, quiesced: QuiescedHeartbeat): (() => void) | undefined {
-    return this.#node.isHeldBy(heartbeat) ? this.#quiescer.quiesceFollower(quiesced) : undefined
+    return this.#node.canQuiesce(heartbeat) ? this.#quiescer.quiesceFollower(quiesced) : undefined
   }
 
   receive(message: Message): void {

@@ -8,7 +8,7 @@ import {
   simpleChange,
 } from './confchange/changer'
 import { restoreConfig } from './confchange/restore'
-import { broken, hex } from './invariant'
+import { hex, panic } from './invariant'
 import type { Raft } from './raft'
 import { broadcastAppend, maybeCommit, maybeSendAppend } from './replication'
 import { confStateOf, describeConfig, EMPTY_CONFIG } from './tracker/config'
@@ -33,31 +33,31 @@ export function applyConfChange(r: Raft, change: ConfChange): ConfState {
   if (leavesJoint(v2)) outcome = leaveJoint(base)
   else if (joint !== undefined) outcome = enterJoint(base, joint.autoLeave, v2.changes)
   else outcome = simpleChange(base, v2.changes)
-  return switchTo(r, outcome)
+  return switchToConfig(r, outcome)
 }
 
 /** Replaces the configuration with a stored one, at startup or from a snapshot (R17). */
 export function restoreConfState(r: Raft, confState: ConfState): void {
   const empty = { ...changeBase(r), config: EMPTY_CONFIG, progress: new Map() }
-  const restored = switchTo(r, restoreConfig(empty, confState))
-  const [wanted, got] = [normalised(confState), normalised(restored)]
-  if (wanted !== got) broken(`ConfStates not equivalent: ${wanted} vs ${got}`)
+  const restored = switchToConfig(r, restoreConfig(empty, confState))
+  const [expected, actual] = [canonicalString(confState), canonicalString(restored)]
+  if (expected !== actual) panic(`ConfStates not equivalent: ${expected} vs ${actual}`)
 }
 
-function normalised(cs: ConfState): string {
+function canonicalString(cs: ConfState): string {
   const ids = [cs.voters, cs.learners, cs.votersOutgoing, cs.learnersNext]
   const sorted = ids.map((set) => [...set].sort((a, b) => a - b).join(' '))
   return `${sorted.map((set) => `[${set}]`).join('')} ${cs.autoLeave}`
 }
 
-function switchTo(r: Raft, outcome: ChangeOutcome): ConfState {
-  if (!outcome.ok) return broken(outcome.reason)
+function switchToConfig(r: Raft, outcome: ChangeOutcome): ConfState {
+  if (!outcome.ok) return panic(outcome.reason)
   r.tracker.switchTo(outcome.config, outcome.progress)
   r.logger?.info(`${hex(r.id)} switched to configuration ${describeConfig(r.tracker.config)}`)
   const confState = confStateOf(r.tracker.config)
-  const own = r.tracker.get(r.id)
-  r.isLearner = own?.isLearner === true
-  if ((own === undefined || r.isLearner) && r.state === 'StateLeader') {
+  const ownProgress = r.tracker.get(r.id)
+  r.isLearner = ownProgress?.isLearner === true
+  if ((ownProgress === undefined || r.isLearner) && r.state === 'StateLeader') {
     if (r.options.stepDownOnRemoval) r.becomeFollower(r.term, NONE)
     return confState
   }

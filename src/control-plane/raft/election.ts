@@ -1,5 +1,5 @@
 // Leader election: etcd-io/raft's `hup`, `campaign` and `poll`.
-import { broken, hex } from './invariant'
+import { hex, panic } from './invariant'
 import { voteResponseType } from './message'
 import type { VoteResult } from './quorum/majority'
 import type { Raft } from './raft'
@@ -43,7 +43,7 @@ function hasUnappliedConfChanges(r: Raft): boolean {
   while (next <= r.log.committed) {
     const page = r.log.slice(next, r.log.committed + 1, r.log.maxApplyingSize)
     if (typeof page === 'string' || page.length === 0) {
-      return broken(`error scanning unapplied entries [${next}, ${r.log.committed + 1}): ${page}`)
+      return panic(`error scanning unapplied entries [${next}, ${r.log.committed + 1}): ${page}`)
     }
     if (page.some((entry) => entry.type !== 'normal')) return true
     next += page.length
@@ -100,9 +100,9 @@ export function poll(r: Raft, m: Message): VoteResult {
  * Becomes the leader and appends an empty entry, which allows entries from earlier terms to commit
  * (R12).
  */
-export function lead(r: Raft): void {
+export function assumeLeadership(r: Raft): void {
   r.becomeLeader()
-  if (!appendEntries(r, EMPTY_ENTRY)) broken('empty entry was dropped')
+  if (!appendEntries(r, EMPTY_ENTRY)) panic('empty entry was dropped')
   r.logger?.info(`${hex(r.id)} became leader at term ${r.term}`)
 }
 
@@ -117,7 +117,7 @@ export function handleVoteRequest(r: Raft, m: Message): void {
     (m.type === 'MsgPreVote' && m.term > r.term)
   const type = voteResponseType(m.type)
   if (canVote && r.log.isUpToDate(m.index, m.logTerm)) {
-    r.logger?.info(`${describeBallot(r, 'cast', m, ' for')} at term ${r.term}`)
+    r.logger?.info(`${describeVoteRequest(r, 'cast', m, ' for')} at term ${r.term}`)
     r.send({ type, to: m.from, term: m.term })
     if (m.type === 'MsgVote') {
       r.electionElapsed = 0
@@ -125,7 +125,7 @@ export function handleVoteRequest(r: Raft, m: Message): void {
     }
     return
   }
-  r.logger?.info(`${describeBallot(r, 'rejected', m, ' from')} at term ${r.term}`)
+  r.logger?.info(`${describeVoteRequest(r, 'rejected', m, ' from')} at term ${r.term}`)
   r.send({ type, to: m.from, term: r.term, reject: true })
 }
 
@@ -133,6 +133,11 @@ export function handleVoteRequest(r: Raft, m: Message): void {
  * Formats the log line for a vote request, as in `1 [logterm: 1, index: 11, vote: 0] rejected
  * MsgVote from 2 [logterm: 1, index: 10]`.
  */
-export function describeBallot(r: Raft, verb: string, m: Message, preposition: string): string {
+export function describeVoteRequest(
+  r: Raft,
+  verb: string,
+  m: Message,
+  preposition: string,
+): string {
   return `${hex(r.id)} [logterm: ${r.log.lastTerm()}, index: ${r.log.lastIndex()}, vote: ${hex(r.vote)}] ${verb} ${m.type}${preposition} ${hex(m.from)} [logterm: ${m.logTerm}, index: ${m.index}]`
 }

@@ -7,7 +7,7 @@ export class RaftInvariantError extends Error {
  * Throws a `RaftInvariantError`, because the member's state can no longer be trusted. Used where
  * etcd-io/raft panics.
  */
-export function broken(message: string): never {
+export function panic(message: string): never {
   throw new RaftInvariantError(message)
 }
 

@@ -1,5 +1,5 @@
 // Builds and classifies Raft messages. The predicates are those in etcd-io/raft's `util.go`.
-import { broken } from './invariant'
+import { panic } from './invariant'
 import {
   type Entry,
   LOCAL_APPEND_THREAD,
@@ -17,7 +17,7 @@ export const NO_MESSAGES: readonly Message[] = Object.freeze([])
  * follower that accepts it doesn't respond, because the leader would learn nothing. Heartbeats
  * reveal any lost message.
  */
-export const COMMIT_NEWS = 'CommitNews'
+export const COMMIT_ONLY = 'CommitNews'
 
 /** The fields of a message to build. Omitted fields get their zero value. */
 export interface MessageFields {
@@ -64,7 +64,7 @@ export function makeMessage(f: MessageFields, from = f.from ?? 0, term = f.term 
  * Builds a heartbeat or its response. A fast path for `makeMessage`, because an idle cluster sends
  * little else.
  */
-export function makeBeat(
+export function makeHeartbeat(
   type: 'MsgHeartbeat' | 'MsgHeartbeatResp',
   { from, to, term }: Pick<Message, 'from' | 'to' | 'term'>,
   commit: number,
@@ -91,7 +91,7 @@ export function makeBeat(
 /** Builds a MsgApp. A fast path for `makeMessage`. */
 export function makeAppend(
   route: Pick<Message, 'from' | 'to' | 'term'>,
-  before: Pick<Message, 'index' | 'logTerm'>,
+  previous: Pick<Message, 'index' | 'logTerm'>,
   entries: readonly Entry[],
   commit: number,
   context: unknown,
@@ -101,8 +101,8 @@ export function makeAppend(
     to: route.to,
     from: route.from,
     term: route.term,
-    logTerm: before.logTerm,
-    index: before.index,
+    logTerm: previous.logTerm,
+    index: previous.index,
     entries,
     commit,
     vote: 0,
@@ -117,7 +117,7 @@ export function makeAppend(
 /**
  * Builds a MsgAppResp, which acknowledges that the sender's log matches the leader's up to `index`.
  */
-export function makeAccepted(from: number, to: number, term: number, index: number): Message {
+export function makeAppendAck(from: number, to: number, term: number, index: number): Message {
   return {
     type: 'MsgAppResp',
     to,
@@ -177,5 +177,5 @@ export function isLocalTarget(id: number): boolean {
 export function voteResponseType(type: MessageType): MessageType {
   if (type === 'MsgVote') return 'MsgVoteResp'
   if (type === 'MsgPreVote') return 'MsgPreVoteResp'
-  return broken(`not a vote message: ${type}`)
+  return panic(`not a vote message: ${type}`)
 }

@@ -1,8 +1,8 @@
-import { broken, hex } from './invariant'
+import { hex, panic } from './invariant'
 import { countEntries } from './log/entry-size'
 import { RaftLog } from './log/raft-log'
 import type { Logger } from './logger'
-import { type MessageFields, makeAccepted, makeMessage } from './message'
+import { type MessageFields, makeAppendAck, makeMessage } from './message'
 import { ReadOnly } from './read-only'
 import { Progress } from './tracker/progress'
 import { ProgressTracker } from './tracker/tracker'
@@ -65,7 +65,7 @@ export class Raft {
   /** Read requests that are waiting for the leader's first commit in its term. */
   pendingReadIndexMessages: Message[] = []
   /** Whether the application guarantees that no other member can be the leader right now (R16). */
-  isLeaseSure = false
+  isLeaseGuaranteed = false
   /**
    * With `batchAppends`, whether the next `ready()` must send MsgApps to the followers.
    * `selfAckPending` does the same for the leader's acknowledgement of its own entries.
@@ -127,7 +127,7 @@ export class Raft {
         return
       default:
         if (message.to === this.id) {
-          broken(`message should not be self-addressed when sending ${message.type}`)
+          panic(`message should not be self-addressed when sending ${message.type}`)
         }
         this.messages.push(message)
     }
@@ -137,8 +137,8 @@ export class Raft {
    * Queues an acknowledgement of the log up to `index` for the leader, which may be this member
    * itself.
    */
-  accept(to: number, index: number): void {
-    this.messagesAfterAppend.push(makeAccepted(this.id, to, this.term, index))
+  sendAppendAck(to: number, index: number): void {
+    this.messagesAfterAppend.push(makeAppendAck(this.id, to, this.term, index))
   }
 
   /**
@@ -153,14 +153,14 @@ export class Raft {
       case 'MsgVoteResp':
       case 'MsgPreVote':
       case 'MsgPreVoteResp':
-        if (term === 0) broken(`term should be set when sending ${fields.type}`)
+        if (term === 0) panic(`term should be set when sending ${fields.type}`)
         return makeMessage(fields, from, term)
       case 'MsgProp':
       case 'MsgReadIndex':
-        if (term !== 0) broken(`term should not be set when sending ${fields.type} (was ${term})`)
+        if (term !== 0) panic(`term should not be set when sending ${fields.type} (was ${term})`)
         return makeMessage(fields, from, term)
       default:
-        if (term !== 0) broken(`term should not be set when sending ${fields.type} (was ${term})`)
+        if (term !== 0) panic(`term should not be set when sending ${fields.type} (was ${term})`)
         return makeMessage(fields, from, this.term)
     }
   }
@@ -173,7 +173,7 @@ export class Raft {
   }
 
   becomeCandidate(): void {
-    if (this.state === 'StateLeader') broken('invalid transition [leader -> candidate]')
+    if (this.state === 'StateLeader') panic('invalid transition [leader -> candidate]')
     this.#reset(this.term + 1)
     this.vote = this.id
     this.state = 'StateCandidate'
@@ -182,7 +182,7 @@ export class Raft {
 
   /** Starts a pre-vote, which changes neither the term nor the vote (Raft thesis 9.6). */
   becomePreCandidate(): void {
-    if (this.state === 'StateLeader') broken('invalid transition [leader -> pre-candidate]')
+    if (this.state === 'StateLeader') panic('invalid transition [leader -> pre-candidate]')
     this.tracker.resetVotes()
     this.lead = NONE
     this.state = 'StatePreCandidate'
@@ -191,13 +191,13 @@ export class Raft {
 
   /** Switches to the leader state. The caller must then append the new term's empty entry (R12). */
   becomeLeader(): void {
-    if (this.state === 'StateFollower') broken('invalid transition [follower -> leader]')
+    if (this.state === 'StateFollower') panic('invalid transition [follower -> leader]')
     this.#reset(this.term)
     this.lead = this.id
     this.state = 'StateLeader'
-    const own = this.tracker.get(this.id) ?? broken(`leader ${hex(this.id)} has no progress`)
-    own.becomeReplicate()
-    own.recentActive = true
+    const ownProgress = this.tracker.get(this.id) ?? panic(`leader ${hex(this.id)} has no progress`)
+    ownProgress.becomeReplicate()
+    ownProgress.recentActive = true
     this.pendingConfIndex = this.log.lastIndex()
   }
 
@@ -239,8 +239,12 @@ export class Raft {
    * snapshot.
    */
   promotable(): boolean {
-    const own = this.tracker.get(this.id)
-    return own !== undefined && !own.isLearner && this.log.unstable.snapshot === undefined
+    const ownProgress = this.tracker.get(this.id)
+    return (
+      ownProgress !== undefined &&
+      !ownProgress.isLearner &&
+      this.log.unstable.snapshot === undefined
+    )
   }
 
   committedEntryInCurrentTerm(): boolean {

@@ -32,7 +32,7 @@ class Group {
   readonly storages: MemoryStorage[] = []
   readonly applied: unknown[][] = []
   readonly reads: ReadState[][] = []
-  lost: (m: Message) => boolean = () => false
+  shouldDrop: (m: Message) => boolean = () => false
 
   constructor(size: number, options: Partial<Config> = {}) {
     const ids = Array.from({ length: size }, (_, i) => i + 1)
@@ -75,7 +75,7 @@ class Group {
     for (let round = 0; round < 100; round++) {
       const messages = this.nodes.flatMap((_, i) => [...this.handle(i + 1)])
       if (messages.length === 0) return
-      for (const m of messages) if (!this.lost(m)) this.node(m.to).step(m)
+      for (const m of messages) if (!this.shouldDrop(m)) this.node(m.to).step(m)
     }
     throw new Error('does not settle')
   }
@@ -94,12 +94,12 @@ class Group {
     }
   }
 
-  cutOff(id: number): void {
-    this.lost = (m) => m.from === id || m.to === id
+  isolate(id: number): void {
+    this.shouldDrop = (m) => m.from === id || m.to === id
   }
 
   heal(): void {
-    this.lost = () => false
+    this.shouldDrop = () => false
   }
 }
 
@@ -130,23 +130,23 @@ describe('elections', () => {
 
   it('R10: grants one vote per term, also after a restart', () => {
     const group = new Group(3)
-    const ask = (from: number): Message =>
+    const voteRequest = (from: number): Message =>
       makeMessage({ type: 'MsgVote', from, to: 3, term: 2, index: 9, logTerm: 1 })
-    group.node(3).step(ask(1))
+    group.node(3).step(voteRequest(1))
     expect(group.handle(3)).toMatchObject([{ type: 'MsgVoteResp', to: 1, reject: false }])
     const restarted = new RawNode(configOf(3, group.storages[2]!, { applied: 1 }))
-    restarted.step(ask(2))
+    restarted.step(voteRequest(2))
     expect(restarted.ready().messages).toMatchObject([{ to: 2, reject: true }])
   })
 
   it('R10: a vote in the current term produces a new hard state that must be synced', () => {
     const group = new Group(3)
-    const ask = (from: number, index: number): Message =>
+    const voteRequest = (from: number, index: number): Message =>
       makeMessage({ type: 'MsgVote', from, to: 3, term: 2, index, logTerm: 1 })
-    group.node(3).step(ask(1, 0))
+    group.node(3).step(voteRequest(1, 0))
     group.handle(3)
     expect(group.storages[2]!.initialState().hardState).toMatchObject({ term: 2, vote: 0 })
-    group.node(3).step(ask(2, 1))
+    group.node(3).step(voteRequest(2, 1))
     const rd = group.node(3).ready()
     expect(rd).toMatchObject({ hardState: { term: 2, vote: 2 }, mustSync: true })
   })
@@ -154,7 +154,7 @@ describe('elections', () => {
   it('R18: with preVote, a partitioned member keeps its term and does not depose the leader when it returns', () => {
     const group = new Group(3, { preVote: true, checkQuorum: true })
     group.elect(1)
-    group.cutOff(3)
+    group.isolate(3)
     group.tickAll(50)
     expect(group.node(3).status()).toMatchObject({ term: 2, raftState: 'StatePreCandidate' })
     group.heal()
@@ -166,7 +166,7 @@ describe('elections', () => {
   it('R18: with checkQuorum a leader without quorum steps down within two timeouts', () => {
     const group = new Group(3, { checkQuorum: true })
     group.elect(1)
-    group.cutOff(1)
+    group.isolate(1)
     group.tickAll(20, [1])
     expect(group.node(1).status().raftState).toBe('StateFollower')
   })
@@ -189,7 +189,7 @@ describe('elections', () => {
   it('R19: a removed member cannot depose the leader', () => {
     const group = new Group(3, { preVote: true, checkQuorum: true })
     const leader = group.elect(1)
-    group.cutOff(3)
+    group.isolate(3)
     leader.proposeConfChange({ type: 'ConfChangeRemoveNode', nodeId: 3 })
     group.settle()
     group.heal()
@@ -222,10 +222,10 @@ describe('replication', () => {
   it('R12: entries of older terms commit only together with one of the current term', () => {
     const group = new Group(3)
     group.elect(1)
-    group.lost = (m) => m.type === 'MsgAppResp'
+    group.shouldDrop = (m) => m.type === 'MsgAppResp'
     group.node(1).propose('old')
     group.settle()
-    group.lost = (m) => m.type === 'MsgApp'
+    group.shouldDrop = (m) => m.type === 'MsgApp'
     const leader = group.elect(2)
     expect(leader.status()).toMatchObject({ term: 3, commit: 2 })
     for (const from of [1, 3]) {
@@ -259,7 +259,7 @@ describe('replication', () => {
   it('R17: a follower that is behind the compacted log receives a snapshot', () => {
     const group = new Group(3)
     const leader = group.elect(1)
-    group.cutOff(3)
+    group.isolate(3)
     for (let i = 0; i < 5; i++) leader.propose(i)
     group.settle()
     const { commit } = leader.status()
@@ -280,13 +280,13 @@ describe('replication', () => {
 describe('reads', () => {
   it("R16: are served only after the term's first commit and a quorum's acknowledgement", () => {
     const group = new Group(3)
-    group.lost = (m) => m.type === 'MsgAppResp'
+    group.shouldDrop = (m) => m.type === 'MsgAppResp'
     const leader = group.elect(1)
     leader.readIndex('a')
     group.tickAll(2)
     expect(leader.status().commit).toBe(1)
     expect(group.reads[0]).toEqual([])
-    group.lost = (m) => m.type === 'MsgHeartbeatResp' && m.context !== undefined
+    group.shouldDrop = (m) => m.type === 'MsgHeartbeatResp' && m.context !== undefined
     group.tickAll(2)
     expect(leader.status().commit).toBe(2)
     expect(group.reads[0]).toEqual([])
@@ -307,12 +307,12 @@ describe('reads', () => {
   it("R16: need no heartbeat round while the leader's lease is guaranteed", () => {
     const group = new Group(3)
     const leader = group.elect(1)
-    group.lost = (m) => m.type === 'MsgHeartbeat'
-    leader.trustLease(true)
+    group.shouldDrop = (m) => m.type === 'MsgHeartbeat'
+    leader.setLeaseGuaranteed(true)
     group.node(2).readIndex('certain')
     group.settle()
     expect(group.reads[1]).toEqual([{ index: 2, context: 'certain' }])
-    leader.trustLease(false)
+    leader.setLeaseGuaranteed(false)
     leader.readIndex('doubtful')
     group.settle()
     expect(group.reads[0]).toEqual([])
@@ -368,10 +368,10 @@ describe('the RawNode interface', () => {
     group.node(1).ready()
     expect(() => group.node(1).ready()).toThrow(RaftInvariantError)
     const hup = makeMessage({ type: 'MsgHup', from: 2 })
-    const refused: StepError | undefined = group.node(1).step(hup)
-    expect(refused).toBe('raft: cannot step raft local message')
-    const stranger = makeMessage({ type: 'MsgAppResp', from: 9, term: 1 })
-    expect(group.node(1).step(stranger)).toBe('raft: cannot step as peer not found')
+    const error: StepError | undefined = group.node(1).step(hup)
+    expect(error).toBe('raft: cannot step raft local message')
+    const fromUnknownPeer = makeMessage({ type: 'MsgAppResp', from: 9, term: 1 })
+    expect(group.node(1).step(fromUnknownPeer)).toBe('raft: cannot step as peer not found')
     const damaged = makeMessage({ type: 'MsgHeartbeat', from: 1, to: 2, term: 5, commit: 99 })
     expect(() => group.node(2).step(damaged)).toThrow('Was the raft log corrupted')
     expect(() => new RawNode(configOf(0, new MemoryStorage(), {}))).toThrow('none as id')

@@ -1,6 +1,6 @@
 import { type ConfChange, type ConfChangeV1, type ConfState, isConfChangeV2 } from './conf-change'
 import { applyConfChange, restoreConfState } from './configuration'
-import { broken, hex } from './invariant'
+import { hex, panic } from './invariant'
 import { totalSize } from './log/entry-size'
 import {
   isLocalMessage,
@@ -12,10 +12,14 @@ import {
 } from './message'
 import { Raft } from './raft'
 import { flushAppends } from './replication'
-import { followsSteadily, leadsSteadily } from './steady'
+import { canFollowerQuiesce, canLeaderQuiesce } from './steady'
 import { entriesApplied, step, tick } from './step'
 import { propose } from './step-leader'
-import { appendMessage, appendResponse, applyMessage } from './storage-messages'
+import {
+  storageAppendMessage,
+  storageAppendResponse,
+  storageApplyMessage,
+} from './storage-messages'
 import type { TrackerConfig } from './tracker/config'
 import type { Progress } from './tracker/progress'
 import {
@@ -121,9 +125,9 @@ export class RawNode {
    * Returns the heartbeats, one per peer, that an idle leader would keep sending. While they are
    * quiesced, the leader needs no ticks. Undefined unless this member is an idle leader.
    */
-  steadyBeats(): readonly Message[] | undefined {
+  heartbeatsToQuiesce(): readonly Message[] | undefined {
     const r = this.#raft
-    if (!leadsSteadily(r)) return undefined
+    if (!canLeaderQuiesce(r)) return undefined
     const { id, term, log } = r
     const others = r.tracker.ids.filter((to) => to !== id)
     return others.map((to) =>
@@ -135,16 +139,16 @@ export class RawNode {
    * Whether `heartbeat` would only reset this follower's election timer. While it is quiesced, the
    * follower needs no ticks.
    */
-  isHeldBy(heartbeat: Message): boolean {
-    return followsSteadily(this.#raft, heartbeat)
+  canQuiesce(heartbeat: Message): boolean {
+    return canFollowerQuiesce(this.#raft, heartbeat)
   }
 
   /**
    * Sets whether the application guarantees that no other member can be the leader. While it does,
    * reads skip the heartbeat round (R16).
    */
-  trustLease(isSure: boolean): void {
-    this.#raft.isLeaseSure = isSure
+  setLeaseGuaranteed(isGuaranteed: boolean): void {
+    this.#raft.isLeaseGuaranteed = isGuaranteed
   }
 
   /** Starts an election immediately. */
@@ -225,7 +229,7 @@ export class RawNode {
    */
   ready(): Ready {
     const r = this.#raft
-    if (this.#readyTaken) broken('two accepted Ready structs without call to Advance')
+    if (this.#readyTaken) panic('two accepted Ready structs without call to Advance')
     flushAppends(r)
     const ready = this.#collect()
     this.#accept(ready)
@@ -266,9 +270,9 @@ export class RawNode {
     const r = this.#raft
     const messages = r.messages
     if (this.#async) {
-      const append = appendMessage(r, entries, hardState, snapshot)
+      const append = storageAppendMessage(r, entries, hardState, snapshot)
       if (append !== undefined) messages.push(append)
-      if (committedEntries.length > 0) messages.push(applyMessage(r, committedEntries))
+      if (committedEntries.length > 0) messages.push(storageApplyMessage(r, committedEntries))
     } else {
       for (const m of r.messagesAfterAppend) if (m.to !== r.id) messages.push(m)
     }
@@ -284,7 +288,7 @@ export class RawNode {
     if (!this.#async) {
       this.#readyTaken = true
       for (const m of r.messagesAfterAppend) if (m.to === r.id) this.#stepsOnAdvance.push(m)
-      const appended = appendResponse(r, ready.snapshot)
+      const appended = storageAppendResponse(r, ready.snapshot)
       if (appended !== undefined) this.#stepsOnAdvance.push(appended)
       this.#appliedOnAdvance = ready.committedEntries
     }
@@ -303,7 +307,7 @@ export class RawNode {
    * `asyncStorageWrites`.
    */
   advance(): void {
-    if (this.#async) broken('Advance must not be called when using AsyncStorageWrites')
+    if (this.#async) panic('Advance must not be called when using AsyncStorageWrites')
     this.#readyTaken = false
     const steps = this.#stepsOnAdvance
     if (steps.length > 0) {
@@ -382,7 +386,7 @@ export class RawNode {
 function loadHardState(r: Raft, { term, vote, commit }: HardState): void {
   const last = r.log.lastIndex()
   if (commit > last) {
-    broken(`${hex(r.id)} state.commit ${commit} is out of range [${r.log.committed}, ${last}]`)
+    panic(`${hex(r.id)} state.commit ${commit} is out of range [${r.log.committed}, ${last}]`)
   }
   r.log.committed = Math.max(commit, r.log.committed)
   r.term = term

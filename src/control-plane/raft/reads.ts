@@ -1,6 +1,6 @@
 // The leader's side of ReadIndex: etcd-io/raft's `sendMsgReadIndexResponse` and
 // `releasePendingReadIndexMessages`.
-import { broken } from './invariant'
+import { panic } from './invariant'
 import type { Raft } from './raft'
 import { broadcastHeartbeat } from './replication'
 import { type Message, NONE } from './types'
@@ -24,18 +24,18 @@ export function releasePendingReads(r: Raft): void {
 
 function startRead(r: Raft, request: Message): void {
   const index = r.log.committed
-  const isCertain = r.isLeaseSure || r.options.readOnlyOption === 'leaseBased'
+  const isCertain = r.isLeaseGuaranteed || r.options.readOnlyOption === 'leaseBased'
   if (r.tracker.isSingleton() || isCertain) {
-    answerRead(r, request, index)
+    respondToRead(r, request, index)
     return
   }
   r.readOnly.add(request, index)
-  r.readOnly.receiveAck(r.id, r.readOnly.position() ?? broken('read was not recorded'))
+  r.readOnly.receiveAck(r.id, r.readOnly.position() ?? panic('read was not recorded'))
   broadcastHeartbeat(r)
 }
 
 /** Returns a confirmed read index to the requester: the local application or another member. */
-export function answerRead(r: Raft, request: Message, index: number): void {
+export function respondToRead(r: Raft, request: Message, index: number): void {
   if (request.from === NONE || request.from === r.id) {
     r.readStates.push({ index, context: request.entries[0]?.data })
     return

@@ -1,7 +1,7 @@
 // Log replication on the leader: etcd-io/raft's `appendEntry`, `bcastAppend` and `maybeSendAppend`.
-import { broken, hex } from './invariant'
+import { hex, panic } from './invariant'
 import { payloadSize } from './log/entry-size'
-import { COMMIT_NEWS, makeAppend, makeBeat, NO_ENTRIES } from './message'
+import { COMMIT_ONLY, makeAppend, makeHeartbeat, NO_ENTRIES } from './message'
 import type { Raft } from './raft'
 import type { Progress } from './tracker/progress'
 import type { Entry } from './types'
@@ -32,7 +32,7 @@ export function appendEntries(r: Raft, proposals: readonly Proposal[]): boolean 
   r.uncommittedSize += size
   const index = r.log.append(entries)
   if (r.options.batchAppends) r.selfAckPending = true
-  else r.accept(r.id, index)
+  else r.sendAppendAck(r.id, index)
   return true
 }
 
@@ -52,7 +52,7 @@ export function broadcastAppend(r: Raft): void {
 export function flushAppends(r: Raft): void {
   if (r.selfAckPending) {
     r.selfAckPending = false
-    r.accept(r.id, r.log.lastIndex())
+    r.sendAppendAck(r.id, r.log.lastIndex())
   }
   if (!r.broadcastPending) return
   r.broadcastPending = false
@@ -60,7 +60,7 @@ export function flushAppends(r: Raft): void {
     if (id === r.id) continue
     const pr = r.tracker.get(id)!
     if (pr.state === 'StateProbe') maybeSendAppend(r, id, true)
-    else maybeSendAppend(r, id, pr.canBumpCommit(r.log.committed), COMMIT_NEWS)
+    else maybeSendAppend(r, id, pr.canBumpCommit(r.log.committed), COMMIT_ONLY)
   }
 }
 
@@ -72,10 +72,10 @@ export function maybeSendAppend(
   r: Raft,
   to: number,
   sendIfEmpty: boolean,
-  whenEmpty?: typeof COMMIT_NEWS,
+  contextIfEmpty?: typeof COMMIT_ONLY,
 ): boolean {
   const pr = r.tracker.get(to)
-  if (pr === undefined) return broken(`no progress for ${hex(to)}`)
+  if (pr === undefined) return panic(`no progress for ${hex(to)}`)
   if (pr.paused) return false
   if (!sendIfEmpty && pr.next === r.log.lastIndex() + 1) return false
   const prevIndex = pr.next - 1
@@ -89,10 +89,10 @@ export function maybeSendAppend(
   }
   if (entries.length === 0 && !sendIfEmpty) return false
   const commit = r.log.committed
-  const context = entries.length === 0 ? whenEmpty : undefined
+  const context = entries.length === 0 ? contextIfEmpty : undefined
   const route = { from: r.id, to, term: r.term }
-  const before = { index: prevIndex, logTerm: prevTerm }
-  r.messages.push(makeAppend(route, before, entries, commit, context))
+  const previous = { index: prevIndex, logTerm: prevTerm }
+  r.messages.push(makeAppend(route, previous, entries, commit, context))
   const countsBytes = r.tracker.maxInflightBytes !== Number.POSITIVE_INFINITY
   pr.sentEntries(entries.length, countsBytes ? payloadSize(entries, r.entrySize) : 0)
   pr.sentCommit = commit
@@ -112,7 +112,7 @@ function maybeSendSnapshot(r: Raft, to: number, pr: Progress): boolean {
     return false
   }
   const { index, term } = snapshot.metadata
-  if (index === 0) broken('need non-empty snapshot')
+  if (index === 0) panic('need non-empty snapshot')
   r.logger?.debug(
     `${hex(r.id)} [firstindex: ${r.log.firstIndex()}, commit: ${r.log.committed}] sent snapshot[index: ${index}, term: ${term}] to ${hex(to)} [${pr}]`,
   )
@@ -132,7 +132,9 @@ export function broadcastHeartbeat(r: Raft): void {
     if (to === r.id) continue
     const pr = r.tracker.get(to)!
     const commit = Math.min(pr.match, r.log.committed)
-    r.messages.push(makeBeat('MsgHeartbeat', { from: r.id, to, term: r.term }, commit, context))
+    r.messages.push(
+      makeHeartbeat('MsgHeartbeat', { from: r.id, to, term: r.term }, commit, context),
+    )
     pr.sentCommit = commit
   }
 }

@@ -6,20 +6,20 @@ import { type Message, NONE } from './types'
  * Whether the leader is idle: every follower is active and has the whole committed log, and no read
  * or leadership transfer is pending.
  */
-export function leadsSteadily(r: Raft): boolean {
+export function canLeaderQuiesce(r: Raft): boolean {
   const last = r.log.lastIndex()
   if (r.state !== 'StateLeader' || r.leadTransferee !== NONE) return false
   if (r.log.committed !== last || r.readOnly.position() !== undefined) return false
   for (const [id, pr] of r.tracker.progress) {
     if (id === r.id) continue
-    const knowsAll = pr.state === 'StateReplicate' && pr.match === last && pr.sentCommit === last
-    if (!knowsAll || !pr.recentActive) return false
+    const isCaughtUp = pr.state === 'StateReplicate' && pr.match === last && pr.sentCommit === last
+    if (!isCaughtUp || !pr.recentActive) return false
   }
   return true
 }
 
 /** Whether a heartbeat would change nothing on this follower except its election timer. */
-export function followsSteadily(r: Raft, { type, from, term, commit }: Message): boolean {
-  const isKnown = r.state === 'StateFollower' && r.lead === from && r.term === term
-  return type === 'MsgHeartbeat' && isKnown && r.log.committed === commit
+export function canFollowerQuiesce(r: Raft, { type, from, term, commit }: Message): boolean {
+  const isFromCurrentLeader = r.state === 'StateFollower' && r.lead === from && r.term === term
+  return type === 'MsgHeartbeat' && isFromCurrentLeader && r.log.committed === commit
 }

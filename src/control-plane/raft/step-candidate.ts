@@ -1,4 +1,4 @@
-import { campaign, lead, poll } from './election'
+import { assumeLeadership, campaign, poll } from './election'
 import { hex } from './invariant'
 import type { Raft } from './raft'
 import { broadcastAppend } from './replication'
@@ -50,7 +50,7 @@ function countVote(r: Raft, m: Message): void {
     if (r.state === 'StatePreCandidate') {
       campaign(r, 'CampaignElection')
     } else {
-      lead(r)
+      assumeLeadership(r)
       broadcastAppend(r)
     }
   }

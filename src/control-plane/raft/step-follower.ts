@@ -2,7 +2,7 @@ import { restoreConfState } from './configuration'
 import { describeConfState } from './describe'
 import { hup } from './election'
 import { hex } from './invariant'
-import { COMMIT_NEWS, makeBeat } from './message'
+import { COMMIT_ONLY, makeHeartbeat } from './message'
 import type { Raft } from './raft'
 import { type Message, NONE, type Snapshot, type StepError } from './types'
 
@@ -15,15 +15,15 @@ export function stepFollower(r: Raft, m: Message): StepError | undefined {
     case 'MsgProp':
       return forwardProposal(r, m)
     case 'MsgApp':
-      hearLeader(r, m.from)
+      recordLeaderContact(r, m.from)
       handleAppendEntries(r, m)
       return undefined
     case 'MsgHeartbeat':
-      hearLeader(r, m.from)
+      recordLeaderContact(r, m.from)
       handleHeartbeat(r, m)
       return undefined
     case 'MsgSnap':
-      hearLeader(r, m.from)
+      recordLeaderContact(r, m.from)
       handleSnapshot(r, m)
       return undefined
     case 'MsgTransferLeader':
@@ -57,7 +57,7 @@ export function stepFollower(r: Raft, m: Message): StepError | undefined {
   }
 }
 
-function hearLeader(r: Raft, leader: number): void {
+function recordLeaderContact(r: Raft, leader: number): void {
   r.electionElapsed = 0
   r.lead = leader
 }
@@ -108,7 +108,7 @@ export function handleAppendEntries(r: Raft, m: Message): void {
       ? r.log.committed
       : r.log.maybeAppend(m.index, m.logTerm, m.entries, m.commit)
   if (accepted !== undefined) {
-    if (m.context !== COMMIT_NEWS) r.accept(m.from, accepted)
+    if (m.context !== COMMIT_ONLY) r.sendAppendAck(m.from, accepted)
     return
   }
   r.logger?.debug(
@@ -128,7 +128,7 @@ export function handleAppendEntries(r: Raft, m: Message): void {
 export function handleHeartbeat(r: Raft, m: Message): void {
   r.log.commitTo(m.commit)
   const route = { from: r.id, to: m.from, term: r.term }
-  r.messages.push(makeBeat('MsgHeartbeatResp', route, 0, m.context))
+  r.messages.push(makeHeartbeat('MsgHeartbeatResp', route, 0, m.context))
 }
 
 /**

@@ -1,8 +1,8 @@
 import { asV2, confChangeOf } from './conf-change'
 import { describeConfChange } from './describe'
-import { broken, hex } from './invariant'
+import { hex, panic } from './invariant'
 import type { Raft } from './raft'
-import { answerRead, receiveReadRequest, releasePendingReads } from './reads'
+import { receiveReadRequest, releasePendingReads, respondToRead } from './reads'
 import {
   appendEntries,
   broadcastAppend,
@@ -83,7 +83,7 @@ function checkQuorum(r: Raft): void {
  * removed, is transferring leadership, or has too many uncommitted entries.
  */
 export function propose(r: Raft, proposals: readonly Proposal[]): StepError | undefined {
-  if (proposals.length === 0) broken(`${hex(r.id)} stepped empty MsgProp`)
+  if (proposals.length === 0) panic(`${hex(r.id)} stepped empty MsgProp`)
   if (r.tracker.get(r.id) === undefined) return 'raft proposal dropped'
   if (r.leadTransferee !== NONE) {
     r.logger?.debug(
@@ -96,29 +96,29 @@ export function propose(r: Raft, proposals: readonly Proposal[]): StepError | un
   return undefined
 }
 
-const REFUSED: Proposal = { type: 'normal', data: undefined }
+const EMPTY_PROPOSAL: Proposal = { type: 'normal', data: undefined }
 
 /** Replaces each conf change that is not allowed right now with an empty entry. */
 function admitConfChanges(r: Raft, proposals: readonly Proposal[]): readonly Proposal[] {
   let admitted: Proposal[] | undefined
   for (const [i, proposal] of proposals.entries()) {
     if (proposal.type === 'normal') continue
-    const refusal = confChangeRefusal(r, proposal)
-    if (refusal === undefined || r.options.disableConfChangeValidation) {
+    const error = validateConfChange(r, proposal)
+    if (error === undefined || r.options.disableConfChangeValidation) {
       r.pendingConfIndex = r.log.lastIndex() + i + 1
       continue
     }
     const change = describeConfChange(proposal)
     r.logger?.info(
-      `${hex(r.id)} ignoring conf change ${change} at config ${describeConfig(r.tracker.config)}: ${refusal}`,
+      `${hex(r.id)} ignoring conf change ${change} at config ${describeConfig(r.tracker.config)}: ${error}`,
     )
     admitted ??= [...proposals]
-    admitted[i] = REFUSED
+    admitted[i] = EMPTY_PROPOSAL
   }
   return admitted ?? proposals
 }
 
-function confChangeRefusal(r: Raft, proposal: Proposal): string | undefined {
+function validateConfChange(r: Raft, proposal: Proposal): string | undefined {
   const change = confChangeOf(proposal)
   if (change === undefined) return undefined
   if (r.pendingConfIndex > r.log.applied) {
@@ -186,7 +186,7 @@ function handleHeartbeatResponse(r: Raft, m: Message, pr: Progress): void {
   if (r.options.readOnlyOption !== 'safe' || typeof m.context !== 'number') return
   r.readOnly.receiveAck(m.from, m.context)
   for (const read of r.readOnly.takeConfirmed(r.tracker.config.voters)) {
-    answerRead(r, read.request, read.index)
+    respondToRead(r, read.request, read.index)
   }
 }
 

@@ -1,4 +1,4 @@
-import { describeBallot, handleVoteRequest, hup } from './election'
+import { describeVoteRequest, handleVoteRequest, hup } from './election'
 import { hex } from './invariant'
 import { payloadSize, totalSize } from './log/entry-size'
 import { makeMessage } from './message'
@@ -62,7 +62,7 @@ function receiveHigherTerm(r: Raft, m: Message): boolean {
     const { checkQuorum, electionTick } = r.options
     if (!force && checkQuorum && r.lead !== NONE && r.electionElapsed < electionTick) {
       r.logger?.info(
-        `${describeBallot(r, 'ignored', m, ' from')} at term ${r.term}: lease is not expired (remaining ticks: ${electionTick - r.electionElapsed})`,
+        `${describeVoteRequest(r, 'ignored', m, ' from')} at term ${r.term}: lease is not expired (remaining ticks: ${electionTick - r.electionElapsed})`,
       )
       return false
     }
@@ -85,7 +85,7 @@ function receiveLowerTerm(r: Raft, m: Message): void {
     // requests can't raise the leader's term (R18).
     r.send({ type: 'MsgAppResp', to: m.from })
   } else if (m.type === 'MsgPreVote') {
-    r.logger?.info(`${describeBallot(r, 'rejected', m, ' from')} at term ${r.term}`)
+    r.logger?.info(`${describeVoteRequest(r, 'rejected', m, ' from')} at term ${r.term}`)
     r.send({ type: 'MsgPreVoteResp', to: m.from, term: r.term, reject: true })
   } else if (m.type === 'MsgStorageAppendResp') {
     if (m.index !== 0) {
@@ -124,10 +124,10 @@ function appliedTo(r: Raft, index: number, size: number): void {
   r.log.appliedTo(applied, size)
   const { config } = r.tracker
   if (!config.autoLeave || applied < r.pendingConfIndex || r.state !== 'StateLeader') return
-  const refused = propose(r, [{ type: 'confChangeV2', data: undefined }])
-  if (refused !== undefined) {
+  const error = propose(r, [{ type: 'confChangeV2', data: undefined }])
+  if (error !== undefined) {
     r.logger?.debug(
-      `not initiating automatic transition out of joint configuration ${describeConfig(config)}: ${refused}`,
+      `not initiating automatic transition out of joint configuration ${describeConfig(config)}: ${error}`,
     )
   } else {
     r.logger?.info(

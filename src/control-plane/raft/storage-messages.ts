@@ -15,7 +15,7 @@ import {
  * Builds the MsgStorageAppend for the local append thread. Undefined if there is nothing to write
  * and no response is waiting.
  */
-export function appendMessage(
+export function storageAppendMessage(
   r: Raft,
   entries: readonly Entry[],
   hardState: HardState | undefined,
@@ -32,7 +32,7 @@ export function appendMessage(
   ) {
     return undefined
   }
-  const appended = appendResponse(r, snapshot)
+  const appended = storageAppendResponse(r, snapshot)
   if (appended !== undefined) responses.push(appended)
   return makeMessage({
     type: 'MsgStorageAppend',
@@ -53,7 +53,10 @@ export function appendMessage(
  * `Ready`. If the term has changed by the time it is delivered, it is ignored, because a newer
  * write to the same indexes may be in progress (the ABA problem of asynchronous appends).
  */
-export function appendResponse(r: Raft, snapshot: Snapshot | undefined): Message | undefined {
+export function storageAppendResponse(
+  r: Raft,
+  snapshot: Snapshot | undefined,
+): Message | undefined {
   const hasEntries = r.log.unstable.length > 0
   if (!hasEntries && snapshot === undefined) return undefined
   return makeMessage({
@@ -68,17 +71,17 @@ export function appendResponse(r: Raft, snapshot: Snapshot | undefined): Message
 }
 
 /** Builds the MsgStorageApply that passes committed entries to the local apply thread. */
-export function applyMessage(r: Raft, entries: readonly Entry[]): Message {
+export function storageApplyMessage(r: Raft, entries: readonly Entry[]): Message {
   return makeMessage({
     type: 'MsgStorageApply',
     to: LOCAL_APPLY_THREAD,
     from: r.id,
     entries,
-    responses: [applyResponse(r, entries)],
+    responses: [storageApplyResponse(r, entries)],
   })
 }
 
-function applyResponse(r: Raft, entries: readonly Entry[]): Message {
+function storageApplyResponse(r: Raft, entries: readonly Entry[]): Message {
   return makeMessage({
     type: 'MsgStorageApplyResp',
     to: r.id,

@@ -28,10 +28,10 @@ function randomOf(seed: number): Random {
   }
 }
 
-const FIRST_VOTERS = [1, 2, 3]
+const INITIAL_VOTERS = [1, 2, 3]
 const ALL_IDS = [1, 2, 3, 4, 5]
-const FIRST_CONF: ConfState = {
-  voters: FIRST_VOTERS,
+const INITIAL_CONF: ConfState = {
+  voters: INITIAL_VOTERS,
   learners: [],
   votersOutgoing: [],
   learnersNext: [],
@@ -64,21 +64,23 @@ class Checker {
   maxCommit = 1
 
   leader(term: number, id: number): void {
-    const known = this.leaders.get(term)
-    if (known !== undefined && known !== id) throw new Error(`R1: ${known} and ${id} lead ${term}`)
+    const existing = this.leaders.get(term)
+    if (existing !== undefined && existing !== id)
+      throw new Error(`R1: ${existing} and ${id} lead ${term}`)
     this.leaders.set(term, id)
   }
 
   vote(id: number, term: number, candidate: number): void {
     const key = `${id}@${term}`
-    const known = this.votes.get(key) ?? candidate
-    if (known !== candidate) throw new Error(`R10: ${key} voted for ${known} and ${candidate}`)
+    const existing = this.votes.get(key) ?? candidate
+    if (existing !== candidate)
+      throw new Error(`R10: ${key} voted for ${existing} and ${candidate}`)
     this.votes.set(key, candidate)
   }
 
   apply(id: number, entry: Entry, digest: number): void {
-    const known = this.committed[entry.index]
-    if (known !== undefined && (known.term !== entry.term || known.data !== entry.data)) {
+    const existing = this.committed[entry.index]
+    if (existing !== undefined && (existing.term !== entry.term || existing.data !== entry.data)) {
       throw new Error(`R4, R13: ${id} applied another entry at ${entry.index}`)
     }
     this.committed[entry.index] = entry
@@ -119,12 +121,12 @@ class Machine {
    * that time, or 0.
    */
   logged = { index: 0, leaderOf: 0 }
-  work: Message[] = []
+  storageQueue: Message[] = []
 
   constructor(id: number, swarm: Swarm) {
     this.id = id
     this.swarm = swarm
-    if (FIRST_VOTERS.includes(id)) this.storage.applySnapshot(swarm.first)
+    if (INITIAL_VOTERS.includes(id)) this.storage.applySnapshot(swarm.first)
     this.start()
   }
 
@@ -134,10 +136,10 @@ class Machine {
     this.state = (snapshot.data as State | undefined) ?? {
       index: 0,
       digest: 0,
-      confState: FIRST_CONF,
+      confState: INITIAL_CONF,
     }
     const { options, random } = this.swarm
-    this.work = []
+    this.storageQueue = []
     this.node = new RawNode({
       id: this.id,
       electionTick: 5,
@@ -212,7 +214,7 @@ class Machine {
     this.swarm.send(rd.messages)
     if (rd.snapshot !== undefined) this.install(rd.snapshot)
     this.apply(rd.committedEntries)
-    this.answer(rd)
+    this.checkReads(rd)
     this.node.advance()
   }
 
@@ -230,17 +232,17 @@ class Machine {
 
   takeAsync(rd: Ready): void {
     for (const m of rd.messages) {
-      if (m.to === LOCAL_APPEND_THREAD || m.to === LOCAL_APPLY_THREAD) this.work.push(m)
+      if (m.to === LOCAL_APPEND_THREAD || m.to === LOCAL_APPLY_THREAD) this.storageQueue.push(m)
       else this.swarm.send([m])
     }
-    this.answer(rd)
+    this.checkReads(rd)
   }
 
   /** Processes the oldest message that is queued for one storage thread. */
   runThread(target: number): void {
-    const at = this.work.findIndex((m) => m.to === target)
+    const at = this.storageQueue.findIndex((m) => m.to === target)
     if (at < 0) return
-    const m = this.work.splice(at, 1)[0]!
+    const m = this.storageQueue.splice(at, 1)[0]!
     if (target === LOCAL_APPEND_THREAD) {
       const { term, vote, commit } = m
       this.persist(term === 0 ? undefined : { term, vote, commit }, m.entries, m.snapshot)
@@ -254,11 +256,11 @@ class Machine {
     }
   }
 
-  answer(rd: Ready): void {
+  checkReads(rd: Ready): void {
     for (const { index, context } of rd.readStates) {
       const read = context as Read
       this.swarm.reads = this.swarm.reads.filter((other) => other !== read)
-      this.swarm.answeredReads++
+      this.swarm.completedReads++
       if (index < read.atLeast) throw new Error(`R16: read at ${index} < ${read.atLeast}`)
     }
   }
@@ -291,16 +293,16 @@ class Swarm {
   readonly machines: readonly Machine[]
   faults = true
   lossPercent: number
-  cut = new Set<number>()
-  wire: Message[] = []
+  partition = new Set<number>()
+  inFlight: Message[] = []
   reads: Read[] = []
-  answeredReads = 0
+  completedReads = 0
   proposals = 0
 
   constructor(seed: number) {
     this.random = randomOf(seed)
-    const data: State = { index: 1, digest: 1, confState: FIRST_CONF }
-    this.first = { data, metadata: { index: 1, term: 1, confState: FIRST_CONF } }
+    const data: State = { index: 1, digest: 1, confState: INITIAL_CONF }
+    this.first = { data, metadata: { index: 1, term: 1, confState: INITIAL_CONF } }
     const flip = (): boolean => this.random(2) === 0
     this.options = {
       checkQuorum: flip(),
@@ -325,8 +327,8 @@ class Swarm {
         this.reportSnapshot(m, false)
         continue
       }
-      this.wire.push(m)
-      if (this.faults && this.random(40) === 0) this.wire.push(m)
+      this.inFlight.push(m)
+      if (this.faults && this.random(40) === 0) this.inFlight.push(m)
     }
   }
 
@@ -334,11 +336,11 @@ class Swarm {
    * Delivers a random one of the oldest few messages, which reorders messages without starving any.
    */
   deliver(): void {
-    if (this.wire.length === 0) return
-    const at = this.random(Math.min(this.wire.length, this.faults ? 8 : 1))
-    const m = this.wire.splice(at, 1)[0]!
+    if (this.inFlight.length === 0) return
+    const at = this.random(Math.min(this.inFlight.length, this.faults ? 8 : 1))
+    const m = this.inFlight.splice(at, 1)[0]!
     const target = this.machine(m.to)
-    if (!target.alive || this.cut.has(m.from) !== this.cut.has(m.to)) {
+    if (!target.alive || this.partition.has(m.from) !== this.partition.has(m.to)) {
       this.reportSnapshot(m, false)
       return
     }
@@ -435,8 +437,8 @@ class Swarm {
     if (action < 55) this.propose(machine)
     else if (action < 65) this.read(machine)
     else if (action < 75) this.snapshot(machine)
-    else if (action < 80) this.cut = new Set(ALL_IDS.filter(() => this.random(3) === 0))
-    else if (action < 86) this.cut.clear()
+    else if (action < 80) this.partition = new Set(ALL_IDS.filter(() => this.random(3) === 0))
+    else if (action < 86) this.partition.clear()
     else if (action < 90) machine.crash()
     else if (action < 92 && machine.alive) machine.node.transferLeader(1 + this.random(5))
     else if (action < 93 && machine.alive) machine.node.campaign()
@@ -484,7 +486,7 @@ class Swarm {
    */
   converge(): void {
     this.faults = false
-    this.cut.clear()
+    this.partition.clear()
     for (const machine of this.machines) if (!machine.alive) machine.start()
     const marker = -1
     for (let round = 0; round < 400; round++) {
@@ -521,7 +523,7 @@ class Swarm {
       machine.runThread(LOCAL_APPLY_THREAD)
       this.check(machine)
     }
-    for (let i = this.wire.length; i > 0; i--) this.deliver()
+    for (let i = this.inFlight.length; i > 0; i--) this.deliver()
   }
 
   /** Compares the durable logs of every pair of members. */
@@ -589,7 +591,7 @@ describe('a group with message loss, reordering, duplicates, partitions, crashes
       try {
         const swarm = runSeed(seed, 2500)
         committed += swarm.checker.committed.length
-        reads += swarm.answeredReads
+        reads += swarm.completedReads
         terms += swarm.checker.leaders.size
         changes += swarm.checker.committed.filter((e) => e?.type !== 'normal').length
       } catch (error) {
@@ -604,8 +606,8 @@ describe('a group with message loss, reordering, duplicates, partitions, crashes
 
   it('is deterministic for a given seed', () => {
     const digest = (): unknown => {
-      const { checker, answeredReads, wire } = runSeed(7, 1500)
-      return [[...checker.leaders], [...checker.digests], answeredReads, wire.length]
+      const { checker, completedReads, inFlight } = runSeed(7, 1500)
+      return [[...checker.leaders], [...checker.digests], completedReads, inFlight.length]
     }
     expect(digest()).toEqual(digest())
   })

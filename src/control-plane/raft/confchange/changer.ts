@@ -43,12 +43,12 @@ export function enterJoint(
   changes: readonly ConfChangeSingle[],
 ): ChangeOutcome {
   const draft = draftOf(base)
-  if (typeof draft === 'string') return refuse(draft)
-  if (draft.outgoing.size > 0) return refuse('config is already joint')
-  if (draft.incoming.size === 0) return refuse("can't make a zero-voter config joint")
+  if (typeof draft === 'string') return failure(draft)
+  if (draft.outgoing.size > 0) return failure('config is already joint')
+  if (draft.incoming.size === 0) return failure("can't make a zero-voter config joint")
   for (const id of draft.incoming) draft.outgoing.add(id)
-  const refused = applyChanges(draft, changes)
-  if (refused !== undefined) return refuse(refused)
+  const error = applyChanges(draft, changes)
+  if (error !== undefined) return failure(error)
   draft.autoLeave = autoLeave
   return finish(draft)
 }
@@ -59,8 +59,8 @@ export function enterJoint(
  */
 export function leaveJoint(base: ChangeBase): ChangeOutcome {
   const draft = draftOf(base)
-  if (typeof draft === 'string') return refuse(draft)
-  if (draft.outgoing.size === 0) return refuse("can't leave a non-joint config")
+  if (typeof draft === 'string') return failure(draft)
+  if (draft.outgoing.size === 0) return failure("can't leave a non-joint config")
   for (const id of draft.learnersNext) {
     draft.learners.add(id)
     draft.progress.get(id)!.isLearner = true
@@ -83,24 +83,24 @@ export function simpleChange(
   changes: readonly ConfChangeSingle[],
 ): ChangeOutcome {
   const draft = draftOf(base)
-  if (typeof draft === 'string') return refuse(draft)
-  if (draft.outgoing.size > 0) return refuse("can't apply simple config change in joint config")
-  const refused = applyChanges(draft, changes)
-  if (refused !== undefined) return refuse(refused)
+  if (typeof draft === 'string') return failure(draft)
+  if (draft.outgoing.size > 0) return failure("can't apply simple config change in joint config")
+  const error = applyChanges(draft, changes)
+  if (error !== undefined) return failure(error)
   if (countDifferences(base.config.voters.incoming, draft.incoming) > 1) {
-    return refuse('more than one voter changed without entering joint config')
+    return failure('more than one voter changed without entering joint config')
   }
   return finish(draft)
 }
 
-function refuse(reason: string): ChangeOutcome {
+function failure(reason: string): ChangeOutcome {
   return { ok: false, reason }
 }
 
 function draftOf(base: ChangeBase): Draft | string {
   const progress: ProgressMap = new Map()
   for (const [id, pr] of base.progress) progress.set(id, pr.clone())
-  const violation = findViolation(base.config, progress)
+  const violation = checkInvariants(base.config, progress)
   if (violation !== undefined) return violation
   return {
     base,
@@ -120,8 +120,8 @@ function finish(draft: Draft): ChangeOutcome {
     learners: orUndefined(draft.learners),
     learnersNext: orUndefined(draft.learnersNext),
   }
-  const violation = findViolation(config, draft.progress)
-  if (violation !== undefined) return refuse(violation)
+  const violation = checkInvariants(config, draft.progress)
+  if (violation !== undefined) return failure(violation)
   return { ok: true, config, progress: draft.progress }
 }
 
@@ -211,7 +211,7 @@ function addProgress(draft: Draft, id: number, isLearner: boolean): void {
  * Checks the invariants of a configuration (R15) and describes the first violation, or returns
  * undefined. The empty configuration is valid, because every configuration is built from it.
  */
-function findViolation(config: TrackerConfig, progress: ProgressMap): string | undefined {
+function checkInvariants(config: TrackerConfig, progress: ProgressMap): string | undefined {
   const { incoming, outgoing } = config.voters
   const learners = config.learners ?? []
   const learnersNext = config.learnersNext ?? []

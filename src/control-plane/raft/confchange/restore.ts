@@ -25,10 +25,12 @@ function changesOf(type: ConfChangeType, ids: readonly number[]): ConfChangeSing
 }
 
 function addOneByOne(base: ChangeBase, changes: readonly ConfChangeSingle[]): ChangeOutcome {
-  let at: ChangeOutcome = { ok: true, config: base.config, progress: new Map(base.progress) }
+  let outcome: ChangeOutcome = { ok: true, config: base.config, progress: new Map(base.progress) }
   for (const change of changes) {
-    at = simpleChange({ ...base, config: at.config, progress: at.progress }, [change])
-    if (!at.ok) return at
+    outcome = simpleChange({ ...base, config: outcome.config, progress: outcome.progress }, [
+      change,
+    ])
+    if (!outcome.ok) return outcome
   }
-  return at
+  return outcome
 }

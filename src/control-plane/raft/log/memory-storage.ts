@@ -1,5 +1,5 @@
 import { type ConfState, EMPTY_CONF_STATE } from '../conf-change'
-import { broken } from '../invariant'
+import { panic } from '../invariant'
 import { NO_ENTRIES } from '../message'
 import type { Entry, EntrySize, HardState, Snapshot, Storage, StorageError } from '../types'
 import { countEntries, limitSize } from './entry-size'
@@ -49,7 +49,7 @@ export class MemoryStorage implements Storage {
   entries(lo: number, hi: number, maxSize: number): readonly Entry[] | StorageError {
     if (lo <= this.#offset) return 'compacted'
     if (hi > this.lastIndex() + 1) {
-      broken(`entries' hi(${hi}) is out of bound lastindex(${this.lastIndex()})`)
+      panic(`entries' hi(${hi}) is out of bound lastindex(${this.lastIndex()})`)
     }
     if (this.#entries.length === 0) return 'unavailable'
     if (lo === hi) return NO_ENTRIES
@@ -78,7 +78,7 @@ export class MemoryStorage implements Storage {
     if (first === undefined) return
     const at = first.index - this.#offset - 1
     if (at > this.#entries.length) {
-      broken(`missing log entry [last: ${this.lastIndex()}, append at: ${first.index}]`)
+      panic(`missing log entry [last: ${this.lastIndex()}, append at: ${first.index}]`)
     }
     if (at >= 0 && at < this.#entries.length) this.#entries.length = at
     else if (at < 0 && at + entries.length > 0) this.#entries.length = 0
@@ -112,10 +112,10 @@ export class MemoryStorage implements Storage {
     const old = this.#snapshot.metadata
     if (index <= old.index) return undefined
     if (index > this.lastIndex()) {
-      broken(`snapshot ${index} is out of bound lastindex(${this.lastIndex()})`)
+      panic(`snapshot ${index} is out of bound lastindex(${this.lastIndex()})`)
     }
     const term = this.term(index)
-    if (typeof term !== 'number') return broken(`snapshot at ${index}: entry is ${term}`)
+    if (typeof term !== 'number') return panic(`snapshot at ${index}: entry is ${term}`)
     this.#snapshot = { data, metadata: { confState: confState ?? old.confState, index, term } }
     return this.#snapshot
   }
@@ -127,7 +127,7 @@ export class MemoryStorage implements Storage {
   compact(index: number): 'compacted' | undefined {
     if (index <= this.#offset) return 'compacted'
     if (index > this.lastIndex()) {
-      broken(`compact ${index} is out of bound lastindex(${this.lastIndex()})`)
+      panic(`compact ${index} is out of bound lastindex(${this.lastIndex()})`)
     }
     const count = index - this.#offset
     this.#offsetTerm = this.#entries[count - 1]!.term

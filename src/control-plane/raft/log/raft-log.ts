@@ -1,4 +1,4 @@
-import { broken } from '../invariant'
+import { panic } from '../invariant'
 import type { Logger } from '../logger'
 import { NO_ENTRIES } from '../message'
 import type { Entry, EntrySize, Snapshot, Storage, StorageError } from '../types'
@@ -64,7 +64,7 @@ export class RaftLog {
     const conflict = this.#findConflict(entries)
     if (conflict !== 0) {
       if (conflict <= this.committed) {
-        broken(`entry ${conflict} conflict with committed entry [committed(${this.committed})]`)
+        panic(`entry ${conflict} conflict with committed entry [committed(${this.committed})]`)
       }
       const skip = conflict - (prevIndex + 1)
       this.append(skip === 0 ? entries : entries.slice(skip))
@@ -77,7 +77,7 @@ export class RaftLog {
     const first = entries[0]
     if (first === undefined) return this.lastIndex()
     if (first.index - 1 < this.committed) {
-      broken(`after(${first.index - 1}) is out of range [committed(${this.committed})]`)
+      panic(`after(${first.index - 1}) is out of range [committed(${this.committed})]`)
     }
     this.unstable.append(entries)
     return this.lastIndex()
@@ -126,15 +126,15 @@ export class RaftLog {
    */
   nextCommitted(allowUnstable: boolean): readonly Entry[] {
     if (!this.hasNextCommitted(allowUnstable)) return NO_ENTRIES
-    const room = this.maxApplyingSize - this.#applyingSize
-    if (room <= 0) {
-      broken(
-        `applying entry size (${this.maxApplyingSize}-${this.#applyingSize})=${room} not positive`,
+    const available = this.maxApplyingSize - this.#applyingSize
+    if (available <= 0) {
+      panic(
+        `applying entry size (${this.maxApplyingSize}-${this.#applyingSize})=${available} not positive`,
       )
     }
-    const entries = this.slice(this.applying + 1, this.#maxAppliable(allowUnstable) + 1, room)
+    const entries = this.slice(this.applying + 1, this.#maxAppliable(allowUnstable) + 1, available)
     if (typeof entries === 'string') {
-      return broken(`unexpected error when getting unapplied entries (${entries})`)
+      return panic(`unexpected error when getting unapplied entries (${entries})`)
     }
     return entries
   }
@@ -159,7 +159,7 @@ export class RaftLog {
     const term = this.term(this.lastIndex())
     return typeof term === 'number'
       ? term
-      : broken(`unexpected error when getting the last term (${term})`)
+      : panic(`unexpected error when getting the last term (${term})`)
   }
 
   /**
@@ -169,7 +169,7 @@ export class RaftLog {
   commitTo(index: number): void {
     if (this.committed >= index) return
     if (this.lastIndex() < index) {
-      broken(
+      panic(
         `tocommit(${index}) is out of range [lastIndex(${this.lastIndex()})]. Was the raft log corrupted, truncated, or lost?`,
       )
     }
@@ -178,7 +178,7 @@ export class RaftLog {
 
   appliedTo(index: number, size: number): void {
     if (this.committed < index || index < this.applied) {
-      broken(
+      panic(
         `applied(${index}) is out of range [prevApplied(${this.applied}), committed(${this.committed})]`,
       )
     }
@@ -190,7 +190,7 @@ export class RaftLog {
 
   acceptApplying(index: number, size: number, allowUnstable: boolean): void {
     if (this.committed < index) {
-      broken(
+      panic(
         `applying(${index}) is out of range [prevApplying(${this.applying}), committed(${this.committed})]`,
       )
     }
@@ -256,17 +256,17 @@ export class RaftLog {
    * yields at least one entry.
    */
   slice(lo: number, hi: number, maxSize: number): readonly Entry[] | StorageError {
-    if (lo > hi) broken(`invalid slice ${lo} > ${hi}`)
+    if (lo > hi) panic(`invalid slice ${lo} > ${hi}`)
     if (lo < this.firstIndex()) return 'compacted'
     if (hi > this.lastIndex() + 1) {
-      broken(`slice[${lo},${hi}) out of bound [${this.firstIndex()},${this.lastIndex()}]`)
+      panic(`slice[${lo},${hi}) out of bound [${this.firstIndex()},${this.lastIndex()}]`)
     }
     if (lo === hi) return NO_ENTRIES
     const { offset } = this.unstable
     if (lo >= offset) return this.#limit(this.unstable.slice(lo, hi), maxSize)
     const cut = Math.min(hi, offset)
     const stored = this.storage.entries(lo, cut, maxSize)
-    if (stored === 'unavailable') broken(`entries[${lo}:${cut}) is unavailable from storage`)
+    if (stored === 'unavailable') panic(`entries[${lo}:${cut}) is unavailable from storage`)
     if (typeof stored === 'string') return stored
     if (stored.length < cut - lo || hi <= offset) return stored
     return this.#limit([...stored, ...this.unstable.slice(offset, hi)], maxSize)

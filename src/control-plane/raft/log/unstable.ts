@@ -1,4 +1,4 @@
-import { broken } from '../invariant'
+import { panic } from '../invariant'
 import type { Logger } from '../logger'
 import { NO_ENTRIES } from '../message'
 import type { Entry, Snapshot } from '../types'
@@ -118,7 +118,7 @@ export class Unstable {
       this.#entries.length = from - this.offset
       this.offsetInProgress = Math.min(this.offsetInProgress, from)
     } else if (from > this.offset + this.#entries.length) {
-      broken(`unstable entries end before ${from}`)
+      panic(`unstable entries end before ${from}`)
     }
     for (const entry of entries) this.#entries.push(entry)
   }
@@ -126,9 +126,9 @@ export class Unstable {
   /** Returns a copy of the entries in [lo, hi), all of which must be unstable. */
   slice(lo: number, hi: number): Entry[] {
     const upper = this.offset + this.#entries.length
-    if (lo > hi) broken(`invalid unstable.slice ${lo} > ${hi}`)
+    if (lo > hi) panic(`invalid unstable.slice ${lo} > ${hi}`)
     if (lo < this.offset || hi > upper) {
-      broken(`unstable.slice[${lo},${hi}) out of bound [${this.offset},${upper}]`)
+      panic(`unstable.slice[${lo},${hi}) out of bound [${this.offset},${upper}]`)
     }
     return this.#entries.slice(lo - this.offset, hi - this.offset)
   }

@@ -1,4 +1,4 @@
-import { broken } from '../invariant'
+import { panic } from '../invariant'
 
 /**
  * A sliding window of the unacknowledged MsgApps to one follower: etcd-io/raft's
@@ -28,7 +28,7 @@ export class Inflights {
 
   /** Records a sent message whose last entry has the given index. Indexes must not decrease. */
   add(index: number, bytes: number): void {
-    if (this.full) broken('cannot add into a Full inflights')
+    if (this.full) panic('cannot add into a Full inflights')
     if (this.#count === this.#indexes.length) this.#grow()
     const next = (this.#start + this.#count) & (this.#indexes.length - 1)
     this.#indexes[next] = index

@@ -1,4 +1,4 @@
-import { broken } from '../invariant'
+import { panic } from '../invariant'
 import type { Inflights } from './inflights'
 
 /**
@@ -102,7 +102,7 @@ export class Progress {
         if (count > 0) this.msgAppFlowPaused = true
         return
       case 'StateSnapshot':
-        broken(`sending append in unhandled state ${this.state}`)
+        panic(`sending append in unhandled state ${this.state}`)
     }
   }
 
