@@ -1,7 +1,7 @@
 import type { KubeObject } from '../api/object'
 import type { Connection, ConnectionFrame } from '../client/connection'
 import type { ApiRequest, ApiResponse } from '../client/request'
-import type { LabCommand, TrafficResponse, TypedAnswer, TypedLine } from '../lab/commands'
+import type { LabCommand, TrafficResponse, TypedLine, TypedLineResult } from '../lab/commands'
 import type {
   CompletionInspection,
   Inspection,
@@ -127,7 +127,7 @@ export class Cluster {
    * Types a line into a shell on the user's computer. Returns an error message for any other
    * machine.
    */
-  type({ machine = laptopName, session, line }: TypedLine): Future<TypedAnswer> | string {
+  type({ machine = laptopName, session, line }: TypedLine): Future<TypedLineResult> | string {
     if (machine !== laptopName) return `there is no shell on "${machine}"`
     return this.actions.trackRunning(this.#laptop.type(session, line))
   }

@@ -5,7 +5,7 @@ import { openTerminalShell, type TerminalShell } from '../cli/workstation/termin
 import { home, owner, Workstation } from '../cli/workstation/workstation'
 import type { Connection, ConnectionFrame } from '../client/connection'
 import type { ApiRequest } from '../client/request'
-import type { TypedAnswer } from '../lab/commands'
+import type { TypedLineResult } from '../lab/commands'
 import type { CompletionInspection, FilesInspection } from '../lab/inspection'
 import type { ProgramBody } from '../lab/lab'
 import type { HomeFile } from '../lab/outcome'
@@ -51,7 +51,7 @@ export class Laptop {
     this.#server = server
   }
 
-  type(session: string, line: string): Future<TypedAnswer> {
+  type(session: string, line: string): Future<TypedLineResult> {
     let shell = this.#shells.get(session)
     if (!shell) {
       const computer = this.workstation

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { WireMessage } from '../lab/inspection'
+import type { LinkMessage } from '../lab/inspection'
 import { defaultSpec } from '../lab/spec'
 import { seconds } from '../sim/time'
 import { createCluster } from './create-cluster'
@@ -9,7 +9,7 @@ describe('the message tap', () => {
     const { sim, tap } = createCluster({ ...defaultSpec, workers: 0 })
     sim.runUntil(seconds(60))
     tap.open = true
-    const captured: WireMessage[] = []
+    const captured: LinkMessage[] = []
     for (let second = 61; second <= 70; second++) {
       sim.runUntil(seconds(second))
       captured.push(...tap.take())

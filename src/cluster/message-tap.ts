@@ -1,4 +1,4 @@
-import type { MessageKind, WireMessage } from '../lab/inspection'
+import type { LinkMessage, MessageKind } from '../lab/inspection'
 import type { Transmission } from '../sim/link-layer'
 import type { Simulation } from '../sim/simulation'
 import type { Micros } from '../sim/time'
@@ -19,7 +19,7 @@ const responseKinds = new Set(['net.reply', 'net.refuse', 'net.reset'])
 export class MessageTap {
   readonly #sim: Simulation
   readonly #topics = new WeakMap<object, Topic>()
-  #buffer: WireMessage[] = []
+  #buffer: LinkMessage[] = []
   #lastId = 0
   /** The time up to which quiesced heartbeats have been reported. */
   #heartbeatsUntil: Micros = 0
@@ -41,7 +41,7 @@ export class MessageTap {
   }
 
   /** Returns the messages captured since the last call, oldest first, and clears the buffer. */
-  take(): readonly WireMessage[] {
+  take(): readonly LinkMessage[] {
     if (this.open) this.#addHeartbeats()
     const messages = this.#buffer
     if (messages.length > 0) this.#buffer = []
@@ -76,7 +76,7 @@ export class MessageTap {
    * present.
    */
   #addPeriodic(
-    route: Pick<WireMessage, 'kind' | 'label' | 'from' | 'to'>,
+    route: Pick<LinkMessage, 'kind' | 'label' | 'from' | 'to'>,
     first: Micros,
     interval: Micros,
     from: Micros,

@@ -1,5 +1,5 @@
 import type { LabCommand, TrafficResponse } from '../lab/commands'
-import { answeringPod } from '../lab/hop-text'
+import { respondingPod } from '../lab/hop-text'
 import type { TrafficSecond, TrafficState } from '../lab/state'
 import { parseUrl } from '../node/network/url'
 import type { Process, ProcessEnv, ProcessHandle } from '../sim/process'
@@ -118,7 +118,7 @@ class RequestStream implements Process {
 
   #count(startedAt: Micros, response: TrafficResponse): void {
     const { status, latencyMicros } = response
-    const pod = answeringPod(response)
+    const pod = respondingPod(response)
     const isSuccess = status > 0 && status < 500
     const second = this.#secondOf(startedAt)
     this.#state = undefined

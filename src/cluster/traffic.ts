@@ -1,6 +1,6 @@
 import { parseAddress } from '../api/machinery/address-range'
 import type { TrafficResponse } from '../lab/commands'
-import { mendText } from '../lab/hop-mend'
+import { suggestFix } from '../lab/hop-mend'
 import type { Hop } from '../lab/hops'
 import { type Datapath, datapathServiceName, type HttpSource } from '../node/network/datapath'
 import { kernelNetwork, type PodNames } from '../node/network/kernel'
@@ -121,7 +121,7 @@ export function sendTraffic(
   const response = new Future<TrafficResponse>()
   new TestRequest(deps, datapath, { sender, to, way, timeout }).run().onDone((outcome) => {
     const { hops } = way
-    const mend = mendText(hops, outcome.status)
+    const mend = suggestFix(hops, outcome.status)
     response.resolve({ ...outcome, hops, ...(mend ? { mend } : {}) })
   })
   return response

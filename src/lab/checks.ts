@@ -15,7 +15,7 @@ export type Checks = { readonly [field: string]: Check }
  */
 const sizeMax = 2 ** 50
 
-export const text: Check = (value) =>
+export const nonEmptyString: Check = (value) =>
   typeof value === 'string' && value !== '' ? undefined : 'must be a non-empty string'
 
 export const boolean: Check = (value) =>
@@ -26,16 +26,16 @@ export const optional =
   (value) =>
     value === undefined ? undefined : check(value)
 
-export const wholeNumber =
-  (min: number, max: number, what = `a whole number from ${min} to ${max}`): Check =>
+export const integerBetween =
+  (min: number, max: number, description = `a whole number from ${min} to ${max}`): Check =>
   (value) =>
     typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max
       ? undefined
-      : `must be ${what}`
+      : `must be ${description}`
 
 export const anything: Check = () => undefined
 
-export const count = wholeNumber(0, 2 ** 31 - 1)
+export const count = integerBetween(0, 2 ** 31 - 1)
 
 /** Accepts a binary string, which has one character for each byte. */
 export const bytes: Check = (value) =>
@@ -54,24 +54,24 @@ export const fields =
   (checks: Checks): Check =>
   (value) => {
     if (!isPlainObject(value)) return 'must be an object'
-    const fault = faultOf('', value, checks)
-    return fault && `is invalid: ${fault.replace(/^[.:] ?/, '')}`
+    const error = validateFields('', value, checks)
+    return error && `is invalid: ${error.replace(/^[.:] ?/, '')}`
   }
 
-export const time = wholeNumber(0, Number.MAX_SAFE_INTEGER, 'a whole number of microseconds')
+export const time = integerBetween(0, Number.MAX_SAFE_INTEGER, 'a whole number of microseconds')
 
 export const oneOf =
-  (...words: readonly string[]): Check =>
+  (...choices: readonly string[]): Check =>
   (value) =>
-    words.includes(value as string)
+    choices.includes(value as string)
       ? undefined
-      : `must be one of ${words.map((word) => `"${word}"`).join(', ')}`
+      : `must be one of ${choices.map((choice) => `"${choice}"`).join(', ')}`
 
 /** Accepts a machine's CPU or memory size: a positive Kubernetes quantity of at most `sizeMax`. */
 export const size: Check = (value) => {
-  const read = typeof value === 'string' ? parseQuantity(value) : undefined
-  const found = read?.ok ? quantityValue(read.quantity) : 0
-  return found > 0 && found <= sizeMax
+  const parsed = typeof value === 'string' ? parseQuantity(value) : undefined
+  const amount = parsed?.ok ? quantityValue(parsed.quantity) : 0
+  return amount > 0 && amount <= sizeMax
     ? undefined
     : 'must be a quantity above zero, such as "4" or "8Gi"'
 }
@@ -90,20 +90,20 @@ export function isPlainObject(value: unknown): value is { readonly [field: strin
  * Returns an error message for the first field that is unknown or invalid. Undefined if all fields
  * are valid. Fields listed in `ignored` are allowed without being checked.
  */
-export function faultOf(
+export function validateFields(
   name: string,
   value: { readonly [field: string]: unknown },
   checks: Checks,
-  ...known: readonly string[]
+  ...ignored: readonly string[]
 ): string | undefined {
   for (const field of Object.keys(value)) {
-    if (!known.includes(field) && !Object.hasOwn(checks, field)) {
+    if (!ignored.includes(field) && !Object.hasOwn(checks, field)) {
       return `${name}: unknown field "${field}"`
     }
   }
   for (const [field, check] of Object.entries(checks)) {
-    const problem = check(value[field])
-    if (problem) return `${name}.${field} ${problem}`
+    const error = check(value[field])
+    if (error) return `${name}.${field} ${error}`
   }
   return undefined
 }

@@ -139,7 +139,7 @@ export type CommandResult =
       /** The HTTP response, for a `request` command. */
       readonly response?: TrafficResponse
       /** The shell's output, for a `typeLine` command. */
-      readonly typed?: TypedAnswer
+      readonly typed?: TypedLineResult
       /** The etcd keys that the write changed, for a `step` to the next API write. */
       readonly written?: readonly string[]
       /**
@@ -178,7 +178,7 @@ export interface TrafficResponse {
  * The output and exit code of a typed command line, collected until the shell showed its prompt
  * again.
  */
-export interface TypedAnswer {
+export interface TypedLineResult {
   readonly stdout: string
   readonly stderr: string
   readonly exitCode: number

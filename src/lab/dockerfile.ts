@@ -22,16 +22,16 @@ export interface HereDocument {
   readonly isRaw: boolean
 }
 
-export interface DockerfileFault {
+export interface DockerfileError {
   readonly line: number
   readonly text: string
 }
 
-export type ReadDockerfile =
+export type ParsedDockerfile =
   | { readonly ok: true; readonly instructions: readonly Instruction[] }
-  | { readonly ok: false; readonly fault: DockerfileFault }
+  | { readonly ok: false; readonly fault: DockerfileError }
 
-const known =
+const instructionNames =
   `ADD ARG CMD COPY ENTRYPOINT ENV EXPOSE FROM HEALTHCHECK LABEL MAINTAINER ONBUILD RUN SHELL
   STOPSIGNAL USER VOLUME WORKDIR`.split(/\s+/)
 const instructionsMax = 500
@@ -50,14 +50,14 @@ export function isDockerfile(name: string, text: string): boolean {
   return /^\s*(FROM\s+(--platform=\S+\s+)?\S+(\s+AS\s+\S+)?|ARG\s+\w+(=\S*)?)\s*$/i.test(first)
 }
 
-export function readDockerfile(text: string): ReadDockerfile {
+export function parseDockerfile(text: string): ParsedDockerfile {
   const lines = text.replaceAll('\r\n', '\n').split('\n')
   const instructions: Instruction[] = []
-  const lineEnd = /^#\s*escape\s*=\s*`/i.test(lines[0] ?? '') ? '`' : '\\'
+  const escapeCharacter = /^#\s*escape\s*=\s*`/i.test(lines[0] ?? '') ? '`' : '\\'
   let at = 0
-  const refuse = (line: number, fault: string): ReadDockerfile => ({
+  const failure = (line: number, message: string): ParsedDockerfile => ({
     ok: false,
-    fault: { line, text: fault },
+    fault: { line, text: message },
   })
   while (at < lines.length) {
     if (isBlank(lines[at])) {
@@ -65,33 +65,33 @@ export function readDockerfile(text: string): ReadDockerfile {
       continue
     }
     const line = at + 1
-    const joined = joinedLines(lines, at, lineEnd)
+    const joined = joinContinuations(lines, at, escapeCharacter)
     at = joined.next
-    const [, word = '', rest = ''] = /^\s*(\S+)\s*([\s\S]*)$/.exec(joined.text) ?? []
-    const name = word.toUpperCase()
-    if (!known.includes(name)) return refuse(line, unknownText(word))
-    if (rest === '') return refuse(line, `${name} needs something after it.`)
+    const [, keyword = '', rest = ''] = /^\s*(\S+)\s*([\s\S]*)$/.exec(joined.text) ?? []
+    const name = keyword.toUpperCase()
+    if (!instructionNames.includes(name)) return failure(line, unknownInstructionMessage(keyword))
+    if (rest === '') return failure(line, `${name} needs something after it.`)
     const documents: HereDocument[] = []
     const takesDocuments = name === 'RUN' || name === 'COPY' || name === 'ADD'
     for (const found of takesDocuments ? rest.matchAll(hereDocument) : []) {
       const [, tabs, quote, end = ''] = found
       const close = lines.findIndex((one, i) => i >= at && (tabs ? one.trimStart() : one) === end)
       if (close < 0)
-        return refuse(line, `The text after <<${end} has no end. Add a line with ${end}.`)
+        return failure(line, `The text after <<${end} has no end. Add a line with ${end}.`)
       const body = lines.slice(at, close).map((one) => `${tabs ? one.replace(/^\t+/, '') : one}\n`)
       documents.push({ name: end, text: body.join(''), isRaw: quote !== '' })
       at = close + 1
     }
     instructions.push({ line, name, text: rest.trim(), documents })
     if (instructions.length > instructionsMax) {
-      return refuse(line, `A Dockerfile has at most ${instructionsMax} instructions here.`)
+      return failure(line, `A Dockerfile has at most ${instructionsMax} instructions here.`)
     }
   }
   const first = instructions.find(({ name }) => name !== 'ARG')
   if (!first)
-    return refuse(1, 'A Dockerfile needs a base image. Begin with FROM, like FROM alpine.')
+    return failure(1, 'A Dockerfile needs a base image. Begin with FROM, like FROM alpine.')
   if (first.name !== 'FROM') {
-    return refuse(first.line, `${first.name} needs an image to work on. Put FROM before it.`)
+    return failure(first.line, `${first.name} needs an image to work on. Put FROM before it.`)
   }
   return { ok: true, instructions }
 }
@@ -102,23 +102,25 @@ const isBlank = (line = '') => /^\s*(#|$)/.test(line)
  * Joins the line at `from` with its continuation lines, skipping comments and blank lines between
  * them. Returns the text and the index of the next line.
  */
-function joinedLines(lines: readonly string[], from: number, lineEnd: string) {
+function joinContinuations(lines: readonly string[], from: number, escapeCharacter: string) {
   let text = ''
   let at = from
   for (;;) {
     const line = lines[at++] ?? ''
     const trimmed = line.trimEnd()
-    if (!trimmed.endsWith(lineEnd)) return { text: text + line, next: at }
+    if (!trimmed.endsWith(escapeCharacter)) return { text: text + line, next: at }
     text += trimmed.slice(0, -1)
     while (at < lines.length && isBlank(lines[at])) at++
     if (at >= lines.length) return { text, next: at }
   }
 }
 
-function unknownText(word: string): string {
-  const looksLikeYaml = word.endsWith(':')
-  const near = known.find((name) => name[0] === word[0]?.toUpperCase())
-  if (looksLikeYaml) return `"${word}" isn't an instruction of a Dockerfile. Is this a manifest?`
-  const hint = near ? `Did you mean ${near}?` : 'If it belongs to the line above, end that with \\.'
-  return `"${word}" isn't an instruction of a Dockerfile. ${hint}`
+function unknownInstructionMessage(keyword: string): string {
+  const looksLikeYaml = keyword.endsWith(':')
+  const suggestion = instructionNames.find((name) => name[0] === keyword[0]?.toUpperCase())
+  if (looksLikeYaml) return `"${keyword}" isn't an instruction of a Dockerfile. Is this a manifest?`
+  const hint = suggestion
+    ? `Did you mean ${suggestion}?`
+    : 'If it belongs to the line above, end that with \\.'
+  return `"${keyword}" isn't an instruction of a Dockerfile. ${hint}`
 }

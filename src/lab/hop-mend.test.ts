@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { mendText } from './hop-mend'
+import { suggestFix } from './hop-mend'
 import type { RuleHop } from './hops'
 
 it('suggests describing an ignored route, with its namespace', () => {
@@ -13,7 +13,7 @@ it('suggests describing an ignored route, with its namespace', () => {
     object: 'HTTPRoute shop/tea',
     fault: 'ignored',
   }
-  expect(mendText([hop], 404)).toBe(
+  expect(suggestFix([hop], 404)).toBe(
     'To see its conditions, run “kubectl describe httproute tea -n shop”.',
   )
 })

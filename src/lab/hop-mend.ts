@@ -1,30 +1,32 @@
 import { shortName } from './hop-text'
 import type { Hop, NameHop, RuleHop, ServerHop, ServiceHop } from './hops'
 
-const isDone = (status: number): boolean => status >= 200 && status < 300
+const isSuccess = (status: number): boolean => status >= 200 && status < 300
 
 /**
  * Suggests how the user can fix a request that failed or got an unsuccessful response. Undefined if
  * there is nothing to suggest.
  */
-export function mendText(hops: readonly Hop[], status: number): string | undefined {
-  const faults = hops.filter((hop) => 'fault' in hop)
+export function suggestFix(hops: readonly Hop[], status: number): string | undefined {
+  const failedHops = hops.filter((hop) => 'fault' in hop)
   // A failure that a proxy recovered from by retrying needs no fix.
-  const end = isDone(status) ? faults.find(({ type }) => type === 'certificate') : faults[0]
-  if (!end) return isDone(status) ? undefined : answerMend(hops)
-  const isChosen = hops.some(({ type }) => type === 'service')
+  const failedHop = isSuccess(status)
+    ? failedHops.find(({ type }) => type === 'certificate')
+    : failedHops[0]
+  if (!failedHop) return isSuccess(status) ? undefined : fixForResponse(hops)
+  const isViaService = hops.some(({ type }) => type === 'service')
   // A deleted pod is removed from its Service's endpoints, but nodes learn of that a moment later.
-  if (isChosen && end?.type === 'route' && end.fault === 'no route') {
+  if (isViaService && failedHop?.type === 'route' && failedHop.fault === 'no route') {
     return 'The pod was deleted a moment ago. A preStop hook that sleeps 5 s keeps it until then.'
   }
-  if (isChosen && end?.type === 'server' && end.fault === 'refused') {
+  if (isViaService && failedHop?.type === 'server' && failedHop.fault === 'refused') {
     return 'Check the targetPort of the Service. If only rollouts fail, add a preStop hook that sleeps 5 s.'
   }
-  return mendOf(end)
+  return fixForHop(failedHop)
 }
 
 /** Suggests a fix for a 404, a redirect or a server error, when no hop of the request failed. */
-function answerMend(hops: readonly Hop[]): string | undefined {
+function fixForResponse(hops: readonly Hop[]): string | undefined {
   const rule = hops.find((hop) => hop.type === 'rule')
   for (const hop of hops) {
     if (hop.type === 'server' && hop.status === 404 && rule && hop.pod !== rule.pod && hop.pod) {
@@ -41,30 +43,30 @@ function answerMend(hops: readonly Hop[]): string | undefined {
   return undefined
 }
 
-function mendOf(hop: Hop): string | undefined {
+function fixForHop(hop: Hop): string | undefined {
   if (!('fault' in hop) || hop.fault === undefined) return undefined
   switch (hop.type) {
     case 'name':
-      return nameMend(hop)
+      return fixForName(hop)
     case 'service':
-      return serviceMend(hop)
+      return fixForService(hop)
     case 'policy': {
       const { direction, pod, peer } = hop
-      const word = direction === 'ingress' ? 'from' : 'to'
-      return `Add a NetworkPolicy for ${shortName(pod)} that allows ${direction} ${word} ${shortName(peer)}.`
+      const preposition = direction === 'ingress' ? 'from' : 'to'
+      return `Add a NetworkPolicy for ${shortName(pod)} that allows ${direction} ${preposition} ${shortName(peer)}.`
     }
     case 'balancer':
       return 'Check the ports of the Service, and whether its nodes are healthy.'
     case 'wire':
       return `Check whether ${hop.to} is on, and its connections.`
     case 'server':
-      return serverMends[hop.fault]
+      return serverFixes[hop.fault]
     case 'route':
       return hop.fault === 'no route'
         ? 'Check the address. A deleted pod takes its address with it.'
         : 'Expose it with a Service of type NodePort or LoadBalancer, or with an Ingress.'
     case 'rule':
-      return ruleMend(hop)
+      return fixForRule(hop)
     case 'certificate':
       return hop.secret === undefined
         ? `Name a Secret for ${hop.host} under spec.tls of its Ingress.`
@@ -76,13 +78,13 @@ function mendOf(hop: Hop): string | undefined {
   }
 }
 
-const serverMends: { readonly [fault in NonNullable<ServerHop['fault']>]: string } = {
+const serverFixes: { readonly [fault in NonNullable<ServerHop['fault']>]: string } = {
   refused: 'Check which port the program listens on.',
   closed: 'The program expects another protocol.',
   silent: 'Check its logs, and whether the services that it depends on respond.',
 }
 
-function nameMend({ fault, gate = '', className }: NameHop): string {
+function fixForName({ fault, gate = '', className }: NameHop): string {
   switch (fault) {
     case 'silent':
       return 'Check the CoreDNS pods, and that egress policies allow port 53.'
@@ -100,13 +102,13 @@ function nameMend({ fault, gate = '', className }: NameHop): string {
  * Builds a command such as `kubectl describe httproute tea -n shop` from a kind and a
  * `namespace/name` key.
  */
-function describeLine(kind: string, key: string): string {
+function kubectlDescribeCommand(kind: string, key: string): string {
   const [namespace = '', name = ''] = key.split('/')
   const inNamespace = namespace === 'default' ? '' : ` -n ${namespace}`
   return `kubectl describe ${kind.toLowerCase()} ${name}${inNamespace}`
 }
 
-function ruleMend({ fault, host, path, among, object = '' }: RuleHop): string {
+function fixForRule({ fault, host, path, among, object = '' }: RuleHop): string {
   const [kind = '', key = ''] = object.split(' ')
   const isClass = among.startsWith('class ')
   switch (fault) {
@@ -119,7 +121,7 @@ function ruleMend({ fault, host, path, among, object = '' }: RuleHop): string {
     case 'ignored':
       return isClass
         ? `Set ingressClassName of ${shortName(object)} to ${among.slice('class '.length)}.`
-        : `To see its conditions, run “${describeLine(kind, key)}”.`
+        : `To see its conditions, run “${kubectlDescribeCommand(kind, key)}”.`
     case 'no backend':
       return `Check the name and the port of the Service in ${shortName(object)}.`
     default:
@@ -127,7 +129,7 @@ function ruleMend({ fault, host, path, among, object = '' }: RuleHop): string {
   }
 }
 
-function serviceMend({ fault, reach }: ServiceHop): string {
+function fixForService({ fault, reach }: ServiceHop): string {
   if (fault === 'no endpoints') {
     return 'Check the selector and the port names of the Service, and whether its pods are ready.'
   }

@@ -3,6 +3,7 @@ import type {
   BalancerHop,
   CertificateHop,
   Hop,
+  LinkHop,
   NameHop,
   PolicyHop,
   RelayHop,
@@ -10,7 +11,6 @@ import type {
   RuleHop,
   ServerHop,
   ServiceHop,
-  WireHop,
 } from './hops'
 
 /**
@@ -23,7 +23,7 @@ export const shortName = (key: string): string => key.replace(/(^| )default\//, 
  * Returns the pod that produced a response. Behind a proxy, that is the backend pod and not the
  * proxy.
  */
-export function answeringPod({
+export function respondingPod({
   pod,
   hops = [],
 }: Pick<TrafficResponse, 'pod' | 'hops'>): string | undefined {
@@ -49,7 +49,7 @@ export function hopText(hop: Hop): string {
     case 'balancer':
       return balancerText(hop)
     case 'wire':
-      return wireText(hop)
+      return linkText(hop)
     case 'server':
       return serverText(hop)
     case 'route':
@@ -107,8 +107,8 @@ const policiesText = (keys: readonly string[]): string =>
   `${keys.length === 1 ? 'NetworkPolicy' : 'NetworkPolicies'} ${keys.map(shortName).join(', ')}`
 
 function policyText({ direction, pod, policies, allowedBy, peer, port }: PolicyHop): string {
-  const [who, other] = [shortName(pod), shortName(peer)]
-  const ends = direction === 'ingress' ? `${other} to ${who}` : `${who} to ${other}`
+  const [isolated, other] = [shortName(pod), shortName(peer)]
+  const ends = direction === 'ingress' ? `${other} to ${isolated}` : `${isolated} to ${other}`
   if (allowedBy) return `${policiesText([allowedBy])} allows ${direction} from ${ends}.`
   const verb = policies.length === 1 ? 'allows' : 'allow'
   return `${policiesText(policies)} ${verb} no ${direction} from ${ends} on port ${port}, so it was dropped.`
@@ -120,25 +120,26 @@ function balancerText({ address, to, fault }: BalancerHop): string {
   return `The load balancer at ${address} passed it to ${to}.`
 }
 
-const wireFaults: { readonly [fault in NonNullable<WireHop['fault']>]: string } = {
+const linkFaultTexts: { readonly [fault in NonNullable<LinkHop['fault']>]: string } = {
   timeout: "didn't answer",
   refused: 'refused the connection',
   reset: 'broke off the connection',
   'no route': "can't be reached",
 }
 
-function wireText({ machine, to, fault }: WireHop): string {
-  return fault ? `${to} ${wireFaults[fault]}.` : `The request went from ${machine} to ${to}.`
+function linkText({ machine, to, fault }: LinkHop): string {
+  return fault ? `${to} ${linkFaultTexts[fault]}.` : `The request went from ${machine} to ${to}.`
 }
 
 function serverText({ machine, pod, port, status = 200, fault }: ServerHop): string {
-  const who = pod === undefined ? machine : shortName(pod)
-  if (fault === 'refused') return `Nothing listens on port ${port} of ${who}, so it refused.`
-  if (fault === 'silent') return `${who} received the request on port ${port}, but didn't answer.`
-  if (fault) return `${who} closed the connection without an answer.`
+  const server = pod === undefined ? machine : shortName(pod)
+  if (fault === 'refused') return `Nothing listens on port ${port} of ${server}, so it refused.`
+  if (fault === 'silent')
+    return `${server} received the request on port ${port}, but didn't answer.`
+  if (fault) return `${server} closed the connection without an answer.`
   return status === 200
-    ? `${who} answered on port ${port}.`
-    : `${who} answered ${status} on port ${port}.`
+    ? `${server} answered on port ${port}.`
+    : `${server} answered ${status} on port ${port}.`
 }
 
 function routeText({ address, fault }: RouteHop): string {
@@ -148,7 +149,7 @@ function routeText({ address, fault }: RouteHop): string {
 }
 
 /** Names a proxy's kind of rule: `Ingress of class nginx` or `route of Gateway site`. */
-const amongText = (among: string): string =>
+const ruleScopeText = (among: string): string =>
   among.startsWith('class ') ? `Ingress of ${among}` : `route of ${shortName(among)}`
 
 function ruleText(hop: RuleHop): string {
@@ -158,10 +159,10 @@ function ruleText(hop: RuleHop): string {
   switch (hop.fault) {
     case 'no host':
       return isClass
-        ? `No ${amongText(among)} has the host ${host}, so the default backend answered ${status}.`
+        ? `No ${ruleScopeText(among)} has the host ${host}, so the default backend answered ${status}.`
         : `No listener of ${shortName(among)} serves ${host}, so it answered ${status}.`
     case 'no path':
-      return `No ${amongText(among)} matches ${host}${path}, so the answer is ${status}.`
+      return `No ${ruleScopeText(among)} matches ${host}${path}, so the answer is ${status}.`
     case 'ignored':
       return isClass
         ? `${owner} has a rule for ${host}${path}, but ${reason}. The controller serves ${among}, so it answered ${status}.`
@@ -172,18 +173,18 @@ function ruleText(hop: RuleHop): string {
       return `${owner} doesn't forward this request, so the answer is ${status}.`
   }
   if (location !== undefined) return `${owner} redirects to ${location} (${status}).`
-  const of = isClass ? `${owner} (${among})` : owner
-  if (status !== undefined) return `${of} answers ${status} without asking a Service.`
-  const what = rule === undefined ? 'The default backend' : `Rule ${rule}`
-  return `${what} of ${of} leads to Service ${shortName(service)}.`
+  const ownerText = isClass ? `${owner} (${among})` : owner
+  if (status !== undefined) return `${ownerText} answers ${status} without asking a Service.`
+  const ruleName = rule === undefined ? 'The default backend' : `Rule ${rule}`
+  return `${ruleName} of ${ownerText} leads to Service ${shortName(service)}.`
 }
 
 function certificateText({ host, secret }: CertificateHop): string {
-  const why =
+  const cause =
     secret === undefined
       ? `No Secret is named for ${host}`
       : `Secret ${shortName(secret)} has no certificate for ${host}`
-  return `${why}, so the controller showed its own. Browsers refuse it.`
+  return `${cause}, so the controller showed its own. Browsers refuse it.`
 }
 
 function relayText({ tries, status }: RelayHop): string {

@@ -9,7 +9,7 @@ export type Hop =
   | SourceHop
   | HostPortHop
   | BalancerHop
-  | WireHop
+  | LinkHop
   | ServerHop
   | RouteHop
   | RuleHop
@@ -20,19 +20,19 @@ export type Hop =
  * Records the hops of a traced request for the lab. It travels with the request; programs pass it
  * on and never read from it.
  */
-export interface Witness {
+export interface HopSink {
   add(hop: Hop): void
   /** Returns a new sink for one attempt by a proxy to forward the request. */
-  next(): Witness
+  next(): HopSink
 }
 
-interface HopAt {
+interface HopBase {
   /** The machine on which the hop happened. */
   readonly machine: string
 }
 
 /** A DNS lookup of the request's host name. */
-export interface NameHop extends HopAt {
+export interface NameHop extends HopBase {
   readonly type: 'name'
   readonly name: string
   readonly addresses: readonly string[]
@@ -55,7 +55,7 @@ export interface NameHop extends HopAt {
  * The choice of a Service's endpoint, made by kube-proxy's rules or by a proxy that connects to
  * pods directly.
  */
-export interface ServiceHop extends HopAt {
+export interface ServiceHop extends HopBase {
   readonly type: 'service'
   /** The Service, as `namespace/name`. */
   readonly service: string
@@ -86,7 +86,7 @@ export interface ServiceHop extends HopAt {
 }
 
 /** The decision of the NetworkPolicies that isolate a pod to allow or drop the request. */
-export interface PolicyHop extends HopAt {
+export interface PolicyHop extends HopBase {
   readonly type: 'policy'
   readonly direction: 'ingress' | 'egress'
   /** The isolated pod, as `namespace/name`. */
@@ -101,21 +101,21 @@ export interface PolicyHop extends HopAt {
 }
 
 /** Source NAT: the machine replaced the sender's address with its own. */
-export interface SourceHop extends HopAt {
+export interface SourceHop extends HopBase {
   readonly type: 'source'
   readonly from: string
   readonly to: string
 }
 
 /** A host port of the machine forwarded the request to a pod. */
-export interface HostPortHop extends HopAt {
+export interface HostPortHop extends HopBase {
   readonly type: 'hostPort'
   readonly port: number
   readonly to: string
 }
 
 /** A load balancer outside the cluster forwarded the request, or failed to. */
-export interface BalancerHop extends HopAt {
+export interface BalancerHop extends HopBase {
   readonly type: 'balancer'
   readonly address: string
   readonly to?: string
@@ -123,7 +123,7 @@ export interface BalancerHop extends HopAt {
 }
 
 /** The request crossed the link from one machine to another. */
-export interface WireHop extends HopAt {
+export interface LinkHop extends HopBase {
   readonly type: 'wire'
   /** The destination machine's name, or its address if it never responded. */
   readonly to: string
@@ -131,7 +131,7 @@ export interface WireHop extends HopAt {
 }
 
 /** The request reached its destination port, where a program may or may not be listening. */
-export interface ServerHop extends HopAt {
+export interface ServerHop extends HopBase {
   readonly type: 'server'
   /**
    * The destination pod, as `namespace/name`. Undefined if the destination is the machine itself.
@@ -149,7 +149,7 @@ export interface ServerHop extends HopAt {
 }
 
 /** The request's destination address could not be routed. */
-export interface RouteHop extends HopAt {
+export interface RouteHop extends HopBase {
   readonly type: 'route'
   readonly address: string
   /**
@@ -160,7 +160,7 @@ export interface RouteHop extends HopAt {
 }
 
 /** A proxy, such as an ingress controller, matched the request against its routing rules. */
-export interface RuleHop extends HopAt {
+export interface RuleHop extends HopBase {
   readonly type: 'rule'
   /** The proxy's pod, as `namespace/name`. */
   readonly pod: string
@@ -195,7 +195,7 @@ export interface RuleHop extends HopAt {
 }
 
 /** A proxy had no TLS certificate for the host, and presented its default certificate instead. */
-export interface CertificateHop extends HopAt {
+export interface CertificateHop extends HopBase {
   readonly type: 'certificate'
   readonly pod: string
   readonly host: string
@@ -208,7 +208,7 @@ export interface CertificateHop extends HopAt {
 }
 
 /** A proxy failed to reach any endpoint, and sent an error response itself. */
-export interface RelayHop extends HopAt {
+export interface RelayHop extends HopBase {
   readonly type: 'relay'
   readonly pod: string
   readonly tries: number

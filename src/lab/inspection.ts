@@ -166,7 +166,7 @@ export interface Observation {
 export type MessageKind = 'raft' | 'etcd' | 'api' | 'watch' | 'probe' | 'traffic' | 'other'
 
 /** One message in flight between two machines. */
-export interface WireMessage {
+export interface LinkMessage {
   readonly id: number
   readonly kind: MessageKind
   /** A label for the user, such as `MsgApp` or `PUT /api/v1/…/pods/web-1/status`. */

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../api/object'
 import type { CommandResult, LabCommand } from './commands'
-import type { Inspection, InspectRequest, Observation, WireMessage } from './inspection'
+import type { Inspection, InspectRequest, LinkMessage, Observation } from './inspection'
 import type { RestoreReport } from './outcome'
 import type { Run } from './run'
 import type { LabState, TraceRecord } from './state'
@@ -52,10 +52,10 @@ export interface LabChannel {
    * Selects the optional details that the lab sends from now on. Each call replaces the previous
    * selection.
    */
-  observe(what: Observation): void
+  observe(observation: Observation): void
   /**
    * Calls `listener` with batches of network messages as they are sent. Returns a function that
    * unsubscribes.
    */
-  subscribeMessages(listener: (messages: readonly WireMessage[]) => void): () => void
+  subscribeMessages(listener: (messages: readonly LinkMessage[]) => void): () => void
 }

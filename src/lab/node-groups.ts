@@ -5,7 +5,7 @@ import type { NodeGroup } from './spec'
  * Formats a node group as in `big=16,64Gi,3`: its name, CPUs, memory and maximum number of
  * instances.
  */
-export const nodeGroupText = ({ name, cpu, memory, max }: NodeGroup): string =>
+export const formatNodeGroup = ({ name, cpu, memory, max }: NodeGroup): string =>
   `${name}=${cpu},${memory},${max}`
 
 /**
@@ -13,11 +13,11 @@ export const nodeGroupText = ({ name, cpu, memory, max }: NodeGroup): string =>
  * if they are invalid.
  */
 export function parseNodeGroups(text: string): readonly NodeGroup[] | string {
-  const words = text.split(/\s+/).filter((word) => word !== '')
+  const tokens = text.split(/\s+/).filter((token) => token !== '')
   const groups: NodeGroup[] = []
-  for (const word of words) {
-    const [, name, cpu, memory, max] = /^([^=,]+)=([^=,]+),([^=,]+),(\d+)$/.exec(word) ?? []
-    if (!name || !cpu || !memory) return `Write a group as big=16,64Gi,3 instead of ${word}.`
+  for (const token of tokens) {
+    const [, name, cpu, memory, max] = /^([^=,]+)=([^=,]+),([^=,]+),(\d+)$/.exec(token) ?? []
+    if (!name || !cpu || !memory) return `Write a group as big=16,64Gi,3 instead of ${token}.`
     groups.push({ name, cpu, memory, max: Number(max) })
   }
   const parsed = parseSpec({ nodeGroups: groups })

@@ -7,9 +7,9 @@ import {
   fields,
   isPlainObject,
   listOf,
+  nonEmptyString,
   oneOf,
   optional,
-  text,
 } from './checks'
 import { pending } from './input-checks'
 import { parseCommand } from './parse-command'
@@ -20,7 +20,9 @@ const manifests: Check = (value) =>
 function isManifest(value: unknown): boolean {
   if (!isPlainObject(value) || !isPlainObject(value.metadata)) return false
   const { name, namespace } = value.metadata
-  return [value.apiVersion, value.kind, name, namespace].every((one) => !optional(text)(one))
+  return [value.apiVersion, value.kind, name, namespace].every(
+    (one) => !optional(nonEmptyString)(one),
+  )
 }
 
 const addWorker: Check = (value) => {
@@ -31,19 +33,19 @@ const addWorker: Check = (value) => {
 }
 
 const link = fields({
-  to: text,
+  to: nonEmptyString,
   state: oneOf('cut', 'slow'),
   extraLatencyMicros: optional(count),
   lossPermille: optional(count),
 })
 
 const machine = fields({
-  name: text,
+  name: nonEmptyString,
   addedBy: optional(addWorker),
   isRemoved: optional(boolean),
   isOff: optional(boolean),
   links: optional(listOf(link)),
-  stoppedUnits: optional(listOf(text)),
+  stoppedUnits: optional(listOf(nonEmptyString)),
 })
 
 /** Validators for the fields of a stored run that make up its `Outcome`. */
@@ -54,8 +56,8 @@ export const outcomeChecks: Checks = {
       changes: manifests,
       deleted: manifests,
       machines: listOf(machine),
-      files: listOf(fields({ path: text, mode: count, content: optional(bytes) })),
-      failed: listOf(text),
+      files: listOf(fields({ path: nonEmptyString, mode: count, content: optional(bytes) })),
+      failed: listOf(nonEmptyString),
       pending,
     }),
   ),

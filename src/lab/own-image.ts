@@ -3,11 +3,11 @@ import type { Micros } from '../sim/time'
 import {
   type Check,
   type Checks,
-  faultOf,
+  integerBetween,
   isPlainObject,
   optional,
   size,
-  wholeNumber,
+  validateFields,
 } from './checks'
 import { durationMax, parseDuration } from './duration'
 
@@ -16,7 +16,7 @@ export interface ImageDescription {
   /** The ports that the program listens on. Without ports, it serves no requests. */
   readonly ports?: readonly number[]
   /** The HTTP responses by path. A request gets the response of the longest matching prefix. */
-  readonly answers?: { readonly [path: string]: PathAnswer }
+  readonly answers?: { readonly [path: string]: PathResponse }
   /** The time from the container's start until the program listens, such as `2s`. */
   readonly startsIn?: string
   /** The log output that the program prints once it has started. */
@@ -36,7 +36,7 @@ export interface ImageDescription {
  * A described image's HTTP response for one path. In `text`, `$HOSTNAME` and the container's other
  * environment variables are expanded.
  */
-export interface PathAnswer {
+export interface PathResponse {
   /** The HTTP status code. Defaults to 200. */
   readonly status?: number
   readonly text?: string
@@ -81,61 +81,61 @@ const shortText: Check = (value) =>
     : `must be a text of 1 to ${textMax} characters`
 
 /** Accepts a list of 1 to `max` valid items without duplicates. */
-const listOf =
-  (check: Check, max: number, what: string): Check =>
+const uniqueListOf =
+  (check: Check, max: number, description: string): Check =>
   (value) => {
     const isList = Array.isArray(value) && value.length > 0 && value.length <= max
-    const isRight = isList && value.every((one) => check(one) === undefined)
-    return isRight && new Set(value).size === value.length
+    const isValid = isList && value.every((one) => check(one) === undefined)
+    return isValid && new Set(value).size === value.length
       ? undefined
-      : `must be a list of 1 to ${max} ${what}, each once`
+      : `must be a list of 1 to ${max} ${description}, each once`
   }
 
-const status = wholeNumber(200, 599, 'an HTTP status from 200 to 599')
+const status = integerBetween(200, 599, 'an HTTP status from 200 to 599')
 
-function answerFault(path: string, answer: unknown): string | undefined {
+function validateResponse(path: string, response: unknown): string | undefined {
   if (!path.startsWith('/')) return 'a path begins with "/"'
-  if (!isPlainObject(answer)) return 'an answer is an object with a "status" or a "text"'
-  return faultOf('it', answer, {
+  if (!isPlainObject(response)) return 'an answer is an object with a "status" or a "text"'
+  return validateFields('it', response, {
     status: optional(status),
     text: optional((text) => (text === '' ? undefined : shortText(text))),
   })
 }
 
 const answers: Check = (value) => {
-  const usual = 'must be answers by path, such as {"/": {"status": 200, "text": "hello"}}'
+  const expectation = 'must be answers by path, such as {"/": {"status": 200, "text": "hello"}}'
   const paths = isPlainObject(value) ? Object.keys(value) : []
-  if (!isPlainObject(value) || paths.length === 0) return usual
+  if (!isPlainObject(value) || paths.length === 0) return expectation
   if (paths.length > pathsMax) return `must be answers to at most ${pathsMax} paths`
   for (const path of paths) {
-    const fault = answerFault(path, value[path])
-    if (fault) return `${usual}; at "${path}": ${fault}`
+    const error = validateResponse(path, value[path])
+    if (error) return `${expectation}; at "${path}": ${error}`
   }
   return undefined
 }
 
-const span =
-  (max: Micros, what: string): Check =>
+const durationUpTo =
+  (max: Micros, description: string): Check =>
   (value) => {
     const micros = typeof value === 'string' ? parseDuration(value) : undefined
-    return micros !== undefined && micros <= max ? undefined : `must be ${what}`
+    return micros !== undefined && micros <= max ? undefined : `must be ${description}`
   }
 
 const contextFiles: Check = (value) => {
-  const texts = isPlainObject(value) ? Object.values(value) : []
-  if (texts.length === 0 || !texts.every((text) => typeof text === 'string')) {
+  const contents = isPlainObject(value) ? Object.values(value) : []
+  if (contents.length === 0 || !contents.every((text) => typeof text === 'string')) {
     return 'must be texts by file name, such as {"index.html": "hello"}'
   }
-  const length = texts.reduce((sum, text) => sum + text.length, 0)
-  return texts.length <= contextFilesMax && length <= contextTextMax
+  const length = contents.reduce((sum, text) => sum + text.length, 0)
+  return contents.length <= contextFilesMax && length <= contextTextMax
     ? undefined
     : `must be at most ${contextFilesMax} files with ${contextTextMax} characters in all`
 }
 
-const names: Checks = {
+const nameChecks: Checks = {
   image: imageName,
   tags: optional(
-    listOf(
+    uniqueListOf(
       (one) => (typeof one === 'string' && tagPattern.test(one) ? undefined : 'must be a tag'),
       tagsMax,
       'tags, such as "1.1"',
@@ -144,18 +144,20 @@ const names: Checks = {
 }
 
 export const descriptionChecks: Checks = {
-  ...names,
-  ports: optional(listOf(wholeNumber(1, 65_535), portsMax, 'ports from 1 to 65535')),
+  ...nameChecks,
+  ports: optional(uniqueListOf(integerBetween(1, 65_535), portsMax, 'ports from 1 to 65535')),
   answers: optional(answers),
-  startsIn: optional(span(startMicrosMax, 'a duration of at most 10 minutes, such as "2s"')),
+  startsIn: optional(
+    durationUpTo(startMicrosMax, 'a duration of at most 10 minutes, such as "2s"'),
+  ),
   logs: optional(shortText),
-  runsFor: optional(span(durationMax, 'a duration of at most 30 days, such as "5s"')),
-  exitCode: optional(wholeNumber(0, 255, 'an exit code from 0 to 255')),
+  runsFor: optional(durationUpTo(durationMax, 'a duration of at most 30 days, such as "5s"')),
+  exitCode: optional(integerBetween(0, 255, 'an exit code from 0 to 255')),
   memory: optional(size),
 }
 
 export const buildChecks: Checks = {
-  ...names,
+  ...nameChecks,
   dockerfile: shortText,
   files: optional(contextFiles),
 }

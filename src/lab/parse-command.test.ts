@@ -37,7 +37,7 @@ describe('duration', () => {
   })
 })
 
-const good: { readonly [type in LabCommand['type']]: readonly object[] } = {
+const validCommands: { readonly [type in LabCommand['type']]: readonly object[] } = {
   powerOff: [
     { machine: 'master-1' },
     { machine: 'm', how: 'abrupt' },
@@ -99,7 +99,9 @@ const good: { readonly [type in LabCommand['type']]: readonly object[] } = {
   ],
 }
 
-const cases = Object.entries(good).flatMap(([type, all]) => all.map((rest) => ({ type, ...rest })))
+const cases = Object.entries(validCommands).flatMap(([type, all]) =>
+  all.map((rest) => ({ type, ...rest })),
+)
 
 describe('commands', () => {
   it.each(cases)('accepts %j', (command) => {
@@ -111,9 +113,9 @@ describe('commands', () => {
     const extra = parseCommand({ ...command, colour: 'red' })
     expect(extra).toEqual({ ok: false, error: `${type}: unknown field "colour"` })
     for (const field of Object.keys(command).filter((name) => name !== 'type')) {
-      const given = (command as { readonly [name: string]: unknown })[field]
+      const original = (command as { readonly [name: string]: unknown })[field]
       // An empty string is valid as the content of a file.
-      const valid = type === 'writeFile' && field === 'text' ? '' : given
+      const valid = type === 'writeFile' && field === 'text' ? '' : original
       for (const wrong of [null, -7.5, '', [], {}, true].filter((one) => one !== valid)) {
         const parsed = parseCommand({ ...command, [field]: wrong })
         expect(parsed.ok ? parsed : parsed.error).toMatch(

@@ -3,15 +3,15 @@ import {
   boolean,
   type Check,
   type Checks,
-  faultOf,
+  integerBetween,
   isPlainObject,
   label,
+  nonEmptyString,
   oneOf,
   optional,
   size,
-  text,
   time,
-  wholeNumber,
+  validateFields,
 } from './checks'
 import type { LabCommand } from './commands'
 import { parseDuration } from './duration'
@@ -38,10 +38,10 @@ const speed: Check = (value) =>
     ? undefined
     : `must be "max" or a number from 0 to ${speedMax}`
 
-const typed: Check = (value) =>
-  typeof value === 'string' && value !== '' && value.length <= typedMax
+const typedLine: Check = (value) =>
+  typeof value === 'string' && value !== '' && value.length <= typedLineMax
     ? undefined
-    : `must be a text of 1 to ${typedMax} characters`
+    : `must be a text of 1 to ${typedLineMax} characters`
 
 /** A file's text may have any length, because a journal must accept every tab that the editor can hold. */
 const fileText: Check = (value) => (typeof value === 'string' ? undefined : 'must be a text')
@@ -51,7 +51,7 @@ export const speedMax = 10_000
  * The maximum length of a `typeLine` line. It is far more than a user types, to allow for pasted
  * manifests.
  */
-const typedMax = 1_000_000
+const typedLineMax = 1_000_000
 /** The maximum latency of `slowLinks`. A slower link would be indistinguishable from a cut one. */
 const linkLatencyMax: Micros = 60_000_000
 /**
@@ -59,7 +59,7 @@ const linkLatencyMax: Micros = 60_000_000
  * cutting a link is for.
  */
 const lossPermilleMax = 990
-const loss = wholeNumber(
+const loss = integerBetween(
   0,
   lossPermilleMax,
   `a whole number from 0 to ${lossPermilleMax}; to lose everything, cut the wires`,
@@ -68,36 +68,40 @@ const quotaMax = 1_000_000
 const requestsPerSecondMax = 1_000
 export const commandsMax = 1_000
 
-const fields: { readonly [type in LabCommand['type']]: Checks } = {
-  powerOff: { machine: text, how: optional(oneOf('abrupt', 'graceful')) },
-  powerOn: { machine: text },
-  restart: { machine: text },
+const checksByType: { readonly [type in LabCommand['type']]: Checks } = {
+  powerOff: { machine: nonEmptyString, how: optional(oneOf('abrupt', 'graceful')) },
+  powerOn: { machine: nonEmptyString },
+  restart: { machine: nonEmptyString },
   isolate: {
-    machine: text,
+    machine: nonEmptyString,
     from: optional(oneOf('peers', 'all')),
     direction: optional(oneOf('both', 'in', 'out')),
   },
-  slowLinks: { machine: text, latency, lossPermille: optional(loss) },
-  reconnect: { machine: text },
-  cutLink: { from: text, to: text },
-  healLink: { from: text, to: text },
-  crashContainer: { namespace: optional(text), pod: text, container: optional(text) },
-  crashProcess: { machine: text, process: text },
+  slowLinks: { machine: nonEmptyString, latency, lossPermille: optional(loss) },
+  reconnect: { machine: nonEmptyString },
+  cutLink: { from: nonEmptyString, to: nonEmptyString },
+  healLink: { from: nonEmptyString, to: nonEmptyString },
+  crashContainer: {
+    namespace: optional(nonEmptyString),
+    pod: nonEmptyString,
+    container: optional(nonEmptyString),
+  },
+  crashProcess: { machine: nonEmptyString, process: nonEmptyString },
   speed: { speed },
   advance: { by: duration },
   advanceTo: { time },
   settle: { within: optional(duration) },
   step: { to: optional(oneOf('event', 'apiWrite')) },
-  request: { from: text, url: text },
+  request: { from: nonEmptyString, url: nonEmptyString },
   startTraffic: {
     name: optional(label),
-    from: text,
-    url: text,
-    perSecond: optional(wholeNumber(1, requestsPerSecondMax)),
+    from: nonEmptyString,
+    url: nonEmptyString,
+    perSecond: optional(integerBetween(1, requestsPerSecondMax)),
   },
   stopTraffic: { name: optional(label) },
-  typeLine: { session: text, line: typed, machine: optional(text) },
-  writeFile: { path: text, text: fileText },
+  typeLine: { session: nonEmptyString, line: typedLine, machine: optional(nonEmptyString) },
+  writeFile: { path: nonEmptyString, text: fileText },
   addWorker: {
     cpu: optional(size),
     memory: optional(size),
@@ -105,12 +109,12 @@ const fields: { readonly [type in LabCommand['type']]: Checks } = {
     runtime: optional(oneOf(...runtimeNames)),
     own: optional(boolean),
   },
-  removeWorker: { machine: text },
-  stopInstance: { machine: text },
-  startInstance: { machine: text },
-  deleteInstance: { machine: text },
+  removeWorker: { machine: nonEmptyString },
+  stopInstance: { machine: nonEmptyString },
+  startInstance: { machine: nonEmptyString },
+  deleteInstance: { machine: nonEmptyString },
   upgradeMasters: {},
-  setCloudQuota: { quota: oneOf(...quotaNames), max: wholeNumber(0, quotaMax) },
+  setCloudQuota: { quota: oneOf(...quotaNames), max: integerBetween(0, quotaMax) },
   setCloudApi: { state: oneOf(...providerApiStates) },
   describeImage: descriptionChecks,
   buildImage: buildChecks,
@@ -122,11 +126,14 @@ export function parseCommand(value: unknown): ParsedCommand {
     return { ok: false, error: 'a command must be an object with a "type"' }
   }
   const { type } = value
-  if (typeof type !== 'string' || !Object.hasOwn(fields, type)) {
-    const known = Object.keys(fields).join(', ')
-    return { ok: false, error: `unknown command type ${JSON.stringify(type)}; known: ${known}` }
+  if (typeof type !== 'string' || !Object.hasOwn(checksByType, type)) {
+    const knownTypes = Object.keys(checksByType).join(', ')
+    return {
+      ok: false,
+      error: `unknown command type ${JSON.stringify(type)}; known: ${knownTypes}`,
+    }
   }
-  const error = faultOf(type, value, fields[type as LabCommand['type']], 'type')
+  const error = validateFields(type, value, checksByType[type as LabCommand['type']], 'type')
   return error ? { ok: false, error } : { ok: true, command: value as unknown as LabCommand }
 }
 

@@ -2,13 +2,13 @@ import {
   boolean,
   type Check,
   type Checks,
-  faultOf,
+  integerBetween,
   isPlainObject,
   label,
   oneOf,
   size,
   time,
-  wholeNumber,
+  validateFields,
 } from './checks'
 import {
   type ClusterSpec,
@@ -32,7 +32,7 @@ const zones: Check = (value) =>
 const runtime = oneOf(...runtimeNames)
 const runtimes: Check = (value) =>
   Array.isArray(value) && value.length > 0 && value.length <= runtimesMax
-    ? value.map(runtime).find((fault) => fault !== undefined)
+    ? value.map(runtime).find((error) => error !== undefined)
     : `must be a list of 1 to ${runtimesMax} runtimes`
 const network: Check = (value) =>
   typeof value === 'string' && /^\d{1,3}(\.\d{1,3}){3}\/\d{1,2}$/.test(value)
@@ -44,58 +44,62 @@ const groupsMax = 6
  * The names that providers give their first node group, which the user's own groups therefore can't
  * use.
  */
-const firstGroups = new Set(['workers', 'nodepool1'])
-const groupMax = 1_000
-const group: Checks = {
+const reservedGroupNames = new Set(['workers', 'nodepool1'])
+const groupSizeMax = 1_000
+const groupChecks: Checks = {
   // The group's name is also part of its machines' names.
   name: (value) =>
-    typeof value === 'string' && /^[a-z][a-z0-9]{0,11}$/.test(value) && !firstGroups.has(value)
+    typeof value === 'string' &&
+    /^[a-z][a-z0-9]{0,11}$/.test(value) &&
+    !reservedGroupNames.has(value)
       ? undefined
       : 'must be 1 to 12 lowercase letters and digits, and not the name of the first group',
   cpu: size,
   memory: size,
-  max: wholeNumber(1, groupMax),
+  max: integerBetween(1, groupSizeMax),
 }
 const nodeGroups: Check = (value) => {
   if (!Array.isArray(value) || value.length > groupsMax) {
     return `must be a list of at most ${groupsMax} groups`
   }
-  const faults = value.map((one, at) =>
-    isPlainObject(one) ? faultOf(`group ${at + 1}`, one, group) : 'must have objects in it',
+  const errors = value.map((one, at) =>
+    isPlainObject(one)
+      ? validateFields(`group ${at + 1}`, one, groupChecks)
+      : 'must have objects in it',
   )
-  const fault = faults.find((found) => found !== undefined)
-  if (fault !== undefined) return `is wrong: ${fault}`
+  const error = errors.find((found) => found !== undefined)
+  if (error !== undefined) return `is wrong: ${error}`
   const names = new Set(value.map(({ name }) => name))
   return names.size < value.length ? 'must not have two groups of one name' : undefined
 }
 
 const checks: Checks & { readonly [field in keyof ClusterSpec]: Check } = {
-  seed: wholeNumber(0, Number.MAX_SAFE_INTEGER, 'a whole number'),
-  masters: wholeNumber(1, mastersMax),
-  workers: wholeNumber(0, workersMax),
-  etcdMachines: wholeNumber(0, mastersMax),
+  seed: integerBetween(0, Number.MAX_SAFE_INTEGER, 'a whole number'),
+  masters: integerBetween(1, mastersMax),
+  workers: integerBetween(0, workersMax),
+  etcdMachines: integerBetween(0, mastersMax),
   hosted: boolean,
   ingress: boolean,
   provider: oneOf(...providerNames),
   managed: oneOf(...managedNames),
   region: label,
-  ownWorkers: wholeNumber(0, workersMax),
+  ownWorkers: integerBetween(0, workersMax),
   nodeGroups,
   expander: oneOf(...expanderNames),
   workerCpu: size,
   workerMemory: size,
   masterCpu: size,
   masterMemory: size,
-  podsPerNode: wholeNumber(1, 10_000),
+  podsPerNode: integerBetween(1, 10_000),
   runtimes,
   zones,
-  latencyMicros: wholeNumber(1, latencyMax),
-  edgeLatencyMicros: wholeNumber(0, latencyMax),
+  latencyMicros: integerBetween(1, latencyMax),
+  edgeLatencyMicros: integerBetween(0, latencyMax),
   epochMs: time,
   serviceCidr: network,
   podCidr: network,
   dualStack: boolean,
-  etcdSnapshotCount: wholeNumber(1, 1_000_000),
+  etcdSnapshotCount: integerBetween(1, 1_000_000),
 }
 
 export type ParsedSpec =
@@ -108,6 +112,6 @@ export type ParsedSpec =
 export function parseSpec(value: unknown): ParsedSpec {
   if (!isPlainObject(value)) return { ok: false, error: 'spec must be an object' }
   const spec = { ...defaultSpec, ...value }
-  const error = faultOf('spec', spec, checks)
+  const error = validateFields('spec', spec, checks)
   return error ? { ok: false, error } : { ok: true, spec }
 }

@@ -1,5 +1,5 @@
 import { regions } from './regions'
-import { type ClusterSpec, defaultSpec, type ManagedName, newCluster } from './spec'
+import { type ClusterSpec, defaultSpec, type ManagedName, newClusterDefaults } from './spec'
 
 /** A predefined cluster spec that demonstrates something. */
 export interface Preset {
@@ -29,8 +29,8 @@ const podsPerNodeOf: { readonly [managed in ManagedName]: number } = {
 export function managedBy(managed: ManagedName): Partial<ClusterSpec> {
   const [region] = regions[managed]
   const podsPerNode = podsPerNodeOf[managed]
-  const place = region ? { region: region.name, zones: region.zones } : {}
-  return { hosted: true, provider: 'cloud', managed, podsPerNode, ...place }
+  const location = region ? { region: region.name, zones: region.zones } : {}
+  return { hosted: true, provider: 'cloud', managed, podsPerNode, ...location }
 }
 
 /** The presets, by topic. A new page starts with the first preset. No preset sets the seed. */
@@ -180,5 +180,5 @@ export const presets: readonly Preset[] = presetGroups.flatMap((group) => group.
  * omits.
  */
 export function specOf(preset: Preset, seed: number): ClusterSpec {
-  return { ...defaultSpec, ...newCluster, ...preset.spec, seed }
+  return { ...defaultSpec, ...newClusterDefaults, ...preset.spec, seed }
 }

@@ -1,10 +1,10 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { parseRun, type RunFile, writeRun } from './run-file'
+import { parseRun, type RunFile, serializeRun } from './run-file'
 import { defaultSpec } from './spec'
 
-const kept = path.join(import.meta.dirname, 'testdata')
+const testdata = path.join(import.meta.dirname, 'testdata')
 
 const run: RunFile = {
   spec: defaultSpec,
@@ -30,24 +30,24 @@ const run: RunFile = {
 }
 
 /** Returns the sample run's file with some top-level fields replaced. */
-function changed(changes: object): string {
-  return JSON.stringify({ ...JSON.parse(writeRun(run)), ...changes })
+function withFields(changes: object): string {
+  return JSON.stringify({ ...JSON.parse(serializeRun(run)), ...changes })
 }
 
 describe('a run file', () => {
-  it.each(fs.readdirSync(kept))('can be read in every stored format: %s', (name) => {
-    const parsed = parseRun(fs.readFileSync(path.join(kept, name), 'utf8'))
+  it.each(fs.readdirSync(testdata))('can be read in every stored format: %s', (name) => {
+    const parsed = parseRun(fs.readFileSync(path.join(testdata, name), 'utf8'))
     expect(parsed).toMatchObject({ ok: true, run: { inputs: [{ at: 22_001_000 }, {}, {}] } })
   })
 
   it('round-trips, with one line for each input', () => {
-    expect(parseRun(writeRun(run))).toEqual({ ok: true, run })
+    expect(parseRun(serializeRun(run))).toEqual({ ok: true, run })
     expect(
-      writeRun(run)
+      serializeRun(run)
         .split('\n')
         .filter((line) => line.includes('"at"')),
     ).toHaveLength(run.inputs.length)
-    expect(parseRun(writeRun({ ...run, inputs: [] }))).toMatchObject({ ok: true })
+    expect(parseRun(serializeRun({ ...run, inputs: [] }))).toMatchObject({ ok: true })
   })
 
   it('can be read regardless of its size and duration', () => {
@@ -58,68 +58,71 @@ describe('a run file', () => {
       ...Array.from({ length: 100_001 }, () => write('')),
     ]
     const days = 24 * 3_600_000_000
-    expect(parseRun(writeRun({ ...run, inputs, time: 40 * days })).ok).toBe(true)
+    expect(parseRun(serializeRun({ ...run, inputs, time: 40 * days })).ok).toBe(true)
   })
 
   it("may contain inputs that this version can't replay, if another engine wrote it", () => {
-    const content = changed({ inputs: [{ at: 1, command: { type: 'explode' } }] })
+    const content = withFields({ inputs: [{ at: 1, command: { type: 'explode' } }] })
     expect(parseRun(content, 'another').ok).toBe(true)
     expect(parseRun(content, run.engine).ok).toBe(false)
   })
 
   it.each([
     ['', 'it is not JSON, or a part of it is missing'],
-    [writeRun(run).slice(0, -9), 'it is not JSON, or a part of it is missing'],
+    [serializeRun(run).slice(0, -9), 'it is not JSON, or a part of it is missing'],
     ['[]', 'it holds no run'],
     ['{"kind":"Pod"}', 'it holds no run'],
-    [changed({ format: 3 }), 'its format is 3, and this version reads formats 1 and 2'],
-    [changed({ spec: 1 }), 'spec must be an object'],
-    [changed({ spec: { masters: 99 } }), 'spec.masters must be a whole number from 1 to 7'],
-    [changed({ spec: { zones: [{}] } }), 'spec.zones must be at most 12 names of zones'],
-    [changed({ spec: { size: 1 } }), 'spec: unknown field "size"'],
-    [changed({ time: -1 }), 'run.time must be a whole number of microseconds'],
-    [changed({ time: 4e15 }), 'run.time is over 100 years'],
-    [changed({ more: 1 }), 'run: unknown field "more"'],
-    [changed({ traceHash: null }), 'run.traceHash must be a non-empty string'],
+    [withFields({ format: 3 }), 'its format is 3, and this version reads formats 1 and 2'],
+    [withFields({ spec: 1 }), 'spec must be an object'],
+    [withFields({ spec: { masters: 99 } }), 'spec.masters must be a whole number from 1 to 7'],
+    [withFields({ spec: { zones: [{}] } }), 'spec.zones must be at most 12 names of zones'],
+    [withFields({ spec: { size: 1 } }), 'spec: unknown field "size"'],
+    [withFields({ time: -1 }), 'run.time must be a whole number of microseconds'],
+    [withFields({ time: 4e15 }), 'run.time is over 100 years'],
+    [withFields({ more: 1 }), 'run: unknown field "more"'],
+    [withFields({ traceHash: null }), 'run.traceHash must be a non-empty string'],
     [
-      changed({ page: 'deep' }).replace('"deep"', '['.repeat(1e5) + ']'.repeat(1e5)),
+      withFields({ page: 'deep' }).replace('"deep"', '['.repeat(1e5) + ']'.repeat(1e5)),
       'it is nested over 266 levels deep',
     ],
-    [changed({ objects: [{ kind: 'Pod' }] }), 'run.objects must be a list of manifests'],
+    [withFields({ objects: [{ kind: 'Pod' }] }), 'run.objects must be a list of manifests'],
     [
-      changed({ state: { changes: 1 } }),
+      withFields({ state: { changes: 1 } }),
       'run.state is invalid: changes must be a list of manifests',
     ],
-    [changed({ inputs: {} }), 'inputs must be a list'],
-    [changed({ inputs: [7] }), 'inputs[0] must be an object'],
+    [withFields({ inputs: {} }), 'inputs must be a list'],
+    [withFields({ inputs: [7] }), 'inputs[0] must be an object'],
     [
-      changed({ inputs: [{ at: 21, command: { type: 'step' } }] }),
+      withFields({ inputs: [{ at: 21, command: { type: 'step' } }] }),
       'inputs[0].at must be a moment between the input before it and the end',
     ],
-    [changed({ inputs: [{ at: 1 }] }), 'inputs[0] must have a "request" or a "command"'],
+    [withFields({ inputs: [{ at: 1 }] }), 'inputs[0] must have a "request" or a "command"'],
     [
-      changed({ inputs: [{ at: 1, command: { type: 'explode' } }] }),
+      withFields({ inputs: [{ at: 1, command: { type: 'explode' } }] }),
       /^inputs\[0\]: unknown command type "explode"/,
     ],
     [
-      changed({ inputs: [{ at: 1, request: { method: 'POST', path: 'http://a.b' } }] }),
+      withFields({ inputs: [{ at: 1, request: { method: 'POST', path: 'http://a.b' } }] }),
       'inputs[0].request.path must begin with "/"',
     ],
     [
-      changed({ inputs: [{ at: 1, request: { method: 'GET', path: '/', query: { a: 1 } } }] }),
+      withFields({ inputs: [{ at: 1, request: { method: 'GET', path: '/', query: { a: 1 } } }] }),
       'inputs[0].request.query must be texts by name',
     ],
-    [changed({ inputs: [{ at: 1, connection: 1 }] }), 'inputs[0] must have an "open" or a "said"'],
     [
-      changed({ inputs: [{ at: 1, connection: 1, open: { method: 'PUT', path: 'x' } }] }),
+      withFields({ inputs: [{ at: 1, connection: 1 }] }),
+      'inputs[0] must have an "open" or a "said"',
+    ],
+    [
+      withFields({ inputs: [{ at: 1, connection: 1, open: { method: 'PUT', path: 'x' } }] }),
       'inputs[0].open.path must begin with "/"',
     ],
     [
-      changed({ inputs: [{ at: 1, connection: 1, said: { type: 'sing' } }] }),
+      withFields({ inputs: [{ at: 1, connection: 1, said: { type: 'sing' } }] }),
       'inputs[0].said.type must be one of bytes, end, resize, dial, edited, hangUp',
     ],
     [
-      changed({
+      withFields({
         inputs: [{ at: 1, connection: 1, said: { type: 'bytes', channel: 0, bytes: 'ā' } }],
       }),
       'inputs[0].said.bytes must be bytes',

@@ -1,6 +1,6 @@
 import { DEPTH_MAX } from '../api/machinery/json'
-import { anything, type Check, faultOf, isPlainObject, text, time } from './checks'
-import { inputFault } from './input-checks'
+import { anything, type Check, isPlainObject, nonEmptyString, time, validateFields } from './checks'
+import { validateInput } from './input-checks'
 import { outcomeChecks } from './outcome-checks'
 import { parseSpec } from './parse-spec'
 import type { Input, Run } from './run'
@@ -36,7 +36,7 @@ const runTimeMax = 100 * 365 * 24 * 3_600_000_000
 const runTime: Check = (end) =>
   time(end) ?? ((end as number) > runTimeMax ? 'is over 100 years' : undefined)
 
-export function writeRun(run: RunFile): string {
+export function serializeRun(run: RunFile): string {
   const { inputs, objects, state, page, ...head } = run
   const lines = (items: readonly unknown[]) =>
     `[${items.map((item) => `\n    ${JSON.stringify(item)}`).join(',')}\n  ]`
@@ -54,7 +54,7 @@ export function writeRun(run: RunFile): string {
  * Validates a journal's inputs and their order. If `isStrict` is set, an input that this version
  * can't replay makes the whole run invalid. Undefined if the inputs are valid.
  */
-function inputsFault(inputs: unknown, end: number, isStrict: boolean): string | undefined {
+function validateInputs(inputs: unknown, end: number, isStrict: boolean): string | undefined {
   if (!Array.isArray(inputs)) return 'inputs must be a list'
   let last = 0
   for (const [position, input] of inputs.entries()) {
@@ -64,8 +64,8 @@ function inputsFault(inputs: unknown, end: number, isStrict: boolean): string | 
     if (typeof at !== 'number' || !Number.isInteger(at) || at < last || at > end) {
       return `${name}.at must be a moment between the input before it and the end`
     }
-    const fault = isStrict ? inputFault(input, name) : undefined
-    if (fault) return fault
+    const error = isStrict ? validateInput(input, name) : undefined
+    if (error) return error
     last = at
   }
   return undefined
@@ -97,18 +97,24 @@ export function parseRun(content: string, engine?: string): ParsedRun {
     return { ok: false, error: 'it holds no run' }
   }
   if (!knownFormats.includes(value.format)) {
-    const known = `this version reads formats ${knownFormats.join(' and ')}`
-    return { ok: false, error: `its format is ${JSON.stringify(value.format)}, and ${known}` }
+    const supported = `this version reads formats ${knownFormats.join(' and ')}`
+    return { ok: false, error: `its format is ${JSON.stringify(value.format)}, and ${supported}` }
   }
   if (isTooDeep(value)) return { ok: false, error: `it is nested over ${depthMax} levels deep` }
   const spec = parseSpec(value.spec)
   if (!spec.ok) return spec
   const { kubarium: _, format: __, inputs, ...rest } = value
-  const checks = { spec: anything, time: runTime, traceHash: text, engine: text, page: anything }
+  const checks = {
+    spec: anything,
+    time: runTime,
+    traceHash: nonEmptyString,
+    engine: nonEmptyString,
+    page: anything,
+  }
   const isStrict = engine === undefined || engine === rest.engine
   const error =
-    faultOf('run', rest, { ...checks, ...outcomeChecks }) ??
-    inputsFault(inputs, rest.time as number, isStrict)
+    validateFields('run', rest, { ...checks, ...outcomeChecks }) ??
+    validateInputs(inputs, rest.time as number, isStrict)
   if (error) return { ok: false, error }
   const run = rest as unknown as RunFile
   return {

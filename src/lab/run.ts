@@ -30,7 +30,7 @@ export type Input = Action & {
 }
 
 /** A cluster's history, from which it can be replayed. */
-export interface Past {
+export interface RunHistory {
   readonly inputs: readonly Input[]
   /** The virtual time at which the history ends, including all events at that time. */
   readonly time: Micros
@@ -57,7 +57,7 @@ export interface RestoreTarget extends Outcome {
  * Everything that determines a run, together with its outcome. Replaying it on the same engine
  * produces the same trace.
  */
-export interface Run extends Past, Outcome {
+export interface Run extends RunHistory, Outcome {
   readonly spec: ClusterSpec
   readonly traceHash: string
 }
@@ -66,7 +66,7 @@ export interface Run extends Past, Outcome {
  * Whether the cluster finished booting in this history. Speed commands, including the initial one,
  * are recorded only after the boot.
  */
-export function hasBooted({ inputs }: Pick<Past, 'inputs'>): boolean {
+export function hasBooted({ inputs }: Pick<RunHistory, 'inputs'>): boolean {
   return inputs.some(isSpeed)
 }
 
@@ -89,11 +89,11 @@ const setupCommands: ReadonlySet<string> = new Set([
  * Reduces a history to its setup commands and a restore target, so that it reaches the same outcome
  * in seconds.
  */
-export function withoutHistory({ inputs }: Past, restore: RestoreTarget): Past {
-  const kept = inputs.flatMap((input) =>
+export function withoutHistory({ inputs }: RunHistory, restore: RestoreTarget): RunHistory {
+  const setupInputs = inputs.flatMap((input) =>
     'command' in input && setupCommands.has(input.command.type)
       ? { at: 0, command: input.command }
       : [],
   )
-  return { inputs: kept, time: 0, restore }
+  return { inputs: setupInputs, time: 0, restore }
 }

@@ -164,4 +164,4 @@ export const defaultSpec: ClusterSpec = {
  * Defaults that apply only to new clusters. They are not in `defaultSpec`, because that also fills
  * in stored specs that predate these fields.
  */
-export const newCluster = { ingress: true } as const
+export const newClusterDefaults = { ingress: true } as const

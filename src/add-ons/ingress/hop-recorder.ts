@@ -1,5 +1,5 @@
 import { withPort } from '../../api/machinery/address-range'
-import type { RuleHop, ServiceHop, Witness } from '../../lab/hops'
+import type { HopSink, RuleHop, ServiceHop } from '../../lab/hops'
 import { pathOf } from '../../userland/images/servers/http'
 import type { HttpRequest, HttpResponse } from '../../userland/net/network'
 import { type Endpoint, endpointName } from './endpoints'
@@ -26,11 +26,11 @@ export interface Backend {
 export class HopRecorder {
   readonly #proxy: ProxyLocation
   readonly #request: HttpRequest
-  readonly #way: Witness
+  readonly #way: HopSink
   readonly #among: string
 
   /** `among` describes the set of rules that the proxy matches against, such as `class nginx`. */
-  constructor(proxy: ProxyLocation, request: HttpRequest, way: Witness, among: string) {
+  constructor(proxy: ProxyLocation, request: HttpRequest, way: HopSink, among: string) {
     this.#proxy = proxy
     this.#request = request
     this.#way = way
@@ -58,7 +58,7 @@ export class HopRecorder {
    * Records an attempt to send the request to an endpoint, or, without `endpoint`, that the Service
    * has none. Returns the child trace for this attempt.
    */
-  recordAttempt({ service, port, endpoints }: Backend, endpoint?: Endpoint): Witness {
+  recordAttempt({ service, port, endpoints }: Backend, endpoint?: Endpoint): HopSink {
     const { machine, pod } = this.#proxy
     const hop: ServiceHop = {
       type: 'service',

@@ -1,4 +1,4 @@
-import type { TypedAnswer } from '../../lab/commands'
+import type { TypedLineResult } from '../../lab/commands'
 import { Future, type Task, wait } from '../../sim/task'
 import { seconds } from '../../sim/time'
 import { type Bytes, bytesOf, textOf } from '../../userland/files/bytes'
@@ -43,7 +43,7 @@ export class HeadlessShell implements Input {
   #stderr = ''
   /** A counter of reads and writes. If it doesn't change, the running program is idle. */
   #activity = 0
-  #result: Future<TypedAnswer> | undefined
+  #result: Future<TypedLineResult> | undefined
   /** The PIDs of the background jobs at the last prompt. */
   #jobs: ReadonlySet<number> = new Set()
 
@@ -55,8 +55,8 @@ export class HeadlessShell implements Input {
    * Submits input, and resolves to the output and exit code when the shell is back at its prompt.
    * Only one call may be in progress at a time.
    */
-  type(text: string): Future<TypedAnswer> {
-    const result = new Future<TypedAnswer>()
+  type(text: string): Future<TypedLineResult> {
+    const result = new Future<TypedLineResult>()
     this.#result = result
     this.#input = bytesOf(text.endsWith('\n') ? text : `${text}\n`)
     if (!this.#process) this.#start()

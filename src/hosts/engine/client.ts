@@ -1,6 +1,6 @@
 import type { Transport } from '../../client/transport'
 import type { LabChannel } from '../../lab/lab'
-import type { Past } from '../../lab/run'
+import type { RunHistory } from '../../lab/run'
 import type { ClusterSpec } from '../../lab/spec'
 import { startDedicatedWorker, startSharedWorker } from './engine-port'
 import { EngineLink, labOver, type OnFailure, transportOver } from './link'
@@ -21,7 +21,7 @@ export interface EngineOptions {
   /** The speed of virtual time once the cluster has booted. Defaults to 1. */
   readonly speed?: number | 'max'
   /** A stored run to replay first. Undefined for a new cluster. */
-  readonly past?: Past | undefined
+  readonly past?: RunHistory | undefined
   /**
    * The name of a shared worker, by which the page finds the same engine after a reload. Undefined
    * for a dedicated worker, which ends with the page.

@@ -2,11 +2,11 @@ import { build } from 'esbuild'
 import { expect, it } from 'vitest'
 import { createCluster } from '../../cluster/create-cluster'
 import { extras } from '../../cluster/extras'
-import { type ClusterSpec, defaultSpec, newCluster } from '../../lab/spec'
+import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../lab/spec'
 import { Session } from './session'
 
 const onFailure = (message: string) => expect.fail(message)
-const small = { ...defaultSpec, ...newCluster, masters: 1, workers: 2 }
+const small = { ...defaultSpec, ...newClusterDefaults, masters: 1, workers: 2 }
 
 const specs: readonly (readonly [name: string, changes: Partial<ClusterSpec>])[] = [
   ['three masters', { masters: 3 }],

@@ -3,7 +3,7 @@ import type { Connection, ConnectionFrame } from '../../client/connection'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { AbortSignalLike, Transport, WatchSink } from '../../client/transport'
 import type { CommandResult, LabCommand } from '../../lab/commands'
-import type { Inspection, WireMessage } from '../../lab/inspection'
+import type { Inspection, LinkMessage } from '../../lab/inspection'
 import type { LabChannel } from '../../lab/lab'
 import type { RestoreReport } from '../../lab/outcome'
 import type { Run } from '../../lab/run'
@@ -70,7 +70,7 @@ export class EngineLink {
   readonly #watches = new Map<number, WatchSink>()
   readonly #connections = new Map<number, (frame: ConnectionFrame) => void>()
   readonly #stateListeners = new Set<(state: LabState) => void>()
-  readonly #messageListeners = new Set<(messages: readonly WireMessage[]) => void>()
+  readonly #messageListeners = new Set<(messages: readonly LinkMessage[]) => void>()
   readonly #failureListeners = new Set<OnFailure>()
   #lastState: LabState | undefined
   #failure: string | undefined
@@ -158,7 +158,7 @@ export class EngineLink {
     return () => this.#stateListeners.delete(listener)
   }
 
-  subscribeMessages(listener: (messages: readonly WireMessage[]) => void): () => void {
+  subscribeMessages(listener: (messages: readonly LinkMessage[]) => void): () => void {
     this.#messageListeners.add(listener)
     return () => this.#messageListeners.delete(listener)
   }

@@ -1,6 +1,6 @@
-import type { WireMessage } from '../../lab/inspection'
+import type { LinkMessage } from '../../lab/inspection'
 
-type Listener = (messages: readonly WireMessage[]) => void
+type Listener = (messages: readonly LinkMessage[]) => void
 
 /** Publishes the network messages between machines to subscribers. */
 export class MessageFeed {
@@ -11,7 +11,7 @@ export class MessageFeed {
     return () => this.#listeners.delete(listener)
   }
 
-  publish(messages: readonly WireMessage[]): void {
+  publish(messages: readonly LinkMessage[]): void {
     if (messages.length === 0) return
     for (const listener of this.#listeners) listener(messages)
   }

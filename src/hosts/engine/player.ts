@@ -1,5 +1,5 @@
 import type { Cluster } from '../../cluster/cluster'
-import { type Action, isSpeed, type Past } from '../../lab/run'
+import { type Action, isSpeed, type RunHistory } from '../../lab/run'
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 
@@ -15,7 +15,7 @@ export interface Player {
 }
 
 /** Replays a run that this engine version recorded, with each input at its exact microsecond. */
-export async function replayExactly(player: Player, { inputs, time }: Past): Promise<void> {
+export async function replayExactly(player: Player, { inputs, time }: RunHistory): Promise<void> {
   const { sim } = player.cluster
   for (const input of inputs) {
     if (!isSpeed(input)) await player.runFor(input.at - 1 - sim.now)

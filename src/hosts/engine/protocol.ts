@@ -2,9 +2,9 @@ import type { KubeObject } from '../../api/object'
 import type { ConnectionFrame, ConnectionInput } from '../../client/connection'
 import type { ApiRequest, ApiResponse, WatchEvent } from '../../client/request'
 import type { CommandResult, LabCommand } from '../../lab/commands'
-import type { Inspection, InspectRequest, Observation, WireMessage } from '../../lab/inspection'
+import type { Inspection, InspectRequest, LinkMessage, Observation } from '../../lab/inspection'
 import type { RestoreReport } from '../../lab/outcome'
-import type { Past, Run } from '../../lab/run'
+import type { Run, RunHistory } from '../../lab/run'
 import type { ClusterSpec } from '../../lab/spec'
 import type { LabState, MachineState, TraceRecord } from '../../lab/state'
 
@@ -14,7 +14,7 @@ export type ToEngine =
       readonly type: 'start'
       readonly spec: ClusterSpec
       readonly speed: number | 'max'
-      readonly past?: Past | undefined
+      readonly past?: RunHistory | undefined
     }
   /**
    * Names a Web Lock that the page holds while it is open, so that a shared worker can detect when
@@ -84,6 +84,6 @@ export type FromEngine =
       readonly report: RestoreReport | undefined
     }
   | { readonly type: 'inspected'; readonly id: number; readonly inspection: Inspection | undefined }
-  | { readonly type: 'messages'; readonly messages: readonly WireMessage[] }
+  | { readonly type: 'messages'; readonly messages: readonly LinkMessage[] }
   | { readonly type: 'changed'; readonly change: StateChange }
   | { readonly type: 'failed'; readonly message: string; readonly run?: Run }

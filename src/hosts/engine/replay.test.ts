@@ -3,7 +3,7 @@ import type { KubeObject } from '../../api/object'
 import type { ConnectionFrame } from '../../client/connection'
 import type { ApiRequest } from '../../client/request'
 import type { LabCommand } from '../../lab/commands'
-import type { Past } from '../../lab/run'
+import type { RunHistory } from '../../lab/run'
 import { defaultSpec } from '../../lab/spec'
 import { Session } from './session'
 
@@ -12,7 +12,7 @@ afterEach(() => {
   for (const session of open.splice(0)) session.close()
 })
 
-async function startSession(past?: Past): Promise<Session> {
+async function startSession(past?: RunHistory): Promise<Session> {
   const onFailure = (message: string) => {
     throw new Error(message)
   }

@@ -1,5 +1,5 @@
 import type { Extras } from '../../cluster/extras'
-import type { Past } from '../../lab/run'
+import type { RunHistory } from '../../lab/run'
 import type { ClusterSpec } from '../../lab/spec'
 import type { Speed } from './pacer'
 
@@ -9,7 +9,7 @@ export interface SessionOptions {
   /** The speed of virtual time once the cluster has booted. */
   readonly speed: Speed
   /** A stored run to replay first, as fast as possible. Undefined for a new cluster. */
-  readonly past?: Past | undefined
+  readonly past?: RunHistory | undefined
   /** Replaces the `import()` of the second script, so that tests can delay it or make it fail. */
   readonly loadExtras?: () => Promise<{ readonly extras: Extras }>
   /**

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest'
 import type { KubeObject } from '../../api/object'
-import type { WireMessage } from '../../lab/inspection'
+import type { LinkMessage } from '../../lab/inspection'
 import { type ClusterSpec, defaultSpec } from '../../lab/spec'
 import { seconds } from '../../sim/time'
 import { Session } from './session'
@@ -86,7 +86,7 @@ describe('a session', () => {
 
   it('publishes messages between machines only while the user could follow them', async () => {
     const session = await startSession({ masters: 3 })
-    const received: WireMessage[] = []
+    const received: LinkMessage[] = []
     const stop = session.subscribeMessages((messages) => void received.push(...messages))
     await session.command([{ type: 'step', to: 'apiWrite' }])
     expect(received).toEqual([])

@@ -2,7 +2,7 @@ import type { KubeObject } from '../../api/object'
 import type { Transport } from '../../client/transport'
 import type { Cluster } from '../../cluster/cluster'
 import type { CommandResult, LabCommand } from '../../lab/commands'
-import type { Inspection, InspectRequest, Observation, WireMessage } from '../../lab/inspection'
+import type { Inspection, InspectRequest, LinkMessage, Observation } from '../../lab/inspection'
 import type { LabChannel } from '../../lab/lab'
 import type { RestoreReport } from '../../lab/outcome'
 import type { Run } from '../../lab/run'
@@ -96,7 +96,7 @@ export class Session implements LabChannel {
     this.driver.states.publish({ force: true })
   }
 
-  subscribeMessages(listener: (messages: readonly WireMessage[]) => void): () => void {
+  subscribeMessages(listener: (messages: readonly LinkMessage[]) => void): () => void {
     return this.driver.messages.subscribe(listener)
   }
 

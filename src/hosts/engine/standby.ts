@@ -1,4 +1,4 @@
-import type { Past } from '../../lab/run'
+import type { RunHistory } from '../../lab/run'
 import type { Speed } from './pacer'
 import type { Session } from './session'
 
@@ -27,7 +27,7 @@ export class Standby {
   }
 
   /** Whether the session has played this stored run. Another tab may have continued the run since. */
-  canResume({ inputs, time }: Past): boolean {
+  canResume({ inputs, time }: RunHistory): boolean {
     const { cluster, journal } = this.session.driver
     const last = inputs.length - 1
     return time <= cluster.sim.now && inputs[last]?.at === journal.inputs[last]?.at

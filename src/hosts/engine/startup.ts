@@ -1,5 +1,5 @@
 import type { RestoreReport } from '../../lab/outcome'
-import { hasBooted, isSpeed, type Past } from '../../lab/run'
+import { hasBooted, isSpeed, type RunHistory } from '../../lab/run'
 import type { Driver } from './driver'
 import type { Speed } from './pacer'
 import { type Player, replayExactly } from './player'
@@ -10,7 +10,7 @@ import { bootPollInterval, bootTimeout } from './timeouts'
  * Plays a stored run as fast as possible. Returns a report if another engine recorded the run and it
  * had to be restored, and undefined if it was replayed exactly.
  */
-export async function replay(driver: Driver, past: Past): Promise<RestoreReport | undefined> {
+export async function replay(driver: Driver, past: RunHistory): Promise<RestoreReport | undefined> {
   const { cluster, journal } = driver
   driver.activity = 'replaying'
   await driver.loadExtras()

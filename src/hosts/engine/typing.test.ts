@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { ConnectionFrame } from '../../client/connection'
 import { shellPath } from '../../lab/lab'
-import type { Past } from '../../lab/run'
-import { parseRun, writeRun } from '../../lab/run-file'
+import type { RunHistory } from '../../lab/run'
+import { parseRun, serializeRun } from '../../lab/run-file'
 import { defaultSpec } from '../../lab/spec'
 import { Session } from './session'
 
@@ -11,7 +11,7 @@ afterAll(() => {
   for (const session of open) session.close()
 })
 
-async function startSession(past?: Past): Promise<Session> {
+async function startSession(past?: RunHistory): Promise<Session> {
   const onFailure = (message: string) => {
     throw new Error(message)
   }
@@ -91,7 +91,7 @@ describe('a typed line', () => {
     await first.command([{ type: 'advance', by: '1s' }])
     expect(await type('cat tea.yaml')).toMatchObject({ stdout: 'tea: green\n' })
     const run = await first.run()
-    const file = parseRun(writeRun({ ...run, engine: 'test' }))
+    const file = parseRun(serializeRun({ ...run, engine: 'test' }))
     if (!file.ok) throw new Error(file.error)
     const second = await startSession(file.run)
     expect((await second.run()).traceHash).toBe(run.traceHash)

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { WebSocket } from 'ws'
-import { doorMetaName, doorPath } from '../../lab/door'
+import { kubectlBridgeMetaName, kubectlBridgePath } from '../../lab/door'
 import { defaultSpec } from '../../lab/spec'
 import type { ClientRequest } from '../engine/protocol'
 import { RequestHandler } from '../engine/request-handler'
@@ -33,7 +33,7 @@ afterAll(() => {
 
 /** A tab with the cluster, as the page opens the door. */
 function tab(): Promise<{ socket: WebSocket; greeting: unknown }> {
-  const socket = new WebSocket(url.replace('http', 'ws') + doorPath)
+  const socket = new WebSocket(url.replace('http', 'ws') + kubectlBridgePath)
   const host = { transport: session.transport, lab: session }
   const handler = new RequestHandler(host, (message) => socket.send(JSON.stringify(message)))
   return new Promise((resolve) => {
@@ -88,6 +88,6 @@ it.each(['hello', '', 'null', '{"type":"events"}', '{"type":"changed"}'])(
 
 it('announces the door in the page, and sets no cookie that other ports would see', async () => {
   const response = await fetch(`${url}/?embed`)
-  expect(await response.text()).toContain(`<meta name="${doorMetaName}"`)
+  expect(await response.text()).toContain(`<meta name="${kubectlBridgeMetaName}"`)
   expect(response.headers.get('set-cookie')).toBeNull()
 })

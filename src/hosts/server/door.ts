@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { type WebSocket, WebSocketServer } from 'ws'
-import type { DoorGreeting } from '../../lab/door'
+import type { KubectlBridgeGreeting } from '../../lab/door'
 import { EngineLink, labOver, transportOver } from '../engine/link'
 import type { FromEngine } from '../engine/protocol'
 import type { ServedCluster } from './http-api'
@@ -58,7 +58,7 @@ export class Door {
       this.#clusters.delete(cluster)
       link.fail('the tab with the cluster was closed')
     })
-    const greeting: DoorGreeting = { type: 'door', line: this.#greeting() }
+    const greeting: KubectlBridgeGreeting = { type: 'door', line: this.#greeting() }
     page.send(JSON.stringify(greeting))
   }
 }

@@ -10,7 +10,7 @@ import {
   expanderNames,
   managedNames,
   mastersMax,
-  newCluster,
+  newClusterDefaults,
   providerNames,
   workersMax,
 } from '../../lab/spec'
@@ -118,7 +118,7 @@ function specOf(options: Options): ClusterSpec {
     const value = options[flag]
     return value === undefined || value === false ? [] : [change(String(value))]
   })
-  const spec = Object.assign({ ...defaultSpec, ...newCluster, ...preset.spec }, ...given)
+  const spec = Object.assign({ ...defaultSpec, ...newClusterDefaults, ...preset.spec }, ...given)
   // The boot runs ahead of the wall clock by about this much; afterwards the two agree.
   const parsed = parseSpec({ ...spec, epochMs: Date.now() - bootMs })
   if (!parsed.ok) throw new UsageError(parsed.error.replace(/^spec\./, '--'))

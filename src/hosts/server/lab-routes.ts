@@ -2,7 +2,7 @@ import type { ServerResponse } from 'node:http'
 import type { InspectRequest } from '../../lab/inspection'
 import type { LabChannel } from '../../lab/lab'
 import { parseCommands } from '../../lab/parse-command'
-import { writeRun } from '../../lab/run-file'
+import { serializeRun } from '../../lab/run-file'
 import { sendJson, sendStatus, sendText } from './respond'
 
 const traceLimitDefault = 1_000
@@ -97,7 +97,7 @@ export async function handleLab(
   if (route === 'GET /lab/v1/state') sendJson(response, 200, await session.state())
   else if (route === 'GET /lab/v1/run') {
     const engine = process.env.KUBARIUM_ENGINE ?? 'unknown'
-    sendText(response, 'application/json', writeRun({ ...(await session.run()), engine }))
+    sendText(response, 'application/json', serializeRun({ ...(await session.run()), engine }))
   } else if (route === 'POST /lab/v1/commands') await command(session, body, response)
   else if (route === 'POST /lab/v1/terminal') await type(session, body, response)
   else if (route === 'GET /lab/v1/inspect') await inspect(session, url, response)

@@ -3,7 +3,7 @@ import fs from 'node:fs/promises'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
 import path from 'node:path'
-import { doorMetaName, doorPath } from '../../lab/door'
+import { kubectlBridgeMetaName, kubectlBridgePath } from '../../lab/door'
 import { serveClassroom } from './classroom'
 import { portOf, readOptions } from './command-line'
 import { Door } from './door'
@@ -54,7 +54,7 @@ export function createPlayground(dist: string, greeting: () => string): Server {
   const door = new Door(greeting)
   server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) => {
     const { cluster } = door
-    if (request.url === doorPath) door.accept(request, socket, head)
+    if (request.url === kubectlBridgePath) door.accept(request, socket, head)
     else if (typeof cluster === 'string') socket.destroy()
     else handleUpgrade(server, cluster.transport, { request, socket, head })
   })
@@ -67,7 +67,10 @@ const isForPage = ({ method, url = '/' }: IncomingMessage) =>
 /** Sends the page with the element that announces the door. A static host sends it without. */
 async function sendPage(dist: string, response: ServerResponse): Promise<void> {
   const page = await fs.readFile(path.join(dist, 'index.html'), 'utf8')
-  const marked = page.replace('</head>', `<meta name="${doorMetaName}" content="true"></head>`)
+  const marked = page.replace(
+    '</head>',
+    `<meta name="${kubectlBridgeMetaName}" content="true"></head>`,
+  )
   sendText(response, 'text/html; charset=utf-8', marked)
 }
 

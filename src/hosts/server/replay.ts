@@ -1,5 +1,5 @@
 import fs from 'node:fs'
-import type { Past } from '../../lab/run'
+import type { RunHistory } from '../../lab/run'
 import { parseRun, type RunFile } from '../../lab/run-file'
 import { Session } from '../engine/session'
 import { UsageError } from './command-line'
@@ -30,7 +30,7 @@ export async function replay(args: readonly string[]): Promise<void> {
   const run = readRun(file, engine)
   const { inputs, objects, state } = run
   const restore = run.engine === engine ? undefined : { objects, state, mentions: '' }
-  const past: Past = { inputs, time: run.time, restore }
+  const past: RunHistory = { inputs, time: run.time, restore }
   readDescriptions()
   const started = performance.now()
   const session = new Session({

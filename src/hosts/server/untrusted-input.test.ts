@@ -5,7 +5,7 @@ import { type IncomingMessage, request, type Server } from 'node:http'
 import { type AddressInfo, connect, type Socket } from 'node:net'
 import { constants, deflateSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { parseRun, writeRun } from '../../lab/run-file'
+import { parseRun, serializeRun } from '../../lab/run-file'
 import { defaultSpec } from '../../lab/spec'
 import { Session } from '../engine/session'
 import { createHttpApi } from './http-api'
@@ -190,7 +190,7 @@ describe('the server survives', () => {
     socket.write(Buffer.from([0x82, 0x80 + resize.length, 0, 0, 0, 0, ...resize]))
     socket.write(Buffer.from([0x88, 0x80, 0, 0, 0, 0]))
     await once(socket, 'close')
-    const saved = writeRun({ ...(await session.run()), engine: 'test' })
+    const saved = serializeRun({ ...(await session.run()), engine: 'test' })
     expect(parseRun(saved)).toMatchObject({ ok: true })
   })
 })

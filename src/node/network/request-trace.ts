@@ -1,10 +1,10 @@
-import type { BalancerHop, Hop, PolicyHop, RouteHop, ServerHop, Witness } from '../../lab/hops'
+import type { BalancerHop, Hop, HopSink, PolicyHop, RouteHop, ServerHop } from '../../lab/hops'
 
 /**
  * Records the hops of one request for the lab. The trace travels with the packet, but never affects
  * how machines handle it. Untraced packets have none.
  */
-export class RequestTrace implements Witness {
+export class RequestTrace implements HopSink {
   /** The hops recorded so far. A nested trace holds the hops of one attempt by a proxy. */
   readonly #parts: (Hop | RequestTrace)[] = []
   /** The hop to record if the request times out before any other hop is recorded. */

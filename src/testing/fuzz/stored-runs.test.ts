@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import { expect, it } from 'vitest'
-import { parseRun, writeRun } from '../../lab/run-file'
+import { parseRun, serializeRun } from '../../lab/run-file'
 import { randomStream } from '../../sim/random'
 import { hashOf, textOfHash } from '../../ui/runs/link'
 import { mutate, mutateJson } from './mutate'
@@ -19,7 +19,7 @@ const sample = (await textOfHash(link)) ?? ''
 function check(text: string, label: string): void {
   const attempt = () => {
     const parsed = parseRun(text)
-    if (parsed.ok) expect(parseRun(writeRun(parsed.run)).ok).toBe(true)
+    if (parsed.ok) expect(parseRun(serializeRun(parsed.run)).ok).toBe(true)
     else expect(parsed.error).toMatch(/\w/)
   }
   expect(attempt, label).not.toThrow()

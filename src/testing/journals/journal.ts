@@ -1,6 +1,6 @@
 import type { EngineClient } from '../../hosts/engine/client'
 import { Session } from '../../hosts/engine/session'
-import type { Past, Run } from '../../lab/run'
+import type { Run, RunHistory } from '../../lab/run'
 import { type ClusterSpec, defaultSpec } from '../../lab/spec'
 import { randomStream } from '../../sim/random'
 import { openSession } from '../../ui/session/session'
@@ -8,7 +8,7 @@ import { live } from './live'
 
 const DEEDS = 12
 
-async function begin(spec: ClusterSpec, past?: Past): Promise<Session> {
+async function begin(spec: ClusterSpec, past?: RunHistory): Promise<Session> {
   const onFailure = (message: string) => {
     throw new Error(message)
   }

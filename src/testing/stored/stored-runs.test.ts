@@ -4,9 +4,9 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { Session } from '../../hosts/engine/session'
-import { type Input, type Past, type Run, withoutHistory } from '../../lab/run'
-import { parseRun, writeRun } from '../../lab/run-file'
-import { type ClusterSpec, defaultSpec, newCluster } from '../../lab/spec'
+import { type Input, type Run, type RunHistory, withoutHistory } from '../../lab/run'
+import { parseRun, serializeRun } from '../../lab/run-file'
+import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../lab/spec'
 import { seconds } from '../../sim/time'
 import { historyFacts, outcomeFacts, teach } from './lesson'
 import { User } from './user'
@@ -14,7 +14,7 @@ import { User } from './user'
 const testdata = path.join(import.meta.dirname, 'testdata')
 const typo = 'kubectl label namespace typo a=b'
 
-async function start(spec: ClusterSpec, past?: Past): Promise<Session> {
+async function start(spec: ClusterSpec, past?: RunHistory): Promise<Session> {
   const session = new Session({ spec, past, speed: 0, onFailure: (why) => expect.fail(why) })
   await session.booted
   return session
@@ -51,10 +51,10 @@ async function expectFacts(session: Session, facts: { readonly [line: string]: s
 const allFacts = { ...outcomeFacts, ...historyFacts }
 
 it('has a recording in the format that this version writes', async () => {
-  const session = await start({ ...defaultSpec, ...newCluster })
+  const session = await start({ ...defaultSpec, ...newClusterDefaults })
   await teach(new User(session))
   const run = await session.run()
-  const text = writeRun({ ...run, engine: 'recorded' })
+  const text = serializeRun({ ...run, engine: 'recorded' })
   const file = path.join(testdata, `run-${JSON.parse(text).format}.json`)
   if (process.env.KUBARIUM_RECORD && !fs.existsSync(file)) fs.writeFileSync(file, text)
   expect(fs.existsSync(file), 'record it with KUBARIUM_RECORD=1').toBe(true)
@@ -73,7 +73,7 @@ describe.each([1, 2])('a run of format %i', (format) => {
   it('opens whole, and then replays exactly', async () => {
     const session = await restore(stored(format))
     expect(await problemsOf(session)).toEqual(expected)
-    const run = read(writeRun({ ...(await session.run()), engine: 'this engine' }))
+    const run = read(serializeRun({ ...(await session.run()), engine: 'this engine' }))
     await expectFacts(session, allFacts)
 
     const again = await start(run.spec, run)

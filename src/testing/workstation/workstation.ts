@@ -1,4 +1,4 @@
-import type { TypedAnswer } from '../../lab/commands'
+import type { TypedLineResult } from '../../lab/commands'
 import { millis, seconds } from '../../sim/time'
 import type { Scenario } from '../scenario/scenario'
 
@@ -7,7 +7,7 @@ const patience = seconds(600)
 const lookEvery = millis(10)
 
 /** A user at the computer beside a cluster: `type` runs lines until the shell has its prompt back. */
-export function workstationAt({ cluster }: Scenario): { type(line: string): TypedAnswer } {
+export function workstationAt({ cluster }: Scenario): { type(line: string): TypedLineResult } {
   return {
     type(line) {
       let answer: ReturnType<typeof cluster.type> = 'nothing was typed'

@@ -1,6 +1,6 @@
 import { splitKey } from '../../api/object'
 import type { TrafficResponse } from '../../lab/commands'
-import { answeringPod } from '../../lab/hop-text'
+import { respondingPod } from '../../lab/hop-text'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { runLab } from './lab'
@@ -35,7 +35,7 @@ export function requestText(url: string, response: TrafficResponse): string {
   const latency = `${Math.round(response.latencyMicros / 100) / 10} ms`
   if (response.status === 0)
     return `GET ${url}: no response, ${response.error ?? 'timed out'} (${latency}).`
-  const pod = answeringPod(response)
+  const pod = respondingPod(response)
   const fromPod = pod ? ` from ${splitKey(pod).name}` : ''
   return `GET ${url}: ${response.status}${fromPod} in ${latency}.`
 }

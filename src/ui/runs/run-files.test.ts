@@ -1,11 +1,11 @@
 import { gzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
-import { writeRun } from '../../lab/run-file'
+import { serializeRun } from '../../lab/run-file'
 import { defaultSpec } from '../../lab/spec'
 import { readRunFile } from './run-files'
 
 const run = { spec: defaultSpec, inputs: [], time: 20, traceHash: 'ab', objects: [] }
-const saved = writeRun({ ...run, engine: 'of another version' })
+const saved = serializeRun({ ...run, engine: 'of another version' })
 const notWhole = 'it is not JSON, or a part of it is missing'
 
 it.each([
@@ -29,6 +29,6 @@ it.each([
 
 it('opens a run that an editor saved with a mark before it', async () => {
   const objects = [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'team-a' } }]
-  const text = `\ufeff${writeRun({ ...run, engine: 'of another version', objects })}`
+  const text = `\ufeff${serializeRun({ ...run, engine: 'of another version', objects })}`
   expect(await readRunFile(new File([text], 'lesson.json'))).toMatchObject({ outcome: { objects } })
 })

@@ -1,5 +1,5 @@
 import type { Run } from '../../lab/run'
-import { parseRun, type RunFile, writeRun } from '../../lab/run-file'
+import { parseRun, type RunFile, serializeRun } from '../../lab/run-file'
 import { clockText } from '../base/time'
 import {
   claimNewRunId,
@@ -27,7 +27,7 @@ export async function saveRun({ engine: { lab } }: Session): Promise<void> {
 
 export function download(run: RunFile): void {
   const link = document.createElement('a')
-  link.href = URL.createObjectURL(new Blob([writeRun(run)], { type: 'application/json' }))
+  link.href = URL.createObjectURL(new Blob([serializeRun(run)], { type: 'application/json' }))
   link.download = `kubarium-${clockText(run.time, 0).replaceAll(':', '-')}.json`
   link.click()
   URL.revokeObjectURL(link.href)

@@ -2,7 +2,11 @@
 // from a real kubectl to the cluster in this tab.
 import type { ClientRequest } from '../../hosts/engine/protocol'
 import { RequestHandler } from '../../hosts/engine/request-handler'
-import { type DoorGreeting, doorMetaName, doorPath } from '../../lab/door'
+import {
+  type KubectlBridgeGreeting,
+  kubectlBridgeMetaName,
+  kubectlBridgePath,
+} from '../../lab/door'
 import { isLoopback } from '../base/loopback'
 import { pageStore } from '../base/stores'
 import type { Session } from './session'
@@ -28,9 +32,9 @@ let hasConnected = false
  * origin.
  */
 function bridgeUrl(): URL | undefined {
-  const isAnnounced = document.querySelector(`meta[name="${doorMetaName}"]`) !== null
+  const isAnnounced = document.querySelector(`meta[name="${kubectlBridgeMetaName}"]`) !== null
   if (!isAnnounced || !isLoopback(location.hostname)) return undefined
-  const url = new URL(`.${doorPath}`, location.href)
+  const url = new URL(`.${kubectlBridgePath}`, location.href)
   url.protocol = url.protocol.replace('http', 'ws')
   return url
 }
@@ -55,7 +59,7 @@ export function openKubectlBridge({ engine }: Session): () => void {
       hasConnected = true
     }
     connection.onmessage = ({ data }: MessageEvent<string>) => {
-      const message = JSON.parse(data) as ClientRequest | DoorGreeting
+      const message = JSON.parse(data) as ClientRequest | KubectlBridgeGreeting
       if (message.type === 'door') useKubectlBridge.setState({ line: message.line || undefined })
       else handler.handle(message)?.catch(() => connection.close())
     }

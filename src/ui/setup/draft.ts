@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { nodeGroupText, parseNodeGroups } from '../../lab/node-groups'
+import { formatNodeGroup, parseNodeGroups } from '../../lab/node-groups'
 import { presets, specOf } from '../../lab/presets'
 import type { ClusterSpec } from '../../lab/spec'
 import {
@@ -36,7 +36,7 @@ const quantities: readonly QuantityField[] = [
 
 const typedOf = ({ zones, nodeGroups }: ClusterSpec): Typed => ({
   zones: zones.join(', '),
-  groups: nodeGroups.map(nodeGroupText).join(' '),
+  groups: nodeGroups.map(formatNodeGroup).join(' '),
 })
 
 /** The next cluster as it is being chosen, from the present one on. */

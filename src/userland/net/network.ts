@@ -1,6 +1,6 @@
 // The network as programs use it: HTTP requests and responses, other protocols' messages, and
 // listening ports.
-import type { Witness } from '../../lab/hops'
+import type { HopSink } from '../../lab/hops'
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { Bytes } from '../files/bytes'
@@ -22,7 +22,7 @@ export interface HttpRequest {
    * Records the hops of a traced request. A proxy passes it on to the request that it forwards.
    * Undefined if the request is not traced.
    */
-  readonly way?: Witness
+  readonly way?: HopSink
   /**
    * The request chain, set by the sender's network. A proxy that forwards from a task copies it
    * from the incoming request.

@@ -1,4 +1,4 @@
-import type { Witness } from '../../../lab/hops'
+import type { HopSink } from '../../../lab/hops'
 import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
 import { directResponseFields, HopRecorder, type ProxyLocation } from '../hop-recorder'
 import { hostnameCovers, planOf } from './attach'
@@ -16,7 +16,7 @@ export class GatewayHopRecorder extends HopRecorder {
   constructor(
     proxy: ProxyLocation,
     request: HttpRequest,
-    way: Witness,
+    way: HopSink,
     { gateway, snapshot }: { readonly gateway: string; readonly snapshot: GatewaySnapshot },
   ) {
     super(proxy, request, way, `Gateway ${gateway}`)

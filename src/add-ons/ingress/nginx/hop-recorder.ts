@@ -1,4 +1,4 @@
-import type { Witness } from '../../../lab/hops'
+import type { HopSink } from '../../../lab/hops'
 import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
 import { directResponseFields, HopRecorder, type ProxyLocation } from '../hop-recorder'
 import { defaultServerName, type Location, type Server } from './config'
@@ -20,7 +20,7 @@ export interface NginxRecorderOptions extends ProxyLocation {
 export class NginxHopRecorder extends HopRecorder {
   readonly #options: NginxRecorderOptions
 
-  constructor(options: NginxRecorderOptions, request: HttpRequest, way: Witness) {
+  constructor(options: NginxRecorderOptions, request: HttpRequest, way: HopSink) {
     super(options, request, way, `class ${options.className}`)
     this.#options = options
   }

@@ -1,14 +1,14 @@
 import { manifestOf } from '../../../cluster/user-actions/manifest-of'
 import { isPlainObject } from '../../../lab/checks'
-import { inputFault } from '../../../lab/input-checks'
+import { validateInput } from '../../../lab/input-checks'
 import type { Outcome, RestoreProblem, RestoreReport } from '../../../lab/outcome'
 import {
   type Action,
   hasBooted,
   type Input,
   isSpeed,
-  type Past,
   type RestoreTarget,
+  type RunHistory,
 } from '../../../lab/run'
 import { seconds } from '../../../sim/time'
 import type { Player } from '../player'
@@ -29,7 +29,7 @@ import { InputTranslator } from './translate'
  */
 export async function restore(
   player: Player,
-  past: Past,
+  past: RunHistory,
   target: RestoreTarget,
 ): Promise<RestoreReport> {
   const { cluster } = player
@@ -77,7 +77,7 @@ function validate(all: readonly Input[]) {
   const inputs: Input[] = []
   const rejected: RestoreProblem[] = []
   for (const [index, input] of all.entries()) {
-    const error = inputFault(input, 'input')
+    const error = validateInput(input, 'input')
     if (error === undefined) inputs.push(input)
     else {
       const what = `Action ${index + 1}, after ${Math.round(input.at / seconds(1))} s`
@@ -90,7 +90,7 @@ function validate(all: readonly Input[]) {
 
 async function playInputs(
   player: Player,
-  { inputs, time }: Past,
+  { inputs, time }: RunHistory,
   catchUp: CatchUp,
   translator: InputTranslator,
 ): Promise<void> {

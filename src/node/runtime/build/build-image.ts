@@ -1,4 +1,4 @@
-import { type DockerfileFault, type Instruction, readDockerfile } from '../../../lab/dockerfile'
+import { type DockerfileError, type Instruction, parseDockerfile } from '../../../lab/dockerfile'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { treeOf } from '../../../userland/files/build'
@@ -34,7 +34,7 @@ export type BuildResult =
       readonly addedBytes: number
       readonly notes: readonly BuildNote[]
     }
-  | { readonly ok: false; readonly fault: DockerfileFault }
+  | { readonly ok: false; readonly fault: DockerfileError }
 
 const emptyImage: Image = {
   repository: 'scratch',
@@ -47,7 +47,7 @@ const emptyImage: Image = {
 
 /** Builds an image from a Dockerfile on the calling process's machine, like `docker build`. */
 export function* buildImage(env: ProcessEnv, request: BuildRequest): Task<BuildResult> {
-  const parsed = readDockerfile(request.dockerfile)
+  const parsed = parseDockerfile(request.dockerfile)
   if (!parsed.ok) return parsed
   const build = new Build(env, request)
   for (const instruction of parsed.instructions) {

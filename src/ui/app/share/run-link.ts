@@ -1,4 +1,4 @@
-import { type ParsedRun, parseRun, type RunFile, writeRun } from '../../../lab/run-file'
+import { type ParsedRun, parseRun, type RunFile, serializeRun } from '../../../lab/run-file'
 import { hashOf, textOfHash } from '../../runs/link'
 import { runFileOf } from '../../runs/run-files'
 import { ENGINE_VERSION } from '../../session/runs/tab-run'
@@ -10,7 +10,7 @@ export async function runLink(
   note: string,
 ): Promise<{ readonly file: RunFile; readonly hash: string }> {
   const file = runFileOf(await lab.run(), note)
-  return { file, hash: await hashOf(writeRun(file)) }
+  return { file, hash: await hashOf(serializeRun(file)) }
 }
 
 export async function parseRunLink(hash: string): Promise<ParsedRun> {

@@ -1,5 +1,5 @@
 import type { CommandResult, LineNote } from '../../../lab/commands'
-import { readDockerfile } from '../../../lab/dockerfile'
+import { parseDockerfile } from '../../../lab/dockerfile'
 import type { TextRange } from '../../commands/manifest/parse-manifest'
 import { unpulledContainers } from '../../kinds/pod/container-view'
 import type { Session } from '../../session/session'
@@ -43,7 +43,7 @@ export async function buildImage(
  * pattern.
  */
 function copiedTabs(dockerfile: string, tabs: readonly Tab[]): readonly Tab[] {
-  const parsed = readDockerfile(dockerfile)
+  const parsed = parseDockerfile(dockerfile)
   const instructions = parsed.ok ? parsed.instructions : []
   const sources = instructions
     .filter(({ name, text }) => /^(COPY|ADD)$/.test(name) && !text.includes('--from='))

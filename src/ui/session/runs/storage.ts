@@ -2,7 +2,7 @@
 import { createStore, delMany, get, getMany, keys, setMany, type UseStore } from 'idb-keyval'
 import type { KubeObject } from '../../../api/object'
 import type { FinalState, Outcome } from '../../../lab/outcome'
-import type { Input, Past } from '../../../lab/run'
+import type { Input, RunHistory } from '../../../lab/run'
 import type { ClusterSpec } from '../../../lab/spec'
 import { isEmbedded } from '../../base/embedded'
 import type { Subject } from '../ui-state'
@@ -63,7 +63,7 @@ export async function putRun(run: StoredRun, { inputs, objects, state }: RunUpda
  * Loads a run's inputs. Undefined if a piece is missing, since replaying the rest would give a
  * different cluster.
  */
-export async function pastOf(run: StoredRun): Promise<Past | undefined> {
+export async function pastOf(run: StoredRun): Promise<RunHistory | undefined> {
   const pieceKeys = Array.from({ length: run.pieces }, (_, piece) => pieceKey(run.id, piece))
   const pieces = await getMany<readonly Input[]>(pieceKeys, store())
   const inputs = pieces.flatMap((piece) => piece ?? [])

@@ -2,7 +2,7 @@
 import 'fake-indexeddb/auto'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { KubeObject } from '../../../api/object'
-import { defaultSpec, newCluster } from '../../../lab/spec'
+import { defaultSpec, newClusterDefaults } from '../../../lab/spec'
 import { LocksFixture } from './locks-fixture'
 import { findRun, putRun, type StoredRun } from './storage'
 import { deleteRunIfUnlocked, ENGINE_VERSION, resolveRunStart, setTabRunId } from './tab-run'
@@ -48,7 +48,7 @@ it('starts a new cluster if IndexedDB never responds', async () => {
   vi.stubGlobal('indexedDB', { open: () => ({}) })
   const start = resolveRunStart()
   await vi.advanceTimersByTimeAsync(10_000)
-  expect(await start).toEqual({ spec: { ...defaultSpec, ...newCluster }, id: undefined })
+  expect(await start).toEqual({ spec: { ...defaultSpec, ...newClusterDefaults }, id: undefined })
 })
 
 it('does not delete a run that was saved again after it was read', async () => {

@@ -1,7 +1,7 @@
 // Decides which run a tab starts with, and holds the lock that makes the tab its only writer.
 import type { Outcome } from '../../../lab/outcome'
-import { type Past, withoutHistory } from '../../../lab/run'
-import { type ClusterSpec, defaultSpec, newCluster } from '../../../lab/spec'
+import { type RunHistory, withoutHistory } from '../../../lab/run'
+import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../../lab/spec'
 import { isEmbedded } from '../../base/embedded'
 import { randomUuid } from '../../base/random-uuid'
 import { readSetting } from '../../base/settings'
@@ -23,7 +23,7 @@ export interface RunStart {
   readonly spec: ClusterSpec
   /** The id under which this tab persists the run. Undefined if the run is not persisted. */
   readonly id: string | undefined
-  readonly past?: Past | undefined
+  readonly past?: RunHistory | undefined
   readonly speed?: number | 'max' | undefined
   readonly selection?: Subject | undefined
   /** The task or note from the shared link that the run came from. */
@@ -58,7 +58,7 @@ export const ENGINE_VERSION = import.meta.env.KUBARIUM_ENGINE
 
 const savedSpec = (): ClusterSpec => ({
   ...defaultSpec,
-  ...readSetting<Partial<ClusterSpec>>('spec', newCluster),
+  ...readSetting<Partial<ClusterSpec>>('spec', newClusterDefaults),
 })
 
 /**
@@ -131,14 +131,14 @@ export function withHistorySkipped(start: RunStart): RunStart {
   return { ...start, past, captions: undefined, outcome: undefined, isHistorySkipped: true }
 }
 
-const noPast: Past = { inputs: [], time: 0 }
+const noPast: RunHistory = { inputs: [], time: 0 }
 
 function restoreTargetOf({ outcome = { objects: [] }, note = '', selection }: RunStart) {
   return { ...outcome, mentions: `${note} ${selection?.key ?? ''}` }
 }
 
 /** The last clock speed that a run's inputs set. Undefined if they set none. */
-export function lastSpeedOf({ inputs }: Past): number | 'max' | undefined {
+export function lastSpeedOf({ inputs }: RunHistory): number | 'max' | undefined {
   return inputs
     .flatMap((input) =>
       'command' in input && input.command.type === 'speed' ? [input.command.speed] : [],

@@ -1,8 +1,8 @@
-import type { WireMessage } from '../../../lab/inspection'
+import type { LinkMessage } from '../../../lab/inspection'
 
 /** A message that is being animated. `progress` is the fraction of its path that it has covered. */
 export interface DrawnMessage {
-  readonly message: WireMessage
+  readonly message: LinkMessage
   progress: number
   /** Milliseconds since a lost message reached the point where it is shown as dropped. */
   lostMs: number
@@ -32,7 +32,7 @@ export class InFlightMessages {
     return this.#messages
   }
 
-  add(messages: readonly WireMessage[], now: number): void {
+  add(messages: readonly LinkMessage[], now: number): void {
     for (const message of messages) {
       if (message.from === message.to || message.arrivesAt < now - STALE_MICROS) continue
       if (this.#messages.length >= MESSAGES_MAX) return

@@ -1,5 +1,5 @@
 import type { ReactFlowState } from '@xyflow/react'
-import type { MessageKind, WireMessage } from '../../../lab/inspection'
+import type { LinkMessage, MessageKind } from '../../../lab/inspection'
 import type { Palette } from '../../base/theme/palette'
 import type { StageContextValue } from '../stage-context'
 import { InFlightMessages } from './in-flight-messages'
@@ -56,7 +56,7 @@ export class MessageRenderer {
     this.#scheduleFrame()
   }
 
-  add(messages: readonly WireMessage[]): void {
+  add(messages: readonly LinkMessage[]): void {
     this.#inFlight.add(messages, this.#deps.now())
     this.#scheduleFrame()
   }
@@ -70,7 +70,7 @@ export class MessageRenderer {
    * Returns the message at a point, given in screen pixels from the canvas's top left corner.
    * Undefined if none is there.
    */
-  messageAt({ x, y }: Point): WireMessage | undefined {
+  messageAt({ x, y }: Point): LinkMessage | undefined {
     const [left, top, zoom] = this.#deps.view().transform
     return this.#routed.find(({ drawn, path }) => {
       const point = pointAt(path, drawn.progress)

@@ -2,7 +2,7 @@ import { isUp } from '../../session/lab-store'
 import './messages.css'
 import { useStoreApi } from '@xyflow/react'
 import { type RefObject, useEffect, useMemo, useRef, useState } from 'react'
-import type { MessageKind, WireMessage } from '../../../lab/inspection'
+import type { LinkMessage, MessageKind } from '../../../lab/inspection'
 import { usePalette } from '../../base/theme/palette'
 import { clockText } from '../../base/time'
 import { derive } from '../../session/derive'
@@ -54,7 +54,7 @@ function SlowMessages() {
   const frame = useRef<HTMLDivElement>(null)
   const canvas = useRef<HTMLCanvasElement>(null)
   const [hidden, setHidden] = useState<ReadonlySet<MessageKind>>(new Set())
-  const [latest, setLatest] = useState<readonly WireMessage[]>([])
+  const [latest, setLatest] = useState<readonly LinkMessage[]>([])
   const legend = useSlowMode((state) => state.on)
   const tooltip = useMessageAnimation({ frame, canvas, hidden, setLatest })
   return (
@@ -82,7 +82,7 @@ function SlowMessages() {
   )
 }
 
-function describeMessage({ label, from, to, sentAt, arrivesAt, lost }: WireMessage): string {
+function describeMessage({ label, from, to, sentAt, arrivesAt, lost }: LinkMessage): string {
   const latency = `${Math.round((arrivesAt - sentAt) / 10) / 100} ms`
   const end = lost ? 'lost on the way' : `takes ${latency}`
   return `${label}: ${from} → ${to}, sent ${clockText(sentAt, 3)}, ${end}`
@@ -92,13 +92,13 @@ interface MessageAnimationOptions {
   readonly frame: RefObject<HTMLDivElement | null>
   readonly canvas: RefObject<HTMLCanvasElement | null>
   readonly hidden: ReadonlySet<MessageKind>
-  setLatest(messages: readonly WireMessage[]): void
+  setLatest(messages: readonly LinkMessage[]): void
 }
 
 interface Tooltip {
   readonly x: number
   readonly y: number
-  readonly message: WireMessage
+  readonly message: LinkMessage
 }
 
 /**
@@ -127,7 +127,7 @@ function useMessageAnimation({
       },
     })
     rendererRef.current = renderer
-    let recent: WireMessage[] = []
+    let recent: LinkMessage[] = []
     const unsubscribe = session.engine.lab.subscribeMessages((messages) => {
       renderer.add(messages)
       recent = [...recent, ...messages].slice(-LATEST_COUNT)
