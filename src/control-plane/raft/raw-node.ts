@@ -10,9 +10,9 @@ import {
   NO_ENTRIES,
   NO_MESSAGES,
 } from './message'
+import { canFollowerQuiesce, canLeaderQuiesce } from './quiescence'
 import { Raft } from './raft'
 import { flushAppends } from './replication'
-import { canFollowerQuiesce, canLeaderQuiesce } from './steady'
 import { entriesApplied, step, tick } from './step'
 import { propose } from './step-leader'
 import {
