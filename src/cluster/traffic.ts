@@ -1,6 +1,6 @@
 import { parseAddress } from '../api/machinery/address-range'
 import type { TrafficResponse } from '../lab/commands'
-import { suggestFix } from '../lab/hop-mend'
+import { suggestFix } from '../lab/hop-fix'
 import type { Hop } from '../lab/hops'
 import { type Datapath, datapathServiceName, type HttpSource } from '../node/network/datapath'
 import { kernelNetwork, type PodNames } from '../node/network/kernel'

@@ -1,7 +1,7 @@
 import type { Hop } from './hops'
-import type { ImageDescription, ImageNames } from './own-image'
 import type { RuntimeName } from './spec'
 import type { ProviderApiState, QuotaName } from './state'
+import type { ImageDescription, ImageNames } from './user-image'
 
 /**
  * A command of the lab channel, for actions that the Kubernetes API can't perform. Commands are

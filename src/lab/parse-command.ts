@@ -15,9 +15,9 @@ import {
 } from './checks'
 import type { LabCommand } from './commands'
 import { parseDuration } from './duration'
-import { buildChecks, descriptionChecks } from './own-image'
 import { runtimeNames } from './spec'
 import { providerApiStates, quotaNames } from './state'
+import { buildChecks, descriptionChecks } from './user-image'
 
 export type ParsedCommand =
   | { readonly ok: true; readonly command: LabCommand }

@@ -1,7 +1,7 @@
 import type { Container, Pod } from '../../api/generated/core-v1'
 import type { LabCommand } from '../../lab/commands'
-import { imageName } from '../../lab/own-image'
 import { parseCommand } from '../../lab/parse-command'
+import { imageName } from '../../lab/user-image'
 import { type Session, timeOf } from '../session/session'
 import { useActionDialog } from './dialog-state'
 import { runLab } from './lab'

@@ -6,7 +6,7 @@ import {
   type KubectlBridgeGreeting,
   kubectlBridgeMetaName,
   kubectlBridgePath,
-} from '../../lab/door'
+} from '../../lab/kubectl-bridge'
 import { isLoopback } from '../base/loopback'
 import { pageStore } from '../base/stores'
 import type { Session } from './session'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { suggestFix } from './hop-mend'
+import { suggestFix } from './hop-fix'
 import type { RuleHop } from './hops'
 
 it('suggests describing an ignored route, with its namespace', () => {
