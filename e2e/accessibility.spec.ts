@@ -3,9 +3,12 @@ import { faultsOf } from './axe'
 import { Playground, web } from './page'
 
 interface Visit {
-  /** The key that puts it away; none when it stays. */
+  /**
+   * The key that closes the part after the audit. Defaults to Escape; an empty string leaves it
+   * open.
+   */
   readonly leave?: string
-  /** More than one panel is new: the whole page is looked at. */
+  /** Audits the whole page instead of one part, for steps that change more than one panel. */
   readonly whole?: boolean
 }
 
@@ -18,7 +21,7 @@ class Tourist {
     this.playground = new Playground(page)
   }
 
-  /** Shows a part of the page, looks for faults in it, and puts it away. */
+  /** Opens a part of the page, checks it with axe, and closes it. */
   async visit(what: string, show: () => Promise<unknown>, seen: string, visit: Visit = {}) {
     const { leave = 'Escape', whole = false } = visit
     await test.step(what, async () => {
@@ -50,10 +53,10 @@ class Tourist {
 
 const timeline = (shows: string) => `[data-testid="timeline"]:has([data-testid="${shows}"] *)`
 
-test.describe('axe finds nothing, in light and in dark', () => {
-  // What fades in has too little contrast for an instant.
+test.describe('axe finds no violations in the light and dark themes', () => {
+  // Reduces motion, because an element that fades in briefly has too little contrast.
   test.use({ colorScheme: 'light', contextOptions: { reducedMotion: 'reduce' } })
-  // axe looks at the whole page again and again.
+  // These tests are slow because they run axe on the whole page many times.
   test.slow()
 
   test('on the page, its panels and the inspector', async ({ page }) => {
@@ -82,7 +85,7 @@ test.describe('axe finds nothing, in light and in dark', () => {
     await tourist.visit('ownership', tourist.press('a'), '.stage-panel', { leave: '' })
     await tourist.visit('traffic', tourist.press('a'), '.stage-panel', { leave: '' })
     const tag = page.locator('[data-testid="wire-tag"][data-key^="endpoint:"]').first()
-    await tourist.visit('a wire', () => tag.click(), '[data-testid="wire-details"]')
+    await tourist.visit('a link', () => tag.click(), '[data-testid="wire-details"]')
     const filter = page.getByTestId('filter')
     await tourist.visit('the filter', () => filter.click(), '[data-testid="filter-panel"]')
     await playground.page.keyboard.press('a')
@@ -95,7 +98,7 @@ test.describe('axe finds nothing, in light and in dark', () => {
     await page.getByTestId('clock').getByRole('button', { name: 'Pause' }).click()
     const click = (id: string) => () => page.getByTestId(id).click()
     await tourist.visit('the menu', click('page-menu-toggle'), '[data-testid="page-menu"]')
-    await tourist.visit('keys and signs', tourist.press('?'), '[data-testid="legend"]')
+    await tourist.visit('keys and legend', tourist.press('?'), '[data-testid="legend"]')
     await tourist.visit('settings', tourist.help('Settings…'), '[data-testid="settings"]')
     await tourist.visit('runs', tourist.help('Runs…'), '[data-testid="runs"]')
     await tourist.visit('set-up', tourist.press('n'), '[data-testid="set-up"]')
@@ -135,12 +138,13 @@ test.describe('axe finds nothing, in light and in dark', () => {
     })
   })
 
-  test('with more pods than fit, and steps that are undone', async ({ page }) => {
+  test('with stacked pods, an Undo button and a drain', async ({ page }) => {
     const tourist = new Tourist(page)
     const { playground } = tourist
     await playground.open()
     await playground.apply(web(60, 'nginx:1.27'))
-    // The stack of those that wait for a machine goes while it is looked at.
+    // Waits for the rollout first: otherwise the stack of unscheduled pods disappears during the
+    // audit.
     await playground.speed('10×')
     await playground.expectDeployed('web', 60)
     const stack = page.locator('[data-testid="stack"]').first()
@@ -162,11 +166,11 @@ test.describe('axe finds nothing, in light and in dark', () => {
       await playground.act(playground.machine(master), 'Power off')
     }
     const silent = '[data-testid="api"][data-state="silent"]'
-    await tourist.visit('a stage that is stale', async () => undefined, silent, {
+    await tourist.visit('a stale stage', async () => undefined, silent, {
       leave: 't',
       whole: true,
     })
-    await tourist.visit('a tree that is stale', async () => undefined, '[data-testid="tree"]', {
+    await tourist.visit('a stale tree', async () => undefined, '[data-testid="tree"]', {
       whole: true,
     })
   })

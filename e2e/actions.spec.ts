@@ -13,7 +13,7 @@ spec:
 `
 
 test.describe('actions', () => {
-  test('a worker is powered off and on again by Undo', async ({ page }) => {
+  test('Undo powers a powered-off worker on again', async ({ page }) => {
     const playground = new Playground(page)
     const worker = playground.machine('worker-2')
     await playground.open()
@@ -26,7 +26,7 @@ test.describe('actions', () => {
     await expect(page.getByTestId('undo')).toHaveCount(0)
   })
 
-  test('a drain waits for a disruption budget, and can be called off', async ({ page }) => {
+  test('a drain waits for a PodDisruptionBudget, and can be canceled', async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
     await playground.apply(`${web(3, 'nginx:1.27')}---\n${budget}`)
@@ -46,7 +46,7 @@ test.describe('actions', () => {
     await expect(page.getByTestId('notice')).toContainText(`node/${node} uncordoned`)
   })
 
-  test('a reset ends a drain with its cluster', async ({ page }) => {
+  test('resetting the cluster ends a running drain', async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
     await playground.apply(`${web(3, 'nginx:1.27')}---\n${budget}`)
@@ -85,7 +85,7 @@ test.describe('actions', () => {
     await expect(worker).toHaveAttribute('data-power', 'on')
   })
 
-  test('what is typed into the Scale dialog is the number of replicas', async ({ page }) => {
+  test('the Scale dialog sets the number of replicas that the user types', async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
     await playground.speed('10×')
@@ -99,7 +99,7 @@ test.describe('actions', () => {
     await playground.expectReady('web-', 6)
   })
 
-  test('an image is set by its tag, also one that does not exist', async ({ page }) => {
+  test('the Set image dialog sets a tag, including a tag that does not exist', async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
     await playground.speed('10×')
@@ -131,7 +131,7 @@ test.describe('actions', () => {
     await playground.expectReady('web-', 3)
   })
 
-  test('a slow network is chosen, felt and put right', async ({ page }) => {
+  test("a machine's network can be slowed and reconnected from its menu", async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
     await playground.act(playground.machine('worker-3'), 'Other network faults')
@@ -143,7 +143,7 @@ test.describe('actions', () => {
     await expect(page.getByTestId('notice')).toContainText('Reconnected worker-3')
   })
 
-  test('what was deleted is made again, a scaling taken back', async ({ page }) => {
+  test('Undo reverts a scale operation and recreates a deleted Service', async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
     await playground.apply(web(2, 'nginx:1.27'))
@@ -162,7 +162,9 @@ test.describe('actions', () => {
     await expect(page.getByTestId('notice')).toContainText('a new UID')
   })
 
-  test('a component is killed and comes back, which cannot be undone', async ({ page }) => {
+  test('killing a component reports that systemd restarts it, and offers no Undo', async ({
+    page,
+  }) => {
     const playground = new Playground(page)
     await playground.open()
     await playground.act(playground.machine('worker-1'), 'Kill component')
@@ -171,7 +173,7 @@ test.describe('actions', () => {
     await expect(page.getByTestId('undo')).toHaveCount(0)
   })
 
-  test('a worker is added, and removed after asking', async ({ page }) => {
+  test('a worker can be added, and removed after confirmation', async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
     await playground.act(playground.machine('worker-3'), 'Add worker')
@@ -185,7 +187,7 @@ test.describe('actions', () => {
     await expect(page.getByTestId('notice')).toContainText('Removed worker-4')
   })
 
-  test('R resets the cluster after asking and keeps the manifest', async ({ page }) => {
+  test('R resets the cluster after confirmation and keeps the manifest', async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
     await playground.apply(web(1, 'nginx:1.27'))
@@ -203,7 +205,9 @@ test.describe('actions', () => {
     await expect(page.locator('.view-lines')).toContainText('nginx:1.27')
   })
 
-  test('the palette finds what can be done, and says why not', async ({ page }) => {
+  test('the command palette finds actions, and explains why an action is disabled', async ({
+    page,
+  }) => {
     const playground = new Playground(page)
     await playground.open()
     await playground.apply(web(2, 'nginx:1.27'))
@@ -231,7 +235,9 @@ test.describe('actions', () => {
     await expect(page.getByTestId('palette')).toHaveCount(0)
   })
 
-  test('by keyboard alone: off by palette, undo, slow and cut by menu, kill', async ({ page }) => {
+  test('by keyboard alone: power off from the palette, undo, slow the network, kill containerd', async ({
+    page,
+  }) => {
     const playground = new Playground(page)
     const worker = playground.machine('worker-2')
     const notice = page.getByTestId('notice')

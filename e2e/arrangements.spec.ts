@@ -2,7 +2,7 @@ import AxeBuilder from '@axe-core/playwright'
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { Playground, web } from './page'
 
-/** An Ingress and a Gateway with a route, both to the Service `web`. */
+/** An Ingress, and a Gateway with an HTTPRoute. Both route to the Service `web`. */
 const GATES = `apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
@@ -46,11 +46,11 @@ const card = (page: Page, kind: string, where = '') =>
 
 const rows = (page: Page, where = '') => page.locator(`[data-testid="endpoint-row"]${where}`)
 
-/** The element that has the focus, by what it stands for. */
+/** Returns the `data-subject` of the focused element, or an empty string if it has none. */
 const focused = (page: Page) =>
   page.evaluate(() => document.activeElement?.getAttribute('data-subject') ?? '')
 
-/** Presses a key until the focus stands on what is wanted. */
+/** Presses a key until the focused element's `data-subject` matches the pattern. */
 async function walk(page: Page, key: string, wanted: RegExp): Promise<void> {
   await expect(async () => {
     if (!wanted.test(await focused(page))) await page.keyboard.press(key)
@@ -75,7 +75,7 @@ async function tabTo(page: Page, wanted: Locator): Promise<void> {
 }
 
 test.describe('arrangements', () => {
-  test('ownership shows a rollout, its revisions and what they own', async ({ page }) => {
+  test('the ownership view shows a rollout, its revisions and their pods', async ({ page }) => {
     const playground = await ready(page, 3)
     await arrange(page, 'ownership')
     await expect(card(page, 'Deployment', '[data-name="web"]')).toHaveAttribute(
@@ -110,7 +110,9 @@ test.describe('arrangements', () => {
     await expect(page.getByTestId('graph')).toHaveAttribute('data-arrangement', 'ownership')
   })
 
-  test('traffic shows which pods a Service reaches, and who answered', async ({ page }) => {
+  test("the traffic view shows a Service's endpoints, and which pod responded", async ({
+    page,
+  }) => {
     await ready(page, 3)
     await arrange(page, 'traffic')
     await expect(rows(page, '[data-service="default/web"][data-state="ready"]')).toHaveCount(3)
@@ -126,7 +128,8 @@ test.describe('arrangements', () => {
     )
     await expect(page.getByTestId('wire-details')).toContainText('80 → 80')
 
-    // From far it is one tile, which arrow keys reach, and zooming in leads back to its card.
+    // Zoomed out, the Service is a single tile that arrow keys can reach. Zooming in restores its
+    // card.
     for (let i = 0; i < 4; i += 1) await page.keyboard.press('-')
     const tile = page.locator('[data-testid="tile"][data-name="web"]')
     await expect(tile).toHaveText(/web3\/3/)
@@ -139,7 +142,7 @@ test.describe('arrangements', () => {
     await expect(rows(page, '[data-service="default/web"]')).toHaveCount(3)
   })
 
-  test('traffic tells what is unreachable in truth, and why a Service is silent', async ({
+  test('the traffic view marks unreachable endpoints, and explains why a Service has none', async ({
     page,
   }) => {
     const playground = await ready(page, 3)
@@ -158,7 +161,7 @@ test.describe('arrangements', () => {
     )
   })
 
-  test('traffic leads from an Ingress and a Gateway to their Service', async ({ page }) => {
+  test('the traffic view links an Ingress and a Gateway to their Service', async ({ page }) => {
     const playground = await ready(page, 2)
     await arrange(page, 'traffic')
     await playground.apply(GATES)
@@ -181,7 +184,9 @@ test.describe('arrangements', () => {
     await expect(page.getByTestId('inspector')).toContainText('Gateway')
   })
 
-  test('a wire between machines is cut and healed where it is explained', async ({ page }) => {
+  test('a network link between machines can be cut and healed from its details panel', async ({
+    page,
+  }) => {
     const playground = new Playground(page)
     await playground.open()
     await arrange(page, 'traffic')
@@ -197,7 +202,7 @@ test.describe('arrangements', () => {
     await expect(tag).toHaveAttribute('data-tone', 'calm')
   })
 
-  test('a filter by label counts in every arrangement, and a wrong one says so', async ({
+  test('a label filter applies to every arrangement, and an invalid selector shows an error', async ({
     page,
   }) => {
     const playground = await ready(page, 3)
@@ -221,7 +226,7 @@ test.describe('arrangements', () => {
     await expect(page.getByTestId('filter-chips')).toHaveCount(0)
   })
 
-  test('the same by keyboard alone', async ({ page }) => {
+  test('arrangements, search and the filter work by keyboard alone', async ({ page }) => {
     const playground = await ready(page, 3)
     await page.keyboard.press('Escape')
     await page.getByTestId('cluster-chip').focus()

@@ -2,15 +2,16 @@ import AxeBuilder from '@axe-core/playwright'
 import type { Page } from '@playwright/test'
 
 /**
- * What is wrong with a part of the page as it stands, by rule: all rules in light, and those of
- * colour in dark too, where nothing else differs.
+ * Runs axe on a part of the page and returns one string per violated rule. The light theme is
+ * checked against all rules; the dark theme differs only in color, so only its contrast is checked.
  */
 export async function faultsOf(page: Page, part: string): Promise<readonly string[]> {
   const axe = () =>
     new AxeBuilder({ page })
       .include(part)
       .exclude('.monaco-editor')
-      // Without a second page for the reports of frames: there are none.
+      // Legacy mode avoids opening a second page to merge the results of frames. This page has no
+      // frames.
       .setLegacyMode(true)
   const light = await axe().analyze()
   await page.emulateMedia({ colorScheme: 'dark' })

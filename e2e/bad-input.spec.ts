@@ -35,7 +35,7 @@ const cases: readonly { name: string; text: string; says: RegExp }[] = [
 ]
 
 test.describe('bad input', () => {
-  test('9 gets a clear message, and nothing changes', async ({ page }) => {
+  test('9 gets a clear error message and changes nothing', async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
     for (const { name, text, says } of cases) {

@@ -1,7 +1,9 @@
 import { expect, test } from '@playwright/test'
 import { Playground, web } from './page'
 
-test('a cluster in the cloud gets a load balancer, and loses an instance', async ({ page }) => {
+test('a cloud cluster gets a load balancer, and handles a stopped and a deleted instance', async ({
+  page,
+}) => {
   const playground = new Playground(page)
   await playground.open()
   await expect(page.getByTestId('provider')).toHaveCount(0)
@@ -33,7 +35,8 @@ test('a cluster in the cloud gets a load balancer, and loses an instance', async
   await expect(provider).not.toContainText('failing')
 
   const worker = playground.machine('worker-3')
-  // The balancer finds out by its own checks, long before the Node is NotReady.
+  // The load balancer's own health checks detect the stopped instance long before the Node is
+  // NotReady.
   await playground.act(worker, 'Stop instance')
   await provider.click()
   const balancer = inspector.getByTestId('balancer').filter({ hasText: 'web' })

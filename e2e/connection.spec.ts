@@ -12,7 +12,7 @@ spec:
       app: web
 `
 
-test('tests a connection by keyboard, and shows its way until a policy ends it', async ({
+test("a connection test by keyboard shows the request's hops, and where a NetworkPolicy drops it", async ({
   page,
 }) => {
   const playground = new Playground(page)
@@ -73,7 +73,9 @@ spec:
                   number: 80
 `
 
-test("shows the steps of a Service's answer, and those through an Ingress", async ({ page }) => {
+test('a connection test shows the hops of a request to a Service, and through an Ingress', async ({
+  page,
+}) => {
   const playground = new Playground(page)
   await playground.open()
   await playground.apply(`${web(2, 'nginx:1.27')}---\n${ingress}`)
@@ -105,7 +107,7 @@ test("shows the steps of a Service's answer, and those through an Ingress", asyn
   await expect(panel.getByTestId('connection-mend')).toContainText('Add a rule for the path /cart')
 })
 
-test('keeps sending requests, and shows in red what a rollout without care loses', async ({
+test('continuous traffic shows the requests that fail in a rollout without a probe or preStop hook', async ({
   page,
 }) => {
   test.slow()

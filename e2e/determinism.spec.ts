@@ -15,7 +15,7 @@ test('the same seed gives the same trace in Node and in Chromium @smoke', async 
     write: false,
   })
   const script = bundle.outputFiles[0]?.text ?? ''
-  // All that the engine's libraries ask of a host.
+  // `TextDecoder` is the only host global that the engine's libraries need.
   const host = { TextDecoder }
   const inNode = vm.runInNewContext(`${script}\nkubarium.replay(${seed})`, host) as string[]
   await page.goto('/kubarium.svg')

@@ -2,7 +2,7 @@ import AxeBuilder from '@axe-core/playwright'
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { Playground, web } from './page'
 
-/** The manifest as a person uses it. */
+/** Page object for the manifest editor. */
 class Editor extends Playground {
   get tabs(): Locator {
     return this.page.getByTestId('tab')
@@ -25,7 +25,7 @@ class Editor extends Playground {
     await expect(this.page.locator('[data-testid="editor"][data-state="ready"]')).toBeVisible()
   }
 
-  /** Lets these files fall onto the page. */
+  /** Drags and drops the files onto the manifest panel. */
   async drop(files: readonly { readonly name: string; readonly text: string }[]): Promise<void> {
     const data = await this.page.evaluateHandle((given) => {
       const transfer = new DataTransfer()
@@ -52,7 +52,9 @@ async function startWith(page: Page): Promise<Editor> {
   return editor
 }
 
-test('tabs: new, rename, close, reopen; all of it survives a reload', async ({ page }) => {
+test('tabs can be created, renamed, closed and reopened, and survive a reload', async ({
+  page,
+}) => {
   const editor = await startWith(page)
   await page.getByTestId('new-tab').click()
   await expect(editor.tabs).toHaveCount(2)
@@ -75,7 +77,7 @@ test('tabs: new, rename, close, reopen; all of it survives a reload', async ({ p
   await expect(editor.text).toContainText('# mine')
 })
 
-test('typed by hand: suggestions help and are never in the way', async ({ page }) => {
+test("autocomplete offers suggestions and doesn't interfere with typing", async ({ page }) => {
   const editor = await startWith(page)
   const { keyboard } = page
   const offers = page.locator('.suggest-widget.visible .monaco-list-row')
@@ -116,7 +118,7 @@ test('a dry run shows what would change and changes nothing', async ({ page }) =
   )
 })
 
-test('what the server refuses stands on its line', async ({ page }) => {
+test('an error from the API server links to its line', async ({ page }) => {
   const editor = await startWith(page)
   await editor.apply(web(1, 'nginx:1.27').replace('containerPort: 80', 'containerPort: 800000'))
   const refused = editor.messages.filter({ hasText: 'containerPort' }).first()
@@ -125,7 +127,7 @@ test('what the server refuses stands on its line', async ({ page }) => {
   await expect(page.locator('.monaco-editor .line-numbers.active-line-number')).toHaveText('19')
 })
 
-test('Delete shows what goes first', async ({ page }) => {
+test('Delete first previews the objects that it would delete', async ({ page }) => {
   const editor = await startWith(page)
   await editor.apply(web(2, 'nginx:1.27'))
   await editor.expectReady('web-', 2)
@@ -140,7 +142,7 @@ test('Delete shows what goes first', async ({ page }) => {
   await expect(editor.pods()).toHaveCount(0)
 })
 
-test('an example is found, opened, applied and does what it promises', async ({ page }) => {
+test('an example can be found, opened and applied, and behaves as described', async ({ page }) => {
   const editor = await startWith(page)
   await page.getByTestId('examples').click()
   await expect(page.getByTestId('gallery-search')).toBeFocused()
@@ -155,7 +157,7 @@ test('an example is found, opened, applied and does what it promises', async ({ 
   await expect(editor.pods('[data-word="CrashLoopBackOff"]')).toHaveCount(1)
 })
 
-test('an example that serves a page shows its text', async ({ page }) => {
+test("the response from an example web server shows the page's text", async ({ page }) => {
   const editor = await startWith(page)
   await page.getByTestId('examples').click()
   await expect(page.getByTestId('gallery-search')).toBeFocused()
@@ -168,7 +170,9 @@ test('an example that serves a page shows its text', async ({ page }) => {
   await expect(page.getByTestId('answer-text')).toHaveText('Hello from a ConfigMap')
 })
 
-test('files that are dropped open in tabs; what is no manifest is said', async ({ page }) => {
+test('dropped manifests open in tabs, and other files are reported as skipped', async ({
+  page,
+}) => {
   const editor = await startWith(page)
   await editor.drop([
     { name: 'one.yaml', text: 'kind: One\n' },
@@ -181,7 +185,7 @@ test('files that are dropped open in tabs; what is no manifest is said', async (
   await expect(page.getByTestId('notice')).toContainText('Skipped 1')
 })
 
-test('a manifest comes out of its wrapping when it is pasted, and Ctrl+Z brings that back', async ({
+test('pasting extracts a manifest from a heredoc, and Ctrl+Z restores the pasted text', async ({
   page,
 }) => {
   const editor = await startWith(page)
@@ -196,7 +200,7 @@ test('a manifest comes out of its wrapping when it is pasted, and Ctrl+Z brings 
   await expect(editor.text).toContainText('kubectl')
 })
 
-test('what was changed in the cluster is said before Apply takes it back', async ({ page }) => {
+test('the editor warns about drift in the cluster before Apply reverts it', async ({ page }) => {
   const editor = await startWith(page)
   await editor.apply(web(2, 'nginx:1.27'))
   await editor.expectReady('web-', 2)
@@ -208,7 +212,7 @@ test('what was changed in the cluster is said before Apply takes it back', async
   await expect(drift).toHaveCount(0)
 })
 
-test('the editor changes its colours with the page', async ({ page }) => {
+test("the editor follows the page's color scheme", async ({ page }) => {
   await startWith(page)
   const background = page.locator('.monaco-editor-background').first()
   const surface = () =>
@@ -224,7 +228,7 @@ test('the editor changes its colours with the page', async ({ page }) => {
   await expect(background).toHaveCSS('background-color', await surface())
 })
 
-test('fields that are only stored are marked and told of', async ({ page }) => {
+test('fields that are stored but not simulated are marked and reported', async ({ page }) => {
   const editor = await startWith(page)
   const text = web(1, 'nginx:1.27').replace('    spec:\n', '    spec:\n      hostPID: true\n')
   await editor.apply(text)
@@ -233,9 +237,7 @@ test('fields that are only stored are marked and told of', async ({ page }) => {
   await expect(note).toContainText('spec.template.spec.hostPID is stored, not simulated')
 })
 
-test('2 000 lines: applied with progress, cancelled, and the page stays quick', async ({
-  page,
-}) => {
+test('applying 2,000 lines can be canceled, and the page stays responsive', async ({ page }) => {
   const editor = await startWith(page)
   const many = Array.from(
     { length: 400 },
@@ -251,7 +253,7 @@ test('2 000 lines: applied with progress, cancelled, and the page stays quick', 
   await expect(editor.text).toContainText('many-398')
 })
 
-test('when Monaco cannot load, a plain field applies just as well', async ({ page }) => {
+test('if Monaco fails to load, a plain textarea can apply manifests', async ({ page }) => {
   await page.route(/assets\/monaco-.*\.js/, (route) => route.abort())
   const editor = new Editor(page)
   await editor.open()
@@ -262,7 +264,7 @@ test('when Monaco cannot load, a plain field applies just as well', async ({ pag
   await editor.expectAxeClean()
 })
 
-test('when the worker that checks does not start, the page says so and applies', async ({
+test('if the YAML worker fails to start, the page reports it and Apply still works', async ({
   page,
 }) => {
   await page.route(/assets\/yaml\.worker.*\.js/, (route) => route.abort())
@@ -274,7 +276,7 @@ test('when the worker that checks does not start, the page says so and applies',
   )
 })
 
-test('by keyboard alone: a tab, a text, format, dry run, apply, delete', async ({ page }) => {
+test('by keyboard alone: create a tab, type, format, dry run, apply, delete', async ({ page }) => {
   const editor = await startWith(page)
   const { keyboard } = page
   const tabTo = async (target: Locator) => {

@@ -4,7 +4,7 @@ import { Playground, web } from './page'
 const script = /engine\.worker/
 const fault = 'invariant broken: commit index went back'
 
-test('a page that cannot be loaded says so and loads again', async ({ page }) => {
+test('a page whose script fails to load shows an error, and can be reloaded', async ({ page }) => {
   const code = /\/page-[^/]+\.js/
   await page.route(code, (route) => route.abort())
   await page.goto('/')
@@ -14,8 +14,8 @@ test('a page that cannot be loaded says so and loads again', async ({ page }) =>
   await new Playground(page).expectNodesReady(6)
 })
 
-test.describe('an engine that fails', () => {
-  test('by an error in it says so, keeps the text and starts again', async ({ page }) => {
+test.describe('engine failures', () => {
+  test("an uncaught error is reported, and Restart keeps the editor's text", async ({ page }) => {
     await page.route(script, async (route) => {
       const response = await route.fetch()
       const breaks = `addEventListener('message', ({ data }) => {
@@ -23,7 +23,7 @@ test.describe('an engine that fails', () => {
       })`
       await route.fulfill({ response, body: `${await response.text()}\n;${breaks}` })
     })
-    // The fault above is one of a worker that ends with its page.
+    // Disables `SharedWorker`, because the injected error works only in a dedicated worker.
     await page.addInitScript(() => Reflect.deleteProperty(window, 'SharedWorker'))
     const playground = new Playground(page)
     await playground.open()
@@ -40,7 +40,7 @@ test.describe('an engine that fails', () => {
     await playground.expectReady('web-', 2)
   })
 
-  test('to answer gives way to another', async ({ page }) => {
+  test('an unresponsive shared worker is replaced by a dedicated worker', async ({ page }) => {
     await page.addInitScript(() => {
       const Lasting = window.SharedWorker
       window.SharedWorker = class extends Lasting {
@@ -55,7 +55,9 @@ test.describe('an engine that fails', () => {
     expect(page.workers().some((worker) => worker.url().includes('engine'))).toBe(true)
   })
 
-  test('to load says so and starts again when it can', async ({ page }) => {
+  test("a failure to load the engine's script is reported, and Restart recovers", async ({
+    page,
+  }) => {
     await page.route(script, (route) => route.abort())
     const playground = new Playground(page)
     await page.goto('/')
@@ -66,7 +68,9 @@ test.describe('an engine that fails', () => {
     await playground.expectNodesReady(6)
   })
 
-  test('to load its second script reports that, and restarts', async ({ page }) => {
+  test("a failure to load the engine's second script is reported, and Restart recovers", async ({
+    page,
+  }) => {
     const extras = /\/extras-[^/]+\.js/
     // `page.route` doesn't see the requests of a shared worker.
     await page.addInitScript(() => Reflect.deleteProperty(window, 'SharedWorker'))

@@ -1,3 +1,5 @@
+// Presenter mode, the tree and tables, announcements, the tour, settings, and narrow or frozen
+// windows.
 import { expect, type Page, test } from '@playwright/test'
 import { Playground, web } from './page'
 
@@ -7,7 +9,7 @@ async function openFor(page: Page): Promise<Playground> {
   return playground
 }
 
-test('presenter mode shows the stage alone, in type that grows with the window', async ({
+test('presenter mode shows only the stage, in a font size that grows with the window', async ({
   page,
 }) => {
   const playground = await openFor(page)
@@ -45,7 +47,10 @@ test('presenter mode shows the stage alone, in type that grows with the window',
   await expect(captions).toHaveCount(0)
 })
 
-/** How many of these parts of the page lie over one another, or are cut off by the window. */
+/**
+ * Counts the matching elements that overlap a later match horizontally or are cut off by the
+ * window.
+ */
 function covered(page: Page, parts: string): Promise<number> {
   return page.locator(parts).evaluateAll((elements) => {
     const rects = elements.map((element) => element.getBoundingClientRect())
@@ -55,7 +60,10 @@ function covered(page: Page, parts: string): Promise<number> {
   })
 }
 
-/** In pixels as they are seen, of the texts in these parts of the page. */
+/**
+ * Returns the smallest rendered font size inside the matching elements, in pixels, including CSS
+ * zoom.
+ */
 function smallestText(page: Page, parts: string): Promise<number> {
   return page.locator(parts).evaluateAll((elements) => {
     const sizes = elements
@@ -69,13 +77,13 @@ function smallestText(page: Page, parts: string): Promise<number> {
         }
         return Number.parseFloat(getComputedStyle(element).fontSize) * zoom
       })
-    // A size times its zoom falls short of a whole pixel by a hair.
+    // Rounds the result, because font size times zoom can fall just short of a whole pixel.
     return Math.round(Math.min(...sizes) * 100) / 100
   })
 }
 
 test.describe('tree and tables', () => {
-  test('say in words what the stage shows, by keyboard alone', async ({ page }) => {
+  test("show the stage's contents as text, and work by keyboard alone", async ({ page }) => {
     const playground = await openFor(page)
     await playground.apply(web(3, 'nginx:1.27'))
     await playground.speed('10×')
@@ -106,7 +114,7 @@ test.describe('tree and tables', () => {
     await expect(page.getByTestId('graph')).toBeVisible()
   })
 
-  test('sort, and reach the same menu with the right button', async ({ page }) => {
+  test("sort by column, and open the stage's context menu on a right click", async ({ page }) => {
     const playground = await openFor(page)
     await playground.apply(web(3, 'nginx:1.27'))
     await playground.expectReady('web-', 3)
@@ -147,7 +155,10 @@ function labelInFocus(page: Page): Promise<string> {
   })
 }
 
-/** One key after the other, each when the one before has moved the focus. */
+/**
+ * Presses a key until the focused element's label matches, waiting for the focus to move after each
+ * press.
+ */
 async function pressUntilFocused(page: Page, key: string, name: RegExp): Promise<void> {
   for (let steps = 0; steps < STEPS_MAX; steps += 1) {
     const before = await labelInFocus(page)
@@ -155,16 +166,16 @@ async function pressUntilFocused(page: Page, key: string, name: RegExp): Promise
     await page.keyboard.press(key)
     await expect.poll(() => labelInFocus(page)).not.toBe(before)
   }
-  throw new Error(`nothing called ${name} within ${STEPS_MAX} steps`)
+  throw new Error(`no element named ${name} was focused within ${STEPS_MAX} steps`)
 }
 
 test.describe('announcements', () => {
-  test('tell what changes, and can be switched off', async ({ page }) => {
+  test('report changes to screen readers, and can be switched off', async ({ page }) => {
     const playground = await openFor(page)
     const spoken = page.getByTestId('announcements')
     await playground.apply(web(2, 'nginx:1.27'))
     await playground.speed('10×')
-    // Of much at once only the first things are told.
+    // When many changes arrive together, only the most important are announced.
     await expect(spoken).toContainText(/web is ready/)
     const leader = page.locator('[data-testid="machine"][data-etcd-role="leader"]')
     await playground.act(leader, 'Power off')
@@ -181,7 +192,9 @@ test.describe('announcements', () => {
 })
 
 test.describe('the tour', () => {
-  test('opens by itself once, goes on where it stopped, and blocks nothing', async ({ page }) => {
+  test("opens automatically once, resumes where it stopped, and doesn't block the page", async ({
+    page,
+  }) => {
     await page.goto('/')
     const tour = page.getByTestId('tour')
     await expect(tour).toHaveAttribute('data-step', '1')
@@ -213,7 +226,7 @@ test.describe('the tour', () => {
 })
 
 test.describe('settings', () => {
-  test('survive a reload and can be forgotten', async ({ page }) => {
+  test('survive a reload and can be cleared', async ({ page }) => {
     const playground = await openFor(page)
     await page.keyboard.press('m')
     await page.keyboard.press('t')
@@ -237,7 +250,7 @@ test.describe('settings', () => {
     await expect(page.getByTestId('manifest')).toBeVisible()
   })
 
-  test('are not needed: the page works with its storage closed', async ({ page }) => {
+  test('are optional: the page works when localStorage is blocked', async ({ page }) => {
     await page.addInitScript(() => {
       Object.defineProperty(window, 'localStorage', {
         get: () => {
@@ -254,8 +267,8 @@ test.describe('settings', () => {
   })
 })
 
-test.describe('a page that is disturbed', () => {
-  test('goes on after it was hidden and frozen', async ({ page, context }) => {
+test.describe('an interrupted page', () => {
+  test('continues after the browser has frozen and resumed it', async ({ page, context }) => {
     const playground = await openFor(page)
     await playground.speed('60×')
     const browser = await context.newCDPSession(page)
@@ -267,7 +280,7 @@ test.describe('a page that is disturbed', () => {
     await playground.expectReady('web-', 2)
   })
 
-  test('does not freeze while its window changes size in mid-flight', async ({ page }) => {
+  test('keeps running while its window is resized during a rollout', async ({ page }) => {
     const playground = await openFor(page)
     await playground.apply(web(6, 'nginx:1.27'))
     await playground.speed('10×')
@@ -280,7 +293,7 @@ test.describe('a page that is disturbed', () => {
     await playground.expectReady('web-', 6)
   })
 
-  test('asks again for a part that could not be loaded', async ({ page }) => {
+  test('retries a lazy chunk that failed to load', async ({ page }) => {
     const part = /\/assets\/tables-view-.*\.js/
     await page.route(part, (route) => route.abort())
     await openFor(page)
@@ -294,7 +307,7 @@ test.describe('a page that is disturbed', () => {
   })
 })
 
-test('nothing is cramped in a narrow window, and nothing is lost', async ({ page }) => {
+test('the layout adapts to a narrow window, and all panels stay reachable', async ({ page }) => {
   await page.setViewportSize({ width: 820, height: 720 })
   const playground = await openFor(page)
   await expect(playground.machine('worker-3')).toBeVisible()

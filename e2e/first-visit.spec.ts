@@ -4,8 +4,8 @@ import { Playground } from './page'
 type Hands = 'mouse' | 'keyboard'
 
 /**
- * A person who has never seen the page, with nothing but what it shows. Each errand takes at most
- * three obvious actions; `act` counts them.
+ * A first-time user who relies only on what the page shows. Each task may take at most three
+ * obvious actions, which `act` counts.
  */
 class Stranger {
   readonly page: Page
@@ -36,7 +36,9 @@ class Stranger {
     return this.act(this.hands === 'mouse' ? control.click() : control.press('Enter'))
   }
 
-  /** What a click on a thing of the stage does, or Enter and the first entry of its menu. */
+  /**
+   * Inspects an item on the stage: with a click, or with Enter and the Inspect entry of its menu.
+   */
   look(thing: Locator): Promise<void> {
     if (this.hands === 'mouse') return this.act(thing.click())
     return this.act(this.playground.act(thing, 'Inspect'))
@@ -73,7 +75,7 @@ class Stranger {
 }
 
 for (const hands of ['mouse', 'keyboard'] as const) {
-  test(`a stranger runs all errands, by ${hands} alone`, async ({ page }) => {
+  test(`a first-time user completes every task by ${hands} alone`, async ({ page }) => {
     const stranger = new Stranger(page, hands)
     const { playground } = stranger
     const leader = page.locator('[data-testid="machine"][data-etcd-role="leader"]')
@@ -102,7 +104,7 @@ for (const hands of ['mouse', 'keyboard'] as const) {
       await expect(page.getByTestId('verdict')).toContainText(/Insufficient|no node|fits/i)
     })
 
-    await stranger.errand('kill the leader, and see who took over', async () => {
+    await stranger.errand('kill the leader, and see which master took over', async () => {
       const name = (await leader.getAttribute('data-name')) ?? ''
       await stranger.menu(leader, 'Power off')
       await expect(playground.machine(name)).toHaveAttribute('data-power', 'off')
@@ -112,7 +114,7 @@ for (const hands of ['mouse', 'keyboard'] as const) {
       await expect(page.getByTestId('timeline')).toContainText(/now leads etcd/)
     })
 
-    await stranger.errand('put everything back', async () => {
+    await stranger.errand('reset the cluster', async () => {
       await stranger.press(page.getByRole('button', { name: 'Reset the cluster' }))
       await stranger.press(page.getByTestId('action-dialog').locator('button[type="submit"]'))
       await expect(playground.pods()).toHaveCount(0)

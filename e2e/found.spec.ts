@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test'
 import { Playground } from './page'
 
-test('going back, a link and a file are found from the page alone, by keyboard', async ({
+test('Go back, Copy link and Save this run are discoverable on the page and work by keyboard', async ({
   page,
   context,
 }) => {

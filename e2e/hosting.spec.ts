@@ -9,7 +9,7 @@ import { pageFiles } from '../src/hosts/server/page-files'
 import { Playground, web } from './page'
 
 const command = path.resolve(import.meta.dirname, '../bin/kubarium.mjs')
-/** Chromium resolves this name to loopback, but treats it like any other host. */
+/** A host name that Chromium resolves to loopback but treats like any remote host. */
 const hostname = 'classroom.test'
 const chromiumFlags = [
   `--host-resolver-rules=MAP ${hostname} 127.0.0.1`,
@@ -18,7 +18,7 @@ const chromiumFlags = [
 ]
 
 interface Servers {
-  /** Starts the command `kubarium`, and returns its port. */
+  /** Starts the `kubarium` command and returns its port. */
   kubarium(...args: readonly string[]): Promise<number>
   listen(server: http.Server): Promise<number>
 }
@@ -50,7 +50,10 @@ const test = base.extend<{ servers: Servers }>({
   },
 })
 
-/** Exports the site to /a/b/ of a host that, like some real ones, doesn't redirect /a/b. */
+/**
+ * Exports the site and serves it under /a/b/. Like some real hosts, the server doesn't redirect
+ * /a/b to /a/b/.
+ */
 function staticHost(): http.Server {
   const root = test.info().outputPath('host')
   execFileSync(process.execPath, [command, 'export', path.join(root, 'a/b')])
@@ -74,7 +77,9 @@ function tlsProxy(port: number): https.Server {
   return https.createServer({ key: pem, cert: pem }, forward)
 }
 
-/** Collects what a hosted page must not have: exceptions and WebSockets. */
+/**
+ * Collects uncaught exceptions and the URLs of opened WebSockets. A hosted page must have neither.
+ */
 function watchProblems(page: Page): readonly string[] {
   const problems: string[] = []
   page.on('pageerror', (error) => problems.push(error.message))
@@ -90,7 +95,10 @@ async function open(page: Page, url: string): Promise<Playground> {
   return playground
 }
 
-/** Reads the clipboard by pasting, which needs no secure context. */
+/**
+ * Copies a share link and returns it. Reads the clipboard by pasting, which needs no secure
+ * context.
+ */
 async function copyLink(page: Page): Promise<string> {
   const note = page.getByRole('textbox', { name: /^A task or note/ })
   await page.getByTestId('share-toggle').click()
@@ -125,7 +133,8 @@ async function openRuns(page: Page): Promise<void> {
 
 test('the exported site works under /a/b/, offline too', async ({ page, browser, servers }) => {
   const url = `http://127.0.0.1:${await servers.listen(staticHost())}/a/b`
-  // Cookies ignore ports, so a visit to the local playground must leave none that announces the door.
+  // Cookies ignore ports, so a visit to the local playground must not leave a cookie that
+  // advertises the kubectl bridge.
   await page.request.get('/')
   const problems = watchProblems(page)
   const teacher = await open(page, url)
@@ -148,7 +157,10 @@ test('the exported site works behind a TLS proxy', async ({ page, browser, serve
   expect(problems).toEqual([])
 })
 
-test('the playground works behind a TLS proxy, without the door', async ({ page, servers }) => {
+test('the playground works behind a TLS proxy, without the kubectl bridge', async ({
+  page,
+  servers,
+}) => {
   const port = await servers.listen(tlsProxy(await servers.kubarium()))
   const problems = watchProblems(page)
   await open(page, `https://${hostname}:${port}/`)
@@ -172,7 +184,7 @@ test('the local playground serves its cluster, with pods in a sandbox', async ({
   expect(await podPage.evaluate(() => window.origin)).toBe('null')
 })
 
-test('--host serves only files, and work is kept over plain HTTP', async ({
+test('--host serves only files, and runs are stored over plain HTTP', async ({
   page,
   browser,
   context,
@@ -200,7 +212,7 @@ test('--host serves only files, and work is kept over plain HTTP', async ({
   await expect(page.getByTestId('keeping-warning')).toHaveCount(0)
   expect(problems).toEqual([])
 
-  // A second tab can take the run only after the first has closed.
+  // A second tab can take over the run only after the first tab has closed.
   const second = await open(await context.newPage(), url)
   await openRuns(second.page)
   await expect(second.page.getByTestId('kept-run')).toHaveCount(2)

@@ -40,7 +40,7 @@ const TABS_MAX = 80
 type Hand = 'mouse' | 'keyboard'
 type TabName = 'overview' | 'logs' | 'scheduling' | 'etcd' | 'yaml'
 
-/** The inspector, and a person who uses it with the mouse or with the keyboard alone. */
+/** Page object for the inspector, operated with the mouse or by keyboard alone. */
 class Inspector {
   readonly page: Page
   readonly root: Locator
@@ -56,7 +56,7 @@ class Inspector {
     return this.root.getByTestId(testId)
   }
 
-  /** Opens the inspector for a thing on the stage through its menu. */
+  /** Opens the inspector for an item on the stage through the item's menu. */
   async open(thing: Locator): Promise<void> {
     await thing.focus()
     await this.page.keyboard.press('Enter')
@@ -74,7 +74,10 @@ class Inspector {
     await this.page.keyboard.press('Enter')
   }
 
-  /** Presses a button, or goes into a text. */
+  /**
+   * Activates a control: with a click, or by tabbing to it and pressing Enter (Space for a
+   * checkbox).
+   */
   async press(target: Locator): Promise<void> {
     if (this.hand === 'mouse') return target.click()
     await this.tabTo(target)
@@ -124,7 +127,7 @@ function editorReady(page: Page): Promise<void> {
 }
 
 test.describe('the inspector, by keyboard alone', () => {
-  test('tells why a pod is pending and what would have to change', async ({ page }) => {
+  test('explains why a pod is pending and what would have to change', async ({ page }) => {
     const { playground, inspector } = await start(page, 'keyboard')
     await playground.apply(large)
     const pod = playground.pods('[data-name="large"][data-word="Unschedulable"]')
@@ -140,7 +143,7 @@ test.describe('the inspector, by keyboard alone', () => {
     await expect(master).toContainText('TaintToleration')
   })
 
-  test('shows the points that led to a node, and probes as they go', async ({ page }) => {
+  test("shows the scheduler's node scores and the state of probes", async ({ page }) => {
     const { playground, inspector } = await start(page, 'keyboard')
     await editorReady(page)
     await page.getByTestId('apply').click()
@@ -157,7 +160,7 @@ test.describe('the inspector, by keyboard alone', () => {
     await expect(inspector.get('score')).toHaveCount(3)
   })
 
-  test('reads the log of a crashing container and counts down its back-off', async ({ page }) => {
+  test('shows the log of a crashing container and counts down its back-off', async ({ page }) => {
     const { playground, inspector } = await start(page, 'keyboard')
     await playground.apply(crash)
     await playground.speed('10×')
@@ -172,7 +175,9 @@ test.describe('the inspector, by keyboard alone', () => {
     await expect(inspector.get('log')).toContainText('cannot reach db:5432')
   })
 
-  test('shows who took over, and the Raft log, after the leader died', async ({ page }) => {
+  test('shows the new etcd leader and its Raft log after the old leader is powered off', async ({
+    page,
+  }) => {
     const { playground, inspector } = await start(page, 'keyboard')
     await playground.speed('10×')
     const leader = page.locator('[data-testid="machine"][data-etcd-role="leader"]')
@@ -200,7 +205,7 @@ test.describe('the inspector, by keyboard alone', () => {
     ).toBeVisible()
   })
 
-  test('edits live YAML, meets a conflict, and loses no text', async ({ page }) => {
+  test("edits live YAML, and keeps the user's text through a conflict", async ({ page }) => {
     const { playground, inspector } = await start(page, 'keyboard')
     await playground.apply(web(3, 'nginx:1.27'))
     await playground.speed('10×')
@@ -229,7 +234,7 @@ test.describe('the inspector, by keyboard alone', () => {
     await playground.expectReady('web-', 5)
   })
 
-  test("shows the server's reasons against an edited text", async ({ page }) => {
+  test('shows validation and syntax errors for edited YAML', async ({ page }) => {
     const { playground, inspector } = await start(page, 'keyboard')
     await playground.apply(web(1, 'nginx:1.27'))
     await inspector.open(playground.service('web'))
@@ -246,7 +251,7 @@ test.describe('the inspector, by keyboard alone', () => {
     await expect(inspector.get('yaml')).toBeVisible()
   })
 
-  test('leads up and down the owners and back, and filters by a label', async ({ page }) => {
+  test('navigates to owners and back, and filters by a label', async ({ page }) => {
     const { playground, inspector } = await start(page, 'keyboard')
     await playground.apply(web(2, 'nginx:1.27'))
     await playground.speed('10×')
@@ -274,7 +279,9 @@ test.describe('the inspector, by keyboard alone', () => {
     await expect(label).toHaveAttribute('aria-pressed', 'false')
   })
 
-  test('keeps the last state of what goes, and tells the API from what is so', async ({ page }) => {
+  test('shows where the API differs from reality, and keeps the last state of a deleted pod', async ({
+    page,
+  }) => {
     const { playground, inspector } = await start(page, 'keyboard')
     await playground.apply(web(2, 'nginx:1.27'))
     await playground.speed('10×')
@@ -295,7 +302,7 @@ test.describe('the inspector, by keyboard alone', () => {
     await expect(inspector.get('container')).toContainText('nginx:1.27')
   })
 
-  test('hides the values of a Secret until asked', async ({ page }) => {
+  test('hides the values of a Secret until the user reveals them', async ({ page }) => {
     const { playground, inspector } = await start(page, 'keyboard')
     await playground.apply(secret)
     await page.getByTestId('messages').getByRole('button', { name: 'secret/key created' }).click()
@@ -305,7 +312,7 @@ test.describe('the inspector, by keyboard alone', () => {
   })
 })
 
-test('axe finds nothing on any tab of the inspector', async ({ page }) => {
+test('axe finds no violations on any tab of the inspector', async ({ page }) => {
   test.slow()
   await page.emulateMedia({ reducedMotion: 'reduce' })
   const { playground, inspector } = await start(page, 'mouse')

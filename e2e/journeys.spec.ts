@@ -2,7 +2,7 @@ import { expect, test } from '@playwright/test'
 import { Playground, web } from './page'
 
 test.describe('a cluster in a tab', () => {
-  test('1, 2 a fresh page is ready; a pasted Deployment runs, answers, scales, rolls and rolls back @smoke', async ({
+  test('1, 2 a fresh page is ready; a pasted Deployment runs, responds, scales, rolls out and rolls back @smoke', async ({
     page,
   }) => {
     const playground = new Playground(page)
@@ -38,7 +38,9 @@ test.describe('a cluster in a tab', () => {
     await expect(playground.readyPods(`web-${oldHash}`)).toHaveCount(5)
   })
 
-  test('3 a worker that dies is replaced, and comes back clean @smoke', async ({ page }) => {
+  test('3 the pods of a powered-off worker are replaced, and the worker comes back empty @smoke', async ({
+    page,
+  }) => {
     const playground = new Playground(page)
     await playground.open()
     await playground.apply(web(3, 'nginx:1.27'))
@@ -54,7 +56,9 @@ test.describe('a cluster in a tab', () => {
     await expect(playground.pods('[data-node="worker-2"]')).toHaveCount(0)
   })
 
-  test('4 the leading master dies and the others go on', async ({ page }) => {
+  test("4 the cluster keeps working after the etcd leader's master is powered off", async ({
+    page,
+  }) => {
     const playground = new Playground(page)
     await playground.open()
     await playground.speed('10×')
@@ -72,7 +76,7 @@ test.describe('a cluster in a tab', () => {
     await expect(playground.machine(name)).toHaveAttribute('data-etcd-role', 'follower')
   })
 
-  test('5 two of three masters die: nothing is written, pods serve, one heals it', async ({
+  test('5 with two of three masters off, writes fail but pods serve; one returning master restores writes', async ({
     page,
   }) => {
     const playground = new Playground(page)

@@ -5,17 +5,17 @@ import { firstRound, rounds } from './rounds'
 import { storedRuns, writeBesideHands } from './second-client'
 
 const ROUNDS = rounds(2)
-/** Deaths of one tab, which comes back after each. */
+/** The number of times that one test kills and reopens its tab. */
 const SERIES = 5
 const ROUND_MS = 120_000
-/** What is kept is at most so far behind. */
+/** The most that the stored run may lag behind the running cluster. */
 const BEHIND_MS = 1000
-/** Shows nothing of ours, and may read what this site keeps. */
+/** A same-origin URL that doesn't run the app but can read the site's storage. */
 const OUTSIDE = '/kubarium.svg'
 
 const pause = (milliseconds: number) => new Promise((resolve) => setTimeout(resolve, milliseconds))
 
-test('a reload in the middle of a rollout brings back the same moment', async ({ page }) => {
+test('a reload in the middle of a rollout restores the same moment', async ({ page }) => {
   const playground = new Playground(page)
   await playground.open()
   await playground.apply(web(6, 'nginx:1.27'))
@@ -42,16 +42,16 @@ test('a reload in the middle of a rollout brings back the same moment', async ({
   await expect(playground.machine('worker-2')).toHaveAttribute('data-ready', 'Unknown')
 })
 
-/** Again and again, until the tab is gone. */
+/** Repeats an action until it throws, which it does once the tab has closed or crashed. */
 async function goOn(act: (n: number) => Promise<unknown>): Promise<void> {
   try {
     for (let n = 0; ; n++) await act(n)
   } catch {
-    // The tab has ended.
+    // The tab has closed or crashed.
   }
 }
 
-/** No farewell: the process behind the tab dies. */
+/** Crashes the tab's renderer process, so that no unload handlers run. */
 async function crash(context: BrowserContext, page: Page): Promise<void> {
   const devtools = await context.newCDPSession(page)
   const crashed = page.waitForEvent('crash')
@@ -74,7 +74,7 @@ async function dieAgainAndAgain(
   let id: string | undefined
   for (let round = 0; round < deaths; round++) {
     const page = await context.newPage()
-    // As the browser does when a dead tab is loaded again.
+    // Restores sessionStorage, as the browser does when it reloads a crashed tab.
     await page.goto(OUTSIDE)
     if (id) await page.evaluate((run) => sessionStorage.setItem('kubarium.run', run), id)
     await page.goto('/')
@@ -86,7 +86,8 @@ async function dieAgainAndAgain(
       await pause(random.below(200))
     })
     const typing = goOn((n) => page.keyboard.press(String(n % 10)))
-    // A first death would prove nothing before something was kept.
+    // Waits for a note that must be stored, because killing the tab before that would prove
+    // nothing.
     if (round === 0) await expect.poll(() => notes.length).toBeGreaterThan(0)
     await pause(random.below(2000) + (round % 2 === 0 ? 2000 : 0))
     if (random.chance(500)) await crash(context, page)
@@ -110,7 +111,7 @@ async function dieAgainAndAgain(
 for (let done = 0; done < ROUNDS; done += SERIES) {
   const seed = firstRound + done
   const deaths = Math.min(SERIES, ROUNDS - done)
-  test(`a tab that dies loses nothing that is older than a second (seed ${seed})`, async ({
+  test(`a tab that is closed or crashes loses nothing older than a second (seed ${seed})`, async ({
     context,
   }) => {
     test.setTimeout(deaths * ROUND_MS)

@@ -4,7 +4,10 @@ import { Playground } from './page'
 const TABS_MAX = 60
 const ARROWS_MAX = 40
 
-/** A person without a mouse: Tab, arrows, Enter, and what the page says its keys are. */
+/**
+ * A user without a mouse, limited to Tab, the arrow keys, Enter and the page's documented
+ * shortcuts.
+ */
 class Keyboard {
   readonly page: Page
 
@@ -16,7 +19,10 @@ class Keyboard {
     return keys.reduce((done, key) => done.then(() => this.page.keyboard.press(key)), ready)
   }
 
-  /** Tab until this, or something in it, has the focus; it must be seen to have it. */
+  /**
+   * Presses Tab until the target or a descendant has the focus, and checks that the focus is
+   * visible.
+   */
   async tabTo(target: Locator): Promise<void> {
     for (let tabs = 0; tabs < TABS_MAX && !(await holdsFocus(target)); tabs += 1) {
       await this.press('Tab')
@@ -25,15 +31,16 @@ class Keyboard {
     await this.expectVisibleFocus()
   }
 
-  /** From the stage's thing in focus to this one with the arrow keys. */
+  /** Moves the focus from the stage's current item to the target with the arrow keys. */
   async arrowTo(target: Locator): Promise<void> {
     await this.tabTo(this.page.locator('[data-subject]'))
     const seen = new Set<string>()
     for (let steps = 0; steps < ARROWS_MAX && !(await holdsFocus(target)); steps += 1) {
       const from = await this.page.locator(':focus').boundingBox()
       const to = await target.boundingBox()
-      if (!from || !to) throw new Error('nothing in focus, or nothing to go to')
-      // Whoever comes by again has gone up and down past a gap: the way is sideways.
+      if (!from || !to) throw new Error('the focused element or the target is not visible')
+      // Revisiting a position means that the focus has bounced up and down past the target, so move
+      // sideways.
       const here = `${from.x} ${from.y}`
       const aside = seen.has(here) && Math.abs(to.x - from.x) > 8
       seen.add(here)
@@ -75,7 +82,7 @@ function holdsFocus(target: Locator): Promise<boolean> {
   )
 }
 
-test('by keyboard alone: apply, scale, roll, roll back, lose a worker and get it back', async ({
+test('by keyboard alone: apply, scale, roll out, roll back, power a worker off and on', async ({
   page,
 }) => {
   const playground = new Playground(page)
@@ -104,7 +111,7 @@ test('by keyboard alone: apply, scale, roll, roll back, lose a worker and get it
 
   const pods = playground.readyPods('web-')
   const old = (await pods.first().getAttribute('data-name'))?.split('-')[1]
-  await test.step('scale and roll in the editor', async () => {
+  await test.step('scale and roll out from the editor', async () => {
     await keyboard.tabTo(editor)
     const down = (lines: number) => Array<string>(lines).fill('ArrowDown')
     await keyboard.press('Control+Home', ...down(5), 'End', 'Backspace', '4', 'Escape')
@@ -120,7 +127,7 @@ test('by keyboard alone: apply, scale, roll, roll back, lose a worker and get it
   await keyboard.choose(/Roll back web/)
   await expect(playground.readyPods(`web-${old}`)).toHaveCount(4)
 
-  await test.step('ask the Service', async () => {
+  await test.step('send a request to the Service', async () => {
     await keyboard.arrowTo(playground.service('web'))
     await keyboard.choose(/^Inspect/)
     await keyboard.tabTo(page.getByTestId('send-request'))
@@ -130,7 +137,7 @@ test('by keyboard alone: apply, scale, roll, roll back, lose a worker and get it
     await expect(page.getByTestId('inspector')).toHaveCount(0)
   })
 
-  await test.step('lose a worker', async () => {
+  await test.step('power a worker off and on', async () => {
     const worker = playground.machine('worker-2')
     await keyboard.arrowTo(worker)
     await keyboard.choose(/^Power off/)
@@ -142,7 +149,7 @@ test('by keyboard alone: apply, scale, roll, roll back, lose a worker and get it
     await expect(playground.pods('[data-node="worker-2"]')).toHaveCount(0)
   })
 
-  await test.step('zoom, and see all again', async () => {
+  await test.step('zoom in, then fit the whole stage', async () => {
     await keyboard.press('+')
     const fit = page.getByRole('button', { name: 'Fit' })
     await expect(fit).toBeVisible()
@@ -151,7 +158,7 @@ test('by keyboard alone: apply, scale, roll, roll back, lose a worker and get it
   })
 })
 
-test('the first arrow key brings the focus to the stage, and leaves text to its caret', async ({
+test('the first arrow key focuses the stage, unless the focus is in a text field', async ({
   page,
 }) => {
   const playground = new Playground(page)

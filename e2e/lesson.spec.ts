@@ -4,12 +4,12 @@ import { retold } from '../src/testing/lessons/retold'
 import { Playground, web } from './page'
 
 const file = new URL('../src/testing/lessons/lessons.txt', import.meta.url)
-/** What a class reads of this lesson where no page plays it, sentence by sentence. */
+/** The captions of the first lesson, as recorded without a browser, one per line. */
 const [, ...recorded] = readFileSync(file, 'utf8').split('\n\n')[0]!.split('\n')
 
 /**
- * Which machines it is about, and how long a silence was when it was noticed, is each run's own; what
- * was going to happen is no longer said once it has.
+ * Masks the parts of a caption that differ between runs: machine numbers, how long a heartbeat was
+ * missing, and forecasts, which disappear once they have come true.
  */
 function masked(sentence: string): string {
   const [text = ''] = retold([sentence])
@@ -19,7 +19,7 @@ function masked(sentence: string): string {
     .replace(/ (Its|Their) [^.]* will be replaced in [^.]*\./, '')
 }
 
-/** The oldest first. */
+/** Returns the masked texts of the captions, oldest first. */
 async function textsOf(captions: Locator): Promise<readonly string[]> {
   const texts = await captions.locator('.caption-text').allInnerTexts()
   return texts.map(masked).reverse()
@@ -27,7 +27,7 @@ async function textsOf(captions: Locator): Promise<readonly string[]> {
 
 test.use({ viewport: { width: 1024, height: 768 } })
 
-test('the captions of a lesson say what happened and why', async ({ page }) => {
+test('the captions of a lesson report what happened and why', async ({ page }) => {
   test.setTimeout(300_000)
   const playground = new Playground(page)
   await playground.open()
@@ -38,7 +38,7 @@ test('the captions of a lesson say what happened and why', async ({ page }) => {
 
   const captions = page.getByTestId('caption')
   const due = recorded.map(masked)
-  /** Waits until the class has read this much more of the lesson, in its order. */
+  /** Waits until this many more of the recorded captions are shown, in order. */
   const read = async (sentences: number) => {
     const next = due.splice(0, sentences)
     await expect

@@ -6,7 +6,9 @@ import { test as base, expect, type Page } from '@playwright/test'
 import { pageFiles } from '../src/hosts/server/page-files'
 import { Playground, web } from './page'
 
-/** An address where versions of the page follow each other. */
+/**
+ * A web server whose handler can be replaced, to serve successive versions of the page at one URL.
+ */
 interface Site {
   readonly url: string
   answerWith(listener: RequestListener): void
@@ -32,7 +34,10 @@ const test = base.extend<{ site: Site }>({
   serviceWorkers: 'allow',
 })
 
-/** Opens the page for the first time and waits until the browser has all of it. */
+/**
+ * Opens the page for the first time and waits until the service worker has cached it and taken
+ * control.
+ */
 async function visit(page: Page): Promise<Playground> {
   const playground = new Playground(page)
   await playground.open()
@@ -40,7 +45,10 @@ async function visit(page: Page): Promise<Playground> {
   return playground
 }
 
-/** The same page by another title, with its tables in a file of another name. */
+/**
+ * Writes a copy of the build that acts as a newer version: it has another title, and its entry
+ * script and tables chunk have other file names.
+ */
 function makeNextVersion(folder: string): void {
   fs.cpSync(dist, folder, { recursive: true })
   const files = fs.readdirSync(folder, { recursive: true, encoding: 'utf8' })
@@ -56,7 +64,7 @@ function makeNextVersion(folder: string): void {
   }
 }
 
-test('after the first visit the page needs no network @smoke', async ({ page, context }) => {
+test('after the first visit the page works offline @smoke', async ({ page, context }) => {
   const playground = await visit(page)
   await context.setOffline(true)
   await page.reload()
@@ -71,14 +79,14 @@ test('after the first visit the page needs no network @smoke', async ({ page, co
   expect(await broken).toEqual([])
 })
 
-test('a network that never answers is as good as none', async ({ page, site }) => {
+test('the page loads from the cache when the host never responds', async ({ page, site }) => {
   const playground = await visit(page)
   site.answerWith(() => {})
   await page.reload()
   await playground.expectNodesReady(6)
 })
 
-test('a host that responds with 502 is as good as none', async ({ page, site }) => {
+test('the page loads from the cache when the host responds with 502', async ({ page, site }) => {
   const playground = await visit(page)
   site.answerWith((_, response) => response.writeHead(502).end('Bad Gateway'))
   await page.reload()
@@ -108,16 +116,20 @@ test('two versions on one origin each keep their own files', async ({ context, s
   }
 })
 
-test('an embedded page leaves nothing in the browser', async ({ page }) => {
+test('an embedded page registers no service worker and caches nothing', async ({ page }) => {
   await page.goto('/?embed')
   const clock = page.getByTestId('embedded').getByRole('time')
-  // Past the moment at which a page of its own keeps its copy.
+  // Waits until after the time at which a standalone page registers its service worker.
   await expect(clock).toHaveText(/^00:(00:(3[5-9]|[45])|01)/, { timeout: 90_000 })
   expect(await page.evaluate(() => navigator.serviceWorker.getRegistrations())).toEqual([])
   expect(await page.evaluate(() => caches.keys())).toEqual([])
 })
 
-test('an open page keeps its version and is told of the next', async ({ page, context, site }) => {
+test('an open page keeps its version and announces that a new version is ready', async ({
+  page,
+  context,
+  site,
+}) => {
   const playground = await visit(page)
   await playground.apply(web(2, 'nginx:1.27'))
   await playground.expectReady('web-', 2)

@@ -1,12 +1,15 @@
 import { expect, type Page, test } from '@playwright/test'
 import { Playground, web } from './page'
 
-// The scenarios of src/testing/scenario/outages.test.ts as a class sees them.
+// The scenarios of src/testing/scenario/outages.test.ts, run through the page.
 
-/** What is down for longer shows with fewer requests, too. */
+/** A lower request rate, which is enough to reveal a long outage. */
 const fewPerSecond = 50
 
-/** Keeps sending requests from a worker to `web`, and tells how they fare. */
+/**
+ * Starts continuous requests from worker-1 to the Service `web`. Returns the locator of their
+ * results.
+ */
 async function startRequests(page: Page, playground: Playground, perSecond = 200) {
   await playground.act(playground.service('web'), /^Test a connection/)
   const panel = page.getByTestId('connection-test')
@@ -40,7 +43,7 @@ test('a rollout with a probe and a preStop hook loses no request', async ({ page
   await expect(traffic).toHaveAttribute('data-failed', '0')
 })
 
-test('a zone goes dark, and takes only its share of the requests', async ({ page }) => {
+test("a power cut in one zone fails only that zone's share of the requests", async ({ page }) => {
   test.slow()
   const playground = new Playground(page)
   await playground.open()
@@ -51,7 +54,7 @@ test('a zone goes dark, and takes only its share of the requests', async ({ page
   await playground.act(playground.machine('worker-2'), 'Cut power in zone b')
   await expect(page.getByTestId('traffic-failure')).toBeVisible()
   await expect(traffic).toContainText(/% answered/)
-  // Once the Node is NotReady, its pod gets nothing any more.
+  // Once the Node is NotReady, its pod receives no more requests.
   await expect(playground.service('web')).toHaveAttribute('data-endpoints', '2')
   await playground.speed('60×')
   await expect(traffic.getByRole('img', { name: /^Latest 60 seconds: 0 failed/ })).toBeVisible()
@@ -59,7 +62,7 @@ test('a zone goes dark, and takes only its share of the requests', async ({ page
   await expect(playground.machine('worker-2')).toHaveAttribute('data-ready', 'True')
 })
 
-test('without name servers, names fail and addresses work', async ({ page }) => {
+test('without CoreDNS, requests by name fail and requests by IP address work', async ({ page }) => {
   const playground = new Playground(page)
   await playground.open()
   await playground.apply(web(2, 'nginx:1.27'))
@@ -80,7 +83,7 @@ test('without name servers, names fail and addresses work', async ({ page }) => 
   await page.keyboard.press('ControlOrMeta+K')
   await page.keyboard.type('scale coredns to 0')
   await page.getByRole('option', { name: 'Scale Deployment coredns to 0' }).click()
-  // Until its pods are gone, they answer.
+  // Retries, because CoreDNS keeps responding until its pods have terminated.
   await expect(async () => {
     await ask('web')
     await expect(answer).toBeVisible()
@@ -91,7 +94,7 @@ test('without name servers, names fail and addresses work', async ({ page }) => 
   await expect(answer).toHaveAttribute('data-status', '200')
 })
 
-test('a cluster in the cloud grows for pending pods, and shrinks again', async ({ page }) => {
+test('a cloud cluster scales up for pending pods, and scales down again', async ({ page }) => {
   test.slow()
   const playground = new Playground(page)
   await playground.open()
@@ -110,7 +113,7 @@ test('a cluster in the cloud grows for pending pods, and shrinks again', async (
   await playground.speed('10×')
   await playground.apply(hungry(2))
   await playground.expectDeployed('web', 2)
-  // Nothing can be bought while the API refuses nearly all requests.
+  // No instance can be created while the provider's API rejects nearly all requests.
   await playground.act(provider, 'Throttle API')
   await expect(provider).toContainText('throttled')
   await playground.apply(hungry(8))
@@ -121,6 +124,6 @@ test('a cluster in the cloud grows for pending pods, and shrinks again', async (
   await expect(workers).toHaveCount(4)
   await playground.expectDeployed('web', 8)
   await playground.apply(hungry(1))
-  // Any one that is idle, not the last one that came.
+  // Only the count is checked: the autoscaler may remove any idle worker, not just the newest.
   await expect(workers).toHaveCount(3, { timeout: 90_000 })
 })

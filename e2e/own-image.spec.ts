@@ -1,7 +1,9 @@
 import { expect, test } from '@playwright/test'
 import { Playground, web } from './page'
 
-test("a learner's own image fails, is described, and then answers", async ({ page }) => {
+test("a user's own image fails to pull until it is described, and then serves requests", async ({
+  page,
+}) => {
   const playground = new Playground(page)
   await playground.open()
   await playground.speed('10×')

@@ -5,7 +5,10 @@ import path from 'node:path'
 import { expect, test } from '@playwright/test'
 
 const root = path.resolve(import.meta.dirname, '..')
-/** Nothing of this run of npm: the installed command is on its own. */
+/**
+ * The environment without npm's variables, so that the installed command can't depend on this npm
+ * run.
+ */
 const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name)))
 
 let folder = ''
@@ -28,7 +31,7 @@ test.afterAll(() => {
 
 const command = () => path.join(folder, 'node_modules/.bin/kubarium')
 
-/** Starts the command on any free port; resolves with its address. */
+/** Starts the installed command on a free port. Resolves with the process and its URL. */
 async function start(...args: readonly string[]): Promise<{ child: ChildProcess; url: string }> {
   const child = spawn(command(), [...args, '--port', '0'], { cwd: folder, env })
   started.push(child)
@@ -40,7 +43,7 @@ async function start(...args: readonly string[]): Promise<{ child: ChildProcess;
   return { child, url: /http:\/\/127\.0\.0\.1:\d+/.exec(said)?.[0] ?? '' }
 }
 
-/** As Ctrl+C does. */
+/** Sends SIGINT, as Ctrl+C does, and expects exit code 0. */
 async function interrupt(child: ChildProcess): Promise<void> {
   const ended = new Promise((resolve) => child.once('exit', resolve))
   child.kill('SIGINT')
@@ -52,7 +55,7 @@ function run(...args: readonly string[]) {
   return { status, stdout: String(stdout), stderr: String(stderr) }
 }
 
-test('installed, it brings nothing else and plays', async ({ page }) => {
+test('the installed package has no dependencies and serves the playground', async ({ page }) => {
   expect(
     fs.readdirSync(path.join(folder, 'node_modules')).filter((f) => !f.startsWith('.')),
   ).toEqual(['kubarium'])
@@ -67,14 +70,14 @@ test('installed, it brings nothing else and plays', async ({ page }) => {
   await interrupt(child)
 })
 
-test('installed, it serves a cluster to kubectl', async () => {
+test('the installed package serves a cluster to kubectl', async () => {
   const { child, url } = await start('serve', '--masters', '1', '--workers', '2')
   const nodes = await (await fetch(`${url}/api/v1/nodes`)).json()
   expect(nodes.items).toHaveLength(3)
   await interrupt(child)
 })
 
-test('installed, it exports the site', () => {
+test('the installed package exports the site', () => {
   expect(run('export', 'site').status).toBe(0)
   const page = fs.readFileSync(path.join(folder, 'site/index.html'), 'utf8')
   expect(page).toContain('src="./assets/')
@@ -83,7 +86,7 @@ test('installed, it exports the site', () => {
   expect(stderr).toMatch(/^cannot export to/)
 })
 
-test('installed, it tells how it is used', () => {
+test('the installed package prints its version, usage and usage errors', () => {
   const { version } = JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8'))
   expect(run('--version')).toEqual({ status: 0, stdout: `${version}\n`, stderr: '' })
   expect(run('--help').stdout).toContain('usage: kubarium')

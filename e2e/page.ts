@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { selectors } from '../src/ui/testids'
 
-/** The page as a journey sees it: what it shows, and the hands a person has. */
+/** The page object that end-to-end tests use to read the page and act on it as a user would. */
 export class Playground {
   readonly page: Page
 
@@ -25,7 +25,7 @@ export class Playground {
     return this.page.locator(selectors.pods(`[data-namespace="default"]${where}`))
   }
 
-  /** Of all pods that are the person's own, in order. */
+  /** Returns the sorted names of the pods shown in the default namespace. */
   async podNames(): Promise<readonly (string | null)[]> {
     return (
       await this.pods().evaluateAll((all) => all.map((pod) => pod.getAttribute('data-name')))
@@ -53,25 +53,28 @@ export class Playground {
     return expect(this.readyPods(prefix)).toHaveCount(count)
   }
 
-  /** As the Deployment's card tells it: its pods may be behind counts. */
+  /**
+   * Waits for the ready count on the Deployment's card. Unlike `expectReady`, this works when pods
+   * are collapsed into stacks.
+   */
   expectDeployed(name: string, count: number): Promise<void> {
     const deployment = this.page.locator(`[data-testid="deployment"][data-name="${name}"]`)
     return expect(deployment).toHaveAttribute('data-ready', String(count))
   }
 
-  /** Virtual microseconds. */
+  /** Returns the virtual time on the page's clock, in microseconds. */
   async time(): Promise<number> {
     return Number(await this.clock.getAttribute('data-time'))
   }
 
-  /** Opens a thing's menu with the keyboard and chooses an entry. */
+  /** Opens the menu of an item on the stage with the keyboard, and clicks an entry. */
   async act(thing: Locator, entry: string | RegExp): Promise<void> {
     await thing.focus()
     await thing.press('Enter')
     await this.page.getByRole('menuitem', { name: entry }).click()
   }
 
-  /** Puts this text into the editor in place of what is there. */
+  /** Replaces the editor's contents with the manifest, by pasting. */
   async write(manifest: string): Promise<void> {
     const editor = this.page.locator('[data-testid="editor"][data-state="ready"]')
     await expect(editor).toBeVisible()
@@ -96,6 +99,7 @@ export class Playground {
   }
 }
 
+/** Returns the manifest of a Deployment and a Service, both named `web`. */
 export const web = (replicas: number, image: string): string => `apiVersion: apps/v1
 kind: Deployment
 metadata:

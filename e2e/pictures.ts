@@ -1,4 +1,4 @@
-// npm run pictures: makes README's pictures from the built playground.
+// `npm run pictures`: takes the screenshots for the README and the docs from the built playground.
 import path from 'node:path'
 import { type Browser, type Page, test } from '@playwright/test'
 import { Playground, web } from './page'
@@ -49,7 +49,7 @@ test('the stage, in light', async ({ browser }) => {
   await picture(playground.page, 'stage-light')
 })
 
-test('a leader lost, in dark', async ({ browser }) => {
+test('an etcd leader failover, in dark', async ({ browser }) => {
   const playground = await open(browser, 'dark')
   await nineReady(playground)
   await playground.speed('10×')

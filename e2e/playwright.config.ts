@@ -1,9 +1,12 @@
 import { defineConfig } from '@playwright/test'
 import { availableCpus, capWorkers } from '../src/tools/test-workers'
 
-/** Two runs side by side need two ports. */
+/** The web server's port. Set KUBARIUM_E2E_PORT to run two test runs at the same time. */
 const port = Number(process.env.KUBARIUM_E2E_PORT ?? 4711)
-/** Many rounds run by hand, beside other work. */
+/**
+ * A manual run with KUBARIUM_ROUNDS shares the computer with other work, so it gets longer
+ * timeouts.
+ */
 const isByHand = process.env.KUBARIUM_ROUNDS !== undefined
 const quiet = ['--disable-background-networking', '--disable-component-update', '--disable-sync']
 
@@ -17,15 +20,15 @@ export default defineConfig({
     { name: 'smoke', grep: /@smoke/ },
     { name: 'slow', grepInvert: /@smoke/ },
   ],
-  // One more than the CPUs, because a journey often waits for the page's next refresh.
+  // One more worker than there are CPUs, because a test often waits for the page's next refresh.
   workers: capWorkers(availableCpus() + 1),
-  // `npm test` counts and names the journeys that pass only on the retry.
+  // `npm test` reports the tests that pass only on the retry as flaky.
   retries: 1,
   use: {
     baseURL: `http://127.0.0.1:${port}`,
     viewport: { width: 1280, height: 720 },
     screenshot: 'only-on-failure',
-    // What a service worker fetches is not seen by `page.route`.
+    // Blocks service workers, because `page.route` doesn't intercept their requests.
     serviceWorkers: 'block',
     launchOptions: {
       executablePath: process.env.KUBARIUM_CHROMIUM,

@@ -1,11 +1,12 @@
+// A monkey test: clicks, presses keys and scrolls at random, and expects no errors.
 import { expect, type Page, test } from '@playwright/test'
 import { type Random, randomStream } from '../src/sim/random'
 import { Playground, web } from './page'
 
-/** To see what another one does: KUBARIUM_SEED=7 npm test -- e2e. */
+/** The random seeds of the monkey test. To try another: `KUBARIUM_SEED=7 npm test -- e2e`. */
 const seeds = process.env.KUBARIUM_SEED ? [Number(process.env.KUBARIUM_SEED)] : [1, 2]
 const STEPS = 160
-/** Every key that means something, and some that don't. */
+/** The keys to press: the page's shortcuts, and some keys that are not bound. */
 const KEYS = [
   'Space',
   '1',
@@ -48,8 +49,8 @@ const KEYS = [
 ]
 
 for (const seed of seeds) {
-  test(`whatever restless hands do, the page stands (seed ${seed})`, async ({ page }) => {
-    // Each step waits for the page, however busy the computer is.
+  test(`random input causes no errors on the page (seed ${seed})`, async ({ page }) => {
+    // Extends the timeout, because each step waits for the page, however busy the computer is.
     test.slow()
     const faults: string[] = []
     page.on('pageerror', ({ stack, message }) => faults.push(stack ?? message))
@@ -68,7 +69,7 @@ for (const seed of seeds) {
   })
 }
 
-/** Does something, anything; answers what. */
+/** Performs a random click, key press or scroll. Returns a description of it. */
 async function act(page: Page, random: Random): Promise<string> {
   const what = random.below(10)
   if (what < 6) return click(page, random)
@@ -82,10 +83,12 @@ async function act(page: Page, random: Random): Promise<string> {
   return 'wheel'
 }
 
-/** All but what forgets the texts and loads the page anew. */
+/**
+ * Selects the clickable elements, except the button that clears saved data and reloads the page.
+ */
 const CHOICES = 'button:not([data-testid="forget"]), [role^="menuitem"], [data-subject], summary'
 
-/** Clicks one of the things that can be clicked, in what lies on top. */
+/** Clicks a random clickable element in the open dialog or menu, or else anywhere on the page. */
 async function click(page: Page, random: Random): Promise<string> {
   const found = await page.evaluate(
     ([choices, chosen]) => {

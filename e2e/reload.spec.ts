@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect, type Page, test } from '@playwright/test'
 import { Playground, web } from './page'
 
-/** Three pods, and a worker without power. */
+/** Opens the page, deploys three pods and powers off worker-2. */
 async function begin(page: Page): Promise<Playground> {
   const playground = new Playground(page)
   await playground.open()
@@ -15,7 +15,7 @@ async function begin(page: Page): Promise<Playground> {
 
 for (const lasts of [true, false]) {
   const engine = lasts ? 'in the same engine' : 'in a new engine'
-  test(`a reload goes on where the cluster was, ${engine} @smoke`, async ({ page }) => {
+  test(`a reload resumes the cluster where it was, ${engine} @smoke`, async ({ page }) => {
     if (!lasts) await page.addInitScript(() => Reflect.deleteProperty(window, 'SharedWorker'))
     await reloadMidway(page)
   })
@@ -25,7 +25,7 @@ async function reloadMidway(page: Page): Promise<void> {
   const playground = await begin(page)
   await playground.act(playground.machine('worker-1'), 'Inspect')
   const pods = await playground.podNames()
-  // What is kept is at most a second behind.
+  // Waits a second, because the stored run may lag that far behind the cluster.
   const seen = await playground.time()
   await expect.poll(() => playground.time()).toBeGreaterThan(seen + 1_000_000)
 
@@ -38,11 +38,11 @@ async function reloadMidway(page: Page): Promise<void> {
   await expect(page.getByTestId('timeline')).not.toContainText('is on again')
 }
 
-test('what was done just before a reload is there after it', async ({ page }) => {
+test('an action just before a reload survives the reload', async ({ page }) => {
   const playground = await begin(page)
   const seen = await playground.time()
   await expect.poll(() => playground.time()).toBeGreaterThan(seen + 1_000_000)
-  // Sooner than anything is kept: only the same engine knows of it.
+  // Reloads before the speed change is stored, so it can survive only in the shared worker.
   await playground.speed('10×')
   await page.reload()
   await expect(playground.clock).toHaveAttribute('data-speed', '10')
@@ -78,7 +78,7 @@ test('a run is saved to a file, and opened from it @smoke', async ({ page }) => 
   await expect(page.getByTestId('kept-run')).not.toHaveCount(0)
 })
 
-/** As if another version of the page had kept what this browser has. */
+/** Rewrites the runs in IndexedDB as if another version of Kubarium had stored them. */
 function ageRuns(page: Page): Promise<void> {
   return page.evaluate(async () => {
     const opening = indexedDB.open('kubarium')
@@ -98,7 +98,7 @@ function ageRuns(page: Page): Promise<void> {
   })
 }
 
-test('what another version kept comes back whole, as a copy', async ({ page }) => {
+test('a run stored by another version is restored in full, as a copy', async ({ page }) => {
   const playground = await begin(page)
   const seen = await playground.time()
   await expect.poll(() => playground.time()).toBeGreaterThan(seen + 1_000_000)
@@ -113,7 +113,7 @@ test('what another version kept comes back whole, as a copy', async ({ page }) =
   await expect(page.getByTestId('kept-run')).toHaveCount(2)
 })
 
-test('an earlier moment is looked at again, while the present waits', async ({ page }) => {
+test('the user can visit an earlier moment while the present is paused', async ({ page }) => {
   const playground = new Playground(page)
   await playground.open()
   const early = await playground.time()
@@ -133,7 +133,7 @@ test('an earlier moment is looked at again, while the present waits', async ({ p
   await page.getByRole('button', { name: 'Return to the present' }).click()
   await expect.poll(() => playground.podNames()).toEqual(pods)
   expect(await playground.time()).toBeGreaterThan(early + 60_000_000)
-  // What was done before the visit can still be undone.
+  // An action from before the visit can still be undone.
   await page.keyboard.press('ControlOrMeta+z')
   await expect.poll(() => playground.podNames()).toEqual([])
 
@@ -143,7 +143,7 @@ test('an earlier moment is looked at again, while the present waits', async ({ p
   await expect(page.getByTestId('visit')).toHaveCount(0)
 })
 
-test('an action for good can be looked at as it was before', async ({ page }) => {
+test("the user can go back to before an action that can't be undone", async ({ page }) => {
   const playground = new Playground(page)
   await playground.open()
   const worker = playground.machine('worker-3')
@@ -160,7 +160,7 @@ test('an action for good can be looked at as it was before', async ({ page }) =>
   await expect(worker).toHaveCount(0)
 })
 
-test('a run keeps its name, and is left alone while another tab plays it', async ({
+test("a run keeps its name, and can't be opened while another tab has it open", async ({
   page,
   context,
 }) => {

@@ -1,5 +1,5 @@
-/** Of journeys that repeat themselves with other chances: KUBARIUM_ROUNDS=100 has more of them. */
+/** Returns how many rounds a randomized test runs. KUBARIUM_ROUNDS overrides the default. */
 export const rounds = (usual: number): number => Number(process.env.KUBARIUM_ROUNDS ?? usual)
 
-/** KUBARIUM_FIRST=7 begins with the seventh. */
+/** The number of the first round. `KUBARIUM_FIRST=7` starts with the seventh. */
 export const firstRound = Number(process.env.KUBARIUM_FIRST ?? 1)

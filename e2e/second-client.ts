@@ -1,18 +1,32 @@
+// Lets tests write to a page's cluster directly, as a second client beside the user, and read the
+// runs that the browser has stored.
 import type { BrowserContext, Page } from '@playwright/test'
 import type { FromEngine } from '../src/hosts/engine/protocol'
 
 declare global {
   interface Window {
-    /** Sends a message of `src/hosts/engine/protocol.ts` that has an answer; fails when the cluster ends. */
+    /**
+     * Sends a request of `src/hosts/engine/protocol.ts` to the engine and resolves with its
+     * response. Rejects if the cluster ends first.
+     */
     askEngine(message: object): Promise<FromEngine>
-    /** Makes a ConfigMap of this name. */
+    /**
+     * Creates a "note": an empty ConfigMap with this name, which tests later search for in the
+     * stored run.
+     */
     writeNote(name: string): Promise<void>
-    /** Told of notes and numbers of keys a second after them. */
+    /**
+     * A Playwright binding, called with a note's name or the count of keys pressed once that write
+     * or key press is a second old.
+     */
     isOld(what: string | number): void
   }
 }
 
-/** Runs in each page before anything else: writes to its cluster as a second client. */
+/**
+ * The init script of each page. Captures the page's engine, and defines `callEngine` and
+ * `writeNote`.
+ */
 function prepare(spec: object): void {
   if (location.pathname.endsWith('.svg')) return
   localStorage.setItem('kubarium.tour', '{"seen":true,"step":0}')
@@ -44,7 +58,10 @@ function prepare(spec: object): void {
       }
     }
   }
-  /** After a second in which the page could work: one that stands still keeps nothing meanwhile. */
+  /**
+   * Calls `isOld` after a second. Ten short timers leave out time in which the page was stalled and
+   * could store nothing.
+   */
   const tellLater = (what: string | number, steps = 10) => {
     if (steps === 0) window.isOld(what)
     else setTimeout(tellLater, 100, what, steps - 1)
@@ -78,8 +95,9 @@ function prepare(spec: object): void {
 }
 
 /**
- * All tabs of this browser begin with a cluster of this size: small ones boot and replay at once.
- * `onOld` is told what must be kept from then on.
+ * Installs the second client in every tab of the context, and sets the cluster spec; small clusters
+ * boot and replay quickly. `onOld` receives each note or key count that must be in storage from
+ * then on.
  */
 export async function writeBesideHands(
   context: BrowserContext,
@@ -92,14 +110,17 @@ export async function writeBesideHands(
 
 export interface StoredRun {
   readonly id: string
-  /** As many inputs as it says that it has. */
+  /** Whether the stored pieces hold as many inputs as the run's record claims. */
   readonly isWhole: boolean
   readonly savedAtMs: number
-  /** Names of what `writeNote` made in it. */
+  /** The names of the ConfigMaps that `writeNote` created in the run. */
   readonly notes: readonly string[]
 }
 
-/** What this browser keeps, as a page of the same site that isn't ours finds it. */
+/**
+ * Reads the stored runs directly from IndexedDB. `page` should be a same-origin page that doesn't
+ * run the app.
+ */
 export function storedRuns(page: Page): Promise<readonly StoredRun[]> {
   return page.evaluate(async () => {
     const answer = <T>(request: IDBRequest<T>) =>

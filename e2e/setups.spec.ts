@@ -1,7 +1,9 @@
 import { expect, test } from '@playwright/test'
 import { Playground } from './page'
 
-test('clusters to choose: etcd apart, and masters behind a curtain', async ({ page }) => {
+test('presets start a cluster with external etcd, and a cluster with hidden, hosted masters', async ({
+  page,
+}) => {
   const playground = new Playground(page)
   await playground.open()
   const form = page.getByTestId('set-up')
@@ -42,7 +44,8 @@ test('clusters to choose: etcd apart, and masters behind a curtain', async ({ pa
   await expect(page.locator('[data-testid="machine"][data-role="worker"]')).toHaveCount(4)
   await expect(playground.machine('worker-4')).toBeVisible()
 
-  // A panel that comes for the first time gives way to all that moves.
+  // Pauses first, because the first render of a lazily loaded panel has lower priority than the
+  // stage's updates.
   await page.getByRole('button', { name: 'Pause', exact: true }).click()
   await page.getByTestId('provider').click()
   const inspector = page.getByTestId('inspector')

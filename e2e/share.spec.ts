@@ -4,12 +4,12 @@ import { Playground, web } from './page'
 import { firstRound, rounds } from './rounds'
 import { writeBesideHands } from './second-client'
 
-/** All of them are tried without a browser too. */
+/** The examples to share in this test run. A test without a browser covers all of them. */
 const shared = examples.slice(firstRound - 1).slice(0, rounds(1))
-/** Links that one page makes, one cluster after the other. */
+/** The number of links that one test creates, resetting the cluster after each. */
 const SERIES = 5
 
-test('a link brings the same cluster, a task and the texts into another browser @smoke', async ({
+test("a link brings the same cluster, the task and the editor's tabs into another browser @smoke", async ({
   page,
   browser,
   context,
@@ -64,7 +64,7 @@ test('a link brings the same cluster, a task and the texts into another browser 
   await expect(other.getByTestId('shared')).toContainText("It's incomplete")
 })
 
-/** What happened, and all that stands in etcd after it. */
+/** Returns the run's trace hash and its objects of the common kinds, to compare two clusters. */
 async function pictureOf(page: Page): Promise<unknown> {
   const kinds = ['Node', 'Namespace', 'Pod', 'Service', 'Deployment', 'ReplicaSet', 'StatefulSet']
   const more = ['DaemonSet', 'Job', 'CronJob', 'ConfigMap', 'Secret', 'EndpointSlice', 'Event']
@@ -78,7 +78,7 @@ async function pictureOf(page: Page): Promise<unknown> {
   return [run.type === 'run' && run.run.traceHash, objects.type === 'objects' && objects.objects]
 }
 
-/** Makes the example here, with one action after it, and answers its link. */
+/** Applies an example, powers off worker-2, pauses, and returns a link to the run. */
 async function linkTo(yaml: string, page: Page): Promise<string> {
   const playground = new Playground(page)
   await playground.apply(yaml)

@@ -2,14 +2,15 @@ import { expect, type Locator, type Page, test } from '@playwright/test'
 import { Playground, web } from './page'
 
 test.describe('the terminal', () => {
-  test('takes commands beside the stage @smoke', async ({ page }) => {
+  test('runs commands beside the stage @smoke', async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
     await page.keyboard.press('Backquote')
     const screen = page.getByTestId('terminal-screen')
     await expect(screen.getByRole('textbox', { name: 'Type a command' })).toBeFocused()
     await expect(screen).toContainText('~ $')
-    // The room around the text shows the colour of the screen behind it.
+    // xterm's viewport must be transparent, so that the padding around the text has the screen's
+    // color.
     const margin = screen.locator('.xterm-viewport')
     await expect(margin).toHaveCSS('background-color', 'rgba(0, 0, 0, 0)')
     await page.keyboard.type('kubectl get no')
@@ -33,7 +34,9 @@ test.describe('the terminal', () => {
     await expect(page.getByTestId('terminal')).toHaveCount(0)
   })
 
-  test('offers again what Apply has run, even while the clock stands still', async ({ page }) => {
+  test("has Apply's command in its history, and runs it while the clock is paused", async ({
+    page,
+  }) => {
     const playground = new Playground(page)
     await playground.open()
     await page.keyboard.press('Space')
@@ -51,7 +54,7 @@ test.describe('the terminal', () => {
     await expect(shell.screen).toContainText('configmap/tea unchanged')
   })
 
-  test('has its prompt back after Ctrl+C, however much a program prints', async ({ page }) => {
+  test('returns to the prompt after Ctrl+C, however much a program prints', async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
     await page.keyboard.press('Backquote')
@@ -117,7 +120,7 @@ test.describe('the terminal', () => {
     await shell.run('kubectl exec deploy/tea -- curl -s $ip; echo code=$?', /green\s*code=0/)
   })
 
-  test('goes on watching while machines are lost', async ({ page }) => {
+  test('keeps a watch running while machines fail', async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
     await page.keyboard.press('Backquote')
@@ -148,7 +151,7 @@ test.describe('the terminal', () => {
   })
 })
 
-/** The terminal as somebody uses it who types. */
+/** Page object for typing commands into the terminal. */
 class TypedShell {
   readonly page: Page
   readonly screen: Locator
@@ -158,7 +161,7 @@ class TypedShell {
     this.screen = page.getByTestId('terminal-screen')
   }
 
-  /** Types a line once the shell asks for one, and waits for what it prints. */
+  /** Waits for the prompt, types a line, and waits for the expected output, if any. */
   async run(line: string, printed?: string | RegExp): Promise<void> {
     await expect(this.input).toBeFocused()
     await expect(this.screen).toHaveText(/(~ \$|#)\s*$/)
@@ -171,7 +174,7 @@ class TypedShell {
     return this.input.focus()
   }
 
-  /** In the editor that a command has opened. */
+  /** Replaces a string in the editor tab that a command has opened, and saves the tab. */
   async replaceInTab(old: string, next: string): Promise<void> {
     const { keyboard } = this.page
     const text = this.page.getByRole('textbox', { name: /^Manifest in YAML/ })

@@ -2,7 +2,7 @@ import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page, test } from '@playwright/test'
 import { Playground, web } from './page'
 
-/** Opens the page with a cluster of this size and waits for its API. */
+/** Opens the page with this many workers and waits until the API server responds. */
 async function openLarge(page: Page, workers: number): Promise<void> {
   await page.addInitScript((count) => {
     localStorage.setItem('kubarium.tour', '{"seen":true,"step":0}')
@@ -18,7 +18,7 @@ async function press(page: Page, key: string, times: number): Promise<void> {
 }
 
 test.describe('the stage', () => {
-  test('keeps everything in its place at three levels', async ({ page }) => {
+  test('shows the same cluster at three zoom levels', async ({ page }) => {
     const playground = new Playground(page)
     const graph = page.getByTestId('graph')
     await playground.open()
@@ -43,7 +43,8 @@ test.describe('the stage', () => {
     const overview = page.getByTestId('overview')
     await expect(overview).toHaveAttribute('data-machines', '8')
     await expect(overview).toHaveAttribute('data-pods', '3')
-    // The focus stays with what had it, and the first arrow key brings it back to the stage.
+    // The focused machine stays current in the overview, and the first arrow key returns the focus
+    // to the stage.
     await expect(overview).toHaveAttribute('data-current', 'machine:worker-1')
     await press(page, 'ArrowDown', 1)
     await expect(overview).toBeFocused()
@@ -57,7 +58,7 @@ test.describe('the stage', () => {
     await expect(page.getByTestId('inspector')).toHaveAttribute('data-kind', 'pod')
   })
 
-  test('puts pods of one owner behind a count where a card is full', async ({ page }) => {
+  test('collapses the pods of one owner into a stack when a card is full', async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
     await playground.apply(web(66, 'nginx:1.27'))
@@ -83,7 +84,7 @@ test.describe('the stage', () => {
     await first.click()
     const inspector = page.getByTestId('inspector')
     await expect(inspector).toHaveAttribute('data-kind', 'pod')
-    // The list first, then the inspector.
+    // The first Escape closes the stack's list, and the second closes the inspector.
     await press(page, 'Escape', 2)
     await expect(inspector).toBeHidden()
     await stack.locator('canvas').click({ position: { x: 8, y: 8 } })
@@ -91,7 +92,7 @@ test.describe('the stage', () => {
     await expect(list).toBeHidden()
   })
 
-  test('shows a large cluster as an overview, and its cards closer up', async ({ page }) => {
+  test('shows a large cluster as an overview, and as cards when zoomed in', async ({ page }) => {
     await openLarge(page, 40)
     const graph = page.getByTestId('graph')
     const overview = page.getByTestId('overview')
@@ -106,7 +107,7 @@ test.describe('the stage', () => {
     await expect(graph).toHaveAttribute('data-level', 'overview')
   })
 
-  test('X-ray shows what a dead machine really has', async ({ page }) => {
+  test('X-ray shows where the API is wrong about a powered-off machine', async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
     await playground.apply(web(3, 'nginx:1.27'))
@@ -126,7 +127,7 @@ test.describe('the stage', () => {
     await expect(lost).not.toHaveAttribute('data-truth', /.*/)
   })
 
-  test('messages are seen on the wires in slow motion', async ({ page }) => {
+  test('shows messages moving along the links in slow motion', async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
     await playground.speed('1/100×')

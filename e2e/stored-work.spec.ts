@@ -30,7 +30,8 @@ test('a run that is too long for a link opens from its file, with task and tabs'
     .replace(/.{100}/g, '# $&\n')
   await drop(page, 'large.yaml', comments)
   await drop(page, 'exercise.yaml', '# Your turn\n')
-  // The first command copies the tabs into the home folder, and so into the journal.
+  // The first command copies the editor's tabs into the home directory, which adds them to the
+  // journal.
   await page.getByTestId('terminal-toggle').click()
   const screen = page.getByTestId('terminal-screen')
   await expect(screen).toContainText('$')
@@ -52,7 +53,9 @@ test('a run that is too long for a link opens from its file, with task and tabs'
   await expect(other.getByRole('tab', { name: 'large.yaml' })).toBeVisible()
 })
 
-test("another version's run opens, and what this one refuses is named", async ({ page }) => {
+test('a run from another version opens, and lists the commands that this version rejects', async ({
+  page,
+}) => {
   const playground = new Playground(page)
   await playground.open()
   const text = readFileSync(lesson, 'utf8').replace('"crashContainer"', '"teleport"')
@@ -86,7 +89,7 @@ test('skipping the history of a format 1 run lists its faults as lost', async ({
   await expect(page.getByTestId('restore-problems')).toContainText('History: faults, files')
 })
 
-test('naming a run asks the browser for persistent storage', async ({ page }) => {
+test('naming a run requests persistent storage from the browser', async ({ page }) => {
   await page.addInitScript(() => {
     navigator.storage.persist = async () => false
   })

@@ -12,7 +12,7 @@ spec:
       command: [sh, -c, exit 1]
 `
 
-/** Due at midnight, which is a day of virtual time away. */
+/** A CronJob that is due at midnight, about a day of virtual time after the start. */
 const daily = `apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -30,6 +30,7 @@ spec:
               command: [sh, -c, exit 0]
 `
 
+/** Waits until the clock is paused and no fast-forward is running. Returns the virtual time. */
 async function isStill(page: Page, playground: Playground): Promise<number> {
   await expect(playground.clock).toHaveAttribute('data-speed', '0')
   await expect(page.getByTestId('stop-run')).toHaveCount(0)
@@ -37,7 +38,7 @@ async function isStill(page: Page, playground: Playground): Promise<number> {
 }
 
 test.describe('time', () => {
-  test('steps go from event to event and from write to write', async ({ page }) => {
+  test('the step buttons advance to the next event and to the next API write', async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
     await page.getByRole('button', { name: 'Step to the next event' }).click()
@@ -49,7 +50,7 @@ test.describe('time', () => {
     await isStill(page, playground)
   })
 
-  test('time runs to the next timer and says which it was', async ({ page }) => {
+  test('fast-forwarding to the next timer reports which timer fired', async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
     await playground.speed('10×')
@@ -60,7 +61,7 @@ test.describe('time', () => {
     await expect(page.getByTestId('notice')).toContainText('worker-3 becomes NotReady')
   })
 
-  test('a crash loop counts down to the next try', async ({ page }) => {
+  test('a crash loop counts down to the next restart', async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
     await playground.apply(crashing)
@@ -73,7 +74,7 @@ test.describe('time', () => {
     await expect.poll(() => playground.time()).toBeGreaterThan(before + 1_000_000)
   })
 
-  test('a long run tells how far it is, and can be stopped', async ({ page }) => {
+  test('a long fast-forward shows its progress, and can be stopped', async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
     await playground.apply(daily)
@@ -86,13 +87,15 @@ test.describe('time', () => {
     await expect(stop).toHaveCount(0)
   })
 
-  test('a mark shows its events and what they are about', async ({ page }) => {
+  test('clicking a timeline mark highlights its events and inspects their subject', async ({
+    page,
+  }) => {
     const playground = new Playground(page)
     await playground.open()
     await playground.apply(web(2, 'nginx:1.27'))
     await playground.speed('10×')
     await playground.expectReady('web-', 2)
-    // What comes at nearly the same time shares a mark, of whatever kind.
+    // Events at nearly the same time share one mark, whatever their kind.
     const mark = page.getByTestId('mark').and(page.getByLabel(/web is ready/))
     await mark.click()
     const pointed = page.locator('[data-testid="feed-line"][data-pointed="true"]')
@@ -102,7 +105,7 @@ test.describe('time', () => {
     await expect(page.getByTestId('feed-line')).toHaveCount(1)
   })
 
-  test('a new cluster from a preset', async ({ page }) => {
+  test('a preset can be customized and starts a new cluster', async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
     await page.getByTestId('cluster-chip').click()

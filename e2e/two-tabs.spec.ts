@@ -6,15 +6,18 @@ import { type StoredRun, storedRuns, writeBesideHands } from './second-client'
 import { consoleOf, within } from './within'
 
 const DEEDS = 6
-/** None takes so long, even on a busy computer. */
+/** The timeout of one action in a tab, long enough even for a busy computer. */
 const DEED_MS = 100_000
 
 const pause = (milliseconds: number) => new Promise((resolve) => setTimeout(resolve, milliseconds))
 
-/** Tells of each piece of a run that is written, and by which load of a page. */
+/**
+ * An init script that reports each write of a run's record to IndexedDB, with an ID of the page
+ * load that wrote it.
+ */
 function tellOfWrites(): void {
   if (location.protocol === 'about:') return
-  // The editor takes longest to load, and has no part in this.
+  // Closes the editor, which is the slowest part to load and plays no part in this test.
   localStorage.setItem('kubarium.editorOpen', 'false')
   const writer = crypto.randomUUID()
   const put = IDBObjectStore.prototype.put
@@ -33,7 +36,10 @@ declare global {
 const deeds = ['close', 'reload', 'copy', 'takeOver', 'takeOver', 'wait'] as const
 type Deed = (typeof deeds)[number] | 'open' | 'write'
 
-/** Whether it was still there. The mouse would wait for frames, which a tab behind another may lack. */
+/**
+ * Dispatches a click and returns whether the button still existed. A real click would wait for
+ * animation frames, which a background tab may not get.
+ */
 function isClicked(button: Locator): Promise<boolean> {
   return button.dispatchEvent('click', {}, { timeout: 2000 }).then(
     () => true,
@@ -41,7 +47,7 @@ function isClicked(button: Locator): Promise<boolean> {
   )
 }
 
-/** One of the two tabs, as a person has it, who closes and opens it too. */
+/** One of the two browser tabs. Its actions include closing and reopening it. */
 class Tab {
   readonly #context: BrowserContext
   readonly #name: string
@@ -55,7 +61,7 @@ class Tab {
     this.#random = random
   }
 
-  /** Anything that can be done now. */
+  /** Picks a random action that is possible in the tab's current state. */
   choose(): Deed {
     return this.#page ? (deeds[this.#random.below(9)] ?? 'write') : 'open'
   }
@@ -90,7 +96,7 @@ class Tab {
     return new Playground(this.#page!).expectNodesReady(2)
   }
 
-  /** "Duplicate tab": the copy begins with what the tab remembers. */
+  /** Imitates "Duplicate tab": the copy starts with the original tab's sessionStorage. */
   async #copy(page: Page): Promise<void> {
     const opening = page.waitForEvent('popup')
     await page.evaluate(() => void window.open('/'))
@@ -99,7 +105,7 @@ class Tab {
     await page.close()
   }
 
-  /** Goes on with the latest run that no tab plays. */
+  /** Opens the latest run that isn't open in any tab. */
   async #takeOver(page: Page): Promise<void> {
     await page.getByTestId('page-menu-toggle').dispatchEvent('click')
     await page.getByRole('menuitem', { name: 'Runs…' }).dispatchEvent('click')
@@ -107,7 +113,7 @@ class Tab {
     await expect(dialog.getByTestId('kept-run')).not.toHaveCount(0)
     const earlier = dialog.getByRole('button', { name: /^Open the run/ })
     if ((await earlier.count()) > 0 && (await isClicked(earlier.first()))) {
-      // The other tab may have been quicker.
+      // The other tab may have taken the run first, in which case the dialog shows an error.
       const isRefused = () => dialog.getByRole('alert').isVisible()
       await expect.poll(async () => !(await dialog.isVisible()) || isRefused()).toBe(true)
     }
@@ -117,11 +123,11 @@ class Tab {
   }
 }
 
-/** What the tabs of a round have done, and what must be true of it. */
+/** Records the writes of both tabs in one round, and checks the stored runs against them. */
 class Witness {
-  /** Notes that are older than a second. */
+  /** The notes that are more than a second old, and so must be stored. */
   readonly old = new Set<string>()
-  /** Who has written each run, one after the other. */
+  /** For each run ID, the page loads that have written the run, in order. */
   readonly #writers = new Map<string, string[]>()
 
   wrote(run: string, writer: string): void {
@@ -129,7 +135,10 @@ class Witness {
     if (known.at(-1) !== writer) this.#writers.set(run, [...known, writer])
   }
 
-  /** Looks at what the browser keeps once both tabs are closed. */
+  /**
+   * Checks the stored runs after both tabs are closed: every run is complete, no old note is lost,
+   * and no two page loads took turns writing a run.
+   */
   judge(runs: readonly StoredRun[], story: string): void {
     const halves = runs.filter(({ isWhole }) => !isWhole)
     expect(halves, story).toEqual([])
@@ -137,7 +146,9 @@ class Witness {
     const lost = [...this.old].filter((note) => !notes.includes(note))
     expect(lost, story).toEqual([])
     for (const [run, names] of this.#writers) {
-      expect(new Set(names).size, `${run} is written in turns: ${story}`).toBe(names.length)
+      expect(new Set(names).size, `${run} was written by two tabs in turns: ${story}`).toBe(
+        names.length,
+      )
     }
   }
 }

@@ -1,6 +1,8 @@
 import type { BrowserContext } from '@playwright/test'
 
-/** Ends what never ends with the name of what it waited for. */
+/**
+ * Resolves with the step's result, or rejects after the timeout with an error that names the step.
+ */
 export async function within<T>(milliseconds: number, what: string, step: Promise<T>): Promise<T> {
   let timer: ReturnType<typeof setTimeout> | undefined
   const late = new Promise<never>((_, reject) => {
@@ -16,7 +18,10 @@ export async function within<T>(milliseconds: number, what: string, step: Promis
   }
 }
 
-/** All that the pages of a browser say from now on, each with the number of its page. */
+/**
+ * Collects the console messages, errors, crashes and closes of the context's future pages. Each
+ * line starts with the page's number.
+ */
 export function consoleOf(context: BrowserContext): readonly string[] {
   const said: string[] = []
   let pages = 0
