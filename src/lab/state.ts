@@ -40,7 +40,7 @@ export interface TrafficState {
   /** The number of requests that got a response with a status below 500. */
   readonly answered: number
   readonly failed: number
-  /** The number of responses from each pod, keyed by `namespace/name`. */
+  /** The number of successful responses from each pod, keyed by `namespace/name`. */
   readonly pods: { readonly [pod: string]: number }
   /** Per-second results for the last minute, oldest first. */
   readonly seconds: readonly TrafficSecond[]
