@@ -14,7 +14,7 @@ beforeAll(() => {
   lab.advance(seconds(20))
 })
 
-it('names the chains of a service as kube-proxy does, and leads through them to its pods', () => {
+it("names a Service's iptables chains as kube-proxy does, and routes through them to its pods", () => {
   const rules = on('worker-1', 'iptables-save -t nat').split('\n')
   const api = rules.find((line) => line.includes('"default/kubernetes:https cluster IP"')) ?? ''
   expect(api).toBe(
@@ -42,7 +42,7 @@ it('names the chains of a service as kube-proxy does, and leads through them to 
   expect(targets.sort()).toEqual(ips.split(' ').sort())
 })
 
-it('lists rules, and rejects what has no endpoints', () => {
+it('lists iptables rules, and rejects traffic to a Service without endpoints', () => {
   const [heading, ...rows] = on('worker-1', 'iptables -t nat -nL KUBE-MARK-MASQ').split('\n')
   expect(heading).toMatch(/^Chain KUBE-MARK-MASQ \(\d+ references\)$/)
   expect(rows).toEqual([
@@ -57,7 +57,7 @@ it('lists rules, and rejects what has no endpoints', () => {
   )
 })
 
-it('leads requests from outside to pods of this machine alone where the Service says so', () => {
+it('routes external traffic only to local pods with externalTrafficPolicy Local', () => {
   const expose = 'kubectl expose deployment web --name=near --port=80 --type=NodePort'
   type(`${expose} --overrides='{"spec":{"externalTrafficPolicy":"Local"}}'`)
   lab.advance(seconds(5))
@@ -67,21 +67,21 @@ it('leads requests from outside to pods of this machine alone where the Service 
   expect(on('master-1', 'iptables-save')).toContain('"default/near has no local endpoints"')
 })
 
-it('tells where pods are, and what listens', () => {
+it('shows the routes to pod ranges and the listening ports', () => {
   expect(on('worker-1', 'ip route')).toMatch(
     /^default via .*\n10\.244\.0\.0\/24 via 192\.168\.0\.11 dev eth0 \n10\.244\.1\.0\/24 dev cni0 /,
   )
   expect(on('master-1', 'ss -tlnp')).toMatch(/:6443 .*"kube-apiserver"/)
 })
 
-it('has kubeadm tell of certificates by their files and the clock', () => {
+it('kubeadm reports certificate expiry based on the certificate files and the clock', () => {
   const shown = () => on('master-1', 'kubeadm certs check-expiration')
   expect(shown()).toMatch(/^apiserver +Jan 01, 2027 00:00 UTC {3}364d {12}ca +no +$/m)
   on('master-1', 'rm /etc/kubernetes/pki/apiserver.crt')
   expect(shown()).toMatch(/^!MISSING! apiserver$/m)
 })
 
-it('has kubeadm put back a manifest, and keep what was there', () => {
+it('kubeadm upgrade node restores an edited manifest and backs up the old one', () => {
   const file = '/etc/kubernetes/manifests/kube-scheduler.yaml'
   on('master-1', `echo '# mine' >> ${file}`)
   const said = on('master-1', 'kubeadm upgrade node')
@@ -92,7 +92,7 @@ it('has kubeadm put back a manifest, and keep what was there', () => {
   )
 })
 
-it('lists the images of its release in its order', () => {
+it('kubeadm lists the images of its release in upstream order', () => {
   const names = on('master-1', 'kubeadm config images list').replace(
     /^registry.k8s.io\/|:.*$/gm,
     '',
@@ -108,7 +108,7 @@ it('lists the images of its release in its order', () => {
   ])
 })
 
-it('makes tokens that the API has, and shows their time', () => {
+it('kubeadm creates, lists and deletes bootstrap tokens, and shows their TTL', () => {
   const [, token = ''] =
     /--token (\S+) --discovery-token-ca-cert-hash sha256:\w{64} \n$/.exec(
       on('master-1', 'kubeadm token create --print-join-command --ttl 2h'),
@@ -120,7 +120,7 @@ it('makes tokens that the API has, and shows their time', () => {
   expect(on('master-1', 'kubeadm token list')).toBe('')
 })
 
-it('plans no upgrade while a master is lost', () => {
+it('kubeadm upgrade plan fails while a master is NotReady', () => {
   expect(on('master-1', 'kubeadm upgrade plan')).toContain('Cluster version: 1.36.')
   type('ssh master-1 systemctl stop kubelet')
   lab.advance(seconds(60))

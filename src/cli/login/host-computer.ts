@@ -12,11 +12,11 @@ import { systemMounts } from '../../userland/shell/system-files'
 export interface HostOptions {
   readonly hostname: string
   readonly network: Network
-  /** Beside those that every Linux has. */
+  /** The programs to install in addition to the standard Linux programs, by name. */
   readonly programs: { readonly [name: string]: Program }
 }
 
-/** A machine of the simulation as the shells on it see it: no container is around them. */
+/** The `Computer` for shells that run directly on a simulated machine, outside any container. */
 export class HostComputer implements Computer {
   readonly hostname: string
   readonly files: FileSystem

@@ -5,13 +5,13 @@ const months = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ')
 
 interface Chosen {
   readonly machine: string
-  /** Missing: what all units have said. */
+  /** The systemd unit whose journal lines to show. Undefined for all units. */
   readonly unit?: string
-  /** So many of the last lines; missing: all. */
+  /** How many of the most recent journal lines to show. Undefined for all lines. */
   readonly count?: number
 }
 
-/** What a machine's units have said, as `journalctl` shows it. */
+/** Formats a machine's systemd journal as `journalctl` prints it. */
 export function journalText(journal: Journal | undefined, chosen: Chosen): string {
   const { machine, unit, count = Number.POSITIVE_INFINITY } = chosen
   const all = journal?.lines ?? []

@@ -8,7 +8,7 @@ const { type } = workstationAt(lab)
 
 beforeAll(() => lab.boot())
 
-it('lets people log in where there is power and a wire', () => {
+it('logs in over ssh to a reachable machine, and fails for an unknown host', () => {
   expect(type('ssh worker-1 "hostname; exit 3"')).toMatchObject({
     stdout: 'worker-1\n',
     exitCode: 3,
@@ -21,7 +21,7 @@ it('lets people log in where there is power and a wire', () => {
   })
 })
 
-it('shows what the runtime has, and ends it', () => {
+it('crictl lists, inspects and stops containers', () => {
   const found = type('ssh worker-1 "sudo crictl ps --name kube-proxy -q"').stdout.trim()
   expect(found).toMatch(/^\w{20,}$/)
   const { status } = JSON.parse(type(`ssh worker-1 crictl inspect ${found}`).stdout)
@@ -35,7 +35,7 @@ it('shows what the runtime has, and ends it', () => {
   expect(type('ssh worker-1 crictl ps -a').stdout).toMatch(/(Exited|Running) +kube-proxy/)
 })
 
-it('stops, starts and tells of units', () => {
+it('systemctl stops and starts units and reports their status', () => {
   expect(type('ssh worker-1 "systemctl stop kubelet; systemctl is-active kubelet"').stdout).toBe(
     'inactive\n',
   )
@@ -51,7 +51,7 @@ it('stops, starts and tells of units', () => {
   )
 })
 
-it('has kubectl on machines, and on masters whom it asks', () => {
+it('kubectl is installed on all machines, but has a default kubeconfig only on masters', () => {
   expect(type('ssh master-1 kubectl get node worker-1 -o name').stdout).toBe('node/worker-1\n')
   expect(type('ssh worker-1 kubectl get nodes')).toMatchObject({
     stdout: '',
@@ -65,7 +65,7 @@ it('has kubectl on machines, and on masters whom it asks', () => {
   )
 })
 
-it('reads and writes etcd on a master', () => {
+it('etcdctl reads and writes etcd on a master', () => {
   const lines = [
     'etcdctl put /mine hello',
     'etcdctl get /mine --print-value-only',
@@ -80,7 +80,7 @@ it('reads and writes etcd on a master', () => {
   expect(type('ssh worker-1 etcdctl').exitCode).toBe(127)
 })
 
-it('breaks the API server by its manifest, says why, and mends it', () => {
+it('a bad flag in its manifest stops the API server and shows in its log, and reverting it repairs the server', () => {
   const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml'
   type(`ssh master-1 "sudo sed -i s/--secure-port/--secure-prot/ ${manifest}"`)
   lab.advance(seconds(60))
@@ -92,9 +92,9 @@ it('breaks the API server by its manifest, says why, and mends it', () => {
   expect(type('kubectl get nodes').stdout).toMatch(/^master-1 +Ready/m)
 })
 
-it("shows kube-proxy's rules as iptables does", () => {
+it("iptables shows kube-proxy's rules", () => {
   const saved = type('ssh worker-1 "sudo iptables-save -t nat | grep kubernetes:https"').stdout
-  // The same name as in every cluster: a hash of the Service's port.
+  // The chain name is a hash of the Service port, so it is the same in every cluster.
   expect(saved).toMatch(
     /^-A KUBE-SERVICES -d 10\.96\.0\.1\/32 -p tcp -m comment --comment "default\/kubernetes:https cluster IP" -m tcp --dport 443 -j KUBE-SVC-NPX46M4PTMTKRN6Y$/m,
   )

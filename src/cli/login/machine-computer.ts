@@ -8,26 +8,34 @@ import { administrationPrograms } from './programs'
 import type { EtcdMachine } from './programs/etcdctl'
 import type { Ipv6Site } from './programs/ip'
 
-/** What a machine has for people, beside its own files. */
+/**
+ * The cluster-specific settings of the environment that a user gets after logging in to a machine.
+ */
 export interface LoginOptions {
   readonly network: (env: ProcessEnv) => Network
-  /** Programs that only the cluster can give. */
+  /** Creates the programs that depend on the cluster, such as `kubectl` and `kubeadm`. */
   readonly programs: (env: ProcessEnv) => { readonly [name: string]: Program }
-  /** A part of the control plane runs here, etcd included. */
+  /**
+   * Whether the machine runs a control plane component or an etcd member. Only such machines have
+   * `etcdctl`.
+   */
   readonly isControlPlane: boolean
-  /** Where pods are: `10.244.0.0/16`. */
+  /** The cluster's IPv4 pod CIDR, such as `10.244.0.0/16`. */
   readonly podRange: string
-  /** Missing: there is no IPv6. */
+  /** The machine's IPv6 configuration. Undefined in an IPv4-only cluster. */
   readonly ipv6?: Ipv6Site
-  /** The members of etcd, by their ids from 1. */
+  /** The machines that run etcd, in order of member ID, starting at 1. */
   readonly etcd: readonly EtcdMachine[]
-  /** The machine behind which everything else is. */
+  /** The IP address of the machine's default gateway. */
   readonly gateway: string
 }
 
 const usual = ['sudo', 'journalctl', 'curl', 'jq', 'less', 'vi', 'ps', 'top', 'free', 'ss', 'ip']
 
-/** A machine as who has logged in sees it: its files, and programs to look after it. */
+/**
+ * Creates the `Computer` that a logged-in user works on: the machine's files, plus the
+ * administration programs.
+ */
 export function machineComputer(env: ProcessEnv, options: LoginOptions): HostComputer {
   const own = { ...administrationPrograms(env, options), ...options.programs(env) }
   const hostname = env.self.machine
@@ -36,7 +44,10 @@ export function machineComputer(env: ProcessEnv, options: LoginOptions): HostCom
   return computer
 }
 
-/** What a kubeadm node has beside Debian's programs. */
+/**
+ * Adds executables to `/usr/bin` for the programs that a kubeadm node has in addition to Debian's.
+ * Existing files are left unchanged.
+ */
 function install(computer: HostComputer, names: readonly string[]): void {
   const files = computer.files.for(root)
   for (const name of new Set(names)) {

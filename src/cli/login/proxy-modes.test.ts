@@ -7,7 +7,10 @@ const lab = scenario({ masters: 1, workers: 1 })
 const { type } = workstationAt(lab)
 const on = (line: string) => type(`ssh worker-1\n${line}\nexit`).stdout
 
-/** As people do it: change the ConfigMap, and start kube-proxy anew. */
+/**
+ * Switches kube-proxy's mode as an administrator would: edits its ConfigMap and restarts the
+ * DaemonSet.
+ */
 function choose(mode: string): void {
   const get = 'kubectl -n kube-system get configmap kube-proxy -o yaml'
   type(`${get} | sed 's/mode: .*$/mode: ${mode}/' | kubectl apply -f -`)
@@ -21,7 +24,7 @@ const podsOf = () =>
   type(`kubectl get pods -l app=web -o jsonpath='{.items[*].status.podIP}'`)
     .stdout.split(' ')
     .sort()
-/** How many of so many pings come back. */
+/** Sends one ping and returns the number of replies, as a string. */
 const echoes = (ip: string) => / (\d+) received/.exec(on(`ping -c 1 -W 1 ${ip}`))?.[1]
 
 const balanced = {
@@ -42,7 +45,7 @@ beforeAll(() => {
   lab.advance(seconds(20))
 }, 60_000)
 
-it('begins in iptables mode, with a chain for those whom a load balancer lets in', () => {
+it('kube-proxy starts in iptables mode, with a firewall chain for loadBalancerSourceRanges', () => {
   expect(on('curl -s localhost:10249/proxyMode')).toBe('iptables')
   expect(echoes(ipOf('web'))).toBe('0')
   const rules = on('iptables-save')
@@ -62,7 +65,7 @@ it('begins in iptables mode, with a chain for those whom a load balancer lets in
   expect(on('ipvsadm -Ln').split('\n')).toHaveLength(4)
 })
 
-it('tells balancers that its node is about to go', () => {
+it('/healthz fails while the node is about to be deleted', () => {
   const health = () => on('curl -si localhost:10256/healthz').split('\n')
   expect(health()[0]).toContain('200 OK')
   type('kubectl taint node worker-1 ToBeDeletedByClusterAutoscaler=1:NoSchedule')
@@ -75,7 +78,7 @@ it('tells balancers that its node is about to go', () => {
   expect(health()[0]).toContain('200 OK')
 })
 
-it('has virtual servers in IPVS mode, whose addresses are the machine’s own', () => {
+it('IPVS mode creates virtual servers and binds their addresses to the machine', () => {
   choose('ipvs')
   const web = ipOf('web')
   expect(on('curl -s localhost:10249/proxyMode')).toBe('ipvs')
@@ -94,13 +97,14 @@ it('has virtual servers in IPVS mode, whose addresses are the machine’s own', 
   )
   const rules = on('iptables-save -t nat')
   expect(rules).toContain('-m set --match-set KUBE-CLUSTER-IP dst,dst -j ACCEPT')
-  // What the other mode wrote stays until somebody cleans up, and nothing leads there.
+  // The chains of iptables mode remain until they are cleaned up, but KUBE-SERVICES no longer jumps
+  // to them.
   expect(rules).toMatch(/^-A KUBE-SVC-/m)
   expect(rules).not.toMatch(/^-A KUBE-SERVICES .* -j KUBE-SVC-/m)
   expect(type('kubectl get events').stdout).toContain('IPVSDeprecation')
 })
 
-/** `kube-proxy --cleanup`, in a pod on the worker. */
+/** Runs `kube-proxy --cleanup` in a pod on the worker. */
 function cleanUp(): void {
   const image = 'registry.k8s.io/kube-proxy:v1.36.3'
   const containers = [{ name: 'clean', image, command: ['kube-proxy', '--cleanup'] }]
@@ -111,7 +115,7 @@ function cleanUp(): void {
   expect(type('kubectl -n kube-system get pod clean').stdout).toContain('Completed')
 }
 
-it('leaves addresses behind in iptables mode, and nothing in nftables mode', () => {
+it('IPVS addresses remain after a switch to iptables mode, but not after a switch to nftables mode', () => {
   choose('iptables')
   expect(on('curl -s localhost:10249/proxyMode')).toBe('iptables')
   expect(echoes(ipOf('web'))).toBe('1')
@@ -128,11 +132,11 @@ it('leaves addresses behind in iptables mode, and nothing in nftables mode', () 
   expect(on('iptables-save')).not.toContain('KUBE-SERVICES')
 })
 
-it('has a table of its own in nftables mode', () => {
+it('nftables mode creates a kube-proxy table', () => {
   const [web, nobody] = [ipOf('web'), ipOf('nobody')]
   expect(on('nft list tables')).toContain('table ip kube-proxy\n')
   const rules = on('nft list table ip kube-proxy')
-  // The same name as in every cluster: a hash of the Service's port.
+  // The chain name is a hash of the Service port, so it is the same in every cluster.
   expect(rules).toContain(
     '10.96.0.1 . tcp . 443 : goto service-2QRHZV4L-default/kubernetes/tcp/https',
   )
@@ -149,13 +153,13 @@ it('has a table of its own in nftables mode', () => {
   expect(wrong.stderr).toContain('Could not connect to server')
 })
 
-it('does not begin in a mode that there is not, and says why', () => {
+it('kube-proxy fails to start in an unknown mode and logs the reason', () => {
   choose('iptable')
   const pods = type('kubectl -n kube-system get pods').stdout
   const [, broken = ''] = /^(kube-proxy-\w+) .* CrashLoopBackOff /m.exec(pods) ?? []
   expect(type(`kubectl -n kube-system logs ${broken}`).stdout).toContain(
     'KubeProxyConfiguration.Mode.ProxyMode: Invalid value: \\"iptable\\": must be iptables, ipvs, nftables or blank',
   )
-  // The last rules go on.
+  // The rules from the previous kube-proxy still route traffic.
   expect(on(`curl -s ${ipOf('web')}`)).toContain('Welcome to nginx!')
 })

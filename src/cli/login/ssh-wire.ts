@@ -1,9 +1,13 @@
+// The messages between the simulated `ssh` client and `sshd`. They stand in for an SSH session
+// channel.
 import type { FlowControl } from '../../client/receive-buffer'
 
-/** Where machines let their administrators in. */
+/** The port on which each machine's sshd listens. */
 export const sshPort = 22
 
-/** What a client asks for: a shell, or one command in it. */
+/**
+ * The request that opens an SSH session: a login shell, or a single command if `command` is set.
+ */
 export interface SshRequest {
   readonly command?: string
   readonly terminal?: { readonly columns: number; readonly rows: number }

@@ -8,7 +8,10 @@ import { type SshInput, type SshOutput, type SshRequest, sshPort } from './ssh-w
 
 type CreateComputer = (env: ProcessEnv) => HostComputer
 
-/** Lets people log in to a machine. What they would find is made when the first one comes. */
+/**
+ * Creates the sshd process, which lets users log in to a machine as root. The machine's
+ * `HostComputer` is created lazily, at the first login.
+ */
 export function sshd(createComputer: CreateComputer): ProcessFactory {
   return (env) => new Sshd(env, createComputer)
 }

@@ -1,3 +1,5 @@
+// The interface of a machine's systemd, and its journal. The machine's supervisor implements the
+// interface.
 import type { MachineHost, ProcessHandle } from '../../sim/process'
 import type { Micros } from '../../sim/time'
 
@@ -6,18 +8,21 @@ export const systemdName = 'systemd'
 export interface UnitState {
   readonly name: string
   readonly process: ProcessHandle | undefined
-  /** By the wall clock: since when it is as it is. */
+  /** The wall-clock time at which the unit last started or stopped. */
   readonly since: Micros
   readonly pid: number
-  /** By `systemctl stop`, so that it isn't restarted. */
+  /**
+   * Whether the unit was stopped with `systemctl stop`, in which case it is not restarted
+   * automatically.
+   */
   readonly isStopped: boolean
 }
 
-/** The machine's init system, as `systemctl` speaks to it. */
+/** The operations of a machine's init system that `systemctl` and `journalctl` use. */
 export interface Systemd {
   units(): readonly UnitState[]
   start(name: string): void
-  /** It stays off until somebody starts it. */
+  /** Stops a unit. The unit is not restarted until `start` is called. */
   stop(name: string): void
   readonly journal: Journal
 }
@@ -26,14 +31,17 @@ export interface JournalLine {
   readonly at: Micros
   readonly unit: string
   readonly pid: number
-  /** Who says it: the unit's program, or `systemd`. */
+  /** The syslog identifier of a journal line: the name of the unit's program, or `systemd`. */
   readonly speaker: string
   readonly text: string
 }
 
 const linesMax = 2_000
 
-/** What the units of a machine have said since it booted. */
+/**
+ * The log lines that a machine's units have written since boot. When it exceeds 2,000 lines, only
+ * the latest 1,000 are kept.
+ */
 export class Journal {
   #lines: JournalLine[] = []
 

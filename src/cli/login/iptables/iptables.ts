@@ -1,3 +1,5 @@
+// Read-only `iptables` and `iptables-save`, and their IPv6 variants, with the output of the
+// nf_tables backend.
 import type { ProcessEnv } from '../../../sim/process'
 import type { Process, Program } from '../../../userland/shell/process'
 import { kernelTables } from './kernel-tables'
@@ -14,13 +16,19 @@ const fail = function* (process: Process, text: string, code: number) {
   return code
 }
 
-/** For `ip6tables` the machine's address and the pods' range are of IPv6. */
+/**
+ * The node's address and the cluster's pod CIDR in one IP family: IPv4 for `iptables`, IPv6 for
+ * `ip6tables`.
+ */
 export interface PacketRules {
   readonly nodeIp: string
   readonly podRange: string
 }
 
-/** The same rules say some things in other words where they are of IPv6. */
+/**
+ * Replaces IPv4-specific terms in the output with their IPv6 equivalents. Output for IPv4 is
+ * returned unchanged.
+ */
 function worded(text: string, { nodeIp }: PacketRules): string {
   if (!nodeIp.includes(':')) return text
   return text
@@ -30,7 +38,7 @@ function worded(text: string, { nodeIp }: PacketRules): string {
     .replaceAll('iptables-save', 'ip6tables-save')
 }
 
-/** `iptables-save [-t TABLE]`. */
+/** Creates the `iptables-save [-t TABLE]` program. */
 export function iptablesSave(env: ProcessEnv, of: PacketRules): Program {
   return function* (process) {
     const words = process.args.slice(1)
@@ -51,11 +59,13 @@ interface Asked {
   readonly table: string
   readonly verb: 'L' | 'S' | undefined
   readonly chain: string | undefined
-  /** Single letters and `line-numbers`. */
+  /** The remaining options, without dashes, such as `n`, `v` and `line-numbers`. */
   readonly flags: ReadonlySet<string>
 }
 
-/** `-t nat -nvL KUBE-SERVICES`: letters may stand together. */
+/**
+ * Parses `iptables` arguments such as `-t nat -nvL KUBE-SERVICES`. Short options may be combined.
+ */
 function read(words: readonly string[]): Asked {
   const flags = new Set<string>()
   let [table, verb, chain]: [string, Asked['verb'], string | undefined] = [
@@ -79,7 +89,10 @@ function read(words: readonly string[]): Asked {
   return { table, verb, chain, flags }
 }
 
-/** `iptables`, for who looks: rules are written by the kubelet and kube-proxy. */
+/**
+ * Creates the `iptables` program, which can only list rules. In the simulation, users can't change
+ * the rules of the kubelet and kube-proxy.
+ */
 export function iptables(env: ProcessEnv, of: PacketRules): Program {
   return function* (process) {
     const words = process.args.slice(1)

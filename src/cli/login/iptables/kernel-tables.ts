@@ -15,8 +15,8 @@ export interface Around {
 }
 
 /**
- * The packet rules of a machine, as its kernel would hold them: those of the kubelet and kube-proxy, and
- * of ports of the machine that lead to pods.
+ * Builds a machine's iptables tables from its simulated network state: the rules of the kubelet and
+ * kube-proxy, and the `hostPort` rules of the CNI portmap plugin.
  */
 export function kernelTables(around: Around): readonly Table[] {
   const kernel = kernelNetwork(around.host)
@@ -40,12 +40,13 @@ export function kernelTables(around: Around): readonly Table[] {
       filter.add('KUBE-NODEPORTS', { protocol: 'tcp', matches, target: 'ACCEPT' })
     }
   }
-  // Both modes write into some of the same chains: what was left in those is gone.
+  // Write the previous mode's leftover rules first. The iptables and IPVS modes share some chains,
+  // which the current mode then flushes.
   if (leftover) write(leftover.mode, leftover.rules)
   write(proxy.mode, rules)
   const isSix = around.nodeIp.includes(':')
   addKubeletRules(filter, isSix)
-  // Only addresses of IPv4 have ports that lead to pods.
+  // `hostPort` mappings exist only for IPv4.
   if (isSix) return [mangle.table('mangle'), filter.table('filter'), nat.table('nat')]
   for (const [key, { ip, port }] of hostPorts) {
     const [, hostIp = '', hostPort, udp] = /^(.*):(\d+)(\/udp)?$/.exec(key) ?? []

@@ -9,7 +9,7 @@ export interface Listing {
 const anywhere = '0.0.0.0/0'
 const portNames: { readonly [port: string]: string } = { 53: 'domain', 80: 'http', 443: 'https' }
 
-/** As `iptables -L` lists the chains of a table; nothing counts packets. */
+/** Formats chains of a table as `iptables -L` does. Packet and byte counters are always zero. */
 export function listedText({ chains }: Table, shown: readonly Chain[], how: Listing): string {
   const jumps = chains.flatMap(({ rules }) => rules.map(({ target }) => target))
   return shown

@@ -3,7 +3,7 @@ import type { Rule, Table } from './table'
 
 export const version = 'v1.8.11'
 
-/** As `iptables-save` writes tables, so that `iptables-restore` could read them. */
+/** Formats tables as `iptables-save` does, in the syntax that `iptables-restore` reads. */
 export function savedText(tables: readonly Table[], now: number): string {
   const at = formatDate(now, '%a %b %e %H:%M:%S %Y')
   return tables
@@ -35,7 +35,10 @@ export function savedRule(chain: string, rule: Rule): string {
   ].join(' ')
 }
 
-/** `! 10.244.0.0/16` is every address but these. */
+/**
+ * Formats an `-s` or `-d` option. A bare address gets a full-length prefix, and the `!` of a
+ * negated address such as `! 10.244.0.0/16` moves in front of the flag.
+ */
 function addressed(flag: string, address: string): string {
   const full = address.includes('/') ? address : `${address}/${address.includes(':') ? 128 : 32}`
   return full.startsWith('! ') ? `! ${flag} ${full.slice(2)}` : `${flag} ${full}`

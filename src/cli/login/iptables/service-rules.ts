@@ -1,3 +1,5 @@
+// Generates, for display only, the rules of kube-proxy's iptables mode. Mirrors `syncProxyRules` in
+// pkg/proxy/iptables.
 import type { Backend } from '../../../node/network/endpoints'
 import { serverAddress } from '../../../node/network/virtual-servers'
 import { hashOf } from '../proxy/hashed-name'
@@ -17,7 +19,7 @@ import {
 export interface Written {
   readonly nat: Chains
   readonly filter: Chains
-  /** Where pods are. */
+  /** The cluster's pod CIDR. */
   readonly podRange: string
 }
 
@@ -28,7 +30,7 @@ export const refused = {
   listed: 'reject-with icmp-port-unreachable',
 }
 
-/** What kube-proxy writes in iptables mode. */
+/** Writes all the chains and rules that kube-proxy installs in iptables mode. */
 export function writeServices(ports: readonly ServicePortView[], to: Written): void {
   const { nat, filter } = to
   nat.flush('KUBE-SERVICES', 'KUBE-NODEPORTS', 'KUBE-POSTROUTING', 'KUBE-MARK-MASQ')
@@ -50,7 +52,10 @@ export function writeServices(ports: readonly ServicePortView[], to: Written): v
   })
 }
 
-/** What leads packets that go to nobody, or come from where they may not, to their chains. */
+/**
+ * Adds the jumps from the built-in filter chains to kube-proxy's chains, which drop or reject
+ * traffic that has no endpoints or comes from a disallowed source.
+ */
 function addFrame(filter: Chains): void {
   const jump = (text: string, target: string, ...first: readonly Match[]): Rule => ({
     matches: [...first, comment(text)],
@@ -69,7 +74,10 @@ function addFrame(filter: Chains): void {
   addForwarding(filter)
 }
 
-/** Traffic that was masqueraded passes, whatever the policy of the chain. */
+/**
+ * Adds the `KUBE-FORWARD` rules that accept traffic marked for masquerading and established
+ * connections, regardless of the `FORWARD` policy.
+ */
 export function addForwarding(filter: Chains): void {
   const known = [comment('kubernetes forwarding conntrack rule'), inState('RELATED,ESTABLISHED')]
   filter.add(
@@ -79,7 +87,10 @@ export function addForwarding(filter: Chains): void {
   )
 }
 
-/** The same for iptables and IPVS. */
+/**
+ * Adds the nat rules that the iptables and IPVS modes share: the jumps to `KUBE-SERVICES` and
+ * `KUBE-POSTROUTING`, and the masquerade chains.
+ */
 export function addMasquerade(nat: Chains): void {
   const toServices: Rule = { matches: [comment(portals)], target: 'KUBE-SERVICES' }
   nat.ensure('PREROUTING', toServices)
@@ -115,7 +126,10 @@ const chainsOf = ({ name, protocol }: ServicePortView) => {
 const hasFirewall = ({ hasEndpoints, balancerIps, sourceRanges }: ServicePortView): boolean =>
   hasEndpoints && balancerIps.length > 0 && sourceRanges.length > 0
 
-/** Where packets to the addresses of a service go on: to its chains, or nowhere. */
+/**
+ * Adds the rules that match a Service port's addresses and node port. They jump to the port's
+ * chains, or drop or reject the packet if there is no usable endpoint.
+ */
 function addEntries(view: ServicePortView, { nat, filter }: Written): void {
   const { name, protocol, port, nodePort, hasEndpoints, cluster, local } = view
   const chains = chainsOf(view)
@@ -166,7 +180,10 @@ function addEntries(view: ServicePortView, { nat, filter }: Written): void {
   })
 }
 
-/** The chains of one port of a service: for each policy, for the outside, and one for each endpoint. */
+/**
+ * Adds the chains of one Service port: `KUBE-SVC` and `KUBE-SVL` for the two traffic policies,
+ * `KUBE-EXT` and `KUBE-FW` for external traffic, and one `KUBE-SEP` per endpoint.
+ */
 function addChains(view: ServicePortView, { nat, podRange }: Written): void {
   const { name, protocol, port, clusterIp, hasEndpoints, cluster, local } = view
   const chains = chainsOf(view)
@@ -208,7 +225,10 @@ function addChains(view: ServicePortView, { nat, podRange }: Written): void {
   for (const backend of view.reachable) addEndpoint(view, nat, backend)
 }
 
-/** Who is in the ranges goes on; the rest comes to its end in the filter table. */
+/**
+ * Adds the `KUBE-FW` chain, which passes on traffic from `loadBalancerSourceRanges`. Other traffic
+ * is dropped later, in the filter table.
+ */
 function addFirewall(view: ServicePortView, nat: Chains): void {
   const { name, sourceRanges, allowsNode, balancerIps } = view
   const { firewall, outside } = chainsOf(view)
@@ -222,6 +242,10 @@ function addFirewall(view: ServicePortView, nat: Chains): void {
 const endpointChain = ({ name, protocol }: ServicePortView, backend: Backend): string =>
   `KUBE-SEP-${hashOf(`${name}${protocol}${serverAddress(backend)}`, 16)}`
 
+/**
+ * Adds the rules that pick an endpoint: by session affinity first, and otherwise at random with
+ * equal probability. Mirrors `writeServiceToEndpointRules`.
+ */
 function addShares(
   view: ServicePortView,
   nat: Chains,

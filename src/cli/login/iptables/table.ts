@@ -1,4 +1,10 @@
-/** What a rule asks of a packet, as `iptables-save` writes it and as `iptables -L` lists it. */
+// The data model of iptables tables, chains and rules, from which the listing commands produce
+// their output.
+
+/**
+ * A rule's match or target option in two formats: `saved` for `iptables-save`, and `listed` for
+ * `iptables -L`.
+ */
 export interface Match {
   readonly saved: string
   readonly listed: string
@@ -9,14 +15,14 @@ export interface Rule {
   readonly destination?: string
   readonly protocol?: string
   readonly matches?: readonly Match[]
-  /** Missing: the rule only counts. */
+  /** The rule's `-j` target. Undefined for a rule that only counts packets. */
   readonly target?: string
   readonly options?: Match
 }
 
 export interface Chain {
   readonly name: string
-  /** Chains of the kernel's own have one. */
+  /** The chain's default policy. Only built-in chains have one. */
   readonly policy?: 'ACCEPT'
   readonly rules: readonly Rule[]
 }
@@ -51,7 +57,10 @@ export const ofType = (side: 'src' | 'dst'): Match => ({
   listed: `ADDRTYPE match ${side}-type LOCAL`,
 })
 
-/** The kernel keeps a probability in 31 bits. */
+/**
+ * Returns a match for one in `count` packets, chosen at random. The probability is rounded to 31
+ * bits, as the Linux kernel stores it.
+ */
 export function oneIn(count: number): Match {
   const kept = (Math.round((1 / count) * 2 ** 31) / 2 ** 31).toFixed(11)
   return {
@@ -60,12 +69,12 @@ export function oneIn(count: number): Match {
   }
 }
 
-/** Chains of a table, filled rule by rule. */
+/** Builds the chains of one iptables table, rule by rule. */
 export class Chains {
   readonly #rules = new Map<string, Rule[]>()
   readonly #own: readonly string[]
 
-  /** `own`: the kernel's, in its order. */
+  /** `builtIn` names the table's built-in chains, in the order in which iptables lists them. */
   constructor(...own: readonly string[]) {
     this.#own = own
     for (const name of own) this.#rules.set(name, [])
@@ -77,7 +86,10 @@ export class Chains {
     else this.#rules.set(chain, [...rules])
   }
 
-  /** Adds what is not there yet: others may have led to the same chain before. */
+  /**
+   * Appends the rules that the chain doesn't have yet. Another proxy mode may already have added
+   * the same jump.
+   */
   ensure(chain: string, ...rules: readonly Rule[]): void {
     const textOf = ({ matches = [], target }: Rule) =>
       `${target} ${matches.map(({ saved }) => saved).join(' ')}`
@@ -85,7 +97,7 @@ export class Chains {
     this.add(chain, ...rules.filter((rule) => !known.has(textOf(rule))))
   }
 
-  /** Makes chains, or takes all out of them. */
+  /** Removes all rules from the chains, and creates chains that don't exist. */
   flush(...chains: readonly string[]): void {
     for (const chain of chains) this.#rules.set(chain, [])
   }

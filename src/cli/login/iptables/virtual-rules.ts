@@ -1,3 +1,5 @@
+// Generates, for display only, the iptables rules of kube-proxy's IPVS mode. Mirrors
+// `writeIptablesRules` in pkg/proxy/ipvs.
 import type { IpSet } from '../ipvs/ip-sets'
 import { addForwarding, addMasquerade, refused, type Written } from './service-rules'
 import { type Chains, comment, inState, type Match, ofType, type Rule } from './table'
@@ -7,7 +9,10 @@ const inSet = (name: string, sides: string): Match => ({
   listed: `match-set ${name} ${sides}`,
 })
 
-/** What kube-proxy writes in IPVS mode: few rules, which ask sets of addresses. */
+/**
+ * Writes the iptables rules that kube-proxy installs in IPVS mode. There are few, because they
+ * match ipsets instead of single Services.
+ */
 export function writeVirtual(sets: readonly IpSet[], { nat, filter, podRange }: Written): void {
   nat.flush('KUBE-SERVICES', 'KUBE-POSTROUTING', 'KUBE-NODE-PORT', 'KUBE-LOAD-BALANCER')
   nat.flush('KUBE-MARK-MASQ')
@@ -17,7 +22,7 @@ export function writeVirtual(sets: readonly IpSet[], { nat, filter, podRange }: 
     const set = sets.find((one) => one.name === `KUBE-${name}`)
     return set && set.members.length > 0 ? set : undefined
   }
-  /** Nothing is written about an empty set. */
+  /** Returns the rule with a match on the named ipset, or no rule if the set is empty. */
   const ask = (name: string, sides: string, rule: Rule): readonly Rule[] => {
     const set = found(name)
     if (!set) return []
@@ -82,7 +87,10 @@ export function writeVirtual(sets: readonly IpSet[], { nat, filter, podRange }: 
   )
 }
 
-/** Packets from other machines to an external address, and those to one that is the machine's own. */
+/**
+ * Expands a rule for external IPs into two `ACCEPT` rules: one for packets from other machines, and
+ * one for packets to an address of this machine.
+ */
 function fromOutside(rule: Rule): readonly Rule[] {
   const { matches = [] } = rule
   const far: Match = {

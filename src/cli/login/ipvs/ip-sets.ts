@@ -1,3 +1,5 @@
+// Generates, for display only, the ipsets of kube-proxy's IPVS mode. Mirrors `ipsetInfo` in
+// pkg/proxy/ipvs.
 import type { NodeTopology } from '../../../node/network/endpoints'
 import type { RuleTable } from '../../../node/network/rule-table'
 import { type ServicePortView, servicePortsOf } from '../proxy/service-ports'
@@ -7,7 +9,7 @@ type SetType = 'hash:ip,port' | 'hash:ip,port,ip' | 'hash:ip,port,net' | 'bitmap
 export interface IpSet {
   readonly name: string
   readonly type: SetType
-  /** What kube-proxy writes beside the rules that ask for it. */
+  /** The comment that kube-proxy puts on iptables rules that match this ipset. */
   readonly comment: string
   readonly members: readonly string[]
 }
@@ -16,11 +18,11 @@ interface Around {
   readonly node: string
   readonly nodeIp: string
   readonly healthPorts: readonly number[]
-  /** Addresses of the device `kube-ipvs0`. */
+  /** The addresses that are bound to the dummy interface `kube-ipvs0`. */
   readonly bound: readonly string[]
 }
 
-/** The sets of a machine whose rules these are. */
+/** Builds a machine's ipsets from its Service rules. */
 export function kernelSets(
   place: NodeTopology,
   rules: RuleTable,
@@ -32,7 +34,10 @@ export function kernelSets(
   return setsOf(ports, around)
 }
 
-/** Addresses and ports by which iptables, in IPVS mode, tells packets apart: all sets that there are. */
+/**
+ * Builds every ipset of IPVS mode, including the empty ones. The iptables rules of that mode
+ * classify packets by these sets of addresses and ports.
+ */
 function setsOf(
   ports: readonly ServicePortView[],
   { node, nodeIp, healthPorts, bound }: Around,

@@ -7,10 +7,16 @@ import { type IpSet, kernelSets } from './ip-sets'
 const version = 'v7.22'
 const usage = "Try `ipset help' for more information.\n"
 const portsMax = 65_535
-/** About what the kernel needs. */
+/**
+ * Approximate sizes in bytes for the `Size in memory` line: a port bitmap, an empty hash set, and
+ * one hash entry.
+ */
 const [bitmapBytes, hashBytes, entryBytes] = [8_264, 208, 64]
 
-/** `ipset`, for who looks: kube-proxy alone writes sets, in IPVS mode. */
+/**
+ * Creates the `ipset` program, which can only list sets. In the simulation only kube-proxy creates
+ * them, in IPVS mode.
+ */
 export function ipset(env: ProcessEnv, podRange: string): Program {
   return function* (process) {
     const words = process.args.slice(1)

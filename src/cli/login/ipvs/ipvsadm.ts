@@ -20,7 +20,10 @@ const changes =
   /^(-[ADEaedCRSZ]|--(add|edit|delete)-(service|server)|--clear|--restore|--zero|--set)$/
 const misuse = 2
 
-/** `ipvsadm`, for who looks: kube-proxy alone writes its table. `nodeIps`: the machine's own, by family. */
+/**
+ * Creates the `ipvsadm` program, which can only list the IPVS table that kube-proxy maintains.
+ * `nodeIps` holds the machine's address in each IP family.
+ */
 export function ipvsadm(env: ProcessEnv, nodeIps: readonly string[]): Program {
   return function* (process) {
     const words = process.args.slice(1)
@@ -81,7 +84,10 @@ export function ipvsadm(env: ProcessEnv, nodeIps: readonly string[]): Program {
   }
 }
 
-/** Each request is one packet here, and so is each answer. */
+/**
+ * Formats the output of `ipvsadm --stats`. The simulation counts each request and each response as
+ * one packet.
+ */
 function statisticsText(
   services: readonly VirtualService[],
   totalsOf: (service: VirtualService, server: string) => Readonly<IpvsTotals>,

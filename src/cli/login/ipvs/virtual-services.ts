@@ -1,17 +1,25 @@
+// Derives the IPVS virtual servers that kube-proxy would create, as `syncProxyRules` in
+// pkg/proxy/ipvs does.
 import type { Backend } from '../../../node/network/endpoints'
 import type { ServicePortView } from '../proxy/service-ports'
 
-/** One address and port that IPVS serves. */
+/** An IPVS virtual server: one protocol, address and port, with its real servers. */
 export interface VirtualService {
   readonly protocol: string
   readonly ip: string
   readonly port: number
   readonly servers: readonly Backend[]
-  /** 0: not persistent. */
+  /**
+   * The persistence timeout for session affinity, in seconds, or 0 if the virtual server is not
+   * persistent.
+   */
   readonly affinitySeconds: number
 }
 
-/** As `ipvsadm` lists them: by protocol, address and port. `takesNodePorts`: at the machine's address. */
+/**
+ * Returns the virtual servers for the Service ports, sorted by protocol, address and port as
+ * `ipvsadm` lists them. If `servesNodePorts` is set, node ports are included, at `nodeIp`.
+ */
 export function virtualServices(
   ports: readonly ServicePortView[],
   nodeIp: string,
@@ -20,7 +28,7 @@ export function virtualServices(
   const all = ports.flatMap((view): VirtualService[] => {
     const { protocol, affinitySeconds, cluster, local, port, nodePort } = view
     const common = { protocol, affinitySeconds }
-    // Servers elsewhere stand in where the policy is `Local` and none is here.
+    // With a `Local` traffic policy and no local endpoint, fall back to the cluster-wide endpoints.
     const under = (isLocal: boolean) => (isLocal && local.length > 0 ? local : cluster)
     const outside = { ...common, servers: under(view.isOutsideLocal) }
     return [

@@ -1,3 +1,4 @@
+// The context and helpers that all kubeadm subcommands share.
 import { CONFIGMAPS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import type { Result } from '../../../client/request'
@@ -7,14 +8,20 @@ import type { FileResult } from '../../../userland/files/errno'
 import type { Process } from '../../../userland/shell/process'
 import { inColumns } from '../programs/columns'
 
-/** What a release of kubeadm brings along for a machine. */
+/**
+ * The release data that kubeadm needs on one machine: its version, images, control plane endpoint
+ * and static pod manifests.
+ */
 export interface KubeadmRelease {
-  /** As `kubeadm version` tells it. */
+  /** The build information that `kubeadm version` prints. */
   readonly build: { readonly [field: string]: string }
   readonly images: readonly string[]
-  /** `lb-1:6443` */
+  /** The control plane endpoint, such as `lb-1:6443`. */
   readonly endpoint: string
-  /** The static pods that it writes for this master; none on other machines. */
+  /**
+   * The static pod manifests that kubeadm writes on this master, by component name. Empty on other
+   * machines.
+   */
   readonly manifests: { readonly [component: string]: string }
 }
 
@@ -27,23 +34,30 @@ export interface Call {
   readonly flags: ReadonlyMap<string, string>
 }
 
-/** Ends the program with its words. */
+/** An error that makes kubeadm print the message and exit with code 1. */
 export class KubeadmFailure extends Error {}
 
 export const isMaster = ({ release }: Call) => Object.keys(release.manifests).length > 0
 
+/** Returns the value of an API response, or throws a `KubeadmFailure` with its error. */
 export function answered<T>(result: Result<T>): T {
   if (result.ok) return result.value
   throw new KubeadmFailure(`error: ${result.error.message}`)
 }
 
-/** Files that root cannot use are broken by somebody. */
+/**
+ * Returns the value of a file operation, or throws a `KubeadmFailure`. kubeadm runs as root, so any
+ * failure is reported as a missing file.
+ */
 export function worked<T>(result: FileResult<T>, path: string): T {
   if (result.ok) return result.value
   throw new KubeadmFailure(`error: open ${path}: no such file or directory`)
 }
 
-/** What the cluster was made with; the answer is its Kubernetes version. */
+/**
+ * Reads the `kubeadm-config` ConfigMap, printing kubeadm's progress lines, and returns the
+ * cluster's Kubernetes version. Mirrors `FetchInitConfigurationFromCluster`.
+ */
 export function* readConfiguration(call: Call, phase: string): Task<string> {
   const { process, client } = call
   yield* process.print(

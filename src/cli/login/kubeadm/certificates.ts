@@ -1,3 +1,5 @@
+// `kubeadm certs check-expiration` and `renew`. Mirrors `newCmdCertsExpiration` and the `renew`
+// subcommands in cmd/kubeadm/app/cmd/certs.go.
 import type { Task } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import { formatDate } from '../../../userland/shell/dates'
@@ -10,9 +12,11 @@ const year = 365 * day
 interface Certificate {
   readonly name: string
   readonly file: string
-  /** Missing: it signs others. */
+  /**
+   * The name of the CA that signed this certificate. Undefined if the certificate is itself a CA.
+   */
   readonly authority?: string
-  /** What `kubeadm certs renew` calls it. */
+  /** The description of the certificate that `kubeadm certs renew` prints. */
   readonly purpose?: string
 }
 
@@ -48,7 +52,10 @@ const authorities: readonly Certificate[] = [
   { name: 'front-proxy-ca', file: 'pki/front-proxy-ca.crt' },
 ]
 
-/** Certificates run from the moment in which their file was written. */
+/**
+ * Returns when a certificate expires: one year after its file's modification time, or ten years for
+ * a CA. Undefined if the file is missing.
+ */
 function expiryOf({ process }: Call, { file, authority }: Certificate): Micros | undefined {
   const found = process.files.stat(`${folder}/${file}`)
   if (!found.ok) return undefined
@@ -81,7 +88,10 @@ export function* checkExpiration(call: Call): Task<number> {
   return 0
 }
 
-/** `kubeadm certs renew all`, or one by its name. */
+/**
+ * Runs `kubeadm certs renew all` or `kubeadm certs renew NAME`. Renewing a certificate only updates
+ * its file's modification time.
+ */
 export function* renew(call: Call): Task<number> {
   const [wanted] = call.operands
   const chosen = certificates.filter(({ name }) => wanted === 'all' || wanted === name)

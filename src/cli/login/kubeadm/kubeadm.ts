@@ -1,3 +1,5 @@
+// The `kubeadm` program, with a subset of the subcommands of `NewKubeadmCommand` in
+// cmd/kubeadm/app/cmd.
 import { ApiClient } from '../../../client/api-client'
 import type { Identity } from '../../../client/request'
 import { type Cri, criServiceName } from '../../../node/runtime/cri'
@@ -37,7 +39,7 @@ ${Object.keys(commands)
   .map((words) => `  ${words}\n`)
   .join('')}`
 
-/** `asker`: in whose name the API servers are asked. */
+/** Creates the `kubeadm` program, which authenticates to the API servers as `identity`. */
 export function kubeadm(env: ProcessEnv, release: KubeadmRelease, identity: Identity): Program {
   return function* (process) {
     const { operands, flags } = read(process.args.slice(1))
@@ -122,7 +124,10 @@ function* pull({ env, process, release }: Call): Task<number> {
   return 0
 }
 
-/** Every machine that has kubeadm is part of a cluster already. */
+/**
+ * Fails `kubeadm init` and `kubeadm join` with preflight errors, because every machine that has
+ * kubeadm is already part of a cluster.
+ */
 function* refuse(call: Call): Task<number> {
   const { process } = call
   yield* process.print('[preflight] Running pre-flight checks\n')

@@ -1,3 +1,5 @@
+// `kubeadm token generate`, `list`, `create` and `delete`. Mirrors `RunListTokens`,
+// `RunCreateToken` and their siblings in cmd/kubeadm/app/cmd/token.go.
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import type { Secret } from '../../../api/generated/core-v1'

@@ -1,3 +1,5 @@
+// `kubeadm upgrade plan` and `upgrade node`. Mirrors cmd/kubeadm/app/cmd/upgrade, and
+// `StaticPodControlPlane` in its upgrade phases.
 import type { Node } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
 import { NODES } from '../../../api/resources'
@@ -9,7 +11,10 @@ const masterLabel = 'node-role.kubernetes.io/control-plane'
 const kubeletFile = '/var/lib/kubelet/config.yaml'
 const manifests = '/etc/kubernetes/manifests'
 
-/** `kubeadm upgrade plan`: nothing newer than what runs can be had here. */
+/**
+ * Runs `kubeadm upgrade plan`. The simulation has only one Kubernetes release, so no newer version
+ * is ever offered.
+ */
 export function* plan(call: Call): Task<number> {
   const { process, client, release } = call
   yield* process.print('[preflight] Running pre-flight checks.\n')
@@ -33,7 +38,10 @@ export function* plan(call: Call): Task<number> {
   return 0
 }
 
-/** `kubeadm upgrade node`: puts what the release has in place of what the machine has. */
+/**
+ * Runs `kubeadm upgrade node`: restores the release's static pod manifests on a master and rewrites
+ * the kubelet configuration, backing up the old files.
+ */
 export function* upgradeNode(call: Call): Task<number> {
   const { process } = call
   const version = yield* readConfiguration(call, 'upgrade')

@@ -10,7 +10,10 @@ import { translated } from './translated'
 const version = 'nftables v1.1.3 (Commodore Bullmoose #4)'
 const kinds = /^(chain|set|map|counter)$/
 
-/** `nft`, for who looks: rules are written by the kubelet and kube-proxy. */
+/**
+ * Creates the `nft` program, which can only list rules. In the simulation, users can't change the
+ * rules of the kubelet and kube-proxy.
+ */
 export function nft(env: ProcessEnv, podRange: string, ipv6?: PacketRules): Program {
   const nodeIp = env.self.ip
   const tables = (family: string): readonly NftTable[] => {
@@ -73,7 +76,10 @@ export function nft(env: ProcessEnv, podRange: string, ipv6?: PacketRules): Prog
   }
 }
 
-/** What kube-proxy writes for Services of IPv6: the same, in the words of that family. */
+/**
+ * Builds kube-proxy's nftables table for IPv6 Services, which has the IPv4 table's rules in `ip6`
+ * syntax.
+ */
 function tables6({ host, clock }: ProcessEnv, of: PacketRules): readonly NftTable[] {
   const table = proxyTable(kernelNetwork(host), { ...of, now: clock.monotonic() })
   if (!table) return []

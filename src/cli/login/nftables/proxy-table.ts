@@ -1,3 +1,5 @@
+// Generates, for display only, the table of kube-proxy's nftables mode. Mirrors `setupNFTables` and
+// `syncProxyRules` in pkg/proxy/nftables.
 import { formatAddressRange } from '../../../api/machinery/address-range'
 import type { Backend } from '../../../node/network/endpoints'
 import type { KernelNetwork } from '../../../node/network/kernel'
@@ -22,7 +24,7 @@ const isNew = 'ct state new jump'
 const hook = (type: string, at: string, priority: string) =>
   `type ${type} hook ${at} priority ${priority}; policy accept;`
 
-/** What kube-proxy writes in nftables mode; nothing in another. */
+/** Builds the `kube-proxy` nftables table. Undefined if kube-proxy runs in another mode. */
 export function proxyTable(kernel: KernelNetwork, around: Around): NftTable | undefined {
   const { proxy, rules, topology } = kernel
   if (proxy.mode !== 'nftables') return undefined
@@ -160,7 +162,7 @@ function setsOf(
   ]
 }
 
-/** `3h`, `1m30s`. */
+/** Formats a number of seconds as nft does, such as `3h` or `1m30s`. */
 function timeText(total: number): string {
   const parts = [
     [Math.floor(total / 86_400), 'd'],
@@ -171,9 +173,16 @@ function timeText(total: number): string {
   return parts.map(([count, unit]) => (count > 0 ? `${count}${unit}` : '')).join('') || '0s'
 }
 
-/** Whether anything may come in by an address of the service's inside or outside. */
+/**
+ * Returns the endpoints for traffic to a Service's cluster IP, according to its
+ * `internalTrafficPolicy`.
+ */
 const insideOf = ({ isInsideLocal, local, cluster }: ServicePortView): readonly Backend[] =>
   isInsideLocal ? local : cluster
+/**
+ * Returns the endpoints for external traffic to a Service, according to its
+ * `externalTrafficPolicy`.
+ */
 const outsideOf = ({ isOutsideLocal, local, cluster }: ServicePortView): readonly Backend[] =>
   isOutsideLocal ? local : cluster
 const hasFirewall = ({ balancerIps, sourceRanges }: ServicePortView): boolean =>
@@ -242,7 +251,10 @@ function mapsOf(ports: readonly ServicePortView[]): readonly NftObject[] {
   ]
 }
 
-/** The chains of one port of a service: for each policy, for the outside, and one for each endpoint. */
+/**
+ * Builds the chains of one Service port: `service-` and `local-` for the two traffic policies,
+ * `external-` and `firewall-` for external traffic, and one `endpoint-` chain per endpoint.
+ */
 function chainsOf(view: ServicePortView, podRange: string): readonly NftObject[] {
   const { protocol, port, clusterIp, cluster, local, affinitySeconds, isOutsideLocal } = view
   const name = portChain(view)

@@ -1,4 +1,6 @@
-/** A set, map, chain or counter, with what `nft list` writes between its brackets. */
+// The data model of nftables tables, and their format in `nft list`.
+
+/** An nftables set, map, chain or counter. `lines` is what `nft list` prints between its braces. */
 export interface NftObject {
   readonly kind: 'counter' | 'set' | 'map' | 'chain'
   readonly name: string
@@ -9,7 +11,10 @@ export interface NftTable {
   readonly family: 'ip' | 'ip6'
   readonly name: string
   readonly comment?: string
-  /** Written by `iptables`, whose rules nft can only show. */
+  /**
+   * Whether the table is managed by iptables-nft, in which case `nft list` prints a warning not to
+   * modify it.
+   */
   readonly isForeign?: true
   readonly objects: readonly NftObject[]
 }
@@ -17,7 +22,9 @@ export interface NftTable {
 const block = (head: string, lines: readonly string[], indent: string): string =>
   `${indent}${head} {\n${lines.map((line) => `${indent}\t${line}\n`).join('')}${indent}}\n`
 
-/** As `nft list table` writes it; `only`: just one of its objects. */
+/**
+ * Formats a table as `nft list table` does. If `only` is set, prints just that object of the table.
+ */
 export function tableText(table: NftTable, only?: NftObject): string {
   const { family, name, comment, isForeign, objects } = table
   const warning = `# Warning: table ${family} ${name} is managed by iptables-nft, do not touch!\n`
@@ -28,7 +35,10 @@ export function tableText(table: NftTable, only?: NftObject): string {
   return `${isForeign ? warning : ''}table ${family} ${name} {\n${said}${shown.join('\n')}}\n`
 }
 
-/** Elements stand below one another; addresses alone two in a line. */
+/**
+ * Formats the `elements` statement of a set or map, with `perLine` elements on each line. nft
+ * prints plain addresses two per line, and other elements one per line.
+ */
 export function elementsLine(elements: readonly string[], perLine = 1): readonly string[] {
   if (elements.length === 0) return []
   const lines: string[] = []

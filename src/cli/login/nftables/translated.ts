@@ -9,13 +9,19 @@ const hooks: { readonly [chain: string]: string } = {
   POSTROUTING: 'postrouting',
 }
 
-/** Where a chain of the kernel's own stands among others at its hook. */
+/**
+ * Returns the nft priority name of a built-in iptables chain, which orders it among the chains on
+ * the same hook.
+ */
 function priorityOf(table: string, chain: string): string {
   if (table !== 'nat') return table
   return /^(PREROUTING|OUTPUT)$/.test(chain) ? 'dstnat' : 'srcnat'
 }
 
-/** A table of iptables as nft shows it: the kernel keeps the rules of both in the same way. */
+/**
+ * Converts an iptables table to the form that `nft list` shows. With iptables-nft, the Linux kernel
+ * stores both kinds of rules as nftables rules.
+ */
 export function translated({ name, chains }: Table): NftTable {
   const objects = chains.map((chain): NftObject => {
     const at = hooks[chain.name]
@@ -30,7 +36,10 @@ export function translated({ name, chains }: Table): NftTable {
   return { family: 'ip', name, isForeign: true, objects }
 }
 
-/** Comments are not shown: the gaps are theirs. */
+/**
+ * Formats an iptables rule in nft syntax. A comment match is not shown and leaves only an extra
+ * space.
+ */
 function ruleText({ source, destination, protocol, matches = [], target, options }: Rule): string {
   const address = (side: string, text: string | undefined) => {
     if (text === undefined) return []
@@ -66,7 +75,7 @@ function matchText({ saved }: Match): string {
     const [all, ...parts] = pattern.exec(saved) ?? []
     if (all !== undefined) return write(...parts)
   }
-  // What nft has no words for.
+  // nft shows a match that it can't translate as an opaque xtables match.
   return `xt match "${/^-m (\w+)/.exec(saved)?.[1] ?? ''}"`
 }
 

@@ -1,4 +1,4 @@
-/** Rows under each other; the last cell has no room behind it. */
+/** Aligns rows in columns, as Go's `tabwriter` does. The last cell of each row is not padded. */
 export function inColumns(
   rows: readonly (readonly string[])[],
   { widthMin, gap } = { widthMin: 20, gap: 4 },

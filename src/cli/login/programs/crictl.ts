@@ -1,3 +1,5 @@
+// The `crictl` program, with a subset of the subcommands of cmd/crictl in
+// kubernetes-sigs/cri-tools.
 import { formatMicroTime } from '../../../api/machinery/time'
 import { ReceiveBuffer } from '../../../client/receive-buffer'
 import {
@@ -25,7 +27,10 @@ COMMANDS:
    exec, images, info, inspect, logs, pods, ps, pull, rm, rmi, rmp, stop, stopp, version
 `
 
-/** Speaks to the container runtime of the machine, as the kubelet does. */
+/**
+ * Creates the `crictl` program, which calls the machine's container runtime through the CRI, as the
+ * kubelet does.
+ */
 export function crictl(env: ProcessEnv): Program {
   return function* (process) {
     const words = process.args.slice(1)
@@ -79,7 +84,10 @@ function* find(call: Call, id = ''): Task<ContainerStatus | undefined> {
   return found
 }
 
-/** As every container of a pod has them; its configuration leaves out what its sandbox says. */
+/**
+ * Returns the standard `io.kubernetes.*` labels of a container. The pod's name and namespace come
+ * from the sandbox, because the container's config omits them.
+ */
 function labelsOf(cri: Cri, { sandboxId, podUid, config }: ContainerStatus) {
   const pod = cri.pod(podUid).sandboxes.find(({ id }) => id === sandboxId)?.config
   return {
@@ -162,7 +170,8 @@ const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
     const heard = new ReceiveBuffer<string | undefined>()
     const stop = cri.followLogs(found.id, {
       lines: (added) => {
-        // A reader that falls behind misses lines, as it does when a real log is rotated.
+        // Drop log lines while the buffer is full. A slow reader also loses lines when a real log
+        // is rotated.
         if (heard.isFull) return
         const text = added.map((line) => line.text).join('\n')
         heard.push(text, text.length)
@@ -269,7 +278,10 @@ const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
   },
 }
 
-/** Flags stand before the container's id; what follows it is the command's. */
+/**
+ * Drops the flags before the container ID. Everything after the ID belongs to the command to run,
+ * including its flags.
+ */
 function withoutFlags(words: readonly string[]): readonly string[] {
   const at = words.findIndex((word) => !word.startsWith('-'))
   return words.slice(at)

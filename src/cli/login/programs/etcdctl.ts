@@ -1,3 +1,4 @@
+// The `etcdctl` program, with a subset of the subcommands of etcdctl/ctlv3/command in etcd-io/etcd.
 import { fnv1a32 } from '../../../api/machinery/hash'
 import { EtcdClient } from '../../../control-plane/etcd/client'
 import {
@@ -18,15 +19,22 @@ const usage = `NAME:
 COMMANDS:
 	compaction, del, endpoint health, endpoint status, get, member list, put, snapshot save, snapshot status, version, watch
 `
+/**
+ * The start of a file from `snapshot save`. The file is a text header followed by the keys as JSON,
+ * not a real bbolt database.
+ */
 const snapshotFormat = 'etcd-snapshot '
 
-/** A member of etcd, by its machine. */
+/** The name and IP address of a machine that runs an etcd member. */
 export interface EtcdMachine {
   readonly name: string
   readonly ip: string
 }
 
-/** Speaks to the etcd member of this machine, or to those that `--endpoints` names. */
+/**
+ * Creates the `etcdctl` program, which connects to the etcd member on this machine, or to the
+ * members in `--endpoints`.
+ */
 export function etcdctl(env: ProcessEnv, members: readonly EtcdMachine[]): Program {
   return function* (process) {
     const { words, flags } = read(process.args.slice(1))
@@ -89,6 +97,10 @@ type Answer<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly error: unknown }
 
+/**
+ * Returns the value of an etcd response. On an error, prints it as etcdctl does and returns
+ * undefined.
+ */
 function* valueIn<T>({ process }: Call, answer: Answer<T>): Task<T | undefined> {
   if (answer.ok) return answer.value
   const { error } = answer
@@ -206,7 +218,8 @@ const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
   },
   *'member list'(call) {
     const { process, members } = call
-    // Asked of a quorum, as all that is not said to be local.
+    // `member list` is linearizable by default and so needs a quorum. A linearizable read checks
+    // for one.
     if (!(yield* valueIn(call, yield* call.client.range({ key: 'health' })))) return 1
     const rows = members.map(({ name, ip }, at) => [
       (at + 1).toString(16),

@@ -9,13 +9,16 @@ import { type EtcdMachine, etcdctl } from './etcdctl'
 import { type Ipv6Site, ip } from './ip'
 import { systemctl } from './systemctl'
 
-/** What looks after a machine of a cluster. */
+/**
+ * Creates the administration programs of a cluster machine, such as `crictl`, `systemctl` and
+ * `iptables`, by name.
+ */
 export function administrationPrograms(
   env: ProcessEnv,
   place: {
     readonly isControlPlane: boolean
     readonly podRange: string
-    /** Missing: there is no IPv6. */
+    /** The machine's IPv6 configuration. Undefined in an IPv4-only cluster. */
     readonly ipv6?: Ipv6Site
     readonly gateway: string
     readonly etcd: readonly EtcdMachine[]

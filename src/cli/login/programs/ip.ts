@@ -5,7 +5,7 @@ import { programs } from '../../../node/runtime/programs'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Program } from '../../../userland/shell/process'
 
-/** A node's part of the pod network, unless somebody asks for another. */
+/** The number of addresses in a node's pod CIDR, assuming the default mask size of /24. */
 const nodeRange = 256
 const isRoute = /^r(o(u(te?)?)?)?$/
 const isAddress = /^a(d(d(r(e(ss?)?)?)?)?)?$/
@@ -13,8 +13,8 @@ const isLink = /^l(i(nk?)?)?$/
 const device = 'kube-ipvs0'
 
 /**
- * `ip`: on a machine, its routes lead to the pods of the other nodes, too, and in IPVS mode it has the
- * addresses of Services itself.
+ * Creates iproute2's `ip` program for a machine. It extends the standard `ip` with routes to the
+ * pods of all nodes and, in IPVS mode, with the Service addresses on `kube-ipvs0`.
  */
 export function ip(env: ProcessEnv, { podRange, gateway, ipv6 }: RouteOptions): Program {
   return function* (process) {
@@ -75,6 +75,7 @@ export function ip(env: ProcessEnv, { podRange, gateway, ipv6 }: RouteOptions): 
 type Routes = KernelNetwork['routes']
 const metric = 'metric 1024 pref medium'
 
+/** Formats the output of `ip -6 route get`. */
 function way6(routes: Routes, { addressOf }: Ipv6Site, own: string, to: string): string {
   const machine = routes.machineOf(to)
   const nodeIp = addressOf(own)
@@ -83,7 +84,7 @@ function way6(routes: Routes, { addressOf }: Ipv6Site, own: string, to: string):
   return `${to} from :: ${way} src ${nodeIp} ${metric}\n`
 }
 
-/** Each node has a /64 of the pods' range. */
+/** Formats the output of `ip -6 route`. Each node has a /64 of the cluster's pod CIDR. */
 function routes6(routes: Routes, { addressOf, podRange }: Ipv6Site, own: string): string {
   const whole = parseRange(podRange)
   const count = Number(whole?.size ?? 0) / 2 ** 64
@@ -110,11 +111,11 @@ function deviceText(addresses: readonly string[]): string {
   return `3: ${device}: <BROADCAST,NOARP> mtu 1500 qdisc noop state DOWN group default \n    link/ether 2e:5a:1c:90:7b:04 brd ff:ff:ff:ff:ff:ff\n${lines.join('')}`
 }
 
-/** The IPv6 beside a machine's IPv4. */
+/** The IPv6 configuration of a machine in a dual-stack cluster. */
 export interface Ipv6Site {
-  /** Where pods are: `fd00:10:244::/56`. */
+  /** The cluster's IPv6 pod CIDR, such as `fd00:10:244::/56`. */
   readonly podRange: string
-  /** Of a machine, by its address of IPv4. */
+  /** Returns the IPv6 address of the machine that has the given IPv4 address. */
   readonly addressOf: (ip: string) => string
 }
 

@@ -10,7 +10,10 @@ const notFound = 5
 const inactive = 3
 const shownLines = 10
 
-/** Looks after the machine's units: `systemctl status kubelet`. */
+/**
+ * Creates systemd's `systemctl` program, which lists, starts and stops the machine's units and
+ * shows their status.
+ */
 export function systemctl(env: ProcessEnv): Program {
   return function* (process) {
     const words = process.args.slice(1).filter((word) => !word.startsWith('-'))

@@ -1,40 +1,53 @@
+// A per-port view of a node's Service rules, from which iptables, IPVS and nftables output is
+// generated. Mirrors kube-proxy's `BaseServicePortInfo` and `CategorizeEndpoints`.
 import type { ServicePort } from '../../../api/generated/core-v1'
 import { formatAddressRange, isInRange } from '../../../api/machinery/address-range'
 import type { Backend, NodeTopology } from '../../../node/network/endpoints'
 import type { RuleTable } from '../../../node/network/rule-table'
 import type { Destination } from '../../../node/network/rules'
 
-/** One port of a Service, as the kube-proxy of one node sees it. */
+/** One port of a Service, as the kube-proxy on one node sees it. */
 export interface ServicePortView {
-  /** `default/web:http`; without a colon where the port has no name. */
+  /** The Service port's full name, such as `default/web:http`. An unnamed port has no colon. */
   readonly name: string
-  /** `namespace/name`. */
+  /** The Service, as `namespace/name`. */
   readonly service: string
   readonly portName: string
   readonly protocol: string
   readonly port: number
-  /** 0: none. */
+  /** The node port, or 0 if the Service port has none. */
   readonly nodePort: number
   readonly clusterIp: string
   readonly externalIps: readonly string[]
   readonly balancerIps: readonly string[]
-  /** Who may use a load balancer's address; empty: everybody. */
+  /**
+   * The client CIDRs that may use the load balancer addresses (`loadBalancerSourceRanges`). Empty
+   * if all clients may.
+   */
   readonly sourceRanges: readonly string[]
-  /** Whether the node itself is among them. */
+  /** Whether the node's own address is in `sourceRanges`. */
   readonly allowsNode: boolean
-  /** 0: no affinity. */
+  /** The timeout of client IP session affinity, in seconds, or 0 without affinity. */
   readonly affinitySeconds: number
-  /** Traffic policies `Local`. */
+  /** Whether the Service's `internalTrafficPolicy` is `Local`. */
   readonly isInsideLocal: boolean
+  /** Whether the Service's `externalTrafficPolicy` is `Local`. */
   readonly isOutsideLocal: boolean
+  /** Whether the Service port has a node port, an external IP or a load balancer IP. */
   readonly isExposed: boolean
-  /** There is an endpoint somewhere. */
+  /** Whether the Service port has an endpoint on any node. */
   readonly hasEndpoints: boolean
-  /** For the policy `Cluster`, when anything needs it. */
+  /**
+   * The endpoints for the `Cluster` traffic policy. Empty if no traffic to this port uses that
+   * policy.
+   */
   readonly cluster: readonly Backend[]
-  /** For the policy `Local`, likewise. */
+  /**
+   * The endpoints on this node, for the `Local` traffic policy. Empty if no traffic to this port
+   * uses that policy.
+   */
   readonly local: readonly Backend[]
-  /** All that this node may lead to. */
+  /** All endpoints that this node may send traffic to: the union of `cluster` and `local`. */
   readonly reachable: readonly Backend[]
 }
 
@@ -44,7 +57,10 @@ interface Addressed extends Destination {
 
 const none: readonly Backend[] = []
 
-/** What a node's rules say, port by port, in the order in which they came: those of its address' family. */
+/**
+ * Groups a node's Service rules by Service port, in the order in which they were added. Includes
+ * only the IP family of `nodeIp`.
+ */
 export function servicePortsOf(
   rules: RuleTable,
   place: NodeTopology,
