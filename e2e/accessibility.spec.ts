@@ -1,18 +1,18 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { faultsOf } from './axe'
+import { axeViolations } from './axe'
 import { Playground, web } from './page'
 
-interface Visit {
+interface AuditOptions {
   /**
    * The key that closes the part after the audit. Defaults to Escape; an empty string leaves it
    * open.
    */
-  readonly leave?: string
+  readonly closeKey?: string
   /** Audits the whole page instead of one part, for steps that change more than one panel. */
-  readonly whole?: boolean
+  readonly wholePage?: boolean
 }
 
-class Tourist {
+class Auditor {
   readonly page: Page
   readonly playground: Playground
 
@@ -22,28 +22,33 @@ class Tourist {
   }
 
   /** Opens a part of the page, checks it with axe, and closes it. */
-  async visit(what: string, show: () => Promise<unknown>, seen: string, visit: Visit = {}) {
-    const { leave = 'Escape', whole = false } = visit
-    await test.step(what, async () => {
+  async audit(
+    stepName: string,
+    show: () => Promise<unknown>,
+    selector: string,
+    options: AuditOptions = {},
+  ) {
+    const { closeKey = 'Escape', wholePage = false } = options
+    await test.step(stepName, async () => {
       await show()
-      await expect(this.page.locator(seen).first()).toBeVisible()
-      const dialog = `:is([role="dialog"], [role="alertdialog"]):has(${seen})`
+      await expect(this.page.locator(selector).first()).toBeVisible()
+      const dialog = `:is([role="dialog"], [role="alertdialog"]):has(${selector})`
       const inDialog = (await this.page.locator(dialog).count()) > 0
-      const part = whole ? 'html' : inDialog ? dialog : seen
-      expect.soft(await faultsOf(this.page, part), what).toEqual([])
-      if (leave) await this.page.keyboard.press(leave)
+      const auditedSelector = wholePage ? 'html' : inDialog ? dialog : selector
+      expect.soft(await axeViolations(this.page, auditedSelector), stepName).toEqual([])
+      if (closeKey) await this.page.keyboard.press(closeKey)
     })
   }
 
   inspect(kind: string, show: () => Promise<unknown>) {
-    return this.visit(`inspector of a ${kind}`, show, '[data-testid="inspector"]')
+    return this.audit(`inspector of a ${kind}`, show, '[data-testid="inspector"]')
   }
 
   press(key: string) {
     return () => this.page.keyboard.press(key)
   }
 
-  help(entry: string) {
+  chooseFromPageMenu(entry: string) {
     return async () => {
       await this.page.getByTestId('page-menu-toggle').click()
       await this.page.getByRole('menuitem', { name: entry }).click()
@@ -51,7 +56,7 @@ class Tourist {
   }
 }
 
-const timeline = (shows: string) => `[data-testid="timeline"]:has([data-testid="${shows}"] *)`
+const timeline = (testId: string) => `[data-testid="timeline"]:has([data-testid="${testId}"] *)`
 
 test.describe('axe finds no violations in the light and dark themes', () => {
   // Reduces motion, because an element that fades in briefly has too little contrast.
@@ -60,21 +65,21 @@ test.describe('axe finds no violations in the light and dark themes', () => {
   test.slow()
 
   test('on the page, its panels and the inspector', async ({ page }) => {
-    const tourist = new Tourist(page)
-    const { playground } = tourist
+    const auditor = new Auditor(page)
+    const { playground } = auditor
     await playground.open()
     await playground.apply(web(2, 'nginx:1.27'))
     await playground.speed('10×')
     await playground.expectReady('web-', 2)
-    await tourist.visit('the page with all panels', tourist.press('e'), '[data-testid="feed"]', {
-      leave: 'e',
-      whole: true,
+    await auditor.audit('the page with all panels', auditor.press('e'), '[data-testid="feed"]', {
+      closeKey: 'e',
+      wholePage: true,
     })
-    const open = (thing: Locator) => () => playground.act(thing, 'Inspect')
-    await tourist.inspect('worker', open(playground.machine('worker-1')))
+    const open = (target: Locator) => () => playground.act(target, 'Inspect')
+    await auditor.inspect('worker', open(playground.machine('worker-1')))
     const deployment = page.locator('[data-testid="deployment"][data-name="web"]')
-    await tourist.inspect('Deployment', () => playground.act(deployment, 'Inspect'))
-    await tourist.visit(
+    await auditor.inspect('Deployment', () => playground.act(deployment, 'Inspect'))
+    await auditor.audit(
       'the menu of a machine',
       async () => {
         await playground.machine('worker-1').focus()
@@ -82,65 +87,73 @@ test.describe('axe finds no violations in the light and dark themes', () => {
       },
       '[data-testid="menu"]',
     )
-    await tourist.visit('ownership', tourist.press('a'), '.stage-panel', { leave: '' })
-    await tourist.visit('traffic', tourist.press('a'), '.stage-panel', { leave: '' })
+    await auditor.audit('ownership', auditor.press('a'), '.stage-panel', { closeKey: '' })
+    await auditor.audit('traffic', auditor.press('a'), '.stage-panel', { closeKey: '' })
     const tag = page.locator('[data-testid="wire-tag"][data-key^="endpoint:"]').first()
-    await tourist.visit('a link', () => tag.click(), '[data-testid="wire-details"]')
+    await auditor.audit('a link', () => tag.click(), '[data-testid="wire-details"]')
     const filter = page.getByTestId('filter')
-    await tourist.visit('the filter', () => filter.click(), '[data-testid="filter-panel"]')
+    await auditor.audit('the filter', () => filter.click(), '[data-testid="filter-panel"]')
     await playground.page.keyboard.press('a')
-    await tourist.visit('X-ray', tourist.press('x'), '[data-testid="graph"]', { leave: 'x' })
+    await auditor.audit('X-ray', auditor.press('x'), '[data-testid="graph"]', { closeKey: 'x' })
   })
 
   test('in dialogs and menus', async ({ page }) => {
-    const tourist = new Tourist(page)
-    await tourist.playground.open()
+    const auditor = new Auditor(page)
+    await auditor.playground.open()
     await page.getByTestId('clock').getByRole('button', { name: 'Pause' }).click()
     const click = (id: string) => () => page.getByTestId(id).click()
-    await tourist.visit('the menu', click('page-menu-toggle'), '[data-testid="page-menu"]')
-    await tourist.visit('keys and legend', tourist.press('?'), '[data-testid="legend"]')
-    await tourist.visit('settings', tourist.help('Settings…'), '[data-testid="settings"]')
-    await tourist.visit('runs', tourist.help('Runs…'), '[data-testid="runs"]')
-    await tourist.visit('set-up', tourist.press('n'), '[data-testid="set-up"]')
-    await tourist.visit('reset', tourist.press('r'), '[data-testid="action-dialog"]')
-    await tourist.visit('palette', tourist.press('Control+k'), '[data-testid="palette"]')
-    await tourist.visit('gallery', click('examples'), '[data-testid="gallery"]')
-    await tourist.visit('an earlier moment', tourist.press('b'), '[data-testid="visit"]', {
-      leave: '',
+    await auditor.audit('the menu', click('page-menu-toggle'), '[data-testid="page-menu"]')
+    await auditor.audit('keys and legend', auditor.press('?'), '[data-testid="legend"]')
+    await auditor.audit(
+      'settings',
+      auditor.chooseFromPageMenu('Settings…'),
+      '[data-testid="settings"]',
+    )
+    await auditor.audit('runs', auditor.chooseFromPageMenu('Runs…'), '[data-testid="runs"]')
+    await auditor.audit('set-up', auditor.press('n'), '[data-testid="set-up"]')
+    await auditor.audit('reset', auditor.press('r'), '[data-testid="action-dialog"]')
+    await auditor.audit('palette', auditor.press('Control+k'), '[data-testid="palette"]')
+    await auditor.audit('gallery', click('examples'), '[data-testid="gallery"]')
+    await auditor.audit('an earlier moment', auditor.press('b'), '[data-testid="visit"]', {
+      closeKey: '',
     })
     const compare = page.getByRole('button', { name: 'Compare with the present' })
     const comparison = '[data-testid="comparison-with-present"] > :nth-child(2)'
-    await tourist.visit('a comparison', () => compare.click(), comparison)
+    await auditor.audit('a comparison', () => compare.click(), comparison)
     await page.getByRole('button', { name: 'Return to the present' }).click()
-    await tourist.visit('the tour', tourist.help('Take a tour'), '[data-testid="tour"]')
+    await auditor.audit(
+      'the tour',
+      auditor.chooseFromPageMenu('Take a tour'),
+      '[data-testid="tour"]',
+    )
   })
 
   test('in the tree, the tables and presenter mode', async ({ page }) => {
-    const tourist = new Tourist(page)
-    const { playground } = tourist
+    const auditor = new Auditor(page)
+    const { playground } = auditor
     await playground.open()
     await playground.apply(web(2, 'nginx:1.27'))
     await playground.speed('10×')
     await playground.expectReady('web-', 2)
     await page.getByTestId('clock').getByRole('button', { name: 'Pause' }).click()
-    await tourist.visit('the tree', tourist.press('t'), '[data-testid="tree"]', {
-      leave: '',
-      whole: true,
+    await auditor.audit('the tree', auditor.press('t'), '[data-testid="tree"]', {
+      closeKey: '',
+      wholePage: true,
     })
     for (const name of ['Machines', 'Pods', 'Services', 'Workloads', 'Events']) {
       const tab = () => page.getByRole('tab', { name, exact: true }).click()
-      await tourist.visit(`table of ${name}`, tab, '[data-testid="table"]', { leave: '' })
+      await auditor.audit(`table of ${name}`, tab, '[data-testid="table"]', { closeKey: '' })
     }
     await page.getByTestId('tables-toggle').click()
-    await tourist.visit('presenter mode', tourist.press('p'), '[data-testid="captions"]', {
-      leave: '',
-      whole: true,
+    await auditor.audit('presenter mode', auditor.press('p'), '[data-testid="captions"]', {
+      closeKey: '',
+      wholePage: true,
     })
   })
 
   test('with stacked pods, an Undo button and a drain', async ({ page }) => {
-    const tourist = new Tourist(page)
-    const { playground } = tourist
+    const auditor = new Auditor(page)
+    const { playground } = auditor
     await playground.open()
     await playground.apply(web(60, 'nginx:1.27'))
     // Waits for the rollout first: otherwise the stack of unscheduled pods disappears during the
@@ -148,16 +161,16 @@ test.describe('axe finds no violations in the light and dark themes', () => {
     await playground.speed('10×')
     await playground.expectDeployed('web', 60)
     const stack = page.locator('[data-testid="stack"]').first()
-    await tourist.visit('a stack', () => stack.press('Enter'), '[data-testid="stack-list"]')
+    await auditor.audit('a stack', () => stack.press('Enter'), '[data-testid="stack-list"]')
     await playground.act(playground.machine('worker-2'), 'Power off')
-    await tourist.visit('an undo', async () => undefined, timeline('undo'), { leave: '' })
+    await auditor.audit('an undo', async () => undefined, timeline('undo'), { closeKey: '' })
     await playground.act(playground.machine('worker-1'), 'Drain')
-    await tourist.visit('a drain', async () => undefined, timeline('notice'), { leave: '' })
+    await auditor.audit('a drain', async () => undefined, timeline('notice'), { closeKey: '' })
   })
 
   test('while the control plane is down', async ({ page }) => {
-    const tourist = new Tourist(page)
-    const { playground } = tourist
+    const auditor = new Auditor(page)
+    const { playground } = auditor
     await playground.open()
     await playground.apply(web(2, 'nginx:1.27'))
     await playground.speed('10×')
@@ -166,12 +179,12 @@ test.describe('axe finds no violations in the light and dark themes', () => {
       await playground.act(playground.machine(master), 'Power off')
     }
     const silent = '[data-testid="api"][data-state="silent"]'
-    await tourist.visit('a stale stage', async () => undefined, silent, {
-      leave: 't',
-      whole: true,
+    await auditor.audit('a stale stage', async () => undefined, silent, {
+      closeKey: 't',
+      wholePage: true,
     })
-    await tourist.visit('a stale tree', async () => undefined, '[data-testid="tree"]', {
-      whole: true,
+    await auditor.audit('a stale tree', async () => undefined, '[data-testid="tree"]', {
+      wholePage: true,
     })
   })
 })

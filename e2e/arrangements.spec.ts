@@ -3,7 +3,7 @@ import { expect, type Locator, type Page, test } from '@playwright/test'
 import { Playground, web } from './page'
 
 /** An Ingress, and a Gateway with an HTTPRoute. Both route to the Service `web`. */
-const GATES = `apiVersion: networking.k8s.io/v1
+const INGRESS_AND_GATEWAY = `apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: site
@@ -41,24 +41,25 @@ spec:
 const arrange = (page: Page, name: string) =>
   page.locator(`[data-testid="arrangement"] [data-arrangement="${name}"]`).click()
 
-const card = (page: Page, kind: string, where = '') =>
-  page.locator(`[data-testid="owner-card"][data-kind="${kind}"]${where}`)
+const card = (page: Page, kind: string, attributes = '') =>
+  page.locator(`[data-testid="owner-card"][data-kind="${kind}"]${attributes}`)
 
-const rows = (page: Page, where = '') => page.locator(`[data-testid="endpoint-row"]${where}`)
+const rows = (page: Page, attributes = '') =>
+  page.locator(`[data-testid="endpoint-row"]${attributes}`)
 
 /** Returns the `data-subject` of the focused element, or an empty string if it has none. */
-const focused = (page: Page) =>
+const focusedSubject = (page: Page) =>
   page.evaluate(() => document.activeElement?.getAttribute('data-subject') ?? '')
 
 /** Presses a key until the focused element's `data-subject` matches the pattern. */
-async function walk(page: Page, key: string, wanted: RegExp): Promise<void> {
+async function pressUntilFocused(page: Page, key: string, pattern: RegExp): Promise<void> {
   await expect(async () => {
-    if (!wanted.test(await focused(page))) await page.keyboard.press(key)
-    expect(await focused(page)).toMatch(wanted)
+    if (!pattern.test(await focusedSubject(page))) await page.keyboard.press(key)
+    expect(await focusedSubject(page)).toMatch(pattern)
   }).toPass({ intervals: [50] })
 }
 
-async function ready(page: Page, replicas: number): Promise<Playground> {
+async function openWithReadyPods(page: Page, replicas: number): Promise<Playground> {
   const playground = new Playground(page)
   await playground.open()
   await playground.apply(web(replicas, 'nginx:1.27'))
@@ -67,16 +68,16 @@ async function ready(page: Page, replicas: number): Promise<Playground> {
   return playground
 }
 
-async function tabTo(page: Page, wanted: Locator): Promise<void> {
+async function tabTo(page: Page, target: Locator): Promise<void> {
   await expect(async () => {
     await page.keyboard.press('Tab')
-    await expect(wanted).toBeFocused({ timeout: 50 })
+    await expect(target).toBeFocused({ timeout: 50 })
   }).toPass({ intervals: [1] })
 }
 
 test.describe('arrangements', () => {
   test('the ownership view shows a rollout, its revisions and their pods', async ({ page }) => {
-    const playground = await ready(page, 3)
+    const playground = await openWithReadyPods(page, 3)
     await arrange(page, 'ownership')
     await expect(card(page, 'Deployment', '[data-name="web"]')).toHaveAttribute(
       'data-doing',
@@ -113,13 +114,13 @@ test.describe('arrangements', () => {
   test("the traffic view shows a Service's endpoints, and which pod responded", async ({
     page,
   }) => {
-    await ready(page, 3)
+    await openWithReadyPods(page, 3)
     await arrange(page, 'traffic')
     await expect(rows(page, '[data-service="default/web"][data-state="ready"]')).toHaveCount(3)
     await page.locator('[data-testid="ask-service"][data-name="web"]').click()
-    const answer = page.getByTestId('flow-answer')
-    await expect(answer).toHaveAttribute('data-status', '200')
-    const pod = await answer.getAttribute('data-pod')
+    const response = page.getByTestId('flow-answer')
+    await expect(response).toHaveAttribute('data-status', '200')
+    const pod = await response.getAttribute('data-pod')
     const tag = page.locator(`[data-testid="wire-tag"][data-key="endpoint:default/web>${pod}"]`)
     await expect(tag).toHaveText(/^200 · [\d.]+ ms$/)
     await tag.click()
@@ -145,7 +146,7 @@ test.describe('arrangements', () => {
   test('the traffic view marks unreachable endpoints, and explains why a Service has none', async ({
     page,
   }) => {
-    const playground = await ready(page, 3)
+    const playground = await openWithReadyPods(page, 3)
     const node = await playground.readyPods('web-').first().getAttribute('data-node')
     await playground.act(playground.machine(node ?? ''), 'Power off')
     await expect(playground.machine(node ?? '')).toHaveAttribute('data-power', 'off')
@@ -162,9 +163,9 @@ test.describe('arrangements', () => {
   })
 
   test('the traffic view links an Ingress and a Gateway to their Service', async ({ page }) => {
-    const playground = await ready(page, 2)
+    const playground = await openWithReadyPods(page, 2)
     await arrange(page, 'traffic')
-    await playground.apply(GATES)
+    await playground.apply(INGRESS_AND_GATEWAY)
     const gate = (kind: string) => page.locator(`[data-testid="gate"][data-kind="${kind}"]`)
     await expect(gate('Ingress')).toHaveAttribute('data-state', 'open')
     await expect(gate('Gateway')).toHaveAttribute('data-state', 'open')
@@ -205,7 +206,7 @@ test.describe('arrangements', () => {
   test('a label filter applies to every arrangement, and an invalid selector shows an error', async ({
     page,
   }) => {
-    const playground = await ready(page, 3)
+    const playground = await openWithReadyPods(page, 3)
     await playground.apply(web(2, 'nginx:1.27').replaceAll('web', 'shop'))
     await expect(playground.readyPods('shop-')).toHaveCount(2)
     await page.getByTestId('filter').click()
@@ -227,7 +228,7 @@ test.describe('arrangements', () => {
   })
 
   test('arrangements, search and the filter work by keyboard alone', async ({ page }) => {
-    const playground = await ready(page, 3)
+    const playground = await openWithReadyPods(page, 3)
     await page.keyboard.press('Escape')
     await page.getByTestId('cluster-chip').focus()
     await page.keyboard.press('a')
@@ -240,14 +241,14 @@ test.describe('arrangements', () => {
     await expect(page.getByTestId('inspector')).toHaveAttribute('data-kind', 'deployment')
     await page.keyboard.press('Escape')
     await tabTo(page, card(page, 'Deployment', '[data-name="web"]'))
-    await walk(page, 'ArrowRight', /^wire:owner:.*>.*replicasets/)
-    await walk(page, 'ArrowRight', /^object:.*replicasets/)
-    await walk(page, 'ArrowRight', /^pod:default\/web/)
+    await pressUntilFocused(page, 'ArrowRight', /^wire:owner:.*>.*replicasets/)
+    await pressUntilFocused(page, 'ArrowRight', /^object:.*replicasets/)
+    await pressUntilFocused(page, 'ArrowRight', /^pod:default\/web/)
 
     await page.keyboard.press('a')
     await expect(rows(page, '[data-state="ready"]')).toHaveCount(3)
     await tabTo(page, playground.service('web'))
-    await walk(page, 'ArrowRight', /^wire:endpoint:default\/web>/)
+    await pressUntilFocused(page, 'ArrowRight', /^wire:endpoint:default\/web>/)
     await page.keyboard.press('Enter')
     await expect(page.getByTestId('menu')).toBeVisible()
     await page.keyboard.press('Enter')

@@ -5,10 +5,10 @@ import type { Page } from '@playwright/test'
  * Runs axe on a part of the page and returns one string per violated rule. The light theme is
  * checked against all rules; the dark theme differs only in color, so only its contrast is checked.
  */
-export async function faultsOf(page: Page, part: string): Promise<readonly string[]> {
+export async function axeViolations(page: Page, selector: string): Promise<readonly string[]> {
   const axe = () =>
     new AxeBuilder({ page })
-      .include(part)
+      .include(selector)
       .exclude('.monaco-editor')
       // Legacy mode avoids opening a second page to merge the results of frames. This page has no
       // frames.

@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test'
 import { Playground, web } from './page'
 
-const laughs = Array.from({ length: 10 }, (_, i) =>
+const billionLaughs = Array.from({ length: 10 }, (_, i) =>
   i === 0
     ? 'a0: &a0 [lol, lol, lol, lol, lol, lol, lol, lol, lol]'
     : `a${i}: &a${i} [${Array(9)
@@ -9,28 +9,28 @@ const laughs = Array.from({ length: 10 }, (_, i) =>
         .join(', ')}]`,
 ).join('\n')
 
-const cases: readonly { name: string; text: string; says: RegExp }[] = [
-  { name: 'broken YAML', text: 'kind: Pod\n  metadata: [', says: /./ },
+const cases: readonly { name: string; text: string; errorPattern: RegExp }[] = [
+  { name: 'broken YAML', text: 'kind: Pod\n  metadata: [', errorPattern: /./ },
   {
     name: 'an unknown field',
     text: web(1, 'nginx:1.27').replace('replicas: 1', 'replicsa: 1'),
-    says: /unknown field "spec\.replicsa"|replicsa/,
+    errorPattern: /unknown field "spec\.replicsa"|replicsa/,
   },
   {
     name: 'a wrong type',
     text: web(1, 'nginx:1.27').replace('replicas: 1', 'replicas: many'),
-    says: /replicas|cannot unmarshal|integer/,
+    errorPattern: /replicas|cannot unmarshal|integer/,
   },
-  { name: 'a billion laughs', text: laughs, says: /alias|expand|large|limit/i },
+  { name: 'a billion laughs', text: billionLaughs, errorPattern: /alias|expand|large|limit/i },
   {
     name: 'ten thousand documents',
     text: Array.from({ length: 10_000 }, (_, i) => `kind: X${i}`).join('\n---\n'),
-    says: /documents|objects/i,
+    errorPattern: /documents|objects/i,
   },
   {
     name: 'keys that mean something to JavaScript',
     text: 'apiVersion: v1\nkind: ConfigMap\n__proto__: {polluted: true}\nmetadata: {name: x}',
-    says: /__proto__|unknown field/,
+    errorPattern: /__proto__|unknown field/,
   },
 ]
 
@@ -38,13 +38,13 @@ test.describe('bad input', () => {
   test('9 gets a clear error message and changes nothing', async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
-    for (const { name, text, says } of cases) {
+    for (const { name, text, errorPattern } of cases) {
       await test.step(name, async () => {
         await playground.apply(text)
         const messages = page.getByTestId('messages')
         const bad = messages.locator('[data-tone="bad"]').first()
         await expect(bad).toBeVisible()
-        await expect(messages).toContainText(says)
+        await expect(messages).toContainText(errorPattern)
         await expect(page.getByTestId('apply')).toBeEnabled()
       })
     }

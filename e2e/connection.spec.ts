@@ -1,8 +1,8 @@
 import { expect, test } from '@playwright/test'
-import { faultsOf } from './axe'
+import { axeViolations } from './axe'
 import { Playground, web } from './page'
 
-const closed = `apiVersion: networking.k8s.io/v1
+const denyIngressPolicy = `apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: closed
@@ -27,26 +27,26 @@ test("a connection test by keyboard shows the request's hops, and where a Networ
   await expect(panel.getByLabel('To')).toBeFocused()
   await page.keyboard.type('web.default')
   await page.keyboard.press('Enter')
-  const answer = panel.getByTestId('connection-answer')
-  await expect(answer).toHaveAttribute('data-status', '200')
-  await expect(answer.locator('[data-type="service"]')).toContainText(/one of 2 endpoints/)
-  await expect(answer.locator('[data-type="server"]')).toContainText(/answered on port 80/)
+  const result = panel.getByTestId('connection-answer')
+  await expect(result).toHaveAttribute('data-status', '200')
+  await expect(result.locator('[data-type="service"]')).toContainText(/one of 2 endpoints/)
+  await expect(result.locator('[data-type="server"]')).toContainText(/answered on port 80/)
   await expect(
     page.locator('[data-testid="way-mark"][data-stop="service:default/web"]'),
   ).toBeVisible()
   await expect(
     page.locator('[data-testid="way-mark"][data-stop^="pod:default/web-"]'),
   ).toBeVisible()
-  expect(await faultsOf(page, '[data-testid="connection-test"]')).toEqual([])
+  expect(await axeViolations(page, '[data-testid="connection-test"]')).toEqual([])
 
-  await playground.apply(closed)
+  await playground.apply(denyIngressPolicy)
   await panel.getByLabel('From').selectOption('internet')
   await panel.getByLabel('To').fill('web.default')
   await panel.getByTestId('connection-run').click()
-  await expect(answer.locator('[data-fault="true"]')).toContainText("doesn't exist")
+  await expect(result.locator('[data-fault="true"]')).toContainText("doesn't exist")
   await panel.getByLabel('From').selectOption('outside')
   await panel.getByTestId('connection-run').click()
-  await expect(answer.locator('[data-fault="true"]')).toContainText('NetworkPolicy closed')
+  await expect(result.locator('[data-fault="true"]')).toContainText('NetworkPolicy closed')
   await expect(panel.getByTestId('connection-mend')).toContainText('Add a NetworkPolicy')
   await expect(page.locator('[data-testid="way-mark"][data-fault="true"]')).toBeVisible()
 
@@ -86,10 +86,10 @@ test('a connection test shows the hops of a request to a Service, and through an
   await page.getByTestId('inspector').getByTestId('send-request').click()
   await page.getByTestId('inspector').getByTestId('show-steps').click()
   const panel = page.getByTestId('connection-test')
-  const answer = panel.getByTestId('connection-answer')
+  const result = panel.getByTestId('connection-answer')
   await expect(panel.getByLabel('To')).toHaveValue('web.default')
-  await expect(answer).toHaveAttribute('data-status', '200')
-  await expect(answer.locator('[data-type="service"]')).toContainText(/one of 2 endpoints/)
+  await expect(result).toHaveAttribute('data-status', '200')
+  await expect(result.locator('[data-type="service"]')).toContainText(/one of 2 endpoints/)
   const mark = (stop: string) => page.locator(`[data-testid="way-mark"][data-stop^="${stop}"]`)
   await expect(mark('service:default/web')).toBeVisible()
 
@@ -97,13 +97,13 @@ test('a connection test shows the hops of a request to a Service, and through an
   await playground.act(gate, /^Test a connection/)
   await expect(panel.getByLabel('To')).toHaveValue('shop.example.com/shop')
   await panel.getByTestId('connection-run').click()
-  await expect(answer.locator('[data-type="rule"]')).toContainText('leads to Service web')
-  await expect(answer.locator('[data-type="server"]').first()).toContainText('web-')
+  await expect(result.locator('[data-type="rule"]')).toContainText('leads to Service web')
+  await expect(result.locator('[data-type="server"]').first()).toContainText('web-')
   await expect(mark('object:')).toBeVisible()
   await expect(panel.getByTestId('connection-mend')).toContainText('rewrite-target')
   await panel.getByLabel('To').fill('shop.example.com/cart')
   await panel.getByTestId('connection-run').click()
-  await expect(answer).toHaveAttribute('data-status', '404')
+  await expect(result).toHaveAttribute('data-status', '404')
   await expect(panel.getByTestId('connection-mend')).toContainText('Add a rule for the path /cart')
 })
 
@@ -124,7 +124,7 @@ test('continuous traffic shows the requests that fail in a rollout without a pro
   await expect(traffic).toContainText(/All \d{3,} answered/)
   await playground.apply(web(2, 'nginx:1.28'))
   await expect(panel.getByTestId('traffic-failure')).toBeVisible()
-  expect(await faultsOf(page, '[data-testid="connection-test"]')).toEqual([])
+  expect(await axeViolations(page, '[data-testid="connection-test"]')).toEqual([])
   await panel.getByTestId('traffic-stop').click()
   await expect(traffic).toBeHidden()
 })

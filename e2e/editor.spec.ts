@@ -27,9 +27,9 @@ class Editor extends Playground {
 
   /** Drags and drops the files onto the manifest panel. */
   async drop(files: readonly { readonly name: string; readonly text: string }[]): Promise<void> {
-    const data = await this.page.evaluateHandle((given) => {
+    const data = await this.page.evaluateHandle((droppedFiles) => {
       const transfer = new DataTransfer()
-      for (const { name, text } of given) transfer.items.add(new File([text], name))
+      for (const { name, text } of droppedFiles) transfer.items.add(new File([text], name))
       return transfer
     }, files)
     for (const type of ['dragover', 'drop']) {
@@ -46,7 +46,7 @@ class Editor extends Playground {
   }
 }
 
-async function startWith(page: Page): Promise<Editor> {
+async function openEditor(page: Page): Promise<Editor> {
   const editor = new Editor(page)
   await editor.ready()
   return editor
@@ -55,7 +55,7 @@ async function startWith(page: Page): Promise<Editor> {
 test('tabs can be created, renamed, closed and reopened, and survive a reload', async ({
   page,
 }) => {
-  const editor = await startWith(page)
+  const editor = await openEditor(page)
   await page.getByTestId('new-tab').click()
   await expect(editor.tabs).toHaveCount(2)
   await editor.write('kind: ConfigMap # mine\n')
@@ -78,17 +78,17 @@ test('tabs can be created, renamed, closed and reopened, and survive a reload', 
 })
 
 test("autocomplete offers suggestions and doesn't interfere with typing", async ({ page }) => {
-  const editor = await startWith(page)
+  const editor = await openEditor(page)
   const { keyboard } = page
-  const offers = page.locator('.suggest-widget.visible .monaco-list-row')
+  const suggestions = page.locator('.suggest-widget.visible .monaco-list-row')
   await page.getByTestId('new-tab').click()
   await expect(page.locator('.monaco-editor.focused')).toBeVisible()
-  for (const [typed, offered] of [
+  for (const [typed, suggested] of [
     ['api', 'apiVersion'],
     ['v1', 'v1'],
   ] as const) {
     await keyboard.type(typed)
-    await expect(offers.first()).toHaveAttribute('aria-label', new RegExp(`^${offered},`))
+    await expect(suggestions.first()).toHaveAttribute('aria-label', new RegExp(`^${suggested},`))
     await keyboard.press('Enter')
   }
   await keyboard.type('kind: ConfigMap')
@@ -99,7 +99,7 @@ test("autocomplete offers suggestions and doesn't interfere with typing", async 
 })
 
 test('a dry run shows what would change and changes nothing', async ({ page }) => {
-  const editor = await startWith(page)
+  const editor = await openEditor(page)
   await editor.apply(web(1, 'nginx:1.27'))
   await editor.expectReady('web-', 1)
   await editor.write(web(2, 'nginx:1.27'))
@@ -119,7 +119,7 @@ test('a dry run shows what would change and changes nothing', async ({ page }) =
 })
 
 test('an error from the API server links to its line', async ({ page }) => {
-  const editor = await startWith(page)
+  const editor = await openEditor(page)
   await editor.apply(web(1, 'nginx:1.27').replace('containerPort: 80', 'containerPort: 800000'))
   const refused = editor.messages.filter({ hasText: 'containerPort' }).first()
   await expect(refused).toHaveAttribute('data-tone', 'bad')
@@ -128,7 +128,7 @@ test('an error from the API server links to its line', async ({ page }) => {
 })
 
 test('Delete first previews the objects that it would delete', async ({ page }) => {
-  const editor = await startWith(page)
+  const editor = await openEditor(page)
   await editor.apply(web(2, 'nginx:1.27'))
   await editor.expectReady('web-', 2)
   await page.getByTestId('delete').click()
@@ -143,7 +143,7 @@ test('Delete first previews the objects that it would delete', async ({ page }) 
 })
 
 test('an example can be found, opened and applied, and behaves as described', async ({ page }) => {
-  const editor = await startWith(page)
+  const editor = await openEditor(page)
   await page.getByTestId('examples').click()
   await expect(page.getByTestId('gallery-search')).toBeFocused()
   await editor.expectAxeClean()
@@ -158,7 +158,7 @@ test('an example can be found, opened and applied, and behaves as described', as
 })
 
 test("the response from an example web server shows the page's text", async ({ page }) => {
-  const editor = await startWith(page)
+  const editor = await openEditor(page)
   await page.getByTestId('examples').click()
   await expect(page.getByTestId('gallery-search')).toBeFocused()
   await page.keyboard.type('web page as a file')
@@ -173,7 +173,7 @@ test("the response from an example web server shows the page's text", async ({ p
 test('dropped manifests open in tabs, and other files are reported as skipped', async ({
   page,
 }) => {
-  const editor = await startWith(page)
+  const editor = await openEditor(page)
   await editor.drop([
     { name: 'one.yaml', text: 'kind: One\n' },
     { name: 'two.yml', text: 'kind: Two\n' },
@@ -188,7 +188,7 @@ test('dropped manifests open in tabs, and other files are reported as skipped', 
 test('pasting extracts a manifest from a heredoc, and Ctrl+Z restores the pasted text', async ({
   page,
 }) => {
-  const editor = await startWith(page)
+  const editor = await openEditor(page)
   const config = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n\u00a0 name: pasted'
   await editor.write(`$ kubectl apply -f - <<EOF\n${config}\nEOF\n`)
   await expect(page.getByTestId('notice')).toContainText('Cleaned up what you pasted')
@@ -201,7 +201,7 @@ test('pasting extracts a manifest from a heredoc, and Ctrl+Z restores the pasted
 })
 
 test('the editor warns about drift in the cluster before Apply reverts it', async ({ page }) => {
-  const editor = await startWith(page)
+  const editor = await openEditor(page)
   await editor.apply(web(2, 'nginx:1.27'))
   await editor.expectReady('web-', 2)
   const drift = page.getByTestId('drift')
@@ -213,7 +213,7 @@ test('the editor warns about drift in the cluster before Apply reverts it', asyn
 })
 
 test("the editor follows the page's color scheme", async ({ page }) => {
-  await startWith(page)
+  await openEditor(page)
   const background = page.locator('.monaco-editor-background').first()
   const surface = () =>
     page.evaluate(() => {
@@ -229,7 +229,7 @@ test("the editor follows the page's color scheme", async ({ page }) => {
 })
 
 test('fields that are stored but not simulated are marked and reported', async ({ page }) => {
-  const editor = await startWith(page)
+  const editor = await openEditor(page)
   const text = web(1, 'nginx:1.27').replace('    spec:\n', '    spec:\n      hostPID: true\n')
   await editor.apply(text)
   await expect(page.locator('.monaco-editor .stored-only')).toContainText('hostPID')
@@ -238,7 +238,7 @@ test('fields that are stored but not simulated are marked and reported', async (
 })
 
 test('applying 2,000 lines can be canceled, and the page stays responsive', async ({ page }) => {
-  const editor = await startWith(page)
+  const editor = await openEditor(page)
   const many = Array.from(
     { length: 400 },
     (_, i) => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: many-${i}`,
@@ -268,7 +268,7 @@ test('if the YAML worker fails to start, the page reports it and Apply still wor
   page,
 }) => {
   await page.route(/assets\/yaml\.worker.*\.js/, (route) => route.abort())
-  const editor = await startWith(page)
+  const editor = await openEditor(page)
   await editor.apply('apiVersion: v1\nkind: ConfigMap\nmetadata: {name: mine}\n')
   await expect(editor.messages.filter({ hasText: 'configmap/mine created' })).toBeVisible()
   await expect(page.getByTestId('manifest')).toContainText(
@@ -277,13 +277,13 @@ test('if the YAML worker fails to start, the page reports it and Apply still wor
 })
 
 test('by keyboard alone: create a tab, type, format, dry run, apply, delete', async ({ page }) => {
-  const editor = await startWith(page)
+  const editor = await openEditor(page)
   const { keyboard } = page
   const tabTo = async (target: Locator) => {
-    const holds = () => target.evaluate((element) => element.contains(document.activeElement))
-    for (let presses = 0; presses < 80 && !(await holds()); presses += 1)
+    const hasFocus = () => target.evaluate((element) => element.contains(document.activeElement))
+    for (let presses = 0; presses < 80 && !(await hasFocus()); presses += 1)
       await keyboard.press('Tab')
-    expect(await holds()).toBe(true)
+    expect(await hasFocus()).toBe(true)
   }
   await tabTo(page.getByTestId('new-tab'))
   await keyboard.press('Enter')

@@ -2,7 +2,7 @@ import { expect, test } from '@playwright/test'
 import { Playground, web } from './page'
 
 const script = /engine\.worker/
-const fault = 'invariant broken: commit index went back'
+const errorMessage = 'invariant broken: commit index went back'
 
 test('a page whose script fails to load shows an error, and can be reloaded', async ({ page }) => {
   const code = /\/page-[^/]+\.js/
@@ -18,10 +18,10 @@ test.describe('engine failures', () => {
   test("an uncaught error is reported, and Restart keeps the editor's text", async ({ page }) => {
     await page.route(script, async (route) => {
       const response = await route.fetch()
-      const breaks = `addEventListener('message', ({ data }) => {
-        if (data.type === 'command') throw new Error(${JSON.stringify(fault)})
+      const throwingListener = `addEventListener('message', ({ data }) => {
+        if (data.type === 'command') throw new Error(${JSON.stringify(errorMessage)})
       })`
-      await route.fulfill({ response, body: `${await response.text()}\n;${breaks}` })
+      await route.fulfill({ response, body: `${await response.text()}\n;${throwingListener}` })
     })
     // Disables `SharedWorker`, because the injected error works only in a dedicated worker.
     await page.addInitScript(() => Reflect.deleteProperty(window, 'SharedWorker'))
@@ -30,7 +30,7 @@ test.describe('engine failures', () => {
     await playground.write(web(2, 'nginx:1.27'))
     await playground.speed('10×')
     const notice = page.getByTestId('engine-failure')
-    await expect(notice).toContainText(fault)
+    await expect(notice).toContainText(errorMessage)
     await page.unroute(script)
     await notice.getByRole('button', { name: 'Restart' }).click()
     await playground.expectNodesReady(6)
@@ -42,8 +42,8 @@ test.describe('engine failures', () => {
 
   test('an unresponsive shared worker is replaced by a dedicated worker', async ({ page }) => {
     await page.addInitScript(() => {
-      const Lasting = window.SharedWorker
-      window.SharedWorker = class extends Lasting {
+      const NativeSharedWorker = window.SharedWorker
+      window.SharedWorker = class extends NativeSharedWorker {
         constructor(url: string | URL, options?: string | WorkerOptions) {
           super(url, options)
           this.port.postMessage = () => {}

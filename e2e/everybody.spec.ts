@@ -3,7 +3,7 @@
 import { expect, type Page, test } from '@playwright/test'
 import { Playground, web } from './page'
 
-async function openFor(page: Page): Promise<Playground> {
+async function openPlayground(page: Page): Promise<Playground> {
   const playground = new Playground(page)
   await playground.open()
   return playground
@@ -12,7 +12,7 @@ async function openFor(page: Page): Promise<Playground> {
 test('presenter mode shows only the stage, in a font size that grows with the window', async ({
   page,
 }) => {
-  const playground = await openFor(page)
+  const playground = await openPlayground(page)
   await page.keyboard.press('p')
   const captions = page.getByTestId('captions')
   await expect(captions).toBeVisible()
@@ -28,17 +28,19 @@ test('presenter mode shows only the stage, in a font size that grows with the wi
   ] as const) {
     await page.setViewportSize({ width, height })
     const clock = '[data-testid="clock"] > :last-child'
-    await expect.poll(() => covered(page, `${clock}, [data-testid="leave-presenter"]`)).toBe(0)
+    await expect
+      .poll(() => countOverlaps(page, `${clock}, [data-testid="leave-presenter"]`))
+      .toBe(0)
   }
   await playground.speed('60×')
   await expect(captions).toContainText(/worker-2 has sent no heartbeat for .+, so it is NotReady/)
-  for (const [width, height, least] of [
+  for (const [width, height, minSize] of [
     [1280, 720, 18],
     [1920, 1080, 24],
   ] as const) {
     await page.setViewportSize({ width, height })
-    const smallest = () => smallestText(page, '[data-testid="captions"], header')
-    await expect.poll(smallest).toBeGreaterThanOrEqual(least)
+    const smallest = () => smallestFontSize(page, '[data-testid="captions"], header')
+    await expect.poll(smallest).toBeGreaterThanOrEqual(minSize)
   }
   await page.keyboard.press('Escape')
   await expect(page.getByTestId('timeline')).toBeVisible()
@@ -51,12 +53,13 @@ test('presenter mode shows only the stage, in a font size that grows with the wi
  * Counts the matching elements that overlap a later match horizontally or are cut off by the
  * window.
  */
-function covered(page: Page, parts: string): Promise<number> {
-  return page.locator(parts).evaluateAll((elements) => {
+function countOverlaps(page: Page, selector: string): Promise<number> {
+  return page.locator(selector).evaluateAll((elements) => {
     const rects = elements.map((element) => element.getBoundingClientRect())
     const isCut = ({ left, right }: DOMRect) => left < 0 || right > innerWidth
-    const over = (a: DOMRect, b: DOMRect) => a.left < b.right - 1 && b.left < a.right - 1
-    return rects.filter((a, at) => isCut(a) || rects.slice(at + 1).some((b) => over(a, b))).length
+    const overlaps = (a: DOMRect, b: DOMRect) => a.left < b.right - 1 && b.left < a.right - 1
+    return rects.filter((a, at) => isCut(a) || rects.slice(at + 1).some((b) => overlaps(a, b)))
+      .length
   })
 }
 
@@ -64,8 +67,8 @@ function covered(page: Page, parts: string): Promise<number> {
  * Returns the smallest rendered font size inside the matching elements, in pixels, including CSS
  * zoom.
  */
-function smallestText(page: Page, parts: string): Promise<number> {
-  return page.locator(parts).evaluateAll((elements) => {
+function smallestFontSize(page: Page, selector: string): Promise<number> {
+  return page.locator(selector).evaluateAll((elements) => {
     const sizes = elements
       .flatMap((element) => [...element.querySelectorAll('*')])
       .filter((element) => [...element.childNodes].some((n) => n.nodeType === Node.TEXT_NODE))
@@ -84,7 +87,7 @@ function smallestText(page: Page, parts: string): Promise<number> {
 
 test.describe('tree and tables', () => {
   test("show the stage's contents as text, and work by keyboard alone", async ({ page }) => {
-    const playground = await openFor(page)
+    const playground = await openPlayground(page)
     await playground.apply(web(3, 'nginx:1.27'))
     await playground.speed('10×')
     await playground.expectReady('web-', 3)
@@ -115,7 +118,7 @@ test.describe('tree and tables', () => {
   })
 
   test("sort by column, and open the stage's context menu on a right click", async ({ page }) => {
-    const playground = await openFor(page)
+    const playground = await openPlayground(page)
     await playground.apply(web(3, 'nginx:1.27'))
     await playground.expectReady('web-', 3)
     await page.getByTestId('tables-toggle').click()
@@ -148,7 +151,7 @@ async function focusByTab(page: Page, target: Target): Promise<void> {
 
 const STEPS_MAX = 40
 
-function labelInFocus(page: Page): Promise<string> {
+function focusedLabel(page: Page): Promise<string> {
   return page.evaluate(() => {
     const element = document.activeElement
     return element?.getAttribute('aria-label') ?? element?.textContent ?? ''
@@ -161,33 +164,33 @@ function labelInFocus(page: Page): Promise<string> {
  */
 async function pressUntilFocused(page: Page, key: string, name: RegExp): Promise<void> {
   for (let steps = 0; steps < STEPS_MAX; steps += 1) {
-    const before = await labelInFocus(page)
+    const before = await focusedLabel(page)
     if (name.test(before)) return
     await page.keyboard.press(key)
-    await expect.poll(() => labelInFocus(page)).not.toBe(before)
+    await expect.poll(() => focusedLabel(page)).not.toBe(before)
   }
   throw new Error(`no element named ${name} was focused within ${STEPS_MAX} steps`)
 }
 
 test.describe('announcements', () => {
   test('report changes to screen readers, and can be switched off', async ({ page }) => {
-    const playground = await openFor(page)
-    const spoken = page.getByTestId('announcements')
+    const playground = await openPlayground(page)
+    const announcements = page.getByTestId('announcements')
     await playground.apply(web(2, 'nginx:1.27'))
     await playground.speed('10×')
     // When many changes arrive together, only the most important are announced.
-    await expect(spoken).toContainText(/web is ready/)
+    await expect(announcements).toContainText(/web is ready/)
     const leader = page.locator('[data-testid="machine"][data-etcd-role="leader"]')
     await playground.act(leader, 'Power off')
-    await expect(spoken).toContainText(/now leads etcd/)
+    await expect(announcements).toContainText(/now leads etcd/)
     await page.getByTestId('page-menu-toggle').click()
     await page.getByRole('menuitem', { name: 'Settings…' }).click()
     await page.getByRole('switch', { name: /Announcements/ }).press(' ')
     await page.keyboard.press('Escape')
-    const before = await spoken.textContent()
+    const before = await announcements.textContent()
     await playground.act(playground.machine('worker-1'), 'Power off')
     await expect(playground.machine('worker-1')).toHaveAttribute('data-ready', 'Unknown')
-    expect(await spoken.textContent()).toBe(before)
+    expect(await announcements.textContent()).toBe(before)
   })
 })
 
@@ -227,7 +230,7 @@ test.describe('the tour', () => {
 
 test.describe('settings', () => {
   test('survive a reload and can be cleared', async ({ page }) => {
-    const playground = await openFor(page)
+    const playground = await openPlayground(page)
     await page.keyboard.press('m')
     await page.keyboard.press('t')
     await page.getByTestId('page-menu-toggle').click()
@@ -269,7 +272,7 @@ test.describe('settings', () => {
 
 test.describe('an interrupted page', () => {
   test('continues after the browser has frozen and resumed it', async ({ page, context }) => {
-    const playground = await openFor(page)
+    const playground = await openPlayground(page)
     await playground.speed('60×')
     const browser = await context.newCDPSession(page)
     await browser.send('Page.setWebLifecycleState', { state: 'frozen' })
@@ -281,7 +284,7 @@ test.describe('an interrupted page', () => {
   })
 
   test('keeps running while its window is resized during a rollout', async ({ page }) => {
-    const playground = await openFor(page)
+    const playground = await openPlayground(page)
     await playground.apply(web(6, 'nginx:1.27'))
     await playground.speed('10×')
     for (const width of [800, 1280, 1000, 1920, 860, 1440]) {
@@ -294,14 +297,14 @@ test.describe('an interrupted page', () => {
   })
 
   test('retries a lazy chunk that failed to load', async ({ page }) => {
-    const part = /\/assets\/tables-view-.*\.js/
-    await page.route(part, (route) => route.abort())
-    await openFor(page)
+    const chunk = /\/assets\/tables-view-.*\.js/
+    await page.route(chunk, (route) => route.abort())
+    await openPlayground(page)
     await page.keyboard.press('t')
     const failure = page.getByRole('alert').filter({ hasText: 'The tree crashed' })
     await expect(failure).toBeVisible()
     await expect(page.getByTestId('manifest')).toBeVisible()
-    await page.unroute(part)
+    await page.unroute(chunk)
     await failure.getByRole('button', { name: 'Try again' }).click()
     await expect(page.getByTestId('tree')).toBeVisible()
   })
@@ -309,7 +312,7 @@ test.describe('an interrupted page', () => {
 
 test('the layout adapts to a narrow window, and all panels stay reachable', async ({ page }) => {
   await page.setViewportSize({ width: 820, height: 720 })
-  const playground = await openFor(page)
+  const playground = await openPlayground(page)
   await expect(playground.machine('worker-3')).toBeVisible()
   const bar = await page.locator('header').boundingBox()
   expect(bar?.height).toBeLessThan(100)

@@ -1,26 +1,26 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { Playground } from './page'
 
-type Hands = 'mouse' | 'keyboard'
+type InputDevice = 'mouse' | 'keyboard'
 
 /**
  * A first-time user who relies only on what the page shows. Each task may take at most three
  * obvious actions, which `act` counts.
  */
-class Stranger {
+class FirstTimeUser {
   readonly page: Page
-  readonly hands: Hands
+  readonly device: InputDevice
   readonly playground: Playground
   #actions = 0
 
-  constructor(page: Page, hands: Hands) {
+  constructor(page: Page, device: InputDevice) {
     this.page = page
-    this.hands = hands
+    this.device = device
     this.playground = new Playground(page)
   }
 
-  errand(what: string, run: () => Promise<void>): Promise<void> {
-    return test.step(what, async () => {
+  task(title: string, run: () => Promise<void>): Promise<void> {
+    return test.step(title, async () => {
       this.#actions = 0
       await run()
       expect(this.#actions).toBeLessThanOrEqual(3)
@@ -33,22 +33,22 @@ class Stranger {
   }
 
   press(control: Locator): Promise<void> {
-    return this.act(this.hands === 'mouse' ? control.click() : control.press('Enter'))
+    return this.act(this.device === 'mouse' ? control.click() : control.press('Enter'))
   }
 
   /**
    * Inspects an item on the stage: with a click, or with Enter and the Inspect entry of its menu.
    */
-  look(thing: Locator): Promise<void> {
-    if (this.hands === 'mouse') return this.act(thing.click())
-    return this.act(this.playground.act(thing, 'Inspect'))
+  inspect(target: Locator): Promise<void> {
+    if (this.device === 'mouse') return this.act(target.click())
+    return this.act(this.playground.act(target, 'Inspect'))
   }
 
-  async menu(thing: Locator, entry: string): Promise<void> {
-    const byMouse = this.hands === 'mouse'
+  async chooseFromMenu(target: Locator, entry: string): Promise<void> {
+    const byMouse = this.device === 'mouse'
     const item = this.page.getByRole('menuitem', { name: entry })
-    if (byMouse) await this.act(thing.click({ button: 'right', position: { x: 20, y: 12 } }))
-    else await this.act(thing.press('Enter'))
+    if (byMouse) await this.act(target.click({ button: 'right', position: { x: 20, y: 12 } }))
+    else await this.act(target.press('Enter'))
     await expect(item).toBeVisible()
     if (byMouse) await this.act(item.click())
     else {
@@ -62,7 +62,7 @@ class Stranger {
   async runExample(title: string): Promise<void> {
     await this.press(this.page.getByRole('button', { name: 'Examples' }))
     const example = this.page.getByTestId('example').filter({ hasText: title })
-    if (this.hands === 'mouse') {
+    if (this.device === 'mouse') {
       await this.act(example.click())
       await this.act(this.page.getByTestId('apply-example').click())
       return
@@ -74,39 +74,39 @@ class Stranger {
   }
 }
 
-for (const hands of ['mouse', 'keyboard'] as const) {
-  test(`a first-time user completes every task by ${hands} alone`, async ({ page }) => {
-    const stranger = new Stranger(page, hands)
-    const { playground } = stranger
+for (const device of ['mouse', 'keyboard'] as const) {
+  test(`a first-time user completes every task by ${device} alone`, async ({ page }) => {
+    const user = new FirstTimeUser(page, device)
+    const { playground } = user
     const leader = page.locator('[data-testid="machine"][data-etcd-role="leader"]')
     await playground.open()
     await playground.speed('10×')
 
-    await stranger.errand('run an example', async () => {
-      await stranger.press(page.getByRole('button', { name: 'Apply' }))
+    await user.task('run an example', async () => {
+      await user.press(page.getByRole('button', { name: 'Apply' }))
       await playground.expectReady('web-', 3)
     })
 
-    await stranger.errand('see which pods a Service reaches', async () => {
-      await stranger.look(playground.service('web'))
+    await user.task('see which pods a Service reaches', async () => {
+      await user.inspect(playground.service('web'))
       const endpoints = page.getByTestId('inspector').getByTestId('endpoint')
       await expect(endpoints).toHaveCount(3)
       await expect(endpoints.first()).toContainText('web-')
     })
 
-    await stranger.errand('run another example', () =>
-      stranger.runExample("a pod that doesn't fit on any node"),
+    await user.task('run another example', () =>
+      user.runExample("a pod that doesn't fit on any node"),
     )
     await expect(page.getByTestId('waiting')).toHaveAttribute('data-state', 'waiting')
-    await stranger.errand('find why its pod is pending', async () => {
+    await user.task('find why its pod is pending', async () => {
       await expect(page.getByTestId('waiting-reason')).toContainText(/Insufficient|nodes are/)
-      await stranger.look(page.locator('[data-testid="pod"][data-node=""]').first())
+      await user.inspect(page.locator('[data-testid="pod"][data-node=""]').first())
       await expect(page.getByTestId('verdict')).toContainText(/Insufficient|no node|fits/i)
     })
 
-    await stranger.errand('kill the leader, and see which master took over', async () => {
+    await user.task('kill the leader, and see which master took over', async () => {
       const name = (await leader.getAttribute('data-name')) ?? ''
-      await stranger.menu(leader, 'Power off')
+      await user.chooseFromMenu(leader, 'Power off')
       await expect(playground.machine(name)).toHaveAttribute('data-power', 'off')
       await expect(leader).toHaveCount(1)
       await expect(leader).not.toHaveAttribute('data-name', name)
@@ -114,18 +114,18 @@ for (const hands of ['mouse', 'keyboard'] as const) {
       await expect(page.getByTestId('timeline')).toContainText(/now leads etcd/)
     })
 
-    await stranger.errand('reset the cluster', async () => {
-      await stranger.press(page.getByRole('button', { name: 'Reset the cluster' }))
-      await stranger.press(page.getByTestId('action-dialog').locator('button[type="submit"]'))
+    await user.task('reset the cluster', async () => {
+      await user.press(page.getByRole('button', { name: 'Reset the cluster' }))
+      await user.press(page.getByTestId('action-dialog').locator('button[type="submit"]'))
       await expect(playground.pods()).toHaveCount(0)
       await playground.expectNodesReady(6)
       await expect(page.locator('[data-testid="machine"]:not([data-power="on"])')).toHaveCount(0)
     })
 
     const name = await leader.getAttribute('data-name')
-    await stranger.errand('watch an election slowly', async () => {
-      await stranger.press(page.getByRole('button', { name: '1/10×' }))
-      await stranger.menu(leader, 'Power off')
+    await user.task('watch an election slowly', async () => {
+      await user.press(page.getByRole('button', { name: '1/10×' }))
+      await user.chooseFromMenu(leader, 'Power off')
     })
     const before = await playground.time()
     const successor = page.locator(

@@ -22,8 +22,8 @@ test('Go back, Copy link and Save this run are discoverable on the page and work
   await page.getByRole('textbox', { name: /^A task or note/ }).press('Enter')
   await expect(page.getByTestId('notice')).toContainText('Link copied')
 
-  const saving = page.waitForEvent('download')
+  const download = page.waitForEvent('download')
   await page.getByTestId('page-menu-toggle').press('Enter')
   await page.getByRole('menuitem', { name: 'Save this run…' }).press('Enter')
-  expect((await saving).suggestedFilename()).toMatch(/^kubarium-[\d-]+\.json$/)
+  expect((await download).suggestedFilename()).toMatch(/^kubarium-[\d-]+\.json$/)
 })

@@ -69,8 +69,12 @@ function tlsProxy(port: number): https.Server {
   const pem = execFileSync('openssl', flags.split(' '), { stdio: 'pipe' })
   const forward: RequestListener = (request, response) => {
     const { method, url: path, headers } = request
-    const upstream = http.request({ host: '127.0.0.1', port, method, path, headers }, (answer) =>
-      answer.pipe(response.writeHead(answer.statusCode ?? 502, answer.headers)),
+    const upstream = http.request(
+      { host: '127.0.0.1', port, method, path, headers },
+      (upstreamResponse) =>
+        upstreamResponse.pipe(
+          response.writeHead(upstreamResponse.statusCode ?? 502, upstreamResponse.headers),
+        ),
     )
     request.pipe(upstream.on('error', () => response.destroy()))
   }

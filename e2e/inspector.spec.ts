@@ -1,8 +1,8 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { faultsOf } from './axe'
+import { axeViolations } from './axe'
 import { Playground, web } from './page'
 
-const large = `apiVersion: v1
+const largePod = `apiVersion: v1
 kind: Pod
 metadata:
   name: large
@@ -15,7 +15,7 @@ spec:
           cpu: "6"
 `
 
-const crash = `apiVersion: v1
+const crashingPod = `apiVersion: v1
 kind: Pod
 metadata:
   name: crash
@@ -37,19 +37,19 @@ data:
 `
 
 const TABS_MAX = 80
-type Hand = 'mouse' | 'keyboard'
+type InputDevice = 'mouse' | 'keyboard'
 type TabName = 'overview' | 'logs' | 'scheduling' | 'etcd' | 'yaml'
 
 /** Page object for the inspector, operated with the mouse or by keyboard alone. */
 class Inspector {
   readonly page: Page
   readonly root: Locator
-  readonly hand: Hand
+  readonly device: InputDevice
 
-  constructor(page: Page, hand: Hand) {
+  constructor(page: Page, device: InputDevice) {
     this.page = page
     this.root = page.getByTestId('inspector')
-    this.hand = hand
+    this.device = device
   }
 
   get(testId: string): Locator {
@@ -57,8 +57,8 @@ class Inspector {
   }
 
   /** Opens the inspector for an item on the stage through the item's menu. */
-  async open(thing: Locator): Promise<void> {
-    await thing.focus()
+  async open(target: Locator): Promise<void> {
+    await target.focus()
     await this.page.keyboard.press('Enter')
     await this.choose('Inspect')
     await expect(this.root).toBeVisible()
@@ -66,7 +66,7 @@ class Inspector {
 
   async choose(entry: string): Promise<void> {
     const item = this.page.getByRole('menuitem', { name: entry, exact: true })
-    if (this.hand === 'mouse') return item.click()
+    if (this.device === 'mouse') return item.click()
     await expect(async () => {
       if (!(await hasFocus(item))) await this.page.keyboard.press('ArrowDown')
       await expect(item).toBeFocused({ timeout: 100 })
@@ -79,7 +79,7 @@ class Inspector {
    * checkbox).
    */
   async press(target: Locator): Promise<void> {
-    if (this.hand === 'mouse') return target.click()
+    if (this.device === 'mouse') return target.click()
     await this.tabTo(target)
     await this.page.keyboard.press(
       (await target.getAttribute('type')) === 'checkbox' ? ' ' : 'Enter',
@@ -96,7 +96,7 @@ class Inspector {
 
   async show(tab: TabName): Promise<void> {
     const target = this.get(`tab-${tab}`)
-    if (this.hand === 'mouse') await target.click()
+    if (this.device === 'mouse') await target.click()
     else {
       await this.tabTo(this.root.getByRole('tab', { selected: true }))
       await expect(async () => {
@@ -116,10 +116,10 @@ function hasFocus(target: Locator): Promise<boolean> {
   return target.evaluate((element) => element === document.activeElement)
 }
 
-async function start(page: Page, hand: Hand) {
+async function start(page: Page, device: InputDevice) {
   const playground = new Playground(page)
   await playground.open()
-  return { playground, inspector: new Inspector(page, hand) }
+  return { playground, inspector: new Inspector(page, device) }
 }
 
 function editorReady(page: Page): Promise<void> {
@@ -129,7 +129,7 @@ function editorReady(page: Page): Promise<void> {
 test.describe('the inspector, by keyboard alone', () => {
   test('explains why a pod is pending and what would have to change', async ({ page }) => {
     const { playground, inspector } = await start(page, 'keyboard')
-    await playground.apply(large)
+    await playground.apply(largePod)
     const pod = playground.pods('[data-name="large"][data-word="Unschedulable"]')
     await inspector.open(pod)
     await expect(inspector.get('verdict')).toContainText('Insufficient cpu')
@@ -162,7 +162,7 @@ test.describe('the inspector, by keyboard alone', () => {
 
   test('shows the log of a crashing container and counts down its back-off', async ({ page }) => {
     const { playground, inspector } = await start(page, 'keyboard')
-    await playground.apply(crash)
+    await playground.apply(crashingPod)
     await playground.speed('10×')
     const pod = playground.pods('[data-name="crash"][data-word="CrashLoopBackOff"]')
     await expect(pod).toHaveCount(1)
@@ -214,20 +214,20 @@ test.describe('the inspector, by keyboard alone', () => {
     await inspector.show('yaml')
     await inspector.press(inspector.get('yaml-edit'))
     const text = inspector.get('yaml-text')
-    const mine = (await text.inputValue()).replace('replicas: 3', 'replicas: 5')
-    await text.fill(mine)
+    const edited = (await text.inputValue()).replace('replicas: 3', 'replicas: 5')
+    await text.fill(edited)
 
     await inspector.show('overview')
     await inspector.press(inspector.root.locator('[data-action="scale-up"]'))
     await expect(inspector.get('comparison')).toContainText('4')
     await inspector.show('yaml')
-    await expect(text).toHaveValue(mine)
+    await expect(text).toHaveValue(edited)
     await expect(inspector.get('yaml-changed')).toContainText('Changed by someone else')
     await expect(inspector.get('yaml-editor')).toContainText('spec.replicas: 3 → 4')
     await inspector.press(inspector.get('yaml-apply'))
     await expect(inspector.get('yaml-changed')).toContainText('the object has been modified')
     await inspector.press(inspector.get('yaml-keep'))
-    await expect(text).toHaveValue(mine)
+    await expect(text).toHaveValue(edited)
     await expect(text).toBeFocused()
     await page.keyboard.press('ControlOrMeta+Enter')
     await expect(inspector.get('yaml')).toBeVisible()
@@ -319,21 +319,22 @@ test('axe finds no violations on any tab of the inspector', async ({ page }) => 
   await playground.apply(web(2, 'nginx:1.27'))
   await playground.speed('10×')
   await playground.expectReady('web-', 2)
-  const clean = async () => expect(await faultsOf(page, '[data-testid="inspector"]')).toEqual([])
+  const expectNoViolations = async () =>
+    expect(await axeViolations(page, '[data-testid="inspector"]')).toEqual([])
   await inspector.open(playground.readyPods('web-').first())
   for (const tab of ['overview', 'logs', 'scheduling', 'yaml'] as const) {
     await inspector.show(tab)
-    await clean()
+    await expectNoViolations()
   }
   await inspector.press(inspector.get('yaml-edit'))
-  await clean()
+  await expectNoViolations()
   await inspector.press(inspector.get('yaml-discard'))
   await inspector.open(playground.machine('master-1'))
   for (const tab of ['overview', 'etcd'] as const) {
     await inspector.show(tab)
-    await clean()
+    await expectNoViolations()
   }
   await inspector.open(playground.service('web'))
   await inspector.show('overview')
-  await clean()
+  await expectNoViolations()
 })

@@ -16,13 +16,13 @@ test.describe('a cluster in a tab', () => {
     await expect(playground.service('web')).toHaveAttribute('data-endpoints', '3')
 
     await playground.act(playground.service('web'), 'Inspect')
-    const answered = new Set<string | null>()
+    const respondingPods = new Set<string | null>()
     await expect(async () => {
       await page.getByTestId('send-request').click()
-      const answer = page.getByTestId('answer').first()
-      await expect(answer).toHaveAttribute('data-status', '200')
-      answered.add(await answer.getAttribute('data-pod'))
-      expect(answered.size).toBe(3)
+      const response = page.getByTestId('answer').first()
+      await expect(response).toHaveAttribute('data-status', '200')
+      respondingPods.add(await response.getAttribute('data-pod'))
+      expect(respondingPods.size).toBe(3)
     }).toPass()
 
     await playground.apply(web(5, 'nginx:1.27'))

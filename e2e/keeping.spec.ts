@@ -2,16 +2,16 @@ import { type BrowserContext, expect, type Page, test } from '@playwright/test'
 import { randomStream } from '../src/sim/random'
 import { Playground, web } from './page'
 import { firstRound, rounds } from './rounds'
-import { storedRuns, writeBesideHands } from './second-client'
+import { installSecondClient, storedRuns } from './second-client'
 
 const ROUNDS = rounds(2)
 /** The number of times that one test kills and reopens its tab. */
-const SERIES = 5
+const KILLS_PER_TEST = 5
 const ROUND_MS = 120_000
 /** The most that the stored run may lag behind the running cluster. */
-const BEHIND_MS = 1000
+const MAX_STORAGE_LAG_MS = 1000
 /** A same-origin URL that doesn't run the app but can read the site's storage. */
-const OUTSIDE = '/kubarium.svg'
+const INERT_PAGE = '/kubarium.svg'
 
 const pause = (milliseconds: number) => new Promise((resolve) => setTimeout(resolve, milliseconds))
 
@@ -24,7 +24,7 @@ test('a reload in the middle of a rollout restores the same moment', async ({ pa
   await playground.apply(web(6, 'nginx:1.28'))
   await expect.poll(() => playground.pods().count()).toBeGreaterThan(6)
   await page.getByRole('button', { name: 'Pause', exact: true }).click()
-  await pause(BEHIND_MS)
+  await pause(MAX_STORAGE_LAG_MS)
   const pods = () =>
     playground.pods().evaluateAll((all) =>
       all
@@ -43,7 +43,7 @@ test('a reload in the middle of a rollout restores the same moment', async ({ pa
 })
 
 /** Repeats an action until it throws, which it does once the tab has closed or crashed. */
-async function goOn(act: (n: number) => Promise<unknown>): Promise<void> {
+async function repeatUntilClosed(act: (n: number) => Promise<unknown>): Promise<void> {
   try {
     for (let n = 0; ; n++) await act(n)
   } catch {
@@ -59,33 +59,33 @@ async function crash(context: BrowserContext, page: Page): Promise<void> {
   await crashed
 }
 
-async function dieAgainAndAgain(
+async function killTabRepeatedly(
   context: BrowserContext,
-  deaths: number,
+  kills: number,
   seed: number,
 ): Promise<void> {
   const notes: string[] = []
   let [keys, allKeys] = [0, 0]
-  await writeBesideHands(context, (what) => {
-    if (typeof what === 'string') notes.push(what)
-    else keys = what
+  await installSecondClient(context, (noteOrKeyCount) => {
+    if (typeof noteOrKeyCount === 'string') notes.push(noteOrKeyCount)
+    else keys = noteOrKeyCount
   })
   const random = randomStream(seed, 'deaths')
   let id: string | undefined
-  for (let round = 0; round < deaths; round++) {
+  for (let round = 0; round < kills; round++) {
     const page = await context.newPage()
     // Restores sessionStorage, as the browser does when it reloads a crashed tab.
-    await page.goto(OUTSIDE)
+    await page.goto(INERT_PAGE)
     if (id) await page.evaluate((run) => sessionStorage.setItem('kubarium.run', run), id)
     await page.goto('/')
     await new Playground(page).expectNodesReady(2)
     await new Playground(page).write('')
     keys = 0
-    const writing = goOn(async (n) => {
+    const writing = repeatUntilClosed(async (n) => {
       await page.evaluate((note) => window.writeNote(note), `note-${round}-${n}`)
       await pause(random.below(200))
     })
-    const typing = goOn((n) => page.keyboard.press(String(n % 10)))
+    const typing = repeatUntilClosed((n) => page.keyboard.press(String(n % 10)))
     // Waits for a note that must be stored, because killing the tab before that would prove
     // nothing.
     if (round === 0) await expect.poll(() => notes.length).toBeGreaterThan(0)
@@ -94,27 +94,29 @@ async function dieAgainAndAgain(
     await page.close()
     await Promise.all([writing, typing])
 
-    const outside = await context.newPage()
-    await outside.goto(OUTSIDE)
-    const [latest] = [...(await storedRuns(outside))].sort((a, b) => b.savedAtMs - a.savedAtMs)
+    const inertPage = await context.newPage()
+    await inertPage.goto(INERT_PAGE)
+    const [latest] = [...(await storedRuns(inertPage))].sort((a, b) => b.savedAtMs - a.savedAtMs)
     expect(latest?.isWhole).toBe(true)
     expect(latest?.notes).toEqual(expect.arrayContaining(notes))
-    const texts = await outside.evaluate(() => JSON.stringify(Object.values(localStorage)))
-    expect(texts).toContain(Array.from({ length: keys }, (_, n) => n % 10).join(''))
-    await outside.close()
+    const localStorageJson = await inertPage.evaluate(() =>
+      JSON.stringify(Object.values(localStorage)),
+    )
+    expect(localStorageJson).toContain(Array.from({ length: keys }, (_, n) => n % 10).join(''))
+    await inertPage.close()
     id = latest?.id
     allKeys += keys
   }
   expect(allKeys).toBeGreaterThan(0)
 }
 
-for (let done = 0; done < ROUNDS; done += SERIES) {
+for (let done = 0; done < ROUNDS; done += KILLS_PER_TEST) {
   const seed = firstRound + done
-  const deaths = Math.min(SERIES, ROUNDS - done)
+  const kills = Math.min(KILLS_PER_TEST, ROUNDS - done)
   test(`a tab that is closed or crashes loses nothing older than a second (seed ${seed})`, async ({
     context,
   }) => {
-    test.setTimeout(deaths * ROUND_MS)
-    await dieAgainAndAgain(context, deaths, seed)
+    test.setTimeout(kills * ROUND_MS)
+    await killTabRepeatedly(context, kills, seed)
   })
 }

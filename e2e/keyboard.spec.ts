@@ -16,7 +16,7 @@ class Keyboard {
   }
 
   press(...keys: readonly string[]): Promise<void> {
-    return keys.reduce((done, key) => done.then(() => this.page.keyboard.press(key)), ready)
+    return keys.reduce((done, key) => done.then(() => this.page.keyboard.press(key)), resolved)
   }
 
   /**
@@ -34,17 +34,17 @@ class Keyboard {
   /** Moves the focus from the stage's current item to the target with the arrow keys. */
   async arrowTo(target: Locator): Promise<void> {
     await this.tabTo(this.page.locator('[data-subject]'))
-    const seen = new Set<string>()
+    const visited = new Set<string>()
     for (let steps = 0; steps < ARROWS_MAX && !(await holdsFocus(target)); steps += 1) {
       const from = await this.page.locator(':focus').boundingBox()
       const to = await target.boundingBox()
       if (!from || !to) throw new Error('the focused element or the target is not visible')
       // Revisiting a position means that the focus has bounced up and down past the target, so move
       // sideways.
-      const here = `${from.x} ${from.y}`
-      const aside = seen.has(here) && Math.abs(to.x - from.x) > 8
-      seen.add(here)
-      if (!aside && Math.abs(to.y - from.y) > 8)
+      const position = `${from.x} ${from.y}`
+      const movesSideways = visited.has(position) && Math.abs(to.x - from.x) > 8
+      visited.add(position)
+      if (!movesSideways && Math.abs(to.y - from.y) > 8)
         await this.press(to.y > from.y ? 'ArrowDown' : 'ArrowUp')
       else await this.press(to.x > from.x ? 'ArrowRight' : 'ArrowLeft')
     }
@@ -74,7 +74,7 @@ class Keyboard {
   }
 }
 
-const ready = Promise.resolve()
+const resolved = Promise.resolve()
 
 function holdsFocus(target: Locator): Promise<boolean> {
   return target.evaluateAll((elements) =>

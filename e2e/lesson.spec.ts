@@ -11,7 +11,7 @@ const [, ...recorded] = readFileSync(file, 'utf8').split('\n\n')[0]!.split('\n')
  * Masks the parts of a caption that differ between runs: machine numbers, how long a heartbeat was
  * missing, and forecasts, which disappear once they have come true.
  */
-function masked(sentence: string): string {
+function maskCaption(sentence: string): string {
   const [text = ''] = retold([sentence])
   return text
     .replace(/\b(master|worker)-\d+/g, '$1')
@@ -22,7 +22,7 @@ function masked(sentence: string): string {
 /** Returns the masked texts of the captions, oldest first. */
 async function textsOf(captions: Locator): Promise<readonly string[]> {
   const texts = await captions.locator('.caption-text').allInnerTexts()
-  return texts.map(masked).reverse()
+  return texts.map(maskCaption).reverse()
 }
 
 test.use({ viewport: { width: 1024, height: 768 } })
@@ -37,34 +37,34 @@ test('the captions of a lesson report what happened and why', async ({ page }) =
   await playground.speed('60×')
 
   const captions = page.getByTestId('caption')
-  const due = recorded.map(masked)
+  const remaining = recorded.map(maskCaption)
   /** Waits until this many more of the recorded captions are shown, in order. */
-  const read = async (sentences: number) => {
-    const next = due.splice(0, sentences)
+  const expectCaptions = async (count: number) => {
+    const next = remaining.splice(0, count)
     await expect
       .poll(async () => (await textsOf(captions)).filter((text) => next.includes(text)))
       .toEqual(next)
   }
-  await read(2)
+  await expectCaptions(2)
 
   await playground.act(playground.machine('worker-2'), 'Power off')
-  await read(3)
+  await expectCaptions(3)
   await playground.act(playground.machine('worker-2'), 'Power on')
-  await read(1)
+  await expectCaptions(1)
 
   const leader = page.locator('[data-testid="machine"][data-etcd-role="leader"]')
   const name = (await leader.getAttribute('data-name')) ?? ''
   await playground.act(playground.machine(name), 'Power off')
-  await read(3)
+  await expectCaptions(3)
   await playground.act(playground.machine(name), 'Power on')
-  await read(1)
+  await expectCaptions(1)
 
   const deployment = page.getByTestId('deployment')
   await playground.act(deployment, 'Set image of web…')
   await page.getByRole('textbox', { name: /^Image/ }).fill('nginx:1.99')
   await page.keyboard.press('Enter')
-  await read(1)
+  await expectCaptions(1)
   await playground.act(deployment, 'Roll back web')
-  await read(1)
-  expect(due).toEqual([])
+  await expectCaptions(1)
+  expect(remaining).toEqual([])
 })

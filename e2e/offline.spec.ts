@@ -11,7 +11,7 @@ import { Playground, web } from './page'
  */
 interface Site {
   readonly url: string
-  answerWith(listener: RequestListener): void
+  setHandler(listener: RequestListener): void
 }
 
 const dist = path.resolve(import.meta.dirname, '../dist')
@@ -23,7 +23,7 @@ const test = base.extend<{ site: Site }>({
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
     await use({
       url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
-      answerWith: (listener) => {
+      setHandler: (listener) => {
         files = listener
       },
     })
@@ -49,18 +49,21 @@ async function visit(page: Page): Promise<Playground> {
  * Writes a copy of the build that acts as a newer version: it has another title, and its entry
  * script and tables chunk have other file names.
  */
-function makeNextVersion(folder: string): void {
-  fs.cpSync(dist, folder, { recursive: true })
-  const files = fs.readdirSync(folder, { recursive: true, encoding: 'utf8' })
+function makeNextVersion(directory: string): void {
+  fs.cpSync(dist, directory, { recursive: true })
+  const files = fs.readdirSync(directory, { recursive: true, encoding: 'utf8' })
   const names = files.map((file) => path.basename(file))
   const renamed = names.filter((name) => /^(index|tables-view)-.*\.js$/.test(name))
   expect(renamed).toHaveLength(2)
   const next = (text: string) =>
     renamed.reduce((changed, name) => changed.replaceAll(name, `next-${name}`), text)
   for (const file of files.filter((name) => /\.(html|js)$/.test(name))) {
-    const text = fs.readFileSync(path.join(folder, file), 'utf8')
-    fs.rmSync(path.join(folder, file))
-    fs.writeFileSync(path.join(folder, next(file)), next(text).replace('<title>', '<title>Next '))
+    const text = fs.readFileSync(path.join(directory, file), 'utf8')
+    fs.rmSync(path.join(directory, file))
+    fs.writeFileSync(
+      path.join(directory, next(file)),
+      next(text).replace('<title>', '<title>Next '),
+    )
   }
 }
 
@@ -81,14 +84,14 @@ test('after the first visit the page works offline @smoke', async ({ page, conte
 
 test('the page loads from the cache when the host never responds', async ({ page, site }) => {
   const playground = await visit(page)
-  site.answerWith(() => {})
+  site.setHandler(() => {})
   await page.reload()
   await playground.expectNodesReady(6)
 })
 
 test('the page loads from the cache when the host responds with 502', async ({ page, site }) => {
   const playground = await visit(page)
-  site.answerWith((_, response) => response.writeHead(502).end('Bad Gateway'))
+  site.setHandler((_, response) => response.writeHead(502).end('Bad Gateway'))
   await page.reload()
   await playground.expectNodesReady(6)
 })
@@ -97,7 +100,7 @@ test('two versions on one origin each keep their own files', async ({ context, s
   const root = test.info().outputPath('host')
   fs.cpSync(dist, path.join(root, 'a'), { recursive: true })
   makeNextVersion(path.join(root, 'a/b'))
-  site.answerWith(pageFiles(root))
+  site.setHandler(pageFiles(root))
   const copies = { 'a/': 'Kubarium', 'a/b/': 'Next Kubarium' }
   for (const directory of Object.keys(copies)) {
     const page = await context.newPage()
@@ -133,24 +136,24 @@ test('an open page keeps its version and announces that a new version is ready',
   const playground = await visit(page)
   await playground.apply(web(2, 'nginx:1.27'))
   await playground.expectReady('web-', 2)
-  const line = page.getByTestId('new-version')
-  await expect(line).toHaveCount(0)
+  const banner = page.getByTestId('new-version')
+  await expect(banner).toHaveCount(0)
 
-  const folder = test.info().outputPath('next')
-  makeNextVersion(folder)
-  site.answerWith(pageFiles(folder))
+  const directory = test.info().outputPath('next')
+  makeNextVersion(directory)
+  site.setHandler(pageFiles(directory))
   const other = await context.newPage()
   await other.goto('/')
   await expect(other).toHaveTitle('Next Kubarium')
-  await expect(line).toContainText('A new version is ready.')
+  await expect(banner).toContainText('A new version is ready.')
   await expect(page).toHaveTitle('Kubarium')
   await page.keyboard.press('t')
   await expect(page.getByTestId('tables')).toBeVisible()
   await page.keyboard.press('t')
   await expect(other.getByTestId('new-version')).toHaveCount(0)
 
-  await line.getByRole('button', { name: 'Reload' }).click()
+  await banner.getByRole('button', { name: 'Reload' }).click()
   await expect(page).toHaveTitle('Next Kubarium')
   await playground.expectReady('web-', 2)
-  await expect(line).toHaveCount(0)
+  await expect(banner).toHaveCount(0)
 })

@@ -4,7 +4,7 @@ import { Playground, web } from './page'
 // The scenarios of src/testing/scenario/outages.test.ts, run through the page.
 
 /** A lower request rate, which is enough to reveal a long outage. */
-const fewPerSecond = 50
+const lowRequestRate = 50
 
 /**
  * Starts continuous requests from worker-1 to the Service `web`. Returns the locator of their
@@ -26,16 +26,16 @@ test('a rollout with a probe and a preStop hook loses no request', async ({ page
   test.slow()
   const playground = new Playground(page)
   await playground.open()
-  const care = `          readinessProbe: { httpGet: { port: 80 }, periodSeconds: 1 }
+  const probeAndHook = `          readinessProbe: { httpGet: { port: 80 }, periodSeconds: 1 }
           lifecycle: { preStop: { sleep: { seconds: 5 } } }
           ports:`
-  const careful = (image: string) => web(2, image).replace('          ports:', care)
-  await playground.apply(careful('nginx:1.27'))
+  const gracefulWeb = (image: string) => web(2, image).replace('          ports:', probeAndHook)
+  await playground.apply(gracefulWeb('nginx:1.27'))
   await playground.speed('10×')
   await expect(playground.readyPods('web-')).toHaveCount(2)
   const before = await playground.podNames()
   const traffic = await startRequests(page, playground)
-  await playground.apply(careful('nginx:1.28'))
+  await playground.apply(gracefulWeb('nginx:1.28'))
   await expect
     .poll(async () => (await playground.podNames()).filter((name) => before.includes(name)).length)
     .toBe(0)
@@ -50,7 +50,7 @@ test("a power cut in one zone fails only that zone's share of the requests", asy
   await playground.apply(web(3, 'nginx:1.27'))
   await playground.speed('10×')
   await expect(playground.readyPods('web-')).toHaveCount(3)
-  const traffic = await startRequests(page, playground, fewPerSecond)
+  const traffic = await startRequests(page, playground, lowRequestRate)
   await playground.act(playground.machine('worker-2'), 'Cut power in zone b')
   await expect(page.getByTestId('traffic-failure')).toBeVisible()
   await expect(traffic).toContainText(/% answered/)
@@ -70,28 +70,28 @@ test('without CoreDNS, requests by name fail and requests by IP address work', a
   await expect(playground.readyPods('web-')).toHaveCount(2)
   await playground.act(playground.readyPods('web-').first(), /^Test a connection/)
   const panel = page.getByTestId('connection-test')
-  const answer = panel.getByTestId('connection-answer')
-  const ask = async (to: string) => {
+  const result = panel.getByTestId('connection-answer')
+  const sendRequest = async (to: string) => {
     await panel.getByLabel('To').fill(to)
     await panel.getByTestId('connection-run').click()
   }
-  await ask('web')
-  await expect(answer).toHaveAttribute('data-status', '200')
+  await sendRequest('web')
+  await expect(result).toHaveAttribute('data-status', '200')
   const [, address = ''] =
-    /(10\.96\.\d+\.\d+)/.exec((await answer.locator('[data-type="name"]').textContent()) ?? '') ??
+    /(10\.96\.\d+\.\d+)/.exec((await result.locator('[data-type="name"]').textContent()) ?? '') ??
     []
   await page.keyboard.press('ControlOrMeta+K')
   await page.keyboard.type('scale coredns to 0')
   await page.getByRole('option', { name: 'Scale Deployment coredns to 0' }).click()
   // Retries, because CoreDNS keeps responding until its pods have terminated.
   await expect(async () => {
-    await ask('web')
-    await expect(answer).toBeVisible()
-    const fault = answer.locator('[data-fault="true"]').last()
+    await sendRequest('web')
+    await expect(result).toBeVisible()
+    const fault = result.locator('[data-fault="true"]').last()
     await expect(fault).toContainText('No name server answered', { timeout: 100 })
   }).toPass({ timeout: 40_000 })
-  await ask(address)
-  await expect(answer).toHaveAttribute('data-status', '200')
+  await sendRequest(address)
+  await expect(result).toHaveAttribute('data-status', '200')
 })
 
 test('a cloud cluster scales up for pending pods, and scales down again', async ({ page }) => {
@@ -105,25 +105,25 @@ test('a cloud cluster scales up for pending pods, and scales down again', async 
   await form.getByRole('button', { name: 'Start cluster' }).click()
   const provider = page.getByTestId('provider')
   await playground.expectNodesReady(6)
-  const hungry = (replicas: number) =>
+  const cpuHeavyWeb = (replicas: number) =>
     web(replicas, 'nginx:1.27').replace(
       '          ports:',
       '          resources: { requests: { cpu: "1500m" } }\n          ports:',
     )
   await playground.speed('10×')
-  await playground.apply(hungry(2))
+  await playground.apply(cpuHeavyWeb(2))
   await playground.expectDeployed('web', 2)
   // No instance can be created while the provider's API rejects nearly all requests.
   await playground.act(provider, 'Throttle API')
   await expect(provider).toContainText('throttled')
-  await playground.apply(hungry(8))
+  await playground.apply(cpuHeavyWeb(8))
   await expect(page.getByTestId('waiting')).toContainText('2 pending')
   await playground.act(provider, 'Restore API')
   await playground.speed('60×')
   const workers = page.locator('[data-testid="machine"][data-role="worker"]')
   await expect(workers).toHaveCount(4)
   await playground.expectDeployed('web', 8)
-  await playground.apply(hungry(1))
+  await playground.apply(cpuHeavyWeb(1))
   // Only the count is checked: the autoscaler may remove any idle worker, not just the newest.
   await expect(workers).toHaveCount(3, { timeout: 90_000 })
 })

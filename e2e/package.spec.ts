@@ -11,36 +11,36 @@ const root = path.resolve(import.meta.dirname, '..')
  */
 const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name)))
 
-let folder = ''
+let directory = ''
 const started: ChildProcess[] = []
 
 test.describe.configure({ mode: 'serial' })
 
 test.beforeAll(() => {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'kubarium-package-'))
-  execFileSync('npm', ['pack', '--silent', '--pack-destination', folder], { cwd: root, env })
-  const [tarball = ''] = fs.readdirSync(folder)
-  fs.writeFileSync(path.join(folder, 'package.json'), '{}')
-  execFileSync('npm', ['install', '--offline', `./${tarball}`], { cwd: folder, env })
+  directory = fs.mkdtempSync(path.join(os.tmpdir(), 'kubarium-package-'))
+  execFileSync('npm', ['pack', '--silent', '--pack-destination', directory], { cwd: root, env })
+  const [tarball = ''] = fs.readdirSync(directory)
+  fs.writeFileSync(path.join(directory, 'package.json'), '{}')
+  execFileSync('npm', ['install', '--offline', `./${tarball}`], { cwd: directory, env })
 })
 
 test.afterAll(() => {
   for (const child of started) child.kill('SIGKILL')
-  fs.rmSync(folder, { recursive: true, force: true })
+  fs.rmSync(directory, { recursive: true, force: true })
 })
 
-const command = () => path.join(folder, 'node_modules/.bin/kubarium')
+const command = () => path.join(directory, 'node_modules/.bin/kubarium')
 
 /** Starts the installed command on a free port. Resolves with the process and its URL. */
 async function start(...args: readonly string[]): Promise<{ child: ChildProcess; url: string }> {
-  const child = spawn(command(), [...args, '--port', '0'], { cwd: folder, env })
+  const child = spawn(command(), [...args, '--port', '0'], { cwd: directory, env })
   started.push(child)
-  let said = ''
+  let output = ''
   child.stdout.on('data', (text) => {
-    said += text
+    output += text
   })
-  await expect.poll(() => said).toMatch(/http:\/\/127\.0\.0\.1:\d+/)
-  return { child, url: /http:\/\/127\.0\.0\.1:\d+/.exec(said)?.[0] ?? '' }
+  await expect.poll(() => output).toMatch(/http:\/\/127\.0\.0\.1:\d+/)
+  return { child, url: /http:\/\/127\.0\.0\.1:\d+/.exec(output)?.[0] ?? '' }
 }
 
 /** Sends SIGINT, as Ctrl+C does, and expects exit code 0. */
@@ -51,13 +51,13 @@ async function interrupt(child: ChildProcess): Promise<void> {
 }
 
 function run(...args: readonly string[]) {
-  const { status, stdout, stderr } = spawnSync(command(), args, { cwd: folder, env })
+  const { status, stdout, stderr } = spawnSync(command(), args, { cwd: directory, env })
   return { status, stdout: String(stdout), stderr: String(stderr) }
 }
 
 test('the installed package has no dependencies and serves the playground', async ({ page }) => {
   expect(
-    fs.readdirSync(path.join(folder, 'node_modules')).filter((f) => !f.startsWith('.')),
+    fs.readdirSync(path.join(directory, 'node_modules')).filter((f) => !f.startsWith('.')),
   ).toEqual(['kubarium'])
   const { child, url } = await start()
   await page.goto(url)
@@ -79,7 +79,7 @@ test('the installed package serves a cluster to kubectl', async () => {
 
 test('the installed package exports the site', () => {
   expect(run('export', 'site').status).toBe(0)
-  const page = fs.readFileSync(path.join(folder, 'site/index.html'), 'utf8')
+  const page = fs.readFileSync(path.join(directory, 'site/index.html'), 'utf8')
   expect(page).toContain('src="./assets/')
   const { status, stderr } = run('export', 'package.json')
   expect(status).toBe(1)
@@ -90,13 +90,13 @@ test('the installed package prints its version, usage and usage errors', () => {
   const { version } = JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8'))
   expect(run('--version')).toEqual({ status: 0, stdout: `${version}\n`, stderr: '' })
   expect(run('--help').stdout).toContain('usage: kubarium')
-  for (const [word, ...args] of [
+  for (const [expectedError, ...args] of [
     ['no command "sevre"', 'sevre'],
     ["Unknown option '--prot'", '--prot', '1'],
     ['--port must be', 'serve', '--port', 'x'],
   ]) {
     const { status, stderr } = run(...args)
     expect(status).toBe(2)
-    expect(stderr).toContain(word)
+    expect(stderr).toContain(expectedError)
   }
 })

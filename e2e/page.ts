@@ -21,8 +21,8 @@ export class Playground {
     return this.page.locator(selectors.machine(name))
   }
 
-  pods(where = ''): Locator {
-    return this.page.locator(selectors.pods(`[data-namespace="default"]${where}`))
+  pods(attributes = ''): Locator {
+    return this.page.locator(selectors.pods(`[data-namespace="default"]${attributes}`))
   }
 
   /** Returns the sorted names of the pods shown in the default namespace. */
@@ -68,9 +68,9 @@ export class Playground {
   }
 
   /** Opens the menu of an item on the stage with the keyboard, and clicks an entry. */
-  async act(thing: Locator, entry: string | RegExp): Promise<void> {
-    await thing.focus()
-    await thing.press('Enter')
+  async act(target: Locator, entry: string | RegExp): Promise<void> {
+    await target.focus()
+    await target.press('Enter')
     await this.page.getByRole('menuitem', { name: entry }).click()
   }
 

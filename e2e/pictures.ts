@@ -3,7 +3,7 @@ import path from 'node:path'
 import { type Browser, type Page, test } from '@playwright/test'
 import { Playground, web } from './page'
 
-const folder = path.join(import.meta.dirname, 'pictures')
+const directory = path.join(import.meta.dirname, 'pictures')
 const viewport = { width: 1280, height: 720 }
 
 async function open(browser: Browser, colorScheme: 'light' | 'dark'): Promise<Playground> {
@@ -18,54 +18,54 @@ async function settle({ page }: Playground): Promise<void> {
   await page.locator('[data-testid="clock"][data-settled="true"]').waitFor()
 }
 
-async function nineReady(playground: Playground): Promise<void> {
+async function deployNinePods(playground: Playground): Promise<void> {
   await playground.apply(web(9, 'nginx:1.27'))
   await playground.expectReady('web-', 9)
   await settle(playground)
 }
 
-async function loseLeader(playground: Playground): Promise<void> {
-  const leads = '[data-testid="machine"][data-etcd-role="leader"]'
-  const leader = playground.page.locator(leads)
+async function powerOffLeader(playground: Playground): Promise<void> {
+  const leaderSelector = '[data-testid="machine"][data-etcd-role="leader"]'
+  const leader = playground.page.locator(leaderSelector)
   const name = await leader.getAttribute('data-name')
   await playground.act(leader, 'Power off')
-  await playground.page.locator(`${leads}:not([data-name="${name}"])`).waitFor()
+  await playground.page.locator(`${leaderSelector}:not([data-name="${name}"])`).waitFor()
 }
 
-async function picture(page: Page, name: string): Promise<void> {
+async function saveScreenshot(page: Page, name: string): Promise<void> {
   const text = page.locator('.view-lines')
   if (await text.isVisible()) {
     await text.click()
     await page.keyboard.press('ControlOrMeta+Home')
   }
   await page.mouse.move(0, 0)
-  await page.screenshot({ path: path.join(folder, `${name}.png`), animations: 'disabled' })
+  await page.screenshot({ path: path.join(directory, `${name}.png`), animations: 'disabled' })
   await page.close()
 }
 
 test('the stage, in light', async ({ browser }) => {
   const playground = await open(browser, 'light')
-  await nineReady(playground)
-  await picture(playground.page, 'stage-light')
+  await deployNinePods(playground)
+  await saveScreenshot(playground.page, 'stage-light')
 })
 
 test('an etcd leader failover, in dark', async ({ browser }) => {
   const playground = await open(browser, 'dark')
-  await nineReady(playground)
+  await deployNinePods(playground)
   await playground.speed('10×')
-  await loseLeader(playground)
-  await picture(playground.page, 'failover-dark')
+  await powerOffLeader(playground)
+  await saveScreenshot(playground.page, 'failover-dark')
 })
 
 test('a rollout by ownership, in light', async ({ browser }) => {
   const playground = await open(browser, 'light')
   const { page } = playground
-  await nineReady(playground)
+  await deployNinePods(playground)
   await page.getByRole('button', { name: 'Ownership' }).click()
   await playground.apply(web(9, 'nginx:1.28'))
   const newer = page.locator('.stage-panel').getByText('nginx:1.28')
   await newer.waitFor()
-  await picture(page, 'ownership-light')
+  await saveScreenshot(page, 'ownership-light')
 })
 
 test('presenter mode, in dark', async ({ browser }) => {
@@ -76,14 +76,14 @@ test('presenter mode, in dark', async ({ browser }) => {
   await settle(playground)
   await page.getByTestId('presenter-toggle').click()
   await playground.speed('10×')
-  await loseLeader(playground)
+  await powerOffLeader(playground)
   await page.getByTestId('captions').getByText('leads etcd').waitFor()
-  await picture(page, 'presenter-dark')
+  await saveScreenshot(page, 'presenter-dark')
 })
 
 test('the tree, in light', async ({ browser }) => {
   const playground = await open(browser, 'light')
-  await nineReady(playground)
+  await deployNinePods(playground)
   const { page } = playground
   await page.getByTestId('tables-toggle').click()
   await page
@@ -92,5 +92,5 @@ test('the tree, in light', async ({ browser }) => {
     .click()
   await page.getByRole('row', { name: /^worker-1/ }).click()
   await page.getByTestId('inspector').waitFor()
-  await picture(page, 'tree-light')
+  await saveScreenshot(page, 'tree-light')
 })

@@ -7,14 +7,18 @@ const port = Number(process.env.KUBARIUM_E2E_PORT ?? 4711)
  * A manual run with KUBARIUM_ROUNDS shares the computer with other work, so it gets longer
  * timeouts.
  */
-const isByHand = process.env.KUBARIUM_ROUNDS !== undefined
-const quiet = ['--disable-background-networking', '--disable-component-update', '--disable-sync']
+const isManualRun = process.env.KUBARIUM_ROUNDS !== undefined
+const noBackgroundTraffic = [
+  '--disable-background-networking',
+  '--disable-component-update',
+  '--disable-sync',
+]
 
 export default defineConfig({
   testDir: '.',
   outputDir: '../test-results',
-  timeout: isByHand ? 600_000 : 120_000,
-  expect: { timeout: isByHand ? 90_000 : 30_000 },
+  timeout: isManualRun ? 600_000 : 120_000,
+  expect: { timeout: isManualRun ? 90_000 : 30_000 },
   fullyParallel: true,
   projects: [
     { name: 'smoke', grep: /@smoke/ },
@@ -32,7 +36,13 @@ export default defineConfig({
     serviceWorkers: 'block',
     launchOptions: {
       executablePath: process.env.KUBARIUM_CHROMIUM,
-      args: ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', ...quiet],
+      args: [
+        '--no-sandbox',
+        '--disable-gpu',
+        '--disable-quic',
+        '--no-first-run',
+        ...noBackgroundTraffic,
+      ],
     },
   },
   webServer: {

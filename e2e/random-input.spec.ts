@@ -52,17 +52,17 @@ for (const seed of seeds) {
   test(`random input causes no errors on the page (seed ${seed})`, async ({ page }) => {
     // Extends the timeout, because each step waits for the page, however busy the computer is.
     test.slow()
-    const faults: string[] = []
-    page.on('pageerror', ({ stack, message }) => faults.push(stack ?? message))
-    page.on('console', (line) => line.type() === 'error' && faults.push(line.text()))
+    const errors: string[] = []
+    page.on('pageerror', ({ stack, message }) => errors.push(stack ?? message))
+    page.on('console', (line) => line.type() === 'error' && errors.push(line.text()))
     const playground = new Playground(page)
     await playground.open()
     await playground.apply(web(12, 'nginx:1.27'))
     const random = randomStream(seed, 'hands')
-    const done: string[] = []
+    const actionLog: string[] = []
     for (let step = 0; step < STEPS; step += 1) {
-      done.push(await act(page, random))
-      expect(faults, `after ${done.slice(-8).join(', ')}`).toEqual([])
+      actionLog.push(await act(page, random))
+      expect(errors, `after ${actionLog.slice(-8).join(', ')}`).toEqual([])
     }
     await expect(page.getByTestId('page')).toBeVisible()
     await expect(page.getByTestId('engine-failure')).toHaveCount(0)
@@ -71,9 +71,9 @@ for (const seed of seeds) {
 
 /** Performs a random click, key press or scroll. Returns a description of it. */
 async function act(page: Page, random: Random): Promise<string> {
-  const what = random.below(10)
-  if (what < 6) return click(page, random)
-  if (what < 9) {
+  const roll = random.below(10)
+  if (roll < 6) return click(page, random)
+  if (roll < 9) {
     const key = KEYS[random.below(KEYS.length)]!
     await page.keyboard.press(key)
     return key
@@ -86,23 +86,23 @@ async function act(page: Page, random: Random): Promise<string> {
 /**
  * Selects the clickable elements, except the button that clears saved data and reloads the page.
  */
-const CHOICES = 'button:not([data-testid="forget"]), [role^="menuitem"], [data-subject], summary'
+const CLICKABLE = 'button:not([data-testid="forget"]), [role^="menuitem"], [data-subject], summary'
 
 /** Clicks a random clickable element in the open dialog or menu, or else anywhere on the page. */
 async function click(page: Page, random: Random): Promise<string> {
   const found = await page.evaluate(
-    ([choices, chosen]) => {
+    ([selector, chosen]) => {
       const top = document.querySelector('dialog[open], [role="menu"]') ?? document.body
-      const things = [...top.querySelectorAll(choices)]
-        .map((thing) => ({ thing, box: thing.getBoundingClientRect() }))
+      const candidates = [...top.querySelectorAll(selector)]
+        .map((element) => ({ thing: element, box: element.getBoundingClientRect() }))
         .filter(({ box }) => box.width > 2 && box.top >= 0 && box.bottom <= innerHeight)
-      const one = things[chosen % things.length]
-      if (!one) return undefined
-      const { thing, box } = one
-      const name = thing.getAttribute('aria-label') ?? thing.textContent ?? ''
+      const picked = candidates[chosen % candidates.length]
+      if (!picked) return undefined
+      const { thing: element, box } = picked
+      const name = element.getAttribute('aria-label') ?? element.textContent ?? ''
       return { name, x: box.x + box.width / 2, y: box.y + box.height / 2 }
     },
-    [CHOICES, random.below(10_000)] as const,
+    [CLICKABLE, random.below(10_000)] as const,
   )
   if (!found) return 'nothing'
   await page.mouse.click(found.x, found.y, { button: random.chance(120) ? 'right' : 'left' })

@@ -3,7 +3,7 @@ import { expect, type Page, test } from '@playwright/test'
 import { Playground, web } from './page'
 
 /** Opens the page, deploys three pods and powers off worker-2. */
-async function begin(page: Page): Promise<Playground> {
+async function setUpCluster(page: Page): Promise<Playground> {
   const playground = new Playground(page)
   await playground.open()
   await playground.apply(web(3, 'nginx:1.27'))
@@ -13,25 +13,26 @@ async function begin(page: Page): Promise<Playground> {
   return playground
 }
 
-for (const lasts of [true, false]) {
-  const engine = lasts ? 'in the same engine' : 'in a new engine'
+for (const usesSharedWorker of [true, false]) {
+  const engine = usesSharedWorker ? 'in the same engine' : 'in a new engine'
   test(`a reload resumes the cluster where it was, ${engine} @smoke`, async ({ page }) => {
-    if (!lasts) await page.addInitScript(() => Reflect.deleteProperty(window, 'SharedWorker'))
+    if (!usesSharedWorker)
+      await page.addInitScript(() => Reflect.deleteProperty(window, 'SharedWorker'))
     await reloadMidway(page)
   })
 }
 
 async function reloadMidway(page: Page): Promise<void> {
-  const playground = await begin(page)
+  const playground = await setUpCluster(page)
   await playground.act(playground.machine('worker-1'), 'Inspect')
   const pods = await playground.podNames()
   // Waits a second, because the stored run may lag that far behind the cluster.
-  const seen = await playground.time()
-  await expect.poll(() => playground.time()).toBeGreaterThan(seen + 1_000_000)
+  const timeBefore = await playground.time()
+  await expect.poll(() => playground.time()).toBeGreaterThan(timeBefore + 1_000_000)
 
   await page.reload()
   await expect(playground.machine('worker-2')).toHaveAttribute('data-physical', 'off')
-  expect(await playground.time()).toBeGreaterThan(seen)
+  expect(await playground.time()).toBeGreaterThan(timeBefore)
   await expect.poll(() => playground.podNames()).toEqual(pods)
   await expect(page.getByTestId('inspector')).toContainText('worker-1')
   await expect(page.getByTestId('timeline')).toContainText('worker-2 was powered off')
@@ -39,9 +40,9 @@ async function reloadMidway(page: Page): Promise<void> {
 }
 
 test('an action just before a reload survives the reload', async ({ page }) => {
-  const playground = await begin(page)
-  const seen = await playground.time()
-  await expect.poll(() => playground.time()).toBeGreaterThan(seen + 1_000_000)
+  const playground = await setUpCluster(page)
+  const timeBefore = await playground.time()
+  await expect.poll(() => playground.time()).toBeGreaterThan(timeBefore + 1_000_000)
   // Reloads before the speed change is stored, so it can survive only in the shared worker.
   await playground.speed('10×')
   await page.reload()
@@ -49,13 +50,13 @@ test('an action just before a reload survives the reload', async ({ page }) => {
 })
 
 test('a run is saved to a file, and opened from it @smoke', async ({ page }) => {
-  const playground = await begin(page)
+  const playground = await setUpCluster(page)
   const pods = await playground.podNames()
   await page.getByTestId('page-menu-toggle').click()
   await page.getByRole('menuitem', { name: 'Runs…' }).click()
-  const saving = page.waitForEvent('download')
+  const download = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Save this run…' }).click()
-  const file = await (await saving).path()
+  const file = await (await download).path()
   await page.keyboard.press('Escape')
   await page.keyboard.press('r')
   await page.keyboard.press('Enter')
@@ -79,7 +80,7 @@ test('a run is saved to a file, and opened from it @smoke', async ({ page }) => 
 })
 
 /** Rewrites the runs in IndexedDB as if another version of Kubarium had stored them. */
-function ageRuns(page: Page): Promise<void> {
+function markRunsAsOtherVersion(page: Page): Promise<void> {
   return page.evaluate(async () => {
     const opening = indexedDB.open('kubarium')
     await new Promise((resolve) => {
@@ -99,11 +100,11 @@ function ageRuns(page: Page): Promise<void> {
 }
 
 test('a run stored by another version is restored in full, as a copy', async ({ page }) => {
-  const playground = await begin(page)
-  const seen = await playground.time()
-  await expect.poll(() => playground.time()).toBeGreaterThan(seen + 1_000_000)
+  const playground = await setUpCluster(page)
+  const timeBefore = await playground.time()
+  await expect.poll(() => playground.time()).toBeGreaterThan(timeBefore + 1_000_000)
   await page.goto('/kubarium.svg')
-  await ageRuns(page)
+  await markRunsAsOtherVersion(page)
   await page.goto('/')
   await expect(page.getByTestId('notice')).toContainText('from another version')
   await expect(playground.machine('worker-2')).toHaveAttribute('data-physical', 'off')
@@ -203,12 +204,12 @@ test('an earlier moment is compared with the present', async ({ page }) => {
   await page.keyboard.press('b')
   await page.keyboard.press('b')
   await page.getByRole('button', { name: 'Compare with the present' }).press('Enter')
-  const own = page.getByRole('region', { name: 'Your objects' })
-  await expect(own.getByTestId('change')).toHaveText(/Deployment web replicas 2 → 4/)
+  const userObjects = page.getByRole('region', { name: 'Your objects' })
+  await expect(userObjects.getByTestId('change')).toHaveText(/Deployment web replicas 2 → 4/)
   const others = page.getByRole('region', { name: 'Pods and nodes' })
   await expect(others.getByTestId('change')).toHaveCount(2)
-  await own.getByRole('button', { name: 'YAML of Deployment web' }).press('Enter')
-  await expect(own.locator('[data-line="added"]')).toContainText('replicas: 4')
+  await userObjects.getByRole('button', { name: 'YAML of Deployment web' }).press('Enter')
+  await expect(userObjects.locator('[data-line="added"]')).toContainText('replicas: 4')
   await page.keyboard.press('Escape')
   await expect(page.getByTestId('inspector')).toContainText('worker-1')
   await page.getByRole('button', { name: 'Return to the present' }).click()

@@ -9,7 +9,7 @@ declare global {
      * Sends a request of `src/hosts/engine/protocol.ts` to the engine and resolves with its
      * response. Rejects if the cluster ends first.
      */
-    askEngine(message: object): Promise<FromEngine>
+    callEngine(message: object): Promise<FromEngine>
     /**
      * Creates a "note": an empty ConfigMap with this name, which tests later search for in the
      * stored run.
@@ -19,7 +19,7 @@ declare global {
      * A Playwright binding, called with a note's name or the count of keys pressed once that write
      * or key press is a second old.
      */
-    isOld(what: string | number): void
+    isOld(noteOrKeyCount: string | number): void
   }
 }
 
@@ -27,14 +27,14 @@ declare global {
  * The init script of each page. Captures the page's engine, and defines `callEngine` and
  * `writeNote`.
  */
-function prepare(spec: object): void {
+function initSecondClient(spec: object): void {
   if (location.pathname.endsWith('.svg')) return
   localStorage.setItem('kubarium.tour', '{"seen":true,"step":0}')
   localStorage.setItem('kubarium.spec', JSON.stringify(spec))
   let engine: Worker | MessagePort | undefined
-  let last = 1_000_000_000
-  const Own = window.Worker
-  window.Worker = class extends Own {
+  let lastId = 1_000_000_000
+  const NativeWorker = window.Worker
+  window.Worker = class extends NativeWorker {
     constructor(url: string | URL, options?: WorkerOptions) {
       super(url, options)
       if (String(url).includes('engine')) engine = this
@@ -45,8 +45,8 @@ function prepare(spec: object): void {
       this.dispatchEvent(new Event('ended'))
     }
   }
-  const Lasting = window.SharedWorker
-  window.SharedWorker = class extends Lasting {
+  const NativeSharedWorker = window.SharedWorker
+  window.SharedWorker = class extends NativeSharedWorker {
     constructor(url: string | URL, options?: string | WorkerOptions) {
       super(url, options)
       const { port } = this
@@ -62,20 +62,20 @@ function prepare(spec: object): void {
    * Calls `isOld` after a second. Ten short timers leave out time in which the page was stalled and
    * could store nothing.
    */
-  const tellLater = (what: string | number, steps = 10) => {
-    if (steps === 0) window.isOld(what)
-    else setTimeout(tellLater, 100, what, steps - 1)
+  const reportAfterSecond = (noteOrKeyCount: string | number, steps = 10) => {
+    if (steps === 0) window.isOld(noteOrKeyCount)
+    else setTimeout(reportAfterSecond, 100, noteOrKeyCount, steps - 1)
   }
   let keys = 0
   addEventListener('keyup', () => {
     keys += 1
     const pressed = keys
-    tellLater(pressed)
+    reportAfterSecond(pressed)
   })
-  window.askEngine = (message) =>
+  window.callEngine = (message) =>
     new Promise((resolve, reject) => {
-      last += 1
-      const id = last
+      lastId += 1
+      const id = lastId
       engine?.addEventListener('ended', () => reject(new Error('the cluster has ended')))
       const onMessage = (event: Event) => {
         const { data } = event as MessageEvent
@@ -89,8 +89,8 @@ function prepare(spec: object): void {
   window.writeNote = async (name) => {
     const path = '/api/v1/namespaces/default/configmaps'
     const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } }
-    await window.askEngine({ type: 'send', request: { method: 'POST', path, body } })
-    tellLater(name)
+    await window.callEngine({ type: 'send', request: { method: 'POST', path, body } })
+    reportAfterSecond(name)
   }
 }
 
@@ -99,13 +99,13 @@ function prepare(spec: object): void {
  * boot and replay quickly. `onOld` receives each note or key count that must be in storage from
  * then on.
  */
-export async function writeBesideHands(
+export async function installSecondClient(
   context: BrowserContext,
-  onOld: (what: string | number) => void = () => {},
+  onOld: (noteOrKeyCount: string | number) => void = () => {},
   spec: object = { masters: 1, workers: 1 },
 ): Promise<void> {
-  await context.exposeBinding('isOld', (_, what) => onOld(what))
-  await context.addInitScript(prepare, spec)
+  await context.exposeBinding('isOld', (_, noteOrKeyCount) => onOld(noteOrKeyCount))
+  await context.addInitScript(initSecondClient, spec)
 }
 
 export interface StoredRun {
@@ -123,20 +123,23 @@ export interface StoredRun {
  */
 export function storedRuns(page: Page): Promise<readonly StoredRun[]> {
   return page.evaluate(async () => {
-    const answer = <T>(request: IDBRequest<T>) =>
+    const resultOf = <T>(request: IDBRequest<T>) =>
       new Promise<T>((resolve, reject) => {
         request.onsuccess = () => resolve(request.result)
         request.onerror = () => reject(request.error)
       })
-    const database = await answer(indexedDB.open('kubarium'))
+    const database = await resultOf(indexedDB.open('kubarium'))
     if (!database.objectStoreNames.contains('runs')) return []
     const store = database.transaction('runs').objectStore('runs')
-    const [keys, values] = await Promise.all([answer(store.getAllKeys()), answer(store.getAll())])
+    const [keys, values] = await Promise.all([
+      resultOf(store.getAllKeys()),
+      resultOf(store.getAll()),
+    ])
     database.close()
-    const kept = new Map(keys.map((key, index) => [String(key), values[index]]))
-    return [...kept].flatMap(([id, run]) => {
+    const records = new Map(keys.map((key, index) => [String(key), values[index]]))
+    return [...records].flatMap(([id, run]) => {
       if (id.includes('/')) return []
-      const pieces = Array.from({ length: run.pieces }, (_, piece) => kept.get(`${id}/${piece}`))
+      const pieces = Array.from({ length: run.pieces }, (_, piece) => records.get(`${id}/${piece}`))
       const inputs = pieces.flatMap((piece) => piece ?? [])
       const notes = inputs.flatMap(({ request }) => request?.body?.metadata?.name ?? [])
       return { id, isWhole: inputs.length === run.inputs, savedAtMs: run.savedAtMs, notes }

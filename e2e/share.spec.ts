@@ -2,12 +2,12 @@ import { expect, type Page, test } from '@playwright/test'
 import { examples } from '../src/ui/editor/examples'
 import { Playground, web } from './page'
 import { firstRound, rounds } from './rounds'
-import { writeBesideHands } from './second-client'
+import { installSecondClient } from './second-client'
 
 /** The examples to share in this test run. A test without a browser covers all of them. */
-const shared = examples.slice(firstRound - 1).slice(0, rounds(1))
+const sharedExamples = examples.slice(firstRound - 1).slice(0, rounds(1))
 /** The number of links that one test creates, resetting the cluster after each. */
-const SERIES = 5
+const LINKS_PER_TEST = 5
 
 test("a link brings the same cluster, the task and the editor's tabs into another browser @smoke", async ({
   page,
@@ -42,21 +42,21 @@ test("a link brings the same cluster, the task and the editor's tabs into anothe
   await expect(article.getByRole('dialog')).toHaveCount(0)
   await expect(article.getByTestId('manifest')).toHaveCount(0)
   await article.getByRole('button', { name: 'Pause' }).click()
-  const kept = await article.evaluate(async () => {
+  const storageSizes = await article.evaluate(async () => {
     const databases = await indexedDB.databases()
     return [localStorage.length, sessionStorage.length, databases.length]
   })
-  expect(kept).toEqual([0, 0, 0])
+  expect(storageSizes).toEqual([0, 0, 0])
 
   const other = await (await browser.newContext()).newPage()
-  const theirs = new Playground(other)
-  await theirs.open(new URL(link).hash)
+  const recipient = new Playground(other)
+  await recipient.open(new URL(link).hash)
   const preview = other.getByTestId('shared')
   await expect(preview).toContainText('Bring worker-2 back.')
   expect(other.url()).not.toContain('#')
   await preview.getByRole('button', { name: 'Open' }).click()
-  await expect(theirs.machine('worker-2')).toHaveAttribute('data-physical', 'off')
-  await expect.poll(() => theirs.podNames()).toEqual(pods)
+  await expect(recipient.machine('worker-2')).toHaveAttribute('data-physical', 'off')
+  await expect.poll(() => recipient.podNames()).toEqual(pods)
   await expect(other.getByRole('tab', { name: 'web.yaml' })).not.toHaveCount(0)
   await expect(other.getByTestId('task')).toHaveText('Bring worker-2 back.')
 
@@ -65,13 +65,13 @@ test("a link brings the same cluster, the task and the editor's tabs into anothe
 })
 
 /** Returns the run's trace hash and its objects of the common kinds, to compare two clusters. */
-async function pictureOf(page: Page): Promise<unknown> {
+async function snapshotOf(page: Page): Promise<unknown> {
   const kinds = ['Node', 'Namespace', 'Pod', 'Service', 'Deployment', 'ReplicaSet', 'StatefulSet']
   const more = ['DaemonSet', 'Job', 'CronJob', 'ConfigMap', 'Secret', 'EndpointSlice', 'Event']
   const [run, objects] = await page.evaluate(
     (all) => {
-      const { askEngine } = window
-      return Promise.all([askEngine({ type: 'run' }), askEngine({ type: 'objects', kinds: all })])
+      const { callEngine } = window
+      return Promise.all([callEngine({ type: 'run' }), callEngine({ type: 'objects', kinds: all })])
     },
     [...kinds, ...more],
   )
@@ -91,7 +91,7 @@ async function linkTo(yaml: string, page: Page): Promise<string> {
   return page.evaluate(() => navigator.clipboard.readText())
 }
 
-async function startAnew(page: Page): Promise<void> {
+async function resetCluster(page: Page): Promise<void> {
   const playground = new Playground(page)
   await page.getByTestId('reset').click()
   await page.keyboard.press('Enter')
@@ -101,8 +101,8 @@ async function startAnew(page: Page): Promise<void> {
   await playground.expectNodesReady(4)
 }
 
-for (let done = 0; done < shared.length; done += SERIES) {
-  const series = shared.slice(done, done + SERIES)
+for (let done = 0; done < sharedExamples.length; done += LINKS_PER_TEST) {
+  const series = sharedExamples.slice(done, done + LINKS_PER_TEST)
   const names = series.map(({ id }) => id).join(', ')
   test(`links bring examples into a fresh browser: ${names}`, async ({
     browser,
@@ -110,23 +110,23 @@ for (let done = 0; done < shared.length; done += SERIES) {
     page,
   }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write'])
-    await writeBesideHands(context, undefined, { masters: 1 })
+    await installSecondClient(context, undefined, { masters: 1 })
     await page.goto('/')
     await new Playground(page).expectNodesReady(4)
     for (const { id, yaml } of series) {
       await test.step(id, async () => {
         const link = await linkTo(yaml, page)
         const fresh = await browser.newContext()
-        await writeBesideHands(fresh)
+        await installSecondClient(fresh)
         await fresh.addInitScript(() => localStorage.setItem('kubarium.editorOpen', 'false'))
         const other = await fresh.newPage()
         await other.goto(`/${new URL(link).hash}`)
         await other.getByTestId('shared').getByRole('button', { name: 'Open' }).click()
-        const theirs = new Playground(other)
-        await expect(theirs.machine('worker-2')).toHaveAttribute('data-physical', 'off')
-        expect(await pictureOf(other)).toEqual(await pictureOf(page))
+        const recipient = new Playground(other)
+        await expect(recipient.machine('worker-2')).toHaveAttribute('data-physical', 'off')
+        expect(await snapshotOf(other)).toEqual(await snapshotOf(page))
         await fresh.close()
-        await startAnew(page)
+        await resetCluster(page)
       })
     }
   })

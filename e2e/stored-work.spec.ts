@@ -40,9 +40,9 @@ test('a run that is too long for a link opens from its file, with task and tabs'
 
   await page.getByTestId('share-toggle').click()
   await page.getByRole('textbox', { name: /^A task or note/ }).fill('Finish the exercise.')
-  const saving = page.waitForEvent('download')
+  const download = page.waitForEvent('download')
   await page.keyboard.press('Enter')
-  const saved = readFileSync(await (await saving).path(), 'utf8')
+  const saved = readFileSync(await (await download).path(), 'utf8')
   expect(saved.length).toBeGreaterThan(2 * 1024 * 1024)
 
   const other = await (await browser.newContext()).newPage()

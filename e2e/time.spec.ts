@@ -31,7 +31,7 @@ spec:
 `
 
 /** Waits until the clock is paused and no fast-forward is running. Returns the virtual time. */
-async function isStill(page: Page, playground: Playground): Promise<number> {
+async function timeWhenPaused(page: Page, playground: Playground): Promise<number> {
   await expect(playground.clock).toHaveAttribute('data-speed', '0')
   await expect(page.getByTestId('stop-run')).toHaveCount(0)
   return playground.time()
@@ -43,11 +43,11 @@ test.describe('time', () => {
     await playground.open()
     await page.getByRole('button', { name: 'Step to the next event' }).click()
     await expect(page.getByTestId('notice')).toContainText(/^\d\d:\d\d:\d\d\.\d{3} /)
-    const before = await isStill(page, playground)
+    const before = await timeWhenPaused(page, playground)
     await page.getByRole('button', { name: 'Step to the next API write' }).click()
     await expect(page.getByTestId('notice')).toContainText(/(was|were) written, revision \d+/)
     await expect.poll(() => playground.time()).toBeGreaterThan(before)
-    await isStill(page, playground)
+    await timeWhenPaused(page, playground)
   })
 
   test('fast-forwarding to the next timer reports which timer fired', async ({ page }) => {
@@ -69,7 +69,7 @@ test.describe('time', () => {
     await expect(playground.pods('[data-state="backing-off"]')).toHaveCount(1)
     await page.getByRole('button', { name: 'Pause' }).click()
     await expect(page.getByTestId('next-timer')).toContainText('the kubelet restarts crashing')
-    const before = await isStill(page, playground)
+    const before = await timeWhenPaused(page, playground)
     await page.keyboard.press('j')
     await expect.poll(() => playground.time()).toBeGreaterThan(before + 1_000_000)
   })
@@ -98,8 +98,8 @@ test.describe('time', () => {
     // Events at nearly the same time share one mark, whatever their kind.
     const mark = page.getByTestId('mark').and(page.getByLabel(/web is ready/))
     await mark.click()
-    const pointed = page.locator('[data-testid="feed-line"][data-pointed="true"]')
-    await expect(pointed.filter({ hasText: 'web is ready' })).not.toHaveCount(0)
+    const highlighted = page.locator('[data-testid="feed-line"][data-pointed="true"]')
+    await expect(highlighted.filter({ hasText: 'web is ready' })).not.toHaveCount(0)
     await expect(page.getByTestId('inspector')).toHaveAttribute('data-kind', /deployment|machine/)
     await page.getByLabel('Find in events').fill('web is ready')
     await expect(page.getByTestId('feed-line')).toHaveCount(1)
@@ -144,10 +144,10 @@ test.describe('time', () => {
     await page.keyboard.press('Space')
     await page.keyboard.press('Escape')
     await page.keyboard.press(',')
-    const before = await isStill(page, playground)
+    const before = await timeWhenPaused(page, playground)
     await page.keyboard.press('w')
     await expect.poll(() => playground.time()).toBeGreaterThan(before)
-    await isStill(page, playground)
+    await timeWhenPaused(page, playground)
     await page.keyboard.press('1')
     await expect(playground.clock).toHaveAttribute('data-speed', '1')
 
@@ -158,8 +158,8 @@ test.describe('time', () => {
     await page.keyboard.press('Home')
     await page.keyboard.press('End')
     await page.keyboard.press('Enter')
-    const pointed = page.locator('[data-testid="feed-line"][data-pointed="true"]')
-    await expect(pointed.filter({ hasText: 'node/worker-1 cordoned' })).toHaveCount(1)
+    const highlighted = page.locator('[data-testid="feed-line"][data-pointed="true"]')
+    await expect(highlighted.filter({ hasText: 'node/worker-1 cordoned' })).toHaveCount(1)
 
     await page.keyboard.press('r')
     await expect(page.getByRole('alertdialog')).toBeVisible()

@@ -2,12 +2,12 @@ import { type BrowserContext, expect, type Locator, type Page, test } from '@pla
 import { type Random, randomStream } from '../src/sim/random'
 import { Playground } from './page'
 import { firstRound, rounds } from './rounds'
-import { type StoredRun, storedRuns, writeBesideHands } from './second-client'
-import { consoleOf, within } from './within'
+import { installSecondClient, type StoredRun, storedRuns } from './second-client'
+import { collectConsole, withTimeout } from './within'
 
-const DEEDS = 6
+const ACTIONS_PER_TAB = 6
 /** The timeout of one action in a tab, long enough even for a busy computer. */
-const DEED_MS = 100_000
+const ACTION_TIMEOUT_MS = 100_000
 
 const pause = (milliseconds: number) => new Promise((resolve) => setTimeout(resolve, milliseconds))
 
@@ -15,7 +15,7 @@ const pause = (milliseconds: number) => new Promise((resolve) => setTimeout(reso
  * An init script that reports each write of a run's record to IndexedDB, with an ID of the page
  * load that wrote it.
  */
-function tellOfWrites(): void {
+function reportWrites(): void {
   if (location.protocol === 'about:') return
   // Closes the editor, which is the slowest part to load and plays no part in this test.
   localStorage.setItem('kubarium.editorOpen', 'false')
@@ -33,14 +33,14 @@ declare global {
   }
 }
 
-const deeds = ['close', 'reload', 'copy', 'takeOver', 'takeOver', 'wait'] as const
-type Deed = (typeof deeds)[number] | 'open' | 'write'
+const actions = ['close', 'reload', 'copy', 'takeOver', 'takeOver', 'wait'] as const
+type TabAction = (typeof actions)[number] | 'open' | 'write'
 
 /**
  * Dispatches a click and returns whether the button still existed. A real click would wait for
  * animation frames, which a background tab may not get.
  */
-function isClicked(button: Locator): Promise<boolean> {
+function tryClick(button: Locator): Promise<boolean> {
   return button.dispatchEvent('click', {}, { timeout: 2000 }).then(
     () => true,
     () => false,
@@ -62,14 +62,14 @@ class Tab {
   }
 
   /** Picks a random action that is possible in the tab's current state. */
-  choose(): Deed {
-    return this.#page ? (deeds[this.#random.below(9)] ?? 'write') : 'open'
+  choose(): TabAction {
+    return this.#page ? (actions[this.#random.below(9)] ?? 'write') : 'open'
   }
 
-  async act(deed: Deed): Promise<void> {
-    if (deed === 'open') this.#page = await this.#context.newPage()
+  async act(action: TabAction): Promise<void> {
+    if (action === 'open') this.#page = await this.#context.newPage()
     const page = this.#page!
-    switch (deed) {
+    switch (action) {
       case 'open':
         await page.goto('/')
         return this.#ready()
@@ -112,52 +112,52 @@ class Tab {
     const dialog = page.getByTestId('runs')
     await expect(dialog.getByTestId('kept-run')).not.toHaveCount(0)
     const earlier = dialog.getByRole('button', { name: /^Open the run/ })
-    if ((await earlier.count()) > 0 && (await isClicked(earlier.first()))) {
+    if ((await earlier.count()) > 0 && (await tryClick(earlier.first()))) {
       // The other tab may have taken the run first, in which case the dialog shows an error.
       const isRefused = () => dialog.getByRole('alert').isVisible()
       await expect.poll(async () => !(await dialog.isVisible()) || isRefused()).toBe(true)
     }
-    if (await dialog.isVisible()) await isClicked(page.getByRole('button', { name: 'Close' }))
+    if (await dialog.isVisible()) await tryClick(page.getByRole('button', { name: 'Close' }))
     await expect(dialog).toHaveCount(0)
     await this.#ready()
   }
 }
 
 /** Records the writes of both tabs in one round, and checks the stored runs against them. */
-class Witness {
+class RoundChecker {
   /** The notes that are more than a second old, and so must be stored. */
-  readonly old = new Set<string>()
+  readonly oldNotes = new Set<string>()
   /** For each run ID, the page loads that have written the run, in order. */
   readonly #writers = new Map<string, string[]>()
 
-  wrote(run: string, writer: string): void {
-    const known = this.#writers.get(run) ?? []
-    if (known.at(-1) !== writer) this.#writers.set(run, [...known, writer])
+  recordWrite(run: string, writer: string): void {
+    const writers = this.#writers.get(run) ?? []
+    if (writers.at(-1) !== writer) this.#writers.set(run, [...writers, writer])
   }
 
   /**
    * Checks the stored runs after both tabs are closed: every run is complete, no old note is lost,
    * and no two page loads took turns writing a run.
    */
-  judge(runs: readonly StoredRun[], story: string): void {
-    const halves = runs.filter(({ isWhole }) => !isWhole)
-    expect(halves, story).toEqual([])
+  verify(runs: readonly StoredRun[], history: string): void {
+    const incomplete = runs.filter(({ isWhole }) => !isWhole)
+    expect(incomplete, history).toEqual([])
     const notes = runs.flatMap((run) => run.notes)
-    const lost = [...this.old].filter((note) => !notes.includes(note))
-    expect(lost, story).toEqual([])
+    const lost = [...this.oldNotes].filter((note) => !notes.includes(note))
+    expect(lost, history).toEqual([])
     for (const [run, names] of this.#writers) {
-      expect(new Set(names).size, `${run} was written by two tabs in turns: ${story}`).toBe(
+      expect(new Set(names).size, `${run} was written by two tabs in turns: ${history}`).toBe(
         names.length,
       )
     }
   }
 }
 
-async function play(tab: Tab, name: string, done: string[]): Promise<void> {
-  for (let n = 0; n < DEEDS; n++) {
-    const deed = tab.choose()
-    done.push(`${name}: ${deed}`)
-    await within(DEED_MS, `"${deed}" in tab ${name}`, tab.act(deed))
+async function runRandomActions(tab: Tab, name: string, actionLog: string[]): Promise<void> {
+  for (let n = 0; n < ACTIONS_PER_TAB; n++) {
+    const action = tab.choose()
+    actionLog.push(`${name}: ${action}`)
+    await withTimeout(ACTION_TIMEOUT_MS, `"${action}" in tab ${name}`, tab.act(action))
   }
 }
 
@@ -165,26 +165,30 @@ for (let round = firstRound; round < firstRound + rounds(3); round++) {
   test(`two tabs lose nothing, and never write the same run (round ${round})`, async ({
     browser,
   }) => {
-    test.setTimeout(2 * DEEDS * DEED_MS)
+    test.setTimeout(2 * ACTIONS_PER_TAB * ACTION_TIMEOUT_MS)
     const context = await browser.newContext({ reducedMotion: 'reduce' })
-    const witness = new Witness()
-    await writeBesideHands(context, (what) => {
-      if (typeof what === 'string') witness.old.add(what)
+    const checker = new RoundChecker()
+    await installSecondClient(context, (noteOrKeyCount) => {
+      if (typeof noteOrKeyCount === 'string') checker.oldNotes.add(noteOrKeyCount)
     })
-    await context.exposeBinding('wrote', (_, run, writer) => witness.wrote(run, writer))
-    await context.addInitScript(tellOfWrites)
-    const said = consoleOf(context)
-    const done: string[] = []
+    await context.exposeBinding('wrote', (_, run, writer) => checker.recordWrite(run, writer))
+    await context.addInitScript(reportWrites)
+    const consoleLog = collectConsole(context)
+    const actionLog: string[] = []
     const tabs = ['a', 'b'].map((name) => {
-      return play(new Tab(context, name, randomStream(round, `tab ${name}`)), name, done)
+      return runRandomActions(
+        new Tab(context, name, randomStream(round, `tab ${name}`)),
+        name,
+        actionLog,
+      )
     })
     await Promise.all(tabs).catch((error) => {
-      throw new Error([...done, ...said].join('\n'), { cause: error })
+      throw new Error([...actionLog, ...consoleLog].join('\n'), { cause: error })
     })
     for (const page of context.pages()) await page.close()
-    const outside = await context.newPage()
-    await outside.goto('/kubarium.svg')
-    witness.judge(await storedRuns(outside), done.join(', '))
+    const inertPage = await context.newPage()
+    await inertPage.goto('/kubarium.svg')
+    checker.verify(await storedRuns(inertPage), actionLog.join(', '))
     await context.close()
   })
 }

@@ -3,16 +3,20 @@ import type { BrowserContext } from '@playwright/test'
 /**
  * Resolves with the step's result, or rejects after the timeout with an error that names the step.
  */
-export async function within<T>(milliseconds: number, what: string, step: Promise<T>): Promise<T> {
+export async function withTimeout<T>(
+  milliseconds: number,
+  stepName: string,
+  step: Promise<T>,
+): Promise<T> {
   let timer: ReturnType<typeof setTimeout> | undefined
-  const late = new Promise<never>((_, reject) => {
+  const timeout = new Promise<never>((_, reject) => {
     timer = setTimeout(
-      () => reject(new Error(`${what} took over ${milliseconds} ms`)),
+      () => reject(new Error(`${stepName} took over ${milliseconds} ms`)),
       milliseconds,
     )
   })
   try {
-    return await Promise.race([step, late])
+    return await Promise.race([step, timeout])
   } finally {
     clearTimeout(timer)
   }
@@ -22,17 +26,17 @@ export async function within<T>(milliseconds: number, what: string, step: Promis
  * Collects the console messages, errors, crashes and closes of the context's future pages. Each
  * line starts with the page's number.
  */
-export function consoleOf(context: BrowserContext): readonly string[] {
-  const said: string[] = []
+export function collectConsole(context: BrowserContext): readonly string[] {
+  const lines: string[] = []
   let pages = 0
   context.on('page', (page) => {
     pages += 1
     const number = pages
-    const say = (what: string) => said.push(`page ${number}: ${what}`)
-    page.on('console', (message) => say(message.text()))
-    page.on('pageerror', (error) => say(String(error)))
-    page.on('crash', () => say('crashed'))
-    page.on('close', () => say('closed'))
+    const log = (text: string) => lines.push(`page ${number}: ${text}`)
+    page.on('console', (message) => log(message.text()))
+    page.on('pageerror', (error) => log(String(error)))
+    page.on('crash', () => log('crashed'))
+    page.on('close', () => log('closed'))
   })
-  return said
+  return lines
 }
