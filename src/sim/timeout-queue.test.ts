@@ -35,11 +35,11 @@ function setUp() {
     if (event) loop.kernelTime = event.at
     event?.action.run()
   }
-  return { ground: loop, owner, events, given: expired, begin: start, next }
+  return { loop, owner, events, expired, start, next }
 }
 
 it('expires each operation at its own deadline, with only one event scheduled at a time', () => {
-  const { ground: loop, events, given: expired, begin: start, next } = setUp()
+  const { loop, events, expired, start, next } = setUp()
   start('a')
   loop.kernelTime = 3
   start('b').done = true
@@ -54,7 +54,7 @@ it('expires each operation at its own deadline, with only one event scheduled at
 })
 
 it('expires no more operations after the process has exited', () => {
-  const { owner, events, given: expired, begin: start, next } = setUp()
+  const { owner, events, expired, start, next } = setUp()
   start('a', () => {
     owner.alive = false
   })

@@ -13,7 +13,7 @@ type ResultCallback = (result: EtcdResult<WriteResponse>) => void
 
 interface Waiter {
   readonly since: Micros
-  readonly answer: ResultCallback
+  readonly callback: ResultCallback
 }
 
 /**
@@ -35,13 +35,13 @@ export class Proposals {
     this.#timeout = timeout
   }
 
-  submit(request: WriteRequest, now: Micros, answer: ResultCallback): void {
+  submit(request: WriteRequest, now: Micros, callback: ResultCallback): void {
     if (this.#waiting.size >= waitingMax) {
-      answer(etcdFailure('too many requests'))
+      callback(etcdFailure('too many requests'))
       return
     }
     const id = this.#nextId++
-    this.#waiting.set(id, { since: now, answer })
+    this.#waiting.set(id, { since: now, callback })
     this.#queue.push({ memberId: this.#memberId, id, request })
   }
 
@@ -75,7 +75,7 @@ export class Proposals {
     const waiter = this.#waiting.get(id)
     if (!waiter) return
     this.#waiting.delete(id)
-    waiter.answer(result)
+    waiter.callback(result)
   }
 
   /**
@@ -84,13 +84,13 @@ export class Proposals {
    */
   expire(now: Micros, leaderElectedAt: Micros, electionMicros: Micros): void {
     let expired = false
-    for (const [id, { since, answer }] of this.#waiting) {
+    for (const [id, { since, callback }] of this.#waiting) {
       if (since + this.#timeout > now) break
       this.#waiting.delete(id)
       expired = true
       const leaderLostAt = leaderElectedAt - 2 * electionMicros
       const isLeaderFailure = since > leaderLostAt && since < leaderElectedAt
-      answer(etcdFailure(isLeaderFailure ? 'timeout due to leader failure' : 'timeout'))
+      callback(etcdFailure(isLeaderFailure ? 'timeout due to leader failure' : 'timeout'))
     }
     if (expired) this.#queue = this.#queue.filter(({ id }) => this.#waiting.has(id))
   }

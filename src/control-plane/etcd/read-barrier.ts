@@ -11,13 +11,13 @@ type BarrierCallback = (ok: boolean) => void
 
 interface Waiter {
   readonly since: Micros
-  readonly answer: BarrierCallback
+  readonly callback: BarrierCallback
 }
 
 interface Round {
   readonly id: number
   readonly waiters: Waiter[]
-  asked: Micros
+  sentAt: Micros
   /**
    * The read index that Raft returned; the reads can be served once it is applied. Undefined until
    * Raft responds.
@@ -43,8 +43,8 @@ export class ReadBarrier {
     this.#timeout = timeout
   }
 
-  wait(now: Micros, answer: BarrierCallback): void {
-    this.#next.push({ since: now, answer })
+  wait(now: Micros, callback: BarrierCallback): void {
+    this.#next.push({ since: now, callback })
     if (!this.#round) this.#startRound(now)
   }
 
@@ -65,7 +65,7 @@ export class ReadBarrier {
     const round = this.#round
     if (round?.index === undefined || index < round.index) return
     this.#round = undefined
-    for (const { answer } of round.waiters) answer(true)
+    for (const { callback } of round.waiters) callback(true)
     if (!this.#round && this.#next.length > 0) this.#startRound(now)
   }
 
@@ -76,8 +76,8 @@ export class ReadBarrier {
   retry(now: Micros, leaderIsNew: boolean): void {
     const round = this.#round
     if (!round || round.index !== undefined) return
-    if (!leaderIsNew && now - round.asked < retryMicros) return
-    round.asked = now
+    if (!leaderIsNew && now - round.sentAt < retryMicros) return
+    round.sentAt = now
     this.#sendReadIndex(round.id)
   }
 
@@ -91,13 +91,13 @@ export class ReadBarrier {
       }
     }
     if (this.#round?.waiters.length === 0 && this.#next.length === 0) this.#round = undefined
-    for (const { answer } of expired) answer(false)
+    for (const { callback } of expired) callback(false)
   }
 
   #startRound(now: Micros): void {
     const waiters = this.#next
     this.#next = []
-    this.#round = { id: this.#nextId++, waiters, asked: now, index: undefined }
+    this.#round = { id: this.#nextId++, waiters, sentAt: now, index: undefined }
     this.#sendReadIndex(this.#round.id)
   }
 }
