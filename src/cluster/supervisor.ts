@@ -124,7 +124,7 @@ class Supervisor implements Process, Systemd {
 
   #log({ unit }: UnitRecord, text: string): void {
     const at = this.#env.clock.wall()
-    this.journal.add({ at, unit: unit.name, pid: 1, speaker: 'systemd', text })
+    this.journal.add({ at, unit: unit.name, pid: 1, identifier: 'systemd', text })
   }
 
   /** Returns a listener that copies a unit's notes to the systemd journal. */
@@ -154,7 +154,7 @@ class LazyJournalLine implements JournalLine {
     this.#detail = detail
   }
 
-  get speaker(): string {
+  get identifier(): string {
     return this.unit
   }
 

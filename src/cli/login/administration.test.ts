@@ -5,7 +5,7 @@ import { workstationAt } from '../../testing/workstation/workstation'
 
 const lab = scenario({ masters: 1, workers: 1 })
 const { type } = workstationAt(lab)
-const on = (machine: string, line: string) => type(`ssh ${machine}\n${line}\nexit`).stdout
+const runOn = (machine: string, line: string) => type(`ssh ${machine}\n${line}\nexit`).stdout
 
 beforeAll(() => {
   lab.boot()
@@ -15,20 +15,20 @@ beforeAll(() => {
 })
 
 it("names a Service's iptables chains as kube-proxy does, and routes through them to its pods", () => {
-  const rules = on('worker-1', 'iptables-save -t nat').split('\n')
+  const rules = runOn('worker-1', 'iptables-save -t nat').split('\n')
   const api = rules.find((line) => line.includes('"default/kubernetes:https cluster IP"')) ?? ''
   expect(api).toBe(
     '-A KUBE-SERVICES -d 10.96.0.1/32 -p tcp -m comment --comment "default/kubernetes:https cluster IP" -m tcp --dport 443 -j KUBE-SVC-NPX46M4PTMTKRN6Y',
   )
-  const jumpsFrom = (chain: string, said: string) =>
+  const jumpsFrom = (chain: string, substring: string) =>
     rules.flatMap((line) =>
-      line.startsWith(`-A ${chain} `) && line.includes(said)
+      line.startsWith(`-A ${chain} `) && line.includes(substring)
         ? [/ -j (\S+)/.exec(line)?.[1] as string]
         : [],
     )
-  const [outside = ''] = jumpsFrom('KUBE-NODEPORTS', '"default/web"')
-  expect(outside).toMatch(/^KUBE-EXT-[A-Z2-7]{16}$/)
-  const [mark, service = ''] = jumpsFrom(outside, '')
+  const [externalChain = ''] = jumpsFrom('KUBE-NODEPORTS', '"default/web"')
+  expect(externalChain).toMatch(/^KUBE-EXT-[A-Z2-7]{16}$/)
+  const [mark, service = ''] = jumpsFrom(externalChain, '')
   expect(mark).toBe('KUBE-MARK-MASQ')
   const endpoints = jumpsFrom(service, ' -> ')
   expect(endpoints).toHaveLength(2)
@@ -43,7 +43,7 @@ it("names a Service's iptables chains as kube-proxy does, and routes through the
 })
 
 it('lists iptables rules, and rejects traffic to a Service without endpoints', () => {
-  const [heading, ...rows] = on('worker-1', 'iptables -t nat -nL KUBE-MARK-MASQ').split('\n')
+  const [heading, ...rows] = runOn('worker-1', 'iptables -t nat -nL KUBE-MARK-MASQ').split('\n')
   expect(heading).toMatch(/^Chain KUBE-MARK-MASQ \(\d+ references\)$/)
   expect(rows).toEqual([
     'target     prot opt source               destination         ',
@@ -52,7 +52,7 @@ it('lists iptables rules, and rejects traffic to a Service without endpoints', (
   ])
   type('kubectl create service clusterip nobody --tcp=80')
   lab.advance(seconds(5))
-  expect(on('worker-1', 'iptables -S KUBE-SERVICES')).toMatch(
+  expect(runOn('worker-1', 'iptables -S KUBE-SERVICES')).toMatch(
     /--comment "default\/nobody:80 has no endpoints" -m tcp --dport 80 -j REJECT /,
   )
 })
@@ -61,39 +61,39 @@ it('routes external traffic only to local pods with externalTrafficPolicy Local'
   const expose = 'kubectl expose deployment web --name=near --port=80 --type=NodePort'
   type(`${expose} --overrides='{"spec":{"externalTrafficPolicy":"Local"}}'`)
   lab.advance(seconds(5))
-  const rules = on('worker-1', 'iptables-save -t nat')
+  const rules = runOn('worker-1', 'iptables-save -t nat')
   const [, local = ''] = /^-A KUBE-EXT-\w+ -j (KUBE-SVL-\w+)$/m.exec(rules) ?? []
   expect(rules.match(new RegExp(`^-A ${local} .*-j KUBE-SEP-`, 'gm'))).toHaveLength(2)
-  expect(on('master-1', 'iptables-save')).toContain('"default/near has no local endpoints"')
+  expect(runOn('master-1', 'iptables-save')).toContain('"default/near has no local endpoints"')
 })
 
 it('shows the routes to pod ranges and the listening ports', () => {
-  expect(on('worker-1', 'ip route')).toMatch(
+  expect(runOn('worker-1', 'ip route')).toMatch(
     /^default via .*\n10\.244\.0\.0\/24 via 192\.168\.0\.11 dev eth0 \n10\.244\.1\.0\/24 dev cni0 /,
   )
-  expect(on('master-1', 'ss -tlnp')).toMatch(/:6443 .*"kube-apiserver"/)
+  expect(runOn('master-1', 'ss -tlnp')).toMatch(/:6443 .*"kube-apiserver"/)
 })
 
 it('kubeadm reports certificate expiry based on the certificate files and the clock', () => {
-  const shown = () => on('master-1', 'kubeadm certs check-expiration')
-  expect(shown()).toMatch(/^apiserver +Jan 01, 2027 00:00 UTC {3}364d {12}ca +no +$/m)
-  on('master-1', 'rm /etc/kubernetes/pki/apiserver.crt')
-  expect(shown()).toMatch(/^!MISSING! apiserver$/m)
+  const checkExpiration = () => runOn('master-1', 'kubeadm certs check-expiration')
+  expect(checkExpiration()).toMatch(/^apiserver +Jan 01, 2027 00:00 UTC {3}364d {12}ca +no +$/m)
+  runOn('master-1', 'rm /etc/kubernetes/pki/apiserver.crt')
+  expect(checkExpiration()).toMatch(/^!MISSING! apiserver$/m)
 })
 
 it('kubeadm upgrade node restores an edited manifest and backs up the old one', () => {
   const file = '/etc/kubernetes/manifests/kube-scheduler.yaml'
-  on('master-1', `echo '# mine' >> ${file}`)
-  const said = on('master-1', 'kubeadm upgrade node')
-  expect(said).toContain('Current and new manifests of etcd are equal, skipping upgrade')
-  expect(said).toContain(`Moving new manifest to "${file}"`)
-  expect(on('master-1', `grep -c mine ${file} /etc/kubernetes/tmp/*/kube-scheduler.yaml`)).toMatch(
-    /^\S+:0\n\S+:1\n$/,
-  )
+  runOn('master-1', `echo '# mine' >> ${file}`)
+  const output = runOn('master-1', 'kubeadm upgrade node')
+  expect(output).toContain('Current and new manifests of etcd are equal, skipping upgrade')
+  expect(output).toContain(`Moving new manifest to "${file}"`)
+  expect(
+    runOn('master-1', `grep -c mine ${file} /etc/kubernetes/tmp/*/kube-scheduler.yaml`),
+  ).toMatch(/^\S+:0\n\S+:1\n$/)
 })
 
 it('kubeadm lists the images of its release in upstream order', () => {
-  const names = on('master-1', 'kubeadm config images list').replace(
+  const names = runOn('master-1', 'kubeadm config images list').replace(
     /^registry.k8s.io\/|:.*$/gm,
     '',
   )
@@ -111,17 +111,17 @@ it('kubeadm lists the images of its release in upstream order', () => {
 it('kubeadm creates, lists and deletes bootstrap tokens, and shows their TTL', () => {
   const [, token = ''] =
     /--token (\S+) --discovery-token-ca-cert-hash sha256:\w{64} \n$/.exec(
-      on('master-1', 'kubeadm token create --print-join-command --ttl 2h'),
+      runOn('master-1', 'kubeadm token create --print-join-command --ttl 2h'),
     ) ?? []
-  expect(on('master-1', 'kubeadm token list')).toMatch(
+  expect(runOn('master-1', 'kubeadm token list')).toMatch(
     new RegExp(`^TOKEN +TTL +EXPIRES .*\n${token} +(1h|119m|120m) `),
   )
-  on('master-1', `kubeadm token delete ${token}`)
-  expect(on('master-1', 'kubeadm token list')).toBe('')
+  runOn('master-1', `kubeadm token delete ${token}`)
+  expect(runOn('master-1', 'kubeadm token list')).toBe('')
 })
 
 it('kubeadm upgrade plan fails while a master is NotReady', () => {
-  expect(on('master-1', 'kubeadm upgrade plan')).toContain('Cluster version: 1.36.')
+  expect(runOn('master-1', 'kubeadm upgrade plan')).toContain('Cluster version: 1.36.')
   type('ssh master-1 systemctl stop kubelet')
   lab.advance(seconds(60))
   expect(type('ssh master-1 kubeadm upgrade plan')).toMatchObject({

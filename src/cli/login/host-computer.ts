@@ -25,11 +25,11 @@ export class HostComputer implements Computer {
   readonly #env: ProcessEnv
   readonly #programs: { readonly [name: string]: Program }
 
-  constructor(env: ProcessEnv, { hostname, network, programs: own }: HostOptions) {
+  constructor(env: ProcessEnv, { hostname, network, programs: extraPrograms }: HostOptions) {
     this.#env = env
     this.hostname = hostname
     this.network = network
-    this.#programs = { ...programs, ...own }
+    this.#programs = { ...programs, ...extraPrograms }
     this.files = machineFiles(env)
     this.processes = new ProcessTable(this, (process) => {
       env.spawn(process.run())

@@ -3,7 +3,7 @@ import type { Journal, JournalLine } from './systemd'
 
 const months = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ')
 
-interface Chosen {
+interface JournalQuery {
   readonly machine: string
   /** The systemd unit whose journal lines to show. Undefined for all units. */
   readonly unit?: string
@@ -12,15 +12,15 @@ interface Chosen {
 }
 
 /** Formats a machine's systemd journal as `journalctl` prints it. */
-export function journalText(journal: Journal | undefined, chosen: Chosen): string {
-  const { machine, unit, count = Number.POSITIVE_INFINITY } = chosen
+export function journalText(journal: Journal | undefined, query: JournalQuery): string {
+  const { machine, unit, count = Number.POSITIVE_INFINITY } = query
   const all = journal?.lines ?? []
   const lines = unit === undefined ? all : all.filter((line) => line.unit === unit)
   const last = count < lines.length ? lines.slice(-count) : lines
-  return last.map((line) => textOf(machine, line)).join('')
+  return last.map((line) => formatLine(machine, line)).join('')
 }
 
-function textOf(machine: string, { at, speaker, pid, text }: JournalLine): string {
+function formatLine(machine: string, { at, identifier, pid, text }: JournalLine): string {
   const [, month, day, clock] = /-(\d\d)-(\d\d)T([\d:]+)/.exec(formatTime(at)) ?? []
-  return `${months[Number(month) - 1]} ${day} ${clock} ${machine} ${speaker}[${pid}]: ${text}\n`
+  return `${months[Number(month) - 1]} ${day} ${clock} ${machine} ${identifier}[${pid}]: ${text}\n`
 }

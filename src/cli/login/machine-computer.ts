@@ -6,7 +6,7 @@ import type { Program } from '../../userland/shell/process'
 import { HostComputer } from './host-computer'
 import { administrationPrograms } from './programs'
 import type { EtcdMachine } from './programs/etcdctl'
-import type { Ipv6Site } from './programs/ip'
+import type { MachineIpv6Config } from './programs/ip'
 
 /**
  * The cluster-specific settings of the environment that a user gets after logging in to a machine.
@@ -23,24 +23,40 @@ export interface LoginOptions {
   /** The cluster's IPv4 pod CIDR, such as `10.244.0.0/16`. */
   readonly podRange: string
   /** The machine's IPv6 configuration. Undefined in an IPv4-only cluster. */
-  readonly ipv6?: Ipv6Site
+  readonly ipv6?: MachineIpv6Config
   /** The machines that run etcd, in order of member ID, starting at 1. */
   readonly etcd: readonly EtcdMachine[]
   /** The IP address of the machine's default gateway. */
   readonly gateway: string
 }
 
-const usual = ['sudo', 'journalctl', 'curl', 'jq', 'less', 'vi', 'ps', 'top', 'free', 'ss', 'ip']
+const standardTools = [
+  'sudo',
+  'journalctl',
+  'curl',
+  'jq',
+  'less',
+  'vi',
+  'ps',
+  'top',
+  'free',
+  'ss',
+  'ip',
+]
 
 /**
  * Creates the `Computer` that a logged-in user works on: the machine's files, plus the
  * administration programs.
  */
 export function machineComputer(env: ProcessEnv, options: LoginOptions): HostComputer {
-  const own = { ...administrationPrograms(env, options), ...options.programs(env) }
+  const adminPrograms = { ...administrationPrograms(env, options), ...options.programs(env) }
   const hostname = env.self.machine
-  const computer = new HostComputer(env, { hostname, network: options.network(env), programs: own })
-  install(computer, [...usual, ...Object.keys(own)])
+  const computer = new HostComputer(env, {
+    hostname,
+    network: options.network(env),
+    programs: adminPrograms,
+  })
+  install(computer, [...standardTools, ...Object.keys(adminPrograms)])
   return computer
 }
 

@@ -5,13 +5,13 @@ import { workstationAt } from '../../testing/workstation/workstation'
 
 const lab = scenario({ masters: 1, workers: 1 })
 const { type } = workstationAt(lab)
-const on = (line: string) => type(`ssh worker-1\n${line}\nexit`).stdout
+const runOnWorker = (line: string) => type(`ssh worker-1\n${line}\nexit`).stdout
 
 /**
  * Switches kube-proxy's mode as an administrator would: edits its ConfigMap and restarts the
  * DaemonSet.
  */
-function choose(mode: string): void {
+function switchMode(mode: string): void {
   const get = 'kubectl -n kube-system get configmap kube-proxy -o yaml'
   type(`${get} | sed 's/mode: .*$/mode: ${mode}/' | kubectl apply -f -`)
   type('kubectl -n kube-system rollout restart daemonset kube-proxy')
@@ -20,14 +20,14 @@ function choose(mode: string): void {
 
 const ipOf = (name: string) =>
   type(`kubectl get service ${name} -o jsonpath='{.spec.clusterIP}'`).stdout
-const podsOf = () =>
+const webPodIps = () =>
   type(`kubectl get pods -l app=web -o jsonpath='{.items[*].status.podIP}'`)
     .stdout.split(' ')
     .sort()
 /** Sends one ping and returns the number of replies, as a string. */
-const echoes = (ip: string) => / (\d+) received/.exec(on(`ping -c 1 -W 1 ${ip}`))?.[1]
+const pingReplies = (ip: string) => / (\d+) received/.exec(runOnWorker(`ping -c 1 -W 1 ${ip}`))?.[1]
 
-const balanced = {
+const loadBalancerSpec = {
   type: 'LoadBalancer',
   loadBalancerSourceRanges: ['198.51.100.0/24', '192.168.0.0/16'],
   externalTrafficPolicy: 'Local',
@@ -37,7 +37,7 @@ beforeAll(() => {
   lab.boot()
   type('kubectl create deployment web --image=nginx --replicas=2')
   type('kubectl expose deployment web --port=80 --type=NodePort')
-  const overrides = JSON.stringify({ spec: balanced })
+  const overrides = JSON.stringify({ spec: loadBalancerSpec })
   type(`kubectl expose deployment web --name=front --port=80 --overrides='${overrides}'`)
   const status = JSON.stringify({ status: { loadBalancer: { ingress: [{ ip: '203.0.113.7' }] } } })
   type(`kubectl patch service front --subresource=status -p '${status}'`)
@@ -46,56 +46,60 @@ beforeAll(() => {
 }, 60_000)
 
 it('kube-proxy starts in iptables mode, with a firewall chain for loadBalancerSourceRanges', () => {
-  expect(on('curl -s localhost:10249/proxyMode')).toBe('iptables')
-  expect(echoes(ipOf('web'))).toBe('0')
-  const rules = on('iptables-save')
+  expect(runOnWorker('curl -s localhost:10249/proxyMode')).toBe('iptables')
+  expect(pingReplies(ipOf('web'))).toBe('0')
+  const rules = runOnWorker('iptables-save')
   const [, firewall = ''] = /-d 203\.0\.113\.7\/32 .* -j (KUBE-FW-\w{16})$/m.exec(rules) ?? []
-  const outside = firewall.replace('FW', 'EXT')
+  const externalChain = firewall.replace('FW', 'EXT')
   expect(rules.match(new RegExp(`^-A ${firewall} .*$`, 'gm'))).toEqual([
     ...['198.51.100.0/24', '192.168.0.0/16', '203.0.113.7/32'].map(
       (range) =>
-        `-A ${firewall} -s ${range} -m comment --comment "default/front loadbalancer IP" -j ${outside}`,
+        `-A ${firewall} -s ${range} -m comment --comment "default/front loadbalancer IP" -j ${externalChain}`,
     ),
     `-A ${firewall} -m comment --comment "other traffic to default/front will be dropped by KUBE-PROXY-FIREWALL"`,
   ])
   expect(rules).toContain(
     `-A KUBE-PROXY-FIREWALL -d 203.0.113.7/32 -p tcp -m comment --comment "default/front traffic not accepted by ${firewall}" -m tcp --dport 80 -j DROP`,
   )
-  expect(on('nft list table ip nat')).toContain(`chain ${firewall} {\n\t\tip saddr 198.51.100.0/24`)
-  expect(on('ipvsadm -Ln').split('\n')).toHaveLength(4)
+  expect(runOnWorker('nft list table ip nat')).toContain(
+    `chain ${firewall} {\n\t\tip saddr 198.51.100.0/24`,
+  )
+  expect(runOnWorker('ipvsadm -Ln').split('\n')).toHaveLength(4)
 })
 
 it('/healthz fails while the node is about to be deleted', () => {
-  const health = () => on('curl -si localhost:10256/healthz').split('\n')
+  const health = () => runOnWorker('curl -si localhost:10256/healthz').split('\n')
   expect(health()[0]).toContain('200 OK')
   type('kubectl taint node worker-1 ToBeDeletedByClusterAutoscaler=1:NoSchedule')
   lab.advance(seconds(2))
   expect(health()[0]).toContain('503 Service Unavailable')
   expect(health().at(-1)).toContain('"nodeEligible": false')
-  expect(on('curl -s -o /dev/null -w "%{http_code}" localhost:10256/livez')).toBe('200')
+  expect(runOnWorker('curl -s -o /dev/null -w "%{http_code}" localhost:10256/livez')).toBe('200')
   type('kubectl taint node worker-1 ToBeDeletedByClusterAutoscaler-')
   lab.advance(seconds(2))
   expect(health()[0]).toContain('200 OK')
 })
 
 it('IPVS mode creates virtual servers and binds their addresses to the machine', () => {
-  choose('ipvs')
+  switchMode('ipvs')
   const web = ipOf('web')
-  expect(on('curl -s localhost:10249/proxyMode')).toBe('ipvs')
-  expect(echoes(web)).toBe('1')
-  for (let i = 0; i < 4; i++) expect(on(`curl -s ${web}`)).toContain('Welcome to nginx!')
-  const table = on('ipvsadm -Ln')
-  const servers = podsOf().map(
+  expect(runOnWorker('curl -s localhost:10249/proxyMode')).toBe('ipvs')
+  expect(pingReplies(web)).toBe('1')
+  for (let i = 0; i < 4; i++) expect(runOnWorker(`curl -s ${web}`)).toContain('Welcome to nginx!')
+  const table = runOnWorker('ipvsadm -Ln')
+  const servers = webPodIps().map(
     (ip) => `  -> ${`${ip}:80`.padEnd(28)} Masq    1      0          2         \n`,
   )
   expect(table).toContain(`TCP  ${web}:80 rr\n${servers.join('')}`)
-  expect(on('ipvsadm -lnc').match(/TIME_WAIT/g)).toHaveLength(4)
-  expect(on(`ipvsadm -Ln --stats | grep ${web}`)).toMatch(/:80 +4 +8 +8 +0 +\d+\n$/)
-  expect(on('ip addr show kube-ipvs0')).toContain(`    inet ${web}/32 scope global kube-ipvs0\n`)
-  expect(on('ipset list KUBE-CLUSTER-IP')).toMatch(
+  expect(runOnWorker('ipvsadm -lnc').match(/TIME_WAIT/g)).toHaveLength(4)
+  expect(runOnWorker(`ipvsadm -Ln --stats | grep ${web}`)).toMatch(/:80 +4 +8 +8 +0 +\d+\n$/)
+  expect(runOnWorker('ip addr show kube-ipvs0')).toContain(
+    `    inet ${web}/32 scope global kube-ipvs0\n`,
+  )
+  expect(runOnWorker('ipset list KUBE-CLUSTER-IP')).toMatch(
     new RegExp(`^Name: KUBE-CLUSTER-IP\nType: hash:ip,port\n[^]*\n${web},tcp:80\n`),
   )
-  const rules = on('iptables-save -t nat')
+  const rules = runOnWorker('iptables-save -t nat')
   expect(rules).toContain('-m set --match-set KUBE-CLUSTER-IP dst,dst -j ACCEPT')
   // The chains of iptables mode remain until they are cleaned up, but KUBE-SERVICES no longer jumps
   // to them.
@@ -116,50 +120,52 @@ function cleanUp(): void {
 }
 
 it('IPVS addresses remain after a switch to iptables mode, but not after a switch to nftables mode', () => {
-  choose('iptables')
-  expect(on('curl -s localhost:10249/proxyMode')).toBe('iptables')
-  expect(echoes(ipOf('web'))).toBe('1')
-  expect(on(`curl -s ${ipOf('web')}`)).toContain('Welcome to nginx!')
+  switchMode('iptables')
+  expect(runOnWorker('curl -s localhost:10249/proxyMode')).toBe('iptables')
+  expect(pingReplies(ipOf('web'))).toBe('1')
+  expect(runOnWorker(`curl -s ${ipOf('web')}`)).toContain('Welcome to nginx!')
   cleanUp()
-  expect(echoes(ipOf('web'))).toBe('0')
-  expect(on(`curl -s ${ipOf('web')}`)).toContain('Welcome to nginx!')
-  choose('ipvs')
-  choose('nftables')
-  expect(echoes(ipOf('web'))).toBe('0')
+  expect(pingReplies(ipOf('web'))).toBe('0')
+  expect(runOnWorker(`curl -s ${ipOf('web')}`)).toContain('Welcome to nginx!')
+  switchMode('ipvs')
+  switchMode('nftables')
+  expect(pingReplies(ipOf('web'))).toBe('0')
   expect(type('ssh worker-1 ip addr show kube-ipvs0').stderr).toBe(
     'Device "kube-ipvs0" does not exist.\n',
   )
-  expect(on('iptables-save')).not.toContain('KUBE-SERVICES')
+  expect(runOnWorker('iptables-save')).not.toContain('KUBE-SERVICES')
 })
 
 it('nftables mode creates a kube-proxy table', () => {
-  const [web, nobody] = [ipOf('web'), ipOf('nobody')]
-  expect(on('nft list tables')).toContain('table ip kube-proxy\n')
-  const rules = on('nft list table ip kube-proxy')
+  const [web, withoutEndpoints] = [ipOf('web'), ipOf('nobody')]
+  expect(runOnWorker('nft list tables')).toContain('table ip kube-proxy\n')
+  const rules = runOnWorker('nft list table ip kube-proxy')
   // The chain name is a hash of the Service port, so it is the same in every cluster.
   expect(rules).toContain(
     '10.96.0.1 . tcp . 443 : goto service-2QRHZV4L-default/kubernetes/tcp/https',
   )
   const [, chain = ''] = new RegExp(`${web} \\. tcp \\. 80 : goto (\\S+?),?\n`).exec(rules) ?? []
-  const one = on(`nft list chain ip kube-proxy ${chain}`)
-  const [first, second] = podsOf()
-  expect(one).toMatch(
+  const chainText = runOnWorker(`nft list chain ip kube-proxy ${chain}`)
+  const [first, second] = webPodIps()
+  expect(chainText).toMatch(
     new RegExp(`mod 2 vmap { 0 : goto \\S+__${first}/80, 1 : goto \\S+__${second}/80 }`),
   )
-  expect(rules).toContain(`${nobody} . tcp . 80 comment "default/nobody:80" : goto reject-chain`)
+  expect(rules).toContain(
+    `${withoutEndpoints} . tcp . 80 comment "default/nobody:80" : goto reject-chain`,
+  )
   expect(rules).toContain('ip saddr != { 198.51.100.0/24, 192.168.0.0/16, 203.0.113.7 } drop')
-  expect(on(`curl -s ${web}`)).toContain('Welcome to nginx!')
-  const wrong = type(`ssh worker-1 curl -sS --connect-timeout 2 ${web}:81`)
-  expect(wrong.stderr).toContain('Could not connect to server')
+  expect(runOnWorker(`curl -s ${web}`)).toContain('Welcome to nginx!')
+  const wrongPort = type(`ssh worker-1 curl -sS --connect-timeout 2 ${web}:81`)
+  expect(wrongPort.stderr).toContain('Could not connect to server')
 })
 
 it('kube-proxy fails to start in an unknown mode and logs the reason', () => {
-  choose('iptable')
+  switchMode('iptable')
   const pods = type('kubectl -n kube-system get pods').stdout
   const [, broken = ''] = /^(kube-proxy-\w+) .* CrashLoopBackOff /m.exec(pods) ?? []
   expect(type(`kubectl -n kube-system logs ${broken}`).stdout).toContain(
     'KubeProxyConfiguration.Mode.ProxyMode: Invalid value: \\"iptable\\": must be iptables, ipvs, nftables or blank',
   )
   // The rules from the previous kube-proxy still route traffic.
-  expect(on(`curl -s ${ipOf('web')}`)).toContain('Welcome to nginx!')
+  expect(runOnWorker(`curl -s ${ipOf('web')}`)).toContain('Welcome to nginx!')
 })

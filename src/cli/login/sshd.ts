@@ -44,7 +44,7 @@ class Sshd implements Process {
       { emit: (stream, bytes) => send({ type: 'bytes', stream, bytes }) },
     )
     if (terminal) streams.resize(terminal.columns, terminal.rows)
-    const { input, output, errors, terminal: own } = streams
+    const { input, output, errors, terminal: pty } = streams
     const process = computer.processes.start({
       program: computer.program('bash') as Program,
       args: command === undefined ? ['-bash'] : ['bash', '-c', command],
@@ -57,7 +57,7 @@ class Sshd implements Process {
       input,
       output,
       errors,
-      terminal: own,
+      terminal: pty,
       parent: 1,
     })
     if (!process) {
@@ -67,11 +67,11 @@ class Sshd implements Process {
     }
     streams.setForeground(process.group)
     client.onMessage = (message) => {
-      const said = message as SshInput
-      if (said.type === 'bytes') streams.write(said.bytes)
-      else if (said.type === 'end') streams.closeInput()
-      else if (said.type === 'resize') streams.resize(said.columns, said.rows)
-      else streams.setPaused(said.type === 'pause')
+      const sshInput = message as SshInput
+      if (sshInput.type === 'bytes') streams.write(sshInput.bytes)
+      else if (sshInput.type === 'end') streams.closeInput()
+      else if (sshInput.type === 'resize') streams.resize(sshInput.columns, sshInput.rows)
+      else streams.setPaused(sshInput.type === 'pause')
     }
     client.onClose = () => streams.hangUp()
     process.exited.onDone((code) => {

@@ -32,11 +32,11 @@ export interface JournalLine {
   readonly unit: string
   readonly pid: number
   /** The syslog identifier of a journal line: the name of the unit's program, or `systemd`. */
-  readonly speaker: string
+  readonly identifier: string
   readonly text: string
 }
 
-const linesMax = 2_000
+const maxJournalLines = 2_000
 
 /**
  * The log lines that a machine's units have written since boot. When it exceeds 2,000 lines, only
@@ -47,7 +47,7 @@ export class Journal {
 
   add(line: JournalLine): void {
     this.#lines.push(line)
-    if (this.#lines.length > linesMax) this.#lines = this.#lines.slice(-linesMax / 2)
+    if (this.#lines.length > maxJournalLines) this.#lines = this.#lines.slice(-maxJournalLines / 2)
   }
 
   get lines(): readonly JournalLine[] {

@@ -3,16 +3,16 @@
 import type { ProcessEnv } from '../../../sim/process'
 import type { Process, Program } from '../../../userland/shell/process'
 import { kernelTables } from './kernel-tables'
-import { listedText } from './list-text'
-import { savedRule, savedText, version } from './save-text'
+import { formatChainList } from './list-text'
+import { formatSavedRule, formatSavedTables, iptablesVersion } from './save-text'
 
-const names = ['filter', 'nat', 'mangle']
-const changes =
+const tableNames = ['filter', 'nat', 'mangle']
+const mutatingOptionPattern =
   /^(-[ADIRFZNXPE]|--(append|delete|insert|replace|flush|zero|new-chain|delete-chain|policy|rename-chain))$/
-const badArguments = 2
+const usageExitCode = 2
 
 const fail = function* (process: Process, text: string, code: number) {
-  yield* process.errors.write(`${process.args[0]} ${version} (nf_tables): ${text}\n`)
+  yield* process.errors.write(`${process.args[0]} ${iptablesVersion} (nf_tables): ${text}\n`)
   return code
 }
 
@@ -20,7 +20,7 @@ const fail = function* (process: Process, text: string, code: number) {
  * The node's address and the cluster's pod CIDR in one IP family: IPv4 for `iptables`, IPv6 for
  * `ip6tables`.
  */
-export interface PacketRules {
+export interface FamilyAddresses {
   readonly nodeIp: string
   readonly podRange: string
 }
@@ -29,7 +29,7 @@ export interface PacketRules {
  * Replaces IPv4-specific terms in the output with their IPv6 equivalents. Output for IPv4 is
  * returned unchanged.
  */
-function worded(text: string, { nodeIp }: PacketRules): string {
+function adaptToFamily(text: string, { nodeIp }: FamilyAddresses): string {
   if (!nodeIp.includes(':')) return text
   return text
     .replaceAll('icmp-port-unreachable', 'icmp6-port-unreachable')
@@ -39,23 +39,25 @@ function worded(text: string, { nodeIp }: PacketRules): string {
 }
 
 /** Creates the `iptables-save [-t TABLE]` program. */
-export function iptablesSave(env: ProcessEnv, of: PacketRules): Program {
+export function iptablesSave(env: ProcessEnv, addresses: FamilyAddresses): Program {
   return function* (process) {
-    const words = process.args.slice(1)
-    const at = words.findIndex((word) => word === '-t' || word === '--table')
-    const wanted = at < 0 ? undefined : words[at + 1]
-    if (wanted !== undefined && !names.includes(wanted)) {
-      return yield* fail(process, `Cannot initialize: table '${wanted}' does not exist`, 1)
+    const args = process.args.slice(1)
+    const at = args.findIndex((arg) => arg === '-t' || arg === '--table')
+    const tableName = at < 0 ? undefined : args[at + 1]
+    if (tableName !== undefined && !tableNames.includes(tableName)) {
+      return yield* fail(process, `Cannot initialize: table '${tableName}' does not exist`, 1)
     }
-    const tables = kernelTables({ host: env.host, ...of }).filter(
-      ({ name }) => wanted === undefined || name === wanted,
+    const tables = kernelTables({ host: env.host, ...addresses }).filter(
+      ({ name }) => tableName === undefined || name === tableName,
     )
-    yield* process.print(worded(savedText(tables, process.computer.now()), of))
+    yield* process.print(
+      adaptToFamily(formatSavedTables(tables, process.computer.now()), addresses),
+    )
     return 0
   }
 }
 
-interface Asked {
+interface IptablesArgs {
   readonly table: string
   readonly verb: 'L' | 'S' | undefined
   readonly chain: string | undefined
@@ -66,23 +68,23 @@ interface Asked {
 /**
  * Parses `iptables` arguments such as `-t nat -nvL KUBE-SERVICES`. Short options may be combined.
  */
-function read(words: readonly string[]): Asked {
+function parseArgs(args: readonly string[]): IptablesArgs {
   const flags = new Set<string>()
-  let [table, verb, chain]: [string, Asked['verb'], string | undefined] = [
+  let [table, verb, chain]: [string, IptablesArgs['verb'], string | undefined] = [
     'filter',
     undefined,
     undefined,
   ]
-  const rest = [...words]
-  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    const long = { '--list': 'L', '--list-rules': 'S', '--table': 't' }[word]
-    if (word.startsWith('--') && !long) flags.add(word.slice(2))
-    else if (!word.startsWith('-')) chain = word
+  const rest = [...args]
+  for (let arg = rest.shift(); arg !== undefined; arg = rest.shift()) {
+    const long = { '--list': 'L', '--list-rules': 'S', '--table': 't' }[arg]
+    if (arg.startsWith('--') && !long) flags.add(arg.slice(2))
+    else if (!arg.startsWith('-')) chain = arg
     else {
-      for (const letter of long ?? word.slice(1)) {
-        if (letter === 't') table = rest.shift() ?? ''
-        else if (letter === 'L' || letter === 'S') verb = letter
-        else flags.add(letter)
+      for (const option of long ?? arg.slice(1)) {
+        if (option === 't') table = rest.shift() ?? ''
+        else if (option === 'L' || option === 'S') verb = option
+        else flags.add(option)
       }
     }
   }
@@ -93,47 +95,51 @@ function read(words: readonly string[]): Asked {
  * Creates the `iptables` program, which can only list rules. In the simulation, users can't change
  * the rules of the kubelet and kube-proxy.
  */
-export function iptables(env: ProcessEnv, of: PacketRules): Program {
+export function iptables(env: ProcessEnv, addresses: FamilyAddresses): Program {
   return function* (process) {
-    const words = process.args.slice(1)
-    if (words.includes('--version') || words.includes('-V')) {
-      yield* process.print(`${process.args[0]} ${version} (nf_tables)\n`)
+    const args = process.args.slice(1)
+    if (args.includes('--version') || args.includes('-V')) {
+      yield* process.print(`${process.args[0]} ${iptablesVersion} (nf_tables)\n`)
       return 0
     }
-    if (words.some((word) => changes.test(word))) {
+    if (args.some((arg) => mutatingOptionPattern.test(arg))) {
       const text = 'rules can only be listed here, with -L, -S or iptables-save'
-      return yield* fail(process, text, badArguments)
+      return yield* fail(process, text, usageExitCode)
     }
-    const { table: name, verb, chain, flags } = read(words)
+    const { table: name, verb, chain, flags } = parseArgs(args)
     if (!verb) {
       const text =
         "no command specified\nTry `iptables -h' or 'iptables --help' for more information."
-      return yield* fail(process, text, badArguments)
+      return yield* fail(process, text, usageExitCode)
     }
-    const table = kernelTables({ host: env.host, ...of }).find((one) => one.name === name)
+    const table = kernelTables({ host: env.host, ...addresses }).find((one) => one.name === name)
     if (!table) {
       const text = `can't initialize iptables table \`${name}': Table does not exist (do you need to insmod?)\nPerhaps iptables or your kernel needs to be upgraded.`
       return yield* fail(process, text, 3)
     }
-    const shown = table.chains.filter((one) => chain === undefined || one.name === chain)
-    if (shown.length === 0) {
+    const chains = table.chains.filter((one) => chain === undefined || one.name === chain)
+    if (chains.length === 0) {
       yield* process.errors.write(`${process.args[0]}: No chain/target/match by that name.\n`)
       return 1
     }
     if (verb === 'S') {
-      const heads = shown.map((one) =>
+      const chainLines = chains.map((one) =>
         one.policy ? `-P ${one.name} ${one.policy}` : `-N ${one.name}`,
       )
-      const rules = shown.flatMap((one) => one.rules.map((rule) => savedRule(one.name, rule)))
-      yield* process.print(worded([...heads, ...rules].map((line) => `${line}\n`).join(''), of))
+      const rules = chains.flatMap((one) =>
+        one.rules.map((rule) => formatSavedRule(one.name, rule)),
+      )
+      yield* process.print(
+        adaptToFamily([...chainLines, ...rules].map((line) => `${line}\n`).join(''), addresses),
+      )
       return 0
     }
-    const how = {
+    const listOptions = {
       isNumeric: flags.has('n') || flags.has('numeric'),
       isVerbose: flags.has('v') || flags.has('verbose'),
       hasNumbers: flags.has('line-numbers'),
     }
-    yield* process.print(worded(listedText(table, shown, how), of))
+    yield* process.print(adaptToFamily(formatChainList(table, chains, listOptions), addresses))
     return 0
   }
 }

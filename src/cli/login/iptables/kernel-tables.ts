@@ -2,13 +2,21 @@ import { kernelNetwork } from '../../../node/network/kernel'
 import type { ProxyMode } from '../../../node/network/proxy-settings'
 import type { RuleTable } from '../../../node/network/rule-table'
 import type { MachineHost } from '../../../sim/process'
-import { kernelSets } from '../ipvs/ip-sets'
+import { kernelIpSets } from '../ipvs/ip-sets'
 import { servicePortsOf } from '../proxy/service-ports'
-import { writeServices } from './service-rules'
-import { Chains, comment, inState, ofType, type Rule, type Table, toPort } from './table'
-import { writeVirtual } from './virtual-rules'
+import { writeIptablesModeRules } from './service-rules'
+import {
+  comment,
+  inState,
+  matchLocalAddress,
+  type Rule,
+  type Table,
+  TableBuilder,
+  toPort,
+} from './table'
+import { writeIpvsModeRules } from './virtual-rules'
 
-export interface Around {
+export interface KernelTablesContext {
   readonly host: MachineHost
   readonly nodeIp: string
   readonly podRange: string
@@ -18,22 +26,23 @@ export interface Around {
  * Builds a machine's iptables tables from its simulated network state: the rules of the kubelet and
  * kube-proxy, and the `hostPort` rules of the CNI portmap plugin.
  */
-export function kernelTables(around: Around): readonly Table[] {
-  const kernel = kernelNetwork(around.host)
+export function kernelTables(context: KernelTablesContext): readonly Table[] {
+  const kernel = kernelNetwork(context.host)
   const { rules, hostPorts, proxy, leftover } = kernel
-  const mangle = new Chains('PREROUTING', 'INPUT', 'FORWARD', 'OUTPUT', 'POSTROUTING')
-  const filter = new Chains('INPUT', 'FORWARD', 'OUTPUT')
-  const nat = new Chains('PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING')
+  const mangle = new TableBuilder('PREROUTING', 'INPUT', 'FORWARD', 'OUTPUT', 'POSTROUTING')
+  const filter = new TableBuilder('INPUT', 'FORWARD', 'OUTPUT')
+  const nat = new TableBuilder('PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING')
   for (const table of [mangle, filter, nat]) table.add('KUBE-KUBELET-CANARY')
   mangle.add('KUBE-IPTABLES-HINT')
   const write = (mode: ProxyMode, table: RuleTable) => {
     if (mode === 'nftables' || table.isEmpty) return
-    const ports = servicePortsOf(table, kernel.topology, around.nodeIp)
-    const to = { nat, filter, podRange: around.podRange }
-    if (mode === 'ipvs') writeVirtual(kernelSets(kernel.topology, table, around.nodeIp), to)
+    const ports = servicePortsOf(table, kernel.topology, context.nodeIp)
+    const tables = { nat, filter, podRange: context.podRange }
+    if (mode === 'ipvs')
+      writeIpvsModeRules(kernelIpSets(kernel.topology, table, context.nodeIp), tables)
     else {
       mangle.add('KUBE-PROXY-CANARY')
-      writeServices(ports, to)
+      writeIptablesModeRules(ports, tables)
     }
     for (const [port, service] of mode === 'iptables' ? table.healthPorts() : []) {
       const matches = [comment(`${service} health check node port`), toPort('tcp', port)]
@@ -44,10 +53,10 @@ export function kernelTables(around: Around): readonly Table[] {
   // which the current mode then flushes.
   if (leftover) write(leftover.mode, leftover.rules)
   write(proxy.mode, rules)
-  const isSix = around.nodeIp.includes(':')
-  addKubeletRules(filter, isSix)
+  const isIpv6 = context.nodeIp.includes(':')
+  addKubeletRules(filter, isIpv6)
   // `hostPort` mappings exist only for IPv4.
-  if (isSix) return [mangle.table('mangle'), filter.table('filter'), nat.table('nat')]
+  if (isIpv6) return [mangle.table('mangle'), filter.table('filter'), nat.table('nat')]
   for (const [key, { ip, port }] of hostPorts) {
     const [, hostIp = '', hostPort, udp] = /^(.*):(\d+)(\/udp)?$/.exec(key) ?? []
     const protocol = udp ? 'udp' : 'tcp'
@@ -61,23 +70,23 @@ export function kernelTables(around: Around): readonly Table[] {
     })
   }
   if (hostPorts.size > 0) {
-    const rule: Rule = { matches: [ofType('dst')], target: 'CNI-HOSTPORT-DNAT' }
+    const rule: Rule = { matches: [matchLocalAddress('dst')], target: 'CNI-HOSTPORT-DNAT' }
     for (const chain of ['PREROUTING', 'OUTPUT']) nat.add(chain, rule)
   }
   return [mangle.table('mangle'), filter.table('filter'), nat.table('nat')]
 }
 
-function addKubeletRules(filter: Chains, isSix: boolean): void {
+function addKubeletRules(filter: TableBuilder, isIpv6: boolean): void {
   for (const chain of ['INPUT', 'OUTPUT']) filter.add(chain, { target: 'KUBE-FIREWALL' })
-  if (isSix) {
+  if (isIpv6) {
     filter.flush('KUBE-FIREWALL')
     return
   }
-  const foreign = inState('RELATED,ESTABLISHED,DNAT', '! ')
+  const notTracked = inState('RELATED,ESTABLISHED,DNAT', '! ')
   filter.add('KUBE-FIREWALL', {
     source: '! 127.0.0.0/8',
     destination: '127.0.0.0/8',
     target: 'DROP',
-    matches: [comment('block incoming localnet connections'), foreign],
+    matches: [comment('block incoming localnet connections'), notTracked],
   })
 }

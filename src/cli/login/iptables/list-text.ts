@@ -1,6 +1,6 @@
 import type { Chain, Rule, Table } from './table'
 
-export interface Listing {
+export interface ListOptions {
   readonly isNumeric: boolean
   readonly isVerbose: boolean
   readonly hasNumbers: boolean
@@ -10,19 +10,23 @@ const anywhere = '0.0.0.0/0'
 const portNames: { readonly [port: string]: string } = { 53: 'domain', 80: 'http', 443: 'https' }
 
 /** Formats chains of a table as `iptables -L` does. Packet and byte counters are always zero. */
-export function listedText({ chains }: Table, shown: readonly Chain[], how: Listing): string {
+export function formatChainList(
+  { chains }: Table,
+  selected: readonly Chain[],
+  listOptions: ListOptions,
+): string {
   const jumps = chains.flatMap(({ rules }) => rules.map(({ target }) => target))
-  return shown
+  return selected
     .map((chain) => {
       const { name, policy, rules } = chain
       const references = jumps.filter((target) => target === name).length
-      const counters = policy && how.isVerbose ? ' 0 packets, 0 bytes' : ''
+      const counters = policy && listOptions.isVerbose ? ' 0 packets, 0 bytes' : ''
       const head = policy ? `policy ${policy}${counters}` : `${references} references`
-      const columns = how.isVerbose ? columnsVerbose : columnsPlain
-      const number = how.hasNumbers ? 'num  ' : ''
+      const columns = listOptions.isVerbose ? columnsVerbose : columnsPlain
+      const number = listOptions.hasNumbers ? 'num  ' : ''
       const lines = rules.map((rule, at) => {
-        const place = how.hasNumbers ? `${String(at + 1).padEnd(4)} ` : ''
-        return `${place}${listedRule(rule, how)}\n`
+        const lineNumber = listOptions.hasNumbers ? `${String(at + 1).padEnd(4)} ` : ''
+        return `${lineNumber}${formatListedRule(rule, listOptions)}\n`
       })
       return `Chain ${name} (${head})\n${number}${columns}\n${lines.join('')}`
     })
@@ -33,13 +37,13 @@ const columnsPlain = 'target     prot opt source               destination      
 const columnsVerbose =
   ' pkts bytes target     prot opt in     out     source               destination         '
 
-function listedRule(rule: Rule, { isNumeric, isVerbose }: Listing): string {
+function formatListedRule(rule: Rule, { isNumeric, isVerbose }: ListOptions): string {
   const { source, destination, protocol = 'all', matches = [], target = '', options } = rule
   const address = (text = anywhere) => {
     const plain = text.replace('! ', '!')
     return plain === anywhere && !isNumeric ? 'anywhere' : plain
   }
-  const said = [...matches, ...(options ? [options] : [])].map(({ listed }) =>
+  const details = [...matches, ...(options ? [options] : [])].map(({ listed }) =>
     isNumeric ? listed : listed.replace(/(?<=dpt:)\d+$/, (port) => portNames[port] ?? port),
   )
   return [
@@ -47,6 +51,6 @@ function listedRule(rule: Rule, { isNumeric, isVerbose }: Listing): string {
     `${target.padEnd(9)}  ${protocol.padEnd(4)} --  `,
     isVerbose ? '*      *       ' : '',
     `${address(source).padEnd(20)} ${address(destination).padEnd(20)}`,
-    ...said.map((text) => ` ${text}`),
+    ...details.map((text) => ` ${text}`),
   ].join('')
 }

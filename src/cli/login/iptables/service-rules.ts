@@ -2,51 +2,54 @@
 // pkg/proxy/iptables.
 import type { Backend } from '../../../node/network/endpoints'
 import { serverAddress } from '../../../node/network/virtual-servers'
-import { hashOf } from '../proxy/hashed-name'
+import { chainNameHash } from '../proxy/hashed-name'
 import type { ServicePortView } from '../proxy/service-ports'
 import {
-  type Chains,
   comment,
   inState,
   type Match,
-  marked,
-  ofType,
+  matchLocalAddress,
+  matchMark,
   oneIn,
   type Rule,
+  type TableBuilder,
   toPort,
 } from './table'
 
-export interface Written {
-  readonly nat: Chains
-  readonly filter: Chains
+export interface ProxyTables {
+  readonly nat: TableBuilder
+  readonly filter: TableBuilder
   /** The cluster's pod CIDR. */
   readonly podRange: string
 }
 
-const portals = 'kubernetes service portals'
-const forwarding = 'kubernetes forwarding rules'
-export const refused = {
+const portalsComment = 'kubernetes service portals'
+const forwardingComment = 'kubernetes forwarding rules'
+export const rejectOptions = {
   saved: '--reject-with icmp-port-unreachable',
   listed: 'reject-with icmp-port-unreachable',
 }
 
 /** Writes all the chains and rules that kube-proxy installs in iptables mode. */
-export function writeServices(ports: readonly ServicePortView[], to: Written): void {
-  const { nat, filter } = to
+export function writeIptablesModeRules(
+  ports: readonly ServicePortView[],
+  tables: ProxyTables,
+): void {
+  const { nat, filter } = tables
   nat.flush('KUBE-SERVICES', 'KUBE-NODEPORTS', 'KUBE-POSTROUTING', 'KUBE-MARK-MASQ')
   filter.flush('KUBE-SERVICES', 'KUBE-EXTERNAL-SERVICES', 'KUBE-FORWARD', 'KUBE-NODEPORTS')
   filter.flush('KUBE-PROXY-FIREWALL')
   for (const table of [nat, filter]) table.flush('KUBE-PROXY-CANARY')
-  addFrame(filter)
+  addFilterJumps(filter)
   addMasquerade(nat)
   for (const port of ports) {
-    addEntries(port, to)
-    addChains(port, to)
+    addEntryRules(port, tables)
+    addChains(port, tables)
   }
   nat.add('KUBE-SERVICES', {
     matches: [
       comment('kubernetes service nodeports; NOTE: this must be the last rule in this chain'),
-      ofType('dst'),
+      matchLocalAddress('dst'),
     ],
     target: 'KUBE-NODEPORTS',
   })
@@ -56,20 +59,26 @@ export function writeServices(ports: readonly ServicePortView[], to: Written): v
  * Adds the jumps from the built-in filter chains to kube-proxy's chains, which drop or reject
  * traffic that has no endpoints or comes from a disallowed source.
  */
-function addFrame(filter: Chains): void {
+function addFilterJumps(filter: TableBuilder): void {
   const jump = (text: string, target: string, ...first: readonly Match[]): Rule => ({
     matches: [...first, comment(text)],
     target,
   })
   const isNew = inState('NEW')
-  const guard = jump('kubernetes load balancer firewall', 'KUBE-PROXY-FIREWALL', isNew)
-  const services = jump(portals, 'KUBE-SERVICES', isNew)
-  const visible = 'kubernetes externally-visible service portals'
-  const external = jump(visible, 'KUBE-EXTERNAL-SERVICES', isNew)
+  const firewallJump = jump('kubernetes load balancer firewall', 'KUBE-PROXY-FIREWALL', isNew)
+  const services = jump(portalsComment, 'KUBE-SERVICES', isNew)
+  const externalComment = 'kubernetes externally-visible service portals'
+  const external = jump(externalComment, 'KUBE-EXTERNAL-SERVICES', isNew)
   const health = jump('kubernetes health check service ports', 'KUBE-NODEPORTS')
-  filter.ensure('INPUT', guard, health, external)
-  filter.ensure('FORWARD', guard, jump(forwarding, 'KUBE-FORWARD'), services, external)
-  filter.ensure('OUTPUT', guard, services)
+  filter.ensure('INPUT', firewallJump, health, external)
+  filter.ensure(
+    'FORWARD',
+    firewallJump,
+    jump(forwardingComment, 'KUBE-FORWARD'),
+    services,
+    external,
+  )
+  filter.ensure('OUTPUT', firewallJump, services)
   filter.add('KUBE-FORWARD', { matches: [inState('INVALID')], target: 'DROP' })
   addForwarding(filter)
 }
@@ -78,12 +87,15 @@ function addFrame(filter: Chains): void {
  * Adds the `KUBE-FORWARD` rules that accept traffic marked for masquerading and established
  * connections, regardless of the `FORWARD` policy.
  */
-export function addForwarding(filter: Chains): void {
-  const known = [comment('kubernetes forwarding conntrack rule'), inState('RELATED,ESTABLISHED')]
+export function addForwarding(filter: TableBuilder): void {
+  const conntrackMatches = [
+    comment('kubernetes forwarding conntrack rule'),
+    inState('RELATED,ESTABLISHED'),
+  ]
   filter.add(
     'KUBE-FORWARD',
-    { matches: [comment(forwarding), marked('0x4000/0x4000')], target: 'ACCEPT' },
-    { matches: known, target: 'ACCEPT' },
+    { matches: [comment(forwardingComment), matchMark('0x4000/0x4000')], target: 'ACCEPT' },
+    { matches: conntrackMatches, target: 'ACCEPT' },
   )
 }
 
@@ -91,30 +103,30 @@ export function addForwarding(filter: Chains): void {
  * Adds the nat rules that the iptables and IPVS modes share: the jumps to `KUBE-SERVICES` and
  * `KUBE-POSTROUTING`, and the masquerade chains.
  */
-export function addMasquerade(nat: Chains): void {
-  const toServices: Rule = { matches: [comment(portals)], target: 'KUBE-SERVICES' }
+export function addMasquerade(nat: TableBuilder): void {
+  const toServices: Rule = { matches: [comment(portalsComment)], target: 'KUBE-SERVICES' }
   nat.ensure('PREROUTING', toServices)
   nat.ensure('OUTPUT', toServices)
-  const after = [comment('kubernetes postrouting rules')]
-  nat.ensure('POSTROUTING', { matches: after, target: 'KUBE-POSTROUTING' })
+  const postroutingMatches = [comment('kubernetes postrouting rules')]
+  nat.ensure('POSTROUTING', { matches: postroutingMatches, target: 'KUBE-POSTROUTING' })
   const set = { saved: '--set-xmark 0x4000/0x4000', listed: 'MARK or 0x4000' }
   const clear = { saved: '--set-xmark 0x4000/0x0', listed: 'MARK xor 0x4000' }
-  const randomly = { saved: '--random-fully', listed: 'random-fully' }
+  const randomFully = { saved: '--random-fully', listed: 'random-fully' }
   nat.add('KUBE-MARK-MASQ', { target: 'MARK', options: set })
   nat.add(
     'KUBE-POSTROUTING',
-    { matches: [marked('0x4000/0x4000', '! ')], target: 'RETURN' },
+    { matches: [matchMark('0x4000/0x4000', '! ')], target: 'RETURN' },
     { target: 'MARK', options: clear },
     {
       matches: [comment('kubernetes service traffic requiring SNAT')],
       target: 'MASQUERADE',
-      options: randomly,
+      options: randomFully,
     },
   )
 }
 
-const chainsOf = ({ name, protocol }: ServicePortView) => {
-  const hash = hashOf(`${name}${protocol}`, 16)
+const chainNamesOf = ({ name, protocol }: ServicePortView) => {
+  const hash = chainNameHash(`${name}${protocol}`, 16)
   return {
     cluster: `KUBE-SVC-${hash}`,
     local: `KUBE-SVL-${hash}`,
@@ -130,10 +142,10 @@ const hasFirewall = ({ hasEndpoints, balancerIps, sourceRanges }: ServicePortVie
  * Adds the rules that match a Service port's addresses and node port. They jump to the port's
  * chains, or drop or reject the packet if there is no usable endpoint.
  */
-function addEntries(view: ServicePortView, { nat, filter }: Written): void {
+function addEntryRules(view: ServicePortView, { nat, filter }: ProxyTables): void {
   const { name, protocol, port, nodePort, hasEndpoints, cluster, local } = view
-  const chains = chainsOf(view)
-  const to = (destination: string, text: string, target: string): Rule => ({
+  const chains = chainNamesOf(view)
+  const ruleFor = (destination: string, text: string, target: string): Rule => ({
     destination,
     protocol,
     matches: [comment(text), toPort(protocol, port)],
@@ -141,40 +153,40 @@ function addEntries(view: ServicePortView, { nat, filter }: Written): void {
   })
   const drop = hasEndpoints
     ? { text: `${name} has no local endpoints`, target: 'DROP' }
-    : { text: `${name} has no endpoints`, target: 'REJECT', options: refused }
-  const dropped = (destination: string): Rule => ({
-    ...to(destination, drop.text, drop.target),
+    : { text: `${name} has no endpoints`, target: 'REJECT', options: rejectOptions }
+  const dropRule = (destination: string): Rule => ({
+    ...ruleFor(destination, drop.text, drop.target),
     ...(drop.options ? { options: drop.options } : {}),
   })
-  const inside = view.isInsideLocal ? local : cluster
-  const outside = view.isOutsideLocal ? local : cluster
-  if (inside.length > 0) {
-    const target = view.isInsideLocal ? chains.local : chains.cluster
-    nat.add('KUBE-SERVICES', to(view.clusterIp, `${name} cluster IP`, target))
-  } else filter.add('KUBE-SERVICES', dropped(view.clusterIp))
+  const internalBackends = view.isInternalLocal ? local : cluster
+  const externalBackends = view.isExternalLocal ? local : cluster
+  if (internalBackends.length > 0) {
+    const target = view.isInternalLocal ? chains.local : chains.cluster
+    nat.add('KUBE-SERVICES', ruleFor(view.clusterIp, `${name} cluster IP`, target))
+  } else filter.add('KUBE-SERVICES', dropRule(view.clusterIp))
   for (const ip of view.externalIps) {
-    if (hasEndpoints) nat.add('KUBE-SERVICES', to(ip, `${name} external IP`, chains.outside))
-    if (outside.length === 0) filter.add('KUBE-EXTERNAL-SERVICES', dropped(ip))
+    if (hasEndpoints) nat.add('KUBE-SERVICES', ruleFor(ip, `${name} external IP`, chains.outside))
+    if (externalBackends.length === 0) filter.add('KUBE-EXTERNAL-SERVICES', dropRule(ip))
   }
   for (const ip of view.balancerIps) {
     const target = hasFirewall(view) ? chains.firewall : chains.outside
-    if (hasEndpoints) nat.add('KUBE-SERVICES', to(ip, `${name} loadbalancer IP`, target))
+    if (hasEndpoints) nat.add('KUBE-SERVICES', ruleFor(ip, `${name} loadbalancer IP`, target))
     if (hasFirewall(view)) {
       const text = `${name} traffic not accepted by ${chains.firewall}`
-      filter.add('KUBE-PROXY-FIREWALL', to(ip, text, 'DROP'))
+      filter.add('KUBE-PROXY-FIREWALL', ruleFor(ip, text, 'DROP'))
     }
-    if (outside.length === 0) filter.add('KUBE-EXTERNAL-SERVICES', dropped(ip))
+    if (externalBackends.length === 0) filter.add('KUBE-EXTERNAL-SERVICES', dropRule(ip))
   }
   if (nodePort === 0) return
-  const atNode = toPort(protocol, nodePort)
+  const nodePortMatch = toPort(protocol, nodePort)
   if (hasEndpoints) {
-    const matches = [comment(name), atNode]
+    const matches = [comment(name), nodePortMatch]
     nat.add('KUBE-NODEPORTS', { protocol, matches, target: chains.outside })
   }
-  if (outside.length > 0) return
+  if (externalBackends.length > 0) return
   filter.add('KUBE-EXTERNAL-SERVICES', {
     protocol,
-    matches: [comment(drop.text), ofType('dst'), atNode],
+    matches: [comment(drop.text), matchLocalAddress('dst'), nodePortMatch],
     target: drop.target,
     ...(drop.options ? { options: drop.options } : {}),
   })
@@ -184,13 +196,13 @@ function addEntries(view: ServicePortView, { nat, filter }: Written): void {
  * Adds the chains of one Service port: `KUBE-SVC` and `KUBE-SVL` for the two traffic policies,
  * `KUBE-EXT` and `KUBE-FW` for external traffic, and one `KUBE-SEP` per endpoint.
  */
-function addChains(view: ServicePortView, { nat, podRange }: Written): void {
+function addChains(view: ServicePortView, { nat, podRange }: ProxyTables): void {
   const { name, protocol, port, clusterIp, hasEndpoints, cluster, local } = view
-  const chains = chainsOf(view)
+  const chains = chainNamesOf(view)
   const mark = 'KUBE-MARK-MASQ'
-  const inside = view.isInsideLocal ? local : cluster
-  if (inside.length > 0) {
-    nat.add(view.isInsideLocal ? chains.local : chains.cluster, {
+  const internalBackends = view.isInternalLocal ? local : cluster
+  if (internalBackends.length > 0) {
+    nat.add(view.isInternalLocal ? chains.local : chains.cluster, {
       source: `! ${podRange}`,
       destination: clusterIp,
       protocol,
@@ -199,29 +211,29 @@ function addChains(view: ServicePortView, { nat, podRange }: Written): void {
     })
   }
   if (view.isExposed && hasEndpoints) {
-    const end = `${name} external destinations`
-    const said = (text: string, rule: Rule): Rule => ({
+    const commentSuffix = `${name} external destinations`
+    const withComment = (text: string, rule: Rule): Rule => ({
       ...rule,
-      matches: [comment(`${text} ${end}`), ...(rule.matches ?? [])],
+      matches: [comment(`${text} ${commentSuffix}`), ...(rule.matches ?? [])],
     })
-    const fromNode = { matches: [ofType('src')] }
-    if (!view.isOutsideLocal) {
-      nat.add(chains.outside, said('masquerade traffic for', { target: mark }))
+    const fromNode = { matches: [matchLocalAddress('src')] }
+    if (!view.isExternalLocal) {
+      nat.add(chains.outside, withComment('masquerade traffic for', { target: mark }))
     } else {
       nat.add(
         chains.outside,
-        said('pod traffic for', { source: podRange, target: chains.cluster }),
-        said('masquerade LOCAL traffic for', { ...fromNode, target: mark }),
-        said('route LOCAL traffic for', { ...fromNode, target: chains.cluster }),
+        withComment('pod traffic for', { source: podRange, target: chains.cluster }),
+        withComment('masquerade LOCAL traffic for', { ...fromNode, target: mark }),
+        withComment('route LOCAL traffic for', { ...fromNode, target: chains.cluster }),
       )
     }
-    const outside = view.isOutsideLocal ? local : cluster
-    const target = view.isOutsideLocal ? chains.local : chains.cluster
-    if (outside.length > 0) nat.add(chains.outside, { target })
+    const externalBackends = view.isExternalLocal ? local : cluster
+    const target = view.isExternalLocal ? chains.local : chains.cluster
+    if (externalBackends.length > 0) nat.add(chains.outside, { target })
   }
   if (hasFirewall(view)) addFirewall(view, nat)
-  addShares(view, nat, chains.cluster, cluster)
-  addShares(view, nat, chains.local, local)
+  addLoadBalancingRules(view, nat, chains.cluster, cluster)
+  addLoadBalancingRules(view, nat, chains.local, local)
   for (const backend of view.reachable) addEndpoint(view, nat, backend)
 }
 
@@ -229,56 +241,59 @@ function addChains(view: ServicePortView, { nat, podRange }: Written): void {
  * Adds the `KUBE-FW` chain, which passes on traffic from `loadBalancerSourceRanges`. Other traffic
  * is dropped later, in the filter table.
  */
-function addFirewall(view: ServicePortView, nat: Chains): void {
+function addFirewall(view: ServicePortView, nat: TableBuilder): void {
   const { name, sourceRanges, allowsNode, balancerIps } = view
-  const { firewall, outside } = chainsOf(view)
+  const { firewall, outside } = chainNamesOf(view)
   const sources = [...sourceRanges, ...(allowsNode ? balancerIps : [])]
-  const said = [comment(`${name} loadbalancer IP`)]
-  nat.add(firewall, ...sources.map((source) => ({ source, matches: said, target: outside })))
-  const rest = `other traffic to ${name} will be dropped by KUBE-PROXY-FIREWALL`
-  nat.add(firewall, { matches: [comment(rest)] })
+  const allowMatches = [comment(`${name} loadbalancer IP`)]
+  nat.add(
+    firewall,
+    ...sources.map((source) => ({ source, matches: allowMatches, target: outside })),
+  )
+  const dropComment = `other traffic to ${name} will be dropped by KUBE-PROXY-FIREWALL`
+  nat.add(firewall, { matches: [comment(dropComment)] })
 }
 
 const endpointChain = ({ name, protocol }: ServicePortView, backend: Backend): string =>
-  `KUBE-SEP-${hashOf(`${name}${protocol}${serverAddress(backend)}`, 16)}`
+  `KUBE-SEP-${chainNameHash(`${name}${protocol}${serverAddress(backend)}`, 16)}`
 
 /**
  * Adds the rules that pick an endpoint: by session affinity first, and otherwise at random with
  * equal probability. Mirrors `writeServiceToEndpointRules`.
  */
-function addShares(
+function addLoadBalancingRules(
   view: ServicePortView,
-  nat: Chains,
+  nat: TableBuilder,
   chain: string,
   backends: readonly Backend[],
 ): void {
-  const { name, affinitySeconds: time } = view
-  const each = backends.map((backend) => ({
+  const { name, affinitySeconds } = view
+  const endpoints = backends.map((backend) => ({
     target: endpointChain(view, backend),
     said: comment(`${name} -> ${serverAddress(backend)}`),
   }))
-  if (time > 0) {
-    const kept = each.map(({ target, said }): Rule => {
+  if (affinitySeconds > 0) {
+    const affinityRules = endpoints.map(({ target, said: commentMatch }): Rule => {
       const recent: Match = {
-        saved: `-m recent --rcheck --seconds ${time} --reap --name ${target} --mask 255.255.255.255 --rsource`,
-        listed: `recent: CHECK seconds: ${time} reap name: ${target} side: source mask: 255.255.255.255`,
+        saved: `-m recent --rcheck --seconds ${affinitySeconds} --reap --name ${target} --mask 255.255.255.255 --rsource`,
+        listed: `recent: CHECK seconds: ${affinitySeconds} reap name: ${target} side: source mask: 255.255.255.255`,
       }
-      return { matches: [said, recent], target }
+      return { matches: [commentMatch, recent], target }
     })
-    nat.add(chain, ...kept)
+    nat.add(chain, ...affinityRules)
   }
-  const shares = each.map(({ target, said }, index): Rule => {
-    const left = each.length - index
-    return { matches: [said, ...(left > 1 ? [oneIn(left)] : [])], target }
+  const randomRules = endpoints.map(({ target, said: commentMatch }, index): Rule => {
+    const remaining = endpoints.length - index
+    return { matches: [commentMatch, ...(remaining > 1 ? [oneIn(remaining)] : [])], target }
   })
-  if (shares.length > 0) nat.add(chain, ...shares)
+  if (randomRules.length > 0) nat.add(chain, ...randomRules)
 }
 
-function addEndpoint(view: ServicePortView, nat: Chains, backend: Backend): void {
+function addEndpoint(view: ServicePortView, nat: TableBuilder, backend: Backend): void {
   const { name, protocol, affinitySeconds } = view
   const chain = endpointChain(view, backend)
-  const to = serverAddress(backend)
-  const remember: Match = {
+  const destination = serverAddress(backend)
+  const recordClient: Match = {
     saved: `-m recent --set --name ${chain} --mask 255.255.255.255 --rsource`,
     listed: `recent: SET name: ${chain} side: source mask: 255.255.255.255`,
   }
@@ -289,11 +304,11 @@ function addEndpoint(view: ServicePortView, nat: Chains, backend: Backend): void
       protocol,
       matches: [
         comment(name),
-        ...(affinitySeconds > 0 ? [remember] : []),
+        ...(affinitySeconds > 0 ? [recordClient] : []),
         { saved: `-m ${protocol}`, listed: protocol },
       ],
       target: 'DNAT',
-      options: { saved: `--to-destination ${to}`, listed: `to:${to}` },
+      options: { saved: `--to-destination ${destination}`, listed: `to:${destination}` },
     },
   )
 }

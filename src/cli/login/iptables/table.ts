@@ -42,7 +42,7 @@ export const toPort = (protocol: string, port: number): Match => ({
   listed: `${protocol} dpt:${port}`,
 })
 
-export const marked = (value: string, not = ''): Match => ({
+export const matchMark = (value: string, not = ''): Match => ({
   saved: `-m mark ${not}--mark ${value}`,
   listed: `mark match ${not}${value}`,
 })
@@ -52,7 +52,7 @@ export const inState = (states: string, not = ''): Match => ({
   listed: `${not}ctstate ${states}`,
 })
 
-export const ofType = (side: 'src' | 'dst'): Match => ({
+export const matchLocalAddress = (side: 'src' | 'dst'): Match => ({
   saved: `-m addrtype --${side}-type LOCAL`,
   listed: `ADDRTYPE match ${side}-type LOCAL`,
 })
@@ -62,22 +62,22 @@ export const ofType = (side: 'src' | 'dst'): Match => ({
  * bits, as the Linux kernel stores it.
  */
 export function oneIn(count: number): Match {
-  const kept = (Math.round((1 / count) * 2 ** 31) / 2 ** 31).toFixed(11)
+  const probability = (Math.round((1 / count) * 2 ** 31) / 2 ** 31).toFixed(11)
   return {
-    saved: `-m statistic --mode random --probability ${kept}`,
-    listed: `statistic mode random probability ${kept}`,
+    saved: `-m statistic --mode random --probability ${probability}`,
+    listed: `statistic mode random probability ${probability}`,
   }
 }
 
 /** Builds the chains of one iptables table, rule by rule. */
-export class Chains {
+export class TableBuilder {
   readonly #rules = new Map<string, Rule[]>()
-  readonly #own: readonly string[]
+  readonly #builtIn: readonly string[]
 
   /** `builtIn` names the table's built-in chains, in the order in which iptables lists them. */
-  constructor(...own: readonly string[]) {
-    this.#own = own
-    for (const name of own) this.#rules.set(name, [])
+  constructor(...builtIn: readonly string[]) {
+    this.#builtIn = builtIn
+    for (const name of builtIn) this.#rules.set(name, [])
   }
 
   add(chain: string, ...rules: readonly Rule[]): void {
@@ -93,8 +93,8 @@ export class Chains {
   ensure(chain: string, ...rules: readonly Rule[]): void {
     const textOf = ({ matches = [], target }: Rule) =>
       `${target} ${matches.map(({ saved }) => saved).join(' ')}`
-    const known = new Set(this.#rules.get(chain)?.map(textOf))
-    this.add(chain, ...rules.filter((rule) => !known.has(textOf(rule))))
+    const existing = new Set(this.#rules.get(chain)?.map(textOf))
+    this.add(chain, ...rules.filter((rule) => !existing.has(textOf(rule))))
   }
 
   /** Removes all rules from the chains, and creates chains that don't exist. */
@@ -103,11 +103,13 @@ export class Chains {
   }
 
   table(name: string): Table {
-    const others = [...this.#rules.keys()].filter((chain) => !this.#own.includes(chain)).sort()
-    const chains = [...this.#own, ...others].map(
+    const customChains = [...this.#rules.keys()]
+      .filter((chain) => !this.#builtIn.includes(chain))
+      .sort()
+    const chains = [...this.#builtIn, ...customChains].map(
       (chain): Chain => ({
         name: chain,
-        ...(this.#own.includes(chain) ? { policy: 'ACCEPT' } : {}),
+        ...(this.#builtIn.includes(chain) ? { policy: 'ACCEPT' } : {}),
         rules: this.#rules.get(chain) ?? [],
       }),
     )

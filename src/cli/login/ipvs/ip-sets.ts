@@ -14,7 +14,7 @@ export interface IpSet {
   readonly members: readonly string[]
 }
 
-interface Around {
+interface IpSetContext {
   readonly node: string
   readonly nodeIp: string
   readonly healthPorts: readonly number[]
@@ -23,24 +23,24 @@ interface Around {
 }
 
 /** Builds a machine's ipsets from its Service rules. */
-export function kernelSets(
-  place: NodeTopology,
+export function kernelIpSets(
+  topology: NodeTopology,
   rules: RuleTable,
   nodeIp: string,
 ): readonly IpSet[] {
   const healthPorts = [...rules.healthPorts()].map(([port]) => port)
-  const ports = servicePortsOf(rules, place, nodeIp)
-  const around = { node: place.node, nodeIp, healthPorts, bound: rules.addresses(nodeIp) }
-  return setsOf(ports, around)
+  const ports = servicePortsOf(rules, topology, nodeIp)
+  const context = { node: topology.node, nodeIp, healthPorts, bound: rules.addresses(nodeIp) }
+  return buildSets(ports, context)
 }
 
 /**
  * Builds every ipset of IPVS mode, including the empty ones. The iptables rules of that mode
  * classify packets by these sets of addresses and ports.
  */
-function setsOf(
+function buildSets(
   ports: readonly ServicePortView[],
-  { node, nodeIp, healthPorts, bound }: Around,
+  { node, nodeIp, healthPorts, bound }: IpSetContext,
 ): readonly IpSet[] {
   const set = (
     name: string,
@@ -54,46 +54,52 @@ function setsOf(
     members: [...new Set(members)],
   })
   const entry = (ip: string, { protocol, port }: ServicePortView) => `${ip},${protocol}:${port}`
-  const loops = ports.flatMap((view) =>
+  const hairpinEntries = ports.flatMap((view) =>
     view.reachable
       .filter(({ endpoint }) => endpoint.nodeName === node)
       .map(({ ip, port }) => `${ip},${view.protocol}:${port},${ip}`),
   )
-  const local = ports.filter(({ isOutsideLocal }) => isOutsideLocal)
-  const others = ports.filter(({ isOutsideLocal }) => !isOutsideLocal)
-  const external = (views: readonly ServicePortView[]) =>
+  const local = ports.filter(({ isExternalLocal }) => isExternalLocal)
+  const others = ports.filter(({ isExternalLocal }) => !isExternalLocal)
+  const externalIpEntries = (views: readonly ServicePortView[]) =>
     views.flatMap((view) => view.externalIps.map((ip) => entry(ip, view)))
-  const balanced = (views: readonly ServicePortView[]) =>
+  const balancerEntries = (views: readonly ServicePortView[]) =>
     views.flatMap((view) => view.balancerIps.map((ip) => entry(ip, view)))
-  const guarded = ports.filter(({ sourceRanges }) => sourceRanges.length > 0)
-  const sources = guarded.flatMap((view) =>
-    balanced([view]).flatMap((to) => view.sourceRanges.map((range) => `${to},${range}`)),
+  const withSourceRanges = ports.filter(({ sourceRanges }) => sourceRanges.length > 0)
+  const sources = withSourceRanges.flatMap((view) =>
+    balancerEntries([view]).flatMap((to) => view.sourceRanges.map((range) => `${to},${range}`)),
   )
-  const fromNode = guarded.flatMap((view) =>
+  const fromNode = withSourceRanges.flatMap((view) =>
     view.allowsNode ? view.balancerIps.map((ip) => `${entry(ip, view)},${ip}`) : [],
   )
   const nodePorts = (views: readonly ServicePortView[], protocol: string) =>
     views
       .filter((view) => view.nodePort > 0 && view.protocol === protocol)
       .map(({ nodePort }) => (protocol === 'sctp' ? `${nodeIp},sctp:${nodePort}` : `${nodePort}`))
-  const atNode = (protocol: 'tcp' | 'udp') => {
-    const [big, text] = [protocol.toUpperCase(), `nodeport ${protocol.toUpperCase()} port`]
+  const nodePortSets = (protocol: 'tcp' | 'udp') => {
+    const [upperProtocol, text] = [
+      protocol.toUpperCase(),
+      `nodeport ${protocol.toUpperCase()} port`,
+    ]
     return [
-      set(`NODE-PORT-${big}`, 'bitmap:port', `${text} for masquerade purpose`, [
+      set(`NODE-PORT-${upperProtocol}`, 'bitmap:port', `${text} for masquerade purpose`, [
         ...nodePorts(ports, protocol),
       ]),
-      set(`NODE-PORT-LOCAL-${big}`, 'bitmap:port', `${text} with externalTrafficPolicy=local`, [
-        ...nodePorts(local, protocol),
-      ]),
+      set(
+        `NODE-PORT-LOCAL-${upperProtocol}`,
+        'bitmap:port',
+        `${text} with externalTrafficPolicy=local`,
+        [...nodePorts(local, protocol)],
+      ),
     ]
   }
   const balancer = 'service load balancer ip + port'
   const hashed = "with type 'hash ip:port'"
   const purpose = 'for packet filter purpose'
-  const loopText = 'endpoints dst ip:port, source ip for solving hairpin purpose'
+  const hairpinComment = 'endpoints dst ip:port, source ip for solving hairpin purpose'
   const clusterIps = ports.map((view) => entry(view.clusterIp, view))
   return [
-    set('LOOP-BACK', 'hash:ip,port,ip', loopText, loops),
+    set('LOOP-BACK', 'hash:ip,port,ip', hairpinComment, hairpinEntries),
     set(
       'CLUSTER-IP',
       'hash:ip,port',
@@ -104,26 +110,26 @@ function setsOf(
       'EXTERNAL-IP',
       'hash:ip,port',
       'service external ip + port for masquerade and filter purpose',
-      external(others),
+      externalIpEntries(others),
     ),
     set(
       'EXTERNAL-IP-LOCAL',
       'hash:ip,port',
       'service external ip + port with externalTrafficPolicy=local',
-      external(local),
+      externalIpEntries(local),
     ),
-    set('LOAD-BALANCER', 'hash:ip,port', 'service lb portal', balanced(ports)),
+    set('LOAD-BALANCER', 'hash:ip,port', 'service lb portal', balancerEntries(ports)),
     set(
       'LOAD-BALANCER-FW',
       'hash:ip,port',
       `${balancer} for load balancer with sourceRange`,
-      balanced(guarded),
+      balancerEntries(withSourceRanges),
     ),
     set(
       'LOAD-BALANCER-LOCAL',
       'hash:ip,port',
       `${balancer} with externalTrafficPolicy=local`,
-      balanced(local),
+      balancerEntries(local),
     ),
     set(
       'LOAD-BALANCER-SOURCE-IP',
@@ -137,8 +143,8 @@ function setsOf(
       `${balancer} + source cidr ${purpose}`,
       sources,
     ),
-    ...atNode('tcp'),
-    ...atNode('udp'),
+    ...nodePortSets('tcp'),
+    ...nodePortSets('udp'),
     set(
       'NODE-PORT-SCTP-HASH',
       'hash:ip,port',

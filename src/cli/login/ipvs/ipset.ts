@@ -2,11 +2,11 @@ import { ipvsRules, kernelNetwork } from '../../../node/network/kernel'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Program } from '../../../userland/shell/process'
 import { kernelTables } from '../iptables/kernel-tables'
-import { type IpSet, kernelSets } from './ip-sets'
+import { type IpSet, kernelIpSets } from './ip-sets'
 
 const version = 'v7.22'
 const usage = "Try `ipset help' for more information.\n"
-const portsMax = 65_535
+const maxPort = 65_535
 /**
  * Approximate sizes in bytes for the `Size in memory` line: a port bitmap, an empty hash set, and
  * one hash entry.
@@ -19,49 +19,49 @@ const [bitmapBytes, hashBytes, entryBytes] = [8_264, 208, 64]
  */
 export function ipset(env: ProcessEnv, podRange: string): Program {
   return function* (process) {
-    const words = process.args.slice(1)
-    const [verb = '', name] = words.filter((word) => !word.startsWith('-'))
-    const asked = words.find((word) => /^-(L|S|v|V)$|^--(list|save|version)$/.test(word)) ?? verb
+    const args = process.args.slice(1)
+    const [verb = '', name] = args.filter((arg) => !arg.startsWith('-'))
+    const command = args.find((arg) => /^-(L|S|v|V)$|^--(list|save|version)$/.test(arg)) ?? verb
     const fail = function* (text: string) {
       yield* process.errors.write(`ipset ${version}: ${text}\n`)
       return 1
     }
-    if (/^(-v|-V|--version|version)$/.test(asked)) {
+    if (/^(-v|-V|--version|version)$/.test(command)) {
       yield* process.print(`ipset ${version}, protocol version: 7\n`)
       return 0
     }
-    if (asked === '') return yield* fail(`No command specified.\n${usage}`.trimEnd())
-    if (!/^(-L|-S|--list|--save|list|save)$/.test(asked)) {
+    if (command === '') return yield* fail(`No command specified.\n${usage}`.trimEnd())
+    if (!/^(-L|-S|--list|--save|list|save)$/.test(command)) {
       return yield* fail('sets can only be listed here, with list or save')
     }
-    const wanted = verb === asked ? name : verb || undefined
+    const setName = verb === command ? name : verb || undefined
     const kernel = kernelNetwork(env.host)
     const rules = ipvsRules(kernel)
-    const sets = rules ? kernelSets(kernel.topology, rules, env.self.ip) : []
-    const shown = sets.filter((set) => wanted === undefined || set.name === wanted)
-    if (wanted !== undefined && shown.length === 0) {
+    const sets = rules ? kernelIpSets(kernel.topology, rules, env.self.ip) : []
+    const selected = sets.filter((set) => setName === undefined || set.name === setName)
+    if (setName !== undefined && selected.length === 0) {
       return yield* fail('The set with the given name does not exist')
     }
-    const isShort = words.some((word) => /^(-n|-name)$/.test(word))
-    const isTerse = words.some((word) => /^(-t|-terse)$/.test(word))
-    const isSaved = /save|-S/.test(asked)
+    const isNamesOnly = args.some((arg) => /^(-n|-name)$/.test(arg))
+    const isTerse = args.some((arg) => /^(-t|-terse)$/.test(arg))
+    const isSaveFormat = /save|-S/.test(command)
     const tables = kernelTables({ host: env.host, nodeIp: env.self.ip, podRange })
-    const asking = tables.flatMap(({ chains }) =>
+    const allMatches = tables.flatMap(({ chains }) =>
       chains.flatMap(({ rules: all }) => all.flatMap(({ matches = [] }) => matches)),
     )
-    const references = ({ name: own }: IpSet) =>
-      asking.filter(({ saved }) => saved.includes(` ${own} `)).length
-    const texts = shown.map((set) => {
-      if (isShort) return `${set.name}\n`
-      return isSaved ? savedText(set) : listedText(set, references(set), isTerse)
+    const references = ({ name: ipSetName }: IpSet) =>
+      allMatches.filter(({ saved }) => saved.includes(` ${ipSetName} `)).length
+    const outputs = selected.map((set) => {
+      if (isNamesOnly) return `${set.name}\n`
+      return isSaveFormat ? formatSavedSet(set) : formatListedSet(set, references(set), isTerse)
     })
-    yield* process.print(texts.join(isShort || isSaved ? '' : '\n'))
+    yield* process.print(outputs.join(isNamesOnly || isSaveFormat ? '' : '\n'))
     return 0
   }
 }
 
 const headerOf = ({ type }: IpSet): string =>
-  type === 'bitmap:port' ? `range 0-${portsMax}` : 'family inet hashsize 1024 maxelem 65536'
+  type === 'bitmap:port' ? `range 0-${maxPort}` : 'family inet hashsize 1024 maxelem 65536'
 
 const revisions: { readonly [type in IpSet['type']]: number } = {
   'hash:ip,port': 7,
@@ -71,7 +71,7 @@ const revisions: { readonly [type in IpSet['type']]: number } = {
   'hash:ip': 6,
 }
 
-function listedText(set: IpSet, references: number, isTerse: boolean): string {
+function formatListedSet(set: IpSet, references: number, isTerse: boolean): string {
   const { name, type, members } = set
   return [
     `Name: ${name}`,
@@ -87,7 +87,7 @@ function listedText(set: IpSet, references: number, isTerse: boolean): string {
     .join('')
 }
 
-const savedText = (set: IpSet): string =>
+const formatSavedSet = (set: IpSet): string =>
   [
     `create ${set.name} ${set.type} ${headerOf(set)}`,
     ...set.members.map((member) => `add ${set.name} ${member}`),

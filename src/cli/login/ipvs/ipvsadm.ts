@@ -16,9 +16,9 @@ import { type VirtualService, virtualServices } from './virtual-services'
 
 const version = 'v1.31 2019/12/24 (compiled with popt and IPVS v1.2.1)'
 const title = 'IP Virtual Server version 1.2.1 (size=4096)\n'
-const changes =
+const mutatingOptionPattern =
   /^(-[ADEaedCRSZ]|--(add|edit|delete)-(service|server)|--clear|--restore|--zero|--set)$/
-const misuse = 2
+const usageExitCode = 2
 
 /**
  * Creates the `ipvsadm` program, which can only list the IPVS table that kube-proxy maintains.
@@ -26,16 +26,17 @@ const misuse = 2
  */
 export function ipvsadm(env: ProcessEnv, nodeIps: readonly string[]): Program {
   return function* (process) {
-    const words = process.args.slice(1)
-    const letters = words.filter((word) => /^-\w+$/.test(word)).join('')
-    const has = (letter: string, name: string) => letters.includes(letter) || words.includes(name)
+    const args = process.args.slice(1)
+    const shortOptions = args.filter((arg) => /^-\w+$/.test(arg)).join('')
+    const has = (option: string, name: string) =>
+      shortOptions.includes(option) || args.includes(name)
     if (has('v', '--version') || has('h', '--help')) {
       yield* process.print(`ipvsadm ${version}\n`)
       return 0
     }
-    if (words.some((word) => changes.test(word))) {
+    if (args.some((arg) => mutatingOptionPattern.test(arg))) {
       yield* process.errors.write('ipvsadm: the table can only be listed here, with -L\n')
-      return misuse
+      return usageExitCode
     }
     const kernel = kernelNetwork(env.host)
     const now = env.clock.monotonic()
@@ -49,7 +50,7 @@ export function ipvsadm(env: ProcessEnv, nodeIps: readonly string[]): Program {
       const ports = rules ? servicePortsOf(rules, kernel.topology, nodeIp) : []
       return virtualServices(ports, nodeIp, opensNodePorts(kernel.proxy, nodeIp))
     })
-    if (words.includes('--stats')) {
+    if (args.includes('--stats')) {
       const totals = (service: VirtualService, server: string) => {
         const { ip, port, protocol } = service
         return kernel.servers.totals({
@@ -62,20 +63,20 @@ export function ipvsadm(env: ProcessEnv, nodeIps: readonly string[]): Program {
       return 0
     }
     const rows = services.map((service) => {
-      const { protocol, ip, port, servers, affinitySeconds: time } = service
+      const { protocol, ip, port, servers, affinitySeconds } = service
       const loads = loadsOf(
         connections.filter(
           (one) => one.virtual === withPort(ip, port) && one.protocol === protocol,
         ),
       )
-      const flags = time > 0 ? ` persistent ${time}` : ''
+      const flags = affinitySeconds > 0 ? ` persistent ${affinitySeconds}` : ''
       const head = `${protocol.toUpperCase().padEnd(4)} ${withPort(ip, port)} ${kernel.proxy.scheduler}${flags}\n`
-      const each = servers.map((server) => {
+      const serverLines = servers.map((server) => {
         const { active = 0, inactive = 0 } = loads.get(serverAddress(server)) ?? {}
         const counts = `${`${active}`.padEnd(10)} ${`${inactive}`.padEnd(10)}`
         return `  -> ${serverAddress(server).padEnd(28)} Masq    1      ${counts}\n`
       })
-      return head + each.join('')
+      return head + serverLines.join('')
     })
     yield* process.print(
       `${title}Prot LocalAddress:Port Scheduler Flags\n  -> RemoteAddress:Port           Forward Weight ActiveConn InActConn\n${rows.join('')}`,
@@ -97,16 +98,18 @@ function statisticsText(
   const names = columns(['Conns', 'InPkts', 'OutPkts', 'InBytes', 'OutBytes'])
   const rows = services.map((service) => {
     const { protocol, ip, port, servers } = service
-    const each = servers.map((server) => {
+    const serverStats = servers.map((server) => {
       const text = serverAddress(server)
       const { connections, requests, answers, bytesIn, bytesOut } = totalsOf(service, text)
       return { text, counts: [connections, requests, answers, bytesIn, bytesOut] }
     })
     const sums = [0, 1, 2, 3, 4].map((at) =>
-      each.reduce((sum, { counts }) => sum + (counts[at] as number), 0),
+      serverStats.reduce((sum, { counts }) => sum + (counts[at] as number), 0),
     )
     const head = `${protocol.toUpperCase().padEnd(4)} ${withPort(ip, port).padEnd(28)}${columns(sums)}\n`
-    const lines = each.map(({ text, counts }) => `  -> ${text.padEnd(28)}${columns(counts)}\n`)
+    const lines = serverStats.map(
+      ({ text, counts }) => `  -> ${text.padEnd(28)}${columns(counts)}\n`,
+    )
     return head + lines.join('')
   })
   return `${title}${'Prot LocalAddress:Port'.padEnd(33)}${names}\n  -> RemoteAddress:Port\n${rows.join('')}`
@@ -115,8 +118,10 @@ function statisticsText(
 function connectionText(connections: readonly IpvsConnection[], now: Micros): string {
   const rows = connections.map((connection) => {
     const { protocol, client, virtual, server, closedAt } = connection
-    const left = Math.floor((expiryOf(connection) - now) / seconds(1))
-    const expire = [Math.floor(left / 60), left % 60].map((part) => `${part}`.padStart(2, '0'))
+    const secondsLeft = Math.floor((expiryOf(connection) - now) / seconds(1))
+    const expire = [Math.floor(secondsLeft / 60), secondsLeft % 60].map((part) =>
+      `${part}`.padStart(2, '0'),
+    )
     const state = protocol === 'udp' ? 'UDP' : closedAt === undefined ? 'ESTABLISHED' : 'TIME_WAIT'
     const [from, to] = [client.padEnd(18), virtual.padEnd(18)]
     const kind = protocol.toUpperCase().padEnd(3)

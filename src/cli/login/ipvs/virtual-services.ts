@@ -23,25 +23,25 @@ export interface VirtualService {
 export function virtualServices(
   ports: readonly ServicePortView[],
   nodeIp: string,
-  takesNodePorts: boolean,
+  servesNodePorts: boolean,
 ): readonly VirtualService[] {
   const all = ports.flatMap((view): VirtualService[] => {
     const { protocol, affinitySeconds, cluster, local, port, nodePort } = view
     const common = { protocol, affinitySeconds }
     // With a `Local` traffic policy and no local endpoint, fall back to the cluster-wide endpoints.
-    const under = (isLocal: boolean) => (isLocal && local.length > 0 ? local : cluster)
-    const outside = { ...common, servers: under(view.isOutsideLocal) }
+    const serversFor = (isLocal: boolean) => (isLocal && local.length > 0 ? local : cluster)
+    const external = { ...common, servers: serversFor(view.isExternalLocal) }
     return [
-      { ...common, ip: view.clusterIp, port, servers: under(view.isInsideLocal) },
-      ...[...view.externalIps, ...view.balancerIps].map((ip) => ({ ...outside, ip, port })),
-      ...(nodePort > 0 && takesNodePorts ? [{ ...outside, ip: nodeIp, port: nodePort }] : []),
+      { ...common, ip: view.clusterIp, port, servers: serversFor(view.isInternalLocal) },
+      ...[...view.externalIps, ...view.balancerIps].map((ip) => ({ ...external, ip, port })),
+      ...(nodePort > 0 && servesNodePorts ? [{ ...external, ip: nodeIp, port: nodePort }] : []),
     ]
   })
-  const order = ({ protocol, ip, port }: VirtualService) =>
+  const sortKey = ({ protocol, ip, port }: VirtualService) =>
     [
       protocol,
       ...ip.split('.').map((part) => part.padStart(3, '0')),
       `${port}`.padStart(5, '0'),
     ].join()
-  return all.sort((a, b) => (order(a) < order(b) ? -1 : 1))
+  return all.sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1))
 }

@@ -6,7 +6,7 @@ import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import type { FileResult } from '../../../userland/files/errno'
 import type { Process } from '../../../userland/shell/process'
-import { inColumns } from '../programs/columns'
+import { formatColumns } from '../programs/columns'
 
 /**
  * The release data that kubeadm needs on one machine: its version, images, control plane endpoint
@@ -25,7 +25,7 @@ export interface KubeadmRelease {
   readonly manifests: { readonly [component: string]: string }
 }
 
-export interface Call {
+export interface KubeadmCall {
   readonly env: ProcessEnv
   readonly process: Process
   readonly client: ApiClient
@@ -37,10 +37,10 @@ export interface Call {
 /** An error that makes kubeadm print the message and exit with code 1. */
 export class KubeadmFailure extends Error {}
 
-export const isMaster = ({ release }: Call) => Object.keys(release.manifests).length > 0
+export const isMaster = ({ release }: KubeadmCall) => Object.keys(release.manifests).length > 0
 
 /** Returns the value of an API response, or throws a `KubeadmFailure` with its error. */
-export function answered<T>(result: Result<T>): T {
+export function unwrapResponse<T>(result: Result<T>): T {
   if (result.ok) return result.value
   throw new KubeadmFailure(`error: ${result.error.message}`)
 }
@@ -49,7 +49,7 @@ export function answered<T>(result: Result<T>): T {
  * Returns the value of a file operation, or throws a `KubeadmFailure`. kubeadm runs as root, so any
  * failure is reported as a missing file.
  */
-export function worked<T>(result: FileResult<T>, path: string): T {
+export function unwrapFileResult<T>(result: FileResult<T>, path: string): T {
   if (result.ok) return result.value
   throw new KubeadmFailure(`error: open ${path}: no such file or directory`)
 }
@@ -58,17 +58,17 @@ export function worked<T>(result: FileResult<T>, path: string): T {
  * Reads the `kubeadm-config` ConfigMap, printing kubeadm's progress lines, and returns the
  * cluster's Kubernetes version. Mirrors `FetchInitConfigurationFromCluster`.
  */
-export function* readConfiguration(call: Call, phase: string): Task<string> {
+export function* readClusterVersion(call: KubeadmCall, phase: string): Task<string> {
   const { process, client } = call
   yield* process.print(
     `[${phase}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...
 [${phase}] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.
 `,
   )
-  const where = { namespace: 'kube-system', name: 'kubeadm-config' }
-  const { data = {} } = answered(yield* client.get(CONFIGMAPS, where))
+  const location = { namespace: 'kube-system', name: 'kubeadm-config' }
+  const { data = {} } = unwrapResponse(yield* client.get(CONFIGMAPS, location))
   return /^kubernetesVersion: (\S+)/m.exec(data.ClusterConfiguration ?? '')?.[1] ?? ''
 }
 
-export const inTable = (rows: readonly (readonly string[])[]) =>
-  inColumns(rows, { widthMin: 10, gap: 3 })
+export const formatKubeadmTable = (rows: readonly (readonly string[])[]) =>
+  formatColumns(rows, { widthMin: 10, gap: 3 })

@@ -3,9 +3,9 @@
 import type { Task } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import { formatDate } from '../../../userland/shell/dates'
-import { type Call, inTable, KubeadmFailure, readConfiguration } from './call'
+import { formatKubeadmTable, type KubeadmCall, KubeadmFailure, readClusterVersion } from './call'
 
-const folder = '/etc/kubernetes'
+const kubernetesDirectory = '/etc/kubernetes'
 const day = seconds(86_400)
 const year = 365 * day
 
@@ -20,13 +20,13 @@ interface Certificate {
   readonly purpose?: string
 }
 
-const signed = (name: string, authority: string, purpose: string): Certificate => ({
+const pkiCertificate = (name: string, authority: string, purpose: string): Certificate => ({
   name,
   authority,
   purpose: `certificate ${purpose}`,
   file: `pki/${name.replace(/^etcd-/, 'etcd/')}.crt`,
 })
-const embedded = (name: string, user: string): Certificate => ({
+const kubeconfigCertificate = (name: string, user: string): Certificate => ({
   name,
   authority: 'ca',
   file: name,
@@ -34,17 +34,17 @@ const embedded = (name: string, user: string): Certificate => ({
 })
 
 const certificates: readonly Certificate[] = [
-  embedded('admin.conf', 'the admin to use and for kubeadm itself'),
-  signed('apiserver', 'ca', 'for serving the Kubernetes API'),
-  signed('apiserver-etcd-client', 'etcd-ca', 'the apiserver uses to access etcd'),
-  signed('apiserver-kubelet-client', 'ca', 'for the API server to connect to kubelet'),
-  embedded('controller-manager.conf', 'the controller manager to use'),
-  signed('etcd-healthcheck-client', 'etcd-ca', 'for liveness probes to healthcheck etcd'),
-  signed('etcd-peer', 'etcd-ca', 'for etcd nodes to communicate with each other'),
-  signed('etcd-server', 'etcd-ca', 'for serving etcd'),
-  signed('front-proxy-client', 'front-proxy-ca', 'for the front proxy client'),
-  embedded('scheduler.conf', 'the scheduler manager to use'),
-  embedded('super-admin.conf', 'the super-admin'),
+  kubeconfigCertificate('admin.conf', 'the admin to use and for kubeadm itself'),
+  pkiCertificate('apiserver', 'ca', 'for serving the Kubernetes API'),
+  pkiCertificate('apiserver-etcd-client', 'etcd-ca', 'the apiserver uses to access etcd'),
+  pkiCertificate('apiserver-kubelet-client', 'ca', 'for the API server to connect to kubelet'),
+  kubeconfigCertificate('controller-manager.conf', 'the controller manager to use'),
+  pkiCertificate('etcd-healthcheck-client', 'etcd-ca', 'for liveness probes to healthcheck etcd'),
+  pkiCertificate('etcd-peer', 'etcd-ca', 'for etcd nodes to communicate with each other'),
+  pkiCertificate('etcd-server', 'etcd-ca', 'for serving etcd'),
+  pkiCertificate('front-proxy-client', 'front-proxy-ca', 'for the front proxy client'),
+  kubeconfigCertificate('scheduler.conf', 'the scheduler manager to use'),
+  kubeconfigCertificate('super-admin.conf', 'the super-admin'),
 ]
 const authorities: readonly Certificate[] = [
   { name: 'ca', file: 'pki/ca.crt' },
@@ -56,34 +56,41 @@ const authorities: readonly Certificate[] = [
  * Returns when a certificate expires: one year after its file's modification time, or ten years for
  * a CA. Undefined if the file is missing.
  */
-function expiryOf({ process }: Call, { file, authority }: Certificate): Micros | undefined {
-  const found = process.files.stat(`${folder}/${file}`)
+function expiryOf({ process }: KubeadmCall, { file, authority }: Certificate): Micros | undefined {
+  const found = process.files.stat(`${kubernetesDirectory}/${file}`)
   if (!found.ok) return undefined
   return found.value.modified + (authority === undefined ? 10 * year : year)
 }
 
-function residual(left: Micros): string {
-  if (left < 0) return '<invalid>'
-  if (left >= year) return `${Math.floor(left / year)}y`
-  return left >= 2 * day ? `${Math.floor(left / day)}d` : `${Math.floor(left / seconds(3600))}h`
+function formatResidualTime(remaining: Micros): string {
+  if (remaining < 0) return '<invalid>'
+  if (remaining >= year) return `${Math.floor(remaining / year)}y`
+  return remaining >= 2 * day
+    ? `${Math.floor(remaining / day)}d`
+    : `${Math.floor(remaining / seconds(3600))}h`
 }
 
-export function* checkExpiration(call: Call): Task<number> {
-  yield* readConfiguration(call, 'check-expiration')
+export function* checkExpiration(call: KubeadmCall): Task<number> {
+  yield* readClusterVersion(call, 'check-expiration')
   const now = call.process.computer.now()
   const rows = (all: readonly Certificate[]) =>
     all.map((one) => {
       const expiry = expiryOf(call, one)
       if (expiry === undefined) return [`!MISSING! ${one.name}`]
       const { name, authority } = one
-      const times = [formatDate(expiry, '%b %d, %Y %H:%M UTC'), residual(expiry - now)]
+      const times = [formatDate(expiry, '%b %d, %Y %H:%M UTC'), formatResidualTime(expiry - now)]
       return [name, ...times, ...(authority === undefined ? [] : [authority]), 'no      ']
     })
   const titles = ['EXPIRES', 'RESIDUAL TIME']
-  const first = ['CERTIFICATE', ...titles, 'CERTIFICATE AUTHORITY', 'EXTERNALLY MANAGED']
-  const second = ['CERTIFICATE AUTHORITY', ...titles, 'EXTERNALLY MANAGED']
+  const certificateHeading = [
+    'CERTIFICATE',
+    ...titles,
+    'CERTIFICATE AUTHORITY',
+    'EXTERNALLY MANAGED',
+  ]
+  const authorityHeading = ['CERTIFICATE AUTHORITY', ...titles, 'EXTERNALLY MANAGED']
   yield* call.process.print(
-    `\n${inTable([first, ...rows(certificates)])}\n${inTable([second, ...rows(authorities)])}`,
+    `\n${formatKubeadmTable([certificateHeading, ...rows(certificates)])}\n${formatKubeadmTable([authorityHeading, ...rows(authorities)])}`,
   )
   return 0
 }
@@ -92,22 +99,22 @@ export function* checkExpiration(call: Call): Task<number> {
  * Runs `kubeadm certs renew all` or `kubeadm certs renew NAME`. Renewing a certificate only updates
  * its file's modification time.
  */
-export function* renew(call: Call): Task<number> {
-  const [wanted] = call.operands
-  const chosen = certificates.filter(({ name }) => wanted === 'all' || wanted === name)
-  if (chosen.length === 0) {
+export function* renewCertificates(call: KubeadmCall): Task<number> {
+  const [requested] = call.operands
+  const selected = certificates.filter(({ name }) => requested === 'all' || requested === name)
+  if (selected.length === 0) {
     const names = certificates.map(({ name }) => name).join(', ')
     throw new KubeadmFailure(`missing subcommand; "renew" takes all or one of ${names}`)
   }
-  yield* readConfiguration(call, 'renew')
+  yield* readClusterVersion(call, 'renew')
   yield* call.process.print('\n')
-  for (const { file, name, purpose } of chosen) {
-    if (!call.process.files.touch(`${folder}/${file}`).ok) {
+  for (const { file, name, purpose } of selected) {
+    if (!call.process.files.touch(`${kubernetesDirectory}/${file}`).ok) {
       yield* call.process.print(`MISSING! ${purpose}\n`)
-      if (wanted === name) return 1
+      if (requested === name) return 1
     } else yield* call.process.print(`${purpose} renewed\n`)
   }
-  if (wanted === 'all') {
+  if (requested === 'all') {
     yield* call.process.print(
       '\nDone renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler and etcd, so that they can use the new certificates.\n',
     )

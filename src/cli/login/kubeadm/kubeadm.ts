@@ -6,30 +6,30 @@ import { type Cri, criServiceName } from '../../../node/runtime/cri'
 import type { ProcessEnv } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import type { Program } from '../../../userland/shell/process'
-import { type Call, isMaster, KubeadmFailure, type KubeadmRelease } from './call'
-import { checkExpiration, renew } from './certificates'
-import { create, generate, list, remove } from './tokens'
-import { plan, upgradeNode } from './upgrade'
+import { isMaster, type KubeadmCall, KubeadmFailure, type KubeadmRelease } from './call'
+import { checkExpiration, renewCertificates } from './certificates'
+import { runCreateToken, runDeleteTokens, runGenerateToken, runListTokens } from './tokens'
+import { planUpgrade, upgradeNode } from './upgrade'
 
-type Command = (call: Call) => Task<number>
+type Command = (call: KubeadmCall) => Task<number>
 
 const commands: { readonly [words: string]: Command } = {
   'certs check-expiration': checkExpiration,
-  'certs renew': renew,
-  'config images list': images,
-  'config images pull': pull,
-  'token create': create,
-  'token delete': remove,
-  'token generate': generate,
-  'token list': list,
+  'certs renew': renewCertificates,
+  'config images list': listImages,
+  'config images pull': pullImages,
+  'token create': runCreateToken,
+  'token delete': runDeleteTokens,
+  'token generate': runGenerateToken,
+  'token list': runListTokens,
   'upgrade node': upgradeNode,
-  'upgrade plan': plan,
-  init: refuse,
-  join: refuse,
-  version,
+  'upgrade plan': planUpgrade,
+  init: failPreflight,
+  join: failPreflight,
+  version: printVersion,
 }
-const flagsAlone = ['print-join-command', 'help', 'h', 'yes', 'y', 'allow-missing-template-keys']
-const letters: { readonly [letter: string]: string } = { o: 'output' }
+const booleanFlags = ['print-join-command', 'help', 'h', 'yes', 'y', 'allow-missing-template-keys']
+const shortFlags: { readonly [letter: string]: string } = { o: 'output' }
 
 const usage = `Usage:
   kubeadm [command]
@@ -42,7 +42,7 @@ ${Object.keys(commands)
 /** Creates the `kubeadm` program, which authenticates to the API servers as `identity`. */
 export function kubeadm(env: ProcessEnv, release: KubeadmRelease, identity: Identity): Program {
   return function* (process) {
-    const { operands, flags } = read(process.args.slice(1))
+    const { operands, flags } = parseArgs(process.args.slice(1))
     const name = [3, 2, 1]
       .map((count) => operands.slice(0, count).join(' '))
       .find((words) => Object.hasOwn(commands, words))
@@ -62,29 +62,29 @@ export function kubeadm(env: ProcessEnv, release: KubeadmRelease, identity: Iden
       return yield* (commands[name] as Command)(call)
     } catch (error) {
       if (!(error instanceof KubeadmFailure)) throw error
-      const more = 'To see the stack trace of this error execute with --v=5 or higher'
-      yield* process.errors.write(`${error.message}\n${more}\n`)
+      const hint = 'To see the stack trace of this error execute with --v=5 or higher'
+      yield* process.errors.write(`${error.message}\n${hint}\n`)
       return 1
     }
   }
 }
 
-function read(words: readonly string[]): Pick<Call, 'operands' | 'flags'> {
+function parseArgs(args: readonly string[]): Pick<KubeadmCall, 'operands' | 'flags'> {
   const operands: string[] = []
   const flags = new Map<string, string>()
-  const rest = [...words]
-  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    const [, given, value] = /^--?([\w-]+)(?:=(.*))?$/.exec(word) ?? []
-    if (given === undefined) operands.push(word)
+  const rest = [...args]
+  for (let arg = rest.shift(); arg !== undefined; arg = rest.shift()) {
+    const [, flagName, value] = /^--?([\w-]+)(?:=(.*))?$/.exec(arg) ?? []
+    if (flagName === undefined) operands.push(arg)
     else {
-      const name = letters[given] ?? given
-      flags.set(name, value ?? (flagsAlone.includes(name) ? 'true' : (rest.shift() ?? '')))
+      const name = shortFlags[flagName] ?? flagName
+      flags.set(name, value ?? (booleanFlags.includes(name) ? 'true' : (rest.shift() ?? '')))
     }
   }
   return { operands, flags }
 }
 
-function* version({ process, release, flags }: Call): Task<number> {
+function* printVersion({ process, release, flags }: KubeadmCall): Task<number> {
   const { build } = release
   const output = flags.get('output')
   if (output === 'short') yield* process.print(`${build.gitVersion}\n`)
@@ -106,18 +106,18 @@ function* version({ process, release, flags }: Call): Task<number> {
   return 0
 }
 
-function* images({ process, release }: Call): Task<number> {
+function* listImages({ process, release }: KubeadmCall): Task<number> {
   yield* process.print(release.images.map((image) => `${image}\n`).join(''))
   return 0
 }
 
-function* pull({ env, process, release }: Call): Task<number> {
+function* pullImages({ env, process, release }: KubeadmCall): Task<number> {
   for (const image of release.images) {
     const cri = env.host.find<Cri>(criServiceName)
     const pulled = cri && (yield* wait(cri.pullImage(image)))
     if (!pulled?.ok) {
-      const why = pulled ? pulled.error : 'the container runtime is not running'
-      throw new KubeadmFailure(`failed to pull image "${image}": ${why}`)
+      const reason = pulled ? pulled.error : 'the container runtime is not running'
+      throw new KubeadmFailure(`failed to pull image "${image}": ${reason}`)
     }
     yield* process.print(`[config/images] Pulled ${image}\n`)
   }
@@ -128,7 +128,7 @@ function* pull({ env, process, release }: Call): Task<number> {
  * Fails `kubeadm init` and `kubeadm join` with preflight errors, because every machine that has
  * kubeadm is already part of a cluster.
  */
-function* refuse(call: Call): Task<number> {
+function* failPreflight(call: KubeadmCall): Task<number> {
   const { process } = call
   yield* process.print('[preflight] Running pre-flight checks\n')
   const files = isMaster(call)

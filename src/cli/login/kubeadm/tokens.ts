@@ -9,56 +9,65 @@ import { parseGoDuration } from '../../../api/machinery/go-duration'
 import { formatTime, humanDuration, parseTime } from '../../../api/machinery/time'
 import { SECRETS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
-import { answered, type Call, inTable, KubeadmFailure, worked } from './call'
+import {
+  formatKubeadmTable,
+  type KubeadmCall,
+  KubeadmFailure,
+  unwrapFileResult,
+  unwrapResponse,
+} from './call'
 
 const tokenType = 'bootstrap.kubernetes.io/token'
-const letters = 'abcdefghijklmnopqrstuvwxyz0123456789'
-const tokenForm = /^([a-z0-9]{6})\.([a-z0-9]{16})$/
+const tokenAlphabet = 'abcdefghijklmnopqrstuvwxyz0123456789'
+const tokenPattern = /^([a-z0-9]{6})\.([a-z0-9]{16})$/
 const caFile = '/etc/kubernetes/pki/ca.crt'
 
-const decoded = (text = '') => decodeBase64(text)
+const decodeField = (text = '') => decodeBase64(text)
 
-function randomText({ process }: Call, length: number): string {
-  return Array.from({ length }, () => letters[process.computer.random(letters.length)]).join('')
+function randomString({ process }: KubeadmCall, length: number): string {
+  return Array.from(
+    { length },
+    () => tokenAlphabet[process.computer.random(tokenAlphabet.length)],
+  ).join('')
 }
 
-const randomToken = (call: Call) => `${randomText(call, 6)}.${randomText(call, 16)}`
+const randomToken = (call: KubeadmCall) => `${randomString(call, 6)}.${randomString(call, 16)}`
 
-export function* generate(call: Call): Task<number> {
+export function* runGenerateToken(call: KubeadmCall): Task<number> {
   yield* call.process.print(`${randomToken(call)}\n`)
   return 0
 }
 
-export function* list(call: Call): Task<number> {
+export function* runListTokens(call: KubeadmCall): Task<number> {
   const options = { namespace: 'kube-system', fieldSelector: `type=${tokenType}` }
-  const { items } = answered(yield* call.client.list<Secret>(SECRETS, options))
+  const { items } = unwrapResponse(yield* call.client.list<Secret>(SECRETS, options))
   const rows = items.map((secret) => rowOf(secret, call.process.computer.now()))
   const titles = ['TOKEN', 'TTL', 'EXPIRES', 'USAGES', 'DESCRIPTION', 'EXTRA GROUPS']
-  if (rows.length > 0) yield* call.process.print(inTable([titles, ...rows]))
+  if (rows.length > 0) yield* call.process.print(formatKubeadmTable([titles, ...rows]))
   return 0
 }
 
 function rowOf({ data = {} }: Secret, now: number): readonly string[] {
-  const expiration = decoded(data.expiration)
-  const left = (parseTime(expiration) ?? 0) - now
+  const expiration = decodeField(data.expiration)
+  const remaining = (parseTime(expiration) ?? 0) - now
   const usages = Object.keys(data).flatMap((key) => {
     const [, usage] = /^usage-bootstrap-(.+)$/.exec(key) ?? []
-    return usage !== undefined && decoded(data[key]) === 'true' ? [usage] : []
+    return usage !== undefined && decodeField(data[key]) === 'true' ? [usage] : []
   })
   return [
-    `${decoded(data['token-id'])}.${decoded(data['token-secret'])}`,
-    expiration === '' ? '<forever>' : left < 0 ? '<invalid>' : humanDuration(left),
+    `${decodeField(data['token-id'])}.${decodeField(data['token-secret'])}`,
+    expiration === '' ? '<forever>' : remaining < 0 ? '<invalid>' : humanDuration(remaining),
     expiration === '' ? '<never>' : expiration,
     usages.sort().join(',') || '<none>',
-    decoded(data.description) || '<none>',
-    decoded(data['auth-extra-groups']) || '<none>',
+    decodeField(data.description) || '<none>',
+    decodeField(data['auth-extra-groups']) || '<none>',
   ]
 }
 
-export function* create(call: Call): Task<number> {
+export function* runCreateToken(call: KubeadmCall): Task<number> {
   const { client, flags, operands, process, release } = call
   const token = operands[0] ?? randomToken(call)
-  const [, id, secret] = tokenForm.exec(token) ?? []
+  const [, id, secret] = tokenPattern.exec(token) ?? []
   if (id === undefined || secret === undefined) {
     throw new KubeadmFailure(
       `the bootstrap token "${token}" was not of the form "\\\\A([a-z0-9]{6})\\\\.([a-z0-9]{16})\\\\z"`,
@@ -79,7 +88,7 @@ export function* create(call: Call): Task<number> {
     ...(flags.has('description') ? { description: flags.get('description') as string } : {}),
     ...Object.fromEntries(usages.map((usage) => [`usage-bootstrap-${usage}`, 'true'])),
   }
-  answered(
+  unwrapResponse(
     yield* client.create(SECRETS, {
       apiVersion: 'v1',
       kind: 'Secret',
@@ -98,13 +107,13 @@ export function* create(call: Call): Task<number> {
   return 0
 }
 
-function caHash({ process }: Call): string {
-  const text = worked(process.files.read(caFile), caFile)
+function caHash({ process }: KubeadmCall): string {
+  const text = unwrapFileResult(process.files.read(caFile), caFile)
   const body = text.replace(/-----.*?-----|\s/g, '')
   return bytesToHex(sha256(toByteArray(decodeBase64(body))))
 }
 
-export function* remove(call: Call): Task<number> {
+export function* runDeleteTokens(call: KubeadmCall): Task<number> {
   if (call.operands.length === 0) {
     throw new KubeadmFailure(
       'missing argument; \'token delete\' is missing token of form ["^([a-z0-9]{6})$"]',
@@ -112,8 +121,8 @@ export function* remove(call: Call): Task<number> {
   }
   for (const token of call.operands) {
     const id = token.split('.')[0] as string
-    const where = { namespace: 'kube-system', name: `bootstrap-token-${id}` }
-    answered(yield* call.client.delete(SECRETS, where))
+    const location = { namespace: 'kube-system', name: `bootstrap-token-${id}` }
+    unwrapResponse(yield* call.client.delete(SECRETS, location))
     yield* call.process.print(`bootstrap token "${id}" deleted\n`)
   }
   return 0

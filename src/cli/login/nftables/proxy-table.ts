@@ -6,10 +6,10 @@ import type { KernelNetwork } from '../../../node/network/kernel'
 import { serverAddress } from '../../../node/network/virtual-servers'
 import { type Micros, seconds } from '../../../sim/time'
 import { type ServicePortView, servicePortsOf } from '../proxy/service-ports'
-import { endpointChain, portChain } from './names'
+import { endpointChainBase, portChainBase } from './names'
 import { elementsLine, type NftObject, type NftTable } from './table'
 
-interface Around {
+interface ProxyTableContext {
   readonly nodeIp: string
   readonly podRange: string
   readonly now: Micros
@@ -20,22 +20,25 @@ const serviceType = `${addressType} . inet_proto . inet_service : verdict`
 const portType = 'type inet_proto . inet_service : verdict'
 const byAddress = 'ip daddr . meta l4proto . th dport vmap'
 const counter = 'traffic-to-invalid-ports'
-const isNew = 'ct state new jump'
-const hook = (type: string, at: string, priority: string) =>
-  `type ${type} hook ${at} priority ${priority}; policy accept;`
+const jumpIfNew = 'ct state new jump'
+const hook = (type: string, hookName: string, priority: string) =>
+  `type ${type} hook ${hookName} priority ${priority}; policy accept;`
 
 /** Builds the `kube-proxy` nftables table. Undefined if kube-proxy runs in another mode. */
-export function proxyTable(kernel: KernelNetwork, around: Around): NftTable | undefined {
+export function proxyTable(
+  kernel: KernelNetwork,
+  context: ProxyTableContext,
+): NftTable | undefined {
   const { proxy, rules, topology } = kernel
   if (proxy.mode !== 'nftables') return undefined
-  const ports = servicePortsOf(rules, topology, around.nodeIp)
+  const ports = servicePortsOf(rules, topology, context.nodeIp)
   const chain = (name: string, ...lines: readonly string[]): NftObject => ({
     kind: 'chain',
     name,
     lines,
   })
-  const isSix = around.nodeIp.includes(':')
-  const range = proxy.serviceRanges?.find(({ size }) => (typeof size === 'bigint') === isSix)
+  const isIpv6 = context.nodeIp.includes(':')
+  const range = proxy.serviceRanges?.find(({ size }) => (typeof size === 'bigint') === isIpv6)
   const { nodePortAddresses } = proxy
   const toNode = nodePortAddresses ? 'ip daddr @nodeport-ips' : 'ip daddr != 127.0.0.0/8'
   const local = nodePortAddresses ? toNode : `fib daddr type local ${toNode}`
@@ -58,35 +61,35 @@ export function proxyTable(kernel: KernelNetwork, around: Around): NftTable | un
           'packets 0 bytes 0',
         ],
       },
-      ...setsOf(kernel, ports, around),
+      ...setsOf(kernel, ports, context),
       ...mapsOf(ports),
       chain(
         'filter-prerouting',
         hook('filter', 'prerouting', 'dstnat - 10'),
-        `${isNew} firewall-check`,
+        `${jumpIfNew} firewall-check`,
       ),
       chain(
         'filter-input',
         hook('filter', 'input', '-110'),
-        `${isNew} nodeport-endpoints-check`,
-        `${isNew} service-endpoints-check`,
+        `${jumpIfNew} nodeport-endpoints-check`,
+        `${jumpIfNew} service-endpoints-check`,
       ),
       chain(
         'filter-forward',
         hook('filter', 'forward', '-110'),
-        `${isNew} service-endpoints-check`,
-        `${isNew} cluster-ips-check`,
+        `${jumpIfNew} service-endpoints-check`,
+        `${jumpIfNew} cluster-ips-check`,
       ),
       chain(
         'filter-output',
         hook('filter', 'output', '-110'),
-        `${isNew} service-endpoints-check`,
-        `${isNew} firewall-check`,
+        `${jumpIfNew} service-endpoints-check`,
+        `${jumpIfNew} firewall-check`,
       ),
       chain(
         'filter-output-post-dnat',
         hook('filter', 'output', '-90'),
-        `${isNew} cluster-ips-check`,
+        `${jumpIfNew} cluster-ips-check`,
       ),
       chain('nat-prerouting', hook('nat', 'prerouting', 'dstnat'), 'jump services'),
       chain('nat-output', hook('nat', 'output', '-100'), 'jump services'),
@@ -112,7 +115,7 @@ export function proxyTable(kernel: KernelNetwork, around: Around): NftTable | un
         'comment "helper for @no-endpoint-services / @no-endpoint-nodeports"',
         'reject',
       ),
-      ...ports.flatMap((view) => chainsOf(view, around.podRange)),
+      ...ports.flatMap((view) => chainsOf(view, context.podRange)),
     ],
   }
 }
@@ -120,7 +123,7 @@ export function proxyTable(kernel: KernelNetwork, around: Around): NftTable | un
 function setsOf(
   { proxy, rules }: KernelNetwork,
   ports: readonly ServicePortView[],
-  { nodeIp, now }: Around,
+  { nodeIp, now }: ProxyTableContext,
 ): readonly NftObject[] {
   const clusterIps = [...new Set(ports.map(({ clusterIp }) => clusterIp))]
   const set = (name: string, comment: string, elements: readonly string[]): NftObject => ({
@@ -131,23 +134,23 @@ function setsOf(
   const affinities = ports.flatMap((view) => {
     const { affinitySeconds, service, portName, reachable } = view
     if (affinitySeconds === 0) return []
-    const start = `${service}:${portName}|`
+    const keyPrefix = `${service}:${portName}|`
     return reachable.map((backend): NftObject => {
       const clients = [...rules.affinity]
-        .filter(([key, to]) => key.startsWith(start) && to.backend === serverAddress(backend))
+        .filter(([key, to]) => key.startsWith(keyPrefix) && to.backend === serverAddress(backend))
         .filter(([, { until }]) => until > now)
         .map(([key, { until }]) => {
-          const left = Math.ceil((until - now) / seconds(1))
-          return `${key.slice(start.length)} expires ${timeText(left)}`
+          const secondsLeft = Math.ceil((until - now) / seconds(1))
+          return `${key.slice(keyPrefix.length)} expires ${formatNftDuration(secondsLeft)}`
         })
       return {
         kind: 'set',
-        name: `affinity-${endpointChain(view, backend)}`,
+        name: `affinity-${endpointChainBase(view, backend)}`,
         lines: [
           addressType,
           'size 65535',
           'flags dynamic,timeout',
-          `timeout ${timeText(affinitySeconds)}`,
+          `timeout ${formatNftDuration(affinitySeconds)}`,
           ...elementsLine(clients),
         ],
       }
@@ -163,12 +166,12 @@ function setsOf(
 }
 
 /** Formats a number of seconds as nft does, such as `3h` or `1m30s`. */
-function timeText(total: number): string {
+function formatNftDuration(totalSeconds: number): string {
   const parts = [
-    [Math.floor(total / 86_400), 'd'],
-    [Math.floor(total / 3_600) % 24, 'h'],
-    [Math.floor(total / 60) % 60, 'm'],
-    [total % 60, 's'],
+    [Math.floor(totalSeconds / 86_400), 'd'],
+    [Math.floor(totalSeconds / 3_600) % 24, 'h'],
+    [Math.floor(totalSeconds / 60) % 60, 'm'],
+    [totalSeconds % 60, 's'],
   ] as const
   return parts.map(([count, unit]) => (count > 0 ? `${count}${unit}` : '')).join('') || '0s'
 }
@@ -177,14 +180,20 @@ function timeText(total: number): string {
  * Returns the endpoints for traffic to a Service's cluster IP, according to its
  * `internalTrafficPolicy`.
  */
-const insideOf = ({ isInsideLocal, local, cluster }: ServicePortView): readonly Backend[] =>
-  isInsideLocal ? local : cluster
+const internalBackends = ({
+  isInternalLocal,
+  local,
+  cluster,
+}: ServicePortView): readonly Backend[] => (isInternalLocal ? local : cluster)
 /**
  * Returns the endpoints for external traffic to a Service, according to its
  * `externalTrafficPolicy`.
  */
-const outsideOf = ({ isOutsideLocal, local, cluster }: ServicePortView): readonly Backend[] =>
-  isOutsideLocal ? local : cluster
+const externalBackends = ({
+  isExternalLocal,
+  local,
+  cluster,
+}: ServicePortView): readonly Backend[] => (isExternalLocal ? local : cluster)
 const hasFirewall = ({ balancerIps, sourceRanges }: ServicePortView): boolean =>
   balancerIps.length > 0 && sourceRanges.length > 0
 
@@ -194,40 +203,47 @@ function mapsOf(ports: readonly ServicePortView[]): readonly NftObject[] {
     name,
     lines: [type, `comment "${comment}"`, ...elementsLine(elements)],
   })
-  const at = ({ protocol, port }: ServicePortView, ip: string) => `${ip} . ${protocol} . ${port}`
-  const atNode = ({ protocol, nodePort }: ServicePortView) => `${protocol} . ${nodePort}`
+  const addressKey = ({ protocol, port }: ServicePortView, ip: string) =>
+    `${ip} . ${protocol} . ${port}`
+  const nodePortKey = ({ protocol, nodePort }: ServicePortView) => `${protocol} . ${nodePort}`
   const verdict = ({ hasEndpoints }: ServicePortView) =>
     hasEndpoints ? 'drop' : 'goto reject-chain'
-  const said = (view: ServicePortView) => ` comment "${view.name}" : ${verdict(view)}`
-  const outer = (view: ServicePortView) => [...view.externalIps, ...view.balancerIps]
+  const noEndpointVerdict = (view: ServicePortView) => ` comment "${view.name}" : ${verdict(view)}`
+  const externalAddresses = (view: ServicePortView) => [...view.externalIps, ...view.balancerIps]
   const services = ports.flatMap((view) => {
-    const inside = `goto ${view.isInsideLocal ? 'local' : 'service'}-${portChain(view)}`
+    const internalVerdict = `goto ${view.isInternalLocal ? 'local' : 'service'}-${portChainBase(view)}`
     return [
-      ...(insideOf(view).length > 0 ? [`${at(view, view.clusterIp)} : ${inside}`] : []),
-      ...outer(view).flatMap((ip) =>
-        view.hasEndpoints ? [`${at(view, ip)} : goto external-${portChain(view)}`] : [],
+      ...(internalBackends(view).length > 0
+        ? [`${addressKey(view, view.clusterIp)} : ${internalVerdict}`]
+        : []),
+      ...externalAddresses(view).flatMap((ip) =>
+        view.hasEndpoints ? [`${addressKey(view, ip)} : goto external-${portChainBase(view)}`] : [],
       ),
     ]
   })
-  const unserved = ports.flatMap((view) => [
-    ...(insideOf(view).length === 0 ? [at(view, view.clusterIp) + said(view)] : []),
-    ...(outsideOf(view).length === 0 ? outer(view).map((ip) => at(view, ip) + said(view)) : []),
+  const withoutEndpoints = ports.flatMap((view) => [
+    ...(internalBackends(view).length === 0
+      ? [addressKey(view, view.clusterIp) + noEndpointVerdict(view)]
+      : []),
+    ...(externalBackends(view).length === 0
+      ? externalAddresses(view).map((ip) => addressKey(view, ip) + noEndpointVerdict(view))
+      : []),
   ])
-  const atNodes = ports.filter(({ nodePort }) => nodePort > 0)
+  const withNodePorts = ports.filter(({ nodePort }) => nodePort > 0)
   return [
     map(
       'no-endpoint-services',
       serviceType,
       'vmap to drop or reject packets to services with no endpoints',
-      unserved,
+      withoutEndpoints,
     ),
     map(
       'no-endpoint-nodeports',
       portType,
       'vmap to drop or reject packets to service nodeports with no endpoints',
-      atNodes
-        .filter((view) => outsideOf(view).length === 0)
-        .map((view) => atNode(view) + said(view)),
+      withNodePorts
+        .filter((view) => externalBackends(view).length === 0)
+        .map((view) => nodePortKey(view) + noEndpointVerdict(view)),
     ),
     map(
       'firewall-ips',
@@ -236,7 +252,9 @@ function mapsOf(ports: readonly ServicePortView[]): readonly NftObject[] {
       ports
         .filter(hasFirewall)
         .flatMap((view) =>
-          view.balancerIps.map((ip) => `${at(view, ip)} : goto firewall-${portChain(view)}`),
+          view.balancerIps.map(
+            (ip) => `${addressKey(view, ip)} : goto firewall-${portChainBase(view)}`,
+          ),
         ),
     ),
     map('service-ips', serviceType, 'ClusterIP, ExternalIP and LoadBalancer IP traffic', services),
@@ -244,9 +262,9 @@ function mapsOf(ports: readonly ServicePortView[]): readonly NftObject[] {
       'service-nodeports',
       portType,
       'NodePort traffic',
-      atNodes
+      withNodePorts
         .filter(({ hasEndpoints }) => hasEndpoints)
-        .map((view) => `${atNode(view)} : goto external-${portChain(view)}`),
+        .map((view) => `${nodePortKey(view)} : goto external-${portChainBase(view)}`),
     ),
   ]
 }
@@ -256,50 +274,57 @@ function mapsOf(ports: readonly ServicePortView[]): readonly NftObject[] {
  * `external-` and `firewall-` for external traffic, and one `endpoint-` chain per endpoint.
  */
 function chainsOf(view: ServicePortView, podRange: string): readonly NftObject[] {
-  const { protocol, port, clusterIp, cluster, local, affinitySeconds, isOutsideLocal } = view
-  const name = portChain(view)
-  const found: NftObject[] = []
-  const put = (chain: string, lines: readonly string[]) => {
-    if (lines.length > 0) found.push({ kind: 'chain', name: chain, lines })
+  const { protocol, port, clusterIp, cluster, local, affinitySeconds, isExternalLocal } = view
+  const name = portChainBase(view)
+  const chains: NftObject[] = []
+  const addChain = (chain: string, lines: readonly string[]) => {
+    if (lines.length > 0) chains.push({ kind: 'chain', name: chain, lines })
   }
   const mark = 'jump mark-for-masquerade'
-  const fromOutside = `ip daddr ${clusterIp} ${protocol} dport ${port} ip saddr != ${podRange} ${mark}`
-  const shares = (backends: readonly Backend[], isInside: boolean): readonly string[] => {
+  const masqueradeOffCluster = `ip daddr ${clusterIp} ${protocol} dport ${port} ip saddr != ${podRange} ${mark}`
+  const loadBalancingRules = (
+    backends: readonly Backend[],
+    isInternal: boolean,
+  ): readonly string[] => {
     if (backends.length === 0) return []
-    const ends = backends.map((backend) => endpointChain(view, backend))
-    const kept = ends.map((end) => `ip saddr @affinity-${end} goto endpoint-${end}`)
-    const turns = ends.map((end, index) => `${index} : goto endpoint-${end}`)
+    const endpointNames = backends.map((backend) => endpointChainBase(view, backend))
+    const affinityRules = endpointNames.map(
+      (endpointName) => `ip saddr @affinity-${endpointName} goto endpoint-${endpointName}`,
+    )
+    const verdicts = endpointNames.map(
+      (endpointName, index) => `${index} : goto endpoint-${endpointName}`,
+    )
     return [
-      ...(isInside ? [fromOutside] : []),
-      ...(affinitySeconds > 0 ? kept : []),
-      `numgen random mod ${backends.length} vmap { ${turns.join(', ')} }`,
+      ...(isInternal ? [masqueradeOffCluster] : []),
+      ...(affinitySeconds > 0 ? affinityRules : []),
+      `numgen random mod ${backends.length} vmap { ${verdicts.join(', ')} }`,
     ]
   }
   if (view.isExposed && view.hasEndpoints) {
-    const next = isOutsideLocal ? `goto local-${name}` : `goto service-${name}`
-    const short = [
+    const next = isExternalLocal ? `goto local-${name}` : `goto service-${name}`
+    const shortCircuitRules = [
       `ip saddr ${podRange} goto service-${name} comment "short-circuit pod traffic"`,
       `fib saddr type local ${mark} comment "masquerade local traffic"`,
       `fib saddr type local goto service-${name} comment "short-circuit local traffic"`,
     ]
-    const last = outsideOf(view).length > 0 ? [next] : []
-    put(`external-${name}`, [...(isOutsideLocal ? short : [mark]), ...last])
+    const last = externalBackends(view).length > 0 ? [next] : []
+    addChain(`external-${name}`, [...(isExternalLocal ? shortCircuitRules : [mark]), ...last])
   }
   if (hasFirewall(view)) {
     const sources = [...view.sourceRanges, ...(view.allowsNode ? view.balancerIps : [])]
     const [only = ''] = sources
     const list = sources.length === 1 ? only : `{ ${sources.join(', ')} }`
-    put(`firewall-${name}`, [`ip saddr != ${list} drop`])
+    addChain(`firewall-${name}`, [`ip saddr != ${list} drop`])
   }
-  put(`service-${name}`, shares(cluster, !view.isInsideLocal))
-  put(`local-${name}`, shares(local, view.isInsideLocal))
+  addChain(`service-${name}`, loadBalancingRules(cluster, !view.isInternalLocal))
+  addChain(`local-${name}`, loadBalancingRules(local, view.isInternalLocal))
   for (const backend of view.reachable) {
-    const end = endpointChain(view, backend)
-    put(`endpoint-${end}`, [
+    const endpointName = endpointChainBase(view, backend)
+    addChain(`endpoint-${endpointName}`, [
       `ip saddr ${backend.ip} ${mark}`,
-      ...(affinitySeconds > 0 ? [`update @affinity-${end} { ip saddr }`] : []),
+      ...(affinitySeconds > 0 ? [`update @affinity-${endpointName} { ip saddr }`] : []),
       `meta l4proto ${protocol} dnat to ${serverAddress(backend)}`,
     ])
   }
-  return found
+  return chains
 }

@@ -15,7 +15,7 @@ export interface NftTable {
    * Whether the table is managed by iptables-nft, in which case `nft list` prints a warning not to
    * modify it.
    */
-  readonly isForeign?: true
+  readonly isManagedByIptables?: true
   readonly objects: readonly NftObject[]
 }
 
@@ -25,14 +25,14 @@ const block = (head: string, lines: readonly string[], indent: string): string =
 /**
  * Formats a table as `nft list table` does. If `only` is set, prints just that object of the table.
  */
-export function tableText(table: NftTable, only?: NftObject): string {
-  const { family, name, comment, isForeign, objects } = table
+export function formatNftTable(table: NftTable, only?: NftObject): string {
+  const { family, name, comment, isManagedByIptables, objects } = table
   const warning = `# Warning: table ${family} ${name} is managed by iptables-nft, do not touch!\n`
-  const said = comment === undefined || only ? '' : `\tcomment "${comment}"\n\n`
-  const shown = (only ? [only] : objects).map((object) =>
+  const commentLine = comment === undefined || only ? '' : `\tcomment "${comment}"\n\n`
+  const blocks = (only ? [only] : objects).map((object) =>
     block(`${object.kind} ${object.name}`, object.lines, '\t'),
   )
-  return `${isForeign ? warning : ''}table ${family} ${name} {\n${said}${shown.join('\n')}}\n`
+  return `${isManagedByIptables ? warning : ''}table ${family} ${name} {\n${commentLine}${blocks.join('\n')}}\n`
 }
 
 /**

@@ -22,18 +22,18 @@ function priorityOf(table: string, chain: string): string {
  * Converts an iptables table to the form that `nft list` shows. With iptables-nft, the Linux kernel
  * stores both kinds of rules as nftables rules.
  */
-export function translated({ name, chains }: Table): NftTable {
+export function fromIptables({ name, chains }: Table): NftTable {
   const objects = chains.map((chain): NftObject => {
-    const at = hooks[chain.name]
+    const hook = hooks[chain.name]
     const type = name === 'nat' ? 'nat' : 'filter'
-    const head = `type ${type} hook ${at} priority ${priorityOf(name, chain.name)}; policy accept;`
+    const head = `type ${type} hook ${hook} priority ${priorityOf(name, chain.name)}; policy accept;`
     return {
       kind: 'chain',
       name: chain.name,
-      lines: [...(at ? [head] : []), ...chain.rules.map(ruleText)],
+      lines: [...(hook ? [head] : []), ...chain.rules.map(ruleText)],
     }
   })
-  return { family: 'ip', name, isForeign: true, objects }
+  return { family: 'ip', name, isManagedByIptables: true, objects }
 }
 
 /**
@@ -56,7 +56,7 @@ function ruleText({ source, destination, protocol, matches = [], target, options
   ].join(' ')
 }
 
-const forms: readonly (readonly [RegExp, (...parts: string[]) => string])[] = [
+const matchTranslations: readonly (readonly [RegExp, (...parts: string[]) => string])[] = [
   [/^-m comment /, () => ''],
   [/^-m (\w+) --dport (\d+)$/, (protocol = '', port = '') => `${protocol} dport ${port}`],
   [/^-m (tcp|udp|sctp)$/, () => ''],
@@ -65,15 +65,15 @@ const forms: readonly (readonly [RegExp, (...parts: string[]) => string])[] = [
   [/^-m addrtype --(src|dst)-type/, (side = '') => `fib ${side.charAt(0)}addr type local`],
   [
     /--probability (\S+)$/,
-    (share) => `meta random & 2147483647 < ${Math.round(Number(share) * 2 ** 31)}`,
+    (probability) => `meta random & 2147483647 < ${Math.round(Number(probability) * 2 ** 31)}`,
   ],
   [/^-m set --match-set (\S+)/, () => 'xt match "set"'],
 ]
 
 function matchText({ saved }: Match): string {
-  for (const [pattern, write] of forms) {
+  for (const [pattern, translate] of matchTranslations) {
     const [all, ...parts] = pattern.exec(saved) ?? []
-    if (all !== undefined) return write(...parts)
+    if (all !== undefined) return translate(...parts)
   }
   // nft shows a match that it can't translate as an opaque xtables match.
   return `xt match "${/^-m (\w+)/.exec(saved)?.[1] ?? ''}"`

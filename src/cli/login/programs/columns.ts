@@ -1,5 +1,5 @@
 /** Aligns rows in columns, as Go's `tabwriter` does. The last cell of each row is not padded. */
-export function inColumns(
+export function formatColumns(
   rows: readonly (readonly string[])[],
   { widthMin, gap } = { widthMin: 20, gap: 4 },
 ): string {

@@ -13,10 +13,10 @@ import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { bytesOf } from '../../../userland/files/bytes'
 import type { Process, Program } from '../../../userland/shell/process'
-import { inColumns } from './columns'
+import { formatColumns } from './columns'
 
-const idShown = 13
-const names = { created: 'Created', running: 'Running', exited: 'Exited' }
+const truncatedIdLength = 13
+const stateNames = { created: 'Created', running: 'Running', exited: 'Exited' }
 const usage = `NAME:
    crictl - client for CRI
 
@@ -33,10 +33,10 @@ COMMANDS:
  */
 export function crictl(env: ProcessEnv): Program {
   return function* (process) {
-    const words = process.args.slice(1)
-    while (words[0]?.startsWith('-'))
-      words.splice(0, /^(-r|--runtime-endpoint)$/.test(words[0]) ? 2 : 1)
-    const [command, ...rest] = words
+    const args = process.args.slice(1)
+    while (args[0]?.startsWith('-'))
+      args.splice(0, /^(-r|--runtime-endpoint)$/.test(args[0]) ? 2 : 1)
+    const [command, ...rest] = args
     const cri = env.host.find<Cri>(criServiceName)
     if (!cri) {
       yield* fatal(process, 'validate service connection: connect: connection refused')
@@ -47,20 +47,20 @@ export function crictl(env: ProcessEnv): Program {
       yield* process.print(usage)
       return command === undefined ? 0 : 1
     }
-    return yield* run({ process, cri, words: rest })
+    return yield* run({ process, cri, args: rest })
   }
 }
 
-interface Call {
+interface CrictlCall {
   readonly process: Process
   readonly cri: Cri
-  readonly words: readonly string[]
+  readonly args: readonly string[]
 }
 
 const fatal = (process: Process, text: string) =>
   process.errors.write(`FATA[0000] ${text.replaceAll('\n', ' ')}\n`)
 
-const operandsOf = (words: readonly string[]) => words.filter((word) => !word.startsWith('-'))
+const operandsOf = (args: readonly string[]) => args.filter((arg) => !arg.startsWith('-'))
 
 const containersOf = (cri: Cri): readonly ContainerStatus[] =>
   cri
@@ -71,14 +71,15 @@ const containersOf = (cri: Cri): readonly ContainerStatus[] =>
 const sandboxesOf = (cri: Cri): readonly SandboxStatus[] =>
   cri.podUids().flatMap((uid) => cri.pod(uid).sandboxes)
 
-function ago(then: number, now: number): string {
-  const passed = Math.max(0, Math.floor((now - then) / seconds(1)))
-  const [unit, size] = passed < 60 ? ['second', 1] : passed < 3600 ? ['minute', 60] : ['hour', 3600]
-  const count = Math.floor(passed / (size as number))
+function formatAge(then: number, now: number): string {
+  const elapsed = Math.max(0, Math.floor((now - then) / seconds(1)))
+  const [unit, size] =
+    elapsed < 60 ? ['second', 1] : elapsed < 3600 ? ['minute', 60] : ['hour', 3600]
+  const count = Math.floor(elapsed / (size as number))
   return count === 1 ? `About a ${unit} ago` : `${count} ${unit}s ago`
 }
 
-function* find(call: Call, id = ''): Task<ContainerStatus | undefined> {
+function* findContainer(call: CrictlCall, id = ''): Task<ContainerStatus | undefined> {
   const found = id === '' ? undefined : containersOf(call.cri).find((one) => one.id.startsWith(id))
   if (!found) yield* fatal(call.process, `could not find container "${id}": container not found`)
   return found
@@ -98,41 +99,41 @@ function labelsOf(cri: Cri, { sandboxId, podUid, config }: ContainerStatus) {
   }
 }
 
-const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
-  *ps({ process, cri, words }) {
-    const all = words.includes('-a') || words.includes('--all')
-    const wanted = words[words.indexOf('--name') + 1]
-    const shown = containersOf(cri).filter(
+const commands: { readonly [name: string]: (call: CrictlCall) => Task<number> } = {
+  *ps({ process, cri, args }) {
+    const all = args.includes('-a') || args.includes('--all')
+    const nameFilter = args[args.indexOf('--name') + 1]
+    const selected = containersOf(cri).filter(
       ({ state, config }) =>
-        (all || state === 'running') && (!words.includes('--name') || config.name === wanted),
+        (all || state === 'running') && (!args.includes('--name') || config.name === nameFilter),
     )
-    if (words.includes('-q')) {
-      yield* process.print(shown.map(({ id }) => `${id}\n`).join(''))
+    if (args.includes('-q')) {
+      yield* process.print(selected.map(({ id }) => `${id}\n`).join(''))
       return 0
     }
     const pods = new Map(sandboxesOf(cri).map((sandbox) => [sandbox.id, sandbox]))
-    const rows = shown.map((one) => {
+    const rows = selected.map((one) => {
       const pod = pods.get(one.sandboxId)?.config
       return [
-        one.id.slice(0, idShown),
-        one.imageId.replace(/^.*sha256:/, '').slice(0, idShown),
-        ago(one.createdAt, process.computer.now()),
-        names[one.state],
+        one.id.slice(0, truncatedIdLength),
+        one.imageId.replace(/^.*sha256:/, '').slice(0, truncatedIdLength),
+        formatAge(one.createdAt, process.computer.now()),
+        stateNames[one.state],
         one.config.name,
         String(one.config.attempt),
-        one.sandboxId.slice(0, idShown),
+        one.sandboxId.slice(0, truncatedIdLength),
         pod?.name ?? '',
         pod?.namespace ?? '',
       ]
     })
     const titles = ['CONTAINER', 'IMAGE', 'CREATED', 'STATE', 'NAME', 'ATTEMPT', 'POD ID', 'POD']
-    yield* process.print(inColumns([[...titles, 'NAMESPACE'], ...rows]))
+    yield* process.print(formatColumns([[...titles, 'NAMESPACE'], ...rows]))
     return 0
   },
   *pods({ process, cri }) {
     const rows = sandboxesOf(cri).map(({ id, ready, createdAt, config }) => [
-      id.slice(0, idShown),
-      ago(createdAt, process.computer.now()),
+      id.slice(0, truncatedIdLength),
+      formatAge(createdAt, process.computer.now()),
       ready ? 'Ready' : 'NotReady',
       config.name,
       config.namespace,
@@ -140,7 +141,7 @@ const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
       '(default)',
     ])
     const titles = ['POD ID', 'CREATED', 'STATE', 'NAME', 'NAMESPACE', 'ATTEMPT', 'RUNTIME']
-    yield* process.print(inColumns([titles, ...rows]))
+    yield* process.print(formatColumns([titles, ...rows]))
     return 0
   },
   *images({ process, cri }) {
@@ -151,36 +152,36 @@ const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
         return [
           name.slice(0, colon),
           name.slice(colon + 1),
-          id.replace(/^.*:/, '').slice(0, idShown),
+          id.replace(/^.*:/, '').slice(0, truncatedIdLength),
           size,
         ]
       }),
     )
-    yield* process.print(inColumns([['IMAGE', 'TAG', 'IMAGE ID', 'SIZE'], ...rows]))
+    yield* process.print(formatColumns([['IMAGE', 'TAG', 'IMAGE ID', 'SIZE'], ...rows]))
     return 0
   },
   *logs(call) {
-    const { process, cri, words } = call
-    const found = yield* find(call, operandsOf(words).at(-1))
+    const { process, cri, args } = call
+    const found = yield* findContainer(call, operandsOf(args).at(-1))
     if (!found) return 1
     const lines = cri.logs(found.id) ?? []
     const write = (text: string) => process.print(`${text}\n`)
     for (const { text } of lines) yield* write(text)
-    if (!words.includes('-f') && !words.includes('--follow')) return 0
-    const heard = new ReceiveBuffer<string | undefined>()
+    if (!args.includes('-f') && !args.includes('--follow')) return 0
+    const logBuffer = new ReceiveBuffer<string | undefined>()
     const stop = cri.followLogs(found.id, {
       lines: (added) => {
         // Drop log lines while the buffer is full. A slow reader also loses lines when a real log
         // is rotated.
-        if (heard.isFull) return
+        if (logBuffer.isFull) return
         const text = added.map((line) => line.text).join('\n')
-        heard.push(text, text.length)
+        logBuffer.push(text, text.length)
       },
-      end: () => heard.push(undefined),
+      end: () => logBuffer.push(undefined),
     })
     try {
       for (;;) {
-        const text = yield* wait(heard.receive())
+        const text = yield* wait(logBuffer.receive())
         if (text === undefined) return 0
         yield* write(text)
       }
@@ -190,8 +191,8 @@ const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
   },
   *exec(call) {
     const [id, ...command] =
-      operandsOf(call.words.slice(0, 3)).length > 0 ? withoutFlags(call.words) : []
-    const found = yield* find(call, id)
+      operandsOf(call.args.slice(0, 3)).length > 0 ? dropLeadingFlags(call.args) : []
+    const found = yield* findContainer(call, id)
     if (!found) return 1
     const { output, exitCode, error } = yield* wait(call.cri.exec(found.id, command, seconds(60)))
     if (error) yield* fatal(call.process, `execing command in container: ${error}`)
@@ -199,7 +200,7 @@ const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
     return exitCode
   },
   *inspect(call) {
-    const found = yield* find(call, operandsOf(call.words)[0])
+    const found = yield* findContainer(call, operandsOf(call.args)[0])
     if (!found) return 1
     const { id, state, config, createdAt, startedAt, finishedAt, exitCode, reason } = found
     const status = {
@@ -226,8 +227,8 @@ const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
     return 0
   },
   *stop(call) {
-    for (const id of operandsOf(call.words)) {
-      const found = yield* find(call, id)
+    for (const id of operandsOf(call.args)) {
+      const found = yield* findContainer(call, id)
       if (!found) return 1
       yield* wait(call.cri.stopContainer(found.id, 0))
       yield* call.process.print(`${found.id}\n`)
@@ -235,10 +236,10 @@ const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
     return 0
   },
   *rm(call) {
-    for (const id of operandsOf(call.words)) {
-      const found = yield* find(call, id)
+    for (const id of operandsOf(call.args)) {
+      const found = yield* findContainer(call, id)
       if (!found) return 1
-      if (found.state === 'running' && !call.words.includes('-f')) {
+      if (found.state === 'running' && !call.args.includes('-f')) {
         yield* fatal(call.process, `container ${found.id} is running, please stop it first`)
         return 1
       }
@@ -248,10 +249,10 @@ const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
     }
     return 0
   },
-  stopp: (call) => onSandbox(call, 'Stopped', (id) => call.cri.stopPodSandbox(id)),
-  rmp: (call) => onSandbox(call, 'Removed', (id) => call.cri.removePodSandbox(id)),
-  *pull({ process, cri, words }) {
-    const [name = ''] = operandsOf(words)
+  stopp: (call) => forEachSandbox(call, 'Stopped', (id) => call.cri.stopPodSandbox(id)),
+  rmp: (call) => forEachSandbox(call, 'Removed', (id) => call.cri.removePodSandbox(id)),
+  *pull({ process, cri, args }) {
+    const [name = ''] = operandsOf(args)
     const pulled = yield* wait(cri.pullImage(name))
     if (!pulled.ok) {
       yield* fatal(process, `pulling image: ${pulled.error}`)
@@ -260,8 +261,8 @@ const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
     yield* process.print(`Image is up to date for ${pulled.value.id}\n`)
     return 0
   },
-  *rmi({ process, cri, words }) {
-    for (const name of operandsOf(words)) {
+  *rmi({ process, cri, args }) {
+    for (const name of operandsOf(args)) {
       cri.removeImage(name)
       yield* process.print(`Deleted: ${name}\n`)
     }
@@ -282,24 +283,24 @@ const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
  * Drops the flags before the container ID. Everything after the ID belongs to the command to run,
  * including its flags.
  */
-function withoutFlags(words: readonly string[]): readonly string[] {
-  const at = words.findIndex((word) => !word.startsWith('-'))
-  return words.slice(at)
+function dropLeadingFlags(args: readonly string[]): readonly string[] {
+  const at = args.findIndex((arg) => !arg.startsWith('-'))
+  return args.slice(at)
 }
 
-function* onSandbox(
-  { process, cri, words }: Call,
-  done: string,
-  act: (id: string) => ReturnType<Cri['stopPodSandbox']>,
+function* forEachSandbox(
+  { process, cri, args }: CrictlCall,
+  operation: string,
+  action: (id: string) => ReturnType<Cri['stopPodSandbox']>,
 ): Task<number> {
-  for (const id of operandsOf(words)) {
+  for (const id of operandsOf(args)) {
     const found = sandboxesOf(cri).find((one) => one.id.startsWith(id))
     if (!found) {
       yield* fatal(process, `could not find sandbox "${id}": not found`)
       return 1
     }
-    yield* wait(act(found.id))
-    yield* process.print(`${done} sandbox ${found.id}\n`)
+    yield* wait(action(found.id))
+    yield* process.print(`${operation} sandbox ${found.id}\n`)
   }
   return 0
 }

@@ -23,7 +23,7 @@ COMMANDS:
  * The start of a file from `snapshot save`. The file is a text header followed by the keys as JSON,
  * not a real bbolt database.
  */
-const snapshotFormat = 'etcd-snapshot '
+const snapshotMagic = 'etcd-snapshot '
 
 /** The name and IP address of a machine that runs an etcd member. */
 export interface EtcdMachine {
@@ -37,26 +37,26 @@ export interface EtcdMachine {
  */
 export function etcdctl(env: ProcessEnv, members: readonly EtcdMachine[]): Program {
   return function* (process) {
-    const { words, flags } = read(process.args.slice(1))
+    const { positionals, flags } = parseArgs(process.args.slice(1))
     const endpoints = (flags.get('endpoints') ?? `127.0.0.1:${clientPort}`)
       .split(',')
       .map((one) => one.replace(/^https?:\/\//, ''))
     const local = endpoints.map((one) => one.replace(/^(127\.0\.0\.1|localhost)/, env.self.ip))
     const client = new EtcdClient(env, local)
-    const name = ['endpoint', 'member', 'snapshot'].includes(words[0] ?? '')
-      ? `${words[0]} ${words[1]}`
-      : (words[0] ?? '')
+    const name = ['endpoint', 'member', 'snapshot'].includes(positionals[0] ?? '')
+      ? `${positionals[0]} ${positionals[1]}`
+      : (positionals[0] ?? '')
     const run = commands[name]
     if (!run) {
       yield* process.print(usage)
-      return words.length === 0 ? 0 : 1
+      return positionals.length === 0 ? 0 : 1
     }
-    const operands = words.slice(name.split(' ').length)
+    const operands = positionals.slice(name.split(' ').length)
     return yield* run({ process, client, members, endpoints, operands, flags })
   }
 }
 
-interface Call {
+interface EtcdctlCall {
   readonly process: Process
   readonly client: EtcdClient
   readonly members: readonly EtcdMachine[]
@@ -65,7 +65,7 @@ interface Call {
   readonly flags: ReadonlyMap<string, string>
 }
 
-const plainFlags = new Set([
+const booleanFlags = new Set([
   'prefix',
   'keys-only',
   'from-key',
@@ -74,26 +74,26 @@ const plainFlags = new Set([
   'cluster',
 ])
 
-function read(args: readonly string[]): {
-  readonly words: readonly string[]
+function parseArgs(args: readonly string[]): {
+  readonly positionals: readonly string[]
   readonly flags: ReadonlyMap<string, string>
 } {
-  const words: string[] = []
+  const positionals: string[] = []
   const flags = new Map<string, string>()
   const rest = [...args]
-  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    const [, name = '', value] = /^--?([\w-]+)(?:=(.*))?$/.exec(word) ?? []
-    if (name === '') words.push(word)
+  for (let arg = rest.shift(); arg !== undefined; arg = rest.shift()) {
+    const [, name = '', value] = /^--?([\w-]+)(?:=(.*))?$/.exec(arg) ?? []
+    if (name === '') positionals.push(arg)
     else
       flags.set(
         name === 'w' ? 'write-out' : name,
-        value ?? (plainFlags.has(name) ? 'true' : (rest.shift() ?? '')),
+        value ?? (booleanFlags.has(name) ? 'true' : (rest.shift() ?? '')),
       )
   }
-  return { words, flags }
+  return { positionals, flags }
 }
 
-type Answer<T> =
+type EtcdResult<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly error: unknown }
 
@@ -101,9 +101,9 @@ type Answer<T> =
  * Returns the value of an etcd response. On an error, prints it as etcdctl does and returns
  * undefined.
  */
-function* valueIn<T>({ process }: Call, answer: Answer<T>): Task<T | undefined> {
-  if (answer.ok) return answer.value
-  const { error } = answer
+function* unwrapOrReport<T>({ process }: EtcdctlCall, result: EtcdResult<T>): Task<T | undefined> {
+  if (result.ok) return result.value
+  const { error } = result
   const text =
     typeof error === 'string' ? error : ((error as { message?: string }).message ?? 'unavailable')
   yield* process.errors.write(
@@ -112,16 +112,17 @@ function* valueIn<T>({ process }: Call, answer: Answer<T>): Task<T | undefined> 
   return undefined
 }
 
-const textOf = ({ value }: KeyValue) => (typeof value === 'string' ? value : JSON.stringify(value))
+const formatValue = ({ value }: KeyValue) =>
+  typeof value === 'string' ? value : JSON.stringify(value)
 
-const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
+const commands: { readonly [name: string]: (call: EtcdctlCall) => Task<number> } = {
   *get(call) {
     const { process, client, operands, flags } = call
     const [key = '', to] = operands
     const from = flags.has('from-key') ? fromKeyRangeEnd : undefined
     const rangeEnd = flags.has('prefix') ? prefixEnd(key) : (to ?? from)
     const limit = Number(flags.get('limit') ?? 0)
-    const found = yield* valueIn(
+    const found = yield* unwrapOrReport(
       call,
       yield* client.range({ key, limit, ...(rangeEnd ? { rangeEnd } : {}) }),
     )
@@ -130,7 +131,7 @@ const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
     else {
       for (const kv of found.kvs) {
         if (!flags.has('print-value-only')) yield* process.print(`${kv.key}\n`)
-        if (!flags.has('keys-only')) yield* process.print(`${textOf(kv)}\n`)
+        if (!flags.has('keys-only')) yield* process.print(`${formatValue(kv)}\n`)
         else yield* process.print('\n')
       }
     }
@@ -138,64 +139,66 @@ const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
   },
   *put(call) {
     const [key = '', value = ''] = call.operands
-    if (!(yield* valueIn(call, yield* call.client.put({ key, value })))) return 1
+    if (!(yield* unwrapOrReport(call, yield* call.client.put({ key, value })))) return 1
     yield* call.process.print('OK\n')
     return 0
   },
   *del(call) {
     const [key = ''] = call.operands
     const range = call.flags.has('prefix') ? { rangeEnd: prefixEnd(key) } : {}
-    const deleted = yield* valueIn(call, yield* call.client.deleteRange({ key, ...range }))
+    const deleted = yield* unwrapOrReport(call, yield* call.client.deleteRange({ key, ...range }))
     if (!deleted) return 1
     yield* call.process.print(`${deleted.deleted}\n`)
     return 0
   },
   *compaction(call) {
     const revision = Number(call.operands[0])
-    if (!(yield* valueIn(call, yield* call.client.compact(revision)))) return 1
+    if (!(yield* unwrapOrReport(call, yield* call.client.compact(revision)))) return 1
     yield* call.process.print(`compacted revision ${revision}\n`)
     return 0
   },
   *watch(call) {
     const { process, client, operands, flags } = call
     const [key = ''] = operands
-    const heard = new Channel<string>()
+    const output = new Channel<string>()
     const range = flags.has('prefix') ? { rangeEnd: prefixEnd(key) } : {}
     const handle = client.watch(
       { key, ...range },
       {
         onEvents: (events) => {
           for (const { type, kv } of events) {
-            const isGone = String(type).toUpperCase().startsWith('DEL')
-            heard.send(`${isGone ? 'DELETE' : 'PUT'}\n${kv.key}\n${isGone ? '' : textOf(kv)}\n`)
+            const isDelete = String(type).toUpperCase().startsWith('DEL')
+            output.send(
+              `${isDelete ? 'DELETE' : 'PUT'}\n${kv.key}\n${isDelete ? '' : formatValue(kv)}\n`,
+            )
           }
         },
         onProgress: () => {},
-        onClosed: () => heard.send(''),
+        onClosed: () => output.send(''),
       },
     )
     try {
-      for (;;) yield* process.print(yield* wait(heard.receive()))
+      for (;;) yield* process.print(yield* wait(output.receive()))
     } finally {
       handle.close()
     }
   },
   *'endpoint health'(call) {
     const { process, client, endpoints } = call
-    const began = process.computer.now()
-    const answer = yield* client.range({ key: 'health' })
-    const took = `${((process.computer.now() - began) / 1_000).toFixed(3)}ms`
+    const startTime = process.computer.now()
+    const result = yield* client.range({ key: 'health' })
+    const took = `${((process.computer.now() - startTime) / 1_000).toFixed(3)}ms`
     for (const endpoint of endpoints) {
-      yield* answer.ok
+      yield* result.ok
         ? process.print(`${endpoint} is healthy: successfully committed proposal: took = ${took}\n`)
         : process.errors.write(
             `${endpoint} is unhealthy: failed to commit proposal: context deadline exceeded\n`,
           )
     }
-    return answer.ok ? 0 : 1
+    return result.ok ? 0 : 1
   },
   *'endpoint status'(call) {
-    const status = yield* valueIn(call, yield* call.client.status())
+    const status = yield* unwrapOrReport(call, yield* call.client.status())
     if (!status) return 1
     const { header, version, leader, raftIndex, raftAppliedIndex, isLearner } = status
     const cells = [
@@ -220,7 +223,7 @@ const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
     const { process, members } = call
     // `member list` is linearizable by default and so needs a quorum. A linearizable read checks
     // for one.
-    if (!(yield* valueIn(call, yield* call.client.range({ key: 'health' })))) return 1
+    if (!(yield* unwrapOrReport(call, yield* call.client.range({ key: 'health' })))) return 1
     const rows = members.map(({ name, ip }, at) => [
       (at + 1).toString(16),
       'started',
@@ -243,10 +246,13 @@ const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
       yield* process.errors.write('Error: snapshot save expects one argument\n')
       return 1
     }
-    const all = yield* valueIn(call, yield* client.range({ key: '\0', rangeEnd: fromKeyRangeEnd }))
+    const all = yield* unwrapOrReport(
+      call,
+      yield* client.range({ key: '\0', rangeEnd: fromKeyRangeEnd }),
+    )
     if (!all) return 1
     const { kvs, header } = all
-    const content = `${snapshotFormat}${header.revision} ${kvs.length}\n${JSON.stringify(kvs)}`
+    const content = `${snapshotMagic}${header.revision} ${kvs.length}\n${JSON.stringify(kvs)}`
     const written = process.files.write(path, bytesOf(content), 0o600)
     if (!written.ok) {
       yield* process.errors.write(
@@ -258,17 +264,18 @@ const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
     return 0
   },
   *'snapshot status'({ process, operands }) {
-    const read = process.files.read(operands[0] ?? '')
+    const snapshotFile = process.files.read(operands[0] ?? '')
     const [, revision, keys] =
-      (read.ok && /^etcd-snapshot (\d+) (\d+)\n/.exec(read.value.slice(0, 100))) || []
-    if (!read.ok || revision === undefined) {
+      (snapshotFile.ok && /^etcd-snapshot (\d+) (\d+)\n/.exec(snapshotFile.value.slice(0, 100))) ||
+      []
+    if (!snapshotFile.ok || revision === undefined) {
       yield* process.errors.write(`Error: stat ${operands[0]}: no such file or directory\n`)
       return 1
     }
-    const size = `${(read.value.length / 1_000_000).toPrecision(2)} MB`
+    const size = `${(snapshotFile.value.length / 1_000_000).toPrecision(2)} MB`
     const rows = [
       ['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE'],
-      [fnv1a32(read.value).toString(16), revision, keys ?? '', size],
+      [fnv1a32(snapshotFile.value).toString(16), revision, keys ?? '', size],
     ]
     yield* process.print(tableText(rows))
     return 0
@@ -283,9 +290,9 @@ function tableText(rows: readonly (readonly string[])[]): string {
   const widths = (rows[0] ?? []).map((_, at) =>
     Math.max(...rows.map((row) => row[at]?.length ?? 0)),
   )
-  const rule = `+${widths.map((width) => '-'.repeat(width + 2)).join('+')}+\n`
+  const border = `+${widths.map((width) => '-'.repeat(width + 2)).join('+')}+\n`
   const line = (row: readonly string[]) =>
     `|${row.map((cell, at) => ` ${cell.padStart(widths[at] ?? 0)} `).join('|')}|\n`
   const [head = [], ...rest] = rows
-  return rule + line(head) + rule + rest.map(line).join('') + rule
+  return border + line(head) + border + rest.map(line).join('') + border
 }

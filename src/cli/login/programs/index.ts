@@ -6,7 +6,7 @@ import { ipvsadm } from '../ipvs/ipvsadm'
 import { nft } from '../nftables/nft'
 import { crictl } from './crictl'
 import { type EtcdMachine, etcdctl } from './etcdctl'
-import { type Ipv6Site, ip } from './ip'
+import { ip, type MachineIpv6Config } from './ip'
 import { systemctl } from './systemctl'
 
 /**
@@ -15,27 +15,32 @@ import { systemctl } from './systemctl'
  */
 export function administrationPrograms(
   env: ProcessEnv,
-  place: {
+  options: {
     readonly isControlPlane: boolean
     readonly podRange: string
     /** The machine's IPv6 configuration. Undefined in an IPv4-only cluster. */
-    readonly ipv6?: Ipv6Site
+    readonly ipv6?: MachineIpv6Config
     readonly gateway: string
     readonly etcd: readonly EtcdMachine[]
   },
 ): { readonly [name: string]: Program } {
-  const { etcd, ipv6, isControlPlane, podRange } = place
-  const ipv4 = { nodeIp: env.self.ip, podRange }
-  const six = ipv6 && { nodeIp: ipv6.addressOf(env.self.ip), podRange: ipv6.podRange }
+  const { etcd, ipv6, isControlPlane, podRange } = options
+  const ipv4Addresses = { nodeIp: env.self.ip, podRange }
+  const ipv6Addresses = ipv6 && { nodeIp: ipv6.addressOf(env.self.ip), podRange: ipv6.podRange }
   return {
     crictl: crictl(env),
     systemctl: systemctl(env),
-    ip: ip(env, place),
-    iptables: iptables(env, ipv4),
-    'iptables-save': iptablesSave(env, ipv4),
-    ...(six ? { ip6tables: iptables(env, six), 'ip6tables-save': iptablesSave(env, six) } : {}),
-    nft: nft(env, podRange, six),
-    ipvsadm: ipvsadm(env, [env.self.ip, ...(six ? [six.nodeIp] : [])]),
+    ip: ip(env, options),
+    iptables: iptables(env, ipv4Addresses),
+    'iptables-save': iptablesSave(env, ipv4Addresses),
+    ...(ipv6Addresses
+      ? {
+          ip6tables: iptables(env, ipv6Addresses),
+          'ip6tables-save': iptablesSave(env, ipv6Addresses),
+        }
+      : {}),
+    nft: nft(env, podRange, ipv6Addresses),
+    ipvsadm: ipvsadm(env, [env.self.ip, ...(ipv6Addresses ? [ipv6Addresses.nodeIp] : [])]),
     ipset: ipset(env, podRange),
     ...(isControlPlane ? { etcdctl: etcdctl(env, etcd) } : {}),
   }

@@ -6,9 +6,9 @@ import type { Process, Program } from '../../../userland/shell/process'
 import { journalText } from '../journal-text'
 import { systemdOf, type UnitState } from '../systemd'
 
-const notFound = 5
-const inactive = 3
-const shownLines = 10
+const notFoundExitCode = 5
+const inactiveExitCode = 3
+const statusJournalLines = 10
 
 /**
  * Creates systemd's `systemctl` program, which lists, starts and stops the machine's units and
@@ -16,8 +16,8 @@ const shownLines = 10
  */
 export function systemctl(env: ProcessEnv): Program {
   return function* (process) {
-    const words = process.args.slice(1).filter((word) => !word.startsWith('-'))
-    const [verb = 'list-units', ...names] = words
+    const args = process.args.slice(1).filter((arg) => !arg.startsWith('-'))
+    const [verb = 'list-units', ...names] = args
     const systemd = systemdOf(env.host)
     if (!systemd) {
       yield* process.reportError('System has not been booted with systemd as init system.')
@@ -32,24 +32,24 @@ export function systemctl(env: ProcessEnv): Program {
       yield* process.errors.write('Too few arguments.\n')
       return 1
     }
-    for (const given of names) {
-      const name = given.replace(/\.service$/, '')
+    for (const unitArg of names) {
+      const name = unitArg.replace(/\.service$/, '')
       const unit = systemd.units().find((one) => one.name === name)
-      if (!unit) return yield* missing(process, verb, name)
+      if (!unit) return yield* reportMissingUnit(process, verb, name)
       if (verb === 'status') {
         yield* process.print(statusText(unit, process.computer.now(), process.computer.hostname))
         yield* process.print(
           journalText(systemd.journal, {
             machine: env.self.machine,
             unit: name,
-            count: shownLines,
+            count: statusJournalLines,
           }),
         )
-        if (unit.process?.status !== 'running') return inactive
+        if (unit.process?.status !== 'running') return inactiveExitCode
       } else if (verb === 'is-active') {
         const isActive = unit.process?.status === 'running'
         yield* process.print(isActive ? 'active\n' : 'inactive\n')
-        if (!isActive) return inactive
+        if (!isActive) return inactiveExitCode
       } else if (verb === 'stop' || verb === 'restart') {
         systemd.stop(name)
         while (unit.process?.status === 'running') yield* wait(process.computer.sleep(millis(10)))
@@ -64,13 +64,13 @@ export function systemctl(env: ProcessEnv): Program {
   }
 }
 
-function* missing(process: Process, verb: string, name: string): Task<number> {
+function* reportMissingUnit(process: Process, verb: string, name: string): Task<number> {
   const text =
     verb === 'status'
       ? `Unit ${name}.service could not be found.\n`
       : `Failed to ${verb} ${name}.service: Unit ${name}.service not found.\n`
   yield* process.errors.write(text)
-  return verb === 'status' ? 4 : notFound
+  return verb === 'status' ? 4 : notFoundExitCode
 }
 
 function listText(units: readonly UnitState[]): string {
@@ -84,11 +84,11 @@ function listText(units: readonly UnitState[]): string {
 function statusText(unit: UnitState, now: number, hostname: string): string {
   const { name, process, since, pid } = unit
   const isActive = process?.status === 'running'
-  const at = `${formatTime(since).replace('T', ' ').replace('Z', '')} UTC; ${humanDuration(now - since)} ago`
+  const sinceText = `${formatTime(since).replace('T', ' ').replace('Z', '')} UTC; ${humanDuration(now - since)} ago`
   return [
     `${isActive ? '●' : '○'} ${name}.service - ${name} on ${hostname}`,
     `     Loaded: loaded (/usr/lib/systemd/system/${name}.service; enabled; preset: enabled)`,
-    `     Active: ${isActive ? 'active (running)' : 'inactive (dead)'} since ${at}`,
+    `     Active: ${isActive ? 'active (running)' : 'inactive (dead)'} since ${sinceText}`,
     ...(isActive ? [`   Main PID: ${pid} (${name})`] : []),
     '\n',
   ].join('\n')

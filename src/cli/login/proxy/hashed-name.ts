@@ -6,6 +6,6 @@ import { fromByteArray, toByteArray } from '../../../userland/files/bytes'
  * Returns the hash that makes a kube-proxy chain name unique: the first `length` base32 characters
  * of a SHA-256 digest. Mirrors kube-proxy's `portProtoHash`.
  */
-export function hashOf(text: string, length: 8 | 16): string {
+export function chainNameHash(text: string, length: 8 | 16): string {
   return encodeBase32(fromByteArray(sha256(toByteArray(text)))).slice(0, length)
 }

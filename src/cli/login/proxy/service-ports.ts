@@ -30,9 +30,9 @@ export interface ServicePortView {
   /** The timeout of client IP session affinity, in seconds, or 0 without affinity. */
   readonly affinitySeconds: number
   /** Whether the Service's `internalTrafficPolicy` is `Local`. */
-  readonly isInsideLocal: boolean
+  readonly isInternalLocal: boolean
   /** Whether the Service's `externalTrafficPolicy` is `Local`. */
-  readonly isOutsideLocal: boolean
+  readonly isExternalLocal: boolean
   /** Whether the Service port has a node port, an external IP or a load balancer IP. */
   readonly isExposed: boolean
   /** Whether the Service port has an endpoint on any node. */
@@ -51,11 +51,11 @@ export interface ServicePortView {
   readonly reachable: readonly Backend[]
 }
 
-interface Addressed extends Destination {
+interface AddressedDestination extends Destination {
   readonly address: string
 }
 
-const none: readonly Backend[] = []
+const noBackends: readonly Backend[] = []
 
 /**
  * Groups a node's Service rules by Service port, in the order in which they were added. Includes
@@ -63,30 +63,35 @@ const none: readonly Backend[] = []
  */
 export function servicePortsOf(
   rules: RuleTable,
-  place: NodeTopology,
+  topology: NodeTopology,
   nodeIp: string,
 ): readonly ServicePortView[] {
-  const byPort = new Map<ServicePort, Addressed[]>()
+  const byPort = new Map<ServicePort, AddressedDestination[]>()
   for (const destination of rules.destinations(nodeIp.includes(':') ? 'IPv6' : 'IPv4')) {
-    const known = byPort.get(destination.port)
-    if (known) known.push(destination)
+    const existing = byPort.get(destination.port)
+    if (existing) existing.push(destination)
     else byPort.set(destination.port, [destination])
   }
-  return [...byPort.values()].map((all) => viewOf(all, place, nodeIp))
+  return [...byPort.values()].map((all) => viewOf(all, topology, nodeIp))
 }
 
-function viewOf(all: readonly Addressed[], place: NodeTopology, nodeIp: string): ServicePortView {
-  const [first] = all as [Addressed]
+function viewOf(
+  all: readonly AddressedDestination[],
+  topology: NodeTopology,
+  nodeIp: string,
+): ServicePortView {
+  const [first] = all as [AddressedDestination]
   const { service, port, endpoints, affinitySeconds, isExposed } = first
   const addresses = (reach: Destination['reach']) =>
     all.filter((each) => each.reach === reach).map(({ address }) => address)
-  const isLocal = (isInside: boolean) =>
-    all.some((each) => each.isLocal && (each.reach === 'clusterIP') === isInside)
-  const [isInsideLocal, isOutsideLocal] = [isLocal(true), isLocal(false)]
+  const isLocal = (isInternal: boolean) =>
+    all.some((each) => each.isLocal && (each.reach === 'clusterIP') === isInternal)
+  const [isInternalLocal, isExternalLocal] = [isLocal(true), isLocal(false)]
   const allowed = all.flatMap((each) => (each.reach === 'balancer' ? (each.allowed ?? []) : []))
   const ranges = new Map(allowed.map((range) => [formatAddressRange(range), range]))
-  const cluster = !isInsideLocal || isExposed ? endpoints.clusterEndpoints(place) : none
-  const local = isInsideLocal || isOutsideLocal ? endpoints.localEndpoints(place.node) : none
+  const cluster = !isInternalLocal || isExposed ? endpoints.clusterEndpoints(topology) : noBackends
+  const local =
+    isInternalLocal || isExternalLocal ? endpoints.localEndpoints(topology.node) : noBackends
   return {
     name: port.name ? `${service}:${port.name}` : service,
     service,
@@ -101,8 +106,8 @@ function viewOf(all: readonly Addressed[], place: NodeTopology, nodeIp: string):
     sourceRanges: [...ranges.keys()],
     allowsNode: [...ranges.values()].some((range) => isInRange(range, nodeIp)),
     affinitySeconds,
-    isInsideLocal,
-    isOutsideLocal,
+    isInternalLocal,
+    isExternalLocal,
     isExposed,
     cluster,
     local,
