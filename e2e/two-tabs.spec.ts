@@ -1,9 +1,9 @@
 import { type BrowserContext, expect, type Locator, type Page, test } from '@playwright/test'
 import { type Random, randomStream } from '../src/sim/random'
+import { collectConsole, withTimeout } from './diagnostics'
 import { Playground } from './page'
 import { firstRound, rounds } from './rounds'
 import { installSecondClient, type StoredRun, storedRuns } from './second-client'
-import { collectConsole, withTimeout } from './within'
 
 const ACTIONS_PER_TAB = 6
 /** The timeout of one action in a tab, long enough even for a busy computer. */
