@@ -4,7 +4,7 @@ import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { root } from '../../userland/files/user'
 import type { Program } from '../../userland/shell/process'
 import type { HostComputer } from './host-computer'
-import { type SshInput, type SshOutput, type SshRequest, sshPort } from './ssh-wire'
+import { type SshInput, type SshOutput, type SshRequest, sshPort } from './ssh-protocol'
 
 type CreateComputer = (env: ProcessEnv) => HostComputer
 

@@ -3,7 +3,7 @@ import type { ProcessEnv } from '../../sim/process'
 import { type Future, firstOf, wait } from '../../sim/task'
 import type { Program } from '../../userland/shell/process'
 import { BackgroundRead } from '../kubectl/pods/background-read'
-import { type SshInput, type SshOutput, type SshRequest, sshPort } from '../login/ssh-wire'
+import { type SshInput, type SshOutput, type SshRequest, sshPort } from '../login/ssh-protocol'
 
 const takesValue = /^-[bcDEeFIiJLlmOopQRSWw]$/
 

@@ -4,6 +4,7 @@ import type { RuleTable } from '../../../node/network/rule-table'
 import type { MachineHost } from '../../../sim/process'
 import { kernelIpSets } from '../ipvs/ip-sets'
 import { servicePortsOf } from '../proxy/service-ports'
+import { writeIpvsModeRules } from './ipvs-rules'
 import { writeIptablesModeRules } from './service-rules'
 import {
   comment,
@@ -14,7 +15,6 @@ import {
   TableBuilder,
   toPort,
 } from './table'
-import { writeIpvsModeRules } from './virtual-rules'
 
 export interface KernelTablesContext {
   readonly host: MachineHost

@@ -3,9 +3,9 @@ import type { ProcessEnv } from '../../../sim/process'
 import type { Process, Program } from '../../../userland/shell/process'
 import type { FamilyAddresses } from '../iptables/iptables'
 import { kernelTables } from '../iptables/kernel-tables'
+import { fromIptables } from './from-iptables'
 import { proxyTable } from './proxy-table'
 import { formatNftTable, type NftTable } from './table'
-import { fromIptables } from './translated'
 
 const version = 'nftables v1.1.3 (Commodore Bullmoose #4)'
 const objectKindPattern = /^(chain|set|map|counter)$/
