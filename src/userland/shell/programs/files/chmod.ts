@@ -1,3 +1,4 @@
+// `chmod`, in the variants of busybox and GNU coreutils.
 import { type Task, wait } from '../../../../sim/task'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
@@ -15,7 +16,8 @@ const rules: OptionRules = {
 }
 
 export function* chmod(process: Process): Task<number> {
-  // A mode may look like options: `chmod -x FILE`.
+  // A mode can look like an option, as in `chmod -x FILE`, so it is removed before the options are
+  // parsed.
   const args = process.args.slice(1)
   const at = args.findIndex((word) => /^-[rwxXst]+(,|$)/.test(word))
   const early = at >= 0 ? args.splice(at, 1) : []

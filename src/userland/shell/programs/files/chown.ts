@@ -1,3 +1,4 @@
+// `chown` and `chgrp`, in the variants of busybox and GNU coreutils.
 import { type Task, wait } from '../../../../sim/task'
 import { Accounts } from '../../accounts'
 import type { Options } from '../../getopt'
@@ -23,6 +24,7 @@ const rules: OptionRules = {
   usage: '[-RhLHPcvf]... USER[:[GRP]] FILE...',
 }
 
+/** The IDs to assign to a file. An undefined ID is left unchanged. */
 interface Owner {
   readonly uid: number | undefined
   readonly gid: number | undefined
@@ -59,7 +61,10 @@ export function* chgrp(process: Process): Task<number> {
   return 1
 }
 
-/** `USER`, `USER:GROUP`, `:GROUP`, `USER:`. A text says what of it nobody knows. */
+/**
+ * Parses `USER`, `USER:GROUP`, `:GROUP` or `USER:`. Returns `'user'` or `'group'` if that part is
+ * unknown.
+ */
 function ownerOf(accounts: Accounts, text: string): Owner | 'user' | 'group' {
   const [user = '', group] = text.split(text.includes(':') ? ':' : '.')
   const account = accounts.userNamed(user)
@@ -71,6 +76,10 @@ function ownerOf(accounts: Accounts, text: string): Owner | 'user' | 'group' {
   return gid === undefined ? 'group' : { uid, gid }
 }
 
+/**
+ * Returns the ID of the matching account, or else `text` as a numeric ID. Undefined if there is
+ * neither.
+ */
 function numberOf(text: string, known: number | undefined): number | undefined {
   return known ?? (/^\d+$/.test(text) ? Number(text) : undefined)
 }

@@ -2,7 +2,10 @@ import type { Task } from '../../../../sim/task'
 import { bytesOf } from '../../../files/bytes'
 import type { Process } from '../../process'
 
-/** Asks on the errors' side and reads a line: yes is what begins with `y`. */
+/**
+ * Prints a prompt to standard error and reads one line. Returns true if the line starts with `y` or
+ * `Y`.
+ */
 export function* confirm(process: Process, question: string): Task<boolean> {
   yield* process.errors.write(bytesOf(`${process.args[0]?.split('/').at(-1)}: ${question} `))
   let line = ''

@@ -8,25 +8,34 @@ import { joined } from './paths'
 
 export interface CopyOptions {
   readonly isRecursive?: boolean
-  /** Links are copied as links; else what they lead to. */
+  /** Whether symlinks are copied as symlinks (`cp -P`). Otherwise their targets are copied. */
   readonly keepsLinks?: boolean
-  /** Owner, mode and time too. */
+  /** Whether the copy keeps the source's owner, mode and modification time (`cp -p`). */
   readonly isExact?: boolean
   readonly isForced?: boolean
   readonly isNew?: boolean
   readonly isNewer?: boolean
   readonly asks?: boolean
   readonly isVerbose?: boolean
-  /** Makes names instead of copies. */
+  /**
+   * Creates symlinks (`cp -s`) or hard links (`cp -l`) instead of copies. Undefined means a normal
+   * copy.
+   */
   readonly as?: 'link' | 'hard link' | undefined
 }
 
-/** Copies files and folders, and tells what goes wrong on the way. */
+/**
+ * Copies files and directories for `cp`, `mv` and `install`, and prints any errors to standard
+ * error.
+ */
 export class Copying {
   readonly #process: Process
   readonly #options: CopyOptions
   readonly #isGnu: boolean
-  /** Where a folder must not be copied to: into itself. */
+  /**
+   * The resolved path of the current top-level source, used to detect copying a directory into
+   * itself.
+   */
   #origin = ''
 
   constructor(process: Process, options: CopyOptions) {
@@ -35,7 +44,7 @@ export class Copying {
     this.#isGnu = process.style === 'gnu'
   }
 
-  /** False when something of it could not be copied. */
+  /** Copies a file or a directory tree. Returns false if any part of it could not be copied. */
   *copy(from: string, to: string, isTop = true): Task<boolean> {
     const process = this.#process
     const { files } = process
@@ -187,7 +196,10 @@ export class Copying {
   }
 }
 
-/** Where something is or would be, without links. */
+/**
+ * Returns a path with its symlinks resolved. The last component need not exist. Returns the path
+ * unchanged if it cannot be resolved.
+ */
 export function pathOf({ files }: Process, path: string): string {
   const found = files.find(path)
   return found.ok ? found.value.path : path

@@ -1,3 +1,4 @@
+// `cp`, in the variants of busybox and GNU coreutils.
 import type { Task } from '../../../../sim/task'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'

@@ -1,3 +1,4 @@
+// `dd`, in the variants of busybox and GNU coreutils.
 import type { Task } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import { errorText } from '../../../files/errno'
@@ -96,7 +97,9 @@ export function* dd(process: Process): Task<number> {
   return copied.isFull ? 1 : 0
 }
 
-/** What is before the place stays; what is after it goes, unless it is asked to stay. */
+/**
+ * Moves the output file to the `seek=` offset, and truncates it there unless `conv=notrunc` is set.
+ */
 function place(file: OpenFile, seek: number, conversions: string): void {
   if (!conversions.split(',').includes('notrunc')) file.truncate(seek)
   file.seek(seek)
@@ -127,6 +130,7 @@ function* copyBlocks(input: Input, output: Output, { block, skip, count }: Block
   return copied
 }
 
+/** Formats dd's final line: the bytes copied, the elapsed seconds and the transfer rate. */
 function speed(bytes: number, took: number, isGnu: boolean): string {
   const scaled = (value: number, base: number, gap: string, end: string) => {
     const units = ['', base === 1_000 ? 'k' : 'K', 'M', 'G', 'T']

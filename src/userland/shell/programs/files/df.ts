@@ -1,3 +1,4 @@
+// `df`, in the variants of busybox and GNU coreutils.
 import type { Task } from '../../../../sim/task'
 import type { Mount } from '../../../files/walk'
 import { hardwareOf } from '../../hardware'
@@ -26,7 +27,7 @@ const rules: OptionRules = {
   usage: '[-PkmhTai] [-B SIZE] [-t TYPE] [FILESYSTEM]...',
 }
 
-/** Kinds that take no place. */
+/** Pseudo file systems, which use no disk space. `df` lists them only with `-a`. */
 const without = new Set(['proc', 'sysfs', 'cgroup2', 'devpts', 'mqueue'])
 
 export function* df(process: Process): Task<number> {
@@ -80,7 +81,10 @@ export function* df(process: Process): Task<number> {
   return code
 }
 
-/** A volume with a limit is as large as that; all else stands on the machine's disk. */
+/**
+ * Returns a mount's size and usage in bytes. A volume with a size limit has that size; any other
+ * mount has the size of the machine's disk.
+ */
 function roomOf({ tree }: Mount, disk: number): { size: number; used: number } {
   const size = Number.isFinite(tree.bytesMax) ? tree.bytesMax : disk
   return { size, used: Math.min(size, Math.max(0, tree.written)) }

@@ -1,3 +1,4 @@
+// `du`, in the variants of busybox and GNU coreutils.
 import { type Task, wait } from '../../../../sim/task'
 import type { FileNode } from '../../../files/node'
 import type { Options } from '../../getopt'
@@ -47,7 +48,7 @@ class Usage {
   readonly #process: Process
   readonly #options: Options
   readonly #depthMax: number
-  /** A file with two names is there once. */
+  /** The hard-linked files that have been counted, so that each is counted only once. */
   readonly #seen = new Set<FileNode>()
   code = 0
 
@@ -57,7 +58,10 @@ class Usage {
     this.#depthMax = options.has('s') ? 0 : Number(options.value('d') ?? Number.POSITIVE_INFINITY)
   }
 
-  /** In bytes, with all that is in it. */
+  /**
+   * Returns the size in bytes of a file or a directory tree, and prints the sizes that the options
+   * select.
+   */
   *measure(path: string, node: FileNode, depth: number): Task<number> {
     const rest = this.#process.busy()
     if (rest) yield* wait(rest)

@@ -1,3 +1,4 @@
+// `file`, with a small built-in subset of libmagic's signatures.
 import type { Task } from '../../../../sim/task'
 import { errorText } from '../../../files/errno'
 import { type FileNode, programIn } from '../../../files/node'
@@ -62,7 +63,7 @@ function kindOf(node: FileNode): string {
   return content.includes('\n') ? text : `${text}, with no line terminators`
 }
 
-/** No character that a text has: neither a space of some kind nor an escape. */
+/** Whether a byte marks a file as binary: a control character other than BEL through CR, or ESC. */
 function isBinary(byte: string): boolean {
   const code = byte.charCodeAt(0)
   return code < 32 && (code < 7 || code > 13) && code !== 27

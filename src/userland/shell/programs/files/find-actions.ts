@@ -10,7 +10,10 @@ import { shortDate } from './ls-long'
 import { diskKb, linksOf, modeText, sizeOf } from './node-facts'
 import { folderName } from './paths'
 
-/** What a word like `-exec` does with a file; undefined: there is no such action. */
+/**
+ * Parses a `find` action such as `-print` or `-exec`, with its arguments. Undefined if `primary` is
+ * not an action.
+ */
 export function newAction(word: string, words: Words): Test | undefined {
   const { process, search } = words
   const isGnu = process.style === 'gnu'
@@ -22,14 +25,14 @@ export function newAction(word: string, words: Words): Test | undefined {
     }
   }
   if (word === '-prune') {
-    // biome-ignore lint/correctness/useYield: it never has to wait
+    // biome-ignore lint/correctness/useYield: a predicate is a task, but `-prune` never waits
     return function* (found) {
       found.isPruned = true
       return true
     }
   }
   if (word === '-quit') {
-    // biome-ignore lint/correctness/useYield: it never has to wait
+    // biome-ignore lint/correctness/useYield: a predicate is a task, but `-quit` never waits
     return function* () {
       search.isOver = true
       return true
@@ -60,7 +63,10 @@ export function newAction(word: string, words: Words): Test | undefined {
   return /^-(exec|ok)(dir)?$/.test(word) ? execution(word, words) : undefined
 }
 
-/** `-exec … ;` for each file, or `-exec … {} +` for all that were found. */
+/**
+ * Parses `-exec … ;`, which runs a command for each file, or `-exec … {} +`, which runs it once for
+ * all files.
+ */
 function execution(word: string, words: Words): Test {
   const { process, search } = words
   const command: string[] = []
@@ -75,7 +81,7 @@ function execution(word: string, words: Words): Test {
         if (paths.length === 0) return true
         return yield* run(process, [...command.slice(0, -1), ...paths])
       })
-      // biome-ignore lint/correctness/useYield: it never has to wait
+      // biome-ignore lint/correctness/useYield: a predicate is a task, but collecting a path never waits
       return function* ({ path }) {
         paths.push(path)
         return true

@@ -3,7 +3,7 @@ import { newAction } from './find-actions'
 import { always, ExpressionFault, type Search, type Test, type Words } from './find-search'
 import { newTest } from './find-tests'
 
-/** A text says what is wrong. */
+/** Parses the expression of a `find` command. Returns an error message if it is invalid. */
 export function parseExpression(process: Process, args: readonly string[]): Search | string {
   try {
     return new Parser(process, args).parse()
@@ -107,7 +107,7 @@ class Parser implements Words {
   }
 }
 
-// biome-ignore lint/correctness/useYield: it never has to wait
+// biome-ignore lint/correctness/useYield: a predicate is a task, but a constant never waits
 const never: Test = function* () {
   return false
 }

@@ -1,45 +1,56 @@
+// The types that the parser and the directory walk of `find` share.
 import type { Task } from '../../../../sim/task'
 import type { FileNode } from '../../../files/node'
 import type { Process } from '../../process'
 
+/** A file that `find` is visiting. */
 export interface Found {
   readonly path: string
   readonly name: string
   readonly node: FileNode
   readonly depth: number
-  /** What is in it is not looked at. */
+  /** Set by `-prune`: `find` does not descend into this directory. */
   isPruned: boolean
 }
 
+/** A test, an action or a whole expression of `find`, evaluated for one file. */
 export type Test = (found: Found) => Task<boolean>
 
-/** What an expression asks for, and what it says of the search as a whole. */
+/**
+ * A parsed `find` expression: its predicate, its global options and the state that its actions
+ * share.
+ */
 export interface Search {
   test: Test
   depthMin: number
   depthMax: number
-  /** What is in a folder comes before it. */
+  /** Whether a directory's contents are evaluated before the directory itself (`-depth`). */
   isDeepFirst: boolean
   follows: boolean
-  /** Nothing more is looked at. */
+  /** Set by `-quit`: `find` visits no more files. */
   isOver: boolean
-  /** What is still to be done when all has been found; false: it failed. */
+  /**
+   * The `-exec … {} +` commands, which run after the directory walk. Each returns false if it
+   * fails.
+   */
   readonly finishers: (() => Task<boolean>)[]
 }
 
-/** Words of an expression, taken one after the other. */
+/** Reads the arguments of a `find` expression in order. */
 export interface Words {
   readonly process: Process
   readonly search: Search
-  /** The value of a primary; the fault when there is none. */
+  /**
+   * Consumes the argument of the primary `name`. Throws a `FindExpressionError` if it is missing.
+   */
   value(name: string): string
   next(): string | undefined
 }
 
-/** Says in its message what is wrong with an expression. */
+/** An invalid `find` expression. The message is printed to the user. */
 export class ExpressionFault extends Error {}
 
-// biome-ignore lint/correctness/useYield: it never has to wait
+// biome-ignore lint/correctness/useYield: a predicate is a task, but a constant never waits
 export const always: Test = function* () {
   return true
 }

@@ -9,18 +9,25 @@ import { linksOf, sizeOf } from './node-facts'
 
 type Check = (found: Found) => boolean
 
-/** What a word like `-name` asks of a file; undefined: there is no such test. */
+/**
+ * Parses a `find` test or global option, such as `-name` or `-maxdepth`. Undefined if `primary` is
+ * neither.
+ */
 export function newTest(word: string, words: Words): Test | undefined {
   const make = tests[word]
   if (!make) return undefined
   const check = make(words, word)
   if (check === undefined) return always
-  // biome-ignore lint/correctness/useYield: it never has to wait
+  // biome-ignore lint/correctness/useYield: a predicate is a task, but a test never waits
   return function* (found) {
     return check(found)
   }
 }
 
+/**
+ * The parsers of find's tests and global options, by name. A parser returns undefined for a primary
+ * that is always true.
+ */
 const tests: { readonly [word: string]: (words: Words, word: string) => Check | undefined } = {
   '-name': byPattern(({ name }) => name),
   '-iname': byPattern(({ name }) => name, true),
@@ -108,7 +115,10 @@ function byPattern(of: (found: Found) => string, ignoresCase = false) {
   }
 }
 
-/** The whole path must match. Groups and choices are written `\(`, `\|`. */
+/**
+ * Returns the parser of `-regex` or `-iregex`. The whole path must match, and groups and
+ * alternatives are written `\(` and `\|`.
+ */
 function byRegex(ignoreCase: boolean) {
   return (words: Words, word: string): Check => {
     const pattern = words.value(word)
@@ -145,7 +155,10 @@ function ofType(words: Words, word: string): Check {
   return ({ node }) => letters.some((letter) => types[letter] === node.type)
 }
 
-/** `+5`: more than five; `-5`: fewer; `5`: just as many. */
+/**
+ * Parses a numeric argument of `find`: `+5` matches more than 5, `-5` less than 5, and `5` exactly
+ * 5.
+ */
 function counted(text: string, count: (found: Found) => number): Check {
   const [, sign, digits] = /^([-+]?)(\d+)/.exec(text) ?? []
   const wanted = Number(digits)
@@ -177,6 +190,10 @@ function ofSize(words: Words, word: string): Check {
   return counted(number, ({ node }) => Math.ceil(sizeOf(node) / unit))
 }
 
+/**
+ * Returns the parser of a test such as `-mtime`, which counts a file's age in units of
+ * `unitSeconds`.
+ */
 function byAge(unit: number) {
   return (words: Words, word: string): Check => {
     const now = words.process.computer.now()
@@ -193,7 +210,10 @@ function newer(words: Words, word: string): Check {
   throw new ExpressionFault(`${name}: No such file or directory`)
 }
 
-/** `644`: just that; `-600`: all of these bits; `/111`: one of them. */
+/**
+ * Parses `-perm`: `644` matches exactly that mode, `-600` all of those bits, and `/111` any of
+ * them.
+ */
 function ofMode(words: Words, word: string): Check {
   const text = words.value(word)
   const [, sign, rest = ''] = /^([-/+]?)(.*)$/.exec(text) ?? []

@@ -1,3 +1,4 @@
+// `find`, in the variants of busybox and GNU findutils.
 import { type Task, wait } from '../../../../sim/task'
 import { errorText } from '../../../files/errno'
 import type { OptionRules } from '../../options'

@@ -1,6 +1,6 @@
 const units = ['', 'K', 'M', 'G', 'T', 'P']
 
-/** `4.9K`, `12K`: as GNU rounds, always up, and with a decimal only below ten. */
+/** Formats a size like GNU's `-h` (`4.9K`, `12K`): rounded up, with a decimal only below ten. */
 export function gnuSize(bytes: number, base = 1_024): string {
   let value = bytes
   let unit = 0
@@ -15,7 +15,7 @@ export function gnuSize(bytes: number, base = 1_024): string {
   return whole === base ? `1.0${units[unit + 1]}` : `${whole}${units[unit]}`
 }
 
-/** `4.9K`, `12.0K`: as busybox rounds. */
+/** Formats a size like busybox's `-h` (`4.9K`, `12.0K`): rounded to the nearest tenth. */
 export function busyboxSize(bytes: number): string {
   let value = bytes
   let unit = 0

@@ -22,7 +22,7 @@ import { tree } from './tree'
 import { truncate } from './truncate'
 import { sync, which } from './which'
 
-/** Programs that work on files, by the names that files give them. */
+/** The file utilities, by the program name that a simulated binary contains. */
 export const filePrograms = {
   basename,
   chgrp,

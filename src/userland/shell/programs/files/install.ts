@@ -1,3 +1,4 @@
+// `install`, in the variants of busybox and GNU coreutils.
 import type { Task } from '../../../../sim/task'
 import { Accounts } from '../../accounts'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'

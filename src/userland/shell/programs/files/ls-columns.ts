@@ -1,15 +1,16 @@
+// The multi-column layout of `ls -C` and `ls -x`.
 import type { Style } from '../../process'
 
 interface Cell {
   readonly text: string
-  /** Without colours. */
+  /** The cell's width on screen, not counting color escape sequences. */
   readonly width: number
 }
 
 interface Page {
   readonly width: number
   readonly style: Style
-  /** Lines are filled one after the other; else columns are. */
+  /** Whether names fill the layout row by row (`ls -x`) instead of column by column. */
   readonly isAcross: boolean
 }
 
@@ -34,7 +35,10 @@ export function inColumns(cells: readonly Cell[], page: Page): string {
   return text
 }
 
-/** GNU jumps with tabs where it can, unless lines are filled. */
+/**
+ * Returns the padding between two screen columns. GNU's `ls` uses tabs where it can, except with
+ * `-x`.
+ */
 function gap(from: number, to: number, { style, isAcross }: Page): string {
   let text = ''
   let at = from
@@ -50,14 +54,17 @@ function gap(from: number, to: number, { style, isAcross }: Page): string {
   return text
 }
 
-/** All columns are as wide as the longest name. */
+/** Returns the column widths of busybox's `ls`, in which every column fits the longest name. */
 function busyboxWidths(cells: readonly Cell[], { width }: Page): readonly number[] {
   const column = Math.max(...cells.map((cell) => cell.width)) + 2
   const count = Math.max(1, Math.min(cells.length, Math.floor(width / column)))
   return Array(count).fill(column)
 }
 
-/** As many columns as fit, each as wide as it must be. */
+/**
+ * Returns the column widths of GNU's `ls`: as many columns as fit, each as wide as its own longest
+ * name.
+ */
 function gnuWidths(cells: readonly Cell[], { width, isAcross }: Page): readonly number[] {
   for (let count = Math.min(cells.length, Math.floor(width / 3)); count > 1; count--) {
     const rows = Math.ceil(cells.length / count)

@@ -7,7 +7,7 @@ import type { Process } from '../../process'
 import { busyboxSize, gnuSize } from './human-size'
 import { diskKb, linksOf, modeText, sizeOf } from './node-facts'
 
-/** One line to be: a name as it is shown, and what it names. */
+/** A file that `ls` lists, with the name to print for it. */
 export interface Entry {
   readonly name: string
   readonly path: string
@@ -16,7 +16,9 @@ export interface Entry {
 
 type ShowName = (name: string, node: FileNode) => string
 
-/** Lines of `ls -l`. GNU makes columns as wide as they must be, busybox knows their width before. */
+/**
+ * Formats the lines of `ls -l`. GNU sizes each column to its contents; busybox uses fixed widths.
+ */
 export class LongFormat {
   readonly #process: Process
   readonly #options: Options
@@ -36,7 +38,7 @@ export class LongFormat {
       .padEnd(7)
   }
 
-  /** What -i and -s put before a name. */
+  /** Returns the inode (`-i`) and block count (`-s`) columns that precede each entry. */
   prefixes(entries: readonly Entry[]): string[] {
     const options = this.#options
     const column = (values: readonly string[], width: number) => {
@@ -133,7 +135,10 @@ export class LongFormat {
   }
 }
 
-/** With its hour, or with its year when that is half a year away. */
+/**
+ * Formats a date as `ls -l` does: with the time of day if it is within the last six months, and
+ * with the year otherwise.
+ */
 export function shortDate(time: Micros, now: Micros): string {
   const age = now - time
   const isRecent = age > -seconds(900) && age < seconds(15_778_476)

@@ -2,7 +2,7 @@ import type { FileNode } from '../../../files/node'
 import type { Options } from '../../getopt'
 import type { Style } from '../../process'
 
-/** The name with the sign of its kind behind it: -F and -p. */
+/** Appends the type indicator of `ls -F` or `ls -p` (`/`, `@` or `*`) to a file name. */
 export function marked(name: string, node: FileNode, options: Options, style: Style): string {
   const all = options.has('F') || options.has('classify') || options.has('file-type')
   if (node.type === 'folder') return all || options.has('p') ? `${name}/` : name
@@ -11,7 +11,10 @@ export function marked(name: string, node: FileNode, options: Options, style: St
   return node.type === 'file' && (node.mode & 0o111) !== 0 ? `${name}*` : name
 }
 
-/** As a terminal shows it: folders blue, links cyan, programs green. */
+/**
+ * Colors a file name as `ls --color` does: directories blue, symlinks cyan, devices yellow and
+ * executables green.
+ */
 export function colored(name: string, node: FileNode, style: Style): string {
   const isProgram = node.type === 'file' && (node.mode & 0o111) !== 0
   const colour = { folder: '34', link: '36', device: '33', file: isProgram ? '32' : undefined }[

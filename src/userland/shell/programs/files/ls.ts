@@ -1,3 +1,4 @@
+// `ls`, in the variants of busybox and GNU coreutils.
 import { type Task, wait } from '../../../../sim/task'
 import type { FileNode } from '../../../files/node'
 import type { Options } from '../../getopt'
@@ -72,7 +73,7 @@ class Listing {
   readonly #options: Options
   readonly #isGnu: boolean
   #hasPrinted = false
-  /** Whether a line tells which folder is shown. */
+  /** Whether each directory's listing starts with a `PATH:` header line. */
   isNamed = false
   code = 0
 
@@ -82,13 +83,16 @@ class Listing {
     this.#isGnu = process.style === 'gnu'
   }
 
-  /** Undefined after a complaint. Links are followed with -L, and those that are operands unless -l. */
+  /**
+   * Returns the file that an operand names, or undefined after printing an error. A symlink is
+   * followed with `-L` or `-H`, and in the short format without `-d`.
+   */
   *look(path: string, isShort: boolean): Task<FileNode | undefined> {
     const { files } = this.#process
     const follows = this.#options.has('L') || this.#options.has('H')
     const isTarget = follows || (isShort && !this.#options.has('d'))
     const found = files.stat(path, isTarget)
-    // What leads nowhere is shown as a link.
+    // A dangling symlink is listed as the link itself.
     const shown =
       !found.ok && !follows && found.error === 'ENOENT' ? files.stat(path, false) : found
     if (shown.ok) return shown.value
@@ -137,7 +141,7 @@ class Listing {
   *print(entries: readonly Entry[]): Task<void> {
     this.#hasPrinted = true
     const { style } = this.#process
-    // Into a pipe, names are for a program.
+    // When the output is not a terminal, `ls` defaults to one name per line and no color.
     const terminal = keyboardOf(this.#process)?.terminal
     const options = this.#options
     const when = options.has('color') ? options.value('color') : this.#isGnu ? 'never' : 'auto'

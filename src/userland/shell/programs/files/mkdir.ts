@@ -1,3 +1,4 @@
+// `mkdir` and `rmdir`, in the variants of busybox and GNU coreutils.
 import type { Task } from '../../../../sim/task'
 import { errorText } from '../../../files/errno'
 import type { UserFiles } from '../../../files/file-system'
@@ -44,7 +45,10 @@ export function* mkdir(process: Process): Task<number> {
   return code
 }
 
-/** The folders of a path that are missing. A file in the way is tried too, for its fault. */
+/**
+ * Returns the directories that `mkdir -p` must create, outermost first. A component that exists but
+ * is not a directory is included, so that creating it fails with an error.
+ */
 function withParents(files: UserFiles, path: string): readonly string[] {
   const found = files.stat(path)
   if (found.ok) return found.value.type === 'folder' ? [] : [path]

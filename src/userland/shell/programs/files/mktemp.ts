@@ -1,3 +1,4 @@
+// `mktemp`, in the variants of busybox and GNU coreutils.
 import type { Task } from '../../../../sim/task'
 import { errorText } from '../../../files/errno'
 import { type OptionRules, parseOptions } from '../../options'

@@ -1,4 +1,7 @@
-/** `644`, `u+x,go-w`: gives what becomes of a mode; undefined for what is no such text. */
+/**
+ * Parses a mode such as `644` or `u+x,go-w` into a function from a file's old mode to its new mode.
+ * Undefined if the string is invalid.
+ */
 export function parseMode(
   text: string,
   umask = 0o022,
@@ -6,7 +9,7 @@ export function parseMode(
   if (/^[0-7]{1,5}$/.test(text)) {
     const mode = Number.parseInt(text, 8)
     if (mode > 0o7777) return undefined
-    // The groups' bits of a folder stay when a number says nothing of them.
+    // A directory keeps its setuid and setgid bits, unless the octal mode has five digits.
     return (old, isFolder) => (isFolder && text.length < 5 ? mode | (old & 0o6000) : mode)
   }
   const clauses = text.split(',').map((clause) => parseClause(clause, umask))
@@ -16,6 +19,7 @@ export function parseMode(
 
 type Change = (mode: number, isFolder: boolean) => number
 
+/** The mode bits that each of `u`, `g`, `o` and `a` affects. */
 const places: { readonly [who: string]: number } = { u: 0o4700, g: 0o2070, o: 0o1007, a: 0o7777 }
 
 function parseClause(clause: string, umask: number): Change | undefined {

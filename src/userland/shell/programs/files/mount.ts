@@ -1,3 +1,5 @@
+// `mount` and `umount`, in the variants of busybox and util-linux. Only bind mounts and tmpfs can
+// be mounted.
 import type { Task } from '../../../../sim/task'
 import { FileTree } from '../../../files/tree'
 import { hardwareOf } from '../../hardware'
@@ -11,7 +13,7 @@ const rules: OptionRules = {
   usage: '[OPTIONS] [-o OPT] DEVICE NODE',
 }
 
-/** CAP_SYS_ADMIN, which containers do not have. */
+/** The bit of CAP_SYS_ADMIN, which containers do not have by default. */
 const administrates = 2 ** 21
 
 function mayMount({ computer, files }: Process): boolean {

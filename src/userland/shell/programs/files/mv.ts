@@ -1,3 +1,4 @@
+// `mv`, in the variants of busybox and GNU coreutils.
 import type { Task } from '../../../../sim/task'
 import { type Errno, errorText } from '../../../files/errno'
 import type { Options } from '../../getopt'

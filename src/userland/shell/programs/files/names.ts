@@ -1,3 +1,4 @@
+// `basename`, `dirname`, `readlink` and `realpath`, in the variants of busybox and GNU coreutils.
 import type { Task } from '../../../../sim/task'
 import { errorText, type FileResult } from '../../../files/errno'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
@@ -39,7 +40,7 @@ const dirnameRules: OptionRules = {
 
 export function* dirname(process: Process): Task<number> {
   const isGnu = process.style === 'gnu'
-  // Busybox counts its words before it looks at them.
+  // Busybox's `dirname` checks the number of arguments before it parses options.
   if (!isGnu && process.args.length > 2) return yield* reportUsageError(process, dirnameRules)
   const options = yield* parseOptions(process, dirnameRules)
   if (typeof options === 'number') return options
@@ -122,7 +123,10 @@ export function* realpath(process: Process): Task<number> {
   return code
 }
 
-/** `f`: the last name may be missing; `e`: nothing may; `m`: all may. */
+/**
+ * Resolves a path to its canonical form. `mode` is the `readlink` option: with `f` the last
+ * component may be missing, with `e` none may, and with `m` any may.
+ */
 function realPathOf({ files }: Process, path: string, how: string): FileResult<string> {
   const found = files.find(path)
   if (how === 'm' && !found.ok) {

@@ -1,19 +1,22 @@
 import type { FileNode } from '../../../files/node'
 
-/** What `stat` says of its size. */
+/** Returns a file's size in bytes, as `stat` reports it. */
 export function sizeOf(node: FileNode): number {
   if (node.isLive || node.type === 'device') return 0
   if (node.type === 'folder') return 4_096
   return node.type === 'link' ? node.target.length : node.content.length
 }
 
-/** What it takes on the disk, in KiB: whole blocks of 4. */
+/** Returns a file's disk usage in KiB, rounded up to 4 KiB blocks. */
 export function diskKb(node: FileNode): number {
   if (node.type === 'link') return 0
   return Math.ceil(sizeOf(node) / 4_096) * 4
 }
 
-/** Each subfolder has a name for its parent: `..`. */
+/**
+ * Returns a file's hard link count. A directory has two, plus one for the `..` entry of each
+ * subdirectory.
+ */
 export function linksOf(node: FileNode): number {
   if (node.type === 'file') return node.links ?? 1
   if (node.type !== 'folder') return 1
@@ -24,12 +27,15 @@ export function linksOf(node: FileNode): number {
 
 const letters = { file: '-', folder: 'd', link: 'l', device: 'c' }
 
-/** `drwxr-xr-x` */
+/** Formats a file's type and permissions as `ls -l` does, such as `drwxr-xr-x`. */
 export function modeText(node: FileNode): string {
   return letters[node.type] + rightsText(node.mode)
 }
 
-/** `rwxr-xr-x`; the special bits stand where they change the right to execute. */
+/**
+ * Formats permission bits, such as `rwxr-xr-x`. The setuid, setgid and sticky bits appear in the
+ * execute positions.
+ */
 export function rightsText(mode: number): string {
   const text = [...'rwxrwxrwx'].map((letter, i) => (mode & (0o400 >> i) ? letter : '-'))
   const special: [number, number, string][] = [

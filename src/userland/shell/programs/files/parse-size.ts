@@ -1,6 +1,9 @@
 const letters = 'KMGTP'
 
-/** `10`, `4k`, `1M`, `1MB` (of 1000), `2x512`; undefined for what is no such number. */
+/**
+ * Parses a size such as `10`, `4k`, `1M`, `1MB` (powers of 1000) or `2x512`. Undefined if the
+ * string is invalid.
+ */
 export function parseSize(text: string): number | undefined {
   const factors = text.split('x').map(parseOne)
   return factors.reduce<number | undefined>(

@@ -1,10 +1,11 @@
-/** The last name of a path, as `basename` gives it. */
+/** Returns the last component of a path, like `basename`. */
 export function baseName(path: string): string {
   const bare = path.replace(/\/+$/, '')
   if (bare === '') return path === '' ? '' : '/'
   return bare.slice(bare.lastIndexOf('/') + 1)
 }
 
+/** Returns a path without its last component, like `dirname`. */
 export function folderName(path: string): string {
   const bare = path.replace(/\/+$/, '')
   if (bare === '') return path === '' ? '.' : '/'

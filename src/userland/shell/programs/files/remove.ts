@@ -9,11 +9,11 @@ interface RemoveOptions {
   readonly isForced?: boolean
   readonly asks?: boolean
   readonly isVerbose?: boolean
-  /** Also a folder that is empty. */
+  /** Whether an empty directory is removed even without recursion (`rm -d`). */
   readonly takesFolders?: boolean
 }
 
-/** Removes a file, or a folder with all that is in it. False when something stays. */
+/** Removes a file or a directory tree, as `rm` does. Returns false after printing an error. */
 export function* removeAll(process: Process, path: string, options: RemoveOptions): Task<boolean> {
   const rest = process.busy()
   if (rest) yield* wait(rest)

@@ -1,3 +1,4 @@
+// `rm` and `unlink`, in the variants of busybox and GNU coreutils.
 import type { Task } from '../../../../sim/task'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
@@ -58,7 +59,7 @@ export function* rm(process: Process): Task<number> {
   return code
 }
 
-/** Removes one name. */
+/** The `unlink` program, which removes a single file. */
 export function* unlink(process: Process): Task<number> {
   const options = yield* parseOptions(process, { short: '', usage: 'FILE' })
   if (typeof options === 'number') return options

@@ -1,3 +1,4 @@
+// `stat`, in the variants of busybox and GNU coreutils.
 import type { Task } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import { errorText } from '../../../files/errno'
@@ -85,7 +86,7 @@ function unescaped(text: string): string {
   )
 }
 
-/** What a format may ask of a file. */
+/** Expands the `%` directives of a `stat` format for one file. */
 export class Facts {
   readonly #values: { readonly [letter: string]: string | number }
   readonly #isGnu: boolean

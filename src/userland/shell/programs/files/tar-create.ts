@@ -10,9 +10,10 @@ import { fileStream, type Output } from '../../streams'
 import { joined } from './paths'
 import { isExcluded, memberLine } from './tar-members'
 
-/** GNU's archives are whole multiples of 20 blocks. */
+/** GNU tar pads an archive to a multiple of its record size, 20 blocks. */
 const recordBytes = 20 * blockBytes
 
+/** Implements `tar c`, and returns the exit code. */
 export function* createArchive(process: Process, options: Options): Task<number> {
   const { files, style } = process
   const isGnu = style === 'gnu'
@@ -47,13 +48,19 @@ class NewArchive {
   readonly #options: Options
   readonly #output: Output
   readonly #accounts: Accounts
-  /** The archive itself must not get into it. */
+  /**
+   * The output file, which must not be added to the archive. Undefined if the output is not a
+   * regular file.
+   */
   readonly #own: FileNode | undefined
   readonly #isGnu: boolean
-  /** By which name a file with several is in it already. */
+  /**
+   * The path under which each hard-linked file was first archived. Its later paths are stored as
+   * links to that member.
+   */
   readonly #names = new Map<FileNode, string>()
   #size = 0
-  /** What is compressed is written at the end. */
+  /** With `-z`, the uncompressed archive, which is compressed and written at the end. */
   #held = ''
   #hasTold = false
   #hasFailed = false
@@ -128,7 +135,10 @@ class NewArchive {
     else if (!(yield* this.#output.write(bytes))) this.#hasFailed = true
   }
 
-  /** Members have no way back to the root. */
+  /**
+   * Returns the member name for a path. Without `-P`, a leading `/` and everything up to the last
+   * `..` are stripped, with a warning the first time.
+   */
   *#nameOf(path: string): Task<string> {
     if (this.#options.has('P')) return path
     const name = path.replace(/^(?:.*\/)?\.\.(?=\/|$)/, '').replace(/^\/+/, '')
@@ -167,7 +177,7 @@ class NewArchive {
       this.#options.entries.filter(({ name }) => name === 'v').length > 1,
       this.#isGnu,
     )
-    // Where the archive goes to the output, names go beside it.
+    // When the archive goes to standard output, the member names go to standard error.
     if ((this.#options.value('f') ?? '-') === '-') yield* this.#process.errors.write(line)
     else yield* this.#process.print(line)
   }

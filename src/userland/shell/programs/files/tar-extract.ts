@@ -10,7 +10,7 @@ import { fileStream, readAll } from '../../streams'
 import { folderName, joined } from './paths'
 import { isExcluded, memberLine } from './tar-members'
 
-/** `tar x` and, where nothing is written, `tar t`. */
+/** Implements `tar x`, or `tar t` if `isList` is set. Returns the exit code. */
 export function* extractArchive(process: Process, options: Options, isList: boolean): Task<number> {
   const isGnu = process.style === 'gnu'
   const archive = yield* readArchive(process, options.value('f') ?? '-')
@@ -69,7 +69,10 @@ export function* extractArchive(process: Process, options: Options, isList: bool
   return hasFailed ? (isGnu ? 2 : 1) : 0
 }
 
-/** All of it, as it was before it was compressed. Undefined after a complaint. */
+/**
+ * Reads a whole archive, and decompresses it if it is gzipped. Returns undefined after printing an
+ * error.
+ */
 function* readArchive(process: Process, from: string): Task<string | undefined> {
   const isGnu = process.style === 'gnu'
   let input = process.input
@@ -97,7 +100,10 @@ class Extraction {
   readonly #options: Options
   readonly #folder: string
   readonly #accounts: Accounts
-  /** What is put into a folder changes its time: it is set at the end. */
+  /**
+   * The modification times to set on directories at the end, because extracting a file into a
+   * directory changes its time.
+   */
   readonly #folders: [path: string, modified: Micros][] = []
   hasFailed = false
 

@@ -3,7 +3,10 @@ import { formatDate } from '../../dates'
 import { matches } from '../../language/pattern'
 import { rightsText } from './node-facts'
 
-/** A pattern keeps out what it names, at any depth, and all that is in it. */
+/**
+ * Whether a path matches one of tar's `--exclude` patterns. A pattern can match the trailing
+ * components of a path at any depth.
+ */
 export function isExcluded(path: string, patterns: readonly string[]): boolean {
   const parts = path.replace(/\/+$/, '').split('/')
   return patterns.some((pattern) => {
@@ -14,7 +17,9 @@ export function isExcluded(path: string, patterns: readonly string[]): boolean {
 
 const letters = { file: '-', folder: 'd', link: 'l', 'hard link': 'h', other: 'c' }
 
-/** A line of `tar t`; with `isLong` as `ls -l` shows it. */
+/**
+ * Formats a member's line for `tar t`: only its path, or with `isLong` a line like that of `ls -l`.
+ */
 export function memberLine(member: TarMember, isLong: boolean, isGnu: boolean): string {
   const { path, type, mode, user, uid, group, gid, content, modified, target } = member
   if (!isLong) return `${path}\n`

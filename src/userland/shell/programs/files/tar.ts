@@ -1,3 +1,4 @@
+// `tar`, in the variants of busybox and GNU tar. It creates, lists and extracts archives.
 import type { Task } from '../../../../sim/task'
 import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
@@ -77,7 +78,10 @@ export function* tar(process: Process): Task<number> {
   return yield* refuse(process, text)
 }
 
-/** GNU's tar names another way to learn more than the rest of GNU. */
+/**
+ * Prints a usage error and returns the exit code. Unlike other GNU programs, GNU tar suggests
+ * `--usage` as well as `--help`.
+ */
 function* refuse(process: Process, text: string | undefined): Task<number> {
   if (process.style === 'gnu') {
     yield* process.reportError(text ?? '')
@@ -93,7 +97,10 @@ function* refuse(process: Process, text: string | undefined): Task<number> {
   return typeof options === 'number' ? 1 : 1
 }
 
-/** `tar xvf all.tar -C to`: letters without a dash take their values from the words behind them. */
+/**
+ * Converts tar's old option style, as in `tar xvf all.tar`, to dashed options. Letters that take a
+ * value consume the following arguments in order.
+ */
 function withDashes(args: readonly string[]): readonly string[] {
   const [letters = '', ...rest] = args
   if (letters === '' || letters.startsWith('-')) return args

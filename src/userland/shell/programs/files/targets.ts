@@ -10,8 +10,9 @@ interface Target {
 }
 
 /**
- * Where `cp`, `mv` and `install` put each of their operands. A text says which operand is missing; a
- * number is the exit code when several should go into what is no folder.
+ * Pairs each source operand of `cp`, `mv` or `install` with its destination. Returns a usage
+ * message if an operand is missing, or an exit code after printing an error if the destination
+ * should be a directory and is not.
  */
 export function* targetsOf(
   process: Process,

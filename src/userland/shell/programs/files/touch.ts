@@ -1,3 +1,4 @@
+// `touch`, in the variants of busybox and GNU coreutils.
 import type { Task } from '../../../../sim/task'
 import type { Micros } from '../../../../sim/time'
 import type { Options } from '../../getopt'
@@ -31,7 +32,10 @@ export function* touch(process: Process): Task<number> {
   return code
 }
 
-/** Undefined after a complaint. */
+/**
+ * Returns the time that `touch` sets: from `-r`, `-d` or `-t`, or else the current time. Returns
+ * undefined after printing an error.
+ */
 function* timeOf(process: Process, options: Options): Task<Micros | undefined> {
   const now = process.computer.now()
   const isGnu = process.style === 'gnu'

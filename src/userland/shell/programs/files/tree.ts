@@ -7,7 +7,7 @@ import { joined } from './paths'
 
 const rules: OptionRules = { short: 'adfL:', usage: '[PATH]...' }
 
-/** Folders with what is in them, drawn as branches. */
+/** The `tree` program, which prints directories and their contents as a tree. */
 export function* tree(process: Process): Task<number> {
   const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options

@@ -1,3 +1,4 @@
+// `truncate`, in the variants of busybox and GNU coreutils.
 import type { Task } from '../../../../sim/task'
 import { errorText } from '../../../files/errno'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'

@@ -1,3 +1,4 @@
+// `which`, in the variants of busybox and debianutils, and `sync`.
 import type { Task } from '../../../../sim/task'
 import { executeAccess } from '../../../files/user'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
@@ -27,8 +28,8 @@ export function* which(process: Process): Task<number> {
   return code
 }
 
-/** All that is written is on the disk already. */
-// biome-ignore lint/correctness/useYield: it never has to wait
+/** The `sync` program does nothing, because the simulated file system does not buffer writes. */
+// biome-ignore lint/correctness/useYield: a program is a task, but `sync` never waits
 export function* sync(): Task<number> {
   return 0
 }
