@@ -1,3 +1,4 @@
+// Name resolution and DNS queries for the network programs.
 import { parseIpv6 } from '../../../../api/machinery/ipv6'
 import { type Task, wait } from '../../../../sim/task'
 import { type Micros, seconds } from '../../../../sim/time'
@@ -11,7 +12,7 @@ import type { Process } from '../../process'
 const usualPatience = seconds(30)
 const namePort = 53
 
-/** What `/etc/resolv.conf` says. */
+/** Reads the resolver settings from `/etc/resolv.conf`. A missing file gives the defaults. */
 export function resolverOf(files: UserFiles): ResolverSettings {
   const read = files.read('/etc/resolv.conf')
   return parseResolvConf(read.ok ? textOf(read.value) : '')
@@ -20,18 +21,23 @@ export function resolverOf(files: UserFiles): ResolverSettings {
 export const isAddress = (text: string) =>
   /^\d+(\.\d+){3}$/.test(text) || parseIpv6(text) !== undefined
 
-/** What `-4` or `-6` asks for. */
+/** An IP address family, as selected by `-4` or `-6`. */
 export type Family = 4 | 6
 
 export const familyOf = (address: string): Family => (address.includes(':') ? 6 : 4)
 
 interface Search {
   readonly address: string | undefined
-  /** Why there is none, as the C library says it. */
+  /**
+   * The reason that resolution failed, in the words of glibc's `gai_strerror`. Empty on success.
+   */
   readonly why: string
 }
 
-/** The first address of a name, of one family if that was asked for. */
+/**
+ * Resolves a host name to its first address, like `getaddrinfo`. If `family` is set, only addresses
+ * of that family count.
+ */
 export function* findAddress(
   { computer }: Process,
   name: string,
@@ -53,7 +59,7 @@ export function* findAddress(
   return { address, why }
 }
 
-/** The same for who tells no reason. */
+/** Resolves a host name to its first address. Undefined if resolution fails, for any reason. */
 export function* addressOf(process: Process, name: string, patience?: Micros) {
   const { address } = yield* findAddress(process, name, patience)
   return address
@@ -67,7 +73,10 @@ export interface ServerQuestion {
   readonly message: DnsMessage
 }
 
-/** Asks one name server for exactly this; an answer that is too long for a packet by TCP. */
+/**
+ * Sends one query to one name server, without the search list. Retries over TCP if the UDP response
+ * is truncated.
+ */
 export function* askServer(
   process: Process,
   question: ServerQuestion,
@@ -83,7 +92,7 @@ export function* askServer(
   return yield* askServer(process, { ...question, isTcp: true })
 }
 
-/** Under what an address is asked for its name. */
+/** Returns the `in-addr.arpa` or `ip6.arpa` name under which an address has its PTR record. */
 export function reverseName(address: string): string {
   const groups = parseIpv6(address)
   if (groups) {

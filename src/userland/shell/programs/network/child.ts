@@ -4,7 +4,9 @@ import { findExecutable } from '../../execute'
 import type { Process } from '../../process'
 import { inputOf, outputTo } from '../../streams'
 
-/** Runs a command with this input, and gives what it printed. */
+/**
+ * Runs a command as a child process with the given standard input, and returns its standard output.
+ */
 export function* outputOf(process: Process, args: readonly string[], input: Bytes): Task<Bytes> {
   const { computer, variables, errors, pid } = process
   const files = process.files.copy()

@@ -1,17 +1,18 @@
 import type { Micros } from '../../../../sim/time'
 
+/** The weekday names, starting with Thursday because 1 January 1970 was a Thursday. */
 const days = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed']
 const months = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ')
 const secondsPerDay = 86_400
 
-/** A moment taken apart, in UTC. */
+/** A wall-clock time split into its calendar fields, in UTC. */
 export interface Moment {
   readonly year: number
-  /** From 1. */
+  /** The month, from 1 for January to 12. */
   readonly month: number
   readonly day: number
   readonly weekday: string
-  /** `00:00:00`. */
+  /** The time of day, as `HH:MM:SS`. */
   readonly time: string
 }
 
@@ -36,13 +37,13 @@ function isLeap(year: number): boolean {
   return year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0)
 }
 
-/** `Thu Jan  1 00:00:00 UTC 2026`. */
+/** Formats a time as `date` does by default: `Thu Jan  1 00:00:00 UTC 2026`. */
 export function clock(wall: Micros): string {
   const { year, month, day, weekday, time } = momentOf(wall)
   return `${weekday} ${months[month - 1]} ${String(day).padStart(2)} ${time} UTC ${year}`
 }
 
-/** `2026-01-01 00:00:00`. */
+/** Formats a time as `2026-01-01 00:00:00`, in UTC. */
 export function plainClock(wall: Micros): string {
   const { year, month, day, time } = momentOf(wall)
   return `${year}-${String(month).padStart(2, '0')}-${String(day).padStart(2, '0')} ${time}`

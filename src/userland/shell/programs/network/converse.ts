@@ -6,8 +6,8 @@ import type { Process } from '../../process'
 const patience = seconds(30)
 
 /**
- * Sends what is read, and prints what comes back: a request of HTTP when it is whole, anything else
- * line by line.
+ * Sends standard input to a server and prints its responses, for `nc` and `telnet`. An HTTP request
+ * is sent once it is complete; other input is sent line by line.
  */
 export function* converse(
   process: Process,
@@ -37,7 +37,7 @@ export function* converse(
       )
       if (!outcome.ok) return
       yield* process.write(outcome.value)
-      // The server has hung up.
+      // The server closes the connection after this 400 response.
       if (/^HTTP\/1.1 400 .*\r\nConnection: close\r\n/s.test(outcome.value)) return
     }
     if (part === '') return

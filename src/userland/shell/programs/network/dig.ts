@@ -1,3 +1,4 @@
+// BIND's `dig` and `host`.
 import type { Task } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import {
@@ -16,7 +17,7 @@ import { askServer, findAddress, isAddress, resolverOf, reverseName } from './ad
 import { clock } from './clock'
 
 const version = '9.20.11-4-Debian'
-/** What dig asks for unless told otherwise. */
+/** The EDNS UDP payload size that `dig` advertises by default, in bytes. */
 const packetMax = 1_232
 
 interface Question {
@@ -56,7 +57,10 @@ function readQuestion(process: Process): Question {
   return question
 }
 
-/** The last answer, or why there is none from any of its attempts. */
+/**
+ * Queries each name in turn until a response has answer records, and returns the last response. If
+ * every attempt for a name fails, returns the errors instead.
+ */
 function* ask(
   process: Process,
   { name, type, server, port, flags }: Question,
@@ -105,7 +109,10 @@ const faultWords: { readonly [fault in NetworkError]: string } = {
   again: 'not found',
 }
 
-/** Texts in columns, as they are written with tabs: the next one begins at `to`, or after a space. */
+/**
+ * Formats a line of columns, padded with tabs as `dig` does. Each cell starts at its screen column,
+ * or one position after the previous cell if that is too long.
+ */
 function columns(parts: readonly (readonly [text: string, to: number])[]): string {
   let line = ''
   let at = 0

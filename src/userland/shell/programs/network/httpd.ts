@@ -25,7 +25,10 @@ function page(status: number, title: string, text: string): HttpResponse {
   return { status, headers: { 'Content-type': 'text/html', Connection: 'close' }, body }
 }
 
-/** Busybox's web server: serves the folder that it is given. */
+/**
+ * Busybox's `httpd`, which serves the files of the directory given by `-h`, or of the working
+ * directory.
+ */
 export function* httpd(process: Process): Task<number> {
   const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
@@ -71,7 +74,7 @@ export function* httpd(process: Process): Task<number> {
     }
   }
   if (options.has('f')) return yield* program(process)
-  // Without -f it goes on by itself, and its first process ends.
+  // Without `-f`, `httpd` daemonizes: the server runs as a child of PID 1, and this process exits.
   const { args, variables, input, output, errors } = process
   process.computer.processes.start({
     program,

@@ -1,10 +1,14 @@
+// `ip`, `ifconfig`, `route` and `arp`. Their output is derived from the computer's IP addresses.
 import { formatIpv6, parseIpv6 } from '../../../../api/machinery/ipv6'
 import type { Task } from '../../../../sim/task'
 import type { Network } from '../../../net/network'
 import { hardwareOf as hardwareFacts } from '../../hardware'
 import type { Process } from '../../process'
 
-/** A pod's interface has its address in the hardware's: `0a:58:0a:f4:01:05`. */
+/**
+ * Returns the MAC address of a pod's interface: `0a:58` followed by its IPv4 address, such as
+ * `0a:58:0a:f4:01:05`.
+ */
 function hardwareOf(address: string): string {
   const parts = address.split('.').map((part) => Number(part).toString(16).padStart(2, '0'))
   return ['0a', '58', ...parts].join(':')
@@ -21,19 +25,25 @@ function subnetOf(address: string): {
 
 const netAdmin = 2 ** 12
 
-/** Whether the process may change interfaces and routes. */
+/** Whether the process can change interfaces and routes: it runs as root and has CAP_NET_ADMIN. */
 function mayChange({ files, computer }: Process): boolean {
   const { capabilities = 0 } = hardwareFacts(computer)
   return files.user.uid === 0 && Math.floor(capabilities / netAdmin) % 2 === 1
 }
 
-/** The address that an interface gives itself, by the hardware's. */
+/**
+ * Returns an interface's IPv6 link-local address, derived by EUI-64 from the MAC address that
+ * belongs to its IPv4 address.
+ */
 function linkLocalOf(address: string): string {
   const [a = 0, b = 0, c = 0, d = 0] = address.split('.').map(Number)
   return formatIpv6([0xfe80, 0, 0, 0, 0x0858, (a << 8) + 0xff, 0xfe00 + b, (c << 8) + d])
 }
 
-/** `fd00:10:244:1::3` lies in `fd00:10:244:1::/64`. */
+/**
+ * Returns the /64 subnet of an IPv6 address and its gateway: `fd00:10:244:1::3` is in
+ * `fd00:10:244:1::/64`.
+ */
 function subnetOf6(address: string): { readonly net: string; readonly gateway: string } {
   const groups = [...(parseIpv6(address) ?? []).slice(0, 4), 0, 0, 0]
   return { net: formatIpv6([...groups, 0]), gateway: formatIpv6([...groups, 1]) }
@@ -41,7 +51,7 @@ function subnetOf6(address: string): { readonly net: string; readonly gateway: s
 
 const forever = '       valid_lft forever preferred_lft forever\n'
 
-/** What `ip addr` says of the addresses of IPv6, where the interface has some. */
+/** Formats the `inet6` lines of `ip addr` for eth0. Empty if the interface has no IPv6 address. */
 function inet6Of({ address, address6 }: Network): string {
   if (address6 === undefined) return ''
   const lines = [`${address6}/64 scope global`, `${linkLocalOf(address)}/64 scope link`]
@@ -68,7 +78,8 @@ export function* ip(process: Process): Task<number> {
   const isBrief = args.some((arg) => /^-br(ief)?$/.test(arg))
   const [object = '', ...rest] = args.filter((arg) => !arg.startsWith('-'))
   if (/^(add|del|delete|set|change|replace|flush)$/.test(rest[0] ?? '')) {
-    // What is changed is not kept: nobody here looks at it.
+    // A permitted change succeeds but is not stored, because nothing in the simulation would read
+    // it.
     if (mayChange(process)) return 0
     const text = 'RTNETLINK answers: Operation not permitted'
     yield* process.errors.write(process.style === 'gnu' ? `${text}\n` : `ip: ${text}\n`)

@@ -1,3 +1,4 @@
+// `nc`, in the variants of busybox and OpenBSD netcat.
 import { Channel, Future, type Task, wait } from '../../../../sim/task'
 import { millis, seconds } from '../../../../sim/time'
 import type { Bytes } from '../../../files/bytes'
@@ -41,6 +42,7 @@ const faults: { readonly [fault in NetworkError]: string } = {
   again: 'bad address',
 }
 
+/** Roughly how long Linux retries a TCP SYN before `connect` times out. */
 const kernelPatience = seconds(130)
 const scannedMax = 65_535
 
@@ -80,7 +82,7 @@ function* connect(process: Process, options: Options, host: string, port: number
     )
     return 1
   }
-  // Nobody hears whether a packet has arrived.
+  // UDP has no handshake, so connecting always succeeds.
   const outcome = options.has('u')
     ? { ok: true as const }
     : yield* wait(network.connect(address, port, patience))
@@ -111,7 +113,10 @@ function* connect(process: Process, options: Options, host: string, port: number
   return 0
 }
 
-/** Prints what comes, and answers with what it reads. */
+/**
+ * Implements `nc -l`: prints what a client sends, and responds with standard input. With `-e`, a
+ * program gets the data and provides the response.
+ */
 function* listen(process: Process, options: Options): Task<number> {
   const { network } = process.computer
   const port = Number(options.value('p') ?? options.operands.at(-1))
@@ -157,7 +162,7 @@ function* listen(process: Process, options: Options): Task<number> {
         reply.resolve(input)
       } else reply.resolve(yield* outputOf(process, [program, ...options.operands], bytes))
     } while (options.has('k'))
-    // What was answered must leave before the port closes.
+    // Wait for the response to be sent before the port closes.
     yield* wait(process.computer.sleep(millis(1)))
     return 0
   } finally {

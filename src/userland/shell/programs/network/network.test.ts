@@ -32,7 +32,10 @@ function newComputer(owner = '') {
   return new TestComputer(files, networkPrograms, network)
 }
 
-/** What is said, first to the output and then to the errors, and the exit code. */
+/**
+ * Runs a command line on a new computer, and returns its standard output, standard error and exit
+ * code.
+ */
 function answerTo(line: string, owner = '', input = '') {
   const ran = newComputer(owner).run(line.split(' '), { input, patience: seconds(200) })
   return [ran.stdout, ran.stderr, ran.code]
@@ -75,12 +78,12 @@ describe('curl', () => {
     expect(answerTo(line)).toEqual([stdout, stderr, code])
   })
 
-  it('shows its meter where there is no terminal', () => {
+  it('prints its progress meter when there is no terminal', () => {
     expect(answerTo('curl web')[1]).toMatch(/^ {2}% Total {4}% Received/)
   })
 })
 
-describe('wget of busybox', () => {
+describe('busybox wget', () => {
   it.each([
     ['wget -qO- web/a', 'GET /a \n', '', 0],
     ['wget -qO- web/none', '', 'wget: server returned error: HTTP/1.1 404 Not Found\n', 1],
@@ -99,7 +102,7 @@ describe('wget of busybox', () => {
   })
 })
 
-describe('wget of GNU', () => {
+describe('GNU wget', () => {
   it.each([
     ['wget -qO- web/a', 'GET /a \n', '', 0],
     ['wget -qO- web/none', '', '', 8],
@@ -118,7 +121,7 @@ describe('wget of GNU', () => {
   })
 })
 
-describe('names', () => {
+describe('DNS tools', () => {
   const head = 'Server:\t\t10.96.0.10\nAddress:\t10.96.0.10:53\n\n'
   it.each([
     [
@@ -138,7 +141,7 @@ describe('names', () => {
     expect(answerTo(line)).toEqual([stdout, '', code])
   })
 
-  it('are tried with the search list, and the misses told', () => {
+  it('nslookup tries each search domain, and busybox also reports the failed names', () => {
     const [stdout, , code] = answerTo('nslookup web')
     expect(stdout).toContain('Name:\tweb.default.svc.cluster.local\nAddress: 10.96.1.2\n')
     expect(stdout).toContain("** server can't find web.svc.cluster.local: NXDOMAIN\n")
@@ -176,7 +179,7 @@ describe('connections', () => {
     expect(answerTo(line, '', input)).toEqual([stdout, stderr, code])
   })
 
-  it('nc waits for one, prints it and answers with what it reads', () => {
+  it('nc -l accepts a connection, prints the request and responds with its standard input', () => {
     const c = newComputer()
     const nc = c.start(['nc', '-l', '-p', '99'], { input: 'HTTP/1.1 201 Created\r\n\r\nmade\n' })
     c.advance(seconds(1))
@@ -186,7 +189,7 @@ describe('connections', () => {
     expect(nc.code).toBe(0)
   })
 
-  it('ping counts', () => {
+  it('ping reports how many packets it sent and received', () => {
     const [stdout, , code] = answerTo('ping -c 2 web')
     expect(stdout).toMatch(
       /^PING web \(10.96.1.2\): 56 data bytes\n64 bytes from 10.96.1.2: seq=0 ttl=64 time=0\.\d+ ms\n/,
@@ -200,7 +203,7 @@ describe('connections', () => {
     )
   })
 
-  it('are listed', () => {
+  it('netstat and ss list listening sockets, and ip lists addresses', () => {
     const c = newComputer()
     c.start(['nc', '-l', '-p', '99'])
     c.advance(seconds(1))

@@ -1,3 +1,4 @@
+// `nslookup`, in the variants of busybox and BIND.
 import type { Task } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import { type DnsMessage, type DnsRecord, newDnsQuery } from '../../../dns/message'
@@ -13,7 +14,7 @@ const attempts = 2
 interface Lookup {
   readonly name: string
   readonly server: string
-  /** What was asked for; missing: addresses. */
+  /** The record type that the user requested. Undefined means address records. */
   readonly type: string | undefined
   readonly head: string
 }
@@ -48,7 +49,10 @@ function* usage(process: Process): Task<number> {
   return 1
 }
 
-/** Undefined when no server answers, which has then been told. */
+/**
+ * Queries the name server, with a retry. Returns undefined after printing an error if the server
+ * does not respond.
+ */
 function* ask(
   process: Process,
   { server }: Pick<Lookup, 'server'>,
@@ -79,7 +83,10 @@ function* ask(
 
 const bare = (name: string) => name.replace(/\.$/, '')
 
-/** One line for each record, two for an address. */
+/**
+ * Formats a record as `nslookup` prints it: two lines for an address or an SOA record, and one line
+ * for other types.
+ */
 function shown({ name, type, data }: DnsRecord, isGnu: boolean): string {
   const value = isGnu ? data : bare(data)
   const texts: { readonly [type: string]: string } = {
@@ -113,11 +120,14 @@ function* reverse(process: Process, lookup: Lookup): Task<number> {
   return lines ? 0 : 1
 }
 
-/** Whoever has both families, and asks for no type, is told of both. */
+/**
+ * Whether to query AAAA records as well as A records: the computer is dual-stack and the user
+ * requested no type.
+ */
 const asksBoth = ({ computer }: Process, { type }: Lookup): boolean =>
   type === undefined && computer.network.address6 !== undefined
 
-/** Each name of the search list in turn, until one has an answer. */
+/** BIND's `nslookup`, which tries each name from the search list until one has answer records. */
 function* bindLookup(process: Process, lookup: Lookup): Task<number> {
   const { name, type = 'A', head } = lookup
   let last: DnsMessage | undefined
@@ -134,7 +144,10 @@ function* bindLookup(process: Process, lookup: Lookup): Task<number> {
   return 1
 }
 
-/** Busybox asks for all at once, and adds the search list only to names without a dot. */
+/**
+ * Busybox's `nslookup`, which queries every candidate name and prints all results. It applies the
+ * search list only to names without a dot.
+ */
 function* busyboxLookup(process: Process, lookup: Lookup): Task<number> {
   const { search } = resolverOf(process.files)
   const { name, type, head } = lookup
@@ -152,7 +165,7 @@ function* busyboxLookup(process: Process, lookup: Lookup): Task<number> {
     first += lines ? `${lines}\n` : missing(full, answer)
     const six = asksBoth(process, lookup) ? yield* ask(process, lookup, full, 'AAAA') : undefined
     const more = six?.answers.map((record) => shown(record, false)).join('') ?? ''
-    // The question for IPv6 has an empty answer where there is a name without such an address.
+    // The AAAA query prints nothing for a name that exists but has no IPv6 address.
     second += more ? `${more}\n` : isKnown ? '' : missing(full, answer)
     if (!lines && !more) isMissing = true
     if (more) hasSix = true
@@ -162,7 +175,10 @@ function* busyboxLookup(process: Process, lookup: Lookup): Task<number> {
   return isMissing ? 1 : 0
 }
 
-/** As busybox 1.28 did it, which courses still use: like any program, with the search list. */
+/**
+ * The `nslookup` of busybox 1.28, which Kubernetes courses still use. It resolves names like any
+ * other program, with the search list.
+ */
 export const oldNslookup: Program = function* (process) {
   const [name, given] = process.args.slice(1)
   if (name === undefined) return yield* usage(process)
@@ -180,6 +196,7 @@ export const oldNslookup: Program = function* (process) {
   return 0
 }
 
+/** Returns the name in an address's PTR record, with a leading space. Empty if there is none. */
 function* nameBehind(process: Process, server: string, address: string): Task<string> {
   const message = newDnsQuery(`${reverseName(address)}.`, 'PTR', process.computer.random(65_536))
   const answer = yield* askServer(process, { server, patience, message })

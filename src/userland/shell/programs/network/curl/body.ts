@@ -11,7 +11,10 @@ export interface Body {
 
 const boundary = '------------------------d74496d66958873e'
 
-/** What is sent along; a text is why it cannot be read. */
+/**
+ * Builds the request body from curl's upload, data and form options. Returns an error message if a
+ * file cannot be read, and undefined if the request has no body.
+ */
 export function* readBody(process: Process, options: CurlOptions): Task<Body | string | undefined> {
   const upload = options.value('upload-file')
   if (upload !== undefined) {

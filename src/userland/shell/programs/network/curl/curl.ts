@@ -1,3 +1,4 @@
+// The `curl` command-line tool, for HTTP and HTTPS URLs.
 import { encodeBase64 } from '../../../../../api/machinery/base64'
 import { type Task, wait } from '../../../../../sim/task'
 import { seconds } from '../../../../../sim/time'
@@ -51,7 +52,7 @@ export function* curl(process: Process): Task<number> {
   return code
 }
 
-/** `{a,b}` and `[1-3]`. */
+/** Expands curl's URL globs, `{a,b}` and `[1-3]`, into a list of URLs. */
 function expanded(url: string): readonly string[] {
   const found = /\{([^}]*)\}|\[(\d+)-(\d+)\]/.exec(url)
   if (!found) return [url]
@@ -62,7 +63,10 @@ function expanded(url: string): readonly string[] {
   return parts.flatMap((part) => expanded(url.replace(whole, part)))
 }
 
-/** One address of the command line, from its first request to what is written at the end. */
+/**
+ * Fetches one URL of the command line, including its retries, its redirects and the `--write-out`
+ * output.
+ */
 class Download {
   readonly #process: Process
   readonly #options: CurlOptions
@@ -239,7 +243,10 @@ class Download {
     return failed ? 22 : 0
   }
 
-  /** To the terminal, or to the file that was asked for. */
+  /**
+   * Writes to standard output, or to the file selected by `-o` or `-O`. Returns the error, or
+   * undefined on success.
+   */
   *#write(bytes: Bytes, address?: WebAddress): Task<CurlFault | undefined> {
     const options = this.#options
     const remote = options.has('remote-name') || options.has('remote-name-all')

@@ -2,7 +2,10 @@ const head = `  % Total    % Received % Xferd  Average Speed   Time    Time     
                                  Dload  Upload   Total   Spent    Left  Speed
 `
 
-/** What curl shows on `stderr` while it works, when its output goes to no terminal. */
+/**
+ * Formats the progress meter of a completed transfer. curl prints it to standard error unless the
+ * response goes to a terminal.
+ */
 export function meterText(received: number, sent: number, seconds: number): string {
   const speed = (bytes: number) => amount(seconds > 0 ? bytes / seconds : 0)
   const total = received + sent
@@ -18,10 +21,10 @@ export function meterText(received: number, sent: number, seconds: number): stri
 export const zero =
   '\r  0     0    0     0    0     0      0      0 --:--:-- --:--:-- --:--:--     0\r'
 
-/** A meter that never got further. */
+/** The progress meter of a transfer that failed before any data arrived. */
 export const emptyMeter = `${head}${zero}`
 
-/** In five places: `12345`, `97.6k`, `1024M`. */
+/** Formats a byte count in five characters for the progress meter: `12345`, `976k`, `97.6M`. */
 function amount(bytes: number): string {
   const whole = Math.round(bytes)
   if (whole < 100_000) return String(whole).padStart(5)

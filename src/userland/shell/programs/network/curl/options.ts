@@ -1,4 +1,7 @@
-/** Long names by their letters; a colon after a name: it has a value. */
+/**
+ * The long name of each of curl's short options. A trailing colon means that the option takes a
+ * value.
+ */
 const letters: { readonly [letter: string]: string } = {
   a: 'append',
   A: 'user-agent:',
@@ -45,6 +48,10 @@ const letters: { readonly [letter: string]: string } = {
   '6': 'ipv6',
 }
 
+/**
+ * More of curl's long options, separated by whitespace. A trailing colon means that the option
+ * takes a value.
+ */
 const more = `anyauth basic ca-native cacert: capath: cert-type: ciphers: compressed connect-timeout:
   connect-to: create-dirs data-ascii: data-binary: data-raw: data-urlencode: digest dns-servers:
   doh-url: expect100-timeout: fail-early fail-with-body form-string: http0.9 http1.1 http2
@@ -69,13 +76,16 @@ export interface CurlOptions {
   has(name: string): boolean
   value(name: string): string | undefined
   values(name: string): readonly string[]
-  /** All that tells of a body, in its order. */
+  /**
+   * The options that make up the request body (`--data*`, `--json` and `--form*`), in command-line
+   * order.
+   */
   readonly data: readonly (readonly [name: string, value: string])[]
 }
 
 const bodies = /^(data(-\w+)?|json|form(-string)?)$/
 
-/** A text is what is wrong with the command line. */
+/** Parses curl's command line. Returns an error message if it is invalid. */
 export function readCurlOptions(args: readonly string[]): CurlOptions | string {
   const given: (readonly [name: string, value: string])[] = []
   const urls: string[] = []

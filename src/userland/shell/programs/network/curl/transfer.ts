@@ -12,17 +12,20 @@ export interface Transfer {
   readonly address: string
 }
 
-/** Why curl gives up: its exit code, and what it says. */
+/** A failure of curl: its exit code and its error message. */
 export interface CurlFault {
   readonly code: number
   readonly text: string
   readonly isRefused?: boolean
 }
 
+/** Roughly how long Linux retries a TCP SYN before `connect` times out. */
 const kernelPatience = seconds(130)
 const noLimit = seconds(86_400)
 
-/** One request and its answer, with what `-v` tells of them. */
+/**
+ * Resolves the host, connects and sends one request. With `-v`, prints each step to standard error.
+ */
 export function* transfer(
   process: Process,
   options: CurlOptions,
@@ -89,11 +92,14 @@ function* nothing(): Task<void> {}
 
 const listOf = (addresses: readonly string[] = []) => addresses.join(', ') || '(none)'
 
-/** The address by which another one is asked. */
+/** Returns the local address that is used to reach `remote`: the address of the same IP family. */
 const own = ({ address, address6 }: Network, other: string) =>
   other.includes(':') ? (address6 ?? '::') : address
 
-/** `--resolve host:port:address` and `--connect-to host:port:host:port`. */
+/**
+ * Applies `--resolve host:port:address` and `--connect-to host:port:host:port`, and returns the
+ * host and port to connect to.
+ */
 function resolvedTo(options: CurlOptions, to: WebAddress): { host: string; port: number } {
   for (const rule of options.values('resolve')) {
     const [name, port, address = ''] = rule.replace(/^[+]/, '').split(':')
@@ -163,7 +169,7 @@ function requestText(request: HttpRequest, to: WebAddress): string {
   return `> ${request.method} ${request.path} ${version}\r\n${lines.join('')}> \r\n* Request completely sent off\n`
 }
 
-/** `user-agent` as people write it. */
+/** Capitalizes a header name: `user-agent` becomes `User-Agent`. */
 function headerName(name: string): string {
   return name.replace(
     /(^|-)([a-z])/g,
@@ -193,6 +199,7 @@ export function requestFor(
   return to.scheme === 'https' ? { ...request, tls: to.host } : request
 }
 
+/** Parses a timeout in seconds. Undefined if it is missing or not positive. */
 function timeOf(text: string | undefined): Micros | undefined {
   const number = Number(text)
   return text === undefined || !(number > 0) ? undefined : Math.round(seconds(number))

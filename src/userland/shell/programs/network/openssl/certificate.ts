@@ -1,3 +1,4 @@
+// Creates and verifies X.509 certificates and PKCS #10 certificate requests, in DER.
 import { der, derOid, parseDer, partsOf } from '../../../../../api/machinery/der'
 import { fromPem } from '../../../../../api/machinery/pem'
 import type { Micros } from '../../../../../sim/time'
@@ -17,14 +18,14 @@ const dayMicros = 86_400_000_000
 export interface Issue {
   readonly subject: readonly Attribute[]
   readonly issuer: readonly Attribute[]
-  /** The public key's value. */
+  /** The subject's public key, as a DER `SubjectPublicKeyInfo`. */
   readonly key: Bytes
   readonly signer: RsaKey
   readonly from: Micros
   readonly days: number
   readonly serial: Bytes
   readonly isAuthority: boolean
-  /** `DNS:a,IP:1.2.3.4`. */
+  /** The subject alternative names, such as `DNS:a,IP:1.2.3.4`. Undefined if there are none. */
   readonly names: string | undefined
 }
 
@@ -60,7 +61,10 @@ export function newCertificate(issue: Issue): Bytes {
   return signed(info, issue.signer)
 }
 
-/** `20260101000000Z`; with two digits for the year before 2050. */
+/**
+ * Encodes a time as a DER `UTCTime` before 2050, and as a `GeneralizedTime` (`20500101000000Z`)
+ * from then on.
+ */
 function moment(time: Micros): Bytes {
   const { year, month, day, time: clock } = momentOf(time)
   const two = (number: number) => String(number).padStart(2, '0')
@@ -86,6 +90,7 @@ export interface Request {
   readonly isSigned: boolean
 }
 
+/** Parses a PEM certificate request and checks its self-signature. Undefined if it is malformed. */
 export function readRequest(text: string): Request | undefined {
   const [whole] = parseDer(fromPem(text, 'CERTIFICATE REQUEST') ?? '') ?? []
   const [info, , signature] = partsOf(whole)
@@ -95,7 +100,7 @@ export function readRequest(text: string): Request | undefined {
   return { subject: parseDistinguishedName(subject), key: key.fullBytes, isSigned }
 }
 
-/** Whether the authority's key has signed the certificate. */
+/** Whether a PEM certificate names the CA as its issuer and is signed by the CA's key. */
 export function isIssuedBy(text: string, authority: X509): boolean {
   const [whole] = parseDer(fromPem(text, 'CERTIFICATE') ?? '') ?? []
   const [info, , signature] = partsOf(whole)

@@ -1,7 +1,10 @@
 const withValue =
   /^(in|out|key|keyout|subj|days|newkey|config|extensions|reqexts|extfile|addext|CA|CAkey|CAserial|set_serial|CAfile|CApath|passin|passout|inform|outform|algorithm|pkeyopt|connect|servername|checkend|ext|sigopt|nameopt|reqopt|certopt|host|port|salt|pass|kfile|iter|signkey)$/
 
-/** Flags of one hyphen, those with a value followed by it. */
+/**
+ * Parses openssl's flags, which have a single hyphen. A flag that takes a value is followed by it
+ * as a separate argument.
+ */
 export class OpensslFlags {
   readonly #given = new Map<string, string>()
   readonly rest: string[] = []

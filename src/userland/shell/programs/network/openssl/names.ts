@@ -2,7 +2,10 @@ import { der, derOid } from '../../../../../api/machinery/der'
 import { type Attribute, attributeOids } from '../../../../codecs/x509'
 import { type Bytes, bytesOf } from '../../../../files/bytes'
 
-/** `/C=DE/O=dev/CN=jane`; a text is what is wrong with it. */
+/**
+ * Parses a `-subj` argument such as `/C=DE/O=dev/CN=jane`. Returns an error message if it is
+ * invalid.
+ */
 export function readSubject(text: string): readonly Attribute[] | string {
   if (!text.startsWith('/')) {
     return `subject name is expected to be in the format /type0=value0/type1=value1/type2=... where characters may be escaped by \\. This name is not in that format: '${text}'`
@@ -25,7 +28,7 @@ export function derName(name: readonly Attribute[]): Bytes {
   return der(0x30, ...sets)
 }
 
-/** `DNS:a,IP:1.2.3.4`. */
+/** Encodes subject alternative names such as `DNS:a,IP:1.2.3.4` as DER `GeneralNames`. */
 export function derNames(text: string): Bytes {
   const names = text.split(',').map((one) => {
     const [, kind = '', value = ''] = /^\s*(\w+):\s*(.*?)\s*$/.exec(one) ?? []

@@ -7,7 +7,7 @@ function newComputer() {
   return new TestComputer({ 'bin/openssl': newProgram('openssl') }, { openssl })
 }
 
-it('makes keys, requests and certificates that hold', () => {
+it('creates keys, requests and certificates that pass verification', () => {
   const c = newComputer()
   const run = (line: string) => {
     const { stdout, stderr, code } = c.run(['openssl', ...line.split(' ')])

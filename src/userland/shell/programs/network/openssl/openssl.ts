@@ -20,7 +20,10 @@ const version = 'OpenSSL 3.5.4 30 Sep 2025 (Library: OpenSSL 3.5.4 30 Sep 2025)\
 const usualDays = 30
 const randomMax = 1_048_576
 
-/** Keys, requests and certificates, as far as clusters ask for them. */
+/**
+ * The `openssl` program, limited to the key, request and certificate commands and the few utilities
+ * that cluster administrators use.
+ */
 export function* openssl(process: Process): Task<number> {
   const [name = '', ...args] = process.args.slice(1)
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined
@@ -54,7 +57,10 @@ class OpensslTool {
     return 1
   }
 
-  /** The text of a file, or what it reads when none is named. Undefined when there is none. */
+  /**
+   * Reads a file, or standard input if `path` is undefined. Returns undefined after printing an
+   * error if the file cannot be read.
+   */
   *read(path: string | undefined, what: string): Task<string | undefined> {
     if (path === undefined) return yield* readAll(this.process.input)
     const read = this.process.files.read(path)
@@ -65,7 +71,10 @@ class OpensslTool {
     return undefined
   }
 
-  /** To the file that `-out` names. */
+  /**
+   * Writes to a file, by default the `-out` file, or to standard output if there is none. Returns
+   * the exit code.
+   */
   *write(text: Bytes, path = this.flags.text('out'), mode = 0o644): Task<number> {
     if (path === undefined) {
       yield* this.process.write(text)
@@ -133,14 +142,20 @@ function fileText({ process }: OpensslTool, path: string | undefined): string {
   return read?.ok ? textOf(read.value) : ''
 }
 
-/** The subject that a configuration gives under `[dn]`. */
+/**
+ * Returns the subject from the `CN = …` and similar lines of the `-config` file, in `-subj` syntax.
+ * Undefined if there are no such lines.
+ */
 function subjectIn(tool: OpensslTool): string | undefined {
   const text = fileText(tool, tool.flags.text('config'))
   const pairs = [...text.matchAll(/^\s*(C|ST|L|O|OU|CN)\s*=\s*(.+?)\s*$/gm)]
   return pairs.length > 0 ? pairs.map(([, key, value]) => `/${key}=${value}`).join('') : undefined
 }
 
-/** `subjectAltName = DNS:a`, or `@alt_names` with `DNS.1 = a`. */
+/**
+ * Returns the subject alternative names from a config file: `subjectAltName = DNS:a`, or
+ * `@alt_names` with lines such as `DNS.1 = a`. Undefined if there are none.
+ */
 function namesIn(tool: OpensslTool, path: string | undefined): string | undefined {
   const text = fileText(tool, path)
   const direct = /^\s*subjectAltName\s*=\s*(.+?)\s*$/m.exec(text)?.[1]
@@ -212,6 +227,7 @@ function factsOf({ flags }: OpensslTool, certificate: X509, text: string): reado
   return facts.flatMap(([flag, fact]) => (flags.has(flag) ? fact() : []))
 }
 
+/** Converts a certificate time, `YYYYMMDDHHMMSS`, to Unix seconds. */
 function secondsOf(digits: string): number {
   const [, year, month, day, hour, minute, second] = (
     /^(\d{4})(..)(..)(..)(..)(..)/.exec(digits) ?? []
@@ -229,7 +245,10 @@ function secondsOf(digits: string): number {
   return days * 86_400 + (hour ?? 0) * 3_600 + (minute ?? 0) * 60 + (second ?? 0)
 }
 
-/** Signs a request: by an authority, or by the request's own key. */
+/**
+ * Implements `openssl x509 -req`: signs a certificate request with a CA's key, or self-signs it
+ * with `-signkey`.
+ */
 function* issue(tool: OpensslTool): Task<number> {
   const { flags, process } = tool
   const text = yield* tool.read(flags.text('in'), 'certificate request')

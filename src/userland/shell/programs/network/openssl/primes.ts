@@ -1,6 +1,6 @@
 /**
- * Primes of 1,024 bits, in hexadecimal digits. Keys are made of two of them: to look for new ones takes
- * a computer longer than anybody here wants to wait. No key that is made here is a secret.
+ * Precomputed 1,024-bit primes in hexadecimal. Each RSA key uses two of them, because generating
+ * new primes would be too slow. Keys made from them are therefore not secret.
  */
 export const primes: readonly string[] = [
   [

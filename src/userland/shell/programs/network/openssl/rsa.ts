@@ -1,3 +1,4 @@
+// 2048-bit RSA keys, and PKCS #1 v1.5 signatures with SHA-256.
 import { sha256 } from '@noble/hashes/sha2.js'
 import { der, derOid, parseDer, partsOf } from '../../../../../api/machinery/der'
 import { fromPem } from '../../../../../api/machinery/pem'
@@ -9,7 +10,7 @@ const keyBytes = 256
 const null_ = der(0x05)
 const rsaEncryption = der(0x30, derOid('1.2.840.113549.1.1.1'), null_)
 export const sha256WithRsa = der(0x30, derOid('1.2.840.113549.1.1.11'), null_)
-/** What stands before a hash of SHA-256 in a signature. */
+/** The DER `DigestInfo` prefix that precedes a SHA-256 hash in a PKCS #1 v1.5 signature. */
 const hashHead = '\x30\x31\x30\x0d\x06\x09\x60\x86\x48\x01\x65\x03\x04\x02\x01\x05\x00\x04\x20'
 
 export interface RsaKey {
@@ -29,7 +30,10 @@ export function bytesOfNumber(value: bigint, size = 0): Bytes {
   return even.replace(/../g, (two) => String.fromCharCode(Number.parseInt(two, 16)))
 }
 
-/** Of a number that is not negative: its first bit must say so. */
+/**
+ * Encodes a non-negative DER `INTEGER`. A zero byte is prepended if the top bit is set, because
+ * that bit is the sign.
+ */
 export function derInteger(value: bigint): Bytes {
   const bytes = bytesOfNumber(value)
   return der(0x02, bytes.charCodeAt(0) > 127 ? `\0${bytes}` : bytes)
@@ -55,7 +59,10 @@ function power(base: bigint, by: bigint, modulus: bigint): bigint {
   return result
 }
 
-/** Of two different primes, as `random` draws them. In PKCS #8. */
+/**
+ * Creates a private key in PKCS #8 DER, from two different precomputed primes that `random`
+ * selects.
+ */
 export function newKey(random: (bound: number) => number): Bytes {
   const first = random(primes.length)
   const second = (first + 1 + random(primes.length - 1)) % primes.length
@@ -78,7 +85,7 @@ export function newKey(random: (bound: number) => number): Bytes {
   return der(0x30, derInteger(0n), rsaEncryption, der(0x04, pkcs1))
 }
 
-/** From the text of a key, in either form. */
+/** Parses a PEM private key in PKCS #8 or PKCS #1 format. Undefined if it is malformed. */
 export function readKey(text: string): RsaKey | undefined {
   const [whole] = parseDer(fromPem(text, 'PRIVATE KEY') ?? '') ?? []
   const parts = partsOf(whole)
@@ -93,7 +100,7 @@ export function publicKey({ modulus }: Pick<RsaKey, 'modulus'>): Bytes {
   return der(0x30, rsaEncryption, der(0x03, `\0${key}`))
 }
 
-/** The modulus in a public key's value. */
+/** Returns the RSA modulus in a DER `SubjectPublicKeyInfo`. */
 export function modulusOf(key: Bytes): bigint {
   const bits = partsOf(parseDer(key)?.[0])[1]
   const [modulus] = partsOf(parseDer(bits?.content.slice(1) ?? '')?.[0])

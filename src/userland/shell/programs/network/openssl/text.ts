@@ -1,16 +1,17 @@
+// Formats certificates and certificate requests as `openssl x509 -text` and `openssl req -text` do.
 import { type Attribute, formatDistinguishedName, type X509 } from '../../../../codecs/x509'
 import type { Bytes } from '../../../../files/bytes'
 import { monthName } from '../clock'
 import { bytesOfNumber, modulusOf } from './rsa'
 
-/** `0A:1B`. */
+/** Formats bytes as uppercase hexadecimal pairs, such as `0A:1B`. */
 export function colons(bytes: Bytes, sign = ':'): string {
   return [...bytes]
     .map((char) => char.charCodeAt(0).toString(16).padStart(2, '0').toUpperCase())
     .join(sign)
 }
 
-/** `Jan  1 00:00:00 2026 GMT`. */
+/** Formats a certificate time, `YYYYMMDDHHMMSS`, as `Jan  1 00:00:00 2026 GMT`. */
 export function dateText(digits: string): string {
   const [, year, month, day, hour, minute, second] =
     /^(\d{4})(..)(..)(..)(..)(..)/.exec(digits) ?? []
