@@ -107,7 +107,7 @@ export const setCredentials: Command = {
     }
     const files = new ConfigFiles(call)
     const changes = changesOf(call, userFlags)
-    // //
+    // A token and a username with password exclude each other, so setting one clears the other.
     if (flags.has('token')) Object.assign(changes, { username: undefined, password: undefined })
     else if (flags.has('username') || flags.has('password')) changes.token = undefined
     files.set('users', name, { ...files.entries('users').get(name), ...changes })
