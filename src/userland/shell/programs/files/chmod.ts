@@ -2,10 +2,10 @@
 import { type Task, wait } from '../../../../sim/task'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
-import { failed } from './faults'
+import { reportPathError } from './faults'
 import { parseMode } from './mode'
-import { rightsText } from './node-facts'
-import { joined } from './paths'
+import { formatPermissions } from './node-facts'
+import { joinPath } from './paths'
 
 const rules: OptionRules = {
   short: 'Rcvfrwxst',
@@ -19,49 +19,51 @@ export function* chmod(process: Process): Task<number> {
   // A mode can look like an option, as in `chmod -x FILE`, so it is removed before the options are
   // parsed.
   const args = process.args.slice(1)
-  const at = args.findIndex((word) => /^-[rwxXst]+(,|$)/.test(word))
-  const early = at >= 0 ? args.splice(at, 1) : []
+  const dashModeIndex = args.findIndex((arg) => /^-[rwxXst]+(,|$)/.test(arg))
+  const dashMode = dashModeIndex >= 0 ? args.splice(dashModeIndex, 1) : []
   const options = yield* parseOptions(process, rules, args)
   if (typeof options === 'number') return options
-  const operands = [...early, ...options.operands]
+  const operands = [...dashMode, ...options.operands]
   const isGnu = process.style === 'gnu'
   const reference = options.value('reference')
-  const like = reference === undefined ? undefined : process.files.stat(reference)
-  const text = like?.ok ? like.value.mode.toString(8) : operands.shift()
-  if (text === undefined) return yield* reportUsageError(process, rules, 'missing operand')
+  const referenceFile = reference === undefined ? undefined : process.files.stat(reference)
+  const modeSpec = referenceFile?.ok ? referenceFile.value.mode.toString(8) : operands.shift()
+  if (modeSpec === undefined) return yield* reportUsageError(process, rules, 'missing operand')
   if (operands.length === 0)
-    return yield* reportUsageError(process, rules, `missing operand after '${text}'`)
-  const change = parseMode(text)
-  if (!change) {
-    if (isGnu) return yield* reportUsageError(process, rules, `invalid mode: '${text}'`)
-    yield* process.reportError(`invalid mode '${text}'`)
+    return yield* reportUsageError(process, rules, `missing operand after '${modeSpec}'`)
+  const changeMode = parseMode(modeSpec)
+  if (!changeMode) {
+    if (isGnu) return yield* reportUsageError(process, rules, `invalid mode: '${modeSpec}'`)
+    yield* process.reportError(`invalid mode '${modeSpec}'`)
     return 1
   }
   let code = 0
   const apply = function* (path: string): Task<void> {
-    const rest = process.busy()
-    if (rest) yield* wait(rest)
+    const pause = process.busy()
+    if (pause) yield* wait(pause)
     const { files } = process
     const found = files.stat(path)
     if (!found.ok) {
       code = 1
       if (isGnu && files.stat(path, false).ok) {
         yield* process.reportError(`cannot operate on dangling symlink '${path}'`)
-      } else if (!options.has('f')) yield* failed(process, 'cannot access', path, found.error)
+      } else if (!options.has('f'))
+        yield* reportPathError(process, 'cannot access', path, found.error)
       return
     }
-    const old = found.value.mode
-    const isFolder = found.value.type === 'folder'
-    const mode = change(old, isFolder)
+    const oldMode = found.value.mode
+    const isDirectory = found.value.type === 'folder'
+    const mode = changeMode(oldMode, isDirectory)
     const changed = files.changeMode(path, mode)
-    if (!changed.ok) code = yield* failed(process, 'changing permissions of', path, changed.error)
-    else if (options.has('v') || (options.has('c') && old !== mode)) {
-      yield* process.print(`mode of '${path}' ${told(isGnu, old, mode)}\n`)
+    if (!changed.ok)
+      code = yield* reportPathError(process, 'changing permissions of', path, changed.error)
+    else if (options.has('v') || (options.has('c') && oldMode !== mode)) {
+      yield* process.print(`mode of '${path}' ${describeChange(isGnu, oldMode, mode)}\n`)
     }
-    if (!isFolder || !options.has('R')) return
+    if (!isDirectory || !options.has('R')) return
     const names = files.list(path)
     for (const name of names.ok ? names.value : []) {
-      const child = joined(path, name)
+      const child = joinPath(path, name)
       const node = files.stat(child, false)
       if (node.ok && node.value.type !== 'link') yield* apply(child)
     }
@@ -70,8 +72,11 @@ export function* chmod(process: Process): Task<number> {
   return code
 }
 
-function told(isGnu: boolean, old: number, mode: number): string {
-  const full = (one: number) => `${one.toString(8).padStart(4, '0')} (${rightsText(one)})`
-  if (!isGnu) return `changed to ${full(mode)}`
-  return old === mode ? `retained as ${full(mode)}` : `changed from ${full(old)} to ${full(mode)}`
+function describeChange(isGnu: boolean, oldMode: number, mode: number): string {
+  const formatMode = (one: number) =>
+    `${one.toString(8).padStart(4, '0')} (${formatPermissions(one)})`
+  if (!isGnu) return `changed to ${formatMode(mode)}`
+  return oldMode === mode
+    ? `retained as ${formatMode(mode)}`
+    : `changed from ${formatMode(oldMode)} to ${formatMode(mode)}`
 }

@@ -4,8 +4,8 @@ import { Accounts } from '../../accounts'
 import type { Options } from '../../getopt'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
-import { failed } from './faults'
-import { joined } from './paths'
+import { reportPathError } from './faults'
+import { joinPath } from './paths'
 
 const rules: OptionRules = {
   short: 'RhLHPcvf',
@@ -37,8 +37,8 @@ export function* chown(process: Process): Task<number> {
   if (text === undefined) return yield* reportUsageError(process, rules, 'missing operand')
   if (paths.length === 0)
     return yield* reportUsageError(process, rules, `missing operand after '${text}'`)
-  const owner = ownerOf(new Accounts(process.files), text)
-  if (typeof owner === 'object') return yield* change(process, options, owner, paths)
+  const owner = parseOwner(new Accounts(process.files), text)
+  if (typeof owner === 'object') return yield* changeOwners(process, options, owner, paths)
   const isGnu = process.style === 'gnu'
   const what = text.includes(':') ? 'user/group' : 'user'
   yield* process.reportError(isGnu ? `invalid ${owner}: '${text}'` : `unknown ${what} ${text}`)
@@ -54,8 +54,9 @@ export function* chgrp(process: Process): Task<number> {
   if (paths.length === 0) {
     return yield* reportUsageError(process, groupRules, `missing operand after '${text}'`)
   }
-  const gid = numberOf(text, new Accounts(process.files).groupNamed(text)?.gid)
-  if (gid !== undefined) return yield* change(process, options, { uid: undefined, gid }, paths)
+  const gid = resolveId(text, new Accounts(process.files).groupNamed(text)?.gid)
+  if (gid !== undefined)
+    return yield* changeOwners(process, options, { uid: undefined, gid }, paths)
   const isGnu = process.style === 'gnu'
   yield* process.reportError(isGnu ? `invalid group: '${text}'` : `unknown group ${text}`)
   return 1
@@ -65,14 +66,14 @@ export function* chgrp(process: Process): Task<number> {
  * Parses `USER`, `USER:GROUP`, `:GROUP` or `USER:`. Returns `'user'` or `'group'` if that part is
  * unknown.
  */
-function ownerOf(accounts: Accounts, text: string): Owner | 'user' | 'group' {
+function parseOwner(accounts: Accounts, text: string): Owner | 'user' | 'group' {
   const [user = '', group] = text.split(text.includes(':') ? ':' : '.')
   const account = accounts.userNamed(user)
-  const uid = user === '' ? undefined : numberOf(user, account?.uid)
+  const uid = user === '' ? undefined : resolveId(user, account?.uid)
   if (user !== '' && uid === undefined) return 'user'
   if (group === undefined) return { uid, gid: undefined }
   if (group === '') return { uid, gid: account?.gid }
-  const gid = numberOf(group, accounts.groupNamed(group)?.gid)
+  const gid = resolveId(group, accounts.groupNamed(group)?.gid)
   return gid === undefined ? 'group' : { uid, gid }
 }
 
@@ -80,11 +81,11 @@ function ownerOf(accounts: Accounts, text: string): Owner | 'user' | 'group' {
  * Returns the ID of the matching account, or else `text` as a numeric ID. Undefined if there is
  * neither.
  */
-function numberOf(text: string, known: number | undefined): number | undefined {
-  return known ?? (/^\d+$/.test(text) ? Number(text) : undefined)
+function resolveId(text: string, accountId: number | undefined): number | undefined {
+  return accountId ?? (/^\d+$/.test(text) ? Number(text) : undefined)
 }
 
-function* change(
+function* changeOwners(
   process: Process,
   options: Options,
   owner: Owner,
@@ -93,35 +94,36 @@ function* change(
   let code = 0
   const { files, style } = process
   const { uid, gid } = owner
-  const apply = function* (path: string, isTop: boolean): Task<void> {
-    const rest = process.busy()
-    if (rest) yield* wait(rest)
-    const follow = isTop && !options.has('h')
+  const apply = function* (path: string, isOperand: boolean): Task<void> {
+    const pause = process.busy()
+    if (pause) yield* wait(pause)
+    const follow = isOperand && !options.has('h')
     const found = files.stat(path, follow)
     if (!found.ok) {
       code = 1
-      if (!options.has('f')) yield* failed(process, 'cannot access', path, found.error)
+      if (!options.has('f')) yield* reportPathError(process, 'cannot access', path, found.error)
       return
     }
     const before = { uid: found.value.uid, gid: found.value.gid }
     const changed = files.changeOwner(path, uid, gid, follow)
-    if (!changed.ok) code = yield* failed(process, 'changing ownership of', path, changed.error)
+    if (!changed.ok)
+      code = yield* reportPathError(process, 'changing ownership of', path, changed.error)
     else {
       const isChanged = (uid ?? before.uid) !== before.uid || (gid ?? before.gid) !== before.gid
       if (options.has('v') || (options.has('c') && isChanged)) {
-        yield* process.print(`${told(process, path, before, owner)}\n`)
+        yield* process.print(`${describeChange(process, path, before, owner)}\n`)
       }
     }
     if (found.value.type !== 'folder' || !options.has('R')) return
     const names = files.list(path)
-    for (const name of names.ok ? names.value : []) yield* apply(joined(path, name), false)
+    for (const name of names.ok ? names.value : []) yield* apply(joinPath(path, name), false)
   }
   void style
   for (const path of paths) yield* apply(path, true)
   return code
 }
 
-function told(
+function describeChange(
   { files, style }: Process,
   path: string,
   before: { readonly uid: number; readonly gid: number },
@@ -130,15 +132,15 @@ function told(
   if (style !== 'gnu')
     return `changed ownership of '${path}' to ${uid ?? before.uid}:${gid ?? before.gid}`
   const accounts = new Accounts(files)
-  const name = (user: number, group: number) =>
+  const formatOwner = (user: number, group: number) =>
     [
       ...(uid === undefined ? [] : [accounts.userName(user)]),
       ...(gid === undefined ? [] : [accounts.groupName(group)]),
     ].join(':')
-  const old = name(before.uid, before.gid)
-  const now = name(uid ?? before.uid, gid ?? before.gid)
+  const oldOwner = formatOwner(before.uid, before.gid)
+  const newOwner = formatOwner(uid ?? before.uid, gid ?? before.gid)
   const what = uid === undefined ? 'group' : 'ownership'
-  return old === now
-    ? `${what} of '${path}' retained as ${now}`
-    : `changed ${what} of '${path}' from ${old} to ${now}`
+  return oldOwner === newOwner
+    ? `${what} of '${path}' retained as ${newOwner}`
+    : `changed ${what} of '${path}' from ${oldOwner} to ${newOwner}`
 }

@@ -3,32 +3,32 @@ import type { Errno } from '../../../files/errno'
 import type { FileNode } from '../../../files/node'
 import type { Process } from '../../process'
 import { confirm } from './confirm'
-import { cannot } from './faults'
-import { joined } from './paths'
+import { reportCannot } from './faults'
+import { joinPath } from './paths'
 
 export interface CopyOptions {
   readonly isRecursive?: boolean
   /** Whether symlinks are copied as symlinks (`cp -P`). Otherwise their targets are copied. */
-  readonly keepsLinks?: boolean
+  readonly preservesSymlinks?: boolean
   /** Whether the copy keeps the source's owner, mode and modification time (`cp -p`). */
-  readonly isExact?: boolean
+  readonly preservesAttributes?: boolean
   readonly isForced?: boolean
-  readonly isNew?: boolean
-  readonly isNewer?: boolean
-  readonly asks?: boolean
+  readonly skipsExisting?: boolean
+  readonly onlyIfNewer?: boolean
+  readonly isInteractive?: boolean
   readonly isVerbose?: boolean
   /**
    * Creates symlinks (`cp -s`) or hard links (`cp -l`) instead of copies. Undefined means a normal
    * copy.
    */
-  readonly as?: 'link' | 'hard link' | undefined
+  readonly linkType?: 'link' | 'hard link' | undefined
 }
 
 /**
  * Copies files and directories for `cp`, `mv` and `install`, and prints any errors to standard
  * error.
  */
-export class Copying {
+export class FileCopier {
   readonly #process: Process
   readonly #options: CopyOptions
   readonly #isGnu: boolean
@@ -36,7 +36,7 @@ export class Copying {
    * The resolved path of the current top-level source, used to detect copying a directory into
    * itself.
    */
-  #origin = ''
+  #sourceRoot = ''
 
   constructor(process: Process, options: CopyOptions) {
     this.#process = process
@@ -45,20 +45,20 @@ export class Copying {
   }
 
   /** Copies a file or a directory tree. Returns false if any part of it could not be copied. */
-  *copy(from: string, to: string, isTop = true): Task<boolean> {
+  *copy(from: string, to: string, isOperand = true): Task<boolean> {
     const process = this.#process
     const { files } = process
     const options = this.#options
-    const source = files.stat(from, !options.keepsLinks)
-    if (!source.ok) return !(yield* cannot(process, 'stat', from, source.error))
+    const source = files.stat(from, !options.preservesSymlinks)
+    if (!source.ok) return !(yield* reportCannot(process, 'stat', from, source.error))
     const node = source.value
-    const target = files.stat(to, !options.keepsLinks)
+    const target = files.stat(to, !options.preservesSymlinks)
     if (!target.ok && target.error !== 'ENOENT' && !to.endsWith('/')) {
-      return !(yield* cannot(process, 'stat', to, target.error))
+      return !(yield* reportCannot(process, 'stat', to, target.error))
     }
-    if (isTop) this.#origin = pathOf(process, from)
-    const before = target.ok ? target.value : undefined
-    if (before === node && (node.type !== 'folder' || !this.#isGnu)) {
+    if (isOperand) this.#sourceRoot = resolvedPathOf(process, from)
+    const existing = target.ok ? target.value : undefined
+    if (existing === node && (node.type !== 'folder' || !this.#isGnu)) {
       yield* process.reportError(`'${from}' and '${to}' are the same file`)
       return false
     }
@@ -67,66 +67,67 @@ export class Copying {
       yield* process.reportError(`${hint}omitting directory '${from}'`)
       return false
     }
-    if (before && node.type !== 'folder') {
-      if (options.isNew) return true
-      if (options.isNewer && before.modified >= node.modified) return true
-      if (before.type === 'folder') {
+    if (existing && node.type !== 'folder') {
+      if (options.skipsExisting) return true
+      if (options.onlyIfNewer && existing.modified >= node.modified) return true
+      if (existing.type === 'folder') {
         const text = this.#isGnu
           ? `cannot overwrite directory '${to}' with non-directory`
           : `'${to}' is a directory`
         yield* process.reportError(text)
         return false
       }
-      if (options.asks && !(yield* confirm(process, `overwrite '${to}'?`))) return true
+      if (options.isInteractive && !(yield* confirm(process, `overwrite '${to}'?`))) return true
     }
-    const isDone =
+    const isCopied =
       node.type === 'folder'
-        ? yield* this.#copyFolder(from, to, before)
+        ? yield* this.#copyDirectory(from, to, existing)
         : yield* this.#copyFile(node, from, to)
-    if (isDone && options.isExact) this.#keepFacts(node, to)
-    return isDone
+    if (isCopied && options.preservesAttributes) this.#copyAttributes(node, to)
+    return isCopied
   }
 
-  *#copyFolder(from: string, to: string, before: FileNode | undefined): Task<boolean> {
+  *#copyDirectory(from: string, to: string, existing: FileNode | undefined): Task<boolean> {
     const process = this.#process
     const { files } = process
-    if (`${pathOf(process, to)}/`.startsWith(`${this.#origin}/`)) {
+    if (`${resolvedPathOf(process, to)}/`.startsWith(`${this.#sourceRoot}/`)) {
       const text = this.#isGnu
         ? `cannot copy a directory, '${from}', into itself, '${to}'`
         : `recursion detected, omitting directory '${to}'`
       yield* process.reportError(text)
       return false
     }
-    if (before && before.type !== 'folder') {
+    if (existing && existing.type !== 'folder') {
       const text = this.#isGnu
         ? `cannot overwrite non-directory '${to}' with directory '${from}'`
         : `target '${to}' is not a directory`
       yield* process.reportError(text)
       return false
     }
-    const made = before ? undefined : files.makeDirectory(to)
-    if (made && !made.ok) return !(yield* cannot(process, 'create directory', to, made.error))
-    if (this.#isGnu && made) yield* this.#tell(from, to)
+    const created = existing ? undefined : files.makeDirectory(to)
+    if (created && !created.ok)
+      return !(yield* reportCannot(process, 'create directory', to, created.error))
+    if (this.#isGnu && created) yield* this.#printVerbose(from, to)
     const names = files.list(from)
     if (!names.ok) {
-      const what = this.#isGnu ? 'access' : 'open'
-      return !(yield* cannot(process, what, from, names.error))
+      const action = this.#isGnu ? 'access' : 'open'
+      return !(yield* reportCannot(process, action, from, names.error))
     }
-    let isFine = true
+    let succeeded = true
     for (const name of names.value) {
-      if (!(yield* this.copy(joined(from, name), joined(to, name), false))) isFine = false
+      if (!(yield* this.copy(joinPath(from, name), joinPath(to, name), false))) succeeded = false
     }
-    if (!this.#isGnu) yield* this.#tell(from, to)
-    if (made) files.changeMode(to, this.#modeOf(from))
-    return isFine
+    if (!this.#isGnu) yield* this.#printVerbose(from, to)
+    if (created) files.changeMode(to, this.#modeOf(from))
+    return succeeded
   }
 
   *#copyFile(node: FileNode, from: string, to: string): Task<boolean> {
     const process = this.#process
-    const fault = yield* this.#write(node, from, to)
-    if (fault) {
-      const isSource = fault.at === from
-      const what = isSource
+    const failure = yield* this.#write(node, from, to)
+    if (failure) {
+      const isSource = failure.at === from
+      const action = isSource
         ? this.#isGnu
           ? 'open'
           : 'open'
@@ -135,15 +136,15 @@ export class Copying {
           : 'create'
       if (isSource && this.#isGnu) {
         yield* process.reportError(`cannot open '${from}' for reading: Permission denied`)
-      } else if (fault.error === 'ELOOP') {
+      } else if (failure.error === 'ELOOP') {
         yield* process.reportError(`not writing through dangling symlink '${to}'`)
-      } else if (fault.error === 'ENOSPC') {
+      } else if (failure.error === 'ENOSPC') {
         const text = this.#isGnu ? `error writing '${to}'` : 'write error'
         yield* process.reportError(`${text}: No space left on device`)
-      } else yield* cannot(process, what, fault.at, fault.error)
+      } else yield* reportCannot(process, action, failure.at, failure.error)
       return false
     }
-    yield* this.#tell(from, to)
+    yield* this.#printVerbose(from, to)
     return true
   }
 
@@ -153,17 +154,18 @@ export class Copying {
     to: string,
   ): Task<{ at: string; error: Errno } | undefined> {
     const { files } = this.#process
-    const { as, isForced } = this.#options
-    if (as || node.type === 'link') {
+    const { linkType, isForced } = this.#options
+    if (linkType || node.type === 'link') {
       if (isForced || node.type === 'link') files.remove(to)
       const target = node.type === 'link' ? node.target : from
-      const made = as === 'hard link' ? files.makeHardLink(from, to) : files.makeSymlink(target, to)
-      return made.ok ? undefined : { at: to, error: made.error }
+      const created =
+        linkType === 'hard link' ? files.makeHardLink(from, to) : files.makeSymlink(target, to)
+      return created.ok ? undefined : { at: to, error: created.error }
     }
     const content = files.read(from)
     if (!content.ok) return { at: from, error: content.error }
-    const rest = this.#process.busy(1 + (content.value.length >> 6))
-    if (rest) yield* wait(rest)
+    const pause = this.#process.busy(1 + (content.value.length >> 6))
+    if (pause) yield* wait(pause)
     if (to.endsWith('/') && !files.exists(to)) {
       return { at: to, error: this.#isGnu ? 'ENOTDIR' : 'EISDIR' }
     }
@@ -178,7 +180,7 @@ export class Copying {
     return written.ok ? undefined : { at: to, error: written.error }
   }
 
-  #keepFacts(node: FileNode, to: string): void {
+  #copyAttributes(node: FileNode, to: string): void {
     const { files } = this.#process
     const isLink = node.type === 'link'
     files.changeOwner(to, node.uid, node.gid, !isLink)
@@ -191,7 +193,7 @@ export class Copying {
     return found.ok ? found.value.mode & ~0o022 : 0o755
   }
 
-  *#tell(from: string, to: string): Task<void> {
+  *#printVerbose(from: string, to: string): Task<void> {
     if (this.#options.isVerbose) yield* this.#process.print(`'${from}' -> '${to}'\n`)
   }
 }
@@ -200,7 +202,7 @@ export class Copying {
  * Returns a path with its symlinks resolved. The last component need not exist. Returns the path
  * unchanged if it cannot be resolved.
  */
-export function pathOf({ files }: Process, path: string): string {
+export function resolvedPathOf({ files }: Process, path: string): string {
   const found = files.find(path)
   return found.ok ? found.value.path : path
 }

@@ -2,8 +2,8 @@
 import type { Task } from '../../../../sim/task'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
-import { Copying } from './copy'
-import { targetsOf } from './targets'
+import { FileCopier } from './copy'
+import { resolveTargets } from './targets'
 
 const rules: OptionRules = {
   short: 'arRPLHpfinlsTuvdt:',
@@ -33,24 +33,24 @@ const rules: OptionRules = {
 export function* cp(process: Process): Task<number> {
   const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
-  const targets = yield* targetsOf(process, options)
+  const targets = yield* resolveTargets(process, options)
   if (typeof targets === 'string') return yield* reportUsageError(process, rules, targets)
   if (typeof targets === 'number') return targets
   const isRecursive = options.has('r') || options.has('R') || options.has('a')
-  const copying = new Copying(process, {
+  const copier = new FileCopier(process, {
     isRecursive,
-    keepsLinks:
+    preservesSymlinks:
       options.last('P', 'L', 'd', 'a') !== 'L' &&
       (options.has('P') || options.has('d') || isRecursive),
-    isExact: options.has('p') || options.has('a') || options.has('preserve'),
+    preservesAttributes: options.has('p') || options.has('a') || options.has('preserve'),
     isForced: options.has('f'),
-    isNew: options.last('n', 'i', 'f') === 'n',
-    isNewer: options.has('u'),
-    asks: options.last('n', 'i', 'f') === 'i',
+    skipsExisting: options.last('n', 'i', 'f') === 'n',
+    onlyIfNewer: options.has('u'),
+    isInteractive: options.last('n', 'i', 'f') === 'i',
     isVerbose: options.has('v'),
-    as: options.has('s') ? 'link' : options.has('l') ? 'hard link' : undefined,
+    linkType: options.has('s') ? 'link' : options.has('l') ? 'hard link' : undefined,
   })
   let code = 0
-  for (const { from, to } of targets) if (!(yield* copying.copy(from, to))) code = 1
+  for (const { from, to } of targets) if (!(yield* copier.copy(from, to))) code = 1
   return code
 }

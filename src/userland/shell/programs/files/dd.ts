@@ -12,7 +12,7 @@ const rules: OptionRules = {
   short: '',
   usage: '[if=FILE] [of=FILE] [ibs=N obs=N/bs=N] [count=N] [skip=N] [seek=N]',
 }
-const known = new Set([
+const operandNames = new Set([
   'if',
   'of',
   'bs',
@@ -27,21 +27,21 @@ const known = new Set([
   'iflag',
   'oflag',
 ])
-const sizes = ['bs', 'ibs', 'obs', 'count', 'skip', 'seek']
+const numericOperands = ['bs', 'ibs', 'obs', 'count', 'skip', 'seek']
 
 export function* dd(process: Process): Task<number> {
   const { files, style, computer } = process
   const isGnu = style === 'gnu'
-  const given = new Map<string, string>()
-  for (const word of process.args.slice(1)) {
-    const [, name = '', value = ''] = /^([a-z]+)=(.*)$/s.exec(word) ?? []
-    if (!known.has(name))
-      return yield* reportUsageError(process, rules, `unrecognized operand '${word}'`)
-    given.set(name, value)
+  const operands = new Map<string, string>()
+  for (const arg of process.args.slice(1)) {
+    const [, name = '', value = ''] = /^([a-z]+)=(.*)$/s.exec(arg) ?? []
+    if (!operandNames.has(name))
+      return yield* reportUsageError(process, rules, `unrecognized operand '${arg}'`)
+    operands.set(name, value)
   }
   const numbers = new Map<string, number>()
-  for (const name of sizes) {
-    const text = given.get(name)
+  for (const name of numericOperands) {
+    const text = operands.get(name)
     if (text === undefined) continue
     const value = parseSize(text)
     if (value === undefined) {
@@ -54,7 +54,7 @@ export function* dd(process: Process): Task<number> {
   const busy = (bytes: number) => process.busy(bytes >> 9)
   const block = numbers.get('bs') ?? numbers.get('ibs') ?? 512
   let input: Input = process.input
-  const from = given.get('if')
+  const from = operands.get('if')
   if (from !== undefined) {
     const opened = files.open(from, 'read')
     if (!opened.ok) {
@@ -64,19 +64,19 @@ export function* dd(process: Process): Task<number> {
     input = fileStream(opened.value, busy)
   }
   let output: Output = process.output
-  const to = given.get('of')
+  const to = operands.get('of')
   if (to !== undefined) {
     const seek = (numbers.get('seek') ?? 0) * (numbers.get('bs') ?? numbers.get('obs') ?? 512)
-    const keeps = given.get('conv')?.split(',').includes('notrunc') || seek > 0
-    const opened = files.open(to, keeps ? 'append' : 'write')
+    const keepsContent = operands.get('conv')?.split(',').includes('notrunc') || seek > 0
+    const opened = files.open(to, keepsContent ? 'append' : 'write')
     if (!opened.ok) {
       yield* process.reportError(`${cannotOpen} '${to}': ${errorText(opened.error)}`)
       return 1
     }
-    place(opened.value, seek, given.get('conv') ?? '')
+    seekOutput(opened.value, seek, operands.get('conv') ?? '')
     output = fileStream(opened.value, busy)
   }
-  const began = computer.now()
+  const startTime = computer.now()
   const copied = yield* copyBlocks(input, output, {
     block,
     skip: numbers.get('skip') ?? 0,
@@ -87,38 +87,38 @@ export function* dd(process: Process): Task<number> {
       `error writing '${to ?? 'standard output'}': No space left on device`,
     )
   }
-  const status = given.get('status')
+  const status = operands.get('status')
   if (status === 'none') return copied.isFull ? 1 : 0
   const { whole, part, bytes } = copied
   const records = `${whole}+${part} records in\n${whole}+${part} records out\n`
-  const took = Math.max(1, computer.now() - began) / seconds(1)
-  const told = status === 'noxfer' ? '' : speed(bytes, took, isGnu)
-  yield* process.errors.write(records + told)
+  const elapsed = Math.max(1, computer.now() - startTime) / seconds(1)
+  const statistics = status === 'noxfer' ? '' : formatStatistics(bytes, elapsed, isGnu)
+  yield* process.errors.write(records + statistics)
   return copied.isFull ? 1 : 0
 }
 
 /**
  * Moves the output file to the `seek=` offset, and truncates it there unless `conv=notrunc` is set.
  */
-function place(file: OpenFile, seek: number, conversions: string): void {
+function seekOutput(file: OpenFile, seek: number, conversions: string): void {
   if (!conversions.split(',').includes('notrunc')) file.truncate(seek)
   file.seek(seek)
 }
 
-interface Blocks {
+interface BlockRange {
   readonly block: number
   readonly skip: number
   readonly count: number
 }
 
-function* copyBlocks(input: Input, output: Output, { block, skip, count }: Blocks) {
+function* copyBlocks(input: Input, output: Output, { block, skip, count }: BlockRange) {
   const copied = { whole: 0, part: 0, bytes: 0, isFull: false }
   for (let i = 0; i < skip + count; i++) {
     let bytes = ''
     while (bytes.length < block) {
-      const more = yield* input.read(block - bytes.length)
-      if (more === '') break
-      bytes += more
+      const chunk = yield* input.read(block - bytes.length)
+      if (chunk === '') break
+      bytes += chunk
     }
     if (bytes === '') break
     if (i < skip) continue
@@ -131,24 +131,25 @@ function* copyBlocks(input: Input, output: Output, { block, skip, count }: Block
 }
 
 /** Formats dd's final line: the bytes copied, the elapsed seconds and the transfer rate. */
-function speed(bytes: number, took: number, isGnu: boolean): string {
-  const scaled = (value: number, base: number, gap: string, end: string) => {
+function formatStatistics(bytes: number, elapsed: number, isGnu: boolean): string {
+  const formatScaled = (value: number, base: number, gap: string, end: string) => {
     const units = ['', base === 1_000 ? 'k' : 'K', 'M', 'G', 'T']
     let unit = 0
-    let rest = value
-    while (rest >= base && unit < 4) {
-      rest /= base
+    let mantissa = value
+    while (mantissa >= base && unit < 4) {
+      mantissa /= base
       unit++
     }
-    const digits = rest < 10 || !isGnu ? rest.toFixed(1) : String(Math.round(rest))
+    const digits = mantissa < 10 || !isGnu ? mantissa.toFixed(1) : String(Math.round(mantissa))
     return `${digits}${gap}${units[unit]}${end}`
   }
   if (!isGnu) {
-    return `${bytes} bytes (${scaled(bytes, 1_024, '', 'B')}) copied, ${took.toFixed(6)} seconds, ${scaled(bytes / took, 1_024, '', 'B')}/s\n`
+    return `${bytes} bytes (${formatScaled(bytes, 1_024, '', 'B')}) copied, ${elapsed.toFixed(6)} seconds, ${formatScaled(bytes / elapsed, 1_024, '', 'B')}/s\n`
   }
   const size =
-    scaled(bytes, 1_000, ' ', 'B') + (bytes >= 1_024 ? `, ${scaled(bytes, 1_024, ' ', 'iB')}` : '')
-  const shown = bytes < 1_000 ? '' : ` (${size})`
-  const time = Number(took.toPrecision(6))
-  return `${bytes} byte${bytes === 1 ? '' : 's'}${shown} copied, ${time} s, ${scaled(bytes / took, 1_000, ' ', 'B')}/s\n`
+    formatScaled(bytes, 1_000, ' ', 'B') +
+    (bytes >= 1_024 ? `, ${formatScaled(bytes, 1_024, ' ', 'iB')}` : '')
+  const humanSize = bytes < 1_000 ? '' : ` (${size})`
+  const time = Number(elapsed.toPrecision(6))
+  return `${bytes} byte${bytes === 1 ? '' : 's'}${humanSize} copied, ${time} s, ${formatScaled(bytes / elapsed, 1_000, ' ', 'B')}/s\n`
 }

@@ -4,10 +4,10 @@ import type { FileNode } from '../../../files/node'
 import type { Options } from '../../getopt'
 import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
-import { failed } from './faults'
-import { busyboxSize, gnuSize } from './human-size'
+import { reportPathError } from './faults'
+import { formatBusyboxSize, formatGnuSize } from './human-size'
 import { diskKb, sizeOf } from './node-facts'
-import { joined } from './paths'
+import { joinPath } from './paths'
 
 const rules: OptionRules = {
   short: 'aHLd:clsxhmkb',
@@ -32,19 +32,19 @@ const rules: OptionRules = {
 export function* du(process: Process): Task<number> {
   const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
-  const usage = new Usage(process, options)
+  const usage = new DiskUsage(process, options)
   const operands = options.operands.length > 0 ? options.operands : ['.']
   let total = 0
   for (const path of operands) {
     const found = process.files.stat(path, options.has('L') || options.has('H'))
-    if (!found.ok) usage.code = yield* failed(process, 'cannot access', path, found.error)
+    if (!found.ok) usage.code = yield* reportPathError(process, 'cannot access', path, found.error)
     else total += yield* usage.measure(path, found.value, 0)
   }
   if (options.has('c')) yield* usage.print(total, 'total')
   return usage.code
 }
 
-class Usage {
+class DiskUsage {
   readonly #process: Process
   readonly #options: Options
   readonly #depthMax: number
@@ -63,39 +63,40 @@ class Usage {
    * select.
    */
   *measure(path: string, node: FileNode, depth: number): Task<number> {
-    const rest = this.#process.busy()
-    if (rest) yield* wait(rest)
+    const pause = this.#process.busy()
+    if (pause) yield* wait(pause)
     const { files } = this.#process
     if (node.type === 'file' && (node.links ?? 1) > 1) {
       if (this.#seen.has(node)) return 0
       this.#seen.add(node)
     }
-    const isPlain = this.#options.has('b') || this.#options.has('apparent-size')
-    let size = isPlain ? sizeOf(node) : diskKb(node) * 1_024
+    const isApparentSize = this.#options.has('b') || this.#options.has('apparent-size')
+    let size = isApparentSize ? sizeOf(node) : diskKb(node) * 1_024
     if (node.type === 'folder') {
       const names = files.list(path)
       if (!names.ok) {
         const what = 'cannot read directory'
-        this.code = yield* failed(this.#process, what, path, names.error)
+        this.code = yield* reportPathError(this.#process, what, path, names.error)
       }
       for (const name of names.ok ? names.value : []) {
-        const child = joined(path, name)
+        const child = joinPath(path, name)
         const found = files.stat(child, this.#options.has('L'))
         if (found.ok) size += yield* this.measure(child, found.value, depth + 1)
       }
     }
-    const isShown = node.type === 'folder' || this.#options.has('a') || depth === 0
-    if (isShown && depth <= this.#depthMax) yield* this.print(size, path)
+    const isPrinted = node.type === 'folder' || this.#options.has('a') || depth === 0
+    if (isPrinted && depth <= this.#depthMax) yield* this.print(size, path)
     return size
   }
 
   *print(size: number, name: string): Task<void> {
-    yield* this.#process.print(`${this.#written(size)}\t${name}\n`)
+    yield* this.#process.print(`${this.#formatSize(size)}\t${name}\n`)
   }
 
-  #written(size: number): string {
+  #formatSize(size: number): string {
     const unit = this.#options.last('h', 'm', 'k', 'b')
-    if (unit === 'h') return this.#process.style === 'gnu' ? gnuSize(size) : busyboxSize(size)
+    if (unit === 'h')
+      return this.#process.style === 'gnu' ? formatGnuSize(size) : formatBusyboxSize(size)
     if (unit === 'b') return String(size)
     return String(Math.ceil(size / (unit === 'm' ? 1 << 20 : 1 << 10)))
   }

@@ -19,15 +19,17 @@ export function* file(process: Process): Task<number> {
   const width = Math.max(...operands.map(({ length }) => length)) + 1
   for (const path of operands) {
     const found = process.files.stat(path, options.has('L'))
-    const kind = found.ok
-      ? kindOf(found.value)
+    const description = found.ok
+      ? describeFile(found.value)
       : `cannot open \`${path}' (${errorText(found.error)})`
-    yield* process.print(`${options.has('b') ? '' : `${`${path}:`.padEnd(width)} `}${kind}\n`)
+    yield* process.print(
+      `${options.has('b') ? '' : `${`${path}:`.padEnd(width)} `}${description}\n`,
+    )
   }
   return 0
 }
 
-const heads: readonly (readonly [start: RegExp | string, kind: string])[] = [
+const signatures: readonly (readonly [start: RegExp | string, description: string])[] = [
   [/^#!\s*\S*\/(ba)sh/, 'Bourne-Again shell script, ASCII text executable'],
   [/^#!\s*\S*\/(env )?(a|da)?sh/, 'POSIX shell script, ASCII text executable'],
   [/^#!\s*\S*python/, 'Python script, ASCII text executable'],
@@ -41,7 +43,7 @@ const heads: readonly (readonly [start: RegExp | string, kind: string])[] = [
   [/^[\s\S]{257}ustar/, 'POSIX tar archive'],
 ]
 
-function kindOf(node: FileNode): string {
+function describeFile(node: FileNode): string {
   if (node.type === 'folder') return (node.mode & 0o1000) === 0 ? 'directory' : 'sticky, directory'
   if (node.type === 'link') return `symbolic link to ${node.target}`
   if (node.type === 'device')
@@ -51,10 +53,10 @@ function kindOf(node: FileNode): string {
   if (programIn(content) !== undefined) {
     return 'ELF 64-bit LSB pie executable, x86-64, version 1 (SYSV), dynamically linked, stripped'
   }
-  const known = heads.find(([start]) =>
+  const signature = signatures.find(([start]) =>
     typeof start === 'string' ? content.startsWith(start) : start.test(content),
   )
-  if (known) return known[1]
+  if (signature) return signature[1]
   const start = content.slice(0, 4_096)
   if ([...start].some(isBinary)) return 'data'
   if (/^\s*[{[]/.test(start) && /[}\]]\s*$/.test(content)) return 'JSON text data'

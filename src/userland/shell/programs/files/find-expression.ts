@@ -1,67 +1,73 @@
 import type { Process } from '../../process'
-import { newAction } from './find-actions'
-import { always, ExpressionFault, type Search, type Test, type Words } from './find-search'
-import { newTest } from './find-tests'
+import { parseAction } from './find-actions'
+import {
+  alwaysTrue,
+  type ExpressionReader,
+  FindExpressionError,
+  type FindPredicate,
+  type FindSearch,
+} from './find-search'
+import { parseTest } from './find-tests'
 
 /** Parses the expression of a `find` command. Returns an error message if it is invalid. */
-export function parseExpression(process: Process, args: readonly string[]): Search | string {
+export function parseExpression(process: Process, args: readonly string[]): FindSearch | string {
   try {
     return new Parser(process, args).parse()
-  } catch (fault) {
-    if (fault instanceof ExpressionFault) return fault.message
-    throw fault
+  } catch (error) {
+    if (error instanceof FindExpressionError) return error.message
+    throw error
   }
 }
 
-class Parser implements Words {
+class Parser implements ExpressionReader {
   readonly process: Process
   readonly #isGnu: boolean
-  readonly #rest: string[]
+  readonly #remaining: string[]
   #hasAction = false
-  readonly search: Search = {
-    test: always,
+  readonly search: FindSearch = {
+    test: alwaysTrue,
     depthMin: 0,
     depthMax: Number.POSITIVE_INFINITY,
-    isDeepFirst: false,
-    follows: false,
-    isOver: false,
-    finishers: [],
+    isDepthFirst: false,
+    followsSymlinks: false,
+    hasQuit: false,
+    deferredCommands: [],
   }
 
   constructor(process: Process, args: readonly string[]) {
     this.process = process
     this.#isGnu = process.style === 'gnu'
-    this.#rest = args.toReversed()
+    this.#remaining = args.toReversed()
   }
 
-  parse(): Search {
-    const test = this.#rest.length > 0 ? this.#either() : always
-    if (this.#rest.length > 0) this.#refuse(this.#rest.at(-1) as string)
-    const print = newAction('-print', this) as Test
-    this.search.test = this.#hasAction ? test : both(test, print)
+  parse(): FindSearch {
+    const test = this.#remaining.length > 0 ? this.#parseOr() : alwaysTrue
+    if (this.#remaining.length > 0) this.#throwUnrecognized(this.#remaining.at(-1) as string)
+    const print = parseAction('-print', this) as FindPredicate
+    this.search.test = this.#hasAction ? test : and(test, print)
     return this.search
   }
 
   next(): string | undefined {
-    return this.#rest.pop()
+    return this.#remaining.pop()
   }
 
   value(name: string): string {
     const value = this.next()
     if (value !== undefined) return value
     const text = this.#isGnu ? `missing argument to \`${name}'` : `${name} requires an argument`
-    throw new ExpressionFault(text)
+    throw new FindExpressionError(text)
   }
 
-  #either(): Test {
-    let test = this.#all()
-    while (/^-(o|or)$/.test(this.#rest.at(-1) ?? '')) {
-      const word = this.next()
-      if (this.#rest.length === 0) {
-        if (!this.#isGnu) return never
-        throw new ExpressionFault(`expected an expression after '${word}'`)
+  #parseOr(): FindPredicate {
+    let test = this.#parseAnd()
+    while (/^-(o|or)$/.test(this.#remaining.at(-1) ?? '')) {
+      const token = this.next()
+      if (this.#remaining.length === 0) {
+        if (!this.#isGnu) return alwaysFalse
+        throw new FindExpressionError(`expected an expression after '${token}'`)
       }
-      const [first, second] = [test, this.#all()]
+      const [first, second] = [test, this.#parseAnd()]
       test = function* (found) {
         return (yield* first(found)) || (yield* second(found))
       }
@@ -69,50 +75,51 @@ class Parser implements Words {
     return test
   }
 
-  #all(): Test {
-    let test = this.#one()
+  #parseAnd(): FindPredicate {
+    let test = this.#parseUnary()
     for (;;) {
-      const word = this.#rest.at(-1)
-      if (word === undefined || /^(-o|-or|\)|,)$/.test(word)) return test
-      if (/^-(a|and)$/.test(word)) this.next()
-      test = both(test, this.#one())
+      const token = this.#remaining.at(-1)
+      if (token === undefined || /^(-o|-or|\)|,)$/.test(token)) return test
+      if (/^-(a|and)$/.test(token)) this.next()
+      test = and(test, this.#parseUnary())
     }
   }
 
-  #one(): Test {
-    const word = this.next() ?? ''
-    if (word === '!' || word === '-not') {
-      const test = this.#one()
+  #parseUnary(): FindPredicate {
+    const token = this.next() ?? ''
+    if (token === '!' || token === '-not') {
+      const test = this.#parseUnary()
       return function* (found) {
         return !(yield* test(found))
       }
     }
-    if (word === '(') {
-      const test = this.#either()
+    if (token === '(') {
+      const test = this.#parseOr()
       if (this.next() === ')') return test
-      const gnu = "invalid expression; I was expecting to find a ')' somewhere but did not see one."
-      throw new ExpressionFault(this.#isGnu ? gnu : "unpaired '('")
+      const gnuMessage =
+        "invalid expression; I was expecting to find a ')' somewhere but did not see one."
+      throw new FindExpressionError(this.#isGnu ? gnuMessage : "unpaired '('")
     }
-    const action = newAction(word, this)
+    const action = parseAction(token, this)
     if (action) {
-      if (word !== '-prune') this.#hasAction = true
+      if (token !== '-prune') this.#hasAction = true
       return action
     }
-    return newTest(word, this) ?? this.#refuse(word)
+    return parseTest(token, this) ?? this.#throwUnrecognized(token)
   }
 
-  #refuse(word: string): never {
-    const what = word.startsWith('-') ? 'unknown predicate' : 'paths must precede expression:'
-    throw new ExpressionFault(this.#isGnu ? `${what} \`${word}'` : `unrecognized: ${word}`)
+  #throwUnrecognized(token: string): never {
+    const problem = token.startsWith('-') ? 'unknown predicate' : 'paths must precede expression:'
+    throw new FindExpressionError(this.#isGnu ? `${problem} \`${token}'` : `unrecognized: ${token}`)
   }
 }
 
 // biome-ignore lint/correctness/useYield: a predicate is a task, but a constant never waits
-const never: Test = function* () {
+const alwaysFalse: FindPredicate = function* () {
   return false
 }
 
-function both(first: Test, second: Test): Test {
+function and(first: FindPredicate, second: FindPredicate): FindPredicate {
   return function* (found) {
     return (yield* first(found)) && (yield* second(found))
   }

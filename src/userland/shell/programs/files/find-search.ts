@@ -4,7 +4,7 @@ import type { FileNode } from '../../../files/node'
 import type { Process } from '../../process'
 
 /** A file that `find` is visiting. */
-export interface Found {
+export interface FoundFile {
   readonly path: string
   readonly name: string
   readonly node: FileNode
@@ -14,32 +14,32 @@ export interface Found {
 }
 
 /** A test, an action or a whole expression of `find`, evaluated for one file. */
-export type Test = (found: Found) => Task<boolean>
+export type FindPredicate = (found: FoundFile) => Task<boolean>
 
 /**
  * A parsed `find` expression: its predicate, its global options and the state that its actions
  * share.
  */
-export interface Search {
-  test: Test
+export interface FindSearch {
+  test: FindPredicate
   depthMin: number
   depthMax: number
   /** Whether a directory's contents are evaluated before the directory itself (`-depth`). */
-  isDeepFirst: boolean
-  follows: boolean
+  isDepthFirst: boolean
+  followsSymlinks: boolean
   /** Set by `-quit`: `find` visits no more files. */
-  isOver: boolean
+  hasQuit: boolean
   /**
    * The `-exec … {} +` commands, which run after the directory walk. Each returns false if it
    * fails.
    */
-  readonly finishers: (() => Task<boolean>)[]
+  readonly deferredCommands: (() => Task<boolean>)[]
 }
 
 /** Reads the arguments of a `find` expression in order. */
-export interface Words {
+export interface ExpressionReader {
   readonly process: Process
-  readonly search: Search
+  readonly search: FindSearch
   /**
    * Consumes the argument of the primary `name`. Throws a `FindExpressionError` if it is missing.
    */
@@ -48,9 +48,9 @@ export interface Words {
 }
 
 /** An invalid `find` expression. The message is printed to the user. */
-export class ExpressionFault extends Error {}
+export class FindExpressionError extends Error {}
 
 // biome-ignore lint/correctness/useYield: a predicate is a task, but a constant never waits
-export const always: Test = function* () {
+export const alwaysTrue: FindPredicate = function* () {
   return true
 }

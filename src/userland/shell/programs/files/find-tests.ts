@@ -3,21 +3,27 @@ import { executeAccess, readAccess, writeAccess } from '../../../files/user'
 import { Expression } from '../../../regex/expression'
 import { Accounts } from '../../accounts'
 import { matches } from '../../language/pattern'
-import { always, ExpressionFault, type Found, type Test, type Words } from './find-search'
+import {
+  alwaysTrue,
+  type ExpressionReader,
+  FindExpressionError,
+  type FindPredicate,
+  type FoundFile,
+} from './find-search'
 import { parseMode } from './mode'
-import { linksOf, sizeOf } from './node-facts'
+import { linkCountOf, sizeOf } from './node-facts'
 
-type Check = (found: Found) => boolean
+type Check = (found: FoundFile) => boolean
 
 /**
  * Parses a `find` test or global option, such as `-name` or `-maxdepth`. Undefined if `primary` is
  * neither.
  */
-export function newTest(word: string, words: Words): Test | undefined {
-  const make = tests[word]
-  if (!make) return undefined
-  const check = make(words, word)
-  if (check === undefined) return always
+export function parseTest(primary: string, reader: ExpressionReader): FindPredicate | undefined {
+  const parse = tests[primary]
+  if (!parse) return undefined
+  const check = parse(reader, primary)
+  if (check === undefined) return alwaysTrue
   // biome-ignore lint/correctness/useYield: a predicate is a task, but a test never waits
   return function* (found) {
     return check(found)
@@ -28,7 +34,9 @@ export function newTest(word: string, words: Words): Test | undefined {
  * The parsers of find's tests and global options, by name. A parser returns undefined for a primary
  * that is always true.
  */
-const tests: { readonly [word: string]: (words: Words, word: string) => Check | undefined } = {
+const tests: {
+  readonly [primary: string]: (reader: ExpressionReader, primary: string) => Check | undefined
+} = {
   '-name': byPattern(({ name }) => name),
   '-iname': byPattern(({ name }) => name, true),
   '-path': byPattern(({ path }) => path),
@@ -37,8 +45,8 @@ const tests: { readonly [word: string]: (words: Words, word: string) => Check | 
   '-lname': byPattern(({ node }) => (node.type === 'link' ? node.target : '')),
   '-regex': byRegex(false),
   '-iregex': byRegex(true),
-  '-type': ofType,
-  '-size': ofSize,
+  '-type': parseType,
+  '-size': parseSizeTest,
   '-empty':
     () =>
     ({ node }) =>
@@ -51,13 +59,14 @@ const tests: { readonly [word: string]: (words: Words, word: string) => Check | 
   '-mmin': byAge(60),
   '-cmin': byAge(60),
   '-amin': byAge(60),
-  '-newer': newer,
-  '-perm': ofMode,
-  '-user': ofUser,
-  '-group': ofGroup,
-  '-uid': (words, word) => counted(words.value(word), ({ node }) => node.uid),
-  '-gid': (words, word) => counted(words.value(word), ({ node }) => node.gid),
-  '-links': (words, word) => counted(words.value(word), ({ node }) => linksOf(node)),
+  '-newer': parseNewer,
+  '-perm': parsePerm,
+  '-user': parseUser,
+  '-group': parseGroup,
+  '-uid': (reader, primary) => numericCheck(reader.value(primary), ({ node }) => node.uid),
+  '-gid': (reader, primary) => numericCheck(reader.value(primary), ({ node }) => node.gid),
+  '-links': (reader, primary) =>
+    numericCheck(reader.value(primary), ({ node }) => linkCountOf(node)),
   '-nouser':
     ({ process }) =>
     ({ node }) =>
@@ -80,38 +89,40 @@ const tests: { readonly [word: string]: (words: Words, word: string) => Check | 
       process.files.canAccess(path, executeAccess),
   '-true': () => undefined,
   '-false': () => () => false,
-  '-maxdepth': (words, word) => {
-    words.search.depthMax = depthOf(words, word)
+  '-maxdepth': (reader, primary) => {
+    reader.search.depthMax = parseDepth(reader, primary)
     return undefined
   },
-  '-mindepth': (words, word) => {
-    words.search.depthMin = depthOf(words, word)
+  '-mindepth': (reader, primary) => {
+    reader.search.depthMin = parseDepth(reader, primary)
     return undefined
   },
   '-depth': ({ search }) => {
-    search.isDeepFirst = true
+    search.isDepthFirst = true
     return undefined
   },
   '-follow': ({ search }) => {
-    search.follows = true
+    search.followsSymlinks = true
     return undefined
   },
   '-xdev': () => undefined,
   '-mount': () => undefined,
 }
 
-function depthOf(words: Words, word: string): number {
-  const text = words.value(word)
+function parseDepth(reader: ExpressionReader, primary: string): number {
+  const text = reader.value(primary)
   if (/^\d+$/.test(text)) return Number(text)
-  const gnu = `Expected a positive decimal integer argument to ${word}, but got '${text}'`
-  throw new ExpressionFault(words.process.style === 'gnu' ? gnu : `invalid number '${text}'`)
+  const gnuMessage = `Expected a positive decimal integer argument to ${primary}, but got '${text}'`
+  throw new FindExpressionError(
+    reader.process.style === 'gnu' ? gnuMessage : `invalid number '${text}'`,
+  )
 }
 
-function byPattern(of: (found: Found) => string, ignoresCase = false) {
-  return (words: Words, word: string): Check => {
-    const pattern = words.value(word)
-    if (!ignoresCase) return (found) => matches(pattern, of(found))
-    return (found) => matches(pattern.toLowerCase(), of(found).toLowerCase())
+function byPattern(subjectOf: (found: FoundFile) => string, ignoresCase = false) {
+  return (reader: ExpressionReader, primary: string): Check => {
+    const pattern = reader.value(primary)
+    if (!ignoresCase) return (found) => matches(pattern, subjectOf(found))
+    return (found) => matches(pattern.toLowerCase(), subjectOf(found).toLowerCase())
   }
 }
 
@@ -120,16 +131,16 @@ function byPattern(of: (found: Found) => string, ignoresCase = false) {
  * alternatives are written `\(` and `\|`.
  */
 function byRegex(ignoreCase: boolean) {
-  return (words: Words, word: string): Check => {
-    const pattern = words.value(word)
+  return (reader: ExpressionReader, primary: string): Check => {
+    const pattern = reader.value(primary)
     const source = pattern.replace(/\\?[(){}|]/g, (sign) =>
       sign.startsWith('\\') ? sign.slice(1) : `\\${sign}`,
     )
     const regex = Expression.compile(source, { kind: 'extended', ignoreCase, whole: 'line' })
     if (regex instanceof Expression) return ({ path }) => regex.exec(path) !== undefined
-    const gnu = `failed to compile regular expression '${pattern}': ${regex.message}`
-    const busybox = `bad regex '${pattern}': ${regex.message}`
-    throw new ExpressionFault(words.process.style === 'gnu' ? gnu : busybox)
+    const gnuMessage = `failed to compile regular expression '${pattern}': ${regex.message}`
+    const busyboxMessage = `bad regex '${pattern}': ${regex.message}`
+    throw new FindExpressionError(reader.process.style === 'gnu' ? gnuMessage : busyboxMessage)
   }
 }
 
@@ -143,14 +154,16 @@ const types: { readonly [letter: string]: string } = {
   s: '',
 }
 
-function ofType(words: Words, word: string): Check {
-  const isGnu = words.process.style === 'gnu'
-  const text = words.value(word)
+function parseType(reader: ExpressionReader, primary: string): Check {
+  const isGnu = reader.process.style === 'gnu'
+  const text = reader.value(primary)
   const letters = isGnu ? text.split(',') : [text]
-  const wrong = letters.find((letter) => types[letter] === undefined)
-  if (wrong !== undefined) {
-    const gnu = `Unknown argument to -type: ${wrong}`
-    throw new ExpressionFault(isGnu ? gnu : `invalid argument '${wrong}' to '${word}'`)
+  const invalid = letters.find((letter) => types[letter] === undefined)
+  if (invalid !== undefined) {
+    const gnuMessage = `Unknown argument to -type: ${invalid}`
+    throw new FindExpressionError(
+      isGnu ? gnuMessage : `invalid argument '${invalid}' to '${primary}'`,
+    )
   }
   return ({ node }) => letters.some((letter) => types[letter] === node.type)
 }
@@ -159,12 +172,12 @@ function ofType(words: Words, word: string): Check {
  * Parses a numeric argument of `find`: `+5` matches more than 5, `-5` less than 5, and `5` exactly
  * 5.
  */
-function counted(text: string, count: (found: Found) => number): Check {
+function numericCheck(text: string, count: (found: FoundFile) => number): Check {
   const [, sign, digits] = /^([-+]?)(\d+)/.exec(text) ?? []
-  const wanted = Number(digits)
+  const expected = Number(digits)
   return (found) => {
     const value = count(found)
-    return sign === '+' ? value > wanted : sign === '-' ? value < wanted : value === wanted
+    return sign === '+' ? value > expected : sign === '-' ? value < expected : value === expected
   }
 }
 
@@ -178,49 +191,51 @@ const units: { readonly [letter: string]: number } = {
   G: 1 << 30,
 }
 
-function ofSize(words: Words, word: string): Check {
-  const text = words.value(word)
+function parseSizeTest(reader: ExpressionReader, primary: string): Check {
+  const text = reader.value(primary)
   const [, number, letter = ''] = /^([-+]?\d+)([a-zA-Z]?)$/.exec(text) ?? []
-  const isGnu = words.process.style === 'gnu'
+  const isGnu = reader.process.style === 'gnu'
   const unit = isGnu || !'MG'.includes(letter) || letter === '' ? units[letter] : undefined
   if (number === undefined || unit === undefined) {
-    const gnu = `invalid -size type \`${text.at(-1)}'`
-    throw new ExpressionFault(isGnu ? gnu : `invalid number '${text.replace(/^[-+]/, '')}'`)
+    const gnuMessage = `invalid -size type \`${text.at(-1)}'`
+    throw new FindExpressionError(
+      isGnu ? gnuMessage : `invalid number '${text.replace(/^[-+]/, '')}'`,
+    )
   }
-  return counted(number, ({ node }) => Math.ceil(sizeOf(node) / unit))
+  return numericCheck(number, ({ node }) => Math.ceil(sizeOf(node) / unit))
 }
 
 /**
  * Returns the parser of a test such as `-mtime`, which counts a file's age in units of
  * `unitSeconds`.
  */
-function byAge(unit: number) {
-  return (words: Words, word: string): Check => {
-    const now = words.process.computer.now()
-    const age = (modified: Micros) => Math.floor((now - modified) / seconds(unit))
-    return counted(words.value(word), ({ node }) => age(node.modified))
+function byAge(unitSeconds: number) {
+  return (reader: ExpressionReader, primary: string): Check => {
+    const now = reader.process.computer.now()
+    const age = (modified: Micros) => Math.floor((now - modified) / seconds(unitSeconds))
+    return numericCheck(reader.value(primary), ({ node }) => age(node.modified))
   }
 }
 
-function newer(words: Words, word: string): Check {
-  const path = words.value(word)
-  const found = words.process.files.stat(path)
+function parseNewer(reader: ExpressionReader, primary: string): Check {
+  const path = reader.value(primary)
+  const found = reader.process.files.stat(path)
   if (found.ok) return ({ node }) => node.modified > found.value.modified
-  const name = words.process.style === 'gnu' ? `'${path}'` : `can't stat '${path}'`
-  throw new ExpressionFault(`${name}: No such file or directory`)
+  const name = reader.process.style === 'gnu' ? `'${path}'` : `can't stat '${path}'`
+  throw new FindExpressionError(`${name}: No such file or directory`)
 }
 
 /**
  * Parses `-perm`: `644` matches exactly that mode, `-600` all of those bits, and `/111` any of
  * them.
  */
-function ofMode(words: Words, word: string): Check {
-  const text = words.value(word)
-  const [, sign, rest = ''] = /^([-/+]?)(.*)$/.exec(text) ?? []
-  const mode = parseMode(rest, 0)?.(0, false)
+function parsePerm(reader: ExpressionReader, primary: string): Check {
+  const text = reader.value(primary)
+  const [, sign, modeSpec = ''] = /^([-/+]?)(.*)$/.exec(text) ?? []
+  const mode = parseMode(modeSpec, 0)?.(0, false)
   if (mode === undefined) {
-    const gnu = `invalid mode '${text}'`
-    throw new ExpressionFault(gnu)
+    const gnuMessage = `invalid mode '${text}'`
+    throw new FindExpressionError(gnuMessage)
   }
   return ({ node }) => {
     if (sign === '') return (node.mode & 0o7777) === mode
@@ -228,18 +243,22 @@ function ofMode(words: Words, word: string): Check {
   }
 }
 
-function ofUser(words: Words, word: string): Check {
-  const name = words.value(word)
-  const uid = new Accounts(words.process.files).userNamed(name)?.uid ?? Number(name || Number.NaN)
+function parseUser(reader: ExpressionReader, primary: string): Check {
+  const name = reader.value(primary)
+  const uid = new Accounts(reader.process.files).userNamed(name)?.uid ?? Number(name || Number.NaN)
   if (!Number.isNaN(uid)) return ({ node }) => node.uid === uid
-  const gnu = `'${name}' is not the name of a known user`
-  throw new ExpressionFault(words.process.style === 'gnu' ? gnu : `unknown user ${name}`)
+  const gnuMessage = `'${name}' is not the name of a known user`
+  throw new FindExpressionError(
+    reader.process.style === 'gnu' ? gnuMessage : `unknown user ${name}`,
+  )
 }
 
-function ofGroup(words: Words, word: string): Check {
-  const name = words.value(word)
-  const gid = new Accounts(words.process.files).groupNamed(name)?.gid ?? Number(name || Number.NaN)
+function parseGroup(reader: ExpressionReader, primary: string): Check {
+  const name = reader.value(primary)
+  const gid = new Accounts(reader.process.files).groupNamed(name)?.gid ?? Number(name || Number.NaN)
   if (!Number.isNaN(gid)) return ({ node }) => node.gid === gid
-  const gnu = `'${name}' is not the name of an existing group`
-  throw new ExpressionFault(words.process.style === 'gnu' ? gnu : `unknown group ${name}`)
+  const gnuMessage = `'${name}' is not the name of an existing group`
+  throw new FindExpressionError(
+    reader.process.style === 'gnu' ? gnuMessage : `unknown group ${name}`,
+  )
 }

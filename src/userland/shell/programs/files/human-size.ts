@@ -1,7 +1,7 @@
 const units = ['', 'K', 'M', 'G', 'T', 'P']
 
 /** Formats a size like GNU's `-h` (`4.9K`, `12K`): rounded up, with a decimal only below ten. */
-export function gnuSize(bytes: number, base = 1_024): string {
+export function formatGnuSize(bytes: number, base = 1_024): string {
   let value = bytes
   let unit = 0
   while (value >= base && unit < units.length - 1) {
@@ -11,12 +11,12 @@ export function gnuSize(bytes: number, base = 1_024): string {
   if (unit === 0) return String(bytes)
   const tenths = Math.ceil(value * 10) / 10
   if (tenths < 10) return `${tenths.toFixed(1)}${units[unit]}`
-  const whole = Math.ceil(value)
-  return whole === base ? `1.0${units[unit + 1]}` : `${whole}${units[unit]}`
+  const rounded = Math.ceil(value)
+  return rounded === base ? `1.0${units[unit + 1]}` : `${rounded}${units[unit]}`
 }
 
 /** Formats a size like busybox's `-h` (`4.9K`, `12.0K`): rounded to the nearest tenth. */
-export function busyboxSize(bytes: number): string {
+export function formatBusyboxSize(bytes: number): string {
   let value = bytes
   let unit = 0
   while (value >= 1_024 && unit < units.length - 1) {

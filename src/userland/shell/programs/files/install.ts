@@ -3,11 +3,11 @@ import type { Task } from '../../../../sim/task'
 import { Accounts } from '../../accounts'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
-import { Copying } from './copy'
-import { cannot } from './faults'
+import { FileCopier } from './copy'
+import { reportCannot } from './faults'
 import { parseMode } from './mode'
-import { folderName } from './paths'
-import { targetsOf } from './targets'
+import { dirName } from './paths'
+import { resolveTargets } from './targets'
 
 const rules: OptionRules = {
   short: 'cdDpsg:m:o:t:vT',
@@ -37,7 +37,7 @@ export function* install(process: Process): Task<number> {
   const accounts = new Accounts(files)
   const owner = options.value('o')
   const group = options.value('g')
-  const finish = (path: string) => {
+  const setAttributes = (path: string) => {
     files.changeMode(path, mode)
     const uid = owner === undefined ? undefined : (accounts.userNamed(owner)?.uid ?? Number(owner))
     const gid = group === undefined ? undefined : (accounts.groupNamed(group)?.gid ?? Number(group))
@@ -45,27 +45,30 @@ export function* install(process: Process): Task<number> {
   }
   if (options.has('d')) {
     for (const path of options.operands) {
-      if (!(yield* makeFolders(process, path))) return 1
-      finish(path)
+      if (!(yield* makeDirectories(process, path))) return 1
+      setAttributes(path)
     }
     return 0
   }
-  const targets = yield* targetsOf(process, options)
+  const targets = yield* resolveTargets(process, options)
   if (typeof targets === 'string') return yield* reportUsageError(process, rules, targets)
   if (typeof targets === 'number') return targets
-  const copying = new Copying(process, { isExact: options.has('p'), isVerbose: options.has('v') })
+  const copier = new FileCopier(process, {
+    preservesAttributes: options.has('p'),
+    isVerbose: options.has('v'),
+  })
   let code = 0
   for (const { from, to } of targets) {
-    if (options.has('D') && !(yield* makeFolders(process, folderName(to)))) return 1
-    if (yield* copying.copy(from, to)) finish(to)
+    if (options.has('D') && !(yield* makeDirectories(process, dirName(to)))) return 1
+    if (yield* copier.copy(from, to)) setAttributes(to)
     else code = 1
   }
   return code
 }
 
-function* makeFolders(process: Process, path: string): Task<boolean> {
+function* makeDirectories(process: Process, path: string): Task<boolean> {
   if (path === '.' || path === '/' || process.files.exists(path)) return true
-  if (!(yield* makeFolders(process, folderName(path)))) return false
-  const made = process.files.makeDirectory(path)
-  return made.ok || !(yield* cannot(process, 'create directory', path, made.error))
+  if (!(yield* makeDirectories(process, dirName(path)))) return false
+  const created = process.files.makeDirectory(path)
+  return created.ok || !(yield* reportCannot(process, 'create directory', path, created.error))
 }

@@ -3,7 +3,7 @@ import type { Task } from '../../../../sim/task'
 import { errorText } from '../../../files/errno'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
-import { baseName, joined } from './paths'
+import { baseName, joinPath } from './paths'
 
 const rules: OptionRules = {
   short: 'sfnbtvTS:',
@@ -29,37 +29,43 @@ export function* ln(process: Process): Task<number> {
   const { files, style } = process
   const isGnu = style === 'gnu'
   const to = operands.length > 1 ? (operands.pop() as string) : '.'
-  const stays = options.has('n') || options.has('T')
-  const place = files.stat(to, !stays)
-  const isFolder = place.ok && place.value.type === 'folder' && !options.has('T')
-  if (operands.length > 1 && !isFolder) {
-    const why = isGnu ? (place.ok ? 'Not a directory' : errorText(place.error)) : 'File exists'
-    yield* process.reportError(isGnu ? `target '${to}': ${why}` : `${to}: ${why}`)
+  const isNoDereference = options.has('n') || options.has('T')
+  const destination = files.stat(to, !isNoDereference)
+  const isDirectory = destination.ok && destination.value.type === 'folder' && !options.has('T')
+  if (operands.length > 1 && !isDirectory) {
+    const message = isGnu
+      ? destination.ok
+        ? 'Not a directory'
+        : errorText(destination.error)
+      : 'File exists'
+    yield* process.reportError(isGnu ? `target '${to}': ${message}` : `${to}: ${message}`)
     return 1
   }
   let code = 0
   for (const target of operands) {
-    const name = !isFolder ? to : to === '.' ? baseName(target) : joined(to, baseName(target))
-    const isSoft = options.has('s')
-    const source = isSoft ? undefined : files.stat(target, false)
-    let why: string | undefined
+    const name = !isDirectory ? to : to === '.' ? baseName(target) : joinPath(to, baseName(target))
+    const isSymbolic = options.has('s')
+    const source = isSymbolic ? undefined : files.stat(target, false)
+    let message: string | undefined
     if (source && !source.ok) {
-      why = `${isGnu ? `failed to access '${target}'` : target}: ${errorText(source.error)}`
+      message = `${isGnu ? `failed to access '${target}'` : target}: ${errorText(source.error)}`
     } else if (isGnu && source?.ok && source.value.type === 'folder') {
-      why = `${target}: hard link not allowed for directory`
+      message = `${target}: hard link not allowed for directory`
     } else {
       if (options.has('f')) files.remove(name)
-      const made = isSoft ? files.makeSymlink(target, name) : files.makeHardLink(target, name)
-      const kind = isSoft ? 'symbolic' : 'hard'
-      const arrow = isSoft ? '' : ` => '${target}'`
-      const what = isGnu ? `failed to create ${kind} link '${name}'${arrow}` : name
-      if (!made.ok) why = `${what}: ${errorText(made.error)}`
+      const created = isSymbolic
+        ? files.makeSymlink(target, name)
+        : files.makeHardLink(target, name)
+      const kind = isSymbolic ? 'symbolic' : 'hard'
+      const arrow = isSymbolic ? '' : ` => '${target}'`
+      const subject = isGnu ? `failed to create ${kind} link '${name}'${arrow}` : name
+      if (!created.ok) message = `${subject}: ${errorText(created.error)}`
     }
-    if (why !== undefined) {
-      yield* process.reportError(why)
+    if (message !== undefined) {
+      yield* process.reportError(message)
       code = 1
     } else if (options.has('v')) {
-      yield* process.print(`'${name}' ${isSoft || !isGnu ? '->' : '=>'} '${target}'\n`)
+      yield* process.print(`'${name}' ${isSymbolic || !isGnu ? '->' : '=>'} '${target}'\n`)
     }
   }
   return code

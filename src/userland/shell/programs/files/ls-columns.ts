@@ -7,27 +7,27 @@ interface Cell {
   readonly width: number
 }
 
-interface Page {
+interface Layout {
   readonly width: number
   readonly style: Style
   /** Whether names fill the layout row by row (`ls -x`) instead of column by column. */
   readonly isAcross: boolean
 }
 
-export function inColumns(cells: readonly Cell[], page: Page): string {
+export function formatColumns(cells: readonly Cell[], layout: Layout): string {
   if (cells.length === 0) return ''
-  const widths = page.style === 'gnu' ? gnuWidths(cells, page) : busyboxWidths(cells, page)
+  const widths = layout.style === 'gnu' ? gnuWidths(cells, layout) : busyboxWidths(cells, layout)
   const rows = Math.ceil(cells.length / widths.length)
   let text = ''
   for (let row = 0; row < rows; row++) {
     let start = 0
-    let at = 0
+    let position = 0
     for (const [column, width] of widths.entries()) {
-      const index = page.isAcross ? row * widths.length + column : column * rows + row
+      const index = layout.isAcross ? row * widths.length + column : column * rows + row
       const cell = cells[index]
       if (!cell) break
-      text += gap(at, start, page) + cell.text
-      at = start + cell.width
+      text += padding(position, start, layout) + cell.text
+      position = start + cell.width
       start += width
     }
     text += '\n'
@@ -39,23 +39,23 @@ export function inColumns(cells: readonly Cell[], page: Page): string {
  * Returns the padding between two screen columns. GNU's `ls` uses tabs where it can, except with
  * `-x`.
  */
-function gap(from: number, to: number, { style, isAcross }: Page): string {
+function padding(from: number, to: number, { style, isAcross }: Layout): string {
   let text = ''
-  let at = from
-  while (at < to) {
-    if (style === 'gnu' && !isAcross && Math.floor(to / 8) > Math.floor((at + 1) / 8)) {
+  let position = from
+  while (position < to) {
+    if (style === 'gnu' && !isAcross && Math.floor(to / 8) > Math.floor((position + 1) / 8)) {
       text += '\t'
-      at += 8 - (at % 8)
+      position += 8 - (position % 8)
     } else {
       text += ' '
-      at++
+      position++
     }
   }
   return text
 }
 
 /** Returns the column widths of busybox's `ls`, in which every column fits the longest name. */
-function busyboxWidths(cells: readonly Cell[], { width }: Page): readonly number[] {
+function busyboxWidths(cells: readonly Cell[], { width }: Layout): readonly number[] {
   const column = Math.max(...cells.map((cell) => cell.width)) + 2
   const count = Math.max(1, Math.min(cells.length, Math.floor(width / column)))
   return Array(count).fill(column)
@@ -65,7 +65,7 @@ function busyboxWidths(cells: readonly Cell[], { width }: Page): readonly number
  * Returns the column widths of GNU's `ls`: as many columns as fit, each as wide as its own longest
  * name.
  */
-function gnuWidths(cells: readonly Cell[], { width, isAcross }: Page): readonly number[] {
+function gnuWidths(cells: readonly Cell[], { width, isAcross }: Layout): readonly number[] {
   for (let count = Math.min(cells.length, Math.floor(width / 3)); count > 1; count--) {
     const rows = Math.ceil(cells.length / count)
     const widths = Array<number>(count).fill(3)

@@ -4,17 +4,17 @@ import { Accounts } from '../../accounts'
 import { formatDate } from '../../dates'
 import type { Options } from '../../getopt'
 import type { Process } from '../../process'
-import { busyboxSize, gnuSize } from './human-size'
-import { diskKb, linksOf, modeText, sizeOf } from './node-facts'
+import { formatBusyboxSize, formatGnuSize } from './human-size'
+import { diskKb, formatFileMode, linkCountOf, sizeOf } from './node-facts'
 
 /** A file that `ls` lists, with the name to print for it. */
-export interface Entry {
+export interface ListingEntry {
   readonly name: string
   readonly path: string
   readonly node: FileNode
 }
 
-type ShowName = (name: string, node: FileNode) => string
+type FormatName = (name: string, node: FileNode) => string
 
 /**
  * Formats the lines of `ls -l`. GNU sizes each column to its contents; busybox uses fixed widths.
@@ -30,16 +30,16 @@ export class LongFormat {
     this.#isGnu = process.style === 'gnu'
   }
 
-  total(kb: number): string {
+  formatTotal(kb: number): string {
     if (!this.#options.has('h')) return String(kb)
-    if (this.#isGnu) return kb === 0 ? '0' : gnuSize(kb * 1_024)
-    return busyboxSize(kb * 1_024)
+    if (this.#isGnu) return kb === 0 ? '0' : formatGnuSize(kb * 1_024)
+    return formatBusyboxSize(kb * 1_024)
       .replace(/\.\d/, '')
       .padEnd(7)
   }
 
   /** Returns the inode (`-i`) and block count (`-s`) columns that precede each entry. */
-  prefixes(entries: readonly Entry[]): string[] {
+  prefixes(entries: readonly ListingEntry[]): string[] {
     const options = this.#options
     const column = (values: readonly string[], width: number) => {
       const widest = this.#isGnu ? Math.max(...values.map(({ length }) => length)) : width
@@ -47,30 +47,30 @@ export class LongFormat {
     }
     const inodes = options.has('i') ? column(entries.map(this.#inode), 7) : []
     const sizes = entries.map(({ node }) =>
-      options.has('h') && this.#isGnu ? gnuSize(diskKb(node) * 1_024) : String(diskKb(node)),
+      options.has('h') && this.#isGnu ? formatGnuSize(diskKb(node) * 1_024) : String(diskKb(node)),
     )
     const blocks = options.has('s') ? column(sizes, 6) : []
     return entries.map((_, i) => (inodes[i] ?? '') + (blocks[i] ?? ''))
   }
 
-  lines(entries: readonly Entry[], show: ShowName): string {
-    const before = this.prefixes(entries)
+  formatLines(entries: readonly ListingEntry[], formatName: FormatName): string {
+    const prefixes = this.prefixes(entries)
     const rows = this.#isGnu ? this.#gnuRows(entries) : this.#busyboxRows(entries)
     return entries
       .map(({ name, node }, i) => {
         const target = node.type === 'link' ? ` -> ${node.target}` : ''
-        return `${before[i]}${rows[i]} ${this.#dateOf(node.modified)} ${show(name, node)}${target}\n`
+        return `${prefixes[i]}${rows[i]} ${this.#formatDate(node.modified)} ${formatName(name, node)}${target}\n`
       })
       .join('')
   }
 
-  #inode = ({ path }: Entry): string => {
+  #inode = ({ path }: ListingEntry): string => {
     const found = this.#process.files.find(path, this.#options.has('L'))
     if (!found.ok || !found.value.node) return '?'
     return String(found.value.mount.tree.inodeNumber(found.value.node))
   }
 
-  #busyboxRows(entries: readonly Entry[]): readonly string[] {
+  #busyboxRows(entries: readonly ListingEntry[]): readonly string[] {
     const accounts = new Accounts(this.#process.files)
     const cell = (name: string) => name.slice(0, 8).padEnd(8)
     return entries.map(({ node }) => {
@@ -80,34 +80,34 @@ export class LongFormat {
       const group = cell(isNumeric ? String(gid) : accounts.groupName(gid))
       const isHuman = this.#options.has('h')
       const size = isHuman
-        ? busyboxSize(sizeOf(node)).padStart(7)
+        ? formatBusyboxSize(sizeOf(node)).padStart(7)
         : String(sizeOf(node)).padStart(9)
       const numbers = node.type === 'device' && node.device.numbers
-      const last = numbers ? numbers.map((part) => String(part).padStart(4)).join(',') : size
-      return `${modeText(node)} ${String(linksOf(node)).padStart(4)} ${user} ${group} ${last}`
+      const sizeColumn = numbers ? numbers.map((part) => String(part).padStart(4)).join(',') : size
+      return `${formatFileMode(node)} ${String(linkCountOf(node)).padStart(4)} ${user} ${group} ${sizeColumn}`
     })
   }
 
-  #gnuRows(entries: readonly Entry[]): readonly string[] {
+  #gnuRows(entries: readonly ListingEntry[]): readonly string[] {
     const accounts = new Accounts(this.#process.files)
     const options = this.#options
     const isNumeric = options.has('n')
     const devices = entries.flatMap(({ node }) =>
       node.type === 'device' ? (node.device.numbers ?? []) : [],
     )
-    const minor = Math.max(0, ...devices.map((part) => String(part).length))
+    const minorWidth = Math.max(0, ...devices.map((part) => String(part).length))
     const cells = entries.map(({ node }) => {
       const { uid, gid } = node
       const numbers = node.type === 'device' && node.device.numbers
-      const size = options.has('h') ? gnuSize(sizeOf(node)) : String(sizeOf(node))
+      const size = options.has('h') ? formatGnuSize(sizeOf(node)) : String(sizeOf(node))
       return [
-        modeText(node),
-        String(linksOf(node)).padStart(0),
+        formatFileMode(node),
+        String(linkCountOf(node)).padStart(0),
         ...(options.has('g') ? [] : [isNumeric ? String(uid) : accounts.userName(uid)]),
         ...(options.has('G') || options.has('o')
           ? []
           : [isNumeric ? String(gid) : accounts.groupName(gid)]),
-        numbers ? `${numbers[0]}, ${String(numbers[1]).padStart(minor)}` : size,
+        numbers ? `${numbers[0]}, ${String(numbers[1]).padStart(minorWidth)}` : size,
       ]
     })
     const widths = (cells[0] ?? []).map((_, column) =>
@@ -124,14 +124,14 @@ export class LongFormat {
     )
   }
 
-  #dateOf(modified: Micros): string {
+  #formatDate(modified: Micros): string {
     const style = this.#options.value('time-style')
     if (this.#options.has('full-time') || style === 'full-iso') {
       return formatDate(modified, this.#isGnu ? '%F %T.%N %z' : '%F %T %z')
     }
     if (style === 'long-iso') return formatDate(modified, '%F %R')
     if (style?.startsWith('+')) return formatDate(modified, style.slice(1))
-    return shortDate(modified, this.#process.computer.now())
+    return formatListingDate(modified, this.#process.computer.now())
   }
 }
 
@@ -139,7 +139,7 @@ export class LongFormat {
  * Formats a date as `ls -l` does: with the time of day if it is within the last six months, and
  * with the year otherwise.
  */
-export function shortDate(time: Micros, now: Micros): string {
+export function formatListingDate(time: Micros, now: Micros): string {
   const age = now - time
   const isRecent = age > -seconds(900) && age < seconds(15_778_476)
   return formatDate(time, isRecent ? '%b %e %H:%M' : '%b %e  %Y')

@@ -5,12 +5,12 @@ import type { Options } from '../../getopt'
 import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 import { keyboardOf } from '../text/terminal-streams'
-import { failed } from './faults'
-import { inColumns } from './ls-columns'
-import { type Entry, LongFormat } from './ls-long'
-import { colored, marked } from './ls-names'
+import { reportPathError } from './faults'
+import { formatColumns } from './ls-columns'
+import { type ListingEntry, LongFormat } from './ls-long'
+import { appendIndicator, colorName } from './ls-names'
 import { diskKb, sizeOf } from './node-facts'
-import { joined } from './paths'
+import { joinPath } from './paths'
 
 const rules: OptionRules = {
   short: '1AaCxdLHRFplinshrSXvctufgkw:T:',
@@ -54,17 +54,17 @@ export function* ls(process: Process): Task<number> {
   if (typeof options === 'number') return options
   const listing = new Listing(process, options)
   const operands = options.operands.length > 0 ? [...options.operands].sort() : ['.']
-  const entries: Entry[] = []
+  const entries: ListingEntry[] = []
   for (const name of operands) {
-    const node = yield* listing.look(name, !options.has('l') && !options.has('F'))
+    const node = yield* listing.statOperand(name, !options.has('l') && !options.has('F'))
     if (node) entries.push({ name, path: name, node })
   }
-  const isFolder = ({ node }: Entry) => node.type === 'folder' && !options.has('d')
-  const folders = listing.sorted(entries.filter(isFolder))
-  const others = entries.filter((entry) => !isFolder(entry))
+  const isDirectory = ({ node }: ListingEntry) => node.type === 'folder' && !options.has('d')
+  const directories = listing.sorted(entries.filter(isDirectory))
+  const others = entries.filter((entry) => !isDirectory(entry))
   if (others.length > 0) yield* listing.print(listing.sorted(others))
-  listing.isNamed = options.operands.length > 1 || options.has('R')
-  for (const folder of folders) yield* listing.printFolder(folder.path)
+  listing.printsHeaders = options.operands.length > 1 || options.has('R')
+  for (const directory of directories) yield* listing.printDirectory(directory.path)
   return listing.code
 }
 
@@ -74,7 +74,7 @@ class Listing {
   readonly #isGnu: boolean
   #hasPrinted = false
   /** Whether each directory's listing starts with a `PATH:` header line. */
-  isNamed = false
+  printsHeaders = false
   code = 0
 
   constructor(process: Process, options: Options) {
@@ -87,78 +87,80 @@ class Listing {
    * Returns the file that an operand names, or undefined after printing an error. A symlink is
    * followed with `-L` or `-H`, and in the short format without `-d`.
    */
-  *look(path: string, isShort: boolean): Task<FileNode | undefined> {
+  *statOperand(path: string, isShort: boolean): Task<FileNode | undefined> {
     const { files } = this.#process
     const follows = this.#options.has('L') || this.#options.has('H')
-    const isTarget = follows || (isShort && !this.#options.has('d'))
-    const found = files.stat(path, isTarget)
+    const followsSymlink = follows || (isShort && !this.#options.has('d'))
+    const found = files.stat(path, followsSymlink)
     // A dangling symlink is listed as the link itself.
-    const shown =
+    const result =
       !found.ok && !follows && found.error === 'ENOENT' ? files.stat(path, false) : found
-    if (shown.ok) return shown.value
-    yield* failed(this.#process, 'cannot access', path, shown.error)
+    if (result.ok) return result.value
+    yield* reportPathError(this.#process, 'cannot access', path, result.error)
     this.code = this.#isGnu ? 2 : 1
     return undefined
   }
 
-  *printFolder(path: string): Task<void> {
-    const rest = this.#process.busy(10)
-    if (rest) yield* wait(rest)
+  *printDirectory(path: string): Task<void> {
+    const pause = this.#process.busy(10)
+    if (pause) yield* wait(pause)
     const { files } = this.#process
     const names = files.list(path)
     if (!names.ok) {
-      const what = this.#isGnu ? 'cannot open directory' : "can't open"
-      yield* this.#process.reportError(`${what} '${path}': Permission denied`)
+      const action = this.#isGnu ? 'cannot open directory' : "can't open"
+      yield* this.#process.reportError(`${action} '${path}': Permission denied`)
       this.code = this.#isGnu ? 2 : 1
       return
     }
-    if (this.isNamed) {
+    if (this.printsHeaders) {
       yield* this.#process.print(`${this.#hasPrinted ? '\n' : ''}${path}:\n`)
       this.#hasPrinted = true
     }
     const all = this.#options.has('a') ? ['.', '..', ...names.value] : names.value
     const isHidden = (name: string) => name.startsWith('.')
-    const shown = this.#options.has('a') || this.#options.has('A') || this.#options.has('f')
-    const entries: Entry[] = []
-    for (const name of all.filter((one) => shown || !isHidden(one))) {
-      const full = joined(path, name)
-      const found = files.stat(full, this.#options.has('L'))
-      const node = found.ok ? found : files.stat(full, false)
-      if (node.ok) entries.push({ name, path: full, node: node.value })
+    const showsHidden = this.#options.has('a') || this.#options.has('A') || this.#options.has('f')
+    const entries: ListingEntry[] = []
+    for (const name of all.filter((one) => showsHidden || !isHidden(one))) {
+      const childPath = joinPath(path, name)
+      const found = files.stat(childPath, this.#options.has('L'))
+      const node = found.ok ? found : files.stat(childPath, false)
+      if (node.ok) entries.push({ name, path: childPath, node: node.value })
     }
     const sorted = this.sorted(entries)
     if (this.#options.has('s') || this.#isLong) {
       const total = entries.reduce((sum, { node }) => sum + diskKb(node), 0)
-      yield* this.#process.print(`total ${this.#long.total(total)}\n`)
+      yield* this.#process.print(`total ${this.#longFormat.formatTotal(total)}\n`)
     }
     yield* this.print(sorted)
     if (!this.#options.has('R')) return
     for (const { name, path: child, node } of sorted) {
-      if (node.type === 'folder' && name !== '.' && name !== '..') yield* this.printFolder(child)
+      if (node.type === 'folder' && name !== '.' && name !== '..') yield* this.printDirectory(child)
     }
   }
 
-  *print(entries: readonly Entry[]): Task<void> {
+  *print(entries: readonly ListingEntry[]): Task<void> {
     this.#hasPrinted = true
     const { style } = this.#process
     // When the output is not a terminal, `ls` defaults to one name per line and no color.
     const terminal = keyboardOf(this.#process)?.terminal
     const options = this.#options
-    const when = options.has('color') ? options.value('color') : this.#isGnu ? 'never' : 'auto'
-    const hasColor = when === 'auto' ? terminal !== undefined : when !== 'never'
-    const write = (name: string, node: FileNode) => {
-      const text = marked(name, node, options, style)
-      const seen = hasColor ? colored(name, node, style) + text.slice(name.length) : text
-      return { text, seen }
+    const colorMode = options.has('color') ? options.value('color') : this.#isGnu ? 'never' : 'auto'
+    const hasColor = colorMode === 'auto' ? terminal !== undefined : colorMode !== 'never'
+    const formatName = (name: string, node: FileNode) => {
+      const text = appendIndicator(name, node, options, style)
+      const display = hasColor ? colorName(name, node, style) + text.slice(name.length) : text
+      return { text, seen: display }
     }
     if (this.#isLong) {
-      yield* this.#process.print(this.#long.lines(entries, (name, node) => write(name, node).seen))
+      yield* this.#process.print(
+        this.#longFormat.formatLines(entries, (name, node) => formatName(name, node).seen),
+      )
       return
     }
-    const prefix = this.#long.prefixes(entries)
+    const prefix = this.#longFormat.prefixes(entries)
     const cells = entries.map(({ name, node }, i) => {
-      const { text, seen } = write(name, node)
-      return { width: (prefix[i] + text).length, text: prefix[i] + seen }
+      const { text, seen: display } = formatName(name, node)
+      return { width: (prefix[i] + text).length, text: prefix[i] + display }
     })
     const layout = options.last('1', 'C', 'x', 'm') ?? (terminal ? 'C' : '1')
     if (layout === '1') {
@@ -170,16 +172,17 @@ class Listing {
       return
     }
     const width = Number(options.value('w') ?? terminal?.columns ?? 80) || 80
-    yield* this.#process.print(inColumns(cells, { width, style, isAcross: layout === 'x' }))
+    yield* this.#process.print(formatColumns(cells, { width, style, isAcross: layout === 'x' }))
   }
 
-  sorted(entries: readonly Entry[]): readonly Entry[] {
+  sorted(entries: readonly ListingEntry[]): readonly ListingEntry[] {
     const options = this.#options
-    const by = options.last('S', 't', 'X', 'U', 'f', 'sort')
-    const kind = by === 'sort' ? options.value('sort') : by
+    const sortOption = options.last('S', 't', 'X', 'U', 'f', 'sort')
+    const sortKey = sortOption === 'sort' ? options.value('sort') : sortOption
     const extension = (name: string) => /\.[^.]*$/.exec(name)?.[0] ?? ''
-    const byName = (a: Entry, b: Entry) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0)
-    const orders: { readonly [kind: string]: (a: Entry, b: Entry) => number } = {
+    const byName = (a: ListingEntry, b: ListingEntry) =>
+      a.name < b.name ? -1 : a.name > b.name ? 1 : 0
+    const orders: { readonly [sortKey: string]: (a: ListingEntry, b: ListingEntry) => number } = {
       S: (a, b) => sizeOf(b.node) - sizeOf(a.node),
       t: (a, b) => b.node.modified - a.node.modified,
       X: (a, b) =>
@@ -187,12 +190,12 @@ class Listing {
         Number(extension(a.name) !== extension(b.name)),
     }
     const order =
-      orders[{ size: 'S', time: 't', extension: 'X' }[kind ?? ''] ?? kind ?? ''] ?? (() => 0)
+      orders[{ size: 'S', time: 't', extension: 'X' }[sortKey ?? ''] ?? sortKey ?? ''] ?? (() => 0)
     const sorted = [...entries].sort((a, b) => order(a, b) || byName(a, b))
     if (options.has('r')) sorted.reverse()
     if (!options.has('group-directories-first')) return sorted
     const { files } = this.#process
-    const isFirst = ({ path, node }: Entry) => {
+    const isFirst = ({ path, node }: ListingEntry) => {
       const found = this.#isGnu ? files.stat(path) : undefined
       return (found?.ok ? found.value : node).type === 'folder'
     }
@@ -201,11 +204,12 @@ class Listing {
 
   get #isLong(): boolean {
     const { style } = this.#process
-    const kinds = style === 'gnu' ? ['l', 'n', 'g', 'o', 'full-time'] : ['l', 'n', 'full-time']
-    return kinds.some((kind) => this.#options.has(kind))
+    const longOptions =
+      style === 'gnu' ? ['l', 'n', 'g', 'o', 'full-time'] : ['l', 'n', 'full-time']
+    return longOptions.some((kind) => this.#options.has(kind))
   }
 
-  get #long(): LongFormat {
+  get #longFormat(): LongFormat {
     return new LongFormat(this.#process, this.#options)
   }
 }

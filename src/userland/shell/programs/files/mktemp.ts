@@ -3,7 +3,7 @@ import type { Task } from '../../../../sim/task'
 import { errorText } from '../../../files/errno'
 import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
-import { joined } from './paths'
+import { joinPath } from './paths'
 
 const rules: OptionRules = {
   short: 'dqtup:',
@@ -11,37 +11,42 @@ const rules: OptionRules = {
   usage: '[-dt] [-p DIR] [TEMPLATE]',
 }
 
-const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789'
+const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789'
 
 export function* mktemp(process: Process): Task<number> {
   const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const { files, computer, variables, style } = process
   const isGnu = style === 'gnu'
-  const [given] = options.operands
-  const template = given ?? (isGnu ? 'tmp.XXXXXXXXXX' : 'tmp.XXXXXX')
-  const isInTemporary =
-    given === undefined || options.has('t') || options.has('p') || options.has('tmpdir')
-  const usual = variables.get('TMPDIR') || '/tmp'
-  const folder = options.value('p') ?? options.value('tmpdir') ?? usual
-  const full = isInTemporary ? joined(folder, template) : template
-  const suffix = options.value('suffix') ?? /[^X]*$/.exec(isGnu ? full : '')?.[0] ?? ''
-  const head = options.has('suffix') ? full : full.slice(0, full.length - suffix.length)
-  const marks = /X*$/.exec(head)?.[0].length ?? 0
-  if (marks < (isGnu ? 3 : 6)) {
+  const [operand] = options.operands
+  const template = operand ?? (isGnu ? 'tmp.XXXXXXXXXX' : 'tmp.XXXXXX')
+  const isInTempDirectory =
+    operand === undefined || options.has('t') || options.has('p') || options.has('tmpdir')
+  const defaultDirectory = variables.get('TMPDIR') || '/tmp'
+  const directory = options.value('p') ?? options.value('tmpdir') ?? defaultDirectory
+  const fullTemplate = isInTempDirectory ? joinPath(directory, template) : template
+  const suffix = options.value('suffix') ?? /[^X]*$/.exec(isGnu ? fullTemplate : '')?.[0] ?? ''
+  const stem = options.has('suffix')
+    ? fullTemplate
+    : fullTemplate.slice(0, fullTemplate.length - suffix.length)
+  const placeholderCount = /X*$/.exec(stem)?.[0].length ?? 0
+  if (placeholderCount < (isGnu ? 3 : 6)) {
     const text = isGnu ? `too few X's in template '${template}'` : '(null): Invalid argument'
     if (!options.has('q')) yield* process.reportError(text)
     return 1
   }
-  const random = Array.from({ length: marks }, () => letters[computer.random(letters.length)])
-  const path = head.slice(0, -marks) + random.join('') + suffix
+  const random = Array.from(
+    { length: placeholderCount },
+    () => alphabet[computer.random(alphabet.length)],
+  )
+  const path = stem.slice(0, -placeholderCount) + random.join('') + suffix
   if (!options.has('u')) {
-    const isFolder = options.has('d')
-    const made = isFolder ? files.makeDirectory(path, 0o700) : files.write(path, '', 0o600)
-    if (!made.ok) {
-      const what = `failed to create ${isFolder ? 'directory' : 'file'} via template '${full}'`
-      const told = isGnu ? what : '(null)'
-      if (!options.has('q')) yield* process.reportError(`${told}: ${errorText(made.error)}`)
+    const isDirectory = options.has('d')
+    const created = isDirectory ? files.makeDirectory(path, 0o700) : files.write(path, '', 0o600)
+    if (!created.ok) {
+      const gnuMessage = `failed to create ${isDirectory ? 'directory' : 'file'} via template '${fullTemplate}'`
+      const message = isGnu ? gnuMessage : '(null)'
+      if (!options.has('q')) yield* process.reportError(`${message}: ${errorText(created.error)}`)
       return 1
     }
   }

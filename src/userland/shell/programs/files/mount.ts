@@ -14,11 +14,11 @@ const rules: OptionRules = {
 }
 
 /** The bit of CAP_SYS_ADMIN, which containers do not have by default. */
-const administrates = 2 ** 21
+const capSysAdmin = 2 ** 21
 
-function mayMount({ computer, files }: Process): boolean {
+function canMount({ computer, files }: Process): boolean {
   const { capabilities = 0 } = hardwareOf(computer)
-  return files.user.uid === 0 && Math.floor(capabilities / administrates) % 2 === 1
+  return files.user.uid === 0 && Math.floor(capabilities / capSysAdmin) % 2 === 1
 }
 
 export function* mount(process: Process): Task<number> {
@@ -27,8 +27,8 @@ export function* mount(process: Process): Task<number> {
   const { computer, files, style } = process
   const [source, at] = options.operands
   if (source === undefined || at === undefined) {
-    const kind = options.value('t')
-    const mounts = computer.files.mounts.filter((one) => !kind || kindOfMount(one) === kind)
+    const type = options.value('t')
+    const mounts = computer.files.mounts.filter((one) => !type || kindOfMount(one) === type)
     const lines = mountLines(mounts).replace(
       /^(\S+) (\S+) (\S+) (\S+) 0 0$/gm,
       '$1 on $2 type $3 ($4)',
@@ -37,23 +37,23 @@ export function* mount(process: Process): Task<number> {
     return 0
   }
   const isGnu = style === 'gnu'
-  if (!mayMount(process)) {
+  if (!canMount(process)) {
     const hint = '\n       dmesg(1) may have more information after failed mount system call.'
     yield* process.reportError(
       isGnu ? `${at}: permission denied.${hint}` : 'permission denied (are you root?)',
     )
     return isGnu ? 32 : 1
   }
-  const place = files.find(at)
-  if (!place.ok || !place.value.node) {
-    const why = 'No such file or directory'
-    const text = `mounting ${source} on ${at} failed: ${why}`
+  const resolved = files.find(at)
+  if (!resolved.ok || !resolved.value.node) {
+    const reason = 'No such file or directory'
+    const text = `mounting ${source} on ${at} failed: ${reason}`
     yield* process.reportError(isGnu ? `${at}: mount point does not exist.` : text)
     return isGnu ? 32 : 255
   }
   const readOnly = options.has('r') || /(^|,)ro(,|$)/.test(options.value('o') ?? '')
-  const isBound = options.has('B') || /(^|,)r?bind(,|$)/.test(options.value('o') ?? '')
-  const from = isBound ? files.find(source) : undefined
+  const isBind = options.has('B') || /(^|,)r?bind(,|$)/.test(options.value('o') ?? '')
+  const from = isBind ? files.find(source) : undefined
   if (from && !(from.ok && from.value.node)) {
     yield* process.reportError(
       isGnu
@@ -62,19 +62,19 @@ export function* mount(process: Process): Task<number> {
     )
     return isGnu ? 32 : 255
   }
-  const to = { at: place.value.path, readOnly }
+  const to = { at: resolved.value.path, readOnly }
   if (from?.ok) {
-    const { mount: same, segments } = from.value
+    const { mount: sourceMount, segments } = from.value
     computer.files.mount({
       ...to,
-      tree: same.tree,
+      tree: sourceMount.tree,
       part: segments,
-      source: same.source ?? 'overlay',
+      source: sourceMount.source ?? 'overlay',
     })
     return 0
   }
-  const kind = options.value('t') ?? 'ext4'
-  if (kind !== 'tmpfs') {
+  const type = options.value('t') ?? 'ext4'
+  if (type !== 'tmpfs') {
     const text = `mounting ${source} on ${at} failed: No such device`
     yield* process.reportError(isGnu ? `${at}: special device ${source} does not exist.` : text)
     return isGnu ? 32 : 255
@@ -94,15 +94,16 @@ export function* umount(process: Process): Task<number> {
   const isGnu = process.style === 'gnu'
   let code = 0
   for (const path of options.operands) {
-    const place = process.files.find(path)
-    const isThere = place.ok && place.value.path !== '' && place.value.mount.at === place.value.path
-    let why: string | undefined
-    if (!isThere) why = isGnu ? 'not mounted.' : 'Invalid argument'
-    else if (!mayMount(process))
-      why = isGnu ? 'must be superuser to unmount.' : 'Operation not permitted'
-    else process.computer.files.unmount(place.value.path)
-    if (why === undefined) continue
-    yield* process.reportError(isGnu ? `${path}: ${why}` : `can't unmount ${path}: ${why}`)
+    const resolved = process.files.find(path)
+    const isMountPoint =
+      resolved.ok && resolved.value.path !== '' && resolved.value.mount.at === resolved.value.path
+    let reason: string | undefined
+    if (!isMountPoint) reason = isGnu ? 'not mounted.' : 'Invalid argument'
+    else if (!canMount(process))
+      reason = isGnu ? 'must be superuser to unmount.' : 'Operation not permitted'
+    else process.computer.files.unmount(resolved.value.path)
+    if (reason === undefined) continue
+    yield* process.reportError(isGnu ? `${path}: ${reason}` : `can't unmount ${path}: ${reason}`)
     code = isGnu ? 32 : 1
   }
   return code

@@ -5,9 +5,9 @@ import type { Options } from '../../getopt'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { confirm } from './confirm'
-import { Copying } from './copy'
+import { FileCopier } from './copy'
 import { removeAll } from './remove'
-import { targetsOf } from './targets'
+import { resolveTargets } from './targets'
 
 const rules: OptionRules = {
   short: 'finTt:vu',
@@ -26,7 +26,7 @@ const rules: OptionRules = {
 export function* mv(process: Process): Task<number> {
   const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
-  const targets = yield* targetsOf(process, options)
+  const targets = yield* resolveTargets(process, options)
   if (typeof targets === 'string') return yield* reportUsageError(process, rules, targets)
   if (typeof targets === 'number') return targets
   let code = 0
@@ -40,16 +40,16 @@ function* move(process: Process, options: Options, from: string, to: string): Ta
   const source = files.stat(from, false)
   const target = files.stat(to, false)
   if (!source.ok) {
-    const what = isGnu ? 'cannot stat' : "can't rename"
-    yield* process.reportError(`${what} '${from}': ${errorText(source.error)}`)
+    const action = isGnu ? 'cannot stat' : "can't rename"
+    yield* process.reportError(`${action} '${from}': ${errorText(source.error)}`)
     return false
   }
   if (target.ok) {
-    const how = options.last('n', 'i', 'f')
-    if (how === 'n') return true
+    const overwriteOption = options.last('n', 'i', 'f')
+    if (overwriteOption === 'n') return true
     if (options.has('u') && target.value.modified >= source.value.modified) return true
     if (
-      how === 'i' &&
+      overwriteOption === 'i' &&
       !(yield* confirm(process, `${isGnu ? 'overwrite' : 'overwrite'} '${to}'?`))
     ) {
       return true
@@ -65,19 +65,23 @@ function* move(process: Process, options: Options, from: string, to: string): Ta
   }
   const moved = files.rename(from, to)
   if (!moved.ok && moved.error !== 'EXDEV') {
-    yield* process.reportError(whyNot(isGnu, from, to, moved.error))
+    yield* process.reportError(describeRenameError(isGnu, from, to, moved.error))
     return false
   }
   if (!moved.ok) {
-    const copying = new Copying(process, { isRecursive: true, keepsLinks: true, isExact: true })
-    if (!(yield* copying.copy(from, to))) return false
+    const copier = new FileCopier(process, {
+      isRecursive: true,
+      preservesSymlinks: true,
+      preservesAttributes: true,
+    })
+    if (!(yield* copier.copy(from, to))) return false
     if (!(yield* removeAll(process, from, { isRecursive: true, isForced: true }))) return false
   }
   if (options.has('v')) yield* process.print(`${isGnu ? 'renamed ' : ''}'${from}' -> '${to}'\n`)
   return true
 }
 
-function whyNot(isGnu: boolean, from: string, to: string, error: Errno): string {
+function describeRenameError(isGnu: boolean, from: string, to: string, error: Errno): string {
   if (!isGnu) return `can't rename '${from}': ${errorText(error)}`
   if (error === 'EINVAL') return `cannot move '${from}' to a subdirectory of itself, '${to}'`
   return `cannot move '${from}' to '${to}': ${errorText(error)}`

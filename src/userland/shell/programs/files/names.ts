@@ -3,7 +3,7 @@ import type { Task } from '../../../../sim/task'
 import { errorText, type FileResult } from '../../../files/errno'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
-import { baseName, folderName, joined } from './paths'
+import { baseName, dirName, joinPath } from './paths'
 
 const basenameRules: OptionRules = {
   short: '+as:',
@@ -15,17 +15,17 @@ export function* basename(process: Process): Task<number> {
   const options = yield* parseOptions(process, basenameRules)
   if (typeof options === 'number') return options
   const { operands } = options
-  const isMany = options.has('a') || options.has('s')
+  const isMultiple = options.has('a') || options.has('s')
   if (operands.length === 0)
     return yield* reportUsageError(process, basenameRules, 'missing operand')
-  if (!isMany && operands.length > 2) {
+  if (!isMultiple && operands.length > 2) {
     return yield* reportUsageError(process, basenameRules, `extra operand '${operands[2]}'`)
   }
-  const suffix = options.value('s') ?? (isMany ? '' : (operands[1] ?? ''))
-  const names = (isMany ? operands : operands.slice(0, 1)).map((path) => {
+  const suffix = options.value('s') ?? (isMultiple ? '' : (operands[1] ?? ''))
+  const names = (isMultiple ? operands : operands.slice(0, 1)).map((path) => {
     const name = baseName(path)
-    const isCut = suffix !== '' && name !== suffix && name.endsWith(suffix)
-    return isCut ? name.slice(0, -suffix.length) : name
+    const hasSuffix = suffix !== '' && name !== suffix && name.endsWith(suffix)
+    return hasSuffix ? name.slice(0, -suffix.length) : name
   })
   const end = options.has('z') ? '\0' : '\n'
   yield* process.print(names.map((name) => name + end).join(''))
@@ -48,7 +48,7 @@ export function* dirname(process: Process): Task<number> {
   if (operands.length === 0)
     return yield* reportUsageError(process, dirnameRules, 'missing operand')
   const end = options.has('z') ? '\0' : '\n'
-  yield* process.print(operands.map((path) => folderName(path) + end).join(''))
+  yield* process.print(operands.map((path) => dirName(path) + end).join(''))
   return 0
 }
 
@@ -75,10 +75,10 @@ export function* readlink(process: Process): Task<number> {
     return yield* reportUsageError(process, readlinkRules, 'missing operand')
   let code = 0
   for (const path of operands) {
-    const isReal = options.last('f', 'e', 'm')
+    const canonicalMode = options.last('f', 'e', 'm')
     const found = process.files.stat(path, false)
     let target: FileResult<string> = { ok: false, error: found.ok ? 'EINVAL' : found.error }
-    if (isReal) target = realPathOf(process, path, isReal)
+    if (canonicalMode) target = realPathOf(process, path, canonicalMode)
     else if (found.ok && found.value.type === 'link')
       target = { ok: true, value: found.value.target }
     if (target.ok) yield* process.print(target.value + (options.has('n') ? '' : '\n'))
@@ -127,13 +127,13 @@ export function* realpath(process: Process): Task<number> {
  * Resolves a path to its canonical form. `mode` is the `readlink` option: with `f` the last
  * component may be missing, with `e` none may, and with `m` any may.
  */
-function realPathOf({ files }: Process, path: string, how: string): FileResult<string> {
+function realPathOf({ files }: Process, path: string, mode: string): FileResult<string> {
   const found = files.find(path)
-  if (how === 'm' && !found.ok) {
-    const parent = realPathOf({ files } as Process, folderName(path), how)
-    return parent.ok ? { ok: true, value: joined(parent.value, baseName(path)) } : parent
+  if (mode === 'm' && !found.ok) {
+    const parent = realPathOf({ files } as Process, dirName(path), mode)
+    return parent.ok ? { ok: true, value: joinPath(parent.value, baseName(path)) } : parent
   }
   if (!found.ok) return found
-  if (how === 'e' && !found.value.node) return { ok: false, error: 'ENOENT' }
+  if (mode === 'e' && !found.value.node) return { ok: false, error: 'ENOENT' }
   return { ok: true, value: found.value.path || '/' }
 }

@@ -17,7 +17,7 @@ export function diskKb(node: FileNode): number {
  * Returns a file's hard link count. A directory has two, plus one for the `..` entry of each
  * subdirectory.
  */
-export function linksOf(node: FileNode): number {
+export function linkCountOf(node: FileNode): number {
   if (node.type === 'file') return node.links ?? 1
   if (node.type !== 'folder') return 1
   let links = 2
@@ -25,18 +25,18 @@ export function linksOf(node: FileNode): number {
   return links
 }
 
-const letters = { file: '-', folder: 'd', link: 'l', device: 'c' }
+const typeLetters = { file: '-', folder: 'd', link: 'l', device: 'c' }
 
 /** Formats a file's type and permissions as `ls -l` does, such as `drwxr-xr-x`. */
-export function modeText(node: FileNode): string {
-  return letters[node.type] + rightsText(node.mode)
+export function formatFileMode(node: FileNode): string {
+  return typeLetters[node.type] + formatPermissions(node.mode)
 }
 
 /**
  * Formats permission bits, such as `rwxr-xr-x`. The setuid, setgid and sticky bits appear in the
  * execute positions.
  */
-export function rightsText(mode: number): string {
+export function formatPermissions(mode: number): string {
   const text = [...'rwxrwxrwx'].map((letter, i) => (mode & (0o400 >> i) ? letter : '-'))
   const special: [number, number, string][] = [
     [0o4000, 2, 's'],

@@ -1,11 +1,11 @@
-const letters = 'KMGTP'
+const unitLetters = 'KMGTP'
 
 /**
  * Parses a size such as `10`, `4k`, `1M`, `1MB` (powers of 1000) or `2x512`. Undefined if the
  * string is invalid.
  */
 export function parseSize(text: string): number | undefined {
-  const factors = text.split('x').map(parseOne)
+  const factors = text.split('x').map(parseFactor)
   return factors.reduce<number | undefined>(
     (product, factor) =>
       product === undefined || factor === undefined ? undefined : product * factor,
@@ -13,12 +13,12 @@ export function parseSize(text: string): number | undefined {
   )
 }
 
-function parseOne(text: string): number | undefined {
+function parseFactor(text: string): number | undefined {
   const [, digits, unit = '', base = ''] = /^(\d+)([cwbkKMGTP]?)(B|iB)?$/.exec(text) ?? []
   if (digits === undefined) return undefined
-  const small = { '': 1, c: 1, w: 2, b: 512 }[unit]
-  if (small !== undefined) return base === '' ? Number(digits) * small : undefined
+  const multiplier = { '': 1, c: 1, w: 2, b: 512 }[unit]
+  if (multiplier !== undefined) return base === '' ? Number(digits) * multiplier : undefined
   return (
-    Number(digits) * (base === 'B' ? 1_000 : 1_024) ** (letters.indexOf(unit.toUpperCase()) + 1)
+    Number(digits) * (base === 'B' ? 1_000 : 1_024) ** (unitLetters.indexOf(unit.toUpperCase()) + 1)
   )
 }

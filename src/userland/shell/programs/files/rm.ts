@@ -46,14 +46,14 @@ export function* rm(process: Process): Task<number> {
       yield* process.reportError(text)
       code = 1
     } else {
-      const isFine = yield* removeAll(process, path, {
+      const succeeded = yield* removeAll(process, path, {
         isRecursive,
         isForced,
-        asks: options.last('f', 'i') === 'i',
+        isInteractive: options.last('f', 'i') === 'i',
         isVerbose: options.has('v'),
-        takesFolders: options.has('d'),
+        removesEmptyDirectories: options.has('d'),
       })
-      if (!isFine) code = 1
+      if (!succeeded) code = 1
     }
   }
   return code

@@ -9,7 +9,7 @@ import { formatDate } from '../../dates'
 import { kindOfMount } from '../../mount-lines'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
-import { diskKb, linksOf, modeText, sizeOf } from './node-facts'
+import { diskKb, formatFileMode, linkCountOf, sizeOf } from './node-facts'
 
 const rules: OptionRules = {
   short: 'ltfLc:',
@@ -29,32 +29,35 @@ export function* stat(process: Process): Task<number> {
     const found = files.find(path, options.has('L') || options.has('f'))
     const node = found.ok ? found.value.node : undefined
     if (!found.ok || !node) {
-      const why = errorText(found.ok ? 'ENOENT' : found.error)
-      const what = options.has('f')
+      const reason = errorText(found.ok ? 'ENOENT' : found.error)
+      const message = options.has('f')
         ? `cannot read file system information for '${path}'`
         : `${isGnu ? 'cannot statx' : "can't stat"} '${path}'`
-      yield* process.reportError(`${what}: ${why}`)
+      yield* process.reportError(`${message}: ${reason}`)
       code = 1
       continue
     }
     if (options.has('f')) {
-      const kind = systemNames[kindOfMount(found.value.mount)] ?? 'UNKNOWN'
+      const kind = fileSystemNames[kindOfMount(found.value.mount)] ?? 'UNKNOWN'
       const format =
         options.value('c') ?? '  File: "%n"\n    ID: 0        Namelen: 255     Type: %T'
       yield* process.print(`${format.replaceAll('%n', path).replaceAll('%T', kind)}\n`)
       continue
     }
-    const facts = new Facts(process, path, found.value, node)
+    const formatter = new StatFormatter(process, path, found.value, node)
     const printf = options.value('printf')
-    const format = options.value('c') ?? (options.has('t') ? terse : usualFormat(node, isGnu))
+    const format =
+      options.value('c') ?? (options.has('t') ? terseFormat : defaultFormat(node, isGnu))
     yield* process.print(
-      printf === undefined ? `${facts.write(format)}\n` : unescaped(facts.write(printf)),
+      printf === undefined
+        ? `${formatter.expand(format)}\n`
+        : expandEscapes(formatter.expand(printf)),
     )
   }
   return code
 }
 
-const systemNames: { readonly [kind: string]: string } = {
+const fileSystemNames: { readonly [kind: string]: string } = {
   overlay: 'overlayfs',
   ext4: 'ext2/ext3',
   tmpfs: 'tmpfs',
@@ -63,9 +66,9 @@ const systemNames: { readonly [kind: string]: string } = {
   cgroup2: 'cgroup2fs',
 }
 
-const terse = '%n %s %b %f %u %g %D %i %h %t %T %X %Y %Z %W %o'
+const terseFormat = '%n %s %b %f %u %g %D %i %h %t %T %X %Y %Z %W %o'
 
-function usualFormat(node: FileNode, isGnu: boolean): string {
+function defaultFormat(node: FileNode, isGnu: boolean): string {
   const name = node.type === 'link' ? '%n -> %l' : '%n'
   const device = node.type === 'device' ? ' Device type: %t,%T' : ''
   return [
@@ -79,7 +82,7 @@ function usualFormat(node: FileNode, isGnu: boolean): string {
   ].join('\n')
 }
 
-function unescaped(text: string): string {
+function expandEscapes(text: string): string {
   return text.replace(
     /\\([nt0\\])/g,
     (_, letter: string) => ({ n: '\n', t: '\t', 0: '\0' })[letter] ?? '\\',
@@ -87,7 +90,7 @@ function unescaped(text: string): string {
 }
 
 /** Expands the `%` directives of a `stat` format for one file. */
-export class Facts {
+export class StatFormatter {
   readonly #values: { readonly [letter: string]: string | number }
   readonly #isGnu: boolean
 
@@ -96,20 +99,20 @@ export class Facts {
     const isGnu = style === 'gnu'
     this.#isGnu = isGnu
     const time = formatDate(node.modified, '%F %T.%N %z')
-    const stamp = Math.floor(node.modified / seconds(1))
+    const unixTime = Math.floor(node.modified / seconds(1))
     const [major = 0, minor = 0] = (node.type === 'device' && node.device.numbers) || []
     const quoted = isGnu || node.type === 'link' ? `'${path}'` : path
     const target = node.type === 'link' ? node.target : ''
     this.#values = {
       a: node.mode.toString(8),
-      A: modeText(node),
+      A: formatFileMode(node),
       b: diskKb(node) * 2,
       B: 512,
       d: 48,
       D: '30',
       f: (typeBits[node.type] | node.mode).toString(16),
-      F: kindOf(node),
-      h: linksOf(node),
+      F: describeType(node),
+      h: linkCountOf(node),
 
       g: node.gid,
       G: accounts.groupName(node.gid),
@@ -125,18 +128,18 @@ export class Facts {
       t: major.toString(16),
       T: minor.toString(16),
       w: time,
-      W: stamp,
+      W: unixTime,
       x: time,
-      X: stamp,
+      X: unixTime,
       y: time,
-      Y: stamp,
+      Y: unixTime,
       z: time,
-      Z: stamp,
+      Z: unixTime,
       '%': '%',
     }
   }
 
-  write(format: string): string {
+  expand(format: string): string {
     return format.replace(
       /%([-0]?)(\d*)([a-zA-Z%])/g,
       (_, flag: string, width: string, letter: string) => {
@@ -150,7 +153,7 @@ export class Facts {
 
 const typeBits = { file: 0x8000, folder: 0x4000, link: 0xa000, device: 0x2000 }
 
-function kindOf(node: FileNode): string {
+function describeType(node: FileNode): string {
   if (node.type === 'file') return sizeOf(node) === 0 ? 'regular empty file' : 'regular file'
   return { folder: 'directory', link: 'symbolic link', device: 'character special file' }[node.type]
 }

@@ -7,8 +7,8 @@ import type { Options } from '../../getopt'
 import { gzipBytes } from '../../gzip'
 import type { Process } from '../../process'
 import { fileStream, type Output } from '../../streams'
-import { joined } from './paths'
-import { isExcluded, memberLine } from './tar-members'
+import { joinPath } from './paths'
+import { formatMemberLine, isExcluded } from './tar-members'
 
 /** GNU tar pads an archive to a multiple of its record size, 20 blocks. */
 const recordBytes = 20 * blockBytes
@@ -22,28 +22,28 @@ export function* createArchive(process: Process, options: Options): Task<number>
   if (to !== '-') {
     const opened = files.open(to, 'write')
     if (!opened.ok) {
-      const why = errorText(opened.error)
+      const reason = errorText(opened.error)
       yield* process.reportError(
-        isGnu ? `${to}: Cannot open: ${why}` : `can't open '${to}': ${why}`,
+        isGnu ? `${to}: Cannot open: ${reason}` : `can't open '${to}': ${reason}`,
       )
       if (isGnu) yield* process.reportError('Error is not recoverable: exiting now')
       return isGnu ? 2 : 1
     }
     output = fileStream(opened.value, (bytes) => process.busy(bytes >> 6))
   }
-  const archive = new NewArchive(process, options, output, to)
-  const folder = options.value('C')
-  const lists = options.values('T').flatMap((path) => linesOf(process, path))
-  for (const path of [...options.operands, ...lists]) yield* archive.add(path, folder)
+  const archive = new ArchiveWriter(process, options, output, to)
+  const directory = options.value('C')
+  const listedPaths = options.values('T').flatMap((path) => readLines(process, path))
+  for (const path of [...options.operands, ...listedPaths]) yield* archive.add(path, directory)
   return yield* archive.end()
 }
 
-function linesOf({ files }: Process, path: string): readonly string[] {
+function readLines({ files }: Process, path: string): readonly string[] {
   const content = files.read(path)
   return content.ok ? content.value.split('\n').filter((line) => line !== '') : []
 }
 
-class NewArchive {
+class ArchiveWriter {
   readonly #process: Process
   readonly #options: Options
   readonly #output: Output
@@ -52,17 +52,17 @@ class NewArchive {
    * The output file, which must not be added to the archive. Undefined if the output is not a
    * regular file.
    */
-  readonly #own: FileNode | undefined
+  readonly #outputFile: FileNode | undefined
   readonly #isGnu: boolean
   /**
    * The path under which each hard-linked file was first archived. Its later paths are stored as
    * links to that member.
    */
-  readonly #names = new Map<FileNode, string>()
+  readonly #firstPaths = new Map<FileNode, string>()
   #size = 0
   /** With `-z`, the uncompressed archive, which is compressed and written at the end. */
-  #held = ''
-  #hasTold = false
+  #buffer = ''
+  #hasWarnedAboutPrefix = false
   #hasFailed = false
 
   constructor(process: Process, options: Options, output: Output, to: string) {
@@ -71,67 +71,71 @@ class NewArchive {
     this.#output = output
     this.#accounts = new Accounts(process.files)
     this.#isGnu = process.style === 'gnu'
-    const own = to === '-' ? undefined : process.files.stat(to)
-    this.#own = own?.ok && own.value.type === 'file' ? own.value : undefined
+    const outputFile = to === '-' ? undefined : process.files.stat(to)
+    this.#outputFile =
+      outputFile?.ok && outputFile.value.type === 'file' ? outputFile.value : undefined
   }
 
-  *add(path: string, folder: string | undefined): Task<void> {
-    const rest = this.#process.busy()
-    if (rest) yield* wait(rest)
+  *add(path: string, directory: string | undefined): Task<void> {
+    const pause = this.#process.busy()
+    if (pause) yield* wait(pause)
     const { files } = this.#process
     const options = this.#options
     if (isExcluded(path, options.values('exclude'))) return
-    const full = folder === undefined || path.startsWith('/') ? path : joined(folder, path)
-    const found = files.stat(full, options.has('h'))
-    const content = found.ok && found.value.type === 'file' ? files.read(full) : undefined
+    const fullPath =
+      directory === undefined || path.startsWith('/') ? path : joinPath(directory, path)
+    const found = files.stat(fullPath, options.has('h'))
+    const content = found.ok && found.value.type === 'file' ? files.read(fullPath) : undefined
     if (!found.ok || (content && !content.ok)) {
-      const why = errorText(!found.ok ? found.error : 'EACCES')
-      const what = found.ok ? 'Cannot open: ' : 'Cannot stat: '
-      yield* this.#process.reportError(`${path}: ${this.#isGnu ? what : ''}${why}`)
+      const reason = errorText(!found.ok ? found.error : 'EACCES')
+      const action = found.ok ? 'Cannot open: ' : 'Cannot stat: '
+      yield* this.#process.reportError(`${path}: ${this.#isGnu ? action : ''}${reason}`)
       this.#hasFailed = true
       return
     }
     const node = found.value
-    if (node === this.#own) {
+    if (node === this.#outputFile) {
       if (this.#isGnu) yield* this.#process.reportError(`${path}: file is the archive; not dumped`)
       return
     }
-    const name = yield* this.#nameOf(path)
-    const isFolder = node.type === 'folder'
-    if (name !== '' || isFolder) {
+    const name = yield* this.#memberName(path)
+    const isDirectory = node.type === 'folder'
+    if (name !== '' || isDirectory) {
       const member = this.#memberOf(
-        isFolder ? `${name || '.'}/`.replace(/\/+$/, '/') : name,
+        isDirectory ? `${name || '.'}/`.replace(/\/+$/, '/') : name,
         node,
         content?.ok ? content.value : '',
       )
       yield* this.#write(encodeTarMember(member, this.#isGnu))
-      if (options.has('v')) yield* this.#tell(member)
+      if (options.has('v')) yield* this.#printMember(member)
     }
-    if (!isFolder || options.has('no-recursion')) return
-    const names = files.list(full)
+    if (!isDirectory || options.has('no-recursion')) return
+    const names = files.list(fullPath)
     if (!names.ok) {
       const text = this.#isGnu ? 'Cannot open: Permission denied' : 'Permission denied'
       yield* this.#process.reportError(`${path}: ${text}`)
       this.#hasFailed = true
       return
     }
-    for (const child of names.value) yield* this.add(joined(path, child), folder)
+    for (const child of names.value) yield* this.add(joinPath(path, child), directory)
   }
 
   *end(): Task<number> {
     const size = this.#size + 2 * blockBytes
-    const whole = this.#isGnu ? Math.ceil(size / recordBytes) * recordBytes : size
-    yield* this.#write('\0'.repeat(whole - this.#size))
-    if (this.#options.has('z')) yield* this.#output.write(gzipBytes(this.#held))
+    const paddedSize = this.#isGnu ? Math.ceil(size / recordBytes) * recordBytes : size
+    yield* this.#write('\0'.repeat(paddedSize - this.#size))
+    if (this.#options.has('z')) yield* this.#output.write(gzipBytes(this.#buffer))
     if (!this.#hasFailed) return 0
-    const gnu = 'Exiting with failure status due to previous errors'
-    yield* this.#process.reportError(this.#isGnu ? gnu : 'error exit delayed from previous errors')
+    const gnuMessage = 'Exiting with failure status due to previous errors'
+    yield* this.#process.reportError(
+      this.#isGnu ? gnuMessage : 'error exit delayed from previous errors',
+    )
     return this.#isGnu ? 2 : 1
   }
 
   *#write(bytes: string): Task<void> {
     this.#size += bytes.length
-    if (this.#options.has('z')) this.#held += bytes
+    if (this.#options.has('z')) this.#buffer += bytes
     else if (!(yield* this.#output.write(bytes))) this.#hasFailed = true
   }
 
@@ -139,15 +143,15 @@ class NewArchive {
    * Returns the member name for a path. Without `-P`, a leading `/` and everything up to the last
    * `..` are stripped, with a warning the first time.
    */
-  *#nameOf(path: string): Task<string> {
+  *#memberName(path: string): Task<string> {
     if (this.#options.has('P')) return path
     const name = path.replace(/^(?:.*\/)?\.\.(?=\/|$)/, '').replace(/^\/+/, '')
-    if (name !== path && !this.#hasTold) {
-      this.#hasTold = true
-      const cut = path.slice(0, path.length - name.length) || '/'
-      const gnu = `Removing leading \`${cut}' from member names`
+    if (name !== path && !this.#hasWarnedAboutPrefix) {
+      this.#hasWarnedAboutPrefix = true
+      const prefix = path.slice(0, path.length - name.length) || '/'
+      const gnuMessage = `Removing leading \`${prefix}' from member names`
       yield* this.#process.reportError(
-        this.#isGnu ? gnu : `removing leading '${cut}' from member names`,
+        this.#isGnu ? gnuMessage : `removing leading '${prefix}' from member names`,
       )
     }
     return name
@@ -155,24 +159,24 @@ class NewArchive {
 
   #memberOf(path: string, node: FileNode, content: string): TarMember {
     const { mode, uid, gid, modified } = node
-    const first = this.#names.get(node)
-    if (node.type === 'file' && (node.links ?? 1) > 1) this.#names.set(node, first ?? path)
+    const firstPath = this.#firstPaths.get(node)
+    if (node.type === 'file' && (node.links ?? 1) > 1) this.#firstPaths.set(node, firstPath ?? path)
     return {
       path,
       mode,
       uid,
       gid,
       modified,
-      content: first === undefined ? content : '',
-      type: first !== undefined ? 'hard link' : node.type === 'device' ? 'other' : node.type,
+      content: firstPath === undefined ? content : '',
+      type: firstPath !== undefined ? 'hard link' : node.type === 'device' ? 'other' : node.type,
       user: this.#accounts.user(uid)?.name ?? '',
       group: this.#accounts.group(gid)?.name ?? '',
-      target: first ?? (node.type === 'link' ? node.target : ''),
+      target: firstPath ?? (node.type === 'link' ? node.target : ''),
     }
   }
 
-  *#tell(member: TarMember): Task<void> {
-    const line = memberLine(
+  *#printMember(member: TarMember): Task<void> {
+    const line = formatMemberLine(
       member,
       this.#options.entries.filter(({ name }) => name === 'v').length > 1,
       this.#isGnu,

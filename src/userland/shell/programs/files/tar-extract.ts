@@ -7,58 +7,60 @@ import type { Options } from '../../getopt'
 import { gunzipBytes, isGzipped } from '../../gzip'
 import type { Process } from '../../process'
 import { fileStream, readAll } from '../../streams'
-import { folderName, joined } from './paths'
-import { isExcluded, memberLine } from './tar-members'
+import { dirName, joinPath } from './paths'
+import { formatMemberLine, isExcluded } from './tar-members'
 
 /** Implements `tar x`, or `tar t` if `isList` is set. Returns the exit code. */
 export function* extractArchive(process: Process, options: Options, isList: boolean): Task<number> {
   const isGnu = process.style === 'gnu'
   const archive = yield* readArchive(process, options.value('f') ?? '-')
   if (archive === undefined) return isGnu ? 2 : 1
-  const folder = options.value('C')
-  if (folder !== undefined && !isList) {
-    const place = process.files.stat(folder)
-    if (!place.ok || place.value.type !== 'folder') {
-      const why = place.ok ? 'Not a directory' : errorText(place.error)
+  const directory = options.value('C')
+  if (directory !== undefined && !isList) {
+    const found = process.files.stat(directory)
+    if (!found.ok || found.value.type !== 'folder') {
+      const reason = found.ok ? 'Not a directory' : errorText(found.error)
       yield* process.reportError(
-        isGnu ? `${folder}: Cannot open: ${why}` : `can't change directory to '${folder}': ${why}`,
+        isGnu
+          ? `${directory}: Cannot open: ${reason}`
+          : `can't change directory to '${directory}': ${reason}`,
       )
       if (isGnu) yield* process.reportError('Error is not recoverable: exiting now')
       return isGnu ? 2 : 1
     }
   }
   const { members, error } = parseTarArchive(archive)
-  const wanted = options.operands.map((path) => path.replace(/\/+$/, ''))
-  const missing = new Set(wanted)
-  const extraction = new Extraction(process, options, folder ?? '.')
+  const requested = options.operands.map((path) => path.replace(/\/+$/, ''))
+  const missing = new Set(requested)
+  const extractor = new Extractor(process, options, directory ?? '.')
   const isLong = isList
     ? options.has('v')
     : options.entries.filter(({ name }) => name === 'v').length > 1
   for (const member of members) {
-    const rest = process.busy(1 + (member.content.length >> 6))
-    if (rest) yield* wait(rest)
+    const pause = process.busy(1 + (member.content.length >> 6))
+    if (pause) yield* wait(pause)
     const path = member.path.replace(/\/+$/, '')
-    const asked = wanted.find((one) => path === one || path.startsWith(`${one}/`))
-    if (wanted.length > 0 && asked === undefined) continue
-    if (asked !== undefined) missing.delete(asked)
+    const match = requested.find((one) => path === one || path.startsWith(`${one}/`))
+    if (requested.length > 0 && match === undefined) continue
+    if (match !== undefined) missing.delete(match)
     if (isExcluded(path, options.values('exclude'))) continue
     if (isList || options.has('v')) {
-      const line = memberLine(member, isLong, isGnu)
+      const line = formatMemberLine(member, isLong, isGnu)
       if (options.has('O')) yield* process.errors.write(line)
       else yield* process.print(line)
     }
     if (isList) continue
     if (options.has('O')) yield* process.write(member.content)
-    else yield* extraction.extract(member)
+    else yield* extractor.extract(member)
   }
-  extraction.finish()
-  let hasFailed = extraction.hasFailed || missing.size > 0
+  extractor.finish()
+  let hasFailed = extractor.hasFailed || missing.size > 0
   if (error) {
     hasFailed = true
-    const gnu =
+    const gnuMessage =
       error === 'no archive' ? 'This does not look like a tar archive' : 'Unexpected EOF in archive'
     const isShort = error === 'cut off' || archive.length < 512
-    yield* process.reportError(isGnu ? gnu : isShort ? 'short read' : 'invalid tar magic')
+    yield* process.reportError(isGnu ? gnuMessage : isShort ? 'short read' : 'invalid tar magic')
   }
   for (const path of missing) {
     yield* process.reportError(`${path}: ${isGnu ? 'Not' : 'not'} found in archive`)
@@ -79,9 +81,9 @@ function* readArchive(process: Process, from: string): Task<string | undefined> 
   if (from !== '-') {
     const opened = process.files.open(from, 'read')
     if (!opened.ok) {
-      const why = errorText(opened.error)
+      const reason = errorText(opened.error)
       yield* process.reportError(
-        isGnu ? `${from}: Cannot open: ${why}` : `can't open '${from}': ${why}`,
+        isGnu ? `${from}: Cannot open: ${reason}` : `can't open '${from}': ${reason}`,
       )
       if (isGnu) yield* process.reportError('Error is not recoverable: exiting now')
       return undefined
@@ -90,47 +92,48 @@ function* readArchive(process: Process, from: string): Task<string | undefined> 
   }
   const archive = yield* readAll(input)
   if (!isGzipped(archive)) return archive
-  const plain = gunzipBytes(archive)
-  if (plain === undefined) yield* process.reportError('corrupted data')
-  return plain
+  const decompressed = gunzipBytes(archive)
+  if (decompressed === undefined) yield* process.reportError('corrupted data')
+  return decompressed
 }
 
-class Extraction {
+class Extractor {
   readonly #process: Process
   readonly #options: Options
-  readonly #folder: string
+  readonly #directory: string
   readonly #accounts: Accounts
   /**
    * The modification times to set on directories at the end, because extracting a file into a
    * directory changes its time.
    */
-  readonly #folders: [path: string, modified: Micros][] = []
+  readonly #directoryTimes: [path: string, modified: Micros][] = []
   hasFailed = false
 
-  constructor(process: Process, options: Options, folder: string) {
+  constructor(process: Process, options: Options, directory: string) {
     this.#process = process
     this.#options = options
-    this.#folder = folder
+    this.#directory = directory
     this.#accounts = new Accounts(process.files)
   }
 
   *extract(member: TarMember): Task<void> {
     const strip = Number(this.#options.value('strip-components') ?? 0)
     const parts = member.path.split('/').filter((part) => part !== '' && part !== '..')
-    const isInPlace = parts.every((part) => part === '.')
-    if (parts.length <= strip && !isInPlace) return
+    const isCurrentDirectory = parts.every((part) => part === '.')
+    if (parts.length <= strip && !isCurrentDirectory) return
     const name = parts.slice(strip).join('/')
     const to =
       member.path.startsWith('/') && this.#options.has('P')
         ? member.path
-        : joined(this.#folder, name)
+        : joinPath(this.#directory, name)
     const { files, style } = this.#process
-    this.#makeFolders(folderName(to))
-    const made = this.#make(member, to)
-    if (!made.ok) {
+    this.#makeDirectories(dirName(to))
+    const created = this.#create(member, to)
+    if (!created.ok) {
       this.hasFailed = true
-      const why = errorText(made.error)
-      const text = style === 'gnu' ? `${name}: Cannot open: ${why}` : `can't open '${name}': ${why}`
+      const reason = errorText(created.error)
+      const text =
+        style === 'gnu' ? `${name}: Cannot open: ${reason}` : `can't open '${name}': ${reason}`
       yield* this.#process.reportError(text)
       return
     }
@@ -146,41 +149,42 @@ class Extraction {
         files.touch(to, member.modified, false)
       return
     }
-    const isExact = user.uid === 0 || this.#options.has('p')
-    files.changeMode(to, isExact ? member.mode : member.mode & 0o777 & ~files.umask)
+    const preservesPermissions = user.uid === 0 || this.#options.has('p')
+    files.changeMode(to, preservesPermissions ? member.mode : member.mode & 0o777 & ~files.umask)
     if (this.#options.has('m')) return
-    if (member.type === 'folder' && style === 'gnu') this.#folders.push([to, member.modified])
+    if (member.type === 'folder' && style === 'gnu')
+      this.#directoryTimes.push([to, member.modified])
     else files.touch(to, member.modified)
   }
 
   finish(): void {
-    for (const [path, modified] of this.#folders.reverse())
+    for (const [path, modified] of this.#directoryTimes.reverse())
       this.#process.files.touch(path, modified)
   }
 
-  #make(member: TarMember, to: string): FileResult {
+  #create(member: TarMember, to: string): FileResult {
     const { files } = this.#process
-    const before = files.stat(to, false)
+    const existing = files.stat(to, false)
     if (member.type === 'folder') {
-      return before.ok && before.value.type === 'folder' ? before2 : files.makeDirectory(to)
+      return existing.ok && existing.value.type === 'folder' ? success : files.makeDirectory(to)
     }
-    if (before.ok && this.#options.has('k')) return { ok: false, error: 'EEXIST' }
-    if (before.ok && before.value.type !== 'device') {
+    if (existing.ok && this.#options.has('k')) return { ok: false, error: 'EEXIST' }
+    if (existing.ok && existing.value.type !== 'device') {
       const removed = files.remove(to)
       if (!removed.ok) return { ok: false, error: removed.error as Errno }
     }
     if (member.type === 'link') return files.makeSymlink(member.target, to)
     if (member.type === 'hard link')
-      return files.makeHardLink(joined(this.#folder, member.target), to)
+      return files.makeHardLink(joinPath(this.#directory, member.target), to)
     return files.write(to, member.content, 0o600)
   }
 
-  #makeFolders(path: string): void {
+  #makeDirectories(path: string): void {
     const { files } = this.#process
     if (path === '.' || path === '/' || files.exists(path)) return
-    this.#makeFolders(folderName(path))
+    this.#makeDirectories(dirName(path))
     files.makeDirectory(path)
   }
 }
 
-const before2: FileResult = { ok: true, value: undefined }
+const success: FileResult = { ok: true, value: undefined }

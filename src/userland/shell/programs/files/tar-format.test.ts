@@ -28,7 +28,7 @@ it.each(Object.entries(archives))('parses an archive in the %s format', (_, zipp
 })
 
 it('reports data that is not an archive, and a truncated archive', () => {
-  const whole = gunzipBytes(atob(archives.ustar)) ?? ''
+  const archive = gunzipBytes(atob(archives.ustar)) ?? ''
   expect(parseTarArchive('x'.repeat(600))).toMatchObject({ error: 'no archive' })
-  expect(parseTarArchive(whole.slice(0, 1_026))).toMatchObject({ error: 'cut off' })
+  expect(parseTarArchive(archive.slice(0, 1_026))).toMatchObject({ error: 'cut off' })
 })

@@ -1,7 +1,7 @@
 import type { TarMember } from '../../../codecs/tar-format'
 import { formatDate } from '../../dates'
 import { matches } from '../../language/pattern'
-import { rightsText } from './node-facts'
+import { formatPermissions } from './node-facts'
 
 /**
  * Whether a path matches one of tar's `--exclude` patterns. A pattern can match the trailing
@@ -10,17 +10,17 @@ import { rightsText } from './node-facts'
 export function isExcluded(path: string, patterns: readonly string[]): boolean {
   const parts = path.replace(/\/+$/, '').split('/')
   return patterns.some((pattern) => {
-    const bare = pattern.replace(/\/+$/, '')
-    return parts.some((_, from) => matches(bare, parts.slice(from).join('/')))
+    const trimmed = pattern.replace(/\/+$/, '')
+    return parts.some((_, from) => matches(trimmed, parts.slice(from).join('/')))
   })
 }
 
-const letters = { file: '-', folder: 'd', link: 'l', 'hard link': 'h', other: 'c' }
+const typeLetters = { file: '-', folder: 'd', link: 'l', 'hard link': 'h', other: 'c' }
 
 /**
  * Formats a member's line for `tar t`: only its path, or with `isLong` a line like that of `ls -l`.
  */
-export function memberLine(member: TarMember, isLong: boolean, isGnu: boolean): string {
+export function formatMemberLine(member: TarMember, isLong: boolean, isGnu: boolean): string {
   const { path, type, mode, user, uid, group, gid, content, modified, target } = member
   if (!isLong) return `${path}\n`
   const owner = `${user || uid}/${group || gid}`
@@ -32,5 +32,5 @@ export function memberLine(member: TarMember, isLong: boolean, isGnu: boolean): 
       : type === 'hard link'
         ? `${isGnu ? ' link to' : ' ->'} ${target}`
         : ''
-  return `${isGnu ? letters[type] : letters[type].replace('h', '-')}${rightsText(mode)} ${owner} ${size} ${date} ${path}${arrow}\n`
+  return `${isGnu ? typeLetters[type] : typeLetters[type].replace('h', '-')}${formatPermissions(mode)} ${owner} ${size} ${date} ${path}${arrow}\n`
 }

@@ -61,28 +61,29 @@ const rules: OptionRules = {
 }
 
 export function* tar(process: Process): Task<number> {
-  const options = yield* parseOptions(process, rules, withDashes(process.args.slice(1)))
+  const options = yield* parseOptions(process, rules, expandOldStyleOptions(process.args.slice(1)))
   if (typeof options === 'number') return options
-  const deed = options.last('c', 'x', 't', 'r', 'u')
-  if (deed === 'c') {
+  const operation = options.last('c', 'x', 't', 'r', 'u')
+  if (operation === 'c') {
     if (options.operands.length > 0 || options.has('T'))
       return yield* createArchive(process, options)
     const isGnu = process.style === 'gnu'
-    return yield* refuse(
+    return yield* reportTarUsageError(
       process,
       isGnu ? 'Cowardly refusing to create an empty archive' : undefined,
     )
   }
-  if (deed === 'x' || deed === 't') return yield* extractArchive(process, options, deed === 't')
+  if (operation === 'x' || operation === 't')
+    return yield* extractArchive(process, options, operation === 't')
   const text = "You must specify one of the '-Acdtrux', '--delete' or '--test-label' options"
-  return yield* refuse(process, text)
+  return yield* reportTarUsageError(process, text)
 }
 
 /**
  * Prints a usage error and returns the exit code. Unlike other GNU programs, GNU tar suggests
  * `--usage` as well as `--help`.
  */
-function* refuse(process: Process, text: string | undefined): Task<number> {
+function* reportTarUsageError(process: Process, text: string | undefined): Task<number> {
   if (process.style === 'gnu') {
     yield* process.reportError(text ?? '')
     const name = process.args[0]
@@ -101,11 +102,11 @@ function* refuse(process: Process, text: string | undefined): Task<number> {
  * Converts tar's old option style, as in `tar xvf all.tar`, to dashed options. Letters that take a
  * value consume the following arguments in order.
  */
-function withDashes(args: readonly string[]): readonly string[] {
+function expandOldStyleOptions(args: readonly string[]): readonly string[] {
   const [letters = '', ...rest] = args
   if (letters === '' || letters.startsWith('-')) return args
-  const words = [...letters].flatMap((letter) =>
+  const expanded = [...letters].flatMap((letter) =>
     'fCXTbI'.includes(letter) ? [`-${letter}`, rest.shift() ?? ''] : [`-${letter}`],
   )
-  return [...words, ...rest]
+  return [...expanded, ...rest]
 }

@@ -2,7 +2,7 @@ import type { Task } from '../../../../sim/task'
 import { errorText } from '../../../files/errno'
 import type { Options } from '../../getopt'
 import type { Process } from '../../process'
-import { baseName, joined } from './paths'
+import { baseName, joinPath } from './paths'
 
 interface Target {
   readonly from: string
@@ -14,22 +14,22 @@ interface Target {
  * message if an operand is missing, or an exit code after printing an error if the destination
  * should be a directory and is not.
  */
-export function* targetsOf(
+export function* resolveTargets(
   process: Process,
   options: Options,
 ): Task<readonly Target[] | string | number> {
   const { files, style } = process
   const operands = [...options.operands]
-  const folder = options.value('t')
+  const directory = options.value('t')
   if (operands.length === 0) return 'missing file operand'
-  if (folder === undefined && operands.length === 1) {
+  if (directory === undefined && operands.length === 1) {
     return `missing destination file operand after '${operands[0]}'`
   }
-  const to = folder ?? (operands.pop() as string)
-  const into = operands.map((from) => ({ from, to: joined(to, baseName(from)) }))
+  const to = directory ?? (operands.pop() as string)
+  const intoDirectory = operands.map((from) => ({ from, to: joinPath(to, baseName(from)) }))
   const target = files.stat(to)
-  const isFolder = target.ok && target.value.type === 'folder'
-  if (folder === undefined && operands.length === 1) {
+  const isDirectory = target.ok && target.value.type === 'folder'
+  if (directory === undefined && operands.length === 1) {
     const [from = ''] = operands
     if (options.has('T')) return [{ from, to }]
     if (style === 'busybox' && !target.ok && target.error === 'ENOTDIR') {
@@ -37,11 +37,13 @@ export function* targetsOf(
       return 1
     }
     const source = files.stat(from)
-    const isForFolder = source.ok && source.value.type === 'folder' && target.ok
-    return isFolder || (style === 'busybox' && isForFolder) ? into : [{ from, to }]
+    const isDirectoryOntoExisting = source.ok && source.value.type === 'folder' && target.ok
+    return isDirectory || (style === 'busybox' && isDirectoryOntoExisting)
+      ? intoDirectory
+      : [{ from, to }]
   }
-  if (isFolder || style === 'busybox') return into
-  const why = target.ok ? 'Not a directory' : errorText(target.error)
-  yield* process.reportError(`target '${to}': ${why}`)
+  if (isDirectory || style === 'busybox') return intoDirectory
+  const reason = target.ok ? 'Not a directory' : errorText(target.error)
+  yield* process.reportError(`target '${to}': ${reason}`)
   return 1
 }

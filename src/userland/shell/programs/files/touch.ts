@@ -5,7 +5,7 @@ import type { Options } from '../../getopt'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import { parseDate, parseStamp } from '../../parse-date'
 import type { Process } from '../../process'
-import { failed } from './faults'
+import { reportPathError } from './faults'
 
 const rules: OptionRules = {
   short: 'chamd:t:r:f',
@@ -20,14 +20,14 @@ export function* touch(process: Process): Task<number> {
   if (options.operands.length === 0)
     return yield* reportUsageError(process, rules, 'missing file operand')
   const { files, computer } = process
-  const time = yield* timeOf(process, options)
+  const time = yield* resolveTime(process, options)
   if (time === undefined) return 1
   let code = 0
   for (const path of options.operands) {
     const follow = !options.has('h')
     if (options.has('c') && !files.stat(path, follow).ok) continue
     const touched = files.touch(path, time ?? computer.now(), follow)
-    if (!touched.ok) code = yield* failed(process, 'cannot touch', path, touched.error)
+    if (!touched.ok) code = yield* reportPathError(process, 'cannot touch', path, touched.error)
   }
   return code
 }
@@ -36,14 +36,14 @@ export function* touch(process: Process): Task<number> {
  * Returns the time that `touch` sets: from `-r`, `-d` or `-t`, or else the current time. Returns
  * undefined after printing an error.
  */
-function* timeOf(process: Process, options: Options): Task<Micros | undefined> {
+function* resolveTime(process: Process, options: Options): Task<Micros | undefined> {
   const now = process.computer.now()
   const isGnu = process.style === 'gnu'
   const [date, stamp, reference] = [options.value('d'), options.value('t'), options.value('r')]
   if (reference !== undefined) {
     const found = process.files.stat(reference)
     if (found.ok) return found.value.modified
-    yield* failed(process, 'failed to get attributes of', reference, found.error)
+    yield* reportPathError(process, 'failed to get attributes of', reference, found.error)
     return undefined
   }
   const text = date ?? stamp

@@ -3,7 +3,7 @@ import { errorText } from '../../../files/errno'
 import type { Options } from '../../getopt'
 import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
-import { joined } from './paths'
+import { joinPath } from './paths'
 
 const rules: OptionRules = { short: 'adfL:', usage: '[PATH]...' }
 
@@ -11,23 +11,23 @@ const rules: OptionRules = { short: 'adfL:', usage: '[PATH]...' }
 export function* tree(process: Process): Task<number> {
   const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
-  const drawing = new Drawing(process, options)
+  const printer = new TreePrinter(process, options)
   for (const path of options.operands.length > 0 ? options.operands : ['.']) {
-    yield* drawing.draw(path, '', 1)
+    yield* printer.print(path, '', 1)
   }
-  const { folders, files } = drawing
-  const count = (number: number, one: string, many: string) =>
-    `${number} ${number === 1 ? one : many}`
+  const { directoryCount, files } = printer
+  const count = (number: number, singular: string, plural: string) =>
+    `${number} ${number === 1 ? singular : plural}`
   const fileText = options.has('d') ? '' : `, ${count(files, 'file', 'files')}`
-  yield* process.print(`\n${count(folders, 'directory', 'directories')}${fileText}\n`)
-  return drawing.code
+  yield* process.print(`\n${count(directoryCount, 'directory', 'directories')}${fileText}\n`)
+  return printer.code
 }
 
-class Drawing {
+class TreePrinter {
   readonly #process: Process
   readonly #options: Options
   readonly #depthMax: number
-  folders = 0
+  directoryCount = 0
   files = 0
   code = 0
 
@@ -37,9 +37,9 @@ class Drawing {
     this.#depthMax = Number(options.value('L') ?? Number.POSITIVE_INFINITY)
   }
 
-  *draw(path: string, before: string, depth: number): Task<void> {
-    const rest = this.#process.busy()
-    if (rest) yield* wait(rest)
+  *print(path: string, indent: string, depth: number): Task<void> {
+    const pause = this.#process.busy()
+    if (pause) yield* wait(pause)
     const { files } = this.#process
     const names = files.list(path)
     if (depth === 1)
@@ -50,9 +50,9 @@ class Drawing {
       return
     }
     const entries = names.value.flatMap((name) => {
-      const found = files.stat(joined(path, name), false)
-      const isShown = this.#options.has('a') || !name.startsWith('.')
-      if (!found.ok || !isShown) return []
+      const found = files.stat(joinPath(path, name), false)
+      const isVisible = this.#options.has('a') || !name.startsWith('.')
+      if (!found.ok || !isVisible) return []
       return this.#options.has('d') && found.value.type !== 'folder'
         ? []
         : { name, node: found.value }
@@ -60,13 +60,13 @@ class Drawing {
     for (const [i, { name, node }] of entries.entries()) {
       const isLast = i === entries.length - 1
       const target = node.type === 'link' ? ` -> ${node.target}` : ''
-      const shown = this.#options.has('f') ? joined(path, name) : name
-      yield* this.#process.print(`${before}${isLast ? '└── ' : '├── '}${shown}${target}\n`)
+      const label = this.#options.has('f') ? joinPath(path, name) : name
+      yield* this.#process.print(`${indent}${isLast ? '└── ' : '├── '}${label}${target}\n`)
       if (node.type !== 'folder') this.files++
       else {
-        this.folders++
+        this.directoryCount++
         if (depth >= this.#depthMax) continue
-        yield* this.draw(joined(path, name), before + (isLast ? '    ' : '│   '), depth + 1)
+        yield* this.print(joinPath(path, name), indent + (isLast ? '    ' : '│   '), depth + 1)
       }
     }
   }

@@ -17,8 +17,9 @@ export function* truncate(process: Process): Task<number> {
   const { files, style } = process
   const isGnu = style === 'gnu'
   const reference = options.value('r')
-  const like = reference === undefined ? undefined : files.read(reference)
-  const text = options.value('s') ?? (like?.ok ? String(like.value.length) : undefined)
+  const referenceFile = reference === undefined ? undefined : files.read(reference)
+  const text =
+    options.value('s') ?? (referenceFile?.ok ? String(referenceFile.value.length) : undefined)
   if (text === undefined) {
     return yield* reportUsageError(
       process,
@@ -39,21 +40,21 @@ export function* truncate(process: Process): Task<number> {
     if (options.has('c') && !files.exists(path)) continue
     const opened = files.open(path, 'append')
     const resized = opened.ok
-      ? opened.value.truncate(sizeFrom(opened.value.size, sign, amount))
+      ? opened.value.truncate(newSizeOf(opened.value.size, sign, amount))
       : opened
     if (resized.ok) continue
-    const what = isGnu ? `cannot open '${path}' for writing` : path
-    yield* process.reportError(`${what}: ${errorText(resized.error)}`)
+    const subject = isGnu ? `cannot open '${path}' for writing` : path
+    yield* process.reportError(`${subject}: ${errorText(resized.error)}`)
     code = 1
   }
   return code
 }
 
-function sizeFrom(old: number, sign: string, amount: number): number {
-  if (sign === '+') return old + amount
-  if (sign === '-') return Math.max(0, old - amount)
-  if (sign === '<') return Math.min(old, amount)
-  if (sign === '>') return Math.max(old, amount)
-  if (sign === '/') return old - (old % amount)
-  return sign === '%' ? Math.ceil(old / amount) * amount : amount
+function newSizeOf(oldSize: number, sign: string, amount: number): number {
+  if (sign === '+') return oldSize + amount
+  if (sign === '-') return Math.max(0, oldSize - amount)
+  if (sign === '<') return Math.min(oldSize, amount)
+  if (sign === '>') return Math.max(oldSize, amount)
+  if (sign === '/') return oldSize - (oldSize % amount)
+  return sign === '%' ? Math.ceil(oldSize / amount) * amount : amount
 }

@@ -3,7 +3,7 @@ import type { Task } from '../../../../sim/task'
 import { executeAccess } from '../../../files/user'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
-import { joined } from './paths'
+import { joinPath } from './paths'
 
 const rules: OptionRules = { short: 'as', usage: '[-a] COMMAND...' }
 
@@ -13,17 +13,19 @@ export function* which(process: Process): Task<number> {
   const { files, variables, style } = process
   if (options.operands.length === 0)
     return style === 'gnu' ? 1 : yield* reportUsageError(process, rules)
-  const folders = (variables.get('PATH') ?? '/sbin:/usr/sbin:/bin:/usr/bin').split(':')
+  const directories = (variables.get('PATH') ?? '/sbin:/usr/sbin:/bin:/usr/bin').split(':')
   let code = 0
   for (const name of options.operands) {
-    const paths = name.includes('/') ? [name] : folders.map((folder) => joined(folder || '.', name))
+    const paths = name.includes('/')
+      ? [name]
+      : directories.map((directory) => joinPath(directory || '.', name))
     const found = paths.filter((path) => {
-      const there = files.stat(path)
-      return there.ok && there.value.type === 'file' && files.canAccess(path, executeAccess)
+      const candidate = files.stat(path)
+      return candidate.ok && candidate.value.type === 'file' && files.canAccess(path, executeAccess)
     })
     if (found.length === 0) code = 1
-    const shown = options.has('a') ? found : found.slice(0, 1)
-    yield* process.print(shown.map((path) => `${path}\n`).join(''))
+    const printed = options.has('a') ? found : found.slice(0, 1)
+    yield* process.print(printed.map((path) => `${path}\n`).join(''))
   }
   return code
 }
