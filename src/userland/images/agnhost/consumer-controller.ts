@@ -2,7 +2,7 @@ import { Future, type Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
-import { resolverOf } from '../../shell/programs/network/addresses'
+import { readResolverSettings } from '../../shell/programs/network/addresses'
 import { formatDialError, GoFlags, reportBindError } from '../servers/go'
 import { pathOf, queryOf, textResponse } from '../servers/http'
 import { Server } from '../servers/server'
@@ -59,7 +59,7 @@ export function* consumerController(process: Process, args: readonly string[]): 
   const port = flags.number('port', 8080)
   const name = flags.text('consumer-service-name', 'resource-consumer')
   const namespace = flags.text('consumer-service-namespace', 'default')
-  const domain = resolverOf(process.files)
+  const domain = readResolverSettings(process.files)
     .search.find((suffix) => suffix.startsWith('svc.'))
     ?.slice(4)
   const host = `${name}.${namespace}.svc.${domain ?? 'cluster.local'}`

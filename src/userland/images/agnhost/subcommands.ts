@@ -3,7 +3,7 @@ import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { textOf } from '../../files/bytes'
 import type { Process } from '../../shell/process'
-import { resolverOf } from '../../shell/programs/network/addresses'
+import { readResolverSettings } from '../../shell/programs/network/addresses'
 import { fileServer } from '../servers/file-server'
 import { formatDialError, GoFlags, goLog, reportBindError, serveMux } from '../servers/go'
 import { clientPort, queryOf, textResponse } from '../servers/http'
@@ -39,7 +39,7 @@ export const connect: Subcommand = function* (process, args) {
 }
 
 export const dnsSuffix: Subcommand = function* (process) {
-  yield* process.print(`${resolverOf(process.files).search.join(',')}\n`)
+  yield* process.print(`${readResolverSettings(process.files).search.join(',')}\n`)
   return 0
 }
 

@@ -5,7 +5,12 @@ import type { Attribute } from '../../codecs/x509'
 import { textOf } from '../../files/bytes'
 import type { Process } from '../../shell/process'
 import { newCertificate } from '../../shell/programs/network/openssl/certificate'
-import { newKey, publicKey, type RsaKey, readKey } from '../../shell/programs/network/openssl/rsa'
+import {
+  newKey,
+  parsePrivateKey,
+  publicKey,
+  type RsaKey,
+} from '../../shell/programs/network/openssl/rsa'
 import { requestApiServer } from '../agnhost/in-cluster'
 import { GoFlags } from '../servers/go'
 import { isoTime } from '../servers/times'
@@ -112,7 +117,7 @@ function* create(process: Process, flags: GoFlags): Task<number> {
   const random = (bound: number) => computer.random(bound)
   const caKey = pem('PRIVATE KEY', newKey(random))
   const key = pem('PRIVATE KEY', newKey(random))
-  const signer = readKey(caKey) as RsaKey
+  const signer = parsePrivateKey(caKey) as RsaKey
   const hosts = flags.text('host').split(',')
   const names = hosts.map((host) => `${/^[\d.]+$/.test(host) ? 'IP' : 'DNS'}:${host}`)
   const common = { issuer: caSubject, signer, from: computer.now(), days: validityDays }
@@ -127,7 +132,7 @@ function* create(process: Process, flags: GoFlags): Task<number> {
   const cert = newCertificate({
     ...common,
     subject: serverSubject,
-    key: publicKey(readKey(key) as RsaKey),
+    key: publicKey(parsePrivateKey(key) as RsaKey),
     serial: '\x02',
     isAuthority: false,
     names: names.join(','),

@@ -9,13 +9,13 @@ import type { UserFiles } from '../../../files/file-system'
 import type { NetworkError } from '../../../net/network'
 import type { Process } from '../../process'
 
-const usualPatience = seconds(30)
-const namePort = 53
+const defaultTimeout = seconds(30)
+const dnsPort = 53
 
 /** Reads the resolver settings from `/etc/resolv.conf`. A missing file gives the defaults. */
-export function resolverOf(files: UserFiles): ResolverSettings {
-  const read = files.read('/etc/resolv.conf')
-  return parseResolvConf(read.ok ? textOf(read.value) : '')
+export function readResolverSettings(files: UserFiles): ResolverSettings {
+  const content = files.read('/etc/resolv.conf')
+  return parseResolvConf(content.ok ? textOf(content.value) : '')
 }
 
 export const isAddress = (text: string) =>
@@ -26,12 +26,12 @@ export type Family = 4 | 6
 
 export const familyOf = (address: string): Family => (address.includes(':') ? 6 : 4)
 
-interface Search {
+interface AddressResult {
   readonly address: string | undefined
   /**
    * The reason that resolution failed, in the words of glibc's `gai_strerror`. Empty on success.
    */
-  readonly why: string
+  readonly reason: string
 }
 
 /**
@@ -41,35 +41,35 @@ interface Search {
 export function* findAddress(
   { computer }: Process,
   name: string,
-  patience: Micros = usualPatience,
+  timeout: Micros = defaultTimeout,
   family?: Family,
-): Task<Search> {
-  const found = yield* wait(computer.network.resolve(name, patience))
-  const isMeant = (address: string) => family === undefined || familyOf(address) === family
-  const address = found.ok ? found.value.find(isMeant) : undefined
-  if (address !== undefined) return { address, why: '' }
+): Task<AddressResult> {
+  const found = yield* wait(computer.network.resolve(name, timeout))
+  const hasFamily = (address: string) => family === undefined || familyOf(address) === family
+  const address = found.ok ? found.value.find(hasFamily) : undefined
+  if (address !== undefined) return { address, reason: '' }
   if (found.ok && found.value.length > 0) {
-    const why = isAddress(name)
+    const reason = isAddress(name)
       ? 'Address family for hostname not supported'
       : 'No address associated with hostname'
-    return { address, why }
+    return { address, reason }
   }
   const isUnknown = found.ok || found.fault === 'name'
-  const why = isUnknown ? 'Name or service not known' : 'Temporary failure in name resolution'
-  return { address, why }
+  const reason = isUnknown ? 'Name or service not known' : 'Temporary failure in name resolution'
+  return { address, reason }
 }
 
 /** Resolves a host name to its first address. Undefined if resolution fails, for any reason. */
-export function* addressOf(process: Process, name: string, patience?: Micros) {
-  const { address } = yield* findAddress(process, name, patience)
+export function* resolveAddress(process: Process, name: string, timeout?: Micros) {
+  const { address } = yield* findAddress(process, name, timeout)
   return address
 }
 
-export interface ServerQuestion {
+export interface ServerQuery {
   readonly server: string
   readonly port?: number
   readonly isTcp?: boolean
-  readonly patience: Micros
+  readonly timeout: Micros
   readonly message: DnsMessage
 }
 
@@ -77,19 +77,19 @@ export interface ServerQuestion {
  * Sends one query to one name server, without the search list. Retries over TCP if the UDP response
  * is truncated.
  */
-export function* askServer(
+export function* queryNameServer(
   process: Process,
-  question: ServerQuestion,
+  query: ServerQuery,
 ): Task<DnsMessage | NetworkError> {
-  const { server, port = namePort, isTcp = false, patience, message } = question
+  const { server, port = dnsPort, isTcp = false, timeout, message } = query
   const protocol = isTcp ? 'dns' : 'udp'
   const talk = { protocol, session: `${message.id}`, text: encodeMessage(message) }
-  const outcome = yield* wait(process.computer.network.talk(server, port, talk, patience))
+  const outcome = yield* wait(process.computer.network.talk(server, port, talk, timeout))
   if (!outcome.ok) return outcome.fault
-  const [answer] = decodeMessages(outcome.value) ?? []
-  if (!answer) return 'timeout'
-  if (isTcp || !hasBit(answer, 'tc')) return answer
-  return yield* askServer(process, { ...question, isTcp: true })
+  const [response] = decodeMessages(outcome.value) ?? []
+  if (!response) return 'timeout'
+  if (isTcp || !hasBit(response, 'tc')) return response
+  return yield* queryNameServer(process, { ...query, isTcp: true })
 }
 
 /** Returns the `in-addr.arpa` or `ip6.arpa` name under which an address has its PTR record. */

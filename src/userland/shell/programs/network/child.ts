@@ -7,7 +7,11 @@ import { inputOf, outputTo } from '../../streams'
 /**
  * Runs a command as a child process with the given standard input, and returns its standard output.
  */
-export function* outputOf(process: Process, args: readonly string[], input: Bytes): Task<Bytes> {
+export function* captureOutput(
+  process: Process,
+  args: readonly string[],
+  input: Bytes,
+): Task<Bytes> {
   const { computer, variables, errors, pid } = process
   const files = process.files.copy()
   const found = findExecutable(computer, files, variables, args)

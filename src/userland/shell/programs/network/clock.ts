@@ -1,12 +1,12 @@
 import type { Micros } from '../../../../sim/time'
 
 /** The weekday names, starting with Thursday because 1 January 1970 was a Thursday. */
-const days = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed']
+const weekdays = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed']
 const months = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ')
 const secondsPerDay = 86_400
 
 /** A wall-clock time split into its calendar fields, in UTC. */
-export interface Moment {
+export interface CalendarTime {
   readonly year: number
   /** The month, from 1 for January to 12. */
   readonly month: number
@@ -16,21 +16,25 @@ export interface Moment {
   readonly time: string
 }
 
-export function momentOf(wall: Micros): Moment {
-  const all = Math.floor(wall / 1_000_000)
-  const since = Math.floor(all / secondsPerDay)
-  const rest = all - since * secondsPerDay
+export function toCalendarTime(wallTime: Micros): CalendarTime {
+  const unixSeconds = Math.floor(wallTime / 1_000_000)
+  const epochDays = Math.floor(unixSeconds / secondsPerDay)
+  const secondOfDay = unixSeconds - epochDays * secondsPerDay
   let year = 1970
-  let left = since
-  const lengthOf = (y: number) => (isLeap(y) ? 366 : 365)
-  for (; left >= lengthOf(year); year++) left -= lengthOf(year)
+  let remainingDays = epochDays
+  const daysInYear = (y: number) => (isLeap(y) ? 366 : 365)
+  for (; remainingDays >= daysInYear(year); year++) remainingDays -= daysInYear(year)
   let month = 1
-  const daysIn = (m: number) =>
+  const daysInMonth = (m: number) =>
     m === 2 ? (isLeap(year) ? 29 : 28) : [4, 6, 9, 11].includes(m) ? 30 : 31
-  for (; left >= daysIn(month); month++) left -= daysIn(month)
-  const parts = [Math.floor(rest / 3_600), Math.floor(rest / 60) % 60, rest % 60]
+  for (; remainingDays >= daysInMonth(month); month++) remainingDays -= daysInMonth(month)
+  const parts = [
+    Math.floor(secondOfDay / 3_600),
+    Math.floor(secondOfDay / 60) % 60,
+    secondOfDay % 60,
+  ]
   const time = parts.map((part) => String(part).padStart(2, '0')).join(':')
-  return { year, month, day: left + 1, weekday: days[since % 7] as string, time }
+  return { year, month, day: remainingDays + 1, weekday: weekdays[epochDays % 7] as string, time }
 }
 
 function isLeap(year: number): boolean {
@@ -38,14 +42,14 @@ function isLeap(year: number): boolean {
 }
 
 /** Formats a time as `date` does by default: `Thu Jan  1 00:00:00 UTC 2026`. */
-export function clock(wall: Micros): string {
-  const { year, month, day, weekday, time } = momentOf(wall)
+export function formatUnixDate(wallTime: Micros): string {
+  const { year, month, day, weekday, time } = toCalendarTime(wallTime)
   return `${weekday} ${months[month - 1]} ${String(day).padStart(2)} ${time} UTC ${year}`
 }
 
 /** Formats a time as `2026-01-01 00:00:00`, in UTC. */
-export function plainClock(wall: Micros): string {
-  const { year, month, day, time } = momentOf(wall)
+export function formatTimestamp(wallTime: Micros): string {
+  const { year, month, day, time } = toCalendarTime(wallTime)
   return `${year}-${String(month).padStart(2, '0')}-${String(day).padStart(2, '0')} ${time}`
 }
 

@@ -3,13 +3,13 @@ import { seconds } from '../../../../sim/time'
 import { formatHttpResponse, parseHttpRequest } from '../../../net/raw-http'
 import type { Process } from '../../process'
 
-const patience = seconds(30)
+const timeout = seconds(30)
 
 /**
  * Sends standard input to a server and prints its responses, for `nc` and `telnet`. An HTTP request
  * is sent once it is complete; other input is sent line by line.
  */
-export function* converse(
+export function* relayConnection(
   process: Process,
   address: string,
   port: number,
@@ -19,27 +19,27 @@ export function* converse(
   const session = `${process.pid}-${process.computer.random(1 << 30)}`
   let text = ''
   for (;;) {
-    const part = yield* process.input.read()
-    text += part
+    const chunk = yield* process.input.read()
+    text += chunk
     const request = /^[A-Z]+ \S+ HTTP\//.test(text) ? parseHttpRequest(text) : undefined
     if (request) {
-      const outcome = yield* wait(network.http(address, port, request, patience))
+      const outcome = yield* wait(network.http(address, port, request, timeout))
       if (outcome.ok) yield* process.write(formatHttpResponse(outcome.value))
       return
     }
     const isRequest = /^[A-Z]+ \S+ HTTP\//.test(text)
     const lines: string[] = isRequest ? [] : (text.match(/[^\n]*\n/g) ?? [])
     if (!isRequest) text = text.slice(lines.join('').length)
-    if (part === '' && text !== '') lines.push(text)
+    if (chunk === '' && text !== '') lines.push(text)
     for (const line of lines) {
       const outcome = yield* wait(
-        network.talk(address, port, { protocol, session, text: line }, patience),
+        network.talk(address, port, { protocol, session, text: line }, timeout),
       )
       if (!outcome.ok) return
       yield* process.write(outcome.value)
       // The server closes the connection after this 400 response.
       if (/^HTTP\/1.1 400 .*\r\nConnection: close\r\n/s.test(outcome.value)) return
     }
-    if (part === '') return
+    if (chunk === '') return
   }
 }

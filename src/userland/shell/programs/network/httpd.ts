@@ -11,7 +11,7 @@ or httpd -d/-e/-m STRING
 Listen for incoming HTTP requests`,
 }
 
-const types: { readonly [ending: string]: string } = {
+const mimeTypes: { readonly [extension: string]: string } = {
   css: 'text/css',
   html: 'text/html',
   js: 'text/javascript',
@@ -20,7 +20,7 @@ const types: { readonly [ending: string]: string } = {
   txt: 'text/plain',
 }
 
-function page(status: number, title: string, text: string): HttpResponse {
+function errorPage(status: number, title: string, text: string): HttpResponse {
   const body = `<HTML><HEAD><TITLE>${status} ${title}</TITLE></HEAD>\n<BODY><H1>${status} ${title}</H1>\n${text}\n</BODY></HTML>\n`
   return { status, headers: { 'Content-type': 'text/html', Connection: 'close' }, body }
 }
@@ -35,42 +35,42 @@ export function* httpd(process: Process): Task<number> {
   const { network } = process.computer
   const port = Number(/\d+$/.exec(options.value('p') ?? '80')?.[0])
   const files = process.files.copy()
-  files.cwd = absoluteOf(files.cwd, options.value('h') ?? '.')
-  const program = function* (own: Process): Task<number> {
-    const isFree = network.listen(port, own.pid, {
+  files.cwd = absolutePath(files.cwd, options.value('h') ?? '.')
+  const program = function* (server: Process): Task<number> {
+    const isListening = network.listen(port, server.pid, {
       name: 'httpd',
-      http: ({ path }) => answer(path),
+      http: ({ path }) => serve(path),
     })
-    if (!isFree) {
+    if (!isListening) {
       yield* process.reportError('bind: Address in use')
       return 1
     }
-    const ended = new Future<number>()
-    own.handle('TERM', () => ended.resolve(0))
-    own.handle('INT', () => ended.resolve(0))
+    const exited = new Future<number>()
+    server.handle('TERM', () => exited.resolve(0))
+    server.handle('INT', () => exited.resolve(0))
     try {
-      return yield* wait(ended)
+      return yield* wait(exited)
     } finally {
       network.close(port)
     }
   }
-  const answer = (asked: string): HttpResponse => {
-    const path = decoded(asked.split('?')[0] ?? '/')
-    const local = `.${path}${path.endsWith('/') ? 'index.html' : ''}`
-    const found = files.stat(local)
+  const serve = (target: string): HttpResponse => {
+    const path = decodeSpaces(target.split('?')[0] ?? '/')
+    const filePath = `.${path}${path.endsWith('/') ? 'index.html' : ''}`
+    const found = files.stat(filePath)
     if (found.ok && found.value.type === 'folder')
       return { status: 302, headers: { Location: `${path}/` }, body: '' }
-    const read = files.read(local)
-    if (!read.ok) return page(404, 'Not Found', 'The requested URL was not found')
-    const type = types[/\.(\w+)$/.exec(local)?.[1] ?? ''] ?? 'application/octet-stream'
+    const content = files.read(filePath)
+    if (!content.ok) return errorPage(404, 'Not Found', 'The requested URL was not found')
+    const type = mimeTypes[/\.(\w+)$/.exec(filePath)?.[1] ?? ''] ?? 'application/octet-stream'
     return {
       status: 200,
       headers: {
         'Content-type': type,
         Connection: 'close',
-        'Content-Length': String(read.value.length),
+        'Content-Length': String(content.value.length),
       },
-      body: read.value,
+      body: content.value,
     }
   }
   if (options.has('f')) return yield* program(process)
@@ -89,10 +89,10 @@ export function* httpd(process: Process): Task<number> {
   return 0
 }
 
-function absoluteOf(folder: string, path: string): string {
-  return path.startsWith('/') ? path : `${folder}/${path}`
+function absolutePath(directory: string, path: string): string {
+  return path.startsWith('/') ? path : `${directory}/${path}`
 }
 
-function decoded(path: string): string {
+function decodeSpaces(path: string): string {
   return path.replace(/%20/g, ' ')
 }

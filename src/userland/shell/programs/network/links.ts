@@ -9,7 +9,7 @@ import type { Process } from '../../process'
  * Returns the MAC address of a pod's interface: `0a:58` followed by its IPv4 address, such as
  * `0a:58:0a:f4:01:05`.
  */
-function hardwareOf(address: string): string {
+function macAddressOf(address: string): string {
   const parts = address.split('.').map((part) => Number(part).toString(16).padStart(2, '0'))
   return ['0a', '58', ...parts].join(':')
 }
@@ -19,16 +19,16 @@ function subnetOf(address: string): {
   readonly net: string
   readonly last: string
 } {
-  const three = address.split('.').slice(0, 3).join('.')
-  return { gateway: `${three}.1`, net: `${three}.0`, last: `${three}.255` }
+  const prefix = address.split('.').slice(0, 3).join('.')
+  return { gateway: `${prefix}.1`, net: `${prefix}.0`, last: `${prefix}.255` }
 }
 
-const netAdmin = 2 ** 12
+const capNetAdmin = 2 ** 12
 
 /** Whether the process can change interfaces and routes: it runs as root and has CAP_NET_ADMIN. */
-function mayChange({ files, computer }: Process): boolean {
+function canConfigureNetwork({ files, computer }: Process): boolean {
   const { capabilities = 0 } = hardwareFacts(computer)
-  return files.user.uid === 0 && Math.floor(capabilities / netAdmin) % 2 === 1
+  return files.user.uid === 0 && Math.floor(capabilities / capNetAdmin) % 2 === 1
 }
 
 /**
@@ -49,16 +49,16 @@ function subnetOf6(address: string): { readonly net: string; readonly gateway: s
   return { net: formatIpv6([...groups, 0]), gateway: formatIpv6([...groups, 1]) }
 }
 
-const forever = '       valid_lft forever preferred_lft forever\n'
+const lifetimeLine = '       valid_lft forever preferred_lft forever\n'
 
 /** Formats the `inet6` lines of `ip addr` for eth0. Empty if the interface has no IPv6 address. */
-function inet6Of({ address, address6 }: Network): string {
+function formatInet6Lines({ address, address6 }: Network): string {
   if (address6 === undefined) return ''
   const lines = [`${address6}/64 scope global`, `${linkLocalOf(address)}/64 scope link`]
-  return lines.map((line) => `    inet6 ${line} \n${forever}`).join('')
+  return lines.map((line) => `    inet6 ${line} \n${lifetimeLine}`).join('')
 }
 
-function* routes6(process: Process, to?: string): Task<void> {
+function* printIpv6Routes(process: Process, to?: string): Task<void> {
   const { address6 } = process.computer.network
   if (address6 === undefined) return
   const { gateway, net } = subnetOf6(address6)
@@ -80,14 +80,14 @@ export function* ip(process: Process): Task<number> {
   if (/^(add|del|delete|set|change|replace|flush)$/.test(rest[0] ?? '')) {
     // A permitted change succeeds but is not stored, because nothing in the simulation would read
     // it.
-    if (mayChange(process)) return 0
+    if (canConfigureNetwork(process)) return 0
     const text = 'RTNETLINK answers: Operation not permitted'
     yield* process.errors.write(process.style === 'gnu' ? `${text}\n` : `ip: ${text}\n`)
     return 2
   }
   const state = process.style === 'gnu' ? ' state UNKNOWN group default' : ''
   const up = process.style === 'gnu' ? ' state UP group default' : ''
-  const device = rest.find((word) => /^(lo|eth0)$/.test(word))
+  const device = rest.find((arg) => /^(lo|eth0)$/.test(arg))
   const family = args.findLast((arg) => /^-[46]$/.test(arg))
   const brief6 = address6 ? `${address6}/64 ${linkLocalOf(address)}/64 ` : ''
   const links = [
@@ -95,39 +95,39 @@ export function* ip(process: Process): Task<number> {
       name: 'lo',
       brief: 'lo               UNKNOWN        127.0.0.1/8 ::1/128 \n',
       link: `1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue${state} qlen 1000\n    link/loopback 00:00:00:00:00:00 brd 00:00:00:00:00:00\n`,
-      inet: `    inet 127.0.0.1/8 scope host lo\n${forever}`,
-      inet6: `    inet6 ::1/128 scope host \n${forever}`,
+      inet: `    inet 127.0.0.1/8 scope host lo\n${lifetimeLine}`,
+      inet6: `    inet6 ::1/128 scope host \n${lifetimeLine}`,
     },
     {
       name: 'eth0',
       brief: `eth0@if12        UP             ${address}/24 ${brief6}\n`,
-      link: `2: eth0@if12: <BROADCAST,MULTICAST,UP,LOWER_UP,M-DOWN> mtu 1500 qdisc noqueue${up} qlen 1000\n    link/ether ${hardwareOf(address)} brd ff:ff:ff:ff:ff:ff\n`,
-      inet: `    inet ${address}/24 brd ${last} scope global eth0\n${forever}`,
-      inet6: inet6Of(network),
+      link: `2: eth0@if12: <BROADCAST,MULTICAST,UP,LOWER_UP,M-DOWN> mtu 1500 qdisc noqueue${up} qlen 1000\n    link/ether ${macAddressOf(address)} brd ff:ff:ff:ff:ff:ff\n`,
+      inet: `    inet ${address}/24 brd ${last} scope global eth0\n${lifetimeLine}`,
+      inet6: formatInet6Lines(network),
     },
   ].filter(({ name }) => device === undefined || name === device)
   if (/^a(d(d(r(e(s(s)?)?)?)?)?)?$/.test(object)) {
-    const told = links.map(({ brief, link, inet, inet6 }) => {
+    const entries = links.map(({ brief, link, inet, inet6 }) => {
       if (isBrief) return brief
       const addresses = (family === '-6' ? '' : inet) + (family === '-4' ? '' : inet6)
       return addresses === '' ? '' : link + addresses
     })
-    yield* process.print(told.join(''))
+    yield* process.print(entries.join(''))
   } else if (/^l(i(n(k)?)?)?$/.test(object)) {
     yield* process.print(links.map(({ link }) => link).join(''))
   } else if (/^r(o(u(t(e)?)?)?)?$/.test(object)) {
-    const get = rest[0] === 'get' ? rest[1] : undefined
-    if (family === '-6' || get?.includes(':')) {
-      yield* routes6(process, get)
+    const destination = rest[0] === 'get' ? rest[1] : undefined
+    if (family === '-6' || destination?.includes(':')) {
+      yield* printIpv6Routes(process, destination)
       return 0
     }
     yield* process.print(
-      get
-        ? `${get} via ${gateway} dev eth0  src ${address} \n`
+      destination
+        ? `${destination} via ${gateway} dev eth0  src ${address} \n`
         : `default via ${gateway} dev eth0 \n${net}/24 dev eth0 scope link  src ${address} \n`,
     )
   } else if (/^n(e(i(g(h)?)?)?)?$/.test(object)) {
-    yield* process.print(`${gateway} dev eth0 lladdr ${hardwareOf(gateway)} REACHABLE \n`)
+    yield* process.print(`${gateway} dev eth0 lladdr ${macAddressOf(gateway)} REACHABLE \n`)
   } else {
     yield* process.errors.write(
       object === ''
@@ -141,7 +141,7 @@ export function* ip(process: Process): Task<number> {
 
 export function* ifconfig(process: Process): Task<number> {
   const { address, address6 } = process.computer.network
-  const six = address6
+  const inet6Lines = address6
     ? [
         `          inet6 addr: ${address6}/64 Scope:Global\n`,
         `          inet6 addr: ${linkLocalOf(address)}/64 Scope:Link\n`,
@@ -155,9 +155,9 @@ export function* ifconfig(process: Process): Task<number> {
 
 `
   const links: { readonly [name: string]: string } = {
-    eth0: `eth0      Link encap:Ethernet  HWaddr ${hardwareOf(address).toUpperCase()}  
+    eth0: `eth0      Link encap:Ethernet  HWaddr ${macAddressOf(address).toUpperCase()}  
           inet addr:${address}  Bcast:${subnetOf(address).last}  Mask:255.255.255.0
-${six}          UP BROADCAST RUNNING MULTICAST  MTU:1500  Metric:1
+${inet6Lines}          UP BROADCAST RUNNING MULTICAST  MTU:1500  Metric:1
 ${counters}`,
     lo: `lo        Link encap:Local Loopback  
           inet addr:127.0.0.1  Mask:255.0.0.0
@@ -179,8 +179,8 @@ ${counters}`,
 
 export function* route(process: Process): Task<number> {
   const { gateway, net } = subnetOf(process.computer.network.address)
-  const row = (to: string, by: string, mask: string, flags: string) =>
-    `${to.padEnd(16)}${by.padEnd(16)}${mask.padEnd(16)}${flags.padEnd(6)}0      0        0 eth0\n`
+  const row = (to: string, via: string, mask: string, flags: string) =>
+    `${to.padEnd(16)}${via.padEnd(16)}${mask.padEnd(16)}${flags.padEnd(6)}0      0        0 eth0\n`
   yield* process.print(
     'Kernel IP routing table\nDestination     Gateway         Genmask         Flags Metric Ref    Use Iface\n' +
       row('0.0.0.0', gateway, '0.0.0.0', 'UG') +
@@ -191,6 +191,6 @@ export function* route(process: Process): Task<number> {
 
 export function* arp(process: Process): Task<number> {
   const { gateway } = subnetOf(process.computer.network.address)
-  yield* process.print(`? (${gateway}) at ${hardwareOf(gateway)} [ether]  on eth0\n`)
+  yield* process.print(`? (${gateway}) at ${macAddressOf(gateway)} [ether]  on eth0\n`)
   return 0
 }

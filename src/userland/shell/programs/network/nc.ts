@@ -9,8 +9,8 @@ import { parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { readAll } from '../../streams'
 import { findAddress, isAddress } from './addresses'
-import { outputOf } from './child'
-import { converse } from './converse'
+import { captureOutput } from './child'
+import { relayConnection } from './converse'
 
 const rules = {
   short: 'lkp:w:i:s:uvnzo:e:',
@@ -33,7 +33,7 @@ nc [OPTIONS] -l -p PORT [HOST] [PORT]  - listen
 	-z	Zero-I/O mode (scanning)`,
 }
 
-const faults: { readonly [fault in NetworkError]: string } = {
+const errorMessages: { readonly [error in NetworkError]: string } = {
   refused: 'Connection refused',
   reset: 'Connection reset by peer',
   unreachable: 'Host is unreachable',
@@ -43,8 +43,8 @@ const faults: { readonly [fault in NetworkError]: string } = {
 }
 
 /** Roughly how long Linux retries a TCP SYN before `connect` times out. */
-const kernelPatience = seconds(130)
-const scannedMax = 65_535
+const tcpConnectTimeout = seconds(130)
+const portMax = 65_535
 
 export function* nc(process: Process): Task<number> {
   const options = yield* parseOptions(process, rules)
@@ -60,7 +60,7 @@ export function* nc(process: Process): Task<number> {
   }
   const [first = 0, last = first] = ports.split('-').map(Number)
   let code = 1
-  for (let port = first; port <= Math.min(last, scannedMax); port++) {
+  for (let port = first; port <= Math.min(last, portMax); port++) {
     code = Math.min(code, yield* connect(process, options, host, port))
   }
   return code
@@ -69,47 +69,49 @@ export function* nc(process: Process): Task<number> {
 function* connect(process: Process, options: Options, host: string, port: number): Task<number> {
   const { network } = process.computer
   const isGnu = process.style === 'gnu'
-  const patience = options.value('w') ? seconds(Number(options.value('w'))) : kernelPatience
-  const { address, why: unknown } = yield* findAddress(
+  const timeout = options.value('w') ? seconds(Number(options.value('w'))) : tcpConnectTimeout
+  const { address, reason: resolveError } = yield* findAddress(
     process,
     host,
-    patience,
+    timeout,
     options.has('6') ? 6 : options.has('4') ? 4 : undefined,
   )
   if (address === undefined) {
     yield* process.reportError(
-      isGnu ? `getaddrinfo for host "${host}" port ${port}: ${unknown}` : `bad address '${host}'`,
+      isGnu
+        ? `getaddrinfo for host "${host}" port ${port}: ${resolveError}`
+        : `bad address '${host}'`,
     )
     return 1
   }
   // UDP has no handshake, so connecting always succeeds.
   const outcome = options.has('u')
     ? { ok: true as const }
-    : yield* wait(network.connect(address, port, patience))
-  const isTold = options.has('v') || !isGnu
+    : yield* wait(network.connect(address, port, timeout))
+  const printsErrors = options.has('v') || !isGnu
   if (!outcome.ok) {
-    const why = faults[outcome.fault]
+    const reason = errorMessages[outcome.fault]
     const kind = `port ${port} (tcp)`
     const text = isGnu
       ? outcome.fault === 'timeout'
         ? `connect to ${host} ${kind} timed out: Operation now in progress`
-        : `connect to ${host} ${kind} failed: ${why}`
+        : `connect to ${host} ${kind} failed: ${reason}`
       : options.has('v') || options.has('z')
-        ? `${host} (${address}:${port}): ${why}`
-        : `can't connect to remote host (${address}): ${why}`
-    if (isTold) yield* process.reportError(text)
+        ? `${host} (${address}:${port}): ${reason}`
+        : `can't connect to remote host (${address}): ${reason}`
+    if (printsErrors) yield* process.reportError(text)
     return 1
   }
   if (options.has('v')) {
-    const place = isAddress(host) ? host : `${host} (${address})`
+    const displayHost = isAddress(host) ? host : `${host} (${address})`
     yield* process.errors.write(
       isGnu
-        ? `Connection to ${place} ${port} port [${options.has('u') ? 'udp' : 'tcp'}/*] succeeded!\n`
+        ? `Connection to ${displayHost} ${port} port [${options.has('u') ? 'udp' : 'tcp'}/*] succeeded!\n`
         : `${host} (${address}:${port}) open\n`,
     )
   }
   if (options.has('z')) return 0
-  yield* converse(process, address, port, options.has('u') ? 'udp' : 'text')
+  yield* relayConnection(process, address, port, options.has('u') ? 'udp' : 'text')
   return 0
 }
 
@@ -121,24 +123,26 @@ function* listen(process: Process, options: Options): Task<number> {
   const { network } = process.computer
   const port = Number(options.value('p') ?? options.operands.at(-1))
   if (!(port > 0)) return yield* reportUsageError(process, rules)
-  const arrived = new Channel<{ readonly bytes: Bytes; readonly reply: Future<Bytes> }>()
-  const take = (bytes: Bytes): Future<Bytes> => {
+  const incoming = new Channel<{ readonly bytes: Bytes; readonly reply: Future<Bytes> }>()
+  const enqueue = (bytes: Bytes): Future<Bytes> => {
     const reply = new Future<Bytes>()
-    arrived.send({ bytes, reply })
+    incoming.send({ bytes, reply })
     return reply
   }
   const isUdp = options.has('u')
-  const isFree = network.listen(port, process.pid, {
+  const isListening = network.listen(port, process.pid, {
     name: 'nc',
     protocol: isUdp ? 'udp' : 'tcp',
     http: (request) => {
-      const answer = new Future<HttpResponse>()
-      take(formatHttpRequest(request)).onDone((text) => answer.resolve(parseHttpResponse(text)))
-      return answer
+      const response = new Future<HttpResponse>()
+      enqueue(formatHttpRequest(request)).onDone((text) =>
+        response.resolve(parseHttpResponse(text)),
+      )
+      return response
     },
-    talk: ({ text }) => take(text),
+    talk: ({ text }) => enqueue(text),
   })
-  if (!isFree) {
+  if (!isListening) {
     yield* process.reportError(
       process.style === 'gnu' ? 'Address already in use' : 'bind: Address in use',
     )
@@ -155,12 +159,12 @@ function* listen(process: Process, options: Options): Task<number> {
     const program = options.value('e')
     let input: Bytes | undefined
     do {
-      const { bytes, reply } = yield* wait(arrived.receive())
+      const { bytes, reply } = yield* wait(incoming.receive())
       if (program === undefined) {
         yield* process.write(bytes)
         input ??= process.terminal ? '' : yield* readAll(process.input)
         reply.resolve(input)
-      } else reply.resolve(yield* outputOf(process, [program, ...options.operands], bytes))
+      } else reply.resolve(yield* captureOutput(process, [program, ...options.operands], bytes))
     } while (options.has('k'))
     // Wait for the response to be sent before the port closes.
     yield* wait(process.computer.sleep(millis(1)))

@@ -8,7 +8,7 @@ import { networkPrograms } from '.'
 
 const names = Object.keys(networkPrograms)
 
-function newComputer(owner = '') {
+function newComputer(stylePrefix = '') {
   const web = new LocalNetwork('10.96.1.2')
   web.listen(80, 1, {
     name: 'web',
@@ -19,15 +19,15 @@ function newComputer(owner = '') {
     }),
     talk: ({ text }) => `said ${text}`,
   })
-  const full = 'web.default.svc.cluster.local'
+  const fullName = 'web.default.svc.cluster.local'
   const dns = new LocalNetwork('10.96.0.10')
-  dns.listen(53, 1, nameServer({ [full]: web.address }))
-  const network = new LocalNetwork('10.0.0.1', { web, [full]: web, gone: 'timeout', dns })
+  dns.listen(53, 1, nameServer({ [fullName]: web.address }))
+  const network = new LocalNetwork('10.0.0.1', { web, [fullName]: web, gone: 'timeout', dns })
   const files = {
     'dev/null': '',
     'etc/resolv.conf':
       'search default.svc.cluster.local svc.cluster.local cluster.local\nnameserver 10.96.0.10\noptions ndots:5\n',
-    ...Object.fromEntries(names.map((name) => [`bin/${name}`, newProgram(owner + name)])),
+    ...Object.fromEntries(names.map((name) => [`bin/${name}`, newProgram(stylePrefix + name)])),
   }
   return new TestComputer(files, networkPrograms, network)
 }
@@ -36,9 +36,9 @@ function newComputer(owner = '') {
  * Runs a command line on a new computer, and returns its standard output, standard error and exit
  * code.
  */
-function answerTo(line: string, owner = '', input = '') {
-  const ran = newComputer(owner).run(line.split(' '), { input, patience: seconds(200) })
-  return [ran.stdout, ran.stderr, ran.code]
+function runCommand(line: string, stylePrefix = '', input = '') {
+  const result = newComputer(stylePrefix).run(line.split(' '), { input, patience: seconds(200) })
+  return [result.stdout, result.stderr, result.code]
 }
 
 describe('curl', () => {
@@ -75,11 +75,11 @@ describe('curl', () => {
       7,
     ],
   ])('%s', (line, stdout, stderr, code) => {
-    expect(answerTo(line)).toEqual([stdout, stderr, code])
+    expect(runCommand(line)).toEqual([stdout, stderr, code])
   })
 
   it('prints its progress meter when there is no terminal', () => {
-    expect(answerTo('curl web')[1]).toMatch(/^ {2}% Total {4}% Received/)
+    expect(runCommand('curl web')[1]).toMatch(/^ {2}% Total {4}% Received/)
   })
 })
 
@@ -98,7 +98,7 @@ describe('busybox wget', () => {
     ['wget --spider web', '', 'Connecting to web (10.96.1.2:80)\nremote file exists\n', 0],
     ['wget -q --post-data=a -O- web', 'POST / a\n', '', 0],
   ])('%s', (line, stdout, stderr, code) => {
-    expect(answerTo(line)).toEqual([stdout, stderr, code])
+    expect(runCommand(line)).toEqual([stdout, stderr, code])
   })
 })
 
@@ -115,8 +115,8 @@ describe('GNU wget', () => {
     ['wget nosuch', '', /wget: unable to resolve host address ‘nosuch’\n$/, 4],
     ['wget web/a', '', /‘a’ saved \[8\/8\]\n\n$/, 0],
   ])('%s', (line, stdout, stderr, code) => {
-    const [out, err, ended] = answerTo(line, 'gnu/')
-    expect([out, ended]).toEqual([stdout, code])
+    const [out, err, exitCode] = runCommand(line, 'gnu/')
+    expect([out, exitCode]).toEqual([stdout, code])
     expect(err).toMatch(stderr)
   })
 })
@@ -138,15 +138,15 @@ describe('DNS tools', () => {
     ['host web', 'web.default.svc.cluster.local has address 10.96.1.2\n', 0],
     ['host nosuch', 'Host nosuch not found: 3(NXDOMAIN)\n', 1],
   ])('%s', (line, stdout, code) => {
-    expect(answerTo(line)).toEqual([stdout, '', code])
+    expect(runCommand(line)).toEqual([stdout, '', code])
   })
 
   it('nslookup tries each search domain, and busybox also reports the failed names', () => {
-    const [stdout, , code] = answerTo('nslookup web')
+    const [stdout, , code] = runCommand('nslookup web')
     expect(stdout).toContain('Name:\tweb.default.svc.cluster.local\nAddress: 10.96.1.2\n')
     expect(stdout).toContain("** server can't find web.svc.cluster.local: NXDOMAIN\n")
     expect(code).toBe(1)
-    expect(answerTo('nslookup web', 'gnu/')).toEqual([
+    expect(runCommand('nslookup web', 'gnu/')).toEqual([
       'Server:\t\t10.96.0.10\nAddress:\t10.96.0.10#53\n\nName:\tweb.default.svc.cluster.local\nAddress: 10.96.1.2\n\n',
       '',
       0,
@@ -176,7 +176,7 @@ describe('connections', () => {
     ],
     ['ping -c 1 nosuch', '', '', "ping: bad address 'nosuch'\n", 1],
   ])('%s', (line, input, stdout, stderr, code) => {
-    expect(answerTo(line, '', input)).toEqual([stdout, stderr, code])
+    expect(runCommand(line, '', input)).toEqual([stdout, stderr, code])
   })
 
   it('nc -l accepts a connection, prints the request and responds with its standard input', () => {
@@ -190,7 +190,7 @@ describe('connections', () => {
   })
 
   it('ping reports how many packets it sent and received', () => {
-    const [stdout, , code] = answerTo('ping -c 2 web')
+    const [stdout, , code] = runCommand('ping -c 2 web')
     expect(stdout).toMatch(
       /^PING web \(10.96.1.2\): 56 data bytes\n64 bytes from 10.96.1.2: seq=0 ttl=64 time=0\.\d+ ms\n/,
     )
@@ -198,7 +198,7 @@ describe('connections', () => {
       '\n--- web ping statistics ---\n2 packets transmitted, 2 packets received, 0% packet loss\n',
     )
     expect(code).toBe(0)
-    expect(answerTo('ping -c 1 -W 1 gone', 'gnu/')[0]).toMatch(
+    expect(runCommand('ping -c 1 -W 1 gone', 'gnu/')[0]).toMatch(
       /1 packets transmitted, 0 received, 100% packet loss, time \d+ms\n\n$/,
     )
   })

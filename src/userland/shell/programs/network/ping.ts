@@ -26,9 +26,9 @@ export function* ping(process: Process): Task<number> {
   const { computer } = process
   const isSix = options.has('6') || process.args[0]?.endsWith('ping6')
   const family = isSix ? 6 : options.has('4') ? 4 : undefined
-  const { address, why } = yield* findAddress(process, name, undefined, family)
+  const { address, reason } = yield* findAddress(process, name, undefined, family)
   if (address === undefined) {
-    yield* process.reportError(isGnu ? `${name}: ${why}` : `bad address '${name}'`)
+    yield* process.reportError(isGnu ? `${name}: ${reason}` : `bad address '${name}'`)
     return isGnu ? 2 : 1
   }
   const size = Number(options.value('s') ?? 56)

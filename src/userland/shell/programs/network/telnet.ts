@@ -2,8 +2,8 @@ import { type Task, wait } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import type { NetworkError } from '../../../net/network'
 import type { Process } from '../../process'
-import { addressOf, findAddress } from './addresses'
-import { converse } from './converse'
+import { findAddress, resolveAddress } from './addresses'
+import { relayConnection } from './converse'
 
 const faults: { readonly [fault in NetworkError]: string } = {
   refused: 'Connection refused',
@@ -26,7 +26,7 @@ export function* telnet(process: Process): Task<number> {
     return 1
   }
   const port = Number(service)
-  const { address, why: unknown } = yield* findAddress(process, host)
+  const { address, reason: unknown } = yield* findAddress(process, host)
   if (address === undefined) {
     yield* process.reportError(
       isGnu ? `could not resolve ${host}/${service}: ${unknown}` : `bad address '${host}'`,
@@ -47,7 +47,7 @@ export function* telnet(process: Process): Task<number> {
   yield* process.print(
     isGnu ? `Connected to ${host}.\nEscape character is '^]'.\n` : `Connected to ${host}\n`,
   )
-  yield* converse(process, address, port, 'text')
+  yield* relayConnection(process, address, port, 'text')
   if (!isGnu) return 0
   yield* process.print('Connection closed by foreign host.\n')
   return 1
@@ -60,7 +60,7 @@ export function* traceroute(process: Process): Task<number> {
     yield* process.errors.write('Usage: traceroute [OPTIONS] HOST [BYTES]\n')
     return 1
   }
-  const address = yield* addressOf(process, host)
+  const address = yield* resolveAddress(process, host)
   if (address === undefined) {
     yield* process.reportError(`bad address '${host}'`)
     return 1

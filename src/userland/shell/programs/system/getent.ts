@@ -3,7 +3,7 @@ import { seconds } from '../../../../sim/time'
 import { newDnsQuery } from '../../../dns/message'
 import { candidateNames } from '../../../dns/resolver'
 import type { Process } from '../../process'
-import { askServer, familyOf, isAddress, resolverOf } from '../network/addresses'
+import { familyOf, isAddress, queryNameServer, readResolverSettings } from '../network/addresses'
 
 /** Lines of the system's databases: users, groups and hosts. */
 export function* getent(process: Process): Task<number> {
@@ -78,11 +78,11 @@ function told(addresses: readonly string[], database: string): readonly string[]
 function* wholeName(process: Process, key: string): Task<string> {
   const hosts = process.files.read('/etc/hosts')
   const isNear = isAddress(key) || (hosts.ok && hosts.value.split(/\s+/).includes(key))
-  const settings = resolverOf(process.files)
+  const settings = readResolverSettings(process.files)
   for (const name of isNear ? [] : candidateNames(key, settings)) {
     const message = newDnsQuery(name, 'A', process.computer.random(65_536))
     const server = settings.servers[0] as string
-    const answer = yield* askServer(process, { server, patience: seconds(5), message })
+    const answer = yield* queryNameServer(process, { server, timeout: seconds(5), message })
     if (typeof answer === 'string') break
     const [last] = answer.answers.filter(({ type }) => type === 'A')
     if (last) return last.name.replace(/\.$/, '')

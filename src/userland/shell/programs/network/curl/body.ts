@@ -18,7 +18,7 @@ const boundary = '------------------------d74496d66958873e'
 export function* readBody(process: Process, options: CurlOptions): Task<Body | string | undefined> {
   const upload = options.value('upload-file')
   if (upload !== undefined) {
-    const bytes = yield* contentOf(process, upload)
+    const bytes = yield* readContent(process, upload)
     return bytes === undefined
       ? `(26) Failed to open/read local data from file/application`
       : { bytes, type: undefined }
@@ -44,26 +44,27 @@ export function* readBody(process: Process, options: CurlOptions): Task<Body | s
 function* dataPart(process: Process, name: string, value: string): Task<Bytes | undefined> {
   if (name === 'data-raw') return bytesOf(value)
   if (name === 'data-urlencode') {
-    const [, key = '', sign, text = ''] = /^([^=@]*)([=@])?([\s\S]*)$/.exec(value) ?? []
-    const content = sign === '@' ? yield* contentOf(process, text) : bytesOf(sign ? text : key)
+    const [, key = '', separator, text = ''] = /^([^=@]*)([=@])?([\s\S]*)$/.exec(value) ?? []
+    const content =
+      separator === '@' ? yield* readContent(process, text) : bytesOf(separator ? text : key)
     if (content === undefined) return undefined
-    return (sign && key ? `${key}=` : '') + escaped(content)
+    return (separator && key ? `${key}=` : '') + percentEncode(content)
   }
   if (!value.startsWith('@')) return bytesOf(value)
-  const content = yield* contentOf(process, value.slice(1))
+  const content = yield* readContent(process, value.slice(1))
   return name === 'data-binary' || name === 'json' ? content : content?.replace(/[\r\n\0]/g, '')
 }
 
-function escaped(bytes: Bytes): string {
+function percentEncode(bytes: Bytes): string {
   return bytes.replace(/[^\w.~-]/g, (char) => {
     return `%${char.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`
   })
 }
 
-function* contentOf(process: Process, path: string): Task<Bytes | undefined> {
+function* readContent(process: Process, path: string): Task<Bytes | undefined> {
   if (path === '-' || path === '.') return yield* readAll(process.input)
-  const read = process.files.read(path)
-  return read.ok ? read.value : undefined
+  const content = process.files.read(path)
+  return content.ok ? content.value : undefined
 }
 
 function* formBody(process: Process, options: CurlOptions): Task<Body | string> {
@@ -71,7 +72,7 @@ function* formBody(process: Process, options: CurlOptions): Task<Body | string> 
   for (const [, value] of options.data) {
     const [, name = '', text = ''] = /^([^=]*)=([\s\S]*)$/.exec(value) ?? []
     const path = /^[@<]([^;]*)/.exec(text)?.[1]
-    const content = path === undefined ? bytesOf(text) : yield* contentOf(process, path)
+    const content = path === undefined ? bytesOf(text) : yield* readContent(process, path)
     if (content === undefined) return '(26) Failed to open/read local data from file/application'
     const file = text.startsWith('@') ? `; filename="${path?.split('/').at(-1)}"` : ''
     const type = file ? '\r\nContent-Type: application/octet-stream' : ''

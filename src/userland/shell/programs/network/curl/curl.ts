@@ -8,18 +8,18 @@ import { reasonPhrases } from '../../../../net/statuses'
 import type { Process } from '../../../process'
 import { follow, parseUrl, type WebAddress } from '../url'
 import { type Body, readBody } from './body'
-import { emptyMeter, meterText } from './meter'
-import { type CurlOptions, readCurlOptions } from './options'
-import { type CurlFault, requestFor, transfer } from './transfer'
+import { emptyMeter, formatProgressMeter } from './meter'
+import { type CurlOptions, parseCurlOptions } from './options'
+import { buildRequest, type CurlError, transfer } from './transfer'
 
-const hint = "curl: try 'curl --help' or 'curl --manual' for more information\n"
+const helpHint = "curl: try 'curl --help' or 'curl --manual' for more information\n"
 const redirectsMax = 50
-const expandedMax = 1_000
+const globUrlsMax = 1_000
 
 export function* curl(process: Process): Task<number> {
-  const options = readCurlOptions(process.args.slice(1))
+  const options = parseCurlOptions(process.args.slice(1))
   if (typeof options === 'string') {
-    yield* process.errors.write(`curl: ${options}\n${hint}`)
+    yield* process.errors.write(`curl: ${options}\n${helpHint}`)
     return 2
   }
   if (options.has('version')) {
@@ -33,7 +33,7 @@ export function* curl(process: Process): Task<number> {
     return 0
   }
   if (options.urls.length === 0) {
-    yield* process.errors.write(`curl: (2) no URL specified\n${hint}`)
+    yield* process.errors.write(`curl: (2) no URL specified\n${helpHint}`)
     return 2
   }
   const body = yield* readBody(process, options)
@@ -41,26 +41,26 @@ export function* curl(process: Process): Task<number> {
     yield* process.errors.write(`curl: ${body}\n`)
     return 26
   }
-  const urls = options.has('globoff') ? options.urls : options.urls.flatMap(expanded)
+  const urls = options.has('globoff') ? options.urls : options.urls.flatMap(expandGlobs)
   const outputs = options.values('output')
   let code = 0
-  for (const [position, url] of urls.slice(0, expandedMax).entries()) {
-    const task = new Download(process, options, url, body, outputs[position])
-    code = yield* task.run()
+  for (const [position, url] of urls.slice(0, globUrlsMax).entries()) {
+    const download = new Download(process, options, url, body, outputs[position])
+    code = yield* download.run()
     if (code !== 0 && options.has('fail-early')) break
   }
   return code
 }
 
 /** Expands curl's URL globs, `{a,b}` and `[1-3]`, into a list of URLs. */
-function expanded(url: string): readonly string[] {
+function expandGlobs(url: string): readonly string[] {
   const found = /\{([^}]*)\}|\[(\d+)-(\d+)\]/.exec(url)
   if (!found) return [url]
-  const [whole, list, first, last] = found
-  const count = Math.min(expandedMax, Number(last) - Number(first) + 1)
+  const [match, list, statusLine, last] = found
+  const count = Math.min(globUrlsMax, Number(last) - Number(statusLine) + 1)
   const parts =
-    list?.split(',') ?? Array.from({ length: count }, (_, i) => String(Number(first) + i))
-  return parts.flatMap((part) => expanded(url.replace(whole, part)))
+    list?.split(',') ?? Array.from({ length: count }, (_, i) => String(Number(statusLine) + i))
+  return parts.flatMap((part) => expandGlobs(url.replace(match, part)))
 }
 
 /**
@@ -91,23 +91,23 @@ class Download {
 
   *run(): Task<number> {
     const retries = Number(this.#options.value('retry') ?? 0)
-    for (let left = retries, pause = 1; ; left--, pause *= 2) {
+    for (let retriesLeft = retries, backoff = 1; ; retriesLeft--, backoff *= 2) {
       const result = yield* this.#attempt()
       if (typeof result === 'number') return result
-      const isPassing =
+      const isRetryable =
         result.code === 28 ||
         this.#options.has('retry-all-errors') ||
         (result.isRefused === true && this.#options.has('retry-connrefused'))
-      if (left <= 0 || !isPassing) {
-        yield* this.#complain(result)
+      if (retriesLeft <= 0 || !isRetryable) {
+        yield* this.#printError(result)
         yield* this.#writeOut(undefined, undefined, result)
         return result.code
       }
-      const delay = Number(this.#options.value('retry-delay') ?? pause)
+      const delay = Number(this.#options.value('retry-delay') ?? backoff)
       if (!this.#isSilent) {
-        const what = result.isRefused ? 'connection refused' : 'timeout'
+        const problem = result.isRefused ? 'connection refused' : 'timeout'
         yield* this.#process.errors.write(
-          `Warning: Problem : ${what}. Will retry in ${delay} seconds. ${left} retries left.\n`,
+          `Warning: Problem : ${problem}. Will retry in ${delay} seconds. ${retriesLeft} retries left.\n`,
         )
       }
       yield* wait(this.#process.computer.sleep(seconds(delay)))
@@ -120,19 +120,19 @@ class Download {
 
   get #hasMeter(): boolean {
     const { terminal } = this.#process
-    const isShown =
+    const printsToTerminal =
       terminal !== undefined && this.#output === undefined && !this.#options.has('remote-name')
-    return !this.#isSilent && !this.#options.has('no-progress-meter') && !isShown
+    return !this.#isSilent && !this.#options.has('no-progress-meter') && !printsToTerminal
   }
 
-  *#complain({ code, text }: CurlFault): Task<void> {
+  *#printError({ code, text }: CurlError): Task<void> {
     if (this.#isSilent && !this.#options.has('show-error')) return
     yield* this.#process.errors.write(`curl: (${code}) ${text}\n`)
   }
 
-  *#attempt(): Task<number | CurlFault> {
+  *#attempt(): Task<number | CurlError> {
     const options = this.#options
-    const began = this.#process.computer.now()
+    const startTime = this.#process.computer.now()
     let address = parseUrl(this.#url)
     if (!address) return { code: 3, text: 'URL rejected: No host part in the URL' }
     if (options.has('get') && this.#body) {
@@ -145,7 +145,7 @@ class Download {
       if (!/^https?$/.test(address.scheme)) {
         return { code: 1, text: `Protocol "${address.scheme}" not supported` }
       }
-      const request = requestFor(
+      const request = buildRequest(
         options,
         address,
         method,
@@ -157,36 +157,37 @@ class Download {
         if (this.#hasMeter) yield* this.#process.errors.write(`${emptyMeter}\n`)
         return result
       }
-      const { answer } = result
-      yield* this.#tellHead(answer, address)
-      const location = headerOf(answer, 'location')
-      if (options.has('location') && location && answer.status >= 300 && answer.status < 400) {
+      const { response } = result
+      yield* this.#printHeaders(response, address)
+      const location = headerOf(response, 'location')
+      if (options.has('location') && location && response.status >= 300 && response.status < 400) {
         if (++this.#redirects > Number(options.value('max-redirs') ?? redirectsMax)) {
           return { code: 47, text: `Maximum (${redirectsMax}) redirects followed` }
         }
         if (options.has('include') || options.has('head'))
-          yield* this.#write(headText(answer, address))
+          yield* this.#write(formatResponseHead(response, address))
         const next = parseUrl(follow(address, location))
         if (!next) return { code: 3, text: 'URL rejected: No host part in the URL' }
         if (options.has('verbose')) {
           yield* this.#process.errors.write(`* Issue another request to this URL: '${next.text}'\n`)
         }
-        const becomesGet = method === 'POST' && answer.status <= 303 && !options.value('request')
+        const becomesGet = method === 'POST' && response.status <= 303 && !options.value('request')
         if (becomesGet) method = 'GET'
-        if (becomesGet || answer.status === 303) body = undefined
+        if (becomesGet || response.status === 303) body = undefined
         address = next
         continue
       }
-      return yield* this.#finish(answer, address, result.address, began)
+      return yield* this.#finish(response, address, result.address, startTime)
     }
   }
 
   #method(): string {
     const options = this.#options
-    const usual = options.value('upload-file') !== undefined ? 'PUT' : this.#body ? 'POST' : 'GET'
+    const defaultMethod =
+      options.value('upload-file') !== undefined ? 'PUT' : this.#body ? 'POST' : 'GET'
     if (options.value('request')) return options.value('request') as string
     if (options.has('head')) return 'HEAD'
-    return options.has('get') ? 'GET' : usual
+    return options.has('get') ? 'GET' : defaultMethod
   }
 
   #headers(address: WebAddress, body: Body | undefined): { readonly [name: string]: string } {
@@ -206,8 +207,8 @@ class Download {
     }
   }
 
-  *#tellHead(answer: HttpResponse, address: WebAddress): Task<void> {
-    const head = headText(answer, address)
+  *#printHeaders(response: HttpResponse, address: WebAddress): Task<void> {
+    const head = formatResponseHead(response, address)
     const dump = this.#options.value('dump-header')
     if (dump === '-') yield* this.#process.write(head)
     else if (dump) this.#process.files.write(dump, head)
@@ -217,37 +218,38 @@ class Download {
   }
 
   *#finish(
-    answer: HttpResponse,
+    response: HttpResponse,
     address: WebAddress,
     remote: string,
-    began: number,
-  ): Task<number | CurlFault> {
+    startTime: number,
+  ): Task<number | CurlError> {
     const options = this.#options
     const isHead = options.has('head')
-    const failed = answer.status >= 400 && (options.has('fail') || options.has('fail-with-body'))
-    const shown = isHead || (failed && !options.has('fail-with-body')) ? '' : answer.body
-    const took = (this.#process.computer.now() - began) / 1_000_000
+    const hasFailed =
+      response.status >= 400 && (options.has('fail') || options.has('fail-with-body'))
+    const output = isHead || (hasFailed && !options.has('fail-with-body')) ? '' : response.body
+    const elapsed = (this.#process.computer.now() - startTime) / 1_000_000
     if (this.#hasMeter) {
       const sent = this.#body?.bytes.length ?? 0
-      yield* this.#process.errors.write(meterText(shown.length, sent, took))
+      yield* this.#process.errors.write(formatProgressMeter(output.length, sent, elapsed))
     }
-    const head = options.has('include') || isHead ? headText(answer, address) : ''
-    const written = yield* this.#write(head + shown, address)
-    if (written) return written
+    const head = options.has('include') || isHead ? formatResponseHead(response, address) : ''
+    const writeError = yield* this.#write(head + output, address)
+    if (writeError) return writeError
     if (options.has('verbose')) {
       yield* this.#process.errors.write(`* Connection #0 to host ${address.host} left intact\n`)
     }
-    const fault = { code: 22, text: `The requested URL returned error: ${answer.status}` }
-    if (failed) yield* this.#complain(fault)
-    yield* this.#writeOut(answer, { address, remote, took }, failed ? fault : undefined)
-    return failed ? 22 : 0
+    const error = { code: 22, text: `The requested URL returned error: ${response.status}` }
+    if (hasFailed) yield* this.#printError(error)
+    yield* this.#writeOut(response, { address, remote, elapsed }, hasFailed ? error : undefined)
+    return hasFailed ? 22 : 0
   }
 
   /**
    * Writes to standard output, or to the file selected by `-o` or `-O`. Returns the error, or
    * undefined on success.
    */
-  *#write(bytes: Bytes, address?: WebAddress): Task<CurlFault | undefined> {
+  *#write(bytes: Bytes, address?: WebAddress): Task<CurlError | undefined> {
     const options = this.#options
     const remote = options.has('remote-name') || options.has('remote-name-all')
     const name = remote ? address?.path.split('?')[0]?.split('/').at(-1) : undefined
@@ -260,8 +262,8 @@ class Download {
       return undefined
     }
     const { files } = this.#process
-    const folder = options.value('output-dir')
-    const target = folder ? `${folder}/${path}` : path
+    const directory = options.value('output-dir')
+    const target = directory ? `${directory}/${path}` : path
     if (options.has('create-dirs')) {
       const parts = target.split('/').slice(0, -1)
       for (const i of parts.keys()) files.makeDirectory(parts.slice(0, i + 1).join('/') || '/')
@@ -271,47 +273,47 @@ class Download {
   }
 
   *#writeOut(
-    answer: HttpResponse | undefined,
-    about: { address: WebAddress; remote: string; took: number } | undefined,
-    fault: CurlFault | undefined,
+    response: HttpResponse | undefined,
+    info: { address: WebAddress; remote: string; elapsed: number } | undefined,
+    error: CurlError | undefined,
   ): Task<void> {
     const format = this.#options.value('write-out')
     if (format === undefined) return
-    const took = (about?.took ?? 0).toFixed(6)
+    const elapsed = (info?.elapsed ?? 0).toFixed(6)
     const values: { readonly [name: string]: string | number } = {
-      http_code: String(answer?.status ?? 0).padStart(3, '0'),
-      response_code: String(answer?.status ?? 0).padStart(3, '0'),
-      content_type: answer ? (headerOf(answer, 'content-type') ?? '') : '',
-      exitcode: fault?.code ?? 0,
-      errormsg: fault?.text ?? '',
-      http_version: about?.address.scheme === 'https' ? '2' : '1.1',
+      http_code: String(response?.status ?? 0).padStart(3, '0'),
+      response_code: String(response?.status ?? 0).padStart(3, '0'),
+      content_type: response ? (headerOf(response, 'content-type') ?? '') : '',
+      exitcode: error?.code ?? 0,
+      errormsg: error?.text ?? '',
+      http_version: info?.address.scheme === 'https' ? '2' : '1.1',
       local_ip: this.#process.computer.network.address,
       method: this.#method(),
       num_connects: 1,
       num_redirects: this.#redirects,
       redirect_url:
-        about && answer ? follow(about.address, headerOf(answer, 'location') ?? '') : '',
-      remote_ip: about?.remote ?? '',
-      remote_port: about?.address.port ?? 0,
-      scheme: about?.address.scheme ?? 'http',
-      size_download: this.#options.has('head') ? 0 : (answer?.body.length ?? 0),
+        info && response ? follow(info.address, headerOf(response, 'location') ?? '') : '',
+      remote_ip: info?.remote ?? '',
+      remote_port: info?.address.port ?? 0,
+      scheme: info?.address.scheme ?? 'http',
+      size_download: this.#options.has('head') ? 0 : (response?.body.length ?? 0),
       size_upload: this.#body?.bytes.length ?? 0,
       speed_download: 0,
       ssl_verify_result: 0,
-      time_appconnect: about?.address.scheme === 'https' ? took : '0.000000',
-      time_connect: took,
-      time_namelookup: took,
-      time_pretransfer: took,
+      time_appconnect: info?.address.scheme === 'https' ? elapsed : '0.000000',
+      time_connect: elapsed,
+      time_namelookup: elapsed,
+      time_pretransfer: elapsed,
       time_redirect: '0.000000',
-      time_starttransfer: took,
-      time_total: took,
+      time_starttransfer: elapsed,
+      time_total: elapsed,
       url: this.#url,
-      url_effective: about?.address.text ?? this.#url,
+      url_effective: info?.address.text ?? this.#url,
     }
     const text = format
       .replace(/\\([nrt\\])/g, (_, sign: string) => ({ n: '\n', r: '\r', t: '\t' })[sign] ?? sign)
-      .replace(/%\{(\w+)\}|%%/g, (whole, name: string) =>
-        whole === '%%' ? '%' : String(values[name] ?? ''),
+      .replace(/%\{(\w+)\}|%%/g, (match, name: string) =>
+        match === '%%' ? '%' : String(values[name] ?? ''),
       )
     yield* this.#process.print(text)
   }
@@ -321,11 +323,16 @@ function headerOf({ headers = {} }: HttpResponse, name: string): string | undefi
   return Object.entries(headers).find(([other]) => other.toLowerCase() === name)?.[1]
 }
 
-function headText({ status, headers = {} }: HttpResponse, { scheme }: WebAddress): string {
-  const isNew = scheme === 'https'
-  const first = isNew ? `HTTP/2 ${status} ` : `HTTP/1.1 ${status} ${reasonPhrases[status] ?? ''}`
+function formatResponseHead(
+  { status, headers = {} }: HttpResponse,
+  { scheme }: WebAddress,
+): string {
+  const isHttp2 = scheme === 'https'
+  const statusLine = isHttp2
+    ? `HTTP/2 ${status} `
+    : `HTTP/1.1 ${status} ${reasonPhrases[status] ?? ''}`
   const lines = Object.entries(headers).map(([name, value]) => {
-    return `${isNew ? name.toLowerCase() : name}: ${value}\r\n`
+    return `${isHttp2 ? name.toLowerCase() : name}: ${value}\r\n`
   })
-  return bytesOf(`${first}\r\n${lines.join('')}\r\n`)
+  return bytesOf(`${statusLine}\r\n${lines.join('')}\r\n`)
 }

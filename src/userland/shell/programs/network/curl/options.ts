@@ -2,7 +2,7 @@
  * The long name of each of curl's short options. A trailing colon means that the option takes a
  * value.
  */
-const letters: { readonly [letter: string]: string } = {
+const shortOptions: { readonly [letter: string]: string } = {
   a: 'append',
   A: 'user-agent:',
   b: 'cookie:',
@@ -52,7 +52,7 @@ const letters: { readonly [letter: string]: string } = {
  * More of curl's long options, separated by whitespace. A trailing colon means that the option
  * takes a value.
  */
-const more = `anyauth basic ca-native cacert: capath: cert-type: ciphers: compressed connect-timeout:
+const longOptions = `anyauth basic ca-native cacert: capath: cert-type: ciphers: compressed connect-timeout:
   connect-to: create-dirs data-ascii: data-binary: data-raw: data-urlencode: digest dns-servers:
   doh-url: expect100-timeout: fail-early fail-with-body form-string: http0.9 http1.1 http2
   http2-prior-knowledge http3 interface: ipv4 ipv6 json: keepalive-time: key: key-type: limit-rate:
@@ -67,7 +67,7 @@ const more = `anyauth basic ca-native cacert: capath: cert-type: ciphers: compre
 
 /** Whether each of curl's long options takes a value, by option name. */
 const takesValue = new Map<string, boolean>()
-for (const name of [...Object.values(letters), ...more.trim().split(/\s+/)]) {
+for (const name of [...Object.values(shortOptions), ...longOptions.trim().split(/\s+/)]) {
   takesValue.set(name.replace(':', ''), name.endsWith(':'))
 }
 
@@ -83,46 +83,46 @@ export interface CurlOptions {
   readonly data: readonly (readonly [name: string, value: string])[]
 }
 
-const bodies = /^(data(-\w+)?|json|form(-string)?)$/
+const bodyOptionPattern = /^(data(-\w+)?|json|form(-string)?)$/
 
 /** Parses curl's command line. Returns an error message if it is invalid. */
-export function readCurlOptions(args: readonly string[]): CurlOptions | string {
-  const given: (readonly [name: string, value: string])[] = []
+export function parseCurlOptions(args: readonly string[]): CurlOptions | string {
+  const entries: (readonly [name: string, value: string])[] = []
   const urls: string[] = []
-  const rest = args.toReversed()
-  for (let word = rest.pop(); word !== undefined; word = rest.pop()) {
-    if (word === '-' || !word.startsWith('-')) {
-      urls.push(word)
+  const remaining = args.toReversed()
+  for (let arg = remaining.pop(); arg !== undefined; arg = remaining.pop()) {
+    if (arg === '-' || !arg.startsWith('-')) {
+      urls.push(arg)
       continue
     }
-    const long = word.startsWith('--') ? word.slice(2) : undefined
+    const long = arg.startsWith('--') ? arg.slice(2) : undefined
     if (long !== undefined) {
       const isKnown = takesValue.has(long) || takesValue.has(long.replace(/^no-/, ''))
-      if (!isKnown) return `option ${word}: is unknown`
-      const value = takesValue.get(long) ? rest.pop() : ''
-      if (value === undefined) return `option ${word}: requires parameter`
-      given.push([long, value])
+      if (!isKnown) return `option ${arg}: is unknown`
+      const value = takesValue.get(long) ? remaining.pop() : ''
+      if (value === undefined) return `option ${arg}: requires parameter`
+      entries.push([long, value])
       continue
     }
-    for (let at = 1; at < word.length; at++) {
-      const name = letters[word[at] as string]
-      if (!name) return `option ${word.length > 2 ? `-${word[at]}` : word}: is unknown`
+    for (let at = 1; at < arg.length; at++) {
+      const name = shortOptions[arg[at] as string]
+      if (!name) return `option ${arg.length > 2 ? `-${arg[at]}` : arg}: is unknown`
       if (!name.endsWith(':')) {
-        given.push([name, ''])
+        entries.push([name, ''])
         continue
       }
-      const value = word.slice(at + 1) || rest.pop()
-      if (value === undefined) return `option ${word}: requires parameter`
-      given.push([name.slice(0, -1), value])
+      const value = arg.slice(at + 1) || remaining.pop()
+      if (value === undefined) return `option ${arg}: requires parameter`
+      entries.push([name.slice(0, -1), value])
       break
     }
   }
   return {
-    urls: [...urls, ...given.flatMap(([name, value]) => (name === 'url' ? value : []))],
+    urls: [...urls, ...entries.flatMap(([name, value]) => (name === 'url' ? value : []))],
     has: (name) =>
-      given.findLast(([other]) => other === name || other === `no-${name}`)?.[0] === name,
-    value: (name) => given.findLast(([other]) => other === name)?.[1],
-    values: (name) => given.flatMap(([other, value]) => (other === name ? value : [])),
-    data: given.filter(([name]) => bodies.test(name)),
+      entries.findLast(([other]) => other === name || other === `no-${name}`)?.[0] === name,
+    value: (name) => entries.findLast(([other]) => other === name)?.[1],
+    values: (name) => entries.flatMap(([other, value]) => (other === name ? value : [])),
+    data: entries.filter(([name]) => bodyOptionPattern.test(name)),
   }
 }

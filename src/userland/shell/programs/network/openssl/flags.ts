@@ -1,4 +1,4 @@
-const withValue =
+const valueFlagPattern =
   /^(in|out|key|keyout|subj|days|newkey|config|extensions|reqexts|extfile|addext|CA|CAkey|CAserial|set_serial|CAfile|CApath|passin|passout|inform|outform|algorithm|pkeyopt|connect|servername|checkend|ext|sigopt|nameopt|reqopt|certopt|host|port|salt|pass|kfile|iter|signkey)$/
 
 /**
@@ -6,24 +6,24 @@ const withValue =
  * as a separate argument.
  */
 export class OpensslFlags {
-  readonly #given = new Map<string, string>()
-  readonly rest: string[] = []
+  readonly #values = new Map<string, string>()
+  readonly operands: string[] = []
 
   constructor(args: readonly string[]) {
     for (let i = 0; i < args.length; i++) {
       const arg = args[i] as string
       const name = arg.replace(/^--?/, '')
-      if (!arg.startsWith('-')) this.rest.push(arg)
-      else if (withValue.test(name)) this.#given.set(name, args[++i] ?? '')
-      else this.#given.set(name, '')
+      if (!arg.startsWith('-')) this.operands.push(arg)
+      else if (valueFlagPattern.test(name)) this.#values.set(name, args[++i] ?? '')
+      else this.#values.set(name, '')
     }
   }
 
   has(name: string): boolean {
-    return this.#given.has(name)
+    return this.#values.has(name)
   }
 
-  text(name: string): string | undefined {
-    return this.#given.get(name)
+  value(name: string): string | undefined {
+    return this.#values.get(name)
   }
 }

@@ -6,7 +6,7 @@ import { type Bytes, bytesOf } from '../../../../files/bytes'
  * Parses a `-subj` argument such as `/C=DE/O=dev/CN=jane`. Returns an error message if it is
  * invalid.
  */
-export function readSubject(text: string): readonly Attribute[] | string {
+export function parseSubject(text: string): readonly Attribute[] | string {
   if (!text.startsWith('/')) {
     return `subject name is expected to be in the format /type0=value0/type1=value1/type2=... where characters may be escaped by \\. This name is not in that format: '${text}'`
   }
@@ -19,7 +19,7 @@ export function readSubject(text: string): readonly Attribute[] | string {
     })
 }
 
-export function derName(name: readonly Attribute[]): Bytes {
+export function encodeDistinguishedName(name: readonly Attribute[]): Bytes {
   const sets = name.flatMap(([key, value]) => {
     const oid = attributeOids[key]
     const tag = key === 'C' ? 0x13 : 0x0c
@@ -29,7 +29,7 @@ export function derName(name: readonly Attribute[]): Bytes {
 }
 
 /** Encodes subject alternative names such as `DNS:a,IP:1.2.3.4` as DER `GeneralNames`. */
-export function derNames(text: string): Bytes {
+export function encodeAltNames(text: string): Bytes {
   const names = text.split(',').map((one) => {
     const [, kind = '', value = ''] = /^\s*(\w+):\s*(.*?)\s*$/.exec(one) ?? []
     if (kind.toUpperCase() !== 'IP') return der(kind.toLowerCase() === 'email' ? 0x81 : 0x82, value)

@@ -39,6 +39,6 @@ it.each([
   ['x509 -in none -noout', /^Could not open file or uri for loading certificate from none\n/, 1],
   ['req -new -key k -subj CN=a', /^req: subject name is expected to be in the format/, 1],
 ])('%s', (line, text, code) => {
-  const ran = newComputer().run(['openssl', ...line.split(' ')])
-  expect([ran.stdout + ran.stderr, ran.code]).toEqual([expect.stringMatching(text), code])
+  const result = newComputer().run(['openssl', ...line.split(' ')])
+  expect([result.stdout + result.stderr, result.code]).toEqual([expect.stringMatching(text), code])
 })

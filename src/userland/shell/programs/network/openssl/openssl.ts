@@ -10,15 +10,26 @@ import { type Bytes, textOf, toByteArray } from '../../../../files/bytes'
 import type { Process } from '../../../process'
 import { readAll } from '../../../streams'
 import { certificateFault } from '../trust'
-import { isIssuedBy, newCertificate, newRequest, readRequest } from './certificate'
+import {
+  isIssuedBy,
+  newCertificate,
+  newCertificateRequest,
+  parseCertificateRequest,
+} from './certificate'
 import { OpensslFlags } from './flags'
-import { readSubject } from './names'
-import { modulusOf, newKey, publicKey, readKey } from './rsa'
-import { certificateText, colons, dateText, namesText, requestText } from './text'
+import { parseSubject } from './names'
+import { modulusOf, newKey, parsePrivateKey, publicKey } from './rsa'
+import {
+  formatAltNames,
+  formatCertificate,
+  formatCertificateDate,
+  formatCertificateRequest,
+  formatHex,
+} from './text'
 
 const version = 'OpenSSL 3.5.4 30 Sep 2025 (Library: OpenSSL 3.5.4 30 Sep 2025)\n'
-const usualDays = 30
-const randomMax = 1_048_576
+const defaultDays = 30
+const randomBytesMax = 1_048_576
 
 /**
  * The `openssl` program, limited to the key, request and certificate commands and the few utilities
@@ -52,7 +63,7 @@ class OpensslTool {
     return Array.from({ length: count }, () => String.fromCharCode(computer.random(256))).join('')
   }
 
-  *complain(text: string): Task<number> {
+  *fail(text: string): Task<number> {
     yield* this.process.errors.write(`${text}\n`)
     return 1
   }
@@ -61,12 +72,12 @@ class OpensslTool {
    * Reads a file, or standard input if `path` is undefined. Returns undefined after printing an
    * error if the file cannot be read.
    */
-  *read(path: string | undefined, what: string): Task<string | undefined> {
+  *read(path: string | undefined, description: string): Task<string | undefined> {
     if (path === undefined) return yield* readAll(this.process.input)
-    const read = this.process.files.read(path)
-    if (read.ok) return read.value
+    const content = this.process.files.read(path)
+    if (content.ok) return content.value
     yield* this.process.errors.write(
-      `Could not open file or uri for loading ${what} from ${path}\n`,
+      `Could not open file or uri for loading ${description} from ${path}\n`,
     )
     return undefined
   }
@@ -75,13 +86,13 @@ class OpensslTool {
    * Writes to a file, by default the `-out` file, or to standard output if there is none. Returns
    * the exit code.
    */
-  *write(text: Bytes, path = this.flags.text('out'), mode = 0o644): Task<number> {
+  *write(text: Bytes, path = this.flags.value('out'), mode = 0o644): Task<number> {
     if (path === undefined) {
       yield* this.process.write(text)
       return 0
     }
     if (this.process.files.write(path, text, mode).ok) return 0
-    return yield* this.complain(`Can't open "${path}" for writing, Permission denied`)
+    return yield* this.fail(`Can't open "${path}" for writing, Permission denied`)
   }
 }
 
@@ -89,37 +100,39 @@ type Command = (tool: OpensslTool) => Task<number>
 
 const genrsa: Command = function* (tool) {
   const key = newKey((bound) => tool.process.computer.random(bound))
-  return yield* tool.write(pem('PRIVATE KEY', key), tool.flags.text('out'), 0o600)
+  return yield* tool.write(pem('PRIVATE KEY', key), tool.flags.value('out'), 0o600)
 }
 
 const req: Command = function* (tool) {
   const { flags, process } = tool
-  if (flags.has('in')) return yield* showRequest(tool)
-  const subject = readSubject(
-    flags.text('subj') ?? subjectIn(tool) ?? '/C=AU/ST=Some-State/O=Internet Widgits Pty Ltd',
+  if (flags.has('in')) return yield* printRequest(tool)
+  const subject = parseSubject(
+    flags.value('subj') ??
+      readConfigSubject(tool) ??
+      '/C=AU/ST=Some-State/O=Internet Widgits Pty Ltd',
   )
-  if (typeof subject === 'string') return yield* tool.complain(`req: ${subject}`)
+  if (typeof subject === 'string') return yield* tool.fail(`req: ${subject}`)
   let keyText: string | undefined
-  if (flags.has('key')) keyText = yield* tool.read(flags.text('key'), 'private key')
+  if (flags.has('key')) keyText = yield* tool.read(flags.value('key'), 'private key')
   else {
     keyText = pem(
       'PRIVATE KEY',
       newKey((bound) => process.computer.random(bound)),
     )
     yield* process.errors.write('-----\n')
-    yield* tool.write(keyText, flags.text('keyout') ?? 'privkey.pem', 0o600)
+    yield* tool.write(keyText, flags.value('keyout') ?? 'privkey.pem', 0o600)
   }
-  const key = readKey(keyText ?? '')
+  const key = parsePrivateKey(keyText ?? '')
   if (!key)
     return keyText === undefined
       ? 1
-      : yield* tool.complain(`Could not read private key from ${flags.text('key')}`)
+      : yield* tool.fail(`Could not read private key from ${flags.value('key')}`)
   const names =
-    /subjectAltName\s*=\s*([^\n]*)/.exec(flags.text('addext') ?? '')?.[1] ??
-    namesIn(tool, flags.text('config'))
+    /subjectAltName\s*=\s*([^\n]*)/.exec(flags.value('addext') ?? '')?.[1] ??
+    readConfigAltNames(tool, flags.value('config'))
   if (!flags.has('x509')) {
     return yield* tool.write(
-      pem('CERTIFICATE REQUEST', newRequest(subject, publicKey(key), key, names)),
+      pem('CERTIFICATE REQUEST', newCertificateRequest(subject, publicKey(key), key, names)),
     )
   }
   const certificate = newCertificate({
@@ -131,23 +144,23 @@ const req: Command = function* (tool) {
     isAuthority: true,
 
     from: process.computer.now(),
-    days: Number(flags.text('days') ?? usualDays),
+    days: Number(flags.value('days') ?? defaultDays),
     serial: `\x11${tool.random(19)}`,
   })
   return yield* tool.write(pem('CERTIFICATE', certificate))
 }
 
-function fileText({ process }: OpensslTool, path: string | undefined): string {
-  const read = path === undefined ? undefined : process.files.read(path)
-  return read?.ok ? textOf(read.value) : ''
+function readFileOrEmpty({ process }: OpensslTool, path: string | undefined): string {
+  const content = path === undefined ? undefined : process.files.read(path)
+  return content?.ok ? textOf(content.value) : ''
 }
 
 /**
  * Returns the subject from the `CN = …` and similar lines of the `-config` file, in `-subj` syntax.
  * Undefined if there are no such lines.
  */
-function subjectIn(tool: OpensslTool): string | undefined {
-  const text = fileText(tool, tool.flags.text('config'))
+function readConfigSubject(tool: OpensslTool): string | undefined {
+  const text = readFileOrEmpty(tool, tool.flags.value('config'))
   const pairs = [...text.matchAll(/^\s*(C|ST|L|O|OU|CN)\s*=\s*(.+?)\s*$/gm)]
   return pairs.length > 0 ? pairs.map(([, key, value]) => `/${key}=${value}`).join('') : undefined
 }
@@ -156,8 +169,8 @@ function subjectIn(tool: OpensslTool): string | undefined {
  * Returns the subject alternative names from a config file: `subjectAltName = DNS:a`, or
  * `@alt_names` with lines such as `DNS.1 = a`. Undefined if there are none.
  */
-function namesIn(tool: OpensslTool, path: string | undefined): string | undefined {
-  const text = fileText(tool, path)
+function readConfigAltNames(tool: OpensslTool, path: string | undefined): string | undefined {
+  const text = readFileOrEmpty(tool, path)
   const direct = /^\s*subjectAltName\s*=\s*(.+?)\s*$/m.exec(text)?.[1]
   if (direct === undefined || !direct.startsWith('@')) return direct
   return [...text.matchAll(/^\s*(DNS|IP)\.\d+\s*=\s*(\S+)/gm)]
@@ -165,18 +178,18 @@ function namesIn(tool: OpensslTool, path: string | undefined): string | undefine
     .join(',')
 }
 
-function* showRequest(tool: OpensslTool): Task<number> {
+function* printRequest(tool: OpensslTool): Task<number> {
   const { flags } = tool
-  const text = yield* tool.read(flags.text('in'), 'PKCS10 certificate request')
+  const text = yield* tool.read(flags.value('in'), 'PKCS10 certificate request')
   if (text === undefined) return 1
-  const request = readRequest(text)
-  if (!request) return yield* tool.complain('Unable to load X509 request')
+  const request = parseCertificateRequest(text)
+  if (!request) return yield* tool.fail('Unable to load X509 request')
   if (flags.has('verify'))
     yield* tool.process.errors.write(
       `Certificate request self-signature ${request.isSigned ? 'verify OK' : 'verify failure'}\n`,
     )
   const lines = [
-    flags.has('text') ? requestText(request.subject, modulusOf(request.key)) : '',
+    flags.has('text') ? formatCertificateRequest(request.subject, modulusOf(request.key)) : '',
     flags.has('subject') ? `subject=${formatDistinguishedName(request.subject)}\n` : '',
     flags.has('noout') ? '' : text,
   ]
@@ -185,50 +198,55 @@ function* showRequest(tool: OpensslTool): Task<number> {
 
 const x509: Command = function* (tool) {
   const { flags } = tool
-  if (flags.has('req')) return yield* issue(tool)
-  const path = flags.text('in')
+  if (flags.has('req')) return yield* signRequest(tool)
+  const path = flags.value('in')
   const text = yield* tool.read(path, 'certificate')
   const certificate = text === undefined ? undefined : parseCertificate(text)
   if (!certificate || text === undefined) {
     if (text !== undefined)
       yield* tool.process.errors.write(`Could not read certificate from ${path ?? '<stdin>'}\n`)
-    return yield* tool.complain('Unable to load certificate')
+    return yield* tool.fail('Unable to load certificate')
   }
-  yield* tool.write(factsOf(tool, certificate, text).join('') + (flags.has('noout') ? '' : text))
-  const left = flags.text('checkend')
-  if (left === undefined) return 0
-  const isEnding =
-    secondsOf(certificate.to) < tool.process.computer.now() / 1_000_000 + Number(left)
-  yield* tool.process.print(`Certificate will ${isEnding ? '' : 'not '}expire\n`)
-  return isEnding ? 1 : 0
+  yield* tool.write(
+    formatFields(tool, certificate, text).join('') + (flags.has('noout') ? '' : text),
+  )
+  const checkSeconds = flags.value('checkend')
+  if (checkSeconds === undefined) return 0
+  const willExpire =
+    toUnixSeconds(certificate.to) < tool.process.computer.now() / 1_000_000 + Number(checkSeconds)
+  yield* tool.process.print(`Certificate will ${willExpire ? '' : 'not '}expire\n`)
+  return willExpire ? 1 : 0
 }
 
-function factsOf({ flags }: OpensslTool, certificate: X509, text: string): readonly string[] {
+function formatFields({ flags }: OpensslTool, certificate: X509, text: string): readonly string[] {
   const { subject, issuer, serial, from, to, names, key } = certificate
   const hash = flags.has('sha256') ? sha256 : sha1
   const raw = toByteArray(decodeBase64(text.replace(/-----[^-]+-----/g, '')))
-  const facts: readonly (readonly [flag: string, text: () => string])[] = [
-    ['text', () => certificateText(certificate)],
-    ['serial', () => `serial=${colons(serial, '')}\n`],
+  const fields: readonly (readonly [flag: string, text: () => string])[] = [
+    ['text', () => formatCertificate(certificate)],
+    ['serial', () => `serial=${formatHex(serial, '')}\n`],
     ['subject', () => `subject=${formatDistinguishedName(subject)}\n`],
     ['issuer', () => `issuer=${formatDistinguishedName(issuer)}\n`],
-    ['dates', () => `notBefore=${dateText(from)}\nnotAfter=${dateText(to)}\n`],
-    ['startdate', () => `notBefore=${dateText(from)}\n`],
-    ['enddate', () => `notAfter=${dateText(to)}\n`],
+    [
+      'dates',
+      () => `notBefore=${formatCertificateDate(from)}\nnotAfter=${formatCertificateDate(to)}\n`,
+    ],
+    ['startdate', () => `notBefore=${formatCertificateDate(from)}\n`],
+    ['enddate', () => `notAfter=${formatCertificateDate(to)}\n`],
     [
       'fingerprint',
       () =>
-        `${flags.has('sha256') ? 'sha256' : 'SHA1'} Fingerprint=${colons(String.fromCharCode(...hash(raw)))}\n`,
+        `${flags.has('sha256') ? 'sha256' : 'SHA1'} Fingerprint=${formatHex(String.fromCharCode(...hash(raw)))}\n`,
     ],
-    ['ext', () => `X509v3 Subject Alternative Name: \n    ${namesText(names)}\n`],
+    ['ext', () => `X509v3 Subject Alternative Name: \n    ${formatAltNames(names)}\n`],
     ['modulus', () => `Modulus=${modulusOf(key).toString(16).toUpperCase()}\n`],
     ['pubkey', () => pem('PUBLIC KEY', key)],
   ]
-  return facts.flatMap(([flag, fact]) => (flags.has(flag) ? fact() : []))
+  return fields.flatMap(([flag, format]) => (flags.has(flag) ? format() : []))
 }
 
 /** Converts a certificate time, `YYYYMMDDHHMMSS`, to Unix seconds. */
-function secondsOf(digits: string): number {
+function toUnixSeconds(digits: string): number {
   const [, year, month, day, hour, minute, second] = (
     /^(\d{4})(..)(..)(..)(..)(..)/.exec(digits) ?? []
   ).map(Number)
@@ -249,22 +267,22 @@ function secondsOf(digits: string): number {
  * Implements `openssl x509 -req`: signs a certificate request with a CA's key, or self-signs it
  * with `-signkey`.
  */
-function* issue(tool: OpensslTool): Task<number> {
+function* signRequest(tool: OpensslTool): Task<number> {
   const { flags, process } = tool
-  const text = yield* tool.read(flags.text('in'), 'certificate request')
-  const request = text === undefined ? undefined : readRequest(text)
-  if (!request) return yield* tool.complain('Unable to load certificate request')
+  const text = yield* tool.read(flags.value('in'), 'certificate request')
+  const request = text === undefined ? undefined : parseCertificateRequest(text)
+  if (!request) return yield* tool.fail('Unable to load certificate request')
   yield* process.errors.write(
     `Certificate request self-signature ${request.isSigned ? 'ok' : 'did not match the contents'}\nsubject=${formatDistinguishedName(request.subject)}\n`,
   )
-  const own = flags.text('signkey') ?? flags.text('key')
-  const keyPath = flags.text('CAkey') ?? own ?? flags.text('CA')
+  const selfSignKeyPath = flags.value('signkey') ?? flags.value('key')
+  const keyPath = flags.value('CAkey') ?? selfSignKeyPath ?? flags.value('CA')
   const keyText = yield* tool.read(keyPath, 'CA private key')
-  const signer = readKey(keyText ?? '')
-  const caText = own ? '' : yield* tool.read(flags.text('CA'), 'CA certificate')
+  const signer = parsePrivateKey(keyText ?? '')
+  const caText = selfSignKeyPath ? '' : yield* tool.read(flags.value('CA'), 'CA certificate')
   const authority = parseCertificate(caText ?? '')
-  if (!signer || (!own && !authority))
-    return yield* tool.complain('Unable to load CA certificate or key')
+  if (!signer || (!selfSignKeyPath && !authority))
+    return yield* tool.fail('Unable to load CA certificate or key')
   const certificate = newCertificate({
     subject: request.subject,
     issuer: authority?.subject ?? request.subject,
@@ -272,37 +290,37 @@ function* issue(tool: OpensslTool): Task<number> {
     signer,
 
     from: process.computer.now(),
-    days: Number(flags.text('days') ?? usualDays),
+    days: Number(flags.value('days') ?? defaultDays),
     serial: `\x11${tool.random(19)}`,
 
-    names: namesIn(tool, flags.text('extfile')),
-    isAuthority: /CA:TRUE/i.test(fileText(tool, flags.text('extfile'))),
+    names: readConfigAltNames(tool, flags.value('extfile')),
+    isAuthority: /CA:TRUE/i.test(readFileOrEmpty(tool, flags.value('extfile'))),
   })
   return yield* tool.write(pem('CERTIFICATE', certificate))
 }
 
 const verify: Command = function* (tool) {
   const { flags, process } = tool
-  const authority = parseCertificate(fileText(tool, flags.text('CAfile')))
+  const authority = parseCertificate(readFileOrEmpty(tool, flags.value('CAfile')))
   let code = 0
-  for (const path of flags.rest) {
+  for (const path of flags.operands) {
     const text = yield* tool.read(path, 'certificate file')
     const certificate = text === undefined ? undefined : parseCertificate(text)
     if (!certificate || text === undefined)
-      return yield* tool.complain('Unable to load certificate file')
-    const isOld = secondsOf(certificate.to) < process.computer.now() / 1_000_000
-    if (authority && isIssuedBy(text, authority) && !isOld) {
+      return yield* tool.fail('Unable to load certificate file')
+    const isExpired = toUnixSeconds(certificate.to) < process.computer.now() / 1_000_000
+    if (authority && isIssuedBy(text, authority) && !isExpired) {
       yield* process.print(`${path}: OK\n`)
       continue
     }
-    const isOwn = JSON.stringify(certificate.subject) === JSON.stringify(certificate.issuer)
-    const why = isOld
+    const isSelfSigned = JSON.stringify(certificate.subject) === JSON.stringify(certificate.issuer)
+    const verifyError = isExpired
       ? [10, 'certificate has expired']
-      : isOwn
+      : isSelfSigned
         ? [18, 'self-signed certificate']
         : [20, 'unable to get local issuer certificate']
     yield* process.errors.write(
-      `${formatDistinguishedName(certificate.subject)}\nerror ${why[0]} at 0 depth lookup: ${why[1]}\nerror ${path}: verification failed\n`,
+      `${formatDistinguishedName(certificate.subject)}\nerror ${verifyError[0]} at 0 depth lookup: ${verifyError[1]}\nerror ${path}: verification failed\n`,
     )
     code = 2
   }
@@ -311,10 +329,10 @@ const verify: Command = function* (tool) {
 
 const rsa: Command = function* (tool) {
   const { flags, process } = tool
-  const text = yield* tool.read(flags.text('in'), 'private key')
-  const key = readKey(text ?? '')
+  const text = yield* tool.read(flags.value('in'), 'private key')
+  const key = parsePrivateKey(text ?? '')
   if (!key || text === undefined)
-    return yield* tool.complain(`Could not read private key from ${flags.text('in') ?? '<stdin>'}`)
+    return yield* tool.fail(`Could not read private key from ${flags.value('in') ?? '<stdin>'}`)
   if (flags.has('check')) yield* process.print('RSA key ok\n')
   if (flags.has('modulus'))
     yield* process.print(`Modulus=${key.modulus.toString(16).toUpperCase()}\n`)
@@ -324,8 +342,8 @@ const rsa: Command = function* (tool) {
 }
 
 const rand: Command = function* (tool) {
-  const bytes = tool.random(Math.min(randomMax, Number(tool.flags.rest[0] ?? 0)))
-  if (tool.flags.has('hex')) return yield* tool.write(`${colons(bytes, '').toLowerCase()}\n`)
+  const bytes = tool.random(Math.min(randomBytesMax, Number(tool.flags.operands[0] ?? 0)))
+  if (tool.flags.has('hex')) return yield* tool.write(`${formatHex(bytes, '').toLowerCase()}\n`)
   return yield* tool.write(
     tool.flags.has('base64')
       ? `${(encodeBase64(bytes).match(/.{1,64}/g) ?? []).join('\n')}\n`
@@ -334,7 +352,7 @@ const rand: Command = function* (tool) {
 }
 
 const encode: Command = function* (tool) {
-  const text = yield* tool.read(tool.flags.text('in') ?? tool.flags.rest[0], 'input')
+  const text = yield* tool.read(tool.flags.value('in') ?? tool.flags.operands[0], 'input')
   if (text === undefined) return 1
   if (tool.flags.has('d')) return yield* tool.write(decodeBase64(text))
   const encoded = encodeBase64(text)
@@ -345,11 +363,13 @@ const encode: Command = function* (tool) {
 
 const passwd: Command = function* (tool) {
   const { flags } = tool
-  const salt = flags.text('salt') ?? encodeBase64(tool.random(6)).replaceAll('+', '.')
-  const given =
-    flags.rest.length > 0 ? flags.rest : [(yield* readAll(tool.process.input)).replace(/\n$/, '')]
+  const salt = flags.value('salt') ?? encodeBase64(tool.random(6)).replaceAll('+', '.')
+  const passwords =
+    flags.operands.length > 0
+      ? flags.operands
+      : [(yield* readAll(tool.process.input)).replace(/\n$/, '')]
   const magic = flags.has('1') ? '1' : 'apr1'
-  return yield* tool.write(given.map((text) => `${hashPassword(text, salt, magic)}\n`).join(''))
+  return yield* tool.write(passwords.map((text) => `${hashPassword(text, salt, magic)}\n`).join(''))
 }
 
 const hashes = { md5, sha1, sha256, sha512 } as const
@@ -361,11 +381,11 @@ const dgst: Command = function* (tool) {
       (one) => flags.has(one) || one === name,
     ) ?? 'sha256'
   const label = { md5: 'MD5', sha1: 'SHA1', sha256: 'SHA2-256', sha512: 'SHA2-512' }[kind]
-  for (const path of flags.rest.length > 0 ? flags.rest : [undefined]) {
+  for (const path of flags.operands.length > 0 ? flags.operands : [undefined]) {
     const text = yield* tool.read(path, 'input')
     if (text === undefined) return 1
     const hash = hashes[kind](toByteArray(text))
-    const digits = colons(String.fromCharCode(...hash), '').toLowerCase()
+    const digits = formatHex(String.fromCharCode(...hash), '').toLowerCase()
     yield* tool.process.print(
       flags.has('r')
         ? `${digits} *${path ?? 'stdin'}\n`
@@ -375,25 +395,27 @@ const dgst: Command = function* (tool) {
   return 0
 }
 
-const client: Command = function* (tool) {
+const sClient: Command = function* (tool) {
   const { process, flags } = tool
-  const [host = 'localhost', port = '4433'] = (flags.text('connect') ?? flags.rest[0] ?? '').split(
-    ':',
-  )
-  const name = flags.text('servername') ?? host
+  const [host = 'localhost', port = '4433'] = (
+    flags.value('connect') ??
+    flags.operands[0] ??
+    ''
+  ).split(':')
+  const name = flags.value('servername') ?? host
   const request = { method: 'HEAD', path: '/', headers: { host: name }, body: '', tls: name }
   const outcome = yield* wait(
     process.computer.network.http(host, Number(port), request, seconds(10)),
   )
   if (!outcome.ok)
-    return yield* tool.complain(`connect:errno=${outcome.fault === 'timeout' ? 110 : 111}`)
+    return yield* tool.fail(`connect:errno=${outcome.fault === 'timeout' ? 110 : 111}`)
   const { certificate } = outcome.value
   yield* process.print('CONNECTED(00000003)\n')
   if (!certificate)
-    return yield* tool.complain('error:0A00010B:SSL routines:ssl3_get_record:wrong version number')
-  const fault = certificateFault(process, certificate, name, flags.text('CAfile'))
+    return yield* tool.fail('error:0A00010B:SSL routines:ssl3_get_record:wrong version number')
+  const error = certificateFault(process, certificate, name, flags.value('CAfile'))
   yield* process.print(
-    `---\nCertificate chain\n 0 s:${certificate.subject}\n   i:${certificate.issuer}\n---\nServer certificate\nsubject=${certificate.subject}\nissuer=${certificate.issuer}\n---\nNew, TLSv1.3, Cipher is TLS_AES_256_GCM_SHA384\nVerify return code: ${fault ? `18 (${fault})` : '0 (ok)'}\n---\n`,
+    `---\nCertificate chain\n 0 s:${certificate.subject}\n   i:${certificate.issuer}\n---\nServer certificate\nsubject=${certificate.subject}\nissuer=${certificate.issuer}\n---\nNew, TLSv1.3, Cipher is TLS_AES_256_GCM_SHA384\nVerify return code: ${error ? `18 (${error})` : '0 (ok)'}\n---\n`,
   )
   return 0
 }
@@ -409,7 +431,7 @@ const commands: { readonly [name: string]: Command } = {
   rand,
   req,
   rsa,
-  s_client: client,
+  s_client: sClient,
   sha1: dgst,
   sha256: dgst,
   sha512: dgst,

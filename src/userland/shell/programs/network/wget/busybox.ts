@@ -4,7 +4,7 @@ import { errorText } from '../../../../files/errno'
 import type { NetworkError } from '../../../../net/network'
 import { parseOptions, reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
-import { addressOf } from '../addresses'
+import { resolveAddress } from '../addresses'
 import { certificateFault } from '../trust'
 import { follow, parseUrl, type WebAddress } from '../url'
 import { ask, fileName, headerOf, statusLine } from './request'
@@ -58,7 +58,7 @@ export function* busyboxWget(process: Process): Task<number> {
         return 1
       }
       const began = process.computer.now()
-      const address = yield* addressOf(process, to.host, patience)
+      const address = yield* resolveAddress(process, to.host, patience)
       if (address === undefined) {
         yield* process.reportError(`bad address '${to.host}${to.port === 80 ? '' : `:${to.port}`}'`)
         return 1

@@ -7,7 +7,7 @@ import type { Options } from '../../../getopt'
 import { parseOptions } from '../../../options'
 import type { Process } from '../../../process'
 import { findAddress, isAddress } from '../addresses'
-import { plainClock } from '../clock'
+import { formatTimestamp } from '../clock'
 import { certificateFault } from '../trust'
 import { follow, parseUrl, type WebAddress } from '../url'
 import { ask, fileName, headerOf, statusLine } from './request'
@@ -98,8 +98,8 @@ function* fetchOne(process: Process, options: Options, url: string): Task<number
     }
     if (options.has('spider')) yield* say('Spider mode enabled. Check if remote file exists.\n')
     const shown = `${to.scheme}://${to.host}${isUsual(to) ? '' : `:${to.port}`}${to.path}`
-    yield* say(`--${plainClock(computer.now())}--  ${shown}\n`)
-    const { address, why } = yield* findAddress(process, to.host, patience)
+    yield* say(`--${formatTimestamp(computer.now())}--  ${shown}\n`)
+    const { address, reason: why } = yield* findAddress(process, to.host, patience)
     const place = isAddress(to.host)
       ? `${to.host}:${to.port}`
       : `${to.host} (${to.host})|${address}|:${to.port}`
@@ -155,7 +155,7 @@ function* fetchOne(process: Process, options: Options, url: string): Task<number
     if (answer.status >= 400) {
       if (options.has('spider') && answer.status === 404) {
         yield* say('Remote file does not exist -- broken link!!!\n\n')
-      } else yield* say(`${plainClock(computer.now())} ERROR ${answer.status}: ${reason}.\n\n`)
+      } else yield* say(`${formatTimestamp(computer.now())} ERROR ${answer.status}: ${reason}.\n\n`)
       return 8
     }
     return yield* keep(process, options, { to, answer, say })
@@ -194,7 +194,7 @@ function* keep(process: Process, options: Options, { to, answer, say }: Arrived)
       return 3
     }
   }
-  const clock = plainClock(process.computer.now())
+  const clock = formatTimestamp(process.computer.now())
   const end = path === '-' ? 'written to stdout' : `‘${path}’ saved`
   yield* say(
     `\n     0K                                                       100% 1.20M=0s\n\n${clock} (1.20 MB/s) - ${end} [${length}/${length}]\n\n`,
