@@ -14,7 +14,7 @@ export const annotate: Command = {
   ...interfaceOf('annotate'),
   *run(call) {
     const { flags } = call
-    const writing = yield* createObjectWriter(call)
+    const writer = yield* createObjectWriter(call)
     const { resources, pairArgs } = splitPairs(call.args, 'annotation')
     const changes = parsePairArgs(pairArgs, 'annotation')
     validateMetadataChange(call, { resources, changes, what: 'annotation', file: 'rsrc' })
@@ -43,7 +43,7 @@ export const annotate: Command = {
         continue
       }
       const metadata = version ? { ...object.metadata, resourceVersion: version } : object.metadata
-      yield* printer.print(yield* sendChange(call, writing, one, { ...object, metadata }))
+      yield* printer.print(yield* sendChange(call, writer, one, { ...object, metadata }))
     }
   },
 }

@@ -18,7 +18,7 @@ export const autoscale: Command = {
   *run(call) {
     const { flags } = call
     requireFlags(call, ['max'])
-    const writing = yield* createObjectWriter(call)
+    const writer = yield* createObjectWriter(call)
     validateFlags(call)
     const printer = new ObjectPrinter(call, { operation: 'autoscaled', isBuilt: true })
     const targets = yield* targetsOf(call)
@@ -32,14 +32,14 @@ export const autoscale: Command = {
         )
       }
       const object = withChangeCause(call, autoscalerOf(call, target))
-      if (writing.dryRun === 'client') {
+      if (writer.dryRun === 'client') {
         yield* printer.print(object, 'created')
         return
       }
       const toCreate = flags.is('save-config') ? withLastApplied(object) : object
       try {
         yield* printer.print(
-          yield* writing.create(HORIZONTALPODAUTOSCALERS, { namespace }, toCreate),
+          yield* writer.create(HORIZONTALPODAUTOSCALERS, { namespace }, toCreate),
         )
       } catch (error) {
         if (!(error instanceof ServerFailure) || canFallBackToV1(call)) throw error

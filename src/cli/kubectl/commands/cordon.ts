@@ -12,16 +12,16 @@ import { createObjectWriter, type ObjectWriter } from '../writing/writing'
 export const cordon: Command = {
   ...interfaceOf('cordon'),
   *run(call) {
-    const writing = yield* createObjectWriter(call)
-    yield* setSchedulable(call, writing, yield* selectNodes(call), false)
+    const writer = yield* createObjectWriter(call)
+    yield* setSchedulable(call, writer, yield* selectNodes(call), false)
   },
 }
 
 export const uncordon: Command = {
   ...interfaceOf('uncordon'),
   *run(call) {
-    const writing = yield* createObjectWriter(call)
-    yield* setSchedulable(call, writing, yield* selectNodes(call), true)
+    const writer = yield* createObjectWriter(call)
+    yield* setSchedulable(call, writer, yield* selectNodes(call), true)
   },
 }
 
@@ -52,7 +52,7 @@ export function* selectNodes(call: Call): Task<readonly Node[]> {
  */
 export function* setSchedulable(
   call: Call,
-  writing: ObjectWriter,
+  writer: ObjectWriter,
   nodes: readonly Node[],
   isSchedulable: boolean,
 ): Task<void> {
@@ -66,8 +66,8 @@ export function* setSchedulable(
     const { name } = node.metadata
     const body = { spec: { unschedulable: isSchedulable ? null : true } }
     try {
-      if (writing.dryRun !== 'client')
-        yield* writing.patch(NODES, { name }, { type: 'strategic', body })
+      if (writer.dryRun !== 'client')
+        yield* writer.patch(NODES, { name }, { type: 'strategic', body })
       yield* printer.print(node)
     } catch (error) {
       if (!(error instanceof ServerFailure)) throw error

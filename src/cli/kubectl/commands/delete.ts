@@ -15,7 +15,7 @@ export const deleteCommand: Command = {
   *run(call) {
     const { flags } = call
     const deletion = yield* parseDeletionFlags(call)
-    const writing = yield* createObjectWriter(call)
+    const writer = yield* createObjectWriter(call)
     yield* validateFlags(call, deletion)
     const path = flags.text('raw')
     if (path) {
@@ -27,7 +27,7 @@ export const deleteCommand: Command = {
       yield* call.print('deletion is cancelled\n')
       return
     }
-    const count = yield* deleteAll(call, writing, targets, deletion)
+    const count = yield* deleteAll(call, writer, targets, deletion)
     if (count === 0) yield* call.print('No resources found\n')
   },
 }

@@ -114,26 +114,26 @@ function* dryRunApply(
 ): Task<KubeObject> {
   const { flags } = call
   const { resource, namespace, name, written } = target
-  const place = objectLocation(namespace, name)
+  const location = objectLocation(namespace, name)
   const isServerSide = flags.is('server-side')
   const managerFlag = flags.text('field-manager')
   const fieldManager = isServerSide && !flags.has('field-manager') ? 'kubectl' : managerFlag
-  const writing = new ObjectWriter(call, 'server', { dryRun: 'All', fieldManager })
+  const writer = new ObjectWriter(call, 'server', { dryRun: 'All', fieldManager })
   const object = written!
   const { metadata } = object
   if (isServerSide) {
     const query = { force: String(flags.is('force-conflicts')) }
-    return yield* writing.patch(resource, place, { type: 'apply', body: object, query })
+    return yield* writer.patch(resource, location, { type: 'apply', body: object, query })
   }
-  if (!live) return yield* writing.create(resource, place, object)
+  if (!live) return yield* writer.create(resource, location, object)
   const { [lastAppliedAnnotationKey]: _, ...annotations } = metadata.annotations ?? {}
   const modified = { ...object, metadata: { ...metadata, annotations } }
   const { type, body } = computeApplyPatch(live, modified)
   if (Object.keys(body).length === 0) return live
-  if (isForced) return yield* writing.patch(resource, place, { type, body })
+  if (isForced) return yield* writer.patch(resource, location, { type, body })
   const { resourceVersion } = live.metadata
   const locked = { ...body, metadata: { ...(body.metadata as object), resourceVersion } }
-  return yield* writing.patch(resource, place, { type, body: locked })
+  return yield* writer.patch(resource, location, { type, body: locked })
 }
 
 interface SecretLike extends KubeObject {

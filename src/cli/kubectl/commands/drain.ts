@@ -22,15 +22,15 @@ export const drain: Command = {
       throw new Failure('--pod-selector=<pod_selector> must be a valid label selector')
     }
     const nodes = yield* selectNodes(call)
-    const writing = yield* createObjectWriter(call)
-    yield* setSchedulable(call, writing, nodes, false)
+    const writer = yield* createObjectWriter(call)
+    yield* setSchedulable(call, writer, nodes, false)
     const printer = new ObjectPrinter(call, { operation: 'drained' })
     const failures: Failure[] = []
     const pendingNodes: string[] = []
     for (const node of nodes) {
       const { name } = node.metadata
       try {
-        yield* drainNode(call, writing, node)
+        yield* drainNode(call, writer, node)
         yield* printer.print(node)
       } catch (error) {
         if (!(error instanceof Failure)) throw error
@@ -49,18 +49,18 @@ export const drain: Command = {
   },
 }
 
-function* drainNode(call: Call, writing: ObjectWriter, node: Node): Task<void> {
+function* drainNode(call: Call, writer: ObjectWriter, node: Node): Task<void> {
   const { name } = node.metadata
   const { pods, warnings } = yield* podsForDeletion(call, name)
   if (warnings) yield* call.printError(`Warning: ${warnings}`)
-  if (writing.dryRun === 'client') {
+  if (writer.dryRun === 'client') {
     for (const { metadata } of pods) {
       yield* call.print(`evicting pod ${metadata.namespace}/${metadata.name} (dry run)\n`)
     }
     return
   }
   try {
-    yield* evictPods(call, writing, pods)
+    yield* evictPods(call, writer, pods)
   } catch (error) {
     if (!(error instanceof Failure)) throw error
     const podsOnNode = yield* call.client.list<Pod>(PODS, undefined, {

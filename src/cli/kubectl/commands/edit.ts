@@ -16,12 +16,12 @@ export const edit: Command = {
   ...interfaceOf('edit'),
   *run(call) {
     const { flags } = call
-    const writing = yield* createObjectWriter(call)
+    const writer = yield* createObjectWriter(call)
     const objects: KubeObject[] = []
     for (const target of yield* targetsOf(call, call.args, { selectsAll: true })) {
       const { resource, namespace, name } = target
-      const place = objectLocation(namespace, name)
-      objects.push(omitManagedFields(call, yield* call.client.get(resource, place)))
+      const location = objectLocation(namespace, name)
+      objects.push(omitManagedFields(call, yield* call.client.get(resource, location)))
     }
     if (objects.length === 0) throw new Failure('edit cancelled, no objects found')
     const subresource = flags.text('subresource')
@@ -35,11 +35,11 @@ export const edit: Command = {
           ? strategicDiff(type, before, after)
           : mergeDiff({ ...before }, { ...after })
         if (flags.is('output-patch')) yield* call.print(`Patch: ${JSON.stringify(body)}\n`)
-        const place = {
+        const location = {
           ...objectLocation(namespace, name),
           ...(subresource ? { subresource } : {}),
         }
-        return yield* writing.patch(resource, place, { type: type ? 'strategic' : 'merge', body })
+        return yield* writer.patch(resource, location, { type: type ? 'strategic' : 'merge', body })
       },
     })
   },

@@ -20,19 +20,19 @@ const maxNameLength = 63
 export const expose: Command = {
   ...interfaceOf('expose'),
   *run(call) {
-    const writing = yield* createObjectWriter(call)
+    const writer = yield* createObjectWriter(call)
     const printer = new ObjectPrinter(call, { operation: 'exposed', isBuilt: true })
     const { namespace, isNamespaceExplicit } = call.kubeContext
     yield* forEachFetched(call, call.args, function* ({ object }) {
       const service = withChangeCause(call, applyOverrides(call, serviceFor(call, object)))
-      if (writing.dryRun === 'client') {
+      if (writer.dryRun === 'client') {
         const { name, ...rest } = service.metadata
         const metadata = { name, ...(isNamespaceExplicit ? { namespace } : {}), ...rest }
         yield* printer.print({ ...service, metadata })
         return
       }
       const toCreate = call.flags.is('save-config') ? withLastApplied(service) : service
-      yield* printer.print(yield* writing.create(SERVICES, { namespace }, toCreate))
+      yield* printer.print(yield* writer.create(SERVICES, { namespace }, toCreate))
     })
   },
 }

@@ -17,7 +17,7 @@ export const label: Command = {
   ...interfaceOf('label'),
   *run(call) {
     const { flags } = call
-    const writing = yield* createObjectWriter(call)
+    const writer = yield* createObjectWriter(call)
     const { resources, pairArgs: labelArgs } = splitPairs(call.args, 'label')
     const changes = parseLabelChanges(labelArgs)
     validateMetadataChange(call, { resources, changes, what: 'label', file: 'pod' })
@@ -28,7 +28,7 @@ export const label: Command = {
       throw new Failure('--resource-version may only be used with a single resource')
     }
     for (const one of found) {
-      const isClientOnly = writing.dryRun === 'client' || isLocal(call) || flags.is('list')
+      const isClientOnly = writer.dryRun === 'client' || isLocal(call) || flags.is('list')
       if (!isClientOnly) yield* printMissingLabels(call, one, changes)
       const { object, operation } = updateLabels(call, one.object, changes)
       if (flags.is('list')) {
@@ -39,7 +39,7 @@ export const label: Command = {
       const versioned = version
         ? { ...object, metadata: { ...object.metadata, resourceVersion: version } }
         : object
-      if (isChanged && !isClientOnly) yield* sendChange(call, writing, one, versioned)
+      if (isChanged && !isClientOnly) yield* sendChange(call, writer, one, versioned)
       yield* printer.print(object, operation)
     }
   },

@@ -164,7 +164,7 @@ function addPrefix({ flags }: Call, { pod, container }: LogSource, text: string)
 type FollowEvent =
   | { readonly text: string }
   | { readonly source: LogSource; readonly end: ApiResponse }
-  | { readonly again: LogSource }
+  | { readonly retry: LogSource }
 
 /**
  * Follows all logs concurrently. A request that the server rejects, for example because the
@@ -192,7 +192,7 @@ function* followLogs(call: Call, sources: readonly LogSource[]): Task<void> {
     for (let open = sources.length; open > 0; ) {
       const next = yield* wait(events.receive())
       if ('text' in next) yield* env.output.write(bytesOf(next.text))
-      else if ('again' in next) openStream(next.again)
+      else if ('retry' in next) openStream(next.retry)
       else if (next.end.status >= 200 && next.end.status < 300) open--
       else {
         const { source, end } = next
@@ -205,7 +205,7 @@ function* followLogs(call: Call, sources: readonly LogSource[]): Task<void> {
         if (end.status === 0) throw new ServerFailure(status)
         yield* call.printError(status.message ?? '')
         if (env.now() + retryPeriod > deadline) throw new Failure('context deadline exceeded')
-        env.sleep(retryPeriod).onDone(() => events.push({ again: source }))
+        env.sleep(retryPeriod).onDone(() => events.push({ retry: source }))
       }
     }
   } finally {

@@ -21,7 +21,7 @@ export const patch: Command = {
   ...interfaceOf('patch'),
   *run(call) {
     const { flags, args } = call
-    const writing = yield* createObjectWriter(call)
+    const writer = yield* createObjectWriter(call)
     if (isLocal(call) && args.length > 0) {
       throw new Failure('cannot specify --local and server resources')
     }
@@ -30,17 +30,17 @@ export const patch: Command = {
     const printer = new ObjectPrinter(call, { operation: 'patched' })
     const subresource = flags.text('subresource')
     const count = yield* forEachFetched(call, args, function* ({ target, object }) {
-      const place = objectLocation(target.namespace, target.name)
-      const patchLocation = subresource ? { ...place, subresource } : place
+      const location = objectLocation(target.namespace, target.name)
+      const patchLocation = subresource ? { ...location, subresource } : location
       let changed = object
-      if (writing.dryRun === 'client' || isLocal(call)) changed = patchLocally(type, object, body)
+      if (writer.dryRun === 'client' || isLocal(call)) changed = patchLocally(type, object, body)
       else {
-        changed = yield* writing.patch(target.resource, patchLocation, { type, body })
+        changed = yield* writer.patch(target.resource, patchLocation, { type, body })
         const recorded = withChangeCause(call, changed)
         if (recorded !== changed) {
           const { annotations } = recorded.metadata
           const causePatch = { type: 'merge', body: { metadata: { annotations } } } as const
-          changed = yield* writing.patch(target.resource, patchLocation, causePatch)
+          changed = yield* writer.patch(target.resource, patchLocation, causePatch)
         }
       }
       const isSame = semanticEqual(object, changed)

@@ -47,8 +47,8 @@ function* serviceOf(call: Call, podArg: string): Task<Service | undefined> {
   if (!podArg.includes('/')) return undefined
   const [named] = yield* parseResourceArgs(call, [podArg])
   if (named?.resource.kind !== 'Service') return undefined
-  const place = { namespace: call.namespace, name: named.names?.[0] as string }
-  return (yield* call.client.get(named.resource, place)) as Service
+  const location = { namespace: call.namespace, name: named.names?.[0] as string }
+  return (yield* call.client.get(named.resource, location)) as Service
 }
 
 /**

@@ -22,7 +22,7 @@ export const replace: Command = {
   ...interfaceOf('replace'),
   *run(call) {
     const { flags } = call
-    const writing = yield* createObjectWriter(call)
+    const writer = yield* createObjectWriter(call)
     const isForced = flags.is('force')
     const files = requiredFiles(call)
     if (flags.number('grace-period') >= 0 && !isForced) {
@@ -31,30 +31,30 @@ export const replace: Command = {
     if (flags.duration('timeout') !== 0 && !isForced) {
       throw new Failure('--timeout must have --force specified')
     }
-    if (isForced && writing.dryRun !== 'none') {
+    if (isForced && writer.dryRun !== 'none') {
       throw new Failure('--dry-run can not be used when --force is set')
     }
     const targets = yield* manifestTargets(call, files)
     if (targets.length === 0) throw new Failure('no objects passed to replace')
-    if (isForced) yield* forceReplace(call, writing, targets)
-    else yield* replaceAll(call, writing, targets)
+    if (isForced) yield* forceReplace(call, writer, targets)
+    else yield* replaceAll(call, writer, targets)
   },
 }
 
 const withRequestedAnnotations = (call: Call, object: KubeObject) =>
   withChangeCause(call, call.flags.is('save-config') ? withLastApplied(object) : object)
 
-function* replaceAll(call: Call, writing: ObjectWriter, targets: readonly Target[]): Task<void> {
+function* replaceAll(call: Call, writer: ObjectWriter, targets: readonly Target[]): Task<void> {
   const printer = new ObjectPrinter(call, { operation: 'replaced' })
   const subresource = call.flags.text('subresource')
   yield* tryEach(targets, function* ({ resource, namespace, name, source, ...target }) {
     const object = withRequestedAnnotations(call, target.written!)
-    if (writing.dryRun === 'client') {
+    if (writer.dryRun === 'client') {
       yield* printer.print(object)
       return
     }
-    const place = { ...objectLocation(namespace, name), ...(subresource ? { subresource } : {}) }
-    const replacement = replaceObject(call, writing, { resource, namespace, name }, object, place)
+    const location = { ...objectLocation(namespace, name), ...(subresource ? { subresource } : {}) }
+    const replacement = replaceObject(call, writer, { resource, namespace, name }, object, location)
     yield* printer.print(yield* withSourceInErrors(replacement, 'replacing', source))
   })
 }
@@ -65,31 +65,31 @@ function* replaceAll(call: Call, writing: ObjectWriter, targets: readonly Target
  */
 function* replaceObject(
   call: Call,
-  writing: ObjectWriter,
+  writer: ObjectWriter,
   { resource, namespace, name }: Target,
   object: KubeObject,
-  place: ReturnType<typeof objectLocation>,
+  location: ReturnType<typeof objectLocation>,
 ): Task<KubeObject> {
-  if (object.metadata.resourceVersion) return yield* writing.replace(resource, place, object)
+  if (object.metadata.resourceVersion) return yield* writer.replace(resource, location, object)
   const live = yield* call.client.get(resource, objectLocation(namespace, name))
   const { resourceVersion } = live.metadata
   const metadata = { ...object.metadata, resourceVersion }
-  return yield* writing.replace(resource, place, { ...object, metadata } as KubeObject)
+  return yield* writer.replace(resource, location, { ...object, metadata } as KubeObject)
 }
 
 /**
  * Runs `replace --force`: deletes all the objects, waits until they are gone, and then creates them
  * again.
  */
-function* forceReplace(call: Call, writing: ObjectWriter, targets: readonly Target[]): Task<void> {
+function* forceReplace(call: Call, writer: ObjectWriter, targets: readonly Target[]): Task<void> {
   const requested = yield* parseDeletionFlags(call)
   // `--force` defaults the grace period to 0. Raise it so that pods get one second to terminate.
   const deletion =
     requested.gracePeriodSeconds === 0 ? { ...requested, gracePeriodSeconds: 1 } : requested
-  yield* deleteAll(call, writing, targets, { ...deletion, waits: true, ignoresNotFound: true })
+  yield* deleteAll(call, writer, targets, { ...deletion, waits: true, ignoresNotFound: true })
   const printer = new ObjectPrinter(call, { operation: 'replaced' })
   yield* tryEach(targets, function* ({ resource, namespace, name, ...target }) {
     const object = withRequestedAnnotations(call, target.written!)
-    yield* printer.print(yield* writing.create(resource, objectLocation(namespace, name), object))
+    yield* printer.print(yield* writer.create(resource, objectLocation(namespace, name), object))
   })
 }

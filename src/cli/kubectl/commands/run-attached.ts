@@ -17,7 +17,7 @@ import { attachTo } from './attach'
  * Attaches to the container of the pod that `kubectl run -it` created, and returns the exit code
  * for kubectl. With `--rm`, deletes the pod afterwards.
  */
-export function* runAttached(call: Call, writing: ObjectWriter, pod: Pod): Task<number> {
+export function* runAttached(call: Call, writer: ObjectWriter, pod: Pod): Task<number> {
   const { flags } = call
   const { restartPolicy } = pod.spec
   const { name } = pod.metadata
@@ -32,7 +32,7 @@ export function* runAttached(call: Call, writing: ObjectWriter, pod: Pod): Task<
     return exitCodeOf(yield* waitForPod(call, target, isDone))
   } finally {
     if (flags.is('rm')) {
-      yield* deleteAll(call, writing, [target], {
+      yield* deleteAll(call, writer, [target], {
         propagationPolicy: 'Background',
         gracePeriodSeconds: -1,
         isForced: false,

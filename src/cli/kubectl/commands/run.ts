@@ -22,17 +22,17 @@ export const run: Command = {
   *run(call) {
     requireFlags(call, ['image'])
     validateFlags(call)
-    const writing = yield* createObjectWriter(call)
+    const writer = yield* createObjectWriter(call)
     const shouldAttach = call.flags.is(call.flags.has('attach') ? 'attach' : 'stdin')
-    validateAttachFlags(call, writing, shouldAttach)
+    validateAttachFlags(call, writer, shouldAttach)
     const printer = new ObjectPrinter(call, { operation: 'created', isBuilt: true })
     if (call.flags.is('expose')) {
-      const service = yield* createObject(call, writing, serviceOf(call))
+      const service = yield* createObject(call, writer, serviceOf(call))
       yield* printer.print(service)
       if (call.flags.text('output') === 'yaml') yield* call.print('---\n')
     }
-    const pod = yield* createObject(call, writing, applyOverrides(call, podOf(call)))
-    if (shouldAttach) return yield* runAttached(call, writing, pod as Pod)
+    const pod = yield* createObject(call, writer, applyOverrides(call, podOf(call)))
+    if (shouldAttach) return yield* runAttached(call, writer, pod as Pod)
     yield* printer.print(pod)
     return 0
   },
@@ -74,16 +74,16 @@ function validateAttachFlags(call: Call, { dryRun }: ObjectWriter, shouldAttach:
  * Creates the pod or Service and returns the server's copy. A client dry run sends no request, and
  * its result has a namespace only if the user set one explicitly.
  */
-function* createObject(call: Call, writing: ObjectWriter, object: KubeObject): Task<KubeObject> {
+function* createObject(call: Call, writer: ObjectWriter, object: KubeObject): Task<KubeObject> {
   const recorded = withChangeCause(call, object)
   const { namespace, isNamespaceExplicit } = call.kubeContext
-  if (writing.dryRun === 'client') {
+  if (writer.dryRun === 'client') {
     if (!isNamespaceExplicit) return recorded
     const { name, ...rest } = recorded.metadata
     return { ...recorded, metadata: { name, namespace, ...rest } }
   }
   const toCreate = call.flags.is('save-config') ? withLastApplied(recorded) : recorded
-  return yield* writing.create(object.kind === 'Pod' ? PODS : SERVICES, { namespace }, toCreate)
+  return yield* writer.create(object.kind === 'Pod' ? PODS : SERVICES, { namespace }, toCreate)
 }
 
 function podOf(call: Call): KubeObject {

@@ -24,7 +24,7 @@ export const scale: Command = {
   *run(call) {
     const { flags } = call
     requireFlags(call, ['replicas'])
-    const writing = yield* createObjectWriter(call)
+    const writer = yield* createObjectWriter(call)
     const replicas = flags.number('replicas')
     if (replicas < 0) {
       throw new Failure(
@@ -44,7 +44,7 @@ export const scale: Command = {
       throw new Failure('no objects passed to scale')
     }
     for (const { target, object } of found) {
-      if (writing.dryRun !== 'client') yield* scaleTo(call, writing, target, replicas)
+      if (writer.dryRun !== 'client') yield* scaleTo(call, writer, target, replicas)
       yield* printer.print(withReplicas(object, replicas))
     }
     throwAll(failures)
@@ -62,32 +62,32 @@ function withReplicas(object: KubeObject, replicas: number): KubeObject {
  */
 export function* scaleTo(
   call: Call,
-  writing: ObjectWriter,
+  writer: ObjectWriter,
   { resource, namespace, name }: Target,
   replicas: number,
 ): Task<void> {
   const { flags } = call
-  const place = { ...objectLocation(namespace, name), subresource: 'scale' }
+  const location = { ...objectLocation(namespace, name), subresource: 'scale' }
   const size = flags.number('current-replicas')
   const version = flags.text('resource-version')
   if (size !== -1 || version) {
-    const current = yield* call.client.get<Scale>(resource, place)
+    const current = yield* call.client.get<Scale>(resource, location)
     checkPrecondition(
       'replicas',
       size === -1 ? '' : String(size),
       String(current.spec?.replicas ?? 0),
     )
     checkPrecondition('resource version', version, current.metadata.resourceVersion ?? '')
-    yield* writing.replace(resource, place, withReplicas(current, replicas))
+    yield* writer.replace(resource, location, withReplicas(current, replicas))
   } else {
-    yield* writing.patch(resource, place, { type: 'merge', body: { spec: { replicas } } })
+    yield* writer.patch(resource, location, { type: 'merge', body: { spec: { replicas } } })
   }
   const cause = changeCauseOf(call)
   if (cause !== undefined) {
     const body = { metadata: { annotations: { 'kubernetes.io/change-cause': cause } } }
-    yield* writing.patch(resource, objectLocation(namespace, name), { type: 'merge', body })
+    yield* writer.patch(resource, objectLocation(namespace, name), { type: 'merge', body })
   }
-  if (flags.duration('timeout') > 0 && writing.dryRun === 'none') {
+  if (flags.duration('timeout') > 0 && writer.dryRun === 'none') {
     yield* waitForReplicas(call, { resource, namespace, name }, replicas)
   }
 }
@@ -109,10 +109,10 @@ function* waitForReplicas(
   { resource, namespace, name }: Target,
   replicas: number,
 ): Task<void> {
-  const place = { ...objectLocation(namespace, name), subresource: 'scale' }
+  const location = { ...objectLocation(namespace, name), subresource: 'scale' }
   const deadline = call.env.now() + call.flags.duration('timeout')
   while (call.env.now() < deadline) {
-    const { spec, status } = yield* call.client.get<Scale>(resource, place)
+    const { spec, status } = yield* call.client.get<Scale>(resource, location)
     if (spec?.replicas !== replicas || (status?.replicas ?? 0) === replicas) return
     yield* wait(call.env.sleep(pollInterval))
   }

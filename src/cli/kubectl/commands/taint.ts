@@ -16,7 +16,7 @@ export const taint: Command = {
   ...interfaceOf('taint'),
   *run(call) {
     const { flags } = call
-    const writing = yield* createObjectWriter(call)
+    const writer = yield* createObjectWriter(call)
     const { resources, words: taintArgs } = splitTaints(call)
     const changes = parseTaintChanges(call, taintArgs)
     const [type = ''] = resources
@@ -29,7 +29,7 @@ export const taint: Command = {
     const selectsMany = flags.is('all') || flags.text('selector') !== ''
     yield* forEachFetched(call, selectsMany ? [type] : resources, function* (found) {
       const { node, operation } = updateTaints(found.object as Node, changes, flags.is('overwrite'))
-      yield* printer.print(yield* sendChange(call, writing, found, node), operation)
+      yield* printer.print(yield* sendChange(call, writer, found, node), operation)
     })
   },
 }

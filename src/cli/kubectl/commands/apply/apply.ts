@@ -26,11 +26,11 @@ export const apply: Command = {
     const files = requiredFiles(call)
     const defaultWriter = yield* createObjectWriter(call)
     const isServerSide = flags.is('server-side')
-    const writing =
+    const writer =
       isServerSide && !flags.has('field-manager')
         ? defaultWriter.withFieldManager('kubectl')
         : defaultWriter
-    validateFlags(call, writing)
+    validateFlags(call, writer)
     const propagationPolicy = yield* parseCascadeFlag(call)
     const targets = yield* manifestTargets(call, files)
     if (targets.length === 0) throw new Failure('no objects passed to apply')
@@ -39,7 +39,7 @@ export const apply: Command = {
     const printer = new ObjectPrinter(call, { operation: 'configured' })
     const results: KubeObject[] = []
     yield* forEachTarget(call, targets, function* (target) {
-      const { object, operation, before } = yield* applyOne(call, writing, target)
+      const { object, operation, before } = yield* applyOne(call, writer, target)
       if (object.metadata.deletionTimestamp) {
         yield* call.printError(
           `Warning: Detected changes to resource ${object.metadata.name} which is currently being deleted.`,
@@ -51,21 +51,21 @@ export const apply: Command = {
     })
     const [first] = results
     if (printsObjects && first) yield* printer.print(results.length > 1 ? listOf(results) : first)
-    if (flags.is('prune')) yield* prune(call, writing, { targets, results, propagationPolicy })
+    if (flags.is('prune')) yield* prune(call, writer, { targets, results, propagationPolicy })
   },
 }
 
 /** Applies one object from a manifest, client-side or server-side depending on `--server-side`. */
-export function* applyOne(call: Call, writing: ObjectWriter, target: Target): Task<ApplyResult> {
-  const written = withChangeCause(call, target.written!)
-  const { generateName } = written.metadata ?? {}
+export function* applyOne(call: Call, writer: ObjectWriter, target: Target): Task<ApplyResult> {
+  const manifest = withChangeCause(call, target.written!)
+  const { generateName } = manifest.metadata ?? {}
   if (!target.name && generateName) {
     throw new Failure(`from ${generateName}: cannot use generate name with apply`)
   }
-  const recordedTarget = { ...target, written }
+  const recordedTarget = { ...target, written: manifest }
   return yield* call.flags.is('server-side')
-    ? applyServerSide(call, writing, recordedTarget)
-    : applyClientSide(call, writing, recordedTarget)
+    ? applyServerSide(call, writer, recordedTarget)
+    : applyClientSide(call, writer, recordedTarget)
 }
 
 const listOf = (items: readonly KubeObject[]) =>

@@ -32,24 +32,24 @@ export interface ApplyResult {
  */
 export function* applyClientSide(
   call: Call,
-  writing: ObjectWriter,
+  writer: ObjectWriter,
   target: Target,
 ): Task<ApplyResult> {
   const { resource, namespace, name, source } = target
   const desired = withLastApplied(target.written!)
-  const place = objectLocation(namespace, name)
+  const location = objectLocation(namespace, name)
   const action = `retrieving current configuration of:\n${describeTargetForError(target)}\nfrom server for:`
   const live = yield* withSourceInErrors(getLiveObject(call, target), action, source)
   if (!live) {
     const object = withoutNulls(desired)
-    if (writing.dryRun === 'client') return { object, operation: 'created' }
-    const creation = writing.create(resource, place, object)
+    if (writer.dryRun === 'client') return { object, operation: 'created' }
+    const creation = writer.create(resource, location, object)
     return { object: yield* withSourceInErrors(creation, 'creating', source), operation: 'created' }
   }
   if (live.metadata.annotations?.[lastAppliedAnnotationKey] === undefined) {
     yield* call.printError(missingAnnotationWarning(`${resource.resource}/${name}`))
   }
-  return yield* patchLive(call, writing, { target, desired, live })
+  return yield* patchLive(call, writer, { target, desired, live })
 }
 
 const missingAnnotationWarning = (name: string) =>
@@ -64,30 +64,30 @@ interface PatchInput {
 /** Patches the live object. After a 409 Conflict, fetches the object again and retries. */
 function* patchLive(
   call: Call,
-  writing: ObjectWriter,
+  writer: ObjectWriter,
   { target, desired, live }: PatchInput,
 ): Task<ApplyResult> {
   const { resource, namespace, name, source } = target
-  const place = objectLocation(namespace, name)
+  const location = objectLocation(namespace, name)
   let current = live
   for (let tries = 1; ; tries++) {
     const { type, body } = computeApplyPatch(current, desired)
     if (Object.keys(body).length === 0)
       return { object: current, operation: 'unchanged', before: current }
-    if (writing.dryRun === 'client') {
+    if (writer.dryRun === 'client') {
       return { object: patchLocally(type, current, body), operation: 'configured', before: current }
     }
     try {
-      const object = yield* writing.patch<KubeObject>(resource, place, { type, body })
+      const object = yield* writer.patch<KubeObject>(resource, location, { type, body })
       return { object, operation: 'configured', before: current }
     } catch (error) {
       if (!(error instanceof ServerFailure)) throw error
       const { code } = error.status
       if (code === 409 && tries <= maxPatchRetries) {
         if (tries > 1) yield* wait(call.env.sleep(retryDelay))
-        current = yield* call.client.get(resource, place)
+        current = yield* call.client.get(resource, location)
       } else if ((code === 409 || code === 422) && call.flags.is('force')) {
-        return yield* deleteAndCreate(call, writing, { target, desired, live })
+        return yield* deleteAndCreate(call, writer, { target, desired, live })
       } else throw describePatchFailure(error, { target, desired, live }, body, source)
     }
   }
@@ -111,18 +111,18 @@ export function computeApplyPatch(current: KubeObject, modified: KubeObject) {
 /** Deletes and recreates an object whose patch the server rejected, for `apply --force`. */
 function* deleteAndCreate(
   call: Call,
-  writing: ObjectWriter,
+  writer: ObjectWriter,
   { target, desired, live }: PatchInput,
 ): Task<ApplyResult> {
-  const place = objectLocation(target.namespace, target.name)
+  const location = objectLocation(target.namespace, target.name)
   const grace = call.flags.number('grace-period')
-  yield* writing.delete(target.resource, place, {
+  yield* writer.delete(target.resource, location, {
     ...(grace >= 0 ? { gracePeriodSeconds: grace } : {}),
     propagationPolicy: yield* parseCascadeFlag(call),
   })
   const timeout = call.flags.duration('timeout') || forceTimeout
   yield* waitForDeletion(call, target, live.metadata.uid, timeout)
-  const object = yield* writing.create(target.resource, place, withoutNulls(desired))
+  const object = yield* writer.create(target.resource, location, withoutNulls(desired))
   return { object, operation: 'configured', before: live }
 }
 

@@ -49,13 +49,13 @@ export const setLastApplied: Command = {
   ...interfaceOf('apply set-last-applied'),
   *run(call) {
     const { flags } = call
-    const writing = yield* createObjectWriter(call)
+    const writer = yield* createObjectWriter(call)
     const printer = new ObjectPrinter(call, { operation: 'configured' })
     const targets = yield* manifestTargets(call, flags.list('filename'))
     yield* tryEach(targets, function* ({ resource, namespace, name, written }) {
       const text = `${compactJson(written)}\n`
-      const place = objectLocation(namespace, name)
-      const live: KubeObject = yield* call.client.get(resource, place)
+      const location = objectLocation(namespace, name)
+      const live: KubeObject = yield* call.client.get(resource, location)
       const before = lastAppliedOf(live)
       if (before === undefined && !flags.is('create-annotation')) {
         throw new Failure(
@@ -67,8 +67,8 @@ export const setLastApplied: Command = {
         return
       }
       const body = { metadata: { annotations: { [lastAppliedAnnotationKey]: text } } }
-      if (writing.dryRun === 'client') yield* printer.print(live)
-      else yield* printer.print(yield* writing.patch(resource, place, { type: 'merge', body }))
+      if (writer.dryRun === 'client') yield* printer.print(live)
+      else yield* printer.print(yield* writer.patch(resource, location, { type: 'merge', body }))
     })
   },
 }
@@ -85,7 +85,7 @@ export const editLastApplied: Command = {
         'no last-applied-configuration annotation found on resources, to create the annotation, use command `kubectl apply set-last-applied --create-annotation`',
       )
     }
-    const writing = yield* createObjectWriter(call)
+    const writer = yield* createObjectWriter(call)
     const heading =
       "# Please edit the 'last-applied-configuration' annotations below.\n# Lines beginning with a '#' will be ignored, and an empty file will abort the edit.\n#\n"
     return yield* editObjects(call, applied, {
@@ -93,7 +93,7 @@ export const editLastApplied: Command = {
       *save({ resource, namespace, name }, object) {
         const text = `${compactJson(object)}\n`
         const body = { metadata: { annotations: { [lastAppliedAnnotationKey]: text } } }
-        yield* writing.patch(resource, objectLocation(namespace, name), { type: 'merge', body })
+        yield* writer.patch(resource, objectLocation(namespace, name), { type: 'merge', body })
         return object
       },
     })

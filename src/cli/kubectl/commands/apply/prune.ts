@@ -31,7 +31,7 @@ interface PruneOptions {
  */
 export function* prune(
   call: Call,
-  writing: ObjectWriter,
+  writer: ObjectWriter,
   { targets, results, propagationPolicy }: PruneOptions,
 ): Task<void> {
   const { flags } = call
@@ -64,8 +64,8 @@ export function* prune(
     for (const object of yield* call.client.list(resource, namespace || undefined, query)) {
       const { annotations, uid, name } = object.metadata
       if (annotations?.[lastAppliedAnnotationKey] === undefined || appliedUids.has(uid)) continue
-      if (writing.dryRun !== 'client')
-        yield* writing.delete(resource, objectLocation(namespace, name), options)
+      if (writer.dryRun !== 'client')
+        yield* writer.delete(resource, objectLocation(namespace, name), options)
       yield* printer.print(object)
     }
   }

@@ -29,18 +29,18 @@ const clientSideManager = 'kubectl-client-side-apply'
  */
 export function* applyServerSide(
   call: Call,
-  writing: ObjectWriter,
+  writer: ObjectWriter,
   target: Target,
 ): Task<ApplyResult> {
   const { resource, namespace, name } = target
   const body = target.written!
   const subresource = call.flags.text('subresource')
-  const place = { ...objectLocation(namespace, name), ...(subresource ? { subresource } : {}) }
+  const location = { ...objectLocation(namespace, name), ...(subresource ? { subresource } : {}) }
   const query = { force: String(call.flags.is('force-conflicts')) }
-  const send = () => writing.patch<KubeObject>(resource, place, { type: 'apply', body, query })
+  const send = () => writer.patch<KubeObject>(resource, location, { type: 'apply', body, query })
   try {
     const object = yield* send()
-    const migrated = yield* migrateToServerSide(call, writing, target, object)
+    const migrated = yield* migrateToServerSide(call, writer, target, object)
     return { object: migrated ? yield* send() : object, operation: 'serverside-applied' }
   } catch (error) {
     if (!(error instanceof ServerFailure) || error.status.code !== 409) throw error
@@ -55,7 +55,7 @@ export function* applyServerSide(
  */
 function* migrateToServerSide(
   call: Call,
-  writing: ObjectWriter,
+  writer: ObjectWriter,
   { resource, namespace, name }: Target,
   object: KubeObject,
 ): Task<boolean> {
@@ -66,24 +66,24 @@ function* migrateToServerSide(
       manager === clientSideManager && operation === 'Update' && !subresource,
   )
   if (text === undefined || !clientSideEntry || call.flags.has('field-manager')) return false
-  const place = objectLocation(namespace, name)
+  const location = objectLocation(namespace, name)
   const { apiVersion, kind } = object
   const metadata = {
     name,
     ...(namespace ? { namespace } : {}),
     annotations: { [lastAppliedAnnotationKey]: text },
   }
-  yield* writing.withFieldManager('kubectl-last-applied').patch(resource, place, {
+  yield* writer.withFieldManager('kubectl-last-applied').patch(resource, location, {
     type: 'apply',
     body: { apiVersion, kind, metadata },
     query: { force: 'true' },
   })
-  const current = yield* call.client.get(resource, place)
+  const current = yield* call.client.get(resource, location)
   const fields = (current.metadata.managedFields ?? []).filter(
     ({ manager, operation, subresource }) =>
       !(manager === clientSideManager && operation === 'Update' && !subresource),
   )
-  yield* writing.patch(resource, place, {
+  yield* writer.patch(resource, location, {
     type: 'json',
     body: [
       { op: 'replace', path: '/metadata/managedFields', value: fields },

@@ -39,9 +39,9 @@ export const reconcile: Command = {
 
 function* reconcileOne(call: Call, target: Target): Task<KubeObject> {
   const { resource, namespace, name } = target
-  const written = target.written as RbacObject
+  const manifest = target.written as RbacObject
   const live = (yield* getLiveObject(call, target)) as RbacObject | undefined
-  const desired = live ? mergeRbacObject(call, live, written) : written
+  const desired = live ? mergeRbacObject(call, live, manifest) : manifest
   if (call.flags.text('dry-run') === 'client') return desired
   const query: { readonly [name: string]: string } =
     call.flags.text('dry-run') === 'server' ? { dryRun: 'All' } : {}
@@ -53,18 +53,18 @@ function* reconcileOne(call: Call, target: Target): Task<KubeObject> {
   })
 }
 
-function mergeRbacObject({ flags }: Call, live: RbacObject, written: RbacObject): RbacObject {
-  const { metadata } = written
+function mergeRbacObject({ flags }: Call, live: RbacObject, manifest: RbacObject): RbacObject {
+  const { metadata } = manifest
   const labels = { ...live.metadata.labels, ...metadata.labels }
   const annotations = { ...live.metadata.annotations, ...metadata.annotations }
   return {
     ...live,
     metadata: { ...live.metadata, labels, annotations },
-    ...(written.rules
-      ? { rules: union(live.rules, written.rules, flags.is('remove-extra-permissions')) }
+    ...(manifest.rules
+      ? { rules: union(live.rules, manifest.rules, flags.is('remove-extra-permissions')) }
       : {}),
-    ...(written.subjects
-      ? { subjects: union(live.subjects, written.subjects, flags.is('remove-extra-subjects')) }
+    ...(manifest.subjects
+      ? { subjects: union(live.subjects, manifest.subjects, flags.is('remove-extra-subjects')) }
       : {}),
   }
 }

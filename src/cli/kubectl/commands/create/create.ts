@@ -62,16 +62,16 @@ export function* createFromFiles(call: Call): Task<void> {
     yield* createRaw(call, flags.text('raw'), files)
     return
   }
-  const writing = yield* createObjectWriter(call)
+  const writer = yield* createObjectWriter(call)
   const printer = new ObjectPrinter(call, { operation: 'created' })
   const targets = yield* manifestTargets(call, files)
   yield* forEachTarget(call, targets, function* (target) {
     const { resource, namespace, name, source } = target
-    const written = withChangeCause(call, target.written!)
-    const object = flags.is('save-config') ? withLastApplied(written) : written
-    const create = () => writing.create(resource, objectLocation(namespace, name), object)
+    const manifest = withChangeCause(call, target.written!)
+    const object = flags.is('save-config') ? withLastApplied(manifest) : manifest
+    const create = () => writer.create(resource, objectLocation(namespace, name), object)
     const after =
-      writing.dryRun === 'client' ? object : yield* withSourceInErrors(create(), 'creating', source)
+      writer.dryRun === 'client' ? object : yield* withSourceInErrors(create(), 'creating', source)
     yield* printer.print(after)
     return { operation: 'created', after }
   })
@@ -85,7 +85,7 @@ export function* createFromFiles(call: Call): Task<void> {
 function* createRaw(call: Call, path: string, files: readonly string[]): Task<void> {
   if (files.length !== 1) throw new Failure('--raw can only use a single local file or stdin')
   const [file = ''] = files
-  const [written] = objectsInManifest(yield* readFileOrStdin(call, file), file)
-  const response = yield* call.client.request({ method: 'POST', path, body: written?.object })
+  const [manifest] = objectsInManifest(yield* readFileOrStdin(call, file), file)
+  const response = yield* call.client.request({ method: 'POST', path, body: manifest?.object })
   yield* call.print(JSON.stringify(response))
 }

@@ -38,18 +38,18 @@ export function createSubcommand(path: string, spec: CreateSubcommandSpec): Comm
     *run(call) {
       requireFlags(call, spec.requiredFlags ?? [])
       const name = nameFromArgs(call)
-      const writing = yield* createObjectWriter(call)
+      const writer = yield* createObjectWriter(call)
       const printer = new ObjectPrinter(call, { operation: 'created', isBuilt: true })
       const built = spec.build(call, name)
       const plain = 'metadata' in built ? built : yield* built
       const object = call.flags.is('save-config') ? withLastApplied(plain) : plain
-      if (writing.dryRun === 'client') {
+      if (writer.dryRun === 'client') {
         yield* printer.print(object)
         return
       }
       const ref = refOf(object, spec)
-      const place = spec.isClusterWide ? {} : { namespace: call.namespace }
-      const created = yield* withErrorPrefix(writing.create(ref, place, object), spec.failed)
+      const location = spec.isClusterWide ? {} : { namespace: call.namespace }
+      const created = yield* withErrorPrefix(writer.create(ref, location, object), spec.failed)
       yield* printer.print(created)
     },
   }

@@ -19,15 +19,15 @@ const boundKinds: { readonly [kind: string]: string } = { Node: 'v1', Pod: 'v1',
 export const createToken: Command = {
   ...interfaceOf('create token'),
   *run(call) {
-    const place = { namespace: call.namespace, name: nameFromArgs(call), subresource: 'token' }
+    const location = { namespace: call.namespace, name: nameFromArgs(call), subresource: 'token' }
     const request = {
       kind: 'TokenRequest',
       apiVersion: 'authentication.k8s.io/v1',
       metadata: {},
       spec: specOf(call),
     } as unknown as TokenRequest
-    const writing = new ObjectWriter(call, 'none', {})
-    const creation = writing.create(SERVICEACCOUNTS, place, request)
+    const writer = new ObjectWriter(call, 'none', {})
+    const creation = writer.create(SERVICEACCOUNTS, location, request)
     const response = yield* withErrorPrefix(creation, 'failed to create token: ')
     if (call.flags.has('output')) {
       const printer = new ObjectPrinter(call, { operation: 'created', isBuilt: true })

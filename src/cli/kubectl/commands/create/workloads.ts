@@ -83,8 +83,8 @@ function* jobFromCronJob(call: Call, name: string, from: string): Task<KubeObjec
   if (named.length !== 1 || !first?.names?.[0]) {
     throw new Failure('resource(s) were provided, but no name was specified')
   }
-  const place = { namespace: call.namespace, name: first.names[0] }
-  const found = (yield* call.client.get(first.resource, place)) as CronJobLike
+  const location = { namespace: call.namespace, name: first.names[0] }
+  const found = (yield* call.client.get(first.resource, location)) as CronJobLike
   if (first.resource.kind !== 'CronJob') {
     const { group, version, kind } = first.resource
     throw new Failure(`unknown object type *${group === '' ? 'v1' : version}.${kind}`)

@@ -41,10 +41,10 @@ export function* debugByEphemeralContainer(
   const desired = applyProfiles(call, extendedPod, name, 'guest', custom)
   yield* warnIfNonRoot(call, desired, name)
   const { namespace = '' } = pod.metadata
-  const place = { namespace, name: pod.metadata.name, subresource: 'ephemeralcontainers' }
+  const location = { namespace, name: pod.metadata.name, subresource: 'ephemeralcontainers' }
   const changed = yield* call.client.request<Pod>({
     method: 'PATCH',
-    path: resourcePath(PODS, place),
+    path: resourcePath(PODS, location),
     contentType: 'application/strategic-merge-patch+json',
     body: strategicDiff(typeOfObject(pod)!, pod, desired),
   })

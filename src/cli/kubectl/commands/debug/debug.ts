@@ -26,8 +26,8 @@ export const debug: Command = {
     const resourceArgs = targets.every((one) => one.includes('/')) ? targets : ['pods', ...targets]
     for (const { resource, names = [] } of yield* parseResourceArgs(call, resourceArgs)) {
       for (const name of names) {
-        const place = objectLocation(resource.namespaced ? call.namespace : '', name)
-        const object = yield* call.client.get(resource, place)
+        const location = objectLocation(resource.namespaced ? call.namespace : '', name)
+        const object = yield* call.client.get(resource, location)
         let result: DebugResult
         if (resource.kind === 'Node') result = yield* debugNode(call, object as Node, custom)
         else if (resource.kind !== 'Pod') {

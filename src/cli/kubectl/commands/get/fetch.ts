@@ -17,7 +17,7 @@ interface Page {
  * Fetches all pages of the response for one target. A server error is appended to `failures`
  * instead of thrown, so that the command can continue with other targets.
  */
-export function* fetchAll<T extends Page>(
+export function* fetchPages<T extends Page>(
   call: Call,
   target: GetTarget,
   failures: Failure[],

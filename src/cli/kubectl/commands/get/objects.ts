@@ -6,7 +6,7 @@ import type { Call } from '../../call'
 import { groupVersionOf } from '../../discovery'
 import { AggregateFailure, type Failure } from '../../failure'
 import { sortByPath } from '../../printers/sort-by'
-import { fetchAll } from './fetch'
+import { fetchPages } from './fetch'
 import { printerOf } from './printer'
 import { type GetTarget, resolveGetTargets } from './targets'
 
@@ -23,7 +23,7 @@ export function* getObjects(call: Call): Task<void> {
   const failures: Failure[] = []
   const items: KubeObject[] = []
   for (const target of targets) {
-    for (const response of yield* fetchAll<GetResponse>(call, target, failures)) {
+    for (const response of yield* fetchPages<GetResponse>(call, target, failures)) {
       items.push(...(target.name ? [response] : typedItems(target, response)))
     }
   }

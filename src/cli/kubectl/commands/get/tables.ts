@@ -9,7 +9,7 @@ import { AggregateFailure, Failure } from '../../failure'
 import { sortByPath } from '../../printers/sort-by'
 import { TabWriter } from '../../printers/tab-writer'
 import { type TableOptions, TablePrinter } from '../../printers/table'
-import { fetchAll, tableAcceptHeader } from './fetch'
+import { fetchPages, tableAcceptHeader } from './fetch'
 import { toTable } from './plain-table'
 import { type GetTarget, resolveGetTargets } from './targets'
 
@@ -20,7 +20,7 @@ export function* getTables(call: Call): Task<void> {
   const found: { readonly asked: GetTarget; readonly table: Table }[] = []
   const accept = call.flags.is('server-print') ? tableAcceptHeader : undefined
   for (const one of requested) {
-    const pages = yield* fetchAll<Table>(call, one, failures, accept)
+    const pages = yield* fetchPages<Table>(call, one, failures, accept)
     found.push(...pages.map((page) => ({ asked: one, table: toTable(page, call.env.now()) })))
   }
   const kinds = new Set(found.map(({ asked: { resource } }) => resource))

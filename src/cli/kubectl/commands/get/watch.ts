@@ -9,7 +9,7 @@ import { sortKeys } from '../../printers/json'
 import { TabWriter } from '../../printers/tab-writer'
 import { TablePrinter } from '../../printers/table'
 import { watchCollection } from '../../watch-collection'
-import { fetchAll, selectorQuery, tableAcceptHeader } from './fetch'
+import { fetchPages, selectorQuery, tableAcceptHeader } from './fetch'
 import { typedItems } from './objects'
 import { toTable } from './plain-table'
 import { printerOf } from './printer'
@@ -45,7 +45,7 @@ export function* getAndWatch(call: Call, isTable: boolean): Task<number> {
   const accept = isTable && flags.is('server-print') ? tableAcceptHeader : undefined
   const failures: Failure[] = []
   if (targets.length > 1) {
-    for (const one of targets) yield* fetchAll(call, one, failures)
+    for (const one of targets) yield* fetchPages(call, one, failures)
     throw (
       failures[0] ??
       new Failure(
@@ -53,7 +53,7 @@ export function* getAndWatch(call: Call, isTable: boolean): Task<number> {
       )
     )
   }
-  const pages = yield* fetchAll<Table & KubeObject>(call, target, failures, accept)
+  const pages = yield* fetchPages<Table & KubeObject>(call, target, failures, accept)
   const [failure] = failures
   if (failure) throw failure
   const watchPrinter = isTable ? tableWatchPrinter(call) : objectWatchPrinter(call, target)

@@ -22,8 +22,8 @@ export const history: Command = {
       throw new Failure(`revision must be a positive integer: ${requestedRevision}`)
     const printer = new ObjectPrinter(call, { operation: '', isBuilt: true })
     yield* tryEach(targets, function* (target) {
-      const place = objectLocation(target.namespace, target.name)
-      const object: KubeObject = yield* call.client.get(target.resource, place)
+      const location = objectLocation(target.namespace, target.name)
+      const object: KubeObject = yield* call.client.get(target.resource, location)
       if (!supportedKinds.includes(target.resource.kind)) {
         throw new Failure(`no history viewer has been implemented for "${groupKind(target)}"`)
       }

@@ -53,15 +53,15 @@ function rolloutChangeCommand(
     ...interfaceOf(`rollout ${name}`),
     *run(call) {
       const targets = yield* rolloutTargets(call)
-      const writing = new ObjectWriter(call, 'none', {
+      const writer = new ObjectWriter(call, 'none', {
         fieldManager: call.flags.text('field-manager'),
       })
       const printer = new ObjectPrinter(call, { operation: done, isBuilt: true })
       const failures: Failure[] = []
       for (const target of targets) {
         try {
-          const place = objectLocation(target.namespace, target.name)
-          const object = yield* call.client.get(target.resource, place)
+          const location = objectLocation(target.namespace, target.name)
+          const object = yield* call.client.get(target.resource, location)
           const after = withErrorSubject(
             () => change(object, call),
             `${fullName(target.resource)} ${goQuote(target.name)}`,
@@ -69,7 +69,7 @@ function rolloutChangeCommand(
           if (semanticEqual(object, after)) {
             if (unchangedError) throw unchangedError(target.name)
             yield* printer.print(object, `already ${done}`)
-          } else yield* printer.print(yield* sendChange(call, writing, { target, object }, after))
+          } else yield* printer.print(yield* sendChange(call, writer, { target, object }, after))
         } catch (error) {
           if (!(error instanceof Failure)) throw error
           const isPatchError = error instanceof ServerFailure && !error.isNotFound

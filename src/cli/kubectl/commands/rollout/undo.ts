@@ -35,18 +35,18 @@ export const undo: Command = {
   ...interfaceOf('rollout undo'),
   *run(call) {
     const dryRun = yield* parseDryRunFlag(call)
-    const writing = new ObjectWriter(call, dryRun, dryRun === 'server' ? { dryRun: 'All' } : {})
+    const writer = new ObjectWriter(call, dryRun, dryRun === 'server' ? { dryRun: 'All' } : {})
     const printer = new ObjectPrinter(call, { operation: 'rolled back', isBuilt: true })
     yield* tryEach(yield* rolloutTargets(call), function* (target) {
-      const place = objectLocation(target.namespace, target.name)
-      const object: KubeObject = yield* call.client.get(target.resource, place)
+      const location = objectLocation(target.namespace, target.name)
+      const object: KubeObject = yield* call.client.get(target.resource, location)
       if (!['Deployment', 'DaemonSet', 'StatefulSet'].includes(target.resource.kind)) {
         throw new Failure(`no rollbacker has been implemented for "${groupKind(target)}"`)
       }
       if (object.metadata.annotations?.[lastAppliedAnnotationKey] !== undefined) {
         yield* call.printError(managedByApplyWarning(`${target.resource.resource}/${target.name}`))
       }
-      yield* printer.print(object, yield* rollBack(call, writing, target, object))
+      yield* printer.print(object, yield* rollBack(call, writer, target, object))
     })
   },
 }
@@ -57,7 +57,7 @@ const managedByApplyWarning = (name: string) =>
 /** Rolls the workload back to `--to-revision` and returns the message to print. */
 function* rollBack(
   call: Call,
-  writing: ObjectWriter,
+  writer: ObjectWriter,
   target: Target,
   object: KubeObject,
 ): Task<string> {
@@ -68,7 +68,7 @@ function* rollBack(
   const targetTemplate = isDeployment
     ? (revision.object as ReplicaSet).spec!.template!
     : revision.template
-  if (writing.dryRun === 'client') {
+  if (writer.dryRun === 'client') {
     return `${isDeployment ? '' : 'will roll back to '}${podTemplateText(targetTemplate)}`
   }
   const { paused, template } = (object as Deployment).spec!
@@ -84,7 +84,7 @@ function* rollBack(
     ? { type: 'json', body: deploymentPatch(object, revision.object, targetTemplate) }
     : { type: 'strategic', body: revision.data }
   try {
-    yield* writing.patch(target.resource, objectLocation(target.namespace, target.name), patch)
+    yield* writer.patch(target.resource, objectLocation(target.namespace, target.name), patch)
   } catch (error) {
     if (!(error instanceof ServerFailure)) throw error
     throw new Failure(`failed restoring revision ${toRevision}: ${error.status.message}`)

@@ -26,7 +26,7 @@ interface SetChange {
  */
 export function* changeEach(
   call: Call,
-  writing: ObjectWriter,
+  writer: ObjectWriter,
   all: readonly FetchedObject[],
   { operation, failed: errorPrefix, change }: SetChange,
 ): Task<void> {
@@ -44,7 +44,7 @@ export function* changeEach(
   for (const { found, after } of changes) {
     if (semanticEqual(found.object, after)) continue
     try {
-      yield* printer.print(yield* sendChange(call, writing, found, after))
+      yield* printer.print(yield* sendChange(call, writer, found, after))
     } catch (error) {
       if (!(error instanceof ServerFailure)) throw error
       failures.push(new Failure(errorPrefix + (error.status.message ?? '')))

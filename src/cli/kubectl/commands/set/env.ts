@@ -34,7 +34,7 @@ export const setEnv: Command = {
     const { flags } = call
     validateSelection(call)
     const { resources, words: envArgs } = splitEnvArgs(call.args)
-    const writing = yield* createObjectWriter(call)
+    const writer = yield* createObjectWriter(call)
     validateFlags(call, resources)
     const explicitChanges = yield* readEnvChanges(call, [...flags.list('env'), ...envArgs])
     const prefix = flags.text('prefix')
@@ -57,7 +57,7 @@ export const setEnv: Command = {
     }
     const found = yield* fetchAllObjects(call, resources)
     for (const { object } of found) yield* warnIfNoContainerMatches(call, object, matchesContainer)
-    yield* changeEach(call, writing, found, {
+    yield* changeEach(call, writer, found, {
       operation: 'env updated',
       failed: 'failed to patch env update to pod template: ',
       change,

@@ -14,7 +14,7 @@ export const setImage: Command = {
   ...interfaceOf('set image'),
   *run(call) {
     const { flags } = call
-    const writing = yield* createObjectWriter(call)
+    const writer = yield* createObjectWriter(call)
     const { resources, pairArgs } = splitPairs(call.args, 'image')
     const { set: images } = parsePairArgs(pairArgs, 'image', false)
     const found = yield* fetchAllObjects(call, resources)
@@ -34,7 +34,7 @@ export const setImage: Command = {
       )
     }
     throwAll(failures)
-    yield* changeEach(call, writing, found, {
+    yield* changeEach(call, writer, found, {
       operation: 'image updated',
       failed: 'failed to patch image update to pod template: ',
       change: (object) => withImages(object, images),

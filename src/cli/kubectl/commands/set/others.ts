@@ -18,7 +18,7 @@ import { changeEach, validateSelection } from './change'
 export const setSelector: Command = {
   ...interfaceOf('set selector'),
   *run(call) {
-    const writing = yield* createObjectWriter(call)
+    const writer = yield* createObjectWriter(call)
     const last = call.args.at(-1)
     if (last === undefined) throw new Failure('one selector is required')
     const parsed = parseLabelSelector(last)
@@ -37,7 +37,7 @@ export const setSelector: Command = {
       }
       const { spec } = found.object as Service
       const changed = { ...found.object, spec: { ...spec, selector: matchLabels } } as KubeObject
-      yield* printer.print(yield* sendChange(call, writing, found, changed))
+      yield* printer.print(yield* sendChange(call, writer, found, changed))
     })
   },
 }
@@ -45,11 +45,11 @@ export const setSelector: Command = {
 export const setServiceAccount: Command = {
   ...interfaceOf('set serviceaccount'),
   *run(call) {
-    const writing = yield* createObjectWriter(call)
+    const writer = yield* createObjectWriter(call)
     const serviceAccountName = call.args.at(-1)
     if (serviceAccountName === undefined) throw new Failure('serviceaccount is required')
     const found = yield* fetchAllObjects(call, call.args.slice(0, -1))
-    yield* changeEach(call, writing, found, {
+    yield* changeEach(call, writer, found, {
       operation: 'serviceaccount updated',
       failed: 'failed to patch ServiceAccountName ',
       change: (object) => withPodSpec(object, (spec) => ({ ...spec, serviceAccountName })),
@@ -62,11 +62,11 @@ const rbacGroup = 'rbac.authorization.k8s.io'
 export const setSubject: Command = {
   ...interfaceOf('set subject'),
   *run(call) {
-    const writing = yield* createObjectWriter(call)
+    const writer = yield* createObjectWriter(call)
     const found = yield* fetchAllObjects(call, call.args)
     validateSelection(call)
     const added = subjectsFromFlags(call)
-    yield* changeEach(call, writing, found, {
+    yield* changeEach(call, writer, found, {
       operation: 'subjects updated',
       failed: 'failed to patch subjects to rolebinding: ',
       change(object) {

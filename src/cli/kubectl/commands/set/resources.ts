@@ -15,7 +15,7 @@ export const setResources: Command = {
   ...interfaceOf('set resources'),
   *run(call) {
     const { flags, args } = call
-    const writing = yield* createObjectWriter(call)
+    const writer = yield* createObjectWriter(call)
     const found = yield* fetchAllObjects(call, args)
     validateSelection(call)
     const [limits, requests] = [flags.text('limits'), flags.text('requests')]
@@ -30,7 +30,7 @@ export const setResources: Command = {
     }
     const pattern = flags.text('containers')
     const matchesContainer = containerNameMatcher(pattern)
-    yield* changeEach(call, writing, found, {
+    yield* changeEach(call, writer, found, {
       operation: 'resource requirements updated',
       failed: 'failed to patch resources update to pod template ',
       change: (object) =>
