@@ -2,10 +2,10 @@
 import { type Task, wait } from '../../../../sim/task'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
-import { reportPathError } from './faults'
+import { formatPermissions } from './file-attributes'
 import { parseMode } from './mode'
-import { formatPermissions } from './node-facts'
 import { joinPath } from './paths'
+import { reportPathError } from './report-errors'
 
 const rules: OptionRules = {
   short: 'Rcvfrwxst',

@@ -4,8 +4,8 @@ import { Accounts } from '../../accounts'
 import type { Options } from '../../getopt'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
-import { reportPathError } from './faults'
 import { joinPath } from './paths'
+import { reportPathError } from './report-errors'
 
 const rules: OptionRules = {
   short: 'RhLHPcvf',

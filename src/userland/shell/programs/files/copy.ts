@@ -3,8 +3,8 @@ import type { Errno } from '../../../files/errno'
 import type { FileNode } from '../../../files/node'
 import type { Process } from '../../process'
 import { confirm } from './confirm'
-import { reportCannot } from './faults'
 import { joinPath } from './paths'
+import { reportCannot } from './report-errors'
 
 export interface CopyOptions {
   readonly isRecursive?: boolean

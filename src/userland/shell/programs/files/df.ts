@@ -5,8 +5,8 @@ import { hardwareOf } from '../../hardware'
 import { kindOfMount, sourceOfMount } from '../../mount-lines'
 import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
-import { reportPathError } from './faults'
 import { formatBusyboxSize, formatGnuSize } from './human-size'
+import { reportPathError } from './report-errors'
 
 const rules: OptionRules = {
   short: 'PkmhTaiB:t:',

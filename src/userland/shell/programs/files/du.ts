@@ -4,10 +4,10 @@ import type { FileNode } from '../../../files/node'
 import type { Options } from '../../getopt'
 import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
-import { reportPathError } from './faults'
+import { diskKb, sizeOf } from './file-attributes'
 import { formatBusyboxSize, formatGnuSize } from './human-size'
-import { diskKb, sizeOf } from './node-facts'
 import { joinPath } from './paths'
+import { reportPathError } from './report-errors'
 
 const rules: OptionRules = {
   short: 'aHLd:clsxhmkb',

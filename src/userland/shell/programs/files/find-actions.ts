@@ -4,7 +4,7 @@ import { runChild } from '../../child'
 import { formatDate } from '../../dates'
 import type { Process } from '../../process'
 import { confirm } from './confirm'
-import { reportCannot } from './faults'
+import { diskKb, formatFileMode, linkCountOf, sizeOf } from './file-attributes'
 import {
   type ExpressionReader,
   FindExpressionError,
@@ -12,8 +12,8 @@ import {
   type FoundFile,
 } from './find-search'
 import { formatListingDate } from './ls-long'
-import { diskKb, formatFileMode, linkCountOf, sizeOf } from './node-facts'
 import { dirName } from './paths'
+import { reportCannot } from './report-errors'
 
 /**
  * Parses a `find` action such as `-print` or `-exec`, with its arguments. Undefined if `primary` is

@@ -3,6 +3,7 @@ import { executeAccess, readAccess, writeAccess } from '../../../files/user'
 import { Expression } from '../../../regex/expression'
 import { Accounts } from '../../accounts'
 import { matches } from '../../language/pattern'
+import { linkCountOf, sizeOf } from './file-attributes'
 import {
   alwaysTrue,
   type ExpressionReader,
@@ -11,7 +12,6 @@ import {
   type FoundFile,
 } from './find-search'
 import { parseMode } from './mode'
-import { linkCountOf, sizeOf } from './node-facts'
 
 type Check = (found: FoundFile) => boolean
 

@@ -4,9 +4,9 @@ import { Accounts } from '../../accounts'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { FileCopier } from './copy'
-import { reportCannot } from './faults'
 import { parseMode } from './mode'
 import { dirName } from './paths'
+import { reportCannot } from './report-errors'
 import { resolveTargets } from './targets'
 
 const rules: OptionRules = {

@@ -4,8 +4,8 @@ import { Accounts } from '../../accounts'
 import { formatDate } from '../../dates'
 import type { Options } from '../../getopt'
 import type { Process } from '../../process'
+import { diskKb, formatFileMode, linkCountOf, sizeOf } from './file-attributes'
 import { formatBusyboxSize, formatGnuSize } from './human-size'
-import { diskKb, formatFileMode, linkCountOf, sizeOf } from './node-facts'
 
 /** A file that `ls` lists, with the name to print for it. */
 export interface ListingEntry {

@@ -5,12 +5,12 @@ import type { Options } from '../../getopt'
 import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 import { keyboardOf } from '../text/terminal-streams'
-import { reportPathError } from './faults'
+import { diskKb, sizeOf } from './file-attributes'
 import { formatColumns } from './ls-columns'
 import { type ListingEntry, LongFormat } from './ls-long'
 import { appendIndicator, colorName } from './ls-names'
-import { diskKb, sizeOf } from './node-facts'
 import { joinPath } from './paths'
+import { reportPathError } from './report-errors'
 
 const rules: OptionRules = {
   short: '1AaCxdLHRFplinshrSXvctufgkw:T:',

@@ -4,9 +4,9 @@ import { errorText } from '../../../files/errno'
 import type { UserFiles } from '../../../files/file-system'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
-import { reportCannot } from './faults'
 import { parseMode } from './mode'
 import { dirName } from './paths'
+import { reportCannot } from './report-errors'
 
 const rules: OptionRules = {
   short: 'm:pv',

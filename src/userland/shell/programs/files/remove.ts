@@ -1,8 +1,8 @@
 import { type Task, wait } from '../../../../sim/task'
 import type { Process } from '../../process'
 import { confirm } from './confirm'
-import { reportCannot } from './faults'
 import { joinPath } from './paths'
+import { reportCannot } from './report-errors'
 
 interface RemoveOptions {
   readonly isRecursive?: boolean

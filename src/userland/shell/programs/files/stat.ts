@@ -9,7 +9,7 @@ import { formatDate } from '../../dates'
 import { kindOfMount } from '../../mount-lines'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
-import { diskKb, formatFileMode, linkCountOf, sizeOf } from './node-facts'
+import { diskKb, formatFileMode, linkCountOf, sizeOf } from './file-attributes'
 
 const rules: OptionRules = {
   short: 'ltfLc:',

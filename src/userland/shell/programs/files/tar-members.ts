@@ -1,7 +1,7 @@
 import type { TarMember } from '../../../codecs/tar-format'
 import { formatDate } from '../../dates'
 import { matches } from '../../language/pattern'
-import { formatPermissions } from './node-facts'
+import { formatPermissions } from './file-attributes'
 
 /**
  * Whether a path matches one of tar's `--exclude` patterns. A pattern can match the trailing

@@ -5,7 +5,7 @@ import type { Options } from '../../getopt'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import { parseDate, parseStamp } from '../../parse-date'
 import type { Process } from '../../process'
-import { reportPathError } from './faults'
+import { reportPathError } from './report-errors'
 
 const rules: OptionRules = {
   short: 'chamd:t:r:f',
