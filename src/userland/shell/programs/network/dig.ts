@@ -20,7 +20,7 @@ import {
   readResolverSettings,
   reverseName,
 } from './addresses'
-import { formatUnixDate } from './clock'
+import { formatUnixDate } from './calendar'
 
 const version = '9.20.11-4-Debian'
 /** The EDNS UDP payload size that `dig` advertises by default, in bytes. */

@@ -10,7 +10,7 @@ import type { Process } from '../../process'
 import { readAll } from '../../streams'
 import { findAddress, isAddress } from './addresses'
 import { captureOutput } from './child'
-import { relayConnection } from './converse'
+import { relayConnection } from './relay'
 
 const rules = {
   short: 'lkp:w:i:s:uvnzo:e:',

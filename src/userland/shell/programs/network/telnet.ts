@@ -3,7 +3,7 @@ import { seconds } from '../../../../sim/time'
 import type { NetworkError } from '../../../net/network'
 import type { Process } from '../../process'
 import { findAddress, resolveAddress } from './addresses'
-import { relayConnection } from './converse'
+import { relayConnection } from './relay'
 
 const faults: { readonly [fault in NetworkError]: string } = {
   refused: 'Connection refused',

@@ -9,7 +9,7 @@ import {
   type X509,
 } from '../../../../codecs/x509'
 import type { Bytes } from '../../../../files/bytes'
-import { toCalendarTime } from '../clock'
+import { toCalendarTime } from '../calendar'
 import { encodeAltNames, encodeDistinguishedName } from './names'
 import { bytesToBigInt, derInteger, isSignedBy, type RsaKey, sha256WithRsa, sign } from './rsa'
 

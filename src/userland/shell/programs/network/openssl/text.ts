@@ -1,7 +1,7 @@
 // Formats certificates and certificate requests as `openssl x509 -text` and `openssl req -text` do.
 import { type Attribute, formatDistinguishedName, type X509 } from '../../../../codecs/x509'
 import type { Bytes } from '../../../../files/bytes'
-import { monthName } from '../clock'
+import { monthName } from '../calendar'
 import { bigIntToBytes, modulusOf } from './rsa'
 
 /** Formats bytes as uppercase hexadecimal pairs, such as `0A:1B`. */
