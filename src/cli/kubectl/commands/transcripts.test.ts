@@ -11,7 +11,7 @@ const transcriptDirectory = new URL('./testdata/', import.meta.url)
 
 interface Step {
   readonly line: string
-  readonly answer: string
+  readonly expected: string
 }
 
 function parseTranscript(text: string): readonly Step[] {
@@ -20,7 +20,7 @@ function parseTranscript(text: string): readonly Step[] {
     .slice(1)
     .map((part) => {
       const end = part.indexOf('\n')
-      return { line: part.slice(0, end), answer: part.slice(end + 1) }
+      return { line: part.slice(0, end), expected: part.slice(end + 1) }
     })
 }
 
@@ -29,12 +29,12 @@ for (const file of readdirSync(transcriptDirectory)) {
     const lab = scenario({ workers: 2 })
     lab.boot()
     const { type } = workstationAt(lab)
-    for (const { line, answer } of parseTranscript(
+    for (const { line, expected } of parseTranscript(
       readFileSync(new URL(file, transcriptDirectory), 'utf8'),
     )) {
       const { stdout, stderr, exitCode } = type(line)
       const errors = stderr.replace(/^(?=.)/gm, '! ')
-      expect(stdout + errors + (exitCode === 0 ? '' : `= ${exitCode}\n`), line).toBe(answer)
+      expect(stdout + errors + (exitCode === 0 ? '' : `= ${exitCode}\n`), line).toBe(expected)
     }
   }, 60_000)
 }

@@ -11,7 +11,7 @@ const apiVersion = `${rbacGroup}/v1`
 
 export const createRoleBinding = createSubcommand('create rolebinding', {
   resource: 'rolebindings',
-  failed: 'failed to create rolebinding: ',
+  errorPrefix: 'failed to create rolebinding: ',
   build(call, name) {
     const [role, clusterRole] = [call.flags.text('role'), call.flags.text('clusterrole')]
     if (Boolean(role) === Boolean(clusterRole)) {
@@ -34,7 +34,7 @@ export const createRoleBinding = createSubcommand('create rolebinding', {
 export const createClusterRoleBinding = createSubcommand('create clusterrolebinding', {
   resource: 'clusterrolebindings',
   isClusterWide: true,
-  failed: 'failed to create clusterrolebinding: ',
+  errorPrefix: 'failed to create clusterrolebinding: ',
   requiredFlags: ['clusterrole'],
   build: (call, name) =>
     ({

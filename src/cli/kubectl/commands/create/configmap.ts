@@ -11,7 +11,7 @@ import { createSubcommand, metadataOf } from './subcommand'
 
 export const createConfigMap = createSubcommand('create configmap', {
   resource: 'configmaps',
-  failed: 'failed to create configmap: ',
+  errorPrefix: 'failed to create configmap: ',
   build(call, name) {
     const data: { [key: string]: string } = {}
     const binaryData: { [key: string]: string } = {}

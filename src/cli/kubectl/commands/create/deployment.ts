@@ -7,7 +7,7 @@ import { commandFromArgs, createSubcommand, metadataOf } from './subcommand'
 
 export const createDeployment = createSubcommand('create deployment', {
   resource: 'deployments',
-  failed: 'failed to create deployment: ',
+  errorPrefix: 'failed to create deployment: ',
   requiredFlags: ['image'],
   build(call, name) {
     const labels = { app: name }

@@ -18,7 +18,7 @@ interface Rule {
 
 export const createIngress = createSubcommand('create ingress', {
   resource: 'ingresses',
-  failed: 'failed to create ingress: ',
+  errorPrefix: 'failed to create ingress: ',
   build(call, name) {
     const { flags } = call
     const ingressClassName = flags.text('class')

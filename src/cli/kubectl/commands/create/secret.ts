@@ -14,7 +14,7 @@ import { nameSuffixHash } from '../../writing/name-hash'
 import { type KeyValue, readKeys } from './key-sources'
 import { createSubcommand, metadataOf } from './subcommand'
 
-const sharedSpec = { resource: 'secrets', failed: 'failed to create secret ' }
+const sharedSpec = { resource: 'secrets', errorPrefix: 'failed to create secret ' }
 
 const createGeneric = createSubcommand('create secret generic', {
   ...sharedSpec,

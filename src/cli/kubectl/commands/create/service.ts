@@ -26,7 +26,7 @@ export const createService: Command = {
 function serviceSubcommand(type: ServiceType, requiredFlags: readonly string[] = []): Command {
   return createSubcommand(`create service ${type.toLowerCase()}`, {
     resource: 'services',
-    failed: `failed to create ${type} service: `,
+    errorPrefix: `failed to create ${type} service: `,
     requiredFlags,
     build(call, name) {
       const labels = { app: name }

@@ -23,7 +23,7 @@ export const createNamespace = createSubcommand('create namespace', {
 
 export const createServiceAccount = createSubcommand('create serviceaccount', {
   resource: 'serviceaccounts',
-  failed: 'failed to create serviceaccount: ',
+  errorPrefix: 'failed to create serviceaccount: ',
   build: (call, name) => ({
     kind: 'ServiceAccount',
     apiVersion: 'v1',
@@ -34,7 +34,7 @@ export const createServiceAccount = createSubcommand('create serviceaccount', {
 export const createPriorityClass = createSubcommand('create priorityclass', {
   resource: 'priorityclasses',
   isClusterWide: true,
-  failed: 'failed to create priorityclass: ',
+  errorPrefix: 'failed to create priorityclass: ',
   build({ flags }, name) {
     const description = flags.text('description')
     return {
@@ -51,7 +51,7 @@ export const createPriorityClass = createSubcommand('create priorityclass', {
 
 export const createQuota = createSubcommand('create quota', {
   resource: 'resourcequotas',
-  failed: 'failed to create quota: ',
+  errorPrefix: 'failed to create quota: ',
   build(call, name) {
     const hard = Object.fromEntries(splitFlag(call, 'hard').map(parseHardLimit))
     const scopes = splitFlag(call, 'scopes')
@@ -86,7 +86,7 @@ function parseHardLimit(entry: string): readonly [string, string] {
 
 export const createPodDisruptionBudget = createSubcommand('create poddisruptionbudget', {
   resource: 'poddisruptionbudgets',
-  failed: 'failed to create poddisruptionbudgets: ',
+  errorPrefix: 'failed to create poddisruptionbudgets: ',
   build(call, name) {
     const { flags } = call
     const [minAvailable, maxUnavailable] = [

@@ -18,7 +18,7 @@ interface CreateSubcommandSpec {
    * The prefix for an error from the server, such as `failed to create deployment: `. If undefined,
    * the error is reported unchanged.
    */
-  readonly failed?: string
+  readonly errorPrefix?: string
   /** The names of the flags that the subcommand requires. */
   readonly requiredFlags?: readonly string[]
   /**
@@ -49,7 +49,7 @@ export function createSubcommand(path: string, spec: CreateSubcommandSpec): Comm
       }
       const ref = refOf(object, spec)
       const location = spec.isClusterWide ? {} : { namespace: call.namespace }
-      const created = yield* withErrorPrefix(writer.create(ref, location, object), spec.failed)
+      const created = yield* withErrorPrefix(writer.create(ref, location, object), spec.errorPrefix)
       yield* printer.print(created)
     },
   }

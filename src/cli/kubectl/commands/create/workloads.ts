@@ -10,7 +10,7 @@ import { commandFromArgs, createSubcommand, metadataOf } from './subcommand'
 
 export const createJob = createSubcommand('create job', {
   resource: 'jobs',
-  failed: 'failed to create job: ',
+  errorPrefix: 'failed to create job: ',
   build(call, name) {
     const [image, from] = [call.flags.text('image'), call.flags.text('from')]
     if (Boolean(image) === Boolean(from)) {
@@ -32,7 +32,7 @@ export const createJob = createSubcommand('create job', {
 
 export const createCronJob = createSubcommand('create cronjob', {
   resource: 'cronjobs',
-  failed: 'failed to create cronjob: ',
+  errorPrefix: 'failed to create cronjob: ',
   requiredFlags: ['image', 'schedule'],
   build: (call, name) => ({
     kind: 'CronJob',

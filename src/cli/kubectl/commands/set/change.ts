@@ -15,7 +15,7 @@ interface SetChange {
    * The prefix for an error from the server, such as `failed to patch image update to pod template:
    * `.
    */
-  readonly failed: string
+  readonly errorPrefix: string
   /** Returns the modified object. If the result equals the input, no patch is sent. */
   change(object: KubeObject): KubeObject
 }
@@ -28,7 +28,7 @@ export function* changeEach(
   call: Call,
   writer: ObjectWriter,
   all: readonly FetchedObject[],
-  { operation, failed: errorPrefix, change }: SetChange,
+  { operation, errorPrefix, change }: SetChange,
 ): Task<void> {
   const printer = new ObjectPrinter(call, { operation, isBuilt: true })
   const failures: Failure[] = []

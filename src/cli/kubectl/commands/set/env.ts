@@ -59,7 +59,7 @@ export const setEnv: Command = {
     for (const { object } of found) yield* warnIfNoContainerMatches(call, object, matchesContainer)
     yield* changeEach(call, writer, found, {
       operation: 'env updated',
-      failed: 'failed to patch env update to pod template: ',
+      errorPrefix: 'failed to patch env update to pod template: ',
       change,
     })
   },

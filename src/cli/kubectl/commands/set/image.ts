@@ -36,7 +36,7 @@ export const setImage: Command = {
     throwAll(failures)
     yield* changeEach(call, writer, found, {
       operation: 'image updated',
-      failed: 'failed to patch image update to pod template: ',
+      errorPrefix: 'failed to patch image update to pod template: ',
       change: (object) => withImages(object, images),
     })
   },

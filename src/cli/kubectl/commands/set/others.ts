@@ -51,7 +51,7 @@ export const setServiceAccount: Command = {
     const found = yield* fetchAllObjects(call, call.args.slice(0, -1))
     yield* changeEach(call, writer, found, {
       operation: 'serviceaccount updated',
-      failed: 'failed to patch ServiceAccountName ',
+      errorPrefix: 'failed to patch ServiceAccountName ',
       change: (object) => withPodSpec(object, (spec) => ({ ...spec, serviceAccountName })),
     })
   },
@@ -68,7 +68,7 @@ export const setSubject: Command = {
     const added = subjectsFromFlags(call)
     yield* changeEach(call, writer, found, {
       operation: 'subjects updated',
-      failed: 'failed to patch subjects to rolebinding: ',
+      errorPrefix: 'failed to patch subjects to rolebinding: ',
       change(object) {
         if (object.kind !== 'RoleBinding' && object.kind !== 'ClusterRoleBinding') {
           throw new Failure('setting subjects is only supported for RoleBinding/ClusterRoleBinding')

@@ -32,7 +32,7 @@ export const setResources: Command = {
     const matchesContainer = containerNameMatcher(pattern)
     yield* changeEach(call, writer, found, {
       operation: 'resource requirements updated',
-      failed: 'failed to patch resources update to pod template ',
+      errorPrefix: 'failed to patch resources update to pod template ',
       change: (object) =>
         withPodSpec(object, (spec) => {
           const all = [...spec.containers, ...(spec.initContainers ?? [])]
