@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 
-/** File contents, by path below `src` with forward slashes. */
+/** File contents, by path relative to `src` with forward slashes. */
 type Sources = { readonly [file: string]: string }
 
 const rule = String.raw`[A-Z]{1,2}[1-9]\d*`
@@ -15,9 +15,9 @@ const titleCitation = new RegExp(
   String.raw`(?<=['\`])${ruleList}(?=:? [a-zA-Z$%[/\`])|(?<= \()${ruleList}(?=\)['\`])`,
   'g',
 )
-/** The rule argument of a checker's assertion: `demand(holds, 'A9', …)`. */
+/** Matches the rule argument of a checker's assertion: `assert(holds, 'A9', …)`. */
 const argumentCitation = new RegExp(`(?<=')${rule}(?=',)`, 'g')
-/** A rule number in prose. The lookahead excludes version-like tokens such as `M3.5.0`. */
+/** Matches a rule number in prose. The lookahead excludes version-like tokens such as `M3.5.0`. */
 const mention = new RegExp(String.raw`\b${rule}\b(?!\.\d)`, 'g')
 
 const isSpec = (file: string) => path.posix.basename(file) === 'SPEC.md'
@@ -25,7 +25,7 @@ const isChecker = (file: string) => /^testing\/(checkers|swarm)\/.*\.ts$/.test(f
 const isTest = (file: string) => /\.test\.tsx?$/.test(file) || isChecker(file)
 const prefixOf = (id: string) => id.replace(/\d+$/, '')
 
-/** Expands ranges: `R3–R5 R9` is R3, R4, R5 and R9. */
+/** Expands a list of rule numbers with ranges: `R3–R5 R9` is R3, R4, R5 and R9. */
 function expand(list: string): readonly string[] {
   return list.split(/,? /).flatMap((item) => {
     const [first = '', last = first] = item.split('–')
@@ -38,7 +38,7 @@ function expand(list: string): readonly string[] {
   })
 }
 
-/** The rules that a file tests. A number in a comment does not count. */
+/** Returns the rules that a file tests. A rule number in a comment does not count. */
 function testedRules(file: string, text: string): readonly string[] {
   if (!isTest(file)) return []
   const code = text.replace(comment, '')
@@ -103,7 +103,7 @@ describe('the rule check', () => {
     'a/SPEC.md': spec('A1', 'A2', 'A3', 'A4', 'A5'),
     'a/a.test.ts': "it('A1–A3 holds', run)\nit('holds too (A4)', run)",
     'a/a.ts': '/** Keeps A1, and is fast in V8. */',
-    'testing/checkers/a.ts': "demand(holds, 'A5', message)",
+    'testing/checkers/a.ts': "assert(holds, 'A5', message)",
   }
 
   it('accepts citations in titles, ranges and checkers', () => {
@@ -124,7 +124,7 @@ describe('the rule check', () => {
     ],
     [
       'an unknown number in a checker',
-      { 'testing/checkers/b.ts': "demand(holds, 'Z9', message)" },
+      { 'testing/checkers/b.ts': "assert(holds, 'Z9', message)" },
       'testing/checkers/b.ts cites Z9, which no SPEC.md defines',
     ],
     [

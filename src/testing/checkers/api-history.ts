@@ -13,9 +13,11 @@ type Told =
 export const prefixOf = ({ group, resource }: ResourceRef): string => storagePrefix(group, resource)
 
 /**
- * What one API server tells one client of one resource, held against etcd's history: A2 versions
- * are etcd's revisions, A4 a list is the fold of what happened up to its version, A5 so is the watch
- * cache of every server, A6 a watch goes forward, leaves nothing out, and bookmarks are true.
+ * Checks the list and the watch of one resource on one API server against etcd's history:
+ * - A2: resourceVersions are etcd revisions.
+ * - A4: a list equals the result of all events up to its resourceVersion.
+ * - A5: the same holds for every server's watch cache.
+ * - A6: a watch only moves forward and skips no event, and no bookmark is ahead of the events.
  */
 export class ApiStream {
   readonly #ledger: Ledger
@@ -23,7 +25,7 @@ export class ApiStream {
   readonly #server: string
   readonly #resource: string
   readonly #prefix: string
-  /** Told by the server before etcd's own watches told us. */
+  /** Observations from the API server at revisions that the etcd watches have not delivered yet. */
   #waiting: Told[] = []
   #revision = 0
 
@@ -45,7 +47,10 @@ export class ApiStream {
     else this.#take({ type: 'event', event, revision })
   }
 
-  /** To be called when the history has grown. */
+  /**
+   * Checks the pending observations that etcd's history has reached. Call it when the history
+   * grows.
+   */
   catchUp(): void {
     while (this.#waiting.length > 0) {
       const told = this.#waiting[0] as Told
@@ -55,10 +60,14 @@ export class ApiStream {
     }
   }
 
-  /** Says what is not confirmed by etcd though it should be by now. */
+  /** Fails if etcd has still not confirmed an observation. Call it at the end of a run. */
   conclude(): void {
     const [first] = this.#waiting
-    this.#demand(first === undefined, 'A2', () => `told of ${first?.revision}, unknown to etcd`)
+    this.#demand(
+      first === undefined,
+      'A2',
+      () => `sent revision ${first?.revision}, which etcd has not reached`,
+    )
   }
 
   #take(told: Told): void {
@@ -72,10 +81,10 @@ export class ApiStream {
     else if (told.type === 'bookmark') {
       const missing = this.#history.nextTouching(this.#prefix, this.#revision)
       const complete = missing === undefined || missing > revision
-      this.#demand(complete, 'A6', () => `bookmark ${revision} before telling ${missing}`)
+      this.#demand(complete, 'A6', () => `sent bookmark ${revision} before event ${missing}`)
     } else {
       const due = this.#history.nextTouching(this.#prefix, this.#revision)
-      this.#demand(due === revision, 'A6', () => `told ${revision} where ${due} was due`)
+      this.#demand(due === revision, 'A6', () => `sent revision ${revision} instead of ${due}`)
       this.#checkEvent(told.event, revision)
     }
     this.#revision = Math.max(this.#revision, revision)
@@ -93,7 +102,7 @@ export class ApiStream {
     const stored = (found.type === 'delete' ? found.prevKv : found.kv)?.value as KubeObject
     const same =
       stored.metadata.uid === object.metadata.uid && sameContent(stored as Body, object as Body)
-    this.#demand(same, 'A2', () => `${key} at ${revision} is not what etcd has`)
+    this.#demand(same, 'A2', () => `${key} at ${revision} differs from the value in etcd`)
   }
 
   #checkList(items: readonly KubeObject[], revision: number): void {
@@ -107,11 +116,11 @@ export class ApiStream {
       )
     }
     for (const [key, at] of living) {
-      const what = () => `list at ${revision} has ${key} of ${shown.get(key)}, not ${at}`
+      const what = () => `list at ${revision} has ${key} at version ${shown.get(key)}, not ${at}`
       this.#demand(shown.get(key) === at, 'A4', what)
     }
     for (const key of shown.keys()) {
-      this.#demand(living.has(key), 'A4', () => `list at ${revision} has ${key}, etcd has not`)
+      this.#demand(living.has(key), 'A4', () => `list at ${revision} has ${key}, but etcd does not`)
     }
   }
 

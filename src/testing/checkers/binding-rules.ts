@@ -14,11 +14,11 @@ const units: Readonly<Record<string, number>> = {
   Ti: 2 ** 40,
 }
 
-/** `100m`, `8Gi`, `2` as numbers. */
+/** Parses a quantity such as `100m`, `8Gi` or `2`, and returns it in thousandths of its unit. */
 function amountOf(quantity: string | number | undefined): number {
   const match = /^([\d.]+)([a-zA-Z]*)$/.exec(String(quantity ?? 0))
   const amount = Number(match?.[1]) * (units[match?.[2] ?? ''] ?? Number.NaN)
-  // In whole thousandths, which add up without a rest.
+  // Quantities are rounded to integer thousandths, so that sums have no floating-point error.
   return Math.round(amount * 1000)
 }
 
@@ -30,14 +30,18 @@ function requestOf(pod: Pod, resource: string): number {
 }
 
 /**
- * SC2: at the revision that binds a pod, its node has room for all pods bound to it, its selector
- * matches, and the node's taints are tolerated.
+ * Checks SC2 at the revision that binds a pod: the node has room for all the pods bound to it, the
+ * node selector matches, and the pod tolerates the control-plane taint if the node has it.
  */
 export function checkBinding(ledger: Ledger, history: EtcdHistory, pod: Pod): void {
   const name = pod.spec.nodeName ?? ''
   const node = history.state.get(`/registry/nodes/${name}`)?.value as Node | undefined
   const who = `${pod.metadata.namespace}/${pod.metadata.name}`
-  ledger.demand(node !== undefined, 'SC2', () => `${who} was bound to ${name}, which is no node`)
+  ledger.demand(
+    node !== undefined,
+    'SC2',
+    () => `${who} was bound to ${name}, which does not exist`,
+  )
   if (!node) return
   const there = podsOn(history, name, pod)
   for (const resource of ['cpu', 'memory']) {
@@ -51,7 +55,11 @@ export function checkBinding(ledger: Ledger, history: EtcdHistory, pod: Pod): vo
   ledger.demand(there.length <= room, 'SC2', () => `${who}: ${name} has ${there.length} pods`)
   for (const [label, value] of Object.entries(pod.spec.nodeSelector ?? {})) {
     const has = node.metadata.labels?.[label]
-    ledger.demand(has === value, 'SC2', () => `${who} wants ${label}=${value}, ${name} has ${has}`)
+    ledger.demand(
+      has === value,
+      'SC2',
+      () => `${who} requires ${label}=${value}, but ${name} has ${has}`,
+    )
   }
   const controlPlane = node.spec?.taints?.find(({ key }) => key.endsWith('/control-plane'))
   const tolerated = pod.spec.tolerations?.some(({ key }) => !key || key === controlPlane?.key)
@@ -59,6 +67,7 @@ export function checkBinding(ledger: Ledger, history: EtcdHistory, pod: Pod): vo
   ledger.demand(allowed, 'SC2', () => `${who} does not tolerate the control plane's taint`)
 }
 
+/** Returns the pod being bound, and the other pods on the node that have not terminated. */
 function podsOn(history: EtcdHistory, node: string, newcomer: Pod): readonly Pod[] {
   const there = [newcomer]
   for (const [key, { value }] of history.state) {

@@ -1,4 +1,4 @@
-/** Equality by content of plain data; `undefined` fields count as missing. */
+/** Deep equality of plain data. A field that is `undefined` counts as missing. */
 export function isEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true
   if (typeof a !== 'object' || typeof b !== 'object' || !a || !b) return false

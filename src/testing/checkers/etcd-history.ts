@@ -4,25 +4,30 @@ import type { Ledger } from './ledger'
 
 export type RevisionListener = (revision: number, events: readonly WatchEvent[]) => void
 
-/** One watch of everything beside one member; `next` is the revision it has to get next. */
+/**
+ * A watch of all keys on one etcd member. `next` is the revision that the watch must deliver next.
+ */
 export interface HistoryStream {
   readonly member: string
   next: number
 }
 
 /**
- * The one history that all members must tell: every revision once, in order, complete. M1, M2, M4
- * and M8 are checked as it is told; listeners hear of each revision when the first member tells it.
+ * The single history that all etcd members must report: every revision once, in order and complete.
+ * M1, M2, M8, M9 and R13 are checked as events arrive. Listeners are notified of a revision when
+ * the first member reports it.
  */
 export class EtcdHistory {
   readonly #ledger: Ledger
   readonly #revisions: (readonly WatchEvent[])[] = []
   readonly #state = new Map<string, KeyValue>()
   readonly #listeners: RevisionListener[] = []
-  /** Revisions that touched each prefix asked for. */
+  /**
+   * For each prefix passed to the constructor, the revisions that changed a key under it, in order.
+   */
   readonly #touched = new Map<string, number[]>()
 
-  /** The first revision that writes something. */
+  /** The revision of the first write. An empty etcd store is at revision 1. */
   static readonly first = 2
 
   constructor(ledger: Ledger, prefixes: readonly string[]) {
@@ -34,7 +39,7 @@ export class EtcdHistory {
     return EtcdHistory.first + this.#revisions.length - 1
   }
 
-  /** Live keys at `revision`. */
+  /** The keys that exist at the latest known revision. */
   get state(): ReadonlyMap<string, KeyValue> {
     return this.#state
   }
@@ -47,7 +52,10 @@ export class EtcdHistory {
     return this.#revisions[revision - EtcdHistory.first] ?? []
   }
 
-  /** The first revision after `revision` that touched this prefix, as far as is known. */
+  /**
+   * Returns the first revision after `revision` that changed a key under the prefix. Undefined if
+   * none is known yet.
+   */
   nextTouching(prefix: string, revision: number): number | undefined {
     const revisions = this.#touched.get(prefix) as number[]
     let low = 0
@@ -60,7 +68,10 @@ export class EtcdHistory {
     return revisions[low]
   }
 
-  /** modRevision by key of what lived below a prefix at a revision that is known. */
+  /**
+   * Returns the modRevision of each key that existed under a prefix at an already recorded
+   * revision.
+   */
   livingAt(prefix: string, revision: number): ReadonlyMap<string, number> {
     const living = new Map<string, number>()
     for (const at of this.#touched.get(prefix) as number[]) {
@@ -74,7 +85,10 @@ export class EtcdHistory {
     return living
   }
 
-  /** A batch as a member told it: whole revisions, up to and including `upTo`. */
+  /**
+   * Checks and records a batch of watch events from one member. The batch must consist of complete
+   * revisions, up to and including `upTo`.
+   */
   take(stream: HistoryStream, events: readonly WatchEvent[], upTo: number): void {
     let from = 0
     while (from < events.length) {
@@ -84,19 +98,23 @@ export class EtcdHistory {
       this.#revision(stream, revision, events.slice(from, to))
       from = to
     }
-    const what = () => `${stream.member} says up to ${upTo}, told up to ${stream.next - 1}`
+    const what = () =>
+      `${stream.member} reports revision ${upTo}, but sent events up to ${stream.next - 1}`
     this.#ledger.demand(upTo === stream.next - 1, 'M8', what)
   }
 
-  /** A progress notice: nothing up to `revision` is missing. */
+  /**
+   * Checks that a progress notification is not ahead of the events that the watch has delivered.
+   */
   progress(stream: HistoryStream, revision: number): void {
-    const what = () => `${stream.member} noted ${revision} before telling ${stream.next}`
+    const what = () =>
+      `${stream.member} reported progress to ${revision} before sending ${stream.next}`
     this.#ledger.demand(revision < stream.next, 'M9', what)
   }
 
   #revision(stream: HistoryStream, revision: number, events: readonly WatchEvent[]): void {
     const { member, next } = stream
-    const what = () => `${member} told revision ${revision} where ${next} was due`
+    const what = () => `${member} sent revision ${revision} instead of ${next}`
     this.#ledger.demand(revision === next, 'M8', what)
     stream.next++
     if (revision > this.revision) this.#append(revision, events)
@@ -106,11 +124,11 @@ export class EtcdHistory {
   #compare(member: string, revision: number, events: readonly WatchEvent[]): void {
     const known = this.at(revision)
     const same = known.length === events.length && known.every((e, i) => sameEvent(e, events[i]))
-    this.#ledger.demand(same, 'R13', () => `${member} tells another history at ${revision}`)
+    this.#ledger.demand(same, 'R13', () => `${member} has a different history at ${revision}`)
   }
 
   #append(revision: number, events: readonly WatchEvent[]): void {
-    const what = () => `nobody told of revisions ${this.revision + 1} to ${revision - 1}`
+    const what = () => `no member sent revisions ${this.revision + 1} to ${revision - 1}`
     this.#ledger.demand(revision === this.revision + 1, 'M8', what)
     for (const event of events) this.#fold(event)
     this.#revisions.push(events)
@@ -130,7 +148,7 @@ export class EtcdHistory {
     demand(told === due, 'M8', `previous version ${told} instead of ${due}`)
     demand(before === undefined || due < modRevision, 'M1', 'written twice at one revision')
     if (type === 'delete') {
-      demand(before !== undefined, 'M2', 'deleted, but was not there')
+      demand(before !== undefined, 'M2', 'deleted, but did not exist')
       this.#state.delete(key)
       return
     }

@@ -9,8 +9,9 @@ import { type RegisterOperation, type RegisterOutput, registers } from '../porcu
 const faultySeconds = 30
 
 /**
- * A member's own client reads, writes and swaps registers, and remembers what it was told. Worker 0
- * only reads: a write would hold it up while its member is cut off, which is when stale reads show.
+ * Reads, writes and compare-and-swaps registers through a member's local client, and records each
+ * result in `history`. Worker 0 only reads: a write would block it while its member is partitioned,
+ * which is when stale reads show up.
  */
 function* operate(seat: EtcdSeat, history: RegisterOperation[], worker: number): Task<void> {
   const { clock, random } = seat.env
@@ -66,7 +67,10 @@ function* swap(
 const ok = (value?: string | null): RegisterOutput =>
   value === undefined ? { type: 'ok' } : { type: 'ok', value }
 
-/** Cuts whoever leads from the others, but not from its own clients; then heals the wires. */
+/**
+ * Repeatedly partitions the current leader from its peers, but not from its clients, and heals the
+ * links.
+ */
 function deposeAgainAndAgain(cluster: EtcdCluster): void {
   while (cluster.sim.now < seconds(faultySeconds)) {
     cluster.until(() => cluster.leader !== undefined, seconds(20))
@@ -88,7 +92,7 @@ function cut(cluster: EtcdCluster, one: EtcdSeat | undefined, isCut: boolean): v
   }
 }
 
-describe('registers in etcd whose leader is cut off again and again', () => {
+describe('registers in etcd while the leader is repeatedly partitioned', () => {
   it.each([1, 2, 3])('M7 stay linearizable, seed %i', (seed) => {
     const cluster = new EtcdCluster({ seed })
     cluster.until(() => cluster.leader !== undefined, seconds(10))
@@ -105,8 +109,8 @@ describe('registers in etcd whose leader is cut off again and again', () => {
   })
 })
 
-describe('reads of the past', () => {
-  it('M3 see the state at their revision, before and after a compaction', () => {
+describe('reads at a past revision', () => {
+  it('M3 return the state at that revision, before and after a compaction', () => {
     const cluster = new EtcdCluster({ seed: 4, members: 1 })
     cluster.until(() => cluster.leader !== undefined, seconds(10))
     const seat = cluster.seat(1)

@@ -3,7 +3,7 @@ import type { Ledger } from './ledger'
 
 const elected = ['kube-controller-manager', 'kube-scheduler', 'cloud-controller-manager'] as const
 
-/** LE1: of a component that elects a leader, at most one process acts as one. */
+/** Checks LE1: at most one process of each leader-elected component acts as the leader. */
 export function checkHolders(ledger: Ledger, sim: Simulation): void {
   for (const component of elected) {
     const leading = sim.machines.filter((machine) => {

@@ -1,6 +1,6 @@
 import type { Micros } from '../../sim/time'
 
-/** A rule of a SPEC.md was broken. */
+/** Thrown when a run violates a rule of a SPEC.md. */
 export class Violation extends Error {
   override readonly name = 'Violation'
   readonly rule: string
@@ -11,7 +11,10 @@ export class Violation extends Error {
   }
 }
 
-/** Where checkers report: what must always be true, and what should be seen at least sometimes. */
+/**
+ * Receives the checkers' assertions: invariants that must hold, and rare events that should occur
+ * in at least some runs.
+ */
 export class Ledger {
   readonly #run: { readonly seed: number; readonly now: Micros }
   readonly #sometimes = new Map<string, number>()
@@ -24,11 +27,15 @@ export class Ledger {
     return this.#run.now
   }
 
-  /** `rule` is a number from a SPEC.md (`R1`, `A9`). Throws a Violation when it does not hold. */
+  /**
+   * Throws a `Violation` unless `holds` is true. `rule` is a rule number from a SPEC.md, such as
+   * `R1` or `A9`.
+   */
   demand(holds: boolean, rule: string, what: string | (() => string)): void {
     if (!holds) throw new Violation(rule, typeof what === 'string' ? what : what(), this.#run)
   }
 
+  /** Counts one occurrence of a rare event, to show which situations the runs have covered. */
   sometimes(what: Rarity): void {
     this.#sometimes.set(what, (this.#sometimes.get(what) ?? 0) + 1)
   }
@@ -38,7 +45,10 @@ export class Ledger {
   }
 }
 
-/** What a swarm should meet now and then; a run that never does has not tried hard enough. */
+/**
+ * Events that swarm runs should reach occasionally. An event that never occurs is a gap in
+ * coverage.
+ */
 export const rarities = [
   'etcd elected another leader',
   'an etcd term had no leader',
@@ -60,17 +70,17 @@ export const rarities = [
   'a container backed off (CrashLoopBackOff)',
   'a pod was orphaned by a label',
   'a rollout was interrupted by another',
-  'a namespace was removed with what was in it',
+  'a namespace with pods was deleted',
   'a pod could not be scheduled at first',
 ] as const
 
-/** The same for clusters at a provider. */
+/** Additional events that swarm runs with a cloud provider should reach occasionally. */
 export const cloudRarities = [
-  'a load balancer was made',
-  'a load balancer was given back',
-  'an instance was bought for pods',
-  'an instance was given back',
-  'the API of the provider did not work',
+  'a load balancer was created',
+  'a load balancer was deleted',
+  'a node group scaled up',
+  'a node group scaled down',
+  'the cloud API was failing or throttled',
 ] as const
 
 export type Rarity = (typeof rarities | typeof cloudRarities)[number]

@@ -18,9 +18,10 @@ const replicaSets = '/registry/apps/replicasets/'
 const nodes = '/registry/nodes/'
 const leases = '/registry/coordination.k8s.io/leases/kube-system/'
 
-/** A controller may act on what it knew this long ago, while wires and watches are disturbed. */
+/** How stale a controller's informer cache may be while links and watches are disrupted. */
 const staleMax: Micros = seconds(120)
 
+/** The phases that a pod may move to from each phase. */
 const phases: Readonly<Record<string, readonly string[]>> = {
   Pending: ['Pending', 'Running', 'Succeeded', 'Failed'],
   Running: ['Running', 'Succeeded', 'Failed'],
@@ -28,18 +29,24 @@ const phases: Readonly<Record<string, readonly string[]>> = {
   Failed: ['Failed'],
 }
 
-/** Rules for every version of every object, in the order of etcd's history. */
+/** Checks invariants on every version of every object, in the order of etcd's history. */
 export class ObjectRules {
   readonly #ledger: Ledger
   readonly #history: EtcdHistory
   readonly #uids = new Map<string, string>()
   readonly #addresses = new Map<string, string>()
-  /** How many pods a Deployment allowed, a ReplicaSet wanted, and when. */
+  /**
+   * The history of each owner's pod limit, by uid: `replicas + maxSurge` for a Deployment, and
+   * `replicas` for a ReplicaSet.
+   */
   readonly #bounds = new Map<string, { time: Micros; total: number }[]>()
   readonly #bootTime: Micros
   readonly #answersLost: () => boolean
 
-  /** `answersLost`: a request may have been carried out lately without its sender knowing. */
+  /**
+   * `run.responsesLost` returns whether a recent request may have taken effect without its client
+   * receiving the response.
+   */
   constructor(
     ledger: Ledger,
     history: EtcdHistory,
@@ -71,12 +78,16 @@ export class ObjectRules {
   #identity(key: string, before: KubeObject | undefined, { metadata }: KubeObject): void {
     const { name, namespace, uid = '', creationTimestamp } = metadata
     const demand = this.#demander(key)
-    demand(Boolean(name && uid && creationTimestamp), 'A1', () => 'name, uid or time is missing')
+    demand(
+      Boolean(name && uid && creationTimestamp),
+      'A1',
+      () => 'name, uid or creationTimestamp is missing',
+    )
     const place = namespace ? `/${namespace}/${name}` : `/${name}`
-    demand(key.endsWith(place), 'A1', () => `holds ${place}`)
+    demand(key.endsWith(place), 'A1', () => `holds the object ${place}`)
     const known = this.#uids.get(uid)
     demand(known === undefined || (before !== undefined && known === key), 'A1', () => {
-      return `uid ${uid} was that of ${known}`
+      return `uid ${uid} was already used by ${known}`
     })
     this.#uids.set(uid, key)
     const controllers = metadata.ownerReferences?.filter(({ controller }) => controller) ?? []
@@ -93,11 +104,15 @@ export class ObjectRules {
     const grown = (now.generation ?? 0) - (old.generation ?? 0)
     demand(grown === 0 || grown === 1, 'A8', generations)
     if (grown === 1 && !now.deletionTimestamp) {
-      demand(!isEqual(specOf(before), specOf(after)), 'A8', () => `${generations()}, the spec not`)
+      demand(
+        !isEqual(specOf(before), specOf(after)),
+        'A8',
+        () => `${generations()}, but the spec did not change`,
+      )
     }
     if (!old.deletionTimestamp) return
-    demand(now.deletionTimestamp !== undefined, 'A9', () => 'came back from deletion')
-    // A second deletion may ask for another propagation.
+    demand(now.deletionTimestamp !== undefined, 'A9', () => 'lost its deletionTimestamp')
+    // A second delete request may specify a different propagation policy, which adds its finalizer.
     const propagation = ['foregroundDeletion', 'orphan']
     const added =
       now.finalizers?.filter((f) => !old.finalizers?.includes(f) && !propagation.includes(f)) ?? []
@@ -152,8 +167,9 @@ export class ObjectRules {
   }
 
   /**
-   * CM2: a ReplicaSet's controller never makes more pods than were wanted lately; twice as many where
-   * the answers to a whole batch were lost, for it cannot know and makes them again.
+   * Checks CM2: the ReplicaSet controller never creates more pods than were recently desired. The
+   * limit doubles if the responses to a whole batch may have been lost, because the controller then
+   * creates those pods again.
    */
   #created(key: string, pod: Pod): void {
     const owner = controllerOf(pod)
@@ -170,7 +186,7 @@ export class ObjectRules {
     this.#ledger.demand(
       total <= bound,
       'CM2',
-      () => `${owner.name} makes ${total} pods of ${bound}`,
+      () => `${owner.name} has ${total} pods, limit ${bound}`,
     )
   }
 
@@ -180,7 +196,7 @@ export class ObjectRules {
     this.#bounds.set(uid, bounds)
   }
 
-  /** The highest that was allowed lately. */
+  /** Returns the highest pod limit that was in effect during the last `maxStaleness`. */
   #boundOf(bounds: readonly { readonly time: Micros; readonly total: number }[]): number {
     const recent = this.#ledger.now - staleMax
     const from = Math.max(
@@ -194,7 +210,7 @@ export class ObjectRules {
     if (before) this.#release(before)
     for (const address of addressesOf(after)) {
       const holder = this.#addresses.get(address)
-      const what = () => `${key}: ${address} is ${holder}'s`
+      const what = () => `${key}: ${address} is already allocated to ${holder}`
       this.#ledger.demand(holder === undefined, 'A15', what)
       this.#addresses.set(address, key)
     }
@@ -212,7 +228,10 @@ export class ObjectRules {
     }
   }
 
-  /** CM3: a Deployment's controller never makes its ReplicaSets want more than the bound. */
+  /**
+   * Checks CM3: the Deployment controller never scales its ReplicaSets beyond `replicas + maxSurge`
+   * in total.
+   */
   #replicaSet(key: string, before: ReplicaSet | undefined, object: KubeObject): void {
     const after = object as ReplicaSet
     this.#remember(after.metadata.uid ?? '', after.spec.replicas ?? 1)
@@ -232,7 +251,7 @@ export class ObjectRules {
       bounds.findLastIndex(({ time }) => time < recent),
     )
     const bound = Math.max(...bounds.slice(from).map((b) => b.total))
-    const what = () => `${key}: ReplicaSets of ${owner?.name} want ${total} pods, bound ${bound}`
+    const what = () => `${key}: ReplicaSets of ${owner?.name} request ${total} pods, limit ${bound}`
     this.#ledger.demand(total <= bound, 'CM3', what)
   }
 
@@ -258,7 +277,10 @@ export class ObjectRules {
   }
 }
 
-/** What a generation counts: all but metadata and status; for some kinds labels, annotations too. */
+/**
+ * The fields whose change may raise the generation: everything except metadata and status, plus
+ * labels and annotations, which count for some kinds.
+ */
 function specOf(object: KubeObject): unknown {
   const { metadata, status, ...rest } = object as KubeObject & { readonly status?: unknown }
   return { ...rest, labels: metadata.labels, annotations: metadata.annotations }

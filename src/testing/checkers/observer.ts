@@ -14,13 +14,13 @@ import type { Ledger } from './ledger'
 
 const retryDelay: Micros = millis(500)
 const progressEvery: Micros = seconds(5)
-/** Short, so that a run sees many resumed watches. */
+/** The timeout of each API watch. It is short, so that a run resumes many watches. */
 const watchSeconds = 25
 export const observerName = 'observer'
 
 /**
- * A machine of its own from which every etcd member and every API server is watched, each by
- * itself. It takes no part in the cluster and is not disturbed.
+ * Watches every etcd member and every API server separately, and feeds the checkers. It runs on its
+ * own machine, which is not part of the cluster and is not a target of faults.
  */
 export class Observer implements Process {
   readonly env: ProcessEnv
@@ -116,7 +116,10 @@ export class Observer implements Process {
     }
   }
 
-  /** Watches and resumes where it was, until the server says that the place is lost. */
+  /**
+   * Watches a resource and resumes from the last resourceVersion, until the server reports that the
+   * version has expired.
+   */
   *#follow(client: ApiClient, ref: ResourceRef, stream: ApiStream, from: string): Task<void> {
     let resourceVersion = from
     for (let resumed = 0; ; resumed++) {
@@ -146,7 +149,7 @@ export class Observer implements Process {
   }
 }
 
-/** Adds the observer's machine to a simulation, switched on. */
+/** Adds the observer's machine to a simulation and powers it on. */
 export function addObserver(sim: Simulation, factory: (env: ProcessEnv) => Process): void {
   const machine = sim.addMachine({
     id: observerName,

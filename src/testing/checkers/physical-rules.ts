@@ -13,7 +13,7 @@ function runtimeOf(machine: Machine): Containerd | undefined {
   return process?.status === 'running' ? (process.program as Containerd) : undefined
 }
 
-/** What each machine's runtime holds: pods by uid. */
+/** Yields each pod in each machine's container runtime, as its machine, uid and runtime status. */
 export function* runtimePods(sim: Simulation): Generator<[Machine, string, PodRuntimeStatus]> {
   for (const machine of sim.machines) {
     const runtime = runtimeOf(machine)
@@ -25,14 +25,16 @@ export function* runtimePods(sim: Simulation): Generator<[Machine, string, PodRu
 const isRunning = ({ state }: { readonly state: string }): boolean => state === 'running'
 
 /**
- * KL1 pods run on their own node only; KL2 once at most: one sandbox, one container of a name, and its
- * restarts are counted up. (In the API the count may go back for a moment: a status that an API
- * server held while etcd had no leader is written late, and the kubelet then corrects it.)
+ * Checks the container runtimes. KL1: a pod runs on only one machine. KL2: a pod has at most one
+ * ready sandbox and one running container of each name, and attempt numbers never decrease.
+ *
+ * The restart count in the API may briefly decrease: a status update that an API server held while
+ * etcd had no leader is written late, and the kubelet then corrects it.
  */
 export class RunningRules {
   readonly #ledger: Ledger
   readonly #sim: Simulation
-  /** Highest attempt seen running, by pod uid and container. */
+  /** The highest attempt number seen running, by pod uid and container name. */
   readonly #attempts = new Map<string, number>()
 
   constructor(ledger: Ledger, sim: Simulation) {
@@ -70,14 +72,18 @@ export class RunningRules {
   #count(container: string, attempt: number, name: string): void {
     const known = this.#attempts.get(container) ?? 0
     const what = () => `${name}: attempt ${attempt} of ${container} runs after ${known}`
-    // A power cut may take the record of a static pod's last run; its kubelet has no other.
+    // A power cut can erase the record of a static pod's last attempt, and the kubelet has no other
+    // source for it.
     const isStatic = !container.includes('-')
     this.#ledger.demand(attempt >= known || isStatic, 'KL2', what)
     this.#attempts.set(container, Math.max(known, attempt))
   }
 }
 
-/** KL4: a pod object goes only after its containers, as long as its node's kubelet could tell. */
+/**
+ * Checks KL4: a Pod object is removed only after its containers have stopped. Mirror pods, and pods
+ * whose container runtime is not running, are skipped.
+ */
 export function watchRemovals(ledger: Ledger, sim: Simulation, history: EtcdHistory): void {
   history.onRevision((_, events) => {
     for (const { type, kv, prevKv } of events) {
@@ -93,10 +99,13 @@ export function watchRemovals(ledger: Ledger, sim: Simulation, history: EtcdHist
   })
 }
 
-/** An API server that died this long ago at most may have left requests done and unanswered. */
+/**
+ * For this long after an API server restarts, clients may be retrying requests that took effect but
+ * got no response.
+ */
 const unansweredFor: Micros = seconds(10)
 
-/** Whether an API server has died lately, with the answers that it owed. */
+/** Whether an API server has crashed recently, so that its pending responses may have been lost. */
 export function answersLost(sim: Simulation): boolean {
   return sim.machines.some((machine) => {
     const server = machine.process('kube-apiserver')

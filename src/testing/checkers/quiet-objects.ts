@@ -4,7 +4,7 @@ import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import { isReady } from '../../api/machinery/conditions'
 import { controllerOf, type KubeObject } from '../../api/object'
 
-/** The state of everything stored, by kind, for rules that hold once nothing is under way. */
+/** A snapshot of all objects in etcd, grouped by kind, for the rules that hold at quiescence. */
 export class QuietObjects {
   readonly pods: readonly Pod[]
   readonly nodes: readonly Node[]
@@ -35,7 +35,7 @@ export class QuietObjects {
     return objects.filter((object) => controllerOf(object)?.uid === owner.metadata.uid)
   }
 
-  /** The pods that a Service is to lead to. */
+  /** Returns the pods that should be a Service's endpoints: selected, Ready and not terminating. */
   behind({ metadata, spec }: Service): readonly Pod[] {
     const selector = Object.entries(spec.selector ?? {})
     return this.pods.filter(

@@ -10,7 +10,7 @@ type Finding = string | undefined
 const same = (a: readonly string[], b: readonly string[]): boolean =>
   a.length === b.length && [...a].sort().join() === [...b].sort().join()
 
-/** What is not as it should be once nothing is under way: `rule: what`. Empty when all is well. */
+/** Checks the rules that hold at quiescence, and returns each violation as `RULE: message`. */
 export function disagreements(objects: QuietObjects, sim: Simulation): readonly string[] {
   return [
     ...objects.nodes.map(nodeFinding),
@@ -25,14 +25,17 @@ export function disagreements(objects: QuietObjects, sim: Simulation): readonly 
   ].filter((finding) => finding !== undefined)
 }
 
-/** CM11: all nodes are up, so all are Ready and none is tainted as lost. */
+/** CM11: all machines are up, so every Node is Ready and has no `node.kubernetes.io/` taint. */
 function nodeFinding(node: QuietObjects['nodes'][number]): Finding {
   if (!isReady(node)) return `CM11: node ${nameOf(node)} is not Ready`
   const lost = node.spec?.taints?.find(({ key }) => key.startsWith('node.kubernetes.io/'))
   return lost && `CM11: node ${nameOf(node)} still has the taint ${lost.key}`
 }
 
-/** SC3 and KL4: every pod has a place and runs; none is on its way out for ever. */
+/**
+ * SC3, KL3 and KL4: every pod is bound to a node, is Ready or Succeeded, and is not stuck
+ * terminating.
+ */
 function podFinding(pod: Pod): Finding {
   if (pod.metadata.deletionTimestamp) return `KL4: pod ${nameOf(pod)} is still being deleted`
   if (!pod.spec.nodeName) return `SC3: pod ${nameOf(pod)} has no node`
@@ -40,23 +43,26 @@ function podFinding(pod: Pod): Finding {
   return isReady(pod) ? undefined : `KL3: pod ${nameOf(pod)} is ${pod.status.phase}, not Ready`
 }
 
-/** CM1, CM2. */
+/** CM1: a ReplicaSet has `spec.replicas` active pods, and its status agrees. */
 function replicaSetFinding(objects: QuietObjects, rs: ReplicaSet): Finding {
   const wanted = rs.spec.replicas ?? 1
   const pods = objects.owned(objects.pods, rs).filter((pod) => !pod.metadata.deletionTimestamp)
   const name = nameOf(rs)
-  if (pods.length !== wanted) return `CM1: ${name} has ${pods.length} pods of ${wanted}`
+  if (pods.length !== wanted) return `CM1: ${name} has ${pods.length} pods instead of ${wanted}`
   const ready = pods.filter(isReady).length
   const { replicas = 0, readyReplicas = 0, availableReplicas = 0, observedGeneration } = rs.status
   if (replicas !== wanted || readyReplicas !== ready || availableReplicas !== ready) {
-    return `CM1: status of ${name} says ${replicas}/${readyReplicas}/${availableReplicas}`
+    return `CM1: status of ${name} reports ${replicas}/${readyReplicas}/${availableReplicas}`
   }
   const { generation } = rs.metadata
   if (observedGeneration === generation) return undefined
-  return `CM1: status of ${name} is of generation ${observedGeneration}, not ${generation}`
+  return `CM1: status of ${name} has observed generation ${observedGeneration}, not ${generation}`
 }
 
-/** CM3: the newest ReplicaSet has all, the others none, and the status agrees. */
+/**
+ * CM3: a Deployment's newest ReplicaSet has all the replicas, the others have none, and its status
+ * agrees.
+ */
 function deploymentFinding(objects: QuietObjects, deployment: Deployment): Finding {
   const name = nameOf(deployment)
   const { spec, status, metadata } = deployment
@@ -65,20 +71,20 @@ function deploymentFinding(objects: QuietObjects, deployment: Deployment): Findi
   const active = owned.filter((rs) => (rs.spec.replicas ?? 0) > 0)
   const total = active.reduce((sum, rs) => sum + (rs.spec.replicas ?? 0), 0)
   if (active.length > 1 || total !== wanted) {
-    return `CM3: ${name} has ${active.length} active ReplicaSets of ${total} pods, wants ${wanted}`
+    return `CM3: ${name} has ${active.length} active ReplicaSets with ${total} pods, desired ${wanted}`
   }
   const image = spec.template.spec?.containers[0]?.image
   const runs = active[0]?.spec.template?.spec?.containers[0]?.image
   if (active[0] && runs !== image) return `CM3: ${name} runs ${runs} instead of ${image}`
   const { replicas = 0, updatedReplicas = 0, availableReplicas = 0, observedGeneration } = status
   if ([replicas, updatedReplicas, availableReplicas].some((count) => count !== wanted)) {
-    return `CM3: status of ${name} says ${replicas}/${updatedReplicas}/${availableReplicas}`
+    return `CM3: status of ${name} reports ${replicas}/${updatedReplicas}/${availableReplicas}`
   }
   if (observedGeneration === metadata.generation) return undefined
-  return `CM3: status of ${name} is of generation ${observedGeneration}`
+  return `CM3: status of ${name} has observed generation ${observedGeneration}`
 }
 
-/** CM9: slices and Endpoints hold exactly the ready pods. */
+/** CM9: a Service's EndpointSlices and Endpoints list exactly its ready pods. */
 function serviceFindings(objects: QuietObjects, service: Service): Finding[] {
   if (!service.spec.selector) return []
   const due = objects.behind(service).map(({ status }) => status.podIP ?? '')
@@ -98,14 +104,14 @@ function serviceFindings(objects: QuietObjects, service: Service): Finding[] {
     .map(({ ip }) => ip)
   const who = nameOf(service)
   return [
-    same(inSlices, due) ? undefined : `CM9: slices of ${who} have ${inSlices}, due are ${due}`,
+    same(inSlices, due) ? undefined : `CM9: slices of ${who} have ${inSlices} instead of ${due}`,
     same(inEndpoints, due)
       ? undefined
-      : `CM9: Endpoints ${who} have ${inEndpoints}, due are ${due}`,
+      : `CM9: Endpoints ${who} have ${inEndpoints} instead of ${due}`,
   ]
 }
 
-/** CM8: nothing survives all of its owners. */
+/** CM8: no object outlives all of its owners. */
 function ownerFindings(objects: QuietObjects): Finding[] {
   const uids = new Set([...objects.all.values()].map(({ metadata }) => metadata.uid))
   return [...objects.all].map(([key, { metadata }]) => {
@@ -115,7 +121,10 @@ function ownerFindings(objects: QuietObjects): Finding[] {
   })
 }
 
-/** A10, CM13: removed namespaces are gone with all that was in them, living ones have their basics. */
+/**
+ * A10 and CM13: deleted namespaces are gone along with their contents, and every other namespace
+ * has its `default` ServiceAccount and `kube-root-ca.crt`.
+ */
 function namespaceFindings(objects: QuietObjects): Finding[] {
   const prefix = '/registry/namespaces/'
   const names = new Set<string>()
@@ -123,7 +132,8 @@ function namespaceFindings(objects: QuietObjects): Finding[] {
   for (const [key, { metadata }] of objects.all) {
     if (!key.startsWith(prefix)) continue
     names.add(metadata.name ?? '')
-    if (metadata.deletionTimestamp) findings.push(`CM13: namespace ${metadata.name} does not end`)
+    if (metadata.deletionTimestamp)
+      findings.push(`CM13: namespace ${metadata.name} is stuck terminating`)
   }
   for (const name of names) {
     const has = (place: string) => objects.all.has(`/registry/${place}`)
@@ -136,12 +146,12 @@ function namespaceFindings(objects: QuietObjects): Finding[] {
   }
   for (const [key, { metadata }] of objects.all) {
     if (!metadata.namespace || names.has(metadata.namespace)) continue
-    findings.push(`A10: ${key} is in a namespace that is not there`)
+    findings.push(`A10: ${key} is in a namespace that does not exist`)
   }
   return findings
 }
 
-/** NW2: pod addresses are unique. A15: the allocator's records are those in use. */
+/** NW2: pod IPs are unique. A15: the IPAddress objects match the cluster IPs in use. */
 function addressFindings(objects: QuietObjects): Finding[] {
   const findings: Finding[] = []
   const holders = new Map<string, string>()
@@ -149,7 +159,7 @@ function addressFindings(objects: QuietObjects): Finding[] {
     const { podIP } = pod.status
     if (!podIP || pod.spec.hostNetwork) continue
     const other = holders.get(podIP)
-    if (other) findings.push(`NW2: ${nameOf(pod)} and ${other} have ${podIP}`)
+    if (other) findings.push(`NW2: ${nameOf(pod)} and ${other} both have ${podIP}`)
     holders.set(podIP, nameOf(pod))
   }
   const used = objects.services.flatMap(({ spec }) => spec.clusterIPs ?? [])
@@ -164,7 +174,7 @@ function addressFindings(objects: QuietObjects): Finding[] {
   return findings
 }
 
-/** KL5: what runs is what the API says, pod by pod, and nothing else. */
+/** KL5: the machines run exactly the pods that the API reports as Running. */
 function runtimeFindings(objects: QuietObjects, sim: Simulation): Finding[] {
   const findings: Finding[] = []
   const wanted = new Map<string, Pod>()

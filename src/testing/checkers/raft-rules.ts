@@ -3,32 +3,41 @@ import type { Simulation } from '../../sim/simulation'
 import { type Micros, seconds } from '../../sim/time'
 import type { Ledger } from './ledger'
 
+/** A member's state at its previous inspection. */
 interface Seen {
   life: number
   term: number
   commit: number
   applied: number
   durableTerm: number
-  /** Since when this member leads without reaching a majority. */
+  /** When the member lost its links to a majority. Undefined while it can reach a majority. */
   lonelySince: Micros | undefined
 }
 
-/** Two election time-outs at 1 s, the longest check interval included. */
+/**
+ * How long a leader may go without a quorum: two election timeouts of 1 s, plus the longest
+ * interval between checks.
+ */
 const lonelyMax: Micros = seconds(4)
 
 /**
- * Raft's rules as seen from outside: fed with every member's inspection again and again. R1 one
- * leader per term, R4 committed entries agree, R9 nothing goes back, R10 one vote per term, R13
- * equal states at equal indexes, R15 voters, R18 a leader without a majority steps down.
+ * Checks Raft's invariants from outside, on periodic inspections of every member:
+ * - R1: a term has at most one leader.
+ * - R4: committed entries agree.
+ * - R9: terms and indexes never decrease.
+ * - R10: a member votes once per term.
+ * - R13: members have the same state at the same applied index.
+ * - R17: a snapshot is not ahead of the applied index.
+ * - R18: a leader without a quorum steps down.
  */
 export class RaftRules {
   readonly #ledger: Ledger
   readonly #sim: Simulation
   readonly #leaders = new Map<number, number>()
   readonly #ballots = new Map<string, number>()
-  /** Term of each committed entry. */
+  /** The term of each committed entry, by log index. */
   readonly #committed = new Map<number, number>()
-  /** Digest of the store by applied index. */
+  /** A summary of the store's state, by applied index. */
   readonly #states = new Map<number, string>()
   readonly #seen = new Map<number, Seen>()
   #highestTerm = 0
@@ -38,7 +47,9 @@ export class RaftRules {
     this.#sim = sim
   }
 
-  /** `life` changes when the member's process is started anew. */
+  /**
+   * Checks one inspection of a member. `incarnation` changes when the member's process restarts.
+   */
   look(member: MemberInspection, life: number): void {
     const { memberId: id } = member
     this.#leader(member.term, member.leaderId, id)
@@ -53,7 +64,8 @@ export class RaftRules {
   #leader(term: number, leader: number, teller: number): void {
     if (leader === 0) return
     const known = this.#leaders.get(term)
-    const what = () => `member ${teller} says ${leader} leads term ${term}, but ${known} does`
+    const what = () =>
+      `member ${teller} reports leader ${leader} for term ${term}, but it is ${known}`
     this.#ledger.demand(known === undefined || known === leader, 'R1', what)
     if (known !== undefined) return
     if (this.#leaders.size > 0) this.#ledger.sometimes('etcd elected another leader')
@@ -72,7 +84,10 @@ export class RaftRules {
     if (durable.vote !== 0) this.#ballots.set(ballot, durable.vote)
   }
 
-  /** What is durable: while it syncs, a member may know of commits beyond what its disk has. */
+  /**
+   * Checks R4 up to the durable commit index. During an fsync, a member may know of commits that
+   * are not on its disk yet.
+   */
   #log({ memberId, logTail, durable }: MemberInspection): void {
     for (const { index, term } of logTail) {
       if (index > durable.commit) break
@@ -92,15 +107,19 @@ export class RaftRules {
       'R9',
       () => `${id} applied ${appliedIndex} > ${commitIndex}`,
     )
-    demand(member.snapshotIndex <= appliedIndex, 'R17', () => `${id} has a snapshot of the future`)
-    demand(member.firstIndex <= lastIndex + 1, 'R9', () => `${id} has a hole in its log`)
+    demand(
+      member.snapshotIndex <= appliedIndex,
+      'R17',
+      () => `${id} has a snapshot beyond its applied index`,
+    )
+    demand(member.firstIndex <= lastIndex + 1, 'R9', () => `${id} has a gap in its log`)
     const last = this.#seen.get(id)
     demand(!last || durable.term >= last.durableTerm, 'R9', () => `term of ${id} fell to ${term}`)
     if (last?.life === life) {
       demand(term >= last.term, 'R9', () => `${id} went from term ${last.term} to ${term}`)
       demand(commitIndex >= last.commit, 'R9', () => `commit of ${id} fell to ${commitIndex}`)
       demand(appliedIndex >= last.applied, 'R9', () => `applied of ${id} fell to ${appliedIndex}`)
-      // What follows its last entry is not in its log: it came as a whole.
+      // The entry after the last applied one is no longer in the log, so it arrived in a snapshot.
       if (member.firstIndex > last.applied + 1) {
         this.#ledger.sometimes('an etcd member caught up by a snapshot')
       }
@@ -133,7 +152,7 @@ export class RaftRules {
     if (lonely && seen.lonelySince === undefined) this.#ledger.sometimes('etcd lost its quorum')
     seen.lonelySince = lonely ? (seen.lonelySince ?? this.#ledger.now) : undefined
     const tooLong = lonely && this.#ledger.now - (seen.lonelySince as Micros) > lonelyMax
-    const what = () => `${member.name} leads term ${member.term} without a majority since 4 s`
+    const what = () => `${member.name} leads term ${member.term} after 4 s without a quorum`
     this.#ledger.demand(!(tooLong && member.role === 'leader'), 'R18', what)
   }
 }

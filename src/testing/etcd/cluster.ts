@@ -13,19 +13,19 @@ export interface EtcdClusterOptions {
   readonly member?: Partial<EtcdMemberOptions>
 }
 
-/** One machine of the cluster with the client process beside its member. */
+/** One etcd member of a test cluster: its machine, and a client process on the same machine. */
 export interface EtcdSeat {
   readonly id: number
   readonly machine: Machine
-  /** Of the machine's present life. */
+  /** The environment of the client process since the machine's latest boot. */
   readonly env: ProcessEnv
   readonly client: EtcdClient
   inspect(): MemberInspection | undefined
-  /** Starts the member's process again after it was killed; the machine stayed on. */
+  /** Restarts the member's process after it was killed, on a machine that stayed powered on. */
   restartMember(): void
 }
 
-/** A cluster of etcd members in a simulation of its own, for tests and benchmarks. */
+/** An etcd cluster in its own simulation, for tests and benchmarks. */
 export class EtcdCluster {
   readonly sim: Simulation
   readonly seats: readonly EtcdSeat[]
@@ -75,7 +75,7 @@ export class EtcdCluster {
     return this.seats[id - 1] as EtcdSeat
   }
 
-  /** The member that leads in the highest term, if it is powered. */
+  /** The running member that is leader in the highest term. Undefined if no member is a leader. */
   get leader(): EtcdSeat | undefined {
     let best: EtcdSeat | undefined
     for (const seat of this.seats) {
@@ -90,16 +90,17 @@ export class EtcdCluster {
     this.sim.runUntil(this.sim.now + duration)
   }
 
-  /** Runs until `condition` holds; throws when it does not within `limit`. */
+  /** Runs until `condition` holds. Throws if `timeout` passes first. */
   until(condition: () => boolean, limit: Micros): void {
     const end = this.sim.now + limit
     while (!condition()) {
-      if (this.sim.now >= end) throw new Error(`not within ${limit} µs (seed ${this.sim.seed})`)
+      if (this.sim.now >= end)
+        throw new Error(`condition not met within ${limit} µs (seed ${this.sim.seed})`)
       this.sim.runUntil(Math.min(end, this.sim.now + millis(10)))
     }
   }
 
-  /** Runs a task beside a member and waits for its end. */
+  /** Runs a task with a member's local client until it finishes, and returns its result. */
   run<T>(seat: EtcdSeat, task: (client: EtcdClient) => Task<T>, limit: Micros = millis(20_000)): T {
     let future: Future<T> | undefined
     this.sim.inject('test', () => {

@@ -7,15 +7,15 @@ interface Observation {
   readonly kind: 'write' | 'read'
   readonly key: string
   readonly revision: number
-  /** Highest revision anyone had been told of when the request began. */
+  /** The highest revision that any client had received when the request started. */
   readonly floor: number
-  /** What was written or read. */
+  /** The value that was written or read. Undefined for a delete or a missing key. */
   readonly value: unknown
 }
 
 /**
- * Stands outside a cluster, sees what clients were told, and knows what must be true of it: the
- * revision is the order of all operations, so linearizability is checked against one history.
+ * Records the responses and watch events that etcd clients receive, and checks them. Revisions
+ * order all operations, so linearizability is checked against a single history.
  */
 export class ClientObserver {
   readonly #cluster: EtcdCluster
@@ -26,7 +26,10 @@ export class ClientObserver {
   readonly #ballots = new Map<string, number>()
   readonly #floors = new Map<string, number>()
   #told = 1
-  /** No watch can be sure to have seen what was before. */
+  /**
+   * The highest compaction revision that cancelled a watch. Earlier revisions may be missing from
+   * the history.
+   */
   #compacted = 0
   unknownOutcomes = 0
   leaderChanges = 0
@@ -40,7 +43,10 @@ export class ClientObserver {
     return this.#observations.length
   }
 
-  /** One random operation by a client. */
+  /**
+   * Performs one operation and records its result: a read if `roll` is below 3, a delete if it is
+   * 3, and otherwise a put.
+   */
   *operate(client: EtcdClient, key: string, value: string, dice: number): Task<void> {
     const floor = this.#told
     if (dice < 3) {
@@ -74,7 +80,7 @@ export class ClientObserver {
     }
   }
 
-  /** Watches everything beside one member, for ever, from where the last watch there ended. */
+  /** Watches all test keys on one member forever, resuming each time from `progress.next`. */
   *watch(seat: EtcdSeat, progress: { next: number }): Task<void> {
     for (;;) {
       const closed = new Channel<number | undefined>()
@@ -100,7 +106,7 @@ export class ClientObserver {
     }
   }
 
-  /** What must hold at every moment. */
+  /** Checks the invariants that must hold at all times on every running member. */
   inspect(): void {
     for (const seat of this.#cluster.seats) {
       const inside = seat.inspect()
@@ -113,7 +119,7 @@ export class ClientObserver {
         this.#leaders.set(term, seat.id)
       }
       this.#demand(appliedIndex <= commitIndex, 'applied more than is committed')
-      this.#demand(inside.snapshotIndex <= appliedIndex, 'a snapshot of the future')
+      this.#demand(inside.snapshotIndex <= appliedIndex, 'the snapshot is beyond the applied index')
       const { digest, keys, leases } = inside
       const state = `${revision} ${compactRevision} ${digest} ${keys} ${leases}`
       const known = this.#states.get(appliedIndex)
@@ -124,7 +130,10 @@ export class ClientObserver {
     }
   }
 
-  /** After the faults are over and all is quiet: nothing acknowledged was lost or seen too early. */
+  /**
+   * Checks that no acknowledged write was lost and that every read was linearizable. Call it after
+   * the faults have ended and the cluster has converged.
+   */
   conclude(): void {
     const past = this.#past()
     const last = Math.max(...past.keys())
@@ -148,7 +157,10 @@ export class ClientObserver {
     }
   }
 
-  /** The state at each revision; not complete once a revision was compacted before anyone saw it. */
+  /**
+   * Returns the store's state at each revision. States are marked incomplete after a revision that
+   * was compacted before any watch received it.
+   */
   #past(): Map<number, { values: ReadonlyMap<string, unknown>; complete: boolean }> {
     const past = new Map()
     let values = new Map<string, unknown>()
@@ -167,7 +179,7 @@ export class ClientObserver {
     return past
   }
 
-  /** One vote per term, which a restart must not forget. */
+  /** Checks that a member votes once per term, even across restarts. */
   #votes(member: number, durable: { readonly term: number; readonly vote: number }): void {
     const ballot = `${member} in ${durable.term}`
     const known = this.#ballots.get(ballot) ?? 0
@@ -175,7 +187,7 @@ export class ClientObserver {
     this.#ballots.set(ballot, durable.vote)
   }
 
-  /** A watch that expects `next` got these. */
+  /** Checks and records a batch of events from a watch that expects revision `next`. */
   #events(events: readonly WatchEvent[], next: number): void {
     let previous: KeyValue | undefined
     const byRevision = new Map<number, WatchEvent[]>()

@@ -20,7 +20,9 @@ const breakApi =
     heal(duration(chance), () => lab(c, { type: 'setCloudApi', state: 'ok' }))
   }
 
-/** What goes wrong at a provider, beside all that goes wrong everywhere. */
+/**
+ * The faults that are specific to a cloud provider. Cloud runs use them in addition to `faults`.
+ */
 export const cloudFaults: Readonly<Record<string, Fault>> = {
   failApi: breakApi('failing'),
   throttleApi: breakApi('throttled'),
@@ -49,7 +51,7 @@ function killLeader(c: Scenario, process: string): void {
   if (leader) lab(c, { type: 'crashProcess', machine: leader.id, process })
 }
 
-/** What a user asks for where there is a provider. */
+/** The workload actions that are specific to a cloud provider. */
 export const cloudWishes: Readonly<Record<string, Wish>> = {
   balance(world, chance) {
     const service = anyOf<Service>(world, chance, '/registry/services/')
@@ -62,7 +64,7 @@ export const cloudWishes: Readonly<Record<string, Wish>> = {
     if (service?.spec.type !== 'LoadBalancer') return undefined
     return change(SERVICES, service, { spec: { type: 'ClusterIP', externalTrafficPolicy: null } })
   },
-  /** More than the workers have room for. */
+  /** Scales a Deployment beyond the workers' capacity, to trigger the cluster autoscaler. */
   outgrow(world, chance) {
     const deployment = anyOf<Deployment>(world, chance, '/registry/apps/deployments/')
     const replicas = chance.between(8, 16)

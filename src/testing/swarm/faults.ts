@@ -4,7 +4,7 @@ import { type Micros, millis, seconds } from '../../sim/time'
 import { observerName } from '../checkers/observer'
 import type { Scenario } from '../scenario/scenario'
 
-/** Something that goes wrong, and how it is put right again. */
+/** Injects a fault. If the fault must be undone later, it schedules that by calling `heal`. */
 export type Fault = (
   c: Scenario,
   chance: Random,
@@ -19,7 +19,7 @@ const controlPlane = [
 ] as const
 const everywhere = ['kubelet', 'kube-proxy', 'containerd'] as const
 
-/** Classes of faults; each run has a random half of them. */
+/** The kinds of fault that the swarm injects. Each run enables a random half of them. */
 export const faults: Readonly<Record<string, Fault>> = {
   powerOffAbrupt: (c, chance, heal) => powerOff(c, chance, heal, 'abrupt'),
   powerOffGraceful: (c, chance, heal) => powerOff(c, chance, heal, 'graceful'),
@@ -68,7 +68,9 @@ export const faults: Readonly<Record<string, Fault>> = {
   },
 }
 
-/** Everything on, connected and quick again. */
+/**
+ * Undoes all faults: powers on and reconnects every machine, and restores disks and the cloud API.
+ */
 export function healAll(c: Scenario): void {
   if (c.state.provider) lab(c, { type: 'setCloudApi', state: 'ok' })
   for (const machine of c.sim.machines) {
@@ -78,7 +80,10 @@ export function healAll(c: Scenario): void {
   }
 }
 
-/** Carries out a command; that it may not be possible just now is part of the game. */
+/**
+ * Performs a lab command and ignores its error, because a random command may not apply in the
+ * current state.
+ */
 export function lab(c: Scenario, command: LabCommand): void {
   c.tryPerform(command)
 }
@@ -112,7 +117,7 @@ function powerOff(
 ): void {
   const machine = anyMachine(c, chance)
   lab(c, { type: 'powerOff', machine, how })
-  // A quarter stays away long enough for its pods to be evicted.
+  // A quarter of the machines stay off long enough for their pods to be evicted.
   const away = chance.chance(250) ? seconds(chance.between(60, 90)) : duration(chance)
   heal(away, () => lab(c, { type: 'powerOn', machine }))
 }

@@ -1,3 +1,4 @@
+// `npm run swarm`: runs a range of swarm seeds, and prints failures and the counts of rare events.
 import { cloudRarities, rarities } from '../checkers/ledger'
 import { runSeed, type Site } from './run-seed'
 

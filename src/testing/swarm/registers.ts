@@ -20,12 +20,16 @@ import {
 const workers = 4
 const keys = 2
 const budgetMs = 2_000
-/** After an operation whose outcome is unknown: each of them doubles what a checker must try. */
+/**
+ * How long a worker pauses after an operation with an unknown outcome. Each such operation doubles
+ * the orderings that the linearizability checker must try.
+ */
 const pauseAfterUnknown: Micros = seconds(4)
 
 /**
- * ConfigMaps used as registers through every API server and the balancer: M7 and A7 demand that
- * reads, writes and updates by resourceVersion are linearizable, A3 that no update is lost.
+ * Uses ConfigMaps as registers, through every API server and the load balancer. M7 and A7 require
+ * that reads, writes and updates by resourceVersion are linearizable, and A3 that no update is
+ * lost.
  */
 export class Registers implements Process {
   readonly #env: ProcessEnv
@@ -44,7 +48,7 @@ export class Registers implements Process {
     for (let worker = 0; worker < workers; worker++) this.#env.spawn(this.#work(worker))
   }
 
-  /** No further operations. */
+  /** Stops starting new operations. Operations in flight still complete. */
   end(): void {
     this.#running = false
   }
@@ -136,5 +140,5 @@ function outputOf(result: Result<unknown>): RegisterOutput {
   return { type: isUnknown(result.error) ? 'unknown' : 'refused' }
 }
 
-/** No answer, or one that does not say whether it was done. */
+/** Whether a failed request may still have taken effect: it got no response, or a 5xx. */
 const isUnknown = ({ code }: ApiError): boolean => code === 0 || code >= 500

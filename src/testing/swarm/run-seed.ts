@@ -1,3 +1,5 @@
+// One swarm run: a random cluster gets random workload and faults, then must converge. Invariants
+// are checked throughout.
 import {
   CONFIGMAPS,
   DEPLOYMENTS,
@@ -34,18 +36,32 @@ const watchable = [PODS, CONFIGMAPS, DEPLOYMENTS, REPLICASETS, SERVICES, ENDPOIN
 const lookEvery: Micros = millis(200)
 const faultyTime: Micros = seconds(90)
 const convergeMax: Micros = minutes(15)
-/** At a provider, workers that are not needed are given back after 10 minutes, some one by one. */
+/**
+ * The convergence timeout with a cloud provider. The cluster autoscaler removes unneeded workers
+ * after 10 minutes, some of them one at a time.
+ */
 const shrinkMax: Micros = minutes(60)
-/** The cluster autoscaler looks every 10 s whether a worker is needed. */
+/**
+ * How long to wait before confirming convergence. The cluster autoscaler checks every 10 s whether
+ * a worker is needed.
+ */
 const secondLook: Micros = seconds(25)
 const idleTime: Micros = seconds(40)
-/** A client that found no API server comes back within 30 s, doubled at most by its jitter. */
+/**
+ * The longest backoff of a client that could not reach an API server: 30 s, at most doubled by
+ * jitter.
+ */
 const backOffMax: Micros = seconds(65)
 
-/** Every third seed has logs so short that a member that was away needs a snapshot. */
+/**
+ * etcd's snapshot count, by seed. Every third seed keeps so short a log that a member needs a
+ * snapshot after an outage.
+ */
 const snapshotCounts = [10_000, 10_000, 60]
 
-/** Writes that go on for ever in a cluster at rest: heartbeats, and what expires. */
+/**
+ * The key prefixes that an idle cluster keeps writing: heartbeats, compaction and keys that expire.
+ */
 const heartbeats = [
   '/registry/coordination.k8s.io/leases/',
   '/registry/masterleases/',
@@ -62,10 +78,13 @@ export interface SeedReport {
   readonly traceHash: string
 }
 
-/** Where a run's machines stand. */
+/** Where the machines of a swarm run are hosted. */
 export type Site = 'bare metal' | 'cloud'
 
-/** One run of the swarm. Throws when an invariant is broken or the cluster does not converge. */
+/**
+ * Runs the swarm test for one seed. Throws if an invariant is violated or the cluster does not
+ * converge.
+ */
 export function runSeed(seed: number, site: Site = 'bare metal'): SeedReport {
   return new SwarmRun(seed, site).run()
 }
@@ -97,7 +116,7 @@ class SwarmRun {
       workers: chance.between(2, 6),
       latencyMicros: [100, 500, 2_000, 10_000][chance.below(4)] as number,
       etcdSnapshotCount: snapshotCounts[seed % snapshotCounts.length] as number,
-      // Small workers, so that pods soon need more of them.
+      // Workers are small, so that pods soon trigger a scale-up.
       ...(isCloud ? { provider: 'cloud', hosted: chance.chance(500), workerCpu: '1' } : {}),
     })
     this.#ledger = new Ledger(this.#c.sim)
@@ -142,7 +161,7 @@ class SwarmRun {
     }
   }
 
-  /** Lets time pass while the rules for every moment are looked after. */
+  /** Advances virtual time, and checks the Raft and leader election invariants at each step. */
   #advance(duration: Micros): void {
     const end = this.#c.now + duration
     while (this.#c.now < end) {
@@ -193,7 +212,9 @@ class SwarmRun {
     if (request) this.#c.inject('swarm.wish', () => this.#c.cluster.outside.send(request))
   }
 
-  /** Runs until a condition holds. */
+  /**
+   * Advances until `done` returns true. Reports a violation of `rule` if `timeout` passes first.
+   */
   #look(done: () => boolean, within: Micros, rule: string, otherwise: string): void {
     const end = this.#c.now + within
     while (!done()) {
@@ -220,7 +241,7 @@ class SwarmRun {
       this.#ledger.demand(false, rule, `does not converge: ${open.slice(0, 5).join('; ')}`)
     }
     this.#advance(backOffMax)
-    // Long enough for the API servers to compact etcd's history twice.
+    // Some runs then idle long enough for the API servers to compact etcd's history twice.
     if (this.#chance.chance(80)) this.#advance(minutes(11))
   }
 
@@ -246,8 +267,8 @@ class SwarmRun {
   }
 
   /**
-   * M5: every member's whole history has the same digest, and is the one we were told. Asked again
-   * when a compaction came between two members' answers.
+   * Checks M5: every member has the same `hashKv` at the latest observed revision. The hashes are
+   * requested again if a compaction happened between two members' responses.
    */
   #membersAgree(): void {
     const env = this.#observer?.env
@@ -256,7 +277,7 @@ class SwarmRun {
     const ask = (master: string) => {
       const client = new EtcdClient(env, [master])
       const future = this.#c.inject('swarm.hash', () => env.spawn(client.hashKv(revision)))
-      this.#look(() => future.done, seconds(20), 'R20', `${master} gives no digest`)
+      this.#look(() => future.done, seconds(20), 'R20', `${master} returns no hash`)
       return future.value?.ok ? future.value.value : undefined
     }
     const masters = masterNames(this.#c.spec)
@@ -264,18 +285,18 @@ class SwarmRun {
     const compactions = () => new Set(answers.map((answer) => answer?.compactRevision))
     if (compactions().size > 1) answers = masters.map(ask)
     const texts = answers.map((a) => (a ? `${a.hash} after ${a.compactRevision}` : 'none'))
-    const what = () => `digests at ${revision} differ: ${texts.join(', ')}`
+    const what = () => `hashes at ${revision} differ: ${texts.join(', ')}`
     this.#ledger.demand(new Set(texts).size === 1 && texts[0] !== 'none', 'M5', what)
   }
 
-  /** NW1: a Service with ready pods is answered, and by them only. */
+  /** Checks NW1: requests to a Service with ready pods succeed, and only those pods serve them. */
   #servicesAnswer(): void {
     const objects = new QuietObjects(this.#history.state)
     for (const service of objects.services) {
       const behind = objects.behind(service).map(nameOf)
       if (!service.spec.selector || behind.length === 0) continue
       const { name, namespace } = service.metadata
-      // Name servers speak HTTP at this port only, and find no names of the cluster for themselves.
+      // CoreDNS serves HTTP only on its metrics port, and its own pods can't resolve cluster names.
       const isDns = name === 'kube-dns'
       const url = isDns
         ? `http://${service.spec.clusterIP}:9153/metrics`
@@ -292,19 +313,19 @@ class SwarmRun {
     const { status, pod = '', error, hops = [] } = this.#c.request(from, url)
     const what = () => {
       const way = hops.map(hopText).join(' ')
-      return `${from} asked ${url}: ${status} ${error ?? ''} by ${pod}. ${way}`
+      return `${from} requested ${url}: ${status} ${error ?? ''} by ${pod}. ${way}`
     }
     this.#ledger.demand(status === 200 && pods.includes(pod), 'NW1', what)
   }
 
-  /** CM14: at rest nothing is written but heartbeats. */
+  /** Checks CM14: at quiescence, only heartbeats are written to etcd. */
   #staysQuiet(): void {
     const from = this.#history.revision + 1
     this.#advance(idleTime)
     for (let revision = from; revision <= this.#history.revision; revision++) {
       for (const { type, kv } of this.#history.at(revision)) {
         const expected = heartbeats.some((prefix) => kv.key.startsWith(prefix))
-        this.#ledger.demand(expected, 'CM14', () => `${type} of ${kv.key} in a cluster at rest`)
+        this.#ledger.demand(expected, 'CM14', () => `${type} of ${kv.key} in an idle cluster`)
       }
     }
   }

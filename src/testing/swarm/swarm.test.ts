@@ -2,33 +2,36 @@ import { describe, expect, it } from 'vitest'
 import { runSeed } from './run-seed'
 
 /**
- * Seeds that once failed, beside the first ten. 5157: compacted between two digests. 20048: a
- * container was forgotten with its machine's power, and its pod went back to Pending. 30070: an API
- * server died before it answered a create. 30356: one died between the two steps of a deletion.
- * 30000: a new API server took over the identity lease of the old one as if it were its own.
+ * Regression seeds, which run in addition to the first ten:
+ * - 5157: a compaction happens between two members' hashes.
+ * - 20048: a power cut erases a container's record, and its pod must not go back to Pending.
+ * - 30000: a restarted API server finds the identity Lease of its predecessor.
+ * - 30070: an API server crashes before it responds to a create.
+ * - 30356: an API server crashes between the two steps of a deletion.
  */
 const kept = [5157, 20048, 30000, 30070, 30356]
 /**
- * The same with a cloud around the cluster. 30: a lease of the API server before was written late, and
- * its successor took it over. 36: no worker was left, and nobody outside reached a Service.
+ * Seeds for runs with a cloud provider. Two are regression seeds:
+ * - 30: the previous API server's Lease is written late, and its successor finds it.
+ * - 36: no worker is left, and external clients must still reach a Service.
  */
 const keptInCloud = [1, 30, 36]
 const seeds = [...Array.from({ length: 10 }, (_, i) => i + 1), ...kept]
 
-describe('a whole cluster, disturbed and left alone', () => {
-  it.each(seeds)('converges with every invariant, seed %i', (seed) => {
+describe('a cluster after random faults', () => {
+  it.each(seeds)('converges and keeps every invariant, seed %i', (seed) => {
     const { revisions } = runSeed(seed)
     expect(revisions).toBeGreaterThan(200)
   })
 
   it.each(keptInCloud)(
-    'converges at a provider, and leaves nothing behind there, seed %i',
+    'converges with a cloud provider, and leaks no cloud resources, seed %i',
     (seed) => {
       expect(runSeed(seed, 'cloud').revisions).toBeGreaterThan(200)
     },
   )
 
-  it('K2: runs the same twice', () => {
+  it('K2: produces the same trace twice from one seed', () => {
     expect(runSeed(4).traceHash).toBe(runSeed(4).traceHash)
   })
 })

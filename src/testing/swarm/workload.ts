@@ -11,7 +11,10 @@ const namespaces = ['default', 'team-a', 'team-b']
 const apps = ['web', 'shop', 'blog']
 const images = ['nginx:1.27', 'nginx:1.28', 'nginx:1.29', 'httpd:2.4']
 
-/** What a user may ask for next, given what is stored. */
+/**
+ * Builds a random API request that a user might send, based on the stored objects. Returns
+ * undefined if there is no object to act on.
+ */
 export type Wish = (world: World, chance: Random) => ApiRequest | undefined
 
 interface World {
@@ -59,7 +62,7 @@ function remove(ref: ResourceRef, { metadata }: KubeObject, body?: object): ApiR
   return { method: 'DELETE', path: resourcePath(ref, where), ...(body ? { body } : {}) }
 }
 
-/** Lost nodes are given up after seconds here, so that evictions fit into a short run. */
+/** Pods tolerate a lost node for only 5 s, so that evictions fit into a short run. */
 const tolerations = ['not-ready', 'unreachable'].map((condition) => ({
   key: `node.kubernetes.io/${condition}`,
   operator: 'Exists',
@@ -81,7 +84,10 @@ const podSpec = (image: string, chance: Random) => ({
   ],
 })
 
-/** Always possible: the rest needs something to work on. */
+/**
+ * The actions that create objects. Every run enables them, because the other actions need objects
+ * to act on.
+ */
 const creations: Readonly<Record<string, Wish>> = {
   createNamespace: (_, chance) => {
     const name = pick(chance, namespaces.slice(1)) as string
@@ -123,7 +129,7 @@ const creations: Readonly<Record<string, Wish>> = {
   },
 }
 
-/** Each run has a random half of these. */
+/** The optional workload actions. Each run enables a random half of them. */
 export const wishes: Readonly<Record<string, Wish>> = {
   scale(world, chance) {
     const deployment = anyDeployment(world, chance)
@@ -155,7 +161,7 @@ export const wishes: Readonly<Record<string, Wish>> = {
     const pod = anyOf<Pod>(world, chance, '/registry/pods/')
     return pod && remove(PODS, pod)
   },
-  /** The pod leaves its ReplicaSet, which makes another; at the end it is taken away. */
+  /** Relabels a pod so that its ReplicaSet releases it and creates a replacement. */
   orphanPod(world, chance) {
     const pod = anyOf<Pod>(world, chance, '/registry/pods/')
     if (!pod?.metadata.labels?.app || pod.metadata.deletionTimestamp) return undefined
@@ -175,14 +181,14 @@ export const wishes: Readonly<Record<string, Wish>> = {
   deleteNamespace(world, chance) {
     const name = pick(chance, namespaces.slice(1)) as string
     const full = stored<Pod>(world, `/registry/pods/${name}/`).length > 0
-    if (full) world.ledger.sometimes('a namespace was removed with what was in it')
+    if (full) world.ledger.sometimes('a namespace with pods was deleted')
     return remove(NAMESPACES, { metadata: { name } } as KubeObject)
   },
 }
 
 const creationNames = Object.keys(creations)
 
-/** One of the creations. */
+/** Builds a request that creates a random Namespace, Deployment or Service. */
 export function createSomething(world: World, chance: Random): ApiRequest | undefined {
   return creations[pick(chance, creationNames) as string]?.(world, chance)
 }

@@ -1,11 +1,16 @@
 import type { Edit } from './mutate'
 
-/** A defect, the suite that must notice it, and what it must say. */
+/**
+ * A deliberate bug, the test suite that must catch it, and the failure that the suite must report.
+ */
 export interface Mutant extends Edit {
   readonly name: string
-  /** A test file below `src`. */
+  /** The test file that must catch the bug, as a path relative to `src`. */
   readonly suite: string
-  /** The complaint: of a rule broken, not of a crash by the way. */
+  /**
+   * Matches the expected failure message, so that an unrelated crash does not count as catching the
+   * bug.
+   */
   readonly caught: RegExp
 }
 
@@ -48,7 +53,7 @@ export const mutants: readonly Mutant[] = [
     caught: /R4|R5|R7|R13/,
   },
   {
-    name: 'a read index is answered before a quorum has spoken',
+    name: 'a ReadIndex request completes before a quorum has responded',
     file: 'control-plane/raft/reads.ts',
     replace: 'if (r.tracker.isSingleton() || isCertain) {',
     by: 'if (r.tracker.config !== undefined) {',
@@ -80,7 +85,7 @@ export const mutants: readonly Mutant[] = [
     caught: /R3|R4|R7|R13/,
   },
   {
-    name: 'votes are given to any log',
+    name: 'votes are granted regardless of the log',
     file: 'control-plane/raft/log/raft-log.ts',
     replace: 'return term > ours || (term === ours && index >= this.lastIndex())',
     by: 'return term >= 0 && index >= 0 && ours >= 0',
@@ -120,7 +125,7 @@ export const mutants: readonly Mutant[] = [
     caught: /event of \d+ after|expected/,
   },
   {
-    name: 'compaction forgets the version that is still readable',
+    name: 'compaction drops a version that is still readable',
     file: 'control-plane/etcd/mvcc/key-index.ts',
     replace: 'else if (keep > 0) record.older = older.slice(keep)',
     by: 'else if (keep > 0) record.older = older.slice(keep + 1)',
@@ -128,7 +133,7 @@ export const mutants: readonly Mutant[] = [
     caught: /M3 .*expected/,
   },
   {
-    name: 'a restored store forgets the last revision',
+    name: 'a restored store loses the last revision',
     file: 'control-plane/etcd/mvcc/store.ts',
     replace: 'this.#revision = snapshot.revision\n    this.#compactRevision',
     by: 'this.#revision = snapshot.revision - 1\n    this.#compactRevision',
@@ -136,7 +141,7 @@ export const mutants: readonly Mutant[] = [
     caught: /became|two histories|was lost|event of/,
   },
   {
-    name: 'an update ignores the version it was made from',
+    name: 'an update ignores its resourceVersion',
     file: 'api/kinds/pipeline.ts',
     replace: 'if (version && version !== current) {',
     by: "if (version && current === '') {",
@@ -144,7 +149,7 @@ export const mutants: readonly Mutant[] = [
     caught: /M7|A8/,
   },
   {
-    name: 'a read is answered from the cache as it is',
+    name: 'a consistent read is served from a stale watch cache',
     file: 'control-plane/apiserver/handlers/read.ts',
     replace:
       'return resourceVersion === undefined ? cache.freshOrBehind() : cache.reach(resourceVersion)',
@@ -169,7 +174,7 @@ export const mutants: readonly Mutant[] = [
     caught: /A6|A2/,
   },
   {
-    name: 'a rolling update forgets the pods that are there',
+    name: 'a rolling update ignores the existing pods',
     file: 'control-plane/controllers/deployment/plan.ts',
     replace: "const room = wanted + scaled(maxSurge, wanted, 'up') - totalReplicas(all)",
     by: "const room = wanted + scaled(maxSurge, wanted, 'up') - 0 * all.length",
@@ -177,7 +182,7 @@ export const mutants: readonly Mutant[] = [
     caught: /CM3/,
   },
   {
-    name: 'the collector overlooks what a removed owner leaves behind',
+    name: 'the garbage collector ignores the dependents of a deleted owner',
     file: 'control-plane/controllers/garbage-collector/graph.ts',
     replace:
       'for (const dependent of node.dependents) this.#sink.attemptToDelete(dependent)\n    for',
@@ -186,7 +191,7 @@ export const mutants: readonly Mutant[] = [
     caught: /CM8/,
   },
   {
-    name: 'kube-proxy does not follow the endpoints',
+    name: 'kube-proxy ignores EndpointSlice updates',
     file: 'node/network/kube-proxy.ts',
     replace: 'onAdd: slice, onUpdate: slice, onDelete: slice',
     by: 'onAdd: slice, onDelete: slice',

@@ -4,29 +4,32 @@ import { build, type Plugin } from 'esbuild'
 
 const src = path.resolve(import.meta.dirname, '../../..')
 
-/** A defect put into the source: `replace` must be found exactly once in `file`. */
+/** A source edit that injects a bug. `replace` must occur exactly once in `file`. */
 export interface Edit {
-  /** Below `src`. */
+  /** The file to edit, as a path relative to `src`. */
   readonly file: string
   readonly replace: string
   readonly by: string
 }
 
-/** The edited text. Throws when the place is not there, or not the only one: the source has moved. */
+/**
+ * Returns the file's contents with the edit applied. Throws unless the snippet occurs exactly once,
+ * which means that the source has changed.
+ */
 export function edited({ file, replace, by }: Edit): string {
   const text = fs.readFileSync(path.join(src, file), 'utf8')
   const places = text.split(replace).length - 1
   if (places !== 1) {
     throw new Error(
-      `${file} has ${places} places with "${replace}": adapt the mutant to the source`,
+      `${file} has ${places} occurrences of "${replace}": adapt the mutant to the source`,
     )
   }
   return text.replace(replace, () => by)
 }
 
 /**
- * One CommonJS text of a module below `src` and all it imports, with the edit made. `vitest` stays
- * a `require`, so that a test file can be run by other means.
+ * Bundles a module under `src` and its imports into one CommonJS string, with the edit applied.
+ * `vitest` stays external, so that a test file can run under a different runner.
  */
 export async function bundleMutant(entry: string, edit: Edit | undefined): Promise<string> {
   const result = await build({

@@ -1,3 +1,4 @@
+// A minimal test runner for bundled test files, which stands in for Vitest in the mutant tests.
 import { createRequire } from 'node:module'
 import { expect } from 'vitest'
 
@@ -9,8 +10,8 @@ interface Case {
 }
 
 /**
- * Runs the tests of a bundled test file in order, up to the first that fails: its message, or
- * `undefined` when all pass. Knows `describe`, `it`, `it.each` and `expect`.
+ * Runs the tests of a bundled test file in order, and returns the message of the first failure, or
+ * undefined if all pass. Supports `describe`, `it`, `it.each` and `expect`.
  */
 export async function firstFailure(bundle: string): Promise<string | undefined> {
   for (const { name, run } of casesOf(bundle)) {
