@@ -38,7 +38,7 @@ describe('[sig-apps] Job', () => {
     expect(s.send({ method: 'POST', path: jobs(), body }).status).toBe(201)
   }
   const ended = (type: string) => {
-    s.until(`it is ${type}`, () => condition(type) !== undefined, minutes(10))
+    s.until(`the Job is ${type}`, () => condition(type) !== undefined, minutes(10))
     return job().status
   }
   const failOdd = 'exit $(expr $JOB_COMPLETION_INDEX % 2)'
@@ -91,7 +91,7 @@ describe('[sig-apps] Job', () => {
     const podFailurePolicy = { rules: [{ action: 'Ignore', onPodConditions }] }
     const more = { parallelism: 1, completions: 1, completionMode: 'NonIndexed', backoffLimit: 0 }
     create('sleep 30', { ...more, podFailurePolicy })
-    s.until('it runs', () => podsOf().some(isReady))
+    s.until('the pod is ready', () => podsOf().some(isReady))
     const name = podsOf()[0]?.metadata.name ?? ''
     const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name } }
     s.send({ method: 'POST', path: s.path('pods', `${name}/eviction`), body })
@@ -106,13 +106,13 @@ describe('[sig-apps] Job', () => {
 
   it('should adopt matching orphans and release non-matching pods [Conformance]', () => {
     create('sleep 10000', { completions: 2, completionMode: 'NonIndexed' })
-    s.until('two run', () => podsOf().filter(isReady).length === 2)
+    s.until('two pods are ready', () => podsOf().filter(isReady).length === 2)
     const name = podsOf()[0]?.metadata.name ?? ''
     const owner = () => s.pod(name).metadata.ownerReferences?.[0]?.uid
     s.patch('pods', name, { metadata: { ownerReferences: null } })
-    s.until('it is adopted', () => owner() === job().metadata.uid)
+    s.until('the pod is adopted', () => owner() === job().metadata.uid)
     s.patch('pods', name, { metadata: { labels: null } })
-    s.until('it is released', () => owner() === undefined)
+    s.until('the pod is released', () => owner() === undefined)
   })
 })
 
@@ -138,7 +138,7 @@ describe('[sig-apps] Deployment', () => {
 
   it('deployment should support proportional scaling [Conformance]', () => {
     create(10, { type: 'RollingUpdate', rollingUpdate: { maxSurge: 3, maxUnavailable: 2 } })
-    s.until('ten are ready', () => deployment()?.status?.availableReplicas === 10)
+    s.until('ten replicas are available', () => deployment()?.status?.availableReplicas === 10)
     change({ template: { spec: { containers: [{ name: 'c', image: 'webserver:404' }] } } })
     const sets = () =>
       s.c
@@ -150,7 +150,7 @@ describe('[sig-apps] Deployment', () => {
     s.c.advance(minutes(1))
     expect(sets()).toEqual([5, 8])
     change({ replicas: 30 })
-    s.until('both are scaled', () => sets().join() === '13,20')
+    s.until('both ReplicaSets are scaled', () => sets().join() === '13,20')
   })
 
   it('RollingUpdateDeployment should delete old pods and create new ones [Conformance]', () => {
@@ -164,11 +164,11 @@ describe('[sig-apps] Deployment', () => {
       spec: { replicas: 1, selector: { matchLabels: labels }, template },
     }
     expect(s.send({ method: 'POST', path, body }).status).toBe(201)
-    s.until('the old one runs', () => podsOf('it').some(isReady))
+    s.until('the old pod is ready', () => podsOf('it').some(isReady))
     create(1, {})
     const revision = () => deployment()?.metadata.annotations?.['deployment.kubernetes.io/revision']
-    s.until('it is rolled out', () => revision() === '3546343826724305833')
-    s.until('the old one is gone', () => podsOf('it').length === 1)
+    s.until('the Deployment has a new revision', () => revision() === '3546343826724305833')
+    s.until('the old pod is deleted', () => podsOf('it').length === 1)
   })
 })
 
@@ -186,7 +186,7 @@ it.each([
     const path = `${root}/namespaces/${s.namespace}/${resource}`
     const body = { metadata: { name: 'it' }, spec: { replicas: 2, selector, template } }
     expect(s.send({ method: 'POST', path, body }).status).toBe(201)
-    s.until('two run', () => podsOf('it').filter(isReady).length === 2)
+    s.until('two pods are ready', () => podsOf('it').filter(isReady).length === 2)
     for (const { metadata } of podsOf('it'))
       expect(s.get(s.path('pods', `${metadata.name}/proxy/`)).body).toBe(metadata.name)
   },
@@ -223,47 +223,47 @@ describe('[sig-apps] StatefulSet Basic StatefulSet functionality [StatefulSetBas
 
   it('Scaling should happen in predictable order and halt if any stateful pod is unhealthy [Slow] [Conformance]', () => {
     create(1)
-    s.until('one is ready', () => ready() === 1)
+    s.until('one pod is ready', () => ready() === 1)
     breakProbe('ss-0')
-    s.until('none is ready', () => ready() === 0)
+    s.until('no pod is ready', () => ready() === 0)
     scale(3)
     s.c.advance(seconds(20))
     expect(podsOf('bar')).toHaveLength(1)
     restore('ss-0')
-    s.until('three are ready', () => ready() === 3)
+    s.until('three pods are ready', () => ready() === 3)
     const names = ['ss-0', 'ss-1', 'ss-2']
     names.forEach(breakProbe)
-    s.until('none is ready', () => ready() === 0)
+    s.until('no pod is ready', () => ready() === 0)
     scale(0)
     s.c.advance(seconds(20))
     expect(podsOf('bar')).toHaveLength(3)
     names.forEach(restore)
-    s.until('all are gone', () => podsOf('bar').length === 0)
+    s.until('all pods are deleted', () => podsOf('bar').length === 0)
   })
 
   it('Burst scaling should run to completion even with unhealthy pods [Slow] [Conformance]', () => {
     create(1, { podManagementPolicy: 'Parallel' })
-    s.until('one is ready', () => ready() === 1)
+    s.until('one pod is ready', () => ready() === 1)
     breakProbe('ss-0')
     scale(3)
-    s.until('there are three', () => podsOf('bar').length === 3)
-    s.until('two are ready', () => ready() === 2)
+    s.until('three pods exist', () => podsOf('bar').length === 3)
+    s.until('two pods are ready', () => ready() === 2)
     scale(0)
-    s.until('all are gone', () => podsOf('bar').length === 0)
+    s.until('all pods are deleted', () => podsOf('bar').length === 0)
   })
 
   it('should perform rolling updates and roll backs of template modifications [Conformance]', () => {
     create(3)
-    s.until('three are ready', () => ready() === 3)
+    s.until('three pods are ready', () => ready() === 3)
     breakProbe('ss-1')
-    s.until('two are ready', () => ready() === 2)
+    s.until('two pods are ready', () => ready() === 2)
     const contentType = 'application/strategic-merge-patch+json'
     const image = 'registry.k8s.io/e2e-test-images/httpd:2.4.39-4'
     const template = { spec: { containers: [{ name: 'webserver', image }] } }
     s.send({ method: 'PATCH', path: `${sets()}/ss`, contentType, body: { spec: { template } } })
     restore('ss-1')
     s.until(
-      'all are updated',
+      'all pods are updated',
       () =>
         podsOf('bar')
           .filter(({ spec }) => spec.containers[0]?.image === image)

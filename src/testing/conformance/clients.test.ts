@@ -39,7 +39,7 @@ describe('[sig-apps] CronJob', () => {
 
   it('should not schedule new jobs when ForbidConcurrent [Slow] [Conformance]', () => {
     create({ concurrencyPolicy: 'Forbid' })
-    s.until('one runs', () => jobs().length === 1)
+    s.until('one Job exists', () => jobs().length === 1)
     s.c.advance(minutes(4))
     expect(jobs()).toHaveLength(1)
   })
@@ -52,7 +52,7 @@ it('[sig-scheduling] SchedulerPredicates [Serial] validates that there exists co
     s.create(name, { nodeSelector, containers: [{ args: ['netexec'], ports }] })
   }
   create('pod4', '0.0.0.0')
-  s.until('the first runs', () => s.has('pod4') && isReady(s.pod('pod4')))
+  s.until('the first pod is ready', () => s.has('pod4') && isReady(s.pod('pod4')))
   create('pod5', '127.0.0.1')
   s.c.advance(minutes(5))
   expect(s.pod('pod5').spec.nodeName).toBeUndefined()
@@ -63,7 +63,7 @@ describe('[sig-cli] Kubectl', () => {
     const args = ['logs-generator', '--log-lines-total', '100', '--run-duration', '20s']
     s.create('it', { restartPolicy: 'Never', containers: [{ args }] })
     s.until(
-      'it speaks',
+      'the pod has logged a line',
       () => s.has('it') && s.log('it').includes('/api/v1/namespaces/kube-system'),
     )
     expect(s.log('it', 'c', { tailLines: '1' }).match(/\n/g)).toHaveLength(1)
@@ -84,7 +84,7 @@ describe('[sig-cli] Kubectl', () => {
     expect(post(s.path('replicationcontrollers'), body).status).toBe(201)
   }
   const shown = (count: number) =>
-    s.until(`${count} show the picture`, () => {
+    s.until(`${count} pods serve the image name`, () => {
       const pods = s.c.view(PODS).all.filter(({ metadata }) => metadata.namespace === s.namespace)
       const pages = pods.filter(isReady).map(({ metadata }) => {
         const { body } = s.get(s.path('pods', `${metadata.name}/proxy/data.json`))
@@ -123,7 +123,7 @@ describe('[sig-cli] Kubectl', () => {
       201,
     )
     const pod = () => s.c.view(PODS).all.find(({ metadata }) => metadata.namespace === s.namespace)
-    s.until('it is paused', () => s.log(pod()?.metadata.name ?? 'none').includes('Paused'))
+    s.until('the pod logs Paused', () => s.log(pod()?.metadata.name ?? 'none').includes('Paused'))
     for (const [name, port] of [
       ['rm2', 1234],
       ['rm3', 2345],
@@ -131,7 +131,7 @@ describe('[sig-cli] Kubectl', () => {
       s.apply('Service', name, { spec: { selector: labels, ports: [{ port, targetPort: 6379 }] } })
       const slices = () =>
         s.c.view(ENDPOINTSLICES).all.filter(({ metadata }) => metadata.name.startsWith(`${name}-`))
-      s.until(`${name} leads there`, () =>
+      s.until(`${name} has an EndpointSlice with the port`, () =>
         slices().some((slice) => slice.ports?.[0]?.port === 6379),
       )
     }
@@ -160,9 +160,9 @@ describe('[sig-cli] Kubectl', () => {
     start('frontend', 3, ['--backend-port', '6379'], 80)
     const isSaid = (query: string, text: string) => () =>
       JSON.stringify(ask(query).body).includes(text)
-    s.until('it is empty', isSaid('cmd=get&key=messages', 'data'))
-    s.until('it is set', isSaid('cmd=set&key=messages&value=TestEntry', 'Updated'))
-    s.until('it is kept', isSaid('cmd=get&key=messages', 'TestEntry'))
+    s.until('the guestbook responds', isSaid('cmd=get&key=messages', 'data'))
+    s.until('the entry is written', isSaid('cmd=set&key=messages&value=TestEntry', 'Updated'))
+    s.until('the entry is read back', isSaid('cmd=get&key=messages', 'TestEntry'))
   })
 })
 
@@ -188,7 +188,7 @@ it('[sig-storage] PersistentVolumes CSI Conformance should run through the lifec
   }
   for (const path of [`${claims}/pvc`, `${volumes}/pv`]) {
     expect(s.send({ method: 'DELETE', path }).status).toBe(200)
-    s.until(`${path} is gone`, () => s.get(path).status === 404)
+    s.until(`${path} is deleted`, () => s.get(path).status === 404)
   }
 })
 
@@ -221,7 +221,7 @@ it('[sig-node] [DRA] CRUD Tests resource.k8s.io/v1 ResourceClaim [Conformance]',
   expect((s.get(path).body as { items: unknown[] }).items).toHaveLength(0)
 })
 
-it('forwards a port to servers that are spoken to in lines', () => {
+it('forwards a port to servers with line-based protocols', () => {
   const values = { BIND_PORT: '80', EXPECTED_CLIENT_DATA: 'abc', CHUNKS: '10', CHUNK_SIZE: '10' }
   const env = Object.entries({ ...values, CHUNK_INTERVAL: '100' }).map(([name, value]) => ({
     name,
@@ -237,7 +237,7 @@ it('forwards a port to servers that are spoken to in lines', () => {
       for (const bytes of parts) connection.send({ type: 'bytes', channel: 1, bytes })
       connection.send({ type: 'end', channel: 1 })
     })
-    s.until('it is over', () => frames.some(({ type }) => type === 'end'))
+    s.until('the connection is closed', () => frames.some(({ type }) => type === 'end'))
     return frames.map((frame) => (frame.type === 'bytes' ? frame.bytes : '')).join('')
   }
   expect(talk(80, 'abc')).toBe('x'.repeat(100))

@@ -37,7 +37,7 @@ describe('[sig-api-machinery] ResourceQuota', () => {
   const used = (resource: string, name = 'it') => quota(name)?.status?.used?.[resource]
   const create = (name = 'it', more: object = {}) => {
     s.apply('ResourceQuota', name, { spec: { hard, ...more } })
-    s.until('it is counted', () => quota(name)?.status?.hard?.pods === '5')
+    s.until('the quota has a status', () => quota(name)?.status?.hard?.pods === '5')
   }
 
   it('should create a ResourceQuota and ensure its status is promptly calculated. [Conformance]', () => {
@@ -71,9 +71,9 @@ describe('[sig-api-machinery] ResourceQuota', () => {
       const [root, plural] = place.split(' ')
       const path = `${root}/namespaces/${s.namespace}/${plural}`
       expect(post(path, { metadata: { name: 'one' }, ...fields }).status).toBe(201)
-      s.until('it counts', () => Number(used(resource)) === before + 1)
+      s.until('the quota usage rises', () => Number(used(resource)) === before + 1)
       s.send({ method: 'DELETE', path: `${path}/one` })
-      s.until('it counts no more', () => Number(used(resource)) === before)
+      s.until('the quota usage is released', () => Number(used(resource)) === before)
     })
   }
 
@@ -87,14 +87,14 @@ describe('[sig-api-machinery] ResourceQuota', () => {
     const requests = { cpu: '500m', memory: '252Mi', 'ephemeral-storage': '30Gi' }
     const path = s.path('pods')
     expect(post(path, { metadata: { name: 'one' }, spec: asking(requests) }).status).toBe(201)
-    s.until('it counts', () => used('cpu') === '500m' && used('memory') === '252Mi')
+    s.until('the quota usage rises', () => used('cpu') === '500m' && used('memory') === '252Mi')
     const second = post(path, {
       metadata: { name: 'two' },
       spec: asking({ cpu: '600m', memory: '1Mi' }),
     })
     expect(second.status).toBe(403)
     s.send({ method: 'DELETE', path: s.path('pods', 'one'), query: { gracePeriodSeconds: '0' } })
-    s.until('it counts no more', () => used('cpu') === '0' && used('pods') === '0')
+    s.until('the quota usage is released', () => used('cpu') === '0' && used('pods') === '0')
   })
 
   it.each<[string, readonly string[], object, object]>([
@@ -113,14 +113,17 @@ describe('[sig-api-machinery] ResourceQuota', () => {
   ])('%s', (_, scopes, ...specs) => {
     for (const [i, scope] of scopes.entries())
       s.apply('ResourceQuota', `q${i}`, { spec: { hard: { pods: '5' }, scopes: [scope] } })
-    s.until('both are counted', () => used('pods', 'q0') === '0' && used('pods', 'q1') === '0')
+    s.until(
+      'both quotas have a status',
+      () => used('pods', 'q0') === '0' && used('pods', 'q1') === '0',
+    )
     for (const [i, spec] of specs.entries()) {
       const body = { metadata: { name: 'one' }, spec: { containers, ...spec } }
       expect(post(s.path('pods'), body).status).toBe(201)
-      s.until('one counts', () => used('pods', `q${i}`) === '1')
+      s.until('the matching quota counts the pod', () => used('pods', `q${i}`) === '1')
       expect(used('pods', `q${1 - i}`)).toBe('0')
       s.send({ method: 'DELETE', path: s.path('pods', 'one'), query: { gracePeriodSeconds: '0' } })
-      s.until('none counts', () => used('pods', `q${i}`) === '0')
+      s.until('the quota usage is released', () => used('pods', `q${i}`) === '0')
     }
   })
 
@@ -133,7 +136,7 @@ describe('[sig-api-machinery] ResourceQuota', () => {
       status: 200,
       body: { status: { hard: { cpu: '2' } } },
     })
-    s.until('it is put right again', () => quota().status?.hard?.cpu === '1')
+    s.until('the controller restores the status', () => quota().status?.hard?.cpu === '1')
   })
 })
 
@@ -145,9 +148,9 @@ it('[sig-apps] ReplicationController should surface a failure condition on a com
   post(path, { metadata: { name: 'it' }, spec: { replicas: 3, selector: { a: 'b' }, template } })
   const conditions = () =>
     (s.get(`${path}/it`).body as { status: { conditions?: { type: string }[] } }).status.conditions
-  s.until('it fails', () => conditions()?.[0]?.type === 'ReplicaFailure')
+  s.until('the ReplicaFailure condition is set', () => conditions()?.[0]?.type === 'ReplicaFailure')
   s.patch('replicationcontrollers', 'it', { spec: { replicas: 2 } })
-  s.until('it fails no more', () => (conditions() ?? []).length === 0)
+  s.until('the ReplicaFailure condition is removed', () => (conditions() ?? []).length === 0)
 })
 
 it('[sig-scheduling] LimitRange should create a LimitRange with defaults and ensure pod has those defaults applied. [Conformance]', () => {
@@ -188,7 +191,7 @@ describe('[sig-node] RuntimeClass', () => {
   it('should reject a Pod requesting a deleted RuntimeClass [NodeConformance] [Conformance]', () => {
     post(classes, { metadata: { name: 'gone' }, handler: 'runc' })
     s.send({ method: 'DELETE', path: `${classes}/gone` })
-    s.until('it is refused', () => run('gone').status === 403)
+    s.until('the pod is rejected', () => run('gone').status === 403)
   })
 
   it('should schedule a Pod requesting a RuntimeClass and initialize its Overhead [NodeConformance] [Conformance]', () => {
@@ -196,7 +199,7 @@ describe('[sig-node] RuntimeClass', () => {
     post(classes, { metadata: { name: 'heavy' }, handler: 'runc', overhead })
     s.c.advance(seconds(1))
     expect(run('heavy').body).toMatchObject({ spec: { overhead: overhead.podFixed } })
-    s.until('it is scheduled', () => s.has('it') && s.pod('it').spec.nodeName !== undefined)
+    s.until('the pod is scheduled', () => s.has('it') && s.pod('it').spec.nodeName !== undefined)
   })
 })
 
@@ -290,7 +293,7 @@ it('[sig-node] Pods Extended (pod generation) Pod Generation pod generation shou
   expect(metadata.generation).toBe(1)
   const read = () => s.get(s.path('pods', 'it')).body as Pod
   const put = (change: (pod: Pod) => Pod) => {
-    // Its kubelet may write in between.
+    // Retry on a conflict: the kubelet may update the pod between the read and the write.
     for (;;) {
       const path = s.path('pods', 'it')
       const { status, body } = s.send({ method: 'PUT', path, body: change(read()) })
@@ -305,12 +308,12 @@ it('[sig-node] Pods Extended (pod generation) Pod Generation pod generation shou
     effect: 'NoSchedule',
     tolerationSeconds: undefined,
   }
-  // The suite sends only its own: what admission had added comes back.
+  // Like the upstream test, send only the new toleration. Admission adds the default ones back.
   expect(put((pod) => ({ ...pod, spec: { ...pod.spec, tolerations: [toleration] } }))).toBe(2)
   expect(put((pod) => ({ ...pod, spec: { ...pod.spec, activeDeadlineSeconds: 1000 } }))).toBe(3)
   expect(put((pod) => ({ ...pod, metadata: { ...pod.metadata, labels: { a: 'b' } } }))).toBe(3)
   s.until(
-    'it is observed',
+    'the kubelet observes the generation',
     () => s.c.view(PODS).get(`${s.namespace}/it`)?.status.observedGeneration === 3,
   )
 })
@@ -331,7 +334,7 @@ it('[sig-api-machinery] Servers with support for API chunking should support con
   }
   const { items, metadata } = list().body as List
   expect([items.length, metadata.remainingItemCount]).toEqual([40, 20])
-  s.until('its version is gone', () => list(metadata.continue).status === 410, minutes(15))
+  s.until('the continue token expires', () => list(metadata.continue).status === 410, minutes(15))
   const { metadata: late } = list(metadata.continue).body as List
   const rest = list(late.continue).body as List
   expect([rest.items.length, rest.metadata.continue ?? '']).toEqual([20, ''])
@@ -351,11 +354,12 @@ it('[sig-apps] Daemon set [Serial] should update pod when spec was updated and u
       .all.filter(
         ({ metadata }) => metadata.namespace === s.namespace && !metadata.deletionTimestamp,
       )
-  s.until('both run', () => pods().filter(isReady).length === 2)
+  s.until('both pods are ready', () => pods().filter(isReady).length === 2)
   const revisions = () =>
     (s.get(`${apps}/controllerrevisions`).body as { items: { revision: number; data: object }[] })
       .items
-  // The suite compares what Go makes of the template, with its keys in order, byte by byte.
+  // The upstream test compares the revision's data byte by byte with Go's JSON encoding of the
+  // template, which has sorted keys.
   const { spec } = s.get(`${apps}/daemonsets/it`).body as { spec: { template: object } }
   const patch = { spec: { template: { $patch: 'replace', ...spec.template } } }
   const inOrder = (_: string, value: unknown) =>
@@ -368,7 +372,7 @@ it('[sig-apps] Daemon set [Serial] should update pod when spec was updated and u
   const body = { spec: { template: { spec: { containers: [next] } } } }
   s.send({ method: 'PATCH', path: `${apps}/daemonsets/it`, contentType, body })
   s.until(
-    'both are new',
+    'both pods are updated',
     () =>
       pods().filter((pod) => isReady(pod) && pod.spec.containers[0]?.image === next.image)
         .length === 2,
@@ -391,7 +395,7 @@ it('[sig-network] Service endpoints latency should not be very high [Conformance
       spec: { ports: [{ port: 80 }], selector: labels },
     })
     const endpoints = () => s.get(s.path('endpoints', name)).body as { subsets?: unknown[] }
-    s.until('it has endpoints', () => (endpoints().subsets ?? []).length > 0)
+    s.until('the Service has endpoints', () => (endpoints().subsets ?? []).length > 0)
     expect(s.c.now - began).toBeLessThan(seconds(20))
   }
 })

@@ -29,7 +29,7 @@ function service(name: string, spec: object): Service {
   return found ?? s.c.fail(`no Service ${name}`)
 }
 
-/** Tries as the suite does, until something comes back. */
+/** Retries a command in the client pod until its output is accepted, as the upstream tests do. */
 function reach(command: string, accepts: (text: string) => boolean = (text) => text !== ''): void {
   s.until(command, () => accepts(s.exec('outside', command).stdout.trim()), minutes(2))
 }
@@ -182,13 +182,13 @@ describe('[sig-network] Services', () => {
         const address =
           type === 'NodePort' ? `${nodeIp('worker-1')}:${own?.[0]?.nodePort}` : `${clusterIP}:80`
         if (isSwitched) {
-          s.until('many answer', () => hosts(address).size > 1)
+          s.until('several pods respond', () => hosts(address).size > 1)
           s.patch('services', 'it', { spec: affinity })
         }
-        s.until('one answers', () => hosts(address).size === 1)
+        s.until('only one pod responds', () => hosts(address).size === 1)
         if (!isSwitched) return
         s.patch('services', 'it', { spec: { sessionAffinity: 'None' } })
-        s.until('many answer', () => hosts(address).size > 1)
+        s.until('several pods respond', () => hosts(address).size > 1)
       })
     }
   }
@@ -241,11 +241,11 @@ it('[sig-network] EndpointSliceMirroring should mirror a custom Endpoints resour
   const put = (ip: string) =>
     s.apply('Endpoints', 'it', { subsets: [{ addresses: [{ ip }], ports }] })
   put('10.1.2.3')
-  s.until('it is mirrored', () => mirrored().join() === '10.1.2.3')
+  s.until('the address is mirrored', () => mirrored().join() === '10.1.2.3')
   put('10.2.3.4')
-  s.until('it is mirrored', () => mirrored().join() === '10.2.3.4')
+  s.until('the address is mirrored', () => mirrored().join() === '10.2.3.4')
   s.send({ method: 'DELETE', path: s.path('endpoints', 'it') })
-  s.until('nothing is left', () => mirrored().length === 0)
+  s.until('the mirrored slice is deleted', () => mirrored().length === 0)
 })
 
 it('[sig-network] HostPort validates that there is no conflict between pods with same hostPort but different hostIP and protocol [LinuxOnly] [Conformance]', () => {
@@ -349,7 +349,9 @@ describe('[sig-network] Proxy version v1', () => {
 describe('[sig-network] DNS', () => {
   const mounts = { volumeMounts: [{ name: 'results', mountPath: '/results' }] }
 
-  /** Runs commands that leave a file for each name that they find; waits for all of them. */
+  /**
+   * Runs a script that writes a file for each name that it resolves, and waits for all the files.
+   */
   const probe = (script: string, files: readonly string[], more: object = {}, content?: string) => {
     const image = 'registry.k8s.io/e2e-test-images/jessie-dnsutils:1.7'
     const args = [`for i in \`seq 1 600\`; do ${script} sleep 1; done`]
@@ -379,7 +381,7 @@ describe('[sig-network] DNS', () => {
     for (const file of files.flatMap((name) => [name, `j${name}`])) {
       const path = s.path('pods', `it/proxy/results/${file}`)
       s.until(
-        `${file} is there`,
+        `${file} is written`,
         () => {
           const { status, body } = s.get(path)
           return status === 200 && (content === undefined || String(body).trim() === content)
@@ -458,7 +460,7 @@ describe('[sig-network] DNS', () => {
     const ask = (type: string, text: string) => {
       probe(`dig +short ${name} ${type} > /results/it;`, ['it'], {}, text)
       s.send({ method: 'DELETE', path: s.path('pods', 'it'), query: { gracePeriodSeconds: '0' } })
-      s.until('it is gone', () => !s.has('it'))
+      s.until('the pod is deleted', () => !s.has('it'))
     }
     service('dns-test-service-3', { type: 'ExternalName', externalName: 'foo.example.com' })
     ask('CNAME', 'foo.example.com.')

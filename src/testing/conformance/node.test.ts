@@ -29,7 +29,7 @@ function remove(name: string, grace?: number): void {
   const query: { [name: string]: string } =
     grace === undefined ? {} : { gracePeriodSeconds: String(grace) }
   s.send({ method: 'DELETE', path: s.path('pods', name), query })
-  s.until(`${name} is gone`, () => !s.has(name))
+  s.until(`${name} is deleted`, () => !s.has(name))
 }
 
 function update(name: string, body: object): void {
@@ -58,7 +58,7 @@ describe('[sig-node] Containers', () => {
     ],
   ])('%s', (_, container, text) => {
     s.create('it', { restartPolicy: 'Never', containers: [container] })
-    s.until('it speaks', () => s.has('it') && s.log('it').includes(text))
+    s.until('the container logs the expected text', () => s.has('it') && s.log('it').includes(text))
   })
 })
 
@@ -127,7 +127,7 @@ while true; do sleep 1; done
     it(`on terminated container should report termination message ${what} ${everywhere}`, () => {
       s.create('it', { restartPolicy: 'Never', containers: [script(text, more)] })
       const phase = text.endsWith('false') ? 'Failed' : 'Succeeded'
-      s.until(`it has ${phase}`, phaseIs('it', phase))
+      s.until(`the pod is ${phase}`, phaseIs('it', phase))
       expect(stateOf('it')?.state?.terminated?.message).toBe(message)
     })
   }
@@ -167,7 +167,7 @@ describe('[sig-node] Variable Expansion', () => {
     const container = { image: busybox, env: [{ name: 'POD_NAME', value }], volumeMounts: mounts }
     s.create('it', { volumes, containers: [container] })
     s.until(
-      'it is refused',
+      'the container cannot be created',
       () => s.has('it') && stateOf('it')?.state?.waiting?.reason === 'CreateContainerConfigError',
     )
   })
@@ -177,7 +177,7 @@ describe('[sig-node] Variable Expansion', () => {
     s.c.advance(minutes(1))
     expect(s.pod('it').status.phase).toBe('Pending')
     update('it', { metadata: { annotations: { mysubpath: 'mypath' } } })
-    s.until('it runs', phaseIs('it', 'Running'))
+    s.until('the pod is Running', phaseIs('it', 'Running'))
     remove('it')
   })
 
@@ -212,7 +212,9 @@ describe('[sig-node] Container Lifecycle Hook when create a pod with lifecycle h
         const image = how === 'http' ? 'registry.k8s.io/pause:3.10.1' : agnhost
         s.start('it', { containers: [{ image, lifecycle: { [hook]: action } }] })
         if (when === 'prestop') remove('it', 15)
-        s.until('the hook was heard', () => s.log('server', 'c').includes(`GET ${path}`))
+        s.until('the server receives the hook request', () =>
+          s.log('server', 'c').includes(`GET ${path}`),
+        )
       })
     }
   }
@@ -301,7 +303,7 @@ describe('[sig-node] Security Context', () => {
   })
 })
 
-it('gives a user the groups that its image names, beside those of the pod', () => {
+it("gives a user the groups from its image, in addition to the pod's supplemental groups", () => {
   const securityContext = { runAsUser: 1000, supplementalGroups: [60_000] }
   const container = { command: ['bash', '-c', 'id -G; ls -d /uploads'] }
   expect(s.run('it', { securityContext, containers: [container] })).toBe(
@@ -335,15 +337,15 @@ describe('[sig-node] Ephemeral Containers [NodeConformance]', () => {
   it('will start an ephemeral container in an existing pod [Conformance]', () => {
     s.start('it', { containers: [script('sleep 10000')] })
     expect(add('debugger', 'PATCH').status).toBe(200)
-    s.until('it speaks', polo('debugger'))
+    s.until('the container logs the expected text', polo('debugger'))
   })
 
   it('should update the ephemeral containers in an existing pod [Conformance]', () => {
     s.start('it', { containers: [script('sleep 10000')] })
     expect(add('debugger', 'PATCH').status).toBe(200)
-    s.until('it speaks', polo('debugger'))
+    s.until('the container logs the expected text', polo('debugger'))
     expect(add('debugger2', 'PUT').status).toBe(200)
-    s.until('the other speaks', polo('debugger2'))
+    s.until('the second container logs the expected text', polo('debugger2'))
   })
 })
 
@@ -363,17 +365,17 @@ describe('[sig-node] Probing container', () => {
   it(`should be restarted with a GRPC liveness probe ${everywhere}`, () => {
     const probe = { grpc: { port: 2333 }, initialDelaySeconds: 10, failureThreshold: 1 }
     s.start('it', { containers: [{ args: ['grpc-health-checking'], livenessProbe: probe }] })
-    s.until('it restarts', () => (stateOf('it')?.restartCount ?? 0) > 0)
+    s.until('the container restarts', () => (stateOf('it')?.restartCount ?? 0) > 0)
   })
 })
 
-it('restarts a container whose gRPC server says that it serves no more', () => {
+it('restarts a container whose gRPC health service reports NOT_SERVING', () => {
   const livenessProbe = { grpc: { port: 5000 }, periodSeconds: 1, failureThreshold: 1 }
   const args = ['grpc-health-checking', '--delay-unhealthy-sec=20']
   s.start('it', { containers: [{ args, livenessProbe }] })
   s.c.advance(seconds(10))
   expect(stateOf('it')?.restartCount).toBe(0)
-  s.until('it restarts', () => (stateOf('it')?.restartCount ?? 0) > 0)
+  s.until('the container restarts', () => (stateOf('it')?.restartCount ?? 0) > 0)
 })
 
 describe('[sig-node] Pods', () => {
@@ -435,14 +437,14 @@ describe('[sig-node] Pod InPlace Resize Container', () => {
 
   const verify = (all: readonly Amounts[]) => {
     const statuses = () => s.pod('it').status.containerStatuses ?? []
-    s.until('it is resized', () =>
+    s.until('the containers are resized', () =>
       all.every((amounts, i) => {
         const { limits, requests } = statuses()[i]?.resources ?? {}
         const wanted = resourcesOf(amounts)
         return limits?.cpu === wanted.limits.cpu && requests?.memory === wanted.requests.memory
       }),
     )
-    s.until('nothing is left to do', () =>
+    s.until('no resize is pending', () =>
       (s.pod('it').status.conditions ?? []).every(({ type }) => !type.startsWith('PodResize')),
     )
     for (const [i, name] of names(all).entries()) {
@@ -536,7 +538,7 @@ describe('[sig-node] Pod InPlace Resize Container', () => {
       body: { spec: { containers } },
     })
     expect([status, body]).toEqual([200, expect.anything()])
-    s.until('all have it', () =>
+    s.until('all containers are resized', () =>
       wanted.every((resources, i) => {
         const own = s.pod('it').status.containerStatuses?.[i]?.resources
         return own?.limits?.cpu === resources.limits?.cpu

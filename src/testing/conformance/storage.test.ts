@@ -85,7 +85,7 @@ describe('[sig-storage] EmptyDir volumes', () => {
         script('echo hello > /pod-data/shared.txt', '/pod-data'),
       ],
     })
-    s.until('it runs', () => s.has('it') && s.pod('it').status.phase === 'Running')
+    s.until('the pod is Running', () => s.has('it') && s.pod('it').status.phase === 'Running')
     expect(s.exec('it', 'cat /usr/share/volumeshare/shared.txt', 'c').stdout).toBe('hello\n')
   })
 })
@@ -101,7 +101,7 @@ interface Given {
 }
 type Make = (name: string, given?: Given) => Source
 
-/** Four kinds of volumes with the data of a ConfigMap or Secret. */
+/** The four kinds of volume that project the data of a ConfigMap or Secret. */
 const sources: readonly (readonly [title: string, kind: string, make: Make])[] = [
   ['ConfigMap', 'ConfigMap', (name, given) => ({ configMap: { name, ...given } as object })],
   ['Secrets', 'Secret', (secretName, given) => ({ secret: { secretName, ...given } as object })],
@@ -216,9 +216,9 @@ for (const [title, kind, source] of sources) {
       put(kind, 'given', { 'data-1': 'value-1' })
       const args = ['--break_on_expected_content=false', '--file_content_in_loop=/etc/v/data-1']
       s.start('it', { volumes: [{ name: 'v', ...source('given') }], containers: [mounting(args)] })
-      s.until('the old value', () => s.log('it').includes('value-1'))
+      s.until('the old value is logged', () => s.log('it').includes('value-1'))
       put(kind, 'given', { 'data-1': 'value-2' })
-      s.until('the new value', () => s.log('it').includes('value-2'))
+      s.until('the new value is logged', () => s.log('it').includes('value-2'))
     })
   })
 }
@@ -319,11 +319,13 @@ for (const title of titles) {
         const args = ['--break_on_expected_content=false', `--file_content_in_loop=${file}`]
         const spec = { volumes: [{ name: 'v', ...source(item) }], containers: [mounting(args)] }
         s.start('it', spec, { [what]: { key1: 'value1', key2: 'value2' } })
-        s.until('the old ones', () => s.log('it').includes('key1="value1"\nkey2="value2"\n'))
+        s.until('the old values are logged', () =>
+          s.log('it').includes('key1="value1"\nkey2="value2"\n'),
+        )
         const contentType = 'application/merge-patch+json'
         const body = { metadata: { [what]: { key3: 'value3' } } }
         s.send({ method: 'PATCH', path: s.path('pods', 'it'), contentType, body })
-        s.until('the new one', () => s.log('it').includes('key3="value3"\n'))
+        s.until('the new value is logged', () => s.log('it').includes('key3="value3"\n'))
       })
     }
   })

@@ -1,3 +1,5 @@
+// The fixture for tests ported from Kubernetes' conformance suite. Its upstream counterpart is
+// `test/e2e/framework`.
 import type { Container, Pod, PodSpec } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
 import type { KubeObject } from '../../api/object'
@@ -13,9 +15,9 @@ export const busybox = 'registry.k8s.io/e2e-test-images/busybox:1.37.0-1'
 export interface Ran {
   readonly stdout: string
   readonly stderr: string
-  /** Undefined: it still runs, or never ran. */
+  /** The command's exit code. Undefined if the exec stream never opened. */
   readonly code: number | undefined
-  /** Why there was nothing to run. */
+  /** The API server's error message if the exec request was rejected. Undefined otherwise. */
   readonly refusal: string | undefined
 }
 
@@ -26,7 +28,7 @@ type Meta = Partial<KubeObject['metadata']>
 
 const longEnough = minutes(5)
 
-/** A cluster for what Kubernetes' own conformance tests do, each in a namespace of its own. */
+/** A cluster shared by the conformance tests of one file. Each test runs in its own namespace. */
 export class Suite {
   readonly c: Scenario = scenario({ masters: 1, workers: 2 })
   namespace = 'default'
@@ -36,7 +38,7 @@ export class Suite {
     this.c.boot()
   }
 
-  /** Begins a test. */
+  /** Deletes the previous test's namespace and creates a new one. Call it before each test. */
   enter(): void {
     const previous = this.namespace
     if (previous !== 'default') this.c.delete(NAMESPACES, previous)
@@ -57,7 +59,10 @@ export class Suite {
     this.c.apply(object as KubeObject)
   }
 
-  /** Makes a pod whose containers are agnhost's unless they say otherwise. */
+  /**
+   * Creates a pod. Its containers default to the agnhost image and to the names `c`, `c1` and so
+   * on.
+   */
   create(name: string, { containers, ...spec }: Spec, metadata: Meta = {}): void {
     const named = (container: Partial<Container>, i: number) => ({
       name: i === 0 ? 'c' : `c${i}`,
@@ -80,18 +85,21 @@ export class Suite {
     this.c.until(what, holds, within)
   }
 
-  /** Makes a pod and waits until it is ready. */
+  /** Creates a pod and waits until it is Ready. */
   start(name: string, spec: Spec, metadata: Meta = {}): Pod {
     this.create(name, spec, metadata)
     this.until(`${name} is ready`, () => this.has(name) && isReady(this.pod(name)))
     return this.pod(name)
   }
 
-  /** Makes a pod and waits until it has ended; gives what its containers have written. */
+  /**
+   * Creates a pod, waits until it terminates, and returns its containers' logs. Fails the test if
+   * the pod fails.
+   */
   run(name: string, spec: Spec, metadata: Meta = {}): string {
     this.create(name, { restartPolicy: 'Never', ...spec }, metadata)
     const isOver = () => /^(Succeeded|Failed)$/.test(this.pod(name).status.phase ?? '')
-    this.until(`${name} is over`, () => this.has(name) && isOver())
+    this.until(`${name} has terminated`, () => this.has(name) && isOver())
     const { containers } = this.pod(name).spec
     const text = containers.map((container) => this.log(name, container.name)).join('')
     if (this.pod(name).status.phase === 'Failed') this.c.fail(`${name} failed: ${text}`)
@@ -116,7 +124,10 @@ export class Suite {
     return this.c.answer(request)
   }
 
-  /** Changes an object by a merge patch. */
+  /**
+   * Applies a JSON merge patch to a core object in the test's namespace, and fails the test if it
+   * is rejected.
+   */
   patch(kind: string, name: string, body: object): ApiResponse {
     const contentType = 'application/merge-patch+json'
     const answer = this.send({ method: 'PATCH', path: this.path(kind, name), contentType, body })
@@ -139,7 +150,7 @@ export class Suite {
     this.c.inject('test.exec', () =>
       this.c.cluster.outside.connect(request, (frame) => frames.push(frame)),
     )
-    this.until(`an answer to ${command}`, () => frames.at(-1)?.type === 'done')
+    this.until(`exec of ${command} finishes`, () => frames.at(-1)?.type === 'done')
     const last = frames.at(-1)
     const status = (last?.type === 'done' ? last.response.body : undefined) as {
       readonly status?: string

@@ -23,7 +23,10 @@ beforeAll(async () => {
 
 afterAll(() => cluster.close())
 
-/** As the suite's client in Go does, which always names the same Origin. */
+/**
+ * Opens a WebSocket like the upstream suite's Go client, which always sends the same Origin.
+ * Resolves to all the messages received.
+ */
 function messages(path: string, protocol: string): Promise<readonly string[]> {
   const headers = { 'user-agent': 'e2e.test/v1.36.0 (linux/amd64)' }
   const options = { origin: 'http://localhost', headers }
@@ -39,7 +42,7 @@ function messages(path: string, protocol: string): Promise<readonly string[]> {
 it('[sig-node] Pods should support remote command execution over websockets [NodeConformance] [Conformance]', async () => {
   const query = 'stderr=1&stdout=1&container=main&command=echo&command=remote+execution+test'
   const heard = await messages(`exec?${query}`, 'channel.k8s.io')
-  // Nothing but output comes, on its channel.
+  // The only message with a payload is the output, prefixed with the stdout channel number.
   expect(heard.filter((text) => text.length > 1).join('')).toBe('\u0001remote execution test\n')
 })
 
