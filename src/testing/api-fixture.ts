@@ -14,7 +14,7 @@ const epochMs = Date.UTC(2026, 0, 1)
 export const admin: Identity = { user: 'kubernetes-admin', groups: ['system:masters'] }
 
 export interface ApiFixtureOptions {
-  /** Masters, each with an etcd member and an API server: 1 unless given. */
+  /** The number of masters, each with an etcd member and an API server. Defaults to 1. */
   readonly masters?: number
   readonly seed?: number
   readonly latencyMicros?: Micros
@@ -22,40 +22,49 @@ export interface ApiFixtureOptions {
 
 export interface ApiFixture {
   readonly sim: Simulation
-  /** `master-1` …, in order. */
+  /** The master machines, in order from `master-1`. */
   readonly masters: readonly Machine[]
-  /** The machine the client runs on. */
+  /** The machine that the test's API client runs on. */
   readonly clientMachine: Machine
-  /** Environment of the client's process, for informers, recorders and the like. */
+  /** The environment of the client process, for informers, event recorders and similar. */
   readonly env: ProcessEnv
-  /** As `kubernetes-admin`, to the first master's server. */
+  /** A client of the first master's API server, authenticated as `kubernetes-admin`. */
   readonly client: ApiClient
-  /** To one master's server (from 0), as anybody. */
+  /**
+   * Creates a client of the API server on the master with this zero-based index. The identity
+   * defaults to the administrator.
+   */
   clientOf(master: number, identity?: Identity): ApiClient
-  /** Runs a task of the client's process to its end, at most `within` (60 s) of virtual time. */
+  /**
+   * Runs a task in the client process and returns its result. Throws after `timeout` of virtual
+   * time, 60 s by default.
+   */
   runTask<T>(task: Task<T>, within?: Micros): T
-  /** Lets virtual time pass. */
+  /** Advances virtual time. */
   advance(by: Micros): void
-  /** Advances in steps of 100 ms until the condition holds; throws when it does not within a time. */
+  /**
+   * Advances in steps of 100 ms until the condition holds. Throws after `timeout`, 60 s by default.
+   */
   until(condition: () => boolean, within?: Micros): void
-  /** Starts a master's etcd member again after its process ended. */
+  /** Restarts a master's etcd member after its process has exited. */
   startEtcd(master: number): void
-  /** Starts another process on the client's machine, or on a machine of its own. */
+  /** Starts a process on the named machine, or by default on the client's machine. */
   start(name: string, factory: ProcessFactory, machine?: string): void
 }
 
 /**
- * A Simulation with etcd and API servers, booted and ready, and a machine for a client. Use:
+ * Creates a simulation with etcd, API servers and a client machine, and waits until the servers are
+ * ready.
  *
  * ```ts
- * const api = apiFixture()                     // 1 master; { masters: 3 } for three
+ * const api = apiFixture() // One master; pass { masters: 3 } for three.
  * const pod = api.runTask(api.client.create(PODS, { metadata: { … }, spec: { … } }))
  * api.start('kube-scheduler', (env) => new Scheduler(env, …))
- * api.until(() => …)                           // or api.advance(seconds(5))
+ * api.until(() => …) // Or api.advance(seconds(5)).
  * ```
  *
- * Namespaces `default` and `kube-system` exist. No controllers run: a pod needs its namespace's
- * `default` ServiceAccount; `createServiceAccount(api)` makes it.
+ * The namespaces `default` and `kube-system` exist. No controllers run, so call
+ * `createServiceAccount(api)` before creating a pod.
  */
 export function apiFixture(options: ApiFixtureOptions = {}): ApiFixture {
   const { masters: count = 1, seed = 1, latencyMicros = 500 } = options
@@ -104,7 +113,7 @@ export function apiFixture(options: ApiFixtureOptions = {}): ApiFixture {
   }
 }
 
-/** The `default` ServiceAccount of a namespace, which pods need. */
+/** Creates a namespace's `default` ServiceAccount, which admission requires for pods. */
 export function createServiceAccount(api: ApiFixture, namespace = 'default'): void {
   const body = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default' } }
   const path = `/api/v1/namespaces/${namespace}/serviceaccounts`

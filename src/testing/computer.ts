@@ -18,19 +18,19 @@ import { inputOf, outputTo } from '../userland/shell/streams'
 interface Ran {
   readonly stdout: string
   readonly stderr: string
-  /** Undefined: it has not ended. */
+  /** The command's exit code. Undefined if it was still running at the timeout. */
   readonly code: number | undefined
-  /** Virtual seconds that it took. */
+  /** How long the command ran, in seconds of virtual time. */
   readonly seconds: number
 }
 
-/** A command that was started, as it is now. */
+/** A live view of a started command's output and exit code. */
 export interface Started {
   readonly stdout: string
   readonly stderr: string
   readonly code: number | undefined
   readonly endedAt?: Micros | undefined
-  /** Missing: it could not be started. */
+  /** The command's process. Undefined if the command could not be started. */
   readonly process: RunningProcess | undefined
 }
 
@@ -39,12 +39,15 @@ export interface RunOptions {
   readonly variables?: { readonly [name: string]: string }
   readonly user?: User
   readonly folder?: string
-  /** How long to wait for its end. */
+  /**
+   * How long `run` waits for the command to exit (default 600 s), or `boot` lets it run (default 1
+   * s).
+   */
   readonly patience?: Micros
   readonly signal?: { readonly name: Signal; readonly after: Micros }
 }
 
-/** A computer without a network on which a test runs programs, in virtual time. */
+/** A computer on which a test runs programs in virtual time. By default it has no network. */
 export class TestComputer {
   readonly computer: Computer
   readonly #sim = new Simulation({ seed: 1, epochMs: Date.UTC(2026, 0, 1), latencyMicros: 1 })
@@ -88,7 +91,10 @@ export class TestComputer {
     this.computer = computer
   }
 
-  /** Runs a command by its words, as the kernel would. */
+  /**
+   * Executes a command from its argument list, without a shell, and waits until it exits or times
+   * out.
+   */
   run(args: readonly string[], options: RunOptions = {}): Ran {
     const began = this.#sim.now
     const started = this.start(args, options)
@@ -104,7 +110,7 @@ export class TestComputer {
     return { stdout, stderr, code, seconds: (endedAt - began) / 1_000_000 }
   }
 
-  /** Starts a command that may go on: what it prints and how it ends is seen later. */
+  /** Starts a command without waiting for it. The result is updated as virtual time advances. */
   start(args: readonly string[], options: RunOptions = {}): Started {
     const { computer } = this
     const files = computer.files.for(options.user ?? root, options.folder)
@@ -128,7 +134,8 @@ export class TestComputer {
       errors: outputTo((bytes) => {
         stderr += bytes
       }),
-      // Not the first process: that one is deaf to signals.
+      // With a parent, the command is not treated as PID 1, which ignores signals that it doesn't
+      // handle.
       parent: 1,
     })
     process?.exited.onDone(() => {

@@ -6,17 +6,22 @@ import type { Clock } from '../sim/process'
 import type { Micros } from '../sim/time'
 import { type ApiFixture, apiFixture } from './api-fixture'
 
-/** For tests: an API server, the controllers, and nodes that pretend to run pods. */
+/**
+ * A fixture for controller tests: an API server, the controller manager, and fake nodes that report
+ * pods as running.
+ */
 export interface Lab extends ApiFixture {
   readonly nodes: FakeNodes
-  /** Objects in the namespace `default`. */
+  /** Lists the objects of a resource in the `default` namespace. */
   list<T extends KubeObject>(ref: ResourceRef<T>): readonly T[]
   get<T extends KubeObject>(ref: ResourceRef<T>, name: string): T
   create<T extends KubeObject>(ref: ResourceRef<T>, name: string, spec: object): void
   patch<T extends KubeObject>(ref: ResourceRef<T>, name: string, spec: object): void
-  /** `Type Reason Message` of the events about an object, in the order of their coming. */
+  /**
+   * Returns the Events about an object as `Type Reason Message`, in the order of their last write.
+   */
   events(name: string): readonly string[]
-  /** Microseconds since 1970. */
+  /** Returns the simulated wall-clock time, in microseconds since the Unix epoch. */
   wall(): Micros
 }
 

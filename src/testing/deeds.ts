@@ -19,7 +19,7 @@ const web = (replicas: number, image: string) => ({
   },
 })
 
-/** Something that people do over the API. */
+/** Returns a random API write that a user might send. */
 export function write(random: Random): ApiRequest {
   const replicas = random.below(6)
   const quota = { apiVersion: 'v1', kind: 'ResourceQuota', metadata: { name: 'few' } }
@@ -57,7 +57,7 @@ export function write(random: Random): ApiRequest {
   return requests[random.below(requests.length)] as ApiRequest
 }
 
-/** Something that happens to machines. */
+/** Returns a random lab command that injects or heals a machine or network fault. */
 export function harm(random: Random, masters: number): LabCommand {
   const master = `master-${random.below(masters) + 1}`
   const worker = `worker-${random.below(2) + 1}`

@@ -1,4 +1,5 @@
-// A run must not depend on its host. The `include` of `tsconfig.engine.json` lists the directories.
+// Checks that engine code uses nothing that makes a run depend on its host. The `include` of
+// `tsconfig.engine.json` lists the directories.
 import fs from 'node:fs'
 import path from 'node:path'
 import ts from 'typescript'
@@ -29,12 +30,15 @@ const bannedGlobals = new Map([
 /** Files that declare interfaces for the hosts to implement. Their types may name `Promise`. */
 const hostInterfaces = ['client/transport.ts', 'lab/lab.ts']
 
-/** Only files that match are parsed. */
+/** A quick filter: only the files that match this pattern are parsed. */
 const suspectWords = new RegExp(
   [...bannedGlobals.keys(), 'async', 'await', 'random', '[lL]ocale'].join('|'),
 )
 
-/** The advice for a node that makes a run depend on its host. Undefined if the node is allowed. */
+/**
+ * Returns the advice for a syntax node that makes a run depend on its host. Undefined if the node
+ * is allowed.
+ */
 function adviceFor(node: ts.Node): string | undefined {
   if (node.kind === ts.SyntaxKind.AsyncKeyword || node.kind === ts.SyntaxKind.AwaitKeyword)
     return useTasks

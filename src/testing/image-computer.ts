@@ -5,7 +5,10 @@ import type { Program } from '../userland/shell/process'
 import { type RunOptions, type Started, TestComputer } from './computer'
 import { LocalNetwork } from './local-network'
 
-/** A container of an image for tests, with what its files name of the programs that are given. */
+/**
+ * A test computer with an image's files and programs. The image's files can also refer to the extra
+ * `programs`.
+ */
 export class ImageComputer extends TestComputer {
   readonly image: Image
 
@@ -20,7 +23,10 @@ export class ImageComputer extends TestComputer {
     this.image = image
   }
 
-  /** Starts what a pod would, with its `args` in the place of the image's; then a second passes. */
+  /**
+   * Starts the image's entrypoint as a pod would, with `args` replacing the image's `cmd`. Then
+   * advances time by `options.timeout`, 1 s by default.
+   */
   boot(args: readonly string[] = this.image.cmd, options: RunOptions = {}): Started {
     const variables = { ...this.image.variables, ...options.variables }
     const folder = this.image.workingDir ?? '/'

@@ -15,14 +15,14 @@ import { RequestChain } from '../userland/net/request-chain'
 type Protocol = Transport
 
 /**
- * A network for tests: a computer that reaches itself, and others by their names. An answer takes no
- * time. A fault in the place of a computer is what comes of asking for it.
+ * A network for tests, on which a computer reaches itself and other computers by name, with no
+ * latency. If `others` maps a name to an error, requests to that name fail with the error.
  */
 export class LocalNetwork implements Network {
   readonly address: string
   readonly #others: { readonly [name: string]: LocalNetwork | NetworkError }
   readonly #services = new Map<string, { readonly pid: number; readonly service: PortService }>()
-  /** The chain of the current request, which ends proxy loops. Undefined between requests. */
+  /** The chain of the current request, which detects proxy loops. Undefined between requests. */
   #chain: RequestChain | undefined
 
   constructor(

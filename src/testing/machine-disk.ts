@@ -5,7 +5,10 @@ import type { UserFiles } from '../userland/files/file-system'
 import { machineFiles } from '../userland/files/machine-files'
 import { root } from '../userland/files/user'
 
-/** The disk of a running machine, as root sees it. What is done by it is an input of the run. */
+/**
+ * Runs an action on the files of a running machine, as root. The action is an input to the run, so
+ * it affects the trace.
+ */
 export function onDisk<T>(sim: Simulation, machine: Machine, act: (files: UserFiles) => T): T {
   let result: { readonly value: T } | undefined
   const program = (env: ProcessEnv) => ({
@@ -15,6 +18,6 @@ export function onDisk<T>(sim: Simulation, machine: Machine, act: (files: UserFi
     },
   })
   sim.inject('test.disk', () => void machine.host(machine.bootOwner).start('editor', program))
-  if (!result) throw new Error(`${machine.id} has no power`)
+  if (!result) throw new Error(`${machine.id} is powered off`)
   return result.value
 }

@@ -1,7 +1,10 @@
 import { decodeMessages, encodeMessage, headerBits } from '../userland/dns/message'
 import type { PortService } from '../userland/net/network'
 
-/** A name server for tests, which knows these names and their addresses. */
+/**
+ * A DNS server for tests. It serves an A record for each entry of `names`, and NXDOMAIN for other
+ * names.
+ */
 export function nameServer(names: { readonly [name: string]: string }): PortService {
   return {
     name: 'names',

@@ -6,7 +6,10 @@ import { expect, it } from 'vitest'
 
 const src = path.resolve(import.meta.dirname, '..')
 
-/** Files with a finding that is no user's pattern, and why. Each may have one. */
+/**
+ * Files that compile a dynamic pattern that does not come from a user, with the reason. Each file
+ * has exactly one such pattern.
+ */
 const allowed = {
   'api/machinery/names.ts': "a function that anchors the file's own constants",
   'api/machinery/structural.ts': 'patterns of the built-in Gateway API schemas',
@@ -20,7 +23,10 @@ const isRegExpCall = (node: ts.Node): boolean =>
   (ts.isNewExpression(node) || ts.isCallExpression(node)) &&
   /(^|\.)RegExp$/.test(node.expression.getText())
 
-/** The lines that may compile a pattern after the module has loaded, when users' input exists. */
+/**
+ * Returns the lines that may compile a pattern after the module has loaded, when the pattern could
+ * come from a user.
+ */
 function dynamicPatterns(name: string, text: string): number[] {
   const file = ts.createSourceFile(name, text, ts.ScriptTarget.Latest, true)
   const nodes: ts.Node[] = []
@@ -66,7 +72,7 @@ it.each([
   expect(dynamicPatterns('sample.ts', text)).toEqual(lines)
 })
 
-it("compiles no user's pattern with the native RegExp", () => {
+it('compiles no user-supplied pattern with the native RegExp', () => {
   const files = fs
     .readdirSync(src, { recursive: true, encoding: 'utf8' })
     .map((name) => name.replaceAll(path.sep, '/'))

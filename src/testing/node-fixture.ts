@@ -1,3 +1,5 @@
+// A fixture for kubelet and container runtime tests: an API server and one worker, with no
+// scheduler or controllers.
 import type { Event, Node, Pod } from '../api/generated/core-v1'
 import { isReady } from '../api/machinery/conditions'
 import { EVENTS, NODES, PODS } from '../api/resources'
@@ -30,12 +32,16 @@ export function startKubelet(host: MachineHost, more: Partial<KubeletOptions>): 
   )
 }
 
+/** A process that does nothing, which stands in for kube-scheduler in static pods. */
 class Pulse implements Process {
   start() {}
   stop() {}
 }
 
-/** `files`: what lies on the machine beside its system. */
+/**
+ * Boots an API server and one worker, and waits until the Node is Ready. `files` are installed on
+ * the worker in addition to its system files.
+ */
 export function cluster(more: Partial<KubeletOptions> = {}, files?: FileList) {
   const api = apiFixture()
   createServiceAccount(api)
@@ -107,13 +113,16 @@ export const shell = (script: string, more: object = {}) => ({
   containers: [{ name: 'c', image: 'busybox:1.36', command: ['sh', '-c', script], ...more }],
 })
 
-/** All that the containers of a pod have written, those that ended first. */
+/** Returns the logs of all of a pod's containers, including terminated ones, concatenated. */
 export function logOf(runtime: Containerd, podUid: string): string {
   const lines = runtime.pod(podUid).containers.flatMap(({ id }) => runtime.logs(id) ?? [])
   return lines.map(({ text }) => text).join('\n')
 }
 
-/** Runs a command in a pod's first container and tells what it showed and how it ended. */
+/**
+ * Runs a command in a pod's first running container for one second, and returns its combined output
+ * and exit code.
+ */
 export function execIn(
   { api, runtime }: { readonly api: ApiFixture; readonly runtime: () => Containerd },
   name: string,

@@ -21,7 +21,7 @@ import type {
   NetworkResult,
 } from '../userland/net/network'
 
-/** What both of them know of the cluster. */
+/** The Service and EndpointSlice that both proxies route to. */
 interface Backing {
   readonly service: Service
   readonly slice: EndpointSlice
@@ -48,8 +48,8 @@ const route = {
 } as unknown as HTTPRoute
 
 /**
- * ingress-nginx and a Gateway's proxy as pods on a node, told of one Service without an API server:
- * all that comes to either is for the Service `web`.
+ * ingress-nginx and a Gateway proxy as pods on a test node, configured without an API server. Both
+ * route every request to the Service `web`.
  */
 export class ProxyPods {
   readonly #world: TestNetwork
@@ -80,7 +80,7 @@ export class ProxyPods {
     })
   }
 
-  /** Puts both onto the node and tells them what they serve. */
+  /** Adds both proxy pods to the node, and configures them to route to the Service. */
   serve(backing: Backing): void {
     const backends = this.#backends(backing)
     this.#nginx.config = buildNginxConfig({ ...backends, ingresses: [ingress], options: {} })
@@ -135,7 +135,7 @@ export class ProxyPods {
     }
   }
 
-  /** As much of a pod's network as a proxy uses. */
+  /** Implements the part of a pod's `Network` that a proxy uses. */
   #network(which: 'ingress' | 'gateway'): Network {
     const ask = (host: string, port: number, question: NetworkPayload, timeout: Micros) => {
       const outcome = new Future<NetworkResult<HttpResponse>>()

@@ -21,7 +21,10 @@ import { TestComputer } from './computer'
 type Style = 'busybox' | 'gnu'
 const styles: readonly Style[] = ['busybox', 'gnu']
 
-/** What each part begins with; `>` stands before the target of a link. All is of one moment. */
+/**
+ * The files that each transcript section starts with, all with the same modification time. A value
+ * that starts with `>` is the target of a symlink.
+ */
 const files: { readonly [path: string]: string } = {
   alpha: 'alpha\n',
   beta: 'beta beta\n',
@@ -53,10 +56,16 @@ interface Answer {
 type Run = (words: string[]) => Answer
 
 /**
- * Compares programs with a transcript of the real ones. `# NAME` begins a part, in a new folder of
- * `files`; in it `$` is said by busybox and GNU alike, `busybox$` and `gnu$` by one of them; `!`
- * stands before errors, `[1]` is an exit code, `¬` the missing end of a line, `\\0` a zero byte. To add lines, write
- * `$ COMMAND` and run the test with KUBARIUM_RECORD=1 as root where Debian's busybox is installed.
+ * Defines tests that compare simulated programs with a transcript of the real ones. In a
+ * transcript:
+ * - `# NAME` starts a section, which runs in a new directory that contains `files`.
+ * - `$` starts a command with the same output in busybox and GNU; `busybox$` and `gnu$` start a
+ *   command for one of them.
+ * - `!` marks a line of stderr, and `[1]` is an exit code.
+ * - `¬` marks a missing final newline, and `\0` is a zero byte.
+ *
+ * To add a case, write `$ COMMAND` and run the test as root with KUBARIUM_RECORD=1, on a machine
+ * with Debian's busybox.
  */
 export function compareWithReal(
   transcript: string,
@@ -80,7 +89,7 @@ export function compareWithReal(
   })
 }
 
-/** The part again, with what is answered now. */
+/** Runs the commands of a transcript section, and returns the section with their actual output. */
 function played(part: string, runIn: (style: Style) => Run): string {
   const runs = { busybox: runIn('busybox'), gnu: runIn('gnu') }
   const commands = [...part.matchAll(/^(busybox|gnu)?\$ (.*)/gm)].map(([, only, line = '']) => ({
@@ -100,16 +109,20 @@ function played(part: string, runIn: (style: Style) => Run): string {
     .join('')
 }
 
-/** With quotes as the shell has them. */
+/** Splits a command line into arguments, handling single and double quotes as a shell does. */
 function wordsOf(line: string): string[] {
   return [...line.matchAll(/(?:[^\s'"]|'[^']*'|"[^"]*")+/g)].map(([word]) =>
     word.replace(/'([^']*)'|"([^"]*)"/g, (_, single, double) => single ?? double),
   )
 }
 
-/** Without what differs by the version, the C library and the hour. */
+/**
+ * Formats a command's result for the transcript, normalizing the parts that depend on the program's
+ * version, the C library or the time.
+ */
 function written({ stdout, stderr, code }: Answer, command: string): string {
-  // A real folder gives its names in any order.
+  // A real directory lists its entries in arbitrary order, so the output of these commands is
+  // sorted.
   const isUnordered = ['chmod', 'chown', 'cp', 'du', 'find', 'rm', 'tar'].includes(command)
   const errors = stderr
     .replace(/BusyBox v.*\n\n(Usage: .*\n)[\s\S]*/, '$1')
@@ -126,7 +139,10 @@ function written({ stdout, stderr, code }: Answer, command: string): string {
   return shown(stdout, '') + shown(errors, '! ') + (code ? `[${code}]\n` : '')
 }
 
-/** The day on which it runs, here and on the test's computer. */
+/**
+ * The current date. File times from this day, or from the test computer's January 1, become `now`
+ * in the transcript.
+ */
 const today = new Date().toUTCString()
 const now = new RegExp(`(Jan  1|${today.slice(8, 11)} ${today.slice(5, 7)}) \\d\\d:\\d\\d`, 'g')
 

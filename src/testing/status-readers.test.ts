@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 
 const src = path.resolve(import.meta.dirname, '..')
 
-/** The page without its tests, with its types. */
+/** Creates a type-checked TypeScript program of the page's sources, without tests. */
 function pageProgram(): ts.Program {
   const host: ts.ParseConfigFileHost = {
     ...ts.sys,
@@ -16,7 +16,10 @@ function pageProgram(): ts.Program {
   return ts.createProgram({ rootNames: config!.fileNames, options: config!.options })
 }
 
-/** The property called `status` that an expression or a pattern reads, if it does. */
+/**
+ * Returns the `status` property that a property access or destructuring pattern reads. Undefined
+ * for any other node.
+ */
 function statusRead(node: ts.Node, checker: ts.TypeChecker): ts.Symbol | undefined {
   if (ts.isPropertyAccessExpression(node)) {
     return node.name.text === 'status' ? checker.getSymbolAtLocation(node.name) : undefined
@@ -26,7 +29,10 @@ function statusRead(node: ts.Node, checker: ts.TypeChecker): ts.Symbol | undefin
   return checker.getTypeAtLocation(node.parent).getProperty('status')
 }
 
-/** Whether a property is a kind's, or a condition's: the API server's answers have one, too. */
+/**
+ * Whether a `status` property belongs to a Kubernetes object or condition. The `status` field of
+ * the API server's `Status` response does not count.
+ */
 function isOfKind(property: ts.Symbol | undefined): boolean {
   return (property?.declarations ?? []).some((declaration) => {
     const file = path.relative(src, declaration.getSourceFile().fileName)
@@ -36,7 +42,10 @@ function isOfKind(property: ts.Symbol | undefined): boolean {
   })
 }
 
-/** The functions of api/machinery/conditions read the status for their caller. */
+/**
+ * Whether a node imports api/machinery/conditions, whose functions read an object's status for
+ * their caller.
+ */
 function importsConditions(node: ts.Node): boolean {
   return (
     ts.isImportDeclaration(node) && node.moduleSpecifier.getText().includes('/machinery/conditions')
@@ -56,7 +65,7 @@ function readingsIn(file: ts.SourceFile, checker: ts.TypeChecker): readonly stri
   return found
 }
 
-it('reads the status of an object nowhere in the page but in ui/kinds', () => {
+it('the page reads the status of objects only in ui/kinds', () => {
   const program = pageProgram()
   const checker = program.getTypeChecker()
   const readings = program

@@ -27,7 +27,9 @@ function findings(files: readonly string[], look: (line: string) => boolean): st
   )
 }
 
-/** Whether `node` is like `...{ a, b }` or `...['a']`, which equals the same list without the spread. */
+/**
+ * Whether `node` spreads a literal, as in `...{ a, b }` or `...['a']`. Such a spread is redundant.
+ */
 function isLiteralSpread(node: ts.Node): boolean {
   if (!ts.isSpreadElement(node) && !ts.isSpreadAssignment(node) && !ts.isJsxSpreadAttribute(node)) {
     return false
@@ -39,7 +41,7 @@ function isLiteralSpread(node: ts.Node): boolean {
   return ts.isArrayLiteralExpression(operand) || ts.isObjectLiteralExpression(operand)
 }
 
-/** The numbers of the lines on which a literal is spread. */
+/** Returns the numbers of the lines on which a literal is spread. */
 function literalSpreadLines(name: string, text: string): number[] {
   if (!/\.\.\.\(*[[{]/.test(text)) return []
   const file = ts.createSourceFile(name, text, ts.ScriptTarget.Latest)
@@ -58,7 +60,7 @@ const withoutTests = all.filter((file) => !/\.test\.tsx?$/.test(file))
 const isComment = (line: string) => /^\s*(\/\/|\/?\*)/.test(line)
 
 describe('the source', () => {
-  it('has no unfinished business', () => {
+  it('has no markers of unfinished work, skipped tests or casts to any', () => {
     const others = all.filter((file) => file !== import.meta.filename)
     const unfinished = /\b(TODO|FIXME|XXX|HACK)\b|@ts-ignore|\.(skip|only|todo)\(/
     expect(findings(others, (line) => unfinished.test(line))).toEqual([])

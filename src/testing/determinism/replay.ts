@@ -41,8 +41,8 @@ function look(cluster: Cluster): void {
 }
 
 /**
- * One run with work and faults: the trace hash after each step. Equal on every host, and whether
- * somebody looks or not.
+ * Runs a fixed workload with faults, and returns the trace hash after each step. The hashes must be
+ * the same on every host, whether or not the run is observed.
  */
 export function replay(seed: number, isObserved = false): string[] {
   const cluster = createCluster({ ...defaultSpec, seed })

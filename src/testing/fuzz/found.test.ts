@@ -1,4 +1,5 @@
-// Inputs that once made a parser throw or hang. Few of them are within reach of the quick property test.
+// Regression inputs that can make a parser throw or hang. The quick property test is unlikely to
+// generate most of them.
 import { expect, it } from 'vitest'
 import { targets } from './targets'
 

@@ -1,6 +1,6 @@
 import type { Random } from '../../sim/random'
 
-/** Values at the edges of numbers, Unicode and JavaScript's objects. */
+/** Tokens that are edge cases for number parsing, Unicode, JavaScript objects or syntax. */
 const edgeCases = [
   ...'0 -1 09 0x 1.5 1e999 65536 999999999 99999999999999999999 NaN null true [] {} ""'.split(' '),
   ...'constructor __proto__ toString é 😀 \ud800 %ff \0 \r \n \t'.split(' '),
@@ -13,7 +13,7 @@ const lengthMax = 200_000
 
 const pick = <T>(random: Random, items: readonly T[]): T => items[random.below(items.length)] as T
 
-/** One of the samples after up to four random edits of its tokens. */
+/** Returns a random sample after one to four random edits of its tokens. */
 export function mutate(random: Random, samples: readonly string[]): string {
   let text = pick(random, samples)
   for (let edits = 1 + random.below(4); edits > 0; edits--) {
@@ -28,7 +28,10 @@ export function mutate(random: Random, samples: readonly string[]): string {
   return text
 }
 
-/** What takes the place of some tokens. Undefined cuts the text off there. */
+/**
+ * Returns a random replacement for some tokens. Undefined means that the input is truncated at
+ * those tokens.
+ */
 function replace(random: Random, old: string, samples: readonly string[]): string | undefined {
   const choice = random.below(20)
   if (choice === 0) return undefined
@@ -51,7 +54,10 @@ const jsonEdgeCases = [
   `${'['.repeat(repeatsMax)}${']'.repeat(repeatsMax)}`,
 ]
 
-/** Valid JSON in which one value is missing or replaced. Most edits by `mutate` only break the syntax. */
+/**
+ * Returns valid JSON in which one value is removed or replaced. Most edits by `mutate` would only
+ * break the syntax.
+ */
 export function mutateJson(random: Random, json: string): string {
   const values: unknown[] = []
   const parsed: unknown = JSON.parse(json, (_, value) => {
@@ -60,7 +66,7 @@ export function mutateJson(random: Random, json: string): string {
   })
   const marker = 'the mutated value'
   const choice = random.below(8)
-  // The first call of the replacer is for the whole document.
+  // Skip the replacer's first call, which is for the whole document.
   let left = 1 + random.below(values.length - 1)
   const marked = JSON.stringify(parsed, (_, value) => {
     if (left-- !== 0) return value

@@ -8,7 +8,10 @@ const seed = Number(process.env.KUBARIUM_SEED ?? 1)
 const cases = Number(process.env.KUBARIUM_CASES ?? 50)
 const context = vm.createContext()
 
-/** Vitest's timeout can't interrupt a synchronous loop. That of `vm` can. */
+/**
+ * Runs an action under the timeout of `vm`, which can interrupt a synchronous loop. Vitest's
+ * timeout can't.
+ */
 function interruptible<T>(action: () => T): T {
   context.action = action
   return vm.runInContext('action()', context, { timeout: 60_000 })
@@ -19,7 +22,7 @@ describe.each(Object.entries(targets))('%s', (name, { samples, run }) => {
     expect(samples.filter((sample) => !run(sample))).toEqual([])
   })
 
-  it('gives a result or a clear error for mutated input', { timeout: 0 }, () => {
+  it('returns a result or a clear error for mutated input', { timeout: 0 }, () => {
     for (let index = 0; index < cases; index++) {
       const input = mutate(randomStream(seed, `${name}/${index}`), samples)
       const label = `seed ${seed}, case ${index}: ${JSON.stringify(input.slice(0, 2_000))}`

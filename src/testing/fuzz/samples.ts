@@ -1,4 +1,5 @@
-// Valid input for each parser. Mutations find only what a sample comes close to, so these use every feature.
+// Valid inputs for each parser. Mutations only reach code that a sample comes close to, so the
+// samples use every feature.
 
 export const corefiles = [
   `(common) {

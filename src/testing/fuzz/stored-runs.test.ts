@@ -15,7 +15,9 @@ const link = fs
   .replace(/^[^#]*/, '')
 const sample = (await textOfHash(link)) ?? ''
 
-/** A run is either rejected with a reason, or can be written and read again. */
+/**
+ * Checks that a run file is either rejected with a reason, or can be serialized and parsed again.
+ */
 function check(text: string, label: string): void {
   const attempt = () => {
     const parsed = parseRun(text)
@@ -29,7 +31,7 @@ it('accepts the sample', () => {
   expect(parseRun(sample).ok).toBe(true)
 })
 
-it('gives a run or a clear error for a mutated run file', { timeout: 0 }, () => {
+it('returns a run or a clear error for a mutated run file', { timeout: 0 }, () => {
   for (let index = 0; index < cases; index++) {
     const random = randomStream(seed, `run/${index}`)
     const text = index % 4 === 0 ? mutate(random, [sample]) : mutateJson(random, sample)
@@ -37,7 +39,7 @@ it('gives a run or a clear error for a mutated run file', { timeout: 0 }, () => 
   }
 })
 
-it('gives a run or a clear error for a mutated link', { timeout: 0 }, async () => {
+it('returns a run or a clear error for a mutated link', { timeout: 0 }, async () => {
   for (let index = 0; index < cases / 4; index++) {
     const random = randomStream(seed, `link/${index}`)
     const at = random.below(link.length)

@@ -1,4 +1,5 @@
-// Each target parses an input and uses the result. It returns if the input is accepted or clearly rejected.
+// Each fuzz target parses an input and uses the result. It throws only if the input is neither
+// accepted nor rejected with a clear error.
 
 import type { ClusterRecords } from '../../add-ons/coredns/cluster-records'
 import { configure, handlerForPort } from '../../add-ons/coredns/configuration'
@@ -32,11 +33,14 @@ import * as samples from './samples'
 
 interface Target {
   readonly samples: readonly string[]
-  /** True if the input was accepted. */
+  /** Parses and uses the input. Returns true if it was accepted, and false if it was rejected. */
   run(input: string): boolean
 }
 
-/** False if the action throws the parser's own kind of error. */
+/**
+ * Returns false if the action throws the parser's own error type with a message, and true if it
+ * succeeds. Other errors propagate.
+ */
 function accepts(rejection: new () => Error, action: () => unknown): boolean {
   try {
     action()

@@ -17,13 +17,16 @@ async function begin(spec: ClusterSpec, past?: RunHistory): Promise<Session> {
   return session
 }
 
-/** What the page sees of a cluster in this process. */
+/** Wraps an in-process session in the `EngineClient` interface that the page uses. */
 function clientOf(session: Session): EngineClient {
   const { transport } = session
   return { transport, lab: session, onFailure: () => {}, close: () => session.close() }
 }
 
-/** A run of random deeds, by seed; every other one has a page that watches. */
+/**
+ * Records a run of random inputs for a seed. For even seeds, a page session watches the cluster
+ * too.
+ */
 export async function record(seed: number): Promise<Run> {
   const masters = seed % 3 === 0 ? 3 : 1
   const session = await begin({ ...defaultSpec, seed, masters, workers: 2 })
@@ -34,7 +37,7 @@ export async function record(seed: number): Promise<Run> {
   return JSON.parse(JSON.stringify(run))
 }
 
-/** The trace's hash after the same has come in once more, with nobody watching. */
+/** Replays a run's inputs with no page attached, and returns the resulting trace hash. */
 export async function replay(run: Run): Promise<string> {
   const session = await begin(run.spec, run)
   const { traceHash } = await session.run()

@@ -5,13 +5,16 @@ import type { Run } from '../../lab/run'
 import type { Random } from '../../sim/random'
 import { harm, write } from '../deeds'
 
-/** A cluster in this process, or in a browser's worker. */
+/** The input channels of a cluster that runs in this process or in a browser's worker. */
 export interface Player {
   readonly transport: Pick<Transport, 'send'>
   readonly lab: Pick<LabChannel, 'command' | 'run'>
 }
 
-/** Lets time pass: some of it at a speed, so that the host decides where the next deed falls. */
+/**
+ * Advances time in a random way. Sometimes the cluster runs freely, so that the host's timing
+ * determines when the next input arrives.
+ */
 async function pass(lab: Player['lab'], random: Random): Promise<void> {
   const commands: LabCommand[] = [
     { type: 'advance', by: `${1 + random.below(20_000)}ms` },
@@ -23,7 +26,10 @@ async function pass(lab: Player['lab'], random: Random): Promise<void> {
   if (random.chance(500)) await lab.command([{ type: 'speed', speed: 0 }])
 }
 
-/** Goes on with so many random deeds. What comes of them is the host's doing too. */
+/**
+ * Sends `inputCount` random writes and faults, and returns the recorded run. The run also depends
+ * on the host's timing.
+ */
 export async function live(
   { transport, lab }: Player,
   random: Random,

@@ -42,28 +42,36 @@ const RESOURCES: { readonly [kind in WatchedTable]: ResourceRef } = {
   services: SERVICES,
 }
 
-/** By then nothing that restarts is put down to its machine's own start. */
+/**
+ * The virtual time at which every lesson starts. By then, a container restart is no longer
+ * attributed to its machine's boot.
+ */
 const BEGIN = seconds(70)
 interface Options {
   readonly spec?: Partial<ClusterSpec>
-  /** Virtual time between two looks: a page at 1× looks ten times a second. */
+  /**
+   * The virtual time between two refreshes of the activity log. At 1× speed, the page refreshes ten
+   * times a second.
+   */
   readonly every?: Micros
 }
 
-/** A cluster without a page, and what a class would read of it. */
+/**
+ * Runs a lesson on a cluster without the page, and collects the captions that the page would show.
+ */
 export class Classroom {
   readonly lab: Scenario
   readonly log: ActivityLog
   readonly #tables = emptyTables()
   readonly #every: Micros
   #state: LabState | undefined
-  /** Each sentence as it stood when it was last said. */
+  /** By caption id, the caption's latest text and how it was displayed, including any countdown. */
   readonly #said = new Map<string, { readonly text: string; readonly said: string }>()
 
   constructor({ spec = {}, every = millis(100) }: Options = {}) {
     this.lab = scenario(spec)
     this.lab.boot()
-    // However long the machines took: a lesson begins at a moment of its own.
+    // Start at a fixed time, so that the lesson does not depend on how long the boot took.
     this.lab.advance(BEGIN - this.lab.now)
     this.#every = every
     this.log = new ActivityLog(this.#tables, () => this.#state)
@@ -79,7 +87,7 @@ export class Classroom {
     this.#look()
   }
 
-  /** Lets time pass and looks again and again. */
+  /** Advances virtual time, refreshing the activity log at each interval. */
   watch(duration: Micros): void {
     const end = this.lab.now + duration
     while (this.lab.now < end) {
@@ -88,7 +96,7 @@ export class Classroom {
     }
   }
 
-  /** What a class has read so far, one sentence of cause and effect to a line. */
+  /** Returns the normalized captions so far, one cause-and-effect sentence per line. */
   transcript(): readonly string[] {
     const told = this.log
       .captions()
@@ -97,7 +105,10 @@ export class Classroom {
     return retold(told)
   }
 
-  /** What lay ahead is kept as it was first said: later it has come true, or not. */
+  /**
+   * Records how a caption is displayed. A countdown is kept as first displayed, because it
+   * disappears once it has run out.
+   */
   #hear(item: ActivityItem): void {
     const before = this.#said.get(item.id)
     if (before?.text === item.text && before.said !== item.text) return
@@ -117,7 +128,7 @@ export class Classroom {
   }
 }
 
-/** Items of a list carry no kind. */
+/** Adds `apiVersion` and `kind` to an object, because the items of a list have neither. */
 function named(object: KubeObject, { group, version, kind }: ResourceRef): KubeObject {
   if (object.kind) return object
   const apiVersion = group === '' ? version : `${group}/${version}`

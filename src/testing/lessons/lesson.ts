@@ -1,14 +1,17 @@
 import type { ClusterSpec } from '../../lab/spec'
 import type { Classroom } from './classroom'
 
-/** What is done to a cluster and when, as data and calls: no page is needed to play it. */
+/** A script of commands and API requests at fixed virtual times. It runs without the page. */
 export interface Lesson {
   readonly title: string
   readonly spec?: Partial<ClusterSpec>
   play(room: Classroom): void
 }
 
-/** A workload with a template of pods, in short. */
+/**
+ * Returns the manifest of a workload with one container. `container` holds the container's YAML
+ * fields, and `extraSpec` more fields of the workload's spec.
+ */
 export function workload(kind: string, name: string, pods: string, more = ''): string {
   return `
 apiVersion: apps/v1
@@ -23,7 +26,7 @@ spec:
 `
 }
 
-/** A Deployment's patch to another image. */
+/** Returns a patch that changes the image of a Deployment's `web` container. */
 export function image(name: string): object {
   return { spec: { template: { spec: { containers: [{ name: 'web', image: name }] } } } }
 }

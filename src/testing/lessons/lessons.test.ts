@@ -15,7 +15,10 @@ function recorded(): ReadonlyMap<string, string> {
   return new Map(parts.map((part) => [part.slice(2, part.indexOf('\n')), part]))
 }
 
-/** What a class reads from beginning to end. After a change that is meant: KUBARIUM_RECORD=1. */
+/**
+ * Compares each lesson's captions with lessons.txt. After an intended change, record them again
+ * with KUBARIUM_RECORD=1.
+ */
 describe('the captions of a lesson', () => {
   const said: string[] = []
   it.each(lessons)('$title', { timeout: 300_000 }, (lesson) => {

@@ -1,16 +1,19 @@
-/** The part of a pod's name that chance has made. */
+/** Matches the random suffix of a generated pod name. */
 const SUFFIX = /(?<=-)[bcdfghjklmnpqrstvwxz2456789]{5}\b/g
 const MACHINE = /\b(master|worker)-\d+\b/g
-/** How long a short wait has left depends on when it was looked at. */
+/** Matches a short countdown, whose value depends on when the caption was rendered. */
 const SHORT_WAIT = /\bin \d+ s\b/g
 
-/** Which master acts as what is decided by chance, and so is who takes over from it. */
+/**
+ * Matches captions about leader election. Which master holds a lease, and which takes over, is
+ * random.
+ */
 const ROLES_ALONE = /^(master-\d+ now runs the active |kube-.* lost (its|their) leader lease)/
 const ROLES_BESIDE = /(?<= now leads etcd)(,? and (runs|master-\d+ now runs) .*)?\.$/
 
 /**
- * Sentences as they are told of any run of the same lesson. Which master is elected and where a pod
- * lands is decided by chance, so machines are numbered in the order in which they are spoken of.
+ * Normalizes captions so that they are the same for any run of a lesson. Elections and pod
+ * placement are random, so machines are renumbered in order of first mention.
  */
 export function retold(sentences: readonly string[]): readonly string[] {
   const names = new Map<string, string>()

@@ -21,13 +21,16 @@ interface Answer {
   after?: Micros
 }
 
-/** The same client over the run's own wires, as components have it. */
+/**
+ * Creates a client with the same identity that sends over the simulated links, as cluster
+ * components do.
+ */
 function clientInside(c: Scenario): ApiClient {
   const options = { server: 'lb-1:6443', identity: administrator, userAgent: 'kubarium' }
   return new ApiClient(c.cluster.outside.env, { ...options, timeout: seconds(70) })
 }
 
-/** One request by both ways, at the same moment. */
+/** Sends the same request at the same moment through the mirror and over the simulated links. */
 function askTwice(c: Scenario, request: ApiRequest): { looking: Answer; inside: Answer } {
   const [looking, inside]: Answer[] = [{}, {}]
   const began = c.now
@@ -39,7 +42,11 @@ function askTwice(c: Scenario, request: ApiRequest): { looking: Answer; inside: 
     outside.env.spawn(clientInside(c).send(request)).onDone(take(inside as Answer))
   })
   c.look(() => outside.send(request).onDone(take(looking as Answer)))
-  c.until('both are answered', () => !!looking?.response && !!inside?.response, minutes(2))
+  c.until(
+    'both requests have a response',
+    () => !!looking?.response && !!inside?.response,
+    minutes(2),
+  )
   return { looking: looking as Answer, inside: inside as Answer }
 }
 
@@ -48,40 +55,50 @@ const wordsOf = ({ response }: Answer) => {
   return { status: response?.status, message, reason }
 }
 
-describe('who looks', () => {
+describe('a read-only request', () => {
   it.each<[string, ApiRequest, (c: Scenario) => void]>([
-    ['the balancer is killed', pods, (c) => c.machine('lb-1').crash('load-balancer')],
-    ['the balancer has no power', pods, (c) => c.machine('lb-1').powerOff()],
-    ['the balancer is cut off', pods, (c) => c.machine('lb-1').isolate()],
-    ['the balancer hears nothing', cached, (c) => c.machine('lb-1').isolate('all', 'in')],
-    ['the server is killed', pods, (c) => c.machine('master-1').crash('kube-apiserver')],
-    ['the server has no power', pods, (c) => c.machine('master-1').powerOff()],
+    ['the load balancer is killed', pods, (c) => c.machine('lb-1').crash('load-balancer')],
+    ['the load balancer is powered off', pods, (c) => c.machine('lb-1').powerOff()],
+    ['the load balancer is isolated', pods, (c) => c.machine('lb-1').isolate()],
+    [
+      'the load balancer receives no packets',
+      cached,
+      (c) => c.machine('lb-1').isolate('all', 'in'),
+    ],
+    ['the API server is killed', pods, (c) => c.machine('master-1').crash('kube-apiserver')],
+    ['the master is powered off', pods, (c) => c.machine('master-1').powerOff()],
     ['etcd is killed', pods, (c) => c.machine('master-1').crash('etcd')],
     ['etcd is killed', cached, (c) => c.machine('master-1').crash('etcd')],
     ['etcd is killed', health, (c) => c.machine('master-1').crash('etcd')],
     ['etcd is killed', dryRun, (c) => c.machine('master-1').crash('etcd')],
-  ])('K21 hears the same as others when %s (%o)', (_what, request, harm) => {
-    const c = scenario({ seed: 5, masters: 1, workers: 1 })
-    c.boot()
-    harm(c)
-    // What etcd last told a server counts as its health for a second.
-    if (request === health) c.advance(seconds(1))
-    const { looking, inside } = askTwice(c, request)
-    expect(wordsOf(looking)).toEqual(wordsOf(inside))
-    expect(Math.abs((looking.after ?? 0) - (inside.after ?? 0))).toBeLessThan(seconds(7))
-  })
+  ])(
+    'K21 gets the same response as a client inside the cluster when %s (%o)',
+    (_what, request, harm) => {
+      const c = scenario({ seed: 5, masters: 1, workers: 1 })
+      c.boot()
+      harm(c)
+      // An API server caches its etcd health check for one second.
+      if (request === health) c.advance(seconds(1))
+      const { looking, inside } = askTwice(c, request)
+      expect(wordsOf(looking)).toEqual(wordsOf(inside))
+      expect(Math.abs((looking.after ?? 0) - (inside.after ?? 0))).toBeLessThan(seconds(7))
+    },
+  )
 
   it.each([
-    ['nothing but what its server knows', pods],
-    ['what its server knows', cached],
-    ['no dry run', dryRun],
-  ])('P11 EC5 gets, without a quorum: %s', (_what, request) => {
-    const c = scenario({ seed: 6, workers: 1 })
-    c.boot()
-    c.machine('master-2').powerOff()
-    c.machine('master-3').powerOff()
-    c.advance(seconds(1))
-    const { looking, inside } = askTwice(c, request)
-    expect(wordsOf(looking)).toEqual(wordsOf(inside))
-  })
+    ['a consistent list', pods],
+    ['a list from the watch cache', cached],
+    ['a dry run', dryRun],
+  ])(
+    'P11 EC5 gets the same response as a client inside the cluster without a quorum: %s',
+    (_what, request) => {
+      const c = scenario({ seed: 6, workers: 1 })
+      c.boot()
+      c.machine('master-2').powerOff()
+      c.machine('master-3').powerOff()
+      c.advance(seconds(1))
+      const { looking, inside } = askTwice(c, request)
+      expect(wordsOf(looking)).toEqual(wordsOf(inside))
+    },
+  )
 })

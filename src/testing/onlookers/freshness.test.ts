@@ -7,8 +7,8 @@ import { scenario } from '../scenario/scenario'
 
 const path = '/api/v1/namespaces/default/configmaps'
 
-describe('who looks', () => {
-  it.each([1, 2, 3, 4])('A7 EC5 sees every write acknowledged before, at once, seed %i', (seed) => {
+describe('a read-only request', () => {
+  it.each([1, 2, 3, 4])('A7 EC5 sees every acknowledged write without waiting, seed %i', (seed) => {
     const random = randomStream(seed, 'freshness')
     const c = scenario({ seed, workers: 1 })
     c.boot()
@@ -30,7 +30,7 @@ describe('who looks', () => {
     expect(waited).toBe(0)
   })
 
-  it('P11 sees a watch end at once when its server is killed, and late when it falls silent', () => {
+  it('P11 watch ends immediately when the load balancer is killed, and after a timeout when it is powered off', () => {
     const ends = (harm: 'crash' | 'powerOff'): { status: number; after: number } => {
       const c = scenario({ seed: 8, masters: 1, workers: 1 })
       c.boot()
@@ -57,11 +57,11 @@ describe('who looks', () => {
     expect(silent.after).toBeLessThanOrEqual(seconds(46))
   })
 
-  it('P11 is answered while time stands still', () => {
+  it('P11 gets a response without advancing virtual time', () => {
     const c = scenario({ seed: 9 })
     c.boot()
     const { now } = c
-    // Name servers may still be on their way.
+    // Pick a Running pod, because the CoreDNS pods may still be starting.
     const pod = c.list(PODS, 'kube-system').find(({ status }) => status.phase === 'Running')
     expect(pod).toBeDefined()
     expect(c.answer({ method: 'GET', path: '/readyz' }).status).toBe(200)

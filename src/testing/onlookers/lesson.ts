@@ -7,7 +7,10 @@ import { type Micros, millis, seconds } from '../../sim/time'
 import { harm, write } from '../deeds'
 import { Onlooker } from './onlooker'
 
-/** The trace's hash, events handled, the last one's place in the trace, and what is stored. */
+/**
+ * Summarizes a run's state: the trace hash, the number of events handled, the id of the last event,
+ * and every stored key with its revision.
+ */
 function pictureOf({ sim, spec }: Cluster): string {
   const stored = newestMember(sim, spec)?.peek('/registry/') ?? []
   const keys = stored.map(({ key, modRevision }) => `${key}@${modRevision}`)
@@ -16,12 +19,15 @@ function pictureOf({ sim, spec }: Cluster): string {
 }
 
 export interface Told {
-  /** A picture after each step. */
+  /** The fingerprint of the run after each step. */
   readonly steps: readonly string[]
   readonly seen: Onlooker['seen'] | undefined
 }
 
-/** A run with random work and harm, by seed; `onlookers`: the seed by which somebody looks on. */
+/**
+ * Runs random writes and faults for a seed. If `readerSeed` is set, a `RandomReader` sends
+ * read-only requests throughout.
+ */
 export function lesson(seed: number, onlookers?: number): Told {
   const masters = seed % 3 === 0 ? 3 : 1
   const cluster = createCluster({ ...defaultSpec, seed, masters, workers: 2 })
@@ -30,7 +36,7 @@ export function lesson(seed: number, onlookers?: number): Told {
   const glances = randomStream(onlookers ?? 0, 'glances')
   const onlooker = onlookers === undefined ? undefined : new Onlooker(cluster, glances)
   const steps: string[] = []
-  /** Between two glances, at most. */
+  /** The maximum virtual time between two bursts of read-only requests. */
   let pause: Micros = seconds(1)
   const advance = (by: Micros) => {
     const end = sim.now + by

@@ -31,11 +31,11 @@ const table = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json'
 
 const pick = <T>(random: Random, from: readonly T[]): T => from[random.below(from.length)] as T
 
-/** What else there is to know of the cluster, to ask for things that exist. */
+/** Values from a recent list of pods, so that random requests can refer to things that exist. */
 export interface Known {
-  /** Of pods, as `namespace/name`. */
+  /** The listed pods, as `namespace/name`. */
   readonly pods: readonly string[]
-  /** A recent list's. */
+  /** The resourceVersion of a recent list. */
   readonly resourceVersion: string
   readonly continue: string | undefined
 }
@@ -162,7 +162,10 @@ function dryRun(random: Random, known: Known): ApiRequest {
   return pick(random, requests)
 }
 
-/** A request that has one answer and changes nothing. */
+/**
+ * Returns a random request that changes nothing and has a single response: a get, a list, a log or
+ * a dry run.
+ */
 export function randomLook(random: Random, known: Known): ApiRequest {
   const accept = random.chance(200) ? { accept: table } : {}
   switch (random.below(6)) {
@@ -188,7 +191,7 @@ export function randomLook(random: Random, known: Known): ApiRequest {
   }
 }
 
-/** A watch, or a log that is followed. */
+/** Returns a random streaming request: a watch, or a log with `follow`. */
 export function randomWatch(random: Random, known: Known): ApiRequest {
   if (random.chance(200)) {
     return { method: 'GET', path: `${pod(random, known)}/log`, query: { follow: 'true' } }

@@ -13,7 +13,10 @@ interface PodList {
   readonly items?: readonly KubeObject[]
 }
 
-/** Looks at a cluster in all ways there are, at random, and counts what it saw. */
+/**
+ * Sends every kind of read-only request to a cluster at random, and counts the responses and watch
+ * events.
+ */
 export class Onlooker {
   readonly #cluster: Cluster
   readonly #random: Random

@@ -1,5 +1,6 @@
-// A lesson that uses every kind of input. The files in `testdata` are recordings of it, so add to it only
-// together with a new format, and keep `facts` true for the old recordings.
+// A lesson that uses every kind of input. The files in `testdata` are recordings of it, so extend
+// it only together with a new format, and keep `outcomeFacts` and `historyFacts` true for the old
+// recordings.
 import type { Pod, PodList, Service } from '../../api/generated/core-v1'
 import type { User } from './user'
 
@@ -90,7 +91,10 @@ async function typeGeneratedNames(user: User): Promise<void> {
   await user.wait('15s')
 }
 
-/** Texts and bodies with the uid, resourceVersion and addresses of this cluster. */
+/**
+ * Sends edited files and request bodies that contain this cluster's uids, resourceVersions and
+ * addresses.
+ */
 async function editExportedObjects(user: User): Promise<void> {
   await user.type('kubectl -n shop edit service web-https\r')
   await user.saveEdit((text) => text.replace('sessionAffinity: None', 'sessionAffinity: ClientIP'))
@@ -110,7 +114,10 @@ async function editExportedObjects(user: User): Promise<void> {
 const get = (what: string, path: string) => `kubectl -n shop get ${what} -o jsonpath='{${path}}'`
 const count = (what: string) => `kubectl -n shop get ${what} -o name | wc -l`
 
-/** Lines and what they print after the lesson. These hold even if its history is skipped. */
+/**
+ * Command lines and their expected output after the lesson. They hold even if the run is restored
+ * without its history.
+ */
 export const outcomeFacts: { readonly [line: string]: string } = {
   [get('deploy web', '.spec.template.spec.containers[0].image')]: 'nginx:1.28',
   [get('deploy web', '.status.readyReplicas')]: '3',
@@ -133,7 +140,7 @@ export const outcomeFacts: { readonly [line: string]: string } = {
   'cat work/notes.txt': 'für später',
 }
 
-/** These need the lesson's history. */
+/** Command lines and their expected output that hold only if the lesson's history is replayed. */
 export const historyFacts: { readonly [line: string]: string } = {
   'kubectl -n shop rollout history deploy/web | grep -c "^[0-9]"': '2',
   'kubectl -n shop exec $(kubectl -n shop get pods -l marked=first -o name) -- cat /tmp/note':

@@ -60,17 +60,21 @@ it('has a recording in the format that this version writes', async () => {
   expect(fs.existsSync(file), 'record it with KUBARIUM_RECORD=1').toBe(true)
   await expectFacts(session, allFacts)
 
-  // An engine that behaves the same, under another name, inserts no wait and repairs nothing.
+  // Restoring on an engine that has another name but behaves the same inserts no wait and repairs
+  // nothing.
   const again = await restore(read(text))
   expect(await again.run()).toMatchObject({ time: run.time, state: run.state })
   again.close()
 })
 
 describe.each([1, 2])('a run of format %i', (format) => {
-  /** Only format 2 records that the typo failed the first time too. */
+  /**
+   * The expected restore problems. Only format 2 records that the mistyped command also failed in
+   * the original run.
+   */
   const expected = format === 1 ? [expect.objectContaining({ what: typo, mayBeOld: true })] : []
 
-  it('opens whole, and then replays exactly', async () => {
+  it('is restored completely, and then replays exactly', async () => {
     const session = await restore(stored(format))
     expect(await problemsOf(session)).toEqual(expected)
     const run = read(serializeRun({ ...(await session.run()), engine: 'this engine' }))
@@ -81,28 +85,29 @@ describe.each([1, 2])('a run of format %i', (format) => {
     again.close()
   })
 
-  it('opens whole where all names differ and everything takes longer', async () => {
+  it('is restored completely when all generated names differ and latency is higher', async () => {
     const run = stored(format)
     const session = await restore(run, { ...run.spec, seed: 7, latencyMicros: 40_000 })
     expect(await problemsOf(session)).toEqual(expected)
     await expectFacts(session, allFacts)
   })
 
-  it('waits where the cluster is not ready for an input', async () => {
+  it('waits when the cluster is not ready for an input', async () => {
     const run = stored(format)
-    // As if everything now took 20 times as long, except for the minute that Nodes take to get NotReady.
+    // Compress the inputs' times, as if everything took 20 times as long. The minute that Nodes
+    // need to become NotReady is kept.
     const inputs = run.inputs.map((input) => ({ ...input, at: Math.ceil(input.at / 20) }))
     const session = await restore({ ...run, inputs, time: (inputs.at(-1)?.at ?? 0) + seconds(70) })
     expect(await problemsOf(session)).toEqual(expected)
     await expectFacts(session, allFacts)
   })
 
-  it('maps pods whose template now has another hash', async () => {
+  it('maps pods whose template hash has changed', async () => {
     const text = fs.readFileSync(path.join(testdata, `run-${format}.json`), 'utf8')
     const [, hash = ''] = /label pod web-(\w+)-/.exec(text) ?? []
     const other = '4'.repeat(hash.length)
     const run = read(text.replaceAll(hash, other))
-    // One name was typed key by key.
+    // One pod name was typed key by key, so its hash must be replaced one input at a time.
     const keys = run.inputs.findIndex((input) => JSON.stringify(input).includes('"bytes":"w"')) + 4
     const inputs = run.inputs.map((input, index): Input => {
       const bytes = other[index - keys]
@@ -116,7 +121,7 @@ describe.each([1, 2])('a run of format %i', (format) => {
     await expectFacts(session, allFacts)
   })
 
-  it('repairs the objects of a lost input, and names one that is refused', async () => {
+  it('repairs the objects of a lost input, and reports an input that is rejected', async () => {
     const run = stored(format)
     const inputs = run.inputs.flatMap((input): Input[] => {
       const text = JSON.stringify(input)
@@ -138,7 +143,7 @@ describe('the outcome of a run', () => {
     await expectFacts(session, outcomeFacts)
   })
 
-  it('is left alone where the replay reaches it', async () => {
+  it('is not repaired when the replay reproduces it', async () => {
     const session = await start({ ...defaultSpec, masters: 1, workers: 1 })
     const exported = 'kubectl create cm a; kubectl get cm a -o yaml > a.yaml'
     await new User(session).output(`${exported}; kubectl delete cm a; kubectl apply -f a.yaml`)
@@ -148,7 +153,7 @@ describe('the outcome of a run', () => {
     for (const one of [session, again]) one.close()
   })
 
-  it('holds no status, and nothing that controllers wrote', () => {
+  it('contains no status, and nothing that controllers wrote', () => {
     const { objects, state } = stored(2)
     const text = JSON.stringify([objects, state])
     expect(text).not.toMatch(/"(status|uid|resourceVersion|clusterIP)"|node\.kubernetes\.io\/unsch/)
@@ -160,7 +165,7 @@ describe('the outcome of a run', () => {
     })
   })
 
-  it('names an object that this version rejects, and the command that sent it', async () => {
+  it('reports an object that this version rejects, and the command that sent it', async () => {
     const text = fs.readFileSync(path.join(testdata, 'run-2.json'), 'utf8')
     const session = await restore(read(text.replaceAll('greeting', 'no key')))
     const invalid = expect.stringContaining('a valid config key must consist of')

@@ -5,7 +5,7 @@ import type { LabCommand } from '../../lab/commands'
 import { shellPath } from '../../lab/lab'
 import { bytesOf } from '../../userland/files/bytes'
 
-/** Acts on a paused session through the same inputs as the page. */
+/** A simulated user, which acts on a paused session through the same inputs as the page. */
 export class User {
   readonly #session: Session
   #terminal: Connection | undefined
@@ -24,7 +24,7 @@ export class User {
     return this.command({ type: 'advance', by })
   }
 
-  /** The editor's Apply. */
+  /** Applies a manifest as the editor's Apply button does. */
   apply(text: string): Promise<void> {
     const command = ['kubectl', 'apply', '-f', 'tab.yaml']
     const body = { files: { 'tab.yaml': text } }
@@ -32,7 +32,7 @@ export class User {
     return this.wait('1s')
   }
 
-  /** Types into the page's terminal, which sends whole lines unless a program wants each key. */
+  /** Types into the page's terminal, which sends whole lines unless a program reads single keys. */
   type(text: string): Promise<void> {
     const bytes = bytesOf(text)
     const request = { method: 'POST', path: shellPath, query: { shell: 'shell-1' } } as const
@@ -43,9 +43,9 @@ export class User {
     return this.wait(bytes.endsWith('\r') ? '500ms' : '50ms')
   }
 
-  /** Saves the text that `kubectl edit` has opened. */
+  /** Changes and saves the file that `kubectl edit` has opened. */
   saveEdit(change: (text: string) => string): Promise<void> {
-    if (!this.#edit) throw new Error('no program has opened a text')
+    if (!this.#edit) throw new Error('no program has opened a file for editing')
     this.#terminal?.send({ type: 'edited', id: this.#edit.id, text: change(this.#edit.text) })
     return this.wait('500ms')
   }
@@ -58,7 +58,7 @@ export class User {
     return body as T
   }
 
-  /** What a line prints, in a shell of its own. */
+  /** Runs a command line in a separate shell, and returns its stdout and stderr. */
   async output(line: string): Promise<string> {
     const [result] = await this.#session.command([{ type: 'typeLine', session: 'check', line }])
     if (!result?.ok) throw new Error(result?.error)

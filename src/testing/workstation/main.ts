@@ -1,5 +1,6 @@
-// npm run type -- LINE …: types lines at a fresh cluster, one after the other, and prints what they
-// answer. `--workers N` for more than one worker; `@5s` lets time pass.
+// `npm run type -- LINE …` runs command lines in order on a new cluster's workstation, and prints
+// their output. `--workers N` sets the number of workers (default 1), and a line such as `@5s`
+// advances virtual time.
 import { parseGoDuration } from '../../api/machinery/go-duration'
 import { readDescriptions } from '../../hosts/server/descriptions'
 import { scenario } from '../scenario/scenario'
