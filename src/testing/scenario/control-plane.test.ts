@@ -30,32 +30,39 @@ const creation = (name: string): ApiRequest => ({
 const digestOf = (c: Scenario) =>
   c.state.etcd.map(({ appliedIndex, revision }) => ({ appliedIndex, revision }))
 
-describe('the master that leads etcd and the controllers', () => {
-  it.each(['abrupt', 'graceful'] as const)('4. is powered off (%s): others take over', (how) => {
-    const c = withWeb(4)
-    const leader = c.expectLeader()
-    c.machine(leader).powerOff(how)
-    c.until('a write is taken', () => c.send(creation('a-moment-later')).ok, seconds(15))
-    c.apply(webDeployment('later', 2))
-    c.until('it comes true', () => availablePods(c, 'later').length === 2, minutes(2))
-    expect(c.expectLeader()).not.toBe(leader)
-    for (const lease of ['kube-controller-manager', 'kube-scheduler']) {
-      const holder = () => c.leaseHolder(lease)
-      c.until(`${lease} has a holder`, () => holder() !== undefined && holder() !== leader)
-    }
-    c.until('the Service leads to both', () => endpointsOf(c, 'later').length === 2)
-    c.advance(seconds(3))
-    expect(c.answerers('http://later.default', 20).size).toBe(2)
+describe('the master that is the etcd leader', () => {
+  it.each(['abrupt', 'graceful'] as const)(
+    '4. is powered off (%s): the other masters take over',
+    (how) => {
+      const c = withWeb(4)
+      const leader = c.expectLeader()
+      c.machine(leader).powerOff(how)
+      c.until('a write succeeds', () => c.send(creation('a-moment-later')).ok, seconds(15))
+      c.apply(webDeployment('later', 2))
+      c.until(
+        'the new pods are available',
+        () => availablePods(c, 'later').length === 2,
+        minutes(2),
+      )
+      expect(c.expectLeader()).not.toBe(leader)
+      for (const lease of ['kube-controller-manager', 'kube-scheduler']) {
+        const holder = () => c.leaseHolder(lease)
+        c.until(`${lease} has a holder`, () => holder() !== undefined && holder() !== leader)
+      }
+      c.until('the Service has two endpoints', () => endpointsOf(c, 'later').length === 2)
+      c.advance(seconds(3))
+      expect(c.answerers('http://later.default', 20).size).toBe(2)
 
-    c.machine(leader).powerOn()
-    c.until('it is Ready again', () => nodeIsReady(c, leader), minutes(3))
-    c.settle()
-    expect(new Set(digestOf(c).map(({ revision }) => revision)).size).toBe(1)
-  })
+      c.machine(leader).powerOn()
+      c.until('the master is Ready again', () => nodeIsReady(c, leader), minutes(3))
+      c.settle()
+      expect(new Set(digestOf(c).map(({ revision }) => revision)).size).toBe(1)
+    },
+  )
 })
 
 describe('two of three masters', () => {
-  it('5. are off: writes fail, pods serve on; one returns: nothing acknowledged is lost', () => {
+  it('5. are off: writes fail and pods keep serving; when one returns, no acknowledged write is lost', () => {
     const c = withWeb(5)
     const written: string[] = []
     for (let i = 0; i < 10; i++) {
@@ -80,7 +87,7 @@ describe('two of three masters', () => {
     expect(c.answerers('http://web.default', 30).size).toBe(3)
 
     c.machine('master-2').powerOn()
-    c.until('writes are taken again', () => c.send(creation('after')).ok, minutes(3))
+    c.until('writes succeed again', () => c.send(creation('after')).ok, minutes(3))
     const names = new Set(c.list(CONFIGMAPS, 'default').map(({ metadata }) => metadata.name))
     for (const name of written) expect(names).toContain(name)
     c.until('the workers are Ready', () =>
@@ -93,15 +100,15 @@ describe('two of three masters', () => {
   })
 })
 
-describe('the leader of etcd cut off from its peers but not from clients', () => {
-  it('6. commits nothing, steps down, and agrees with the others once healed', () => {
+describe('an etcd leader that is partitioned from its peers but not from clients', () => {
+  it('6. commits nothing, steps down, and catches up once the partition heals', () => {
     const c = withWeb(6)
     const leader = c.expectLeader()
     const before = c.state.etcd.find(({ machine }) => machine === leader)
     c.machine(leader).isolate('peers')
     const refused = c.sendTo(leader, creation('into-the-void'))
     expect(refused.ok).toBe(false)
-    c.until('it no longer leads', () => roleOf(c, leader) !== 'leader', seconds(5))
+    c.until('the old leader steps down', () => roleOf(c, leader) !== 'leader', seconds(5))
     c.advance(seconds(1))
     const cutOff = c.state.etcd.find(({ machine }) => machine === leader)
     const next = c.expectLeader()
@@ -109,13 +116,17 @@ describe('the leader of etcd cut off from its peers but not from clients', () =>
 
     expect(c.send(creation('on-the-other-side')).ok).toBe(true)
     c.patch(DEPLOYMENTS, 'default/web', { spec: { replicas: 4 } })
-    c.until('the others go on', () => availablePods(c, 'web').length === 4, minutes(2))
+    c.until(
+      'the other masters scale the Deployment',
+      () => availablePods(c, 'web').length === 4,
+      minutes(2),
+    )
     const still = c.state.etcd.find(({ machine }) => machine === leader)
     expect(still?.commitIndex).toBe(cutOff?.commitIndex)
     expect((cutOff?.commitIndex ?? 0) - (before?.commitIndex ?? 0)).toBeLessThan(20)
 
     c.machine(leader).reconnect()
-    c.until('all agree', () => {
+    c.until('all members agree on the leader', () => {
       const { etcd } = c.state
       const now = c.state.etcd[0]
       return etcd.every((m) => m.term === now?.term && m.leader === now.leader && m.leader !== '')
@@ -130,20 +141,24 @@ describe('the leader of etcd cut off from its peers but not from clients', () =>
   })
 })
 
-describe('the master whose controllers lead, cut off from the other masters', () => {
-  it('LE1: stops acting before another starts, and stands by once healed', () => {
+describe('the master with the active controller manager, partitioned from the other masters', () => {
+  it('LE1: stops leading before another master starts, and is on standby once the partition heals', () => {
     const c = withWeb(7)
     const lease = 'kube-controller-manager'
-    c.until('somebody leads', () => c.leaseHolder(lease) !== undefined)
+    c.until('the lease has a holder', () => c.leaseHolder(lease) !== undefined)
     const first = c.leaseHolder(lease) as string
     c.machine(first).isolate('peers')
     const holders = () => c.state.leases.filter(({ name }) => name === lease)
-    c.until('another leads', () => {
-      c.expect('one controller-manager leads at most', holders().length <= 1)
+    c.until('another master holds the lease', () => {
+      c.expect('at most one controller-manager leads', holders().length <= 1)
       return holders().some(({ machine }) => machine !== first)
     })
     c.patch(DEPLOYMENTS, 'default/web', { spec: { replicas: 5 } })
-    c.until('it acts', () => availablePods(c, 'web').length === 5, minutes(1))
+    c.until(
+      'the new leader scales the Deployment',
+      () => availablePods(c, 'web').length === 5,
+      minutes(1),
+    )
     c.machine(first).reconnect()
     c.advance(minutes(1))
     expect(holders()).toHaveLength(1)

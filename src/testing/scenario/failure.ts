@@ -1,7 +1,10 @@
 import type { LabCommand } from '../../lab/commands'
 import type { ClusterSpec } from '../../lab/spec'
 
-/** What was done to a cluster, and when: with the spec, a replay of the run. */
+/**
+ * An action on the cluster and its virtual time. The steps and the cluster spec are enough to
+ * replay a scenario.
+ */
 export interface ScenarioStep {
   readonly time: number
   readonly what: string
@@ -12,7 +15,10 @@ export const describeCommand = ({ type, ...fields }: LabCommand): string =>
 
 export const secondsText = (micros: number): string => `${(micros / 1_000_000).toFixed(3)} s`
 
-/** Something did not come true. The message has the seed, the virtual time and the steps so far. */
+/**
+ * Thrown when an expectation of a scenario fails. The message includes the seed, the virtual time
+ * and the steps so far.
+ */
 export class ScenarioFailure extends Error {
   override readonly name = 'ScenarioFailure'
 

@@ -62,9 +62,9 @@ describe('logs', () => {
     c = scenario({ masters: 1, workers: 2 })
     c.boot()
     c.apply(pods)
-    c.until('the pod is known', () => log(c, 'web').status !== 404)
+    c.until('the pod exists', () => log(c, 'web').status !== 404)
     early = log(c, 'web')
-    c.until('it runs', () => log(c, 'web').status === 200)
+    c.until('the container runs', () => log(c, 'web').status === 200)
     c.until(
       'two has restarted',
       () => log(c, 'two', { container: 'crash', previous: '1' }).status === 200,
@@ -76,14 +76,14 @@ describe('logs', () => {
     c.advance(seconds(10))
   })
 
-  it('are empty words before there are any', () => {
+  it('return an error while the container is being created', () => {
     expect(early.status).toBe(400)
     expect(messageOf(early)).toBe(
       'container "web" in pod "web" is waiting to start: ContainerCreating',
     )
   })
 
-  it('of a web server tell of its start and of each request', () => {
+  it('of a web server record its startup and each request', () => {
     c.request('outside', `http://${podIp(c, 'web')}/missing`)
     const lines = String(log(c, 'web').body).split('\n')
     expect(lines.some((line) => /\[notice\] 1#1: nginx\/1\.27\.\d+$/.test(line))).toBe(true)
@@ -92,32 +92,47 @@ describe('logs', () => {
     )
   })
 
-  it('of an image without a shell are said once', () => {
+  it('of an image without a shell appear once', () => {
     expect(String(log(c, 'hello').body).match(/Hello from Docker!/g)).toHaveLength(1)
   })
 
   it.each<[string, string, { readonly [name: string]: string }, RegExp]>([
-    ['what an init container said', 'two', { container: 'setup' }, /^preparing\n$/],
-    ['both outputs', 'two', { container: 'crash' }, /^begin\nfatal: ünlucky\n$/],
+    ['the output of an init container', 'two', { container: 'setup' }, /^preparing\n$/],
+    ['stdout and stderr', 'two', { container: 'crash' }, /^begin\nfatal: ünlucky\n$/],
     [
-      'the run before',
+      'the previous container instance',
       'two',
       { container: 'crash', previous: 'true' },
       /^begin\nfatal: ünlucky\n$/,
     ],
     ['the last lines', 'two', { container: 'ticks', tailLines: '2' }, /^tick \d+\ntick \d+\n$/],
     ['no lines', 'two', { container: 'ticks', tailLines: '0' }, /^$/],
-    ['new lines', 'two', { container: 'ticks', sinceSeconds: '2' }, /^(tick \d+\n){2}$/],
-    ['lines since', 'two', { container: 'ticks', sinceTime: '2040-01-01T00:00:00Z' }, /^$/],
-    ['some bytes', 'two', { container: 'ticks', limitBytes: '10' }, /^tick 0\ntic$/],
-    ['whole characters', 'two', { container: 'crash', limitBytes: '14' }, /^begin\nfatal: $/],
     [
-      'times',
+      'the lines of the last seconds',
+      'two',
+      { container: 'ticks', sinceSeconds: '2' },
+      /^(tick \d+\n){2}$/,
+    ],
+    [
+      'the lines since a time',
+      'two',
+      { container: 'ticks', sinceTime: '2040-01-01T00:00:00Z' },
+      /^$/,
+    ],
+    ['a limited number of bytes', 'two', { container: 'ticks', limitBytes: '10' }, /^tick 0\ntic$/],
+    [
+      'only complete characters',
+      'two',
+      { container: 'crash', limitBytes: '14' },
+      /^begin\nfatal: $/,
+    ],
+    [
+      'timestamps',
       'two',
       { container: 'ticks', tailLines: '1', timestamps: 'true' },
       /^2026-01-01T00:00:\d\d\.\d{6}000Z tick \d+\n$/,
     ],
-  ])('give %s', (_, pod, query, text) => {
+  ])('return %s', (_, pod, query, text) => {
     const { status, body } = log(c, pod, query)
     expect(status).toBe(200)
     expect(body).toMatch(text)
@@ -152,12 +167,12 @@ describe('logs', () => {
     ],
     ['web', { tailLines: 'x' }, 400, 'strconv.ParseInt: parsing "x": invalid syntax'],
     ['web', { follow: 'true' }, 400, 'a log is followed on a stream'],
-  ])('of %s with %j are refused in the server’s words', (pod, query, status, message) => {
+  ])('of %s with %j are rejected with the upstream message', (pod, query, status, message) => {
     const answer = log(c, pod, query)
     expect([answer.status, messageOf(answer)]).toEqual([status, message])
   })
 
-  it('of a pod that no node has are no content', () => {
+  it('of an unscheduled pod return 204 No Content', () => {
     expect(log(c, 'unbound')).toMatchObject({ status: 204 })
   })
 })
@@ -165,7 +180,7 @@ describe('logs', () => {
 describe('the log of a pod', () => {
   it('can be followed until its container ends', () => {
     const c = begin()
-    c.until('it ticks', () => log(c, 'two', { container: 'ticks' }).status === 200)
+    c.until('the ticks container runs', () => log(c, 'two', { container: 'ticks' }).status === 200)
     let text = ''
     let end: ApiResponse | undefined
     c.look(() => {
@@ -174,7 +189,7 @@ describe('the log of a pod', () => {
       c.cluster.outside.watch(
         { method: 'GET', path, query },
         {
-          onEvent: () => c.fail('an event of a log'),
+          onEvent: () => c.fail('a log stream sent a watch event'),
           onText: (part) => {
             text += part
           },
@@ -194,8 +209,8 @@ describe('the log of a pod', () => {
 
   it.each([
     ['whose kubelet is dead', 'connect: connection refused'],
-    ['whose machine is cut off', 'i/o timeout'],
-  ])('%s cannot be had', (which, why) => {
+    ['whose machine is isolated', 'i/o timeout'],
+  ])('%s cannot be retrieved', (which, why) => {
     const c = begin()
     if (which === 'whose kubelet is dead') c.machine('worker-1').crash('kubelet')
     else c.machine('worker-1').isolate()
@@ -212,21 +227,27 @@ describe('the log of a pod', () => {
     })
   })
 
-  it('outlives its container, and is gone with what a power cut took', () => {
+  it('outlives its container, but is lost in a power cut', () => {
     const c = begin()
     const crash = { container: 'crash', previous: 'true' }
-    c.until('crash has ended once', () => log(c, 'two', crash).status === 200)
+    c.until('the crash container has exited once', () => log(c, 'two', crash).status === 200)
     c.perform({ type: 'restart', machine: 'worker-2' })
-    c.until('it is off', () => !nodeIsReady(c, 'worker-2') || c.machine('worker-2').power === 'on')
     c.until(
-      'its kubelet answers',
+      'the worker is NotReady or powered on again',
+      () => !nodeIsReady(c, 'worker-2') || c.machine('worker-2').power === 'on',
+    )
+    c.until(
+      'the kubelet responds',
       () => log(c, 'two', { container: 'ticks', previous: 'true' }).status === 200,
       minutes(3),
     )
     expect(log(c, 'two', { container: 'ticks', previous: 'true' }).body).toMatch(
       /^unable to retrieve container logs for containerd:\/\/[0-9a-f]{64}$/,
     )
-    c.until('crash has run again', () => log(c, 'two', crash).body === 'begin\nfatal: ünlucky\n')
+    c.until(
+      'the crash container has run again',
+      () => log(c, 'two', crash).body === 'begin\nfatal: ünlucky\n',
+    )
   })
 })
 

@@ -1,7 +1,7 @@
 import type { LabCommand } from '../../lab/commands'
 import type { MachineState } from '../../lab/state'
 
-/** One machine of a scenario: what can be done to it by hand. */
+/** Performs lab commands on one machine of a scenario. */
 export class MachineHandle {
   readonly id: string
   readonly #perform: (command: LabCommand) => void
@@ -29,22 +29,22 @@ export class MachineHandle {
     this.#perform({ type: 'powerOn', machine: this.id })
   }
 
-  /** Off at once and on again. */
+  /** Powers the machine off abruptly, and on again. */
   restart(): void {
     this.#perform({ type: 'restart', machine: this.id })
   }
 
-  /** `peers`: the other masters only. */
+  /** Cuts the machine's links: to all machines, or with `peers` only to the other masters. */
   isolate(from: 'peers' | 'all' = 'all', direction: 'both' | 'in' | 'out' = 'both'): void {
     this.#perform({ type: 'isolate', machine: this.id, from, direction })
   }
 
-  /** Every wire of the machine, both ways. */
+  /** Adds latency and packet loss to every link of the machine, in both directions. */
   slowLinks(latency: string, lossPermille = 0): void {
     this.#perform({ type: 'slowLinks', machine: this.id, latency, lossPermille })
   }
 
-  /** Takes a worker away for good. */
+  /** Removes a worker machine permanently. */
   remove(): void {
     this.#perform({ type: 'removeWorker', machine: this.id })
   }

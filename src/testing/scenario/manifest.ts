@@ -1,7 +1,10 @@
 import { parseAllDocuments } from 'yaml'
 import type { KubeObject } from '../../api/object'
 
-/** The objects of a manifest: YAML of one or more documents, or objects as they are. */
+/**
+ * Returns the objects of a manifest, which is YAML with one or more documents, or already parsed
+ * objects.
+ */
 export function objectsOf(manifest: string | KubeObject | readonly KubeObject[]): KubeObject[] {
   if (typeof manifest !== 'string') return [manifest].flat() as KubeObject[]
   const documents = parseAllDocuments(manifest)
@@ -13,7 +16,7 @@ export function objectsOf(manifest: string | KubeObject | readonly KubeObject[])
   })
 }
 
-/** A Deployment of web servers and, at port 80, a Service before them. */
+/** Returns the manifest of a Deployment of web servers and their Service on port 80. */
 export function webDeployment(
   name: string,
   replicas: number,

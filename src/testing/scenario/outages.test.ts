@@ -6,13 +6,14 @@ import { minutes, seconds } from '../../sim/time'
 import { availablePods, endpointsOf } from './questions'
 import { type Scenario, scenario } from './scenario'
 
-// What requests meet while something is down: a zone, an instance, the name servers, a release.
+// Tests how requests fail during a zone outage, an instance deletion, a DNS outage and a rolling
+// update.
 
-/** Of a rolling update; what is down for longer shows with fewer, too. */
+/** The request rate during a rolling update. Longer outages are detected at the lower rate. */
 const perSecond = 200
 const fewPerSecond = 50
 
-/** Three web servers and their Service; `spec` is that of their pods. */
+/** Returns the manifest of three web servers and their Service. `spec` is added to the pod spec. */
 const web = (spec: string, container = '') => `apiVersion: apps/v1
 kind: Deployment
 metadata: { name: web }
@@ -39,7 +40,10 @@ spec:
   containers: [{ name: c, image: "busybox:1.36", command: [sleep, "99999"] }]
 `
 
-/** Requests one after the other, and how many were lost since it was asked last. */
+/**
+ * Starts continuous traffic. The returned function advances time, and counts the requests that
+ * succeeded and failed since its previous call.
+ */
 function stream(c: Scenario, from: string, url: string, perSecond = fewPerSecond) {
   c.perform({ type: 'startTraffic', name: 'users', from, url, perSecond })
   let before = { answered: 0, failed: 0 }
@@ -60,7 +64,7 @@ function darken(c: Scenario, zone: string): void {
   }
 }
 
-describe('a zone that goes dark', () => {
+describe('a zone outage', () => {
   const spread = `topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
@@ -69,14 +73,14 @@ describe('a zone that goes dark', () => {
   const together = 'nodeSelector: { topology.kubernetes.io/zone: b }'
 
   it.each([
-    ['takes a third of the requests with it for a while, when pods are spread', spread, 3],
-    ['takes all with it, when pods are in one zone', together, 1],
+    ['fails a third of the requests for a while if pods are spread across zones', spread, 3],
+    ['fails all requests if all pods are in that zone', together, 1],
   ])('%s', (_, placing, zones) => {
     const left = zones - 1
     const c = scenario({ masters: 3, workers: 6, zones: ['a', 'b', 'c'] })
     c.boot()
     c.apply(web(placing))
-    c.until('all run', () => availablePods(c, 'web').length === 3)
+    c.until('all pods are available', () => availablePods(c, 'web').length === 3)
     const places = availablePods(c, 'web').map(({ spec }) =>
       zoneOf(c.get<Node>(NODES, spec.nodeName ?? '')),
     )
@@ -87,7 +91,11 @@ describe('a zone that goes dark', () => {
     darken(c, 'b')
     const first = pass(seconds(20))
     expect(first.failed).toBeGreaterThan(125)
-    c.until('its pods are no endpoints', () => endpointsOf(c, 'web').length === left, minutes(3))
+    c.until(
+      'the pods in the zone are no longer endpoints',
+      () => endpointsOf(c, 'web').length === left,
+      minutes(3),
+    )
     pass(seconds(7))
     const later = pass(seconds(10))
     if (zones === 3) {
@@ -100,7 +108,7 @@ describe('a zone that goes dark', () => {
   })
 })
 
-it('an instance deleted at the provider costs requests only until its Node is gone', () => {
+it('deleting an instance at the provider fails requests only until its Node is deleted', () => {
   const c = scenario({ masters: 1, workers: 3, provider: 'cloud', hosted: true })
   c.boot()
   c.apply(web(''))
@@ -108,44 +116,50 @@ it('an instance deleted at the provider costs requests only until its Node is go
   const address = () => c.get(SERVICES, 'default/web')?.status?.loadBalancer?.ingress?.[0]?.ip
   const healthy = () =>
     c.state.provider?.balancers[0]?.targets.filter((target) => target.isHealthy).length
-  c.until('all run', () => availablePods(c, 'web').length === 3 && healthy() === 3 && !!address())
+  c.until(
+    'all pods are available',
+    () => availablePods(c, 'web').length === 3 && healthy() === 3 && !!address(),
+  )
   const pass = stream(c, 'internet', `http://${address()}`)
   expect(pass(seconds(5)).failed).toBe(0)
   c.perform({ type: 'deleteInstance', machine: 'worker-2' })
   expect(pass(seconds(30)).failed).toBeGreaterThan(0)
   const isHealed = () => availablePods(c, 'web').length === 3 && !c.get(NODES, 'worker-2')
-  c.until('its pod runs elsewhere', isHealed, minutes(3))
+  c.until('the pod is replaced on another node', isHealed, minutes(3))
   expect(healthy()).toBe(2)
   pass(seconds(5))
   expect(pass(seconds(10)).failed).toBe(0)
 })
 
-describe('without name servers', () => {
+describe('with the CoreDNS pods', () => {
   const serversOf = (c: Scenario) =>
     c.list<Pod>(PODS, 'kube-system').filter(({ metadata }) => /^coredns-/.test(metadata.name))
 
   it.each([
     ['scaled to zero', (c: Scenario) => scale(c, 0), (c: Scenario) => scale(c, 2)],
     [
-      'that end over a broken Corefile',
+      'crashing on an invalid Corefile',
       (c: Scenario) => {
         corefile(c, 'errors', 'erors')
         for (const { metadata } of serversOf(c)) c.delete(PODS, `kube-system/${metadata.name}`)
       },
       (c: Scenario) => corefile(c, 'erors', 'errors'),
     ],
-  ])('%s, who asks by name fails, and who asks by address does not', (_, harm, mend) => {
+  ])('%s, requests by name fail and requests by IP address succeed', (_, harm, mend) => {
     const c = scenario({ masters: 1, workers: 2 })
     c.boot()
     c.apply(web(''))
     c.apply(client)
     const isUp = () => availablePods(c, 'web').length === 3 && serversOf(c).every(isReady)
-    c.until('all run', () => isUp() && !!c.get<Pod>(PODS, 'default/client')?.status.podIP)
+    c.until(
+      'all pods are available',
+      () => isUp() && !!c.get<Pod>(PODS, 'default/client')?.status.podIP,
+    )
     c.advance(seconds(3))
     const pass = stream(c, 'pod/default/client', 'http://web')
     expect(pass(seconds(5)).failed).toBe(0)
     harm(c)
-    c.until('no server is ready', () => !serversOf(c).some(isReady))
+    c.until('no CoreDNS pod is ready', () => !serversOf(c).some(isReady))
     pass(seconds(5))
     expect(pass(seconds(10))).toMatchObject({
       answered: 0,
@@ -154,7 +168,7 @@ describe('without name servers', () => {
     const ip = c.get(SERVICES, 'default/web')?.spec?.clusterIP
     expect(c.request('pod/default/client', `http://${ip}`).status).toBe(200)
     mend(c)
-    c.until('servers are ready', () => serversOf(c).some(isReady), minutes(10))
+    c.until('a CoreDNS pod is ready', () => serversOf(c).some(isReady), minutes(10))
     pass(seconds(5))
     expect(pass(seconds(5)).failed).toBe(0)
   })
@@ -174,17 +188,21 @@ describe(`a rolling update under ${perSecond} requests a second`, () => {
   const slowStart = 'command: [sh, -c, "sleep 3; exec nginx -g \'daemon off;\'"]'
   it.each([
     [
-      'loses none with a probe and a preStop hook',
+      'loses no requests with a probe and a preStop hook',
       `${probe}, lifecycle: { preStop: { sleep: { seconds: 5 } } }`,
       false,
     ],
-    ['loses some without the hook', probe, true],
-    ['loses some without the probe', 'lifecycle: { preStop: { sleep: { seconds: 5 } } }', true],
+    ['loses some requests without the hook', probe, true],
+    [
+      'loses some requests without the probe',
+      'lifecycle: { preStop: { sleep: { seconds: 5 } } }',
+      true,
+    ],
   ])('%s', (_, care, loses) => {
     const c = scenario({ masters: 1, workers: 2 })
     c.boot()
     c.apply(web('', `, ${slowStart}, ${care}`))
-    c.until('all run', () => availablePods(c, 'web').length === 3)
+    c.until('all pods are available', () => availablePods(c, 'web').length === 3)
     c.advance(seconds(5))
     const pass = stream(c, 'worker-1', 'http://web.default', perSecond)
     expect(pass(seconds(5))).toMatchObject({ failed: 0 })

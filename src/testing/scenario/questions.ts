@@ -5,7 +5,7 @@ import { serviceNameLabel } from '../../api/machinery/endpoint-slice'
 import { ENDPOINTSLICES, NODES, PODS } from '../../api/resources'
 import type { Scenario } from './scenario'
 
-/** Counts for a Service: ready and not on its way out. */
+/** Whether a pod can be a Service endpoint: it is Ready and not terminating. */
 export const isAvailable = (pod: Pod): boolean => isReady(pod) && !pod.metadata.deletionTimestamp
 
 export function podsOf(c: Scenario, app: string): readonly Pod[] {
@@ -20,7 +20,7 @@ export function nodeIsReady(c: Scenario, name: string): boolean {
   return node !== undefined && isReady(node)
 }
 
-/** Names of the pods that a Service leads to. */
+/** Returns the names of the pods that are ready endpoints of a Service. */
 export function endpointsOf(c: Scenario, service: string): readonly string[] {
   return c
     .view(ENDPOINTSLICES)
@@ -30,7 +30,7 @@ export function endpointsOf(c: Scenario, service: string): readonly string[] {
     .map(({ targetRef }) => targetRef?.name ?? '')
 }
 
-/** As `kubectl rollout status` judges. */
+/** Whether a Deployment's rollout is complete, by the criteria of `kubectl rollout status`. */
 export function isRolledOut({ metadata, spec, status }: Deployment): boolean {
   const wanted = spec.replicas ?? 1
   return (

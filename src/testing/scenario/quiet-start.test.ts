@@ -9,7 +9,7 @@ metadata: {name: ${name}, labels: {app: ${name}}}
 spec: {nodeName: worker-1, containers: [{name: c, ${container}}]}
 `
 
-/** Two pods, the second when the first has come to rest. */
+/** Starts two pods, the second after the first has finished its startup and is idle. */
 function startTwo(first: string, second = first): Scenario {
   const c = scenario({ masters: 1, workers: 1 })
   c.boot()
@@ -21,6 +21,7 @@ function startTwo(first: string, second = first): Scenario {
   return c
 }
 
+/** Counts the containers that started from a startup profile instead of running their startup. */
 const startsAtRest = (c: Scenario) =>
   c.sim.trace(0, 1 << 16).filter(({ kind }) => kind === 'container.ports').length
 
@@ -31,7 +32,7 @@ function log(c: Scenario, pod: string, query = {}): string {
 
 const withoutTimes = (text: string) => text.replace(/\d{4}[-/]\d\d[-/]\d\d[T ][\d:.]+Z?/g, '')
 
-/** How long after the first line each one came, in milliseconds. */
+/** Returns the time of each timestamped log line, in milliseconds after the first line. */
 function delays(text: string): number[] {
   const times = text
     .trimEnd()
@@ -40,14 +41,14 @@ function delays(text: string): number[] {
   return times.map((time) => time - (times[0] as number))
 }
 
-describe('a container that begins as its image is made for', () => {
+describe("a container that runs its image's default command", () => {
   const nginx = "image: 'nginx:1.27'"
 
-  it('begins at rest, the first one too', () => {
+  it('starts from a startup profile, even as the first of its image', () => {
     expect(startsAtRest(startTwo(nginx))).toBe(2)
   })
 
-  it('has said the same as one that begins by itself, at its own times', () => {
+  it('has the same log as a container that runs its startup, with its own timestamps', () => {
     const c = startTwo(`${nginx}, stdin: true`, nginx)
     expect(startsAtRest(c)).toBe(1)
     const hash = c.sim.traceHash()
@@ -60,16 +61,16 @@ describe('a container that begins as its image is made for', () => {
     expect(delays(second)).toEqual(delays(first))
   })
 
-  it('has its log when it is killed before anybody looked', () => {
+  it('has a log even if it is killed before the log is first read', () => {
     const c = startTwo(nginx)
     const [name, container] = ['second', 'c']
     c.perform({ type: 'crashContainer', namespace: 'default', pod: name, container })
     const restarts = () => podsOf(c, name)[0]?.status.containerStatuses?.[0]?.restartCount
-    c.until('it runs again', () => restarts() === 1)
+    c.until('the container restarts', () => restarts() === 1)
     expect(log(c, name, { previous: 'true' })).toContain('start worker process')
   })
 
-  it('begins by itself when a script could do something else in it', () => {
+  it('runs its startup if a script could behave differently in it', () => {
     const script = 'test "$HOSTNAME" = second || exec nginx -g "daemon off;"; sleep 1000'
     const c = startTwo(`${nginx}, command: [bash, -c, '${script}']`)
     expect(startsAtRest(c)).toBe(0)
@@ -77,7 +78,7 @@ describe('a container that begins as its image is made for', () => {
     expect(log(c, 'second')).toBe('')
   })
 
-  it('begins the same, whatever ran before in this process', () => {
+  it('starts the same way regardless of earlier runs in this process', () => {
     const stranger = "image: 'quay.io/nobody/knows:1'"
     const other = `${nginx}, env: [{name: A, value: b}]`
     const hashes = [stranger, other, stranger].map((second) => {

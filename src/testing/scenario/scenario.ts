@@ -30,7 +30,10 @@ const answerMax = minutes(2)
 const stepMicros = millis(100)
 const eventsAtOnceMax = 100_000
 
-/** A cluster and what a person at the lab would do with it. Synchronous: time passes in the calls. */
+/**
+ * Creates a cluster for a test, with the operations that a user has in the lab. Calls are
+ * synchronous, and advance virtual time as needed.
+ */
 export function scenario(spec: Partial<ClusterSpec> = {}, options: ClusterOptions = {}): Scenario {
   return new Scenario(spec, options)
 }
@@ -67,7 +70,7 @@ export class Scenario {
     return this.cluster.physicalState()
   }
 
-  /** Runs until every machine has registered and is Ready. */
+  /** Runs until every Node is registered and Ready, and the add-ons are installed. */
   boot(within: Micros = bootMax): void {
     this.until(
       'the cluster is ready',
@@ -80,16 +83,22 @@ export class Scenario {
     this.#runTo(this.now + duration)
   }
 
-  /** Runs until `condition` holds, looked at every tenth of a second; fails when time is up. */
+  /**
+   * Runs until `condition` holds, checking it every 100 ms of virtual time. Fails after `timeout`.
+   */
   until(what: string, condition: () => boolean, within: Micros = minutes(5)): void {
     const end = this.now + within
     while (!condition()) {
-      if (this.now >= end) this.fail(`not within ${within / seconds(1)} s: ${what}`)
+      if (this.now >= end)
+        this.fail(`timed out after ${within / seconds(1)} s waiting until: ${what}`)
       this.#runTo(Math.min(end, this.now + stepMicros))
     }
   }
 
-  /** Demands a condition on views after every event that changes one of them, until undone. */
+  /**
+   * Asserts a condition after every event that changes a view. Returns a function that removes the
+   * assertion.
+   */
   always(what: string, holds: () => boolean): () => void {
     const rule = { what, holds }
     this.#rules.add(rule)
@@ -109,7 +118,7 @@ export class Scenario {
     )
   }
 
-  /** Waits until the cluster is at rest as it should be. */
+  /** Runs until the cluster has converged. */
   settle(within: Micros = minutes(10)): void {
     this.until('the cluster is settled', () => this.cluster.settled(), within)
   }
@@ -127,17 +136,21 @@ export class Scenario {
     if (error) this.fail(`${describeCommand(command)}: ${error}`)
   }
 
-  /** Within an event: the command's error, if it cannot be carried out now. */
+  /**
+   * Performs a lab command, and returns its error if it cannot be performed now. Must be called
+   * inside a simulation event.
+   */
   tryPerform(command: LabCommand): string | undefined {
     this.#record(describeCommand(command))
     return this.cluster.perform(command)
   }
 
-  /** One request to the API server, as the administrator. */
+  /** Sends a request to the API server as the administrator, and waits for the result. */
   send<T>(request: ApiRequest): Result<T> {
     return resultOf<T>(this.answer(request))
   }
 
+  /** Sends a request like `send`, but returns the raw response with its status code. */
   answer(request: ApiRequest): ApiResponse {
     if (request.method !== 'GET') this.#record(`${request.method} ${request.path}`)
     const send = () => this.cluster.outside.send(request)
@@ -145,7 +158,7 @@ export class Scenario {
     return this.#await(future, `${request.method} ${request.path}`)
   }
 
-  /** The same, to the API server of one master, past the balancer. */
+  /** Sends a request directly to one master's API server, bypassing the load balancer. */
   sendTo<T>(master: string, request: ApiRequest): Result<T> {
     this.#record(`${request.method} ${request.path} at ${master}`)
     const server = `${master}:${apiServerPort}`
@@ -169,7 +182,10 @@ export class Scenario {
     return this.#must(this.send<ObjectList<T>>({ method: 'GET', path }), path).items
   }
 
-  /** What a client that watches knows: reading it takes no time. Waits for its first list. */
+  /**
+   * Returns a watch-based cache of a resource, which can be read without advancing time. The first
+   * call waits for the initial list.
+   */
   view<T extends KubeObject>(ref: ResourceRef<T>): View<T> {
     let view = this.#views.get(ref as ResourceRef) as View<T> | undefined
     if (!view) {
@@ -186,7 +202,7 @@ export class Scenario {
     return view
   }
 
-  /** Creates each object of a manifest, or makes the existing one like it by a patch. */
+  /** Creates each object of a manifest, or patches the object if it already exists. */
   apply(manifest: string | KubeObject | readonly KubeObject[]): void {
     for (const object of objectsOf(manifest)) {
       const result = this.tryApply(object)
@@ -222,25 +238,34 @@ export class Scenario {
     this.#must(this.send({ method: 'DELETE', path }), path)
   }
 
-  /** One HTTP request through the cluster's own network; `from`: `outside` or `pod/ns/name`. */
+  /**
+   * Sends an HTTP request through the cluster's network. `from` is the client, such as `outside` or
+   * `pod/NAMESPACE/NAME`.
+   */
   request(from: string, url: string): TrafficResponse {
     const future = this.inject('lab.request', () => this.cluster.request(from, url))
     if (typeof future === 'string') return this.fail(future)
     return this.#await(future, `a request to ${url}`)
   }
 
-  /** Pods that answered `count` requests, by name and how often. Every request must succeed. */
+  /**
+   * Sends `count` requests, and returns how many each pod served. Fails unless every request
+   * succeeds.
+   */
   answerers(url: string, count: number, from = 'outside'): ReadonlyMap<string, number> {
     const by = new Map<string, number>()
     for (let i = 0; i < count; i++) {
       const { status, pod = '?', error } = this.request(from, url)
-      if (status !== 200) this.fail(`${url} answered ${status} ${error ?? ''} by ${pod}`)
+      if (status !== 200) this.fail(`${url} returned ${status} ${error ?? ''} from ${pod}`)
       by.set(pod, (by.get(pod) ?? 0) + 1)
     }
     return by
   }
 
-  /** The machine whose etcd member leads in the highest term of all that run. */
+  /**
+   * The machine whose etcd member is leader in the highest term among running members. Undefined if
+   * that term has no leader.
+   */
   get etcdLeader(): string | undefined {
     const running = this.state.etcd.filter(({ role }) => role !== 'down')
     const term = Math.max(0, ...running.map((member) => member.term))
@@ -252,12 +277,15 @@ export class Scenario {
     return this.etcdLeader as string
   }
 
-  /** The machine whose instance holds this lease, as the holder itself believes. */
+  /**
+   * Returns the machine whose process considers itself the holder of this lease. Undefined if there
+   * is none.
+   */
   leaseHolder(name: string): string | undefined {
     return this.state.leases.find((lease) => lease.name === name)?.machine
   }
 
-  /** Something only looked at from outside: no part of the run. */
+  /** Runs a read-only action in the mirror, where it does not affect the run. */
   look<T>(action: () => T): T {
     let result: { value: T } | undefined
     this.sim.runReadOnly(() => {
@@ -266,7 +294,7 @@ export class Scenario {
     return (result as { value: T }).value
   }
 
-  /** Something done from outside, between two events. */
+  /** Runs an action as an external input to the run, between two simulation events. */
   inject<T>(kind: string, action: () => T): T {
     let result: { value: T } | undefined
     this.sim.inject(kind, () => {
@@ -278,7 +306,7 @@ export class Scenario {
   #await<T>(future: Future<T>, what: string): T {
     const end = this.now + answerMax
     while (!future.done) {
-      if (this.now >= end || !this.#step()) this.fail(`no answer to ${what}`)
+      if (this.now >= end || !this.#step()) this.fail(`no response to ${what}`)
     }
     return future.value as T
   }
@@ -303,7 +331,7 @@ export class Scenario {
     this.sim.step()
     this.#eventsAtOnce = next === this.#lastEvent ? this.#eventsAtOnce + 1 : 0
     this.#lastEvent = next
-    if (this.#eventsAtOnce > eventsAtOnceMax) this.fail('events without end at one instant')
+    if (this.#eventsAtOnce > eventsAtOnceMax) this.fail('livelock: too many events at one instant')
     if (this.#changed) {
       this.#changed = false
       for (const { what, holds } of this.#rules) if (!holds()) this.fail(`no longer true: ${what}`)

@@ -4,12 +4,12 @@ import { type ChangeHandler, Reflector } from '../../client/reflector'
 import type { ApiRequest, WatchEvent } from '../../client/request'
 import type { Outside } from '../../cluster/outside'
 
-/** How long a view that lost its server waits before it tries again, in microseconds. */
+/** How long a view waits before it retries a failed list or watch, in microseconds. */
 const retryMicros = 500_000
 
 /**
- * What an API client outside the cluster knows of a resource, kept up to date by a watch. It only
- * looks: the run is the same with and without.
+ * An external client's cache of one resource, kept up to date by a watch, like a client-go
+ * informer. Its requests are read-only, so it does not affect the run.
  */
 export class View<T extends KubeObject> {
   readonly #outside: () => Outside
@@ -17,7 +17,7 @@ export class View<T extends KubeObject> {
   readonly #onChange: () => void
   readonly #store = new Reflector<T>()
 
-  /** `onChange` runs after every event of the watch. */
+  /** `onChange` is called after every list and every watch event. */
   constructor(outside: () => Outside, ref: ResourceRef<T>, onChange: () => void) {
     this.#outside = outside
     this.#ref = ref
@@ -37,7 +37,7 @@ export class View<T extends KubeObject> {
     return this.#store.get(key)
   }
 
-  /** Tells of each single change from now on, and of what is there already. */
+  /** Calls the handler for each existing object, and then for every change. */
   follow(handler: ChangeHandler<T>): void {
     this.#store.addHandler(handler)
   }

@@ -15,7 +15,7 @@ import {
 } from './questions'
 import { type Scenario, scenario } from './scenario'
 
-/** Until a change of endpoints is in the rules of every node. */
+/** How long an endpoint change takes to reach the kube-proxy rules of every node. */
 const rulesLag = seconds(3)
 
 function withWeb(seed: number): Scenario {
@@ -23,11 +23,11 @@ function withWeb(seed: number): Scenario {
   c.boot()
   c.apply(webDeployment('web', 3))
   c.until('three pods are available', () => availablePods(c, 'web').length === 3)
-  c.until('the Service leads to three', () => endpointsOf(c, 'web').length === 3)
+  c.until('the Service has three endpoints', () => endpointsOf(c, 'web').length === 3)
   return c
 }
 
-/** Changes the Deployment and waits until the change has come true. */
+/** Patches the Deployment's spec, and waits until the rollout is complete. */
 function roll(c: Scenario, spec: object): void {
   const { generation = 0 } = c.patch(DEPLOYMENTS, 'default/web', { spec }).metadata
   const deployments = c.view(DEPLOYMENTS)
@@ -38,7 +38,7 @@ function roll(c: Scenario, spec: object): void {
 }
 
 describe('a fresh cluster', () => {
-  it('1. has three masters and three workers Ready, within a minute of power', () => {
+  it('1. has three masters and three workers Ready within a minute of powering on', () => {
     const c = scenario({ seed: 1 })
     c.boot(minutes(1))
     const nodes = c.list(NODES)
@@ -55,7 +55,7 @@ describe('a fresh cluster', () => {
     expect(c.leaseHolder('kube-scheduler')).toBeDefined()
   })
 
-  it('runs the same twice from the same seed', () => {
+  it('produces the same trace twice from the same seed', () => {
     const hash = (seed: number) => {
       const c = withWeb(seed)
       c.machine('worker-1').powerOff('abrupt')
@@ -67,8 +67,8 @@ describe('a fresh cluster', () => {
   })
 })
 
-describe('a Deployment of three behind a Service', () => {
-  it('2. is answered by all three, scales, rolls within its bounds and rolls back', () => {
+describe('a Deployment with three replicas behind a Service', () => {
+  it('2. serves from all three pods, scales, rolls out within its bounds, and rolls back', () => {
     const c = withWeb(2)
     c.advance(rulesLag)
     expect(c.answerers('http://web.default', 60).size).toBe(3)
@@ -76,13 +76,14 @@ describe('a Deployment of three behind a Service', () => {
     roll(c, { replicas: 5 })
     expect(availablePods(c, 'web')).toHaveLength(5)
     roll(c, { replicas: 3 })
-    c.until('two are gone', () => podsOf(c, 'web').length === 3)
+    c.until('two pods are deleted', () => podsOf(c, 'web').length === 3)
 
-    // maxSurge and maxUnavailable are a quarter: of three, one more and none less.
+    // maxSurge and maxUnavailable are 25%. Of three replicas, that allows one extra pod and no
+    // unavailable one.
     const released = c.always('at least 3 pods are available', () => {
       return availablePods(c, 'web').length >= 3
     })
-    const bounded = c.always('at most 4 pods are not on their way out', () => {
+    const bounded = c.always('at most 4 pods are not terminating', () => {
       return podsOf(c, 'web').filter((p) => !p.metadata.deletionTimestamp).length <= 4
     })
     const image = (tag: string) => ({
@@ -106,7 +107,7 @@ describe('a Deployment of three behind a Service', () => {
     ).toBe(true)
   })
 
-  it('a new image that does not exist stops the rollout, and what runs goes on', () => {
+  it('stalls its rollout on a nonexistent image, and the old pods keep serving', () => {
     const c = withWeb(8)
     c.always('at least 3 pods are available', () => availablePods(c, 'web').length >= 3)
     const containers = [{ name: 'web', image: 'nginx:no-such-tag' }]
@@ -125,27 +126,34 @@ describe('a Deployment of three behind a Service', () => {
 })
 
 describe('a worker with pods', () => {
-  it('3. dies: its pods move, the Service forgets the dead; it returns: Ready and clean', () => {
+  it('3. loses power: its pods leave the Service and are replaced; it returns Ready, without stale pods', () => {
     const c = withWeb(3)
     const victim = nodeOf(availablePods(c, 'web')[0]!)
     const lost = podsOf(c, 'web').filter((pod) => nodeOf(pod) === victim)
     const diedAt = c.now
     c.machine(victim).powerOff('abrupt')
 
-    c.until('it is NotReady', () => !nodeIsReady(c, victim), minutes(2))
+    c.until('the worker is NotReady', () => !nodeIsReady(c, victim), minutes(2))
     expect((c.now - diedAt) / seconds(1)).toBeGreaterThan(29)
     expect((c.now - diedAt) / seconds(1)).toBeLessThan(60)
     const names = new Set(lost.map(({ metadata }) => metadata.name))
-    c.until('no endpoint is on it', () => !endpointsOf(c, 'web').some((name) => names.has(name)))
+    c.until(
+      'no endpoint is on the worker',
+      () => !endpointsOf(c, 'web').some((name) => names.has(name)),
+    )
     c.advance(seconds(5))
-    const stopWatching = c.always('the Service leads to no pod on the dead machine', () => {
+    const stopWatching = c.always('the Service has no endpoint on the dead machine', () => {
       return !endpointsOf(c, 'web').some((name) => names.has(name))
     })
     for (const pod of c.answerers('http://web.default', 20).keys()) {
       expect(names.has(pod.split('/')[1] ?? '')).toBe(false)
     }
 
-    c.until('it is evicted and replaced', () => availablePods(c, 'web').length === 3, minutes(10))
+    c.until(
+      'the pods are evicted and replaced',
+      () => availablePods(c, 'web').length === 3,
+      minutes(10),
+    )
     const moved = (c.now - diedAt) / seconds(1)
     expect(moved).toBeGreaterThan(300)
     expect(moved).toBeLessThan(400)
@@ -153,14 +161,14 @@ describe('a worker with pods', () => {
     expect(c.answerers('http://web.default', 60).size).toBe(3)
 
     c.machine(victim).powerOn()
-    c.until('it is Ready again', () => nodeIsReady(c, victim), minutes(2))
-    c.until('the stale pods are gone', () => podsOf(c, 'web').length === 3, minutes(2))
+    c.until('the worker is Ready again', () => nodeIsReady(c, victim), minutes(2))
+    c.until('the stale pods are deleted', () => podsOf(c, 'web').length === 3, minutes(2))
     stopWatching()
     expect(podsOf(c, 'web').every(isAvailable)).toBe(true)
     c.settle()
   })
 
-  it('reboots within the toleration: the same pods run again in their place', () => {
+  it('reboots within the toleration period: the same pods restart in place', () => {
     const c = withWeb(9)
     const uids = new Set(podsOf(c, 'web').map(({ metadata }) => metadata.uid))
     const victim = nodeOf(availablePods(c, 'web')[0]!)
