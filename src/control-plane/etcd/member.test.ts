@@ -1,22 +1,26 @@
 import { describe, expect, it } from 'vitest'
 import { type Task, wait } from '../../sim/task'
 import { millis, seconds } from '../../sim/time'
-import { EtcdCluster, type EtcdClusterOptions, type EtcdSeat } from '../../testing/etcd/cluster'
+import {
+  EtcdCluster,
+  type EtcdClusterOptions,
+  type EtcdTestMember,
+} from '../../testing/etcd/cluster'
 import { EtcdClient } from './client'
 
 function startCluster(options: EtcdClusterOptions = {}) {
   const c = new EtcdCluster(options)
   c.until(() => c.leader !== undefined, seconds(5))
   c.advance(seconds(1))
-  return { c, leader: c.leader as EtcdSeat }
+  return { c, leader: c.leader as EtcdTestMember }
 }
 
-function followersOf(c: EtcdCluster, leader: EtcdSeat) {
-  return c.seats.filter((seat) => seat !== leader) as [EtcdSeat, EtcdSeat]
+function followersOf(c: EtcdCluster, leader: EtcdTestMember) {
+  return c.members.filter((seat) => seat !== leader) as [EtcdTestMember, EtcdTestMember]
 }
 
-function isolate(c: EtcdCluster, seat: EtcdSeat, cut: boolean) {
-  for (const other of c.seats) {
+function isolate(c: EtcdCluster, seat: EtcdTestMember, cut: boolean) {
+  for (const other of c.members) {
     if (other === seat) continue
     c.sim.links.setFault(seat.machine, other.machine, cut ? { cut } : undefined)
     c.sim.links.setFault(other.machine, seat.machine, cut ? { cut } : undefined)
@@ -33,25 +37,30 @@ function* putMany(client: EtcdClient, prefix: string, count: number): Task<numbe
   return revision
 }
 
-function put(c: EtcdCluster, seat: EtcdSeat, key: string, value: unknown = 1) {
+function put(c: EtcdCluster, seat: EtcdTestMember, key: string, value: unknown = 1) {
   const result = c.run(seat, (client) => client.put({ key, value }))
   return result.ok ? result.value.header.revision : result.error
 }
 
-function value(c: EtcdCluster, seat: EtcdSeat, key: string) {
+function value(c: EtcdCluster, seat: EtcdTestMember, key: string) {
   const result = c.run(seat, (client) => client.range({ key }))
   return result.ok ? result.value.kvs[0]?.value : result.error
 }
 
 function hashes(c: EtcdCluster) {
-  return c.seats.map((seat) => {
+  return c.members.map((seat) => {
     const result = c.run(seat, (client) => client.hashKv())
     return result.ok ? result.value.hash : result.error
   })
 }
 
 /** Watches all keys, and records each callback of the watch as a short line. */
-function record(c: EtcdCluster, seat: EtcdSeat, startRevision: number, progressNotify = false) {
+function record(
+  c: EtcdCluster,
+  seat: EtcdTestMember,
+  startRevision: number,
+  progressNotify = false,
+) {
   const lines: string[] = []
   let handle = { close: () => {}, requestProgress: () => {} }
   c.sim.inject('test', () => {
@@ -73,13 +82,13 @@ function record(c: EtcdCluster, seat: EtcdSeat, startRevision: number, progressN
 describe.each([1, 3, 5, 7])('a cluster of %i', (members) => {
   it('M1 M5 M7 M8 elects, writes, reads and watches through every member', () => {
     const { c } = startCluster({ members })
-    const watches = c.seats.map((seat) => record(c, seat, 1).lines)
-    c.seats.forEach((seat, i) => {
+    const watches = c.members.map((seat) => record(c, seat, 1).lines)
+    c.members.forEach((seat, i) => {
       expect(put(c, seat, 'a', seat.id)).toBe(i + 2)
     })
-    for (const seat of c.seats) expect(value(c, seat, 'a')).toBe(members)
+    for (const seat of c.members) expect(value(c, seat, 'a')).toBe(members)
     c.advance(millis(200))
-    const all = ['created 1', ...c.seats.map((_, i) => `put a ${i + 2}`)]
+    const all = ['created 1', ...c.members.map((_, i) => `put a ${i + 2}`)]
     for (const lines of watches) expect(lines).toEqual(all)
     expect(new Set(hashes(c)).size).toBe(1)
   })
@@ -117,7 +126,7 @@ describe('a cluster of three', () => {
     expect(stale).toMatchObject({ ok: true, value: { kvs: [{ value: 1 }] } })
     expect(leader.inspect()).toMatchObject({ leaderId: 0 })
     expect(lines).toEqual(['created 2', 'no leader'])
-    for (const seat of c.seats) seat.machine.powerOn()
+    for (const seat of c.members) seat.machine.powerOn()
     c.advance(seconds(5))
     expect(put(c, leader, 'c')).toBeGreaterThan(2)
   })
@@ -145,7 +154,7 @@ describe('a cluster of three', () => {
     expect(value(c, leader, 'a')).toBe('new')
     expect(new Set(hashes(c)).size).toBe(1)
     // With PreVote, the returning member doesn't force a new term.
-    expect(c.seats.map((seat) => seat.inspect()?.term)).toEqual([term, term, term])
+    expect(c.members.map((seat) => seat.inspect()?.term)).toEqual([term, term, term])
   })
 
   it('D1 D2 M4 M13 loses no acknowledged write when all members lose power at any moment', () => {
@@ -165,10 +174,10 @@ describe('a cluster of three', () => {
         }
       })
       c.advance(millis(60) + at * 37)
-      for (const { machine } of c.seats) machine.powerOff('abrupt')
-      for (const { machine } of c.seats) machine.powerOn()
+      for (const { machine } of c.members) machine.powerOff('abrupt')
+      for (const { machine } of c.members) machine.powerOn()
       c.until(() => c.leader !== undefined, seconds(10))
-      const revision = c.run(c.seat(1), (client) => client.currentRevision())
+      const revision = c.run(c.member(1), (client) => client.currentRevision())
       expect(acknowledged).toBeGreaterThan(20)
       expect(revision.ok && revision.value).toBeGreaterThanOrEqual(acknowledged)
       c.advance(seconds(1))
@@ -278,7 +287,7 @@ describe('a cluster of three', () => {
     c.until(() => c.leader !== undefined && c.leader !== leader, millis(300))
     c.until(() => leader.machine.power === 'off', seconds(2))
     expect(c.sim.now - before).toBeLessThan(seconds(1))
-    expect(put(c, c.leader as EtcdSeat, 'a')).toBe(2)
+    expect(put(c, c.leader as EtcdTestMember, 'a')).toBe(2)
   })
 
   it('EC1 EC2 D6 concurrent writes share syncs, and concurrent read barriers share rounds', () => {

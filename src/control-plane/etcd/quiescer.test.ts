@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import { seconds } from '../../sim/time'
-import { EtcdCluster, type EtcdSeat } from '../../testing/etcd/cluster'
+import { EtcdCluster, type EtcdTestMember } from '../../testing/etcd/cluster'
 
 /** Starts a cluster of three members and lets it idle until it has quiesced. */
 function startIdleCluster() {
   const c = new EtcdCluster({ seed: 3 })
   c.until(() => c.leader !== undefined, seconds(5))
   c.advance(seconds(5))
-  const leader = c.leader as EtcdSeat
-  return { c, leader, followers: c.seats.filter((seat) => seat !== leader) }
+  const leader = c.leader as EtcdTestMember
+  return { c, leader, followers: c.members.filter((seat) => seat !== leader) }
 }
 
 /** Runs the cluster for ten seconds and counts the events of one kind. */
@@ -23,7 +23,7 @@ describe('quiesced heartbeats', () => {
     const { c, leader, followers } = startIdleCluster()
     expect(countEvents(c, 'raft.MsgHeartbeat')).toBe(0)
     expect(c.sim.links.quiesced.size).toBe(2)
-    const [follower] = followers as [EtcdSeat]
+    const [follower] = followers as [EtcdTestMember]
     c.sim.links.setFault(leader.machine, follower.machine, { extraLatencyMicros: 1_000 })
     expect(c.sim.links.quiesced.size).toBe(0)
     expect(countEvents(c, 'raft.MsgHeartbeat')).toBeGreaterThan(190)
@@ -38,9 +38,12 @@ describe('quiesced heartbeats', () => {
   })
 
   it.each([
-    ['its machine loses power', (leader: EtcdSeat) => leader.machine.powerOff('abrupt')],
-    ['its process dies', (leader: EtcdSeat) => leader.machine.process('etcd')?.kill()],
-    ['it receives SIGTERM', (leader: EtcdSeat) => leader.machine.process('etcd')?.terminate()],
+    ['its machine loses power', (leader: EtcdTestMember) => leader.machine.powerOff('abrupt')],
+    ['its process dies', (leader: EtcdTestMember) => leader.machine.process('etcd')?.kill()],
+    [
+      'it receives SIGTERM',
+      (leader: EtcdTestMember) => leader.machine.process('etcd')?.terminate(),
+    ],
   ])('K22 end immediately on the leader when %s', (_, end) => {
     const { c, leader } = startIdleCluster()
     const before = c.sim.now

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Random } from '../../sim/random'
 import { type Task, wait } from '../../sim/task'
 import { millis, seconds } from '../../sim/time'
-import { EtcdCluster, type EtcdSeat } from '../../testing/etcd/cluster'
+import { EtcdCluster, type EtcdTestMember } from '../../testing/etcd/cluster'
 import { ClientObserver } from '../../testing/etcd/linearizability-observer'
 
 const faultySeconds = 60
@@ -13,10 +13,10 @@ function swarm(seed: number) {
   const cluster = new EtcdCluster({ seed, members, member: memberOptions })
   const observer = new ClientObserver(cluster)
   const random = cluster.sim.random('swarm')
-  const watchPositions = new Map(cluster.seats.map((seat) => [seat.id, { next: 1 }]))
+  const watchPositions = new Map(cluster.members.map((seat) => [seat.id, { next: 1 }]))
   const boots = new Map<number, number>()
   const startClients = () => {
-    for (const seat of cluster.seats) {
+    for (const seat of cluster.members) {
       if (seat.machine.power !== 'on' || boots.get(seat.id) === seat.machine.bootCount) continue
       boots.set(seat.id, seat.machine.bootCount)
       cluster.sim.inject('swarm', () => {
@@ -28,11 +28,11 @@ function swarm(seed: number) {
   for (let step = 0; step < faultySeconds * 10; step++) {
     cluster.advance(millis(100))
     startClients()
-    observer.inspect()
+    observer.checkMembers()
     if (random.chance(40)) breakSomething(cluster, random)
     if (random.chance(50)) healSomething(cluster, random)
   }
-  for (const seat of cluster.seats) {
+  for (const seat of cluster.members) {
     heal(cluster, seat)
     if (memberIsDown(seat)) seat.machine.powerOff('abrupt')
     seat.machine.powerOn()
@@ -41,13 +41,13 @@ function swarm(seed: number) {
   for (let step = 0; step < 300; step++) {
     cluster.advance(millis(100))
     startClients()
-    observer.inspect()
+    observer.checkMembers()
   }
   return { cluster, witness: observer }
 }
 
 /** Issues random operations, 20 to 120 ms apart, until `workloadEnd`. */
-function* runWorkload(seat: EtcdSeat, observer: ClientObserver, worker: number): Task<void> {
+function* runWorkload(seat: EtcdTestMember, observer: ClientObserver, worker: number): Task<void> {
   const { env } = seat
   for (let i = 0; ; i++) {
     const value = `${seat.id}.${worker}.${env.host.bootCount}.${i}`
@@ -66,8 +66,8 @@ function* runWorkload(seat: EtcdSeat, observer: ClientObserver, worker: number):
 const workloadEnd = seconds(faultySeconds + 10)
 
 function breakSomething(cluster: EtcdCluster, random: Random): void {
-  const one = cluster.seat(1 + random.below(cluster.seats.length))
-  const other = cluster.seat(1 + random.below(cluster.seats.length))
+  const one = cluster.member(1 + random.below(cluster.members.length))
+  const other = cluster.member(1 + random.below(cluster.members.length))
   const { links } = cluster.sim
   const injectFault = [
     () => one.machine.powerOff('abrupt'),
@@ -78,7 +78,7 @@ function breakSomething(cluster: EtcdCluster, random: Random): void {
       if (one.machine.power === 'on') one.restartMember()
     },
     () => {
-      for (const seat of cluster.seats) if (seat !== one) cut(cluster, one, seat)
+      for (const seat of cluster.members) if (seat !== one) cut(cluster, one, seat)
     },
     () => cut(cluster, one, other),
     () => links.setFault(one.machine, other.machine, { cut: true }),
@@ -88,14 +88,14 @@ function breakSomething(cluster: EtcdCluster, random: Random): void {
       one.machine.disk.slowness = 100
     },
     () => {
-      for (const { machine } of cluster.seats) if (random.chance(500)) machine.powerOff('abrupt')
+      for (const { machine } of cluster.members) if (random.chance(500)) machine.powerOff('abrupt')
     },
   ][random.below(11)]
   cluster.sim.inject('swarm.break', () => injectFault?.())
 }
 
 function healSomething(cluster: EtcdCluster, random: Random): void {
-  const seat = cluster.seat(1 + random.below(cluster.seats.length))
+  const seat = cluster.member(1 + random.below(cluster.members.length))
   cluster.sim.inject('swarm.heal', () => {
     if (seat.machine.power === 'off') seat.machine.powerOn()
     else if (memberIsDown(seat)) seat.restartMember()
@@ -103,19 +103,19 @@ function healSomething(cluster: EtcdCluster, random: Random): void {
   })
 }
 
-function memberIsDown({ machine }: EtcdSeat): boolean {
+function memberIsDown({ machine }: EtcdTestMember): boolean {
   return machine.power === 'on' && machine.process('etcd')?.status !== 'running'
 }
 
-function heal(cluster: EtcdCluster, seat: EtcdSeat): void {
+function heal(cluster: EtcdCluster, seat: EtcdTestMember): void {
   seat.machine.disk.slowness = 1
-  for (const other of cluster.seats) {
+  for (const other of cluster.members) {
     cluster.sim.links.setFault(seat.machine, other.machine, undefined)
     cluster.sim.links.setFault(other.machine, seat.machine, undefined)
   }
 }
 
-function cut(cluster: EtcdCluster, a: EtcdSeat, b: EtcdSeat): void {
+function cut(cluster: EtcdCluster, a: EtcdTestMember, b: EtcdTestMember): void {
   cluster.sim.links.setFault(a.machine, b.machine, { cut: true })
   cluster.sim.links.setFault(b.machine, a.machine, { cut: true })
 }
@@ -125,13 +125,13 @@ describe('a swarm of runs with random faults', () => {
 
   it.each(Array.from({ length: 30 }, (_, i) => i + 1))('M4 M5 M7 M8 M13 seed %i', (seed) => {
     const { cluster, witness: observer } = swarm(seed)
-    observer.conclude()
-    const hashes = cluster.seats.map((seat) => {
+    observer.checkAtEnd()
+    const hashes = cluster.members.map((seat) => {
       const result = cluster.run(seat, (client) => client.hashKv())
       return result.ok ? { ...result.value, header: undefined } : result
     })
     for (const hash of hashes) expect(hash).toEqual(hashes[0])
-    const applied = new Set(cluster.seats.map((seat) => seat.inspect()?.appliedIndex))
+    const applied = new Set(cluster.members.map((seat) => seat.inspect()?.appliedIndex))
     expect(applied.size).toBe(1)
     total.acknowledged += observer.acknowledged
     total.unknown += observer.unknownOutcomes

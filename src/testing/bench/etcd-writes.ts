@@ -16,10 +16,10 @@ export function etcdWritesPerSecond(now: () => number, writes = 60_000): Measure
   cluster.until(() => cluster.leader !== undefined, seconds(5))
   let seen = 0
   let done = 0
-  const perWriter = Math.ceil(writes / (writersPerMember * cluster.seats.length))
-  const total = perWriter * writersPerMember * cluster.seats.length
+  const perWriter = Math.ceil(writes / (writersPerMember * cluster.members.length))
+  const total = perWriter * writersPerMember * cluster.members.length
   cluster.sim.inject('bench', () => {
-    for (const seat of cluster.seats) {
+    for (const seat of cluster.members) {
       seat.client.watch(
         { key: '/registry/', rangeEnd: '/registry0', startRevision: 1, prevKv: true },
         {
@@ -42,7 +42,7 @@ export function etcdWritesPerSecond(now: () => number, writes = 60_000): Measure
     }
   })
   const start = now()
-  while (done < total || seen < total * cluster.seats.length) cluster.advance(millis(10))
+  while (done < total || seen < total * cluster.members.length) cluster.advance(millis(10))
   const elapsed = (now() - start) / 1_000
   return { name: 'etcd-writes-per-second', value: Math.round(total / elapsed), unit: 'writes/s' }
 }

@@ -3,9 +3,9 @@ import type { WatchEvent } from '../../client/request'
 import { storagePrefix } from '../../control-plane/apiserver/storage/keys'
 import { isEqual } from './equal'
 import type { EtcdHistory } from './etcd-history'
-import type { Ledger } from './ledger'
+import type { InvariantReporter } from './ledger'
 
-type Told =
+type Observation =
   | { readonly type: 'event'; readonly event: WatchEvent<KubeObject>; readonly revision: number }
   | { readonly type: 'bookmark'; readonly revision: number }
   | { readonly type: 'list'; readonly items: readonly KubeObject[]; readonly revision: number }
@@ -19,32 +19,32 @@ export const prefixOf = ({ group, resource }: ResourceRef): string => storagePre
  * - A5: the same holds for every server's watch cache.
  * - A6: a watch only moves forward and skips no event, and no bookmark is ahead of the events.
  */
-export class ApiStream {
-  readonly #ledger: Ledger
+export class ApiStreamChecker {
+  readonly #reporter: InvariantReporter
   readonly #history: EtcdHistory
   readonly #server: string
   readonly #resource: string
   readonly #prefix: string
   /** Observations from the API server at revisions that the etcd watches have not delivered yet. */
-  #waiting: Told[] = []
+  #pending: Observation[] = []
   #revision = 0
 
-  constructor(ledger: Ledger, history: EtcdHistory, server: string, ref: ResourceRef) {
-    this.#ledger = ledger
+  constructor(reporter: InvariantReporter, history: EtcdHistory, server: string, ref: ResourceRef) {
+    this.#reporter = reporter
     this.#history = history
     this.#server = server
     this.#resource = ref.resource
     this.#prefix = prefixOf(ref)
   }
 
-  listed(items: readonly KubeObject[], revision: number): void {
-    this.#take({ type: 'list', items, revision })
+  onList(items: readonly KubeObject[], revision: number): void {
+    this.#enqueue({ type: 'list', items, revision })
   }
 
-  observed(event: WatchEvent<KubeObject>): void {
+  onEvent(event: WatchEvent<KubeObject>): void {
     const revision = Number(event.object.metadata.resourceVersion)
-    if (event.type === 'BOOKMARK') this.#take({ type: 'bookmark', revision })
-    else this.#take({ type: 'event', event, revision })
+    if (event.type === 'BOOKMARK') this.#enqueue({ type: 'bookmark', revision })
+    else this.#enqueue({ type: 'event', event, revision })
   }
 
   /**
@@ -52,40 +52,44 @@ export class ApiStream {
    * grows.
    */
   catchUp(): void {
-    while (this.#waiting.length > 0) {
-      const told = this.#waiting[0] as Told
-      if (told.revision > this.#history.revision) return
-      this.#waiting.shift()
-      this.#check(told)
+    while (this.#pending.length > 0) {
+      const observation = this.#pending[0] as Observation
+      if (observation.revision > this.#history.revision) return
+      this.#pending.shift()
+      this.#check(observation)
     }
   }
 
   /** Fails if etcd has still not confirmed an observation. Call it at the end of a run. */
-  conclude(): void {
-    const [first] = this.#waiting
-    this.#demand(
+  checkAtEnd(): void {
+    const [first] = this.#pending
+    this.#assert(
       first === undefined,
       'A2',
       () => `sent revision ${first?.revision}, which etcd has not reached`,
     )
   }
 
-  #take(told: Told): void {
-    this.#waiting.push(told)
+  #enqueue(observation: Observation): void {
+    this.#pending.push(observation)
     this.catchUp()
   }
 
-  #check(told: Told): void {
-    const { revision } = told
-    if (told.type === 'list') this.#checkList(told.items, revision)
-    else if (told.type === 'bookmark') {
-      const missing = this.#history.nextTouching(this.#prefix, this.#revision)
+  #check(observation: Observation): void {
+    const { revision } = observation
+    if (observation.type === 'list') this.#checkList(observation.items, revision)
+    else if (observation.type === 'bookmark') {
+      const missing = this.#history.nextChangeUnder(this.#prefix, this.#revision)
       const complete = missing === undefined || missing > revision
-      this.#demand(complete, 'A6', () => `sent bookmark ${revision} before event ${missing}`)
+      this.#assert(complete, 'A6', () => `sent bookmark ${revision} before event ${missing}`)
     } else {
-      const due = this.#history.nextTouching(this.#prefix, this.#revision)
-      this.#demand(due === revision, 'A6', () => `sent revision ${revision} instead of ${due}`)
-      this.#checkEvent(told.event, revision)
+      const expected = this.#history.nextChangeUnder(this.#prefix, this.#revision)
+      this.#assert(
+        expected === revision,
+        'A6',
+        () => `sent revision ${revision} instead of ${expected}`,
+      )
+      this.#checkEvent(observation.event, revision)
     }
     this.#revision = Math.max(this.#revision, revision)
   }
@@ -94,38 +98,43 @@ export class ApiStream {
     const { name, namespace } = object.metadata
     const key = `${this.#prefix}${namespace ? `${namespace}/` : ''}${name}`
     const found = this.#history.at(revision).find(({ kv }) => kv.key === key)
-    this.#demand(found !== undefined, 'A2', () => `${key} did not change at ${revision}`)
+    this.#assert(found !== undefined, 'A2', () => `${key} did not change at ${revision}`)
     if (!found) return
     const isNew = found.kv.createRevision === revision
-    const due = found.type === 'delete' ? 'DELETED' : isNew ? 'ADDED' : 'MODIFIED'
-    this.#demand(type === due, 'A6', () => `${key} at ${revision} is ${type}, not ${due}`)
+    const expected = found.type === 'delete' ? 'DELETED' : isNew ? 'ADDED' : 'MODIFIED'
+    this.#assert(type === expected, 'A6', () => `${key} at ${revision} is ${type}, not ${expected}`)
     const stored = (found.type === 'delete' ? found.prevKv : found.kv)?.value as KubeObject
     const same =
       stored.metadata.uid === object.metadata.uid && sameContent(stored as Body, object as Body)
-    this.#demand(same, 'A2', () => `${key} at ${revision} differs from the value in etcd`)
+    this.#assert(same, 'A2', () => `${key} at ${revision} differs from the value in etcd`)
   }
 
   #checkList(items: readonly KubeObject[], revision: number): void {
-    const living = this.#history.livingAt(this.#prefix, revision)
-    const shown = new Map<string, number>()
+    const liveKeys = this.#history.liveKeysAt(this.#prefix, revision)
+    const listedVersions = new Map<string, number>()
     for (const { metadata } of items) {
       const { name, namespace, resourceVersion } = metadata
-      shown.set(
+      listedVersions.set(
         `${this.#prefix}${namespace ? `${namespace}/` : ''}${name}`,
         Number(resourceVersion),
       )
     }
-    for (const [key, at] of living) {
-      const what = () => `list at ${revision} has ${key} at version ${shown.get(key)}, not ${at}`
-      this.#demand(shown.get(key) === at, 'A4', what)
+    for (const [key, at] of liveKeys) {
+      const message = () =>
+        `list at ${revision} has ${key} at version ${listedVersions.get(key)}, not ${at}`
+      this.#assert(listedVersions.get(key) === at, 'A4', message)
     }
-    for (const key of shown.keys()) {
-      this.#demand(living.has(key), 'A4', () => `list at ${revision} has ${key}, but etcd does not`)
+    for (const key of listedVersions.keys()) {
+      this.#assert(
+        liveKeys.has(key),
+        'A4',
+        () => `list at ${revision} has ${key}, but etcd does not`,
+      )
     }
   }
 
-  #demand(holds: boolean, rule: string, what: () => string): void {
-    this.#ledger.demand(holds, rule, () => `${this.#server}, ${this.#resource}: ${what()}`)
+  #assert(holds: boolean, rule: string, message: () => string): void {
+    this.#reporter.assert(holds, rule, () => `${this.#server}, ${this.#resource}: ${message()}`)
   }
 }
 

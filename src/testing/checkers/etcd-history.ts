@@ -1,6 +1,6 @@
 import type { KeyValue, WatchEvent } from '../../control-plane/etcd/client'
 import { isEqual } from './equal'
-import type { Ledger } from './ledger'
+import type { InvariantReporter } from './ledger'
 
 export type RevisionListener = (revision: number, events: readonly WatchEvent[]) => void
 
@@ -18,25 +18,25 @@ export interface HistoryStream {
  * the first member reports it.
  */
 export class EtcdHistory {
-  readonly #ledger: Ledger
+  readonly #reporter: InvariantReporter
   readonly #revisions: (readonly WatchEvent[])[] = []
   readonly #state = new Map<string, KeyValue>()
   readonly #listeners: RevisionListener[] = []
   /**
    * For each prefix passed to the constructor, the revisions that changed a key under it, in order.
    */
-  readonly #touched = new Map<string, number[]>()
+  readonly #revisionsByPrefix = new Map<string, number[]>()
 
   /** The revision of the first write. An empty etcd store is at revision 1. */
-  static readonly first = 2
+  static readonly firstRevision = 2
 
-  constructor(ledger: Ledger, prefixes: readonly string[]) {
-    this.#ledger = ledger
-    for (const prefix of prefixes) this.#touched.set(prefix, [])
+  constructor(reporter: InvariantReporter, prefixes: readonly string[]) {
+    this.#reporter = reporter
+    for (const prefix of prefixes) this.#revisionsByPrefix.set(prefix, [])
   }
 
   get revision(): number {
-    return EtcdHistory.first + this.#revisions.length - 1
+    return EtcdHistory.firstRevision + this.#revisions.length - 1
   }
 
   /** The keys that exist at the latest known revision. */
@@ -49,15 +49,15 @@ export class EtcdHistory {
   }
 
   at(revision: number): readonly WatchEvent[] {
-    return this.#revisions[revision - EtcdHistory.first] ?? []
+    return this.#revisions[revision - EtcdHistory.firstRevision] ?? []
   }
 
   /**
    * Returns the first revision after `revision` that changed a key under the prefix. Undefined if
    * none is known yet.
    */
-  nextTouching(prefix: string, revision: number): number | undefined {
-    const revisions = this.#touched.get(prefix) as number[]
+  nextChangeUnder(prefix: string, revision: number): number | undefined {
+    const revisions = this.#revisionsByPrefix.get(prefix) as number[]
     let low = 0
     let high = revisions.length
     while (low < high) {
@@ -72,90 +72,99 @@ export class EtcdHistory {
    * Returns the modRevision of each key that existed under a prefix at an already recorded
    * revision.
    */
-  livingAt(prefix: string, revision: number): ReadonlyMap<string, number> {
-    const living = new Map<string, number>()
-    for (const at of this.#touched.get(prefix) as number[]) {
+  liveKeysAt(prefix: string, revision: number): ReadonlyMap<string, number> {
+    const liveKeys = new Map<string, number>()
+    for (const at of this.#revisionsByPrefix.get(prefix) as number[]) {
       if (at > revision) break
       for (const { type, kv } of this.at(at)) {
         if (!kv.key.startsWith(prefix)) continue
-        if (type === 'put') living.set(kv.key, kv.modRevision)
-        else living.delete(kv.key)
+        if (type === 'put') liveKeys.set(kv.key, kv.modRevision)
+        else liveKeys.delete(kv.key)
       }
     }
-    return living
+    return liveKeys
   }
 
   /**
    * Checks and records a batch of watch events from one member. The batch must consist of complete
    * revisions, up to and including `upTo`.
    */
-  take(stream: HistoryStream, events: readonly WatchEvent[], upTo: number): void {
+  addBatch(stream: HistoryStream, events: readonly WatchEvent[], upTo: number): void {
     let from = 0
     while (from < events.length) {
       const revision = (events[from] as WatchEvent).kv.modRevision
       let to = from
       while (to < events.length && events[to]?.kv.modRevision === revision) to++
-      this.#revision(stream, revision, events.slice(from, to))
+      this.#addRevision(stream, revision, events.slice(from, to))
       from = to
     }
-    const what = () =>
+    const message = () =>
       `${stream.member} reports revision ${upTo}, but sent events up to ${stream.next - 1}`
-    this.#ledger.demand(upTo === stream.next - 1, 'M8', what)
+    this.#reporter.assert(upTo === stream.next - 1, 'M8', message)
   }
 
   /**
    * Checks that a progress notification is not ahead of the events that the watch has delivered.
    */
-  progress(stream: HistoryStream, revision: number): void {
-    const what = () =>
+  checkProgress(stream: HistoryStream, revision: number): void {
+    const message = () =>
       `${stream.member} reported progress to ${revision} before sending ${stream.next}`
-    this.#ledger.demand(revision < stream.next, 'M9', what)
+    this.#reporter.assert(revision < stream.next, 'M9', message)
   }
 
-  #revision(stream: HistoryStream, revision: number, events: readonly WatchEvent[]): void {
+  #addRevision(stream: HistoryStream, revision: number, events: readonly WatchEvent[]): void {
     const { member, next } = stream
-    const what = () => `${member} sent revision ${revision} instead of ${next}`
-    this.#ledger.demand(revision === next, 'M8', what)
+    const message = () => `${member} sent revision ${revision} instead of ${next}`
+    this.#reporter.assert(revision === next, 'M8', message)
     stream.next++
     if (revision > this.revision) this.#append(revision, events)
     else this.#compare(member, revision, events)
   }
 
   #compare(member: string, revision: number, events: readonly WatchEvent[]): void {
-    const known = this.at(revision)
-    const same = known.length === events.length && known.every((e, i) => sameEvent(e, events[i]))
-    this.#ledger.demand(same, 'R13', () => `${member} has a different history at ${revision}`)
+    const recorded = this.at(revision)
+    const same =
+      recorded.length === events.length && recorded.every((e, i) => sameEvent(e, events[i]))
+    this.#reporter.assert(same, 'R13', () => `${member} has a different history at ${revision}`)
   }
 
   #append(revision: number, events: readonly WatchEvent[]): void {
-    const what = () => `no member sent revisions ${this.revision + 1} to ${revision - 1}`
-    this.#ledger.demand(revision === this.revision + 1, 'M8', what)
-    for (const event of events) this.#fold(event)
+    const message = () => `no member sent revisions ${this.revision + 1} to ${revision - 1}`
+    this.#reporter.assert(revision === this.revision + 1, 'M8', message)
+    for (const event of events) this.#applyEvent(event)
     this.#revisions.push(events)
-    for (const [prefix, revisions] of this.#touched) {
+    for (const [prefix, revisions] of this.#revisionsByPrefix) {
       if (events.some(({ kv }) => kv.key.startsWith(prefix))) revisions.push(revision)
     }
     for (const listener of this.#listeners) listener(revision, events)
   }
 
-  #fold({ type, kv, prevKv }: WatchEvent): void {
+  #applyEvent({ type, kv, prevKv }: WatchEvent): void {
     const { key, modRevision } = kv
     const before = this.#state.get(key)
-    const told = prevKv?.modRevision ?? 0
-    const due = before?.modRevision ?? 0
-    const demand = (holds: boolean, rule: string, what: string) =>
-      this.#ledger.demand(holds, rule, () => `${key} at ${modRevision}: ${what}`)
-    demand(told === due, 'M8', `previous version ${told} instead of ${due}`)
-    demand(before === undefined || due < modRevision, 'M1', 'written twice at one revision')
+    const reportedPrevious = prevKv?.modRevision ?? 0
+    const expectedPrevious = before?.modRevision ?? 0
+    const check = (holds: boolean, rule: string, message: string) =>
+      this.#reporter.assert(holds, rule, () => `${key} at ${modRevision}: ${message}`)
+    check(
+      reportedPrevious === expectedPrevious,
+      'M8',
+      `previous version ${reportedPrevious} instead of ${expectedPrevious}`,
+    )
+    check(
+      before === undefined || expectedPrevious < modRevision,
+      'M1',
+      'written twice at one revision',
+    )
     if (type === 'delete') {
-      demand(before !== undefined, 'M2', 'deleted, but did not exist')
+      check(before !== undefined, 'M2', 'deleted, but did not exist')
       this.#state.delete(key)
       return
     }
     const created = before?.createRevision ?? modRevision
-    demand(kv.createRevision === created, 'M2', `created at ${kv.createRevision}, not ${created}`)
+    check(kv.createRevision === created, 'M2', `created at ${kv.createRevision}, not ${created}`)
     const version = (before?.version ?? 0) + 1
-    demand(kv.version === version, 'M2', `version ${kv.version}, not ${version}`)
+    check(kv.version === version, 'M2', `version ${kv.version}, not ${version}`)
     this.#state.set(key, kv)
   }
 }

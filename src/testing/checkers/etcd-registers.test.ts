@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { EtcdClient } from '../../control-plane/etcd/client'
 import { type Task, wait } from '../../sim/task'
 import { millis, seconds } from '../../sim/time'
-import { EtcdCluster, type EtcdSeat } from '../etcd/cluster'
+import { EtcdCluster, type EtcdTestMember } from '../etcd/cluster'
 import { checkHistory } from '../porcupine/check'
 import { type RegisterOperation, type RegisterOutput, registers } from '../porcupine/register'
 
@@ -13,31 +13,35 @@ const faultySeconds = 30
  * result in `history`. Worker 0 only reads: a write would block it while its member is partitioned,
  * which is when stale reads show up.
  */
-function* operate(seat: EtcdSeat, history: RegisterOperation[], worker: number): Task<void> {
-  const { clock, random } = seat.env
+function* runWorker(
+  member: EtcdTestMember,
+  history: RegisterOperation[],
+  worker: number,
+): Task<void> {
+  const { clock, random } = member.env
   for (let i = 0; clock.monotonic() < seconds(faultySeconds); i++) {
     const key = `r${random.below(2)}`
     const call = clock.monotonic()
-    const dice = worker === 0 ? 0 : random.below(10)
-    const value = `${seat.id}.${worker}.${i}`
-    if (dice < 6) {
-      const read = yield* seat.client.range({ key })
+    const roll = worker === 0 ? 0 : random.below(10)
+    const value = `${member.id}.${worker}.${i}`
+    if (roll < 6) {
+      const read = yield* member.client.range({ key })
       if (read.ok) {
         const found = (read.value.kvs[0]?.value ?? null) as string | null
         const end = clock.monotonic()
         history.push({ call, end, input: { key, type: 'read' }, output: ok(found) })
       }
-    } else if (dice < 9) {
-      const put = yield* seat.client.put({ key, value })
+    } else if (roll < 9) {
+      const put = yield* member.client.put({ key, value })
       const end = put.ok ? clock.monotonic() : Number.POSITIVE_INFINITY
       const output: RegisterOutput = put.ok ? ok() : { type: 'unknown' }
       history.push({ call, end, input: { key, type: 'write', value }, output })
-    } else yield* swap(seat.client, key, value, history, () => clock.monotonic())
+    } else yield* compareAndSwap(member.client, key, value, history, () => clock.monotonic())
     yield* wait(clock.sleep(millis(10 + random.below(40))))
   }
 }
 
-function* swap(
+function* compareAndSwap(
   client: EtcdClient,
   key: string,
   value: string,
@@ -54,13 +58,13 @@ function* swap(
     failure: [],
   })
   const unknown: RegisterOutput = { type: 'unknown' }
-  const known: RegisterOutput = txn.ok && txn.value.succeeded ? ok() : { type: 'refused' }
+  const outcome: RegisterOutput = txn.ok && txn.value.succeeded ? ok() : { type: 'refused' }
   const input = { key, type: 'cas', expected, value } as const
   history.push({
     call,
     end: txn.ok ? now() : Number.POSITIVE_INFINITY,
     input,
-    output: txn.ok ? known : unknown,
+    output: txn.ok ? outcome : unknown,
   })
 }
 
@@ -71,24 +75,28 @@ const ok = (value?: string | null): RegisterOutput =>
  * Repeatedly partitions the current leader from its peers, but not from its clients, and heals the
  * links.
  */
-function deposeAgainAndAgain(cluster: EtcdCluster): void {
+function partitionLeaderRepeatedly(cluster: EtcdCluster): void {
   while (cluster.sim.now < seconds(faultySeconds)) {
     cluster.until(() => cluster.leader !== undefined, seconds(20))
     cluster.advance(millis(1500))
     const leader = cluster.leader
-    cut(cluster, leader, true)
+    setPartitioned(cluster, leader, true)
     cluster.advance(seconds(3))
-    cut(cluster, leader, false)
+    setPartitioned(cluster, leader, false)
   }
   cluster.advance(seconds(10))
 }
 
-function cut(cluster: EtcdCluster, one: EtcdSeat | undefined, isCut: boolean): void {
+function setPartitioned(
+  cluster: EtcdCluster,
+  target: EtcdTestMember | undefined,
+  isCut: boolean,
+): void {
   const fault = isCut ? { cut: true } : undefined
-  for (const other of cluster.seats) {
-    if (!one || other === one) continue
-    cluster.sim.links.setFault(one.machine, other.machine, fault)
-    cluster.sim.links.setFault(other.machine, one.machine, fault)
+  for (const other of cluster.members) {
+    if (!target || other === target) continue
+    cluster.sim.links.setFault(target.machine, other.machine, fault)
+    cluster.sim.links.setFault(other.machine, target.machine, fault)
   }
 }
 
@@ -98,13 +106,14 @@ describe('registers in etcd while the leader is repeatedly partitioned', () => {
     cluster.until(() => cluster.leader !== undefined, seconds(10))
     const history: RegisterOperation[] = []
     cluster.sim.inject('registers', () => {
-      for (const seat of cluster.seats) {
-        for (let worker = 0; worker < 3; worker++) seat.env.spawn(operate(seat, history, worker))
+      for (const member of cluster.members) {
+        for (let worker = 0; worker < 3; worker++)
+          member.env.spawn(runWorker(member, history, worker))
       }
     })
-    deposeAgainAndAgain(cluster)
-    const answered = history.filter(({ end }) => end !== Number.POSITIVE_INFINITY)
-    expect(answered.length).toBeGreaterThan(500)
+    partitionLeaderRepeatedly(cluster)
+    const completed = history.filter(({ end }) => end !== Number.POSITIVE_INFINITY)
+    expect(completed.length).toBeGreaterThan(500)
     expect(checkHistory(registers, history, 20_000)).toEqual({ result: 'linearizable' })
   })
 })
@@ -113,31 +122,31 @@ describe('reads at a past revision', () => {
   it('M3 return the state at that revision, before and after a compaction', () => {
     const cluster = new EtcdCluster({ seed: 4, members: 1 })
     cluster.until(() => cluster.leader !== undefined, seconds(10))
-    const seat = cluster.seat(1)
-    const past = new Map<number, ReadonlyMap<string, unknown>>()
+    const member = cluster.member(1)
+    const stateByRevision = new Map<number, ReadonlyMap<string, unknown>>()
     const now = new Map<string, unknown>()
     const random = cluster.sim.random('past')
     for (let i = 0; i < 60; i++) {
       const key = `k${random.below(4)}`
       const removes = now.has(key) && random.chance(300)
-      const done = cluster.run(seat, function* (client) {
+      const result = cluster.run(member, function* (client) {
         if (removes) return yield* client.deleteRange({ key })
         return yield* client.put({ key, value: i })
       })
       if (removes) now.delete(key)
       else now.set(key, i)
-      if (done.ok) past.set(done.value.header.revision, new Map(now))
+      if (result.ok) stateByRevision.set(result.value.header.revision, new Map(now))
     }
-    const look = (revision: number) => {
+    const readAt = (revision: number) => {
       const all = { key: 'k', rangeEnd: 'l', revision }
-      const read = cluster.run(seat, (client) => client.range(all))
+      const read = cluster.run(member, (client) => client.range(all))
       if (!read.ok) return read.error
       return new Map(read.value.kvs.map(({ key, value }) => [key, value]))
     }
     for (const compacted of [0, 20, 45]) {
-      if (compacted > 0) cluster.run(seat, (client) => client.compact(compacted))
-      for (const [revision, state] of past) {
-        expect(look(revision)).toEqual(revision < compacted ? 'compacted' : state)
+      if (compacted > 0) cluster.run(member, (client) => client.compact(compacted))
+      for (const [revision, state] of stateByRevision) {
+        expect(readAt(revision)).toEqual(revision < compacted ? 'compacted' : state)
       }
     }
   })

@@ -5,8 +5,8 @@ export class Violation extends Error {
   override readonly name = 'Violation'
   readonly rule: string
 
-  constructor(rule: string, what: string, run: { readonly seed: number; readonly now: Micros }) {
-    super(`${rule}: ${what} (seed ${run.seed}, t=${run.now} µs)`)
+  constructor(rule: string, message: string, run: { readonly seed: number; readonly now: Micros }) {
+    super(`${rule}: ${message} (seed ${run.seed}, t=${run.now} µs)`)
     this.rule = rule
   }
 }
@@ -15,9 +15,9 @@ export class Violation extends Error {
  * Receives the checkers' assertions: invariants that must hold, and rare events that should occur
  * in at least some runs.
  */
-export class Ledger {
+export class InvariantReporter {
   readonly #run: { readonly seed: number; readonly now: Micros }
-  readonly #sometimes = new Map<string, number>()
+  readonly #counts = new Map<string, number>()
 
   constructor(run: { readonly seed: number; readonly now: Micros }) {
     this.#run = run
@@ -31,17 +31,18 @@ export class Ledger {
    * Throws a `Violation` unless `holds` is true. `rule` is a rule number from a SPEC.md, such as
    * `R1` or `A9`.
    */
-  demand(holds: boolean, rule: string, what: string | (() => string)): void {
-    if (!holds) throw new Violation(rule, typeof what === 'string' ? what : what(), this.#run)
+  assert(holds: boolean, rule: string, message: string | (() => string)): void {
+    if (!holds)
+      throw new Violation(rule, typeof message === 'string' ? message : message(), this.#run)
   }
 
   /** Counts one occurrence of a rare event, to show which situations the runs have covered. */
-  sometimes(what: Rarity): void {
-    this.#sometimes.set(what, (this.#sometimes.get(what) ?? 0) + 1)
+  sometimes(event: RareEvent): void {
+    this.#counts.set(event, (this.#counts.get(event) ?? 0) + 1)
   }
 
   counts(): ReadonlyMap<string, number> {
-    return this.#sometimes
+    return this.#counts
   }
 }
 
@@ -49,7 +50,7 @@ export class Ledger {
  * Events that swarm runs should reach occasionally. An event that never occurs is a gap in
  * coverage.
  */
-export const rarities = [
+export const rareEvents = [
   'etcd elected another leader',
   'an etcd term had no leader',
   'an etcd member restarted',
@@ -75,7 +76,7 @@ export const rarities = [
 ] as const
 
 /** Additional events that swarm runs with a cloud provider should reach occasionally. */
-export const cloudRarities = [
+export const cloudRareEvents = [
   'a load balancer was created',
   'a load balancer was deleted',
   'a node group scaled up',
@@ -83,4 +84,4 @@ export const cloudRarities = [
   'the cloud API was failing or throttled',
 ] as const
 
-export type Rarity = (typeof rarities | typeof cloudRarities)[number]
+export type RareEvent = (typeof rareEvents | typeof cloudRareEvents)[number]

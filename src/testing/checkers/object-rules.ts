@@ -8,9 +8,13 @@ import { type Micros, seconds } from '../../sim/time'
 import { checkBinding } from './binding-rules'
 import { isEqual } from './equal'
 import type { EtcdHistory } from './etcd-history'
-import type { Ledger } from './ledger'
+import type { InvariantReporter } from './ledger'
 
-const internal = ['/registry/masterleases/', '/registry/ranges/', '/registry/compact_rev_key']
+const internalPrefixes = [
+  '/registry/masterleases/',
+  '/registry/ranges/',
+  '/registry/compact_rev_key',
+]
 const pods = '/registry/pods/'
 const services = '/registry/services/'
 const deployments = '/registry/apps/deployments/'
@@ -19,10 +23,10 @@ const nodes = '/registry/nodes/'
 const leases = '/registry/coordination.k8s.io/leases/kube-system/'
 
 /** How stale a controller's informer cache may be while links and watches are disrupted. */
-const staleMax: Micros = seconds(120)
+const maxStaleness: Micros = seconds(120)
 
 /** The phases that a pod may move to from each phase. */
-const phases: Readonly<Record<string, readonly string[]>> = {
+const allowedPhases: Readonly<Record<string, readonly string[]>> = {
   Pending: ['Pending', 'Running', 'Succeeded', 'Failed'],
   Running: ['Running', 'Succeeded', 'Failed'],
   Succeeded: ['Succeeded'],
@@ -31,7 +35,7 @@ const phases: Readonly<Record<string, readonly string[]>> = {
 
 /** Checks invariants on every version of every object, in the order of etcd's history. */
 export class ObjectRules {
-  readonly #ledger: Ledger
+  readonly #reporter: InvariantReporter
   readonly #history: EtcdHistory
   readonly #uids = new Map<string, string>()
   readonly #addresses = new Map<string, string>()
@@ -41,127 +45,129 @@ export class ObjectRules {
    */
   readonly #bounds = new Map<string, { time: Micros; total: number }[]>()
   readonly #bootTime: Micros
-  readonly #answersLost: () => boolean
+  readonly #responsesLost: () => boolean
 
   /**
    * `run.responsesLost` returns whether a recent request may have taken effect without its client
    * receiving the response.
    */
   constructor(
-    ledger: Ledger,
+    reporter: InvariantReporter,
     history: EtcdHistory,
-    run: { readonly bootTime: Micros; readonly answersLost: () => boolean },
+    run: { readonly bootTime: Micros; readonly responsesLost: () => boolean },
   ) {
-    this.#ledger = ledger
+    this.#reporter = reporter
     this.#history = history
     this.#bootTime = run.bootTime
-    this.#answersLost = run.answersLost
+    this.#responsesLost = run.responsesLost
     history.onRevision((_, events) => {
-      for (const event of events) this.#event(event)
+      for (const event of events) this.#checkEvent(event)
     })
   }
 
-  #event(event: WatchEvent): void {
+  #checkEvent(event: WatchEvent): void {
     const { key } = event.kv
-    if (!key.startsWith('/registry/') || internal.some((prefix) => key.startsWith(prefix))) return
+    if (!key.startsWith('/registry/') || internalPrefixes.some((prefix) => key.startsWith(prefix)))
+      return
     const before = event.prevKv?.value as KubeObject | undefined
     if (event.type === 'delete') {
-      if (before) this.#deleted(key, before)
+      if (before) this.#checkDeletion(key, before)
       return
     }
     const after = event.kv.value as KubeObject
-    this.#identity(key, before, after)
-    if (before) this.#update(key, before, after, event.kv)
-    this.#kind(key, before, after)
+    this.#checkIdentity(key, before, after)
+    if (before) this.#checkUpdate(key, before, after, event.kv)
+    this.#checkByKind(key, before, after)
   }
 
-  #identity(key: string, before: KubeObject | undefined, { metadata }: KubeObject): void {
+  #checkIdentity(key: string, before: KubeObject | undefined, { metadata }: KubeObject): void {
     const { name, namespace, uid = '', creationTimestamp } = metadata
-    const demand = this.#demander(key)
-    demand(
+    const check = this.#checkerFor(key)
+    check(
       Boolean(name && uid && creationTimestamp),
       'A1',
       () => 'name, uid or creationTimestamp is missing',
     )
-    const place = namespace ? `/${namespace}/${name}` : `/${name}`
-    demand(key.endsWith(place), 'A1', () => `holds the object ${place}`)
-    const known = this.#uids.get(uid)
-    demand(known === undefined || (before !== undefined && known === key), 'A1', () => {
-      return `uid ${uid} was already used by ${known}`
+    const keySuffix = namespace ? `/${namespace}/${name}` : `/${name}`
+    check(key.endsWith(keySuffix), 'A1', () => `holds the object ${keySuffix}`)
+    const previousKey = this.#uids.get(uid)
+    check(previousKey === undefined || (before !== undefined && previousKey === key), 'A1', () => {
+      return `uid ${uid} was already used by ${previousKey}`
     })
     this.#uids.set(uid, key)
     const controllers = metadata.ownerReferences?.filter(({ controller }) => controller) ?? []
-    demand(controllers.length <= 1, 'A13', () => `${controllers.length} controllers`)
+    check(controllers.length <= 1, 'A13', () => `${controllers.length} controllers`)
   }
 
-  #update(key: string, before: KubeObject, after: KubeObject, kv: KeyValue): void {
-    const demand = this.#demander(key)
-    const [old, now] = [before.metadata, after.metadata]
-    demand(old.uid === now.uid, 'A8', () => 'uid changed')
-    demand(old.creationTimestamp === now.creationTimestamp, 'A8', () => 'creation time changed')
-    demand(!isEqual(before, after), 'A8', () => `written at ${kv.modRevision} without a change`)
-    const generations = () => `generation ${old.generation} became ${now.generation}`
-    const grown = (now.generation ?? 0) - (old.generation ?? 0)
-    demand(grown === 0 || grown === 1, 'A8', generations)
-    if (grown === 1 && !now.deletionTimestamp) {
-      demand(
+  #checkUpdate(key: string, before: KubeObject, after: KubeObject, kv: KeyValue): void {
+    const check = this.#checkerFor(key)
+    const [old, current] = [before.metadata, after.metadata]
+    check(old.uid === current.uid, 'A8', () => 'uid changed')
+    check(old.creationTimestamp === current.creationTimestamp, 'A8', () => 'creation time changed')
+    check(!isEqual(before, after), 'A8', () => `written at ${kv.modRevision} without a change`)
+    const generations = () => `generation ${old.generation} became ${current.generation}`
+    const increase = (current.generation ?? 0) - (old.generation ?? 0)
+    check(increase === 0 || increase === 1, 'A8', generations)
+    if (increase === 1 && !current.deletionTimestamp) {
+      check(
         !isEqual(specOf(before), specOf(after)),
         'A8',
         () => `${generations()}, but the spec did not change`,
       )
     }
     if (!old.deletionTimestamp) return
-    demand(now.deletionTimestamp !== undefined, 'A9', () => 'lost its deletionTimestamp')
+    check(current.deletionTimestamp !== undefined, 'A9', () => 'lost its deletionTimestamp')
     // A second delete request may specify a different propagation policy, which adds its finalizer.
     const propagation = ['foregroundDeletion', 'orphan']
     const added =
-      now.finalizers?.filter((f) => !old.finalizers?.includes(f) && !propagation.includes(f)) ?? []
-    demand(added.length === 0, 'A9', () => `got finalizers ${added} while being deleted`)
+      current.finalizers?.filter((f) => !old.finalizers?.includes(f) && !propagation.includes(f)) ??
+      []
+    check(added.length === 0, 'A9', () => `got finalizers ${added} while being deleted`)
   }
 
-  #deleted(key: string, before: KubeObject): void {
+  #checkDeletion(key: string, before: KubeObject): void {
     const { finalizers = [] } = before.metadata
-    const what = () => `was removed with finalizers ${finalizers}`
-    this.#ledger.demand(finalizers.length <= 1, 'A9', `${key}: ${what()}`)
-    if (key.startsWith(services)) this.#release(before as Service)
+    const message = () => `was removed with finalizers ${finalizers}`
+    this.#reporter.assert(finalizers.length <= 1, 'A9', `${key}: ${message()}`)
+    if (key.startsWith(services)) this.#releaseAddresses(before as Service)
     this.#bounds.delete(before.metadata.uid ?? '')
   }
 
-  #kind(key: string, before: KubeObject | undefined, after: KubeObject): void {
-    if (key.startsWith(pods)) this.#pod(key, before as Pod | undefined, after as Pod)
-    else if (key.startsWith(services)) this.#service(key, before as Service, after as Service)
+  #checkByKind(key: string, before: KubeObject | undefined, after: KubeObject): void {
+    if (key.startsWith(pods)) this.#checkPod(key, before as Pod | undefined, after as Pod)
+    else if (key.startsWith(services)) this.#checkService(key, before as Service, after as Service)
     else if (key.startsWith(deployments))
-      this.#deployment(before as Deployment, after as Deployment)
-    else if (key.startsWith(replicaSets)) this.#replicaSet(key, before as ReplicaSet, after)
-    else if (key.startsWith(nodes)) this.#node(before as Node | undefined, after as Node)
-    else if (key.startsWith(leases)) this.#lease(before as Lease | undefined, after as Lease)
+      this.#observeDeployment(before as Deployment, after as Deployment)
+    else if (key.startsWith(replicaSets)) this.#checkReplicaSet(key, before as ReplicaSet, after)
+    else if (key.startsWith(nodes)) this.#observeNode(before as Node | undefined, after as Node)
+    else if (key.startsWith(leases)) this.#observeLease(before as Lease | undefined, after as Lease)
   }
 
-  #pod(key: string, before: Pod | undefined, after: Pod): void {
-    const demand = this.#demander(key)
+  #checkPod(key: string, before: Pod | undefined, after: Pod): void {
+    const check = this.#checkerFor(key)
     const [from, to] = [before?.spec.nodeName, after.spec.nodeName]
-    demand(!from || from === to, 'SC1', () => `moved from ${from} to ${to}`)
-    if (before && !from && to) checkBinding(this.#ledger, this.#history, after)
-    if (!before) this.#created(key, after)
-    const [old, now] = [before?.status.phase ?? 'Pending', after.status.phase ?? 'Pending']
-    const legal = phases[old]?.includes(now) ?? false
-    demand(legal, 'KL3', () => `went from ${old} to ${now}`)
+    check(!from || from === to, 'SC1', () => `moved from ${from} to ${to}`)
+    if (before && !from && to) checkBinding(this.#reporter, this.#history, after)
+    if (!before) this.#checkPodCreation(key, after)
+    const [old, current] = [before?.status.phase ?? 'Pending', after.status.phase ?? 'Pending']
+    const legal = allowedPhases[old]?.includes(current) ?? false
+    check(legal, 'KL3', () => `went from ${old} to ${current}`)
     for (const container of after.status.containerStatuses ?? []) {
       const { name, restartCount, state } = container
       const previous = before?.status.containerStatuses?.find((c) => c.name === name)
       if (restartCount > (previous?.restartCount ?? 0)) {
-        this.#ledger.sometimes('a container was restarted')
+        this.#reporter.sometimes('a container was restarted')
       }
       if (state?.waiting?.reason === 'CrashLoopBackOff') {
-        this.#ledger.sometimes('a container backed off (CrashLoopBackOff)')
+        this.#reporter.sometimes('a container backed off (CrashLoopBackOff)')
       }
     }
     for (const { type, reason } of after.status.conditions ?? []) {
       if (type === 'PodScheduled' && reason === 'Unschedulable') {
-        this.#ledger.sometimes('a pod could not be scheduled at first')
+        this.#reporter.sometimes('a pod could not be scheduled at first')
       }
       if (type === 'DisruptionTarget') {
-        this.#ledger.sometimes('a pod was evicted from a lost node')
+        this.#reporter.sometimes('a pod was evicted from a lost node')
       }
     }
   }
@@ -171,7 +177,7 @@ export class ObjectRules {
    * limit doubles if the responses to a whole batch may have been lost, because the controller then
    * creates those pods again.
    */
-  #created(key: string, pod: Pod): void {
+  #checkPodCreation(key: string, pod: Pod): void {
     const owner = controllerOf(pod)
     const bounds = this.#bounds.get(owner?.uid ?? '')
     if (owner?.kind !== 'ReplicaSet' || !bounds) return
@@ -182,23 +188,23 @@ export class ObjectRules {
       const active = !metadata.deletionTimestamp && !isFinished(status.phase)
       if (active && controllerOf(kv.value as Pod)?.uid === owner.uid) total++
     }
-    const bound = this.#boundOf(bounds) * (this.#answersLost() ? 2 : 1)
-    this.#ledger.demand(
+    const bound = this.#recentMaxBound(bounds) * (this.#responsesLost() ? 2 : 1)
+    this.#reporter.assert(
       total <= bound,
       'CM2',
       () => `${owner.name} has ${total} pods, limit ${bound}`,
     )
   }
 
-  #remember(uid: string, total: number): void {
+  #recordBound(uid: string, total: number): void {
     const bounds = this.#bounds.get(uid) ?? []
-    bounds.push({ time: this.#ledger.now, total })
+    bounds.push({ time: this.#reporter.now, total })
     this.#bounds.set(uid, bounds)
   }
 
   /** Returns the highest pod limit that was in effect during the last `maxStaleness`. */
-  #boundOf(bounds: readonly { readonly time: Micros; readonly total: number }[]): number {
-    const recent = this.#ledger.now - staleMax
+  #recentMaxBound(bounds: readonly { readonly time: Micros; readonly total: number }[]): number {
+    const recent = this.#reporter.now - maxStaleness
     const from = Math.max(
       0,
       bounds.findLastIndex(({ time }) => time < recent),
@@ -206,25 +212,25 @@ export class ObjectRules {
     return Math.max(...bounds.slice(from).map((b) => b.total))
   }
 
-  #service(key: string, before: Service | undefined, after: Service): void {
-    if (before) this.#release(before)
+  #checkService(key: string, before: Service | undefined, after: Service): void {
+    if (before) this.#releaseAddresses(before)
     for (const address of addressesOf(after)) {
       const holder = this.#addresses.get(address)
-      const what = () => `${key}: ${address} is already allocated to ${holder}`
-      this.#ledger.demand(holder === undefined, 'A15', what)
+      const message = () => `${key}: ${address} is already allocated to ${holder}`
+      this.#reporter.assert(holder === undefined, 'A15', message)
       this.#addresses.set(address, key)
     }
   }
 
-  #release(service: Service): void {
+  #releaseAddresses(service: Service): void {
     for (const address of addressesOf(service)) this.#addresses.delete(address)
   }
 
-  #deployment(before: Deployment | undefined, after: Deployment): void {
-    this.#remember(after.metadata.uid ?? '', totalMax(after))
-    const midway = (before?.status.updatedReplicas ?? 0) < (before?.spec.replicas ?? 0)
-    if (before && midway && !isEqual(before.spec.template, after.spec.template)) {
-      this.#ledger.sometimes('a rollout was interrupted by another')
+  #observeDeployment(before: Deployment | undefined, after: Deployment): void {
+    this.#recordBound(after.metadata.uid ?? '', maxPodsOf(after))
+    const isRollingOut = (before?.status.updatedReplicas ?? 0) < (before?.spec.replicas ?? 0)
+    if (before && isRollingOut && !isEqual(before.spec.template, after.spec.template)) {
+      this.#reporter.sometimes('a rollout was interrupted by another')
     }
   }
 
@@ -232,9 +238,9 @@ export class ObjectRules {
    * Checks CM3: the Deployment controller never scales its ReplicaSets beyond `replicas + maxSurge`
    * in total.
    */
-  #replicaSet(key: string, before: ReplicaSet | undefined, object: KubeObject): void {
+  #checkReplicaSet(key: string, before: ReplicaSet | undefined, object: KubeObject): void {
     const after = object as ReplicaSet
-    this.#remember(after.metadata.uid ?? '', after.spec.replicas ?? 1)
+    this.#recordBound(after.metadata.uid ?? '', after.spec.replicas ?? 1)
     const owner = controllerOf(after)
     const grew = (after.spec.replicas ?? 0) > (before?.spec.replicas ?? 0)
     const bounds = this.#bounds.get(owner?.uid ?? '')
@@ -245,35 +251,36 @@ export class ObjectRules {
       const value = other === key ? after : (kv.value as ReplicaSet)
       if (controllerOf(value)?.uid === owner?.uid) total += value.spec.replicas ?? 0
     }
-    const recent = this.#ledger.now - staleMax
+    const recent = this.#reporter.now - maxStaleness
     const from = Math.max(
       0,
       bounds.findLastIndex(({ time }) => time < recent),
     )
     const bound = Math.max(...bounds.slice(from).map((b) => b.total))
-    const what = () => `${key}: ReplicaSets of ${owner?.name} request ${total} pods, limit ${bound}`
-    this.#ledger.demand(total <= bound, 'CM3', what)
+    const message = () =>
+      `${key}: ReplicaSets of ${owner?.name} request ${total} pods, limit ${bound}`
+    this.#reporter.assert(total <= bound, 'CM3', message)
   }
 
-  #node(before: Node | undefined, after: Node): void {
+  #observeNode(before: Node | undefined, after: Node): void {
     const ready = (node: Node | undefined) => readyCondition(node)?.status
     if (ready(before) === 'True' && ready(after) !== 'True') {
-      this.#ledger.sometimes('a node became NotReady')
+      this.#reporter.sometimes('a node became NotReady')
     }
   }
 
-  #lease(before: Lease | undefined, after: Lease): void {
-    const [old, now] = [before?.spec.holderIdentity, after.spec.holderIdentity]
-    if (!old || old === now || this.#ledger.now < this.#bootTime) return
+  #observeLease(before: Lease | undefined, after: Lease): void {
+    const [old, current] = [before?.spec.holderIdentity, after.spec.holderIdentity]
+    if (!old || old === current || this.#reporter.now < this.#bootTime) return
     const { name } = after.metadata
     if (name === 'kube-controller-manager') {
-      this.#ledger.sometimes('a controller-manager took over')
-    } else if (name === 'kube-scheduler') this.#ledger.sometimes('a scheduler took over')
+      this.#reporter.sometimes('a controller-manager took over')
+    } else if (name === 'kube-scheduler') this.#reporter.sometimes('a scheduler took over')
   }
 
-  #demander(key: string) {
-    return (holds: boolean, rule: string, what: () => string): void =>
-      this.#ledger.demand(holds, rule, () => `${key}: ${what()}`)
+  #checkerFor(key: string) {
+    return (holds: boolean, rule: string, message: () => string): void =>
+      this.#reporter.assert(holds, rule, () => `${key}: ${message()}`)
   }
 }
 
@@ -297,7 +304,7 @@ function addressesOf({ spec }: Service): readonly string[] {
   return [...ips, ...ports]
 }
 
-function totalMax({ spec }: Deployment): number {
+function maxPodsOf({ spec }: Deployment): number {
   const replicas = spec.replicas ?? 1
   if (spec.strategy?.type === 'Recreate') return replicas
   const surge = spec.strategy?.rollingUpdate?.maxSurge ?? '25%'

@@ -8,14 +8,14 @@ import type { Process, ProcessEnv } from '../../sim/process'
 import type { Simulation } from '../../sim/simulation'
 import { Future, type Task, wait } from '../../sim/task'
 import { type Micros, millis, seconds } from '../../sim/time'
-import { ApiStream } from './api-history'
+import { ApiStreamChecker } from './api-history'
 import { EtcdHistory, type HistoryStream } from './etcd-history'
-import type { Ledger } from './ledger'
+import type { InvariantReporter } from './ledger'
 
 const retryDelay: Micros = millis(500)
-const progressEvery: Micros = seconds(5)
+const progressInterval: Micros = seconds(5)
 /** The timeout of each API watch. It is short, so that a run resumes many watches. */
-const watchSeconds = 25
+const watchTimeoutSeconds = 25
 export const observerName = 'observer'
 
 /**
@@ -26,24 +26,24 @@ export class Observer implements Process {
   readonly env: ProcessEnv
   readonly #masters: readonly string[]
   readonly #watched: readonly ResourceRef[]
-  readonly #ledger: Ledger
+  readonly #reporter: InvariantReporter
   readonly #history: EtcdHistory
-  readonly streams: ApiStream[] = []
+  readonly streams: ApiStreamChecker[] = []
 
   constructor(
     env: ProcessEnv,
-    what: {
+    options: {
       readonly masters: readonly string[]
       readonly watched: readonly ResourceRef[]
-      readonly ledger: Ledger
+      readonly reporter: InvariantReporter
       readonly history: EtcdHistory
     },
   ) {
     this.env = env
-    this.#masters = what.masters
-    this.#watched = what.watched
-    this.#ledger = what.ledger
-    this.#history = what.history
+    this.#masters = options.masters
+    this.#watched = options.watched
+    this.#reporter = options.reporter
+    this.#history = options.history
     this.#history.onRevision(() => {
       for (const stream of this.streams) stream.catchUp()
     })
@@ -51,7 +51,7 @@ export class Observer implements Process {
 
   start(): void {
     for (const member of this.#masters) {
-      const stream = { member, next: EtcdHistory.first }
+      const stream = { member, next: EtcdHistory.firstRevision }
       this.env.spawn(this.#watchEtcd(stream))
       for (const ref of this.#watched) this.env.spawn(this.#watchApi(member, ref))
     }
@@ -68,29 +68,29 @@ export class Observer implements Process {
         prevKv: true,
       }
       const handle = client.watch(request, {
-        onEvents: (events, revision) => this.#history.take(stream, events, revision),
-        onProgress: (revision) => this.#history.progress(stream, revision),
+        onEvents: (events, revision) => this.#history.addBatch(stream, events, revision),
+        onProgress: (revision) => this.#history.checkProgress(stream, revision),
         onClosed: (reason) => {
-          this.#ledger.sometimes('an etcd watch was closed')
+          this.#reporter.sometimes('an etcd watch was closed')
           if (reason.reason === 'compacted') {
-            const known = this.#history.revision + 1
-            this.#ledger.demand(reason.compactRevision <= known, 'M10', 'history was lost')
+            const nextRevision = this.#history.revision + 1
+            this.#reporter.assert(reason.compactRevision <= nextRevision, 'M10', 'history was lost')
             stream.next = reason.compactRevision
           }
           ended.resolve(undefined)
         },
       })
-      this.#askForProgress(handle, ended)
+      this.#requestProgressPeriodically(handle, ended)
       yield* wait(ended)
       yield* wait(this.env.clock.sleep(retryDelay))
     }
   }
 
-  #askForProgress(handle: { requestProgress(): void }, ended: Future<void>): void {
-    this.env.clock.after(progressEvery, () => {
+  #requestProgressPeriodically(handle: { requestProgress(): void }, ended: Future<void>): void {
+    this.env.clock.after(progressInterval, () => {
       if (ended.done) return
       handle.requestProgress()
-      this.#askForProgress(handle, ended)
+      this.#requestProgressPeriodically(handle, ended)
     })
   }
 
@@ -104,11 +104,11 @@ export class Observer implements Process {
       const from = this.env.random.chance(500) ? { resourceVersion: '0' } : {}
       const listed = yield* client.list(ref, from)
       if (listed.ok) {
-        const stream = new ApiStream(this.#ledger, this.#history, master, ref)
+        const stream = new ApiStreamChecker(this.#reporter, this.#history, master, ref)
         this.streams.push(stream)
         const { resourceVersion } = listed.value.metadata
-        stream.listed(listed.value.items, Number(resourceVersion))
-        yield* this.#follow(client, ref, stream, resourceVersion)
+        stream.onList(listed.value.items, Number(resourceVersion))
+        yield* this.#watchUntilExpired(client, ref, stream, resourceVersion)
         stream.catchUp()
         this.streams.splice(this.streams.indexOf(stream), 1)
       }
@@ -120,12 +120,17 @@ export class Observer implements Process {
    * Watches a resource and resumes from the last resourceVersion, until the server reports that the
    * version has expired.
    */
-  *#follow(client: ApiClient, ref: ResourceRef, stream: ApiStream, from: string): Task<void> {
+  *#watchUntilExpired(
+    client: ApiClient,
+    ref: ResourceRef,
+    stream: ApiStreamChecker,
+    from: string,
+  ): Task<void> {
     let resourceVersion = from
     for (let resumed = 0; ; resumed++) {
-      if (resumed > 0) this.#ledger.sometimes('an API watch was resumed')
+      if (resumed > 0) this.#reporter.sometimes('an API watch was resumed')
       const ended = new Future<boolean>()
-      const options = { resourceVersion, timeoutSeconds: watchSeconds }
+      const options = { resourceVersion, timeoutSeconds: watchTimeoutSeconds }
       const handle = client.watch(ref, options, {
         onEvent: (event: WatchEvent<KubeObject>) => {
           if (ended.done) return
@@ -135,15 +140,15 @@ export class Observer implements Process {
             return
           }
           resourceVersion = event.object.metadata.resourceVersion ?? ''
-          stream.observed(event)
+          stream.onEvent(event)
         },
         onClose: ({ status }) => ended.resolve(status !== 410),
       })
       if (!(yield* wait(ended))) {
-        this.#ledger.sometimes('an API watch expired (410)')
+        this.#reporter.sometimes('an API watch expired (410)')
         return
       }
-      this.#ledger.sometimes('an API watch was closed')
+      this.#reporter.sometimes('an API watch was closed')
       yield* wait(this.env.clock.sleep(retryDelay))
     }
   }

@@ -6,7 +6,7 @@ import type { Machine } from '../../sim/machine'
 import type { Simulation } from '../../sim/simulation'
 import { type Micros, seconds } from '../../sim/time'
 import type { EtcdHistory } from './etcd-history'
-import type { Ledger } from './ledger'
+import type { InvariantReporter } from './ledger'
 
 function runtimeOf(machine: Machine): Containerd | undefined {
   const process = runtimeProcess(machine)
@@ -31,52 +31,53 @@ const isRunning = ({ state }: { readonly state: string }): boolean => state === 
  * The restart count in the API may briefly decrease: a status update that an API server held while
  * etcd had no leader is written late, and the kubelet then corrects it.
  */
-export class RunningRules {
-  readonly #ledger: Ledger
+export class RuntimeRules {
+  readonly #reporter: InvariantReporter
   readonly #sim: Simulation
   /** The highest attempt number seen running, by pod uid and container name. */
   readonly #attempts = new Map<string, number>()
 
-  constructor(ledger: Ledger, sim: Simulation) {
-    this.#ledger = ledger
+  constructor(reporter: InvariantReporter, sim: Simulation) {
+    this.#reporter = reporter
     this.#sim = sim
   }
 
-  look(): void {
-    const places = new Map<string, string>()
+  check(): void {
+    const machineByUid = new Map<string, string>()
     for (const [machine, uid, pod] of runtimePods(this.#sim)) {
       const name = pod.sandboxes[0]?.config.name ?? uid
-      this.#once(`${name} on ${machine.id}`, pod)
+      this.#checkNoDuplicates(`${name} on ${machine.id}`, pod)
       const running = pod.containers.filter(isRunning)
-      for (const { config } of running) this.#count(`${uid} ${config.name}`, config.attempt, name)
+      for (const { config } of running)
+        this.#checkAttempt(`${uid} ${config.name}`, config.attempt, name)
       if (running.length === 0) continue
-      const other = places.get(uid)
-      const what = () => `${name} runs on ${other} and ${machine.id}`
-      this.#ledger.demand(other === undefined, 'KL1', what)
-      places.set(uid, machine.id)
+      const other = machineByUid.get(uid)
+      const message = () => `${name} runs on ${other} and ${machine.id}`
+      this.#reporter.assert(other === undefined, 'KL1', message)
+      machineByUid.set(uid, machine.id)
     }
   }
 
-  #once(name: string, { sandboxes, containers }: PodRuntimeStatus): void {
+  #checkNoDuplicates(name: string, { sandboxes, containers }: PodRuntimeStatus): void {
     const ready = sandboxes.filter((sandbox) => sandbox.ready)
-    this.#ledger.demand(ready.length <= 1, 'KL2', () => `${name} has ${ready.length} sandboxes`)
+    this.#reporter.assert(ready.length <= 1, 'KL2', () => `${name} has ${ready.length} sandboxes`)
     const running = containers.filter(isRunning).map(({ config }) => config.name)
-    const twice = running.find((container, at) => running.indexOf(container) !== at)
-    this.#ledger.demand(
-      twice === undefined,
+    const duplicate = running.find((container, at) => running.indexOf(container) !== at)
+    this.#reporter.assert(
+      duplicate === undefined,
       'KL2',
-      () => `container ${twice} of ${name} runs twice`,
+      () => `container ${duplicate} of ${name} runs twice`,
     )
   }
 
-  #count(container: string, attempt: number, name: string): void {
-    const known = this.#attempts.get(container) ?? 0
-    const what = () => `${name}: attempt ${attempt} of ${container} runs after ${known}`
+  #checkAttempt(container: string, attempt: number, name: string): void {
+    const highest = this.#attempts.get(container) ?? 0
+    const message = () => `${name}: attempt ${attempt} of ${container} runs after ${highest}`
     // A power cut can erase the record of a static pod's last attempt, and the kubelet has no other
     // source for it.
     const isStatic = !container.includes('-')
-    this.#ledger.demand(attempt >= known || isStatic, 'KL2', what)
-    this.#attempts.set(container, Math.max(known, attempt))
+    this.#reporter.assert(attempt >= highest || isStatic, 'KL2', message)
+    this.#attempts.set(container, Math.max(highest, attempt))
   }
 }
 
@@ -84,17 +85,21 @@ export class RunningRules {
  * Checks KL4: a Pod object is removed only after its containers have stopped. Mirror pods, and pods
  * whose container runtime is not running, are skipped.
  */
-export function watchRemovals(ledger: Ledger, sim: Simulation, history: EtcdHistory): void {
+export function checkPodRemovals(
+  reporter: InvariantReporter,
+  sim: Simulation,
+  history: EtcdHistory,
+): void {
   history.onRevision((_, events) => {
     for (const { type, kv, prevKv } of events) {
       if (type !== 'delete' || !kv.key.startsWith('/registry/pods/')) continue
       const pod = prevKv?.value as Pod
       if (pod.metadata.annotations?.['kubernetes.io/config.mirror']) continue
       const machine = sim.machine(pod.spec.nodeName ?? '')
-      const left = machine && runtimeOf(machine)?.pod(pod.metadata.uid ?? '').containers
-      const alive = left?.filter(isRunning).map(({ config }) => config.name) ?? []
-      const what = () => `${kv.key} was removed while ${alive} ran on ${machine?.id}`
-      ledger.demand(alive.length === 0, 'KL4', what)
+      const remaining = machine && runtimeOf(machine)?.pod(pod.metadata.uid ?? '').containers
+      const alive = remaining?.filter(isRunning).map(({ config }) => config.name) ?? []
+      const message = () => `${kv.key} was removed while ${alive} ran on ${machine?.id}`
+      reporter.assert(alive.length === 0, 'KL4', message)
     }
   })
 }
@@ -103,13 +108,13 @@ export function watchRemovals(ledger: Ledger, sim: Simulation, history: EtcdHist
  * For this long after an API server restarts, clients may be retrying requests that took effect but
  * got no response.
  */
-const unansweredFor: Micros = seconds(10)
+const lostResponseWindow: Micros = seconds(10)
 
 /** Whether an API server has crashed recently, so that its pending responses may have been lost. */
-export function answersLost(sim: Simulation): boolean {
+export function responsesLost(sim: Simulation): boolean {
   return sim.machines.some((machine) => {
     const server = machine.process('kube-apiserver')
     if (!server || server.restarts === 0) return false
-    return server.status !== 'running' || sim.now - server.startedAt < unansweredFor
+    return server.status !== 'running' || sim.now - server.startedAt < lostResponseWindow
   })
 }

@@ -5,7 +5,7 @@ import { isReady } from '../../api/machinery/conditions'
 import { controllerOf, type KubeObject } from '../../api/object'
 
 /** A snapshot of all objects in etcd, grouped by kind, for the rules that hold at quiescence. */
-export class QuietObjects {
+export class StoredObjects {
   readonly pods: readonly Pod[]
   readonly nodes: readonly Node[]
   readonly services: readonly Service[]
@@ -22,21 +22,21 @@ export class QuietObjects {
       if (object?.metadata?.uid) all.set(key, object)
     }
     this.all = all
-    this.pods = this.#below('/registry/pods/')
-    this.nodes = this.#below('/registry/nodes/')
-    this.services = this.#below('/registry/services/')
-    this.deployments = this.#below('/registry/apps/deployments/')
-    this.replicaSets = this.#below('/registry/apps/replicasets/')
-    this.slices = this.#below('/registry/discovery.k8s.io/endpointslices/')
-    this.endpoints = this.#below('/registry/endpoints/')
+    this.pods = this.#underPrefix('/registry/pods/')
+    this.nodes = this.#underPrefix('/registry/nodes/')
+    this.services = this.#underPrefix('/registry/services/')
+    this.deployments = this.#underPrefix('/registry/apps/deployments/')
+    this.replicaSets = this.#underPrefix('/registry/apps/replicasets/')
+    this.slices = this.#underPrefix('/registry/discovery.k8s.io/endpointslices/')
+    this.endpoints = this.#underPrefix('/registry/endpoints/')
   }
 
-  owned<T extends KubeObject>(objects: readonly T[], owner: KubeObject): readonly T[] {
+  ownedBy<T extends KubeObject>(objects: readonly T[], owner: KubeObject): readonly T[] {
     return objects.filter((object) => controllerOf(object)?.uid === owner.metadata.uid)
   }
 
   /** Returns the pods that should be a Service's endpoints: selected, Ready and not terminating. */
-  behind({ metadata, spec }: Service): readonly Pod[] {
+  readyPodsOf({ metadata, spec }: Service): readonly Pod[] {
     const selector = Object.entries(spec.selector ?? {})
     return this.pods.filter(
       (pod) =>
@@ -47,7 +47,7 @@ export class QuietObjects {
     )
   }
 
-  #below<T extends KubeObject>(prefix: string): T[] {
+  #underPrefix<T extends KubeObject>(prefix: string): T[] {
     return [...this.all].flatMap(([key, object]) => (key.startsWith(prefix) ? [object as T] : []))
   }
 }

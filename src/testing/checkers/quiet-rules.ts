@@ -4,14 +4,14 @@ import { isReady } from '../../api/machinery/conditions'
 import { serviceNameLabel } from '../../api/machinery/endpoint-slice'
 import type { Simulation } from '../../sim/simulation'
 import { runtimePods } from './physical-rules'
-import { nameOf, type QuietObjects } from './quiet-objects'
+import { nameOf, type StoredObjects } from './quiet-objects'
 
 type Finding = string | undefined
-const same = (a: readonly string[], b: readonly string[]): boolean =>
+const sameMembers = (a: readonly string[], b: readonly string[]): boolean =>
   a.length === b.length && [...a].sort().join() === [...b].sort().join()
 
 /** Checks the rules that hold at quiescence, and returns each violation as `RULE: message`. */
-export function disagreements(objects: QuietObjects, sim: Simulation): readonly string[] {
+export function quiescenceFindings(objects: StoredObjects, sim: Simulation): readonly string[] {
   return [
     ...objects.nodes.map(nodeFinding),
     ...objects.pods.map(podFinding),
@@ -26,10 +26,10 @@ export function disagreements(objects: QuietObjects, sim: Simulation): readonly 
 }
 
 /** CM11: all machines are up, so every Node is Ready and has no `node.kubernetes.io/` taint. */
-function nodeFinding(node: QuietObjects['nodes'][number]): Finding {
+function nodeFinding(node: StoredObjects['nodes'][number]): Finding {
   if (!isReady(node)) return `CM11: node ${nameOf(node)} is not Ready`
-  const lost = node.spec?.taints?.find(({ key }) => key.startsWith('node.kubernetes.io/'))
-  return lost && `CM11: node ${nameOf(node)} still has the taint ${lost.key}`
+  const taint = node.spec?.taints?.find(({ key }) => key.startsWith('node.kubernetes.io/'))
+  return taint && `CM11: node ${nameOf(node)} still has the taint ${taint.key}`
 }
 
 /**
@@ -44,14 +44,14 @@ function podFinding(pod: Pod): Finding {
 }
 
 /** CM1: a ReplicaSet has `spec.replicas` active pods, and its status agrees. */
-function replicaSetFinding(objects: QuietObjects, rs: ReplicaSet): Finding {
-  const wanted = rs.spec.replicas ?? 1
-  const pods = objects.owned(objects.pods, rs).filter((pod) => !pod.metadata.deletionTimestamp)
+function replicaSetFinding(objects: StoredObjects, rs: ReplicaSet): Finding {
+  const desired = rs.spec.replicas ?? 1
+  const pods = objects.ownedBy(objects.pods, rs).filter((pod) => !pod.metadata.deletionTimestamp)
   const name = nameOf(rs)
-  if (pods.length !== wanted) return `CM1: ${name} has ${pods.length} pods instead of ${wanted}`
+  if (pods.length !== desired) return `CM1: ${name} has ${pods.length} pods instead of ${desired}`
   const ready = pods.filter(isReady).length
   const { replicas = 0, readyReplicas = 0, availableReplicas = 0, observedGeneration } = rs.status
-  if (replicas !== wanted || readyReplicas !== ready || availableReplicas !== ready) {
+  if (replicas !== desired || readyReplicas !== ready || availableReplicas !== ready) {
     return `CM1: status of ${name} reports ${replicas}/${readyReplicas}/${availableReplicas}`
   }
   const { generation } = rs.metadata
@@ -63,21 +63,22 @@ function replicaSetFinding(objects: QuietObjects, rs: ReplicaSet): Finding {
  * CM3: a Deployment's newest ReplicaSet has all the replicas, the others have none, and its status
  * agrees.
  */
-function deploymentFinding(objects: QuietObjects, deployment: Deployment): Finding {
+function deploymentFinding(objects: StoredObjects, deployment: Deployment): Finding {
   const name = nameOf(deployment)
   const { spec, status, metadata } = deployment
-  const wanted = spec.replicas ?? 1
-  const owned = objects.owned(objects.replicaSets, deployment)
+  const desired = spec.replicas ?? 1
+  const owned = objects.ownedBy(objects.replicaSets, deployment)
   const active = owned.filter((rs) => (rs.spec.replicas ?? 0) > 0)
   const total = active.reduce((sum, rs) => sum + (rs.spec.replicas ?? 0), 0)
-  if (active.length > 1 || total !== wanted) {
-    return `CM3: ${name} has ${active.length} active ReplicaSets with ${total} pods, desired ${wanted}`
+  if (active.length > 1 || total !== desired) {
+    return `CM3: ${name} has ${active.length} active ReplicaSets with ${total} pods, desired ${desired}`
   }
   const image = spec.template.spec?.containers[0]?.image
-  const runs = active[0]?.spec.template?.spec?.containers[0]?.image
-  if (active[0] && runs !== image) return `CM3: ${name} runs ${runs} instead of ${image}`
+  const runningImage = active[0]?.spec.template?.spec?.containers[0]?.image
+  if (active[0] && runningImage !== image)
+    return `CM3: ${name} runs ${runningImage} instead of ${image}`
   const { replicas = 0, updatedReplicas = 0, availableReplicas = 0, observedGeneration } = status
-  if ([replicas, updatedReplicas, availableReplicas].some((count) => count !== wanted)) {
+  if ([replicas, updatedReplicas, availableReplicas].some((count) => count !== desired)) {
     return `CM3: status of ${name} reports ${replicas}/${updatedReplicas}/${availableReplicas}`
   }
   if (observedGeneration === metadata.generation) return undefined
@@ -85,9 +86,9 @@ function deploymentFinding(objects: QuietObjects, deployment: Deployment): Findi
 }
 
 /** CM9: a Service's EndpointSlices and Endpoints list exactly its ready pods. */
-function serviceFindings(objects: QuietObjects, service: Service): Finding[] {
+function serviceFindings(objects: StoredObjects, service: Service): Finding[] {
   if (!service.spec.selector) return []
-  const due = objects.behind(service).map(({ status }) => status.podIP ?? '')
+  const expected = objects.readyPodsOf(service).map(({ status }) => status.podIP ?? '')
   const { name, namespace } = service.metadata
   const inSlices = objects.slices
     .filter(({ metadata }) => {
@@ -102,17 +103,19 @@ function serviceFindings(objects: QuietObjects, service: Service): Finding[] {
     .flatMap(({ subsets }) => subsets ?? [])
     .flatMap(({ addresses }) => addresses ?? [])
     .map(({ ip }) => ip)
-  const who = nameOf(service)
+  const serviceKey = nameOf(service)
   return [
-    same(inSlices, due) ? undefined : `CM9: slices of ${who} have ${inSlices} instead of ${due}`,
-    same(inEndpoints, due)
+    sameMembers(inSlices, expected)
       ? undefined
-      : `CM9: Endpoints ${who} have ${inEndpoints} instead of ${due}`,
+      : `CM9: slices of ${serviceKey} have ${inSlices} instead of ${expected}`,
+    sameMembers(inEndpoints, expected)
+      ? undefined
+      : `CM9: Endpoints ${serviceKey} have ${inEndpoints} instead of ${expected}`,
   ]
 }
 
 /** CM8: no object outlives all of its owners. */
-function ownerFindings(objects: QuietObjects): Finding[] {
+function ownerFindings(objects: StoredObjects): Finding[] {
   const uids = new Set([...objects.all.values()].map(({ metadata }) => metadata.uid))
   return [...objects.all].map(([key, { metadata }]) => {
     const owners = metadata.ownerReferences ?? []
@@ -125,7 +128,7 @@ function ownerFindings(objects: QuietObjects): Finding[] {
  * A10 and CM13: deleted namespaces are gone along with their contents, and every other namespace
  * has its `default` ServiceAccount and `kube-root-ca.crt`.
  */
-function namespaceFindings(objects: QuietObjects): Finding[] {
+function namespaceFindings(objects: StoredObjects): Finding[] {
   const prefix = '/registry/namespaces/'
   const names = new Set<string>()
   const findings: Finding[] = []
@@ -136,7 +139,7 @@ function namespaceFindings(objects: QuietObjects): Finding[] {
       findings.push(`CM13: namespace ${metadata.name} is stuck terminating`)
   }
   for (const name of names) {
-    const has = (place: string) => objects.all.has(`/registry/${place}`)
+    const has = (key: string) => objects.all.has(`/registry/${key}`)
     if (!has(`serviceaccounts/${name}/default`)) {
       findings.push(`CM13: namespace ${name} has no default ServiceAccount`)
     }
@@ -152,7 +155,7 @@ function namespaceFindings(objects: QuietObjects): Finding[] {
 }
 
 /** NW2: pod IPs are unique. A15: the IPAddress objects match the cluster IPs in use. */
-function addressFindings(objects: QuietObjects): Finding[] {
+function addressFindings(objects: StoredObjects): Finding[] {
   const findings: Finding[] = []
   const holders = new Map<string, string>()
   for (const pod of objects.pods) {
@@ -168,31 +171,32 @@ function addressFindings(objects: QuietObjects): Finding[] {
     return key.startsWith(prefix) ? [key.slice(prefix.length)] : []
   })
   const inUse = used.filter((ip) => ip !== 'None' && ip !== '')
-  if (!same(inUse, records)) {
+  if (!sameMembers(inUse, records)) {
     findings.push(`A15: addresses in use ${inUse.sort()}, recorded ${records.sort()}`)
   }
   return findings
 }
 
 /** KL5: the machines run exactly the pods that the API reports as Running. */
-function runtimeFindings(objects: QuietObjects, sim: Simulation): Finding[] {
+function runtimeFindings(objects: StoredObjects, sim: Simulation): Finding[] {
   const findings: Finding[] = []
-  const wanted = new Map<string, Pod>()
+  const desired = new Map<string, Pod>()
   for (const pod of objects.pods) {
     const uid = pod.metadata.annotations?.['kubernetes.io/config.mirror'] ?? pod.metadata.uid ?? ''
-    if (pod.status.phase === 'Running') wanted.set(`${pod.spec.nodeName} ${uid}`, pod)
+    if (pod.status.phase === 'Running') desired.set(`${pod.spec.nodeName} ${uid}`, pod)
   }
   for (const [machine, uid, { sandboxes, containers }] of runtimePods(sim)) {
     const running = containers.filter(({ state }) => state === 'running')
     if (running.length === 0) continue
-    const pod = wanted.get(`${machine.id} ${uid}`)
+    const pod = desired.get(`${machine.id} ${uid}`)
     const name = sandboxes[0]?.config.name ?? uid
     if (!pod) findings.push(`KL5: ${name} runs on ${machine.id} without an object`)
     else if (running.length !== pod.spec.containers.length) {
       findings.push(`KL5: ${name} has ${running.length} running containers`)
     }
-    wanted.delete(`${machine.id} ${uid}`)
+    desired.delete(`${machine.id} ${uid}`)
   }
-  for (const [place, pod] of wanted) findings.push(`KL5: ${nameOf(pod)} does not run: ${place}`)
+  for (const [location, pod] of desired)
+    findings.push(`KL5: ${nameOf(pod)} does not run: ${location}`)
   return findings
 }

@@ -14,7 +14,7 @@ export interface EtcdClusterOptions {
 }
 
 /** One etcd member of a test cluster: its machine, and a client process on the same machine. */
-export interface EtcdSeat {
+export interface EtcdTestMember {
   readonly id: number
   readonly machine: Machine
   /** The environment of the client process since the machine's latest boot. */
@@ -28,7 +28,7 @@ export interface EtcdSeat {
 /** An etcd cluster in its own simulation, for tests and benchmarks. */
 export class EtcdCluster {
   readonly sim: Simulation
-  readonly seats: readonly EtcdSeat[]
+  readonly members: readonly EtcdTestMember[]
 
   constructor(options: EtcdClusterOptions = {}) {
     const { seed = 1, members = 3 } = options
@@ -38,7 +38,7 @@ export class EtcdCluster {
       name: `etcd-${i + 1}`,
       host: `m${i + 1}`,
     }))
-    this.seats = peers.map((peer) => {
+    this.members = peers.map((peer) => {
       let env: ProcessEnv | undefined
       let client: EtcdClient | undefined
       const factory = etcdMember({ ...options.member, name: peer.name, memberId: peer.id, peers })
@@ -68,20 +68,20 @@ export class EtcdCluster {
         inspect: () => machine.process('etcd')?.program.inspect?.() as MemberInspection | undefined,
       }
     })
-    for (const { machine } of this.seats) machine.powerOn()
+    for (const { machine } of this.members) machine.powerOn()
   }
 
-  seat(id: number): EtcdSeat {
-    return this.seats[id - 1] as EtcdSeat
+  member(id: number): EtcdTestMember {
+    return this.members[id - 1] as EtcdTestMember
   }
 
   /** The running member that is leader in the highest term. Undefined if no member is a leader. */
-  get leader(): EtcdSeat | undefined {
-    let best: EtcdSeat | undefined
-    for (const seat of this.seats) {
-      const inside = seat.inspect()
-      if (inside?.role !== 'leader') continue
-      if (!best || inside.term > (best.inspect()?.term ?? 0)) best = seat
+  get leader(): EtcdTestMember | undefined {
+    let best: EtcdTestMember | undefined
+    for (const member of this.members) {
+      const inspection = member.inspect()
+      if (inspection?.role !== 'leader') continue
+      if (!best || inspection.term > (best.inspect()?.term ?? 0)) best = member
     }
     return best
   }
@@ -91,22 +91,26 @@ export class EtcdCluster {
   }
 
   /** Runs until `condition` holds. Throws if `timeout` passes first. */
-  until(condition: () => boolean, limit: Micros): void {
-    const end = this.sim.now + limit
+  until(condition: () => boolean, timeout: Micros): void {
+    const end = this.sim.now + timeout
     while (!condition()) {
       if (this.sim.now >= end)
-        throw new Error(`condition not met within ${limit} µs (seed ${this.sim.seed})`)
+        throw new Error(`condition not met within ${timeout} µs (seed ${this.sim.seed})`)
       this.sim.runUntil(Math.min(end, this.sim.now + millis(10)))
     }
   }
 
   /** Runs a task with a member's local client until it finishes, and returns its result. */
-  run<T>(seat: EtcdSeat, task: (client: EtcdClient) => Task<T>, limit: Micros = millis(20_000)): T {
+  run<T>(
+    member: EtcdTestMember,
+    task: (client: EtcdClient) => Task<T>,
+    timeout: Micros = millis(20_000),
+  ): T {
     let future: Future<T> | undefined
     this.sim.inject('test', () => {
-      future = seat.env.spawn(task(seat.client))
+      future = member.env.spawn(task(member.client))
     })
-    this.until(() => future?.done === true, limit)
+    this.until(() => future?.done === true, timeout)
     return future?.value as T
   }
 }

@@ -4,39 +4,39 @@ import type { Service } from '../../api/generated/core-v1'
 import { DEPLOYMENTS, SERVICES } from '../../api/resources'
 import type { Random } from '../../sim/random'
 import type { Scenario } from '../scenario/scenario'
-import { duration, type Fault, lab } from './faults'
-import { anyOf, change, type Wish } from './workload'
+import { type Fault, randomDuration, tryCommand } from './faults'
+import { anyStoredObject, patchRequest, type WorkloadAction } from './workload'
 
-function anyInstance(c: Scenario, chance: Random, prefix: string): string {
+function anyInstance(c: Scenario, random: Random, prefix: string): string {
   const names = (c.state.provider?.instances ?? []).map(({ machine }) => machine)
-  const fitting = names.filter((name) => name.startsWith(prefix))
-  return fitting[chance.below(Math.max(1, fitting.length))] ?? ''
+  const matching = names.filter((name) => name.startsWith(prefix))
+  return matching[random.below(Math.max(1, matching.length))] ?? ''
 }
 
-const breakApi =
+const cloudApiFault =
   (state: 'failing' | 'throttled'): Fault =>
-  (c, chance, heal) => {
-    lab(c, { type: 'setCloudApi', state })
-    heal(duration(chance), () => lab(c, { type: 'setCloudApi', state: 'ok' }))
+  (c, random, heal) => {
+    tryCommand(c, { type: 'setCloudApi', state })
+    heal(randomDuration(random), () => tryCommand(c, { type: 'setCloudApi', state: 'ok' }))
   }
 
 /**
  * The faults that are specific to a cloud provider. Cloud runs use them in addition to `faults`.
  */
 export const cloudFaults: Readonly<Record<string, Fault>> = {
-  failApi: breakApi('failing'),
-  throttleApi: breakApi('throttled'),
-  deleteInstance: (c, chance) =>
-    lab(c, { type: 'deleteInstance', machine: anyInstance(c, chance, 'worker-') }),
-  stopInstance(c, chance, heal) {
-    const machine = anyInstance(c, chance, '')
-    lab(c, { type: 'stopInstance', machine })
-    heal(duration(chance), () => lab(c, { type: 'startInstance', machine }))
+  failApi: cloudApiFault('failing'),
+  throttleApi: cloudApiFault('throttled'),
+  deleteInstance: (c, random) =>
+    tryCommand(c, { type: 'deleteInstance', machine: anyInstance(c, random, 'worker-') }),
+  stopInstance(c, random, heal) {
+    const machine = anyInstance(c, random, '')
+    tryCommand(c, { type: 'stopInstance', machine })
+    heal(randomDuration(random), () => tryCommand(c, { type: 'startInstance', machine }))
   },
-  buyWorker: (c) => lab(c, { type: 'addWorker' }),
-  loseProvider(c, chance, heal) {
-    lab(c, { type: 'isolate', machine: providerName, from: 'all' })
-    heal(duration(chance), () => lab(c, { type: 'reconnect', machine: providerName }))
+  addWorker: (c) => tryCommand(c, { type: 'addWorker' }),
+  isolateProvider(c, random, heal) {
+    tryCommand(c, { type: 'isolate', machine: providerName, from: 'all' })
+    heal(randomDuration(random), () => tryCommand(c, { type: 'reconnect', machine: providerName }))
   },
   killCloudManager: (c) => killLeader(c, 'cloud-controller-manager'),
   killAutoscaler: (c) => killLeader(c, 'cluster-autoscaler'),
@@ -48,26 +48,30 @@ function killLeader(c: Scenario, process: string): void {
     if (found?.status !== 'running') return false
     return (found.program.inspect?.() as { readonly leading: boolean } | undefined)?.leading
   })
-  if (leader) lab(c, { type: 'crashProcess', machine: leader.id, process })
+  if (leader) tryCommand(c, { type: 'crashProcess', machine: leader.id, process })
 }
 
 /** The workload actions that are specific to a cloud provider. */
-export const cloudWishes: Readonly<Record<string, Wish>> = {
-  balance(world, chance) {
-    const service = anyOf<Service>(world, chance, '/registry/services/')
+export const cloudActions: Readonly<Record<string, WorkloadAction>> = {
+  addLoadBalancer(context, random) {
+    const service = anyStoredObject<Service>(context, random, '/registry/services/')
     if (!service?.spec.selector) return undefined
-    const externalTrafficPolicy = chance.chance(300) ? 'Local' : 'Cluster'
-    return change(SERVICES, service, { spec: { type: 'LoadBalancer', externalTrafficPolicy } })
+    const externalTrafficPolicy = random.chance(300) ? 'Local' : 'Cluster'
+    return patchRequest(SERVICES, service, {
+      spec: { type: 'LoadBalancer', externalTrafficPolicy },
+    })
   },
-  endBalancing(world, chance) {
-    const service = anyOf<Service>(world, chance, '/registry/services/')
+  removeLoadBalancer(context, random) {
+    const service = anyStoredObject<Service>(context, random, '/registry/services/')
     if (service?.spec.type !== 'LoadBalancer') return undefined
-    return change(SERVICES, service, { spec: { type: 'ClusterIP', externalTrafficPolicy: null } })
+    return patchRequest(SERVICES, service, {
+      spec: { type: 'ClusterIP', externalTrafficPolicy: null },
+    })
   },
   /** Scales a Deployment beyond the workers' capacity, to trigger the cluster autoscaler. */
-  outgrow(world, chance) {
-    const deployment = anyOf<Deployment>(world, chance, '/registry/apps/deployments/')
-    const replicas = chance.between(8, 16)
-    return deployment && change(DEPLOYMENTS, deployment, { spec: { replicas } })
+  scaleBeyondCapacity(context, random) {
+    const deployment = anyStoredObject<Deployment>(context, random, '/registry/apps/deployments/')
+    const replicas = random.between(8, 16)
+    return deployment && patchRequest(DEPLOYMENTS, deployment, { spec: { replicas } })
   },
 }

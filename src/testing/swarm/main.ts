@@ -1,5 +1,5 @@
 // `npm run swarm`: runs a range of swarm seeds, and prints failures and the counts of rare events.
-import { cloudRarities, rarities } from '../checkers/ledger'
+import { cloudRareEvents, rareEvents } from '../checkers/ledger'
 import { runSeed, type Site } from './run-seed'
 
 interface Options {
@@ -9,9 +9,9 @@ interface Options {
 }
 
 function optionsOf(args: readonly string[]): Options | undefined {
-  const value = (name: string, otherwise: number): number => {
+  const value = (name: string, fallback: number): number => {
     const at = args.indexOf(`--${name}`)
-    return at < 0 ? otherwise : Number(args[at + 1])
+    return at < 0 ? fallback : Number(args[at + 1])
   }
   const counts = { seed: value('seed', 1), seeds: value('seeds', 20) }
   const site = args.includes('--cloud') ? 'cloud' : 'bare metal'
@@ -27,20 +27,21 @@ function main(args: readonly string[]): number {
   }
   const counts = new Map<string, number>()
   const isCloud = options.site === 'cloud'
-  const hoped = isCloud ? [...rarities, ...cloudRarities] : rarities
+  const expectedEvents = isCloud ? [...rareEvents, ...cloudRareEvents] : rareEvents
   let failed = 0
   for (let seed = options.seed; seed < options.seed + options.seeds; seed++) {
-    const began = performance.now()
-    const took = () => `${((performance.now() - began) / 1000).toFixed(1)} s`
+    const startedAt = performance.now()
+    const elapsed = () => `${((performance.now() - startedAt) / 1000).toFixed(1)} s`
     try {
       const report = runSeed(seed, options.site)
-      for (const [what, times] of report.counts) counts.set(what, (counts.get(what) ?? 0) + times)
+      for (const [event, times] of report.counts)
+        counts.set(event, (counts.get(event) ?? 0) + times)
       const virtual = Math.round(report.virtualTime / 1_000_000)
-      console.log(`ok   seed ${seed}: ${report.revisions} revisions, ${virtual} s in ${took()}`)
+      console.log(`ok   seed ${seed}: ${report.revisions} revisions, ${virtual} s in ${elapsed()}`)
     } catch (error) {
       failed++
       console.log(
-        `FAIL seed ${seed}: ${error instanceof Error ? error.message : error} (${took()})`,
+        `FAIL seed ${seed}: ${error instanceof Error ? error.message : error} (${elapsed()})`,
       )
       console.log(
         `     replay: npm run swarm -- ${isCloud ? '--cloud ' : ''}--seed ${seed} --seeds 1`,
@@ -48,9 +49,10 @@ function main(args: readonly string[]): number {
       if (options.seeds === 1 && error instanceof Error) console.log(error.stack)
     }
   }
-  for (const what of hoped) console.log(`${String(counts.get(what) ?? 0).padStart(7)}  ${what}`)
-  const never = hoped.filter((what) => !counts.has(what))
-  if (never.length > 0) console.log(`never seen: ${never.join('; ')}`)
+  for (const event of expectedEvents)
+    console.log(`${String(counts.get(event) ?? 0).padStart(7)}  ${event}`)
+  const missing = expectedEvents.filter((event) => !counts.has(event))
+  if (missing.length > 0) console.log(`never seen: ${missing.join('; ')}`)
   console.log(`${options.seeds - failed} of ${options.seeds} seeds passed`)
   return failed === 0 && options.seeds > 0 ? 0 : 1
 }

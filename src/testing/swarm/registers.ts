@@ -8,7 +8,7 @@ import { administrator } from '../../cluster/outside'
 import type { Process, ProcessEnv } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, millis, seconds } from '../../sim/time'
-import type { Ledger } from '../checkers/ledger'
+import type { InvariantReporter } from '../checkers/ledger'
 import { checkHistory } from '../porcupine/check'
 import {
   type RegisterOperation,
@@ -19,7 +19,7 @@ import {
 
 const workers = 4
 const keys = 2
-const budgetMs = 2_000
+const checkTimeoutMs = 2_000
 /**
  * How long a worker pauses after an operation with an unknown outcome. Each such operation doubles
  * the orderings that the linearizability checker must try.
@@ -34,32 +34,32 @@ const pauseAfterUnknown: Micros = seconds(4)
 export class Registers implements Process {
   readonly #env: ProcessEnv
   readonly #servers: readonly string[]
-  readonly #ledger: Ledger
+  readonly #reporter: InvariantReporter
   readonly history: RegisterOperation[] = []
   #running = true
 
-  constructor(env: ProcessEnv, masters: readonly string[], ledger: Ledger) {
+  constructor(env: ProcessEnv, masters: readonly string[], reporter: InvariantReporter) {
     this.#env = env
     this.#servers = [balancerName, ...masters]
-    this.#ledger = ledger
+    this.#reporter = reporter
   }
 
   start(): void {
-    for (let worker = 0; worker < workers; worker++) this.#env.spawn(this.#work(worker))
+    for (let worker = 0; worker < workers; worker++) this.#env.spawn(this.#runWorker(worker))
   }
 
   /** Stops starting new operations. Operations in flight still complete. */
-  end(): void {
+  stopWorkers(): void {
     this.#running = false
   }
 
-  conclude(): void {
-    const { result, where = '' } = checkHistory(registers, this.history, budgetMs)
-    const what = () => `registers are not linearizable: ${where}`
-    this.#ledger.demand(result !== 'not linearizable', 'M7', what)
+  checkAtEnd(): void {
+    const { result, where = '' } = checkHistory(registers, this.history, checkTimeoutMs)
+    const message = () => `registers are not linearizable: ${where}`
+    this.#reporter.assert(result !== 'not linearizable', 'M7', message)
   }
 
-  *#work(worker: number): Task<void> {
+  *#runWorker(worker: number): Task<void> {
     const { random, clock } = this.#env
     for (let i = 0; this.#running; i++) {
       const server = this.#servers[random.below(this.#servers.length)]
@@ -71,10 +71,10 @@ export class Registers implements Process {
       })
       const key = `register-${random.below(keys)}`
       const value = `${worker}.${i}`
-      const dice = random.below(10)
-      if (dice < 5) yield* this.#read(client, key)
-      else if (dice < 8) yield* this.#write(client, key, value)
-      else yield* this.#swap(client, key, value)
+      const roll = random.below(10)
+      if (roll < 5) yield* this.#read(client, key)
+      else if (roll < 8) yield* this.#write(client, key, value)
+      else yield* this.#compareAndSwap(client, key, value)
       yield* wait(clock.sleep(millis(100 + random.below(400))))
     }
   }
@@ -84,8 +84,13 @@ export class Registers implements Process {
     const found = yield* client.get(CONFIGMAPS, { namespace: 'default', name: key })
     if (!found.ok && found.error.code !== 404) return undefined
     const value = found.ok ? registerValue(found.value) : null
-    const end = this.#env.clock.monotonic()
-    this.history.push({ call, end, input: { key, type: 'read' }, output: { type: 'ok', value } })
+    const stopWorkers = this.#env.clock.monotonic()
+    this.history.push({
+      call,
+      end: stopWorkers,
+      input: { key, type: 'read' },
+      output: { type: 'ok', value },
+    })
     return found.ok ? found.value : undefined
   }
 
@@ -108,7 +113,7 @@ export class Registers implements Process {
     }
   }
 
-  *#swap(client: ApiClient, key: string, value: string): Task<void> {
+  *#compareAndSwap(client: ApiClient, key: string, value: string): Task<void> {
     const found = yield* this.#read(client, key)
     if (!found) return
     const call = this.#env.clock.monotonic()
@@ -116,7 +121,7 @@ export class Registers implements Process {
     const output = outputOf(updated)
     if (output.type === 'refused') {
       if (!updated.ok && updated.error.code !== 409) return
-      this.#ledger.sometimes('a compare-and-swap was refused (409)')
+      this.#reporter.sometimes('a compare-and-swap was refused (409)')
     }
     const input = { key, type: 'cas', expected: registerValue(found), value } as const
     yield* this.#record(call, input, output)
@@ -124,10 +129,10 @@ export class Registers implements Process {
 
   *#record(call: Micros, input: RegisterOperation['input'], output: RegisterOutput): Task<void> {
     const unknown = output.type === 'unknown'
-    const end = unknown ? Number.POSITIVE_INFINITY : this.#env.clock.monotonic()
-    this.history.push({ call, end, input, output })
+    const stopWorkers = unknown ? Number.POSITIVE_INFINITY : this.#env.clock.monotonic()
+    this.history.push({ call, end: stopWorkers, input, output })
     if (!unknown) return
-    this.#ledger.sometimes('a register write had an unknown outcome')
+    this.#reporter.sometimes('a register write had an unknown outcome')
     yield* wait(this.#env.clock.sleep(pauseAfterUnknown))
   }
 }
@@ -137,8 +142,8 @@ const registerValue = ({ data }: ConfigMap): RegisterValue =>
 
 function outputOf(result: Result<unknown>): RegisterOutput {
   if (result.ok) return { type: 'ok' }
-  return { type: isUnknown(result.error) ? 'unknown' : 'refused' }
+  return { type: hasUnknownOutcome(result.error) ? 'unknown' : 'refused' }
 }
 
 /** Whether a failed request may still have taken effect: it got no response, or a 5xx. */
-const isUnknown = ({ code }: ApiError): boolean => code === 0 || code >= 500
+const hasUnknownOutcome = ({ code }: ApiError): boolean => code === 0 || code >= 500

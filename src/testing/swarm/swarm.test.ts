@@ -9,14 +9,14 @@ import { runSeed } from './run-seed'
  * - 30070: an API server crashes before it responds to a create.
  * - 30356: an API server crashes between the two steps of a deletion.
  */
-const kept = [5157, 20048, 30000, 30070, 30356]
+const regressionSeeds = [5157, 20048, 30000, 30070, 30356]
 /**
  * Seeds for runs with a cloud provider. Two are regression seeds:
  * - 30: the previous API server's Lease is written late, and its successor finds it.
  * - 36: no worker is left, and external clients must still reach a Service.
  */
-const keptInCloud = [1, 30, 36]
-const seeds = [...Array.from({ length: 10 }, (_, i) => i + 1), ...kept]
+const cloudSeeds = [1, 30, 36]
+const seeds = [...Array.from({ length: 10 }, (_, i) => i + 1), ...regressionSeeds]
 
 describe('a cluster after random faults', () => {
   it.each(seeds)('converges and keeps every invariant, seed %i', (seed) => {
@@ -24,7 +24,7 @@ describe('a cluster after random faults', () => {
     expect(revisions).toBeGreaterThan(200)
   })
 
-  it.each(keptInCloud)(
+  it.each(cloudSeeds)(
     'converges with a cloud provider, and leaks no cloud resources, seed %i',
     (seed) => {
       expect(runSeed(seed, 'cloud').revisions).toBeGreaterThan(200)

@@ -5,7 +5,7 @@ import { DEPLOYMENTS, NAMESPACES, PODS, REPLICASETS, SERVICES } from '../../api/
 import type { ApiRequest } from '../../client/request'
 import type { Random } from '../../sim/random'
 import type { EtcdHistory } from '../checkers/etcd-history'
-import type { Ledger } from '../checkers/ledger'
+import type { InvariantReporter } from '../checkers/ledger'
 
 const namespaces = ['default', 'team-a', 'team-b']
 const apps = ['web', 'shop', 'blog']
@@ -15,14 +15,14 @@ const images = ['nginx:1.27', 'nginx:1.28', 'nginx:1.29', 'httpd:2.4']
  * Builds a random API request that a user might send, based on the stored objects. Returns
  * undefined if there is no object to act on.
  */
-export type Wish = (world: World, chance: Random) => ApiRequest | undefined
+export type WorkloadAction = (context: WorkloadContext, random: Random) => ApiRequest | undefined
 
-interface World {
+interface WorkloadContext {
   readonly history: EtcdHistory
-  readonly ledger: Ledger
+  readonly reporter: InvariantReporter
 }
 
-function stored<T extends KubeObject>({ history }: World, prefix: string): T[] {
+function stored<T extends KubeObject>({ history }: WorkloadContext, prefix: string): T[] {
   const found: T[] = []
   for (const [key, { value }] of history.state) {
     if (key.startsWith(prefix)) found.push(value as T)
@@ -30,25 +30,26 @@ function stored<T extends KubeObject>({ history }: World, prefix: string): T[] {
   return found
 }
 
-const pick = <T>(chance: Random, from: readonly T[]): T | undefined =>
-  from[chance.below(Math.max(1, from.length))]
+const pick = <T>(random: Random, from: readonly T[]): T | undefined =>
+  from[random.below(Math.max(1, from.length))]
 
-const isOurs = ({ metadata }: KubeObject): boolean => namespaces.includes(metadata.namespace ?? '')
+const isInWorkloadNamespace = ({ metadata }: KubeObject): boolean =>
+  namespaces.includes(metadata.namespace ?? '')
 
-export const anyOf = <T extends KubeObject>(
-  world: World,
-  chance: Random,
+export const anyStoredObject = <T extends KubeObject>(
+  context: WorkloadContext,
+  random: Random,
   prefix: string,
-): T | undefined => pick(chance, stored<T>(world, prefix).filter(isOurs))
+): T | undefined => pick(random, stored<T>(context, prefix).filter(isInWorkloadNamespace))
 
-const anyDeployment = (world: World, chance: Random) =>
-  anyOf<Deployment>(world, chance, '/registry/apps/deployments/')
+const anyDeployment = (context: WorkloadContext, random: Random) =>
+  anyStoredObject<Deployment>(context, random, '/registry/apps/deployments/')
 
-function create(ref: ResourceRef, namespace: string | undefined, body: object): ApiRequest {
+function createRequest(ref: ResourceRef, namespace: string | undefined, body: object): ApiRequest {
   return { method: 'POST', path: resourcePath(ref, { namespace }), body }
 }
 
-export function change(ref: ResourceRef, { metadata }: KubeObject, body: object): ApiRequest {
+export function patchRequest(ref: ResourceRef, { metadata }: KubeObject, body: object): ApiRequest {
   return {
     method: 'PATCH',
     path: resourcePath(ref, { namespace: metadata.namespace, name: metadata.name }),
@@ -57,7 +58,7 @@ export function change(ref: ResourceRef, { metadata }: KubeObject, body: object)
   }
 }
 
-function remove(ref: ResourceRef, { metadata }: KubeObject, body?: object): ApiRequest {
+function deleteRequest(ref: ResourceRef, { metadata }: KubeObject, body?: object): ApiRequest {
   const where = { namespace: metadata.namespace, name: metadata.name }
   return { method: 'DELETE', path: resourcePath(ref, where), ...(body ? { body } : {}) }
 }
@@ -70,16 +71,16 @@ const tolerations = ['not-ready', 'unreachable'].map((condition) => ({
   tolerationSeconds: 5,
 }))
 
-const podSpec = (image: string, chance: Random) => ({
+const podSpec = (image: string, random: Random) => ({
   tolerations,
-  terminationGracePeriodSeconds: chance.between(1, 10),
+  terminationGracePeriodSeconds: random.between(1, 10),
   containers: [
     {
       name: 'app',
       image,
       ports: [{ containerPort: 80 }],
-      resources: { requests: { cpu: `${chance.between(1, 4) * 50}m`, memory: '64Mi' } },
-      ...(chance.chance(500) ? { readinessProbe: { httpGet: { path: '/', port: 80 } } } : {}),
+      resources: { requests: { cpu: `${random.between(1, 4) * 50}m`, memory: '64Mi' } },
+      ...(random.chance(500) ? { readinessProbe: { httpGet: { path: '/', port: 80 } } } : {}),
     },
   ],
 })
@@ -88,39 +89,39 @@ const podSpec = (image: string, chance: Random) => ({
  * The actions that create objects. Every run enables them, because the other actions need objects
  * to act on.
  */
-const creations: Readonly<Record<string, Wish>> = {
-  createNamespace: (_, chance) => {
-    const name = pick(chance, namespaces.slice(1)) as string
+const createActions: Readonly<Record<string, WorkloadAction>> = {
+  createNamespace: (_, random) => {
+    const name = pick(random, namespaces.slice(1)) as string
     const body = { apiVersion: 'v1', kind: 'Namespace', metadata: { name } }
-    return create(NAMESPACES, undefined, body)
+    return createRequest(NAMESPACES, undefined, body)
   },
-  createDeployment(_, chance) {
-    const name = pick(chance, apps) as string
-    const namespace = pick(chance, namespaces) as string
-    const strategy = chance.chance(200)
+  createDeployment(_, random) {
+    const name = pick(random, apps) as string
+    const namespace = pick(random, namespaces) as string
+    const strategy = random.chance(200)
       ? { type: 'Recreate' }
-      : { rollingUpdate: { maxSurge: chance.between(0, 2), maxUnavailable: chance.between(1, 2) } }
-    return create(DEPLOYMENTS, namespace, {
+      : { rollingUpdate: { maxSurge: random.between(0, 2), maxUnavailable: random.between(1, 2) } }
+    return createRequest(DEPLOYMENTS, namespace, {
       apiVersion: 'apps/v1',
       kind: 'Deployment',
       metadata: { name, namespace },
       spec: {
-        replicas: chance.below(6),
+        replicas: random.below(6),
         strategy,
-        revisionHistoryLimit: chance.between(0, 3),
+        revisionHistoryLimit: random.between(0, 3),
         selector: { matchLabels: { app: name } },
         template: {
           metadata: { labels: { app: name } },
-          spec: podSpec(pick(chance, images) as string, chance),
+          spec: podSpec(pick(random, images) as string, random),
         },
       },
     })
   },
-  createService(_, chance) {
-    const name = pick(chance, apps) as string
-    const namespace = pick(chance, namespaces) as string
-    const type = chance.chance(300) ? 'NodePort' : 'ClusterIP'
-    return create(SERVICES, namespace, {
+  createService(_, random) {
+    const name = pick(random, apps) as string
+    const namespace = pick(random, namespaces) as string
+    const type = random.chance(300) ? 'NodePort' : 'ClusterIP'
+    return createRequest(SERVICES, namespace, {
       apiVersion: 'v1',
       kind: 'Service',
       metadata: { name, namespace },
@@ -130,65 +131,70 @@ const creations: Readonly<Record<string, Wish>> = {
 }
 
 /** The optional workload actions. Each run enables a random half of them. */
-export const wishes: Readonly<Record<string, Wish>> = {
-  scale(world, chance) {
-    const deployment = anyDeployment(world, chance)
-    return deployment && change(DEPLOYMENTS, deployment, { spec: { replicas: chance.below(7) } })
-  },
-  roll(world, chance) {
-    const deployment = anyDeployment(world, chance)
-    const containers = [{ name: 'app', image: pick(chance, images) }]
+export const workloadActions: Readonly<Record<string, WorkloadAction>> = {
+  scale(context, random) {
+    const deployment = anyDeployment(context, random)
     return (
-      deployment &&
-      change(DEPLOYMENTS, deployment, { spec: { template: { spec: { containers } } } })
+      deployment && patchRequest(DEPLOYMENTS, deployment, { spec: { replicas: random.below(7) } })
     )
   },
-  deleteDeployment(world, chance) {
-    const deployment = anyDeployment(world, chance)
-    const propagationPolicy = pick(chance, ['Background', 'Foreground'])
+  changeImage(context, random) {
+    const deployment = anyDeployment(context, random)
+    const containers = [{ name: 'app', image: pick(random, images) }]
+    return (
+      deployment &&
+      patchRequest(DEPLOYMENTS, deployment, { spec: { template: { spec: { containers } } } })
+    )
+  },
+  deleteDeployment(context, random) {
+    const deployment = anyDeployment(context, random)
+    const propagationPolicy = pick(random, ['Background', 'Foreground'])
     const body = { apiVersion: 'v1', kind: 'DeleteOptions', propagationPolicy }
-    return deployment && remove(DEPLOYMENTS, deployment, body)
+    return deployment && deleteRequest(DEPLOYMENTS, deployment, body)
   },
-  deleteReplicaSet(world, chance) {
-    const rs = anyOf<ReplicaSet>(world, chance, '/registry/apps/replicasets/')
-    return rs && remove(REPLICASETS, rs)
+  deleteReplicaSet(context, random) {
+    const rs = anyStoredObject<ReplicaSet>(context, random, '/registry/apps/replicasets/')
+    return rs && deleteRequest(REPLICASETS, rs)
   },
-  deleteService(world, chance) {
-    const service = anyOf<Service>(world, chance, '/registry/services/')
-    return service?.spec.selector && remove(SERVICES, service)
+  deleteService(context, random) {
+    const service = anyStoredObject<Service>(context, random, '/registry/services/')
+    return service?.spec.selector && deleteRequest(SERVICES, service)
   },
-  deletePod(world, chance) {
-    const pod = anyOf<Pod>(world, chance, '/registry/pods/')
-    return pod && remove(PODS, pod)
+  deletePod(context, random) {
+    const pod = anyStoredObject<Pod>(context, random, '/registry/pods/')
+    return pod && deleteRequest(PODS, pod)
   },
   /** Relabels a pod so that its ReplicaSet releases it and creates a replacement. */
-  orphanPod(world, chance) {
-    const pod = anyOf<Pod>(world, chance, '/registry/pods/')
+  orphanPod(context, random) {
+    const pod = anyStoredObject<Pod>(context, random, '/registry/pods/')
     if (!pod?.metadata.labels?.app || pod.metadata.deletionTimestamp) return undefined
-    world.ledger.sometimes('a pod was orphaned by a label')
-    return change(PODS, pod, { metadata: { labels: { app: 'debug' } } })
+    context.reporter.sometimes('a pod was orphaned by a label')
+    return patchRequest(PODS, pod, { metadata: { labels: { app: 'debug' } } })
   },
-  createPod(_, chance) {
-    const namespace = pick(chance, namespaces) as string
-    const name = `single-${chance.below(3)}`
-    return create(PODS, namespace, {
+  createPod(_, random) {
+    const namespace = pick(random, namespaces) as string
+    const name = `single-${random.below(3)}`
+    return createRequest(PODS, namespace, {
       apiVersion: 'v1',
       kind: 'Pod',
       metadata: { name, namespace, labels: { app: 'single' } },
-      spec: podSpec(pick(chance, images) as string, chance),
+      spec: podSpec(pick(random, images) as string, random),
     })
   },
-  deleteNamespace(world, chance) {
-    const name = pick(chance, namespaces.slice(1)) as string
-    const full = stored<Pod>(world, `/registry/pods/${name}/`).length > 0
-    if (full) world.ledger.sometimes('a namespace with pods was deleted')
-    return remove(NAMESPACES, { metadata: { name } } as KubeObject)
+  deleteNamespace(context, random) {
+    const name = pick(random, namespaces.slice(1)) as string
+    const hasPods = stored<Pod>(context, `/registry/pods/${name}/`).length > 0
+    if (hasPods) context.reporter.sometimes('a namespace with pods was deleted')
+    return deleteRequest(NAMESPACES, { metadata: { name } } as KubeObject)
   },
 }
 
-const creationNames = Object.keys(creations)
+const createActionNames = Object.keys(createActions)
 
 /** Builds a request that creates a random Namespace, Deployment or Service. */
-export function createSomething(world: World, chance: Random): ApiRequest | undefined {
-  return creations[pick(chance, creationNames) as string]?.(world, chance)
+export function randomCreateRequest(
+  context: WorkloadContext,
+  random: Random,
+): ApiRequest | undefined {
+  return createActions[pick(random, createActionNames) as string]?.(context, random)
 }

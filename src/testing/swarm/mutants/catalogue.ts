@@ -11,7 +11,7 @@ export interface Mutant extends Edit {
    * Matches the expected failure message, so that an unrelated crash does not count as catching the
    * bug.
    */
-  readonly caught: RegExp
+  readonly expectedFailure: RegExp
 }
 
 const raft = 'control-plane/raft/swarm.test.ts'
@@ -26,7 +26,7 @@ export const mutants: readonly Mutant[] = [
     replace: "this.#mark({ mark: 'state', term, vote, commit }, hardState)",
     by: "this.#mark({ mark: 'state', term, vote: 0, commit }, hardState)",
     suite: etcd,
-    caught: /voted|two leaders|became/,
+    expectedFailure: /voted|two leaders|became/,
   },
   {
     name: 'a quorum for commit is n/2',
@@ -34,7 +34,7 @@ export const mutants: readonly Mutant[] = [
     replace: 'const quorum = Math.floor(config.size / 2) + 1\n  let best',
     by: 'const quorum = Math.max(1, Math.floor(config.size / 2))\n  let best',
     suite: raft,
-    caught: /R4|R5|R7|R13/,
+    expectedFailure: /R4|R5|R7|R13/,
   },
   {
     name: 'a quorum for votes is n/2',
@@ -42,7 +42,7 @@ export const mutants: readonly Mutant[] = [
     replace: 'const quorum = Math.floor(config.size / 2) + 1\n  if (granted',
     by: 'const quorum = Math.max(1, Math.floor(config.size / 2))\n  if (granted',
     suite: raft,
-    caught: /R1:|R2|R5|R7/,
+    expectedFailure: /R1:|R2|R5|R7/,
   },
   {
     name: 'entries of an old term are committed by counting',
@@ -50,7 +50,7 @@ export const mutants: readonly Mutant[] = [
     replace: 'if (index <= this.committed || term === 0 || this.term(index) !== term) return false',
     by: 'if (index <= this.committed || term === 0) return false',
     suite: raft,
-    caught: /R4|R5|R7|R13/,
+    expectedFailure: /R4|R5|R7|R13/,
   },
   {
     name: 'a ReadIndex request completes before a quorum has responded',
@@ -58,7 +58,7 @@ export const mutants: readonly Mutant[] = [
     replace: 'if (r.tracker.isSingleton() || isCertain) {',
     by: 'if (r.tracker.config !== undefined) {',
     suite: registers,
-    caught: /not linearizable/,
+    expectedFailure: /not linearizable/,
   },
   {
     name: 'a read does not wait for its index to be applied',
@@ -66,7 +66,7 @@ export const mutants: readonly Mutant[] = [
     replace: 'if (round?.index === undefined || index < round.index) return',
     by: 'if (round?.index === undefined || index < 0) return',
     suite: etcd,
-    caught: /read of .* (is older than|instead of)/,
+    expectedFailure: /read of .* (is older than|instead of)/,
   },
   {
     name: 'an append is acknowledged before it is persisted',
@@ -74,7 +74,7 @@ export const mutants: readonly Mutant[] = [
     replace: "return type === 'MsgAppResp' || type === 'MsgVoteResp' || type === 'MsgPreVoteResp'",
     by: "return type === 'MsgPreVoteResp'",
     suite: etcd,
-    caught: /voted|was lost|became|two histories|tocommit|out of range|conflict/,
+    expectedFailure: /voted|was lost|became|two histories|tocommit|out of range|conflict/,
   },
   {
     name: 'the entry before an append is not compared',
@@ -82,7 +82,7 @@ export const mutants: readonly Mutant[] = [
     replace: 'if (!this.matchTerm(prevIndex, prevTerm)) return undefined',
     by: 'if (prevIndex > this.lastIndex()) return undefined',
     suite: raft,
-    caught: /R3|R4|R7|R13/,
+    expectedFailure: /R3|R4|R7|R13/,
   },
   {
     name: 'votes are granted regardless of the log',
@@ -90,7 +90,7 @@ export const mutants: readonly Mutant[] = [
     replace: 'return term > ours || (term === ours && index >= this.lastIndex())',
     by: 'return term >= 0 && index >= 0 && ours >= 0',
     suite: raft,
-    caught: /R4|R6|R7|R13|conflict with committed/,
+    expectedFailure: /R4|R6|R7|R13|conflict with committed/,
   },
   {
     name: 'votes of the last election still count',
@@ -98,7 +98,7 @@ export const mutants: readonly Mutant[] = [
     replace: 'this.#votes.clear()',
     by: '',
     suite: raft,
-    caught: /R1:|R7|R20/,
+    expectedFailure: /R1:|R7|R20/,
   },
   {
     name: 'a resumed watch skips a revision',
@@ -106,7 +106,7 @@ export const mutants: readonly Mutant[] = [
     replace: 'const next = request.startRevision || revision + 1',
     by: 'const next = request.startRevision ? request.startRevision + 1 : revision + 1',
     suite: etcd,
-    caught: /was skipped/,
+    expectedFailure: /was skipped/,
   },
   {
     name: 'a watcher that lags loses a batch',
@@ -114,7 +114,7 @@ export const mutants: readonly Mutant[] = [
     replace: 'if (batch.length > 0) this.#send(watcher, batch, revision)',
     by: 'if (batch.length > 3) this.#send(watcher, batch, revision)',
     suite: etcd,
-    caught: /was skipped/,
+    expectedFailure: /was skipped/,
   },
   {
     name: 'a watch repeats its last revision',
@@ -122,7 +122,7 @@ export const mutants: readonly Mutant[] = [
     replace: 'watcher.next = Math.max(watcher.next, revision + 1)',
     by: 'watcher.next = revision',
     suite: etcd,
-    caught: /event of \d+ after|expected/,
+    expectedFailure: /event of \d+ after|expected/,
   },
   {
     name: 'compaction drops a version that is still readable',
@@ -130,7 +130,7 @@ export const mutants: readonly Mutant[] = [
     replace: 'else if (keep > 0) record.older = older.slice(keep)',
     by: 'else if (keep > 0) record.older = older.slice(keep + 1)',
     suite: registers,
-    caught: /M3 .*expected/,
+    expectedFailure: /M3 .*expected/,
   },
   {
     name: 'a restored store loses the last revision',
@@ -138,7 +138,7 @@ export const mutants: readonly Mutant[] = [
     replace: 'this.#revision = snapshot.revision\n    this.#compactRevision',
     by: 'this.#revision = snapshot.revision - 1\n    this.#compactRevision',
     suite: etcd,
-    caught: /became|two histories|was lost|event of/,
+    expectedFailure: /became|two histories|was lost|event of/,
   },
   {
     name: 'an update ignores its resourceVersion',
@@ -146,7 +146,7 @@ export const mutants: readonly Mutant[] = [
     replace: 'if (version && version !== current) {',
     by: "if (version && current === '') {",
     suite: swarm,
-    caught: /M7|A8/,
+    expectedFailure: /M7|A8/,
   },
   {
     name: 'a consistent read is served from a stale watch cache',
@@ -155,7 +155,7 @@ export const mutants: readonly Mutant[] = [
       'return resourceVersion === undefined ? cache.freshOrBehind() : cache.reach(resourceVersion)',
     by: 'return cache.reach(resourceVersion ?? 0)',
     suite: swarm,
-    caught: /M7/,
+    expectedFailure: /M7/,
   },
   {
     name: 'a resumed API watch skips the next revision',
@@ -163,7 +163,7 @@ export const mutants: readonly Mutant[] = [
     replace: 'if (event.revision <= this.startRevision) return false',
     by: 'if (event.revision <= this.startRevision + 1) return false',
     suite: swarm,
-    caught: /A6/,
+    expectedFailure: /A6/,
   },
   {
     name: 'a bookmark is ahead of the events',
@@ -171,7 +171,7 @@ export const mutants: readonly Mutant[] = [
     replace: 'watcher.push(bookmark(request, revision, false))',
     by: 'watcher.push(bookmark(request, revision + 20, false))',
     suite: swarm,
-    caught: /A6|A2/,
+    expectedFailure: /A6|A2/,
   },
   {
     name: 'a rolling update ignores the existing pods',
@@ -179,7 +179,7 @@ export const mutants: readonly Mutant[] = [
     replace: "const room = wanted + scaled(maxSurge, wanted, 'up') - totalReplicas(all)",
     by: "const room = wanted + scaled(maxSurge, wanted, 'up') - 0 * all.length",
     suite: swarm,
-    caught: /CM3/,
+    expectedFailure: /CM3/,
   },
   {
     name: 'the garbage collector ignores the dependents of a deleted owner',
@@ -188,7 +188,7 @@ export const mutants: readonly Mutant[] = [
       'for (const dependent of node.dependents) this.#sink.attemptToDelete(dependent)\n    for',
     by: 'for',
     suite: swarm,
-    caught: /CM8/,
+    expectedFailure: /CM8/,
   },
   {
     name: 'kube-proxy ignores EndpointSlice updates',
@@ -196,6 +196,6 @@ export const mutants: readonly Mutant[] = [
     replace: 'onAdd: slice, onUpdate: slice, onDelete: slice',
     by: 'onAdd: slice, onDelete: slice',
     suite: swarm,
-    caught: /NW1/,
+    expectedFailure: /NW1/,
   },
 ]

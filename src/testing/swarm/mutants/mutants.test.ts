@@ -1,13 +1,17 @@
 import { describe, expect, it } from 'vitest'
 import { mutants } from './catalogue'
-import { bundleMutant, edited } from './mutate'
+import { applyEdit, bundleMutant } from './mutate'
 import { firstFailure } from './suite'
 
 describe('a bug injected into the engine', () => {
-  it.each(mutants)('$name: is caught', { timeout: 300_000 }, async ({ suite, caught, ...edit }) => {
-    const complaint = await firstFailure(await bundleMutant(suite, edit))
-    expect(complaint ?? 'no failure').toMatch(caught)
-  })
+  it.each(mutants)(
+    '$name: is caught',
+    { timeout: 300_000 },
+    async ({ suite, expectedFailure, ...edit }) => {
+      const failure = await firstFailure(await bundleMutant(suite, edit))
+      expect(failure ?? 'no failure').toMatch(expectedFailure)
+    },
+  )
 
   it('is the cause of the failure: the suite passes without it', async () => {
     const bundle = await bundleMutant('testing/checkers/etcd-registers.test.ts', undefined)
@@ -16,6 +20,6 @@ describe('a bug injected into the engine', () => {
 
   it('is rejected if its snippet is not in the source', () => {
     const edit = { file: 'control-plane/etcd/wal.ts', replace: 'no such line', by: '' }
-    expect(() => edited(edit)).toThrow('adapt the mutant')
+    expect(() => applyEdit(edit)).toThrow('adapt the mutant')
   })
 })

@@ -16,12 +16,12 @@ export interface Edit {
  * Returns the file's contents with the edit applied. Throws unless the snippet occurs exactly once,
  * which means that the source has changed.
  */
-export function edited({ file, replace, by }: Edit): string {
+export function applyEdit({ file, replace, by }: Edit): string {
   const text = fs.readFileSync(path.join(src, file), 'utf8')
-  const places = text.split(replace).length - 1
-  if (places !== 1) {
+  const occurrences = text.split(replace).length - 1
+  if (occurrences !== 1) {
     throw new Error(
-      `${file} has ${places} occurrences of "${replace}": adapt the mutant to the source`,
+      `${file} has ${occurrences} occurrences of "${replace}": adapt the mutant to the source`,
     )
   }
   return text.replace(replace, () => by)
@@ -41,19 +41,19 @@ export async function bundleMutant(entry: string, edit: Edit | undefined): Promi
     target: 'node20',
     external: ['vitest'],
     logLevel: 'silent',
-    plugins: edit ? [editing(edit)] : [],
+    plugins: edit ? [editPlugin(edit)] : [],
   })
   return result.outputFiles[0]?.text ?? ''
 }
 
-function editing(edit: Edit): Plugin {
-  const place = path.join(src, edit.file)
-  const contents = edited(edit)
+function editPlugin(edit: Edit): Plugin {
+  const editedFile = path.join(src, edit.file)
+  const contents = applyEdit(edit)
   return {
     name: 'mutant',
     setup({ onLoad }) {
       onLoad({ filter: /\.ts$/ }, ({ path: file }) =>
-        file === place ? { contents, loader: 'ts' } : undefined,
+        file === editedFile ? { contents, loader: 'ts' } : undefined,
       )
     },
   }

@@ -35,9 +35,9 @@ function casesOf(bundle: string): readonly Case[] {
       cases.push({ name: `${name} ${String(args[0])}`, run: () => body(...args) })
     }
   }
-  const stand = { it, test: it, expect, describe: (_: string, body: () => void) => body() }
+  const vitestStub = { it, test: it, expect, describe: (_: string, body: () => void) => body() }
   const nodeRequire = createRequire(import.meta.url)
-  const require = (id: string): unknown => (id === 'vitest' ? stand : nodeRequire(id))
+  const require = (id: string): unknown => (id === 'vitest' ? vitestStub : nodeRequire(id))
   const load = new Function('require', 'module', 'exports', bundle)
   load(require, { exports: {} }, {})
   return cases
