@@ -12,7 +12,7 @@ beforeAll(() => {
   s = new Suite()
 })
 
-beforeEach(() => s.enter())
+beforeEach(() => s.beginTest())
 
 const podsOf = (label = '') =>
   s.c
@@ -37,7 +37,7 @@ describe('[sig-apps] Job', () => {
     const body = { metadata: { name: 'it' }, spec: { ...indexed, template, ...spec } }
     expect(s.send({ method: 'POST', path: jobs(), body }).status).toBe(201)
   }
-  const ended = (type: string) => {
+  const waitForCondition = (type: string) => {
     s.until(`the Job is ${type}`, () => condition(type) !== undefined, minutes(10))
     return job().status
   }
@@ -45,7 +45,7 @@ describe('[sig-apps] Job', () => {
 
   it('with successPolicy should succeeded when all indexes succeeded [Conformance]', () => {
     create('exit 0', { completions: 2, successPolicy: { rules: [{ succeededCount: 2 }] } })
-    expect(ended('Complete')).toMatchObject({ succeeded: 2, ready: 0, terminating: 0 })
+    expect(waitForCondition('Complete')).toMatchObject({ succeeded: 2, ready: 0, terminating: 0 })
     expect(condition('SuccessCriteriaMet')?.reason).toBe('SuccessPolicy')
     expect(condition('Complete')?.reason).toBe('SuccessPolicy')
   })
@@ -61,20 +61,24 @@ describe('[sig-apps] Job', () => {
     ],
   ])('%s', (_, rule) => {
     create(failOdd, { successPolicy: { rules: [rule] }, backoffLimit: 2 ** 31 - 1 })
-    expect(ended('Complete')).toMatchObject({ completedIndexes: '0', ready: 0, terminating: 0 })
+    expect(waitForCondition('Complete')).toMatchObject({
+      completedIndexes: '0',
+      ready: 0,
+      terminating: 0,
+    })
     expect(condition('SuccessCriteriaMet')?.reason).toBe('SuccessPolicy')
   })
 
   it('should execute all indexes despite some failing when using backoffLimitPerIndex [Conformance]', () => {
     create(failOdd, { completions: 4, backoffLimitPerIndex: 1 })
-    const status = ended('Failed')
+    const status = waitForCondition('Failed')
     expect(status).toMatchObject({ completedIndexes: '0,2', failedIndexes: '1,3' })
     expect(status).toMatchObject({ succeeded: 2, failed: 4 })
   })
 
   it('should terminate job execution when the number of failed indexes exceeds maxFailedIndexes [Conformance]', () => {
     create('exit 1', { completions: 10, backoffLimitPerIndex: 0, maxFailedIndexes: 4 })
-    expect(ended('Failed').completedIndexes ?? '').toBe('')
+    expect(waitForCondition('Failed').completedIndexes ?? '').toBe('')
     expect(condition('Failed')?.reason).toBe('MaxFailedIndexesExceeded')
   })
 
@@ -83,7 +87,11 @@ describe('[sig-apps] Job', () => {
     const podFailurePolicy = { rules: [{ action: 'FailIndex', onExitCodes }] }
     const script = 'if [ $JOB_COMPLETION_INDEX -eq 0 ]; then exit 42; fi; exit 0'
     create(script, { completions: 2, backoffLimitPerIndex: 1, podFailurePolicy })
-    expect(ended('Failed')).toMatchObject({ failedIndexes: '0', completedIndexes: '1', failed: 1 })
+    expect(waitForCondition('Failed')).toMatchObject({
+      failedIndexes: '0',
+      completedIndexes: '1',
+      failed: 1,
+    })
   })
 
   it('should allow to use a pod failure policy to ignore failure matching on DisruptionTarget condition [Conformance]', () => {
@@ -95,13 +103,13 @@ describe('[sig-apps] Job', () => {
     const name = podsOf()[0]?.metadata.name ?? ''
     const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name } }
     s.send({ method: 'POST', path: s.path('pods', `${name}/eviction`), body })
-    expect(ended('Complete').failed ?? 0).toBe(0)
+    expect(waitForCondition('Complete').failed ?? 0).toBe(0)
   })
 
   it('should run a job to completion when tasks sometimes fail and are locally restarted [Conformance]', () => {
     const script = 'if [[ -r /data/foo ]] ; then exit 0 ; else touch /data/foo ; exit 1 ; fi'
     create(script, { completions: 4, completionMode: 'NonIndexed' }, 'OnFailure')
-    expect(ended('Complete').succeeded).toBe(4)
+    expect(waitForCondition('Complete').succeeded).toBe(4)
   })
 
   it('should adopt matching orphans and release non-matching pods [Conformance]', () => {
@@ -130,7 +138,7 @@ describe('[sig-apps] Deployment', () => {
     })
     expect(status).toBe(201)
   }
-  const change = (spec: object) => {
+  const patchSpec = (spec: object) => {
     const contentType = 'application/strategic-merge-patch+json'
     const path = `${deployments()}/it`
     expect(s.send({ method: 'PATCH', path, contentType, body: { spec } }).status).toBe(200)
@@ -139,7 +147,7 @@ describe('[sig-apps] Deployment', () => {
   it('deployment should support proportional scaling [Conformance]', () => {
     create(10, { type: 'RollingUpdate', rollingUpdate: { maxSurge: 3, maxUnavailable: 2 } })
     s.until('ten replicas are available', () => deployment()?.status?.availableReplicas === 10)
-    change({ template: { spec: { containers: [{ name: 'c', image: 'webserver:404' }] } } })
+    patchSpec({ template: { spec: { containers: [{ name: 'c', image: 'webserver:404' }] } } })
     const sets = () =>
       s.c
         .view(REPLICASETS)
@@ -149,7 +157,7 @@ describe('[sig-apps] Deployment', () => {
     s.until('the rollout is stuck', () => sets().join() === '5,8')
     s.c.advance(minutes(1))
     expect(sets()).toEqual([5, 8])
-    change({ replicas: 30 })
+    patchSpec({ replicas: 30 })
     s.until('both ReplicaSets are scaled', () => sets().join() === '13,20')
   })
 
@@ -216,52 +224,52 @@ describe('[sig-apps] StatefulSet Basic StatefulSet functionality [StatefulSetBas
     const contentType = 'application/merge-patch+json'
     s.send({ method: 'PATCH', path: `${sets()}/ss`, contentType, body: { spec: { replicas } } })
   }
-  const ready = () => podsOf('bar').filter(isReady).length
+  const readyCount = () => podsOf('bar').filter(isReady).length
   const breakProbe = (name: string) =>
     expect(s.exec(name, `mv -v ${page} /tmp/ || true`).stdout).toContain('->')
-  const restore = (name: string) => s.exec(name, `mv -v /tmp/index.html ${page} || true`)
+  const restoreProbe = (name: string) => s.exec(name, `mv -v /tmp/index.html ${page} || true`)
 
   it('Scaling should happen in predictable order and halt if any stateful pod is unhealthy [Slow] [Conformance]', () => {
     create(1)
-    s.until('one pod is ready', () => ready() === 1)
+    s.until('one pod is ready', () => readyCount() === 1)
     breakProbe('ss-0')
-    s.until('no pod is ready', () => ready() === 0)
+    s.until('no pod is ready', () => readyCount() === 0)
     scale(3)
     s.c.advance(seconds(20))
     expect(podsOf('bar')).toHaveLength(1)
-    restore('ss-0')
-    s.until('three pods are ready', () => ready() === 3)
+    restoreProbe('ss-0')
+    s.until('three pods are ready', () => readyCount() === 3)
     const names = ['ss-0', 'ss-1', 'ss-2']
     names.forEach(breakProbe)
-    s.until('no pod is ready', () => ready() === 0)
+    s.until('no pod is ready', () => readyCount() === 0)
     scale(0)
     s.c.advance(seconds(20))
     expect(podsOf('bar')).toHaveLength(3)
-    names.forEach(restore)
+    names.forEach(restoreProbe)
     s.until('all pods are deleted', () => podsOf('bar').length === 0)
   })
 
   it('Burst scaling should run to completion even with unhealthy pods [Slow] [Conformance]', () => {
     create(1, { podManagementPolicy: 'Parallel' })
-    s.until('one pod is ready', () => ready() === 1)
+    s.until('one pod is ready', () => readyCount() === 1)
     breakProbe('ss-0')
     scale(3)
     s.until('three pods exist', () => podsOf('bar').length === 3)
-    s.until('two pods are ready', () => ready() === 2)
+    s.until('two pods are ready', () => readyCount() === 2)
     scale(0)
     s.until('all pods are deleted', () => podsOf('bar').length === 0)
   })
 
   it('should perform rolling updates and roll backs of template modifications [Conformance]', () => {
     create(3)
-    s.until('three pods are ready', () => ready() === 3)
+    s.until('three pods are ready', () => readyCount() === 3)
     breakProbe('ss-1')
-    s.until('two pods are ready', () => ready() === 2)
+    s.until('two pods are ready', () => readyCount() === 2)
     const contentType = 'application/strategic-merge-patch+json'
     const image = 'registry.k8s.io/e2e-test-images/httpd:2.4.39-4'
     const template = { spec: { containers: [{ name: 'webserver', image }] } }
     s.send({ method: 'PATCH', path: `${sets()}/ss`, contentType, body: { spec: { template } } })
-    restore('ss-1')
+    restoreProbe('ss-1')
     s.until(
       'all pods are updated',
       () =>

@@ -11,7 +11,7 @@ beforeAll(() => {
   s = new Suite()
 })
 
-beforeEach(() => s.enter())
+beforeEach(() => s.beginTest())
 
 const post = (path: string, body: object) => s.send({ method: 'POST', path, body })
 const merge = 'application/merge-patch+json'
@@ -75,7 +75,7 @@ describe('[sig-cli] Kubectl', () => {
     expect(lines('1')).toBeLessThan(lines('86400'))
   })
 
-  const controller = (replicas: number) => {
+  const createController = (replicas: number) => {
     const labels = { name: 'update-demo', version: 'nautilus' }
     const image = 'registry.k8s.io/e2e-test-images/nautilus:1.8'
     const containers = [{ name: 'update-demo', image, ports: [{ containerPort: 80 }] }]
@@ -83,7 +83,7 @@ describe('[sig-cli] Kubectl', () => {
     const body = { metadata: { name: 'it' }, spec: { replicas, selector: labels, template } }
     expect(post(s.path('replicationcontrollers'), body).status).toBe(201)
   }
-  const shown = (count: number) =>
+  const waitForServingPods = (count: number) =>
     s.until(`${count} pods serve the image name`, () => {
       const pods = s.c.view(PODS).all.filter(({ metadata }) => metadata.namespace === s.namespace)
       const pages = pods.filter(isReady).map(({ metadata }) => {
@@ -97,19 +97,19 @@ describe('[sig-cli] Kubectl', () => {
     })
 
   it('client Update Demo should create and stop a replication controller [Conformance]', () => {
-    controller(2)
-    shown(2)
+    createController(2)
+    waitForServingPods(2)
     const query = { propagationPolicy: 'Background' }
     s.send({ method: 'DELETE', path: s.path('replicationcontrollers', 'it'), query })
-    shown(0)
+    waitForServingPods(0)
   })
 
   it('client Update Demo should scale a replication controller [Conformance]', () => {
-    controller(2)
-    shown(2)
+    createController(2)
+    waitForServingPods(2)
     for (const replicas of [1, 2]) {
       s.patch('replicationcontrollers', 'it', { spec: { replicas } })
-      shown(replicas)
+      waitForServingPods(replicas)
     }
   })
 
@@ -153,16 +153,19 @@ describe('[sig-cli] Kubectl', () => {
         spec: { replicas, selector: { matchLabels: { app } }, template },
       })
     }
-    const ask = (query: string) =>
+    const getGuestbook = (query: string) =>
       s.get(`${s.path('services', 'frontend/proxy/guestbook')}?${query}`)
     start('agnhost-primary', 1, ['--http-port', '6379'], 6379)
     start('agnhost-replica', 2, ['--replicaof', 'agnhost-primary', '--http-port', '6379'], 6379)
     start('frontend', 3, ['--backend-port', '6379'], 80)
-    const isSaid = (query: string, text: string) => () =>
-      JSON.stringify(ask(query).body).includes(text)
-    s.until('the guestbook responds', isSaid('cmd=get&key=messages', 'data'))
-    s.until('the entry is written', isSaid('cmd=set&key=messages&value=TestEntry', 'Updated'))
-    s.until('the entry is read back', isSaid('cmd=get&key=messages', 'TestEntry'))
+    const responseContains = (query: string, text: string) => () =>
+      JSON.stringify(getGuestbook(query).body).includes(text)
+    s.until('the guestbook responds', responseContains('cmd=get&key=messages', 'data'))
+    s.until(
+      'the entry is written',
+      responseContains('cmd=set&key=messages&value=TestEntry', 'Updated'),
+    )
+    s.until('the entry is read back', responseContains('cmd=get&key=messages', 'TestEntry'))
   })
 })
 
@@ -210,13 +213,13 @@ it('[sig-node] [DRA] CRUD Tests resource.k8s.io/v1 ResourceClaim [Conformance]',
   })
   expect(applied).toMatchObject({ status: 200, body: { metadata: { labels: { applied: 'yes' } } } })
   const status = { status: { devices: [] } }
-  const own = {
+  const statusPatch = {
     method: 'PATCH',
     path: `${path}/it/status`,
     contentType: merge,
     body: status,
   } as const
-  expect(s.send(own).status).toBe(200)
+  expect(s.send(statusPatch).status).toBe(200)
   expect(s.send({ method: 'DELETE', path }).status).toBe(200)
   expect((s.get(path).body as { items: unknown[] }).items).toHaveLength(0)
 })
@@ -228,7 +231,7 @@ it('forwards a port to servers with line-based protocols', () => {
     value,
   }))
   s.start('it', { containers: [{ args: ['port-forward-tester'], env }, { image: 'redis:7' }] })
-  const talk = (port: number, ...parts: readonly string[]) => {
+  const forward = (port: number, ...parts: readonly string[]) => {
     const frames: ConnectionFrame[] = []
     s.c.inject('test.forward', () => {
       const request = { method: 'POST', path: s.path('pods', 'it/portforward') } as const
@@ -240,9 +243,9 @@ it('forwards a port to servers with line-based protocols', () => {
     s.until('the connection is closed', () => frames.some(({ type }) => type === 'end'))
     return frames.map((frame) => (frame.type === 'bytes' ? frame.bytes : '')).join('')
   }
-  expect(talk(80, 'abc')).toBe('x'.repeat(100))
+  expect(forward(80, 'abc')).toBe('x'.repeat(100))
   expect(s.log('it', 'c')).toContain('Received expected client data')
   const set = '*3\r\n$3\r\nSET\r\n$1\r\na\r\n$3\r\nb\nc\r\n'
-  expect(talk(6379, set.slice(0, 9), set.slice(9), 'GET a\r\n')).toBe('+OK\r\n$3\r\nb\nc\r\n')
-  expect(talk(6379, '\0\0\0\x08')).toBe('')
+  expect(forward(6379, set.slice(0, 9), set.slice(9), 'GET a\r\n')).toBe('+OK\r\n$3\r\nb\nc\r\n')
+  expect(forward(6379, '\0\0\0\x08')).toBe('')
 })

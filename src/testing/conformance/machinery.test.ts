@@ -11,7 +11,7 @@ beforeAll(() => {
   s = new Suite()
 })
 
-beforeEach(() => s.enter())
+beforeEach(() => s.beginTest())
 
 const post = (path: string, body: object) => s.send({ method: 'POST', path, body })
 const containers = [{ name: 'c', image: 'registry.k8s.io/pause:3.10.1' }]
@@ -63,12 +63,12 @@ describe('[sig-api-machinery] ResourceQuota', () => {
       { spec: { replicas: 0, selector: { matchLabels: { a: 'b' } }, template } },
     ],
   ]
-  for (const [what, resource, place, fields] of kinds) {
-    it(`should create a ResourceQuota and capture the life of a ${what}. [Conformance]`, () => {
+  for (const [kindName, resource, rootAndPlural, fields] of kinds) {
+    it(`should create a ResourceQuota and capture the life of a ${kindName}. [Conformance]`, () => {
       s.c.advance(seconds(2))
       create()
       const before = Number(used(resource))
-      const [root, plural] = place.split(' ')
+      const [root, plural] = rootAndPlural.split(' ')
       const path = `${root}/namespaces/${s.namespace}/${plural}`
       expect(post(path, { metadata: { name: 'one' }, ...fields }).status).toBe(201)
       s.until('the quota usage rises', () => Number(used(resource)) === before + 1)
@@ -77,7 +77,7 @@ describe('[sig-api-machinery] ResourceQuota', () => {
     })
   }
 
-  const asking = (requests: object, more: object = {}) => ({
+  const specWithRequests = (requests: object, more: object = {}) => ({
     containers: [{ ...containers[0], resources: { requests } }],
     ...more,
   })
@@ -86,11 +86,13 @@ describe('[sig-api-machinery] ResourceQuota', () => {
     create()
     const requests = { cpu: '500m', memory: '252Mi', 'ephemeral-storage': '30Gi' }
     const path = s.path('pods')
-    expect(post(path, { metadata: { name: 'one' }, spec: asking(requests) }).status).toBe(201)
+    expect(post(path, { metadata: { name: 'one' }, spec: specWithRequests(requests) }).status).toBe(
+      201,
+    )
     s.until('the quota usage rises', () => used('cpu') === '500m' && used('memory') === '252Mi')
     const second = post(path, {
       metadata: { name: 'two' },
-      spec: asking({ cpu: '600m', memory: '1Mi' }),
+      spec: specWithRequests({ cpu: '600m', memory: '1Mi' }),
     })
     expect(second.status).toBe(403)
     s.send({ method: 'DELETE', path: s.path('pods', 'one'), query: { gracePeriodSeconds: '0' } })
@@ -102,13 +104,13 @@ describe('[sig-api-machinery] ResourceQuota', () => {
       'should verify ResourceQuota with best effort scope. [Conformance]',
       ['BestEffort', 'NotBestEffort'],
       {},
-      asking({ cpu: '100m', memory: '10Mi' }),
+      specWithRequests({ cpu: '100m', memory: '10Mi' }),
     ],
     [
       'should verify ResourceQuota with terminating scopes. [Conformance]',
       ['NotTerminating', 'Terminating'],
-      asking({ cpu: '100m', memory: '10Mi' }),
-      asking({ cpu: '100m', memory: '10Mi' }, { activeDeadlineSeconds: 3600 }),
+      specWithRequests({ cpu: '100m', memory: '10Mi' }),
+      specWithRequests({ cpu: '100m', memory: '10Mi' }, { activeDeadlineSeconds: 3600 }),
     ],
   ])('%s', (_, scopes, ...specs) => {
     for (const [i, scope] of scopes.entries())
@@ -204,7 +206,7 @@ describe('[sig-node] RuntimeClass', () => {
 })
 
 describe('[sig-auth] ServiceAccounts', () => {
-  const folder = '/var/run/secrets/kubernetes.io/serviceaccount'
+  const tokenDirectory = '/var/run/secrets/kubernetes.io/serviceaccount'
   const review = (token: string) =>
     post('/apis/authentication.k8s.io/v1/tokenreviews', { spec: { token } }).body
 
@@ -217,7 +219,7 @@ describe('[sig-auth] ServiceAccounts', () => {
 
   it('should mount an API token into pods [Conformance]', () => {
     s.start('it', { containers: [{ image: busybox, command: ['sleep', '100000'] }] })
-    const read = (name: string) => s.exec('it', ['cat', `${folder}/${name}`]).stdout
+    const read = (name: string) => s.exec('it', ['cat', `${tokenDirectory}/${name}`]).stdout
     expect(read('namespace')).toBe(s.namespace)
     expect(read('ca.crt')).toContain('BEGIN CERTIFICATE')
     const username = `system:serviceaccount:${s.namespace}:default`
@@ -227,11 +229,11 @@ describe('[sig-auth] ServiceAccounts', () => {
   it('should mount projected service account token [Conformance]', () => {
     const sources = [{ serviceAccountToken: { path: 'token', expirationSeconds: 3600 } }]
     const args = ['mounttest', '--file_content=/v/token']
-    const said = s.run('it', {
+    const output = s.run('it', {
       volumes: [{ name: 'v', projected: { sources } }],
       containers: [{ args, volumeMounts: [{ name: 'v', mountPath: '/v' }] }],
     })
-    expect(said).toMatch(/^content of file "\/v\/token": [\w.-]+\n$/)
+    expect(output).toMatch(/^content of file "\/v\/token": [\w.-]+\n$/)
   })
 })
 
@@ -335,8 +337,8 @@ it('[sig-api-machinery] Servers with support for API chunking should support con
   const { items, metadata } = list().body as List
   expect([items.length, metadata.remainingItemCount]).toEqual([40, 20])
   s.until('the continue token expires', () => list(metadata.continue).status === 410, minutes(15))
-  const { metadata: late } = list(metadata.continue).body as List
-  const rest = list(late.continue).body as List
+  const { metadata: expired } = list(metadata.continue).body as List
+  const rest = list(expired.continue).body as List
   expect([rest.items.length, rest.metadata.continue ?? '']).toEqual([20, ''])
 })
 
@@ -362,11 +364,11 @@ it('[sig-apps] Daemon set [Serial] should update pod when spec was updated and u
   // template, which has sorted keys.
   const { spec } = s.get(`${apps}/daemonsets/it`).body as { spec: { template: object } }
   const patch = { spec: { template: { $patch: 'replace', ...spec.template } } }
-  const inOrder = (_: string, value: unknown) =>
+  const sortKeys = (_: string, value: unknown) =>
     typeof value === 'object' && value !== null && !Array.isArray(value)
       ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
       : value
-  expect(JSON.stringify(revisions()[0]?.data)).toBe(JSON.stringify(patch, inOrder))
+  expect(JSON.stringify(revisions()[0]?.data)).toBe(JSON.stringify(patch, sortKeys))
   const contentType = 'application/strategic-merge-patch+json'
   const next = { name: 'app', image: 'registry.k8s.io/e2e-test-images/agnhost:2.63.0' }
   const body = { spec: { template: { spec: { containers: [next] } } } }
@@ -389,13 +391,13 @@ it('[sig-network] Service endpoints latency should not be very high [Conformance
   s.start('it', { containers: [{}] }, { labels })
   for (let i = 0; i < 20; i++) {
     const name = `latency-${i}`
-    const began = s.c.now
+    const startedAt = s.c.now
     post(s.path('services'), {
       metadata: { name },
       spec: { ports: [{ port: 80 }], selector: labels },
     })
     const endpoints = () => s.get(s.path('endpoints', name)).body as { subsets?: unknown[] }
     s.until('the Service has endpoints', () => (endpoints().subsets ?? []).length > 0)
-    expect(s.c.now - began).toBeLessThan(seconds(20))
+    expect(s.c.now - startedAt).toBeLessThan(seconds(20))
   }
 })

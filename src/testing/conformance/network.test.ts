@@ -10,11 +10,11 @@ beforeAll(() => {
   s = new Suite()
 })
 
-beforeEach(() => s.enter())
+beforeEach(() => s.beginTest())
 
 const workers = ['worker-1', 'worker-2']
 const labels = { app: 'server' }
-const outside = { containers: [{}] }
+const clientPodSpec = { containers: [{}] }
 
 const addressOf = (name: string) => s.pod(name).status.podIP ?? ''
 const nodeIp = (name: string) => s.c.view(NODES).get(name)?.status.addresses?.[0]?.address ?? ''
@@ -30,12 +30,15 @@ function service(name: string, spec: object): Service {
 }
 
 /** Retries a command in the client pod until its output is accepted, as the upstream tests do. */
-function reach(command: string, accepts: (text: string) => boolean = (text) => text !== ''): void {
+function execUntil(
+  command: string,
+  accepts: (text: string) => boolean = (text) => text !== '',
+): void {
   s.until(command, () => accepts(s.exec('outside', command).stdout.trim()), minutes(2))
 }
 
 describe('[sig-network] Networking Granular Checks: Pods', () => {
-  const begin = () => {
+  const startNetservers = () => {
     workers.forEach((nodeName, i) => {
       const args = ['netexec', '--http-port=8083', '--udp-port=8081']
       const httpGet = { path: '/healthz', port: 8083 }
@@ -47,25 +50,29 @@ describe('[sig-network] Networking Granular Checks: Pods', () => {
     const port = protocol === 'http' ? 8083 : 8081
 
     it(`should function for intra-pod communication: ${protocol} [NodeConformance] [Conformance]`, () => {
-      begin()
+      startNetservers()
       const args = ['netexec', '--http-port=9080', '--udp-port=8081']
       s.start('outside', { containers: [{ args }] })
       for (const name of ['netserver-0', 'netserver-1']) {
         const query = `request=hostname&protocol=${protocol}&host=${addressOf(name)}&port=${port}&tries=1`
         const command = `curl -g -q -s 'http://${addressOf('outside')}:9080/dial?${query}'`
-        reach(command, (text) => text === `{"responses":["${name}"]}`)
+        execUntil(command, (text) => text === `{"responses":["${name}"]}`)
       }
     })
 
     it(`should function for node-pod communication: ${protocol} [LinuxOnly] [NodeConformance] [Conformance]`, () => {
-      begin()
-      s.start('outside', { ...outside, hostNetwork: true })
+      startNetservers()
+      s.start('outside', { ...clientPodSpec, hostNetwork: true })
       for (const name of ['netserver-0', 'netserver-1']) {
-        const ask =
+        const probeCommand =
           protocol === 'udp'
             ? `echo hostName | nc -w 1 -u ${addressOf(name)} ${port}`
             : `curl -g -q -s --max-time 15 --connect-timeout 1 http://${addressOf(name)}:${port}/hostName`
-        const { stdout, stderr } = s.exec('outside', ['/bin/sh', '-c', `${ask} | grep -v '^\\s*$'`])
+        const { stdout, stderr } = s.exec('outside', [
+          '/bin/sh',
+          '-c',
+          `${probeCommand} | grep -v '^\\s*$'`,
+        ])
         expect([stdout.trim(), stderr]).toEqual([name, ''])
       }
     })
@@ -73,15 +80,18 @@ describe('[sig-network] Networking Granular Checks: Pods', () => {
 })
 
 describe('[sig-network] Services', () => {
-  const say = (host: string, port: number, kind = '-t') =>
-    reach(`echo hostName | nc -v ${kind} -w 2 ${host} ${port}`)
+  const expectReachable = (host: string, port: number, kind = '-t') =>
+    execUntil(`echo hostName | nc -v ${kind} -w 2 ${host} ${port}`)
 
   it('should serve a basic endpoint from pods [Conformance]', () => {
     service('it', { selector: labels, ports: [{ port: 80 }] })
     serve('pod1', ['netexec', '--http-port', '80'])
-    s.start('outside', outside)
-    say('it', 80)
-    say(service('it', { selector: labels, ports: [{ port: 80 }] }).spec.clusterIP ?? '', 80)
+    s.start('outside', clientPodSpec)
+    expectReachable('it', 80)
+    expectReachable(
+      service('it', { selector: labels, ports: [{ port: 80 }] }).spec.clusterIP ?? '',
+      80,
+    )
   })
 
   it('should serve multiport endpoints from pods [Conformance]', () => {
@@ -95,10 +105,10 @@ describe('[sig-network] Services', () => {
       const own = [{ name: `portname${i + 1}`, containerPort: port }]
       s.start(`pod${i + 1}`, { containers: [{ args, ports: own }] }, { labels })
     }
-    s.start('outside', outside)
+    s.start('outside', clientPodSpec)
     for (const port of [80, 81]) {
-      say('it', port)
-      say(clusterIP, port)
+      expectReachable('it', port)
+      expectReachable(clusterIP, port)
     }
   })
 
@@ -113,12 +123,12 @@ describe('[sig-network] Services', () => {
     const args = ['netexec', '--http-port=80', '--udp-port=80']
     const own = ports.map(({ protocol }) => ({ containerPort: 80, protocol }))
     s.start('pod1', { containers: [{ args, ports: own }] }, { labels })
-    s.start('outside', outside)
-    say('it', 80)
-    say('it', 80, '-u')
+    s.start('outside', clientPodSpec)
+    expectReachable('it', 80)
+    expectReachable('it', 80, '-u')
     s.patch('services', 'it', { spec: { ports: [ports[1]] } })
     s.c.advance(seconds(2))
-    say('it', 80, '-u')
+    expectReachable('it', 80, '-u')
     expect(s.exec('outside', 'echo hostName | nc -v -t -w 2 it 80').stdout).toBe('')
   })
 
@@ -129,9 +139,9 @@ describe('[sig-network] Services', () => {
     const port = service('it', { ...nodePort, ports }).spec.ports?.[0]?.nodePort ?? 0
     serve('pod1', ['serve-hostname'], 9376)
     serve('pod2', ['serve-hostname'], 9376)
-    s.start('outside', outside)
-    say('it', 80)
-    for (const node of workers) say(nodeIp(node), port)
+    s.start('outside', clientPodSpec)
+    expectReachable('it', 80)
+    for (const node of workers) expectReachable(nodeIp(node), port)
   })
 
   it.each([
@@ -150,19 +160,19 @@ describe('[sig-network] Services', () => {
         ? { type: from, externalName }
         : { type: from, selector: labels, ports },
     )
-    const isAway = to === 'ExternalName'
-    const change = isAway ? { externalName } : { externalName: '', selector: labels, ports }
+    const isExternalName = to === 'ExternalName'
+    const change = isExternalName ? { externalName } : { externalName: '', selector: labels, ports }
     s.patch('services', 'it', { spec: { type: to, ...change } })
-    s.start('outside', outside)
+    s.start('outside', clientPodSpec)
     if (to === 'ExternalName') {
       const name = `it.${s.namespace}.svc.cluster.local`
-      reach(`nslookup ${name}`, (text) => text.includes('Address: 10.96.'))
-    } else say('it', 80)
+      execUntil(`nslookup ${name}`, (text) => text.includes('Address: 10.96.'))
+    } else expectReachable('it', 80)
   })
 
-  const hosts = (address: string) => {
-    const ask = `curl -q -s --connect-timeout 2 http://${address}/`
-    const { stdout } = s.exec('outside', `for i in $(seq 0 15); do echo; ${ask} ; done`)
+  const respondingPods = (address: string) => {
+    const probeCommand = `curl -q -s --connect-timeout 2 http://${address}/`
+    const { stdout } = s.exec('outside', `for i in $(seq 0 15); do echo; ${probeCommand} ; done`)
     return new Set(stdout.split('\n').filter((line) => line !== ''))
   }
   const affinities = [
@@ -178,17 +188,17 @@ describe('[sig-network] Services', () => {
         const spec = { type, selector: labels, ports, ...(isSwitched ? {} : affinity) }
         const { clusterIP, ports: own } = service('it', spec).spec
         for (const name of ['pod1', 'pod2', 'pod3']) serve(name, ['serve-hostname'], 9376)
-        s.start('outside', outside)
+        s.start('outside', clientPodSpec)
         const address =
           type === 'NodePort' ? `${nodeIp('worker-1')}:${own?.[0]?.nodePort}` : `${clusterIP}:80`
         if (isSwitched) {
-          s.until('several pods respond', () => hosts(address).size > 1)
+          s.until('several pods respond', () => respondingPods(address).size > 1)
           s.patch('services', 'it', { spec: affinity })
         }
-        s.until('only one pod responds', () => hosts(address).size === 1)
+        s.until('only one pod responds', () => respondingPods(address).size === 1)
         if (!isSwitched) return
         s.patch('services', 'it', { spec: { sessionAffinity: 'None' } })
-        s.until('several pods respond', () => hosts(address).size > 1)
+        s.until('several pods respond', () => respondingPods(address).size > 1)
       })
     }
   }
@@ -210,23 +220,23 @@ describe('[sig-network] EndpointSlice', () => {
     service('it', { ports })
     const args = (port: number) => ['netexec', '--http-port', String(port), '--udp-port', '-1']
     s.start('pod1', { containers: [{ args: args(3000) }, { args: args(3001) }] })
-    s.start('outside', outside)
+    s.start('outside', clientPodSpec)
     for (const [i, port] of [3000, 3001].entries()) {
       const endpoints = [{ addresses: [addressOf('pod1')] }]
       slice(`s${i}`, { endpoints, ports: [{ name: `p${80 + i}`, port, protocol: 'TCP' }] })
     }
-    for (const port of [80, 81]) reach(`curl -s it:${port}/hostname`, (text) => text === 'pod1')
+    for (const port of [80, 81]) execUntil(`curl -s it:${port}/hostname`, (text) => text === 'pod1')
   })
 
   it('should support a Service with multiple endpoint IPs specified in multiple EndpointSlices [Conformance]', () => {
     service('it', { ports: [{ name: 'http', port: 80, protocol: 'TCP' }] })
     for (const name of ['pod1', 'pod2']) s.start(name, { containers: [{ args: ['netexec'] }] })
-    s.start('outside', outside)
+    s.start('outside', clientPodSpec)
     for (const name of ['pod1', 'pod2']) {
       const ports = [{ name: 'http', port: 8080, protocol: 'TCP' }]
       slice(name, { endpoints: [{ addresses: [addressOf(name)] }], ports })
     }
-    for (const name of ['pod1', 'pod2']) reach('curl -s it/hostname', (text) => text === name)
+    for (const name of ['pod1', 'pod2']) execUntil('curl -s it/hostname', (text) => text === name)
   })
 })
 
@@ -261,13 +271,15 @@ it('[sig-network] HostPort validates that there is no conflict between pods with
     const readinessProbe = { httpGet: { path: '/hostname', port: 8080 } }
     s.start(name, { nodeName: 'worker-1', containers: [{ args, ports, readinessProbe }] })
   }
-  s.start('outside', { ...outside, nodeName: 'worker-1', hostNetwork: true })
+  s.start('outside', { ...clientPodSpec, nodeName: 'worker-1', hostNetwork: true })
   const ip = nodeIp('worker-1')
-  const ask = (command: string) => s.exec('outside', ['/bin/sh', '-c', command])
+  const probeCommand = (command: string) => s.exec('outside', ['/bin/sh', '-c', command])
   const curl = 'curl -g --connect-timeout 5'
-  expect(ask(`${curl} --interface ${ip} http://127.0.0.1:${hostPort}/hostname`).stdout).toBe('pod1')
-  expect(ask(`${curl} http://${ip}:${hostPort}/hostname`).stdout).toBe('pod2')
-  expect(ask(`nc -vuz -w 5 ${ip} ${hostPort}`).code).toBe(0)
+  expect(
+    probeCommand(`${curl} --interface ${ip} http://127.0.0.1:${hostPort}/hostname`).stdout,
+  ).toBe('pod1')
+  expect(probeCommand(`${curl} http://${ip}:${hostPort}/hostname`).stdout).toBe('pod2')
+  expect(probeCommand(`nc -vuz -w 5 ${ip} ${hostPort}`).code).toBe(0)
 })
 
 describe('[sig-network] Proxy version v1', () => {
@@ -281,7 +293,7 @@ describe('[sig-network] Proxy version v1', () => {
       { name: 'tlsportname2', port: 444, targetPort: 462 },
     ]
     service('it', { selector: labels, ports })
-    const texts = {
+    const responseByPort = {
       SERVE_PORT_80: '<a href="/rewriteme">test</a>',
       SERVE_PORT_1080: '<a href="/rewriteme">test</a>',
       SERVE_PORT_160: 'foo',
@@ -290,7 +302,7 @@ describe('[sig-network] Proxy version v1', () => {
       SERVE_TLS_PORT_460: 'tls baz',
       SERVE_TLS_PORT_462: 'tls qux',
     }
-    const env = Object.entries(texts).map(([name, value]) => ({ name, value }))
+    const env = Object.entries(responseByPort).map(([name, value]) => ({ name, value }))
     const own = [{ containerPort: 80 }, { name: 'dest1', containerPort: 160 }]
     own.push({ name: 'tlsdest1', containerPort: 460 })
     const readinessProbe = { httpGet: { port: 80 } }
@@ -390,25 +402,25 @@ describe('[sig-network] DNS', () => {
       )
     }
   }
-  const find = (names: readonly string[], more: object = {}) => {
+  const expectResolves = (names: readonly string[], more: object = {}) => {
     const files: string[] = []
     let script = ''
     for (const name of names) {
       const type = name.startsWith('_') ? 'SRV' : /arpa/.test(name) ? 'PTR' : 'A'
-      for (const way of ['+notcp', '+tcp']) {
-        const file = `${way.slice(1)}@${name}`
+      for (const transportFlag of ['+notcp', '+tcp']) {
+        const file = `${transportFlag.slice(1)}@${name}`
         files.push(file)
-        script += `check="$$(dig ${way} +noall +answer +search ${name} ${type})" && test -n "$$check" && echo OK > /results/${file};`
+        script += `check="$$(dig ${transportFlag} +noall +answer +search ${name} ${type})" && test -n "$$check" && echo OK > /results/${file};`
       }
     }
     probe(script, files, more)
   }
-  const headless = (name: string) =>
+  const createHeadlessService = (name: string) =>
     service(name, { clusterIP: 'None', selector: labels, ports: [{ name: 'http', port: 80 }] })
   const domain = () => `${s.namespace}.svc.cluster.local`
 
   it('should provide DNS for the cluster [Conformance]', () =>
-    find(['kubernetes.default.svc.cluster.local']))
+    expectResolves(['kubernetes.default.svc.cluster.local']))
 
   it('should provide /etc/hosts entries for the cluster [Conformance]', () => {
     const names = [`dns-querier-1.dns-test-service.${domain()}`, 'dns-querier-1']
@@ -417,7 +429,7 @@ describe('[sig-network] DNS', () => {
   })
 
   it('should provide DNS for pods for Hostname [Conformance]', () => {
-    headless('dns-test-service-2')
+    createHeadlessService('dns-test-service-2')
     const names = [`dns-querier-2.dns-test-service-2.${domain()}`, 'dns-querier-2']
     const script = names.map((n) => `test -n "$$(getent hosts ${n})" && echo OK > /results/${n};`)
     const more = { hostname: 'dns-querier-2', subdomain: 'dns-test-service-2' }
@@ -425,14 +437,14 @@ describe('[sig-network] DNS', () => {
   })
 
   it('should provide DNS for pods for Subdomain [Conformance]', () => {
-    headless('dns-test-service-2')
+    createHeadlessService('dns-test-service-2')
     const service = `dns-test-service-2.${domain()}`
     const more = { hostname: 'dns-querier-2', subdomain: 'dns-test-service-2' }
-    find([`dns-querier-2.${service}`, service], more)
+    expectResolves([`dns-querier-2.${service}`, service], more)
   })
 
-  const servers = (suffix: () => string, first: readonly string[]) => {
-    headless('dns-test-service')
+  const expectServiceRecords = (suffix: () => string, first: readonly string[]) => {
+    createHeadlessService('dns-test-service')
     const { clusterIP = '' } = service('test-service-2', {
       selector: labels,
       ports: [{ name: 'http', port: 80 }],
@@ -441,15 +453,15 @@ describe('[sig-network] DNS', () => {
     const own = ['dns-test-service', 'test-service-2'].map(
       (name) => `_http._tcp.${name}.${suffix()}`,
     )
-    find([...first, ...own, reverse])
+    expectResolves([...first, ...own, reverse])
   }
 
   it('should provide DNS for services [Conformance]', () =>
-    servers(domain, [`dns-test-service.${domain()}`]))
+    expectServiceRecords(domain, [`dns-test-service.${domain()}`]))
 
   it('should resolve DNS of partial qualified names for services [LinuxOnly] [Conformance]', () => {
     const names = ['', `.${s.namespace}`, `.${s.namespace}.svc`]
-    servers(
+    expectServiceRecords(
       () => `${s.namespace}.svc`,
       names.map((end) => `dns-test-service${end}`),
     )
@@ -457,19 +469,19 @@ describe('[sig-network] DNS', () => {
 
   it('should provide DNS for ExternalName services [Conformance]', () => {
     const name = `dns-test-service-3.${domain()}`
-    const ask = (type: string, text: string) => {
+    const probeCommand = (type: string, text: string) => {
       probe(`dig +short ${name} ${type} > /results/it;`, ['it'], {}, text)
       s.send({ method: 'DELETE', path: s.path('pods', 'it'), query: { gracePeriodSeconds: '0' } })
       s.until('the pod is deleted', () => !s.has('it'))
     }
     service('dns-test-service-3', { type: 'ExternalName', externalName: 'foo.example.com' })
-    ask('CNAME', 'foo.example.com.')
+    probeCommand('CNAME', 'foo.example.com.')
     s.patch('services', 'dns-test-service-3', { spec: { externalName: 'bar.example.com' } })
-    ask('CNAME', 'bar.example.com.')
+    probeCommand('CNAME', 'bar.example.com.')
     const spec = { type: 'ClusterIP', ports: [{ port: 80, name: 'http', protocol: 'TCP' }] }
     const { body } = s.patch('services', 'dns-test-service-3', { spec })
     const { clusterIP = '' } = (body as Service).spec
-    ask('A', clusterIP)
+    probeCommand('A', clusterIP)
   })
 
   it('should support configurable pod DNS nameservers [Conformance]', () => {

@@ -9,10 +9,10 @@ beforeAll(() => {
   s = new Suite()
 })
 
-beforeEach(() => s.enter())
+beforeEach(() => s.beginTest())
 
-const linux = '[LinuxOnly] [NodeConformance] [Conformance]'
-const everywhere = '[NodeConformance] [Conformance]'
+const linuxTags = '[LinuxOnly] [NodeConformance] [Conformance]'
+const nodeTags = '[NodeConformance] [Conformance]'
 
 const script = (text: string, more: Partial<Container> = {}): Partial<Container> => ({
   image: busybox,
@@ -40,19 +40,19 @@ function update(name: string, body: object): void {
 
 describe('[sig-node] Containers', () => {
   it.each([
-    [`should use the image defaults if command and args are blank ${everywhere}`, {}, 'Paused'],
+    [`should use the image defaults if command and args are blank ${nodeTags}`, {}, 'Paused'],
     [
-      `should be able to override the image's default arguments (container cmd) ${everywhere}`,
+      `should be able to override the image's default arguments (container cmd) ${nodeTags}`,
       { args: ['entrypoint-tester', 'override', 'arguments'] },
       '[/agnhost entrypoint-tester override arguments]',
     ],
     [
-      `should be able to override the image's default command (container entrypoint) ${everywhere}`,
+      `should be able to override the image's default command (container entrypoint) ${nodeTags}`,
       { command: ['/agnhost-2', 'entrypoint-tester'] },
       '[/agnhost-2 entrypoint-tester]',
     ],
     [
-      `should be able to override the image's default command and arguments ${everywhere}`,
+      `should be able to override the image's default command and arguments ${nodeTags}`,
       { command: ['/agnhost-2'], args: ['entrypoint-tester', 'override', 'arguments'] },
       '[/agnhost-2 entrypoint-tester override arguments]',
     ],
@@ -63,7 +63,7 @@ describe('[sig-node] Containers', () => {
 })
 
 describe('[sig-node] Container Runtime blackbox test', () => {
-  it(`when starting a container that exits should run with the expected status ${everywhere}`, () => {
+  it(`when starting a container that exits should run with the expected status ${nodeTags}`, () => {
     const text = `
 f=/restart-count/restartCount
 count=$(echo 'hello' >> $f ; wc -l $f | awk {'print $1'})
@@ -85,14 +85,14 @@ while true; do sleep 1; done
       const volumeMounts = [{ name: 'v', mountPath: '/restart-count' }]
       const volumes = [{ name: 'v', emptyDir: { medium: 'Memory' } }]
       s.create(name, { restartPolicy, volumes, containers: [script(text, { volumeMounts })] })
-      s.until(`${name} is ${phase}`, () => stateOfNamed(name)?.restartCount === count)
+      s.until(`${name} is ${phase}`, () => stateIfExists(name)?.restartCount === count)
       s.until(`${name} is ${phase}`, phaseIs(name, phase))
       expect(stateOf(name)).toMatchObject({ ready, state: { [state]: {} } })
       remove(name)
     }
   })
 
-  const stateOfNamed = (name: string) => (s.has(name) ? stateOf(name) : undefined)
+  const stateIfExists = (name: string) => (s.has(name) ? stateOf(name) : undefined)
   const fallback = { terminationMessagePolicy: 'FallbackToLogsOnError' }
   const messages = [
     [
@@ -124,7 +124,7 @@ while true; do sleep 1; done
     ],
   ] as const
   for (const [what, text, more, message] of messages) {
-    it(`on terminated container should report termination message ${what} ${everywhere}`, () => {
+    it(`on terminated container should report termination message ${what} ${nodeTags}`, () => {
       s.create('it', { restartPolicy: 'Never', containers: [script(text, more)] })
       const phase = text.endsWith('false') ? 'Failed' : 'Succeeded'
       s.until(`the pod is ${phase}`, phaseIs('it', phase))
@@ -194,7 +194,7 @@ describe('[sig-node] Container Lifecycle Hook when create a pod with lifecycle h
   for (const when of ['poststart', 'prestop']) {
     const hook = when === 'poststart' ? 'postStart' : 'preStop'
     for (const how of ['exec', 'http']) {
-      it(`should execute ${when} ${how} hook properly ${everywhere}`, () => {
+      it(`should execute ${when} ${how} hook properly ${nodeTags}`, () => {
         const crt = [
           '--tls-cert-file',
           '/localhost.crt',
@@ -233,7 +233,7 @@ it('[sig-node] PreStop should call prestop when killing a pod [Conformance]', ()
   expect(JSON.parse(String(body))).toMatchObject({ Received: { prestop: 1 } })
 })
 
-it(`[sig-node] KubeletManagedEtcHosts should test kubelet managed /etc/hosts file ${everywhere}`, () => {
+it(`[sig-node] KubeletManagedEtcHosts should test kubelet managed /etc/hosts file ${nodeTags}`, () => {
   const original = { name: 'v', mountPath: '/etc/hosts-original' }
   const own = { name: 'v', mountPath: '/etc/hosts' }
   const volumes = [{ name: 'v', hostPath: { path: '/etc/hosts', type: 'FileOrCreate' } }]
@@ -241,24 +241,24 @@ it(`[sig-node] KubeletManagedEtcHosts should test kubelet managed /etc/hosts fil
   s.start('it', { volumes, containers: [mounted, mounted, { volumeMounts: [original, own] }] })
   s.start('host', { volumes, hostNetwork: true, containers: [mounted, mounted] })
   const isManaged = (pod: string, container: string) => {
-    const [shown, kept] = ['/etc/hosts', '/etc/hosts-original'].map(
+    const [hostsFile, originalFile] = ['/etc/hosts', '/etc/hosts-original'].map(
       (file) => s.exec(pod, ['cat', file], container).stdout,
     )
-    expect([shown, kept]).not.toContain('')
-    return shown !== kept && shown?.startsWith('# Kubernetes-managed hosts file.')
+    expect([hostsFile, originalFile]).not.toContain('')
+    return hostsFile !== originalFile && hostsFile?.startsWith('# Kubernetes-managed hosts file.')
   }
   expect(['c', 'c1', 'c2'].map((name) => isManaged('it', name))).toEqual([true, true, false])
   expect(['c', 'c1'].map((name) => isManaged('host', name))).toEqual([false, false])
 })
 
 describe('[sig-node] Kubelet', () => {
-  it(`when scheduling an agnhost Pod with hostAliases should write entries to /etc/hosts ${everywhere}`, () => {
+  it(`when scheduling an agnhost Pod with hostAliases should write entries to /etc/hosts ${nodeTags}`, () => {
     const hostAliases = [{ ip: '123.45.67.89', hostnames: ['foo', 'bar'] }]
-    const said = s.run('it', { hostAliases, containers: [{ args: ['etc-hosts'] }] })
-    expect(said).toContain('123.45.67.89\tfoo\tbar')
+    const output = s.run('it', { hostAliases, containers: [{ args: ['etc-hosts'] }] })
+    expect(output).toContain('123.45.67.89\tfoo\tbar')
   })
 
-  it(`when scheduling a read only busybox container should not write to root filesystem ${linux}`, () => {
+  it(`when scheduling a read only busybox container should not write to root filesystem ${linuxTags}`, () => {
     const securityContext = { readOnlyRootFilesystem: true }
     const text = 'echo test > /file; sleep 240'
     s.start('it', { containers: [script(text, { securityContext })] })
@@ -267,19 +267,19 @@ describe('[sig-node] Kubelet', () => {
 })
 
 describe('[sig-node] Security Context', () => {
-  it(`When creating a container with runAsUser should run the container with uid 65534 ${linux}`, () => {
+  it(`When creating a container with runAsUser should run the container with uid 65534 ${linuxTags}`, () => {
     const securityContext = { runAsUser: 65_534 }
     s.run('it', { containers: [script('test $(id -u) -eq 65534', { securityContext })] })
   })
 
-  it(`When creating a pod with privileged should run the container as unprivileged when false ${linux}`, () => {
+  it(`When creating a pod with privileged should run the container as unprivileged when false ${linuxTags}`, () => {
     const securityContext = { privileged: false }
     const text = 'ip link add dummy0 type dummy || true'
-    const said = s.run('it', { containers: [script(text, { securityContext })] })
-    expect(said).toContain('Operation not permitted')
+    const output = s.run('it', { containers: [script(text, { securityContext })] })
+    expect(output).toContain('Operation not permitted')
   })
 
-  it(`when creating containers with AllowPrivilegeEscalation should not allow privilege escalation when false ${linux}`, () => {
+  it(`when creating containers with AllowPrivilegeEscalation should not allow privilege escalation when false ${linuxTags}`, () => {
     const securityContext = { allowPrivilegeEscalation: false, runAsUser: 1000 }
     const image = 'registry.k8s.io/e2e-test-images/nonewprivs:1.4'
     expect(s.run('it', { containers: [{ image, securityContext }] })).toBe('Effective uid: 1000\n')
@@ -298,8 +298,8 @@ describe('[sig-node] Security Context', () => {
       { securityContext: ids },
     ],
   ])('%s', (_, spec, container) => {
-    const said = s.run('it', { ...spec, containers: [script('id', container)] })
-    expect(said).toContain('uid=1001 gid=2002')
+    const output = s.run('it', { ...spec, containers: [script('id', container)] })
+    expect(output).toContain('uid=1001 gid=2002')
   })
 })
 
@@ -311,11 +311,11 @@ it("gives a user the groups from its image, in addition to the pod's supplementa
   )
 })
 
-it(`[sig-node] Sysctls ${linux.replace(' [Conformance]', '')} should support sysctls [Environment:NotInUserNS] [Conformance]`, () => {
+it(`[sig-node] Sysctls ${linuxTags.replace(' [Conformance]', '')} should support sysctls [Environment:NotInUserNS] [Conformance]`, () => {
   const securityContext = { sysctls: [{ name: 'kernel.shm_rmid_forced', value: '1' }] }
   const command = ['/bin/sysctl', 'kernel.shm_rmid_forced']
-  const said = s.run('it', { securityContext, containers: [{ image: busybox, command }] })
-  expect(said).toBe('kernel.shm_rmid_forced = 1\n')
+  const output = s.run('it', { securityContext, containers: [{ image: busybox, command }] })
+  expect(output).toBe('kernel.shm_rmid_forced = 1\n')
 })
 
 describe('[sig-node] Ephemeral Containers [NodeConformance]', () => {
@@ -332,25 +332,25 @@ describe('[sig-node] Ephemeral Containers [NodeConformance]', () => {
     const ephemeralContainers = [...(pod.spec.ephemeralContainers ?? []), container]
     return s.send({ method, path, body: { ...pod, spec: { ...pod.spec, ephemeralContainers } } })
   }
-  const polo = (name: string) => () => s.log('it', name).includes('polo')
+  const logsPolo = (name: string) => () => s.log('it', name).includes('polo')
 
   it('will start an ephemeral container in an existing pod [Conformance]', () => {
     s.start('it', { containers: [script('sleep 10000')] })
     expect(add('debugger', 'PATCH').status).toBe(200)
-    s.until('the container logs the expected text', polo('debugger'))
+    s.until('the container logs the expected text', logsPolo('debugger'))
   })
 
   it('should update the ephemeral containers in an existing pod [Conformance]', () => {
     s.start('it', { containers: [script('sleep 10000')] })
     expect(add('debugger', 'PATCH').status).toBe(200)
-    s.until('the container logs the expected text', polo('debugger'))
+    s.until('the container logs the expected text', logsPolo('debugger'))
     expect(add('debugger2', 'PUT').status).toBe(200)
-    s.until('the second container logs the expected text', polo('debugger2'))
+    s.until('the second container logs the expected text', logsPolo('debugger2'))
   })
 })
 
 describe('[sig-node] Probing container', () => {
-  it(`should *not* be restarted with a GRPC liveness probe ${everywhere}`, () => {
+  it(`should *not* be restarted with a GRPC liveness probe ${nodeTags}`, () => {
     const probe = { grpc: { port: 5000 }, initialDelaySeconds: 10, failureThreshold: 1 }
     const container = {
       args: ['grpc-health-checking'],
@@ -362,7 +362,7 @@ describe('[sig-node] Probing container', () => {
     expect(stateOf('it')?.restartCount).toBe(0)
   })
 
-  it(`should be restarted with a GRPC liveness probe ${everywhere}`, () => {
+  it(`should be restarted with a GRPC liveness probe ${nodeTags}`, () => {
     const probe = { grpc: { port: 2333 }, initialDelaySeconds: 10, failureThreshold: 1 }
     s.start('it', { containers: [{ args: ['grpc-health-checking'], livenessProbe: probe }] })
     s.until('the container restarts', () => (stateOf('it')?.restartCount ?? 0) > 0)
@@ -379,7 +379,7 @@ it('restarts a container whose gRPC health service reports NOT_SERVING', () => {
 })
 
 describe('[sig-node] Pods', () => {
-  it(`should contain environment variables for services ${everywhere}`, () => {
+  it(`should contain environment variables for services ${nodeTags}`, () => {
     s.start(
       'server',
       { containers: [{ args: ['serve-hostname'] }] },
@@ -388,21 +388,21 @@ describe('[sig-node] Pods', () => {
     const ports = [{ port: 8765, targetPort: 8080 }]
     s.apply('Service', 'fooservice', { spec: { ports, selector: { name: 'server' } } })
     s.c.advance(seconds(1))
-    const said = s.run('it', { containers: [script('env')] })
+    const output = s.run('it', { containers: [script('env')] })
     const names = ['SERVICE_HOST', 'SERVICE_PORT', 'PORT', 'PORT_8765_TCP_PORT']
     for (const name of [...names, 'PORT_8765_TCP_PROTO', 'PORT_8765_TCP', 'PORT_8765_TCP_ADDR'])
-      expect(said).toContain(`FOOSERVICE_${name}=`)
+      expect(output).toContain(`FOOSERVICE_${name}=`)
   })
 })
 
-it(`[sig-node] Downward API should provide default limits.cpu/memory from node allocatable ${everywhere}`, () => {
+it(`[sig-node] Downward API should provide default limits.cpu/memory from node allocatable ${nodeTags}`, () => {
   const env = ['CPU_LIMIT', 'MEMORY_LIMIT'].map((name) => ({
     name,
     valueFrom: { resourceFieldRef: { resource: `limits.${name.split('_')[0]?.toLowerCase()}` } },
   }))
-  const said = s.run('it', { containers: [script('env', { env })] })
-  expect(said).toMatch(/CPU_LIMIT=[1-9]/)
-  expect(said).toMatch(/MEMORY_LIMIT=[1-9]/)
+  const output = s.run('it', { containers: [script('env', { env })] })
+  expect(output).toMatch(/CPU_LIMIT=[1-9]/)
+  expect(output).toMatch(/MEMORY_LIMIT=[1-9]/)
 })
 
 it('[sig-node] ImageVolume should succeed with pod and pull policy of Always [LinuxOnly] [MinimumKubeletVersion:1.35] [Conformance]', () => {
@@ -426,7 +426,7 @@ describe('[sig-node] Pod InPlace Resize Container', () => {
     requests: { cpu: `${cpu}m`, memory: `${memory}Mi` },
     limits: { cpu: `${cpuLimit}m`, memory: `${memoryLimit}Mi` },
   })
-  const equal = (cpu: number, memory: number): Amounts => [cpu, cpu, memory, memory]
+  const guaranteed = (cpu: number, memory: number): Amounts => [cpu, cpu, memory, memory]
 
   const create = (all: readonly Amounts[]) => {
     const text = 'grep Cpus_allowed_list /proc/self/status | cut -f2 && sleep 1d'
@@ -440,8 +440,8 @@ describe('[sig-node] Pod InPlace Resize Container', () => {
     s.until('the containers are resized', () =>
       all.every((amounts, i) => {
         const { limits, requests } = statuses()[i]?.resources ?? {}
-        const wanted = resourcesOf(amounts)
-        return limits?.cpu === wanted.limits.cpu && requests?.memory === wanted.requests.memory
+        const desired = resourcesOf(amounts)
+        return limits?.cpu === desired.limits.cpu && requests?.memory === desired.requests.memory
       }),
     )
     s.until('no resize is pending', () =>
@@ -469,19 +469,19 @@ describe('[sig-node] Pod InPlace Resize Container', () => {
     verify(all)
   }
 
-  const first = [equal(20, 20), equal(22, 22), equal(24, 24)]
+  const first = [guaranteed(20, 20), guaranteed(22, 22), guaranteed(24, 24)]
   it.each([
     [
       'guaranteed pods with multiple containers 3 containers - increase cpu & mem on c1, c2, decrease cpu & mem on c3 - net increase [MinimumKubeletVersion:1.34] [Conformance]',
-      [equal(25, 25), equal(27, 27), equal(19, 19)],
+      [guaranteed(25, 25), guaranteed(27, 27), guaranteed(19, 19)],
     ],
     [
       'guaranteed pods with multiple containers 3 containers - increase cpu & mem on c1, decrease cpu & mem on c2, c3 - net decrease [MinimumKubeletVersion:1.34] [Conformance]',
-      [equal(25, 25), equal(17, 17), equal(19, 19)],
+      [guaranteed(25, 25), guaranteed(17, 17), guaranteed(19, 19)],
     ],
     [
       'guaranteed pods with multiple containers 3 containers - increase: CPU (c1,c3), memory (c2, c3) ; decrease: CPU (c2) [MinimumKubeletVersion:1.34] [Conformance]',
-      [equal(25, 20), equal(17, 27), equal(29, 29)],
+      [guaranteed(25, 20), guaranteed(17, 27), guaranteed(29, 29)],
     ],
   ])('%s', (_, changed) => {
     create(first)
@@ -520,7 +520,7 @@ describe('[sig-node] Pod InPlace Resize Container', () => {
       resourcesOf([20, 30, 20, 30]),
     ]
     s.start('it', { containers: all.map((resources) => script(text, { resources })) })
-    const wanted: readonly ResourceRequirements[] = [
+    const desired: readonly ResourceRequirements[] = [
       resourcesOf([25, 35, 25, 35]),
       { requests: { cpu: '25m', memory: '20Mi' } },
       { requests: { memory: '25Mi' }, limits: { memory: '35Mi' } },
@@ -528,7 +528,7 @@ describe('[sig-node] Pod InPlace Resize Container', () => {
       { requests: { cpu: '20m' }, limits: { cpu: '30m' } },
       resourcesOf([15, 25, 15, 30]),
     ]
-    const containers = names(all).map((name, i) => ({ name, resources: wanted[i] }))
+    const containers = names(all).map((name, i) => ({ name, resources: desired[i] }))
     const contentType = 'application/strategic-merge-patch+json'
     const path = s.path('pods', 'it/resize')
     const { status, body } = s.send({
@@ -539,12 +539,12 @@ describe('[sig-node] Pod InPlace Resize Container', () => {
     })
     expect([status, body]).toEqual([200, expect.anything()])
     s.until('all containers are resized', () =>
-      wanted.every((resources, i) => {
+      desired.every((resources, i) => {
         const own = s.pod('it').status.containerStatuses?.[i]?.resources
         return own?.limits?.cpu === resources.limits?.cpu
       }),
     )
-    for (const [i, resources] of wanted.entries())
+    for (const [i, resources] of desired.entries())
       expect(s.pod('it').status.containerStatuses?.[i]).toMatchObject({
         restartCount: 0,
         resources,

@@ -8,27 +8,30 @@ beforeAll(() => {
   s = new Suite()
 })
 
-beforeEach(() => s.enter())
+beforeEach(() => s.beginTest())
 
-const folder = '/etc/v'
-const linux = '[LinuxOnly] [NodeConformance] [Conformance]'
-const everywhere = '[NodeConformance] [Conformance]'
+const directory = '/etc/v'
+const linuxTags = '[LinuxOnly] [NodeConformance] [Conformance]'
+const nodeTags = '[NodeConformance] [Conformance]'
 
 type Source = Partial<Volume>
 
-function mounting(args: readonly string[], more: Partial<Container> = {}): Partial<Container> {
-  const volumeMounts = [{ name: 'v', mountPath: folder }]
+function mountTestContainer(
+  args: readonly string[],
+  more: Partial<Container> = {},
+): Partial<Container> {
+  const volumeMounts = [{ name: 'v', mountPath: directory }]
   return { args: ['mounttest', ...args], volumeMounts, ...more }
 }
 
-function mount(
+function runMountTest(
   volume: Source,
   args: readonly string[],
   spec: Partial<PodSpec> = {},
   more: Partial<Container> = {},
 ): string {
   const volumes = [{ name: 'v', ...volume }]
-  return s.run('it', { ...spec, volumes, containers: [mounting(args, more)] })
+  return s.run('it', { ...spec, volumes, containers: [mountTestContainer(args, more)] })
 }
 
 describe('[sig-storage] EmptyDir volumes', () => {
@@ -39,10 +42,13 @@ describe('[sig-storage] EmptyDir volumes', () => {
 
   for (const [medium, emptyDir, type] of media) {
     const name = medium === 'default' ? 'default medium' : medium
-    it(`volume on ${name} should have the correct mode ${linux}`, () => {
-      const said = mount({ emptyDir }, [`--fs_type=${folder}`, `--file_perm=${folder}`])
-      expect(said).toMatch(type)
-      expect(said).toContain(`perms of file "${folder}": -rwxrwxrwx`)
+    it(`volume on ${name} should have the correct mode ${linuxTags}`, () => {
+      const output = runMountTest({ emptyDir }, [
+        `--fs_type=${directory}`,
+        `--file_perm=${directory}`,
+      ])
+      expect(output).toMatch(type)
+      expect(output).toContain(`perms of file "${directory}": -rwxrwxrwx`)
     })
   }
 
@@ -55,18 +61,25 @@ describe('[sig-storage] EmptyDir volumes', () => {
     ['root', {}],
     ['non-root', { securityContext: { runAsUser: 1001 } }],
   ] as const
-  const cases = users.flatMap(([who, spec]) =>
-    modes.flatMap(([mode, shown]) =>
-      media.map(([medium, emptyDir]) => ({ who, spec, mode, shown, medium, emptyDir })),
+  const cases = users.flatMap(([user, spec]) =>
+    modes.flatMap(([mode, permissions]) =>
+      media.map(([medium, emptyDir]) => ({
+        who: user,
+        spec,
+        mode,
+        shown: permissions,
+        medium,
+        emptyDir,
+      })),
     ),
   )
-  for (const { who, spec, mode, shown, medium, emptyDir } of cases) {
-    it(`should support (${who},${mode},${medium}) ${linux}`, () => {
-      const file = `${folder}/test-file`
-      const args = [`--fs_type=${folder}`, `--new_file_${mode}=${file}`, `--file_perm=${file}`]
-      const said = mount({ emptyDir }, args, spec)
-      expect(said).toContain(`perms of file "${file}": ${shown}`)
-      expect(said).toContain(`content of file "${file}": mount-tester new file`)
+  for (const { who: user, spec, mode, shown: permissions, medium, emptyDir } of cases) {
+    it(`should support (${user},${mode},${medium}) ${linuxTags}`, () => {
+      const file = `${directory}/test-file`
+      const args = [`--fs_type=${directory}`, `--new_file_${mode}=${file}`, `--file_perm=${file}`]
+      const output = runMountTest({ emptyDir }, args, spec)
+      expect(output).toContain(`perms of file "${file}": ${permissions}`)
+      expect(output).toContain(`content of file "${file}": mount-tester new file`)
     })
   }
 
@@ -90,7 +103,7 @@ describe('[sig-storage] EmptyDir volumes', () => {
   })
 })
 
-interface Given {
+interface SourceOptions {
   readonly items?: readonly {
     readonly key: string
     readonly path: string
@@ -99,24 +112,28 @@ interface Given {
   readonly defaultMode?: number
   readonly optional?: boolean
 }
-type Make = (name: string, given?: Given) => Source
+type SourceFactory = (name: string, options?: SourceOptions) => Source
 
 /** The four kinds of volume that project the data of a ConfigMap or Secret. */
-const sources: readonly (readonly [title: string, kind: string, make: Make])[] = [
-  ['ConfigMap', 'ConfigMap', (name, given) => ({ configMap: { name, ...given } as object })],
-  ['Secrets', 'Secret', (secretName, given) => ({ secret: { secretName, ...given } as object })],
+const sources: readonly (readonly [title: string, kind: string, make: SourceFactory])[] = [
+  ['ConfigMap', 'ConfigMap', (name, options) => ({ configMap: { name, ...options } as object })],
+  [
+    'Secrets',
+    'Secret',
+    (secretName, options) => ({ secret: { secretName, ...options } as object }),
+  ],
   [
     'Projected configMap',
     'ConfigMap',
-    (name, { defaultMode, ...given } = {}) => ({
-      projected: { defaultMode, sources: [{ configMap: { name, ...given } as object }] },
+    (name, { defaultMode, ...options } = {}) => ({
+      projected: { defaultMode, sources: [{ configMap: { name, ...options } as object }] },
     }),
   ],
   [
     'Projected secret',
     'Secret',
-    (name, { defaultMode, ...given } = {}) => ({
-      projected: { defaultMode, sources: [{ secret: { name, ...given } as object }] },
+    (name, { defaultMode, ...options } = {}) => ({
+      projected: { defaultMode, sources: [{ secret: { name, ...options } as object }] },
     }),
   ],
 ]
@@ -126,44 +143,44 @@ function put(kind: string, name: string, data: { readonly [key: string]: string 
 }
 
 for (const [title, kind, source] of sources) {
-  const isMap = kind === 'ConfigMap'
-  const pod = title === 'ConfigMap' || isMap ? 'the same pod' : 'a pod'
-  const itemMode = isMap ? 'Item mode' : 'Item Mode'
+  const isConfigMap = kind === 'ConfigMap'
+  const pod = title === 'ConfigMap' || isConfigMap ? 'the same pod' : 'a pod'
+  const itemMode = isConfigMap ? 'Item mode' : 'Item Mode'
 
   describe(`[sig-storage] ${title}`, () => {
-    const shows = (given: Given, mode: string, spec: Partial<PodSpec> = {}) => {
+    const expectFile = (options: SourceOptions, mode: string, spec: Partial<PodSpec> = {}) => {
       put(kind, 'given', { 'data-1': 'value-1', 'data-2': 'value-2', 'data-3': 'value-3' })
-      const file = `${folder}/${given.items?.[0]?.path ?? 'data-1'}`
+      const file = `${directory}/${options.items?.[0]?.path ?? 'data-1'}`
       const args = [`--file_content=${file}`, `--file_mode=${file}`]
-      const said = mount(source('given', given), args, spec)
-      expect(said).toContain(`content of file "${file}": value-${given.items ? 2 : 1}\n`)
-      expect(said).toContain(`mode of file "${file}": ${mode}\n`)
+      const output = runMountTest(source('given', options), args, spec)
+      expect(output).toContain(`content of file "${file}": value-${options.items ? 2 : 1}\n`)
+      expect(output).toContain(`mode of file "${file}": ${mode}\n`)
     }
     const items = [{ key: 'data-2', path: 'path/to/data-2' }]
     const strict = items.map((item) => ({ ...item, mode: 0o400 }))
     const user = { securityContext: { runAsUser: 1000 } }
     const group = { securityContext: { runAsUser: 1000, fsGroup: 1001 } }
 
-    it(`should be consumable from pods in volume ${everywhere}`, () => shows({}, '-rw-r--r--'))
-    it(`should be consumable from pods in volume with defaultMode set ${linux}`, () =>
-      shows({ defaultMode: 0o400 }, '-r--------'))
-    it(`should be consumable from pods in volume with mappings ${everywhere}`, () =>
-      shows({ items }, '-rw-r--r--'))
-    it(`should be consumable from pods in volume with mappings and ${itemMode} set ${linux}`, () =>
-      shows({ items: strict }, '-r--------'))
-    if (isMap) {
-      it(`should be consumable from pods in volume as non-root ${everywhere}`, () =>
-        shows({}, '-rw-r--r--', user))
-      it(`should be consumable from pods in volume with mappings as non-root ${everywhere}`, () =>
-        shows({ items }, '-rw-r--r--', user))
+    it(`should be consumable from pods in volume ${nodeTags}`, () => expectFile({}, '-rw-r--r--'))
+    it(`should be consumable from pods in volume with defaultMode set ${linuxTags}`, () =>
+      expectFile({ defaultMode: 0o400 }, '-r--------'))
+    it(`should be consumable from pods in volume with mappings ${nodeTags}`, () =>
+      expectFile({ items }, '-rw-r--r--'))
+    it(`should be consumable from pods in volume with mappings and ${itemMode} set ${linuxTags}`, () =>
+      expectFile({ items: strict }, '-r--------'))
+    if (isConfigMap) {
+      it(`should be consumable from pods in volume as non-root ${nodeTags}`, () =>
+        expectFile({}, '-rw-r--r--', user))
+      it(`should be consumable from pods in volume with mappings as non-root ${nodeTags}`, () =>
+        expectFile({ items }, '-rw-r--r--', user))
     } else {
-      it(`should be consumable from pods in volume as non-root with defaultMode and fsGroup set ${linux}`, () =>
-        shows({ defaultMode: 0o440 }, '-r--r-----', group))
+      it(`should be consumable from pods in volume as non-root with defaultMode and fsGroup set ${linuxTags}`, () =>
+        expectFile({ defaultMode: 0o440 }, '-r--r-----', group))
     }
 
-    it(`should be consumable in multiple volumes in ${pod} ${everywhere}`, () => {
+    it(`should be consumable in multiple volumes in ${pod} ${nodeTags}`, () => {
       put(kind, 'given', { 'data-1': 'value-1' })
-      const said = s.run('it', {
+      const output = s.run('it', {
         volumes: [
           { name: 'v', ...source('given') },
           { name: 'w', ...source('given') },
@@ -175,11 +192,11 @@ for (const [title, kind, source] of sources) {
           },
         ],
       })
-      expect(said).toContain('content of file "/etc/v/data-1": value-1')
-      expect(said).toContain('mode of file "/etc/w/data-1": -rw-r--r--')
+      expect(output).toContain('content of file "/etc/v/data-1": value-1')
+      expect(output).toContain('mode of file "/etc/w/data-1": -rw-r--r--')
     })
 
-    it(`optional updates should be reflected in volume ${everywhere}`, () => {
+    it(`optional updates should be reflected in volume ${nodeTags}`, () => {
       put(kind, 'deleted', { 'data-1': 'value-1' })
       put(kind, 'updated', { 'data-1': 'value-1' })
       const names = ['deleted', 'updated', 'created']
@@ -197,25 +214,28 @@ for (const [title, kind, source] of sources) {
           ],
         })),
       })
-      const says = (name: string, text: string) =>
+      const waitForLog = (name: string, text: string) =>
         s.until(`${name}: ${text}`, () => s.log('it', name).includes(text))
-      says('created', 'Error reading file /etc/created/data-1')
-      says('updated', 'Error reading file /etc/updated/data-3')
-      says('deleted', 'value-1')
+      waitForLog('created', 'Error reading file /etc/created/data-1')
+      waitForLog('updated', 'Error reading file /etc/updated/data-3')
+      waitForLog('deleted', 'value-1')
       s.send({ method: 'DELETE', path: s.path(`${kind.toLowerCase()}s`, 'deleted') })
       put(kind, 'updated', { 'data-3': 'value-3' })
       put(kind, 'created', { 'data-1': 'value-1' })
-      says('created', 'value-1')
-      says('updated', 'value-3')
-      says('deleted', 'Error reading file /etc/deleted/data-1')
+      waitForLog('created', 'value-1')
+      waitForLog('updated', 'value-3')
+      waitForLog('deleted', 'Error reading file /etc/deleted/data-1')
     })
 
-    if (!isMap) return
+    if (!isConfigMap) return
 
-    it(`updates should be reflected in volume ${everywhere}`, () => {
+    it(`updates should be reflected in volume ${nodeTags}`, () => {
       put(kind, 'given', { 'data-1': 'value-1' })
       const args = ['--break_on_expected_content=false', '--file_content_in_loop=/etc/v/data-1']
-      s.start('it', { volumes: [{ name: 'v', ...source('given') }], containers: [mounting(args)] })
+      s.start('it', {
+        volumes: [{ name: 'v', ...source('given') }],
+        containers: [mountTestContainer(args)],
+      })
       s.until('the old value is logged', () => s.log('it').includes('value-1'))
       put(kind, 'given', { 'data-1': 'value-2' })
       s.until('the new value is logged', () => s.log('it').includes('value-2'))
@@ -224,21 +244,25 @@ for (const [title, kind, source] of sources) {
 }
 
 describe('[sig-storage]', () => {
-  it(`ConfigMap binary data should be reflected in volume ${everywhere}`, () => {
+  it(`ConfigMap binary data should be reflected in volume ${nodeTags}`, () => {
     s.apply('ConfigMap', 'given', { binaryData: { 'dump.bin': '3sr+utD+/w==' } })
     const dump = { image: busybox, command: ['hexdump', '-C', '/etc/v/dump.bin'], args: [] }
-    expect(mount({ configMap: { name: 'given' } }, [], {}, dump)).toContain('de ca fe ba d0 fe ff')
+    expect(runMountTest({ configMap: { name: 'given' } }, [], {}, dump)).toContain(
+      'de ca fe ba d0 fe ff',
+    )
   })
 
-  it(`Secrets should be able to mount in a volume regardless of a different secret existing with same name in different namespace ${everywhere}`, () => {
+  it(`Secrets should be able to mount in a volume regardless of a different secret existing with same name in different namespace ${nodeTags}`, () => {
     const elsewhere = { namespace: 'default' }
     s.apply('Secret', 'given', { stringData: { 'data-1': 'other' } }, elsewhere)
     put('Secret', 'given', { 'data-1': 'value-1' })
-    const said = mount({ secret: { secretName: 'given' } }, ['--file_content=/etc/v/data-1'])
-    expect(said).toContain('content of file "/etc/v/data-1": value-1')
+    const output = runMountTest({ secret: { secretName: 'given' } }, [
+      '--file_content=/etc/v/data-1',
+    ])
+    expect(output).toContain('content of file "/etc/v/data-1": value-1')
   })
 
-  it(`Projected combined should project all components that make up the projection API [Projection] ${everywhere}`, () => {
+  it(`Projected combined should project all components that make up the projection API [Projection] ${nodeTags}`, () => {
     put('ConfigMap', 'given', { 'configmap-data': 'configmap-value-1' })
     put('Secret', 'given', { 'secret-data': 'secret-value-1' })
     const podname = { path: 'podname', fieldRef: { fieldPath: 'metadata.name' } }
@@ -248,13 +272,13 @@ describe('[sig-storage]', () => {
       { downwardAPI: { items: [podname] } },
     ]
     const command = ['sh', '-c', 'cat /etc/v/podname /etc/v/secret /etc/v/cm']
-    const said = mount(
+    const output = runMountTest(
       { projected: { sources: all } },
       [],
       {},
       { image: busybox, command, args: [] },
     )
-    expect(said).toBe('itsecret-value-1configmap-value-1')
+    expect(output).toBe('itsecret-value-1configmap-value-1')
   })
 })
 
@@ -266,22 +290,22 @@ for (const title of titles) {
         ? { projected: { defaultMode, sources: [{ downwardAPI: { items: [item as never] } }] } }
         : { downwardAPI: { defaultMode, items: [item as never] } }
     const name = { path: 'it', fieldRef: { fieldPath: 'metadata.name' } }
-    const file = `${folder}/it`
+    const file = `${directory}/it`
 
-    it(`should provide podname only ${everywhere}`, () => {
-      expect(mount(source(name), [`--file_content=${file}`])).toBe(
+    it(`should provide podname only ${nodeTags}`, () => {
+      expect(runMountTest(source(name), [`--file_content=${file}`])).toBe(
         `content of file "${file}": it\n`,
       )
     })
 
-    it(`should set DefaultMode on files ${linux}`, () => {
-      const said = mount(source(name, 0o400), [`--file_mode=${file}`])
-      expect(said).toBe(`mode of file "${file}": -r--------\n`)
+    it(`should set DefaultMode on files ${linuxTags}`, () => {
+      const output = runMountTest(source(name, 0o400), [`--file_mode=${file}`])
+      expect(output).toBe(`mode of file "${file}": -r--------\n`)
     })
 
-    it(`should set mode on item file ${linux}`, () => {
-      const said = mount(source({ ...name, mode: 0o400 }), [`--file_mode=${file}`])
-      expect(said).toBe(`mode of file "${file}": -r--------\n`)
+    it(`should set mode on item file ${linuxTags}`, () => {
+      const output = runMountTest(source({ ...name, mode: 0o400 }), [`--file_mode=${file}`])
+      expect(output).toBe(`mode of file "${file}": -r--------\n`)
     })
 
     const resources = {
@@ -307,17 +331,20 @@ for (const title of titles) {
       ],
     ] as const
     for (const [what, resource, container, text] of amounts) {
-      it(`should provide ${what} ${everywhere}`, () => {
+      it(`should provide ${what} ${nodeTags}`, () => {
         const item = { path: 'it', resourceFieldRef: { containerName: 'c', resource } }
-        expect(mount(source(item), [`--file_content=${file}`], {}, container)).toMatch(text)
+        expect(runMountTest(source(item), [`--file_content=${file}`], {}, container)).toMatch(text)
       })
     }
 
     for (const what of ['labels', 'annotations']) {
-      it(`should update ${what} on modification ${everywhere}`, () => {
+      it(`should update ${what} on modification ${nodeTags}`, () => {
         const item = { path: 'it', fieldRef: { fieldPath: `metadata.${what}` } }
         const args = ['--break_on_expected_content=false', `--file_content_in_loop=${file}`]
-        const spec = { volumes: [{ name: 'v', ...source(item) }], containers: [mounting(args)] }
+        const spec = {
+          volumes: [{ name: 'v', ...source(item) }],
+          containers: [mountTestContainer(args)],
+        }
         s.start('it', spec, { [what]: { key1: 'value1', key2: 'value2' } })
         s.until('the old values are logged', () =>
           s.log('it').includes('key1="value1"\nkey2="value2"\n'),
@@ -337,8 +364,8 @@ describe('[sig-storage] Subpath Atomic writer volumes', () => {
   const projected = { sources: [{ configMap: { name: 'given', items } }] }
   const configMap = { configMap: { name: 'given' } }
   const cases: readonly (readonly [string, Source, string, string, string])[] = [
-    ['secret pod', { secret: { secretName: 'given' } }, 'key', 'secret-value', folder],
-    ['configmap pod', configMap, 'key', 'map-value', folder],
+    ['secret pod', { secret: { secretName: 'given' } }, 'key', 'secret-value', directory],
+    ['configmap pod', configMap, 'key', 'map-value', directory],
     [
       'configmap pod with mountPath of existing file',
       configMap,
@@ -346,16 +373,21 @@ describe('[sig-storage] Subpath Atomic writer volumes', () => {
       'map-value',
       '/etc/resolv.conf',
     ],
-    ['downward pod', { downwardAPI: { items: [item] } }, 'downward/podname', 'it', folder],
-    ['projected pod', { projected }, 'projected/key', 'map-value', folder],
+    ['downward pod', { downwardAPI: { items: [item] } }, 'downward/podname', 'it', directory],
+    ['projected pod', { projected }, 'projected/key', 'map-value', directory],
   ]
   for (const [what, source, subPath, content, mountPath] of cases) {
     it(`should support subpaths with ${what} [Conformance]`, () => {
       put('Secret', 'given', { key: 'secret-value' })
       put('ConfigMap', 'given', { key: 'map-value' })
       const args = [`--file_content_in_loop=${mountPath}`, '--retry_time=20']
-      const said = mount(source, args, {}, { volumeMounts: [{ name: 'v', mountPath, subPath }] })
-      expect(said).toContain(`content of file "${mountPath}": ${content}\n`)
+      const output = runMountTest(
+        source,
+        args,
+        {},
+        { volumeMounts: [{ name: 'v', mountPath, subPath }] },
+      )
+      expect(output).toContain(`content of file "${mountPath}": ${content}\n`)
     })
   }
 })

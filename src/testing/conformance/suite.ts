@@ -12,13 +12,13 @@ import { type Scenario, scenario } from '../scenario/scenario'
 export const agnhost = 'registry.k8s.io/e2e-test-images/agnhost:2.63.0'
 export const busybox = 'registry.k8s.io/e2e-test-images/busybox:1.37.0-1'
 
-export interface Ran {
+export interface ExecResult {
   readonly stdout: string
   readonly stderr: string
   /** The command's exit code. Undefined if the exec stream never opened. */
   readonly code: number | undefined
   /** The API server's error message if the exec request was rejected. Undefined otherwise. */
-  readonly refusal: string | undefined
+  readonly rejection: string | undefined
 }
 
 type Spec = Partial<Omit<PodSpec, 'containers'>> & {
@@ -26,7 +26,7 @@ type Spec = Partial<Omit<PodSpec, 'containers'>> & {
 }
 type Meta = Partial<KubeObject['metadata']>
 
-const longEnough = minutes(5)
+const defaultTimeout = minutes(5)
 
 /** A cluster shared by the conformance tests of one file. Each test runs in its own namespace. */
 export class Suite {
@@ -39,7 +39,7 @@ export class Suite {
   }
 
   /** Deletes the previous test's namespace and creates a new one. Call it before each test. */
-  enter(): void {
+  beginTest(): void {
     const previous = this.namespace
     if (previous !== 'default') this.c.delete(NAMESPACES, previous)
     this.namespace = `test-${++this.#count}`
@@ -53,9 +53,9 @@ export class Suite {
   }
 
   apply(kind: string, name: string, fields: object, metadata: Meta = {}): void {
-    const known: { readonly [kind: string]: string } = { Deployment: 'apps/v1' }
-    const where = { name, namespace: this.namespace, ...metadata }
-    const object = { apiVersion: known[kind] ?? 'v1', kind, metadata: where, ...fields }
+    const apiVersions: { readonly [kind: string]: string } = { Deployment: 'apps/v1' }
+    const objectMeta = { name, namespace: this.namespace, ...metadata }
+    const object = { apiVersion: apiVersions[kind] ?? 'v1', kind, metadata: objectMeta, ...fields }
     this.c.apply(object as KubeObject)
   }
 
@@ -64,12 +64,17 @@ export class Suite {
    * on.
    */
   create(name: string, { containers, ...spec }: Spec, metadata: Meta = {}): void {
-    const named = (container: Partial<Container>, i: number) => ({
+    const withDefaults = (container: Partial<Container>, i: number) => ({
       name: i === 0 ? 'c' : `c${i}`,
       image: agnhost,
       ...container,
     })
-    this.apply('Pod', name, { spec: { ...spec, containers: containers.map(named) } }, metadata)
+    this.apply(
+      'Pod',
+      name,
+      { spec: { ...spec, containers: containers.map(withDefaults) } },
+      metadata,
+    )
   }
 
   pod(name: string): Pod {
@@ -81,8 +86,8 @@ export class Suite {
     return this.c.view(PODS).get(`${this.namespace}/${name}`) !== undefined
   }
 
-  until(what: string, holds: () => boolean, within: Micros = longEnough): void {
-    this.c.until(what, holds, within)
+  until(description: string, holds: () => boolean, timeout: Micros = defaultTimeout): void {
+    this.c.until(description, holds, timeout)
   }
 
   /** Creates a pod and waits until it is Ready. */
@@ -98,8 +103,8 @@ export class Suite {
    */
   run(name: string, spec: Spec, metadata: Meta = {}): string {
     this.create(name, { restartPolicy: 'Never', ...spec }, metadata)
-    const isOver = () => /^(Succeeded|Failed)$/.test(this.pod(name).status.phase ?? '')
-    this.until(`${name} has terminated`, () => this.has(name) && isOver())
+    const hasTerminated = () => /^(Succeeded|Failed)$/.test(this.pod(name).status.phase ?? '')
+    this.until(`${name} has terminated`, () => this.has(name) && hasTerminated())
     const { containers } = this.pod(name).spec
     const text = containers.map((container) => this.log(name, container.name)).join('')
     if (this.pod(name).status.phase === 'Failed') this.c.fail(`${name} failed: ${text}`)
@@ -130,16 +135,16 @@ export class Suite {
    */
   patch(kind: string, name: string, body: object): ApiResponse {
     const contentType = 'application/merge-patch+json'
-    const answer = this.send({ method: 'PATCH', path: this.path(kind, name), contentType, body })
-    if (answer.status !== 200) this.c.fail(`patch ${name}: ${JSON.stringify(answer.body)}`)
-    return answer
+    const response = this.send({ method: 'PATCH', path: this.path(kind, name), contentType, body })
+    if (response.status !== 200) this.c.fail(`patch ${name}: ${JSON.stringify(response.body)}`)
+    return response
   }
 
   get(path: string): ApiResponse {
     return this.send({ method: 'GET', path })
   }
 
-  exec(name: string, command: string | readonly string[], container?: string): Ran {
+  exec(name: string, command: string | readonly string[], container?: string): ExecResult {
     const frames: ConnectionFrame[] = []
     const request = {
       method: 'POST',
@@ -167,7 +172,7 @@ export class Suite {
       stdout: text(1),
       stderr: text(2),
       code: isOpen ? (status?.status === 'Success' ? 0 : cause) : undefined,
-      refusal: isOpen ? undefined : status?.message,
+      rejection: isOpen ? undefined : status?.message,
     }
   }
 }

@@ -31,22 +31,22 @@ function messages(path: string, protocol: string): Promise<readonly string[]> {
   const headers = { 'user-agent': 'e2e.test/v1.36.0 (linux/amd64)' }
   const options = { origin: 'http://localhost', headers }
   const socket = new WebSocket(`ws://${pods}/it/${path}`, protocol, options)
-  const heard: string[] = []
+  const received: string[] = []
   return new Promise((resolve, reject) => {
-    socket.on('message', (data) => heard.push(data.toString()))
+    socket.on('message', (data) => received.push(data.toString()))
     socket.on('error', reject)
-    socket.on('close', () => resolve(heard))
+    socket.on('close', () => resolve(received))
   })
 }
 
 it('[sig-node] Pods should support remote command execution over websockets [NodeConformance] [Conformance]', async () => {
   const query = 'stderr=1&stdout=1&container=main&command=echo&command=remote+execution+test'
-  const heard = await messages(`exec?${query}`, 'channel.k8s.io')
+  const received = await messages(`exec?${query}`, 'channel.k8s.io')
   // The only message with a payload is the output, prefixed with the stdout channel number.
-  expect(heard.filter((text) => text.length > 1).join('')).toBe('\u0001remote execution test\n')
+  expect(received.filter((text) => text.length > 1).join('')).toBe('\u0001remote execution test\n')
 })
 
 it('[sig-node] Pods should support retrieving logs from the container over websockets [NodeConformance] [Conformance]', async () => {
-  const heard = await messages('log?container=main', 'binary.k8s.io')
-  expect(heard.join('')).toBe('container is alive\n')
+  const received = await messages('log?container=main', 'binary.k8s.io')
+  expect(received.join('')).toBe('container is alive\n')
 })
