@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, type Locator, test } from '@playwright/test'
-import { retold } from '../src/testing/lessons/retold'
+import { normalizeCaptions } from '../src/testing/lessons/retold'
 import { Playground, web } from './page'
 
 const file = new URL('../src/testing/lessons/lessons.txt', import.meta.url)
@@ -12,7 +12,7 @@ const [, ...recorded] = readFileSync(file, 'utf8').split('\n\n')[0]!.split('\n')
  * missing, and forecasts, which disappear once they have come true.
  */
 function maskCaption(sentence: string): string {
-  const [text = ''] = retold([sentence])
+  const [text = ''] = normalizeCaptions([sentence])
   return text
     .replace(/\b(master|worker)-\d+/g, '$1')
     .replace(/\bheartbeat for [^,]+/, 'heartbeat for …')

@@ -39,13 +39,13 @@ export interface ApiFixture {
    * Runs a task in the client process and returns its result. Throws after `timeout` of virtual
    * time, 60 s by default.
    */
-  runTask<T>(task: Task<T>, within?: Micros): T
+  runTask<T>(task: Task<T>, timeout?: Micros): T
   /** Advances virtual time. */
   advance(by: Micros): void
   /**
    * Advances in steps of 100 ms until the condition holds. Throws after `timeout`, 60 s by default.
    */
-  until(condition: () => boolean, within?: Micros): void
+  until(condition: () => boolean, timeout?: Micros): void
   /** Restarts a master's etcd member after its process has exited. */
   startEtcd(master: number): void
   /** Starts a process on the named machine, or by default on the client's machine. */
@@ -77,8 +77,8 @@ export function apiFixture(options: ApiFixtureOptions = {}): ApiFixture {
     ip: '10.0.1.1',
     bootMicros: millis(1),
     boot: (host) => {
-      host.start('client', (given) => {
-        env = given
+      host.start('client', (processEnv) => {
+        env = processEnv
         return { start: () => {} }
       })
     },
@@ -86,9 +86,9 @@ export function apiFixture(options: ApiFixtureOptions = {}): ApiFixture {
   for (const machine of sim.machines) machine.powerOn()
   const isReady = () => env !== undefined && masters.every((machine) => isServerReady(machine))
   advanceUntil(sim, isReady, seconds(60))
-  const started = env as unknown as ProcessEnv
+  const clientEnv = env as unknown as ProcessEnv
   const clientOf = (master: number, identity = admin) =>
-    new ApiClient(started, {
+    new ApiClient(clientEnv, {
       server: `${masters[master]?.ip}:${apiServerPort}`,
       identity,
       userAgent: 'test',
@@ -97,14 +97,17 @@ export function apiFixture(options: ApiFixtureOptions = {}): ApiFixture {
     sim,
     masters,
     clientMachine,
-    env: started,
+    env: clientEnv,
     client: clientOf(0),
     clientOf,
-    runTask: (task, within = seconds(60)) => runTask(sim, started, task, within),
+    runTask: (task, timeout = seconds(60)) => runTask(sim, clientEnv, task, timeout),
     advance: (by) => void sim.runUntil(sim.now + by),
-    until: (condition, within = seconds(60)) => advanceUntil(sim, condition, within),
+    until: (condition, timeout = seconds(60)) => advanceUntil(sim, condition, timeout),
     startEtcd: (master) =>
-      sim.inject('test.start', () => void masters[master]?.start('etcd', memberOf(master, count))),
+      sim.inject(
+        'test.start',
+        () => void masters[master]?.start('etcd', etcdMemberOf(master, count)),
+      ),
     start(name, factory, machine) {
       const target = machine ? sim.machine(machine) : clientMachine
       if (!target) throw new Error(`no machine ${machine}`)
@@ -117,13 +120,13 @@ export function apiFixture(options: ApiFixtureOptions = {}): ApiFixture {
 export function createServiceAccount(api: ApiFixture, namespace = 'default'): void {
   const body = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default' } }
   const path = `/api/v1/namespaces/${namespace}/serviceaccounts`
-  const answer = api.runTask(api.client.send({ method: 'POST', path, body }))
-  if (answer.status !== 201) throw new Error(JSON.stringify(answer.body))
+  const response = api.runTask(api.client.send({ method: 'POST', path, body }))
+  if (response.status !== 201) throw new Error(JSON.stringify(response.body))
 }
 
 const ipOf = (master: number) => `10.0.0.${master + 1}`
 
-function memberOf(master: number, count: number): ProcessFactory {
+function etcdMemberOf(master: number, count: number): ProcessFactory {
   const peers = Array.from({ length: count }, (_, i) => ({
     id: i + 1,
     name: `master-${i + 1}`,
@@ -138,7 +141,7 @@ function addMaster(sim: Simulation, master: number, count: number): Machine {
     ip: ipOf(master),
     bootMicros: millis(1),
     boot: (host) => {
-      host.start('etcd', memberOf(master, count))
+      host.start('etcd', etcdMemberOf(master, count))
       host.start(
         'kube-apiserver',
         kubeApiserver({
@@ -154,28 +157,28 @@ function addMaster(sim: Simulation, master: number, count: number): Machine {
 }
 
 function isServerReady(machine: Machine): boolean {
-  const picture = machine.process('kube-apiserver')?.program.inspect?.()
-  return (picture as { ready?: boolean } | undefined)?.ready === true
+  const inspection = machine.process('kube-apiserver')?.program.inspect?.()
+  return (inspection as { ready?: boolean } | undefined)?.ready === true
 }
 
-function runTask<T>(sim: Simulation, env: ProcessEnv, task: Task<T>, within: Micros): T {
+function runTask<T>(sim: Simulation, env: ProcessEnv, task: Task<T>, timeout: Micros): T {
   let future: Future<T> | undefined
   sim.inject('test.task', () => {
     future = env.spawn(task)
   })
-  const deadline = sim.now + within
+  const deadline = sim.now + timeout
   while (!future?.done) {
     const next = sim.nextEventTime
-    if (next === undefined || next > deadline) throw new Error(`task not done within ${within} µs`)
+    if (next === undefined || next > deadline) throw new Error(`task not done within ${timeout} µs`)
     sim.step()
   }
   return future.value as T
 }
 
-function advanceUntil(sim: Simulation, condition: () => boolean, within: Micros): void {
-  const deadline = sim.now + within
+function advanceUntil(sim: Simulation, condition: () => boolean, timeout: Micros): void {
+  const deadline = sim.now + timeout
   while (!condition()) {
-    if (sim.now >= deadline) throw new Error(`condition not met within ${within} µs`)
+    if (sim.now >= deadline) throw new Error(`condition not met within ${timeout} µs`)
     sim.runUntil(sim.now + millis(100))
   }
 }

@@ -15,7 +15,7 @@ import type { RunningProcess } from '../userland/shell/running-process'
 import type { Signal } from '../userland/shell/signals'
 import { inputOf, outputTo } from '../userland/shell/streams'
 
-interface Ran {
+interface CommandRunResult {
   readonly stdout: string
   readonly stderr: string
   /** The command's exit code. Undefined if it was still running at the timeout. */
@@ -25,7 +25,7 @@ interface Ran {
 }
 
 /** A live view of a started command's output and exit code. */
-export interface Started {
+export interface StartedCommand {
   readonly stdout: string
   readonly stderr: string
   readonly code: number | undefined
@@ -38,12 +38,12 @@ export interface RunOptions {
   readonly input?: Bytes
   readonly variables?: { readonly [name: string]: string }
   readonly user?: User
-  readonly folder?: string
+  readonly directory?: string
   /**
    * How long `run` waits for the command to exit (default 600 s), or `boot` lets it run (default 1
    * s).
    */
-  readonly patience?: Micros
+  readonly timeout?: Micros
   readonly signal?: { readonly name: Signal; readonly after: Micros }
 }
 
@@ -55,7 +55,7 @@ export class TestComputer {
   constructor(
     files: FileList,
     programs: { readonly [name: string]: Program },
-    network: Network = unplugged,
+    network: Network = noNetwork,
   ) {
     let started: ProcessEnv | undefined
     const boot = (env: ProcessEnv) => {
@@ -95,35 +95,35 @@ export class TestComputer {
    * Executes a command from its argument list, without a shell, and waits until it exits or times
    * out.
    */
-  run(args: readonly string[], options: RunOptions = {}): Ran {
-    const began = this.#sim.now
+  run(args: readonly string[], options: RunOptions = {}): CommandRunResult {
+    const startedAt = this.#sim.now
     const started = this.start(args, options)
-    const until = began + (options.patience ?? seconds(600))
+    const deadline = startedAt + (options.timeout ?? seconds(600))
     const { signal } = options
     if (signal) {
-      this.#sim.runUntil(began + signal.after)
+      this.#sim.runUntil(startedAt + signal.after)
       started.process?.signal(signal.name)
     }
-    while (started.code === undefined && (this.#sim.nextEventTime ?? until + 1) <= until)
+    while (started.code === undefined && (this.#sim.nextEventTime ?? deadline + 1) <= deadline)
       this.#sim.step()
-    const { stdout, stderr, code, endedAt = began } = started
-    return { stdout, stderr, code, seconds: (endedAt - began) / 1_000_000 }
+    const { stdout, stderr, code, endedAt = startedAt } = started
+    return { stdout, stderr, code, seconds: (endedAt - startedAt) / 1_000_000 }
   }
 
   /** Starts a command without waiting for it. The result is updated as virtual time advances. */
-  start(args: readonly string[], options: RunOptions = {}): Started {
+  start(args: readonly string[], options: RunOptions = {}): StartedCommand {
     const { computer } = this
-    const files = computer.files.for(options.user ?? root, options.folder)
+    const files = computer.files.for(options.user ?? root, options.directory)
     const variables = new Map(Object.entries(options.variables ?? {}))
     const found = findExecutable(computer, files, variables, args)
     if (!found.ok) return { stdout: '', stderr: found.why, code: found.code, process: undefined }
-    const { program, args: words, style } = found.value
+    const { program, args: programArgs, style } = found.value
     let stdout = ''
     let stderr = ''
     let endedAt: Micros | undefined
     const process = computer.processes.start({
       program,
-      args: words,
+      args: programArgs,
       style,
       variables,
       files,
@@ -167,7 +167,7 @@ function never<T>(): Future<T> {
   return new Future<T>()
 }
 
-const unplugged: Network = {
+const noNetwork: Network = {
   address: '10.0.0.1',
   resolve: never,
   connect: never,

@@ -10,7 +10,7 @@ import { type ApiFixture, apiFixture } from './api-fixture'
  * A fixture for controller tests: an API server, the controller manager, and fake nodes that report
  * pods as running.
  */
-export interface Lab extends ApiFixture {
+export interface ControllerFixture extends ApiFixture {
   readonly nodes: FakeNodes
   /** Lists the objects of a resource in the `default` namespace. */
   list<T extends KubeObject>(ref: ResourceRef<T>): readonly T[]
@@ -25,7 +25,7 @@ export interface Lab extends ApiFixture {
   wall(): Micros
 }
 
-export function lab(nodeCount = 3): Lab {
+export function controllerFixture(nodeCount = 3): ControllerFixture {
   const api = apiFixture()
   let nodes: FakeNodes | undefined
   let clock: Clock | undefined
@@ -42,10 +42,10 @@ export function lab(nodeCount = 3): Lab {
   const get = <T extends KubeObject>(ref: ResourceRef<T>, name: string): T =>
     list(ref).find(({ metadata }) => metadata.name === name) as T
   const create = <T extends KubeObject>(ref: ResourceRef<T>, name: string, spec: object): void => {
-    const made = api.runTask(
+    const created = api.runTask(
       api.client.create(ref, { metadata: { name, namespace: 'default' }, spec }),
     )
-    if (!made.ok) throw new Error(made.error.message)
+    if (!created.ok) throw new Error(created.error.message)
   }
   const patch = <T extends KubeObject>(ref: ResourceRef<T>, name: string, spec: object): void => {
     const where = { namespace: 'default', name }

@@ -20,7 +20,7 @@ const web = (replicas: number, image: string) => ({
 })
 
 /** Returns a random API write that a user might send. */
-export function write(random: Random): ApiRequest {
+export function randomWrite(random: Random): ApiRequest {
   const replicas = random.below(6)
   const quota = { apiVersion: 'v1', kind: 'ResourceQuota', metadata: { name: 'few' } }
   const budget = { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name: 'few' } }
@@ -58,20 +58,20 @@ export function write(random: Random): ApiRequest {
 }
 
 /** Returns a random lab command that injects or heals a machine or network fault. */
-export function harm(random: Random, masters: number): LabCommand {
+export function randomFault(random: Random, masters: number): LabCommand {
   const master = `master-${random.below(masters) + 1}`
   const worker = `worker-${random.below(2) + 1}`
-  const any = random.chance(500) ? master : worker
+  const anyNode = random.chance(500) ? master : worker
   const commands: LabCommand[] = [
-    { type: 'powerOff', machine: any, how: random.chance(500) ? 'abrupt' : 'graceful' },
-    { type: 'powerOn', machine: any },
+    { type: 'powerOff', machine: anyNode, how: random.chance(500) ? 'abrupt' : 'graceful' },
+    { type: 'powerOn', machine: anyNode },
     { type: 'powerOn', machine: master },
-    { type: 'restart', machine: any },
-    { type: 'isolate', machine: any },
+    { type: 'restart', machine: anyNode },
+    { type: 'isolate', machine: anyNode },
     { type: 'isolate', machine: master, from: 'peers' },
-    { type: 'reconnect', machine: any },
+    { type: 'reconnect', machine: anyNode },
     { type: 'reconnect', machine: master },
-    { type: 'slowLinks', machine: any, latency: '30ms', lossPermille: 20 },
+    { type: 'slowLinks', machine: anyNode, latency: '30ms', lossPermille: 20 },
     { type: 'restart', machine: 'lb-1' },
     { type: 'isolate', machine: 'lb-1' },
     { type: 'reconnect', machine: 'lb-1' },

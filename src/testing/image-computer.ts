@@ -2,7 +2,7 @@ import { seconds } from '../sim/time'
 import { basePrograms } from '../userland/images/bases/programs'
 import type { Image } from '../userland/images/image'
 import type { Program } from '../userland/shell/process'
-import { type RunOptions, type Started, TestComputer } from './computer'
+import { type RunOptions, type StartedCommand, TestComputer } from './computer'
 import { LocalNetwork } from './local-network'
 
 /**
@@ -17,8 +17,8 @@ export class ImageComputer extends TestComputer {
     programs: { readonly [name: string]: Program } = {},
     network = new LocalNetwork(),
   ) {
-    const given = image.system ? basePrograms[image.system] : {}
-    const all = { ...programs, ...given, ...image.programs }
+    const systemPrograms = image.system ? basePrograms[image.system] : {}
+    const all = { ...programs, ...systemPrograms, ...image.programs }
     super(Object.fromEntries(image.files().entries), all, network)
     this.image = image
   }
@@ -27,15 +27,15 @@ export class ImageComputer extends TestComputer {
    * Starts the image's entrypoint as a pod would, with `args` replacing the image's `cmd`. Then
    * advances time by `options.timeout`, 1 s by default.
    */
-  boot(args: readonly string[] = this.image.cmd, options: RunOptions = {}): Started {
+  boot(args: readonly string[] = this.image.cmd, options: RunOptions = {}): StartedCommand {
     const variables = { ...this.image.variables, ...options.variables }
-    const folder = this.image.workingDir ?? '/'
+    const directory = this.image.workingDir ?? '/'
     const started = this.start([...this.image.entrypoint, ...args], {
-      folder,
+      directory,
       ...options,
       variables,
     })
-    this.advance(options.patience ?? seconds(1))
+    this.advance(options.timeout ?? seconds(1))
     return started
   }
 }

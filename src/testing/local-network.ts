@@ -40,17 +40,19 @@ export class LocalNetwork implements Network {
     })
   }
 
-  resolve(asked: string) {
-    const name = asked.replace(/\.$/, '')
+  resolve(queryName: string) {
+    const name = queryName.replace(/\.$/, '')
     const other = this.#other(name)
-    if (other instanceof LocalNetwork) return done([other.address])
-    if (/^[\d.]+$/.test(name)) return done([name])
-    return other === 'name' ? done<readonly string[]>([]) : done([`10.9.9.${name.length}`])
+    if (other instanceof LocalNetwork) return succeeded([other.address])
+    if (/^[\d.]+$/.test(name)) return succeeded([name])
+    return other === 'name'
+      ? succeeded<readonly string[]>([])
+      : succeeded([`10.9.9.${name.length}`])
   }
 
   connect(host: string, port: number) {
     const found = this.#service(host, port, 'tcp')
-    return typeof found === 'string' ? failed<undefined>(found) : done(undefined)
+    return typeof found === 'string' ? failed<undefined>(found) : succeeded(undefined)
   }
 
   http(host: string, port: number, request: HttpRequest) {
@@ -100,7 +102,7 @@ export class LocalNetwork implements Network {
   }
 }
 
-function done<T>(value: T): Future<NetworkResult<T>> {
+function succeeded<T>(value: T): Future<NetworkResult<T>> {
   const future = new Future<NetworkResult<T>>()
   future.resolve({ ok: true, value })
   return future
@@ -112,9 +114,9 @@ function failed<T>(fault: NetworkError): Future<NetworkResult<T>> {
   return future
 }
 
-function outcomeOf<T>(answer: Future<T> | T): Future<NetworkResult<T>> {
-  if (!(answer instanceof Future)) return done(answer)
+function outcomeOf<T>(response: Future<T> | T): Future<NetworkResult<T>> {
+  if (!(response instanceof Future)) return succeeded(response)
   const outcome = new Future<NetworkResult<T>>()
-  answer.onDone((value) => outcome.resolve({ ok: true, value }))
+  response.onDone((value) => outcome.resolve({ ok: true, value }))
   return outcome
 }

@@ -9,11 +9,11 @@ import { root } from '../userland/files/user'
  * Runs an action on the files of a running machine, as root. The action is an input to the run, so
  * it affects the trace.
  */
-export function onDisk<T>(sim: Simulation, machine: Machine, act: (files: UserFiles) => T): T {
+export function onDisk<T>(sim: Simulation, machine: Machine, action: (files: UserFiles) => T): T {
   let result: { readonly value: T } | undefined
   const program = (env: ProcessEnv) => ({
     start: () => {
-      result = { value: act(machineFiles(env).for(root)) }
+      result = { value: action(machineFiles(env).for(root)) }
       env.exit(0)
     },
   })

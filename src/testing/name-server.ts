@@ -11,12 +11,12 @@ export function nameServer(names: { readonly [name: string]: string }): PortServ
     protocol: 'udp',
     talk: ({ text }) =>
       (decodeMessages(text) ?? [])
-        .map((question) => {
-          const { name, type } = question
+        .map((query) => {
+          const { name, type } = query
           const data = names[name.replace(/\.$/, '')]
           const answers = type === 'A' && data ? [{ name, type, ttl: 30, data }] : []
           const code = data === undefined ? 'NXDOMAIN' : 'NOERROR'
-          return encodeMessage({ ...question, bits: headerBits.qr | headerBits.aa, code, answers })
+          return encodeMessage({ ...query, bits: headerBits.qr | headerBits.aa, code, answers })
         })
         .join(''),
   }

@@ -17,7 +17,7 @@ import { type ApiFixture, apiFixture, createServiceAccount } from './api-fixture
 
 export const nodeName = 'worker-1'
 
-export function startKubelet(host: MachineHost, more: Partial<KubeletOptions>): void {
+export function startKubelet(host: MachineHost, overrides: Partial<KubeletOptions>): void {
   host.start(
     'kubelet',
     kubelet({
@@ -27,13 +27,13 @@ export function startKubelet(host: MachineHost, more: Partial<KubeletOptions>): 
       capacity: { cpu: '4', memory: '8Gi' },
       maxPods: 110,
       podCidr: '10.244.1.0/24',
-      ...more,
+      ...overrides,
     }),
   )
 }
 
 /** A process that does nothing, which stands in for kube-scheduler in static pods. */
-class Pulse implements Process {
+class IdleProcess implements Process {
   start() {}
   stop() {}
 }
@@ -42,7 +42,7 @@ class Pulse implements Process {
  * Boots an API server and one worker, and waits until the Node is Ready. `files` are installed on
  * the worker in addition to its system files.
  */
-export function cluster(more: Partial<KubeletOptions> = {}, files?: FileList) {
+export function cluster(overrides: Partial<KubeletOptions> = {}, files?: FileList) {
   const api = apiFixture()
   createServiceAccount(api)
   const machine = api.sim.addMachine({
@@ -57,10 +57,10 @@ export function cluster(more: Partial<KubeletOptions> = {}, files?: FileList) {
         containerd({
           network: (env) => new PodNetwork(env),
           userland: () => userland,
-          processPrograms: { 'registry.k8s.io/kube-scheduler': () => () => new Pulse() },
+          processPrograms: { 'registry.k8s.io/kube-scheduler': () => () => new IdleProcess() },
         }),
       )
-      startKubelet(host, more)
+      startKubelet(host, overrides)
     },
   })
   machine.powerOn()
@@ -109,8 +109,8 @@ export function state(api: ApiFixture, name: string) {
   return pod(api, name)?.status?.containerStatuses?.[0]
 }
 
-export const shell = (script: string, more: object = {}) => ({
-  containers: [{ name: 'c', image: 'busybox:1.36', command: ['sh', '-c', script], ...more }],
+export const shell = (script: string, overrides: object = {}) => ({
+  containers: [{ name: 'c', image: 'busybox:1.36', command: ['sh', '-c', script], ...overrides }],
 })
 
 /** Returns the logs of all of a pod's containers, including terminated ones, concatenated. */
@@ -134,17 +134,17 @@ export function execIn(
     .pod(uid)
     .containers.filter(({ state }) => state === 'running')
   const request = { command, stdin: input !== undefined, tty: false }
-  let shown = ''
+  let output = ''
   let code: number | undefined
   api.sim.inject('test.exec', () => {
     const opened = runtime().openExec(container?.id ?? '', request)
     if (!opened.ok) {
-      shown = opened.error
+      output = opened.error
       return
     }
     const session = opened.value
     session.onOutput = (_, bytes) => {
-      shown += bytes
+      output += bytes
     }
     if (input !== undefined) session.write(input)
     session.closeInput()
@@ -153,5 +153,5 @@ export function execIn(
     })
   })
   api.advance(seconds(1))
-  return { shown, code }
+  return { shown: output, code }
 }

@@ -22,12 +22,12 @@ import type {
 } from '../userland/net/network'
 
 /** The Service and EndpointSlice that both proxies route to. */
-interface Backing {
+interface BackendObjects {
   readonly service: Service
   readonly slice: EndpointSlice
 }
 
-const gateKey = 'default/gate'
+const gatewayKey = 'default/gate'
 const backend = { name: 'web', port: 80 }
 
 const ingress: Ingress = {
@@ -52,17 +52,17 @@ const route = {
  * route every request to the Service `web`.
  */
 export class ProxyPods {
-  readonly #world: TestNetwork
+  readonly #testNetwork: TestNetwork
   readonly #node: TestNode
   readonly #env: ProcessEnv
   readonly #nginx: Nginx
-  readonly #gate: GatewayProxy
+  readonly #gatewayProxy: GatewayProxy
 
-  constructor(world: TestNetwork, node: TestNode) {
-    this.#world = world
+  constructor(testNetwork: TestNetwork, node: TestNode) {
+    this.#testNetwork = testNetwork
     this.#node = node
-    this.#env = world.run(node, 'proxies')
-    const place = { env: this.#env, print: () => {} }
+    this.#env = testNetwork.run(node, 'proxies')
+    const common = { env: this.#env, print: () => {} }
     const recorderOptions = {
       machine: node.name,
       pod: 'default/ingress',
@@ -70,30 +70,32 @@ export class ProxyPods {
       findIgnoredIngress: () => undefined,
     }
     this.#nginx = new Nginx(
-      { ...place, recorderOptions, network: this.#network('ingress'), users: () => undefined },
+      { ...common, recorderOptions, network: this.#network('ingress'), users: () => undefined },
       buildNginxConfig({ ...this.#backends(undefined), ingresses: [], options: {} }),
     )
-    this.#gate = new GatewayProxy({
-      ...place,
+    this.#gatewayProxy = new GatewayProxy({
+      ...common,
       pod: 'default/gateway',
       network: this.#network('gateway'),
     })
   }
 
   /** Adds both proxy pods to the node, and configures them to route to the Service. */
-  serve(backing: Backing): void {
-    const backends = this.#backends(backing)
+  serve(objects: BackendObjects): void {
+    const backends = this.#backends(objects)
     this.#nginx.config = buildNginxConfig({ ...backends, ingresses: [ingress], options: {} })
-    const world = {
+    const snapshot = {
       ...backends,
       gateways: [gateway],
       routes: [routeOf(route)],
       grants: [],
       labelsOf: () => ({}),
     }
-    const served = planOf(world).gateways.get(gateKey)
-    this.#gate.snapshot = world
-    this.#gate.listenerRoutes = new Map(served ? [[gateKey, listenerRoutesOf(served)]] : [])
+    const served = planOf(snapshot).gateways.get(gatewayKey)
+    this.#gatewayProxy.snapshot = snapshot
+    this.#gatewayProxy.listenerRoutes = new Map(
+      served ? [[gatewayKey, listenerRoutesOf(served)]] : [],
+    )
     const { pods } = this.#node.kernel
     pods.set(
       this.address('ingress'),
@@ -104,53 +106,55 @@ export class ProxyPods {
     pods.set(
       this.address('gateway'),
       this.#pod('gateway', (request, from) =>
-        this.#gate.handle({ request, from, gateway: gateKey, port: 80 }),
+        this.#gatewayProxy.handle({ request, from, gateway: gatewayKey, port: 80 }),
       ),
     )
   }
 
   address(which: 'ingress' | 'gateway'): string {
-    const at = this.#world.nodes.indexOf(this.#node) + 1
+    const at = this.#testNetwork.nodes.indexOf(this.#node) + 1
     return `10.244.${at}.${which === 'ingress' ? 251 : 252}`
   }
 
   #pod(
     name: string,
-    answer: (request: HttpRequest, from: string) => Future<HttpResponse>,
+    handler: (request: HttpRequest, from: string) => Future<HttpResponse>,
   ): PodPort {
     return {
       namespace: 'proxies',
       name,
       labels: {},
       listens: (port, protocol) => port === podPort && protocol === 'tcp',
-      handle: (_, { http }, from) => http && answer(http, from),
+      handle: (_, { http }, from) => http && handler(http, from),
     }
   }
 
-  #backends(backing: Backing | undefined) {
+  #backends(objects: BackendObjects | undefined) {
     return {
-      service: (key: string) => (key === 'default/web' ? backing?.service : undefined),
-      slices: () => (backing ? [backing.slice] : []),
+      service: (key: string) => (key === 'default/web' ? objects?.service : undefined),
+      slices: () => (objects ? [objects.slice] : []),
       certificate: () => undefined,
     }
   }
 
   /** Implements the part of a pod's `Network` that a proxy uses. */
   #network(which: 'ingress' | 'gateway'): Network {
-    const ask = (host: string, port: number, question: NetworkPayload, timeout: Micros) => {
+    const send = (host: string, port: number, payload: NetworkPayload, timeout: Micros) => {
       const outcome = new Future<NetworkResult<HttpResponse>>()
       const from = { ip: this.address(which) }
-      const asked = this.#world.datapathOf(this.#node).send(from, { host, port }, question, timeout)
-      asked.onDone((given) => {
-        const isAnswered = given.error === undefined
-        outcome.resolve(isAnswered ? { ok: true, value: given } : { ok: false, fault: 'refused' })
+      const sent = this.#testNetwork
+        .datapathOf(this.#node)
+        .send(from, { host, port }, payload, timeout)
+      sent.onDone((response) => {
+        const succeeded = response.error === undefined
+        outcome.resolve(succeeded ? { ok: true, value: response } : { ok: false, fault: 'refused' })
       })
       return outcome
     }
     return {
       http: (host: string, port: number, http: HttpRequest, timeout: Micros) =>
-        ask(host, port, { http }, timeout),
-      connect: (host: string, port: number, timeout: Micros) => ask(host, port, {}, timeout),
+        send(host, port, { http }, timeout),
+      connect: (host: string, port: number, timeout: Micros) => send(host, port, {}, timeout),
     } as unknown as Network
   }
 }

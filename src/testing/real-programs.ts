@@ -47,13 +47,13 @@ nobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin
   'etc/group': 'root:x:0:\ndaemon:x:1:\nstaff:x:50:\nwww-data:x:33:\nnogroup:x:65534:\n',
 }
 
-interface Answer {
+interface ProgramResult {
   readonly stdout: string
   readonly stderr: string
   readonly code: number | null | undefined
 }
 
-type Run = (words: string[]) => Answer
+type Run = (argv: string[]) => ProgramResult
 
 /**
  * Defines tests that compare simulated programs with a transcript of the real ones. In a
@@ -72,33 +72,33 @@ export function compareWithReal(
   programs: { readonly [name: string]: Program },
 ): void {
   const isRecording = process.env.KUBARIUM_RECORD === '1'
-  const parts = readFileSync(transcript, 'utf8')
+  const sections = readFileSync(transcript, 'utf8')
     .split(/^# /m)
     .slice(1)
-    .map((part) => {
-      const [name = '', ...rest] = part.split('\n')
+    .map((section) => {
+      const [name = '', ...rest] = section.split('\n')
       const lines = rest.join('\n')
-      return { name, lines: isRecording ? played(lines, realRun) : lines }
+      return { name, lines: isRecording ? runSection(lines, realRunner) : lines }
     })
   if (isRecording) {
-    const text = parts.map(({ name, lines }) => `# ${name}\n${lines}`)
+    const text = sections.map(({ name, lines }) => `# ${name}\n${lines}`)
     writeFileSync(transcript, text.join(''))
   }
-  it.each(parts)('$name', ({ lines }) => {
-    expect(played(lines, (style) => ownRun(programs, style))).toBe(lines)
+  it.each(sections)('$name', ({ lines }) => {
+    expect(runSection(lines, (style) => simulatedRunner(programs, style))).toBe(lines)
   })
 }
 
 /** Runs the commands of a transcript section, and returns the section with their actual output. */
-function played(part: string, runIn: (style: Style) => Run): string {
+function runSection(section: string, runIn: (style: Style) => Run): string {
   const runs = { busybox: runIn('busybox'), gnu: runIn('gnu') }
-  const commands = [...part.matchAll(/^(busybox|gnu)?\$ (.*)/gm)].map(([, only, line = '']) => ({
+  const commands = [...section.matchAll(/^(busybox|gnu)?\$ (.*)/gm)].map(([, only, line = '']) => ({
     line,
     answers: styles
       .filter((style) => !only || style === only)
       .map((style) => ({
         style,
-        text: written(runs[style](wordsOf(line)), line.split(' ', 1)[0] ?? ''),
+        text: formatResult(runs[style](splitArguments(line)), line.split(' ', 1)[0] ?? ''),
       })),
   }))
   return commands
@@ -110,7 +110,7 @@ function played(part: string, runIn: (style: Style) => Run): string {
 }
 
 /** Splits a command line into arguments, handling single and double quotes as a shell does. */
-function wordsOf(line: string): string[] {
+function splitArguments(line: string): string[] {
   return [...line.matchAll(/(?:[^\s'"]|'[^']*'|"[^"]*")+/g)].map(([word]) =>
     word.replace(/'([^']*)'|"([^"]*)"/g, (_, single, double) => single ?? double),
   )
@@ -120,7 +120,7 @@ function wordsOf(line: string): string[] {
  * Formats a command's result for the transcript, normalizing the parts that depend on the program's
  * version, the C library or the time.
  */
-function written({ stdout, stderr, code }: Answer, command: string): string {
+function formatResult({ stdout, stderr, code }: ProgramResult, command: string): string {
   // A real directory lists its entries in arbitrary order, so the output of these commands is
   // sorted.
   const isUnordered = ['chmod', 'chown', 'cp', 'du', 'find', 'rm', 'tar'].includes(command)
@@ -130,13 +130,13 @@ function written({ stdout, stderr, code }: Answer, command: string): string {
     .replace(/argument -- '(.)'/, 'argument: $1')
     .replace(/: invalid option:/, ': unrecognized option:')
     .replace(/unrecognized option '--(.*)'/, 'unrecognized option: $1')
-  const shown = (text: string, mark: string) =>
+  const format = (text: string, mark: string) =>
     (isUnordered && mark === '' ? text.split(/^/m).sort().join('') : text)
       .replace(/[^\n]+$/, '$&¬\n')
       .replaceAll('\0', '\\0')
-      .replace(now, 'now')
+      .replace(currentTimePattern, 'now')
       .replace(/^(?=.)/gm, mark)
-  return shown(stdout, '') + shown(errors, '! ') + (code ? `[${code}]\n` : '')
+  return format(stdout, '') + format(errors, '! ') + (code ? `[${code}]\n` : '')
 }
 
 /**
@@ -144,45 +144,48 @@ function written({ stdout, stderr, code }: Answer, command: string): string {
  * in the transcript.
  */
 const today = new Date().toUTCString()
-const now = new RegExp(`(Jan  1|${today.slice(8, 11)} ${today.slice(5, 7)}) \\d\\d:\\d\\d`, 'g')
+const currentTimePattern = new RegExp(
+  `(Jan  1|${today.slice(8, 11)} ${today.slice(5, 7)}) \\d\\d:\\d\\d`,
+  'g',
+)
 
-function ownRun(programs: { readonly [name: string]: Program }, style: Style): Run {
+function simulatedRunner(programs: { readonly [name: string]: Program }, style: Style): Run {
   const bin = Object.keys(programs).map((name) => [
     `bin/${name}`,
     newProgram(style === 'gnu' ? `gnu/${name}` : name),
   ])
-  const own = { modified: modified * 1_000 }
-  const here = Object.entries(files).map(([path, text]) => [
+  const attributes = { modified: modified * 1_000 }
+  const entries = Object.entries(files).map(([path, text]) => [
     path,
-    text.startsWith('>') ? newLink(text.slice(1), own) : text,
+    text.startsWith('>') ? newLink(text.slice(1), attributes) : text,
   ])
-  const work = treeOf(Object.fromEntries(here), undefined, own.modified)
+  const work = treeOf(Object.fromEntries(entries), undefined, attributes.modified)
   const computer = new TestComputer({ ...accounts, ...Object.fromEntries(bin), work }, programs)
   for (const mount of systemMounts(computer.computer)) computer.computer.files.mount(mount)
-  return (words) => computer.run(words, { folder: '/work', variables: { PATH: '/bin' } })
+  return (argv) => computer.run(argv, { directory: '/work', variables: { PATH: '/bin' } })
 }
 
-function realRun(style: Style): Run {
-  const folder = mkdtempSync(join(tmpdir(), 'real-'))
-  chmodSync(folder, 0o755)
-  process.on('exit', () => rmSync(folder, { recursive: true, force: true }))
+function realRunner(style: Style): Run {
+  const directory = mkdtempSync(join(tmpdir(), 'real-'))
+  chmodSync(directory, 0o755)
+  process.on('exit', () => rmSync(directory, { recursive: true, force: true }))
   const paths = new Set<string>([''])
   for (const [path, text] of Object.entries(files)) {
-    const full = join(folder, path)
+    const full = join(directory, path)
     mkdirSync(dirname(full), { recursive: true })
     if (text.startsWith('>')) symlinkSync(text.slice(1), full)
     else writeFileSync(full, text)
     for (let at = path; at !== '.'; at = dirname(at)) paths.add(at)
   }
   for (const path of [...paths].sort().reverse()) {
-    lutimesSync(join(folder, path), modified / 1_000, modified / 1_000)
+    lutimesSync(join(directory, path), modified / 1_000, modified / 1_000)
   }
-  return (words) => {
-    const [command = '', ...args] = style === 'gnu' ? words : ['busybox', ...words]
+  return (argv) => {
+    const [command = '', ...args] = style === 'gnu' ? argv : ['busybox', ...argv]
     const env = { PATH: '/usr/bin:/usr/sbin', LC_ALL: 'C', TZ: 'UTC' }
-    const options = { cwd: folder, input: '', encoding: 'utf8', timeout: 5_000, env } as const
-    const ran = spawnSync(command, args, options)
-    const code = ran.signal ? 128 + constants.signals[ran.signal] : ran.status
-    return { stdout: ran.stdout.replaceAll(folder, '/work'), stderr: ran.stderr, code }
+    const options = { cwd: directory, input: '', encoding: 'utf8', timeout: 5_000, env } as const
+    const result = spawnSync(command, args, options)
+    const code = result.signal ? 128 + constants.signals[result.signal] : result.status
+    return { stdout: result.stdout.replaceAll(directory, '/work'), stderr: result.stderr, code }
   }
 }

@@ -33,12 +33,12 @@ function statusRead(node: ts.Node, checker: ts.TypeChecker): ts.Symbol | undefin
  * Whether a `status` property belongs to a Kubernetes object or condition. The `status` field of
  * the API server's `Status` response does not count.
  */
-function isOfKind(property: ts.Symbol | undefined): boolean {
+function isObjectStatus(property: ts.Symbol | undefined): boolean {
   return (property?.declarations ?? []).some((declaration) => {
     const file = path.relative(src, declaration.getSourceFile().fileName)
     const owner = declaration.parent
-    const isAnswer = ts.isInterfaceDeclaration(owner) && owner.name.text === 'Status'
-    return file.startsWith('api/generated/') && !isAnswer
+    const isStatusResponse = ts.isInterfaceDeclaration(owner) && owner.name.text === 'Status'
+    return file.startsWith('api/generated/') && !isStatusResponse
   })
 }
 
@@ -54,14 +54,14 @@ function importsConditions(node: ts.Node): boolean {
 
 function readingsIn(file: ts.SourceFile, checker: ts.TypeChecker): readonly string[] {
   const found: string[] = []
-  const look = (node: ts.Node): void => {
-    if (isOfKind(statusRead(node, checker)) || importsConditions(node)) {
+  const visit = (node: ts.Node): void => {
+    if (isObjectStatus(statusRead(node, checker)) || importsConditions(node)) {
       const { line } = file.getLineAndCharacterOfPosition(node.getStart())
       found.push(`${path.relative(src, file.fileName)}:${line + 1}: ${node.getText()}`)
     }
-    ts.forEachChild(node, look)
+    ts.forEachChild(node, visit)
   }
-  look(file)
+  visit(file)
   return found
 }
 

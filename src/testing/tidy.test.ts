@@ -8,21 +8,21 @@ const src = path.resolve(import.meta.dirname, '..')
 const linesMax = 600
 const columnsMax = 120
 
-function sourceFiles(folder: string): string[] {
-  return fs.readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-    const file = path.join(folder, entry.name)
+function sourceFiles(directory: string): string[] {
+  return fs.readdirSync(directory, { withFileTypes: true }).flatMap((entry) => {
+    const file = path.join(directory, entry.name)
     if (entry.isDirectory()) return entry.name === 'generated' ? [] : sourceFiles(file)
     return /\.tsx?$/.test(entry.name) ? [file] : []
   })
 }
 
-function findings(files: readonly string[], look: (line: string) => boolean): string[] {
+function findings(files: readonly string[], matches: (line: string) => boolean): string[] {
   return files.flatMap((file) =>
     fs
       .readFileSync(file, 'utf8')
       .split('\n')
       .flatMap((line, index) =>
-        look(line) ? [`${path.relative(src, file)}:${index + 1}: ${line.trim()}`] : [],
+        matches(line) ? [`${path.relative(src, file)}:${index + 1}: ${line.trim()}`] : [],
       ),
   )
 }

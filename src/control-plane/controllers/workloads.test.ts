@@ -13,7 +13,7 @@ import {
   STATEFULSETS,
 } from '../../api/resources'
 import { seconds } from '../../sim/time'
-import { lab } from '../../testing/controller-lab'
+import { controllerFixture } from '../../testing/controller-lab'
 
 const labels = { app: 'x' }
 const template = (image: string, more: object = {}) => ({
@@ -25,7 +25,7 @@ const names = (objects: readonly KubeObject[]) =>
 
 describe('StatefulSet (CM4)', () => {
   it('creates and updates pods in order, and keeps their names and PVCs', () => {
-    const c = lab()
+    const c = controllerFixture()
     c.create(STATEFULSETS, 's', {
       replicas: 3,
       serviceName: 's',
@@ -73,7 +73,7 @@ describe('StatefulSet (CM4)', () => {
 
 describe('DaemonSet (CM5)', () => {
   it('runs one pod per node, rolls out an update, and keeps the pod of an unreachable node', () => {
-    const c = lab(3)
+    const c = controllerFixture(3)
     c.create(DAEMONSETS, 'd', { selector: { matchLabels: labels }, template: template('a:1') })
     c.until(() => c.get(DAEMONSETS, 'd').status.numberReady === 3)
     const onNodes = () =>
@@ -93,7 +93,7 @@ describe('DaemonSet (CM5)', () => {
 describe('Job (CM6)', () => {
   const condition = (job: Job, type: string) => job.status.conditions?.find((x) => x.type === type)
   const run = (spec: object) => {
-    const c = lab()
+    const c = controllerFixture()
     c.create(JOBS, 'j', spec)
     c.until(() => {
       const { status } = c.get(JOBS, 'j')
@@ -156,7 +156,7 @@ describe('Job (CM6)', () => {
 
 describe('PodDisruptionBudget (CM10)', () => {
   it('allows only as many disruptions as maxUnavailable permits', () => {
-    const c = lab()
+    const c = controllerFixture()
     c.create(PODDISRUPTIONBUDGETS, 'b', {
       maxUnavailable: '50%',
       selector: { matchLabels: labels },
@@ -175,7 +175,7 @@ describe('PodDisruptionBudget (CM10)', () => {
 
 describe('CronJob (CM7)', () => {
   it('starts one Job per minute, and keeps the last three', () => {
-    const c = lab()
+    const c = controllerFixture()
     const pod = template('true', { restartPolicy: 'Never' })
     c.create(CRONJOBS, 'c', { schedule: '* * * * *', jobTemplate: { spec: { template: pod } } })
     c.advance(seconds(6 * 60))

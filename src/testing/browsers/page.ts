@@ -2,13 +2,16 @@
 import { type EngineClient, startEngine } from '../../hosts/engine/client'
 import { randomStream } from '../../sim/random'
 import { openSession } from '../../ui/session/session'
-import { live } from '../journals/live'
+import { sendRandomInputs } from '../journals/live'
 import type { Answer, Task } from './task'
 
-async function play(engine: EngineClient, { seed, run, deeds }: Task): Promise<Answer> {
+async function play(engine: EngineClient, { seed, run, deeds: inputCount }: Task): Promise<Answer> {
   const { masters } = run.spec
   const { traceHash } = await engine.lab.run()
-  return { traceHash, run: await live(engine, randomStream(seed, 'browser'), { deeds, masters }) }
+  return {
+    traceHash,
+    run: await sendRandomInputs(engine, randomStream(seed, 'browser'), { inputCount, masters }),
+  }
 }
 
 /** Answers with what the worker said when it failed, too. */

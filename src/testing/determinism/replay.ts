@@ -33,7 +33,7 @@ const faults: readonly LabCommand[] = [
   { type: 'powerOn', machine: 'worker-1' },
 ]
 
-function look(cluster: Cluster): void {
+function observe(cluster: Cluster): void {
   cluster.physicalState()
   cluster.tap.take()
   for (const { id } of cluster.sim.machines) cluster.inspect({ kind: 'machine', machine: id })
@@ -54,7 +54,7 @@ export function replay(seed: number, isObserved = false): string[] {
     const end = sim.now + by
     while (isObserved && sim.now < end) {
       sim.runUntil(Math.min(end, sim.now + seconds(1)))
-      look(cluster)
+      observe(cluster)
     }
     sim.runUntil(end)
     hashes.push(sim.traceHash())

@@ -59,7 +59,7 @@ function serveNames(text: string, zone: string): void {
     ['/etc/hosts', '10.0.0.7 own'],
     ['/db', zone],
   ])
-  const around: PluginDeps = {
+  const deps: PluginDeps = {
     monotonic: () => 0,
     wall: () => 0,
     random: () => 0,
@@ -75,8 +75,8 @@ function serveNames(text: string, zone: string): void {
     allowedDirectives: knownDirectives,
     variables: { PORT: '53' },
   }
-  const blocks = parseCorefile({ ...source, read: around.read })
-  const { servers, hasKubernetes } = configure(blocks, around, 53)
+  const blocks = parseCorefile({ ...source, read: deps.read })
+  const { servers, hasKubernetes } = configure(blocks, deps, 53)
   // The kubernetes plugin needs an API server to respond.
   for (const name of hasKubernetes ? [] : names) {
     for (const type of ['A', 'ANY']) {

@@ -4,11 +4,11 @@ import type { Run, RunHistory } from '../../lab/run'
 import { type ClusterSpec, defaultSpec } from '../../lab/spec'
 import { randomStream } from '../../sim/random'
 import { openSession } from '../../ui/session/session'
-import { live } from './live'
+import { sendRandomInputs } from './live'
 
-const DEEDS = 12
+const INPUT_COUNT = 12
 
-async function begin(spec: ClusterSpec, past?: RunHistory): Promise<Session> {
+async function startSession(spec: ClusterSpec, past?: RunHistory): Promise<Session> {
   const onFailure = (message: string) => {
     throw new Error(message)
   }
@@ -29,17 +29,20 @@ function clientOf(session: Session): EngineClient {
  */
 export async function record(seed: number): Promise<Run> {
   const masters = seed % 3 === 0 ? 3 : 1
-  const session = await begin({ ...defaultSpec, seed, masters, workers: 2 })
+  const session = await startSession({ ...defaultSpec, seed, masters, workers: 2 })
   const client = clientOf(session)
   const page = seed % 2 === 0 ? openSession(client, session.cluster.spec) : client
-  const run = await live(client, randomStream(seed, 'journal'), { deeds: DEEDS, masters })
+  const run = await sendRandomInputs(client, randomStream(seed, 'journal'), {
+    inputCount: INPUT_COUNT,
+    masters,
+  })
   page.close()
   return JSON.parse(JSON.stringify(run))
 }
 
 /** Replays a run's inputs with no page attached, and returns the resulting trace hash. */
 export async function replay(run: Run): Promise<string> {
-  const session = await begin(run.spec, run)
+  const session = await startSession(run.spec, run)
   const { traceHash } = await session.run()
   session.close()
   return traceHash

@@ -3,10 +3,10 @@ import type { LabCommand } from '../../lab/commands'
 import type { LabChannel } from '../../lab/lab'
 import type { Run } from '../../lab/run'
 import type { Random } from '../../sim/random'
-import { harm, write } from '../deeds'
+import { randomFault, randomWrite } from '../deeds'
 
 /** The input channels of a cluster that runs in this process or in a browser's worker. */
-export interface Player {
+export interface InputTarget {
   readonly transport: Pick<Transport, 'send'>
   readonly lab: Pick<LabChannel, 'command' | 'run'>
 }
@@ -15,7 +15,7 @@ export interface Player {
  * Advances time in a random way. Sometimes the cluster runs freely, so that the host's timing
  * determines when the next input arrives.
  */
-async function pass(lab: Player['lab'], random: Random): Promise<void> {
+async function advanceRandomly(lab: InputTarget['lab'], random: Random): Promise<void> {
   const commands: LabCommand[] = [
     { type: 'advance', by: `${1 + random.below(20_000)}ms` },
     { type: 'step', to: random.chance(500) ? 'event' : 'apiWrite' },
@@ -30,15 +30,15 @@ async function pass(lab: Player['lab'], random: Random): Promise<void> {
  * Sends `inputCount` random writes and faults, and returns the recorded run. The run also depends
  * on the host's timing.
  */
-export async function live(
-  { transport, lab }: Player,
+export async function sendRandomInputs(
+  { transport, lab }: InputTarget,
   random: Random,
-  { deeds, masters }: { readonly deeds: number; readonly masters: number },
+  { inputCount, masters }: { readonly inputCount: number; readonly masters: number },
 ): Promise<Run> {
-  for (let n = 0; n < deeds; n++) {
-    if (random.chance(600)) transport.send(write(random))
-    else await lab.command([harm(random, masters)])
-    await pass(lab, random)
+  for (let n = 0; n < inputCount; n++) {
+    if (random.chance(600)) transport.send(randomWrite(random))
+    else await lab.command([randomFault(random, masters)])
+    await advanceRandomly(lab, random)
   }
   await lab.command([{ type: 'speed', speed: 0 }])
   return lab.run()

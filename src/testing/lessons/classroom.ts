@@ -25,7 +25,7 @@ import { emptyTables } from '../../ui/session/session-fixture'
 import { shareStructure } from '../../ui/session/structural-sharing'
 import type { ObjectTable } from '../../ui/session/table'
 import { type Scenario, scenario } from '../scenario/scenario'
-import { retold } from './retold'
+import { normalizeCaptions } from './retold'
 
 const RESOURCES: { readonly [kind in WatchedTable]: ResourceRef } = {
   nodes: NODES,
@@ -46,90 +46,90 @@ const RESOURCES: { readonly [kind in WatchedTable]: ResourceRef } = {
  * The virtual time at which every lesson starts. By then, a container restart is no longer
  * attributed to its machine's boot.
  */
-const BEGIN = seconds(70)
+const LESSON_START = seconds(70)
 interface Options {
   readonly spec?: Partial<ClusterSpec>
   /**
    * The virtual time between two refreshes of the activity log. At 1× speed, the page refreshes ten
    * times a second.
    */
-  readonly every?: Micros
+  readonly interval?: Micros
 }
 
 /**
  * Runs a lesson on a cluster without the page, and collects the captions that the page would show.
  */
-export class Classroom {
-  readonly lab: Scenario
+export class LessonRunner {
+  readonly scenario: Scenario
   readonly log: ActivityLog
   readonly #tables = emptyTables()
-  readonly #every: Micros
+  readonly #interval: Micros
   #state: LabState | undefined
   /** By caption id, the caption's latest text and how it was displayed, including any countdown. */
-  readonly #said = new Map<string, { readonly text: string; readonly said: string }>()
+  readonly #displayedById = new Map<string, { readonly text: string; readonly said: string }>()
 
-  constructor({ spec = {}, every = millis(100) }: Options = {}) {
-    this.lab = scenario(spec)
-    this.lab.boot()
+  constructor({ spec = {}, interval = millis(100) }: Options = {}) {
+    this.scenario = scenario(spec)
+    this.scenario.boot()
     // Start at a fixed time, so that the lesson does not depend on how long the boot took.
-    this.lab.advance(BEGIN - this.lab.now)
-    this.#every = every
+    this.scenario.advance(LESSON_START - this.scenario.now)
+    this.#interval = interval
     this.log = new ActivityLog(this.#tables, () => this.#state)
-    this.log.subscribeNewItems((news) => {
-      for (const item of news) this.#hear(item)
+    this.log.subscribeNewItems((items) => {
+      for (const item of items) this.#recordCaption(item)
     })
     for (const kind of WATCHED_TABLES) {
       const [table, resource] = [this.#tables[kind] as unknown as ObjectTable, RESOURCES[kind]]
-      const put = (object: KubeObject) => table.put(named(object, resource))
-      const onDelete = (object: KubeObject) => table.remove(named(object, resource))
-      this.lab.view(resource).follow({ onAdd: put, onUpdate: put, onDelete })
+      const put = (object: KubeObject) => table.put(withTypeMeta(object, resource))
+      const onDelete = (object: KubeObject) => table.remove(withTypeMeta(object, resource))
+      this.scenario.view(resource).follow({ onAdd: put, onUpdate: put, onDelete })
     }
-    this.#look()
+    this.#refresh()
   }
 
   /** Advances virtual time, refreshing the activity log at each interval. */
-  watch(duration: Micros): void {
-    const end = this.lab.now + duration
-    while (this.lab.now < end) {
-      this.lab.advance(Math.min(this.#every, end - this.lab.now))
-      this.#look()
+  observe(duration: Micros): void {
+    const end = this.scenario.now + duration
+    while (this.scenario.now < end) {
+      this.scenario.advance(Math.min(this.#interval, end - this.scenario.now))
+      this.#refresh()
     }
   }
 
   /** Returns the normalized captions so far, one cause-and-effect sentence per line. */
   transcript(): readonly string[] {
-    const told = this.log
+    const captions = this.log
       .captions()
       .filter(({ namespace, source }) => source === 'story' && !isSystemNamespace(namespace))
-      .map((item) => this.#words(item))
-    return retold(told)
+      .map((item) => this.#displayedText(item))
+    return normalizeCaptions(captions)
   }
 
   /**
    * Records how a caption is displayed. A countdown is kept as first displayed, because it
    * disappears once it has run out.
    */
-  #hear(item: ActivityItem): void {
-    const before = this.#said.get(item.id)
+  #recordCaption(item: ActivityItem): void {
+    const before = this.#displayedById.get(item.id)
     if (before?.text === item.text && before.said !== item.text) return
-    this.#said.set(item.id, { text: item.text, said: textAt(item, this.lab.now) })
+    this.#displayedById.set(item.id, { text: item.text, said: textAt(item, this.scenario.now) })
   }
 
-  #words({ id, text }: ActivityItem): string {
-    return this.#said.get(id)?.said ?? text
+  #displayedText({ id, text }: ActivityItem): string {
+    return this.#displayedById.get(id)?.said ?? text
   }
 
-  #look(): void {
-    const state = { ...this.lab.state, speed: 1, activity: 'playing' } as LabState
+  #refresh(): void {
+    const state = { ...this.scenario.state, speed: 1, activity: 'playing' } as LabState
     this.#state = shareStructure(this.#state, state)
-    const due = WATCHED_TABLES.flatMap((kind) => this.#tables[kind].flush())
-    for (const tell of due) tell()
+    const notifications = WATCHED_TABLES.flatMap((kind) => this.#tables[kind].flush())
+    for (const notify of notifications) notify()
     this.log.sync()
   }
 }
 
 /** Adds `apiVersion` and `kind` to an object, because the items of a list have neither. */
-function named(object: KubeObject, { group, version, kind }: ResourceRef): KubeObject {
+function withTypeMeta(object: KubeObject, { group, version, kind }: ResourceRef): KubeObject {
   if (object.kind) return object
   const apiVersion = group === '' ? version : `${group}/${version}`
   return { ...object, apiVersion, kind }

@@ -1,32 +1,32 @@
 import type { ClusterSpec } from '../../lab/spec'
-import type { Classroom } from './classroom'
+import type { LessonRunner } from './classroom'
 
 /** A script of commands and API requests at fixed virtual times. It runs without the page. */
 export interface Lesson {
   readonly title: string
   readonly spec?: Partial<ClusterSpec>
-  play(room: Classroom): void
+  play(runner: LessonRunner): void
 }
 
 /**
  * Returns the manifest of a workload with one container. `container` holds the container's YAML
  * fields, and `extraSpec` more fields of the workload's spec.
  */
-export function workload(kind: string, name: string, pods: string, more = ''): string {
+export function workload(kind: string, name: string, container: string, extraSpec = ''): string {
   return `
 apiVersion: apps/v1
 kind: ${kind}
 metadata: { name: ${name}, namespace: default }
 spec:
   selector: { matchLabels: { app: ${name} } }
-  ${more}
+  ${extraSpec}
   template:
     metadata: { labels: { app: ${name} } }
-    spec: { containers: [{ name: web, ${pods} }] }
+    spec: { containers: [{ name: web, ${container} }] }
 `
 }
 
 /** Returns a patch that changes the image of a Deployment's `web` container. */
-export function image(name: string): object {
+export function imagePatch(name: string): object {
   return { spec: { template: { spec: { containers: [{ name: 'web', image: name }] } } } }
 }

@@ -1,17 +1,17 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { millis } from '../../sim/time'
-import { Classroom } from './classroom'
+import { LessonRunner } from './classroom'
 import { machineLessons } from './machine-lessons'
 import { workloadLessons } from './workload-lessons'
 
 const file = new URL('./lessons.txt', import.meta.url)
-const records = process.env.KUBARIUM_RECORD === '1'
+const isRecording = process.env.KUBARIUM_RECORD === '1'
 const lessons = [...machineLessons, ...workloadLessons]
-const RULE = '\n\n'
+const SEPARATOR = '\n\n'
 
 function recorded(): ReadonlyMap<string, string> {
-  const parts = readFileSync(file, 'utf8').trimEnd().split(RULE)
+  const parts = readFileSync(file, 'utf8').trimEnd().split(SEPARATOR)
   return new Map(parts.map((part) => [part.slice(2, part.indexOf('\n')), part]))
 }
 
@@ -20,15 +20,15 @@ function recorded(): ReadonlyMap<string, string> {
  * with KUBARIUM_RECORD=1.
  */
 describe('the captions of a lesson', () => {
-  const said: string[] = []
+  const transcripts: string[] = []
   it.each(lessons)('$title', { timeout: 300_000 }, (lesson) => {
-    const room = new Classroom({ spec: lesson.spec, every: millis(500) })
-    lesson.play(room)
-    const text = [`# ${lesson.title}`, ...room.transcript()].join('\n')
-    said.push(text)
-    if (!records) expect(text).toBe(recorded().get(lesson.title))
-    else if (said.length === lessons.length) {
-      writeFileSync(file, `${said.join(RULE)}\n`)
+    const runner = new LessonRunner({ spec: lesson.spec, interval: millis(500) })
+    lesson.play(runner)
+    const text = [`# ${lesson.title}`, ...runner.transcript()].join('\n')
+    transcripts.push(text)
+    if (!isRecording) expect(text).toBe(recorded().get(lesson.title))
+    else if (transcripts.length === lessons.length) {
+      writeFileSync(file, `${transcripts.join(SEPARATOR)}\n`)
     }
   })
 })

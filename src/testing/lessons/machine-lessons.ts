@@ -2,139 +2,139 @@ import { DEPLOYMENTS, NODES, PODS } from '../../api/resources'
 import { minutes, seconds } from '../../sim/time'
 import { webDeployment } from '../scenario/manifest'
 import { nodeOf, podsOf } from '../scenario/questions'
-import { image, type Lesson } from './lesson'
+import { imagePatch, type Lesson } from './lesson'
 
 const failures: Lesson = {
   title: 'What can go wrong, and who repairs it',
-  play(room) {
-    const { lab } = room
-    lab.apply(webDeployment('web', 6, 'nginx:1.27'))
-    room.watch(minutes(1))
-    lab.machine('worker-2').powerOff()
-    room.watch(minutes(7))
-    lab.machine('worker-2').powerOn()
-    room.watch(minutes(2))
-    const leader = lab.expectLeader()
-    lab.machine(leader).powerOff()
-    room.watch(minutes(2))
-    lab.machine(leader).powerOn()
-    room.watch(minutes(2))
-    lab.patch(DEPLOYMENTS, 'default/web', image('nginx:1.99'))
-    room.watch(minutes(4))
-    lab.patch(DEPLOYMENTS, 'default/web', image('nginx:1.27'))
-    room.watch(minutes(2))
+  play(runner) {
+    const { scenario } = runner
+    scenario.apply(webDeployment('web', 6, 'nginx:1.27'))
+    runner.observe(minutes(1))
+    scenario.machine('worker-2').powerOff()
+    runner.observe(minutes(7))
+    scenario.machine('worker-2').powerOn()
+    runner.observe(minutes(2))
+    const leader = scenario.expectLeader()
+    scenario.machine(leader).powerOff()
+    runner.observe(minutes(2))
+    scenario.machine(leader).powerOn()
+    runner.observe(minutes(2))
+    scenario.patch(DEPLOYMENTS, 'default/web', imagePatch('nginx:1.99'))
+    runner.observe(minutes(4))
+    scenario.patch(DEPLOYMENTS, 'default/web', imagePatch('nginx:1.27'))
+    runner.observe(minutes(2))
   },
 }
 
 const machines: Lesson = {
   title: 'Machines that go and come back',
-  play(room) {
-    const { lab } = room
-    lab.apply(webDeployment('web', 6))
-    room.watch(seconds(20))
-    lab.machine('worker-1').powerOff()
-    lab.machine('worker-2').powerOff()
-    room.watch(minutes(7))
-    lab.machine('worker-1').powerOn()
-    lab.machine('worker-2').powerOn()
-    room.watch(minutes(1))
-    lab.machine('worker-1').restart()
-    room.watch(minutes(1))
-    lab.machine('worker-3').crash('containerd')
-    room.watch(minutes(1))
-    lab.machine('lb-1').powerOff()
-    room.watch(minutes(2))
-    lab.machine('lb-1').powerOn()
-    room.watch(minutes(1))
-    for (const id of ['master-1', 'master-2', 'master-3']) lab.machine(id).powerOff()
-    room.watch(minutes(1))
-    for (const id of ['master-1', 'master-2', 'master-3']) lab.machine(id).powerOn()
-    room.watch(minutes(2))
+  play(runner) {
+    const { scenario } = runner
+    scenario.apply(webDeployment('web', 6))
+    runner.observe(seconds(20))
+    scenario.machine('worker-1').powerOff()
+    scenario.machine('worker-2').powerOff()
+    runner.observe(minutes(7))
+    scenario.machine('worker-1').powerOn()
+    scenario.machine('worker-2').powerOn()
+    runner.observe(minutes(1))
+    scenario.machine('worker-1').restart()
+    runner.observe(minutes(1))
+    scenario.machine('worker-3').crash('containerd')
+    runner.observe(minutes(1))
+    scenario.machine('lb-1').powerOff()
+    runner.observe(minutes(2))
+    scenario.machine('lb-1').powerOn()
+    runner.observe(minutes(1))
+    for (const id of ['master-1', 'master-2', 'master-3']) scenario.machine(id).powerOff()
+    runner.observe(minutes(1))
+    for (const id of ['master-1', 'master-2', 'master-3']) scenario.machine(id).powerOn()
+    runner.observe(minutes(2))
   },
 }
 
 const quorum: Lesson = {
   title: 'Lose the quorum and get it back',
-  play(room) {
-    const { lab } = room
-    lab.apply(webDeployment('web', 3))
-    room.watch(seconds(20))
-    lab.machine('master-1').powerOff()
-    room.watch(seconds(30))
-    lab.machine('master-2').powerOff()
-    room.watch(minutes(2))
-    lab.machine('master-1').powerOn()
-    room.watch(minutes(2))
-    lab.machine('master-2').powerOn()
-    room.watch(minutes(1))
+  play(runner) {
+    const { scenario } = runner
+    scenario.apply(webDeployment('web', 3))
+    runner.observe(seconds(20))
+    scenario.machine('master-1').powerOff()
+    runner.observe(seconds(30))
+    scenario.machine('master-2').powerOff()
+    runner.observe(minutes(2))
+    scenario.machine('master-1').powerOn()
+    runner.observe(minutes(2))
+    scenario.machine('master-2').powerOn()
+    runner.observe(minutes(1))
   },
 }
 
 const network: Lesson = {
   title: 'Cut the network',
-  play(room) {
-    const { lab } = room
-    lab.apply(webDeployment('web', 3))
-    room.watch(seconds(20))
-    lab.machine('worker-1').isolate()
-    room.watch(minutes(2))
-    lab.machine('worker-1').reconnect()
-    room.watch(minutes(1))
-    const leader = lab.expectLeader()
-    lab.machine(leader).isolate()
-    room.watch(minutes(1))
-    lab.machine(leader).reconnect()
-    room.watch(minutes(1))
-    lab.machine('worker-3').slowLinks('2s')
-    room.watch(minutes(1))
-    lab.machine('worker-3').reconnect()
-    room.watch(seconds(30))
+  play(runner) {
+    const { scenario } = runner
+    scenario.apply(webDeployment('web', 3))
+    runner.observe(seconds(20))
+    scenario.machine('worker-1').isolate()
+    runner.observe(minutes(2))
+    scenario.machine('worker-1').reconnect()
+    runner.observe(minutes(1))
+    const leader = scenario.expectLeader()
+    scenario.machine(leader).isolate()
+    runner.observe(minutes(1))
+    scenario.machine(leader).reconnect()
+    runner.observe(minutes(1))
+    scenario.machine('worker-3').slowLinks('2s')
+    runner.observe(minutes(1))
+    scenario.machine('worker-3').reconnect()
+    runner.observe(seconds(30))
   },
 }
 
 const drain: Lesson = {
   title: 'Drain a worker under a budget',
-  play(room) {
-    const { lab } = room
-    lab.apply(webDeployment('web', 3))
-    lab.apply(`
+  play(runner) {
+    const { scenario } = runner
+    scenario.apply(webDeployment('web', 3))
+    scenario.apply(`
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata: { name: web, namespace: default }
 spec: { minAvailable: 2, selector: { matchLabels: { app: web } } }
 `)
-    room.watch(seconds(30))
-    const node = nodeOf(podsOf(lab, 'web')[0]!)
-    lab.patch(NODES, node, { spec: { unschedulable: true } })
-    for (const pod of podsOf(lab, 'web').filter((one) => nodeOf(one) === node)) {
+    runner.observe(seconds(30))
+    const node = nodeOf(podsOf(scenario, 'web')[0]!)
+    scenario.patch(NODES, node, { spec: { unschedulable: true } })
+    for (const pod of podsOf(scenario, 'web').filter((one) => nodeOf(one) === node)) {
       const { name, namespace } = pod.metadata
-      lab.answer({
+      scenario.answer({
         method: 'POST',
         path: `/api/v1/namespaces/${namespace}/pods/${name}/eviction`,
         body: { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace } },
       })
-      room.watch(seconds(10))
+      runner.observe(seconds(10))
     }
-    room.watch(minutes(1))
-    lab.patch(NODES, node, { spec: { unschedulable: null } })
-    room.watch(seconds(10))
+    runner.observe(minutes(1))
+    scenario.patch(NODES, node, { spec: { unschedulable: null } })
+    runner.observe(seconds(10))
   },
 }
 
-const alone: Lesson = {
+const barePod: Lesson = {
   title: 'A pod that nothing replaces',
-  play(room) {
-    const { lab } = room
-    lab.apply(`
+  play(runner) {
+    const { scenario } = runner
+    scenario.apply(`
 apiVersion: v1
 kind: Pod
 metadata: { name: alone, namespace: default }
 spec: { containers: [{ name: main, image: 'nginx:1.27' }] }
 `)
-    room.watch(seconds(20))
-    lab.machine(nodeOf(lab.view(PODS).get('default/alone')!)).powerOff()
-    room.watch(minutes(7))
+    runner.observe(seconds(20))
+    scenario.machine(nodeOf(scenario.view(PODS).get('default/alone')!)).powerOff()
+    runner.observe(minutes(7))
   },
 }
 
-export const machineLessons = [failures, machines, quorum, network, drain, alone]
+export const machineLessons = [failures, machines, quorum, network, drain, barePod]

@@ -16,7 +16,7 @@ const dryRun: ApiRequest = {
   body: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'tried' } },
 }
 
-interface Answer {
+interface TimedResponse {
   response?: ApiResponse
   after?: Micros
 }
@@ -31,26 +31,29 @@ function clientInside(c: Scenario): ApiClient {
 }
 
 /** Sends the same request at the same moment through the mirror and over the simulated links. */
-function askTwice(c: Scenario, request: ApiRequest): { looking: Answer; inside: Answer } {
-  const [looking, inside]: Answer[] = [{}, {}]
-  const began = c.now
+function sendBothWays(
+  c: Scenario,
+  request: ApiRequest,
+): { mirrored: TimedResponse; inside: TimedResponse } {
+  const [mirrored, inside]: TimedResponse[] = [{}, {}]
+  const startedAt = c.now
   const { outside } = c.cluster
-  const take = (answer: Answer) => (response: ApiResponse) => {
-    Object.assign(answer, { response, after: c.now - began })
+  const recordIn = (result: TimedResponse) => (response: ApiResponse) => {
+    Object.assign(result, { response, after: c.now - startedAt })
   }
   c.inject('test.inside', () => {
-    outside.env.spawn(clientInside(c).send(request)).onDone(take(inside as Answer))
+    outside.env.spawn(clientInside(c).send(request)).onDone(recordIn(inside as TimedResponse))
   })
-  c.look(() => outside.send(request).onDone(take(looking as Answer)))
+  c.look(() => outside.send(request).onDone(recordIn(mirrored as TimedResponse)))
   c.until(
     'both requests have a response',
-    () => !!looking?.response && !!inside?.response,
+    () => !!mirrored?.response && !!inside?.response,
     minutes(2),
   )
-  return { looking: looking as Answer, inside: inside as Answer }
+  return { mirrored: mirrored as TimedResponse, inside: inside as TimedResponse }
 }
 
-const wordsOf = ({ response }: Answer) => {
+const summaryOf = ({ response }: TimedResponse) => {
   const { message, reason } = (response?.body ?? {}) as Status
   return { status: response?.status, message, reason }
 }
@@ -73,15 +76,15 @@ describe('a read-only request', () => {
     ['etcd is killed', dryRun, (c) => c.machine('master-1').crash('etcd')],
   ])(
     'K21 gets the same response as a client inside the cluster when %s (%o)',
-    (_what, request, harm) => {
+    (_what, request, injectFault) => {
       const c = scenario({ seed: 5, masters: 1, workers: 1 })
       c.boot()
-      harm(c)
+      injectFault(c)
       // An API server caches its etcd health check for one second.
       if (request === health) c.advance(seconds(1))
-      const { looking, inside } = askTwice(c, request)
-      expect(wordsOf(looking)).toEqual(wordsOf(inside))
-      expect(Math.abs((looking.after ?? 0) - (inside.after ?? 0))).toBeLessThan(seconds(7))
+      const { mirrored, inside } = sendBothWays(c, request)
+      expect(summaryOf(mirrored)).toEqual(summaryOf(inside))
+      expect(Math.abs((mirrored.after ?? 0) - (inside.after ?? 0))).toBeLessThan(seconds(7))
     },
   )
 
@@ -97,8 +100,8 @@ describe('a read-only request', () => {
       c.machine('master-2').powerOff()
       c.machine('master-3').powerOff()
       c.advance(seconds(1))
-      const { looking, inside } = askTwice(c, request)
-      expect(wordsOf(looking)).toEqual(wordsOf(inside))
+      const { mirrored, inside } = sendBothWays(c, request)
+      expect(summaryOf(mirrored)).toEqual(summaryOf(inside))
     },
   )
 })

@@ -31,7 +31,7 @@ describe('a read-only request', () => {
   })
 
   it('P11 watch ends immediately when the load balancer is killed, and after a timeout when it is powered off', () => {
-    const ends = (harm: 'crash' | 'powerOff'): { status: number; after: number } => {
+    const watchEndAfter = (fault: 'crash' | 'powerOff'): { status: number; after: number } => {
       const c = scenario({ seed: 8, masters: 1, workers: 1 })
       c.boot()
       let end: ApiResponse | undefined
@@ -45,13 +45,13 @@ describe('a read-only request', () => {
       c.look(() => c.cluster.outside.watch(request, sink))
       c.advance(seconds(1))
       const { now } = c
-      if (harm === 'crash') c.machine('lb-1').crash('load-balancer')
+      if (fault === 'crash') c.machine('lb-1').crash('load-balancer')
       else c.machine('lb-1').powerOff()
       c.until('the watch ends', () => end !== undefined, minutes(2))
       return { status: end?.status ?? -1, after: c.now - now }
     }
-    expect(ends('crash')).toEqual({ status: 0, after: 0 })
-    const silent = ends('powerOff')
+    expect(watchEndAfter('crash')).toEqual({ status: 0, after: 0 })
+    const silent = watchEndAfter('powerOff')
     expect(silent.status).toBe(0)
     expect(silent.after).toBeGreaterThan(seconds(15))
     expect(silent.after).toBeLessThanOrEqual(seconds(46))

@@ -32,7 +32,7 @@ const table = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json'
 const pick = <T>(random: Random, from: readonly T[]): T => from[random.below(from.length)] as T
 
 /** Values from a recent list of pods, so that random requests can refer to things that exist. */
-export interface Known {
+export interface RequestHints {
   /** The listed pods, as `namespace/name`. */
   readonly pods: readonly string[]
   /** The resourceVersion of a recent list. */
@@ -40,7 +40,7 @@ export interface Known {
   readonly continue: string | undefined
 }
 
-function collection(random: Random): string {
+function collectionPath(random: Random): string {
   if (random.chance(150)) return pick(random, clusterScoped)
   const [root, resources] = pick(random, apis)
   const resource = pick(random, resources)
@@ -48,15 +48,15 @@ function collection(random: Random): string {
   return `${root}/namespaces/${pick(random, ['default', 'kube-system', 'nowhere'])}/${resource}`
 }
 
-function pod(random: Random, { pods }: Known): string {
+function randomPodPath(random: Random, { pods }: RequestHints): string {
   const [namespace, name] = (
     pods.length > 0 && random.chance(900) ? pick(random, pods) : 'default/nobody'
   ).split('/')
   return `/api/v1/namespaces/${namespace}/pods/${name}`
 }
 
-function listQuery(random: Random, known: Known): { [name: string]: string } {
-  const { resourceVersion } = known
+function listQuery(random: Random, hints: RequestHints): { [name: string]: string } {
+  const { resourceVersion } = hints
   const queries: { [name: string]: string }[] = [
     {},
     {},
@@ -66,7 +66,7 @@ function listQuery(random: Random, known: Known): { [name: string]: string } {
     { limit: '2' },
     { labelSelector: 'app=web' },
     { fieldSelector: 'metadata.name=web' },
-    known.continue ? { limit: '2', continue: known.continue } : { limit: '1' },
+    hints.continue ? { limit: '2', continue: hints.continue } : { limit: '1' },
     { resourceVersion: String(Number(resourceVersion) + 5) },
   ]
   return pick(random, queries)
@@ -106,7 +106,7 @@ const creations = [
   ],
 ] as const
 
-function dryRun(random: Random, known: Known): ApiRequest {
+function dryRun(random: Random, hints: RequestHints): ApiRequest {
   const query = { dryRun: 'All' }
   const web = '/apis/apps/v1/namespaces/default/deployments/web'
   const merge = 'application/merge-patch+json'
@@ -118,7 +118,7 @@ function dryRun(random: Random, known: Known): ApiRequest {
     spec: { replicas: 4, selector: { matchLabels: { app: 'web' } }, template },
   }
   const eviction = { apiVersion: 'policy/v1', kind: 'Eviction' }
-  const podPath = pod(random, known)
+  const podPath = randomPodPath(random, hints)
   const name = podPath.slice(podPath.lastIndexOf('/') + 1)
   const [path, body] = pick(random, creations)
   const requests: ApiRequest[] = [
@@ -166,37 +166,37 @@ function dryRun(random: Random, known: Known): ApiRequest {
  * Returns a random request that changes nothing and has a single response: a get, a list, a log or
  * a dry run.
  */
-export function randomLook(random: Random, known: Known): ApiRequest {
+export function randomReadOnlyRequest(random: Random, hints: RequestHints): ApiRequest {
   const accept = random.chance(200) ? { accept: table } : {}
   switch (random.below(6)) {
     case 0:
       return { method: 'GET', path: pick(random, paths) }
     case 1:
-      return { method: 'GET', path: pod(random, known), ...accept }
+      return { method: 'GET', path: randomPodPath(random, hints), ...accept }
     case 2:
       return {
         method: 'GET',
-        path: `${pod(random, known)}/log`,
+        path: `${randomPodPath(random, hints)}/log`,
         query: random.chance(300) ? { previous: 'true' } : { tailLines: '3' },
       }
     case 3:
-      return dryRun(random, known)
+      return dryRun(random, hints)
     default:
       return {
         method: 'GET',
-        path: collection(random),
-        query: listQuery(random, known),
+        path: collectionPath(random),
+        query: listQuery(random, hints),
         ...accept,
       }
   }
 }
 
 /** Returns a random streaming request: a watch, or a log with `follow`. */
-export function randomWatch(random: Random, known: Known): ApiRequest {
+export function randomWatch(random: Random, hints: RequestHints): ApiRequest {
   if (random.chance(200)) {
-    return { method: 'GET', path: `${pod(random, known)}/log`, query: { follow: 'true' } }
+    return { method: 'GET', path: `${randomPodPath(random, hints)}/log`, query: { follow: 'true' } }
   }
-  const { resourceVersion } = known
+  const { resourceVersion } = hints
   const queries: { [name: string]: string }[] = [
     {},
     { resourceVersion },
@@ -213,6 +213,6 @@ export function randomWatch(random: Random, known: Known): ApiRequest {
     },
   ]
   const query = pick(random, queries)
-  const path = query.fieldSelector ? '/api/v1/pods' : collection(random)
+  const path = query.fieldSelector ? '/api/v1/pods' : collectionPath(random)
   return { method: 'GET', path, query: { ...query, watch: 'true' } }
 }

@@ -4,7 +4,7 @@ import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { WatchHandle } from '../../client/transport'
 import type { Cluster } from '../../cluster/cluster'
 import type { Random } from '../../sim/random'
-import { type Known, randomLook, randomWatch } from './looks'
+import { type RequestHints, randomReadOnlyRequest, randomWatch } from './looks'
 
 const watchesMax = 12
 
@@ -17,35 +17,43 @@ interface PodList {
  * Sends every kind of read-only request to a cluster at random, and counts the responses and watch
  * events.
  */
-export class Onlooker {
+export class RandomReader {
   readonly #cluster: Cluster
   readonly #random: Random
   readonly #watches: WatchHandle[] = []
-  #known: Known = { pods: [], resourceVersion: '1', continue: undefined }
-  readonly seen = { answers: 0, successes: 0, failures: 0, writes: 0, events: 0, text: 0, ends: 0 }
+  #hints: RequestHints = { pods: [], resourceVersion: '1', continue: undefined }
+  readonly counts = {
+    answers: 0,
+    successes: 0,
+    failures: 0,
+    writes: 0,
+    events: 0,
+    text: 0,
+    ends: 0,
+  }
 
   constructor(cluster: Cluster, random: Random) {
     this.#cluster = cluster
     this.#random = random
   }
 
-  look(): void {
+  sendBurst(): void {
     const random = this.#random
     for (let n = random.below(4); n > 0; n--) {
-      const what = random.below(8)
-      if (what < 2) this.#learn()
-      else if (what < 4) this.#watch()
-      else if (what < 5) this.#leave()
-      else this.#ask(randomLook(random, this.#known), () => {})
+      const roll = random.below(8)
+      if (roll < 2) this.#refreshHints()
+      else if (roll < 4) this.#openWatch()
+      else if (roll < 5) this.#closeWatch()
+      else this.#send(randomReadOnlyRequest(random, this.#hints), () => {})
     }
   }
 
-  #learn(): void {
+  #refreshHints(): void {
     const query = this.#random.chance(500) ? { limit: '3' } : undefined
-    this.#ask({ method: 'GET', path: '/api/v1/pods', query }, ({ status, body }) => {
+    this.#send({ method: 'GET', path: '/api/v1/pods', query }, ({ status, body }) => {
       if (status !== 200) return
       const { metadata, items = [] } = body as unknown as PodList
-      this.#known = {
+      this.#hints = {
         pods: items.map((pod) => `${pod.metadata.namespace}/${pod.metadata.name}`),
         resourceVersion: metadata.resourceVersion,
         continue: metadata.continue,
@@ -53,36 +61,36 @@ export class Onlooker {
     })
   }
 
-  #ask(request: ApiRequest, take: (response: ApiResponse) => void): void {
-    const { seen } = this
+  #send(request: ApiRequest, onResponse: (response: ApiResponse) => void): void {
+    const { counts } = this
     this.#cluster.sim.runReadOnly(() => {
       this.#cluster.outside.send(request).onDone((response) => {
-        seen.answers++
-        if (response.status >= 200 && response.status < 300) seen.successes++
-        if (response.status === 0 || response.status >= 500) seen.failures++
-        if ((response.body as Partial<Status>).message?.includes('a look cannot')) seen.writes++
-        take(response)
+        counts.answers++
+        if (response.status >= 200 && response.status < 300) counts.successes++
+        if (response.status === 0 || response.status >= 500) counts.failures++
+        if ((response.body as Partial<Status>).message?.includes('a look cannot')) counts.writes++
+        onResponse(response)
       })
     })
   }
 
-  #watch(): void {
-    const { seen } = this
-    if (this.#watches.length >= watchesMax) this.#leave()
-    const request = randomWatch(this.#random, this.#known)
+  #openWatch(): void {
+    const { counts } = this
+    if (this.#watches.length >= watchesMax) this.#closeWatch()
+    const request = randomWatch(this.#random, this.#hints)
     this.#cluster.sim.runReadOnly(() => {
       const handle = this.#cluster.outside.watch(request, {
-        onEvent: () => seen.events++,
+        onEvent: () => counts.events++,
         onText: (text) => {
-          seen.text += text.length
+          counts.text += text.length
         },
-        onClose: () => seen.ends++,
+        onClose: () => counts.ends++,
       })
       this.#watches.push(handle)
     })
   }
 
-  #leave(): void {
+  #closeWatch(): void {
     if (this.#watches.length === 0) return
     const [handle] = this.#watches.splice(this.#random.below(this.#watches.length), 1)
     if (handle) this.#cluster.sim.runReadOnly(() => handle.close())

@@ -47,7 +47,7 @@ spec:
 const pods = '/api/v1/namespaces/shop/pods'
 const service = '/api/v1/namespaces/shop/services/web-https'
 
-export async function teach(user: User): Promise<void> {
+export async function runLesson(user: User): Promise<void> {
   await user.command({ type: 'describeImage', image: 'my-app:1.0', ports: [8080] })
   await user.type('kubectl cordon worker-2; kubectl label node worker-1 disk=ssd\r')
   await user.type('kubectl taint node worker-1 class=a:PreferNoSchedule\r')

@@ -8,7 +8,7 @@ import { type Input, type Run, type RunHistory, withoutHistory } from '../../lab
 import { parseRun, serializeRun } from '../../lab/run-file'
 import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../lab/spec'
 import { seconds } from '../../sim/time'
-import { historyFacts, outcomeFacts, teach } from './lesson'
+import { historyFacts, outcomeFacts, runLesson } from './lesson'
 import { User } from './user'
 
 const testdata = path.join(import.meta.dirname, 'testdata')
@@ -20,14 +20,14 @@ async function start(spec: ClusterSpec, past?: RunHistory): Promise<Session> {
   return session
 }
 
-function read(text: string): Run {
+function parse(text: string): Run {
   const parsed = parseRun(text, 'this engine')
   if (!parsed.ok) expect.fail(parsed.error)
   return parsed.run
 }
 
 const stored = (format: number) =>
-  read(fs.readFileSync(path.join(testdata, `run-${format}.json`), 'utf8'))
+  parse(fs.readFileSync(path.join(testdata, `run-${format}.json`), 'utf8'))
 const targetOf = ({ objects, state }: Run) => ({ objects, state, mentions: '' })
 const restore = (run: Run, spec = run.spec) => start(spec, { ...run, restore: targetOf(run) })
 
@@ -52,7 +52,7 @@ const allFacts = { ...outcomeFacts, ...historyFacts }
 
 it('has a recording in the format that this version writes', async () => {
   const session = await start({ ...defaultSpec, ...newClusterDefaults })
-  await teach(new User(session))
+  await runLesson(new User(session))
   const run = await session.run()
   const text = serializeRun({ ...run, engine: 'recorded' })
   const file = path.join(testdata, `run-${JSON.parse(text).format}.json`)
@@ -62,7 +62,7 @@ it('has a recording in the format that this version writes', async () => {
 
   // Restoring on an engine that has another name but behaves the same inserts no wait and repairs
   // nothing.
-  const again = await restore(read(text))
+  const again = await restore(parse(text))
   expect(await again.run()).toMatchObject({ time: run.time, state: run.state })
   again.close()
 })
@@ -77,7 +77,7 @@ describe.each([1, 2])('a run of format %i', (format) => {
   it('is restored completely, and then replays exactly', async () => {
     const session = await restore(stored(format))
     expect(await problemsOf(session)).toEqual(expected)
-    const run = read(serializeRun({ ...(await session.run()), engine: 'this engine' }))
+    const run = parse(serializeRun({ ...(await session.run()), engine: 'this engine' }))
     await expectFacts(session, allFacts)
 
     const again = await start(run.spec, run)
@@ -106,7 +106,7 @@ describe.each([1, 2])('a run of format %i', (format) => {
     const text = fs.readFileSync(path.join(testdata, `run-${format}.json`), 'utf8')
     const [, hash = ''] = /label pod web-(\w+)-/.exec(text) ?? []
     const other = '4'.repeat(hash.length)
-    const run = read(text.replaceAll(hash, other))
+    const run = parse(text.replaceAll(hash, other))
     // One pod name was typed key by key, so its hash must be replaced one input at a time.
     const keys = run.inputs.findIndex((input) => JSON.stringify(input).includes('"bytes":"w"')) + 4
     const inputs = run.inputs.map((input, index): Input => {
@@ -129,8 +129,8 @@ describe.each([1, 2])('a run of format %i', (format) => {
       return [JSON.parse(text.replace('"crashContainer"', '"teleport"'))]
     })
     const session = await restore({ ...run, inputs })
-    const refused = { why: expect.stringContaining('unknown command type "teleport"') }
-    expect(await problemsOf(session)).toMatchObject([refused, ...expected])
+    const rejected = { why: expect.stringContaining('unknown command type "teleport"') }
+    expect(await problemsOf(session)).toMatchObject([rejected, ...expected])
     await expectFacts(session, outcomeFacts)
   })
 })
@@ -167,7 +167,7 @@ describe('the outcome of a run', () => {
 
   it('reports an object that this version rejects, and the command that sent it', async () => {
     const text = fs.readFileSync(path.join(testdata, 'run-2.json'), 'utf8')
-    const session = await restore(read(text.replaceAll('greeting', 'no key')))
+    const session = await restore(parse(text.replaceAll('greeting', 'no key')))
     const invalid = expect.stringContaining('a valid config key must consist of')
     expect(await problemsOf(session)).toEqual(
       expect.arrayContaining([

@@ -6,13 +6,13 @@ import { readDescriptions } from '../../hosts/server/descriptions'
 import { scenario } from '../scenario/scenario'
 import { workstationAt } from './workstation'
 
-const words = process.argv.slice(2)
-const workers = words[0] === '--workers' ? Number(words.splice(0, 2)[1]) : 1
+const args = process.argv.slice(2)
+const workers = args[0] === '--workers' ? Number(args.splice(0, 2)[1]) : 1
 readDescriptions()
 const lab = scenario({ workers })
 lab.boot()
 const { type } = workstationAt(lab)
-for (const line of words) {
+for (const line of args) {
   process.stdout.write(`$ ${line}\n`)
   if (line.startsWith('@')) {
     lab.advance(Number(parseGoDuration(line.slice(1))))

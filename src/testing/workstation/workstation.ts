@@ -3,8 +3,8 @@ import { millis, seconds } from '../../sim/time'
 import type { Scenario } from '../scenario/scenario'
 
 /** How long a command line may run, in virtual time. */
-const patience = seconds(600)
-const lookEvery = millis(10)
+const lineTimeout = seconds(600)
+const pollInterval = millis(10)
 
 /**
  * A user at the cluster's workstation. `type` runs a command line, advancing time until the shell
@@ -13,17 +13,17 @@ const lookEvery = millis(10)
 export function workstationAt({ cluster }: Scenario): { type(line: string): TypedLineResult } {
   return {
     type(line) {
-      let answer: ReturnType<typeof cluster.type> = 'nothing was typed'
+      let result: ReturnType<typeof cluster.type> = 'nothing was typed'
       cluster.sim.inject('workstation.type', () => {
-        answer = cluster.type({ session: 'test', line })
+        result = cluster.type({ session: 'test', line })
       })
-      const typed = answer as ReturnType<typeof cluster.type>
+      const typed = result as ReturnType<typeof cluster.type>
       if (typeof typed === 'string') throw new Error(typed)
-      const until = cluster.sim.now + patience
+      const deadline = cluster.sim.now + lineTimeout
       while (!typed.value) {
-        if (cluster.sim.now > until)
+        if (cluster.sim.now > deadline)
           throw new Error(`the shell prompt did not return after: ${line}`)
-        cluster.sim.runUntil(cluster.sim.now + lookEvery)
+        cluster.sim.runUntil(cluster.sim.now + pollInterval)
       }
       return typed.value
     },

@@ -45,7 +45,7 @@ describe('every image in the catalogue', () => {
       const { image } = found
       expect(image.guess).toBeUndefined()
       const c = new ImageComputer(image, programs)
-      const started = c.boot(undefined, { variables, patience: seconds(40) })
+      const started = c.boot(undefined, { variables, timeout: seconds(40) })
       const output = started.stdout + started.stderr
       // haproxy fails without a configuration file, and mongo-express fails without a MongoDB
       // server.

@@ -47,7 +47,7 @@ it('runs a script with its interpreter', () => {
   const files = computer.computer.files.for({ uid: 0, gid: 0 })
   files.write('/home/greet', '#!/bin/echo hi\nrest\n')
   files.changeMode('/home/greet', 0o755)
-  expect(computer.run(['./greet', 'you'], { folder: '/home' }).stdout).toBe('hi ./greet you\n')
+  expect(computer.run(['./greet', 'you'], { directory: '/home' }).stdout).toBe('hi ./greet you\n')
 })
 
 it('throttles a program that runs for long without waiting', () => {
@@ -79,9 +79,9 @@ it('throttles a program that runs for long without waiting', () => {
       },
     },
   )
-  expect(counting.run(['spin'], { patience: minutes(10) }).code).toBeUndefined()
+  expect(counting.run(['spin'], { timeout: minutes(10) }).code).toBeUndefined()
   expect(rounds).toBeLessThan(10_000_000)
-  expect(counting.run(['begin'], { patience: minutes(10) }).code).toBeUndefined()
+  expect(counting.run(['begin'], { timeout: minutes(10) }).code).toBeUndefined()
   expect(children).toBeLessThan(50_000)
 })
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { decodeBase64, encodeBase64 } from '../../../api/machinery/base64'
 import { CERTIFICATESIGNINGREQUESTS as REQUESTS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
-import { lab } from '../../../testing/controller-lab'
+import { controllerFixture } from '../../../testing/controller-lab'
 
 /** A certificate request, created with `openssl req -new -key ec.key -subj "/CN=anna/O=devs"`. */
 const pem = `-----BEGIN CERTIFICATE REQUEST-----
@@ -15,7 +15,7 @@ nIxLXmK6eaOtZvkT0C9ygTy5FRkcSQCl3S2Hx/E=
 -----END CERTIFICATE REQUEST-----`
 
 function createRequest(signerName: string, request = pem) {
-  const c = lab()
+  const c = controllerFixture()
   const metadata = { name: 'anna' }
   const usages = ['client auth']
   const spec = { request: encodeBase64(request), signerName, usages, expirationSeconds: 86_400 }

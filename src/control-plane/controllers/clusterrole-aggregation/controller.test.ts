@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { CLUSTERROLES } from '../../../api/resources'
-import { lab } from '../../../testing/controller-lab'
+import { controllerFixture } from '../../../testing/controller-lab'
 
 it('fills an aggregated ClusterRole with the rules of the roles that it selects', () => {
-  const c = lab()
+  const c = controllerFixture()
   const labels = { 'example.com/aggregate': 'true' }
   const rule = (resource: string) => ({ apiGroups: [''], resources: [resource], verbs: ['get'] })
   const create = (name: string, more: object) =>

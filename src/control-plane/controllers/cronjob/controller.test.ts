@@ -2,22 +2,22 @@ import { describe, expect, it } from 'vitest'
 import { formatTime } from '../../../api/machinery/time'
 import { CRONJOBS, JOBS } from '../../../api/resources'
 import { minutes, seconds } from '../../../sim/time'
-import { type Lab, lab } from '../../../testing/controller-lab'
+import { type ControllerFixture, controllerFixture } from '../../../testing/controller-lab'
 
 const jobTemplate = (image: string) => ({
   spec: { template: { spec: { restartPolicy: 'Never', containers: [{ name: 'c', image }] } } },
 })
-const scheduledTimes = (c: Lab) =>
+const scheduledTimes = (c: ControllerFixture) =>
   c.list(JOBS).map(({ metadata }) => formatTime(Number(metadata.name.split('-')[1]) * minutes(1)))
 /** Advances the clock to the next multiple of ten minutes, plus `offsetSeconds`. */
-function advanceToTenMinuteMark(c: Lab, offsetSeconds: number): void {
+function advanceToTenMinuteMark(c: ControllerFixture, offsetSeconds: number): void {
   const remaining = minutes(10) - (c.wall() % minutes(10))
   c.advance(remaining + seconds(offsetSeconds))
 }
 
 describe('CronJob (CM7)', () => {
   it('does not backfill start times from before a schedule change', () => {
-    const c = lab()
+    const c = controllerFixture()
     advanceToTenMinuteMark(c, -120)
     c.create(CRONJOBS, 'c', { schedule: '0 0 1 1 *', jobTemplate: jobTemplate('true') })
     advanceToTenMinuteMark(c, 300)
@@ -29,7 +29,7 @@ describe('CronJob (CM7)', () => {
   })
 
   it('starts Jobs according to its time zone', () => {
-    const c = lab()
+    const c = controllerFixture()
     advanceToTenMinuteMark(c, 1)
     const now = new Date(c.wall() / 1000 + 60_000)
     const time = now.toLocaleTimeString('en-GB', { timeZone: 'Asia/Kathmandu' })
@@ -45,7 +45,7 @@ describe('CronJob (CM7)', () => {
   })
 
   it('records an event for an owned Job that the controller did not create', () => {
-    const c = lab()
+    const c = controllerFixture()
     c.create(CRONJOBS, 'c', { schedule: '0 0 1 1 *', jobTemplate: jobTemplate('sleep') })
     const { uid } = c.get(CRONJOBS, 'c').metadata
     const owner = { apiVersion: 'batch/v1', kind: 'CronJob', name: 'c', uid, controller: true }

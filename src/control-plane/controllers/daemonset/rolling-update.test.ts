@@ -3,7 +3,7 @@ import type { ControllerRevision, DaemonSet } from '../../../api/generated/apps-
 import type { Node, Pod, PodSpec } from '../../../api/generated/core-v1'
 import { CONTROLLERREVISIONS, DAEMONSETS, PODS, RESOURCEQUOTAS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
-import { lab } from '../../../testing/controller-lab'
+import { controllerFixture } from '../../../testing/controller-lab'
 import { type DaemonView, daemonStatus, hashLabel, isSettled, planPlacement } from './plan'
 import { planRollingUpdate } from './rolling-update'
 import { SettledNodeTracker } from './settled-nodes'
@@ -107,7 +107,7 @@ it('gives the same plans and status whether or not settled nodes are skipped', (
 })
 
 it('keeps each old pod until the new pod on its node is ready', () => {
-  const c = lab()
+  const c = controllerFixture()
   const labels = { app: 'x' }
   const template = { metadata: { labels }, spec: { containers: [{ name: 'c', image: 'a:1' }] } }
   const rollingUpdate = { maxSurge: 1, maxUnavailable: 0 }
@@ -130,7 +130,7 @@ it('keeps each old pod until the new pod on its node is ready', () => {
 })
 
 it('updates observedGeneration even if the API server rejects new pods', () => {
-  const c = lab()
+  const c = controllerFixture()
   const labels = { app: 'x' }
   const template = { metadata: { labels }, spec: { containers: [{ name: 'c', image: 'a:1' }] } }
   c.create(DAEMONSETS, 'd', { selector: { matchLabels: labels }, template })

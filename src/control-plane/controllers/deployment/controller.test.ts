@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { DEPLOYMENTS, REPLICASETS } from '../../../api/resources'
-import { lab } from '../../../testing/controller-lab'
+import { controllerFixture } from '../../../testing/controller-lab'
 
 it("truncates a long Deployment name so that the ReplicaSet's name is valid", () => {
-  const c = lab()
+  const c = controllerFixture()
   const name = 'n'.repeat(250)
   const labels = { app: 'x' }
   const template = { metadata: { labels }, spec: { containers: [{ name: 'c', image: 'a' }] } }

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest'
 import { DAEMONSETS, PODDISRUPTIONBUDGETS, PODS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
-import { lab } from '../../../testing/controller-lab'
+import { controllerFixture } from '../../../testing/controller-lab'
 
 const containers = [{ name: 'c', image: 'sleep' }]
 const selector = { matchLabels: { app: 'x' } }
 
 it('warns about unmanaged pods, and allows no disruptions (CM10)', () => {
-  const c = lab()
+  const c = controllerFixture()
   const metadata = { name: 'p', namespace: 'default', labels: { app: 'x' } }
   c.runTask(c.client.create(PODS, { metadata, spec: { containers } }))
   c.create(PODDISRUPTIONBUDGETS, 'b', { maxUnavailable: 1, selector })
@@ -22,7 +22,7 @@ it('warns about unmanaged pods, and allows no disruptions (CM10)', () => {
 })
 
 it("reports SyncFailed when the pods' controller has no scale subresource", () => {
-  const c = lab()
+  const c = controllerFixture()
   const template = { metadata: { labels: { app: 'x' } }, spec: { containers } }
   c.create(DAEMONSETS, 'd', { selector, template })
   c.create(PODDISRUPTIONBUDGETS, 'b', { maxUnavailable: 1, selector })
@@ -35,7 +35,7 @@ it("reports SyncFailed when the pods' controller has no scale subresource", () =
 })
 
 it('resets a stale DisruptionTarget condition when the pod is not deleted', () => {
-  const c = lab()
+  const c = controllerFixture()
   c.create(PODS, 'p', { containers })
   c.until(() => c.get(PODS, 'p').status?.phase === 'Running')
   const lastTransitionTime = new Date(c.wall() / 1000).toISOString().replace(/\.\d+/, '')

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { ENDPOINTS, ENDPOINTSLICES, SERVICES } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
-import { lab } from '../../../testing/controller-lab'
+import { controllerFixture } from '../../../testing/controller-lab'
 
 it('mirrors custom Endpoints, and deletes the slices when the Service is deleted (CM9)', () => {
-  const c = lab()
+  const c = controllerFixture()
   c.create(SERVICES, 'db', { ports: [{ port: 5432 }] })
   const metadata = { name: 'db', namespace: 'default', labels: { made: 'by-hand' } }
   const subsets = [

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest'
 import { CLUSTERROLES, CONFIGMAPS, EVENTS, NAMESPACES } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
-import { lab } from '../../../testing/controller-lab'
+import { controllerFixture } from '../../../testing/controller-lab'
 
 const ownedBy = (name: string, uid: string | undefined) => ({
   ownerReferences: [{ apiVersion: 'v1', kind: 'ConfigMap', name, uid }],
 })
 
 it('deletes an object whose owner is in another namespace, and records an event (CM8)', () => {
-  const c = lab()
+  const c = controllerFixture()
   c.runTask(c.client.create(NAMESPACES, { metadata: { name: 'other' } }))
   const created = c.runTask(
     c.client.create(CONFIGMAPS, { metadata: { name: 'a', namespace: 'other' } }),
@@ -24,7 +24,7 @@ it('deletes an object whose owner is in another namespace, and records an event 
 })
 
 it('keeps a cluster-scoped object when its namespaced owner is deleted (CM8)', () => {
-  const c = lab()
+  const c = controllerFixture()
   c.create(CONFIGMAPS, 'a', {})
   const { uid } = c.get(CONFIGMAPS, 'a').metadata
   c.runTask(c.client.create(CLUSTERROLES, { metadata: { name: 'b', ...ownedBy('a', uid) } }))

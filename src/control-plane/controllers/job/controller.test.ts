@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest'
 import type { Job } from '../../../api/generated/batch-v1'
 import { JOBS, PODS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
-import { type Lab, lab } from '../../../testing/controller-lab'
+import { type ControllerFixture, controllerFixture } from '../../../testing/controller-lab'
 
 const template = (image: string) => ({
   spec: { restartPolicy: 'Never', containers: [{ name: 'c', image }] },
 })
 const typesOf = (job: Job) => job.status.conditions?.map(({ type }) => type)
 
-function runToFinish(c: Lab, spec: object): Job {
+function runToFinish(c: ControllerFixture, spec: object): Job {
   c.create(JOBS, 'j', spec)
   const isFinished = () =>
     typesOf(c.get(JOBS, 'j'))?.some((type) => /^(Complete|Failed)$/.test(type))
@@ -19,7 +19,7 @@ function runToFinish(c: Lab, spec: object): Job {
 
 describe('Job (CM6)', () => {
   it('sets SuccessCriteriaMet before Complete', () => {
-    const c = lab()
+    const c = controllerFixture()
     expect(typesOf(runToFinish(c, { template: template('true') }))).toEqual([
       'SuccessCriteriaMet',
       'Complete',
@@ -27,7 +27,7 @@ describe('Job (CM6)', () => {
   })
 
   it('fails immediately on an exit code that matches a FailJob rule', () => {
-    const c = lab()
+    const c = controllerFixture()
     const onExitCodes = { containerName: 'c', operator: 'In', values: [42] }
     const podFailurePolicy = { rules: [{ action: 'FailJob', onExitCodes }] }
     const job = runToFinish(c, { backoffLimit: 4, podFailurePolicy, template: template('exit:42') })
@@ -40,7 +40,7 @@ describe('Job (CM6)', () => {
   })
 
   it('continues with the other indexes when one exceeds backoffLimitPerIndex', () => {
-    const c = lab()
+    const c = controllerFixture()
     const job = runToFinish(c, {
       completions: 4,
       parallelism: 2,
@@ -53,7 +53,7 @@ describe('Job (CM6)', () => {
   })
 
   it('completes when the success policy is met, and stops the other indexes', () => {
-    const c = lab()
+    const c = controllerFixture()
     const job = runToFinish(c, {
       completions: 3,
       parallelism: 3,
@@ -67,7 +67,7 @@ describe('Job (CM6)', () => {
   })
 
   it('counts the failures of all its pods against backoffLimit', () => {
-    const c = lab()
+    const c = controllerFixture()
     const spec = { parallelism: 2, completions: 2, backoffLimit: 3, template: template('false') }
     const job = runToFinish(c, spec)
     expect(job.status.failed).toBe(4)
@@ -75,7 +75,7 @@ describe('Job (CM6)', () => {
   })
 
   it('adopts a pod whose owner reference was removed', () => {
-    const c = lab()
+    const c = controllerFixture()
     c.create(JOBS, 'j', { template: template('sleep') })
     c.until(() => c.list(PODS)[0]?.status?.phase === 'Running')
     const { name } = (c.list(PODS)[0] as { metadata: { name: string } }).metadata

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { NODES } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
-import { lab } from '../../../testing/controller-lab'
+import { controllerFixture } from '../../../testing/controller-lab'
 
 it('adds the NoSchedule and NoExecute taints to an unreachable node within one second of each other', () => {
-  const c = lab()
+  const c = controllerFixture()
   c.nodes.unresponsive.add('node-2')
   c.advance(seconds(30))
   const taints = () => {

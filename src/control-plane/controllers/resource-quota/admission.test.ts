@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest'
 import { DEPLOYMENTS, PODS, RESOURCEQUOTAS, SERVICES } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
-import { type Lab, lab } from '../../../testing/controller-lab'
+import { type ControllerFixture, controllerFixture } from '../../../testing/controller-lab'
 
 const containers = [{ name: 'c', image: 'sleep' }]
-const used = (c: Lab) => c.get(RESOURCEQUOTAS, 'q').status?.used
+const used = (c: ControllerFixture) => c.get(RESOURCEQUOTAS, 'q').status?.used
 
 it('rejects a pod that exceeds a quota, and reports the usage', () => {
-  const c = lab()
+  const c = controllerFixture()
   c.create(RESOURCEQUOTAS, 'q', { hard: { pods: '1' } })
   c.until(() => used(c) !== undefined)
   c.create(PODS, 'first', { containers })
@@ -18,7 +18,7 @@ it('rejects a pod that exceeds a quota, and reports the usage', () => {
 })
 
 it('requires containers to specify the resources that a quota limits', () => {
-  const c = lab()
+  const c = controllerFixture()
   c.create(RESOURCEQUOTAS, 'q', { hard: { 'requests.cpu': '1', 'limits.memory': '1Gi' } })
   c.until(() => used(c) !== undefined)
   expect(() => c.create(PODS, 'p', { containers })).toThrow(
@@ -27,7 +27,7 @@ it('requires containers to specify the resources that a quota limits', () => {
 })
 
 it('enforces a quota under concurrent creates, and on updates', () => {
-  const c = lab()
+  const c = controllerFixture()
   c.create(RESOURCEQUOTAS, 'q', { hard: { pods: '100', 'services.nodeports': '1' } })
   c.until(() => used(c) !== undefined)
   const labels = { app: 'x' }

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { CONFIGMAPS, PODS, RESOURCEQUOTAS } from '../../../api/resources'
-import { lab } from '../../../testing/controller-lab'
+import { controllerFixture } from '../../../testing/controller-lab'
 
 it("counts a namespace's usage, and lowers it when a pod is deleted", () => {
-  const c = lab()
+  const c = controllerFixture()
   const resources = { requests: { cpu: '100m' } }
   const run = (name: string, image: string) =>
     c.create(PODS, name, { restartPolicy: 'Never', containers: [{ name: 'c', image, resources }] })

@@ -1,12 +1,13 @@
 import { expect, it } from 'vitest'
 import { PERSISTENTVOLUMECLAIMS, PODS, STATEFULSETS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
-import { type Lab, lab } from '../../../testing/controller-lab'
+import { type ControllerFixture, controllerFixture } from '../../../testing/controller-lab'
 
 const labels = { app: 's' }
-const names = (c: Lab) => c.list(PERSISTENTVOLUMECLAIMS).map(({ metadata }) => metadata.name)
+const names = (c: ControllerFixture) =>
+  c.list(PERSISTENTVOLUMECLAIMS).map(({ metadata }) => metadata.name)
 
-function create(c: Lab, policy: object, image = 'sleep'): void {
+function create(c: ControllerFixture, policy: object, image = 'sleep'): void {
   c.create(STATEFULSETS, 's', {
     replicas: 2,
     serviceName: 's',
@@ -23,19 +24,19 @@ function create(c: Lab, policy: object, image = 'sleep'): void {
   })
   c.until(() => c.get(STATEFULSETS, 's').status.readyReplicas === 2 || image !== 'sleep')
 }
-const remove = (c: Lab) => {
+const remove = (c: ControllerFixture) => {
   const options = { propagationPolicy: 'Background' } as const
   c.runTask(c.client.delete(STATEFULSETS, { namespace: 'default', name: 's' }, options))
 }
 
 it('retains PVCs, or deletes them with the StatefulSet or a pod, according to the retention policy (CM4)', () => {
-  const retaining = lab()
+  const retaining = controllerFixture()
   create(retaining, { whenScaled: 'Retain', whenDeleted: 'Retain' })
   remove(retaining)
   retaining.advance(seconds(30))
   expect(names(retaining)).toEqual(['data-s-0', 'data-s-1'])
 
-  const c = lab()
+  const c = controllerFixture()
   create(c, { whenScaled: 'Delete', whenDeleted: 'Delete' })
   c.patch(STATEFULSETS, 's', { replicas: 1 })
   c.until(() => names(c).length === 1)
@@ -47,7 +48,7 @@ it('retains PVCs, or deletes them with the StatefulSet or a pod, according to th
 })
 
 it('replaces a failed pod without a Recreating event', () => {
-  const c = lab()
+  const c = controllerFixture()
   create(c, {}, 'exit:1')
   c.until(() => c.events('s').some((text) => text.includes('Delete Pod s-0')))
   expect(c.events('s').some((text) => text.includes('Recreating'))).toBe(false)

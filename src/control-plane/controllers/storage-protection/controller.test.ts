@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest'
 import { NAMESPACES, PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, PODS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
-import { type Lab, lab } from '../../../testing/controller-lab'
+import { type ControllerFixture, controllerFixture } from '../../../testing/controller-lab'
 
 const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
-const remove = (c: Lab, name: string) =>
+const remove = (c: ControllerFixture, name: string) =>
   c.runTask(c.client.delete(PERSISTENTVOLUMECLAIMS, { namespace: 'default', name }))
 
 it('deletes an unused PVC immediately, and a used PVC after its last pod', () => {
-  const c = lab()
+  const c = controllerFixture()
   c.create(PERSISTENTVOLUMECLAIMS, 'spare', claim)
   c.create(PERSISTENTVOLUMECLAIMS, 'used', claim)
   const volumes = [{ name: 'v', persistentVolumeClaim: { claimName: 'used' } }]
@@ -28,7 +28,7 @@ it('deletes an unused PVC immediately, and a used PVC after its last pod', () =>
 })
 
 it('does not block the deletion of a namespace', () => {
-  const c = lab()
+  const c = controllerFixture()
   c.runTask(c.client.create(NAMESPACES, { metadata: { name: 'n' } }))
   const metadata = { name: 'c', namespace: 'n' }
   c.runTask(c.client.create(PERSISTENTVOLUMECLAIMS, { metadata, spec: claim }))
@@ -37,7 +37,7 @@ it('does not block the deletion of a namespace', () => {
 })
 
 it('deletes a PersistentVolume that is not bound', () => {
-  const c = lab()
+  const c = controllerFixture()
   const spec = {
     accessModes: ['ReadWriteOnce'],
     capacity: { storage: '1Gi' },

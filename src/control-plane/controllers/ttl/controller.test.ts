@@ -1,11 +1,11 @@
 import { it } from 'vitest'
 import { NODES } from '../../../api/resources'
-import { lab } from '../../../testing/controller-lab'
+import { controllerFixture } from '../../../testing/controller-lab'
 
 const annotation = 'node.alpha.kubernetes.io/ttl'
 
 it('sets the TTL annotation on nodes', () => {
-  const c = lab()
+  const c = controllerFixture()
   const ttl = () => {
     const node = c.runTask(c.client.get(NODES, { name: 'node-1' }))
     return node.ok && node.value.metadata.annotations?.[annotation]
@@ -14,7 +14,7 @@ it('sets the TTL annotation on nodes', () => {
 })
 
 it('restores the TTL annotation after it is removed', () => {
-  const c = lab()
+  const c = controllerFixture()
   const node = () => {
     const found = c.runTask(c.client.get(NODES, { name: 'node-1' }))
     return found.ok ? found.value.metadata : undefined

@@ -83,7 +83,7 @@ describe('agnhost', () => {
   it('logs-generator prints the requested number of log lines', () => {
     const result = newComputer().boot(
       ['logs-generator', '--log-lines-total=5', '--run-duration', '4s'],
-      { patience: seconds(9) },
+      { timeout: seconds(9) },
     )
     expect(
       result.stderr.match(/\] \d (GET|PUT|POST) \/api\/v1\/namespaces\/\S+ \d{3}\n/g),

@@ -144,7 +144,7 @@ describe('nginx', () => {
   it('exits if its port stays in use', () => {
     const network = new LocalNetwork()
     network.listen(80, 99, { name: 'other' })
-    const nginx = computerOf('1.27', {}, network).boot(undefined, { patience: seconds(4) })
+    const nginx = computerOf('1.27', {}, network).boot(undefined, { timeout: seconds(4) })
     expect(nginx.stderr).toMatch(/bind\(\) to 0.0.0.0:80 failed \(98: Address already in use\)/)
     expect(nginx.stderr).toMatch(/still could not bind\(\)\n$/)
     expect(nginx.code).toBe(1)

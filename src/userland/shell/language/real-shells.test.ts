@@ -89,11 +89,11 @@ function runSimulated(name: Name, script: string, transcript: Transcript): strin
   const shell = name === 'ash' ? 'sh' : name
   if (transcript === 'lines.txt') {
     return formatResult(
-      testComputer.run([shell, '-c', script], { folder: workDirectory, variables }),
+      testComputer.run([shell, '-c', script], { directory: workDirectory, variables }),
     )
   }
   testComputer.computer.files.for(root).write('/work/x.sh', `${script}\n`)
-  return formatResult(testComputer.run([shell, 'x.sh'], { folder: workDirectory, variables }))
+  return formatResult(testComputer.run([shell, 'x.sh'], { directory: workDirectory, variables }))
 }
 
 function runReal(name: Name, script: string, transcript: Transcript): string {

@@ -132,7 +132,7 @@ it.each(signalled)('%s: reacts correctly to SIGTERM', (script, stdout, code) => 
   const testComputer = new TestComputer(Object.fromEntries(files), programs)
   const { processes, sleep } = testComputer.computer
   sleep(seconds(3)).onDone(() => processes.find(1)?.signal('TERM'))
-  const result = testComputer.run(['sh', '-c', script], { patience: seconds(20) })
+  const result = testComputer.run(['sh', '-c', script], { timeout: seconds(20) })
   expect([result.stdout, result.code]).toEqual([stdout, code])
 })
 

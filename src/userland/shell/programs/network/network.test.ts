@@ -37,7 +37,7 @@ function newComputer(stylePrefix = '') {
  * code.
  */
 function runCommand(line: string, stylePrefix = '', input = '') {
-  const result = newComputer(stylePrefix).run(line.split(' '), { input, patience: seconds(200) })
+  const result = newComputer(stylePrefix).run(line.split(' '), { input, timeout: seconds(200) })
   return [result.stdout, result.stderr, result.code]
 }
 

@@ -89,7 +89,7 @@ function ours(computer: TestComputer, line: string): string {
   const own = computer.computer.files.for(root)
   for (const [name, text] of Object.entries(files)) own.write(`/work/${name}`, text)
   const { words, input } = wordsOf(line)
-  return written(computer.run(words, { input, folder: '/work', variables: { LC_ALL: 'C' } }))
+  return written(computer.run(words, { input, directory: '/work', variables: { LC_ALL: 'C' } }))
 }
 
 function theirs(line: string, style: Style): string | undefined {

@@ -24,7 +24,7 @@ function run(line: string) {
     { ...Object.fromEntries(files), 'work/a': 'one\n', 'dev/null': empty },
     programs,
   )
-  return computer.run(['sh', '-c', line], { folder: '/work', patience: seconds(60) })
+  return computer.run(['sh', '-c', line], { directory: '/work', timeout: seconds(60) })
 }
 
 it.each([
@@ -83,5 +83,5 @@ it.each([
   const files = { [`bin/${args[0]}`]: newProgram(`gnu/${args[0]}`), 'work/a': 'one\n' }
   const long = `${'a'.repeat(30_000)}b\n`
   const computer = new TestComputer({ ...files, 'work/long': long }, programs)
-  expect(computer.run(args, { patience: seconds(1) }).code).not.toBe(0)
+  expect(computer.run(args, { timeout: seconds(1) }).code).not.toBe(0)
 })
