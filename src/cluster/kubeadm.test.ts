@@ -5,7 +5,7 @@ import { type Scenario, scenario } from '../testing/scenario/scenario'
 const configuration = '/api/v1/namespaces/kube-system/configmaps/kubeadm-config'
 const dnsServicePath = '/api/v1/namespaces/kube-system/services/kube-dns'
 
-const has = (c: Scenario, path: string) => c.answer({ method: 'GET', path }).status === 200
+const has = (c: Scenario, path: string) => c.sendRaw({ method: 'GET', path }).status === 200
 
 /** Waits until kubeadm has exited on the first master, and fails the test if it never does. */
 function awaitSetUp(c: Scenario): void {
@@ -17,7 +17,7 @@ it("kubeadm runs only once: a restart doesn't recreate deleted objects", () => {
   const c = scenario({ masters: 1, workers: 1 })
   c.boot()
   awaitSetUp(c)
-  c.answer({ method: 'DELETE', path: configuration })
+  c.sendRaw({ method: 'DELETE', path: configuration })
   c.machine('master-1').restart()
   c.advance(minutes(1))
   awaitSetUp(c)

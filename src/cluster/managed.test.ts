@@ -6,7 +6,7 @@ import { workstationAt } from '../testing/workstation/workstation'
 const managed = { workers: 1, hosted: true, provider: 'cloud', managed: 'gke' } as const
 
 const versionOf = (c: Scenario) => {
-  const { body } = c.answer({ method: 'GET', path: '/version' })
+  const { body } = c.sendRaw({ method: 'GET', path: '/version' })
   return (body as { readonly gitVersion?: string }).gitVersion
 }
 

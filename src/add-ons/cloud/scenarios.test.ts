@@ -50,10 +50,10 @@ it("a load balancer's health check moves traffic away from a lost worker", () =>
   const podNodes = nodesOfPods(c)
   expect(podNodes.length).toBe(2)
   const url = `http://${addressOf(c)}`
-  expect(c.answerers(url, 20, 'internet').size).toBe(2)
+  expect(c.responsesByPod(url, 20, 'internet').size).toBe(2)
   c.machine(podNodes[0] as string).powerOff('abrupt')
   c.until('the lost node is unhealthy', () => healthy(c).join() === podNodes[1], seconds(40))
-  expect(c.answerers(url, 10, 'internet').size).toBe(1)
+  expect(c.responsesByPod(url, 10, 'internet').size).toBe(1)
 })
 
 it('no load balancer leaks when the cloud-controller-manager crashes while creating it', () => {

@@ -117,7 +117,7 @@ export class Suite {
 
   log(name: string, container?: string, query: { readonly [name: string]: string } = {}): string {
     const path = this.path('pods', `${name}/log`)
-    const { body } = this.c.answer({
+    const { body } = this.c.sendRaw({
       method: 'GET',
       path,
       query: { ...query, ...(container ? { container } : {}) },
@@ -126,7 +126,7 @@ export class Suite {
   }
 
   send(request: ApiRequest): ApiResponse {
-    return this.c.answer(request)
+    return this.c.sendRaw(request)
   }
 
   /**

@@ -13,7 +13,7 @@ export const firstSteps: Promises = {
     )
     const names = me.served('web', 3)
     early()
-    expect(new Set(c.answerers('http://web.default/', 30).keys())).toEqual(
+    expect(new Set(c.responsesByPod('http://web.default/', 30).keys())).toEqual(
       new Set(names.map((name) => `default/${name}`)),
     )
     expect(me.page('http://web.default/')).toContain('<h1>Welcome to nginx!</h1>')
@@ -98,7 +98,7 @@ export const firstSteps: Promises = {
       me.served('crowd', from)
       await me.change(`replicas: ${from}`, `replicas: ${to}`)
       const names = me.served('crowd', to)
-      const answered = [...me.c.answerers('http://crowd.default/', to * 12).keys()].sort()
+      const answered = [...me.c.responsesByPod('http://crowd.default/', to * 12).keys()].sort()
       expect(answered).toEqual(names.map((name) => `default/${name}`).toSorted())
     }
     expect(me.ready('crowd', 1).map(nameOf)).toHaveLength(1)

@@ -98,7 +98,7 @@ export const healing: Promises = {
     me.until('it has left', () => !me.endpoints('polite').includes(victim!), seconds(1))
     me.wait(seconds(1))
     while (me.c.now - began < seconds(14)) {
-      const answered = [...me.c.answerers('http://polite.default/', 5).keys()]
+      const answered = [...me.c.responsesByPod('http://polite.default/', 5).keys()]
       expect(answered).not.toContain(`default/${victim}`)
       // Whoever is connected to it is still served.
       expect(me.page(`http://${address}/`, other)).toContain('Welcome to nginx!')

@@ -87,7 +87,7 @@ export class Learner {
 
   /** One line of `kubectl get`, by column. */
   row(ref: ResourceRef, name: string): { readonly [column: string]: string } {
-    const { body } = this.c.answer({ method: 'GET', path: pathOf(ref, name), accept: table })
+    const { body } = this.c.sendRaw({ method: 'GET', path: pathOf(ref, name), accept: table })
     const { columnDefinitions, rows } = body as Table
     const cells = rows[0]?.cells ?? []
     return Object.fromEntries(
@@ -123,13 +123,13 @@ export class Learner {
   /** `kubectl delete`: what the object owns goes after it. */
   remove(ref: ResourceRef, name: string): void {
     const body = { propagationPolicy: 'Background' }
-    const { status } = this.c.answer({ method: 'DELETE', path: pathOf(ref, name), body })
+    const { status } = this.c.sendRaw({ method: 'DELETE', path: pathOf(ref, name), body })
     this.c.expect(`${ref.resource} ${name} is deleted`, status === 200)
   }
 
   /** `kubectl logs`. */
   log(pod: Pod | string, container = '', more: { readonly previous?: string } = {}): string {
-    const { status, body } = this.c.answer({
+    const { status, body } = this.c.sendRaw({
       method: 'GET',
       path: `${pathOf(PODS, pod)}/log`,
       query: { ...(container === '' ? {} : { container }), ...more },
@@ -199,7 +199,7 @@ export class Learner {
   evict(pod: Pod): string | undefined {
     const { name, namespace } = pod.metadata
     const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace } }
-    const answer = this.c.answer({ method: 'POST', path: `${pathOf(PODS, pod)}/eviction`, body })
+    const answer = this.c.sendRaw({ method: 'POST', path: `${pathOf(PODS, pod)}/eviction`, body })
     return answer.status === 201 ? undefined : (answer.body as Status).message
   }
 

@@ -34,7 +34,7 @@ export const rollouts: Promises = {
     me.until('it is given up', () => {
       return conditions().some(({ reason }) => reason === 'ProgressDeadlineExceeded')
     })
-    expect([...me.c.answerers('http://careful.default/', 30).keys()].sort()).toEqual(
+    expect([...me.c.responsesByPod('http://careful.default/', 30).keys()].sort()).toEqual(
       old.map((name) => `default/${name}`).toSorted(),
     )
     await me.change('nginx:no-such-tag', 'nginx:1.27')
@@ -78,7 +78,9 @@ export const rollouts: Promises = {
   async 'blue-green'(me) {
     const colours = () =>
       new Set(
-        [...me.c.answerers('http://stage.default/', 30).keys()].map((pod) => pod.split('-')[1]),
+        [...me.c.responsesByPod('http://stage.default/', 30).keys()].map(
+          (pod) => pod.split('-')[1],
+        ),
       )
     me.ready('stage', 6)
     me.served('stage', 3)
@@ -96,7 +98,7 @@ export const rollouts: Promises = {
   canary(me) {
     me.served('mine', 5)
     const requests = 200
-    const by = me.c.answerers('http://mine.default/', requests)
+    const by = me.c.responsesByPod('http://mine.default/', requests)
     const canary = [...by].find(([pod]) => pod.includes('canary'))?.[1] ?? 0
     expect(canary / requests).toBeGreaterThan(0.12)
     expect(canary / requests).toBeLessThan(0.28)

@@ -30,7 +30,7 @@ export function apiRequest({ method, path, contentType, headers, body }: HttpReq
 
 /** One request as if over HTTP, in virtual time. */
 export function ask(c: Scenario, request: HttpRequest): HttpResponse {
-  const { status, body } = c.answer(apiRequest(request))
+  const { status, body } = c.sendRaw(apiRequest(request))
   return {
     status,
     body: typeof body === 'string' ? body : JSON.parse(JSON.stringify(written(body))),

@@ -87,7 +87,7 @@ function replayWatch(c: Scenario, step: Watched, where: string, score: Score): v
   const events: WatchEvent[] = []
   let status = 0
   let isOver = false
-  c.look(() =>
+  c.runReadOnly(() =>
     c.cluster.outside.watch(apiRequest({ method: 'GET', path: step.watch }), {
       onOpen: () => {
         status = 200

@@ -82,7 +82,7 @@ export class LessonRunner {
       const [table, resource] = [this.#tables[kind] as unknown as ObjectTable, RESOURCES[kind]]
       const put = (object: KubeObject) => table.put(withTypeMeta(object, resource))
       const onDelete = (object: KubeObject) => table.remove(withTypeMeta(object, resource))
-      this.scenario.view(resource).follow({ onAdd: put, onUpdate: put, onDelete })
+      this.scenario.view(resource).addHandler({ onAdd: put, onUpdate: put, onDelete })
     }
     this.#refresh()
   }

@@ -108,7 +108,7 @@ spec: { minAvailable: 2, selector: { matchLabels: { app: web } } }
     scenario.patch(NODES, node, { spec: { unschedulable: true } })
     for (const pod of podsOf(scenario, 'web').filter((one) => nodeOf(one) === node)) {
       const { name, namespace } = pod.metadata
-      scenario.answer({
+      scenario.sendRaw({
         method: 'POST',
         path: `/api/v1/namespaces/${namespace}/pods/${name}/eviction`,
         body: { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace } },

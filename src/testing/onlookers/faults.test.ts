@@ -44,7 +44,7 @@ function sendBothWays(
   c.inject('test.inside', () => {
     outside.env.spawn(clientInside(c).send(request)).onDone(recordIn(inside as TimedResponse))
   })
-  c.look(() => outside.send(request).onDone(recordIn(mirrored as TimedResponse)))
+  c.runReadOnly(() => outside.send(request).onDone(recordIn(mirrored as TimedResponse)))
   c.until(
     'both requests have a response',
     () => !!mirrored?.response && !!inside?.response,

@@ -42,7 +42,7 @@ describe('a read-only request', () => {
           end = response
         },
       }
-      c.look(() => c.cluster.outside.watch(request, sink))
+      c.runReadOnly(() => c.cluster.outside.watch(request, sink))
       c.advance(seconds(1))
       const { now } = c
       if (fault === 'crash') c.machine('lb-1').crash('load-balancer')
@@ -64,9 +64,9 @@ describe('a read-only request', () => {
     // Pick a Running pod, because the CoreDNS pods may still be starting.
     const pod = c.list(PODS, 'kube-system').find(({ status }) => status.phase === 'Running')
     expect(pod).toBeDefined()
-    expect(c.answer({ method: 'GET', path: '/readyz' }).status).toBe(200)
+    expect(c.sendRaw({ method: 'GET', path: '/readyz' }).status).toBe(200)
     const log = `/api/v1/namespaces/kube-system/pods/${pod?.metadata.name}/log`
-    expect(c.answer({ method: 'GET', path: log }).status).toBe(200)
+    expect(c.sendRaw({ method: 'GET', path: log }).status).toBe(200)
     expect(c.now).toBe(now)
   })
 })

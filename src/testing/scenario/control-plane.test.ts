@@ -21,13 +21,13 @@ const configMap = (name: string, value: string) => ({
   data: { value },
 })
 
-const creation = (name: string): ApiRequest => ({
+const createRequest = (name: string): ApiRequest => ({
   method: 'POST',
   path: '/api/v1/namespaces/default/configmaps',
   body: configMap(name, name),
 })
 
-const digestOf = (c: Scenario) =>
+const etcdProgressOf = (c: Scenario) =>
   c.state.etcd.map(({ appliedIndex, revision }) => ({ appliedIndex, revision }))
 
 describe('the master that is the etcd leader', () => {
@@ -37,7 +37,7 @@ describe('the master that is the etcd leader', () => {
       const c = withWeb(4)
       const leader = c.expectLeader()
       c.machine(leader).powerOff(how)
-      c.until('a write succeeds', () => c.send(creation('a-moment-later')).ok, seconds(15))
+      c.until('a write succeeds', () => c.send(createRequest('a-moment-later')).ok, seconds(15))
       c.apply(webDeployment('later', 2))
       c.until(
         'the new pods are available',
@@ -51,12 +51,12 @@ describe('the master that is the etcd leader', () => {
       }
       c.until('the Service has two endpoints', () => endpointsOf(c, 'later').length === 2)
       c.advance(seconds(3))
-      expect(c.answerers('http://later.default', 20).size).toBe(2)
+      expect(c.responsesByPod('http://later.default', 20).size).toBe(2)
 
       c.machine(leader).powerOn()
       c.until('the master is Ready again', () => nodeIsReady(c, leader), minutes(3))
       c.settle()
-      expect(new Set(digestOf(c).map(({ revision }) => revision)).size).toBe(1)
+      expect(new Set(etcdProgressOf(c).map(({ revision }) => revision)).size).toBe(1)
     },
   )
 })
@@ -66,14 +66,14 @@ describe('two of three masters', () => {
     const c = withWeb(5)
     const written: string[] = []
     for (let i = 0; i < 10; i++) {
-      if (c.send(creation(`before-${i}`)).ok) written.push(`before-${i}`)
+      if (c.send(createRequest(`before-${i}`)).ok) written.push(`before-${i}`)
     }
     expect(written).toHaveLength(10)
     c.machine('master-1').powerOff('abrupt')
     c.machine('master-2').powerOff('abrupt')
     c.advance(seconds(10))
     for (let i = 0; i < 3; i++) {
-      const result = c.send(creation(`during-${i}`))
+      const result = c.send(createRequest(`during-${i}`))
       expect(result.ok).toBe(false)
       if (!result.ok)
         expect(result.error.message).toMatch(/timed out|timeout|refused|unavailable|EOF/i)
@@ -81,13 +81,13 @@ describe('two of three masters', () => {
     const pods = c.view(PODS).all.filter(({ metadata }) => metadata.labels?.app === 'web')
     const [somePod] = pods
     const from = `pod/default/${somePod?.metadata.name}`
-    expect(c.answerers('http://web.default', 30).size).toBe(3)
-    expect(c.answerers('http://web.default', 10, from).size).toBeGreaterThan(1)
+    expect(c.responsesByPod('http://web.default', 30).size).toBe(3)
+    expect(c.responsesByPod('http://web.default', 10, from).size).toBeGreaterThan(1)
     c.advance(minutes(10))
-    expect(c.answerers('http://web.default', 30).size).toBe(3)
+    expect(c.responsesByPod('http://web.default', 30).size).toBe(3)
 
     c.machine('master-2').powerOn()
-    c.until('writes succeed again', () => c.send(creation('after')).ok, minutes(3))
+    c.until('writes succeed again', () => c.send(createRequest('after')).ok, minutes(3))
     const names = new Set(c.list(CONFIGMAPS, 'default').map(({ metadata }) => metadata.name))
     for (const name of written) expect(names).toContain(name)
     c.until('the workers are Ready', () =>
@@ -106,15 +106,15 @@ describe('an etcd leader that is partitioned from its peers but not from clients
     const leader = c.expectLeader()
     const before = c.state.etcd.find(({ machine }) => machine === leader)
     c.machine(leader).isolate('peers')
-    const refused = c.sendTo(leader, creation('into-the-void'))
-    expect(refused.ok).toBe(false)
+    const rejected = c.sendTo(leader, createRequest('into-the-void'))
+    expect(rejected.ok).toBe(false)
     c.until('the old leader steps down', () => roleOf(c, leader) !== 'leader', seconds(5))
     c.advance(seconds(1))
     const cutOff = c.state.etcd.find(({ machine }) => machine === leader)
     const next = c.expectLeader()
     expect(next).not.toBe(leader)
 
-    expect(c.send(creation('on-the-other-side')).ok).toBe(true)
+    expect(c.send(createRequest('on-the-other-side')).ok).toBe(true)
     c.patch(DEPLOYMENTS, 'default/web', { spec: { replicas: 4 } })
     c.until(
       'the other masters scale the Deployment',
@@ -135,7 +135,7 @@ describe('an etcd leader that is partitioned from its peers but not from clients
     expect(c.get(CONFIGMAPS, 'default/into-the-void')).toBeUndefined()
     expect(c.get(CONFIGMAPS, 'default/on-the-other-side')).toBeDefined()
     c.until('the logs are the same', () => {
-      const states = digestOf(c).map((state) => JSON.stringify(state))
+      const states = etcdProgressOf(c).map((state) => JSON.stringify(state))
       return new Set(states).size === 1
     })
   })

@@ -13,7 +13,7 @@ export interface ScenarioStep {
 export const describeCommand = ({ type, ...fields }: LabCommand): string =>
   `${type} ${Object.values(fields).join(' ')}`.trim()
 
-export const secondsText = (micros: number): string => `${(micros / 1_000_000).toFixed(3)} s`
+export const formatSeconds = (micros: number): string => `${(micros / 1_000_000).toFixed(3)} s`
 
 /**
  * Thrown when an expectation of a scenario fails. The message includes the seed, the virtual time
@@ -33,9 +33,9 @@ export class ScenarioFailure extends Error {
   ) {
     const { spec, now, steps } = run
     const { seed, masters, workers } = spec
-    const log = steps.map(({ time, what }) => `  ${secondsText(time).padStart(12)}  ${what}`)
+    const log = steps.map(({ time, what }) => `  ${formatSeconds(time).padStart(12)}  ${what}`)
     const lines = [
-      `${message} (seed ${seed}, t=${now} µs = ${secondsText(now)})`,
+      `${message} (seed ${seed}, t=${now} µs = ${formatSeconds(now)})`,
       `replay: scenario({ masters: ${masters}, workers: ${workers}, seed: ${seed} }) and`,
       ...log,
     ]

@@ -41,12 +41,12 @@ spec: {nodeSelector: {no: where}, containers: [{name: c, image: 'busybox:1.37'}]
 
 function log(c: Scenario, pod: string, query: { readonly [name: string]: string } = {}) {
   const path = `/api/v1/namespaces/default/pods/${pod}/log`
-  return c.answer({ method: 'GET', path, query })
+  return c.sendRaw({ method: 'GET', path, query })
 }
 
 const messageOf = ({ body }: ApiResponse) => (body as { message?: string }).message
 
-function begin(): Scenario {
+function startPods(): Scenario {
   const c = scenario({ masters: 1, workers: 2 })
   c.boot()
   c.apply(pods)
@@ -69,8 +69,8 @@ describe('logs', () => {
       'two has restarted',
       () => log(c, 'two', { container: 'crash', previous: '1' }).status === 200,
     )
-    for (const why of ["image can't be pulled", 'trying and failing to pull image']) {
-      const message = `container "c" in pod "nopull" is waiting to start: ${why}`
+    for (const reason of ["image can't be pulled", 'trying and failing to pull image']) {
+      const message = `container "c" in pod "nopull" is waiting to start: ${reason}`
       c.until(message, () => messageOf(log(c, 'nopull')) === message)
     }
     c.advance(seconds(10))
@@ -168,8 +168,8 @@ describe('logs', () => {
     ['web', { tailLines: 'x' }, 400, 'strconv.ParseInt: parsing "x": invalid syntax'],
     ['web', { follow: 'true' }, 400, 'a log is followed on a stream'],
   ])('of %s with %j are rejected with the upstream message', (pod, query, status, message) => {
-    const answer = log(c, pod, query)
-    expect([answer.status, messageOf(answer)]).toEqual([status, message])
+    const response = log(c, pod, query)
+    expect([response.status, messageOf(response)]).toEqual([status, message])
   })
 
   it('of an unscheduled pod return 204 No Content', () => {
@@ -179,11 +179,11 @@ describe('logs', () => {
 
 describe('the log of a pod', () => {
   it('can be followed until its container ends', () => {
-    const c = begin()
+    const c = startPods()
     c.until('the ticks container runs', () => log(c, 'two', { container: 'ticks' }).status === 200)
     let text = ''
     let end: ApiResponse | undefined
-    c.look(() => {
+    c.runReadOnly(() => {
       const path = '/api/v1/namespaces/default/pods/two/log'
       const query = { container: 'ticks', follow: 'true', tailLines: '1' }
       c.cluster.outside.watch(
@@ -210,8 +210,8 @@ describe('the log of a pod', () => {
   it.each([
     ['whose kubelet is dead', 'connect: connection refused'],
     ['whose machine is isolated', 'i/o timeout'],
-  ])('%s cannot be retrieved', (which, why) => {
-    const c = begin()
+  ])('%s cannot be retrieved', (which, reason) => {
+    const c = startPods()
     if (which === 'whose kubelet is dead') c.machine('worker-1').crash('kubelet')
     else c.machine('worker-1').isolate()
     const { status, body } = log(c, 'web', { tailLines: '5' })
@@ -222,13 +222,13 @@ describe('the log of a pod', () => {
       apiVersion: 'v1',
       metadata: {},
       status: 'Failure',
-      message: `Get "${url}": dial tcp 192.168.1.1:10250: ${why}`,
+      message: `Get "${url}": dial tcp 192.168.1.1:10250: ${reason}`,
       code: 500,
     })
   })
 
   it('outlives its container, but is lost in a power cut', () => {
-    const c = begin()
+    const c = startPods()
     const crash = { container: 'crash', previous: 'true' }
     c.until('the crash container has exited once', () => log(c, 'two', crash).status === 200)
     c.perform({ type: 'restart', machine: 'worker-2' })
@@ -252,6 +252,6 @@ describe('the log of a pod', () => {
 })
 
 function podIp(c: Scenario, name: string): string {
-  const pod = c.answer({ method: 'GET', path: `/api/v1/namespaces/default/pods/${name}` })
+  const pod = c.sendRaw({ method: 'GET', path: `/api/v1/namespaces/default/pods/${name}` })
   return (pod.body as { status: { podIP: string } }).status.podIP
 }

@@ -11,7 +11,7 @@ import { type Scenario, scenario } from './scenario'
 
 /** The request rate during a rolling update. Longer outages are detected at the lower rate. */
 const perSecond = 200
-const fewPerSecond = 50
+const lowPerSecond = 50
 
 /** Returns the manifest of three web servers and their Service. `spec` is added to the pod spec. */
 const web = (spec: string, container = '') => `apiVersion: apps/v1
@@ -44,7 +44,7 @@ spec:
  * Starts continuous traffic. The returned function advances time, and counts the requests that
  * succeeded and failed since its previous call.
  */
-function stream(c: Scenario, from: string, url: string, perSecond = fewPerSecond) {
+function startTraffic(c: Scenario, from: string, url: string, perSecond = lowPerSecond) {
   c.perform({ type: 'startTraffic', name: 'users', from, url, perSecond })
   let before = { answered: 0, failed: 0 }
   return (time: number) => {
@@ -58,7 +58,7 @@ function stream(c: Scenario, from: string, url: string, perSecond = fewPerSecond
 
 const zoneOf = (node: Node | undefined) => node?.metadata.labels?.['topology.kubernetes.io/zone']
 
-function darken(c: Scenario, zone: string): void {
+function powerOffZone(c: Scenario, zone: string): void {
   for (const node of c.list<Node>(NODES)) {
     if (zoneOf(node) === zone) c.machine(node.metadata.name).powerOff('abrupt')
   }
@@ -70,34 +70,34 @@ describe('a zone outage', () => {
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: DoNotSchedule
           labelSelector: { matchLabels: { app: web } }`
-  const together = 'nodeSelector: { topology.kubernetes.io/zone: b }'
+  const singleZone = 'nodeSelector: { topology.kubernetes.io/zone: b }'
 
   it.each([
     ['fails a third of the requests for a while if pods are spread across zones', spread, 3],
-    ['fails all requests if all pods are in that zone', together, 1],
-  ])('%s', (_, placing, zones) => {
-    const left = zones - 1
+    ['fails all requests if all pods are in that zone', singleZone, 1],
+  ])('%s', (_, placement, zones) => {
+    const remaining = zones - 1
     const c = scenario({ masters: 3, workers: 6, zones: ['a', 'b', 'c'] })
     c.boot()
-    c.apply(web(placing))
+    c.apply(web(placement))
     c.until('all pods are available', () => availablePods(c, 'web').length === 3)
-    const places = availablePods(c, 'web').map(({ spec }) =>
+    const podZones = availablePods(c, 'web').map(({ spec }) =>
       zoneOf(c.get<Node>(NODES, spec.nodeName ?? '')),
     )
-    expect(new Set(places).size).toBe(zones)
+    expect(new Set(podZones).size).toBe(zones)
     c.advance(seconds(3))
-    const pass = stream(c, 'worker-1', 'http://web.default')
-    expect(pass(seconds(5)).failed).toBe(0)
-    darken(c, 'b')
-    const first = pass(seconds(20))
+    const measure = startTraffic(c, 'worker-1', 'http://web.default')
+    expect(measure(seconds(5)).failed).toBe(0)
+    powerOffZone(c, 'b')
+    const first = measure(seconds(20))
     expect(first.failed).toBeGreaterThan(125)
     c.until(
       'the pods in the zone are no longer endpoints',
-      () => endpointsOf(c, 'web').length === left,
+      () => endpointsOf(c, 'web').length === remaining,
       minutes(3),
     )
-    pass(seconds(7))
-    const later = pass(seconds(10))
+    measure(seconds(7))
+    const later = measure(seconds(10))
     if (zones === 3) {
       expect(first.answered).toBeGreaterThan(first.failed)
       expect(later).toMatchObject({ failed: 0 })
@@ -120,19 +120,19 @@ it('deleting an instance at the provider fails requests only until its Node is d
     'all pods are available',
     () => availablePods(c, 'web').length === 3 && healthy() === 3 && !!address(),
   )
-  const pass = stream(c, 'internet', `http://${address()}`)
-  expect(pass(seconds(5)).failed).toBe(0)
+  const measure = startTraffic(c, 'internet', `http://${address()}`)
+  expect(measure(seconds(5)).failed).toBe(0)
   c.perform({ type: 'deleteInstance', machine: 'worker-2' })
-  expect(pass(seconds(30)).failed).toBeGreaterThan(0)
+  expect(measure(seconds(30)).failed).toBeGreaterThan(0)
   const isHealed = () => availablePods(c, 'web').length === 3 && !c.get(NODES, 'worker-2')
   c.until('the pod is replaced on another node', isHealed, minutes(3))
   expect(healthy()).toBe(2)
-  pass(seconds(5))
-  expect(pass(seconds(10)).failed).toBe(0)
+  measure(seconds(5))
+  expect(measure(seconds(10)).failed).toBe(0)
 })
 
 describe('with the CoreDNS pods', () => {
-  const serversOf = (c: Scenario) =>
+  const corednsPods = (c: Scenario) =>
     c.list<Pod>(PODS, 'kube-system').filter(({ metadata }) => /^coredns-/.test(metadata.name))
 
   it.each([
@@ -140,43 +140,43 @@ describe('with the CoreDNS pods', () => {
     [
       'crashing on an invalid Corefile',
       (c: Scenario) => {
-        corefile(c, 'errors', 'erors')
-        for (const { metadata } of serversOf(c)) c.delete(PODS, `kube-system/${metadata.name}`)
+        editCorefile(c, 'errors', 'erors')
+        for (const { metadata } of corednsPods(c)) c.delete(PODS, `kube-system/${metadata.name}`)
       },
-      (c: Scenario) => corefile(c, 'erors', 'errors'),
+      (c: Scenario) => editCorefile(c, 'erors', 'errors'),
     ],
-  ])('%s, requests by name fail and requests by IP address succeed', (_, harm, mend) => {
+  ])('%s, requests by name fail and requests by IP address succeed', (_, breakDns, repairDns) => {
     const c = scenario({ masters: 1, workers: 2 })
     c.boot()
     c.apply(web(''))
     c.apply(client)
-    const isUp = () => availablePods(c, 'web').length === 3 && serversOf(c).every(isReady)
+    const isUp = () => availablePods(c, 'web').length === 3 && corednsPods(c).every(isReady)
     c.until(
       'all pods are available',
       () => isUp() && !!c.get<Pod>(PODS, 'default/client')?.status.podIP,
     )
     c.advance(seconds(3))
-    const pass = stream(c, 'pod/default/client', 'http://web')
-    expect(pass(seconds(5)).failed).toBe(0)
-    harm(c)
-    c.until('no CoreDNS pod is ready', () => !serversOf(c).some(isReady))
-    pass(seconds(5))
-    expect(pass(seconds(10))).toMatchObject({
+    const measure = startTraffic(c, 'pod/default/client', 'http://web')
+    expect(measure(seconds(5)).failed).toBe(0)
+    breakDns(c)
+    c.until('no CoreDNS pod is ready', () => !corednsPods(c).some(isReady))
+    measure(seconds(5))
+    expect(measure(seconds(10))).toMatchObject({
       answered: 0,
       last: 'Could not resolve host: web',
     })
     const ip = c.get(SERVICES, 'default/web')?.spec?.clusterIP
     expect(c.request('pod/default/client', `http://${ip}`).status).toBe(200)
-    mend(c)
-    c.until('a CoreDNS pod is ready', () => serversOf(c).some(isReady), minutes(10))
-    pass(seconds(5))
-    expect(pass(seconds(5)).failed).toBe(0)
+    repairDns(c)
+    c.until('a CoreDNS pod is ready', () => corednsPods(c).some(isReady), minutes(10))
+    measure(seconds(5))
+    expect(measure(seconds(5)).failed).toBe(0)
   })
 
   const scale = (c: Scenario, replicas: number) =>
     void c.patch(DEPLOYMENTS, 'kube-system/coredns', { spec: { replicas } })
 
-  function corefile(c: Scenario, from: string, to: string): void {
+  function editCorefile(c: Scenario, from: string, to: string): void {
     const { data } = c.get(CONFIGMAPS, 'kube-system/coredns') ?? c.fail('no ConfigMap')
     const Corefile = (data?.Corefile ?? '').replace(from, to)
     c.patch(CONFIGMAPS, 'kube-system/coredns', { data: { Corefile } })
@@ -198,17 +198,17 @@ describe(`a rolling update under ${perSecond} requests a second`, () => {
       'lifecycle: { preStop: { sleep: { seconds: 5 } } }',
       true,
     ],
-  ])('%s', (_, care, loses) => {
+  ])('%s', (_, safeguards, loses) => {
     const c = scenario({ masters: 1, workers: 2 })
     c.boot()
-    c.apply(web('', `, ${slowStart}, ${care}`))
+    c.apply(web('', `, ${slowStart}, ${safeguards}`))
     c.until('all pods are available', () => availablePods(c, 'web').length === 3)
     c.advance(seconds(5))
-    const pass = stream(c, 'worker-1', 'http://web.default', perSecond)
-    expect(pass(seconds(5))).toMatchObject({ failed: 0 })
-    const again = { metadata: { annotations: { again: '1' } } }
-    c.patch(DEPLOYMENTS, 'default/web', { spec: { template: again } })
-    const { answered, failed } = pass(minutes(1))
+    const measure = startTraffic(c, 'worker-1', 'http://web.default', perSecond)
+    expect(measure(seconds(5))).toMatchObject({ failed: 0 })
+    const newAnnotation = { metadata: { annotations: { again: '1' } } }
+    c.patch(DEPLOYMENTS, 'default/web', { spec: { template: newAnnotation } })
+    const { answered, failed } = measure(minutes(1))
     expect(answered).toBeGreaterThan(perSecond * 50)
     expect(failed > 0).toBe(loses)
   })

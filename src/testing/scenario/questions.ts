@@ -32,12 +32,12 @@ export function endpointsOf(c: Scenario, service: string): readonly string[] {
 
 /** Whether a Deployment's rollout is complete, by the criteria of `kubectl rollout status`. */
 export function isRolledOut({ metadata, spec, status }: Deployment): boolean {
-  const wanted = spec.replicas ?? 1
+  const desired = spec.replicas ?? 1
   return (
     (status.observedGeneration ?? 0) >= (metadata.generation ?? 0) &&
-    (status.updatedReplicas ?? 0) === wanted &&
-    (status.replicas ?? 0) === wanted &&
-    (status.availableReplicas ?? 0) === wanted
+    (status.updatedReplicas ?? 0) === desired &&
+    (status.replicas ?? 0) === desired &&
+    (status.availableReplicas ?? 0) === desired
   )
 }
 

@@ -22,12 +22,12 @@ function startTwo(first: string, second = first): Scenario {
 }
 
 /** Counts the containers that started from a startup profile instead of running their startup. */
-const startsAtRest = (c: Scenario) =>
+const profiledStartCount = (c: Scenario) =>
   c.sim.trace(0, 1 << 16).filter(({ kind }) => kind === 'container.ports').length
 
 function log(c: Scenario, pod: string, query = {}): string {
   const path = `/api/v1/namespaces/default/pods/${pod}/log`
-  return String(c.answer({ method: 'GET', path, query }).body)
+  return String(c.sendRaw({ method: 'GET', path, query }).body)
 }
 
 const withoutTimes = (text: string) => text.replace(/\d{4}[-/]\d\d[-/]\d\d[T ][\d:.]+Z?/g, '')
@@ -45,12 +45,12 @@ describe("a container that runs its image's default command", () => {
   const nginx = "image: 'nginx:1.27'"
 
   it('starts from a startup profile, even as the first of its image', () => {
-    expect(startsAtRest(startTwo(nginx))).toBe(2)
+    expect(profiledStartCount(startTwo(nginx))).toBe(2)
   })
 
   it('has the same log as a container that runs its startup, with its own timestamps', () => {
     const c = startTwo(`${nginx}, stdin: true`, nginx)
-    expect(startsAtRest(c)).toBe(1)
+    expect(profiledStartCount(c)).toBe(1)
     const hash = c.sim.traceHash()
     const timestamps = { timestamps: 'true' }
     const [first, second] = [log(c, 'first', timestamps), log(c, 'second', timestamps)]
@@ -73,15 +73,15 @@ describe("a container that runs its image's default command", () => {
   it('runs its startup if a script could behave differently in it', () => {
     const script = 'test "$HOSTNAME" = second || exec nginx -g "daemon off;"; sleep 1000'
     const c = startTwo(`${nginx}, command: [bash, -c, '${script}']`)
-    expect(startsAtRest(c)).toBe(0)
+    expect(profiledStartCount(c)).toBe(0)
     expect(log(c, 'first')).toContain('start worker process')
     expect(log(c, 'second')).toBe('')
   })
 
   it('starts the same way regardless of earlier runs in this process', () => {
-    const stranger = "image: 'quay.io/nobody/knows:1'"
+    const unknownImage = "image: 'quay.io/nobody/knows:1'"
     const other = `${nginx}, env: [{name: A, value: b}]`
-    const hashes = [stranger, other, stranger].map((second) => {
+    const hashes = [unknownImage, other, unknownImage].map((second) => {
       const c = startTwo(nginx.replace('1.27', '1.26'), second)
       return c.sim.traceHash()
     })

@@ -25,10 +25,10 @@ import { MachineHandle } from './machine-handle'
 import { objectsOf } from './manifest'
 import { View } from './view'
 
-const bootMax = minutes(10)
-const answerMax = minutes(2)
-const stepMicros = millis(100)
-const eventsAtOnceMax = 100_000
+const bootTimeout = minutes(10)
+const responseTimeout = minutes(2)
+const pollInterval = millis(100)
+const maxEventsPerInstant = 100_000
 
 /**
  * Creates a cluster for a test, with the operations that a user has in the lab. Calls are
@@ -51,7 +51,7 @@ export class Scenario {
   readonly #views = new Map<ResourceRef, View<KubeObject>>()
   #changed = false
   #lastEvent: Micros = -1
-  #eventsAtOnce = 0
+  #eventsThisInstant = 0
 
   constructor(spec: Partial<ClusterSpec>, options: ClusterOptions = {}) {
     this.spec = { ...defaultSpec, ...spec }
@@ -71,11 +71,11 @@ export class Scenario {
   }
 
   /** Runs until every Node is registered and Ready, and the add-ons are installed. */
-  boot(within: Micros = bootMax): void {
+  boot(timeout: Micros = bootTimeout): void {
     this.until(
       'the cluster is ready',
       () => this.cluster.ready() && this.cluster.hasAddOns(),
-      within,
+      timeout,
     )
   }
 
@@ -86,12 +86,12 @@ export class Scenario {
   /**
    * Runs until `condition` holds, checking it every 100 ms of virtual time. Fails after `timeout`.
    */
-  until(what: string, condition: () => boolean, within: Micros = minutes(5)): void {
-    const end = this.now + within
+  until(what: string, condition: () => boolean, timeout: Micros = minutes(5)): void {
+    const end = this.now + timeout
     while (!condition()) {
       if (this.now >= end)
-        this.fail(`timed out after ${within / seconds(1)} s waiting until: ${what}`)
-      this.#runTo(Math.min(end, this.now + stepMicros))
+        this.fail(`timed out after ${timeout / seconds(1)} s waiting until: ${what}`)
+      this.#runTo(Math.min(end, this.now + pollInterval))
     }
   }
 
@@ -119,8 +119,8 @@ export class Scenario {
   }
 
   /** Runs until the cluster has converged. */
-  settle(within: Micros = minutes(10)): void {
-    this.until('the cluster is settled', () => this.cluster.settled(), within)
+  settle(timeout: Micros = minutes(10)): void {
+    this.until('the cluster is settled', () => this.cluster.settled(), timeout)
   }
 
   machine(id: string): MachineHandle {
@@ -147,14 +147,16 @@ export class Scenario {
 
   /** Sends a request to the API server as the administrator, and waits for the result. */
   send<T>(request: ApiRequest): Result<T> {
-    return resultOf<T>(this.answer(request))
+    return resultOf<T>(this.sendRaw(request))
   }
 
   /** Sends a request like `send`, but returns the raw response with its status code. */
-  answer(request: ApiRequest): ApiResponse {
+  sendRaw(request: ApiRequest): ApiResponse {
     if (request.method !== 'GET') this.#record(`${request.method} ${request.path}`)
     const send = () => this.cluster.outside.send(request)
-    const future = isReadOnly(request) ? this.look(send) : this.inject('client.request', send)
+    const future = isReadOnly(request)
+      ? this.runReadOnly(send)
+      : this.inject('client.request', send)
     return this.#await(future, `${request.method} ${request.path}`)
   }
 
@@ -179,7 +181,7 @@ export class Scenario {
 
   list<T extends KubeObject>(ref: ResourceRef<T>, namespace?: string): readonly T[] {
     const path = resourcePath(ref, { namespace })
-    return this.#must(this.send<ObjectList<T>>({ method: 'GET', path }), path).items
+    return this.#unwrap(this.send<ObjectList<T>>({ method: 'GET', path }), path).items
   }
 
   /**
@@ -193,12 +195,12 @@ export class Scenario {
       const onChange = () => {
         this.#changed = true
       }
-      view = this.look(() => new View(outside, ref, onChange))
+      view = this.runReadOnly(() => new View(outside, ref, onChange))
       this.#views.set(ref as ResourceRef, view as unknown as View<KubeObject>)
     }
     const { synced } = view
-    const known = view
-    if (!synced) this.until(`${ref.resource} are listed`, () => known.synced)
+    const current = view
+    if (!synced) this.until(`${ref.resource} are listed`, () => current.synced)
     return view
   }
 
@@ -230,12 +232,12 @@ export class Scenario {
   patch<T extends KubeObject>(ref: ResourceRef<T>, key: string, body: object): T {
     const path = resourcePath(ref, splitKey(key))
     const contentType = 'application/strategic-merge-patch+json'
-    return this.#must(this.send<T>({ method: 'PATCH', path, contentType, body }), path)
+    return this.#unwrap(this.send<T>({ method: 'PATCH', path, contentType, body }), path)
   }
 
   delete(ref: ResourceRef, key: string): void {
     const path = resourcePath(ref, splitKey(key))
-    this.#must(this.send({ method: 'DELETE', path }), path)
+    this.#unwrap(this.send({ method: 'DELETE', path }), path)
   }
 
   /**
@@ -252,14 +254,14 @@ export class Scenario {
    * Sends `count` requests, and returns how many each pod served. Fails unless every request
    * succeeds.
    */
-  answerers(url: string, count: number, from = 'outside'): ReadonlyMap<string, number> {
-    const by = new Map<string, number>()
+  responsesByPod(url: string, count: number, from = 'outside'): ReadonlyMap<string, number> {
+    const counts = new Map<string, number>()
     for (let i = 0; i < count; i++) {
       const { status, pod = '?', error } = this.request(from, url)
       if (status !== 200) this.fail(`${url} returned ${status} ${error ?? ''} from ${pod}`)
-      by.set(pod, (by.get(pod) ?? 0) + 1)
+      counts.set(pod, (counts.get(pod) ?? 0) + 1)
     }
-    return by
+    return counts
   }
 
   /**
@@ -272,8 +274,8 @@ export class Scenario {
     return running.find((member) => member.role === 'leader' && member.term === term)?.machine
   }
 
-  expectLeader(within: Micros = seconds(10)): string {
-    this.until('etcd has a leader', () => this.etcdLeader !== undefined, within)
+  expectLeader(timeout: Micros = seconds(10)): string {
+    this.until('etcd has a leader', () => this.etcdLeader !== undefined, timeout)
     return this.etcdLeader as string
   }
 
@@ -286,7 +288,7 @@ export class Scenario {
   }
 
   /** Runs a read-only action in the mirror, where it does not affect the run. */
-  look<T>(action: () => T): T {
+  runReadOnly<T>(action: () => T): T {
     let result: { value: T } | undefined
     this.sim.runReadOnly(() => {
       result = { value: action() }
@@ -304,14 +306,14 @@ export class Scenario {
   }
 
   #await<T>(future: Future<T>, what: string): T {
-    const end = this.now + answerMax
+    const end = this.now + responseTimeout
     while (!future.done) {
       if (this.now >= end || !this.#step()) this.fail(`no response to ${what}`)
     }
     return future.value as T
   }
 
-  #must<T>(result: Result<T>, what: string): T {
+  #unwrap<T>(result: Result<T>, what: string): T {
     if (!result.ok) this.fail(`${what}: ${result.error.message}`)
     return result.value
   }
@@ -329,9 +331,10 @@ export class Scenario {
     const next = this.sim.nextEventTime
     if (next === undefined) return false
     this.sim.step()
-    this.#eventsAtOnce = next === this.#lastEvent ? this.#eventsAtOnce + 1 : 0
+    this.#eventsThisInstant = next === this.#lastEvent ? this.#eventsThisInstant + 1 : 0
     this.#lastEvent = next
-    if (this.#eventsAtOnce > eventsAtOnceMax) this.fail('livelock: too many events at one instant')
+    if (this.#eventsThisInstant > maxEventsPerInstant)
+      this.fail('livelock: too many events at one instant')
     if (this.#changed) {
       this.#changed = false
       for (const { what, holds } of this.#rules) if (!holds()) this.fail(`no longer true: ${what}`)

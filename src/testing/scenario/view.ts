@@ -22,7 +22,7 @@ export class View<T extends KubeObject> {
     this.#outside = outside
     this.#ref = ref
     this.#onChange = onChange
-    this.#next()
+    this.#listOrWatch()
   }
 
   get synced(): boolean {
@@ -38,18 +38,18 @@ export class View<T extends KubeObject> {
   }
 
   /** Calls the handler for each existing object, and then for every change. */
-  follow(handler: ChangeHandler<T>): void {
+  addHandler(handler: ChangeHandler<T>): void {
     this.#store.addHandler(handler)
   }
 
-  #next(): void {
+  #listOrWatch(): void {
     const action = this.#store.nextAction()
     if (action.type === 'list') this.#list()
     else this.#watch(action.resourceVersion)
   }
 
-  #later(): void {
-    this.#outside().env.mirror.clock.after(retryMicros, () => this.#next(), 'view.retry')
+  #retryLater(): void {
+    this.#outside().env.mirror.clock.after(retryMicros, () => this.#listOrWatch(), 'view.retry')
   }
 
   #list(): void {
@@ -58,13 +58,13 @@ export class View<T extends KubeObject> {
       .send<ObjectList<T>>(request)
       .onDone(({ status, body }) => {
         if (status !== 200) {
-          this.#later()
+          this.#retryLater()
           return
         }
         const { items, metadata } = body as ObjectList<T>
         this.#store.replace(items, metadata.resourceVersion)
         this.#onChange()
-        this.#next()
+        this.#listOrWatch()
       })
   }
 
@@ -81,7 +81,7 @@ export class View<T extends KubeObject> {
         }
         ended = true
         handle.close()
-        this.#next()
+        this.#listOrWatch()
       },
       onClose: ({ status }) => {
         if (ended) return
@@ -89,8 +89,8 @@ export class View<T extends KubeObject> {
         if (status === 410) {
           this.#store.expire()
         }
-        if (status >= 200 && status < 300) this.#next()
-        else this.#later()
+        if (status >= 200 && status < 300) this.#listOrWatch()
+        else this.#retryLater()
       },
     })
   }

@@ -64,9 +64,9 @@ describe('a worker that can receive but not send', () => {
     c.machine(worker).isolate('all', 'out')
     c.cluster.observation = { pods: true }
     c.until('the worker is NotReady', () => !nodeIsReady(c, worker), minutes(2))
-    const there = c.state.machines.find(({ id }) => id === worker)
-    expect(there?.power).toBe('on')
-    expect(there?.pods?.find(({ name }) => name === pod?.metadata.name)?.running).toBe(1)
+    const machineState = c.state.machines.find(({ id }) => id === worker)
+    expect(machineState?.power).toBe('on')
+    expect(machineState?.pods?.find(({ name }) => name === pod?.metadata.name)?.running).toBe(1)
     c.machine(worker).reconnect()
     c.until('the worker is Ready again', () => nodeIsReady(c, worker), minutes(1))
   })

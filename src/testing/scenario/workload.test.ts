@@ -28,7 +28,7 @@ function withWeb(seed: number): Scenario {
 }
 
 /** Patches the Deployment's spec, and waits until the rollout is complete. */
-function roll(c: Scenario, spec: object): void {
+function rollOut(c: Scenario, spec: object): void {
   const { generation = 0 } = c.patch(DEPLOYMENTS, 'default/web', { spec }).metadata
   const deployments = c.view(DEPLOYMENTS)
   c.until('web is rolled out', () => {
@@ -71,36 +71,36 @@ describe('a Deployment with three replicas behind a Service', () => {
   it('2. serves from all three pods, scales, rolls out within its bounds, and rolls back', () => {
     const c = withWeb(2)
     c.advance(rulesLag)
-    expect(c.answerers('http://web.default', 60).size).toBe(3)
+    expect(c.responsesByPod('http://web.default', 60).size).toBe(3)
 
-    roll(c, { replicas: 5 })
+    rollOut(c, { replicas: 5 })
     expect(availablePods(c, 'web')).toHaveLength(5)
-    roll(c, { replicas: 3 })
+    rollOut(c, { replicas: 3 })
     c.until('two pods are deleted', () => podsOf(c, 'web').length === 3)
 
     // maxSurge and maxUnavailable are 25%. Of three replicas, that allows one extra pod and no
     // unavailable one.
-    const released = c.always('at least 3 pods are available', () => {
+    const stopCheckingAvailability = c.always('at least 3 pods are available', () => {
       return availablePods(c, 'web').length >= 3
     })
-    const bounded = c.always('at most 4 pods are not terminating', () => {
+    const stopCheckingSurge = c.always('at most 4 pods are not terminating', () => {
       return podsOf(c, 'web').filter((p) => !p.metadata.deletionTimestamp).length <= 4
     })
     const image = (tag: string) => ({
       template: { spec: { containers: [{ name: 'web', image: `nginx:${tag}` }] } },
     })
-    roll(c, image('1.28'))
+    rollOut(c, image('1.28'))
     expect(availablePods(c, 'web').map(imageOf)).toEqual(Array(3).fill('nginx:1.28'))
     c.advance(rulesLag)
-    expect(c.answerers('http://web.default', 60).size).toBe(3)
+    expect(c.responsesByPod('http://web.default', 60).size).toBe(3)
 
     const [old] = c
       .list(REPLICASETS, 'default')
       .filter(({ spec }) => spec.template?.spec?.containers[0]?.image === 'nginx:1.27')
     expect(old?.spec.replicas).toBe(0)
-    roll(c, image('1.27'))
-    released()
-    bounded()
+    rollOut(c, image('1.27'))
+    stopCheckingAvailability()
+    stopCheckingSurge()
     expect(c.list(REPLICASETS, 'default')).toHaveLength(2)
     expect(
       availablePods(c, 'web').every((p) => p.metadata.name.startsWith(old?.metadata.name ?? '-')),
@@ -121,7 +121,7 @@ describe('a Deployment with three replicas behind a Service', () => {
     const conditions = c.get(DEPLOYMENTS, 'default/web')?.status.conditions ?? []
     const progressing = conditions.find(({ type }) => type === 'Progressing')
     expect(progressing?.reason).toBe('ProgressDeadlineExceeded')
-    expect(c.answerers('http://web.default', 30).size).toBe(3)
+    expect(c.responsesByPod('http://web.default', 30).size).toBe(3)
   })
 })
 
@@ -145,7 +145,7 @@ describe('a worker with pods', () => {
     const stopWatching = c.always('the Service has no endpoint on the dead machine', () => {
       return !endpointsOf(c, 'web').some((name) => names.has(name))
     })
-    for (const pod of c.answerers('http://web.default', 20).keys()) {
+    for (const pod of c.responsesByPod('http://web.default', 20).keys()) {
       expect(names.has(pod.split('/')[1] ?? '')).toBe(false)
     }
 
@@ -154,11 +154,11 @@ describe('a worker with pods', () => {
       () => availablePods(c, 'web').length === 3,
       minutes(10),
     )
-    const moved = (c.now - diedAt) / seconds(1)
-    expect(moved).toBeGreaterThan(300)
-    expect(moved).toBeLessThan(400)
+    const secondsUntilReplaced = (c.now - diedAt) / seconds(1)
+    expect(secondsUntilReplaced).toBeGreaterThan(300)
+    expect(secondsUntilReplaced).toBeLessThan(400)
     expect(availablePods(c, 'web').some((pod) => nodeOf(pod) === victim)).toBe(false)
-    expect(c.answerers('http://web.default', 60).size).toBe(3)
+    expect(c.responsesByPod('http://web.default', 60).size).toBe(3)
 
     c.machine(victim).powerOn()
     c.until('the worker is Ready again', () => nodeIsReady(c, victim), minutes(2))

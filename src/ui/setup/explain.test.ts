@@ -15,7 +15,7 @@ describe('the latency of a new cluster', () => {
     const writes = ['a', 'b', 'c', 'd'].map((name) => {
       const before = c.now
       const body = { apiVersion: 'v1', kind: 'Namespace', metadata: { name } }
-      c.answer({ method: 'POST', path: '/api/v1/namespaces', body })
+      c.sendRaw({ method: 'POST', path: '/api/v1/namespaces', body })
       return c.now - before
     })
     const seconds = writes.reduce((sum, took) => sum + took, 0) / writes.length / 1_000_000

@@ -87,5 +87,5 @@ it('does not serve the Gateway API unless the add-on is installed', () => {
   const c = scenario({ masters: 1, workers: 0 })
   c.boot()
   const list = { method: 'GET', path: '/apis/gateway.networking.k8s.io/v1/gateways' } as const
-  expect(c.answer(list).status).toBe(404)
+  expect(c.sendRaw(list).status).toBe(404)
 })
