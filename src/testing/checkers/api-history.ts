@@ -3,7 +3,7 @@ import type { WatchEvent } from '../../client/request'
 import { storagePrefix } from '../../control-plane/apiserver/storage/keys'
 import { isEqual } from './equal'
 import type { EtcdHistory } from './etcd-history'
-import type { InvariantReporter } from './ledger'
+import type { InvariantReporter } from './reporter'
 
 type Observation =
   | { readonly type: 'event'; readonly event: WatchEvent<KubeObject>; readonly revision: number }

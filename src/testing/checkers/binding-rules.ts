@@ -1,6 +1,6 @@
 import type { Node, Pod } from '../../api/generated/core-v1'
 import type { EtcdHistory } from './etcd-history'
-import type { InvariantReporter } from './ledger'
+import type { InvariantReporter } from './reporter'
 
 const units: Readonly<Record<string, number>> = {
   m: 1e-3,

@@ -1,6 +1,6 @@
 import type { ProviderState } from '../../lab/state'
-import type { InvariantReporter } from './ledger'
-import { nameOf, type StoredObjects } from './quiet-objects'
+import type { InvariantReporter } from './reporter'
+import { nameOf, type StoredObjects } from './stored-objects'
 
 const sameMembers = (a: readonly string[], b: readonly string[]): boolean =>
   a.length === b.length && [...a].sort().join() === [...b].sort().join()

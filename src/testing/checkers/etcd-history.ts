@@ -1,6 +1,6 @@
 import type { KeyValue, WatchEvent } from '../../control-plane/etcd/client'
 import { isEqual } from './equal'
-import type { InvariantReporter } from './ledger'
+import type { InvariantReporter } from './reporter'
 
 export type RevisionListener = (revision: number, events: readonly WatchEvent[]) => void
 

@@ -1,5 +1,5 @@
 import type { Simulation } from '../../sim/simulation'
-import type { InvariantReporter } from './ledger'
+import type { InvariantReporter } from './reporter'
 
 const leaderElectedComponents = [
   'kube-controller-manager',

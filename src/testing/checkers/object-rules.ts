@@ -8,7 +8,7 @@ import { type Micros, seconds } from '../../sim/time'
 import { checkBinding } from './binding-rules'
 import { isEqual } from './equal'
 import type { EtcdHistory } from './etcd-history'
-import type { InvariantReporter } from './ledger'
+import type { InvariantReporter } from './reporter'
 
 const internalPrefixes = [
   '/registry/masterleases/',

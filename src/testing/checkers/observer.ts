@@ -10,7 +10,7 @@ import { Future, type Task, wait } from '../../sim/task'
 import { type Micros, millis, seconds } from '../../sim/time'
 import { ApiStreamChecker } from './api-history'
 import { EtcdHistory, type HistoryStream } from './etcd-history'
-import type { InvariantReporter } from './ledger'
+import type { InvariantReporter } from './reporter'
 
 const retryDelay: Micros = millis(500)
 const progressInterval: Micros = seconds(5)

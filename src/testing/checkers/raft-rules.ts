@@ -1,7 +1,7 @@
 import type { MemberInspection } from '../../control-plane/etcd/inspection'
 import type { Simulation } from '../../sim/simulation'
 import { type Micros, seconds } from '../../sim/time'
-import type { InvariantReporter } from './ledger'
+import type { InvariantReporter } from './reporter'
 
 /** A member's state at its previous inspection. */
 interface MemberRecord {

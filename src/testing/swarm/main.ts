@@ -1,5 +1,5 @@
 // `npm run swarm`: runs a range of swarm seeds, and prints failures and the counts of rare events.
-import { cloudRareEvents, rareEvents } from '../checkers/ledger'
+import { cloudRareEvents, rareEvents } from '../checkers/reporter'
 import { runSeed, type Site } from './run-seed'
 
 interface Options {

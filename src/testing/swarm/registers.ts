@@ -8,7 +8,7 @@ import { administrator } from '../../cluster/outside'
 import type { Process, ProcessEnv } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, millis, seconds } from '../../sim/time'
-import type { InvariantReporter } from '../checkers/ledger'
+import type { InvariantReporter } from '../checkers/reporter'
 import { checkHistory } from '../porcupine/check'
 import {
   type RegisterOperation,

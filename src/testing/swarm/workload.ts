@@ -5,7 +5,7 @@ import { DEPLOYMENTS, NAMESPACES, PODS, REPLICASETS, SERVICES } from '../../api/
 import type { ApiRequest } from '../../client/request'
 import type { Random } from '../../sim/random'
 import type { EtcdHistory } from '../checkers/etcd-history'
-import type { InvariantReporter } from '../checkers/ledger'
+import type { InvariantReporter } from '../checkers/reporter'
 
 const namespaces = ['default', 'team-a', 'team-b']
 const apps = ['web', 'shop', 'blog']

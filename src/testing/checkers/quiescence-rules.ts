@@ -3,8 +3,8 @@ import type { Pod, Service } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
 import { serviceNameLabel } from '../../api/machinery/endpoint-slice'
 import type { Simulation } from '../../sim/simulation'
-import { runtimePods } from './physical-rules'
-import { nameOf, type StoredObjects } from './quiet-objects'
+import { runtimePods } from './runtime-rules'
+import { nameOf, type StoredObjects } from './stored-objects'
 
 type Finding = string | undefined
 const sameMembers = (a: readonly string[], b: readonly string[]): boolean =>

@@ -6,7 +6,7 @@ import type { Machine } from '../../sim/machine'
 import type { Simulation } from '../../sim/simulation'
 import { type Micros, seconds } from '../../sim/time'
 import type { EtcdHistory } from './etcd-history'
-import type { InvariantReporter } from './ledger'
+import type { InvariantReporter } from './reporter'
 
 function runtimeOf(machine: Machine): Containerd | undefined {
   const process = runtimeProcess(machine)
