@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, type Locator, test } from '@playwright/test'
-import { normalizeCaptions } from '../src/testing/lessons/retold'
+import { normalizeCaptions } from '../src/testing/lessons/normalize-captions'
 import { Playground, web } from './page'
 
 const file = new URL('../src/testing/lessons/lessons.txt', import.meta.url)

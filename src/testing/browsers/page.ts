@@ -2,7 +2,7 @@
 import { type EngineClient, startEngine } from '../../hosts/engine/client'
 import { randomStream } from '../../sim/random'
 import { openSession } from '../../ui/session/session'
-import { sendRandomInputs } from '../journals/live'
+import { sendRandomInputs } from '../journals/send-inputs'
 import type { Answer, Task } from './task'
 
 async function play(engine: EngineClient, { seed, run, deeds: inputCount }: Task): Promise<Answer> {

@@ -4,7 +4,7 @@ import type { Run, RunHistory } from '../../lab/run'
 import { type ClusterSpec, defaultSpec } from '../../lab/spec'
 import { randomStream } from '../../sim/random'
 import { openSession } from '../../ui/session/session'
-import { sendRandomInputs } from './live'
+import { sendRandomInputs } from './send-inputs'
 
 const INPUT_COUNT = 12
 

@@ -1,5 +1,5 @@
 import type { ClusterSpec } from '../../lab/spec'
-import type { LessonRunner } from './classroom'
+import type { LessonRunner } from './lesson-runner'
 
 /** A script of commands and API requests at fixed virtual times. It runs without the page. */
 export interface Lesson {

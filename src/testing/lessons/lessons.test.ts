@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { millis } from '../../sim/time'
-import { LessonRunner } from './classroom'
+import { LessonRunner } from './lesson-runner'
 import { machineLessons } from './machine-lessons'
 import { workloadLessons } from './workload-lessons'
 

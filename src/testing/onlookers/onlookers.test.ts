@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { randomRun } from './lesson'
+import { randomRun } from './random-run'
 
 describe('a run', () => {
   it.each([1, 2, 4, 33])(

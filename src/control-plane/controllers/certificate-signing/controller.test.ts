@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { decodeBase64, encodeBase64 } from '../../../api/machinery/base64'
 import { CERTIFICATESIGNINGREQUESTS as REQUESTS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
-import { controllerFixture } from '../../../testing/controller-lab'
+import { controllerFixture } from '../../../testing/controller-fixture'
 
 /** A certificate request, created with `openssl req -new -key ec.key -subj "/CN=anna/O=devs"`. */
 const pem = `-----BEGIN CERTIFICATE REQUEST-----

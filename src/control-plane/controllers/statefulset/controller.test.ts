@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { PERSISTENTVOLUMECLAIMS, PODS, STATEFULSETS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
-import { type ControllerFixture, controllerFixture } from '../../../testing/controller-lab'
+import { type ControllerFixture, controllerFixture } from '../../../testing/controller-fixture'
 
 const labels = { app: 's' }
 const names = (c: ControllerFixture) =>

@@ -4,7 +4,7 @@ import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { WatchHandle } from '../../client/transport'
 import type { Cluster } from '../../cluster/cluster'
 import type { Random } from '../../sim/random'
-import { type RequestHints, randomReadOnlyRequest, randomWatch } from './looks'
+import { type RequestHints, randomReadOnlyRequest, randomWatch } from './read-only-requests'
 
 const watchesMax = 12
 

@@ -25,7 +25,7 @@ import { emptyTables } from '../../ui/session/session-fixture'
 import { shareStructure } from '../../ui/session/structural-sharing'
 import type { ObjectTable } from '../../ui/session/table'
 import { type Scenario, scenario } from '../scenario/scenario'
-import { normalizeCaptions } from './retold'
+import { normalizeCaptions } from './normalize-captions'
 
 const RESOURCES: { readonly [kind in WatchedTable]: ResourceRef } = {
   nodes: NODES,

@@ -4,8 +4,8 @@ import { newestMember } from '../../cluster/physical-state'
 import { defaultSpec } from '../../lab/spec'
 import { randomStream } from '../../sim/random'
 import { type Micros, millis, seconds } from '../../sim/time'
-import { randomFault, randomWrite } from '../deeds'
-import { RandomReader } from './onlooker'
+import { randomFault, randomWrite } from '../random-inputs'
+import { RandomReader } from './random-reader'
 
 /**
  * Summarizes a run's state: the trace hash, the number of events handled, the id of the last event,

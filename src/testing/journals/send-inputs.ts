@@ -3,7 +3,7 @@ import type { LabCommand } from '../../lab/commands'
 import type { LabChannel } from '../../lab/lab'
 import type { Run } from '../../lab/run'
 import type { Random } from '../../sim/random'
-import { randomFault, randomWrite } from '../deeds'
+import { randomFault, randomWrite } from '../random-inputs'
 
 /** The input channels of a cluster that runs in this process or in a browser's worker. */
 export interface InputTarget {
