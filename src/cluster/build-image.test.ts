@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { minutes, seconds } from '../sim/time'
 import { webDeployment } from '../testing/scenario/manifest'
-import { podsOf } from '../testing/scenario/questions'
+import { podsOf } from '../testing/scenario/queries'
 import { type Scenario, scenario } from '../testing/scenario/scenario'
 import type { BuildReport } from './build-image'
 

@@ -4,7 +4,7 @@ import { PODS } from '../api/resources'
 import type { LabCommand } from '../lab/commands'
 import { minutes, seconds } from '../sim/time'
 import { webDeployment } from '../testing/scenario/manifest'
-import { availablePods, podsOf } from '../testing/scenario/questions'
+import { availablePods, podsOf } from '../testing/scenario/queries'
 import { type Scenario, scenario } from '../testing/scenario/scenario'
 
 const image = 'my-app:1.0'

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { isReady } from '../api/machinery/conditions'
 import { CONFIGMAPS, DEPLOYMENTS, PODS } from '../api/resources'
 import { minutes, seconds } from '../sim/time'
-import { availablePods } from '../testing/scenario/questions'
+import { availablePods } from '../testing/scenario/queries'
 import { type Scenario, scenario } from '../testing/scenario/scenario'
 import { workstationAt } from '../testing/workstation/workstation'
 

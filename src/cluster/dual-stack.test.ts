@@ -3,7 +3,7 @@ import type { Node } from '../api/generated/core-v1'
 import { isReady } from '../api/machinery/conditions'
 import { NODES, PODS } from '../api/resources'
 import { seconds } from '../sim/time'
-import { availablePods } from '../testing/scenario/questions'
+import { availablePods } from '../testing/scenario/queries'
 import { type Scenario, scenario } from '../testing/scenario/scenario'
 import { workstationAt } from '../testing/workstation/workstation'
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Pod } from '../api/generated/core-v1'
 import { webDeployment } from '../testing/scenario/manifest'
-import { availablePods, podsOf } from '../testing/scenario/questions'
+import { availablePods, podsOf } from '../testing/scenario/queries'
 import { scenario } from '../testing/scenario/scenario'
 
 describe('machine states', () => {

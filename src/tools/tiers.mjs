@@ -22,7 +22,7 @@ export const slowTestFiles = [
   'src/testing/onlookers/onlookers.test.ts',
   'src/testing/scenario/control-plane.test.ts',
   'src/testing/scenario/outages.test.ts',
-  'src/testing/scenario/wires.test.ts',
+  'src/testing/scenario/links.test.ts',
   'src/testing/scenario/workload.test.ts',
   'src/testing/status-readers.test.ts',
   'src/testing/swarm/mutants/mutants.test.ts',

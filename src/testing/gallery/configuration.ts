@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import { minutes, seconds } from '../../sim/time'
-import { nodeOf } from '../scenario/questions'
+import { nodeOf } from '../scenario/queries'
 import { lastEnd, restarts, waiting } from './container-state'
 import { nameOf } from './learner'
 import type { Promises } from './promise'

@@ -8,7 +8,7 @@ import type { TrafficResponse } from '../../lab/commands'
 import { shellPath } from '../../lab/lab'
 import { type Micros, minutes, seconds } from '../../sim/time'
 import { parseManifest } from '../../ui/commands/manifest/parse-manifest'
-import { availablePods, endpointsOf, nodeOf, podsOf } from '../scenario/questions'
+import { availablePods, endpointsOf, nodeOf, podsOf } from '../scenario/queries'
 import { type Scenario, scenario } from '../scenario/scenario'
 
 /** Until every proxy has the rules of a Service that has its endpoints. */

@@ -2,7 +2,7 @@ import { expect } from 'vitest'
 import { isReady } from '../../api/machinery/conditions'
 import { DEPLOYMENTS } from '../../api/resources'
 import { type Micros, seconds } from '../../sim/time'
-import { availablePods, imageOf, isRolledOut } from '../scenario/questions'
+import { availablePods, imageOf, isRolledOut } from '../scenario/queries'
 import { type Learner, nameOf } from './learner'
 import type { Promises } from './promise'
 

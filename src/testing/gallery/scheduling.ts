@@ -3,7 +3,7 @@ import type { Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
 import { minutes, seconds } from '../../sim/time'
 import { capacityOf } from '../../ui/kinds/machine/capacity'
-import { nodeOf } from '../scenario/questions'
+import { nodeOf } from '../scenario/queries'
 import type { Learner } from './learner'
 import type { Promises } from './promise'
 

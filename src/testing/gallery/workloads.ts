@@ -3,7 +3,7 @@ import type { Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
 import { CRONJOBS, JOBS, PODDISRUPTIONBUDGETS, PODS } from '../../api/resources'
 import { minutes, seconds } from '../../sim/time'
-import { availablePods, imageOf, nodeOf } from '../scenario/questions'
+import { availablePods, imageOf, nodeOf } from '../scenario/queries'
 import { nameOf } from './learner'
 import type { Promises } from './promise'
 

@@ -1,7 +1,7 @@
 import { DEPLOYMENTS, NODES, PODS } from '../../api/resources'
 import { minutes, seconds } from '../../sim/time'
 import { webDeployment } from '../scenario/manifest'
-import { nodeOf, podsOf } from '../scenario/questions'
+import { nodeOf, podsOf } from '../scenario/queries'
 import { imagePatch, type Lesson } from './lesson'
 
 const failures: Lesson = {

@@ -3,7 +3,7 @@ import { CONFIGMAPS, DEPLOYMENTS, PODS } from '../../api/resources'
 import type { ApiRequest } from '../../client/request'
 import { minutes, seconds } from '../../sim/time'
 import { webDeployment } from './manifest'
-import { availablePods, endpointsOf, nodeIsReady, podsOf } from './questions'
+import { availablePods, endpointsOf, nodeIsReady, podsOf } from './queries'
 import { type Scenario, scenario } from './scenario'
 
 function withWeb(seed: number): Scenario {

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { ApiResponse } from '../../client/request'
 import { minutes, seconds } from '../../sim/time'
-import { nodeIsReady } from './questions'
+import { nodeIsReady } from './queries'
 import { type Scenario, scenario } from './scenario'
 
 const pods = `apiVersion: v1

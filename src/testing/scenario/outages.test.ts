@@ -3,7 +3,7 @@ import type { Node, Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
 import { CONFIGMAPS, DEPLOYMENTS, NODES, PODS, SERVICES } from '../../api/resources'
 import { minutes, seconds } from '../../sim/time'
-import { availablePods, endpointsOf } from './questions'
+import { availablePods, endpointsOf } from './queries'
 import { type Scenario, scenario } from './scenario'
 
 // Tests how requests fail during a zone outage, an instance deletion, a DNS outage and a rolling

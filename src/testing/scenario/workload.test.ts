@@ -12,7 +12,7 @@ import {
   nodeIsReady,
   nodeOf,
   podsOf,
-} from './questions'
+} from './queries'
 import { type Scenario, scenario } from './scenario'
 
 /** How long an endpoint change takes to reach the kube-proxy rules of every node. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { NODES, PODS } from '../../api/resources'
 import { minutes, seconds } from '../../sim/time'
 import { webDeployment } from './manifest'
-import { availablePods, nodeIsReady, nodeOf, podsOf } from './questions'
+import { availablePods, nodeIsReady, nodeOf, podsOf } from './queries'
 import { type Scenario, scenario } from './scenario'
 
 function withWeb(seed: number): Scenario {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { seconds } from '../../sim/time'
-import { podsOf } from './questions'
+import { podsOf } from './queries'
 import { type Scenario, scenario } from './scenario'
 
 const podNamed = (name: string, container: string) => `apiVersion: v1
