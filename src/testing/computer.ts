@@ -134,8 +134,8 @@ export class TestComputer {
       errors: outputTo((bytes) => {
         stderr += bytes
       }),
-      // With a parent, the command is not treated as PID 1, which ignores signals that it doesn't
-      // handle.
+      // Commands are children of PID 1. The first command on a computer becomes PID 1 itself, so it
+      // ignores signals that it doesn't handle.
       parent: 1,
     })
     process?.exited.onDone(() => {
