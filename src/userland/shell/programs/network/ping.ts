@@ -1,3 +1,4 @@
+// `ping`, in the variants of busybox and iputils.
 import { Future, firstOf, type Task, wait } from '../../../../sim/task'
 import { millis, seconds } from '../../../../sim/time'
 import { parseOptions } from '../../options'
@@ -11,7 +12,11 @@ const rules = {
   usage: '[OPTIONS] HOST\n\nSend ICMP ECHO_REQUESTs to HOST',
 }
 
-/** Nobody serves this port: a machine that is there refuses. It tells an echo from a connection. */
+/**
+ * An ICMP echo is simulated as a connection to this port, on which nothing listens: a refusal
+ * proves that the host is reachable. The port number also distinguishes an echo from a real
+ * connection.
+ */
 const echoPort = 0
 
 export function* ping(process: Process): Task<number> {

@@ -1,3 +1,4 @@
+// `netstat` and iproute2's `ss`. Both list only listening sockets.
 import type { Task } from '../../../../sim/task'
 import type { Socket } from '../../../net/network'
 import { parseOptions } from '../../options'
@@ -8,7 +9,10 @@ function programOf({ computer }: Process, { pid, daemon }: Socket): string {
   return computer.processes.find(pid)?.args[0]?.split('/').at(-1) ?? ''
 }
 
-/** Those that listen, as the options choose them: all, unless one protocol is asked for. */
+/**
+ * Returns the listening sockets of the selected protocol, or all of them if both protocols or
+ * neither are selected.
+ */
 function chosen(process: Process, wantsTcp: boolean, wantsUdp: boolean): readonly Socket[] {
   const isAll = wantsTcp === wantsUdp
   const sockets = process.computer.network.sockets

@@ -1,3 +1,4 @@
+// `telnet` and `traceroute`.
 import { type Task, wait } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import type { NetworkError } from '../../../net/network'
@@ -14,6 +15,7 @@ const faults: { readonly [fault in NetworkError]: string } = {
   again: 'Temporary failure in name resolution',
 }
 
+/** Roughly how long Linux retries a TCP SYN before `connect` times out. */
 const kernelPatience = seconds(130)
 
 export function* telnet(process: Process): Task<number> {

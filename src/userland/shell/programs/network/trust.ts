@@ -4,8 +4,9 @@ import type { Certificate } from '../../../net/network'
 import type { Process } from '../../process'
 
 /**
- * What openssl finds wrong with a server's certificate, undefined if nothing. `file` holds the
- * authority that the client was told to trust.
+ * Verifies a server's certificate, and returns the error message as OpenSSL and curl word it.
+ * Undefined if the certificate is valid or there is none. `caFile` is the path of the CA
+ * certificate that the client trusts.
  */
 export function certificateFault(
   { files }: Process,

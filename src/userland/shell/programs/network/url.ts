@@ -1,18 +1,22 @@
-/** An address of the web, taken apart. */
+/** A URL split into its components. */
 export interface WebAddress {
   readonly scheme: string
-  /** `name:password`, if it was written there. */
+  /** The URL's user information, as `name:password`. Undefined if the URL has none. */
   readonly user: string | undefined
   readonly host: string
   readonly port: number
-  /** With its query, without what follows `#`. */
+  /** The path with its query string, without the fragment. */
   readonly path: string
+  /** The URL as it was written. */
   readonly text: string
 }
 
 const usualPorts: { readonly [scheme: string]: number } = { http: 80, https: 443, ftp: 21 }
 
-/** Undefined when there is no host in it. Without a scheme it is http. */
+/**
+ * Parses a URL. The scheme defaults to `http`. Undefined if the host is missing or the port is out
+ * of range.
+ */
 export function parseUrl(text: string): WebAddress | undefined {
   const [, scheme = 'http', user, host = '', port, rest = ''] =
     /^(?:([A-Za-z][\w+.-]*):\/\/\/?)?(?:([^/@?#]*)@)?(\[[^\]]*\]|[^/:?#]*)(?::(\d*))?([\s\S]*)$/.exec(
@@ -32,13 +36,13 @@ export function parseUrl(text: string): WebAddress | undefined {
   }
 }
 
-/** As the `Host` header says it: without the port that is usual. */
+/** Returns the `Host` header for a URL, which omits the scheme's default port. */
 export function hostHeader({ scheme, host, port }: WebAddress): string {
   const name = host.includes(':') ? `[${host}]` : host
   return port === usualPorts[scheme] ? name : `${name}:${port}`
 }
 
-/** Where a `Location` header leads from here. */
+/** Resolves a redirect's `Location` header against the URL that was requested. */
 export function follow(from: WebAddress, location: string): string {
   const origin = `${from.scheme}://${hostHeader(from)}`
   if (/^[A-Za-z][\w+.-]*:/.test(location)) return location

@@ -1,13 +1,14 @@
+// Small programs such as `true`, `false`, `pwd`, `tty`, `stty`, `clear` and `mountpoint`.
 import type { Task } from '../../../../sim/task'
 import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 
-// biome-ignore lint/correctness/useYield: it never has to wait
+// biome-ignore lint/correctness/useYield: a program is a task, but `true` never waits
 function* succeed(): Task<number> {
   return 0
 }
 
-// biome-ignore lint/correctness/useYield: it never has to wait
+// biome-ignore lint/correctness/useYield: a program is a task, but `false` never waits
 function* fail(): Task<number> {
   return 1
 }
@@ -56,7 +57,10 @@ const loggerRules: OptionRules = {
   usage: '[-s] [-t TAG] [-p PRIO] [MESSAGE]',
 }
 
-/** Nobody in a container reads the system's log; -s shows the message too. */
+/**
+ * The `logger` program. A container has no syslog daemon, so the message is discarded unless `-s`
+ * prints it to standard error.
+ */
 export function* logger(process: Process): Task<number> {
   const options = yield* parseOptions(process, loggerRules)
   if (typeof options === 'number') return options
@@ -73,7 +77,8 @@ const sttyRules = {
 }
 
 export function* stty(process: Process): Task<number> {
-  // Settings may look like options: `-echo`.
+  // Terminal settings such as `-echo` look like options, so they are filtered out before the
+  // options are parsed.
   const args = process.args.slice(1)
   const isSetting = (word: string) => /^-[a-z]{3,}$/.test(word) || !word.startsWith('-')
   const options = yield* parseOptions(
@@ -109,8 +114,8 @@ export function* stty(process: Process): Task<number> {
   return 0
 }
 
-/** Nobody logs in here: the list is empty. */
-// biome-ignore lint/correctness/useYield: it never has to wait
+/** The `who` and `users` programs print nothing, because login sessions are not recorded. */
+// biome-ignore lint/correctness/useYield: a program is a task, but `who` never waits
 export function* who(): Task<number> {
   return 0
 }
@@ -120,7 +125,10 @@ export function* nologin(process: Process): Task<number> {
   return 1
 }
 
-/** Whether something is mounted just there. */
+/**
+ * The `mountpoint` program, which checks whether a file system is mounted at exactly the given
+ * path.
+ */
 export function* mountpoint(process: Process): Task<number> {
   const options = yield* parseOptions(process, {
     short: 'qdxn',

@@ -2,7 +2,10 @@ import type { Task } from '../../../../sim/task'
 import type { SpawnError } from '../../child'
 import type { Process } from '../../process'
 
-/** Tells why a program did not begin; GNU's `nohup` and `timeout` say more. Gives the exit code. */
+/**
+ * Prints why a command could not be started, and returns the exit code. `isLong` selects the longer
+ * GNU wording that `chroot`, `nohup` and `timeout` use.
+ */
 export function* cannotRun(
   process: Process,
   name: string,

@@ -11,7 +11,10 @@ const rules: OptionRules = {
   usageExitCodes: { gnu: 125 },
 }
 
-/** Runs a program, or a shell, that takes a folder for the root of all: `chroot /host`. */
+/**
+ * The `chroot` program, which runs a command or a shell with a directory as its root, as in `chroot
+ * /host`.
+ */
 export function* chroot(process: Process): Task<number> {
   const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options

@@ -1,3 +1,5 @@
+// `date`, in the variants of busybox and GNU coreutils. The time zone is always UTC, and the clock
+// cannot be set.
 import type { Task } from '../../../../sim/task'
 import type { Micros } from '../../../../sim/time'
 import { formatDate } from '../../dates'
@@ -45,13 +47,16 @@ export function* date(process: Process): Task<number> {
   const time = yield* timeOf(process, options)
   if (time === undefined) return 1
   const format = formatOf(options, formats[0])
-  // Busybox's C library knows fewer marks.
+  // Busybox's C library does not support `%N`, `%:z` or `%q`, so they are printed literally.
   const known = isGnu ? format : format.replace(/%(\d*N|:z|q)/g, '%%$1')
   yield* process.print(`${formatDate(time, known)}\n`)
   return 0
 }
 
-/** Undefined after a complaint. */
+/**
+ * Returns the time that `date` prints: from `-r` or `-d`, or else the current time. Returns
+ * undefined after printing an error.
+ */
 function* timeOf(process: Process, options: Options): Task<Micros | undefined> {
   const now = process.computer.now()
   const reference = options.value('r')

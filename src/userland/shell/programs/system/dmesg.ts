@@ -1,3 +1,4 @@
+// `dmesg`, in the variants of busybox and util-linux. It prints a few fixed boot messages.
 import type { Task } from '../../../../sim/task'
 import { hardwareOf, kernelBuild } from '../../hardware'
 import { type OptionRules, parseOptions } from '../../options'
@@ -12,7 +13,7 @@ const rules: OptionRules = {
   usage: '[-cr] [-n LEVEL] [-s SIZE]',
 }
 
-/** CAP_SYSLOG, which containers do not have. */
+/** The bit of CAP_SYSLOG, which containers do not have by default. */
 const readsLog = 2 ** 34
 
 export function* dmesg(process: Process): Task<number> {

@@ -1,3 +1,4 @@
+// `env` and `printenv`, in the variants of busybox and GNU coreutils.
 import type { Task } from '../../../../sim/task'
 import { execProgram } from '../../child'
 import { type OptionRules, parseOptions } from '../../options'

@@ -3,10 +3,10 @@ import { Expression } from '../../../regex/expression'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 
-/** Says in its message what is wrong. */
+/** An invalid `expr` expression. The message is printed to the user. */
 class ExprFault extends Error {}
 
-/** From what binds least to what binds most. */
+/** The binary operators of `expr`, from the lowest precedence to the highest. */
 const levels: readonly (readonly string[])[] = [
   ['|'],
   ['&'],
@@ -16,7 +16,10 @@ const levels: readonly (readonly string[])[] = [
   [':'],
 ]
 
-/** Works out an expression whose words are its arguments. Its exit code is 1 for nothing and for 0. */
+/**
+ * The `expr` program, which evaluates the expression that its arguments form. Exits with 1 if the
+ * result is empty or zero.
+ */
 export function* expr(process: Process): Task<number> {
   const words = process.args.slice(1)
   if (words.length === 0) {
@@ -47,6 +50,10 @@ function isNothing(value: string): boolean {
   return value === '' || /^-?0+$/.test(value)
 }
 
+/**
+ * Evaluates the operators of one precedence level and above. `tokens` is a stack with the next
+ * token last.
+ */
 function worth(rest: string[], level: number): string {
   const operators = levels[level]
   if (!operators) return single(rest)
@@ -100,7 +107,10 @@ function joint(operator: string, left: string, right: string): string {
   return String(operator === '/' ? a / b : a % b)
 }
 
-/** What the group holds, or how long the match is. The expression is a basic one: groups are `\(…\)`. */
+/**
+ * Implements `expr`'s `:` operator: matches a basic regular expression at the start of a string.
+ * Returns the first `\(…\)` group if the pattern has one, and otherwise the length of the match.
+ */
 function matched(text: string, pattern: string): string {
   const expression = Expression.compile(pattern, { kind: 'basic' })
   if (!(expression instanceof Expression)) throw new ExprFault(expression.message)

@@ -5,7 +5,10 @@ import { candidateNames } from '../../../dns/resolver'
 import type { Process } from '../../process'
 import { familyOf, isAddress, queryNameServer, readResolverSettings } from '../network/addresses'
 
-/** Lines of the system's databases: users, groups and hosts. */
+/**
+ * The `getent` program, which prints entries of system databases such as `passwd`, `group` and
+ * `hosts`.
+ */
 export function* getent(process: Process): Task<number> {
   const [database, ...keys] = process.args.slice(1).filter((word) => !word.startsWith('-'))
   const hint = `Try \`${process.args[0]} --help' or \`${process.args[0]} --usage' for more information.\n`
@@ -46,7 +49,10 @@ export function* getent(process: Process): Task<number> {
   return code
 }
 
-/** `ahosts` and those of one family tell each address once for every kind of socket. */
+/**
+ * Resolves and prints host names. The `ahosts`, `ahostsv4` and `ahostsv6` databases print each
+ * address once per socket type.
+ */
 function* hosts(process: Process, keys: readonly string[], database: string): Task<number> {
   const { network } = process.computer
   const perSocket = database !== 'hosts'
@@ -64,7 +70,10 @@ function* hosts(process: Process, keys: readonly string[], database: string): Ta
   return 0
 }
 
-/** `hosts` tells of IPv4 only where there is nothing else; `ahostsv6` writes it as IPv6. */
+/**
+ * Selects the addresses that a `getent` database prints. `hosts` uses IPv4 only if there is no IPv6
+ * address; `ahostsv6` then prints IPv4-mapped addresses.
+ */
 function told(addresses: readonly string[], database: string): readonly string[] {
   if (database === 'ahosts') return addresses
   const four = addresses.filter((address) => familyOf(address) === 4)
@@ -74,7 +83,10 @@ function told(addresses: readonly string[], database: string): readonly string[]
   return database === 'hosts' ? four : four.map((address) => `::ffff:${address}`)
 }
 
-/** What a name server calls what was found with the search list. */
+/**
+ * Returns the fully qualified name that DNS resolves `key` to through the search list. Returns
+ * `key` itself for an IP address, for a name in `/etc/hosts`, or if the lookup fails.
+ */
 function* wholeName(process: Process, key: string): Task<string> {
   const hosts = process.files.read('/etc/hosts')
   const isNear = isAddress(key) || (hosts.ok && hosts.value.split(/\s+/).includes(key))

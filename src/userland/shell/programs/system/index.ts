@@ -31,7 +31,10 @@ import { top } from './top'
 import { vi } from './vi'
 import { groups, id, whoami } from './who'
 
-/** Programs that tell of processes, users and the machine, by the names that files give them. */
+/**
+ * The utilities for processes, users and the machine, by the program name that a simulated binary
+ * contains.
+ */
 export const systemPrograms = {
   true: trueProgram,
   false: falseProgram,

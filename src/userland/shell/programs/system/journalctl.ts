@@ -25,11 +25,14 @@ const rules: OptionRules = {
   usage: '[OPTIONS...] [MATCHES...]',
 }
 
-/** What `-f` begins with. */
+/** The number of existing lines that `journalctl -f` prints before it follows the journal. */
 const followedLines = 10
 const noEntries = '-- No entries --\n'
 
-/** Tells what the services of a machine said: all, or those of `-u`. */
+/**
+ * systemd's `journalctl`, which prints the logs of all of a machine's services, or of the unit
+ * selected by `-u`.
+ */
 export function* journalctl(process: Process): Task<number> {
   const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options

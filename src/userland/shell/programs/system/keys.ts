@@ -4,11 +4,13 @@ import type { Bytes } from '../../../files/bytes'
 import type { Computer } from '../../process'
 import type { Input } from '../../streams'
 
-/** Keys for a program that has something to do meanwhile. */
+/**
+ * Reads keystrokes with a timeout, for a program such as `top` that must also refresh its screen.
+ */
 export class Keys {
   readonly #computer: Computer
   readonly #input: Input
-  /** A read that still waits for its first byte. */
+  /** The pending read, which is kept across timeouts so that no input is lost. */
   #reading: Task<Bytes> | undefined
   #awaited: Future<unknown> | undefined
 
@@ -17,7 +19,10 @@ export class Keys {
     this.#input = input
   }
 
-  /** What is typed within a time; undefined when nothing is. `''` is the end. */
+  /**
+   * Returns the bytes that are typed within `time`. Undefined on timeout, and an empty string at
+   * the end of input.
+   */
   *within(time: Micros): Task<Bytes | undefined> {
     const timeout = this.#computer.sleep(time)
     for (;;) {

@@ -1,3 +1,4 @@
+// `kill`, `killall` and `pidof`.
 import type { Task } from '../../../../sim/task'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
@@ -6,7 +7,10 @@ import { isNamed, othersThan } from './process-list'
 
 const rules: OptionRules = { short: '', usage: '[-l] [-SIG] PID...' }
 
-/** What the words before the operands say: `-9`, `-s TERM`, `-TERM`. */
+/**
+ * Removes a leading signal option such as `-9`, `-TERM` or `-s TERM` from `args`, and returns the
+ * signal. The default is TERM; `'none'` means signal 0 or an invalid name.
+ */
 function signalIn(args: string[]): { signal: Signal | 'none'; wrong?: string } {
   const [first = ''] = args
   if (first === '--') args.shift()
@@ -111,7 +115,7 @@ export function* killall(process: Process): Task<number> {
   return code
 }
 
-/** GNU's is that of sysvinit or procps. */
+/** The `pidof` program. Its GNU-style variant stands for the `pidof` of sysvinit or procps. */
 export function* pidof(process: Process): Task<number> {
   const options = yield* parseOptions(process, { short: 'so:x', usage: '[NAME]...' })
   if (typeof options === 'number') return options

@@ -1,3 +1,5 @@
+// `lsof`, in busybox's minimal variant and the full one. It lists standard streams and listening
+// sockets, but not other open files.
 import type { Task } from '../../../../sim/task'
 import { Accounts } from '../../accounts'
 import { type OptionRules, parseOptions } from '../../options'

@@ -1,3 +1,5 @@
+// Programs that describe the machine: `uname`, `arch`, `nproc`, `hostname`, `uptime`, `free` and
+// `vmstat`.
 import { type Task, wait } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import { formatDate } from '../../dates'
@@ -110,7 +112,10 @@ export function* hostname(process: Process): Task<number> {
   return 0
 }
 
-/** The first name that `/etc/hosts` has beside the machine's own. */
+/**
+ * Returns the canonical name, the first name on the line of `/etc/hosts` that lists the host name.
+ * Falls back to the host name itself.
+ */
 function wholeName({ computer, files }: Process): string {
   const read = files.read('/etc/hosts')
   const lines = (read.ok ? read.value : '').split('\n').map((line) => line.trim().split(/\s+/))
@@ -120,7 +125,10 @@ function wholeName({ computer, files }: Process): string {
   return own?.[1] ?? computer.hostname
 }
 
-/** ` 16:17:08 up 46 min,  0 users,  load average: 0.10, 0.10, 0.10` */
+/**
+ * Formats the status line of `uptime` and `top`: `16:17:08 up 46 min,  0 users,  load average:
+ * 0.10, 0.10, 0.10`.
+ */
 export function uptimeLine(computer: Computer): string {
   const { bootedAt, load } = hardwareOf(computer)
   const minutes = Math.floor((computer.now() - bootedAt) / seconds(60))
@@ -196,13 +204,16 @@ function humanMemory(kb: number, isGnu: boolean): string {
     unit++
   }
   if (kb === 0) return isGnu ? '0B' : '0'
-  // Just a half is rounded down: 2.25 is 2.2.
+  // An exact half is rounded down: 2.25 becomes 2.2.
   const tenths = (Math.ceil(value * 10 - 0.5) / 10).toFixed(1)
   const digits = isGnu && value >= 10 ? String(Math.floor(value)) : tenths
   return `${digits}${units[unit]}`
 }
 
-/** The averages since the start, then one line for each moment that was asked for. */
+/**
+ * The `vmstat` program of procps. It prints one line of statistics, or one every `delay` seconds up
+ * to `count` lines. Only the memory figures are simulated.
+ */
 export function* vmstat(process: Process): Task<number> {
   const options = yield* parseOptions(process, {
     short: 'wansdt',

@@ -1,3 +1,4 @@
+// `pgrep` and `pkill`, in the variants of busybox and procps.
 import type { Task } from '../../../../sim/task'
 import { Expression } from '../../../regex/expression'
 import { Accounts } from '../../accounts'
@@ -72,6 +73,10 @@ export function* pkill(process: Process): Task<number> {
   return found.length > 0 ? 0 : 1
 }
 
+/**
+ * Returns the processes that match the pattern and the options, or an exit code after printing an
+ * error.
+ */
 function* select(process: Process, options: Options): Task<readonly RunningProcess[] | number> {
   const [pattern] = options.operands
   const isGnu = process.style === 'gnu'

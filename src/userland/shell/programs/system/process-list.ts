@@ -4,7 +4,7 @@ import type { Computer } from '../../process'
 import { commandOf } from '../../process-files'
 import type { RunningProcess } from '../../running-process'
 
-/** Its words, as `ps` shows them. */
+/** Returns a process's command line, as `ps` prints it. */
 export function commandLine({ args }: RunningProcess): string {
   return args.join(' ')
 }
@@ -13,19 +13,25 @@ export function ageOf(process: RunningProcess): Micros {
   return process.computer.now() - process.startedAt
 }
 
-/** Whether somebody means this process by its name: that of its program or of its script. */
+/**
+ * Whether a process has the name given to `killall` or `pidof`: the name of its program, or of the
+ * script that it runs.
+ */
 export function isNamed(process: RunningProcess, name: string): boolean {
   const base = (word = '') => word.slice(word.lastIndexOf('/') + 1)
   const [first, second] = process.args
   return commandOf(process) === name.slice(0, 15) || base(first) === name || base(second) === name
 }
 
-/** In their order, without the one that asks. */
+/** Returns all processes in process table order, except the one with the caller's `pid`. */
 export function othersThan({ processes }: Computer, pid: number): readonly RunningProcess[] {
   return processes.all.filter((process) => process.pid !== pid)
 }
 
-/** `0:05`, `12:30`, `1:02:03`, `2-03:04:05`: as long as it must be. */
+/**
+ * Formats a duration as `ps` does: `12:30`, `01:02:03` or `2-03:04:05`. Zero hours are omitted
+ * unless `minFields` is 3.
+ */
 export function clockText(time: Micros, least = 2): string {
   const total = Math.floor(time / seconds(1))
   const two = (value: number) => String(value).padStart(2, '0')

@@ -10,7 +10,7 @@ import { systemPrograms } from '.'
 const programs = { ...shellPrograms, ...textPrograms, ...filePrograms, ...systemPrograms }
 const names = Object.keys(programs)
 
-/** Debian's programs lie in `/gnu`. */
+/** A test computer with the busybox programs in `/bin` and their GNU variants in `/gnu`. */
 const computer = new TestComputer(
   {
     ...Object.fromEntries(names.map((name) => [`bin/${name}`, newProgram(name)])),
@@ -26,7 +26,7 @@ const computer = new TestComputer(
 )
 for (const mount of systemMounts(computer.computer)) computer.computer.files.mount(mount)
 
-/** What a line prints, with every number of a process as N. */
+/** Runs a shell command line, and returns its standard output followed by its standard error. */
 function said(line: string, path = '/bin'): string {
   const { stdout, stderr } = computer.run(['/bin/sh', '-c', line], { variables: { PATH: path } })
   return (stdout + stderr).trimEnd()

@@ -1,3 +1,4 @@
+// The output columns of `ps`, in the variants of busybox and procps.
 import { seconds } from '../../../../sim/time'
 import type { Accounts } from '../../accounts'
 import { formatDate } from '../../dates'
@@ -115,7 +116,10 @@ const busyboxColumns: { readonly [name: string]: Row } = {
   vsz: ['VSZ', 4, 'right', () => String(virtualKb)],
 }
 
-/** `pid,user=WHO,args`; a text is the column that there is not. */
+/**
+ * Parses a `ps -o` format such as `pid,user=WHO,args`. Returns the name of the first unknown
+ * column, if there is one.
+ */
 export function columnsOf(text: string, style: Style): readonly Column[] | string {
   const columns: Column[] = []
   for (const word of text.split(/[, ]+(?![^=]*$)|,/).filter((one) => one !== '')) {
@@ -133,7 +137,7 @@ export function columnsOf(text: string, style: Style): readonly Column[] | strin
   return columns
 }
 
-/** The first line has the headers. */
+/** Formats the lines of the `ps` table, starting with the header line. */
 export function table(
   columns: readonly Column[],
   found: readonly RunningProcess[],

@@ -1,3 +1,4 @@
+// `ps`, in the variants of busybox and procps.
 import type { Task } from '../../../../sim/task'
 import { Accounts } from '../../accounts'
 import { type OptionRules, parseOptions } from '../../options'
@@ -12,7 +13,7 @@ export function* ps(process: Process): Task<number> {
   return process.style === 'gnu' ? yield* procps(process) : yield* busyboxPs(process)
 }
 
-/** It shows all processes, whatever else it is asked: `ps aux` works too. */
+/** Busybox's `ps` always lists all processes and ignores its operands, so `ps aux` works too. */
 function* busyboxPs(process: Process): Task<number> {
   const options = yield* parseOptions(process, busyboxRules)
   if (typeof options === 'number') return options
@@ -28,7 +29,10 @@ function* busyboxPs(process: Process): Task<number> {
   return 0
 }
 
-/** What BSD's letters without a dash ask for, and Unix' letters with one. */
+/**
+ * The dashed, Unix-style options of procps' `ps`. BSD-style letters without a dash are parsed
+ * separately.
+ */
 const rules: OptionRules = {
   short: 'eAfFlo:O:p:u:U:C:t:g:awwxHjLTdrNk:hcmyZM',
   long: {
@@ -117,7 +121,7 @@ Usage:
 For more details see ps(1).
 `
 
-/** `--sort=-pid,user` */
+/** Sorts processes by the keys of a `--sort` option, such as `-pid,user`. */
 function sorted(found: readonly RunningProcess[], order: string): readonly RunningProcess[] {
   const keys = order.split(',').flatMap((text) => {
     const columns = columnsOf(text.replace(/^[-+]/, ''), 'gnu')

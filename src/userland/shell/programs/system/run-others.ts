@@ -1,3 +1,4 @@
+// Programs that run another command: `nohup`, `nice`, `setsid`, `timeout`, `watch` and `time`.
 import { type Future, firstOf, type Task, wait } from '../../../../sim/task'
 import { type Micros, seconds } from '../../../../sim/time'
 import { execProgram, startChild } from '../../child'
@@ -15,7 +16,10 @@ const nohupRules: OptionRules = {
   usageExitCodes: { busybox: 127, gnu: 125 },
 }
 
-/** What would go to a terminal that may go away goes to `nohup.out`. */
+/**
+ * The `nohup` program, which runs a command with SIGHUP ignored. If there is a terminal, the output
+ * goes to `nohup.out` instead.
+ */
 export function* nohup(process: Process): Task<number> {
   const options = yield* parseOptions(process, nohupRules)
   if (typeof options === 'number') return options
@@ -47,7 +51,10 @@ const niceRules: OptionRules = {
   usageExitCodes: { gnu: 125 },
 }
 
-/** All processes work at the same pace here. */
+/**
+ * The `nice` program. Priorities are not simulated, so it only validates the adjustment and runs
+ * the command.
+ */
 export function* nice(process: Process): Task<number> {
   const args = process.args.slice(1)
   if (/^-\d+$/.test(args[0] ?? '')) args.splice(0, 1, '-n', (args[0] as string).slice(1))
@@ -72,7 +79,7 @@ export function* nice(process: Process): Task<number> {
   return typeof ended === 'number' ? ended : yield* cannotRun(process, name, ended)
 }
 
-/** Runs a program as the first of a job of its own. */
+/** The `setsid` program, which runs a command as the leader of a new process group. */
 export function* setsid(process: Process): Task<number> {
   const rules: OptionRules = { short: '+cfw', usage: '[-c] PROG ARGS' }
   const options = yield* parseOptions(process, rules)
@@ -130,7 +137,10 @@ export function* timeout(process: Process): Task<number> {
   return isOwn ? 124 : code
 }
 
-/** Whether something happens within a time; none at all is for ever. */
+/**
+ * Waits for `event`, and returns false if the time limit passes first. A limit of zero means no
+ * limit.
+ */
 function* isDone(process: Process, event: Future<number>, within: Micros): Task<boolean> {
   if (within === 0 || within === Number.POSITIVE_INFINITY) {
     yield* wait(event)
@@ -155,7 +165,7 @@ const watchRules: OptionRules = {
   usage: '[-n SEC] [-t] PROG ARGS',
 }
 
-/** Runs a command again and again, until somebody ends it. */
+/** The `watch` program, which runs a command at an interval until it is interrupted. */
 export function* watch(process: Process): Task<number> {
   const options = yield* parseOptions(process, watchRules)
   if (typeof options === 'number') return options
@@ -179,7 +189,7 @@ export function* watch(process: Process): Task<number> {
   }
 }
 
-/** How long a command takes. */
+/** The `time` program, which runs a command and prints its elapsed time and CPU time. */
 export function* time(process: Process): Task<number> {
   const rules: OptionRules = { short: '+vpao:f:', usage: '[-vpa] [-o FILE] PROG ARGS' }
   const options = yield* parseOptions(process, rules)

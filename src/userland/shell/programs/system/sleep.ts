@@ -1,3 +1,4 @@
+// `sleep`, in the variants of busybox and GNU coreutils, and busybox's `usleep`.
 import { Future, type Task, wait } from '../../../../sim/task'
 import { type Micros, seconds } from '../../../../sim/time'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
@@ -6,7 +7,10 @@ import type { Process } from '../../process'
 const rules: OptionRules = { short: '', usage: '[N]...' }
 const factors: { readonly [unit: string]: number } = { '': 1, s: 1, m: 60, h: 3_600, d: 86_400 }
 
-/** `1.5`, `2m`, `infinity`; undefined for what is no time. */
+/**
+ * Parses a duration as `sleep` accepts it, such as `1.5`, `2m` or `infinity`. Undefined if the
+ * string is invalid.
+ */
 export function parseDuration(text: string): Micros | undefined {
   if (/^inf(inity)?[smhd]?$/i.test(text)) return Number.POSITIVE_INFINITY
   const [, number, unit = ''] = /^(\d+\.?\d*|\.\d+)([smhd]?)$/.exec(text) ?? []
@@ -17,7 +21,7 @@ export function parseDuration(text: string): Micros | undefined {
 
 export function* sleep(process: Process): Task<number> {
   const isGnu = process.style === 'gnu'
-  // Busybox takes even `-1` for a time.
+  // Busybox's `sleep` parses no options, so it treats even `-1` as a duration.
   const args = process.args.slice(1)
   const options =
     isGnu || args[0] === '--help' ? yield* parseOptions(process, rules) : { operands: args }
@@ -39,7 +43,7 @@ export function* sleep(process: Process): Task<number> {
   return 0
 }
 
-/** The same in millionths of a second. */
+/** The `usleep` program, which sleeps for a number of microseconds. */
 export function* usleep(process: Process): Task<number> {
   const micros = Number(process.args[1] ?? Number.NaN)
   if (!(micros >= 0))

@@ -1,3 +1,4 @@
+// Programs that switch to another user: `su`, `sudo` and `login`.
 import type { Task } from '../../../../sim/task'
 import type { User } from '../../../files/user'
 import { type Account, Accounts } from '../../accounts'
@@ -41,7 +42,10 @@ export function* su(process: Process): Task<number> {
   })
 }
 
-/** Nobody here has a password, so none is right. */
+/**
+ * Prompts for a password and discards the input. No simulated account has a password, so
+ * authentication always fails.
+ */
 function* askPassword(process: Process): Task<void> {
   yield* process.errors.write('Password: ')
   for (let byte = yield* process.input.read(1); byte !== '' && byte !== '\n'; ) {
@@ -57,7 +61,7 @@ interface Entry {
   readonly words: readonly string[]
 }
 
-/** Goes on as somebody else's shell. */
+/** Replaces the process with an account's shell, running as that user. */
 function* enter(process: Process, account: Account, entry: Entry): Task<number> {
   const accounts = new Accounts(process.files)
   const files = process.files.copy(accounts.login(account))
@@ -141,7 +145,10 @@ export function* sudo(process: Process): Task<number> {
   return 1
 }
 
-/** Somebody whose password nobody asks for (-f) gets a shell; all others are turned away. */
+/**
+ * The `login` program. Only root can log a user in, with `-f`, which skips authentication. Every
+ * password is rejected.
+ */
 export function* login(process: Process): Task<number> {
   const options = yield* parseOptions(process, {
     short: 'ph:f',

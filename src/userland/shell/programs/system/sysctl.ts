@@ -1,3 +1,4 @@
+// `sysctl`, in the variants of busybox and procps.
 import type { Task } from '../../../../sim/task'
 import { errorText } from '../../../files/errno'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
@@ -60,7 +61,10 @@ export function* sysctl(process: Process): Task<number> {
   return code
 }
 
-/** `vm.swappiness` and all the others. */
+/**
+ * Lists all kernel parameters under a directory, as paths relative to `/proc/sys`, such as
+ * `vm/swappiness`.
+ */
 function namesIn({ files }: Process, folder: string): readonly string[] {
   const names = files.list(folder)
   return (names.ok ? names.value : []).flatMap((name) => {

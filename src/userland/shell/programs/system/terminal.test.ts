@@ -8,7 +8,10 @@ import { systemPrograms } from '.'
 
 const programs = { ...filePrograms, ...systemPrograms }
 
-/** A program on a terminal of 8 rows, with keys and pauses in between. */
+/**
+ * Runs a program on a terminal of 8 rows and types each string of `keys`, one second apart. Returns
+ * the output that preceded each string, and the final output.
+ */
 function onTerminal(args: readonly [keyof typeof programs, ...string[]], ...keys: string[]) {
   const test = new TestComputer(
     { 'bin/sleep': newProgram('sleep'), hello: 'one\ntwo\n', box: newDirectory(), x: '' },
@@ -31,7 +34,7 @@ function onTerminal(args: readonly [keyof typeof programs, ...string[]], ...keys
   })
   const screens = [...keys, ''].map((key) => {
     test.run(['sleep', '1'])
-    for (const _ of key === '' ? [] : typed.write(key)) expect.fail('it has room')
+    for (const _ of key === '' ? [] : typed.write(key)) expect.fail('the input pipe must not block')
     const last = shown.replaceAll('\x1b[K', '')
     shown = ''
     return last
@@ -44,7 +47,7 @@ function onTerminal(args: readonly [keyof typeof programs, ...string[]], ...keys
   }
 }
 
-it('edits a file with vi', () => {
+it('edits and saves a file with vi', () => {
   const { screens, code, files, terminal } = onTerminal(['vi', '/hello'], 'Ohi', '\x1b', ':wq\r')
   expect(screens[0]).toContain('one\r\ntwo\r\n~\r\n')
   expect(screens[0]).toContain('- /hello 1/2 50%')
@@ -55,7 +58,7 @@ it('edits a file with vi', () => {
   expect(terminal?.isRaw).toBe(false)
 })
 
-it('leaves vi without a change only if told so', () => {
+it('vi discards unsaved changes only with :q!', () => {
   const left = onTerminal(['vi', '/hello'], 'x:q\r', ':q!\r')
   expect(left.screens[1]).toContain('No write since last change')
   expect(left.code).toBe(0)
@@ -65,13 +68,13 @@ it('leaves vi without a change only if told so', () => {
   })
 })
 
-it('shows top until q is pressed', () => {
+it('top refreshes until q is pressed', () => {
   const watched = onTerminal(['top', '-d', '0.1'], '', 'q')
   expect(watched.screens[0]?.match(/Load average/g)?.length).toBeGreaterThan(5)
   expect(watched.code).toBe(0)
 })
 
-it('lists in columns and colours', () => {
+it('ls prints colored columns on a terminal, and tty and stty describe the terminal', () => {
   const [shown] = onTerminal(['ls', '/']).screens
   expect(shown).toBe(
     '\x1b[1;34mbin\x1b[m    \x1b[1;34mbox\x1b[m    \x1b[0;0mhello\x1b[m  \x1b[0;0mx\x1b[m\n',

@@ -1,3 +1,4 @@
+// `top`, in the variants of busybox and procps.
 import { type Task, wait } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import { Accounts } from '../../accounts'
@@ -50,7 +51,7 @@ export function* top(process: Process): Task<number> {
   return 0
 }
 
-/** Part of the time since it began in which it worked. */
+/** Returns a process's CPU time as a percentage of the time since it started. */
 function shareOf(process: RunningProcess): number {
   return (process.cpuTime / Math.max(1, ageOf(process))) * 100
 }

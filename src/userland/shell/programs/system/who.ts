@@ -1,3 +1,4 @@
+// `id`, `whoami` and `groups`, in the variants of busybox and GNU coreutils.
 import type { Task } from '../../../../sim/task'
 import type { User } from '../../../files/user'
 import { type Account, Accounts } from '../../accounts'
@@ -32,7 +33,8 @@ export function* id(process: Process): Task<number> {
     yield* process.reportError(text)
     return 1
   }
-  // Of itself, Busybox tells what the kernel does: groups in order, the first one among them.
+  // For the current process, busybox prints the groups as the kernel reports them: sorted, with the
+  // primary group among them.
   const isOwn = account === undefined && !isGnu
   const groups = isOwn ? groupsOf(who).toSorted((a, b) => a - b) : groupsOf(who)
   const user = (uid: number) => (options.has('n') ? accounts.userName(uid) : String(uid))
@@ -42,7 +44,7 @@ export function* id(process: Process): Task<number> {
     ['g', group(who.gid)],
     ['G', groups.map(group).join(' ')],
   ])
-  // Busybox leaves out groups that are just the first one, unless it was asked for a user.
+  // Busybox omits `groups=` if there is only the primary group, unless a user was named.
   const hasGroups = isGnu || account !== undefined || groups.length > 1
   yield* process.print(
     `${told.get(asked[0] ?? '') ?? fullLine(accounts, who, hasGroups ? groups : [])}\n`,

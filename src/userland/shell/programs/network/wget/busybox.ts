@@ -1,3 +1,4 @@
+// Busybox's `wget`.
 import type { Task } from '../../../../../sim/task'
 import { type Micros, seconds } from '../../../../../sim/time'
 import { errorText } from '../../../../files/errno'
@@ -30,7 +31,7 @@ const rules = {
 }
 
 const redirectsMax = 5
-/** Without `-T` it waits so long. */
+/** The timeout that applies without `-T`. */
 const usualTimeout = 900
 
 const faults: { readonly [fault in NetworkError]: string } = {

@@ -1,3 +1,4 @@
+// GNU Wget.
 import { type Task, wait } from '../../../../../sim/task'
 import { seconds } from '../../../../../sim/time'
 import { errorText } from '../../../../files/errno'
@@ -202,7 +203,10 @@ function* keep(process: Process, options: Options, { to, answer, say }: Arrived)
   return 0
 }
 
-/** `index.html.1` when there is an `index.html`. */
+/**
+ * Returns a file name that is not in use by appending a number, such as `index.html.1` if
+ * `index.html` exists.
+ */
 function freeName({ files }: Process, name: string): string {
   if (!files.exists(name)) return name
   let number = 1

@@ -8,7 +8,10 @@ import type { Options } from '../../../getopt'
 import type { Process } from '../../../process'
 import { hostHeader, type WebAddress } from '../url'
 
-/** What both kinds of wget send. */
+/**
+ * Builds and sends the HTTP request for both variants of `wget`. Returns the response or the
+ * network error.
+ */
 export function* ask(
   { computer, files }: Process,
   to: WebAddress,
@@ -53,7 +56,9 @@ export function statusLine({ status }: HttpResponse): string {
   return `HTTP/1.1 ${status} ${reasonPhrases[status] ?? ''}`
 }
 
-/** What a file is called when nobody says it. */
+/**
+ * Returns the default output file name for a URL: the last segment of its path, or `index.html`.
+ */
 export function fileName(to: WebAddress): string {
   return (to.path.split('?')[0] ?? '').split('/').at(-1) || 'index.html'
 }

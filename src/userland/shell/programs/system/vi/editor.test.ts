@@ -2,7 +2,10 @@ import { expect, it } from 'vitest'
 import { Editor } from './editor'
 import { EditedText } from './text'
 
-/** The text after some keys; `␛` is Escape, `⏎` Return, `⌫` Backspace. */
+/**
+ * Returns the buffer's content after pressing `keys`, in which `␛` is Escape, `⏎` Return, `⌫`
+ * Backspace and `→` the right arrow.
+ */
 function edited(content: string, keys: string): string {
   const text = new EditedText(content)
   const editor = new Editor(text, () => {})

@@ -1,14 +1,20 @@
 import { motionOf } from './motions'
 import type { EditedText } from './text'
 
-/** What keys do to a text. A line behind `:`, `/` or `?` is handed on when it is whole. */
+/**
+ * Applies vi's keystrokes to a text buffer. A line typed after `/` or `?` is a search; a line typed
+ * after `:` is passed to the `runExCommand` callback.
+ */
 export class Editor {
   readonly text: EditedText
   readonly #run: (line: string) => void
   mode: 'command' | 'insert' | 'line' = 'command'
-  /** What has been typed of a command. */
+  /** The keys of the command that is still being typed. */
   typed = ''
-  /** What was cut or copied last; whole lines end with a line's end. */
+  /**
+   * vi's unnamed register: the text that was last deleted or yanked. It ends with a newline if it
+   * holds whole lines.
+   */
   #held = ''
   #sought = ''
 
@@ -50,7 +56,10 @@ export class Editor {
     if (this.typed === '') this.mode = 'command'
   }
 
-  /** A count, perhaps an operator with its own count, and a key. */
+  /**
+   * Runs a command-mode command once it is complete: an optional count, an optional operator with
+   * its own count, and a key.
+   */
   #command(typed: string): void {
     const [, first = '', operator = '', second = '', rest = ''] =
       /^((?:[1-9]\d*)?)([dcy]?)((?:[1-9]\d*)?)(.*)$/s.exec(typed) ?? []
@@ -68,7 +77,7 @@ export class Editor {
     const { text } = this
     const { row, column } = text
     const isDouble = key === operator
-    // `cw` leaves the space behind the word.
+    // `cw` acts like `ce`: it keeps the space after the word.
     const meant = operator === 'c' && key === 'w' ? 'e' : key
     const to = isDouble
       ? { row: row + (count ?? 1) - 1, column: 0, takesLines: true }
@@ -135,7 +144,7 @@ export class Editor {
     }
   }
 
-  /** Begins a new line there. */
+  /** Inserts an empty line at `row`, and enters insert mode on it. */
   #open(row: number): void {
     this.text.lines.splice(row, 0, '')
     this.text.isChanged = true
@@ -176,7 +185,10 @@ export class Editor {
     text.moveTo({ row: text.row, column: text.column + 1 })
   }
 
-  /** The next place of a text, from the end on to the beginning. */
+  /**
+   * Moves the cursor to the next or previous occurrence of a literal string, wrapping around the
+   * ends of the buffer.
+   */
   #seek(sought: string, isForward: boolean): void {
     const { text } = this
     this.#sought = sought
@@ -197,9 +209,10 @@ export class Editor {
   }
 }
 
+/** The number of lines that the paging keys move the cursor. */
 const page = 20
 
-/** What short keys stand for. */
+/** The vi commands that abbreviate an operator and a motion, such as `x` for `dl`. */
 const shorthands: { readonly [key: string]: readonly [operator: string, motion: string] } = {
   x: ['d', 'l'],
   X: ['d', 'h'],
@@ -210,7 +223,10 @@ const shorthands: { readonly [key: string]: readonly [operator: string, motion: 
   Y: ['y', 'y'],
 }
 
-/** What a terminal sends for keys without a letter. */
+/**
+ * Maps the terminal's escape sequences for the arrow, Home, End, Delete and paging keys to the
+ * equivalent vi keys.
+ */
 export const arrows: { readonly [key: string]: string } = {
   '\x1b[A': 'k',
   '\x1b[B': 'j',

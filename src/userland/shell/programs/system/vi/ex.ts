@@ -1,3 +1,4 @@
+// The ex commands of vi, which are typed after `:`.
 import { bytesOf, textOf } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
 import type { UserFiles } from '../../../../files/file-system'
@@ -9,14 +10,14 @@ import type { EditedText } from './text'
 export interface Session {
   readonly files: UserFiles
   readonly text: EditedText
-  /** Missing: the text has no name yet. */
+  /** The path of the file being edited. Undefined if the buffer has no file name yet. */
   path: string | undefined
-  /** The last line of the screen, until the next key. */
+  /** A message that replaces the status line until the next keystroke. */
   message: string
   isOver: boolean
 }
 
-/** Does what a line behind `:` says. */
+/** Runs an ex command such as `w`, `q!` or `%s/a/b/`, given without its colon. */
 export function runLine(session: Session, line: string): void {
   const { text } = session
   const command = line.trim()
@@ -71,7 +72,10 @@ function insertFile(session: Session, name: string): void {
   text.isChanged = true
 }
 
-/** `%`: all; `2,5`; nothing: the line of the cursor. Rows count from 0. */
+/**
+ * Parses an ex command's line range (`%`, `2,5`, or none for the cursor's line) into inclusive
+ * zero-based rows.
+ */
 function rangeOf({ text }: Session, command: string): readonly [number, number] {
   const end = text.lines.length - 1
   if (command.startsWith('%')) return [0, end]
@@ -81,7 +85,7 @@ function rangeOf({ text }: Session, command: string): readonly [number, number] 
   return [Math.max(0, Number(first) - 1), Math.min(end, until)]
 }
 
-/** `%s/old/new/g` */
+/** Runs an ex substitution such as `%s/old/new/g`. */
 function substitute(session: Session, command: string): void {
   const { text } = session
   const [first, last] = rangeOf(session, command)

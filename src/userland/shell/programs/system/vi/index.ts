@@ -9,7 +9,7 @@ import { runLine, type Session } from './ex'
 import { screenOf } from './screen'
 import { EditedText } from './text'
 
-/** An editor on a terminal: the commands that everybody knows of vi. */
+/** A small `vi`, modeled on busybox's, with the most common commands. */
 export function* vi(process: Process): Task<number> {
   const options = yield* parseOptions(process, {
     short: 'c:RHu:',
@@ -59,6 +59,6 @@ export function* vi(process: Process): Task<number> {
   return 0
 }
 
-/** One key: an arrow sends several characters. */
-// biome-ignore lint/suspicious/noControlCharactersInRegex: keys are such characters
+/** Matches one keystroke: a single character, or an escape sequence such as an arrow key's. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: escape sequences start with ESC
 const keyPattern = /\x1b[[O](?:\d*~|[A-Z])|[\s\S]/gu

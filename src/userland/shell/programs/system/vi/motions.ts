@@ -1,15 +1,18 @@
 import type { EditedText } from './text'
 
+/** The position that a vi motion moves the cursor to. */
 export interface Motion {
   readonly row: number
   readonly column: number
-  /** An operator takes whole lines. */
+  /** Whether an operator applied to this motion acts on whole lines. */
   readonly takesLines?: boolean
-  /** An operator takes the character there too. */
+  /** Whether an operator applied to this motion includes the character at the target position. */
   readonly takesLast?: boolean
 }
 
-/** Where a key leads; undefined for what is no motion. */
+/**
+ * Returns the target of a vi motion key such as `w` or `G`. Undefined if the key is not a motion.
+ */
 export function motionOf(
   text: EditedText,
   key: string,

@@ -4,11 +4,14 @@ import type { Session } from './ex'
 interface View {
   readonly rows: number
   readonly columns: number
-  /** The first line that was shown. */
+  /** The buffer row that was at the top of the screen in the previous redraw. */
   readonly top: number
 }
 
-/** All that the terminal shows, with its cursor. */
+/**
+ * Renders vi's whole screen, including the status line and the cursor, as terminal output. Also
+ * returns the new top row.
+ */
 export function screenOf(
   editor: Editor,
   session: Session,
@@ -35,7 +38,7 @@ export function screenOf(
   return { text: `\x1b[H${all}\x1b[${cursor.join(';')}H`, top }
 }
 
-/** With spaces for tabs. */
+/** Replaces tabs with spaces, with a tab stop every eight columns. */
 function shown(line: string): string {
   let text = ''
   for (const letter of line) text += letter === '\t' ? ' '.repeat(8 - (text.length % 8)) : letter

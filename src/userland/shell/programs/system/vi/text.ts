@@ -3,12 +3,12 @@ interface Place {
   readonly column: number
 }
 
-/** The lines that are edited, and where the cursor stands in them. */
+/** vi's text buffer: the lines being edited, the cursor position and the undo history. */
 export class EditedText {
   lines: string[]
   row = 0
   column = 0
-  /** Since it was last written. */
+  /** Whether the buffer has changed since it was last written to a file. */
   isChanged = false
   readonly #before: { readonly lines: string[]; readonly place: Place }[] = []
 
@@ -29,7 +29,7 @@ export class EditedText {
     this.isChanged = true
   }
 
-  /** To be called before a change that one `u` takes back. */
+  /** Saves an undo point. Call this before each change that a single `u` should revert. */
   remember(): void {
     this.#before.push({ lines: [...this.lines], place: { row: this.row, column: this.column } })
     if (this.#before.length > changesMax) this.#before.shift()
@@ -44,7 +44,10 @@ export class EditedText {
     return true
   }
 
-  /** To the nearest place there is; while text is typed, also behind the last character. */
+  /**
+   * Moves the cursor to the nearest valid position. In insert mode, the cursor may also be just
+   * past the end of the line.
+   */
   moveTo({ row, column }: Place, isTyping = false): void {
     this.row = Math.max(0, Math.min(row, this.lines.length - 1))
     const last = isTyping ? this.line.length : Math.max(0, this.line.length - 1)
@@ -66,7 +69,10 @@ export class EditedText {
     this.column = last.length
   }
 
-  /** The character before the cursor, or the end of the line before. */
+  /**
+   * Deletes the character before the cursor. At the start of a line, joins the line to the previous
+   * line.
+   */
   eraseBack(): void {
     if (this.column > 0) {
       this.line = this.line.slice(0, this.column - 1) + this.line.slice(this.column)
@@ -79,7 +85,7 @@ export class EditedText {
     }
   }
 
-  /** Whole lines. */
+  /** Deletes the rows from `first` to `last` inclusive, and returns their text. */
   cutLines(first: number, last: number): string {
     const cut = this.lines.splice(first, last - first + 1)
     if (this.lines.length === 0) this.lines.push('')
@@ -88,7 +94,7 @@ export class EditedText {
     return `${cut.join('\n')}\n`
   }
 
-  /** From one place up to another, which stays. */
+  /** Deletes the text from `from` up to but not including `to`, and returns it. */
   cut(from: Place, to: Place): string {
     const start = (this.lines[from.row] ?? '').slice(0, from.column)
     const end = (this.lines[to.row] ?? '').slice(to.column)
