@@ -29,8 +29,8 @@ export function* ping(process: Process): Task<number> {
     return isGnu ? 1 : 1
   }
   const { computer } = process
-  const isSix = options.has('6') || process.args[0]?.endsWith('ping6')
-  const family = isSix ? 6 : options.has('4') ? 4 : undefined
+  const isIpv6 = options.has('6') || process.args[0]?.endsWith('ping6')
+  const family = isIpv6 ? 6 : options.has('4') ? 4 : undefined
   const { address, reason } = yield* findAddress(process, name, undefined, family)
   if (address === undefined) {
     yield* process.reportError(isGnu ? `${name}: ${reason}` : `bad address '${name}'`)
@@ -39,73 +39,89 @@ export function* ping(process: Process): Task<number> {
   const size = Number(options.value('s') ?? 56)
   yield* process.print(
     isGnu
-      ? `PING ${name} (${address}) ${sizeText(address, size)}\n`
+      ? `PING ${name} (${address}) ${formatPacketSize(address, size)}\n`
       : `PING ${name} (${address}): ${size} data bytes\n`,
   )
   const count = Number(options.value('c') ?? Number.POSITIVE_INFINITY)
-  const pause = seconds(Math.max(0.002, Number(options.value('i') ?? 1)))
+  const interval = seconds(Math.max(0.002, Number(options.value('i') ?? 1)))
   const deadline = options.value('w')
     ? seconds(Number(options.value('w')))
     : Number.POSITIVE_INFINITY
-  const patience = seconds(Number(options.value('W') ?? 10))
-  const stopped = new Future<void>()
-  process.handle('INT', () => stopped.resolve())
-  const began = computer.now()
-  const times: number[] = []
+  const timeout = seconds(Number(options.value('W') ?? 10))
+  const interrupted = new Future<void>()
+  process.handle('INT', () => interrupted.resolve())
+  const startTime = computer.now()
+  const roundTripTimes: number[] = []
   let sent = 0
-  while (sent < count && !stopped.done && computer.now() - began < deadline) {
-    const number = sent++
-    const at = computer.now()
-    const left = Math.min(patience, deadline - (at - began))
-    const outcome = yield* wait(computer.network.connect(address, echoPort, left))
-    const isThere = outcome.ok || outcome.fault === 'refused' || outcome.fault === 'reset'
-    if (isThere) {
-      const took = Math.max(0.04, (computer.now() - at) / 1_000 / 2 + computer.random(30) / 1_000)
-      times.push(took)
+  while (sent < count && !interrupted.done && computer.now() - startTime < deadline) {
+    const sequence = sent++
+    const sentAt = computer.now()
+    const timeLeft = Math.min(timeout, deadline - (sentAt - startTime))
+    const outcome = yield* wait(computer.network.connect(address, echoPort, timeLeft))
+    const isReachable = outcome.ok || outcome.fault === 'refused' || outcome.fault === 'reset'
+    if (isReachable) {
+      const roundTripMillis = Math.max(
+        0.04,
+        (computer.now() - sentAt) / 1_000 / 2 + computer.random(30) / 1_000,
+      )
+      roundTripTimes.push(roundTripMillis)
       if (!options.has('q'))
-        yield* process.print(answerLine(isGnu, { name, address, size, number, took }))
+        yield* process.print(
+          formatReply(isGnu, { name, address, size, number: sequence, roundTripMillis }),
+        )
     }
-    if (sent === count && isThere) break
-    const rest = Math.max(0, pause - (computer.now() - at))
-    yield* wait(firstOf(computer.sleep(rest), stopped))
+    if (sent === count && isReachable) break
+    const delay = Math.max(0, interval - (computer.now() - sentAt))
+    yield* wait(firstOf(computer.sleep(delay), interrupted))
   }
-  yield* process.print(summary(isGnu, name, { sent, times, took: computer.now() - began }))
-  return times.length > 0 ? 0 : 1
+  yield* process.print(
+    formatStatistics(isGnu, name, { sent, roundTripTimes, elapsed: computer.now() - startTime }),
+  )
+  return roundTripTimes.length > 0 ? 0 : 1
 }
 
-const sizeText = (address: string, size: number) =>
+const formatPacketSize = (address: string, size: number) =>
   address.includes(':') ? `${size} data bytes` : `${size}(${size + 28}) bytes of data.`
 
-interface Echo {
+interface EchoReply {
   readonly name: string
   readonly address: string
   readonly size: number
   readonly number: number
-  readonly took: number
+  readonly roundTripMillis: number
 }
 
-function answerLine(isGnu: boolean, { name, address, size, number, took }: Echo): string {
-  const time = took.toFixed(3)
-  if (!isGnu) return `${size + 8} bytes from ${address}: seq=${number} ttl=64 time=${time} ms\n`
+function formatReply(
+  isGnu: boolean,
+  { name, address, size, number: sequence, roundTripMillis }: EchoReply,
+): string {
+  const time = roundTripMillis.toFixed(3)
+  if (!isGnu) return `${size + 8} bytes from ${address}: seq=${sequence} ttl=64 time=${time} ms\n`
   const from = name === address ? address : `${name} (${address})`
-  return `${size + 8} bytes from ${from}: icmp_seq=${number + 1} ttl=64 time=${time} ms\n`
+  return `${size + 8} bytes from ${from}: icmp_seq=${sequence + 1} ttl=64 time=${time} ms\n`
 }
 
-function summary(
+function formatStatistics(
   isGnu: boolean,
   name: string,
-  { sent, times, took }: { sent: number; times: readonly number[]; took: number },
+  {
+    sent,
+    roundTripTimes,
+    elapsed,
+  }: { sent: number; roundTripTimes: readonly number[]; elapsed: number },
 ): string {
-  const lost = sent === 0 ? 0 : Math.floor(((sent - times.length) * 100) / sent)
+  const lossPercent = sent === 0 ? 0 : Math.floor(((sent - roundTripTimes.length) * 100) / sent)
   const head = `\n--- ${name} ping statistics ---\n${sent} packets transmitted, `
   const counts = isGnu
-    ? `${times.length} received, ${lost}% packet loss, time ${Math.round(took / millis(1))}ms\n`
-    : `${times.length} packets received, ${lost}% packet loss\n`
-  if (times.length === 0) return `${head}${counts}${isGnu ? '\n' : ''}`
-  const mean = times.reduce((sum, time) => sum + time, 0) / times.length
-  const [least, most] = [Math.min(...times), Math.max(...times)]
-  const three = [least, mean, most].map((time) => time.toFixed(3)).join('/')
-  if (!isGnu) return `${head}${counts}round-trip min/avg/max = ${three} ms\n`
-  const spread = Math.sqrt(times.reduce((sum, time) => sum + (time - mean) ** 2, 0) / times.length)
-  return `${head}${counts}rtt min/avg/max/mdev = ${three}/${spread.toFixed(3)} ms\n`
+    ? `${roundTripTimes.length} received, ${lossPercent}% packet loss, time ${Math.round(elapsed / millis(1))}ms\n`
+    : `${roundTripTimes.length} packets received, ${lossPercent}% packet loss\n`
+  if (roundTripTimes.length === 0) return `${head}${counts}${isGnu ? '\n' : ''}`
+  const mean = roundTripTimes.reduce((sum, time) => sum + time, 0) / roundTripTimes.length
+  const [min, max] = [Math.min(...roundTripTimes), Math.max(...roundTripTimes)]
+  const minAvgMax = [min, mean, max].map((time) => time.toFixed(3)).join('/')
+  if (!isGnu) return `${head}${counts}round-trip min/avg/max = ${minAvgMax} ms\n`
+  const deviation = Math.sqrt(
+    roundTripTimes.reduce((sum, time) => sum + (time - mean) ** 2, 0) / roundTripTimes.length,
+  )
+  return `${head}${counts}rtt min/avg/max/mdev = ${minAvgMax}/${deviation.toFixed(3)} ms\n`
 }

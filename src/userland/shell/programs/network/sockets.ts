@@ -13,7 +13,7 @@ function programOf({ computer }: Process, { pid, daemon }: Socket): string {
  * Returns the listening sockets of the selected protocol, or all of them if both protocols or
  * neither are selected.
  */
-function chosen(process: Process, wantsTcp: boolean, wantsUdp: boolean): readonly Socket[] {
+function selectSockets(process: Process, wantsTcp: boolean, wantsUdp: boolean): readonly Socket[] {
   const isAll = wantsTcp === wantsUdp
   const sockets = process.computer.network.sockets
   return sockets.filter(({ protocol }) => isAll || (protocol === 'tcp') === wantsTcp)
@@ -30,20 +30,25 @@ export function* netstat(process: Process): Task<number> {
   })
   if (typeof options === 'number') return options
   const showsAll = options.has('a')
-  const isOnly = options.has('l')
+  const isListeningOnly = options.has('l')
   const withPrograms = options.has('p')
-  const state = isOnly ? 'only servers' : showsAll ? 'servers and established' : 'w/o servers'
-  const pidHead = withPrograms ? 'PID/Program name    ' : ''
-  const rows = isOnly || showsAll ? chosen(process, options.has('t'), options.has('u')) : []
+  const state = isListeningOnly
+    ? 'only servers'
+    : showsAll
+      ? 'servers and established'
+      : 'w/o servers'
+  const pidHeader = withPrograms ? 'PID/Program name    ' : ''
+  const rows =
+    isListeningOnly || showsAll ? selectSockets(process, options.has('t'), options.has('u')) : []
   const lines = rows.map((socket) => {
     const { protocol, address, port, pid } = socket
     const program = withPrograms ? `${pid || '-'}/${programOf(process, socket)}`.padEnd(20) : ''
     const local = `${address}:${port}`.padEnd(23)
-    const shown = (protocol === 'tcp' ? 'LISTEN' : '').padEnd(12)
-    return `${protocol.padEnd(5)}      0      0 ${local} 0.0.0.0:*               ${shown}${program}\n`
+    const socketState = (protocol === 'tcp' ? 'LISTEN' : '').padEnd(12)
+    return `${protocol.padEnd(5)}      0      0 ${local} 0.0.0.0:*               ${socketState}${program}\n`
   })
   yield* process.print(
-    `Active Internet connections (${state})\nProto Recv-Q Send-Q Local Address           Foreign Address         State       ${pidHead}\n${lines.join('')}`,
+    `Active Internet connections (${state})\nProto Recv-Q Send-Q Local Address           Foreign Address         State       ${pidHeader}\n${lines.join('')}`,
   )
   return 0
 }
@@ -64,8 +69,8 @@ export function* ss(process: Process): Task<number> {
   })
   if (typeof options === 'number') return options
   const [tcp, udp] = [options.has('t'), options.has('u')]
-  const rows = options.has('l') || options.has('a') ? chosen(process, tcp, udp) : []
-  const kind = tcp === udp ? 'Netid ' : ''
+  const rows = options.has('l') || options.has('a') ? selectSockets(process, tcp, udp) : []
+  const netidHeader = tcp === udp ? 'Netid ' : ''
   const width = Math.max(13, ...rows.map(({ address }) => address.length + 5))
   const lines = rows.map((socket) => {
     const { protocol, address, port, pid } = socket
@@ -74,9 +79,9 @@ export function* ss(process: Process): Task<number> {
       ? `users:(("${programOf(process, socket)}"${pid === 0 ? '' : `,pid=${pid}`},fd=6))`
       : ''
     const state = isTcp ? 'LISTEN 0      511   ' : 'UNCONN 0      0     '
-    return `${kind && protocol.padEnd(6)}${state}${address.padStart(width)}:${String(port).padEnd(5)}      0.0.0.0:*    ${users}\n`
+    return `${netidHeader && protocol.padEnd(6)}${state}${address.padStart(width)}:${String(port).padEnd(5)}      0.0.0.0:*    ${users}\n`
   })
-  const head = `${kind}State  Recv-Q Send-Q${'Local Address'.padStart(width)}:Port Peer Address:PortProcess\n`
-  yield* process.print((options.has('H') ? '' : head) + lines.join(''))
+  const header = `${netidHeader}State  Recv-Q Send-Q${'Local Address'.padStart(width)}:Port Peer Address:PortProcess\n`
+  yield* process.print((options.has('H') ? '' : header) + lines.join(''))
   return 0
 }

@@ -6,7 +6,7 @@ import type { Process } from '../../process'
 import { findAddress, resolveAddress } from './addresses'
 import { relayConnection } from './relay'
 
-const faults: { readonly [fault in NetworkError]: string } = {
+const errorMessages: { readonly [error in NetworkError]: string } = {
   refused: 'Connection refused',
   reset: 'Connection reset by peer',
   unreachable: 'No route to host',
@@ -16,7 +16,7 @@ const faults: { readonly [fault in NetworkError]: string } = {
 }
 
 /** Roughly how long Linux retries a TCP SYN before `connect` times out. */
-const kernelPatience = seconds(130)
+const tcpConnectTimeout = seconds(130)
 
 export function* telnet(process: Process): Task<number> {
   const [host, service = '23'] = process.args.slice(1).filter((arg) => !arg.startsWith('-'))
@@ -28,21 +28,21 @@ export function* telnet(process: Process): Task<number> {
     return 1
   }
   const port = Number(service)
-  const { address, reason: unknown } = yield* findAddress(process, host)
+  const { address, reason: resolveError } = yield* findAddress(process, host)
   if (address === undefined) {
     yield* process.reportError(
-      isGnu ? `could not resolve ${host}/${service}: ${unknown}` : `bad address '${host}'`,
+      isGnu ? `could not resolve ${host}/${service}: ${resolveError}` : `bad address '${host}'`,
     )
     return 1
   }
   if (isGnu) yield* process.print(`Trying ${address}...\n`)
-  const outcome = yield* wait(process.computer.network.connect(address, port, kernelPatience))
+  const outcome = yield* wait(process.computer.network.connect(address, port, tcpConnectTimeout))
   if (!outcome.ok) {
-    const why = faults[outcome.fault]
+    const reason = errorMessages[outcome.fault]
     yield* process.reportError(
       isGnu
-        ? `Unable to connect to remote host: ${why}`
-        : `can't connect to remote host (${address}): ${why}`,
+        ? `Unable to connect to remote host: ${reason}`
+        : `can't connect to remote host (${address}): ${reason}`,
     )
     return 1
   }
@@ -70,16 +70,16 @@ export function* traceroute(process: Process): Task<number> {
   yield* process.print(`traceroute to ${host} (${address}), 30 hops max, ${size} byte packets\n`)
   const { network } = process.computer
   const gateway = network.address.replace(/\d+$/, '1')
-  const isNear = address.replace(/\d+$/, '') === network.address.replace(/\d+$/, '')
-  const reached = yield* wait(network.connect(address, 1, seconds(5)))
-  const isThere = reached.ok || reached.fault === 'refused'
-  const hops = [...(isNear ? [] : [gateway]), ...(isThere ? [address] : [])]
+  const isOnSubnet = address.replace(/\d+$/, '') === network.address.replace(/\d+$/, '')
+  const outcome = yield* wait(network.connect(address, 1, seconds(5)))
+  const isReachable = outcome.ok || outcome.fault === 'refused'
+  const hops = [...(isOnSubnet ? [] : [gateway]), ...(isReachable ? [address] : [])]
   for (const [i, hop] of hops.entries()) {
     yield* process.print(
       ` ${i + 1}  ${hop} (${hop})  0.0${i + 1}2 ms  0.0${i + 1}1 ms  0.0${i + 1}0 ms\n`,
     )
   }
-  if (!isThere) {
+  if (!isReachable) {
     for (let hop = hops.length + 1; hop <= 30; hop++) {
       yield* wait(process.computer.sleep(seconds(15)))
       yield* process.print(`${String(hop).padStart(2)}  *  *  *\n`)

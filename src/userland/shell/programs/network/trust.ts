@@ -8,33 +8,33 @@ import type { Process } from '../../process'
  * Undefined if the certificate is valid or there is none. `caFile` is the path of the CA
  * certificate that the client trusts.
  */
-export function certificateFault(
+export function verifyServerCertificate(
   { files }: Process,
   certificate: Certificate | undefined,
   host: string,
-  file: string | undefined,
+  caFile: string | undefined,
 ): string | undefined {
   if (!certificate) return undefined
   const { subject, issuer, authority, names } = certificate
   if (authority !== undefined) {
-    const read = file === undefined ? undefined : files.read(file)
-    const text = read?.ok ? textOf(read.value) : ''
+    const content = caFile === undefined ? undefined : files.read(caFile)
+    const text = content?.ok ? textOf(content.value) : ''
     const trusted = parseCertificate(text)
-    const isKnown =
+    const isTrusted =
       text.trim() !== '' &&
       (text.includes(authority.trim()) ||
         (trusted && formatDistinguishedName(trusted.subject) === authority))
-    if (!isKnown) {
+    if (!isTrusted) {
       return subject === issuer
         ? 'self-signed certificate'
         : 'unable to get local issuer certificate'
     }
   }
-  const isNamed = names.some(
+  const matchesHost = names.some(
     (name) =>
       name === host || (name.startsWith('*.') && host.replace(/^[^.]*/, '') === name.slice(1)),
   )
-  return isNamed
+  return matchesHost
     ? undefined
     : `no alternative certificate subject name matches target host name '${host}'`
 }

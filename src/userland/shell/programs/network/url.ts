@@ -1,5 +1,5 @@
 /** A URL split into its components. */
-export interface WebAddress {
+export interface ParsedUrl {
   readonly scheme: string
   /** The URL's user information, as `name:password`. Undefined if the URL has none. */
   readonly user: string | undefined
@@ -11,43 +11,43 @@ export interface WebAddress {
   readonly text: string
 }
 
-const usualPorts: { readonly [scheme: string]: number } = { http: 80, https: 443, ftp: 21 }
+const defaultPorts: { readonly [scheme: string]: number } = { http: 80, https: 443, ftp: 21 }
 
 /**
  * Parses a URL. The scheme defaults to `http`. Undefined if the host is missing or the port is out
  * of range.
  */
-export function parseUrl(text: string): WebAddress | undefined {
+export function parseUrl(text: string): ParsedUrl | undefined {
   const [, scheme = 'http', user, host = '', port, rest = ''] =
     /^(?:([A-Za-z][\w+.-]*):\/\/\/?)?(?:([^/@?#]*)@)?(\[[^\]]*\]|[^/:?#]*)(?::(\d*))?([\s\S]*)$/.exec(
       text,
     ) ?? []
   if (host === '') return undefined
-  const number = port ? Number(port) : (usualPorts[scheme.toLowerCase()] ?? 80)
-  if (number > 65_535) return undefined
+  const portNumber = port ? Number(port) : (defaultPorts[scheme.toLowerCase()] ?? 80)
+  if (portNumber > 65_535) return undefined
   const path = (rest.split('#')[0] ?? '').replace(/ /g, '%20')
   return {
     scheme: scheme.toLowerCase(),
     user,
     host: host.replace(/^\[|\]$/g, ''),
-    port: number,
+    port: portNumber,
     path: path.startsWith('/') ? path : `/${path}`,
     text,
   }
 }
 
 /** Returns the `Host` header for a URL, which omits the scheme's default port. */
-export function hostHeader({ scheme, host, port }: WebAddress): string {
+export function hostHeader({ scheme, host, port }: ParsedUrl): string {
   const name = host.includes(':') ? `[${host}]` : host
-  return port === usualPorts[scheme] ? name : `${name}:${port}`
+  return port === defaultPorts[scheme] ? name : `${name}:${port}`
 }
 
 /** Resolves a redirect's `Location` header against the URL that was requested. */
-export function follow(from: WebAddress, location: string): string {
+export function resolveRedirect(from: ParsedUrl, location: string): string {
   const origin = `${from.scheme}://${hostHeader(from)}`
   if (/^[A-Za-z][\w+.-]*:/.test(location)) return location
   if (location.startsWith('//')) return `${from.scheme}:${location}`
   if (location.startsWith('/')) return origin + location
-  const folder = (from.path.split('?')[0] ?? '/').replace(/[^/]*$/, '')
-  return `${origin}${folder}${location}`
+  const directory = (from.path.split('?')[0] ?? '/').replace(/[^/]*$/, '')
+  return `${origin}${directory}${location}`
 }

@@ -17,7 +17,7 @@ export { fail as falseProgram, succeed as trueProgram }
 
 export function* pwd(process: Process): Task<number> {
   const { args, style, files } = process
-  if (style === 'gnu' && args.slice(1).some((word) => !word.startsWith('-'))) {
+  if (style === 'gnu' && args.slice(1).some((arg) => !arg.startsWith('-'))) {
     yield* process.reportError('ignoring non-option arguments')
   }
   yield* process.print(`${files.cwd}\n`)
@@ -80,11 +80,11 @@ export function* stty(process: Process): Task<number> {
   // Terminal settings such as `-echo` look like options, so they are filtered out before the
   // options are parsed.
   const args = process.args.slice(1)
-  const isSetting = (word: string) => /^-[a-z]{3,}$/.test(word) || !word.startsWith('-')
+  const isSetting = (arg: string) => /^-[a-z]{3,}$/.test(arg) || !arg.startsWith('-')
   const options = yield* parseOptions(
     process,
     sttyRules,
-    args.filter((word) => !isSetting(word)),
+    args.filter((arg) => !isSetting(arg)),
   )
   if (typeof options === 'number') return options
   const { terminal, style } = process

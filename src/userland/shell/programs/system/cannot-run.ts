@@ -6,13 +6,15 @@ import type { Process } from '../../process'
  * Prints why a command could not be started, and returns the exit code. `isLong` selects the longer
  * GNU wording that `chroot`, `nohup` and `timeout` use.
  */
-export function* cannotRun(
+export function* reportSpawnError(
   process: Process,
   name: string,
   { code, why }: SpawnError,
   isLong = false,
 ): Task<number> {
-  const gnu = isLong ? `failed to run command '${name}'` : `'${name}'`
-  yield* process.reportError(`${process.style === 'gnu' ? gnu : `can't execute '${name}'`}: ${why}`)
+  const gnuMessage = isLong ? `failed to run command '${name}'` : `'${name}'`
+  yield* process.reportError(
+    `${process.style === 'gnu' ? gnuMessage : `can't execute '${name}'`}: ${why}`,
+  )
   return code
 }

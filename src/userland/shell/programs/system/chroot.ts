@@ -3,7 +3,7 @@ import { errorText } from '../../../files/errno'
 import { execProgram } from '../../child'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
-import { cannotRun } from './cannot-run'
+import { reportSpawnError } from './cannot-run'
 
 const rules: OptionRules = {
   short: '+',
@@ -18,21 +18,23 @@ const rules: OptionRules = {
 export function* chroot(process: Process): Task<number> {
   const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
-  const [folder, ...given] = options.operands
-  if (folder === undefined) return yield* reportUsageError(process, rules, 'missing operand')
+  const [directory, ...commandArgs] = options.operands
+  if (directory === undefined) return yield* reportUsageError(process, rules, 'missing operand')
   const isGnu = process.style === 'gnu'
   const { files, variables, computer } = process
-  const found = files.find(folder)
-  const isThere = found.ok && found.value.node !== undefined
-  if (!found.ok || !isThere || files.user.uid !== 0) {
-    const why = found.ok ? (isThere ? 'EPERM' : 'ENOENT') : found.error
-    const what = isGnu ? 'cannot' : "can't"
-    yield* process.reportError(`${what} change root directory to '${folder}': ${errorText(why)}`)
+  const found = files.find(directory)
+  const exists = found.ok && found.value.node !== undefined
+  if (!found.ok || !exists || files.user.uid !== 0) {
+    const errno = found.ok ? (exists ? 'EPERM' : 'ENOENT') : found.error
+    const cannot = isGnu ? 'cannot' : "can't"
+    yield* process.reportError(
+      `${cannot} change root directory to '${directory}': ${errorText(errno)}`,
+    )
     return isGnu ? 125 : 1
   }
-  const command = given.length > 0 ? given : [variables.get('SHELL') ?? '/bin/sh', '-i']
-  const inside = computer.files.chroot(found.value).for(files.user)
-  const ended = yield* execProgram(process, command, { files: inside })
-  if (typeof ended === 'number') return ended
-  return yield* cannotRun(process, command[0] as string, ended, true)
+  const command = commandArgs.length > 0 ? commandArgs : [variables.get('SHELL') ?? '/bin/sh', '-i']
+  const chrootFiles = computer.files.chroot(found.value).for(files.user)
+  const result = yield* execProgram(process, command, { files: chrootFiles })
+  if (typeof result === 'number') return result
+  return yield* reportSpawnError(process, command[0] as string, result, true)
 }

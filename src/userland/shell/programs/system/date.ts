@@ -33,23 +33,23 @@ export function* date(process: Process): Task<number> {
   const [first, ...extra] = options.operands
   if (isGnu && extra.length > 0)
     return yield* reportUsageError(process, rules, `extra operand '${extra[0]}'`)
-  const formats = options.operands.filter((word) => word.startsWith('+'))
-  const given = formats.length > 1 ? formats[1] : first?.startsWith('+') ? undefined : first
-  if (given !== undefined && !(isGnu ? /^\d{8}/ : /^[\d.: -]+$/).test(given)) {
-    yield* process.reportError(`invalid date '${given}'`)
+  const formats = options.operands.filter((operand) => operand.startsWith('+'))
+  const newTime = formats.length > 1 ? formats[1] : first?.startsWith('+') ? undefined : first
+  if (newTime !== undefined && !(isGnu ? /^\d{8}/ : /^[\d.: -]+$/).test(newTime)) {
+    yield* process.reportError(`invalid date '${newTime}'`)
     return 1
   }
-  if (given !== undefined || options.has('s')) {
-    const what = isGnu ? 'cannot set date' : "can't set date"
-    yield* process.reportError(`${what}: Operation not permitted`)
+  if (newTime !== undefined || options.has('s')) {
+    const message = isGnu ? 'cannot set date' : "can't set date"
+    yield* process.reportError(`${message}: Operation not permitted`)
     return 1
   }
-  const time = yield* timeOf(process, options)
+  const time = yield* resolveTime(process, options)
   if (time === undefined) return 1
   const format = formatOf(options, formats[0])
   // Busybox's C library does not support `%N`, `%:z` or `%q`, so they are printed literally.
-  const known = isGnu ? format : format.replace(/%(\d*N|:z|q)/g, '%%$1')
-  yield* process.print(`${formatDate(time, known)}\n`)
+  const supportedFormat = isGnu ? format : format.replace(/%(\d*N|:z|q)/g, '%%$1')
+  yield* process.print(`${formatDate(time, supportedFormat)}\n`)
   return 0
 }
 
@@ -57,7 +57,7 @@ export function* date(process: Process): Task<number> {
  * Returns the time that `date` prints: from `-r` or `-d`, or else the current time. Returns
  * undefined after printing an error.
  */
-function* timeOf(process: Process, options: Options): Task<Micros | undefined> {
+function* resolveTime(process: Process, options: Options): Task<Micros | undefined> {
   const now = process.computer.now()
   const reference = options.value('r')
   if (reference !== undefined) {
@@ -83,6 +83,6 @@ function formatOf(options: Options, format: string | undefined): string {
   }
   if (!options.has('I')) return '%a %b %e %H:%M:%S UTC %Y'
   const precision = options.value('I') || 'date'
-  const full = Object.keys(isoFormats).find((name) => name.startsWith(precision))
-  return isoFormats[full ?? 'date'] ?? '%F'
+  const fullPrecision = Object.keys(isoFormats).find((name) => name.startsWith(precision))
+  return isoFormats[fullPrecision ?? 'date'] ?? '%F'
 }

@@ -14,15 +14,15 @@ const rules: OptionRules = {
 }
 
 /** The bit of CAP_SYSLOG, which containers do not have by default. */
-const readsLog = 2 ** 34
+const capSyslog = 2 ** 34
 
 export function* dmesg(process: Process): Task<number> {
   const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const { kernel, capabilities = 0, memoryBytes, cpus } = hardwareOf(process.computer)
-  if (process.files.user.uid !== 0 || Math.floor(capabilities / readsLog) % 2 === 0) {
-    const what = process.style === 'gnu' ? 'read kernel buffer failed' : 'klogctl'
-    yield* process.reportError(`${what}: Operation not permitted`)
+  if (process.files.user.uid !== 0 || Math.floor(capabilities / capSyslog) % 2 === 0) {
+    const message = process.style === 'gnu' ? 'read kernel buffer failed' : 'klogctl'
+    yield* process.reportError(`${message}: Operation not permitted`)
     return 1
   }
   const kb = Math.floor(memoryBytes / 1_024)

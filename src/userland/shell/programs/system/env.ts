@@ -3,7 +3,7 @@ import type { Task } from '../../../../sim/task'
 import { execProgram } from '../../child'
 import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
-import { cannotRun } from './cannot-run'
+import { reportSpawnError } from './cannot-run'
 
 const rules: OptionRules = {
   short: '+i0u:',
@@ -16,35 +16,37 @@ const rules: OptionRules = {
 export function* env(process: Process): Task<number> {
   const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
-  const words = [...(options.value('S')?.trim().split(/\s+/) ?? []), ...options.operands]
-  const isEmpty = words[0] === '-' || options.has('i')
-  if (words[0] === '-') words.shift()
-  const variables = new Map(isEmpty ? [] : process.variables)
+  const args = [...(options.value('S')?.trim().split(/\s+/) ?? []), ...options.operands]
+  const ignoresEnvironment = args[0] === '-' || options.has('i')
+  if (args[0] === '-') args.shift()
+  const variables = new Map(ignoresEnvironment ? [] : process.variables)
   for (const name of options.values('u')) variables.delete(name)
-  while (words[0]?.includes('=')) {
-    const [, name = '', value = ''] = /^([^=]*)=(.*)$/s.exec(words.shift() as string) ?? []
+  while (args[0]?.includes('=')) {
+    const [, name = '', value = ''] = /^([^=]*)=(.*)$/s.exec(args.shift() as string) ?? []
     variables.set(name, value)
   }
-  if (words.length === 0) {
+  if (args.length === 0) {
     const end = options.has('0') ? '\0' : '\n'
     const lines = [...variables].map(([name, value]) => `${name}=${value}${end}`)
     yield* process.print(lines.join(''))
     return 0
   }
   const files = process.files.copy()
-  const folder = options.value('C')
-  if (folder !== undefined) {
-    const real = files.realPath(folder)
+  const directory = options.value('C')
+  if (directory !== undefined) {
+    const real = files.realPath(directory)
     if (!real.ok) {
       yield* process.reportError(
-        `cannot change directory to '${folder}': No such file or directory`,
+        `cannot change directory to '${directory}': No such file or directory`,
       )
       return 125
     }
     files.cwd = real.value
   }
-  const ended = yield* execProgram(process, words, { variables, files })
-  return typeof ended === 'number' ? ended : yield* cannotRun(process, words[0] as string, ended)
+  const result = yield* execProgram(process, args, { variables, files })
+  return typeof result === 'number'
+    ? result
+    : yield* reportSpawnError(process, args[0] as string, result)
 }
 
 export function* printenv(process: Process): Task<number> {

@@ -10,7 +10,7 @@ import { familyOf, isAddress, queryNameServer, readResolverSettings } from '../n
  * `hosts`.
  */
 export function* getent(process: Process): Task<number> {
-  const [database, ...keys] = process.args.slice(1).filter((word) => !word.startsWith('-'))
+  const [database, ...keys] = process.args.slice(1).filter((arg) => !arg.startsWith('-'))
   const hint = `Try \`${process.args[0]} --help' or \`${process.args[0]} --usage' for more information.\n`
   if (database === undefined) {
     yield* process.reportError('wrong number of arguments')
@@ -18,7 +18,7 @@ export function* getent(process: Process): Task<number> {
     return 1
   }
   if (/^(a?hosts|ahostsv[46])$/.test(database) && keys.length > 0)
-    return yield* hosts(process, keys, database)
+    return yield* printHosts(process, keys, database)
   const paths: { readonly [name: string]: string } = {
     passwd: '/etc/passwd',
     group: '/etc/group',
@@ -53,16 +53,16 @@ export function* getent(process: Process): Task<number> {
  * Resolves and prints host names. The `ahosts`, `ahostsv4` and `ahostsv6` databases print each
  * address once per socket type.
  */
-function* hosts(process: Process, keys: readonly string[], database: string): Task<number> {
+function* printHosts(process: Process, keys: readonly string[], database: string): Task<number> {
   const { network } = process.computer
-  const perSocket = database !== 'hosts'
+  const isPerSocketType = database !== 'hosts'
   for (const key of keys) {
     const found = yield* wait(network.resolve(key, seconds(30)))
     if (!found.ok) return 2
-    const name = perSocket ? key : yield* wholeName(process, key)
-    const lines = told(found.value, database).map((address, at) => {
+    const name = isPerSocketType ? key : yield* canonicalName(process, key)
+    const lines = selectAddresses(found.value, database).map((address, at) => {
       const start = address.padEnd(15)
-      if (!perSocket) return `${start} ${name}\n`
+      if (!isPerSocketType) return `${start} ${name}\n`
       return `${start} STREAM ${at === 0 ? key : ''}\n${start} DGRAM  \n${start} RAW    \n`
     })
     yield* process.print(lines.join(''))
@@ -74,30 +74,30 @@ function* hosts(process: Process, keys: readonly string[], database: string): Ta
  * Selects the addresses that a `getent` database prints. `hosts` uses IPv4 only if there is no IPv6
  * address; `ahostsv6` then prints IPv4-mapped addresses.
  */
-function told(addresses: readonly string[], database: string): readonly string[] {
+function selectAddresses(addresses: readonly string[], database: string): readonly string[] {
   if (database === 'ahosts') return addresses
-  const four = addresses.filter((address) => familyOf(address) === 4)
-  const six = addresses.filter((address) => familyOf(address) === 6)
-  if (database === 'ahostsv4') return four
-  if (six.length > 0) return six
-  return database === 'hosts' ? four : four.map((address) => `::ffff:${address}`)
+  const ipv4 = addresses.filter((address) => familyOf(address) === 4)
+  const ipv6 = addresses.filter((address) => familyOf(address) === 6)
+  if (database === 'ahostsv4') return ipv4
+  if (ipv6.length > 0) return ipv6
+  return database === 'hosts' ? ipv4 : ipv4.map((address) => `::ffff:${address}`)
 }
 
 /**
  * Returns the fully qualified name that DNS resolves `key` to through the search list. Returns
  * `key` itself for an IP address, for a name in `/etc/hosts`, or if the lookup fails.
  */
-function* wholeName(process: Process, key: string): Task<string> {
-  const hosts = process.files.read('/etc/hosts')
-  const isNear = isAddress(key) || (hosts.ok && hosts.value.split(/\s+/).includes(key))
+function* canonicalName(process: Process, key: string): Task<string> {
+  const hostsFile = process.files.read('/etc/hosts')
+  const isLocal = isAddress(key) || (hostsFile.ok && hostsFile.value.split(/\s+/).includes(key))
   const settings = readResolverSettings(process.files)
-  for (const name of isNear ? [] : candidateNames(key, settings)) {
+  for (const name of isLocal ? [] : candidateNames(key, settings)) {
     const message = newDnsQuery(name, 'A', process.computer.random(65_536))
     const server = settings.servers[0] as string
-    const answer = yield* queryNameServer(process, { server, timeout: seconds(5), message })
-    if (typeof answer === 'string') break
-    const [last] = answer.answers.filter(({ type }) => type === 'A')
-    if (last) return last.name.replace(/\.$/, '')
+    const response = yield* queryNameServer(process, { server, timeout: seconds(5), message })
+    if (typeof response === 'string') break
+    const [record] = response.answers.filter(({ type }) => type === 'A')
+    if (record) return record.name.replace(/\.$/, '')
   }
   return key
 }

@@ -26,7 +26,7 @@ const rules: OptionRules = {
 }
 
 /** The number of existing lines that `journalctl -f` prints before it follows the journal. */
-const followedLines = 10
+const defaultFollowLines = 10
 const noEntries = '-- No entries --\n'
 
 /**
@@ -38,30 +38,30 @@ export function* journalctl(process: Process): Task<number> {
   if (typeof options === 'number') return options
   const unit = options.value('u')?.replace(/\.service$/, '')
   const isFollowing = options.has('f')
-  const count = options.value('n') ?? (isFollowing ? String(followedLines) : 'all')
+  const count = options.value('n') ?? (isFollowing ? String(defaultFollowLines) : 'all')
   if (count !== 'all' && !/^\+?\d+$/.test(count)) {
     yield* process.errors.write(`Failed to parse lines '${count}'\n`)
     return 1
   }
-  const read = () => linesOf(process, unit)
-  let all = read()
-  const shown = count === 'all' ? all : all.slice(Math.max(0, all.length - Number(count)))
-  if (options.has('r')) shown.reverse()
-  yield* process.print(shown.length > 0 || isFollowing ? shown.join('') : noEntries)
+  const readLines = () => readJournal(process, unit)
+  let lines = readLines()
+  const selected = count === 'all' ? lines : lines.slice(Math.max(0, lines.length - Number(count)))
+  if (options.has('r')) selected.reverse()
+  yield* process.print(selected.length > 0 || isFollowing ? selected.join('') : noEntries)
   while (isFollowing) {
     yield* wait(process.computer.sleep(seconds(1)))
-    const last = all.at(-1)
-    all = read()
-    const known = last === undefined ? -1 : all.lastIndexOf(last)
-    yield* process.print(all.slice(known + 1).join(''))
+    const last = lines.at(-1)
+    lines = readLines()
+    const lastPrintedIndex = last === undefined ? -1 : lines.lastIndexOf(last)
+    yield* process.print(lines.slice(lastPrintedIndex + 1).join(''))
   }
   return 0
 }
 
-function linesOf(process: Process, unit: string | undefined): string[] {
-  const read = process.files.read(journalPath)
-  const lines = read.ok ? textOf(read.value).match(/.*\n/g) : null
-  const isWanted = (line: string) =>
+function readJournal(process: Process, unit: string | undefined): string[] {
+  const content = process.files.read(journalPath)
+  const lines = content.ok ? textOf(content.value).match(/.*\n/g) : null
+  const isFromUnit = (line: string) =>
     unit === undefined || line.includes(` ${unit}[`) || line.includes(` ${unit}.service`)
-  return (lines ?? []).filter(isWanted)
+  return (lines ?? []).filter(isFromUnit)
 }

@@ -7,11 +7,11 @@ import type { Input } from '../../streams'
 /**
  * Reads keystrokes with a timeout, for a program such as `top` that must also refresh its screen.
  */
-export class Keys {
+export class KeyReader {
   readonly #computer: Computer
   readonly #input: Input
   /** The pending read, which is kept across timeouts so that no input is lost. */
-  #reading: Task<Bytes> | undefined
+  #pendingRead: Task<Bytes> | undefined
   #awaited: Future<unknown> | undefined
 
   constructor(computer: Computer, input: Input) {
@@ -23,14 +23,14 @@ export class Keys {
    * Returns the bytes that are typed within `time`. Undefined on timeout, and an empty string at
    * the end of input.
    */
-  *within(time: Micros): Task<Bytes | undefined> {
+  *readWithin(time: Micros): Task<Bytes | undefined> {
     const timeout = this.#computer.sleep(time)
     for (;;) {
-      this.#reading ??= this.#input.read(64)
+      this.#pendingRead ??= this.#input.read(64)
       const isReady = !this.#awaited || this.#awaited.done
-      const step = isReady ? this.#reading.next(this.#awaited?.value) : undefined
+      const step = isReady ? this.#pendingRead.next(this.#awaited?.value) : undefined
       if (step?.done) {
-        this.#reading = undefined
+        this.#pendingRead = undefined
         this.#awaited = undefined
         return step.value
       }

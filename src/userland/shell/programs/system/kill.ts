@@ -3,7 +3,7 @@ import type { Task } from '../../../../sim/task'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { type Signal, signalNamed, signalNumbers } from '../../signals'
-import { isNamed, othersThan } from './process-list'
+import { hasProcessName, processesExcept } from './process-list'
 
 const rules: OptionRules = { short: '', usage: '[-l] [-SIG] PID...' }
 
@@ -11,7 +11,7 @@ const rules: OptionRules = { short: '', usage: '[-l] [-SIG] PID...' }
  * Removes a leading signal option such as `-9`, `-TERM` or `-s TERM` from `args`, and returns the
  * signal. The default is TERM; `'none'` means signal 0 or an invalid name.
  */
-function signalIn(args: string[]): { signal: Signal | 'none'; wrong?: string } {
+function shiftSignalOption(args: string[]): { signal: Signal | 'none'; invalidName?: string } {
   const [first = ''] = args
   if (first === '--') args.shift()
   if (!/^-./.test(first) || first === '--') return { signal: 'TERM' }
@@ -22,16 +22,18 @@ function signalIn(args: string[]): { signal: Signal | 'none'; wrong?: string } {
   if (args[0] === '--') args.shift()
   if (name === '0') return { signal: 'none' }
   const signal = signalNamed(name)
-  return signal ? { signal } : { signal: 'none', wrong: name }
+  return signal ? { signal } : { signal: 'none', invalidName: name }
 }
 
 export function* kill(process: Process): Task<number> {
   const args = process.args.slice(1)
   const isGnu = process.style === 'gnu'
   if (args[0] === '-l' || args[0] === '-L') return yield* listSignals(process, args[1])
-  const { signal, wrong } = signalIn(args)
-  if (wrong !== undefined) {
-    yield* process.reportError(isGnu ? `unknown signal ${wrong}` : `bad signal name '${wrong}'`)
+  const { signal, invalidName } = shiftSignalOption(args)
+  if (invalidName !== undefined) {
+    yield* process.reportError(
+      isGnu ? `unknown signal ${invalidName}` : `bad signal name '${invalidName}'`,
+    )
     return 1
   }
   if (args.length === 0) {
@@ -41,34 +43,34 @@ export function* kill(process: Process): Task<number> {
     return 1
   }
   let code = 0
-  for (const word of args) {
-    if (!/^-?\d+$/.test(word)) {
-      const text = isGnu ? `failed to parse argument: '${word}'` : `invalid number '${word}'`
+  for (const arg of args) {
+    if (!/^-?\d+$/.test(arg)) {
+      const text = isGnu ? `failed to parse argument: '${arg}'` : `invalid number '${arg}'`
       yield* process.reportError(text)
       return 1
     }
-    const pid = Number(word)
+    const pid = Number(arg)
     const { processes } = process.computer
     const found =
       pid > 0
         ? [processes.find(pid)]
         : processes.all.filter(({ group }) => pid === -1 || group === -pid)
     const { user } = process.files
-    const meant = found.flatMap((one) => one ?? [])
-    const mine = meant.filter(({ files }) => user.uid === 0 || files.user.uid === user.uid)
-    if (mine.length === 0) {
-      const why = meant.length > 0 ? 'Operation not permitted' : 'No such process'
-      yield* process.reportError(isGnu ? `(${pid}): ${why}` : `can't kill pid ${pid}: ${why}`)
+    const targets = found.flatMap((one) => one ?? [])
+    const permitted = targets.filter(({ files }) => user.uid === 0 || files.user.uid === user.uid)
+    if (permitted.length === 0) {
+      const reason = targets.length > 0 ? 'Operation not permitted' : 'No such process'
+      yield* process.reportError(isGnu ? `(${pid}): ${reason}` : `can't kill pid ${pid}: ${reason}`)
       code = 1
     }
-    if (signal !== 'none') for (const one of mine) one.signal(signal)
+    if (signal !== 'none') for (const one of permitted) one.signal(signal)
   }
   return code
 }
 
-function* listSignals(process: Process, asked: string | undefined): Task<number> {
+function* listSignals(process: Process, operand: string | undefined): Task<number> {
   const names = Object.entries(signalNumbers)
-  if (asked === undefined) {
+  if (operand === undefined) {
     const isGnu = process.style === 'gnu'
     const lines = isGnu
       ? `${names.map(([name]) => name).join(' ')}\n`
@@ -76,12 +78,12 @@ function* listSignals(process: Process, asked: string | undefined): Task<number>
     yield* process.print(lines)
     return 0
   }
-  const signal = signalNamed(String(Number(asked) > 128 ? Number(asked) - 128 : asked))
+  const signal = signalNamed(String(Number(operand) > 128 ? Number(operand) - 128 : operand))
   if (!signal) {
-    yield* process.reportError(`unknown signal '${asked}'`)
+    yield* process.reportError(`unknown signal '${operand}'`)
     return 1
   }
-  yield* process.print(`${/^\d/.test(asked) ? signal : signalNumbers[signal]}\n`)
+  yield* process.print(`${/^\d/.test(operand) ? signal : signalNumbers[signal]}\n`)
   return 0
 }
 
@@ -91,9 +93,11 @@ export function* killall(process: Process): Task<number> {
   const isQuiet = args[0] === '-q'
   if (isQuiet) args.shift()
   if (args[0] === '-l') return yield* listSignals(process, args[1])
-  const { signal, wrong } = signalIn(args)
-  if (wrong !== undefined) {
-    yield* process.reportError(isGnu ? `${wrong}: unknown signal` : `bad signal name '${wrong}'`)
+  const { signal, invalidName } = shiftSignalOption(args)
+  if (invalidName !== undefined) {
+    yield* process.reportError(
+      isGnu ? `${invalidName}: unknown signal` : `bad signal name '${invalidName}'`,
+    )
     return 1
   }
   if (args.length === 0) {
@@ -104,7 +108,9 @@ export function* killall(process: Process): Task<number> {
   }
   let code = 0
   for (const name of args) {
-    const found = othersThan(process.computer, process.pid).filter((one) => isNamed(one, name))
+    const found = processesExcept(process.computer, process.pid).filter((one) =>
+      hasProcessName(one, name),
+    )
     if (signal !== 'none') for (const one of found) one.signal(signal)
     if (found.length > 0) continue
     code = 1
@@ -119,11 +125,11 @@ export function* killall(process: Process): Task<number> {
 export function* pidof(process: Process): Task<number> {
   const options = yield* parseOptions(process, { short: 'so:x', usage: '[NAME]...' })
   if (typeof options === 'number') return options
-  const found = othersThan(process.computer, process.pid)
-    .filter((one) => options.operands.some((name) => isNamed(one, name)))
+  const found = processesExcept(process.computer, process.pid)
+    .filter((one) => options.operands.some((name) => hasProcessName(one, name)))
     .map(({ pid }) => pid)
     .reverse()
-  const shown = options.has('s') ? found.slice(0, 1) : found
-  if (shown.length > 0) yield* process.print(`${shown.join(' ')}\n`)
-  return shown.length > 0 ? 0 : 1
+  const pids = options.has('s') ? found.slice(0, 1) : found
+  if (pids.length > 0) yield* process.print(`${pids.join(' ')}\n`)
+  return pids.length > 0 ? 0 : 1
 }

@@ -15,19 +15,21 @@ export function* lsof(process: Process): Task<number> {
   const { computer, files } = process
   const pids = options.value('p')?.split(',').map(Number)
   const found = computer.processes.all.filter(({ pid }) => !pids || pids.includes(pid))
-  const target = (one: RunningProcess, name: string) => {
+  const linkTarget = (one: RunningProcess, name: string) => {
     const link = files.stat(`/proc/${one.pid}/${name}`, false)
     return link.ok && link.value.type === 'link' ? link.value.target : ''
   }
   if (process.style !== 'gnu') {
     const lines = found.flatMap((one) =>
-      [0, 1, 2].map((fd) => `${one.pid}\t${target(one, 'exe')}\t${target(one, `fd/${fd}`)}\n`),
+      [0, 1, 2].map(
+        (fd) => `${one.pid}\t${linkTarget(one, 'exe')}\t${linkTarget(one, `fd/${fd}`)}\n`,
+      ),
     )
     yield* process.print(lines.join(''))
     return 0
   }
   const accounts = new Accounts(files)
-  const row = (one: RunningProcess, fd: string, type: string, name: string) =>
+  const formatRow = (one: RunningProcess, fd: string, type: string, name: string) =>
     [
       commandOf(one).slice(0, 9).padEnd(9),
       String(one.pid).padStart(5),
@@ -45,17 +47,17 @@ export function* lsof(process: Process): Task<number> {
       const address = socket.address === '0.0.0.0' ? '*' : socket.address
       const name = `${socket.protocol.toUpperCase()} ${address}:${socket.port}`
       return owner
-        ? row(owner, '6u', 'IPv4', `${name}${socket.protocol === 'tcp' ? ' (LISTEN)' : ''}`)
+        ? formatRow(owner, '6u', 'IPv4', `${name}${socket.protocol === 'tcp' ? ' (LISTEN)' : ''}`)
         : []
     })
-  const opened = found.flatMap((one) => [
-    row(one, 'cwd', 'DIR', target(one, 'cwd')),
-    row(one, 'txt', 'REG', target(one, 'exe')),
+  const fileRows = found.flatMap((one) => [
+    formatRow(one, 'cwd', 'DIR', linkTarget(one, 'cwd')),
+    formatRow(one, 'txt', 'REG', linkTarget(one, 'exe')),
     ...[0, 1, 2].map((fd) =>
-      row(one, `${fd}u`, one.terminal ? 'CHR' : 'FIFO', target(one, `fd/${fd}`)),
+      formatRow(one, `${fd}u`, one.terminal ? 'CHR' : 'FIFO', linkTarget(one, `fd/${fd}`)),
     ),
   ])
-  const lines = options.has('i') ? sockets : [...opened, ...sockets]
+  const lines = options.has('i') ? sockets : [...fileRows, ...sockets]
   if (lines.length === 0) return 1
   if (options.has('t')) {
     yield* process.print(

@@ -43,9 +43,9 @@ export function* uname(process: Process): Task<number> {
     i: 'unknown',
     o: isAlpine ? 'Linux' : 'GNU/Linux',
   }
-  const asked = options.has('a') ? 'snrvmo' : [...'snrvmpio'].filter((one) => options.has(one))
+  const selected = options.has('a') ? 'snrvmo' : [...'snrvmpio'].filter((one) => options.has(one))
   yield* process.print(
-    `${[...(asked.length > 0 ? asked : 's')].map((one) => parts[one]).join(' ')}\n`,
+    `${[...(selected.length > 0 ? selected : 's')].map((one) => parts[one]).join(' ')}\n`,
   )
   return 0
 }
@@ -94,21 +94,23 @@ export function* hostname(process: Process): Task<number> {
   if (typeof options === 'number') return options
   const { computer, style } = process
   if (options.operands.length > 0 || options.has('F')) {
-    const gnu = 'you must be root to change the host name'
-    yield* process.reportError(style === 'gnu' ? gnu : 'sethostname: Operation not permitted')
+    const gnuMessage = 'you must be root to change the host name'
+    yield* process.reportError(
+      style === 'gnu' ? gnuMessage : 'sethostname: Operation not permitted',
+    )
     return 1
   }
-  const whole = wholeName(process)
-  const kind = options.last('s', 'i', 'd', 'f', 'I')
+  const fqdn = fullyQualifiedName(process)
+  const option = options.last('s', 'i', 'd', 'f', 'I')
   const { address } = computer.network
-  const answers: { readonly [letter: string]: string | undefined } = {
+  const outputs: { readonly [letter: string]: string | undefined } = {
     s: computer.hostname.split('.')[0],
-    d: whole.split('.').slice(1).join('.'),
-    f: whole,
+    d: fqdn.split('.').slice(1).join('.'),
+    f: fqdn,
     i: address,
     I: `${address} `,
   }
-  yield* process.print(`${answers[kind ?? ''] ?? computer.hostname}\n`)
+  yield* process.print(`${outputs[option ?? ''] ?? computer.hostname}\n`)
   return 0
 }
 
@@ -116,20 +118,22 @@ export function* hostname(process: Process): Task<number> {
  * Returns the canonical name, the first name on the line of `/etc/hosts` that lists the host name.
  * Falls back to the host name itself.
  */
-function wholeName({ computer, files }: Process): string {
-  const read = files.read('/etc/hosts')
-  const lines = (read.ok ? read.value : '').split('\n').map((line) => line.trim().split(/\s+/))
-  const own = lines.find(([address = '#', ...names]) => {
+function fullyQualifiedName({ computer, files }: Process): string {
+  const content = files.read('/etc/hosts')
+  const lines = (content.ok ? content.value : '')
+    .split('\n')
+    .map((line) => line.trim().split(/\s+/))
+  const hostLine = lines.find(([address = '#', ...names]) => {
     return !address.startsWith('#') && names.includes(computer.hostname)
   })
-  return own?.[1] ?? computer.hostname
+  return hostLine?.[1] ?? computer.hostname
 }
 
 /**
  * Formats the status line of `uptime` and `top`: `16:17:08 up 46 min,  0 users,  load average:
  * 0.10, 0.10, 0.10`.
  */
-export function uptimeLine(computer: Computer): string {
+export function formatUptime(computer: Computer): string {
   const { bootedAt, load } = hardwareOf(computer)
   const minutes = Math.floor((computer.now() - bootedAt) / seconds(60))
   const days = Math.floor(minutes / 1_440)
@@ -160,7 +164,7 @@ export function* uptime(process: Process): Task<number> {
     ? `up ${pretty.join(', ')}`
     : options.has('s')
       ? formatDate(bootedAt, '%F %T')
-      : ` ${uptimeLine(computer)}`
+      : ` ${formatUptime(computer)}`
   yield* process.print(`${line}\n`)
   return 0
 }
@@ -177,25 +181,27 @@ const freeRules: OptionRules = {
 export function* free(process: Process): Task<number> {
   const options = yield* parseOptions(process, freeRules)
   if (typeof options === 'number') return options
-  const { total, used, free: left, cached, available } = memoryOf(hardwareOf(process.computer))
+  const { total, used, free: freeKb, cached, available } = memoryOf(hardwareOf(process.computer))
   const unit = options.last('b', 'k', 'm', 'g', 'h') ?? 'k'
   const isGnu = process.style === 'gnu'
   const factor = { b: 1 / 1_024, k: 1, m: 1_024, g: 1 << 20 }[unit] ?? 1
-  const write = (kb: number) =>
-    unit === 'h' ? humanMemory(kb, isGnu) : String(Math.floor(kb / factor))
+  const formatSize = (kb: number) =>
+    unit === 'h' ? formatHumanMemory(kb, isGnu) : String(Math.floor(kb / factor))
   const widths = isGnu ? [15, 12, 12, 12, 12, 12] : [14, 12, 12, 12, 12, 12]
   const row = (name: string, values: readonly string[]) => {
     const [first = '', ...others] = values
     const start = name + first.padStart((widths[0] ?? 0) + 5 - name.length)
     return `${[start, ...others.map((value, i) => value.padStart((widths[i + 1] ?? 0) - 1))].join(' ')}\n`
   }
-  const head = ['total', 'used', 'free', 'shared', 'buff/cache', 'available']
-  const memory = [total, used, left, 0, cached, available].map(write)
-  yield* process.print(row('', head) + row('Mem:', memory) + row('Swap:', [0, 0, 0].map(write)))
+  const header = ['total', 'used', 'free', 'shared', 'buff/cache', 'available']
+  const memory = [total, used, freeKb, 0, cached, available].map(formatSize)
+  yield* process.print(
+    row('', header) + row('Mem:', memory) + row('Swap:', [0, 0, 0].map(formatSize)),
+  )
   return 0
 }
 
-function humanMemory(kb: number, isGnu: boolean): string {
+function formatHumanMemory(kb: number, isGnu: boolean): string {
   const units = isGnu ? ['Ki', 'Mi', 'Gi', 'Ti'] : ['K', 'M', 'G', 'T']
   let value = kb
   let unit = 0
@@ -229,8 +235,8 @@ export function* vmstat(process: Process): Task<number> {
   const { computer } = process
   for (let i = 0; i < count; i++) {
     if (i > 0) yield* wait(computer.sleep(seconds(delay ?? 1)))
-    const { free: left, cached } = memoryOf(hardwareOf(computer))
-    const memory = [0, left, 0, cached].map((kb) => String(kb).padStart(6)).join(' ')
+    const { free: freeKb, cached } = memoryOf(hardwareOf(computer))
+    const memory = [0, freeKb, 0, cached].map((kb) => String(kb).padStart(6)).join(' ')
     yield* process.print(` 0  0 ${memory}    0    0     0     0    0    0  0  0 100  0  0\n`)
   }
   return 0

@@ -8,7 +8,7 @@ import type { Process } from '../../process'
 import { commandOf } from '../../process-files'
 import type { RunningProcess } from '../../running-process'
 import { signalNamed } from '../../signals'
-import { commandLine, othersThan } from './process-list'
+import { commandLine, processesExcept } from './process-list'
 
 const rules: OptionRules = {
   short: 'flanovxs:P:u:U:t:g:ciA',
@@ -35,7 +35,7 @@ const rules: OptionRules = {
 export function* pgrep(process: Process): Task<number> {
   const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
-  const found = yield* select(process, options)
+  const found = yield* selectProcesses(process, options)
   if (typeof found === 'number') return found
   if (options.has('c')) yield* process.print(`${found.length}\n`)
   else {
@@ -54,8 +54,8 @@ export function* pgrep(process: Process): Task<number> {
 
 export function* pkill(process: Process): Task<number> {
   const args = process.args.slice(1)
-  const at = args.findIndex((word) => /^-(\d+|(SIG)?[A-Z][A-Z\d]+)$/.test(word))
-  const name = at < 0 ? 'TERM' : (args.splice(at, 1)[0] as string).slice(1)
+  const signalIndex = args.findIndex((arg) => /^-(\d+|(SIG)?[A-Z][A-Z\d]+)$/.test(arg))
+  const name = signalIndex < 0 ? 'TERM' : (args.splice(signalIndex, 1)[0] as string).slice(1)
   const options = yield* parseOptions(
     process,
     { ...rules, usage: '[-l|-SIGNAL] [-xfvnoe] [-s SID|-P PPID|PATTERN]' },
@@ -67,7 +67,7 @@ export function* pkill(process: Process): Task<number> {
     yield* process.reportError(`bad signal name '${name}'`)
     return 1
   }
-  const found = yield* select(process, options)
+  const found = yield* selectProcesses(process, options)
   if (typeof found === 'number') return found
   if (signal) for (const one of found) one.signal(signal)
   return found.length > 0 ? 0 : 1
@@ -77,11 +77,14 @@ export function* pkill(process: Process): Task<number> {
  * Returns the processes that match the pattern and the options, or an exit code after printing an
  * error.
  */
-function* select(process: Process, options: Options): Task<readonly RunningProcess[] | number> {
+function* selectProcesses(
+  process: Process,
+  options: Options,
+): Task<readonly RunningProcess[] | number> {
   const [pattern] = options.operands
   const isGnu = process.style === 'gnu'
-  const hasOther = ['P', 'u', 'U', 's', 'g', 't'].some((name) => options.has(name))
-  if (pattern === undefined && !hasOther) {
+  const hasOtherCriteria = ['P', 'u', 'U', 's', 'g', 't'].some((name) => options.has(name))
+  if (pattern === undefined && !hasOtherCriteria) {
     if (!isGnu) return yield* reportUsageError(process, rules)
     yield* process.reportError('no matching criteria specified')
     yield* process.errors.write(`Try \`${process.args[0]} --help' for more information.\n`)
@@ -101,13 +104,13 @@ function* select(process: Process, options: Options): Task<readonly RunningProce
   const users = (options.value('u') ?? options.value('U'))?.split(',')
   const uids = users?.map((name) => accounts.userNamed(name)?.uid ?? Number(name))
   const parents = options.value('P')?.split(',').map(Number)
-  const found = othersThan(process.computer, process.pid).filter((one) => {
+  const found = processesExcept(process.computer, process.pid).filter((one) => {
     const text = options.has('f') ? commandLine(one) : commandOf(one)
-    const isMeant =
+    const isMatch =
       regex.exec(text) !== undefined &&
       (!uids || uids.includes(one.files.user.uid)) &&
       (!parents || parents.includes(one.parent))
-    return isMeant !== options.has('v')
+    return isMatch !== options.has('v')
   })
   if (options.has('n')) return found.slice(-1)
   return options.has('o') ? found.slice(0, 1) : found

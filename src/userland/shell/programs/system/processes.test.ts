@@ -27,7 +27,7 @@ const computer = new TestComputer(
 for (const mount of systemMounts(computer.computer)) computer.computer.files.mount(mount)
 
 /** Runs a shell command line, and returns its standard output followed by its standard error. */
-function said(line: string, path = '/bin'): string {
+function runShell(line: string, path = '/bin'): string {
   const { stdout, stderr } = computer.run(['/bin/sh', '-c', line], { variables: { PATH: path } })
   return (stdout + stderr).trimEnd()
 }
@@ -95,7 +95,7 @@ it.each([
   ['stat -fc %T /sys/fs/cgroup', 'cgroup2fs'],
   ['cat /sys/fs/cgroup/cpu.max', 'max 100000'],
 ])('busybox: %s', (line, expected) => {
-  expect(said(line)).toEqual(expected)
+  expect(runShell(line)).toEqual(expected)
 })
 
 it.each([
@@ -127,5 +127,5 @@ it.each([
   ['dd if=/dev/zero of=/tmp/x bs=1M count=2 2>&1 | head -2', '2+0 records in\n2+0 records out'],
   ['find /proc/self/fd -name 0', '/proc/self/fd/0'],
 ])('GNU: %s', (line, expected) => {
-  expect(said(line, '/gnu')).toEqual(expected)
+  expect(runShell(line, '/gnu')).toEqual(expected)
 })

@@ -6,48 +6,54 @@ import { hardwareOf } from '../../hardware'
 import type { Style } from '../../process'
 import { commandOf, residentKb, stateOf, virtualKb } from '../../process-files'
 import type { RunningProcess } from '../../running-process'
-import { ageOf, clockText, commandLine } from './process-list'
+import { ageOf, commandLine, formatElapsed } from './process-list'
 
-export interface Column {
+export interface PsColumn {
   readonly header: string
   readonly width: number
-  readonly isRight: boolean
+  readonly isRightAligned: boolean
   value(process: RunningProcess, accounts: Accounts | undefined): string
 }
 
-type Value = Column['value']
-type Row = readonly [header: string, width: number, side: 'left' | 'right', value: Value]
+type ColumnValue = PsColumn['value']
+type ColumnSpec = readonly [
+  header: string,
+  width: number,
+  alignment: 'left' | 'right',
+  value: ColumnValue,
+]
 
-const userOf: Value = ({ files: { user } }, accounts) =>
+const userOf: ColumnValue = ({ files: { user } }, accounts) =>
   accounts?.userName(user.uid) ?? String(user.uid)
-const groupOf: Value = ({ files: { user } }, accounts) =>
+const groupOf: ColumnValue = ({ files: { user } }, accounts) =>
   accounts?.groupName(user.gid) ?? String(user.gid)
-const terminalOf: Value = ({ terminal }) => (terminal ? 'pts/0' : '?')
-const share = (part: number, whole: number) => ((part / Math.max(1, whole)) * 100).toFixed(1)
-const workOf: Value = (process) => share(process.cpuTime, ageOf(process))
-const startOf: Value = ({ startedAt, computer }) =>
+const terminalOf: ColumnValue = ({ terminal }) => (terminal ? 'pts/0' : '?')
+const formatPercent = (part: number, total: number) =>
+  ((part / Math.max(1, total)) * 100).toFixed(1)
+const cpuPercentOf: ColumnValue = (process) => formatPercent(process.cpuTime, ageOf(process))
+const startTimeOf: ColumnValue = ({ startedAt, computer }) =>
   formatDate(startedAt, computer.now() - startedAt < seconds(86_400) ? '%H:%M' : '%b%d')
-const minutesOf: Value = ({ cpuTime }) => {
+const cpuTimeOf: ColumnValue = ({ cpuTime }) => {
   const total = Math.floor(cpuTime / seconds(1))
   return `${Math.floor(total / 60)}:${String(total % 60).padStart(2, '0')}`
 }
 
-const gnuColumns: { readonly [name: string]: Row } = {
-  '%cpu': ['%CPU', 4, 'right', workOf],
+const gnuColumns: { readonly [name: string]: ColumnSpec } = {
+  '%cpu': ['%CPU', 4, 'right', cpuPercentOf],
   '%mem': [
     '%MEM',
     4,
     'right',
-    ({ computer }) => share(residentKb * 1_024, hardwareOf(computer).memoryBytes),
+    ({ computer }) => formatPercent(residentKb * 1_024, hardwareOf(computer).memoryBytes),
   ],
   args: ['COMMAND', 27, 'left', commandLine],
-  c: ['C', 2, 'right', (process) => String(Math.floor(Number(workOf(process, undefined))))],
+  c: ['C', 2, 'right', (process) => String(Math.floor(Number(cpuPercentOf(process, undefined))))],
   comm: ['COMMAND', 15, 'left', commandOf],
-  etime: ['ELAPSED', 11, 'right', (process) => clockText(ageOf(process))],
+  etime: ['ELAPSED', 11, 'right', (process) => formatElapsed(ageOf(process))],
   etimes: ['ELAPSED', 7, 'right', (process) => String(Math.floor(ageOf(process) / seconds(1)))],
   gid: ['GID', 5, 'right', ({ files }) => String(files.user.gid)],
   group: ['GROUP', 8, 'left', groupOf],
-  longtime: ['TIME', 8, 'right', ({ cpuTime }) => clockText(cpuTime, 3)],
+  longtime: ['TIME', 8, 'right', ({ cpuTime }) => formatElapsed(cpuTime, 3)],
   lstart: [
     'STARTED',
     27,
@@ -61,17 +67,17 @@ const gnuColumns: { readonly [name: string]: Row } = {
   pri: ['PRI', 3, 'right', () => '19'],
   rss: ['RSS', 5, 'right', () => String(residentKb)],
   sid: ['SID', 7, 'right', ({ group }) => String(group)],
-  start: ['START', 5, 'right', startOf],
+  start: ['START', 5, 'right', startTimeOf],
   stat: ['STAT', 4, 'left', (process) => stateOf(process) + (process.pid === 1 ? 's' : '')],
-  stime: ['STIME', 5, 'right', startOf],
-  time: ['TIME', 6, 'right', minutesOf],
+  stime: ['STIME', 5, 'right', startTimeOf],
+  time: ['TIME', 6, 'right', cpuTimeOf],
   tty: ['TTY', 8, 'left', terminalOf],
   uid: ['UID', 8, 'left', userOf],
   user: ['USER', 8, 'left', userOf],
   vsz: ['VSZ', 6, 'right', () => String(virtualKb)],
 }
 
-const gnuNames: { readonly [name: string]: string } = {
+const gnuAliases: { readonly [name: string]: string } = {
   cmd: 'args',
   command: 'args',
   ucmd: 'comm',
@@ -96,10 +102,10 @@ const gnuNames: { readonly [name: string]: string } = {
   sess: 'sid',
 }
 
-const busyboxColumns: { readonly [name: string]: Row } = {
+const busyboxColumns: { readonly [name: string]: ColumnSpec } = {
   args: ['COMMAND', 0, 'left', commandLine],
   comm: ['COMMAND', 16, 'left', commandOf],
-  etime: ['ELAPSED', 7, 'right', (process) => clockText(ageOf(process))],
+  etime: ['ELAPSED', 7, 'right', (process) => formatElapsed(ageOf(process))],
   group: ['GROUP', 8, 'left', groupOf],
   nice: ['NI', 5, 'right', () => '0'],
   pgid: ['PGID', 5, 'right', ({ group }) => String(group)],
@@ -110,7 +116,7 @@ const busyboxColumns: { readonly [name: string]: Row } = {
   ruser: ['RUSER', 8, 'left', userOf],
   sid: ['SID', 5, 'right', ({ group }) => String(group)],
   stat: ['STAT', 4, 'left', stateOf],
-  time: ['TIME', 5, 'right', minutesOf],
+  time: ['TIME', 5, 'right', cpuTimeOf],
   tty: ['TT', 6, 'left', (process) => (process.terminal ? '136,0' : '?')],
   user: ['USER', 8, 'left', userOf],
   vsz: ['VSZ', 4, 'right', () => String(virtualKb)],
@@ -120,40 +126,45 @@ const busyboxColumns: { readonly [name: string]: Row } = {
  * Parses a `ps -o` format such as `pid,user=WHO,args`. Returns the name of the first unknown
  * column, if there is one.
  */
-export function columnsOf(text: string, style: Style): readonly Column[] | string {
-  const columns: Column[] = []
-  for (const word of text.split(/[, ]+(?![^=]*$)|,/).filter((one) => one !== '')) {
-    const [name = '', given] = word.split('=')
-    const known = style === 'gnu' ? gnuColumns[gnuNames[name] ?? name] : busyboxColumns[name]
-    if (!known) return name
-    const [header, width, side, value] = known
+export function parsePsColumns(text: string, style: Style): readonly PsColumn[] | string {
+  const columns: PsColumn[] = []
+  for (const item of text.split(/[, ]+(?![^=]*$)|,/).filter((one) => one !== '')) {
+    const [name = '', customHeader] = item.split('=')
+    const spec = style === 'gnu' ? gnuColumns[gnuAliases[name] ?? name] : busyboxColumns[name]
+    if (!spec) return name
+    const [header, width, alignment, value] = spec
     const title = /^u?cmd$/.test(name)
       ? 'CMD'
       : name === 'time' && style === 'gnu'
         ? 'TIME'
         : header
-    columns.push({ header: given ?? title, width, isRight: side === 'right', value })
+    columns.push({
+      header: customHeader ?? title,
+      width,
+      isRightAligned: alignment === 'right',
+      value,
+    })
   }
   return columns
 }
 
 /** Formats the lines of the `ps` table, starting with the header line. */
-export function table(
-  columns: readonly Column[],
-  found: readonly RunningProcess[],
+export function formatPsTable(
+  columns: readonly PsColumn[],
+  processes: readonly RunningProcess[],
   accounts: Accounts,
   style: Style,
 ): readonly string[] {
-  const line = (cells: readonly string[], isHead: boolean) =>
+  const line = (cells: readonly string[], isHeader: boolean) =>
     cells
       .map((cell, i) => {
-        const { width = 0, isRight = false } = columns[i] ?? {}
-        if (i === cells.length - 1 && !isRight) return cell
-        const isPaddedLeft = isRight && (style === 'gnu' || !isHead)
+        const { width = 0, isRightAligned = false } = columns[i] ?? {}
+        if (i === cells.length - 1 && !isRightAligned) return cell
+        const isPaddedLeft = isRightAligned && (style === 'gnu' || !isHeader)
         return isPaddedLeft ? cell.padStart(width) : cell.padEnd(width)
       })
       .join(' ')
-  const rows = found.map((one) => columns.map((column) => column.value(one, accounts)))
+  const rows = processes.map((one) => columns.map((column) => column.value(one, accounts)))
   return [
     line(
       columns.map(({ header }) => header),

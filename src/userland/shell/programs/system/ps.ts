@@ -5,7 +5,7 @@ import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 import { commandOf } from '../../process-files'
 import type { RunningProcess } from '../../running-process'
-import { type Column, columnsOf, table } from './ps-columns'
+import { formatPsTable, type PsColumn, parsePsColumns } from './ps-columns'
 
 const busyboxRules: OptionRules = { short: 'o:Tlwefa', usage: '[-o COL1,COL2=HEADER] [-T]' }
 
@@ -17,15 +17,15 @@ export function* ps(process: Process): Task<number> {
 function* busyboxPs(process: Process): Task<number> {
   const options = yield* parseOptions(process, busyboxRules)
   if (typeof options === 'number') return options
-  const asked = options.values('o').join(',') || 'pid,user,time,args'
-  const columns = columnsOf(asked, 'busybox')
+  const format = options.values('o').join(',') || 'pid,user,time,args'
+  const columns = parsePsColumns(format, 'busybox')
   if (typeof columns === 'string') {
-    const known =
+    const supported =
       'user,group,comm,args,pid,ppid,pgid,etime,nice,rgroup,ruser,time,tty,vsz,sid,stat,rss'
-    yield* process.reportError(`bad -o argument '${columns}', supported arguments: ${known}`)
+    yield* process.reportError(`bad -o argument '${columns}', supported arguments: ${supported}`)
     return 1
   }
-  yield* show(process, columns, process.computer.processes.all)
+  yield* printTable(process, columns, process.computer.processes.all)
   return 0
 }
 
@@ -52,7 +52,7 @@ const rules: OptionRules = {
   usage: '[options]',
 }
 
-const usual = {
+const defaultFormats = {
   plain: 'pid,tty,longtime,ucmd',
   full: 'uid,pid,ppid,c,stime,tty,longtime,cmd',
   user: 'user,pid,%cpu,%mem,vsz,rss,tty,stat,start,time,args',
@@ -63,21 +63,23 @@ function* procps(process: Process): Task<number> {
   const args = process.args.slice(1)
   const [first = ''] = args
   const isBsd = /^[a-z]+$/i.test(first)
-  const letters = isBsd ? (args.shift() as string) : ''
-  const isKnown = /^[auxfwelocrhnjsTv]*$/.test(letters)
-  const takes = letters.includes('o') ? ['-o', args.shift() ?? ''] : []
-  const options = isKnown ? yield* parseOptions(process, rules, [...takes, ...args]) : 1
+  const bsdOptions = isBsd ? (args.shift() as string) : ''
+  const isSupported = /^[auxfwelocrhnjsTv]*$/.test(bsdOptions)
+  const formatArgs = bsdOptions.includes('o') ? ['-o', args.shift() ?? ''] : []
+  const options = isSupported ? yield* parseOptions(process, rules, [...formatArgs, ...args]) : 1
   if (typeof options === 'number') {
-    if (isBsd && !isKnown)
-      yield* process.errors.write(`error: unsupported option (BSD syntax)${help}`)
+    if (isBsd && !isSupported)
+      yield* process.errors.write(`error: unsupported option (BSD syntax)${usageHint}`)
     return options
   }
   const format = options.values('o').join(',')
   const isFull = options.has('f') || options.has('F')
-  const kind = letters.includes('u') ? 'user' : isBsd ? 'state' : isFull ? 'full' : 'plain'
-  const columns = columnsOf(format || usual[kind], 'gnu')
+  const kind = bsdOptions.includes('u') ? 'user' : isBsd ? 'state' : isFull ? 'full' : 'plain'
+  const columns = parsePsColumns(format || defaultFormats[kind], 'gnu')
   if (typeof columns === 'string') {
-    yield* process.errors.write(`error: unknown user-defined format specifier "${columns}"${help}`)
+    yield* process.errors.write(
+      `error: unknown user-defined format specifier "${columns}"${usageHint}`,
+    )
     return 1
   }
   const { computer, pid } = process
@@ -88,11 +90,11 @@ function* procps(process: Process): Task<number> {
   )
   const names = options.values('C').flatMap((text) => text.split(','))
   const parents = options.values('ppid').flatMap((text) => text.split(',').map(Number))
-  const isChosen = pids.length + uids.length + names.length + parents.length > 0
-  const isAll = options.has('e') || options.has('A') || /x/.test(letters) || options.has('x')
+  const hasSelection = pids.length + uids.length + names.length + parents.length > 0
+  const isAll = options.has('e') || options.has('A') || /x/.test(bsdOptions) || options.has('x')
   const self = computer.processes.find(pid)
   const found = computer.processes.all.filter((one) => {
-    if (isChosen) {
+    if (hasSelection) {
       return (
         pids.includes(one.pid) ||
         uids.includes(one.files.user.uid) ||
@@ -101,15 +103,15 @@ function* procps(process: Process): Task<number> {
       )
     }
     if (isAll) return true
-    if (letters.includes('a') || options.has('a')) return one.terminal !== undefined
+    if (bsdOptions.includes('a') || options.has('a')) return one.terminal !== undefined
     return one.terminal === self?.terminal && one.files.user.uid === self?.files.user.uid
   })
   const order = options.value('k')
-  yield* show(process, columns, order ? sorted(found, order) : found, options.has('h'))
+  yield* printTable(process, columns, order ? sortProcesses(found, order) : found, options.has('h'))
   return found.length > 0 ? 0 : 1
 }
 
-const help = `
+const usageHint = `
 
 Usage:
  ps [options]
@@ -122,9 +124,9 @@ For more details see ps(1).
 `
 
 /** Sorts processes by the keys of a `--sort` option, such as `-pid,user`. */
-function sorted(found: readonly RunningProcess[], order: string): readonly RunningProcess[] {
+function sortProcesses(found: readonly RunningProcess[], order: string): readonly RunningProcess[] {
   const keys = order.split(',').flatMap((text) => {
-    const columns = columnsOf(text.replace(/^[-+]/, ''), 'gnu')
+    const columns = parsePsColumns(text.replace(/^[-+]/, ''), 'gnu')
     const [column] = typeof columns === 'string' ? [] : columns
     return column ? { column, sign: text.startsWith('-') ? -1 : 1 } : []
   })
@@ -140,14 +142,15 @@ function sorted(found: readonly RunningProcess[], order: string): readonly Runni
   })
 }
 
-function* show(
+function* printTable(
   process: Process,
-  columns: readonly Column[],
+  columns: readonly PsColumn[],
   found: readonly RunningProcess[],
-  isBare = false,
+  omitsHeader = false,
 ): Task<void> {
-  const lines = table(columns, found, new Accounts(process.files), process.style)
+  const lines = formatPsTable(columns, found, new Accounts(process.files), process.style)
   const width = process.terminal?.columns ?? Number.POSITIVE_INFINITY
-  const shown = isBare || columns.every(({ header }) => header === '') ? lines.slice(1) : lines
-  yield* process.print(shown.map((line) => `${line.slice(0, width)}\n`).join(''))
+  const printed =
+    omitsHeader || columns.every(({ header }) => header === '') ? lines.slice(1) : lines
+  yield* process.print(printed.map((line) => `${line.slice(0, width)}\n`).join(''))
 }

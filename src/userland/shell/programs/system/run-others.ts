@@ -7,7 +7,7 @@ import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { signalNamed } from '../../signals'
 import { fileStream } from '../../streams'
-import { cannotRun } from './cannot-run'
+import { reportSpawnError } from './cannot-run'
 import { parseDuration } from './sleep'
 
 const nohupRules: OptionRules = {
@@ -40,8 +40,8 @@ export function* nohup(process: Process): Task<number> {
     errors = output
   }
   process.handle('HUP', 'ignore')
-  const ended = yield* execProgram(process, options.operands, { output, errors })
-  return typeof ended === 'number' ? ended : yield* cannotRun(process, name, ended, true)
+  const result = yield* execProgram(process, options.operands, { output, errors })
+  return typeof result === 'number' ? result : yield* reportSpawnError(process, name, result, true)
 }
 
 const niceRules: OptionRules = {
@@ -75,8 +75,8 @@ export function* nice(process: Process): Task<number> {
     }
     return yield* reportUsageError(process, niceRules, 'a command must be given with an adjustment')
   }
-  const ended = yield* execProgram(process, options.operands)
-  return typeof ended === 'number' ? ended : yield* cannotRun(process, name, ended)
+  const result = yield* execProgram(process, options.operands)
+  return typeof result === 'number' ? result : yield* reportSpawnError(process, name, result)
 }
 
 /** The `setsid` program, which runs a command as the leader of a new process group. */
@@ -87,7 +87,7 @@ export function* setsid(process: Process): Task<number> {
   const [name] = options.operands
   if (name === undefined) return yield* reportUsageError(process, rules, 'no command specified')
   const child = startChild(process, options.operands, { hasOwnGroup: true })
-  if (!('exited' in child)) return yield* cannotRun(process, name, child)
+  if (!('exited' in child)) return yield* reportSpawnError(process, name, child)
   return options.has('w') ? yield* wait(child.exited) : 0
 }
 
@@ -107,10 +107,10 @@ export function* timeout(process: Process): Task<number> {
   const [limit = '', ...command] = options.operands
   const isGnu = process.style === 'gnu'
   if (command.length === 0) return yield* reportUsageError(process, timeoutRules)
-  const after = parseDuration(limit)
+  const duration = parseDuration(limit)
   const killAfter = parseDuration(options.value('k') ?? '0')
-  if (after === undefined || killAfter === undefined) {
-    const text = after === undefined ? limit : options.value('k')
+  if (duration === undefined || killAfter === undefined) {
+    const text = duration === undefined ? limit : options.value('k')
     if (isGnu)
       return yield* reportUsageError(process, timeoutRules, `invalid time interval '${text}'`)
     yield* process.reportError(`invalid number '${text}'`)
@@ -124,29 +124,30 @@ export function* timeout(process: Process): Task<number> {
     return 1
   }
   const child = startChild(process, command)
-  if (!('exited' in child)) return yield* cannotRun(process, command[0] as string, child, true)
-  for (const passed of ['TERM', 'INT', 'HUP', 'QUIT'] as const) {
-    process.handle(passed, () => child.signal(passed))
+  if (!('exited' in child))
+    return yield* reportSpawnError(process, command[0] as string, child, true)
+  for (const forwarded of ['TERM', 'INT', 'HUP', 'QUIT'] as const) {
+    process.handle(forwarded, () => child.signal(forwarded))
   }
-  const endsInTime = yield* isDone(process, child.exited, after)
+  const endsInTime = yield* waitWithTimeout(process, child.exited, duration)
   if (endsInTime) return yield* wait(child.exited)
   child.signal(signal)
-  if (options.has('k') && !(yield* isDone(process, child.exited, killAfter))) child.kill()
+  if (options.has('k') && !(yield* waitWithTimeout(process, child.exited, killAfter))) child.kill()
   const code = yield* wait(child.exited)
-  const isOwn = isGnu && !options.has('preserve-status') && code !== 137
-  return isOwn ? 124 : code
+  const reportsTimeout = isGnu && !options.has('preserve-status') && code !== 137
+  return reportsTimeout ? 124 : code
 }
 
 /**
  * Waits for `event`, and returns false if the time limit passes first. A limit of zero means no
  * limit.
  */
-function* isDone(process: Process, event: Future<number>, within: Micros): Task<boolean> {
-  if (within === 0 || within === Number.POSITIVE_INFINITY) {
+function* waitWithTimeout(process: Process, event: Future<number>, limit: Micros): Task<boolean> {
+  if (limit === 0 || limit === Number.POSITIVE_INFINITY) {
     yield* wait(event)
     return true
   }
-  return (yield* wait(firstOf(event, process.computer.sleep(within)))) === 0
+  return (yield* wait(firstOf(event, process.computer.sleep(limit)))) === 0
 }
 
 const watchRules: OptionRules = {
@@ -172,20 +173,20 @@ export function* watch(process: Process): Task<number> {
   if (options.operands.length === 0) return yield* reportUsageError(process, watchRules)
   const { computer, terminal, style } = process
   const isGnu = style === 'gnu'
-  const every = Math.max(0.1, Number(options.value('n') ?? 2) || 2)
+  const interval = Math.max(0.1, Number(options.value('n') ?? 2) || 2)
   const command = options.operands.join(' ')
   for (;;) {
     const date = formatDate(computer.now(), isGnu ? '%a %b %e %H:%M:%S %Y' : '%F %T')
-    const left = `Every ${every.toFixed(1)}s: ${command}`
+    const left = `Every ${interval.toFixed(1)}s: ${command}`
     const right = isGnu ? `${computer.hostname}: ${date}` : date
     const gap = Math.max(1, (terminal?.columns ?? 80) - left.length - right.length)
     const title = options.has('t') ? '' : `${left}${' '.repeat(gap)}${right}\n\n`
     yield* process.print(`\x1b[H\x1b[J${title}`)
     const child = startChild(process, ['sh', '-c', command])
-    if (!('exited' in child)) return yield* cannotRun(process, 'sh', child)
+    if (!('exited' in child)) return yield* reportSpawnError(process, 'sh', child)
     const code = yield* wait(child.exited)
     if (code !== 0 && options.has('e')) return code
-    yield* wait(computer.sleep(seconds(every)))
+    yield* wait(computer.sleep(seconds(interval)))
   }
 }
 
@@ -196,12 +197,12 @@ export function* time(process: Process): Task<number> {
   if (typeof options === 'number') return options
   const [name] = options.operands
   if (name === undefined) return yield* reportUsageError(process, rules)
-  const began = process.computer.now()
+  const startTime = process.computer.now()
   const child = startChild(process, options.operands)
-  if (!('exited' in child)) return yield* cannotRun(process, name, child)
+  if (!('exited' in child)) return yield* reportSpawnError(process, name, child)
   const code = yield* wait(child.exited)
-  const took = process.computer.now() - began
-  const row = options.has('p')
+  const elapsed = process.computer.now() - startTime
+  const formatTime = options.has('p')
     ? (micros: Micros) => (micros / seconds(1)).toFixed(2)
     : (micros: Micros) => {
         const minutes = Math.floor(micros / seconds(60))
@@ -209,7 +210,7 @@ export function* time(process: Process): Task<number> {
       }
   const gap = options.has('p') ? ' ' : '\t'
   yield* process.errors.write(
-    `real${gap}${row(took)}\nuser${gap}${row(child.cpuTime)}\nsys${gap}${row(0)}\n`,
+    `real${gap}${formatTime(elapsed)}\nuser${gap}${formatTime(child.cpuTime)}\nsys${gap}${formatTime(0)}\n`,
   )
   return code
 }

@@ -5,7 +5,7 @@ import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 
 const rules: OptionRules = { short: '', usage: '[N]...' }
-const factors: { readonly [unit: string]: number } = { '': 1, s: 1, m: 60, h: 3_600, d: 86_400 }
+const unitSeconds: { readonly [unit: string]: number } = { '': 1, s: 1, m: 60, h: 3_600, d: 86_400 }
 
 /**
  * Parses a duration as `sleep` accepts it, such as `1.5`, `2m` or `infinity`. Undefined if the
@@ -16,7 +16,7 @@ export function parseDuration(text: string): Micros | undefined {
   const [, number, unit = ''] = /^(\d+\.?\d*|\.\d+)([smhd]?)$/.exec(text) ?? []
   return number === undefined
     ? undefined
-    : Math.round(seconds(Number(number) * (factors[unit] ?? 1)))
+    : Math.round(seconds(Number(number) * (unitSeconds[unit] ?? 1)))
 }
 
 export function* sleep(process: Process): Task<number> {

@@ -5,7 +5,7 @@ import { type Account, Accounts } from '../../accounts'
 import { execProgram } from '../../child'
 import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
-import { cannotRun } from './cannot-run'
+import { reportSpawnError } from './cannot-run'
 
 const rules: OptionRules = {
   short: 'mplc:s:',
@@ -20,25 +20,25 @@ export function* su(process: Process): Task<number> {
   if (dash >= 0) args.splice(dash, 1, '-l')
   const options = yield* parseOptions(process, rules, args)
   if (typeof options === 'number') return options
-  const [name = 'root', ...words] = options.operands
+  const [name = 'root', ...shellArgs] = options.operands
   const isGnu = process.style === 'gnu'
   const account = new Accounts(process.files).userNamed(name)
   if (!account) {
-    const gnu = `user ${name} does not exist or the user entry does not contain all the required fields`
-    yield* process.reportError(isGnu ? gnu : `unknown user ${name}`)
+    const gnuMessage = `user ${name} does not exist or the user entry does not contain all the required fields`
+    yield* process.reportError(isGnu ? gnuMessage : `unknown user ${name}`)
     return 1
   }
   if (process.files.user.uid !== 0) {
-    yield* askPassword(process)
+    yield* promptForPassword(process)
     yield* process.reportError(isGnu ? 'Authentication failure' : 'incorrect password')
     return 1
   }
   const command = options.value('c')
-  return yield* enter(process, account, {
+  return yield* execUserShell(process, account, {
     isLogin: options.has('l'),
-    keepsVariables: options.has('m') || options.has('p'),
+    preservesEnvironment: options.has('m') || options.has('p'),
     shell: options.value('s'),
-    words: [...(command === undefined ? [] : ['-c', command]), ...words],
+    shellArgs: [...(command === undefined ? [] : ['-c', command]), ...shellArgs],
   })
 }
 
@@ -46,7 +46,7 @@ export function* su(process: Process): Task<number> {
  * Prompts for a password and discards the input. No simulated account has a password, so
  * authentication always fails.
  */
-function* askPassword(process: Process): Task<void> {
+function* promptForPassword(process: Process): Task<void> {
   yield* process.errors.write('Password: ')
   for (let byte = yield* process.input.read(1); byte !== '' && byte !== '\n'; ) {
     byte = yield* process.input.read(1)
@@ -54,47 +54,53 @@ function* askPassword(process: Process): Task<void> {
   yield* process.errors.write('\n')
 }
 
-interface Entry {
+interface UserShellOptions {
   readonly isLogin: boolean
-  readonly keepsVariables?: boolean
+  readonly preservesEnvironment?: boolean
   readonly shell?: string | undefined
-  readonly words: readonly string[]
+  readonly shellArgs: readonly string[]
 }
 
 /** Replaces the process with an account's shell, running as that user. */
-function* enter(process: Process, account: Account, entry: Entry): Task<number> {
+function* execUserShell(
+  process: Process,
+  account: Account,
+  options: UserShellOptions,
+): Task<number> {
   const accounts = new Accounts(process.files)
   const files = process.files.copy(accounts.login(account))
-  const shell = entry.shell ?? (account.shell || '/bin/sh')
+  const shell = options.shell ?? (account.shell || '/bin/sh')
   if (/\/(nologin|false)$/.test(shell)) {
     if (shell.endsWith('nologin'))
       yield* process.print('This account is currently not available.\n')
     return 1
   }
   const term = process.variables.get('TERM')
-  const kept = entry.isLogin ? new Map(term ? [['TERM', term]] : []) : new Map(process.variables)
-  if (!entry.keepsVariables) {
+  const variables = options.isLogin
+    ? new Map(term ? [['TERM', term]] : [])
+    : new Map(process.variables)
+  if (!options.preservesEnvironment) {
     for (const [name, value] of [
       ['HOME', account.home],
       ['SHELL', shell],
       ['USER', account.name],
       ['LOGNAME', account.name],
     ]) {
-      kept.set(name as string, value as string)
+      variables.set(name as string, value as string)
     }
   }
-  if (entry.isLogin) {
-    const place = files.stat(account.home)
-    files.cwd = place.ok && place.value.type === 'folder' ? account.home : '/'
-    const usual =
+  if (options.isLogin) {
+    const home = files.stat(account.home)
+    files.cwd = home.ok && home.value.type === 'folder' ? account.home : '/'
+    const defaultPath =
       account.uid === 0
         ? '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
         : '/usr/local/bin:/usr/bin:/bin'
-    kept.set('PATH', usual)
+    variables.set('PATH', defaultPath)
   }
-  const words = [shell, ...(entry.isLogin ? ['-l'] : []), ...entry.words]
-  const ended = yield* execProgram(process, words, { files, variables: kept })
-  return typeof ended === 'number' ? ended : yield* cannotRun(process, shell, ended)
+  const argv = [shell, ...(options.isLogin ? ['-l'] : []), ...options.shellArgs]
+  const result = yield* execProgram(process, argv, { files, variables })
+  return typeof result === 'number' ? result : yield* reportSpawnError(process, shell, result)
 }
 
 const sudoRules: OptionRules = {
@@ -108,8 +114,9 @@ export function* sudo(process: Process): Task<number> {
   if (typeof options === 'number') return options
   const accounts = new Accounts(process.files)
   const { uid } = process.files.user
-  const mayAct = uid === 0 || accounts.groupNamed('sudo')?.members.includes(accounts.userName(uid))
-  if (!mayAct) {
+  const isSudoer =
+    uid === 0 || accounts.groupNamed('sudo')?.members.includes(accounts.userName(uid))
+  if (!isSudoer) {
     yield* process.errors.write(`${accounts.userName(uid)} is not in the sudoers file.\n`)
     return 1
   }
@@ -120,28 +127,28 @@ export function* sudo(process: Process): Task<number> {
     yield* process.reportError(`unknown user ${name}`)
     return 1
   }
-  const words = [...options.operands]
+  const argv = [...options.operands]
   const variables = new Map(process.variables)
-  while (/^\w+=/.test(words[0] ?? '')) {
-    const [, key = '', value = ''] = /^(\w+)=(.*)$/s.exec(words.shift() as string) ?? []
+  while (/^\w+=/.test(argv[0] ?? '')) {
+    const [, key = '', value = ''] = /^(\w+)=(.*)$/s.exec(argv.shift() as string) ?? []
     variables.set(key, value)
   }
-  if (words.length === 0 || options.has('i') || options.has('s')) {
-    const command = words.length > 0 ? ['-c', words.join(' ')] : []
-    return yield* enter(process, account, { isLogin: options.has('i'), words: command })
+  if (argv.length === 0 || options.has('i') || options.has('s')) {
+    const command = argv.length > 0 ? ['-c', argv.join(' ')] : []
+    return yield* execUserShell(process, account, { isLogin: options.has('i'), shellArgs: command })
   }
   const user: User = accounts.login(account)
-  const owner = accounts.userName(uid)
+  const invokingUser = accounts.userName(uid)
   for (const [key, value] of [
-    ['SUDO_USER', owner],
+    ['SUDO_USER', invokingUser],
     ['SUDO_UID', String(uid)],
     ['USER', account.name],
   ]) {
     variables.set(key as string, value as string)
   }
-  const ended = yield* execProgram(process, words, { files: process.files.copy(user), variables })
-  if (typeof ended === 'number') return ended
-  yield* process.reportError(`${words[0]}: command not found`)
+  const result = yield* execProgram(process, argv, { files: process.files.copy(user), variables })
+  if (typeof result === 'number') return result
+  yield* process.reportError(`${argv[0]}: command not found`)
   return 1
 }
 
@@ -162,9 +169,9 @@ export function* login(process: Process): Task<number> {
   const [name = ''] = options.operands
   const account = new Accounts(process.files).userNamed(name)
   if (account && options.has('f') && process.files.user.uid === 0) {
-    return yield* enter(process, account, { isLogin: true, words: [] })
+    return yield* execUserShell(process, account, { isLogin: true, shellArgs: [] })
   }
-  yield* askPassword(process)
+  yield* promptForPassword(process)
   yield* process.print('Login incorrect\n')
   return 1
 }

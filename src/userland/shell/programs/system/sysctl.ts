@@ -12,7 +12,7 @@ const rules: OptionRules = {
   },
   usage: '[-enq] { -a | -p [FILE]... | [-w] [KEY[=VALUE]]... }',
 }
-const settings = '/proc/sys'
+const sysctlRoot = '/proc/sys'
 
 export function* sysctl(process: Process): Task<number> {
   const options = yield* parseOptions(process, rules)
@@ -20,7 +20,7 @@ export function* sysctl(process: Process): Task<number> {
   const { files, style } = process
   const isGnu = style === 'gnu'
   let operands: readonly string[] = options.operands
-  if (options.has('a') || options.has('A')) operands = namesIn(process, settings)
+  if (options.has('a') || options.has('A')) operands = listParameters(process, sysctlRoot)
   if (options.has('p')) {
     const content = files.read(operands[0] ?? '/etc/sysctl.conf')
     const lines = content.ok ? content.value.split('\n') : []
@@ -34,29 +34,29 @@ export function* sysctl(process: Process): Task<number> {
     const [name = '', ...value] = operand.split('=')
     const path = name.includes('/') ? name : name.replaceAll('.', '/')
     const key = path.replaceAll('/', '.')
-    const full = `${settings}/${path}`
-    const before = files.read(full)
+    const fullPath = `${sysctlRoot}/${path}`
+    const before = files.read(fullPath)
     if (!before.ok) {
-      const gnu = `cannot stat ${full}: No such file or directory`
+      const gnuMessage = `cannot stat ${fullPath}: No such file or directory`
       if (!options.has('e'))
-        yield* process.reportError(isGnu ? gnu : `error: '${path}' is an unknown key`)
+        yield* process.reportError(isGnu ? gnuMessage : `error: '${path}' is an unknown key`)
       code = options.has('e') && isGnu ? code : 1
       continue
     }
     if (value.length > 0) {
-      const written = files.write(full, `${value.join('=')}\n`)
+      const written = files.write(fullPath, `${value.join('=')}\n`)
       if (!written.ok) {
-        const why = errorText(written.error)
-        const gnu = `setting key "${key}": ${why}`
-        yield* process.reportError(isGnu ? gnu : `error setting key '${path}': ${why}`)
+        const reason = errorText(written.error)
+        const gnuMessage = `setting key "${key}": ${reason}`
+        yield* process.reportError(isGnu ? gnuMessage : `error setting key '${path}': ${reason}`)
         code = 1
         continue
       }
     }
-    const now = files.read(full)
-    const text = (now.ok ? now.value : '').trimEnd()
-    const isShown = !(options.has('q') && value.length > 0)
-    if (isShown) yield* process.print(options.has('n') ? `${text}\n` : `${key} = ${text}\n`)
+    const current = files.read(fullPath)
+    const text = (current.ok ? current.value : '').trimEnd()
+    const isPrinted = !(options.has('q') && value.length > 0)
+    if (isPrinted) yield* process.print(options.has('n') ? `${text}\n` : `${key} = ${text}\n`)
   }
   return code
 }
@@ -65,12 +65,12 @@ export function* sysctl(process: Process): Task<number> {
  * Lists all kernel parameters under a directory, as paths relative to `/proc/sys`, such as
  * `vm/swappiness`.
  */
-function namesIn({ files }: Process, folder: string): readonly string[] {
-  const names = files.list(folder)
+function listParameters({ files }: Process, directory: string): readonly string[] {
+  const names = files.list(directory)
   return (names.ok ? names.value : []).flatMap((name) => {
-    const path = `${folder}/${name}`
+    const path = `${directory}/${name}`
     const found = files.stat(path)
-    if (found.ok && found.value.type === 'folder') return namesIn({ files } as Process, path)
-    return path.slice(settings.length + 1)
+    if (found.ok && found.value.type === 'folder') return listParameters({ files } as Process, path)
+    return path.slice(sysctlRoot.length + 1)
   })
 }

@@ -12,32 +12,32 @@ const programs = { ...filePrograms, ...systemPrograms }
  * Runs a program on a terminal of 8 rows and types each string of `keys`, one second apart. Returns
  * the output that preceded each string, and the final output.
  */
-function onTerminal(args: readonly [keyof typeof programs, ...string[]], ...keys: string[]) {
+function runOnTerminal(args: readonly [keyof typeof programs, ...string[]], ...keys: string[]) {
   const test = new TestComputer(
     { 'bin/sleep': newProgram('sleep'), hello: 'one\ntwo\n', box: newDirectory(), x: '' },
     programs,
   )
   const { processes, files } = test.computer
-  const typed = new Pipe()
-  let shown = ''
+  const input = new Pipe()
+  let printed = ''
   const process = processes.start({
     program: programs[args[0]],
     args,
     variables: new Map(),
     files: files.for(root),
-    input: typed,
+    input,
     output: outputTo((bytes) => {
-      shown += bytes
+      printed += bytes
     }),
     errors: outputTo(() => {}),
     terminal: { columns: 40, rows: 8, foreground: 1, isRaw: false },
   })
   const screens = [...keys, ''].map((key) => {
     test.run(['sleep', '1'])
-    for (const _ of key === '' ? [] : typed.write(key)) expect.fail('the input pipe must not block')
-    const last = shown.replaceAll('\x1b[K', '')
-    shown = ''
-    return last
+    for (const _ of key === '' ? [] : input.write(key)) expect.fail('the input pipe must not block')
+    const screen = printed.replaceAll('\x1b[K', '')
+    printed = ''
+    return screen
   })
   return {
     screens,
@@ -48,7 +48,7 @@ function onTerminal(args: readonly [keyof typeof programs, ...string[]], ...keys
 }
 
 it('edits and saves a file with vi', () => {
-  const { screens, code, files, terminal } = onTerminal(['vi', '/hello'], 'Ohi', '\x1b', ':wq\r')
+  const { screens, code, files, terminal } = runOnTerminal(['vi', '/hello'], 'Ohi', '\x1b', ':wq\r')
   expect(screens[0]).toContain('one\r\ntwo\r\n~\r\n')
   expect(screens[0]).toContain('- /hello 1/2 50%')
   expect(screens[1]).toContain('hi\r\none\r\n')
@@ -59,28 +59,30 @@ it('edits and saves a file with vi', () => {
 })
 
 it('vi discards unsaved changes only with :q!', () => {
-  const left = onTerminal(['vi', '/hello'], 'x:q\r', ':q!\r')
-  expect(left.screens[1]).toContain('No write since last change')
-  expect(left.code).toBe(0)
-  expect(left.files.read('/hello')).toMatchObject({ value: 'one\ntwo\n' })
-  expect(onTerminal(['vi'], 'ia\x1b:w\r', ':w /new\r', ':q\r').files.read('/new')).toMatchObject({
-    value: 'a\n',
-  })
+  const discarded = runOnTerminal(['vi', '/hello'], 'x:q\r', ':q!\r')
+  expect(discarded.screens[1]).toContain('No write since last change')
+  expect(discarded.code).toBe(0)
+  expect(discarded.files.read('/hello')).toMatchObject({ value: 'one\ntwo\n' })
+  expect(runOnTerminal(['vi'], 'ia\x1b:w\r', ':w /new\r', ':q\r').files.read('/new')).toMatchObject(
+    {
+      value: 'a\n',
+    },
+  )
 })
 
 it('top refreshes until q is pressed', () => {
-  const watched = onTerminal(['top', '-d', '0.1'], '', 'q')
-  expect(watched.screens[0]?.match(/Load average/g)?.length).toBeGreaterThan(5)
-  expect(watched.code).toBe(0)
+  const result = runOnTerminal(['top', '-d', '0.1'], '', 'q')
+  expect(result.screens[0]?.match(/Load average/g)?.length).toBeGreaterThan(5)
+  expect(result.code).toBe(0)
 })
 
 it('ls prints colored columns on a terminal, and tty and stty describe the terminal', () => {
-  const [shown] = onTerminal(['ls', '/']).screens
-  expect(shown).toBe(
+  const [printed] = runOnTerminal(['ls', '/']).screens
+  expect(printed).toBe(
     '\x1b[1;34mbin\x1b[m    \x1b[1;34mbox\x1b[m    \x1b[0;0mhello\x1b[m  \x1b[0;0mx\x1b[m\n',
   )
-  expect(onTerminal(['tty']).screens[0]).toBe('/dev/pts/0\n')
-  expect(onTerminal(['stty', 'size']).screens[0]).toBe('8 40\n')
+  expect(runOnTerminal(['tty']).screens[0]).toBe('/dev/pts/0\n')
+  expect(runOnTerminal(['stty', 'size']).screens[0]).toBe('8 40\n')
 })
 
 it('substitutes in vi with a basic regular expression that cannot hang', () => {
@@ -90,6 +92,6 @@ it('substitutes in vi with a basic regular expression that cannot hang', () => {
     ':%s/\\(.\\)o/[&\\1]/g\r',
     ':wq\r',
   ]
-  const { files } = onTerminal(['vi', '/hello'], ...keys)
+  const { files } = runOnTerminal(['vi', '/hello'], ...keys)
   expect(files.read('/hello')).toMatchObject({ value: `${'a'.repeat(40)}b\none\nt[wow]\n` })
 })

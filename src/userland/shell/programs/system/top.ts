@@ -9,8 +9,8 @@ import type { Process } from '../../process'
 import { commandOf, residentKb, stateOf, virtualKb } from '../../process-files'
 import type { RunningProcess } from '../../running-process'
 import { keyboardOf } from '../text/terminal-streams'
-import { Keys } from './keys'
-import { uptimeLine } from './machine'
+import { KeyReader } from './keys'
+import { formatUptime } from './machine'
 import { ageOf, commandLine } from './process-list'
 
 const rules: OptionRules = {
@@ -31,17 +31,19 @@ export function* top(process: Process): Task<number> {
   }
   const delay = seconds(Number(options.value('d') ?? (isGnu ? 3 : 5)) || 1)
   const count = Number(options.value('n') ?? Number.POSITIVE_INFINITY)
-  const keys = keyboard && new Keys(process.computer, keyboard.keys)
+  const keys = keyboard && new KeyReader(process.computer, keyboard.keys)
   if (keyboard) keyboard.terminal.isRaw = true
   try {
     for (let i = 0; i < count; i++) {
       const { columns = 512, rows = 10_000 } = process.terminal ?? {}
       const lines = isGnu ? gnuScreen(process) : busyboxScreen(process)
-      const shown = isBatch ? lines : lines.slice(0, rows - 1).map((line) => line.slice(0, columns))
+      const visible = isBatch
+        ? lines
+        : lines.slice(0, rows - 1).map((line) => line.slice(0, columns))
       const start = isBatch ? (i > 0 ? '\n' : '') : '\x1b[H\x1b[J'
-      yield* process.print(`${start}${shown.join('\n')}\n`)
+      yield* process.print(`${start}${visible.join('\n')}\n`)
       if (i === count - 1) break
-      const typed = keys ? yield* keys.within(delay) : undefined
+      const typed = keys ? yield* keys.readWithin(delay) : undefined
       if (!keys) yield* wait(process.computer.sleep(delay))
       if (typed === '' || typed?.includes('q') || typed?.includes('\x03')) break
     }
@@ -52,13 +54,13 @@ export function* top(process: Process): Task<number> {
 }
 
 /** Returns a process's CPU time as a percentage of the time since it started. */
-function shareOf(process: RunningProcess): number {
+function cpuPercentOf(process: RunningProcess): number {
   return (process.cpuTime / Math.max(1, ageOf(process))) * 100
 }
 
-function byWork(process: Process): readonly RunningProcess[] {
+function processesByCpu(process: Process): readonly RunningProcess[] {
   return [...process.computer.processes.all].sort(
-    (a, b) => shareOf(b) - shareOf(a) || a.pid - b.pid,
+    (a, b) => cpuPercentOf(b) - cpuPercentOf(a) || a.pid - b.pid,
   )
 }
 
@@ -67,14 +69,14 @@ function busyboxScreen(process: Process): readonly string[] {
   const hardware = hardwareOf(computer)
   const { total, used, free, cached } = memoryOf(hardware)
   const accounts = new Accounts(files)
-  const found = byWork(process)
+  const found = processesByCpu(process)
   const load = hardware.load.toFixed(2)
-  const share = (part: number) => `${Math.floor(part)}%`.padStart(4)
+  const formatPercent = (part: number) => `${Math.floor(part)}%`.padStart(4)
   const rows = found.map((one) => {
     const numbers = `${String(one.pid).padStart(5)} ${String(one.parent).padStart(5)}`
     const user = accounts.userName(one.files.user.uid).slice(0, 8).padEnd(8)
-    const size = `${String(virtualKb).padStart(5)} ${share((virtualKb / total) * 100)}`
-    return `${numbers} ${user} ${stateOf(one).padEnd(4)} ${size}   0 ${share(shareOf(one))} ${commandLine(one)}`
+    const size = `${String(virtualKb).padStart(5)} ${formatPercent((virtualKb / total) * 100)}`
+    return `${numbers} ${user} ${stateOf(one).padEnd(4)} ${size}   0 ${formatPercent(cpuPercentOf(one))} ${commandLine(one)}`
   })
   return [
     `Mem: ${used}K used, ${free}K free, 0K shrd, 0K buff, ${cached}K cached`,
@@ -89,13 +91,13 @@ function gnuScreen(process: Process): readonly string[] {
   const { computer, files } = process
   const { total, used, free, cached, available } = memoryOf(hardwareOf(computer))
   const accounts = new Accounts(files)
-  const found = byWork(process)
+  const found = processesByCpu(process)
   const running = found.filter((one) => stateOf(one) === 'R').length
   const count = (value: number) => String(value).padStart(3)
   const mib = (kb: number) => (kb / 1_024).toFixed(1).padStart(8)
   const rows = found.map((one) => {
     const ticks = Math.floor(one.cpuTime / 10_000)
-    const clock = `${Math.floor(ticks / 6_000)}:${((ticks % 6_000) / 100).toFixed(2).padStart(5, '0')}`
+    const cpuTime = `${Math.floor(ticks / 6_000)}:${((ticks % 6_000) / 100).toFixed(2).padStart(5, '0')}`
     return [
       String(one.pid).padStart(7),
       accounts.userName(one.files.user.uid).slice(0, 8).padEnd(8),
@@ -105,14 +107,14 @@ function gnuScreen(process: Process): readonly string[] {
       String(residentKb).padStart(6),
       String(residentKb - 200).padStart(6),
       stateOf(one),
-      shareOf(one).toFixed(1).padStart(5),
+      cpuPercentOf(one).toFixed(1).padStart(5),
       ((residentKb / total) * 100).toFixed(1).padStart(5),
-      clock.padStart(9),
+      cpuTime.padStart(9),
       commandOf(one),
     ].join(' ')
   })
   return [
-    `top - ${uptimeLine(computer)}`,
+    `top - ${formatUptime(computer)}`,
     `Tasks: ${count(found.length)} total, ${count(running)} running, ${count(found.length - running)} sleeping,   0 stopped,   0 zombie`,
     '%Cpu(s):  0.0 us,  0.0 sy,  0.0 ni,100.0 id,  0.0 wa,  0.0 hi,  0.0 si,  0.0 st',
     `MiB Mem :${mib(total)} total,${mib(free)} free,${mib(used)} used,${mib(cached)} buff/cache`,

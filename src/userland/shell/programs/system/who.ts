@@ -22,12 +22,12 @@ export function* id(process: Process): Task<number> {
     yield* process.reportError(isGnu ? `'${name}': no such user` : `unknown user ${name}`)
     return 1
   }
-  const who = account ? accounts.login(account) : process.files.user
-  const asked = ['u', 'g', 'G'].filter((letter) => options.has(letter))
-  const isBare = asked.length === 0 && (options.has('n') || options.has('r'))
-  if (asked.length > 1 || isBare) {
+  const identity = account ? accounts.login(account) : process.files.user
+  const selectors = ['u', 'g', 'G'].filter((letter) => options.has(letter))
+  const lacksSelector = selectors.length === 0 && (options.has('n') || options.has('r'))
+  if (selectors.length > 1 || lacksSelector) {
     if (!isGnu) return yield* reportUsageError(process, rules)
-    const text = isBare
+    const text = lacksSelector
       ? 'cannot print only names or real IDs in default format'
       : 'cannot print "only" of more than one choice'
     yield* process.reportError(text)
@@ -35,28 +35,31 @@ export function* id(process: Process): Task<number> {
   }
   // For the current process, busybox prints the groups as the kernel reports them: sorted, with the
   // primary group among them.
-  const isOwn = account === undefined && !isGnu
-  const groups = isOwn ? groupsOf(who).toSorted((a, b) => a - b) : groupsOf(who)
+  const usesKernelOrder = account === undefined && !isGnu
+  const groups = usesKernelOrder ? groupsOf(identity).toSorted((a, b) => a - b) : groupsOf(identity)
   const user = (uid: number) => (options.has('n') ? accounts.userName(uid) : String(uid))
   const group = (gid: number) => (options.has('n') ? accounts.groupName(gid) : String(gid))
-  const told = new Map([
-    ['u', user(who.uid)],
-    ['g', group(who.gid)],
+  const outputs = new Map([
+    ['u', user(identity.uid)],
+    ['g', group(identity.gid)],
     ['G', groups.map(group).join(' ')],
   ])
   // Busybox omits `groups=` if there is only the primary group, unless a user was named.
   const hasGroups = isGnu || account !== undefined || groups.length > 1
   yield* process.print(
-    `${told.get(asked[0] ?? '') ?? fullLine(accounts, who, hasGroups ? groups : [])}\n`,
+    `${outputs.get(selectors[0] ?? '') ?? formatIdLine(accounts, identity, hasGroups ? groups : [])}\n`,
   )
   return 0
 }
 
-function fullLine(accounts: Accounts, who: User, groups: readonly number[]): string {
-  const named = (number: number, name: string | undefined) =>
+function formatIdLine(accounts: Accounts, identity: User, groups: readonly number[]): string {
+  const formatId = (number: number, name: string | undefined) =>
     name ? `${number}(${name})` : `${number}`
-  const group = (gid: number) => named(gid, accounts.group(gid)?.name)
-  const parts = [`uid=${named(who.uid, accounts.user(who.uid)?.name)}`, `gid=${group(who.gid)}`]
+  const group = (gid: number) => formatId(gid, accounts.group(gid)?.name)
+  const parts = [
+    `uid=${formatId(identity.uid, accounts.user(identity.uid)?.name)}`,
+    `gid=${group(identity.gid)}`,
+  ]
   if (groups.length > 0) parts.push(`groups=${groups.map(group).join(',')}`)
   return parts.join(' ')
 }
@@ -91,19 +94,19 @@ export function* groups(process: Process): Task<number> {
   if (typeof options === 'number') return options
   const accounts = new Accounts(process.files)
   const isGnu = process.style === 'gnu'
-  const write = (who: User) =>
-    groupsOf(who)
+  const formatGroups = (identity: User) =>
+    groupsOf(identity)
       .map((gid) => accounts.groupName(gid))
       .join(' ')
   if (options.operands.length === 0) {
-    yield* process.print(`${write(process.files.user)}\n`)
+    yield* process.print(`${formatGroups(process.files.user)}\n`)
     return 0
   }
   let code = 0
   for (const name of options.operands) {
     const account = accounts.userNamed(name)
     if (account)
-      yield* process.print(`${isGnu ? `${name} : ` : ''}${write(accounts.login(account))}\n`)
+      yield* process.print(`${isGnu ? `${name} : ` : ''}${formatGroups(accounts.login(account))}\n`)
     else {
       yield* process.reportError(isGnu ? `'${name}': no such user` : `unknown user ${name}`)
       code = 1

@@ -6,7 +6,7 @@ import { type Bytes, bytesOf } from '../../../../files/bytes'
 import type { HttpResponse } from '../../../../net/network'
 import { reasonPhrases } from '../../../../net/statuses'
 import type { Process } from '../../../process'
-import { follow, parseUrl, type WebAddress } from '../url'
+import { type ParsedUrl, parseUrl, resolveRedirect } from '../url'
 import { type Body, readBody } from './body'
 import { emptyMeter, formatProgressMeter } from './meter'
 import { type CurlOptions, parseCurlOptions } from './options'
@@ -133,40 +133,40 @@ class Download {
   *#attempt(): Task<number | CurlError> {
     const options = this.#options
     const startTime = this.#process.computer.now()
-    let address = parseUrl(this.#url)
-    if (!address) return { code: 3, text: 'URL rejected: No host part in the URL' }
+    let url = parseUrl(this.#url)
+    if (!url) return { code: 3, text: 'URL rejected: No host part in the URL' }
     if (options.has('get') && this.#body) {
-      const sign = address.path.includes('?') ? '&' : '?'
-      address = { ...address, path: `${address.path}${sign}${this.#body.bytes}` }
+      const sign = url.path.includes('?') ? '&' : '?'
+      url = { ...url, path: `${url.path}${sign}${this.#body.bytes}` }
     }
     let method = this.#method()
     let body = options.has('get') ? undefined : this.#body
     for (;;) {
-      if (!/^https?$/.test(address.scheme)) {
-        return { code: 1, text: `Protocol "${address.scheme}" not supported` }
+      if (!/^https?$/.test(url.scheme)) {
+        return { code: 1, text: `Protocol "${url.scheme}" not supported` }
       }
       const request = buildRequest(
         options,
-        address,
+        url,
         method,
-        this.#headers(address, body),
+        this.#headers(url, body),
         body?.bytes ?? '',
       )
-      const result = yield* transfer(this.#process, options, address, request)
+      const result = yield* transfer(this.#process, options, url, request)
       if ('code' in result) {
         if (this.#hasMeter) yield* this.#process.errors.write(`${emptyMeter}\n`)
         return result
       }
       const { response } = result
-      yield* this.#printHeaders(response, address)
+      yield* this.#printHeaders(response, url)
       const location = headerOf(response, 'location')
       if (options.has('location') && location && response.status >= 300 && response.status < 400) {
         if (++this.#redirects > Number(options.value('max-redirs') ?? redirectsMax)) {
           return { code: 47, text: `Maximum (${redirectsMax}) redirects followed` }
         }
         if (options.has('include') || options.has('head'))
-          yield* this.#write(formatResponseHead(response, address))
-        const next = parseUrl(follow(address, location))
+          yield* this.#write(formatResponseHead(response, url))
+        const next = parseUrl(resolveRedirect(url, location))
         if (!next) return { code: 3, text: 'URL rejected: No host part in the URL' }
         if (options.has('verbose')) {
           yield* this.#process.errors.write(`* Issue another request to this URL: '${next.text}'\n`)
@@ -174,10 +174,10 @@ class Download {
         const becomesGet = method === 'POST' && response.status <= 303 && !options.value('request')
         if (becomesGet) method = 'GET'
         if (becomesGet || response.status === 303) body = undefined
-        address = next
+        url = next
         continue
       }
-      return yield* this.#finish(response, address, result.address, startTime)
+      return yield* this.#finish(response, url, result.address, startTime)
     }
   }
 
@@ -190,9 +190,9 @@ class Download {
     return options.has('get') ? 'GET' : defaultMethod
   }
 
-  #headers(address: WebAddress, body: Body | undefined): { readonly [name: string]: string } {
+  #headers(url: ParsedUrl, body: Body | undefined): { readonly [name: string]: string } {
     const options = this.#options
-    const user = options.value('user') ?? address.user
+    const user = options.value('user') ?? url.user
     const token = options.value('oauth2-bearer')
     return {
       ...(user === undefined ? {} : { authorization: `Basic ${encodeBase64(bytesOf(user))}` }),
@@ -207,8 +207,8 @@ class Download {
     }
   }
 
-  *#printHeaders(response: HttpResponse, address: WebAddress): Task<void> {
-    const head = formatResponseHead(response, address)
+  *#printHeaders(response: HttpResponse, url: ParsedUrl): Task<void> {
+    const head = formatResponseHead(response, url)
     const dump = this.#options.value('dump-header')
     if (dump === '-') yield* this.#process.write(head)
     else if (dump) this.#process.files.write(dump, head)
@@ -219,7 +219,7 @@ class Download {
 
   *#finish(
     response: HttpResponse,
-    address: WebAddress,
+    url: ParsedUrl,
     remote: string,
     startTime: number,
   ): Task<number | CurlError> {
@@ -233,15 +233,15 @@ class Download {
       const sent = this.#body?.bytes.length ?? 0
       yield* this.#process.errors.write(formatProgressMeter(output.length, sent, elapsed))
     }
-    const head = options.has('include') || isHead ? formatResponseHead(response, address) : ''
-    const writeError = yield* this.#write(head + output, address)
+    const head = options.has('include') || isHead ? formatResponseHead(response, url) : ''
+    const writeError = yield* this.#write(head + output, url)
     if (writeError) return writeError
     if (options.has('verbose')) {
-      yield* this.#process.errors.write(`* Connection #0 to host ${address.host} left intact\n`)
+      yield* this.#process.errors.write(`* Connection #0 to host ${url.host} left intact\n`)
     }
     const error = { code: 22, text: `The requested URL returned error: ${response.status}` }
     if (hasFailed) yield* this.#printError(error)
-    yield* this.#writeOut(response, { address, remote, elapsed }, hasFailed ? error : undefined)
+    yield* this.#writeOut(response, { url, remote, elapsed }, hasFailed ? error : undefined)
     return hasFailed ? 22 : 0
   }
 
@@ -249,11 +249,11 @@ class Download {
    * Writes to standard output, or to the file selected by `-o` or `-O`. Returns the error, or
    * undefined on success.
    */
-  *#write(bytes: Bytes, address?: WebAddress): Task<CurlError | undefined> {
+  *#write(bytes: Bytes, url?: ParsedUrl): Task<CurlError | undefined> {
     const options = this.#options
     const remote = options.has('remote-name') || options.has('remote-name-all')
-    const name = remote ? address?.path.split('?')[0]?.split('/').at(-1) : undefined
-    if (remote && !name && address) {
+    const name = remote ? url?.path.split('?')[0]?.split('/').at(-1) : undefined
+    if (remote && !name && url) {
       return { code: 23, text: 'Failed writing received data to disk/application' }
     }
     const path = this.#output ?? name
@@ -274,7 +274,7 @@ class Download {
 
   *#writeOut(
     response: HttpResponse | undefined,
-    info: { address: WebAddress; remote: string; elapsed: number } | undefined,
+    info: { url: ParsedUrl; remote: string; elapsed: number } | undefined,
     error: CurlError | undefined,
   ): Task<void> {
     const format = this.#options.value('write-out')
@@ -286,21 +286,21 @@ class Download {
       content_type: response ? (headerOf(response, 'content-type') ?? '') : '',
       exitcode: error?.code ?? 0,
       errormsg: error?.text ?? '',
-      http_version: info?.address.scheme === 'https' ? '2' : '1.1',
+      http_version: info?.url.scheme === 'https' ? '2' : '1.1',
       local_ip: this.#process.computer.network.address,
       method: this.#method(),
       num_connects: 1,
       num_redirects: this.#redirects,
       redirect_url:
-        info && response ? follow(info.address, headerOf(response, 'location') ?? '') : '',
+        info && response ? resolveRedirect(info.url, headerOf(response, 'location') ?? '') : '',
       remote_ip: info?.remote ?? '',
-      remote_port: info?.address.port ?? 0,
-      scheme: info?.address.scheme ?? 'http',
+      remote_port: info?.url.port ?? 0,
+      scheme: info?.url.scheme ?? 'http',
       size_download: this.#options.has('head') ? 0 : (response?.body.length ?? 0),
       size_upload: this.#body?.bytes.length ?? 0,
       speed_download: 0,
       ssl_verify_result: 0,
-      time_appconnect: info?.address.scheme === 'https' ? elapsed : '0.000000',
+      time_appconnect: info?.url.scheme === 'https' ? elapsed : '0.000000',
       time_connect: elapsed,
       time_namelookup: elapsed,
       time_pretransfer: elapsed,
@@ -308,7 +308,7 @@ class Download {
       time_starttransfer: elapsed,
       time_total: elapsed,
       url: this.#url,
-      url_effective: info?.address.text ?? this.#url,
+      url_effective: info?.url.text ?? this.#url,
     }
     const text = format
       .replace(/\\([nrt\\])/g, (_, sign: string) => ({ n: '\n', r: '\r', t: '\t' })[sign] ?? sign)
@@ -323,10 +323,7 @@ function headerOf({ headers = {} }: HttpResponse, name: string): string | undefi
   return Object.entries(headers).find(([other]) => other.toLowerCase() === name)?.[1]
 }
 
-function formatResponseHead(
-  { status, headers = {} }: HttpResponse,
-  { scheme }: WebAddress,
-): string {
+function formatResponseHead({ status, headers = {} }: HttpResponse, { scheme }: ParsedUrl): string {
   const isHttp2 = scheme === 'https'
   const statusLine = isHttp2
     ? `HTTP/2 ${status} `

@@ -3,8 +3,8 @@ import { type Micros, seconds } from '../../../../../sim/time'
 import type { HttpRequest, HttpResponse, Network, NetworkError } from '../../../../net/network'
 import type { Process } from '../../../process'
 import { familyOf } from '../addresses'
-import { certificateFault } from '../trust'
-import { hostHeader, type WebAddress } from '../url'
+import { verifyServerCertificate } from '../trust'
+import { hostHeader, type ParsedUrl } from '../url'
 import type { CurlOptions } from './options'
 
 export interface Transfer {
@@ -29,7 +29,7 @@ const noLimit = seconds(86_400)
 export function* transfer(
   process: Process,
   options: CurlOptions,
-  to: WebAddress,
+  to: ParsedUrl,
   request: HttpRequest,
 ): Task<Transfer | CurlError> {
   const { computer } = process
@@ -77,7 +77,12 @@ export function* transfer(
   if (!outcome.ok) return toReceiveError(outcome.fault, elapsed())
   const response = outcome.value
   if (to.scheme === 'https') {
-    const error = certificateFault(process, response.certificate, to.host, options.value('cacert'))
+    const error = verifyServerCertificate(
+      process,
+      response.certificate,
+      to.host,
+      options.value('cacert'),
+    )
     const isTrusted = options.has('insecure') || !error
     yield* printVerbose(formatTlsLog(response, isTrusted, error))
     if (!response.certificate) {
@@ -104,7 +109,7 @@ const localAddressFor = ({ address, address6 }: Network, remote: string) =>
  * Applies `--resolve host:port:address` and `--connect-to host:port:host:port`, and returns the
  * host and port to connect to.
  */
-function connectTarget(options: CurlOptions, to: WebAddress): { host: string; port: number } {
+function connectTarget(options: CurlOptions, to: ParsedUrl): { host: string; port: number } {
   for (const rule of options.values('resolve')) {
     const [name, port, address = ''] = rule.replace(/^[+]/, '').split(':')
     const isMatch = (name === to.host || name === '*') && Number(port) === to.port
@@ -129,7 +134,7 @@ const errorMessages: { readonly [error in NetworkError]: string } = {
 
 function toConnectError(
   error: NetworkError,
-  { host, port }: WebAddress,
+  { host, port }: ParsedUrl,
   elapsed: Micros,
   hasUserTimeout: boolean,
 ): CurlError {
@@ -165,7 +170,7 @@ function formatTlsLog({ certificate }: HttpResponse, isTrusted: boolean, error?:
   ].join('\n')
 }
 
-function formatRequestLog(request: HttpRequest, to: WebAddress): string {
+function formatRequestLog(request: HttpRequest, to: ParsedUrl): string {
   const lines = Object.entries(request.headers).map(
     ([name, value]) => `> ${capitalizeHeader(name)}: ${value}\r\n`,
   )
@@ -183,7 +188,7 @@ function capitalizeHeader(name: string): string {
 
 export function buildRequest(
   options: CurlOptions,
-  to: WebAddress,
+  to: ParsedUrl,
   method: string,
   extraHeaders: { readonly [name: string]: string },
   body: string,

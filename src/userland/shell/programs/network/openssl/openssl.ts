@@ -9,7 +9,7 @@ import { formatDistinguishedName, parseCertificate, type X509 } from '../../../.
 import { type Bytes, textOf, toByteArray } from '../../../../files/bytes'
 import type { Process } from '../../../process'
 import { readAll } from '../../../streams'
-import { certificateFault } from '../trust'
+import { verifyServerCertificate } from '../trust'
 import {
   isIssuedBy,
   newCertificate,
@@ -413,7 +413,7 @@ const sClient: Command = function* (tool) {
   yield* process.print('CONNECTED(00000003)\n')
   if (!certificate)
     return yield* tool.fail('error:0A00010B:SSL routines:ssl3_get_record:wrong version number')
-  const error = certificateFault(process, certificate, name, flags.value('CAfile'))
+  const error = verifyServerCertificate(process, certificate, name, flags.value('CAfile'))
   yield* process.print(
     `---\nCertificate chain\n 0 s:${certificate.subject}\n   i:${certificate.issuer}\n---\nServer certificate\nsubject=${certificate.subject}\nissuer=${certificate.issuer}\n---\nNew, TLSv1.3, Cipher is TLS_AES_256_GCM_SHA384\nVerify return code: ${error ? `18 (${error})` : '0 (ok)'}\n---\n`,
   )

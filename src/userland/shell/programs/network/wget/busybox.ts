@@ -6,9 +6,9 @@ import type { NetworkError } from '../../../../net/network'
 import { parseOptions, reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
 import { resolveAddress } from '../addresses'
-import { certificateFault } from '../trust'
-import { follow, parseUrl, type WebAddress } from '../url'
-import { ask, fileName, headerOf, statusLine } from './request'
+import { verifyServerCertificate } from '../trust'
+import { type ParsedUrl, parseUrl, resolveRedirect } from '../url'
+import { defaultFileName, headerOf, sendWgetRequest, statusLine } from './request'
 
 const rules = {
   short: 'cqSO:o:P:T:U:Y:',
@@ -32,9 +32,9 @@ const rules = {
 
 const redirectsMax = 5
 /** The timeout that applies without `-T`. */
-const usualTimeout = 900
+const defaultTimeoutSeconds = 900
 
-const faults: { readonly [fault in NetworkError]: string } = {
+const errorMessages: { readonly [error in NetworkError]: string } = {
   refused: 'Connection refused',
   reset: 'Connection reset by peer',
   unreachable: 'Host is unreachable',
@@ -48,9 +48,9 @@ export function* busyboxWget(process: Process): Task<number> {
   if (typeof options === 'number') return options
   if (options.operands.length === 0) return yield* reportUsageError(process, rules)
   const isQuiet = options.has('q')
-  const say = (text: string) => (isQuiet ? nothing() : process.errors.write(text))
-  const given = options.value('T')
-  const patience: Micros = seconds(Number(given ?? usualTimeout))
+  const log = (text: string) => (isQuiet ? noop() : process.errors.write(text))
+  const timeoutOption = options.value('T')
+  const timeout: Micros = seconds(Number(timeoutOption ?? defaultTimeoutSeconds))
   for (const url of options.operands) {
     let to = parseUrl(url)
     for (let redirects = 0; ; redirects++) {
@@ -58,109 +58,121 @@ export function* busyboxWget(process: Process): Task<number> {
         yield* process.reportError(`not an http or ftp url: ${url}`)
         return 1
       }
-      const began = process.computer.now()
-      const address = yield* resolveAddress(process, to.host, patience)
+      const startTime = process.computer.now()
+      const address = yield* resolveAddress(process, to.host, timeout)
       if (address === undefined) {
         yield* process.reportError(`bad address '${to.host}${to.port === 80 ? '' : `:${to.port}`}'`)
         return 1
       }
-      yield* say(`Connecting to ${to.host}${portText(to)} (${address}:${to.port})\n`)
-      const left = patience - (process.computer.now() - began)
-      const answer = yield* ask(process, to, options, { agent: 'Wget', patience: left })
-      if (typeof answer === 'string') {
-        const isOver = answer === 'timeout' && given !== undefined
+      yield* log(`Connecting to ${to.host}${portSuffix(to)} (${address}:${to.port})\n`)
+      const timeLeft = timeout - (process.computer.now() - startTime)
+      const response = yield* sendWgetRequest(process, to, options, {
+        agent: 'Wget',
+        timeout: timeLeft,
+      })
+      if (typeof response === 'string') {
+        const hasTimedOut = response === 'timeout' && timeoutOption !== undefined
         yield* process.reportError(
-          isOver
+          hasTimedOut
             ? 'download timed out'
-            : `can't connect to remote host (${address}): ${faults[answer]}`,
+            : `can't connect to remote host (${address}): ${errorMessages[response]}`,
         )
         return 1
       }
-      if (to.scheme === 'https' && !answer.certificate) {
+      if (to.scheme === 'https' && !response.certificate) {
         yield* process.errors.write(
           'wget: TLS error from peer (alert code 80): 80\nwget: error getting response: Connection reset by peer\n',
         )
         return 1
       }
-      const distrust = certificateFault(process, answer.certificate, to.host, undefined)
-      if (distrust && !options.has('no-check-certificate')) {
+      const certificateError = verifyServerCertificate(
+        process,
+        response.certificate,
+        to.host,
+        undefined,
+      )
+      if (certificateError && !options.has('no-check-certificate')) {
         yield* process.errors.write(
           'ssl_client: SSL_connect: certificate verify failed\nwget: error getting response: Connection reset by peer\n',
         )
         return 1
       }
       if (options.has('S')) {
-        const lines = Object.entries(answer.headers ?? {}).map(
+        const lines = Object.entries(response.headers ?? {}).map(
           ([name, value]) => `  ${name}: ${value}\n`,
         )
-        yield* process.errors.write(`  ${statusLine(answer)}\n${lines.join('')}  \n`)
+        yield* process.errors.write(`  ${statusLine(response)}\n${lines.join('')}  \n`)
       }
-      const location = headerOf(answer, 'location')
-      if (location && answer.status >= 300 && answer.status < 400) {
+      const location = headerOf(response, 'location')
+      if (location && response.status >= 300 && response.status < 400) {
         if (redirects === redirectsMax) {
           yield* process.reportError('too many redirections')
           return 1
         }
-        to = parseUrl(follow(to, location))
+        to = parseUrl(resolveRedirect(to, location))
         continue
       }
-      if (answer.status >= 300 || answer.status < 200) {
-        yield* process.reportError(`server returned error: ${statusLine(answer)}`)
+      if (response.status >= 300 || response.status < 200) {
+        yield* process.reportError(`server returned error: ${statusLine(response)}`)
         return 1
       }
       if (options.has('spider')) {
-        yield* say('remote file exists\n')
+        yield* log('remote file exists\n')
         break
       }
-      const kept = yield* keep(
+      const isSaved = yield* saveBody(
         process,
-        options.value('O') ?? inFolder(options.value('P'), fileName(to)),
+        options.value('O') ?? inDirectory(options.value('P'), defaultFileName(to)),
         {
-          bytes: answer.body,
+          bytes: response.body,
           isForced: options.has('O') || options.has('c'),
-          say,
+          log,
         },
       )
-      if (!kept) return 1
+      if (!isSaved) return 1
       break
     }
   }
   return 0
 }
 
-function* nothing(): Task<void> {}
+function* noop(): Task<void> {}
 
-function inFolder(folder: string | undefined, name: string): string {
-  return folder === undefined ? name : `${folder}/${name}`
+function inDirectory(directory: string | undefined, name: string): string {
+  return directory === undefined ? name : `${directory}/${name}`
 }
 
-function portText({ port }: WebAddress): string {
+function portSuffix({ port }: ParsedUrl): string {
   return port === 80 ? '' : `:${port}`
 }
 
-interface Kept {
+interface SaveOptions {
   readonly bytes: string
   readonly isForced: boolean
-  readonly say: (text: string) => Task<unknown>
+  readonly log: (text: string) => Task<unknown>
 }
 
-function* keep(process: Process, path: string, { bytes, isForced, say }: Kept): Task<boolean> {
+function* saveBody(
+  process: Process,
+  path: string,
+  { bytes, isForced, log }: SaveOptions,
+): Task<boolean> {
   const name = path === '-' ? '-' : (path.split('/').at(-1) as string)
   const size = bytes.length < 100_000 ? String(bytes.length) : `${Math.floor(bytes.length / 1024)}k`
   const bar = `\r${name.padEnd(20).slice(0, 20)} 100% |********************************| ${size.padStart(5)}  0:00:00 ETA\n`
   if (path === '-') {
-    yield* say('writing to stdout\n')
+    yield* log('writing to stdout\n')
     yield* process.write(bytes)
-    yield* say(`${bar}written to stdout\n`)
+    yield* log(`${bar}written to stdout\n`)
     return true
   }
-  const isThere = process.files.exists(path) && !isForced
-  const written = isThere ? undefined : process.files.write(path, bytes)
+  const wouldOverwrite = process.files.exists(path) && !isForced
+  const written = wouldOverwrite ? undefined : process.files.write(path, bytes)
   if (!written?.ok) {
-    const why = written ? errorText(written.error) : 'File exists'
-    yield* process.reportError(`can't open '${path}': ${why}`)
+    const reason = written ? errorText(written.error) : 'File exists'
+    yield* process.reportError(`can't open '${path}': ${reason}`)
     return false
   }
-  yield* say(`saving to '${path}'\n${bar}'${path}' saved\n`)
+  yield* log(`saving to '${path}'\n${bar}'${path}' saved\n`)
   return true
 }

@@ -9,9 +9,9 @@ import { parseOptions } from '../../../options'
 import type { Process } from '../../../process'
 import { findAddress, isAddress } from '../addresses'
 import { formatTimestamp } from '../calendar'
-import { certificateFault } from '../trust'
-import { follow, parseUrl, type WebAddress } from '../url'
-import { ask, fileName, headerOf, statusLine } from './request'
+import { verifyServerCertificate } from '../trust'
+import { type ParsedUrl, parseUrl, resolveRedirect } from '../url'
+import { defaultFileName, headerOf, sendWgetRequest, statusLine } from './request'
 
 const rules = {
   short: 'cqvdnSO:o:P:T:U:t:NrkKpEHl:A:R:bi:xVhe:Q:w:',
@@ -55,7 +55,7 @@ const rules = {
   usage: '[OPTION]... [URL]...',
 }
 
-const faults: { readonly [fault in NetworkError]: string } = {
+const errorMessages: { readonly [error in NetworkError]: string } = {
   refused: 'Connection refused',
   reset: 'Connection reset by peer',
   unreachable: 'No route to host',
@@ -64,7 +64,7 @@ const faults: { readonly [fault in NetworkError]: string } = {
   again: 'Temporary failure in name resolution',
 }
 
-const triesUsual = 20
+const defaultTries = 20
 const redirectsMax = 20
 
 export function* gnuWget(process: Process): Task<number> {
@@ -81,124 +81,135 @@ export function* gnuWget(process: Process): Task<number> {
     return 1
   }
   let code = 0
-  for (const url of options.operands) code = (yield* fetchOne(process, options, url)) || code
+  for (const url of options.operands) code = (yield* fetchUrl(process, options, url)) || code
   return code
 }
 
-function* fetchOne(process: Process, options: Options, url: string): Task<number> {
+function* fetchUrl(process: Process, options: Options, url: string): Task<number> {
   const { computer } = process
   const isQuiet = options.has('q')
-  const say = (text: string) => (isQuiet ? nothing() : process.errors.write(text))
-  const tries = Number(options.value('t') ?? triesUsual) || Number.POSITIVE_INFINITY
-  const patience = seconds(Number(options.value('T') ?? options.value('connect-timeout') ?? 130))
+  const log = (text: string) => (isQuiet ? noop() : process.errors.write(text))
+  const tries = Number(options.value('t') ?? defaultTries) || Number.POSITIVE_INFINITY
+  const timeout = seconds(Number(options.value('T') ?? options.value('connect-timeout') ?? 130))
   let to = parseUrl(url)
-  for (let tried = 1, redirects = 0; ; ) {
+  for (let attempt = 1, redirects = 0; ; ) {
     if (!to || !/^https?$/.test(to.scheme)) {
       yield* process.errors.write(`${url}: Unsupported scheme.\n`)
       return 1
     }
-    if (options.has('spider')) yield* say('Spider mode enabled. Check if remote file exists.\n')
-    const shown = `${to.scheme}://${to.host}${isUsual(to) ? '' : `:${to.port}`}${to.path}`
-    yield* say(`--${formatTimestamp(computer.now())}--  ${shown}\n`)
-    const { address, reason: why } = yield* findAddress(process, to.host, patience)
-    const place = isAddress(to.host)
+    if (options.has('spider')) yield* log('Spider mode enabled. Check if remote file exists.\n')
+    const displayUrl = `${to.scheme}://${to.host}${hasDefaultPort(to) ? '' : `:${to.port}`}${to.path}`
+    yield* log(`--${formatTimestamp(computer.now())}--  ${displayUrl}\n`)
+    const { address, reason: resolveError } = yield* findAddress(process, to.host, timeout)
+    const endpoint = isAddress(to.host)
       ? `${to.host}:${to.port}`
       : `${to.host} (${to.host})|${address}|:${to.port}`
     if (address === undefined) {
-      yield* say(`Resolving ${to.host} (${to.host})... failed: ${why}.\n`)
-      yield* say(`wget: unable to resolve host address ‘${to.host}’\n`)
+      yield* log(`Resolving ${to.host} (${to.host})... failed: ${resolveError}.\n`)
+      yield* log(`wget: unable to resolve host address ‘${to.host}’\n`)
       return 4
     }
-    if (!isAddress(to.host)) yield* say(`Resolving ${to.host} (${to.host})... ${address}\n`)
-    yield* say(`Connecting to ${place}... `)
+    if (!isAddress(to.host)) yield* log(`Resolving ${to.host} (${to.host})... ${address}\n`)
+    yield* log(`Connecting to ${endpoint}... `)
     const method = options.value('method') ?? (options.has('spider') ? 'HEAD' : undefined)
-    const answer = yield* ask(process, to, options, {
+    const response = yield* sendWgetRequest(process, to, options, {
       agent: 'Wget/1.25.0',
-      patience,
+      timeout,
       ...(method === undefined ? {} : { method }),
     })
-    if (typeof answer === 'string') {
-      yield* say(`failed: ${faults[answer]}.\n`)
-      const isFinal = answer === 'refused' && !options.has('retry-connrefused')
-      if (isFinal || tried >= tries) return 4
-      yield* say('Retrying.\n\n')
-      yield* wait(computer.sleep(seconds(Math.min(10, tried++))))
+    if (typeof response === 'string') {
+      yield* log(`failed: ${errorMessages[response]}.\n`)
+      const isFinal = response === 'refused' && !options.has('retry-connrefused')
+      if (isFinal || attempt >= tries) return 4
+      yield* log('Retrying.\n\n')
+      yield* wait(computer.sleep(seconds(Math.min(10, attempt++))))
       continue
     }
-    yield* say('connected.\n')
-    const distrust =
+    yield* log('connected.\n')
+    const certificateError =
       to.scheme === 'https' &&
-      certificateFault(process, answer.certificate, to.host, options.value('ca-certificate'))
-    if (distrust && !options.has('no-check-certificate')) {
-      yield* say(
-        `ERROR: cannot verify ${to.host}'s certificate, issued by ‘${answer.certificate?.issuer.replaceAll(' = ', '=')}’:\n  ${distrust === 'self-signed certificate' ? 'Self-signed certificate encountered.' : "Unable to locally verify the issuer's authority."}\nTo connect to ${to.host} insecurely, use \`--no-check-certificate'.\n`,
+      verifyServerCertificate(
+        process,
+        response.certificate,
+        to.host,
+        options.value('ca-certificate'),
+      )
+    if (certificateError && !options.has('no-check-certificate')) {
+      yield* log(
+        `ERROR: cannot verify ${to.host}'s certificate, issued by ‘${response.certificate?.issuer.replaceAll(' = ', '=')}’:\n  ${certificateError === 'self-signed certificate' ? 'Self-signed certificate encountered.' : "Unable to locally verify the issuer's authority."}\nTo connect to ${to.host} insecurely, use \`--no-check-certificate'.\n`,
       )
       return 5
     }
-    yield* say('HTTP request sent, awaiting response... ')
-    const reason = reasonPhrases[answer.status] ?? ''
+    yield* log('HTTP request sent, awaiting response... ')
+    const reason = reasonPhrases[response.status] ?? ''
     if (options.has('S')) {
-      const lines = Object.entries(answer.headers ?? {}).map(
+      const lines = Object.entries(response.headers ?? {}).map(
         ([name, value]) => `  ${name}: ${value}\n`,
       )
-      yield* process.errors.write(`\n  ${statusLine(answer)}\n${lines.join('')}`)
-    } else yield* say(`${answer.status} ${reason}\n`)
-    const location = headerOf(answer, 'location')
-    if (location && answer.status >= 300 && answer.status < 400) {
-      yield* say(`Location: ${location} [following]\n`)
+      yield* process.errors.write(`\n  ${statusLine(response)}\n${lines.join('')}`)
+    } else yield* log(`${response.status} ${reason}\n`)
+    const location = headerOf(response, 'location')
+    if (location && response.status >= 300 && response.status < 400) {
+      yield* log(`Location: ${location} [following]\n`)
       if (++redirects > redirectsMax) {
-        yield* say(`${redirectsMax} redirections exceeded.\n`)
+        yield* log(`${redirectsMax} redirections exceeded.\n`)
         return 8
       }
-      to = parseUrl(follow(to, location))
+      to = parseUrl(resolveRedirect(to, location))
       continue
     }
-    if (answer.status >= 400) {
-      if (options.has('spider') && answer.status === 404) {
-        yield* say('Remote file does not exist -- broken link!!!\n\n')
-      } else yield* say(`${formatTimestamp(computer.now())} ERROR ${answer.status}: ${reason}.\n\n`)
+    if (response.status >= 400) {
+      if (options.has('spider') && response.status === 404) {
+        yield* log('Remote file does not exist -- broken link!!!\n\n')
+      } else
+        yield* log(`${formatTimestamp(computer.now())} ERROR ${response.status}: ${reason}.\n\n`)
       return 8
     }
-    return yield* keep(process, options, { to, answer, say })
+    return yield* saveBody(process, options, { to, response, log })
   }
 }
 
-function* nothing(): Task<void> {}
+function* noop(): Task<void> {}
 
-function isUsual({ scheme, port }: WebAddress): boolean {
+function hasDefaultPort({ scheme, port }: ParsedUrl): boolean {
   return port === (scheme === 'https' ? 443 : 80)
 }
 
-interface Arrived {
-  readonly to: WebAddress
-  readonly answer: HttpResponse
-  readonly say: (text: string) => Task<unknown>
+interface Download {
+  readonly to: ParsedUrl
+  readonly response: HttpResponse
+  readonly log: (text: string) => Task<unknown>
 }
 
-function* keep(process: Process, options: Options, { to, answer, say }: Arrived): Task<number> {
-  const { length } = answer.body
-  const type = headerOf(answer, 'content-type')?.split(';')[0]
-  yield* say(`Length: ${length} [${type ?? 'text/plain'}]\n`)
+function* saveBody(
+  process: Process,
+  options: Options,
+  { to, response, log }: Download,
+): Task<number> {
+  const { length } = response.body
+  const type = headerOf(response, 'content-type')?.split(';')[0]
+  yield* log(`Length: ${length} [${type ?? 'text/plain'}]\n`)
   if (options.has('spider')) {
-    yield* say('Remote file exists.\n\n')
+    yield* log('Remote file exists.\n\n')
     return 0
   }
-  const given = options.value('O')
-  const folder = options.value('P')
-  const path = given ?? freeName(process, (folder ? `${folder}/` : '') + fileName(to))
-  yield* say(`Saving to: ‘${path === '-' ? 'STDOUT' : path}’\n`)
-  if (path === '-') yield* process.write(answer.body)
+  const outputPath = options.value('O')
+  const directory = options.value('P')
+  const path =
+    outputPath ?? uniqueFileName(process, (directory ? `${directory}/` : '') + defaultFileName(to))
+  yield* log(`Saving to: ‘${path === '-' ? 'STDOUT' : path}’\n`)
+  if (path === '-') yield* process.write(response.body)
   else {
-    const written = process.files.write(path, answer.body)
+    const written = process.files.write(path, response.body)
     if (!written.ok) {
       yield* process.errors.write(`${path}: ${errorText(written.error)}\n`)
       return 3
     }
   }
-  const clock = formatTimestamp(process.computer.now())
+  const timestamp = formatTimestamp(process.computer.now())
   const end = path === '-' ? 'written to stdout' : `‘${path}’ saved`
-  yield* say(
-    `\n     0K                                                       100% 1.20M=0s\n\n${clock} (1.20 MB/s) - ${end} [${length}/${length}]\n\n`,
+  yield* log(
+    `\n     0K                                                       100% 1.20M=0s\n\n${timestamp} (1.20 MB/s) - ${end} [${length}/${length}]\n\n`,
   )
   return 0
 }
@@ -207,7 +218,7 @@ function* keep(process: Process, options: Options, { to, answer, say }: Arrived)
  * Returns a file name that is not in use by appending a number, such as `index.html.1` if
  * `index.html` exists.
  */
-function freeName({ files }: Process, name: string): string {
+function uniqueFileName({ files }: Process, name: string): string {
   if (!files.exists(name)) return name
   let number = 1
   while (files.exists(`${name}.${number}`)) number++

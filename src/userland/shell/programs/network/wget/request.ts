@@ -6,29 +6,29 @@ import type { HttpResponse, NetworkError } from '../../../../net/network'
 import { reasonPhrases } from '../../../../net/statuses'
 import type { Options } from '../../../getopt'
 import type { Process } from '../../../process'
-import { hostHeader, type WebAddress } from '../url'
+import { hostHeader, type ParsedUrl } from '../url'
 
 /**
  * Builds and sends the HTTP request for both variants of `wget`. Returns the response or the
  * network error.
  */
-export function* ask(
+export function* sendWgetRequest(
   { computer, files }: Process,
-  to: WebAddress,
+  to: ParsedUrl,
   options: Options,
-  about: { readonly agent: string; readonly patience: Micros; readonly method?: string },
+  settings: { readonly agent: string; readonly timeout: Micros; readonly method?: string },
 ): Task<HttpResponse | NetworkError> {
   const file = options.value('post-file') ?? options.value('body-file')
-  const read = file === undefined ? undefined : files.read(file)
+  const content = file === undefined ? undefined : files.read(file)
   const text = options.value('post-data') ?? options.value('body-data')
-  const body: Bytes | undefined = read?.ok
-    ? read.value
+  const body: Bytes | undefined = content?.ok
+    ? content.value
     : text === undefined
       ? undefined
       : bytesOf(text)
   const headers: { [name: string]: string } = {
     host: hostHeader(to),
-    'user-agent': options.value('U') ?? about.agent,
+    'user-agent': options.value('U') ?? settings.agent,
     accept: '*/*',
     connection: 'close',
   }
@@ -41,10 +41,10 @@ export function* ask(
     const [, name = '', value = ''] = /^([^:]*):\s*(.*)$/.exec(line) ?? []
     headers[name.toLowerCase()] = value
   }
-  const method = about.method ?? (body === undefined ? 'GET' : 'POST')
+  const method = settings.method ?? (body === undefined ? 'GET' : 'POST')
   const request = { method, path: to.path, headers, body: body ?? '' }
-  const asked = to.scheme === 'https' ? { ...request, tls: to.host } : request
-  const outcome = yield* wait(computer.network.http(to.host, to.port, asked, about.patience))
+  const outgoing = to.scheme === 'https' ? { ...request, tls: to.host } : request
+  const outcome = yield* wait(computer.network.http(to.host, to.port, outgoing, settings.timeout))
   return outcome.ok ? outcome.value : outcome.fault
 }
 
@@ -59,6 +59,6 @@ export function statusLine({ status }: HttpResponse): string {
 /**
  * Returns the default output file name for a URL: the last segment of its path, or `index.html`.
  */
-export function fileName(to: WebAddress): string {
+export function defaultFileName(to: ParsedUrl): string {
   return (to.path.split('?')[0] ?? '').split('/').at(-1) || 'index.html'
 }

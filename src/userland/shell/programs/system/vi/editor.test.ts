@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest'
-import { Editor } from './editor'
-import { EditedText } from './text'
+import { ViEditor } from './editor'
+import { TextBuffer } from './text'
 
 /**
  * Returns the buffer's content after pressing `keys`, in which `␛` is Escape, `⏎` Return, `⌫`
  * Backspace and `→` the right arrow.
  */
-function edited(content: string, keys: string): string {
-  const text = new EditedText(content)
-  const editor = new Editor(text, () => {})
-  const codes: { readonly [sign: string]: string } = {
+function applyKeys(content: string, keys: string): string {
+  const text = new TextBuffer(content)
+  const editor = new ViEditor(text, () => {})
+  const codes: { readonly [symbol: string]: string } = {
     '␛': '\x1b',
     '⏎': '\r',
     '⌫': '\x7f',
@@ -19,7 +19,7 @@ function edited(content: string, keys: string): string {
   return text.content
 }
 
-const poem = 'one two three\nfour five\n  six\n'
+const sample = 'one two three\nfour five\n  six\n'
 
 it.each([
   ['ihello ␛', 'hello one two three\nfour five\n  six\n'],
@@ -40,13 +40,13 @@ it.each([
   ['GI-␛', 'one two three\nfour five\n  -six\n'],
   ['J', 'one two three four five\n  six\n'],
   ['rO~', 'one two three\nfour five\n  six\n'],
-  ['ddu', poem],
-  ['dGu', poem],
+  ['ddu', sample],
+  ['dGu', sample],
   ['dG', ''],
   ['/five⏎x', 'one two three\nfour ive\n  six\n'],
   ['i⌫ab⌫c→d␛', 'acodne two three\nfour five\n  six\n'],
   ['jI⌫␛', 'one two threefour five\n  six\n'],
   ['$bd0', 'three\nfour five\n  six\n'],
 ])('%s', (keys, expected) => {
-  expect(edited(poem, keys)).toBe(expected)
+  expect(applyKeys(sample, keys)).toBe(expected)
 })

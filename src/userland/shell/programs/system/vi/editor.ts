@@ -1,136 +1,136 @@
 import { motionOf } from './motions'
-import type { EditedText } from './text'
+import type { TextBuffer } from './text'
 
 /**
  * Applies vi's keystrokes to a text buffer. A line typed after `/` or `?` is a search; a line typed
  * after `:` is passed to the `runExCommand` callback.
  */
-export class Editor {
-  readonly text: EditedText
-  readonly #run: (line: string) => void
+export class ViEditor {
+  readonly text: TextBuffer
+  readonly #runExCommand: (line: string) => void
   mode: 'command' | 'insert' | 'line' = 'command'
   /** The keys of the command that is still being typed. */
-  typed = ''
+  pendingKeys = ''
   /**
    * vi's unnamed register: the text that was last deleted or yanked. It ends with a newline if it
    * holds whole lines.
    */
-  #held = ''
-  #sought = ''
+  #register = ''
+  #lastSearch = ''
 
-  constructor(text: EditedText, run: (line: string) => void) {
+  constructor(text: TextBuffer, runExCommand: (line: string) => void) {
     this.text = text
-    this.#run = run
+    this.#runExCommand = runExCommand
   }
 
   press(key: string): void {
-    if (this.mode === 'insert') this.#insert(key)
-    else if (this.mode === 'line') this.#extend(key)
-    else if (key === '\x1b') this.typed = ''
-    else this.#command(this.typed + key)
+    if (this.mode === 'insert') this.#handleInsertKey(key)
+    else if (this.mode === 'line') this.#handleLineKey(key)
+    else if (key === '\x1b') this.pendingKeys = ''
+    else this.#handleCommand(this.pendingKeys + key)
   }
 
-  #insert(key: string): void {
+  #handleInsertKey(key: string): void {
     const { text } = this
     if (key === '\x1b') {
       this.mode = 'command'
       text.moveTo({ row: text.row, column: text.column - 1 })
-    } else if (key === '\x7f' || key === '\b') text.eraseBack()
-    else if (isArrow(key)) {
-      const place = motionOf(text, arrows[key] as string, 1)
-      if (place) text.moveTo(place, true)
+    } else if (key === '\x7f' || key === '\b') text.backspace()
+    else if (isSpecialKey(key)) {
+      const motion = motionOf(text, specialKeys[key] as string, 1)
+      if (motion) text.moveTo(motion, true)
     } else text.type(key.replaceAll('\r', '\n'))
   }
 
-  #extend(key: string): void {
+  #handleLineKey(key: string): void {
     if (key === '\r' || key === '\n') {
-      const line = this.typed
-      this.typed = ''
+      const line = this.pendingKeys
+      this.pendingKeys = ''
       this.mode = 'command'
       if (line.startsWith('/') || line.startsWith('?'))
-        this.#seek(line.slice(1) || this.#sought, line[0] === '/')
-      else this.#run(line.slice(1))
-    } else if (key === '\x7f' || key === '\b') this.typed = this.typed.slice(0, -1)
-    else if (key === '\x1b') this.typed = ''
-    else this.typed += key
-    if (this.typed === '') this.mode = 'command'
+        this.#search(line.slice(1) || this.#lastSearch, line[0] === '/')
+      else this.#runExCommand(line.slice(1))
+    } else if (key === '\x7f' || key === '\b') this.pendingKeys = this.pendingKeys.slice(0, -1)
+    else if (key === '\x1b') this.pendingKeys = ''
+    else this.pendingKeys += key
+    if (this.pendingKeys === '') this.mode = 'command'
   }
 
   /**
    * Runs a command-mode command once it is complete: an optional count, an optional operator with
    * its own count, and a key.
    */
-  #command(typed: string): void {
+  #handleCommand(pendingKeys: string): void {
     const [, first = '', operator = '', second = '', rest = ''] =
-      /^((?:[1-9]\d*)?)([dcy]?)((?:[1-9]\d*)?)(.*)$/s.exec(typed) ?? []
-    const isOpen = rest === '' || rest === 'g' || rest === 'r' || rest === 'Z'
-    this.typed = isOpen ? typed : ''
-    if (isOpen) return
+      /^((?:[1-9]\d*)?)([dcy]?)((?:[1-9]\d*)?)(.*)$/s.exec(pendingKeys) ?? []
+    const isIncomplete = rest === '' || rest === 'g' || rest === 'r' || rest === 'Z'
+    this.pendingKeys = isIncomplete ? pendingKeys : ''
+    if (isIncomplete) return
     const hasCount = first !== '' || second !== ''
     const count = hasCount ? Number(first || 1) * Number(second || 1) : undefined
-    const key = arrows[rest] ?? rest
-    if (operator !== '') this.#operate(operator, key, count)
-    else this.#act(key, count)
+    const key = specialKeys[rest] ?? rest
+    if (operator !== '') this.#applyOperator(operator, key, count)
+    else this.#runSimpleCommand(key, count)
   }
 
-  #operate(operator: string, key: string, count: number | undefined): void {
+  #applyOperator(operator: string, key: string, count: number | undefined): void {
     const { text } = this
     const { row, column } = text
     const isDouble = key === operator
     // `cw` acts like `ce`: it keeps the space after the word.
-    const meant = operator === 'c' && key === 'w' ? 'e' : key
+    const motionKey = operator === 'c' && key === 'w' ? 'e' : key
     const to = isDouble
-      ? { row: row + (count ?? 1) - 1, column: 0, takesLines: true }
-      : motionOf(text, meant, count)
+      ? { row: row + (count ?? 1) - 1, column: 0, isLinewise: true }
+      : motionOf(text, motionKey, count)
     if (!to) return
-    text.remember()
-    if (to.takesLines) {
+    text.saveUndoPoint()
+    if (to.isLinewise) {
       const [first, last] = [
         Math.min(row, to.row),
         Math.min(Math.max(row, to.row), text.lines.length - 1),
       ]
-      this.#held = `${text.lines.slice(first, last + 1).join('\n')}\n`
+      this.#register = `${text.lines.slice(first, last + 1).join('\n')}\n`
       if (operator === 'y') return
       text.cutLines(first, last)
-      if (operator === 'c') this.#open(first)
+      if (operator === 'c') this.#openLine(first)
       return
     }
-    const end = { row: to.row, column: to.column + (to.takesLast ? 1 : 0) }
-    const isBack = end.row < row || (end.row === row && end.column < column)
-    const here = { row, column }
-    const [from, until] = isBack ? [end, here] : [here, end]
-    if (operator === 'y') this.#held = text.between(from, until)
-    else this.#held = text.cut(from, until)
+    const end = { row: to.row, column: to.column + (to.isInclusive ? 1 : 0) }
+    const isBackward = end.row < row || (end.row === row && end.column < column)
+    const cursor = { row, column }
+    const [from, until] = isBackward ? [end, cursor] : [cursor, end]
+    if (operator === 'y') this.#register = text.textBetween(from, until)
+    else this.#register = text.cut(from, until)
     if (operator === 'c') this.mode = 'insert'
     else text.moveTo(text)
   }
 
-  #act(key: string, count: number | undefined): void {
+  #runSimpleCommand(key: string, count: number | undefined): void {
     const { text } = this
     const { row, column, line } = text
-    const place = motionOf(text, key, count)
-    if (place) {
-      text.moveTo(place)
+    const motion = motionOf(text, key, count)
+    if (motion) {
+      text.moveTo(motion)
       return
     }
     if (key === ':' || key === '/' || key === '?') {
       this.mode = 'line'
-      this.typed = key
-    } else if (key === 'ZZ') this.#run('x')
+      this.pendingKeys = key
+    } else if (key === 'ZZ') this.#runExCommand('x')
     else if (key === 'u') text.undo()
-    else if (key === 'n') this.#seek(this.#sought, true)
-    else if (key === 'N') this.#seek(this.#sought, false)
-    else if (key === '\x06' || key === '\x04') text.moveTo({ row: row + page, column })
-    else if (key === '\x02' || key === '\x15') text.moveTo({ row: row - page, column })
-    else if (shorthands[key]) this.#operate(...(shorthands[key] as [string, string]), count)
+    else if (key === 'n') this.#search(this.#lastSearch, true)
+    else if (key === 'N') this.#search(this.#lastSearch, false)
+    else if (key === '\x06' || key === '\x04') text.moveTo({ row: row + pageLines, column })
+    else if (key === '\x02' || key === '\x15') text.moveTo({ row: row - pageLines, column })
+    else if (shorthands[key]) this.#applyOperator(...(shorthands[key] as [string, string]), count)
     else if ('iaIAoOpPJr~'.includes(key[0] as string)) {
-      text.remember()
+      text.saveUndoPoint()
       if (key === 'p' || key === 'P') this.#put(key === 'p')
       else if (key === 'J') this.#join()
       else if (key[0] === 'r')
         text.line = line.slice(0, column) + key.slice(1) + line.slice(column + 1)
-      else if (key === '~') this.#turnCase()
-      else if (key === 'o' || key === 'O') this.#open(key === 'o' ? row + 1 : row)
+      else if (key === '~') this.#toggleCase()
+      else if (key === 'o' || key === 'O') this.#openLine(key === 'o' ? row + 1 : row)
       else {
         const start = {
           i: column,
@@ -145,7 +145,7 @@ export class Editor {
   }
 
   /** Inserts an empty line at `row`, and enters insert mode on it. */
-  #open(row: number): void {
+  #openLine(row: number): void {
     this.text.lines.splice(row, 0, '')
     this.text.isChanged = true
     this.text.moveTo({ row, column: 0 })
@@ -154,15 +154,15 @@ export class Editor {
 
   #put(isAfter: boolean): void {
     const { text } = this
-    const held = this.#held
-    if (held.endsWith('\n')) {
+    const register = this.#register
+    if (register.endsWith('\n')) {
       const row = text.row + (isAfter ? 1 : 0)
-      text.lines.splice(row, 0, ...held.slice(0, -1).split('\n'))
+      text.lines.splice(row, 0, ...register.slice(0, -1).split('\n'))
       text.isChanged = true
       text.moveTo({ row, column: 0 })
-    } else if (held !== '') {
+    } else if (register !== '') {
       text.moveTo({ row: text.row, column: text.column + (isAfter ? 1 : 0) }, true)
-      text.type(held)
+      text.type(register)
       text.moveTo({ row: text.row, column: text.column - 1 })
     }
   }
@@ -177,11 +177,11 @@ export class Editor {
     text.moveTo({ row: text.row, column })
   }
 
-  #turnCase(): void {
+  #toggleCase(): void {
     const { text } = this
-    const letter = text.line[text.column] ?? ''
-    const turned = letter === letter.toUpperCase() ? letter.toLowerCase() : letter.toUpperCase()
-    text.line = text.line.slice(0, text.column) + turned + text.line.slice(text.column + 1)
+    const char = text.line[text.column] ?? ''
+    const toggled = char === char.toUpperCase() ? char.toLowerCase() : char.toUpperCase()
+    text.line = text.line.slice(0, text.column) + toggled + text.line.slice(text.column + 1)
     text.moveTo({ row: text.row, column: text.column + 1 })
   }
 
@@ -189,19 +189,19 @@ export class Editor {
    * Moves the cursor to the next or previous occurrence of a literal string, wrapping around the
    * ends of the buffer.
    */
-  #seek(sought: string, isForward: boolean): void {
+  #search(pattern: string, isForward: boolean): void {
     const { text } = this
-    this.#sought = sought
+    this.#lastSearch = pattern
     const { length } = text.lines
-    for (let i = 0; i <= length && sought !== ''; i++) {
+    for (let i = 0; i <= length && pattern !== ''; i++) {
       const row = (text.row + (isForward ? i : length - i) + length) % length
       const line = text.lines[row] ?? ''
-      const isHere = i === 0
+      const isCursorRow = i === 0
       const column = isForward
-        ? line.indexOf(sought, isHere ? text.column + 1 : 0)
-        : isHere && text.column === 0
+        ? line.indexOf(pattern, isCursorRow ? text.column + 1 : 0)
+        : isCursorRow && text.column === 0
           ? -1
-          : line.lastIndexOf(sought, isHere ? text.column - 1 : line.length)
+          : line.lastIndexOf(pattern, isCursorRow ? text.column - 1 : line.length)
       if (column < 0) continue
       text.moveTo({ row, column })
       return
@@ -210,7 +210,7 @@ export class Editor {
 }
 
 /** The number of lines that the paging keys move the cursor. */
-const page = 20
+const pageLines = 20
 
 /** The vi commands that abbreviate an operator and a motion, such as `x` for `dl`. */
 const shorthands: { readonly [key: string]: readonly [operator: string, motion: string] } = {
@@ -227,7 +227,7 @@ const shorthands: { readonly [key: string]: readonly [operator: string, motion: 
  * Maps the terminal's escape sequences for the arrow, Home, End, Delete and paging keys to the
  * equivalent vi keys.
  */
-export const arrows: { readonly [key: string]: string } = {
+export const specialKeys: { readonly [key: string]: string } = {
   '\x1b[A': 'k',
   '\x1b[B': 'j',
   '\x1b[C': 'l',
@@ -243,6 +243,6 @@ export const arrows: { readonly [key: string]: string } = {
   '\x1b[6~': '\x06',
 }
 
-function isArrow(key: string): boolean {
-  return arrows[key] !== undefined
+function isSpecialKey(key: string): boolean {
+  return specialKeys[key] !== undefined
 }

@@ -5,44 +5,44 @@ import type { UserFiles } from '../../../../files/file-system'
 import { Expression } from '../../../../regex/expression'
 import { piecesOf } from '../../text/sed/script'
 import { substitute as substituteIn } from '../../text/sed/substitute'
-import type { EditedText } from './text'
+import type { TextBuffer } from './text'
 
-export interface Session {
+export interface ViSession {
   readonly files: UserFiles
-  readonly text: EditedText
+  readonly text: TextBuffer
   /** The path of the file being edited. Undefined if the buffer has no file name yet. */
   path: string | undefined
   /** A message that replaces the status line until the next keystroke. */
   message: string
-  isOver: boolean
+  hasQuit: boolean
 }
 
 /** Runs an ex command such as `w`, `q!` or `%s/a/b/`, given without its colon. */
-export function runLine(session: Session, line: string): void {
+export function runExCommand(session: ViSession, line: string): void {
   const { text } = session
   const command = line.trim()
   if (/^\d+$/.test(command)) text.moveTo({ row: Number(command) - 1, column: 0 })
   else if (command === '$') text.moveTo({ row: text.lines.length, column: 0 })
   else if (/^(q|quit)$/.test(command)) {
     if (text.isChanged) session.message = 'No write since last change (:q! overrides)'
-    else session.isOver = true
-  } else if (/^q(uit)?!$/.test(command)) session.isOver = true
+    else session.hasQuit = true
+  } else if (/^q(uit)?!$/.test(command)) session.hasQuit = true
   else if (/^(x|wq)!?$/.test(command))
-    session.isOver = command[0] === 'x' && !text.isChanged ? true : write(session)
-  else if (/^w(rite)?!?(\s|$)/.test(command)) write(session, command.split(/\s+/)[1])
+    session.hasQuit = command[0] === 'x' && !text.isChanged ? true : writeFile(session)
+  else if (/^w(rite)?!?(\s|$)/.test(command)) writeFile(session, command.split(/\s+/)[1])
   else if (/^r(ead)?\s/.test(command)) insertFile(session, command.split(/\s+/)[1] ?? '')
   else if (/^%?s(\W)/.test(command) || /^\d+,(\d+|\$)s\W/.test(command))
     substitute(session, command)
   else if (/^(\d+|%)?(,(\d+|\$))?d(elete)?$/.test(command)) {
-    const [first, last] = rangeOf(session, command)
-    text.remember()
+    const [first, last] = parseRange(session, command)
+    text.saveUndoPoint()
     text.cutLines(first, last)
   } else if (command !== '' && !/^set?\b/.test(command)) {
     session.message = `':${command}' is not implemented`
   }
 }
 
-function write(session: Session, name = session.path): boolean {
+function writeFile(session: ViSession, name = session.path): boolean {
   const { text, files } = session
   if (name === undefined) {
     session.message = 'No current filename'
@@ -60,14 +60,14 @@ function write(session: Session, name = session.path): boolean {
   return true
 }
 
-function insertFile(session: Session, name: string): void {
+function insertFile(session: ViSession, name: string): void {
   const { text, files } = session
   const content = files.read(name)
   if (!content.ok) {
     session.message = `'${name}' ${errorText(content.error)}`
     return
   }
-  text.remember()
+  text.saveUndoPoint()
   text.lines.splice(text.row + 1, 0, ...textOf(content.value).replace(/\n$/, '').split('\n'))
   text.isChanged = true
 }
@@ -76,7 +76,7 @@ function insertFile(session: Session, name: string): void {
  * Parses an ex command's line range (`%`, `2,5`, or none for the cursor's line) into inclusive
  * zero-based rows.
  */
-function rangeOf({ text }: Session, command: string): readonly [number, number] {
+function parseRange({ text }: ViSession, command: string): readonly [number, number] {
   const end = text.lines.length - 1
   if (command.startsWith('%')) return [0, end]
   const [, first, , last] = /^(\d+)(,(\d+|\$))?/.exec(command) ?? []
@@ -86,9 +86,9 @@ function rangeOf({ text }: Session, command: string): readonly [number, number] 
 }
 
 /** Runs an ex substitution such as `%s/old/new/g`. */
-function substitute(session: Session, command: string): void {
+function substitute(session: ViSession, command: string): void {
   const { text } = session
-  const [first, last] = rangeOf(session, command)
+  const [first, last] = parseRange(session, command)
   const body = command.replace(/^(%|\d+(,(\d+|\$))?)?s/, '')
   const [, pattern = '', replacement = '', flags = ''] = body.split(body[0] as string)
   const regex = Expression.compile(pattern, { kind: 'basic', ignoreCase: flags.includes('i') })
@@ -96,14 +96,18 @@ function substitute(session: Session, command: string): void {
     session.message = `bad search pattern '${pattern}'`
     return
   }
-  text.remember()
-  const how = { pieces: piecesOf(replacement, true), number: 1, isGlobal: flags.includes('g') }
+  text.saveUndoPoint()
+  const substitution = {
+    pieces: piecesOf(replacement, true),
+    number: 1,
+    isGlobal: flags.includes('g'),
+  }
   const changed = text.lines.slice(first, last + 1).map((line) => {
-    const replaced = substituteIn(bytesOf(line), how, regex)
+    const replaced = substituteIn(bytesOf(line), substitution, regex)
     return replaced === undefined ? line : textOf(replaced)
   })
-  const isFound = changed.some((line, i) => line !== text.lines[first + i])
+  const hasChanged = changed.some((line, i) => line !== text.lines[first + i])
   text.lines.splice(first, changed.length, ...changed.flatMap((line) => line.split('\n')))
-  if (isFound) text.isChanged = true
+  if (hasChanged) text.isChanged = true
   else session.message = `No match`
 }

@@ -4,10 +4,10 @@ import { errorText } from '../../../../files/errno'
 import { parseOptions } from '../../../options'
 import type { Process } from '../../../process'
 import { keyboardOf } from '../../text/terminal-streams'
-import { Editor } from './editor'
-import { runLine, type Session } from './ex'
-import { screenOf } from './screen'
-import { EditedText } from './text'
+import { ViEditor } from './editor'
+import { runExCommand, type ViSession } from './ex'
+import { renderScreen } from './screen'
+import { TextBuffer } from './text'
 
 /** A small `vi`, modeled on busybox's, with the most common commands. */
 export function* vi(process: Process): Task<number> {
@@ -29,27 +29,27 @@ export function* vi(process: Process): Task<number> {
     yield* process.reportError(`'${path}' ${errorText(content.error)}`)
     return 1
   }
-  const text = new EditedText(content?.ok ? textOf(content.value) : '')
-  const session: Session = { files, text, path, message: '', isOver: false }
+  const text = new TextBuffer(content?.ok ? textOf(content.value) : '')
+  const session: ViSession = { files, text, path, message: '', hasQuit: false }
   if (path !== undefined && !content?.ok) session.message = `'${path}' [New file]`
-  const editor = new Editor(text, (line) => runLine(session, line))
-  const first = options.value('c')
-  if (first !== undefined) runLine(session, first)
+  const editor = new ViEditor(text, (line) => runExCommand(session, line))
+  const initialCommand = options.value('c')
+  if (initialCommand !== undefined) runExCommand(session, initialCommand)
   const wasRaw = terminal.isRaw
   terminal.isRaw = true
   let top = 0
   try {
-    while (!session.isOver) {
-      const screen = screenOf(editor, session, { ...terminal, top })
+    while (!session.hasQuit) {
+      const screen = renderScreen(editor, session, { ...terminal, top })
       top = screen.top
       yield* process.print(screen.text)
       const typed = textOf(yield* keys.read())
       if (typed === '') return 1
       session.message = ''
       for (const [key] of typed.matchAll(keyPattern)) {
-        const rest = process.busy()
-        if (rest) yield* wait(rest)
-        if (!session.isOver) editor.press(key)
+        const pause = process.busy()
+        if (pause) yield* wait(pause)
+        if (!session.hasQuit) editor.press(key)
       }
     }
   } finally {
