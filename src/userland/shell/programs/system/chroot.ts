@@ -3,7 +3,7 @@ import { errorText } from '../../../files/errno'
 import { execProgram } from '../../child'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
-import { reportSpawnError } from './cannot-run'
+import { reportSpawnError } from './spawn-error'
 
 const rules: OptionRules = {
   short: '+',

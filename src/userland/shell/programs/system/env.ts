@@ -3,7 +3,7 @@ import type { Task } from '../../../../sim/task'
 import { execProgram } from '../../child'
 import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
-import { reportSpawnError } from './cannot-run'
+import { reportSpawnError } from './spawn-error'
 
 const rules: OptionRules = {
   short: '+i0u:',

@@ -12,24 +12,24 @@ import {
   who,
 } from './basics'
 import { chroot } from './chroot'
+import { nice, nohup, setsid, time, timeout, watch } from './command-wrappers'
 import { date } from './date'
 import { dmesg } from './dmesg'
 import { env, printenv } from './env'
 import { expr } from './expr'
 import { getent } from './getent'
+import { groups, id, whoami } from './id'
 import { journalctl } from './journalctl'
 import { kill, killall, pidof } from './kill'
 import { lsof } from './lsof'
 import { arch, free, hostname, nproc, uname, uptime, vmstat } from './machine'
 import { pgrep, pkill } from './pgrep'
 import { ps } from './ps'
-import { nice, nohup, setsid, time, timeout, watch } from './run-others'
 import { sleep, usleep } from './sleep'
 import { login, su, sudo } from './su'
 import { sysctl } from './sysctl'
 import { top } from './top'
 import { vi } from './vi'
-import { groups, id, whoami } from './who'
 
 /**
  * The utilities for processes, users and the machine, by the program name that a simulated binary

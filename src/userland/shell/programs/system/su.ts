@@ -5,7 +5,7 @@ import { type Account, Accounts } from '../../accounts'
 import { execProgram } from '../../child'
 import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
-import { reportSpawnError } from './cannot-run'
+import { reportSpawnError } from './spawn-error'
 
 const rules: OptionRules = {
   short: 'mplc:s:',

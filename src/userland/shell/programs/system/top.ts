@@ -9,7 +9,7 @@ import type { Process } from '../../process'
 import { commandOf, residentKb, stateOf, virtualKb } from '../../process-files'
 import type { RunningProcess } from '../../running-process'
 import { keyboardOf } from '../text/terminal-streams'
-import { KeyReader } from './keys'
+import { KeyReader } from './key-reader'
 import { formatUptime } from './machine'
 import { ageOf, commandLine } from './process-list'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { ViEditor } from './editor'
-import { TextBuffer } from './text'
+import { TextBuffer } from './text-buffer'
 
 /**
  * Returns the buffer's content after pressing `keys`, in which `␛` is Escape, `⏎` Return, `⌫`

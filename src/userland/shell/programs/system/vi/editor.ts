@@ -1,5 +1,5 @@
 import { motionOf } from './motions'
-import type { TextBuffer } from './text'
+import type { TextBuffer } from './text-buffer'
 
 /**
  * Applies vi's keystrokes to a text buffer. A line typed after `/` or `?` is a search; a line typed

@@ -5,7 +5,7 @@ import type { UserFiles } from '../../../../files/file-system'
 import { Expression } from '../../../../regex/expression'
 import { piecesOf } from '../../text/sed/script'
 import { substitute as substituteIn } from '../../text/sed/substitute'
-import type { TextBuffer } from './text'
+import type { TextBuffer } from './text-buffer'
 
 export interface ViSession {
   readonly files: UserFiles

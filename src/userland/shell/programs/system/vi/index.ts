@@ -7,7 +7,7 @@ import { keyboardOf } from '../../text/terminal-streams'
 import { ViEditor } from './editor'
 import { runExCommand, type ViSession } from './ex'
 import { renderScreen } from './screen'
-import { TextBuffer } from './text'
+import { TextBuffer } from './text-buffer'
 
 /** A small `vi`, modeled on busybox's, with the most common commands. */
 export function* vi(process: Process): Task<number> {

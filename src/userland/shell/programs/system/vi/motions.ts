@@ -1,4 +1,4 @@
-import type { TextBuffer } from './text'
+import type { TextBuffer } from './text-buffer'
 
 /** The position that a vi motion moves the cursor to. */
 export interface Motion {

@@ -7,8 +7,8 @@ import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { signalNamed } from '../../signals'
 import { fileStream } from '../../streams'
-import { reportSpawnError } from './cannot-run'
 import { parseDuration } from './sleep'
+import { reportSpawnError } from './spawn-error'
 
 const nohupRules: OptionRules = {
   short: '+',
