@@ -11,7 +11,7 @@ import Captions from './captions'
 const SECOND = 1_000_000
 const workers = ['worker-1', 'worker-2', 'worker-3'].map((id) => machine(id))
 
-it('marks on the stage all that a caption speaks of, until it is clicked again', async () => {
+it('clicking a caption highlights its subjects on the stage, until it is clicked again', async () => {
   vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true)
   vi.stubGlobal('CSS', { escape: (text: string) => text })
   vi.useFakeTimers()

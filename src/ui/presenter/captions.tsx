@@ -14,7 +14,9 @@ import { useSession } from '../session/session'
 import { useView } from '../session/view-settings'
 import { Spotlight } from './spotlight'
 
-/** More than there is room for: what does not fit whole is not shown. */
+/**
+ * The number of captions rendered. This is more than fit; CSS hides those that would be cut off.
+ */
 const CAPTIONS_MAX = 6
 
 const SIGNS: { readonly [tone in CaptionTone]: LucideIcon } = {
@@ -33,8 +35,8 @@ const TONES: { readonly [tone in CaptionTone]: string } = {
 }
 
 /**
- * What happened and why, in large plain sentences at the bottom of the stage, the newest last.
- * `children` say what goes on, and take the place of the oldest of them.
+ * Presenter mode's captions: what happened and why, in large sentences below the stage, newest
+ * last. `children` show operations in progress, and take space from the oldest captions.
  */
 export default function Captions({ children }: { readonly children?: ReactNode }) {
   const session = useSession()
@@ -88,7 +90,10 @@ interface CaptionProps {
   onMark(one: ActivityItem): void
 }
 
-/** A click marks on the stage what the sentence speaks of, and another ends that. */
+/**
+ * One caption. A click highlights its subjects on the stage, and a second click removes the
+ * highlight.
+ */
 function Caption({ one, text, isMarked, onMark }: CaptionProps) {
   const { tone, time, subjects } = one
   const Sign = SIGNS[tone]

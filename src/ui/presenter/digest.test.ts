@@ -17,7 +17,7 @@ const say = (id: string, text: string, changes: Partial<ActivityItem> = {}): Act
 })
 
 describe('digest', () => {
-  it('says the last word on each thing, the weightiest first when there are too many', () => {
+  it('keeps the latest version of each item, and the most important items if there are too many', () => {
     const many = [
       say('web', 'web is starting: 1 of 3 pods ready.'),
       say('web', 'web is ready.', { tone: 'good' }),
@@ -29,7 +29,7 @@ describe('digest', () => {
     expect(digest(many, 2)).toBe('web is ready. worker-2 is NotReady. 2 more changes.')
   })
 
-  it('tells the latest of equals in full', () => {
+  it('prefers the latest among equally important items', () => {
     const many = ['worker-1', 'worker-2', 'web'].map((name) =>
       say(name, `${name} is Ready.`, { tone: 'good' }),
     )

@@ -10,8 +10,9 @@ const WEIGHT: { readonly [tone in CaptionTone]: number } = {
 }
 
 /**
- * Several sentences as one announcement: the weightiest in full, of equal ones the latest, the rest
- * as a number. What the person did is left out: its outcome was told when it came.
+ * Combines activity items into one screen reader announcement. The most important items appear in
+ * full, the latest winning ties, and the rest are only counted. The user's own actions are left
+ * out, because their results were already announced.
  */
 export function digest(items: readonly ActivityItem[], most: number): string {
   const byId = new Map(items.map((item) => [item.id, item]))

@@ -7,11 +7,14 @@ import { type Session, useSession } from '../session/session'
 import { useView } from '../session/view-settings'
 import { digest } from './digest'
 
-/** Real milliseconds between two announcements: time to hear one out. */
+/**
+ * The minimum wall-clock time between two announcements, so that a screen reader can finish the
+ * first.
+ */
 const PAUSE_MS = 2500
 const TOLD_MAX = 3
 
-/** Tells a screen reader what happens in the cluster, a few things at a time. */
+/** Announces cluster activity to screen readers, a few items at a time. Renders nothing. */
 export function Narrator() {
   const session = useSession()
   const announces = useView(({ announces }) => announces)

@@ -1,8 +1,8 @@
 import type { Subject } from '../session/ui-state'
 
 /**
- * Outlines things on the stage, whichever arrangement shows them and however often they are drawn
- * anew: by a rule for their `data-subject`, so that the stage need not know of it.
+ * Outlines subjects on the stage with a CSS rule for their `data-subject`. The rule works in every
+ * arrangement and across re-renders, without any support from the stage.
  */
 export function Spotlight({ subjects }: { readonly subjects: readonly Subject[] }) {
   if (subjects.length === 0) return null

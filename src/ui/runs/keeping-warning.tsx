@@ -3,7 +3,10 @@ import { usePersistenceStatus } from '../session/runs/persist-run'
 import { useSession } from '../session/session'
 import { saveRun } from './save-run'
 
-/** A reload would lose the cluster: says so, with the way to keep it. */
+/**
+ * Warns that the browser can't store the run, so a reload would lose it, and offers to save it to a
+ * file.
+ */
 export function KeepingWarning() {
   const failure = usePersistenceStatus((state) => state.failure)
   const session = useSession()

@@ -4,7 +4,7 @@ import { hashOf, isRunLink, textOfHash } from './link'
 
 const text = JSON.stringify({ kubarium: 'run', note: 'Find out why “web” is not reachable 🙂' })
 
-it('carries a text in an address', async () => {
+it('round-trips a string through a URL fragment', async () => {
   const hash = await hashOf(text)
   expect(hash).toMatch(/^#run=1\.[\w-]+$/)
   expect(isRunLink(hash)).toBe(true)
@@ -14,16 +14,16 @@ it('carries a text in an address', async () => {
 const bomb = deflateRawSync(Buffer.alloc(64 * 1024 * 1024)).toString('base64url')
 
 it.each([
-  ['cut off', async () => (await hashOf(text)).slice(0, -20)],
+  ['that is truncated', async () => (await hashOf(text)).slice(0, -20)],
   ['of a later version', async () => (await hashOf(text)).replace('=1.', '=2.')],
-  ['with foreign signs', async () => `${await hashOf(text)}%20`],
-  ['with what a newsletter adds', async () => `${await hashOf(text)}&utm_source=mail`],
-  ['with the bracket behind it', async () => `${await hashOf(text)})`],
-  ['cut off with dots', async () => `${(await hashOf(text)).slice(0, 60)}...`],
-  ['in small letters', async () => (await hashOf(text)).toLowerCase()],
-  ['empty', async () => '#run=1.'],
-  ['that unfolds to 64 MB', async () => `#run=1.${bomb.slice(0, 29_000)}`],
-  ['too long', async () => `#run=1.${bomb}`],
-])('refuses a link %s', async (_, hash) => {
+  ['with invalid characters', async () => `${await hashOf(text)}%20`],
+  ['with an appended tracking parameter', async () => `${await hashOf(text)}&utm_source=mail`],
+  ['with a trailing parenthesis', async () => `${await hashOf(text)})`],
+  ['that is truncated with an ellipsis', async () => `${(await hashOf(text)).slice(0, 60)}...`],
+  ['in lowercase', async () => (await hashOf(text)).toLowerCase()],
+  ['that is empty', async () => '#run=1.'],
+  ['cut from one that decompresses to 64 MB', async () => `#run=1.${bomb.slice(0, 29_000)}`],
+  ['that is too long', async () => `#run=1.${bomb}`],
+])('rejects a link %s', async (_, hash) => {
   expect(await textOfHash(await hash())).toBeUndefined()
 })

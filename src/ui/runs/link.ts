@@ -1,10 +1,15 @@
-/** Longer addresses are cut by messengers and mail programs. */
+// Encodes a run in a URL fragment, for share links.
+
+/** The maximum length of a link, in characters. Chat and mail programs truncate longer URLs. */
 export const LINK_MAX = 30_000
-/** Every later version opens this one. */
+/** The version of the link format. Every later version of Kubarium must be able to open it. */
 const VERSION = '1.'
 const NAME = '#run='
 
-/** A text as the part of an address that is never sent anywhere. */
+/**
+ * Encodes a string as a URL fragment, which browsers never send to a server: DEFLATE, then
+ * base64url.
+ */
 export async function hashOf(text: string): Promise<string> {
   const packed = new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'))
   const bytes = new Uint8Array(await new Response(packed).arrayBuffer())
@@ -18,7 +23,10 @@ export function isRunLink(hash: string): boolean {
   return hash.startsWith(NAME)
 }
 
-/** The text of a link, or undefined when it is damaged, cut off or from a later version. */
+/**
+ * Decodes a fragment written by `encodeRunHash`. Undefined if it is damaged, truncated, too long or
+ * in a later format.
+ */
 export async function textOfHash(hash: string): Promise<string | undefined> {
   const letters = hash.slice(NAME.length + VERSION.length)
   if (!hash.startsWith(NAME + VERSION) || letters.length > LINK_MAX) return undefined

@@ -8,14 +8,20 @@ import { useUi } from '../session/ui-state'
 const useProblems = sessionStore<Pick<RestoreReport, 'problems'>>(() => ({ problems: [] }))
 
 interface Restored {
-  /** Undefined for a run that was replayed exactly. */
+  /** The engine's report on the restore. Undefined for a run that was replayed exactly. */
   readonly report: RestoreReport | undefined
-  /** The outcome that was restored instead of the history. Undefined if the history was played. */
+  /**
+   * The final state that was restored instead of the history. Undefined if the history was
+   * replayed.
+   */
   readonly skippedTo: Outcome | undefined
   readonly unopenedTabs: readonly { readonly name: string }[]
 }
 
-/** Runs of format 1 record only the user's own objects, so skipping their history loses more. */
+/**
+ * Describes what is lost by skipping a run's history. Runs of format 1 record only the user's own
+ * objects, so they lose more.
+ */
 function skippedHistory({ state }: Outcome): RestoreProblem {
   const why = state
     ? 'earlier revisions, events, and changes inside containers and machines were skipped'
@@ -38,7 +44,7 @@ export function showRestoreReport({ report, skippedTo, unopenedTabs }: Restored)
   useUi.getState().notify(text)
 }
 
-/** Names what didn't come back when a run was restored. It stays until the user hides it. */
+/** A banner that lists what could not be restored from a run. It stays until the user hides it. */
 export function RestoreProblems() {
   const problems = useProblems((state) => state.problems)
   if (problems.length === 0) return null
@@ -51,7 +57,7 @@ export function RestoreProblems() {
       className="flex shrink-0 items-start gap-2.5 border-b border-line bg-amber-soft px-3 py-1.5 text-sm text-amber"
     >
       <TriangleAlert size={16} aria-hidden className="mt-1.5 shrink-0" />
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a long list scrolls by keyboard */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a long list must scroll by keyboard */}
       <div tabIndex={0} role="status" className="max-h-32 min-w-0 flex-1 overflow-auto py-1">
         <ProblemList
           title={`${formatCount(lost.length, 'thing')} couldn't be restored. The original run is unchanged.`}

@@ -3,20 +3,23 @@ import { clockText } from '../base/time'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
 
-/** A replay that is over sooner is not spoken of. */
+/** The delay before the progress box appears, so that a short replay doesn't flash it. */
 const SHOWN_AFTER_MS = 300
 
 interface Props {
-  /** Where the run had come to, in virtual time. */
+  /** The virtual time at which the replay ends, in microseconds. */
   readonly until: number
-  /** It is an earlier moment that somebody wants to see. */
+  /**
+   * Whether the replay leads to an earlier moment that the user is visiting, rather than restoring
+   * a run.
+   */
   readonly isVisit: boolean
   onStop(): void
-  /** Restores only the end of the run. Undefined where that isn't offered. */
+  /** Restores only the final state of the run. Undefined if skipping isn't offered. */
   readonly onSkip?: (() => void) | undefined
 }
 
-/** How far the cluster has lived through its past again, and the way to do without. */
+/** Shows the progress of a replay, with buttons to stop it or to skip the history. */
 export function Restoring({ until, isVisit, onStop, onSkip }: Props) {
   const { lab } = useSession()
   const state = useValue(lab)

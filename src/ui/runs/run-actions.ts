@@ -6,7 +6,7 @@ import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { saveRun } from './save-run'
 
-/** What can be done with the whole run. */
+/** The page actions that apply to the whole run: go back, compare, save, share and open. */
 export function runActions(session: Session): readonly PageAction[] {
   const { openDialog, notify } = useUi.getState()
   const isVisit = useVisit.getState().moment !== undefined

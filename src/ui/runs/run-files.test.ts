@@ -10,24 +10,24 @@ const notWhole = 'it is not JSON, or a part of it is missing'
 
 it.each([
   ['an empty file', '', notWhole],
-  ['a picture', Buffer.from('89504e470d0a1a0a0000000d49484452', 'hex'), notWhole],
+  ['a PNG image', Buffer.from('89504e470d0a1a0a0000000d49484452', 'hex'), notWhole],
   ['a manifest', 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\n', notWhole],
-  ['what kubectl printed', '{"apiVersion":"v1","kind":"List","items":[]}', 'it holds no run'],
+  ['the output of kubectl', '{"apiVersion":"v1","kind":"List","items":[]}', 'it holds no run'],
   ['a web page', '<!doctype html><title>Sign in</title>', notWhole],
-  ['a packed run', gzipSync(saved), notWhole],
-  ['a download that broke off', saved.slice(0, 200), notWhole],
+  ['a gzipped run', gzipSync(saved), notWhole],
+  ['a truncated download', saved.slice(0, 200), notWhole],
   ['a run that was pasted twice', saved + saved, notWhole],
   ['a run that Notepad saved as Unicode', Buffer.from(`\ufeff${saved}`, 'utf16le'), notWhole],
-  ['a run with a comma too many', saved.replace('{', '{,'), notWhole],
-  ['a film', Buffer.alloc(65 * 1024 * 1024), notWhole],
-])('refuses %s with a sentence', async (_, content, reason) => {
+  ['a run with an extra comma', saved.replace('{', '{,'), notWhole],
+  ['a large binary file', Buffer.alloc(65 * 1024 * 1024), notWhole],
+])('rejects %s with a readable message', async (_, content, reason) => {
   const file = new File([content], 'lesson.json')
   const answer = await readRunFile(file)
   expect(answer).toMatch(/^lesson\.json .+\.$/)
   expect(answer).toContain(reason)
 })
 
-it('opens a run that an editor saved with a mark before it', async () => {
+it('opens a run that starts with a byte order mark', async () => {
   const objects = [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'team-a' } }]
   const text = `\ufeff${serializeRun({ ...run, engine: 'of another version', objects })}`
   expect(await readRunFile(new File([text], 'lesson.json'))).toMatchObject({ outcome: { objects } })

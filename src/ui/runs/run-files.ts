@@ -1,3 +1,4 @@
+// Saves runs to files, and opens them.
 import type { Run } from '../../lab/run'
 import { parseRun, type RunFile, serializeRun } from '../../lab/run-file'
 import { clockText } from '../base/time'
@@ -12,15 +13,20 @@ import { useTask } from '../session/runs/task'
 import type { Session } from '../session/session'
 import { presentPage, sharedPage } from './shared-page'
 
-/** The longest string that browsers can hold, so the page can't write a larger file. */
+/**
+ * The largest run file that is opened. Browsers can't hold a longer string, so the page can't have
+ * written a larger file.
+ */
 const RUN_BYTES_MAX = 512 * 1024 * 1024
 
-/** A run with the task, the editor's tabs and the view. */
+/**
+ * Builds the contents of a run file: the run, plus the task note, the editor's tabs and the view.
+ */
 export function runFileOf(run: Run, note = useTask.getState().note): RunFile {
   return { ...run, engine: ENGINE_VERSION, page: presentPage(note) }
 }
 
-/** Hands the whole run over as a file. */
+/** Downloads the session's run as a file. */
 export async function saveRun({ engine: { lab } }: Session): Promise<void> {
   download(runFileOf(await lab.run()))
 }
@@ -33,18 +39,23 @@ export function download(run: RunFile): void {
   URL.revokeObjectURL(link.href)
 }
 
-/** Where a file leads, or why it leads nowhere. */
+/** Reads a run file. Returns the `RunStart` that opens it, or an error message for the user. */
 export async function readRunFile(file: File): Promise<RunStart | string> {
   if (file.size > RUN_BYTES_MAX) return `${file.name} is too large to be a saved run.`
   return readRun(file.name, await file.text())
 }
 
+/**
+ * Parses the text of a run file. Returns the `RunStart` that opens it, or an error message for the
+ * user.
+ */
 export async function readRun(name: string, text: string): Promise<RunStart | string> {
   const parsed = parseRun(text, ENGINE_VERSION)
   if (!parsed.ok) return `${name} isn't a run that can be opened: ${parsed.error}.`
   return beginningFrom(parsed.run)
 }
 
+/** Builds the `RunStart` for a run file, under a newly claimed run ID. */
 export async function beginningFrom(file: RunFile): Promise<RunStart> {
   const { spec, inputs, time, objects, state } = file
   const past = { inputs, time }

@@ -6,17 +6,19 @@ import type { ListedRun } from '../session/runs/storage'
 
 interface Props {
   readonly run: ListedRun
-  /** Why it can't be opened or deleted now. */
+  /** The reason that the run can't be opened or deleted at the moment. Undefined if it can be. */
   readonly note?: string | undefined
   onName(name: string): void
   readonly onOpen?: (() => void) | undefined
   readonly onDelete?: (() => void) | undefined
 }
 
-/** A kept run, its name and what can be done with it. */
+/** One stored run in the Runs dialog, with buttons to name, open and delete it. */
 export function RunRow({ run, note, onName, onOpen, onDelete }: Props) {
   const { spec, time, savedAtMs, name } = run
-  /** Once it was named the focus goes back to where it came from. */
+  /**
+   * The state of the name form. In `done`, the focus returns to the button that opened the form.
+   */
   const [naming, setNaming] = useState<'not yet' | 'now' | 'done'>('not yet')
   const when = new Date(savedAtMs).toLocaleString([], { dateStyle: 'medium', timeStyle: 'short' })
   const size = `${formatCount(spec.masters, 'master')}, ${formatCount(spec.workers, 'worker')}`
@@ -40,7 +42,7 @@ export function RunRow({ run, note, onName, onOpen, onDelete }: Props) {
             type="button"
             className="btn"
             aria-label={`${verbFor(name)} the run ${title}`}
-            // biome-ignore lint/a11y/noAutofocus: it had the focus before
+            // biome-ignore lint/a11y/noAutofocus: restores the focus after the name form closes
             autoFocus={naming === 'done'}
             onClick={() => setNaming('now')}
           >
@@ -78,7 +80,7 @@ function verbFor(name: string | undefined): string {
 
 interface NameFormProps {
   readonly name: string | undefined
-  /** Undefined where it stays as it was. */
+  /** Receives the new name, or undefined if the user canceled. */
   onDone(name: string | undefined): void
 }
 
@@ -93,7 +95,7 @@ function NameForm({ name, onDone }: NameFormProps) {
       }}
       onKeyDown={(event) => {
         if (event.key !== 'Escape') return
-        // The dialog stays open.
+        // Keeps Escape from closing the dialog too.
         event.stopPropagation()
         onDone(undefined)
       }}
@@ -103,7 +105,7 @@ function NameForm({ name, onDone }: NameFormProps) {
         aria-label="Name of the run"
         placeholder="Example: Lesson 3, before the rollout"
         maxLength={80}
-        // biome-ignore lint/a11y/noAutofocus: it was asked for just now
+        // biome-ignore lint/a11y/noAutofocus: the user has just opened this form
         autoFocus
         value={text}
         onChange={(event) => setText(event.target.value)}

@@ -10,20 +10,23 @@ import { RunRow } from './run-row'
 import { useKeptRuns } from './use-kept-runs'
 
 interface Props {
-  /** The name of the run that this tab plays. */
+  /** The ID of the run that is open in this tab. */
   readonly current: string | undefined
   onBegin(next: RunStart): void
 }
 
 const UNREADABLE = "This browser can't read the run. Reload the page, then try again."
 
-/** The runs that this browser keeps, and the ways to and from a file. */
+/**
+ * The Runs dialog: lists the runs stored in this browser, saves the current run to a file, and
+ * opens run files.
+ */
 export function RunsDialog({ current, onBegin }: Props) {
   const session = useSession()
   const picker = useRef<HTMLInputElement>(null)
   const { runs, played, look } = useKeptRuns()
   const [fault, setFault] = useState<string>()
-  /** Undefined until the browser was asked. */
+  /** Whether the browser granted persistent storage. Undefined until the page has requested it. */
   const [isPersistent, setPersistent] = useState<boolean>()
   const close = () => useUi.getState().openDialog(undefined)
   const begin = (next: RunStart | string | undefined) => {
@@ -34,7 +37,8 @@ export function RunsDialog({ current, onBegin }: Props) {
   const own = runs.find(({ id }) => id === current)
   const others = runs.filter((run) => run !== own)
   const rename = (run: ListedRun) => (name: string) => {
-    // Without this, a browser may evict what the page stores. Plain HTTP has no `storage`.
+    // Without `persist`, the browser may evict the page's data. Over plain HTTP,
+    // `navigator.storage` is undefined.
     if (name !== '') navigator.storage?.persist?.().then(setPersistent, () => {})
     return setRunName(run.id, name).then(look)
   }

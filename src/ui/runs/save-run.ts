@@ -1,13 +1,13 @@
 import type { Run } from '../../lab/run'
 import type { Session } from '../session/session'
 
-/** Hands the whole run over as a file; what writes it is loaded then. */
+/** Downloads the session's run as a file. The code that writes run files is loaded lazily. */
 export async function saveRun(session: Session): Promise<void> {
   const files = await import('./run-files')
   await files.saveRun(session)
 }
 
-/** The same of a run whose simulation failed. */
+/** Downloads a run whose simulation has failed as a file. */
 export async function saveFailedRun(run: Run): Promise<void> {
   const files = await import('./run-files')
   files.download(files.runFileOf(run))

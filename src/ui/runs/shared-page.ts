@@ -4,10 +4,11 @@ import { editorTexts } from '../commands/editor-registry'
 import { type Arrangement, arrangements, useArrangement } from '../session/arrangement-state'
 import { type Subject, useUi } from '../session/ui-state'
 
-/** What a shared run brings of the page that it comes from. */
+/** The page state that is stored with a run in links and run files. */
 export interface SharedPage {
-  /** A sentence for whoever opens it. */
+  /** A task or note for the user who opens the run. */
   readonly note: string
+  /** The user's editor tabs. */
   readonly texts: readonly { readonly name: string; readonly text: string }[]
   readonly arrangement: Arrangement
   readonly selection?: Subject | undefined
@@ -22,7 +23,10 @@ export function presentPage(note: string): SharedPage {
   }
 }
 
-/** What strangers wrote is taken only where it has the right form. */
+/**
+ * Extracts the page state from a run file. The file is untrusted, so malformed fields get their
+ * defaults.
+ */
 export function sharedPage({ page }: RunFile): SharedPage {
   const { note, texts, arrangement, selection } = isPlainObject(page) ? page : {}
   return {

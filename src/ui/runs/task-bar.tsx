@@ -2,7 +2,7 @@ import { Target, X } from 'lucide-react'
 import { IconButton } from '../base/icon-button'
 import { useTask } from '../session/runs/task'
 
-/** The task or note of the link that this cluster came from, until it is put away. */
+/** Shows the task or note of the link or file that the run came from, until the user hides it. */
 export function TaskBar() {
   const note = useTask((state) => state.note)
   if (note === '') return null

@@ -4,16 +4,16 @@ import { lockedRunIds } from '../session/runs/tab-run'
 
 interface KeptRuns {
   readonly runs: readonly ListedRun[]
-  /** The names of those that a tab plays now. */
+  /** The IDs of the runs that are open in any tab. */
   readonly played: ReadonlySet<string>
 }
 
 const none: KeptRuns = { runs: [], played: new Set() }
 
-/** Other tabs come and go without a word. */
+/** The polling interval. There is no event when another tab opens or closes a run. */
 const EVERY_MS = 1000
 
-/** What this browser keeps. */
+/** Polls the runs stored in this browser. `refresh` reads them again at once. */
 export function useKeptRuns(): KeptRuns & { look(): void } {
   const [kept, setKept] = useState(none)
   const look = useCallback(() => {

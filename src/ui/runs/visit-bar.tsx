@@ -3,7 +3,10 @@ import { clockText } from '../base/time'
 import { useVisit } from '../session/runs/visit'
 import { useUi } from '../session/ui-state'
 
-/** While an earlier moment is looked at: that it is one, what has changed since, and the ways on. */
+/**
+ * The banner shown while the user visits an earlier moment. It offers to compare with the present,
+ * return to it, or continue from that moment.
+ */
 export function VisitBar() {
   const { moment, returnToPresent, continueFromHere } = useVisit()
   if (moment === undefined) return null

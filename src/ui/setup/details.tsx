@@ -21,14 +21,14 @@ import { latencyMaxMicros } from './explain'
 import { Toggle } from './toggle'
 
 const SEED_MAX = 4_294_967_295
-/** A node has 254 addresses for its pods. */
+/** The upper limit of pods per node, because a node's pod CIDR has 254 addresses. */
 const PODS_MAX = 250
 
 interface Props {
   readonly form: Form
 }
 
-/** Everything that can be chosen of a cluster beside its size. */
+/** The detailed settings of a new cluster: everything except the number of masters and workers. */
 export function Details({ form }: Props) {
   return (
     <div className="grid items-start gap-x-6 gap-y-5 min-[700px]:grid-cols-3">
@@ -108,7 +108,10 @@ const runners: readonly { value: Runner; label: string }[] = [
   { value: 'aks', label: 'AKS' },
 ]
 
-/** Who runs the masters has regions of its own. */
+/**
+ * Returns the spec changes for a new manager of the masters. Each provider has its own regions, so
+ * the region and zones may change too.
+ */
 function runBy(runner: Runner, draft: ClusterSpec): Partial<ClusterSpec> {
   const managed = runner === 'you' ? 'plain' : runner
   const hosted = runner !== 'you'

@@ -10,16 +10,18 @@ import {
 import { zonesOf } from './explain'
 import { useSetup } from './setup-state'
 
-/** What is typed, and may be wrong. */
+/** The raw contents of the form's list fields, which may be invalid. */
 interface Typed {
   readonly zones: string
   readonly groups: string
 }
 
+/** The state of the New cluster form, and the functions that change it. */
 export interface Form {
   readonly draft: ClusterSpec
   readonly typed: Typed
   readonly faults: { readonly [field in keyof Typed]: string | undefined }
+  /** The ID of the preset that the draft equals. Undefined if it equals none. */
   readonly preset?: string
   readonly faulty: boolean
   change(changes: Partial<ClusterSpec>): void
@@ -39,7 +41,10 @@ const typedOf = ({ zones, nodeGroups }: ClusterSpec): Typed => ({
   groups: nodeGroups.map(formatNodeGroup).join(' '),
 })
 
-/** The next cluster as it is being chosen, from the present one on. */
+/**
+ * Holds the draft spec of a new cluster. It starts from the requested preset, or else from the
+ * current spec.
+ */
 export function useDraft(present: ClusterSpec): Form {
   const [start] = useState(() => presetSpec(useSetup.getState().preset, present.seed) ?? present)
   const [spec, setSpec] = useState(start)

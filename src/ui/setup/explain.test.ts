@@ -4,25 +4,28 @@ import { scenario } from '../../testing/scenario/scenario'
 import { explainLatency, explainMasters, explainQuorum, latencyMaxMicros } from './explain'
 
 describe('the latency of a new cluster', () => {
-  it('lets etcd have a leader even at its highest', () => {
+  it('lets etcd elect a leader even at its maximum', () => {
     scenario({ seed: 1, latencyMicros: latencyMaxMicros }).boot()
   })
 
-  it.each([1, 3])('is explained by what a write takes with %d masters', (masters) => {
-    const latencyMicros = 50_000
-    const c = scenario({ seed: 1, masters, latencyMicros })
-    c.boot()
-    const writes = ['a', 'b', 'c', 'd'].map((name) => {
-      const before = c.now
-      const body = { apiVersion: 'v1', kind: 'Namespace', metadata: { name } }
-      c.sendRaw({ method: 'POST', path: '/api/v1/namespaces', body })
-      return c.now - before
-    })
-    const seconds = writes.reduce((sum, took) => sum + took, 0) / writes.length / 1_000_000
-    expect(explainLatency(masters, latencyMicros)).toContain(`about ${seconds.toFixed(1)} s`)
-  })
+  it.each([1, 3])(
+    'is explained with the measured duration of a write, with %d masters',
+    (masters) => {
+      const latencyMicros = 50_000
+      const c = scenario({ seed: 1, masters, latencyMicros })
+      c.boot()
+      const writes = ['a', 'b', 'c', 'd'].map((name) => {
+        const before = c.now
+        const body = { apiVersion: 'v1', kind: 'Namespace', metadata: { name } }
+        c.sendRaw({ method: 'POST', path: '/api/v1/namespaces', body })
+        return c.now - before
+      })
+      const seconds = writes.reduce((sum, took) => sum + took, 0) / writes.length / 1_000_000
+      expect(explainLatency(masters, latencyMicros)).toContain(`about ${seconds.toFixed(1)} s`)
+    },
+  )
 
-  it('is not spoken of while nobody would notice', () => {
+  it('is not mentioned when it is too low to notice', () => {
     expect(explainLatency(3, 500)).toBe('')
   })
 })
@@ -33,7 +36,7 @@ describe('the number of masters', () => {
     [3, /needs two of them.*loss of one\./],
     [4, /needs three.*loss of one, the same as with three masters/],
     [7, /needs four.*loss of three\./],
-  ])('explains %d masters', (masters, says) => {
+  ])('is explained for %d masters', (masters, says) => {
     expect(explainMasters(masters)).toMatch(says)
   })
 })

@@ -1,3 +1,4 @@
+// The sentences in the New cluster dialog that explain the consequences of the chosen spec.
 import { type ClusterSpec, managedOf } from '../../lab/spec'
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven']
@@ -6,7 +7,7 @@ function capital(text: string): string {
   return `${text.charAt(0).toUpperCase()}${text.slice(1)}`
 }
 
-/** What a number of masters means, in a line. */
+/** Explains the quorum and fault tolerance of this many masters. */
 export function explainMasters(masters: number): string {
   const quorum = Math.floor(masters / 2) + 1
   const survives = masters - quorum
@@ -21,8 +22,8 @@ export function explainMasters(masters: number): string {
 }
 
 /**
- * Wall time until a cluster of this many workers is Ready, on a computer of two cores: measured, and
- * from 1,000 workers on estimated by the processor time that it takes.
+ * The wall-clock seconds until a cluster with this many workers is Ready, on a two-core computer.
+ * Measured; from 1,000 workers on, estimated from CPU time.
  */
 const BOOT_SECONDS: readonly (readonly [workers: number, seconds: number])[] = [
   [0, 0.5],
@@ -33,12 +34,12 @@ const BOOT_SECONDS: readonly (readonly [workers: number, seconds: number])[] = [
   [5000, 100],
 ]
 
-/** What the engine keeps of a worker without pods of its own. */
+/** The engine's memory use per worker, without user pods. */
 const WORKER_KILOBYTES = 340
-/** From here on the memory is worth a word. */
+/** The number of workers from which the explanation mentions memory use. */
 const MANY = 500
 
-/** What a number of workers means, in a line. */
+/** Explains the consequences of this many workers. Empty for an ordinary size. */
 function explainWorkers(workers: number): string {
   if (workers === 0) return 'No workers. Your pods stay Pending because the masters are tainted.'
   if (workers < 20)
@@ -58,7 +59,10 @@ function bootSeconds(workers: number): number {
   return low[1] + part * (high[1] - low[1])
 }
 
-/** What the zones mean for the masters, in a line; nothing when there is but one. */
+/**
+ * Explains whether the masters keep their quorum when a zone fails. Empty with a single zone or
+ * fewer than three masters.
+ */
 function explainZones(masters: number, zones: readonly string[]): string {
   if (zones.length < 2 || masters < 3) return ''
   const quorum = Math.floor(masters / 2) + 1
@@ -69,18 +73,19 @@ function explainZones(masters: number, zones: readonly string[]): string {
 }
 
 /**
- * One-way delay between machines, in microseconds. From about 240 ms on an answer comes later than
- * the second that etcd waits for its leader, and no cluster ever begins.
+ * The highest one-way latency between machines that the user can choose. From about 240 ms on,
+ * responses arrive after etcd's one-second election timeout, and the cluster never starts.
  */
 export const latencyMaxMicros = 200_000
 const NOTICED_MICROS = 5000
 /**
- * How often one waits for a message until a write is answered: through the balancer and back, and
- * with several masters to the leader of etcd, to a follower and back.
+ * The number of one-way network delays in a write, with one master and with more. A write goes
+ * through the load balancer and back; with several masters also to the etcd leader, to a follower
+ * and back.
  */
 const WRITE_CROSSINGS = { one: 4.4, more: 8 }
 
-/** What the latency means for whoever writes, in a line; nothing when nobody would notice. */
+/** Explains how long a write takes at this latency. Empty if the latency is too low to notice. */
 export function explainLatency(masters: number, latencyMicros: number): string {
   if (latencyMicros < NOTICED_MICROS) return ''
   const crossings = masters === 1 ? WRITE_CROSSINGS.one : WRITE_CROSSINGS.more
@@ -88,7 +93,10 @@ export function explainLatency(masters: number, latencyMicros: number): string {
   return `With ${latencyMicros / 1000} ms between machines, a write takes about ${seconds.toFixed(1)} s.`
 }
 
-/** `a, b` → `['a', 'b']`; one zone `a` when nothing is named. */
+/**
+ * Parses comma-separated zone names: `a, b` → `['a', 'b']`. An empty list gives the single zone
+ * `a`.
+ */
 export function zonesOf(text: string): readonly string[] {
   const names = text
     .split(',')
@@ -97,7 +105,10 @@ export function zonesOf(text: string): readonly string[] {
   return names.length > 0 ? [...new Set(names)] : ['a']
 }
 
-/** Who can be lost: of the masters, or of etcd's own machines. */
+/**
+ * Explains how many masters, or external etcd machines, can fail. For hosted masters, explains that
+ * the provider runs them.
+ */
 export function explainQuorum(spec: ClusterSpec): string {
   const { masters, etcdMachines, hosted } = spec
   if (hosted) {
@@ -117,7 +128,7 @@ const explainProvider = {
   cloud: 'The provider supplies machines and load balancers.',
 }
 
-/** What else the choice means, as far as it is worth a sentence. */
+/** Explains the rest of the spec: workers, zones, latency, provider and add-ons. */
 export function explainCluster(spec: ClusterSpec): string {
   const { masters, workers, ownWorkers, zones, latencyMicros, edgeLatencyMicros } = spec
   const own = Math.min(ownWorkers, workers)

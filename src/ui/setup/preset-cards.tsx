@@ -7,7 +7,7 @@ interface Props {
   onChoose(id: string): void
 }
 
-/** Clusters to begin with, each with a sentence on what it shows. */
+/** The cluster presets as a radio group, each with a sentence about what it demonstrates. */
 export function PresetCards({ chosen, onChoose }: Props) {
   return (
     <RadioGroup

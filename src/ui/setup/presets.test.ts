@@ -6,7 +6,7 @@ import { presets, specOf } from '../../lab/presets'
 import { millis, minutes, seconds } from '../../sim/time'
 import { type Scenario, scenario } from '../../testing/scenario/scenario'
 
-/** A cluster made by a preset, with its machines Ready. */
+/** Boots a cluster from a preset and waits until its machines are Ready. */
 function started(id: string): Scenario {
   const preset = presets.find((one) => one.id === id)
   if (!preset) throw new Error(`no preset ${id}`)
@@ -28,21 +28,21 @@ it.each([
   ['default', 1],
   ['four', 1],
   ['five', 2],
-])('%s: so many masters can fail: %i', (id, spare) => {
+])('%s: tolerates the loss of %i masters', (id, spare) => {
   const c = started(id)
   const masters = c.spec.masters
   for (let n = 0; n < spare; n++) c.machine(`master-${masters - n}`).powerOff('abrupt')
-  c.until('writes go on', () => canWrite(c, 'within'), minutes(2))
+  c.until('writes succeed', () => canWrite(c, 'within'), minutes(2))
   c.machine(`master-${masters - spare}`).powerOff('abrupt')
   c.advance(seconds(20))
   expect(canWrite(c, 'beyond')).toBe(false)
 })
 
-/** What is special about the other clusters. */
+/** A check for the distinguishing feature of each remaining preset, by preset ID. */
 const special: { readonly [id: string]: (c: Scenario) => void } = {
   'external-etcd'(c) {
     for (const name of ['master-1', 'master-2']) c.machine(name).powerOff('abrupt')
-    c.until('writes go on', () => canWrite(c, 'within'), minutes(2))
+    c.until('writes succeed', () => canWrite(c, 'within'), minutes(2))
     expect(c.state.etcd.filter(({ role }) => role !== 'down').length).toBe(3)
   },
   cloud(c) {
@@ -84,7 +84,10 @@ const special: { readonly [id: string]: (c: Scenario) => void } = {
     expect(c.list(INGRESSCLASSES)).toEqual([])
   },
   metallb(c) {
-    c.until('it is there', () => !!c.get(DEPLOYMENTS, 'metallb-system/controller'))
+    c.until(
+      'the MetalLB controller exists',
+      () => !!c.get(DEPLOYMENTS, 'metallb-system/controller'),
+    )
   },
   slow(c) {
     const before = c.now
@@ -111,7 +114,7 @@ const special: { readonly [id: string]: (c: Scenario) => void } = {
 
 const nodeNames = (c: Scenario) => c.list<Node>(NODES).map(({ metadata }) => metadata.name)
 
-it.each(Object.keys(special))('%s is what its sentence says', (id) => {
+it.each(Object.keys(special))('%s matches its description', (id) => {
   special[id]?.(started(id))
 })
 
@@ -124,7 +127,7 @@ kind: Pod
 metadata: { name: till, namespace: default }
 spec: { nodeName: worker-2, containers: [{ name: c, image: "nginx:1.27" }] }
 `)
-  c.until('it runs', () => c.get<Pod>(PODS, 'default/till')?.status.phase === 'Running')
+  c.until('the pod runs', () => c.get<Pod>(PODS, 'default/till')?.status.phase === 'Running')
   c.perform({ type: 'isolate', machine: 'worker-2' })
   c.advance(minutes(2))
   const runtime = c.cluster.machine('worker-2')?.process('containerd')
@@ -135,7 +138,7 @@ spec: { nodeName: worker-2, containers: [{ name: c, image: "nginx:1.27" }] }
   expect(ready?.status).toBe('Unknown')
   c.perform({ type: 'reconnect', machine: 'worker-2' })
   c.until(
-    'it is heard of again',
+    'the node is Ready again',
     () => c.cluster.ready() && c.get<Pod>(PODS, 'default/till')?.status.phase === 'Running',
   )
   expect(c.get<Pod>(PODS, 'default/till')?.status.containerStatuses?.[0]?.restartCount).toBe(0)

@@ -11,7 +11,7 @@ import { type Form, useDraft } from './draft'
 import { explainCluster, explainQuorum } from './explain'
 import { PresetCards } from './preset-cards'
 
-/** Chooses what the next cluster is made of; the present one ends when it starts. */
+/** The New cluster dialog. Starting the new cluster ends the current one. */
 export function SetUpDialog({ onNewCluster }: { onNewCluster(spec: ClusterSpec): void }) {
   const session = useSession()
   const openDialog = useUi((state) => state.openDialog)
@@ -57,14 +57,14 @@ export function SetUpDialog({ onNewCluster }: { onNewCluster(spec: ClusterSpec):
   )
 }
 
-/** What ends with the present cluster, in a line. */
+/** Returns the sentence that warns what is lost with the current cluster. */
 function lossOf({ cluster }: Session): string {
   const pods = cluster.pods.all().filter((pod) => !isSystemNamespace(pod.metadata.namespace))
   const yours = pods.length === 0 ? '' : ` and deletes your ${formatCount(pods.length, 'pod')}`
   return `This replaces your current cluster${yours}. Your manifests are kept.`
 }
 
-/** How many machines, and what the whole choice means. */
+/** The inputs for the number of masters and workers, and the explanation of the whole spec. */
 function Sizes({ form: { draft, change } }: { readonly form: Form }) {
   return (
     <div className="grid items-center gap-x-4 gap-y-3 min-[700px]:grid-cols-[140px_140px_1fr]">

@@ -2,7 +2,7 @@ import { presets } from '../../lab/presets'
 import { inGroup, type PageAction } from '../commands/action'
 import { openPreset } from './setup-state'
 
-/** Clusters that can be started in place of this one. */
+/** The page actions that open the New cluster dialog: one plain, and one for each preset. */
 export function setupActions(): readonly PageAction[] {
   return inGroup('Cluster', [
     {

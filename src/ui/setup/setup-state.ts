@@ -2,13 +2,16 @@ import { pageStore } from '../base/stores'
 import { useUi } from '../session/ui-state'
 
 interface SetupState {
-  /** The preset that the set-up begins with; absent: the present cluster. */
+  /**
+   * The ID of the preset that the New cluster dialog starts with. Undefined to start from the
+   * current spec.
+   */
   readonly preset?: string
 }
 
 export const useSetup = pageStore<SetupState>(() => ({}))
 
-/** Opens the set-up, filled with a preset or with what the present cluster is. */
+/** Opens the New cluster dialog, filled in from a preset or, without one, from the current spec. */
 export function openPreset(preset: string | undefined): void {
   useSetup.setState({ preset })
   useUi.getState().openDialog('set-up')

@@ -10,7 +10,7 @@ import type { Change } from './changes'
 const ICONS = { added: CirclePlus, changed: CircleDot, gone: CircleMinus }
 const TONES = { added: 'text-green', changed: 'text-amber', gone: 'text-red' }
 
-/** One object in words, and as YAML when somebody wants it. */
+/** One changed object: a one-line summary, and a YAML diff that the user can expand. */
 export function ChangeRow({ change }: { readonly change: Change }) {
   const { title, verb, words } = change
   const [isOpen, setOpen] = useState(false)
@@ -53,7 +53,10 @@ function YamlChange({ change: { title, before, after } }: { readonly change: Cha
   return <DiffView lines={lines} label={`Changes to ${title}`} />
 }
 
-/** A Pod or Node changes by its status alone. */
+/**
+ * Returns the fields to diff. Includes `status`, because a Pod or Node may differ only in its
+ * status.
+ */
 function fieldsOf(object: KubeObject): object {
   const { status } = object as { status?: unknown }
   const written = withoutServerFields(object)

@@ -49,7 +49,7 @@ const told = (before: Partial<Moment>, after: Partial<Moment>) => {
   )
 }
 
-it('tells what people changed by the names of the fields', () => {
+it("describes changes to the user's objects by field name", () => {
   const before = { own: [web(3, 'nginx:1.27'), settings] }
   expect(told(before, { own: [web(6, 'nginx:1.28')] })[0]).toEqual([
     'Deployment web changed: replicas 3 → 6, image nginx:1.27 → nginx:1.28',
@@ -58,7 +58,7 @@ it('tells what people changed by the names of the fields', () => {
   expect(told(before, before)).toEqual([[], []])
 })
 
-it('tells how pods and nodes stand, without those of the system', () => {
+it('describes status changes of pods and nodes, leaving out system pods', () => {
   const before = { nodes: [node('True')], pods: [pod('db-0', '1'), pod('x', '2', 'kube-system')] }
   const after = { nodes: [node('False')], pods: [pod('db-0', '3'), pod('web', '4')] }
   expect(told(before, after)[1]).toEqual([
@@ -68,7 +68,7 @@ it('tells how pods and nodes stand, without those of the system', () => {
   ])
 })
 
-it('tells of a pod that people made only once', () => {
+it('lists a pod that the user created only once', () => {
   const lone = pod('lone', '1')
   expect(told({}, { own: [lone], pods: [lone] })).toEqual([['Pod lone added: '], []])
 })

@@ -7,34 +7,34 @@ import { isSystemNamespace } from '../../kinds/system-namespaces'
 import { type FieldChange, fieldChanges, pathText } from '../../marks/diff/field-changes'
 import { withoutServerFields } from '../../marks/diff/normalize'
 
-/** What counts of a cluster at one moment. */
+/** The parts of a cluster's state at one moment that are compared. */
 export interface Moment {
-  /** Virtual microseconds. */
+  /** The virtual time, in microseconds. */
   readonly time: number
-  /** What people made, as manifests. */
+  /** The objects that the user created, as manifests. */
   readonly own: readonly KubeObject[]
   readonly pods: readonly KubeObject[]
   readonly nodes: readonly KubeObject[]
 }
 
 export interface Change {
-  /** `Deployment web`. */
+  /** The object's kind and name, such as `Deployment web`. */
   readonly title: string
   readonly verb: 'added' | 'changed' | 'gone'
-  /** `replicas 3 → 6`. */
+  /** Short descriptions of what changed, such as `replicas 3 → 6`. */
   readonly words: readonly string[]
   readonly before?: KubeObject | undefined
   readonly after?: KubeObject | undefined
 }
 
 export interface Changes {
-  /** To what people made. */
+  /** Changes to the objects that the user created. */
   readonly own: readonly Change[]
-  /** To pods and nodes. */
+  /** Changes to nodes, and to pods that aren't already listed as the user's objects. */
   readonly others: readonly Change[]
 }
 
-/** What differs between two moments, without what the system only keeps for itself. */
+/** Returns the differences between two moments. Pods in system namespaces are ignored. */
 export function changesBetween(before: Moment, after: Moment): Changes {
   const own = paired(before.own, after.own, manifestWords)
   const told = new Set(own.map(({ title }) => title))
@@ -63,7 +63,10 @@ export function changesBetween(before: Moment, after: Moment): Changes {
 
 type Words = (before: KubeObject | undefined, after: KubeObject | undefined) => readonly string[]
 
-/** Objects of one name are one object; what has not changed has no words. */
+/**
+ * Pairs objects by API group, kind, namespace and name, and returns a change for each object that
+ * was added or deleted, or that differs. `describe` returns an empty list for an unchanged object.
+ */
 function paired(
   before: readonly KubeObject[],
   after: readonly KubeObject[],
@@ -103,7 +106,10 @@ function manifestWords(before: KubeObject | undefined, after: KubeObject | undef
   return more > 0 ? [...words, `${more} more`] : words
 }
 
-/** By the field's own name where no other that changed has the same. */
+/**
+ * Formats a field change. Uses the field's name alone, or its full path if another changed field
+ * has the same name.
+ */
 function inWords({ path, from, to }: FieldChange, all: readonly FieldChange[]): string {
   const nameOf = (one: FieldChange['path']) => one.findLast((part) => typeof part === 'string')
   const name = nameOf(path)

@@ -7,7 +7,7 @@ import { useUi } from '../../session/ui-state'
 import { ChangeRow } from './change-row'
 import { type Change, type Changes, changesBetween, type Moment } from './changes'
 
-/** What has changed between the earlier moment that is shown and the present. */
+/** The dialog that lists what changed between the earlier moment being visited and the present. */
 export default function CompareDialog() {
   const session = useSession()
   const present = useVisit((state) => state.present)
@@ -18,7 +18,7 @@ export default function CompareDialog() {
       const show = ([before, after]: readonly [Moment, Moment]) => {
         if (isWanted) setCompared({ before, after, ...changesBetween(before, after) })
       }
-      // A cluster that ends meanwhile takes the dialog with it.
+      // Errors are ignored: if a cluster ends in the meantime, the dialog closes with it.
       Promise.all([momentOf(session), momentOf(present)]).then(show, () => undefined)
     }
     return () => {
@@ -68,7 +68,7 @@ function Comparison({ before, after, own, others }: Compared) {
   )
 }
 
-/** More than anybody reads. */
+/** The most rows listed in one section. Further changes are only counted. */
 const ROWS_MAX = 100
 
 interface ListProps {
