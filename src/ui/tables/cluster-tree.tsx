@@ -12,7 +12,9 @@ import type { Branch } from './tree-model'
 
 const ROW_HEIGHT = 32
 
-/** The tree. Arrows open, close and move; Enter opens the menu of what is in focus. */
+/**
+ * The cluster as a tree. Arrow keys expand, collapse and move; Enter opens the focused row's menu.
+ */
 export function ClusterTree({ branches }: { readonly branches: readonly Branch[] }) {
   const expanded = useTree((state) => state.expanded)
   const expand = useTree((state) => state.expand)
@@ -25,7 +27,7 @@ export function ClusterTree({ branches }: { readonly branches: readonly Branch[]
     return all.filter(({ subject }) => sameSubject(subject, selection)).map(({ id }) => id)
   }, [byId, selection])
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: the lines in it are what is acted upon
+    // biome-ignore lint/a11y/noStaticElementInteractions: only delegates for its interactive rows
     <div
       className="flex min-h-0 flex-1 flex-col"
       onContextMenu={(event) => openContextMenu(event, (id) => byId.get(id)?.subject)}
@@ -106,7 +108,10 @@ function renderBranch(branch: Branch) {
   )
 }
 
-/** What nobody sees: React Aria opens by key only what has something in it. */
+/**
+ * Returns a hidden placeholder child for a collapsed branch, because React Aria expands an item by
+ * keyboard only if it has children.
+ */
 function closed(id: string): readonly Branch[] {
   return [{ id: `${id}>closed`, title: 'Closed', size: 0, children: [] }]
 }

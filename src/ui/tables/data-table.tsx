@@ -18,7 +18,9 @@ import { sameSubject, useUi } from '../session/ui-state'
 import { openContextMenu, openMenuAt } from './open-menu'
 import { columns, type Row as RowData, sorted, type TableName } from './rows'
 
-/** Lines that are given to the table at once; more come as one scrolls to the end. */
+/**
+ * The number of rows passed to the table at first, and added each time the user scrolls to the end.
+ */
 const PART_ROWS = 300
 
 const FIRST: { readonly [table in TableName]: SortDescriptor } = {
@@ -43,7 +45,7 @@ interface Props {
   readonly rows: readonly RowData[]
 }
 
-/** A table of one kind of thing. Column heads sort it; Enter opens the menu of a line. */
+/** A table of one kind of item. Column headers sort it; Enter opens a row's menu. */
 export function DataTable({ table, label, rows }: Props) {
   const [sort, setSort] = useState(FIRST[table])
   const [most, setMost] = useState(PART_ROWS)
@@ -60,7 +62,7 @@ export function DataTable({ table, label, rows }: Props) {
     [shown, selection],
   )
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: the lines in it are what is acted upon
+    // biome-ignore lint/a11y/noStaticElementInteractions: only delegates for its interactive rows
     <div
       className="flex min-h-0 flex-1 flex-col"
       onContextMenu={(event) => openContextMenu(event, (id) => byId.get(id)?.subject)}
@@ -127,7 +129,7 @@ function renderRow({ id, subject, cells }: RowData) {
   return (
     <Row id={id} className="tables-row">
       {cells.map(({ text, mark }, index) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: cells follow the columns
+        // biome-ignore lint/suspicious/noArrayIndexKey: cells are in fixed column order
         <Cell key={index} className="tables-cell">
           {mark ? (
             <MarkChip mark={mark} />

@@ -1,3 +1,4 @@
+// The status marks (icon, color and label) of the rows in the tree and the tables.
 import type { MachineState } from '../../lab/state'
 import type { ComponentView } from '../kinds/machine/components'
 import type { MachineView } from '../kinds/machine/state'
@@ -22,7 +23,7 @@ export function podMark({ state, word }: PodView): Mark {
   return { ...podMarks[state], word }
 }
 
-/** What the machine really does. */
+/** The mark for a machine's actual power and network state, whatever the API reports. */
 export function powerMark({ physical, reach }: MachineView): Mark {
   switch (physical) {
     case 'off':
@@ -40,7 +41,7 @@ export function powerMark({ physical, reach }: MachineView): Mark {
   }
 }
 
-/** What its Node says. */
+/** The mark for the Ready condition of a machine's Node. Undefined if the machine has no Node. */
 export function nodeMark({ ready, readyWord }: MachineView): Mark | undefined {
   if (ready === 'missing') return undefined
   const isReady = ready === 'True'
@@ -59,7 +60,7 @@ export function componentMark(view: ComponentView): Mark {
   return { sign: 'check', tone: 'green', word: 'running' }
 }
 
-/** A role in etcd, from what the member itself does. */
+/** The mark for an etcd member's Raft role, as the member itself reports it. */
 export function etcdMark(role: string, term: number): Mark {
   if (role === 'leader') return { sign: 'crown', tone: 'amber', word: `leader, term ${term}` }
   if (role === 'down') return { sign: 'cross', tone: 'red', word: 'down' }

@@ -1,7 +1,7 @@
 import type { MouseEvent } from 'react'
 import { type Subject, useUi } from '../session/ui-state'
 
-/** Opens what can be done with a subject, at a point of the page or below an element. */
+/** Opens a subject's action menu at the given point, or else below the element. */
 export function openMenuAt(
   subject: Subject | undefined,
   element: Element | null,
@@ -13,7 +13,10 @@ export function openMenuAt(
   useUi.getState().openMenu({ subject, x, y, opener: element })
 }
 
-/** For a list whose rows carry `data-key`: the right button, and the menu key on a line in focus. */
+/**
+ * Handles `contextmenu` for a list whose rows have `data-key`: a right click, or the menu key on a
+ * focused row.
+ */
 export function openContextMenu(
   event: MouseEvent,
   subjectOf: (id: string) => Subject | undefined,

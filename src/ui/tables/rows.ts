@@ -1,3 +1,4 @@
+// The columns and rows of the tables of machines, pods, Services, workloads and events.
 import type { KubeObject } from '../../api/object'
 import { keyOf } from '../../api/object'
 import { clockText, microsOf } from '../base/time'
@@ -25,20 +26,23 @@ export type TableName = 'machines' | 'pods' | 'services' | 'workloads' | 'events
 interface Column {
   readonly id: string
   readonly title: string
-  /** Parts of the width that is left; 1 unless told, 0 for one that never needs more than `min`. */
+  /**
+   * The column's share of the remaining width. Defaults to 1; with 0 the column is exactly `min`
+   * wide.
+   */
   readonly grow?: number
-  /** Pixels. */
+  /** The column's minimum width, in pixels. */
   readonly min?: number
 }
 
 export interface Cell {
   readonly text?: string
   readonly mark?: Mark
-  /** What to sort by in place of what is written. */
+  /** The value to sort by, instead of the cell's text. */
   readonly sort?: number
 }
 
-/** One line of a table. `cells` follow the table's columns; the first is its name. */
+/** One table row. `cells` are in the order of the table's columns. */
 export interface Row {
   readonly id: string
   readonly subject?: Subject
@@ -93,15 +97,15 @@ export const columns: { readonly [table in TableName]: readonly Column[] } = {
   ],
 }
 
-/** What is shown of the cluster: the filter, and whether its own objects count. */
+/** The settings that decide which objects the tree and the tables show. */
 export interface Choice {
   readonly filter: FilterValues
   readonly showSystem: boolean
-  /** A provider runs the masters, and they are behind its curtain. */
+  /** Whether the masters are run by a provider and hidden from the user. */
   readonly areMastersHidden: boolean
 }
 
-/** The rows of a table as the API and the lab have them now, in order of key. */
+/** Builds the unsorted rows of a table from the current API objects and lab state. */
 export function rowsOf(session: Session, table: TableName, choice: Choice): readonly Row[] {
   switch (table) {
     case 'machines':
@@ -117,7 +121,7 @@ export function rowsOf(session: Session, table: TableName, choice: Choice): read
   }
 }
 
-/** Whether an object of a namespace counts. */
+/** Whether an object is shown, given its namespace and the setting for system objects. */
 export function isShown({ metadata }: KubeObject, { showSystem }: Choice): boolean {
   return showSystem || !isSystemNamespace(metadata.namespace)
 }
@@ -162,12 +166,16 @@ function machineRows(session: Session, { filter, areMastersHidden }: Choice): re
 }
 
 /**
- * The latest row of each object, and the other input that the row was built from. React Aria
- * renders a row again whenever its identity changes, so an unchanged object must keep its row.
+ * Caches the latest row of each object, with the other input that the row was built from. An entry
+ * lives as long as its object. React Aria re-renders a row whenever its identity changes, so an
+ * unchanged object must keep its row.
  */
 const rowsByObject = new WeakMap<KubeObject, { readonly from: unknown; readonly row: Row }>()
 
-/** The row made before from the same object and the same surroundings, or a new one. */
+/**
+ * Returns the object's cached row if it was built from the same `from` value, or else builds a new
+ * row.
+ */
 function keep(object: KubeObject, from: unknown, make: () => Row): Row {
   const kept = rowsByObject.get(object)
   if (kept && kept.from === from) return kept.row
@@ -295,7 +303,7 @@ function eventRows(session: Session, { filter, showSystem }: Choice): readonly R
   return rows
 }
 
-/** The rows in the order of a column; equal ones keep theirs. */
+/** Returns a copy of the rows, stably sorted by a column. */
 export function sorted(rows: readonly Row[], column: number, descending: boolean): readonly Row[] {
   const sign = descending ? -1 : 1
   const value = (row: Row) => {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { endSession } from '../base/stores'
 import { useTables, useTree } from './tables-state'
 
-it('keeps the chosen table over a reset, and opens nothing of the cluster before', () => {
+it("a reset keeps the selected table and restores the tree's default expansion", () => {
   const { expanded } = useTree.getState()
   useTables.getState().show('pods')
   useTree.getState().expand(['workers', 'machine:worker-1'])

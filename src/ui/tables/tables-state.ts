@@ -9,7 +9,7 @@ interface TablesState {
   show(tab: TablesTab): void
 }
 
-/** Which of the tree and the tables is shown; kept in this browser. */
+/** The selected tab, the tree or one of the tables. Saved in the browser's settings. */
 export const useTables = savedStore<TablesState>(
   ({ tab }) => ({ twinTab: tab }),
   (set) => ({
@@ -19,14 +19,17 @@ export const useTables = savedStore<TablesState>(
 )
 
 interface TreeState {
-  /** Ids of the open branches. */
+  /** The IDs of the expanded branches. */
   readonly expanded: ReadonlySet<string>
   expand(ids: Iterable<string>): void
 }
 
 const OPEN = ['control-plane', 'workers', 'namespaces', 'services', 'namespace:default']
 
-/** What of the tree is open: the branches are named after what a cluster holds. */
+/**
+ * The tree's expansion state. It is reset with the session, because branch IDs name a cluster's
+ * objects.
+ */
 export const useTree = sessionStore<TreeState>((set) => ({
   expanded: new Set(OPEN),
   expand: (ids) => set({ expanded: new Set(ids) }),

@@ -24,7 +24,7 @@ const TABS: readonly { readonly id: TablesTab; readonly title: string }[] = [
   { id: 'events', title: 'Events' },
 ]
 
-/** The cluster as a tree and as tables: all that the stage shows, in words. */
+/** The cluster as a tree and as tables: a text alternative to everything that the stage shows. */
 export default function TablesView() {
   const tab = useTables((state) => state.tab)
   const show = useTables((state) => state.show)
@@ -61,7 +61,7 @@ function TreePanel() {
   const expanded = useTree((state) => state.expanded)
   const choice = useChoice()
   const count = useThrottledVersion(useMemo(() => treeSources(session), [session]))
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `count` tells that the tables changed
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `version` signals changed sources
   const branches = useMemo(
     () => treeOf(session, choice, expanded),
     [session, choice, expanded, count],
@@ -73,7 +73,7 @@ function TablePanel({ table }: { readonly table: TableName }) {
   const session = useSession()
   const choice = useChoice()
   const count = useThrottledVersion(useMemo(() => tableSources(session, table), [session, table]))
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `count` tells that the tables changed
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `version` signals changed sources
   const rows = useMemo(() => rowsOf(session, table, choice), [session, table, choice, count])
   const title = TABS.find(({ id }) => id === table)?.title ?? ''
   return <DataTable table={table} label={title} rows={rows} />

@@ -113,7 +113,7 @@ const lines = (branches: readonly Branch[], depth = 0): string[] =>
 describe('treeOf', () => {
   const session = sessionOf([pod('lone', 0, false), pod('web-1-a', 0)])
 
-  it('builds only what is open', () => {
+  it('builds only expanded branches', () => {
     expect(lines(treeOf(session, choice, new Set()))).toEqual([
       'Control plane',
       'Workers by zone',
@@ -122,7 +122,7 @@ describe('treeOf', () => {
     ])
   })
 
-  it('leads from zones and namespaces to pods and containers', () => {
+  it('nests pods and containers under zones and namespaces', () => {
     const open = ['workers', 'zone:a', 'machine:worker-1', 'namespaces', 'namespace:default']
     const found = lines(
       treeOf(
@@ -149,7 +149,7 @@ describe('treeOf', () => {
     ])
   })
 
-  it('opens long lists in parts', () => {
+  it('splits long lists into pages', () => {
     const all = Array.from({ length: 450 }, (_, index) => pod(`web-1-${index}`, 0))
     const open = ['namespaces', 'namespace:default', 'Deployment default/web']
     const many = sessionOf(all)
@@ -162,7 +162,7 @@ describe('treeOf', () => {
     expect(lines(opened)).toHaveLength(9 + 50)
   })
 
-  it('leaves out what the filter does not ask for', () => {
+  it("leaves out objects that don't match the filter", () => {
     const filter = { ...emptyFilter, text: 'lone' }
     const found = treeOf(
       session,
@@ -173,7 +173,7 @@ describe('treeOf', () => {
   })
 })
 
-it('leaves masters behind the curtain of their provider', () => {
+it('hides masters that the provider runs', () => {
   const session = { ...sessionOf([]), spec: { ...defaultSpec, hosted: true } } as Session
   const behind = { ...choice, areMastersHidden: true }
   const [plane] = treeOf(session, behind, new Set(['control-plane']))
@@ -186,7 +186,7 @@ it('leaves masters behind the curtain of their provider', () => {
 describe('rows', () => {
   const names = (rows: readonly Row[]) => rows.map((row) => row.cells[0]?.text)
 
-  it('keep their identity while their object does', () => {
+  it('keep their identity while their object is unchanged', () => {
     const session = sessionOf([pod('b', 2), pod('a', 10)])
     const [first] = rowsOf(session, 'pods', choice)
     expect(rowsOf(session, 'pods', choice)[0]).toBe(first)

@@ -29,23 +29,26 @@ import {
 import { type Choice, isShown } from './rows'
 import { workloadsOf } from './workloads'
 
-/** One line of the tree. */
+/** One row of the tree, with its children. */
 export interface Branch {
   readonly id: string
   readonly title: string
-  /** Plain words after the title. */
+  /** Secondary text, shown after the title and the marks. */
   readonly detail?: string
   readonly marks?: readonly Mark[]
   readonly subject?: Subject
-  /** How many lines it opens to; none for a leaf. */
+  /** The number of items under this branch, even while it is collapsed; 0 for a leaf. */
   readonly size: number
-  /** Those lines; none while it is closed. */
+  /** The child rows. Empty while the branch is collapsed. */
   readonly children: readonly Branch[]
 }
 
 type Grow = () => readonly Branch[]
 
-/** Builds what is open and counts the rest, so that a closed cluster of any size costs little. */
+/**
+ * Builds the children of expanded branches only, so that a collapsed tree is cheap for a cluster of
+ * any size.
+ */
 class Gardener {
   readonly #expanded: ReadonlySet<string>
 
@@ -58,7 +61,10 @@ class Gardener {
     return { ...line, children: open ? grow() : [] }
   }
 
-  /** Lines of a long list, in parts to open: every line costs the page something, seen or not. */
+  /**
+   * Builds the rows of a list, split into collapsible pages if it is long. Every row has a
+   * rendering cost, even off screen.
+   */
   inParts<T>(id: string, all: readonly T[], grow: (one: T) => Branch): readonly Branch[] {
     if (all.length <= PART) return all.map(grow)
     return Array.from({ length: Math.ceil(all.length / PART) }, (_, index) => {
@@ -72,7 +78,9 @@ class Gardener {
 
 const PART = 200
 
-/** The cluster as a tree: control plane, zones and workers, namespaces, Services. */
+/**
+ * Builds the tree's top-level branches: control plane, workers by zone, namespaces and Services.
+ */
 export function treeOf(
   session: Session,
   choice: Choice,
@@ -108,7 +116,7 @@ function controlPlane(session: Session, { areMastersHidden }: Choice, tree: Gard
   )
 }
 
-/** Members on machines of their own. */
+/** Returns the number of external etcd machines; 0 if etcd runs on the masters. */
 function etcdApart({ lab }: Session): number {
   return lab.get()?.machines.filter(({ role }) => role === 'etcd').length ?? 0
 }
@@ -211,7 +219,10 @@ function shownPods(session: Session, choice: Choice, pods: readonly Pod[]): read
 interface PodParts {
   readonly pod: Pod
   readonly tree: Gardener
-  /** The same pod stands in several places. */
+  /**
+   * The parent's ID, which prefixes the row's ID, because a pod appears in several places in the
+   * tree.
+   */
   readonly under: string
 }
 
@@ -255,7 +266,10 @@ function namespaces(session: Session, choice: Choice, tree: Gardener): Branch {
   })
 }
 
-/** Pods by `kind namespace/name` of the topmost workload above them; bare ones by namespace. */
+/**
+ * Groups the shown pods by their top-level workload, as `kind namespace/name`. Bare and static pods
+ * are grouped by namespace.
+ */
 function groupPods(session: Session, choice: Choice): ReadonlyMap<string, readonly Pod[]> {
   const groups = new Map<string, Pod[]>()
   for (const pod of shownPods(session, choice, session.cluster.pods.all())) {

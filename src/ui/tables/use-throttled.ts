@@ -1,10 +1,13 @@
 import { useEffect, useRef, useState } from 'react'
 import type { Source } from '../session/derive'
 
-/** Real milliseconds: a table that changes more often cannot be read. */
+/** The minimum wall-clock time between updates. A table that changes more often is unreadable. */
 const PERIOD_MS = 250
 
-/** Counts up when one of the sources has changed, a few times a second at most. */
+/**
+ * Returns a version number that increases after any of the sources has changed, at most four times
+ * a second.
+ */
 export function useThrottledVersion(sources: readonly Source[]): number {
   const [count, setCount] = useState(0)
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)

@@ -5,7 +5,7 @@ import { imagesOf } from '../kinds/pod/names'
 import type { Mark } from '../marks/mark'
 import type { Session } from '../session/session'
 
-/** Something that makes pods, by what its status says. */
+/** An object that creates pods, such as a Deployment or a Job, with a mark for its status. */
 export interface Workload {
   readonly object: KubeObject
   readonly kind: string
@@ -13,7 +13,7 @@ export interface Workload {
   readonly images: readonly string[]
 }
 
-/** Every workload that no other one owns. */
+/** Returns the top-level workloads: those without a controller owner. */
 export function workloadsOf({ cluster, lab }: Session): readonly Workload[] {
   const { deployments, replicaSets, statefulSets, daemonSets, jobs, cronJobs } = cluster
   const all: readonly KubeObject[] = [
