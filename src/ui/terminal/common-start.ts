@@ -1,4 +1,4 @@
-/** What all words begin with. */
+/** Returns the longest common prefix of the strings. */
 export function commonStart(words: readonly string[]): string {
   const [first = ''] = words
   let length = first.length

@@ -3,7 +3,10 @@ import { Terminal } from '@xterm/xterm'
 import { expect, it } from 'vitest'
 import { makeHarmless } from './harmless'
 
-/** What a terminal does, and shows, when a log or a file has this in it. */
+/**
+ * Writes a string to a restricted terminal. Returns its side effects and the first line on the
+ * screen.
+ */
 async function printed(text: string) {
   const terminal = new Terminal({ cols: 40, rows: 4, allowProposedApi: true })
   makeHarmless(terminal)
@@ -14,9 +17,10 @@ async function printed(text: string) {
   terminal.onResize(() => deeds.push('resized'))
   await new Promise<void>((resolve) => terminal.write(text, resolve))
   const { mouseTrackingMode, bracketedPasteMode, sendFocusMode } = terminal.modes
-  if (mouseTrackingMode !== 'none' || bracketedPasteMode || sendFocusMode) deeds.push('other keys')
+  if (mouseTrackingMode !== 'none' || bracketedPasteMode || sendFocusMode)
+    deeds.push('input mode changed')
   const first = terminal.buffer.active.getLine(0)
-  // Cells of a link carry its number, which nothing else shows.
+  // A hyperlink is detectable only through xterm's private link ID on its cells.
   const cell = first?.getCell(0) as unknown as { extended?: { urlId: number } } | undefined
   if (cell?.extended?.urlId) deeds.push('link')
   const shown = first?.translateToString(true)
@@ -29,16 +33,16 @@ it.each([
   ['the clipboard', '\x1b]52;c;cm0gLXJmIH4=\x07\x1b]52;c;?\x07'],
   ['links', '\x1b]8;;https://evil.example\x07'],
   ['colors', '\x1b]4;1;?\x07\x1b]10;?\x07\x1b]11;#ff0000\x07'],
-  ['what is typed', '\x1b[c\x1b[>c\x1b[5n\x1b[6n\x1b[?6n\x1b[18t\x1b[?1$p\x1bP$qm\x1b\\\x05'],
+  ['the input', '\x1b[c\x1b[>c\x1b[5n\x1b[6n\x1b[?6n\x1b[18t\x1b[?1$p\x1bP$qm\x1b\\\x05'],
   ['the mouse and pasting', '\x1b[?1003h\x1b[?1006h\x1b[?1004h\x1b[?2004h'],
   ['the size', '\x1b[8;900;900t\x1b[?3h'],
-  ['its time', [...'LMSTIZ'].map((final) => `\x1b[2147483647${final}`).join('')],
-  ['its memory', 'x\x1b[2147483647b\b'],
-])('a text cannot change %s', async (_, text) => {
+  ['CPU time', [...'LMSTIZ'].map((final) => `\x1b[2147483647${final}`).join('')],
+  ['memory use', 'x\x1b[2147483647b\b'],
+])('output cannot affect %s', async (_, text) => {
   expect(await printed(`${text}ok`)).toEqual({ deeds: [], shown: 'ok' })
 })
 
-it('still moves, scrolls and colors', async () => {
+it('output can still move the cursor, scroll and set text colors', async () => {
   expect(await printed('one\r\n\x1b[1S\x1b[1;1H\x1b[32mtwo\x1b[2b')).toEqual({
     deeds: [],
     shown: 'twooo',

@@ -1,6 +1,9 @@
 import type { IFunctionIdentifier, Terminal } from '@xterm/xterm'
 
-/** Commands that would make the terminal type an answer: whoever prints them must not type. */
+/**
+ * The CSI queries (device attributes, status, window, mode and version reports) that a terminal
+ * replies to as if the user had typed. They are ignored, so that output can't inject input.
+ */
 const questions: readonly IFunctionIdentifier[] = [
   { final: 'c' },
   { prefix: '>', final: 'c' },
@@ -13,15 +16,27 @@ const questions: readonly IFunctionIdentifier[] = [
   { prefix: '?', intermediates: '$', final: 'p' },
   { prefix: '>', final: 'q' },
 ]
-/** Title, colors, links and clipboard: none of them is for what runs in a cluster. */
+/**
+ * The OSC commands for the title, colors, hyperlinks and the clipboard. Programs in the cluster may
+ * use none of them.
+ */
 const pageCommands = [0, 1, 2, 4, 8, 10, 11, 12, 52, 104, 110, 111, 112]
-/** Done as often as they say: to scroll, to move, to repeat a letter. */
+/**
+ * The final bytes of the CSI commands that take a repeat count: to scroll, insert or delete lines,
+ * tab, and repeat a character. A huge count would block the page.
+ */
 const repeated = [...'LMSTIZb']
 const timesMax = 1000
-/** Mouse, focus and pasted text would be typed in another way, or not reach the line at all. */
+/**
+ * The private modes for mouse reporting, focus reporting and bracketed paste. They would change how
+ * input is encoded, or keep it from the line editor.
+ */
 const inputModes = new Set([9, 1000, 1001, 1002, 1003, 1004, 1005, 1006, 1015, 1016, 2004])
 
-/** Lets whatever a program, a log or a file prints only be looked at: it can't act on the page. */
+/**
+ * Disables the escape sequences with which the output of a program, a log or a file could act on
+ * the page or inject input.
+ */
 export function makeHarmless({ parser }: Pick<Terminal, 'parser'>): void {
   const ignore = () => true
   for (const question of questions) parser.registerCsiHandler(question, ignore)

@@ -1,19 +1,20 @@
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react'
 
-/** Pixels: a line or two, and what leaves room for the stage. */
+/** The terminal's minimum height in pixels, enough for a line or two. */
 const HEIGHT_MIN = 96
 const STEP = 16
+/** The pixels of the window's height that the terminal must leave for the stage and the bars. */
 const PAGE_LEFT = 320
 
 const heightMax = () => Math.max(HEIGHT_MIN, window.innerHeight - PAGE_LEFT)
 
 interface Props {
-  /** Undefined: nobody has chosen one. */
+  /** The terminal's height in pixels. Undefined until the user has resized it. */
   readonly height: number | undefined
   onResize(height: number): void
 }
 
-/** The upper edge of the terminal, moved by pointer and by arrow keys. */
+/** The terminal's top edge, which resizes it by dragging or with the arrow keys. */
 export function HeightSeparator({ height, onResize }: Props) {
   const drag = useRef<{ readonly y: number; readonly height: number }>(undefined)
   const seen = (element: Element) => element.parentElement?.getBoundingClientRect().height ?? 0
@@ -38,7 +39,7 @@ export function HeightSeparator({ height, onResize }: Props) {
     resize(seen(event.currentTarget) + step)
   }
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a separator that can be moved is no hr
+    // biome-ignore lint/a11y/useSemanticElements: an hr can't be a movable separator
     <div
       role="separator"
       tabIndex={0}

@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest'
 import { type Completion, LineEditor } from './line-editor'
 
-/** A terminal that is wide enough, as text: what cursor commands do to one line. */
+/**
+ * Creates a line editor on a screen that discards output. Records submitted lines, interrupts and
+ * ends of input.
+ */
 function typing(history: readonly string[] = [], completion: Completion = { from: 0, words: [] }) {
   const submitted: string[] = []
   const said: string[] = []
@@ -24,7 +27,7 @@ function typing(history: readonly string[] = [], completion: Completion = { from
 
 const [left, up, down] = ['\x1b[D', '\x1b[A', '\x1b[B']
 
-it('edits as bash does', () => {
+it("supports bash's editing keys", () => {
   const { editor, keys, submitted } = typing()
   keys(...'get pods'.split(''), '\x01', ...'kubectl '.split(''), '\x05', left, '\x7f', '\x05', 's')
   expect(editor.text).toBe('kubectl get poss')
@@ -35,7 +38,7 @@ it('edits as bash does', () => {
   expect(editor.text).toBe('abab')
 })
 
-it('goes back in the history, and to what was being typed', () => {
+it('browses and searches the history, and restores the draft line', () => {
   const { editor, keys } = typing(['ls', 'kubectl get pods', 'date'])
   keys('x', up, up)
   expect(editor.text).toBe('kubectl get pods')
@@ -45,14 +48,14 @@ it('goes back in the history, and to what was being typed', () => {
   expect(editor.text).toBe('kubectl get pods')
 })
 
-it('sends Ctrl+C, and Ctrl+D from an empty line', () => {
+it('reports Ctrl+C, and Ctrl+D only on an empty line', () => {
   const { editor, keys, said } = typing()
   keys('a', '\x04', '\x03', '\x04')
   expect(said).toEqual(['interrupt', 'end'])
   expect(editor.text).toBe('')
 })
 
-it('completes as far as it is sure', async () => {
+it('completes a unique match, or else the common prefix', async () => {
   const one = typing([], { from: 4, words: ['pods'] })
   one.keys(...'get po'.split(''), '\t')
   await Promise.resolve()
@@ -63,7 +66,7 @@ it('completes as far as it is sure', async () => {
   expect(two.editor.text).toBe('de')
 })
 
-it('runs pasted lines without their prompts, but not the last', () => {
+it('runs pasted lines without their prompts, except for the last line', () => {
   const { editor, keys, submitted } = typing()
   keys('$ kubectl get pods\nNAME   READY\n$ echo \u201chi\u201d')
   expect(submitted).toEqual(['kubectl get pods'])

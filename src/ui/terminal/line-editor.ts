@@ -1,34 +1,38 @@
 import { commonStart } from './common-start'
 import { pastedLines } from './pasted-lines'
 
-/** What the editor needs of the terminal that it writes on. */
+/** The part of the terminal that the line editor draws on. */
 export interface EditorScreen {
   write(text: string): void
   readonly columns: number
-  /** Where the cursor stands in its row, from 0. */
+  /** The cursor's current column, from 0. */
   readonly column: number
 }
 
 export interface Completion {
-  /** Where the word begins that is completed. */
+  /** The index in the line at which the word being completed starts. */
   readonly from: number
-  /** Whole words; a space follows the only one unless it ends with `/` or `=`. */
+  /**
+   * The candidates, as whole words. A single candidate is followed by a space unless it ends with
+   * `/` or `=`.
+   */
   readonly words: readonly string[]
 }
 
 export interface EditorHost {
-  /** The other end shows a line, too, once it has it. */
+  /**
+   * Whether the remote side echoes a submitted line, in which case the editor erases its own copy.
+   */
   readonly isEchoed: boolean
-  /** Older lines first. */
+  /** The command history, oldest first. */
   readonly history: readonly string[]
   submit(line: string): void
   interrupt(): void
-  /** Ctrl+D on an empty line. */
+  /** Signals the end of input: Ctrl+D on an empty line. */
   end(): void
   complete(line: string, at: number): Promise<Completion>
 }
 
-/** Begins what moves the cursor. */
 const control = '\x1b'
 const keyNames: { readonly [typed: string]: string } = {
   '\x01': 'home',
@@ -72,20 +76,21 @@ const keyNames: { readonly [typed: string]: string } = {
 }
 
 /**
- * The line that is being typed, edited in the page so that each key shows at once. Keys are bash's.
- * Only whole lines leave it.
+ * Edits the command line locally in the page, so that each key shows at once, and submits only
+ * complete lines. The key bindings are those of GNU Readline in bash.
  */
 export class LineEditor {
   readonly #screen: EditorScreen
   readonly #host: EditorHost
   #text = ''
   #at = 0
-  /** Where the line begins in its row; undefined while nothing of it is shown. */
+  /** The screen column at which the line starts. Undefined while the line isn't drawn. */
   #start: number | undefined
   #killed = ''
-  /** How far back in the history; 0 is the line that is new. */
+  /** How many entries back in the history the line is; 0 is the new line. */
   #back = 0
   #draft = ''
+  /** The query of the reverse history search (Ctrl+R). Undefined outside a search. */
   #search: string | undefined
   #hasAsked = false
 
@@ -98,12 +103,14 @@ export class LineEditor {
     return this.#text
   }
 
-  /** Its place in the row is known: it can change at once. */
+  /**
+   * Whether the line is on the screen. If so, its position is known and it can be edited at once.
+   */
   get isPlaced(): boolean {
     return this.#start !== undefined
   }
 
-  /** One key, or a text that was pasted. */
+  /** Handles one key or a pasted string. */
   type(typed: string): void {
     const name = keyNames[typed]
     if (this.#search !== undefined && this.#searchKey(typed, name)) return
@@ -114,7 +121,7 @@ export class LineEditor {
     else this.#insert(typed)
   }
 
-  /** Takes the line off the screen, for what a program writes now; `show` brings it back. */
+  /** Erases the line from the screen to make room for a program's output. `show` draws it again. */
   hide(): void {
     if (this.#start === undefined) return
     this.#toStart()
@@ -127,12 +134,12 @@ export class LineEditor {
     this.#draw()
   }
 
-  /** Forgets the line, which is not shown. */
+  /** Discards the line without touching the screen. Call it only while the line is hidden. */
   drop(): void {
     this.#forget()
   }
 
-  /** Puts a line there as if it had been typed. */
+  /** Replaces the line, as if the user had typed the new one. */
   put(text: string): void {
     this.#replace(text)
   }
@@ -175,7 +182,10 @@ export class LineEditor {
     this.#draw()
   }
 
-  /** At the end of a line that stays in its row only the new text is written: nothing is read twice. */
+  /**
+   * Whether the text can be appended without a redraw: the cursor is at the end and the line stays
+   * in its row. Screen readers then don't read the line again.
+   */
   #goesOn(text: string): boolean {
     if (this.#start === undefined || this.#at < this.#text.length) return false
     const { columns } = this.#screen
@@ -183,7 +193,10 @@ export class LineEditor {
     return Math.floor(end / columns) === Math.floor((end + text.length) / columns)
   }
 
-  /** Lines that end are run, one after the other; the last stays to be looked at. */
+  /**
+   * Submits each pasted line that ends with a newline. The last line stays in the editor for the
+   * user to review.
+   */
   #paste(text: string): void {
     const lines = pastedLines(text)
     lines.forEach((line, position) => {
@@ -239,7 +252,10 @@ export class LineEditor {
     this.#host.interrupt()
   }
 
-  /** The line is over: it stays on the screen, or makes room for the other end's. */
+  /**
+   * Ends the line: leaves it on the screen followed by the suffix, or erases it if the remote side
+   * will echo it.
+   */
   #leave(mark: string): void {
     if (this.#host.isEchoed) this.hide()
     else {
@@ -256,7 +272,10 @@ export class LineEditor {
     this.#back = 0
   }
 
-  /** An empty line brings the prompt back, and with it the line. */
+  /**
+   * Clears the screen. Submitting an empty line makes the shell print its prompt, after which the
+   * line is redrawn.
+   */
   #clear(): void {
     this.hide()
     this.#screen.write(`${control}[2J${control}[3J${control}[H`)
@@ -278,7 +297,10 @@ export class LineEditor {
     this.#draw()
   }
 
-  /** Whether the key belongs to the search; any other ends it and is done. */
+  /**
+   * Handles a key during a reverse history search, and returns whether it was consumed. Any other
+   * key ends the search and is then handled as usual.
+   */
   #searchKey(typed: string, name: string | undefined): boolean {
     const search = this.#search as string
     if (name === 'back') this.#search = search.slice(0, -1)
@@ -308,7 +330,7 @@ export class LineEditor {
     const line = this.#text
     const at = this.#at
     const { from, words } = await this.#host.complete(line, at)
-    // Somebody typed on.
+    // Ignores the result if the user has typed in the meantime, or if there are no candidates.
     if (line !== this.#text || at !== this.#at || words.length === 0) return
     const typed = line.slice(from, at)
     const [only = ''] = words
@@ -320,7 +342,7 @@ export class LineEditor {
       this.#draw()
       return
     }
-    // The second Tab shows what there is.
+    // As in bash, the second Tab lists the candidates.
     if (this.#hasAsked) this.#list(words)
     this.#hasAsked = true
   }
@@ -342,19 +364,23 @@ export class LineEditor {
     this.#move(text.length)
     this.#screen.write(`\r\n${lines.join('\r\n')}\r\n`)
     this.#forget()
-    // The shell writes its prompt again.
+    // Submits an empty line so that the shell prints its prompt again.
     this.#host.submit('')
     this.#text = text
     this.#at = text.length
   }
 
-  /** What stands on the screen: the line, or what is searched for and found. */
+  /**
+   * Returns the text to display and the cursor's index in it: the line, or the search prompt with
+   * its match.
+   */
   #shown(): readonly [text: string, cursor: number] {
     if (this.#search === undefined) return [this.#text, this.#at]
     const text = `(reverse-i-search)\`${this.#search}': ${this.#text}`
     return [text, text.length]
   }
 
+  /** The cursor's index in the displayed text when it was last drawn. */
   #drawn = 0
 
   #toStart(): void {
@@ -372,7 +398,7 @@ export class LineEditor {
     else this.#toStart()
     const [text, cursor] = this.#shown()
     const end = this.#start + text.length
-    // A full row does not wrap by itself until something follows.
+    // A terminal wraps a full row only when another character follows, so the wrap is forced.
     const wrap = end % columns === 0 && text !== '' ? '\r\n' : ''
     const rows = Math.floor(end / columns) - Math.floor((this.#start + cursor) / columns)
     const column = (this.#start + cursor) % columns

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { OutputQueue, SCROLLBACK_LINES } from './output-queue'
 
-/** A queue in front of a screen that parses nothing until `drain` is called. */
+/** Creates a queue in front of a screen that parses nothing until `drain` is called. */
 function slowScreen() {
   const pending: (() => void)[] = []
   let shown = ''

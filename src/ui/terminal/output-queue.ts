@@ -1,4 +1,4 @@
-/** The part of xterm's `Terminal` that takes output. */
+/** The part of xterm's `Terminal` that receives output. */
 interface Screen {
   write(data: string | Uint8Array, onParsed: () => void): void
 }
@@ -13,12 +13,18 @@ interface Chunk extends Size {
 }
 
 export const SCROLLBACK_LINES = 10_000
-/** Fills the scrollback and a large screen: any output before it would scroll out of reach. */
+/**
+ * Enough output to fill the scrollback and a large screen. Any earlier output would scroll out of
+ * the buffer.
+ */
 const FULL_BUFFER: Size = { lines: SCROLLBACK_LINES + 200, bytes: 200 * SCROLLBACK_LINES }
-/** xterm parses a write in one go, so this bounds how long it can block the page. */
+/**
+ * The size of one write. xterm parses a write without yielding, so this bounds how long it can
+ * block the page.
+ */
 const CHUNK_BYTES = 4 * 1024
 const NEWLINE = 0x0a
-/** ASCII CAN. It aborts an escape sequence whose end was dropped. */
+/** ASCII CAN, which aborts an escape sequence whose end was dropped. */
 const CANCEL = '\x18'
 
 /**
@@ -40,7 +46,7 @@ export class OutputQueue {
     this.#onDrained = onDrained
   }
 
-  /** True if the screen shows everything that was written. */
+  /** Whether the screen shows all output that was written to the queue. */
   get isDrained(): boolean {
     return !this.#isWriting
   }
@@ -80,7 +86,10 @@ export class OutputQueue {
     return chunk
   }
 
-  /** Drops the oldest chunks while the rest still has that many bytes or that many lines. */
+  /**
+   * Drops the oldest chunks as long as the remaining chunks still hold the given number of bytes or
+   * of lines.
+   */
   #keepLast({ bytes, lines }: Size): void {
     for (let oldest = this.#chunks[0]; oldest; oldest = this.#chunks[0]) {
       if (this.#bytes - oldest.bytes < bytes && this.#lines - oldest.lines < lines) return

@@ -10,6 +10,6 @@ it.each([
   ['echo \u2018a\u2019\r\nls', ["echo 'a'", 'ls']],
   ['cat <<E\n$HOME\nE', ['cat <<E', '$HOME', 'E']],
   ['a\x1b[2Jb\x03', ['a[2Jb']],
-])('%j means %j', (text, lines) => {
+])('cleans up %j to %j', (text, lines) => {
   expect(pastedLines(text)).toEqual(lines)
 })

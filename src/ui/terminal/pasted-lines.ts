@@ -8,18 +8,19 @@ const quotes: readonly (readonly [RegExp, string])[] = [
 ]
 
 /**
- * What was meant by text from a web page or a slide: without prompts, with plain quotes, spaces and
- * dashes. The last line has no end: it is only put there, not run.
+ * Splits text pasted from a web page or a slide into command lines. Removes prompts, and replaces
+ * typographic quotes, spaces and dashes. The last element has no newline after it, so the caller
+ * should insert it but not run it.
  */
 export function pastedLines(text: string): readonly string[] {
   const plain = quotes.reduce((line, [odd, usual]) => line.replace(odd, usual), text)
   const lines = plain.replace(/\r\n?/g, '\n').replace(/\t/g, '  ').split('\n')
   const isPrompted = lines.some((line) => prompt.test(line))
-  // Beside lines with prompts, those without are what the commands printed.
+  // If some lines have prompts, the lines without one are the commands' output and are dropped.
   const hasAnswers = isPrompted && lines.length > 1
   const meant = hasAnswers
     ? lines.filter((line) => prompt.test(line) || line.trim() === '' || /^\s*>\s/.test(line))
     : lines
-  // No key may hide in a pasted text.
+  // Strips control characters, so that a paste can't contain hidden keystrokes.
   return meant.map((line) => (isPrompted ? line.replace(prompt, '') : line).replace(/\p{Cc}/gu, ''))
 }

@@ -5,7 +5,10 @@ import { useUi } from '../session/ui-state'
 
 const name = /[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?/g
 
-/** Names of pods in what was printed: a click selects the pod on the stage. */
+/**
+ * Returns an xterm link provider that turns pod names in the output into links. A click selects the
+ * pod on the stage.
+ */
 export function podLinks(terminal: Terminal, session: Session): ILinkProvider {
   return {
     provideLinks(row, callback) {

@@ -3,10 +3,13 @@ import { type ITheme, Terminal } from '@xterm/xterm'
 import { makeHarmless } from './harmless'
 import { SCROLLBACK_LINES } from './output-queue'
 
-/** About 20 long lines, which is as many as xterm announces at a time. */
+/**
+ * The most characters kept in xterm's live region: about 20 long lines, as many as xterm announces
+ * at a time.
+ */
 const ANNOUNCED_LENGTH_MAX = 4_000
 
-/** A terminal on which whatever a program prints can only be looked at. */
+/** Opens an xterm terminal in the element, with unsafe escape sequences disabled. */
 export function openScreen(
   box: HTMLElement,
   fontSize: number,
@@ -45,7 +48,7 @@ function limitAnnouncements(box: HTMLElement): void {
   observer.observe(region, { childList: true })
 }
 
-/** The page's colors as they are now. */
+/** Returns an xterm theme built from the page's current CSS colors. */
 export function themeOf(box: HTMLElement): ITheme {
   const style = getComputedStyle(box)
   const color = (name: string) => style.getPropertyValue(`--${name}`).trim()

@@ -21,7 +21,9 @@ beforeEach(() => {
   })
 })
 
-/** What comes into the editor after a command has printed something. */
+/**
+ * Reports a command's output, waits for the sync, and returns the writes that the editor received.
+ */
 async function afterOutput(shared: SharedFiles): Promise<readonly string[]> {
   vi.useFakeTimers()
   shared.noteOutput()
@@ -30,19 +32,19 @@ async function afterOutput(shared: SharedFiles): Promise<readonly string[]> {
   return written
 }
 
-it('brings what commands write into tabs, and nothing that is older than they are', async () => {
+it('copies files that commands write into tabs, but not files from before the first shell', async () => {
   files = [{ name: 'web.yaml', text: 'before a reload' }]
   const here = session()
   const shared = new SharedFiles(here)
   await Promise.resolve()
   expect(await afterOutput(shared)).toEqual([])
   files = [...files, { name: 'tea.yaml', text: 'by a command' }]
-  // A second shell takes nothing away from the first one.
+  // Opening a second shell must not mark the new file as already synced.
   new SharedFiles(here)
   expect(await afterOutput(shared)).toEqual(['tea.yaml: by a command'])
 })
 
-it('leaves a tab alone that was changed after its text was applied', async () => {
+it("doesn't overwrite a tab that was edited after its text was applied", async () => {
   files = []
   const here = session()
   const shared = new SharedFiles(here)

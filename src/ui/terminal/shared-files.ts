@@ -4,16 +4,16 @@ import { syncedTabContents } from '../commands/synced-tab-contents'
 import { perSession } from '../session/per-session'
 import type { Session } from '../session/session'
 
-/** After the last output of a command. */
+/** How long after a command's last output the files are checked for changes. */
 const settledMs = 300
 
 /**
- * The editor's tabs are files on the user's computer: what a tab holds is written there before a command
- * runs, and what a command writes comes into a tab.
+ * Syncs the editor's tabs with the files on the user's simulated computer. Tabs are written to
+ * files before a command runs, and files that a command writes are copied into tabs.
  */
 export class SharedFiles {
   readonly #session: Session
-  /** What both sides had last. */
+  /** The last contents that tab and file had in common, by file name. */
   readonly #known: Map<string, string>
   #timer: ReturnType<typeof setTimeout> | undefined
 
@@ -23,7 +23,7 @@ export class SharedFiles {
     void begun(session)
   }
 
-  /** Undefined when there is nothing to write. */
+  /** Writes the changed tabs to their files. Undefined if there is nothing to write. */
   send(): Promise<unknown> | undefined {
     const changed = (editorTexts()?.all() ?? []).filter(
       ({ name, text }) => text !== '' && this.#known.get(name) !== text,
@@ -36,13 +36,18 @@ export class SharedFiles {
     return this.#session.engine.lab.command(writes).catch(() => [])
   }
 
-  /** Something was printed: soon it is time to look what was written. */
+  /**
+   * Call when a command prints output. Schedules a check for changed files once the output has
+   * stopped.
+   */
   noteOutput(): void {
     clearTimeout(this.#timer)
     this.#timer = setTimeout(() => void this.#fetch(), settledMs)
   }
 
-  /** A program has written what the tab holds. */
+  /**
+   * Records that a program is saving the tab's text to its file, so that it needs no further sync.
+   */
   noteSaved(name: string, text: string): void {
     this.#known.set(name, text)
   }
@@ -60,7 +65,10 @@ export class SharedFiles {
   }
 }
 
-/** What lay there before the first shell is older than what the tabs hold now. */
+/**
+ * Marks the files that exist before a session's first shell as synced, because they are older than
+ * the tabs and must not overwrite them.
+ */
 const begun = perSession(async (session) => {
   const known = syncedTabContents(session)
   for (const { name, text } of await filesOf(session)) {

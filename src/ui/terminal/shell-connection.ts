@@ -9,15 +9,21 @@ import type { Completion } from './line-editor'
 
 interface Hearer {
   write(bytes: Uint8Array): void
-  /** Each key is wanted as it is typed, or whole lines again. */
+  /**
+   * Called when the program switches between raw mode, which takes each key as typed, and line
+   * mode.
+   */
   onMode(isRaw: boolean): void
-  /** A program waits until somebody has edited a text. */
+  /** Called when a program opens a text in the editor and waits for the user to finish editing. */
   onEdit(edit: TextToEdit): void
+  /** Called when the program stops waiting for that edit. */
   onEditOver(id: number): void
   onEnd(why: string): void
 }
 
-/** The words that a person types in their own terminal for the same. */
+/**
+ * Returns the `kubectl exec` command line that opens the same shell from the user's own terminal.
+ */
 export function execLine({ pod, container }: ShellContainer): string {
   const { namespace, name } = splitKey(pod)
   const where = namespace === 'default' ? '' : `-n ${namespace} `
@@ -38,13 +44,16 @@ function requestFor(place: ShellContainer | undefined, shell: string): ApiReques
 
 let opened = 0
 
-/** A shell in a container, as `kubectl exec -it` opens it, or on the user's own computer. */
+/**
+ * A connection to a shell: in a container, as `kubectl exec -it` opens it, or on the user's
+ * simulated computer.
+ */
 export class ShellConnection {
   readonly #connection: Connection
   readonly #hearer: Hearer
   readonly #encoder = new TextEncoder()
   readonly #session: Session
-  /** As the engine knows the shell. */
+  /** Identifies the shell in completion requests to the engine. */
   readonly #shell: ShellContainer | { readonly shell: string }
 
   constructor(session: Session, place: ShellContainer | undefined, hearer: Hearer) {
@@ -57,7 +66,7 @@ export class ShellConnection {
     this.#connection = session.engine.transport.connect(request, (frame) => this.#hear(frame))
   }
 
-  /** What may stand at the end of the line; the shell itself is asked. */
+  /** Requests the completions for the end of the line from the shell. */
   async complete(line: string): Promise<Completion> {
     const request = { kind: 'completion', line, ...this.#shell } as const
     const found = await this.#session.engine.lab.inspect(request).catch(() => undefined)
@@ -69,7 +78,10 @@ export class ShellConnection {
     this.#connection.send({ type: 'bytes', channel: 0, bytes: bytes.join('') })
   }
 
-  /** Gives an edited text back; undefined: it was given up. */
+  /**
+   * Sends an edited text back to the waiting program. Undefined means that the user discarded the
+   * edit.
+   */
   edited(id: number, text: string | undefined): void {
     this.#connection.send({ type: 'edited', id, ...(text === undefined ? {} : { text }) })
   }
@@ -93,7 +105,10 @@ export class ShellConnection {
   }
 }
 
-/** A plain loop, because `Uint8Array.from` is too slow for megabytes of output. */
+/**
+ * Converts a byte string to an array with a plain loop, because `Uint8Array.from` is too slow for
+ * megabytes of output.
+ */
 function toByteArray(bytes: string): Uint8Array {
   const array = new Uint8Array(bytes.length)
   for (let at = 0; at < bytes.length; at += 1) array[at] = bytes.charCodeAt(at)

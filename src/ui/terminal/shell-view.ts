@@ -13,7 +13,10 @@ import { ShellConnection } from './shell-connection'
 
 const interrupt = '\x03'
 
-/** A shell on the screen: the terminal, the line that is typed, and the way to the engine. */
+/**
+ * One shell on the page. Connects the xterm terminal, the local line editor and the connection to
+ * the engine.
+ */
 export class ShellView {
   readonly #terminal: Terminal
   readonly #output: OutputQueue
@@ -21,12 +24,17 @@ export class ShellView {
   readonly #editor: LineEditor
   readonly #box: HTMLElement
   readonly #observers: { disconnect(): void }[]
-  /** Containers have files of their own. */
+  /**
+   * Syncs the editor's tabs with the shell's files. Undefined for a shell in a container, which has
+   * its own files.
+   */
   readonly #files: SharedFiles | undefined
-  /** Texts that programs wait for, and how to take them back. */
+  /** The cancel function of each edit that a program is waiting for, by edit ID. */
   readonly #awaited = new Map<number, () => void>()
   #isRaw = false
-  /** Typed before the line had its place. */
+  /**
+   * Input that arrived while output was still being drawn, when the line's position was unknown.
+   */
   #early: string[] = []
   /** The line to put at the prompt once the screen is up to date. Undefined if there is none. */
   #offered: string | undefined
@@ -76,7 +84,7 @@ export class ShellView {
     terminal.onData((typed) => this.#take(typed))
     terminal.onResize(({ cols, rows }) => this.#connection.resize(cols, rows))
     terminal.registerLinkProvider(podLinks(terminal, session))
-    // Escape and the page's own keys stay the page's where a line is typed.
+    // Leaves Cmd+K to the page's command palette. The terminal handles all other keys.
     terminal.attachCustomKeyEventHandler((event) => !isForThePage(event))
     const resizing = new ResizeObserver(() => fit.fit())
     resizing.observe(box)
@@ -92,7 +100,7 @@ export class ShellView {
     this.#terminal.focus()
   }
 
-  /** Puts a line there for the user to run. */
+  /** Puts a line at the prompt for the user to run. */
   offer(line: string): void {
     this.#offered = line
     this.#output.write('')
@@ -107,12 +115,15 @@ export class ShellView {
     this.#box.replaceChildren()
   }
 
-  /** Programs that fill the screen want each key. */
+  /** Whether keys bypass the line editor, as raw-mode and full-screen programs need. */
   get #wantsKeys(): boolean {
     return this.#isRaw || this.#terminal.buffer.active.type === 'alternate'
   }
 
-  /** The line can change: its place is known, or can be read off a screen that is up to date. */
+  /**
+   * Whether input can be handled at once: keys are sent raw, or the line's position is known or can
+   * be read from an up-to-date screen.
+   */
   get #canType(): boolean {
     return this.#wantsKeys || this.#editor.isPlaced || this.#output.isDrained
   }
@@ -121,7 +132,8 @@ export class ShellView {
     if (typed === interrupt) this.#output.discard()
     if (this.#early.length === 0 && this.#canType) this.#type(typed)
     else if (typed === interrupt) {
-      // Who prints on and on is the one to be ended.
+      // Ctrl+C skips the queue, because a program that prints endlessly never lets the screen catch
+      // up.
       this.#early = []
       this.#editor.drop()
       this.#output.write('^C\r\n')
@@ -151,7 +163,7 @@ export class ShellView {
     else run()
   }
 
-  /** The editor has it until the person saves it or gives it up. */
+  /** Opens a program's text in the editor, until the user saves or discards it. */
   #edit({ id, path, shared, ...text }: TextToEdit): void {
     const name = shared ?? path.replace(/^\/tmp\//, '')
     const onEnd = (edited: string | undefined) => {
@@ -160,7 +172,7 @@ export class ShellView {
       this.#connection.edited(id, edited)
       this.focus()
     }
-    // It may end at once, where there is no room for it.
+    // `onEnd` may be called at once, if the editor has no room for another tab.
     const takeBack = editText({ ...text, name, isFile: shared !== undefined, onEnd })
     this.#awaited.set(id, takeBack)
   }

@@ -16,7 +16,10 @@ import './terminal.css'
 const nameOf = ({ place }: ShellTab) =>
   place ? `${splitKey(place.pod).name} · ${place.container}` : 'Your computer'
 
-/** Shells below the stage: the user's own computer first, then containers. */
+/**
+ * The terminal panel below the stage, with a tab for each shell on the user's simulated computer or
+ * in a container.
+ */
 export default function TerminalPanel() {
   const { tabs, current, isOpen, opener, add, hide } = useShell()
   const [height, setHeight] = useState<number>()
@@ -29,7 +32,7 @@ export default function TerminalPanel() {
       className="enlarged relative flex h-[clamp(180px,27vh,420px)] shrink-0 flex-col border-t border-line bg-surface"
       style={{ height }}
       aria-label="Terminal"
-      // Hidden, its shells go on.
+      // The panel is hidden rather than unmounted, so that its shells keep running.
       hidden={!isOpen}
       data-testid="terminal"
     >
@@ -77,7 +80,10 @@ function Tab({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent: b
   )
 }
 
-/** The user's own terminal can be let in where the page was served on this computer. */
+/**
+ * A button that copies the command which connects the user's real kubectl to this cluster. Shown
+ * only if the page is served locally.
+ */
 function OwnKubectl() {
   const line = useKubectlBridge((state) => state.line)
   const notify = useUi((state) => state.notify)
@@ -94,7 +100,10 @@ function OwnKubectl() {
   )
 }
 
-/** What waits for the cluster gets no answer while the clock stands still. */
+/**
+ * A hint shown while the clock is paused, because commands that wait for the cluster hang until it
+ * runs again.
+ */
 function PausedHint() {
   const { lab } = useSession()
   const isPaused = useSyncExternalStore(lab.subscribe, () => lab.get()?.activity === 'paused')
