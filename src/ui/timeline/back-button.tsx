@@ -6,7 +6,9 @@ import { useVisit } from '../session/runs/visit'
 import type { Session } from '../session/session'
 import { useTimeline } from './timeline-state'
 
-/** Shows the cluster as it was: a moment ago, or when the timeline was clicked. */
+/**
+ * The button that goes back in time: to the moment selected on the timeline, or else by 30 seconds.
+ */
 export function BackButton({ session }: { readonly session: Session }) {
   const chosen = useTimeline((state) => state.chosen)
   const goBack = useVisit((state) => state.goBack)

@@ -9,7 +9,7 @@ import { SessionProvider } from '../session/session'
 import { sessionFixture } from '../session/session-fixture'
 import { DrainRows } from './drain-rows'
 
-it('says that a drained node is cordoned for as long as it is', async () => {
+it('shows a finished drain for as long as its node is cordoned', async () => {
   vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true)
   const { session } = sessionFixture(lab([]))
   const { nodes } = session.cluster

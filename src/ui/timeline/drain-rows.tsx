@@ -12,7 +12,7 @@ const PHASES: { readonly [phase in Drain['phase']]: string } = {
   failed: "couldn't be drained",
 }
 
-/** How far drains have come, what refuses, and the way to call them off. */
+/** Shows a row for each drain, with its progress, any rejected evictions and a Cancel button. */
 export function DrainRows() {
   const drains = useDrains((state) => state.drains)
   return drains.map((drain) => {
@@ -22,7 +22,7 @@ export function DrainRows() {
   })
 }
 
-/** What a drain leaves behind is a cordoned node: with the cordon its row goes, too. */
+/** The row of a finished or canceled drain, shown only while the node is still cordoned. */
 function CordonedRow({ drain }: { readonly drain: Drain }) {
   const { cluster } = useSession()
   const node = useObject(cluster.nodes, drain.node)

@@ -25,10 +25,10 @@ const TONES: { readonly [tone in ActivityItem['tone']]: string } = {
 }
 const ROW_PX = 22
 const HEIGHT_PX = 168
-/** Rows above and below what is seen. */
+/** The number of rows rendered above and below the visible rows. */
 const SPARE = 8
 
-/** Everything that happened; stays at the newest until the person scrolls up. */
+/** The searchable list of all activity. It follows the newest item until the user scrolls up. */
 export default function FeedDrawer({ lines }: { readonly lines: readonly ActivityItem[] }) {
   const text = useTimeline((state) => state.text)
   const kind = useTimeline((state) => state.kind)
@@ -116,7 +116,7 @@ function Rows({ lines, follows, onFollow }: RowsProps) {
   const [top, setTop] = useState(0)
   const highlight = useTimeline((state) => state.highlight)
   const count = lines.length
-  // biome-ignore lint/correctness/useExhaustiveDependencies: runs after each new line
+  // biome-ignore lint/correctness/useExhaustiveDependencies: must run again after each new line
   useLayoutEffect(() => {
     const element = box.current
     if (element && follows) element.scrollTop = element.scrollHeight
@@ -124,7 +124,7 @@ function Rows({ lines, follows, onFollow }: RowsProps) {
   const aim = useRef(lines)
   aim.current = lines
   useEffect(() => {
-    // The latest of a mark's lines: the inspector shows what it is about.
+    // Scrolls to the latest of the highlighted lines, whose subject the inspector shows.
     const index = aim.current.findIndex(({ id }) => id === highlight.at(-1))
     if (index < 0 || !box.current) return
     onFollow(false)
@@ -138,7 +138,7 @@ function Rows({ lines, follows, onFollow }: RowsProps) {
       ref={box}
       className="overflow-auto px-3 pb-1"
       style={{ height: HEIGHT_PX }}
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by key
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be focusable
       tabIndex={0}
       role="log"
       aria-live="off"

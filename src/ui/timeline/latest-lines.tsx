@@ -11,12 +11,15 @@ import { useView } from '../session/view-settings'
 
 const SENTENCES = 4
 
-/** The last things that happened, newest first: as many as there is room for, none of them cut. */
+/**
+ * Shows the latest captions on one line, newest first. Captions that don't fit completely are
+ * hidden.
+ */
 export function LatestLines({ session }: { readonly session: Session }) {
   const log = activityOf(session)
   const stories = useSyncExternalStore(log.subscribe, log.captions)
   const showSystem = useView(({ showSystem }) => showSystem)
-  // What the person did stands beside, with its Undo.
+  // Leaves out the user's own actions, which the notice beside this list shows with an Undo button.
   const latest = useMemo(
     () =>
       stories
@@ -67,7 +70,8 @@ function Line({ one, text, isNewest }: LineProps) {
       type="button"
       className={`${look} rounded outline-offset-[-2px] hover:text-ink hover:underline`}
       title={`${text} Click to inspect.`}
-      // The feed has the same for the keyboard; those that found no room must not be reached.
+      // Not in the tab order, because hidden captions must not get the focus. Keyboard users have
+      // the feed.
       tabIndex={-1}
       onClick={() => select(subject)}
     >

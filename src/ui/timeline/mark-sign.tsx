@@ -1,7 +1,7 @@
 import { Check, Crown, Hand, type LucideIcon, RefreshCw, X, Zap } from 'lucide-react'
 import type { MarkKind } from '../kinds/activity/caption'
 
-/** Each kind of mark: its sign, its tone, and the word for it. */
+/** The icon, color classes and label of each kind of timeline mark. */
 export const MARK_SIGNS: {
   readonly [kind in MarkKind]: {
     readonly icon: LucideIcon

@@ -27,7 +27,7 @@ function line(
 }
 
 describe('marks', () => {
-  it('gather when they would cover one another, under the weightiest sign', () => {
+  it('merge when they would overlap, and take the kind with the highest priority', () => {
     const lines = [line(0, 'you'), line(1, 'fault'), line(2, undefined), line(50, 'recovery')]
     const marks = marksOf(lines, { from: 0, to: 100 }, 0.1)
     expect(marks.map(({ at, kind, lines: all }) => [at, kind, all.length])).toEqual([
@@ -36,7 +36,7 @@ describe('marks', () => {
     ])
   })
 
-  it('stay where they are when more come', () => {
+  it('keep their positions when more are added', () => {
     const lines = [line(0, 'you'), line(9, 'fault'), line(12, 'rollout')]
     const before = marksOf(lines, { from: 0, to: 100 }, 0.1)
     const after = marksOf([...lines, line(13, 'fault')], { from: 0, to: 100 }, 0.1)
@@ -44,18 +44,18 @@ describe('marks', () => {
   })
 })
 
-describe('the window of time', () => {
+describe('the visible time range', () => {
   it.each([
-    ['at the start', 0, {}, [0, 2]],
+    ['starts at two minutes', 0, {}, [0, 2]],
     ['grows in steps', 2 * MINUTE, {}, [0, 5]],
     ['follows the clock at a span of one minute', 10 * MINUTE, { span: MINUTE }, [9.1, 10.1]],
-    ['stays where it was put', 90 * MINUTE, { span: MINUTE, end: 5 * MINUTE }, [4, 5]],
+    ['stays fixed when its end is set', 90 * MINUTE, { span: MINUTE, end: 5 * MINUTE }, [4, 5]],
   ])('%s', (_name, now, view, minutes) => {
     const { from, to } = windowOf(now, view)
     expect([from / MINUTE, to / MINUTE]).toEqual(minutes)
   })
 
-  it('zooms around a moment and never before the start', () => {
+  it('zooms around a moment, and never extends before time zero', () => {
     expect(zoomed({ from: 100 * MINUTE, to: 200 * MINUTE }, 0.5, 0.5)).toEqual({
       from: 125 * MINUTE,
       to: 175 * MINUTE,
@@ -69,12 +69,12 @@ it.each([
   [{ text: 'db' }, false],
   [{ text: '', kind: 'warning' }, false],
   [{ text: '', kind: 'rollout' }, true],
-] as const)('a search for %o in the feed', (sought, found) => {
+] as const)('filters the feed by %o', (sought, found) => {
   const one = line(0, 'rollout', { text: 'scaled', about: 'Deployment web' })
   expect(isWanted(one, { kind: undefined, ...sought })).toBe(found)
 })
 
-it('names each kind of mark for the list of kinds', () => {
+it('has a plural label for each kind of mark', () => {
   const words = markKinds.map((kind) => pluralize(2, MARK_SIGNS[kind].word))
   expect(words.join()).toBe('Your actions,Faults,Failures,Elections,Rollouts,Recoveries')
 })

@@ -1,20 +1,23 @@
+// Computes the timeline's visible time range, and the marks in it.
 import { clockText } from '../base/time'
 import type { MarkKind } from '../kinds/activity/caption'
 import type { ActivityItem } from '../kinds/activity/item'
 
-/** The stretch of virtual time that the strip shows, in microseconds. */
+/** The range of virtual time that the timeline shows, in microseconds. */
 export interface Range {
   readonly from: number
   readonly to: number
 }
 
-/** One or several things that happened so close together that one sign stands for them. */
+/**
+ * A mark on the timeline: one activity item, or several so close together that they share an icon.
+ */
 export interface Mark {
   readonly id: string
-  /** 0 at the left end, 1 at the right. */
+  /** The mark's position: 0 at the timeline's left end, 1 at its right. */
   readonly at: number
   readonly kind: MarkKind
-  /** Oldest first. */
+  /** The activity items that the mark stands for, oldest first. */
   readonly lines: readonly ActivityItem[]
   readonly title: string
 }
@@ -31,8 +34,9 @@ interface View {
 }
 
 /**
- * What the strip shows: what was asked for, else everything from the start. It moves in steps, so
- * that marks seldom shift; the last tenth stays free for what comes.
+ * Returns the time range to show: the one that the user chose, or else everything from the start,
+ * up to a day. The range moves in steps so that marks seldom shift, and its last tenth stays free
+ * for new marks.
  */
 export function windowOf(now: number, view: View = {}): Range {
   if (view.span !== undefined && view.end !== undefined) {
@@ -45,7 +49,7 @@ export function windowOf(now: number, view: View = {}): Range {
   return { from: to - span, to }
 }
 
-/** Nearer or farther by a factor, with the moment at `at` (0 to 1) staying where it is. */
+/** Scales the range's length by a factor. The moment at `anchor` (0 to 1) keeps its position. */
 export function zoomed({ from, to }: Range, factor: number, at: number): Range {
   const span = Math.min(SPAN_MAX, Math.max(SPAN_MIN, (to - from) * factor))
   const fixed = from + (to - from) * at
@@ -53,7 +57,7 @@ export function zoomed({ from, to }: Range, factor: number, at: number): Range {
   return { from: start, to: start + span }
 }
 
-/** Of what one sign stands for, the weightiest gives the shape. */
+/** The priority of each kind. A merged mark gets the icon of its highest-priority item. */
 const WEIGHT: { readonly [kind in MarkKind]: number } = {
   fault: 6,
   failure: 5,
@@ -63,7 +67,10 @@ const WEIGHT: { readonly [kind in MarkKind]: number } = {
   recovery: 1,
 }
 
-/** The notable lines as marks, at least `gap` (0 to 1) apart. */
+/**
+ * Turns the notable activity items in the range into marks, merging those closer than `gap` (a
+ * fraction of the width).
+ */
 export function marksOf(
   lines: readonly ActivityItem[],
   { from, to }: Range,
@@ -97,7 +104,7 @@ function titleOf(lines: readonly ActivityItem[]): string {
   return [...shown, ...(more > 0 ? [`and ${more} more`] : [])].join('\n')
 }
 
-/** What is seen of a time of the window: 0 at its left end, 1 at its right. */
+/** Returns a time's position in the range: 0 at its left end, 1 at its right. */
 export function placeOf(time: number, { from, to }: Range): number {
   return (time - from) / (to - from)
 }

@@ -7,7 +7,9 @@ import { useValue } from '../session/hooks'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
 
-/** What will happen next at a known time, and how long it is until then. */
+/**
+ * Shows the cluster's next timer and the time until it fires. A click selects the timer's subject.
+ */
 export function NextTimer({ session }: { readonly session: Session }) {
   const select = useUi((state) => state.select)
   const source = useMemo(() => {

@@ -12,11 +12,13 @@ import { MARK_SIGNS } from './mark-sign'
 import { type Mark, marksOf, placeOf, type Range, windowOf, zoomed } from './marks'
 import { useTimeline } from './timeline-state'
 
-/** A sign with a count, and the room around it. */
+/**
+ * The minimum distance between marks, in pixels: the width of an icon with a count, plus a margin.
+ */
 const MARK_PX = 36
 const TIMERS_MAX = 24
 
-/** Virtual time from left to right, with a mark wherever something notable happened. */
+/** The timeline's strip: virtual time from left to right, with a mark for each notable event. */
 export function Strip({ session, lines }: { session: Session; lines: readonly ActivityItem[] }) {
   const range = useRange(session)
   const box = useRef<HTMLDivElement>(null)
@@ -70,7 +72,10 @@ function useWidth(box: React.RefObject<HTMLDivElement | null>): number {
   return width
 }
 
-/** The wheel looks nearer or farther around the pointer; sideways it moves along. */
+/**
+ * Makes the mouse wheel zoom the timeline around the pointer. Horizontal scrolling, or Shift, pans
+ * it.
+ */
 function useWheel(box: React.RefObject<HTMLDivElement | null>, range: Range): void {
   const latest = useRef(range)
   latest.current = range
@@ -101,6 +106,7 @@ function moved({ from, to }: Range, by: number): Range {
   return { from: from + shift, to: to + shift }
 }
 
+/** Returns the pointer handlers that pan the timeline on a drag, and select a moment on a click. */
 function useDrag(range: Range, width: number) {
   const start = useRef<{ readonly x: number; readonly range: Range }>(undefined)
   return {
@@ -174,7 +180,7 @@ function RangeButton({ label, icon: Icon, disabled = false, onPress }: RangeButt
   )
 }
 
-/** The present moment. */
+/** The vertical line at the current virtual time. */
 function Now({ session, range }: { readonly session: Session; readonly range: Range }) {
   const now = useValue(session.lab)?.time ?? 0
   const at = placeOf(now, range)
@@ -188,7 +194,7 @@ function Now({ session, range }: { readonly session: Session; readonly range: Ra
   )
 }
 
-/** A moment of the past that was pointed at. */
+/** The dashed line at the past moment that the user has clicked. */
 function Chosen({ session, range }: { readonly session: Session; readonly range: Range }) {
   const chosen = useTimeline((state) => state.chosen)
   const now = session.lab.get()?.time ?? 0
@@ -202,7 +208,10 @@ function Chosen({ session, range }: { readonly session: Session; readonly range:
   )
 }
 
-/** What is to come, where it is known: the line below says the next of it. */
+/**
+ * A tick for each upcoming timer. Hidden from screen readers, since `NextTimer` describes the next
+ * one.
+ */
 function Ahead({ session, range }: { readonly session: Session; readonly range: Range }) {
   const source = useMemo(() => {
     const timers = timersOf(session)
@@ -225,7 +234,10 @@ function Ahead({ session, range }: { readonly session: Session; readonly range: 
   )
 }
 
-/** One mark is reached by Tab, the others from there with the arrow keys. */
+/**
+ * The timeline's marks, with a roving tab index: Tab reaches one mark, and the arrow keys reach the
+ * others.
+ */
 function Marks({ marks }: { readonly marks: readonly Mark[] }) {
   const [at, setAt] = useState('')
   const group = useRef<HTMLDivElement>(null)
@@ -260,7 +272,9 @@ function Marks({ marks }: { readonly marks: readonly Mark[] }) {
   )
 }
 
-/** Shows the mark's lines in the feed, and what the latest of them is about. */
+/**
+ * Highlights the mark's lines in the feed, and selects the subject of the latest line that has one.
+ */
 function openMark({ lines }: Mark): void {
   const subject = lines.findLast((line) => line.subjects.length > 0)?.subjects[0]
   useTimeline.getState().filter({ text: '', kind: undefined })
@@ -278,7 +292,8 @@ interface StripMarkProps {
 const StripMark = memo(function StripMark({ mark, reachable, onReach }: StripMarkProps) {
   const { icon: Icon, tone, word } = MARK_SIGNS[mark.kind]
   const count = mark.lines.length
-  // The sign is of one of them, so a bare number would count the wrong thing.
+  // Shows `+N` rather than the total: the icon is that of one item, and a total would read as that
+  // many of its kind.
   const others = count > 1 ? `+${count - 1}` : ''
   const half = 12 + 4 * others.length
   return (

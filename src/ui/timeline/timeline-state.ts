@@ -3,17 +3,17 @@ import type { MarkKind } from '../kinds/activity/caption'
 import type { ActivityItem } from '../kinds/activity/item'
 
 interface TimelineState {
-  /** Microseconds that the strip shows; absent: from the start, as much as there is. */
+  /** The length of the visible range, in microseconds. Undefined to show the run from its start. */
   readonly span?: number
-  /** Its right end; absent: it follows the clock. */
+  /** The virtual time at the timeline's right end. Undefined to follow the clock. */
   readonly end?: number
-  /** A moment of the past that was pointed at, in virtual time. */
+  /** The virtual time that the user has clicked on the timeline. Undefined if none. */
   readonly chosen?: number | undefined
-  /** Lines of the feed that a mark stands for. */
+  /** The IDs of the feed's highlighted lines: those of the mark that the user has clicked. */
   readonly highlight: readonly string[]
-  /** What the feed is searched for. */
+  /** The feed's search text. */
   readonly text: string
-  /** Which marks' lines the feed shows; absent: all lines. */
+  /** Limits the feed to one kind of mark, or to warnings. Undefined to show all lines. */
   readonly kind?: MarkKind | 'warning'
   show(view: { readonly span?: number; readonly end?: number }): void
   choose(time: number | undefined): void
@@ -30,7 +30,7 @@ export const useTimeline = sessionStore<TimelineState>((set) => ({
   filter: (changes) => set(changes),
 }))
 
-/** Whether a line is among what the person asked to see. */
+/** Whether an activity item matches the feed's search text and kind filter. */
 export function isWanted(
   line: ActivityItem,
   { text, kind }: Pick<TimelineState, 'text' | 'kind'>,

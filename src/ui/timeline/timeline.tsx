@@ -16,7 +16,10 @@ import { Strip } from './strip'
 
 const FeedDrawer = lazyWithRetry(() => import('./feed-drawer'))
 
-/** Time with its marks, and the last things that happened, in plain sentences. */
+/**
+ * The page's footer: the timeline with its marks, the latest captions, and the feed when it is
+ * open.
+ */
 export default function Timeline() {
   const session = useSession()
   const lines = useVisibleLines()
@@ -73,7 +76,10 @@ function TerminalButton() {
   )
 }
 
-/** All that happened, without what the person has filtered out. */
+/**
+ * Returns all activity items, leaving out system namespaces unless the user has chosen to show
+ * them.
+ */
 function useVisibleLines(): readonly ActivityItem[] {
   const log = activityOf(useSession())
   const lines = useSyncExternalStore(log.subscribe, log.all)

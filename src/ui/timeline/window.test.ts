@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { windowOf } from './marks'
 
-it('shows a window that has room for what comes', () => {
+it('the visible time range includes the present and extends beyond it', () => {
   expect(windowOf(0)).toEqual({ from: 0, to: 120_000_000 })
   for (const now of [1e8, 1e9, 1e11, 1e12]) {
     const { from, to } = windowOf(now)

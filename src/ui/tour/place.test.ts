@@ -23,11 +23,11 @@ describe('placeCard', () => {
       { left: 548, top: 275 },
     ],
     [
-      'inside what fills the window',
+      'inside an anchor that fills the window',
       { left: 0, top: 0, width: 1280, height: 720 },
       { left: 916, top: 516 },
     ],
-  ])('stands %s', (_, anchor, place) => {
+  ])('puts the card %s', (_, anchor, place) => {
     expect(placeCard(anchor, card, page)).toEqual(place)
   })
 })

@@ -14,8 +14,8 @@ const GAP = 12
 const EDGE = 12
 
 /**
- * Where a card stands beside what it speaks of: below, above, right or left of it, wherever there
- * is room; inside its lower right corner when it fills the window.
+ * Positions the tour's card next to its anchor: below, above, right or left, whichever has room
+ * first. If none has, the card goes inside the anchor's lower right corner.
  */
 export function placeCard(anchor: Box, card: Size, page: Size): { left: number; top: number } {
   const right = anchor.left + anchor.width

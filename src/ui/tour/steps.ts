@@ -5,11 +5,14 @@ import { useView } from '../session/view-settings'
 export interface TourStep {
   readonly title: string
   readonly text: string
-  /** What it speaks of: the first of these that is on the page. */
+  /** CSS selectors for the element that the step is about. The first one that matches is used. */
   readonly anchors: readonly string[]
-  /** Brings it onto the page. */
+  /** Opens or closes panels so that the step's anchor is visible. */
   prepare?(): void
-  /** Once this is on the page, a person has done what the text asks for, and reads on. */
+  /**
+   * The follow-up for a step with a task: once the selector `when` matches, the user has done the
+   * task and the card shows this `text`.
+   */
   readonly done?: { readonly when: string; readonly text: string }
 }
 
@@ -18,14 +21,14 @@ const POD = '[data-testid="pod"][data-namespace="default"]'
 const LEADER = '[data-testid="machine"][data-etcd-role="leader"]'
 const LOST_MASTER = '[data-testid="machine"][data-role="master"][data-power="off"]'
 
-/** In a small window the manifest and the inspector cover the stage. */
+/** Closes the manifest editor and the inspector in a small window, where they cover the stage. */
 function uncoverStage(): void {
   if (!small.matches()) return
   useView.getState().set({ editorOpen: false })
   useUi.getState().select(undefined)
 }
 
-/** Six stops, in the order in which a person needs them. */
+/** The steps of the tour, in the order in which a new user needs them. */
 export const tourSteps: readonly TourStep[] = [
   {
     title: 'A whole cluster runs in this tab',

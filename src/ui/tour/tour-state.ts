@@ -2,26 +2,31 @@ import { readSetting } from '../base/settings'
 import { savedStore } from '../base/stores'
 
 interface Kept {
-  /** It was finished or put away: it does not open by itself any more. */
+  /**
+   * Whether the user has finished or dismissed the tour. If so, it no longer opens automatically.
+   */
   readonly seen: boolean
-  /** Where it stopped, counted from 0. */
+  /** The index of the current step, at which the tour resumes. */
   readonly step: number
 }
 
 export interface TourState extends Kept {
   readonly open: boolean
-  /** A person opened it, so that it may take the focus. */
+  /** Whether the user opened the tour. Only then may it take the focus. */
   readonly asked: boolean
-  /** Opens it where it stopped. */
+  /** Opens the tour at the step where it stopped. */
   start(): void
   goTo(step: number): void
-  /** Puts it away; a finished one begins anew the next time. */
+  /** Closes the tour. A finished tour starts from the first step the next time. */
   close(finished: boolean): void
 }
 
 const NEW: Kept = { seen: false, step: 0 }
 
-/** The first-run tour: open in a new browser until it is finished or put away. */
+/**
+ * The state of the first-run tour, which opens in a new browser until the user finishes or
+ * dismisses it.
+ */
 export const useTour = savedStore<TourState>(
   ({ seen, step }) => ({ tour: { seen, step } }),
   (set, get) => {

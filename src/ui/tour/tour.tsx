@@ -6,10 +6,13 @@ import { type Box, placeCard } from './place'
 import { type TourStep, tourSteps } from './steps'
 import { useTour } from './tour-state'
 
-/** Real milliseconds between two looks at where the anchor is: panels move, machines come. */
+/** How often the anchor's position is polled, because panels move and machines appear. */
 const LOOK_MS = 200
 
-/** The tour's card beside what it speaks of. The page stays usable all the while. */
+/**
+ * Shows the tour's card next to the current step's anchor. The card is not modal, so the page stays
+ * usable.
+ */
 export function Tour() {
   const open = useTour((state) => state.open)
   const presents = usePresenter((state) => state.on)
@@ -91,7 +94,9 @@ function Card() {
 }
 
 interface Look {
-  /** Where the first of the step's anchors is on the page now. */
+  /**
+   * The bounding box of the step's first matching anchor. Undefined if no anchor is on the page.
+   */
   readonly anchor?: Box
   readonly isDone: boolean
 }
@@ -131,7 +136,7 @@ function usePlace(
   text: string,
 ): { readonly left: number; readonly top: number } {
   const [place, setPlace] = useState({ left: 12, top: 56 })
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the card's size follows its text
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the card's size depends on its text
   useLayoutEffect(() => {
     const box = card.current?.getBoundingClientRect()
     if (!box || !anchor) return
@@ -142,7 +147,7 @@ function usePlace(
 
 const RING = 3
 
-/** Around the anchor, and inside the window. */
+/** Returns the box of the highlight ring around the anchor, clipped to the window. */
 function ringStyle({ left, top, width, height }: Box) {
   const x = Math.max(0, left - RING)
   const y = Math.max(0, top - RING)
