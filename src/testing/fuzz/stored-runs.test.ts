@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import { expect, it } from 'vitest'
 import { parseRun, serializeRun } from '../../lab/run-file'
 import { randomStream } from '../../sim/random'
-import { hashOf, textOfHash } from '../../ui/runs/link'
+import { decodeRunHash, encodeRunHash } from '../../ui/runs/link'
 import { mutate, mutateJson } from './mutate'
 
 const seed = Number(process.env.KUBARIUM_SEED ?? 1)
@@ -13,7 +13,7 @@ const link = fs
   .readFileSync(file, 'utf8')
   .trim()
   .replace(/^[^#]*/, '')
-const sample = (await textOfHash(link)) ?? ''
+const sample = (await decodeRunHash(link)) ?? ''
 
 /**
  * Checks that a run file is either rejected with a reason, or can be serialized and parsed again.
@@ -45,8 +45,12 @@ it('returns a run or a clear error for a mutated link', { timeout: 0 }, async ()
     const at = random.below(link.length)
     const damaged =
       link.slice(0, at) + mutate(random, [link.slice(at, at + 1)]) + link.slice(at + 1)
-    for (const hash of [damaged, link.slice(0, at), await hashOf(mutateJson(random, sample))]) {
-      const text = await textOfHash(hash)
+    for (const hash of [
+      damaged,
+      link.slice(0, at),
+      await encodeRunHash(mutateJson(random, sample)),
+    ]) {
+      const text = await decodeRunHash(hash)
       if (text !== undefined) check(text, `seed ${seed}, case ${index}`)
     }
   }

@@ -16,7 +16,7 @@ import { editorActions, exampleActions } from '../editor/editor-actions'
 import { openInEditor } from '../editor/editor-commands'
 import { DropZone } from '../editor/files/drop-zone'
 import { usePalette } from '../palette/palette-state'
-import { Narrator } from '../presenter/narrator'
+import { ActivityAnnouncer } from '../presenter/narrator'
 import { readRun } from '../runs/run-files'
 import { RunsDialog } from '../runs/runs-dialog'
 import { openKubectlBridge } from '../session/kubectl-bridge'
@@ -72,7 +72,7 @@ export default function Overlays({ run, onNewCluster, onSwitchRun: switchRun }: 
   return (
     <>
       <NewVersion />
-      <Narrator />
+      <ActivityAnnouncer />
       <DropZone />
       {!isEmbedded && <Tour />}
       <TipLayer />
@@ -85,7 +85,7 @@ export default function Overlays({ run, onNewCluster, onSwitchRun: switchRun }: 
       )}
       {dialog === 'set-up' && <SetUpDialog onNewCluster={onNewCluster} />}
       {dialog === 'keys' && <KeysDialog />}
-      {dialog === 'runs' && <RunsDialog current={run} onBegin={onSwitchRun} />}
+      {dialog === 'runs' && <RunsDialog current={run} onSwitchRun={onSwitchRun} />}
       {dialog === 'compare' && (
         <Suspense>
           <CompareDialog />

@@ -9,7 +9,7 @@ import { readSetting, writeSetting } from '../base/settings'
 import { type SidePanel, Split } from '../base/split'
 import { narrow, small } from '../base/window-width'
 import { useShell } from '../commands/shell-state'
-import { KeepingWarning } from '../runs/keeping-warning'
+import { PersistenceWarning } from '../runs/keeping-warning'
 import { RestoreProblems } from '../runs/restore-report'
 import { TaskBar } from '../runs/task-bar'
 import { VisitBar } from '../runs/visit-bar'
@@ -110,7 +110,7 @@ export function AppShell({ run, onNewCluster, onSwitchRun }: Props) {
           </Suspense>
         </ErrorBoundary>
       )}
-      <KeepingWarning />
+      <PersistenceWarning />
       <VisitBar />
       {showsTimeline && (
         <ErrorBoundary what="The timeline">

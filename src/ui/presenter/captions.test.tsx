@@ -44,14 +44,14 @@ it('clicking a caption highlights its subjects on the stage, until it is clicked
     'worker-1 and worker-2 were powered off.',
     'The cluster is ready: 1 master, 3 workers.',
   ])
-  const marked = () =>
+  const highlighted = () =>
     [...document.querySelectorAll('[data-subject]')]
-      .filter((thing) => getComputedStyle(thing).outlineOffset === '1px')
-      .map((thing) => thing.getAttribute('data-subject'))
+      .filter((element) => getComputedStyle(element).outlineOffset === '1px')
+      .map((element) => element.getAttribute('data-subject'))
   const click = () => act(async () => page.querySelector<HTMLElement>('li button')?.click())
-  expect(marked()).toEqual([])
+  expect(highlighted()).toEqual([])
   await click()
-  expect(marked()).toEqual(['machine:worker-1', 'machine:worker-2'])
+  expect(highlighted()).toEqual(['machine:worker-1', 'machine:worker-2'])
   await click()
-  expect(marked()).toEqual([])
+  expect(highlighted()).toEqual([])
 })

@@ -19,7 +19,7 @@ import { Spotlight } from './spotlight'
  */
 const CAPTIONS_MAX = 6
 
-const SIGNS: { readonly [tone in CaptionTone]: LucideIcon } = {
+const ICONS: { readonly [tone in CaptionTone]: LucideIcon } = {
   plain: ArrowRight,
   good: Check,
   warn: TriangleAlert,
@@ -41,24 +41,24 @@ const TONES: { readonly [tone in CaptionTone]: string } = {
 export default function Captions({ children }: { readonly children?: ReactNode }) {
   const session = useSession()
   const log = activityOf(session)
-  const stories = useSyncExternalStore(log.subscribe, log.captions)
+  const allCaptions = useSyncExternalStore(log.subscribe, log.captions)
   const showSystem = useView(({ showSystem }) => showSystem)
   const captions = useMemo(
     () =>
-      stories
+      allCaptions
         .filter(({ source, namespace }) => {
           return source === 'story' && (showSystem || !isSystemNamespace(namespace))
         })
         .slice(-CAPTIONS_MAX)
         .reverse(),
-    [stories, showSystem],
+    [allCaptions, showSystem],
   )
   const now = useValue(session.lab)?.time ?? 0
-  const [markedId, setMarked] = useState<string>()
-  const marked = captions.find(({ id }) => id === markedId)
-  const mark = ({ id, subjects: [first] }: ActivityItem) => {
-    setMarked(id === markedId ? undefined : id)
-    if (first && id !== markedId) showOnStage(first)
+  const [highlightedId, setHighlightedId] = useState<string>()
+  const highlighted = captions.find(({ id }) => id === highlightedId)
+  const toggleHighlight = ({ id, subjects: [first] }: ActivityItem) => {
+    setHighlightedId(id === highlightedId ? undefined : id)
+    if (first && id !== highlightedId) showOnStage(first)
   }
   return (
     <section className="captions" aria-label="What just happened" data-testid="captions">
@@ -69,38 +69,38 @@ export default function Captions({ children }: { readonly children?: ReactNode }
       <ol>
         {captions.length === 0 && <li>What happens in the cluster appears here.</li>}
         {captions.map((one) => (
-          <Caption
+          <CaptionRow
             key={one.id}
-            one={one}
+            item={one}
             text={textAt(one, now)}
-            isMarked={one === marked}
-            onMark={mark}
+            isHighlighted={one === highlighted}
+            onToggleHighlight={toggleHighlight}
           />
         ))}
       </ol>
-      <Spotlight subjects={marked?.subjects ?? []} />
+      <Spotlight subjects={highlighted?.subjects ?? []} />
     </section>
   )
 }
 
-interface CaptionProps {
-  readonly one: ActivityItem
+interface CaptionRowProps {
+  readonly item: ActivityItem
   readonly text: string
-  readonly isMarked: boolean
-  onMark(one: ActivityItem): void
+  readonly isHighlighted: boolean
+  onToggleHighlight(item: ActivityItem): void
 }
 
 /**
  * One caption. A click highlights its subjects on the stage, and a second click removes the
  * highlight.
  */
-function Caption({ one, text, isMarked, onMark }: CaptionProps) {
-  const { tone, time, subjects } = one
-  const Sign = SIGNS[tone]
+function CaptionRow({ item, text, isHighlighted, onToggleHighlight }: CaptionRowProps) {
+  const { tone, time, subjects } = item
+  const Icon = ICONS[tone]
   const content = (
     <>
       <span className={`caption-sign ${TONES[tone]}`}>
-        <Sign aria-hidden />
+        <Icon aria-hidden />
       </span>
       <span className="caption-text">
         <Unbroken text={text} />
@@ -114,8 +114,8 @@ function Caption({ one, text, isMarked, onMark }: CaptionProps) {
         <button
           type="button"
           title="Show on the stage"
-          aria-pressed={isMarked}
-          onClick={() => onMark(one)}
+          aria-pressed={isHighlighted}
+          onClick={() => onToggleHighlight(item)}
         >
           {content}
         </button>

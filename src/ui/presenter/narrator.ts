@@ -12,34 +12,34 @@ import { digest } from './digest'
  * first.
  */
 const PAUSE_MS = 2500
-const TOLD_MAX = 3
+const ITEMS_MAX = 3
 
 /** Announces cluster activity to screen readers, a few items at a time. Renders nothing. */
-export function Narrator() {
+export function ActivityAnnouncer() {
   const session = useSession()
   const announces = useView(({ announces }) => announces)
-  useEffect(() => (announces ? narrateAloud(session) : undefined), [session, announces])
+  useEffect(() => (announces ? announceActivity(session) : undefined), [session, announces])
   return null
 }
 
-function narrateAloud(session: Session): () => void {
-  let waiting: ActivityItem[] = []
+function announceActivity(session: Session): () => void {
+  let pending: ActivityItem[] = []
   let timer: ReturnType<typeof setTimeout> | undefined
-  const speak = () => {
+  const flush = () => {
     timer = undefined
-    const text = digest(waiting, TOLD_MAX)
-    waiting = []
+    const text = digest(pending, ITEMS_MAX)
+    pending = []
     if (text === '') return
     announce(text)
-    timer = setTimeout(speak, PAUSE_MS)
+    timer = setTimeout(flush, PAUSE_MS)
   }
-  const end = activityOf(session).subscribeNewItems((items) => {
+  const unsubscribe = activityOf(session).subscribeNewItems((items) => {
     const { showSystem } = useView.getState()
-    waiting.push(...items.filter(({ namespace }) => showSystem || !isSystemNamespace(namespace)))
-    timer ??= setTimeout(speak, 0)
+    pending.push(...items.filter(({ namespace }) => showSystem || !isSystemNamespace(namespace)))
+    timer ??= setTimeout(flush, 0)
   })
   return () => {
-    end()
+    unsubscribe()
     clearTimeout(timer)
   }
 }

@@ -6,8 +6,10 @@ import type { Subject } from '../session/ui-state'
  */
 export function Spotlight({ subjects }: { readonly subjects: readonly Subject[] }) {
   if (subjects.length === 0) return null
-  const things = subjects.map(({ kind, key }) => `[data-subject="${CSS.escape(`${kind}:${key}`)}"]`)
-  return <style>{`.stage-panel :is(${things.join()}) { ${OUTLINE} }`}</style>
+  const selectors = subjects.map(
+    ({ kind, key }) => `[data-subject="${CSS.escape(`${kind}:${key}`)}"]`,
+  )
+  return <style>{`.stage-panel :is(${selectors.join()}) { ${OUTLINE} }`}</style>
 }
 
 const OUTLINE = 'outline: 4px solid var(--accent); outline-offset: 1px;'

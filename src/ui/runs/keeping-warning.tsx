@@ -7,7 +7,7 @@ import { saveRun } from './save-run'
  * Warns that the browser can't store the run, so a reload would lose it, and offers to save it to a
  * file.
  */
-export function KeepingWarning() {
+export function PersistenceWarning() {
   const failure = usePersistenceStatus((state) => state.failure)
   const session = useSession()
   if (failure === undefined) return null

@@ -23,14 +23,14 @@ interface Props {
 export function Restoring({ until, isVisit, onStop, onSkip }: Props) {
   const { lab } = useSession()
   const state = useValue(lab)
-  const replays = !state || state.activity === 'replaying'
-  const [isLate, setLate] = useState(false)
+  const isReplaying = !state || state.activity === 'replaying'
+  const [hasDelayPassed, setDelayPassed] = useState(false)
   useEffect(() => {
-    if (!replays) return
-    const late = setTimeout(() => setLate(true), SHOWN_AFTER_MS)
-    return () => clearTimeout(late)
-  }, [replays])
-  if (!replays || !isLate) return null
+    if (!isReplaying) return
+    const timer = setTimeout(() => setDelayPassed(true), SHOWN_AFTER_MS)
+    return () => clearTimeout(timer)
+  }, [isReplaying])
+  if (!isReplaying || !hasDelayPassed) return null
   const time = Math.min(state?.time ?? 0, until)
   return (
     <div

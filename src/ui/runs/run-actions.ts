@@ -11,7 +11,8 @@ export function runActions(session: Session): readonly PageAction[] {
   const { openDialog, notify } = useUi.getState()
   const isVisit = useVisit.getState().moment !== undefined
   const { past, actions } = useUndoHistory.getState()
-  const why = actions.length > 0 ? 'You can undo your last action' : 'Nothing to go back to'
+  const disabledReason =
+    actions.length > 0 ? 'You can undo your last action' : 'Nothing to go back to'
   return inGroup('Cluster', [
     {
       id: 'go-back',
@@ -26,8 +27,8 @@ export function runActions(session: Session): readonly PageAction[] {
       help: "Go back to before an action that you can't undo",
       keys: 'Shift + B',
       binding: 'Shift+B',
-      disabled: past ? undefined : why,
-      run: () => (past ? goBackBefore(session, past.before) : notify(why)),
+      disabled: past ? undefined : disabledReason,
+      run: () => (past ? goBackBefore(session, past.before) : notify(disabledReason)),
     },
     {
       id: 'compare',

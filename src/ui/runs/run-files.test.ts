@@ -6,25 +6,25 @@ import { readRunFile } from './run-files'
 
 const run = { spec: defaultSpec, inputs: [], time: 20, traceHash: 'ab', objects: [] }
 const saved = serializeRun({ ...run, engine: 'of another version' })
-const notWhole = 'it is not JSON, or a part of it is missing'
+const notJson = 'it is not JSON, or a part of it is missing'
 
 it.each([
-  ['an empty file', '', notWhole],
-  ['a PNG image', Buffer.from('89504e470d0a1a0a0000000d49484452', 'hex'), notWhole],
-  ['a manifest', 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\n', notWhole],
+  ['an empty file', '', notJson],
+  ['a PNG image', Buffer.from('89504e470d0a1a0a0000000d49484452', 'hex'), notJson],
+  ['a manifest', 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\n', notJson],
   ['the output of kubectl', '{"apiVersion":"v1","kind":"List","items":[]}', 'it holds no run'],
-  ['a web page', '<!doctype html><title>Sign in</title>', notWhole],
-  ['a gzipped run', gzipSync(saved), notWhole],
-  ['a truncated download', saved.slice(0, 200), notWhole],
-  ['a run that was pasted twice', saved + saved, notWhole],
-  ['a run that Notepad saved as Unicode', Buffer.from(`\ufeff${saved}`, 'utf16le'), notWhole],
-  ['a run with an extra comma', saved.replace('{', '{,'), notWhole],
-  ['a large binary file', Buffer.alloc(65 * 1024 * 1024), notWhole],
+  ['a web page', '<!doctype html><title>Sign in</title>', notJson],
+  ['a gzipped run', gzipSync(saved), notJson],
+  ['a truncated download', saved.slice(0, 200), notJson],
+  ['a run that was pasted twice', saved + saved, notJson],
+  ['a run that Notepad saved as Unicode', Buffer.from(`\ufeff${saved}`, 'utf16le'), notJson],
+  ['a run with an extra comma', saved.replace('{', '{,'), notJson],
+  ['a large binary file', Buffer.alloc(65 * 1024 * 1024), notJson],
 ])('rejects %s with a readable message', async (_, content, reason) => {
   const file = new File([content], 'lesson.json')
-  const answer = await readRunFile(file)
-  expect(answer).toMatch(/^lesson\.json .+\.$/)
-  expect(answer).toContain(reason)
+  const result = await readRunFile(file)
+  expect(result).toMatch(/^lesson\.json .+\.$/)
+  expect(result).toContain(reason)
 })
 
 it('opens a run that starts with a byte order mark', async () => {

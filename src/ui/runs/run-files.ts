@@ -11,7 +11,7 @@ import {
 } from '../session/runs/tab-run'
 import { useTask } from '../session/runs/task'
 import type { Session } from '../session/session'
-import { presentPage, sharedPage } from './shared-page'
+import { currentSharedPage, parseSharedPage } from './shared-page'
 
 /**
  * The largest run file that is opened. Browsers can't hold a longer string, so the page can't have
@@ -23,15 +23,15 @@ const RUN_BYTES_MAX = 512 * 1024 * 1024
  * Builds the contents of a run file: the run, plus the task note, the editor's tabs and the view.
  */
 export function runFileOf(run: Run, note = useTask.getState().note): RunFile {
-  return { ...run, engine: ENGINE_VERSION, page: presentPage(note) }
+  return { ...run, engine: ENGINE_VERSION, page: currentSharedPage(note) }
 }
 
 /** Downloads the session's run as a file. */
 export async function saveRun({ engine: { lab } }: Session): Promise<void> {
-  download(runFileOf(await lab.run()))
+  downloadRun(runFileOf(await lab.run()))
 }
 
-export function download(run: RunFile): void {
+export function downloadRun(run: RunFile): void {
   const link = document.createElement('a')
   link.href = URL.createObjectURL(new Blob([serializeRun(run)], { type: 'application/json' }))
   link.download = `kubarium-${clockText(run.time, 0).replaceAll(':', '-')}.json`
@@ -52,16 +52,16 @@ export async function readRunFile(file: File): Promise<RunStart | string> {
 export async function readRun(name: string, text: string): Promise<RunStart | string> {
   const parsed = parseRun(text, ENGINE_VERSION)
   if (!parsed.ok) return `${name} isn't a run that can be opened: ${parsed.error}.`
-  return beginningFrom(parsed.run)
+  return runStartFrom(parsed.run)
 }
 
 /** Builds the `RunStart` for a run file, under a newly claimed run ID. */
-export async function beginningFrom(file: RunFile): Promise<RunStart> {
+export async function runStartFrom(file: RunFile): Promise<RunStart> {
   const { spec, inputs, time, objects, state } = file
   const past = { inputs, time }
-  const page = file.page === undefined ? {} : sharedPage(file)
+  const page = file.page === undefined ? {} : parseSharedPage(file)
   const outcome = { objects, state }
-  const begun = {
+  const start = {
     ...page,
     spec,
     id: await claimNewRunId(),
@@ -69,5 +69,5 @@ export async function beginningFrom(file: RunFile): Promise<RunStart> {
     speed: lastSpeedOf(past),
     outcome,
   }
-  return file.engine === ENGINE_VERSION ? begun : withRestoreTarget(begun)
+  return file.engine === ENGINE_VERSION ? start : withRestoreTarget(start)
 }

@@ -20,10 +20,13 @@ export function RunRow({ run, note, onName, onOpen, onDelete }: Props) {
    * The state of the name form. In `done`, the focus returns to the button that opened the form.
    */
   const [naming, setNaming] = useState<'not yet' | 'now' | 'done'>('not yet')
-  const when = new Date(savedAtMs).toLocaleString([], { dateStyle: 'medium', timeStyle: 'short' })
+  const savedAt = new Date(savedAtMs).toLocaleString([], {
+    dateStyle: 'medium',
+    timeStyle: 'short',
+  })
   const size = `${formatCount(spec.masters, 'master')}, ${formatCount(spec.workers, 'worker')}`
-  const title = name ?? when
-  const facts = [name === undefined ? '' : when, size, clockText(time, 0), note ?? '']
+  const title = name ?? savedAt
+  const details = [name === undefined ? '' : savedAt, size, clockText(time, 0), note ?? '']
   const rename = (next: string | undefined) => {
     setNaming('done')
     if (next !== undefined) onName(next.trim())
@@ -36,7 +39,7 @@ export function RunRow({ run, note, onName, onOpen, onDelete }: Props) {
         <>
           <div className="min-w-0 flex-1">
             <p className="truncate font-medium">{title}</p>
-            <p className="truncate text-[13px] text-muted">{facts.filter(Boolean).join(' · ')}</p>
+            <p className="truncate text-[13px] text-muted">{details.filter(Boolean).join(' · ')}</p>
           </div>
           <button
             type="button"

@@ -7,12 +7,12 @@ import { useSession } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { readRunFile, saveRun } from './run-files'
 import { RunRow } from './run-row'
-import { useKeptRuns } from './use-kept-runs'
+import { useStoredRuns } from './use-kept-runs'
 
 interface Props {
   /** The ID of the run that is open in this tab. */
   readonly current: string | undefined
-  onBegin(next: RunStart): void
+  onSwitchRun(next: RunStart): void
 }
 
 const UNREADABLE = "This browser can't read the run. Reload the page, then try again."
@@ -21,26 +21,26 @@ const UNREADABLE = "This browser can't read the run. Reload the page, then try a
  * The Runs dialog: lists the runs stored in this browser, saves the current run to a file, and
  * opens run files.
  */
-export function RunsDialog({ current, onBegin }: Props) {
+export function RunsDialog({ current, onSwitchRun }: Props) {
   const session = useSession()
   const picker = useRef<HTMLInputElement>(null)
-  const { runs, played, look } = useKeptRuns()
-  const [fault, setFault] = useState<string>()
+  const { runs, lockedIds, refresh } = useStoredRuns()
+  const [error, setError] = useState<string>()
   /** Whether the browser granted persistent storage. Undefined until the page has requested it. */
   const [isPersistent, setPersistent] = useState<boolean>()
   const close = () => useUi.getState().openDialog(undefined)
-  const begin = (next: RunStart | string | undefined) => {
-    if (next === undefined) setFault('Another tab is using this run, or has deleted it.')
-    else if (typeof next === 'string') setFault(next)
-    else onBegin(next)
+  const openRun = (next: RunStart | string | undefined) => {
+    if (next === undefined) setError('Another tab is using this run, or has deleted it.')
+    else if (typeof next === 'string') setError(next)
+    else onSwitchRun(next)
   }
-  const own = runs.find(({ id }) => id === current)
-  const others = runs.filter((run) => run !== own)
+  const currentRun = runs.find(({ id }) => id === current)
+  const others = runs.filter((run) => run !== currentRun)
   const rename = (run: ListedRun) => (name: string) => {
     // Without `persist`, the browser may evict the page's data. Over plain HTTP,
     // `navigator.storage` is undefined.
     if (name !== '') navigator.storage?.persist?.().then(setPersistent, () => {})
-    return setRunName(run.id, name).then(look)
+    return setRunName(run.id, name).then(refresh)
   }
   return (
     <DialogFrame title="Runs" onClose={close}>
@@ -49,11 +49,11 @@ export function RunsDialog({ current, onBegin }: Props) {
           This browser keeps your cluster, so reloading the page brings it back. A saved run has
           everything that happened, and opens in later versions too.
         </p>
-        {own && (
+        {currentRun && (
           <section aria-label="This run">
             <h3 className="mb-1 font-semibold">This run</h3>
             <ul>
-              <RunRow run={own} onName={rename(own)} />
+              <RunRow run={currentRun} onName={rename(currentRun)} />
             </ul>
           </section>
         )}
@@ -77,14 +77,14 @@ export function RunsDialog({ current, onBegin }: Props) {
             data-testid="run-file"
             onChange={({ target }) => {
               const [file] = target.files ?? []
-              if (file) readRunFile(file).then(begin)
+              if (file) readRunFile(file).then(openRun)
               target.value = ''
             }}
           />
         </div>
-        {fault && (
+        {error && (
           <p role="alert" className="text-red">
-            {fault}
+            {error}
           </p>
         )}
         {others.length > 0 && (
@@ -92,19 +92,19 @@ export function RunsDialog({ current, onBegin }: Props) {
             <h3 className="mb-1 font-semibold">Earlier runs</h3>
             <ul className="grid gap-1">
               {others.map((run) => {
-                const isPlayed = played.has(run.id)
+                const isLocked = lockedIds.has(run.id)
                 return (
                   <RunRow
                     key={run.id}
                     run={run}
-                    note={isPlayed ? 'Open in another tab' : undefined}
+                    note={isLocked ? 'Open in another tab' : undefined}
                     onName={rename(run)}
                     onOpen={
-                      isPlayed
+                      isLocked
                         ? undefined
-                        : () => claimStoredRun(run.id).then(begin, () => begin(UNREADABLE))
+                        : () => claimStoredRun(run.id).then(openRun, () => openRun(UNREADABLE))
                     }
-                    onDelete={isPlayed ? undefined : () => deleteRunIfUnlocked(run).then(look)}
+                    onDelete={isLocked ? undefined : () => deleteRunIfUnlocked(run).then(refresh)}
                   />
                 )
               })}

@@ -10,5 +10,5 @@ export async function saveRun(session: Session): Promise<void> {
 /** Downloads a run whose simulation has failed as a file. */
 export async function saveFailedRun(run: Run): Promise<void> {
   const files = await import('./run-files')
-  files.download(files.runFileOf(run))
+  files.downloadRun(files.runFileOf(run))
 }

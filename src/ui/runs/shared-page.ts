@@ -14,7 +14,7 @@ export interface SharedPage {
   readonly selection?: Subject | undefined
 }
 
-export function presentPage(note: string): SharedPage {
+export function currentSharedPage(note: string): SharedPage {
   return {
     note: note.trim(),
     texts: (editorTexts()?.own() ?? []).map(({ name, text }) => ({ name, text })),
@@ -27,17 +27,17 @@ export function presentPage(note: string): SharedPage {
  * Extracts the page state from a run file. The file is untrusted, so malformed fields get their
  * defaults.
  */
-export function sharedPage({ page }: RunFile): SharedPage {
+export function parseSharedPage({ page }: RunFile): SharedPage {
   const { note, texts, arrangement, selection } = isPlainObject(page) ? page : {}
   return {
     note: typeof note === 'string' ? note : '',
-    texts: Array.isArray(texts) ? texts.filter(isText) : [],
+    texts: Array.isArray(texts) ? texts.filter(isTab) : [],
     arrangement: arrangements.find((one) => one === arrangement) ?? 'machines',
     selection: isSubject(selection) ? selection : undefined,
   }
 }
 
-function isText(value: unknown): value is SharedPage['texts'][number] {
+function isTab(value: unknown): value is SharedPage['texts'][number] {
   return isPlainObject(value) && typeof value.name === 'string' && typeof value.text === 'string'
 }
 

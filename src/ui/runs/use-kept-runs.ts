@@ -2,30 +2,30 @@ import { useCallback, useEffect, useState } from 'react'
 import { allRuns, type ListedRun } from '../session/runs/storage'
 import { lockedRunIds } from '../session/runs/tab-run'
 
-interface KeptRuns {
+interface StoredRunList {
   readonly runs: readonly ListedRun[]
   /** The IDs of the runs that are open in any tab. */
-  readonly played: ReadonlySet<string>
+  readonly lockedIds: ReadonlySet<string>
 }
 
-const none: KeptRuns = { runs: [], played: new Set() }
+const noRuns: StoredRunList = { runs: [], lockedIds: new Set() }
 
 /** The polling interval. There is no event when another tab opens or closes a run. */
-const EVERY_MS = 1000
+const POLL_INTERVAL_MS = 1000
 
 /** Polls the runs stored in this browser. `refresh` reads them again at once. */
-export function useKeptRuns(): KeptRuns & { look(): void } {
-  const [kept, setKept] = useState(none)
-  const look = useCallback(() => {
+export function useStoredRuns(): StoredRunList & { refresh(): void } {
+  const [list, setList] = useState(noRuns)
+  const refresh = useCallback(() => {
     Promise.all([allRuns(), lockedRunIds()]).then(
-      ([runs, played]) => setKept({ runs, played }),
-      () => setKept(none),
+      ([runs, lockedIds]) => setList({ runs, lockedIds }),
+      () => setList(noRuns),
     )
   }, [])
   useEffect(() => {
-    look()
-    const timer = setInterval(look, EVERY_MS)
+    refresh()
+    const timer = setInterval(refresh, POLL_INTERVAL_MS)
     return () => clearInterval(timer)
-  }, [look])
-  return { ...kept, look }
+  }, [refresh])
+  return { ...list, refresh }
 }

@@ -16,7 +16,7 @@ import {
 import { NumberInput, RadioButtons, TextField } from '../base/fields'
 import { workerRuntimes } from '../kinds/machine/runtimes'
 import { type QuantityField, validateSpecQuantity } from '../session/spec-validation'
-import type { Form } from './draft'
+import type { SetupForm } from './draft'
 import { latencyMaxMicros } from './explain'
 import { Toggle } from './toggle'
 
@@ -25,11 +25,11 @@ const SEED_MAX = 4_294_967_295
 const PODS_MAX = 250
 
 interface Props {
-  readonly form: Form
+  readonly form: SetupForm
 }
 
 /** The detailed settings of a new cluster: everything except the number of masters and workers. */
-export function Details({ form }: Props) {
+export function ClusterDetails({ form }: Props) {
   return (
     <div className="grid items-start gap-x-6 gap-y-5 min-[700px]:grid-cols-3">
       <Machines form={form} />
@@ -98,9 +98,9 @@ function Machines({ form }: Props) {
   )
 }
 
-type Runner = 'you' | ManagedName
+type Manager = 'you' | ManagedName
 
-const runners: readonly { value: Runner; label: string }[] = [
+const managerChoices: readonly { value: Manager; label: string }[] = [
   { value: 'you', label: 'You' },
   { value: 'plain', label: 'Provider' },
   { value: 'gke', label: 'GKE' },
@@ -112,27 +112,29 @@ const runners: readonly { value: Runner; label: string }[] = [
  * Returns the spec changes for a new manager of the masters. Each provider has its own regions, so
  * the region and zones may change too.
  */
-function runBy(runner: Runner, draft: ClusterSpec): Partial<ClusterSpec> {
-  const managed = runner === 'you' ? 'plain' : runner
-  const hosted = runner !== 'you'
-  const known = regions[managed]
-  const region = known.find(({ name }) => name === draft.region) ? undefined : known[0]
-  const place = region ? { region: region.name, zones: region.zones } : {}
+function changesForManager(manager: Manager, draft: ClusterSpec): Partial<ClusterSpec> {
+  const managed = manager === 'you' ? 'plain' : manager
+  const hosted = manager !== 'you'
+  const providerRegions = regions[managed]
+  const region = providerRegions.find(({ name }) => name === draft.region)
+    ? undefined
+    : providerRegions[0]
+  const regionAndZones = region ? { region: region.name, zones: region.zones } : {}
   const { podsPerNode = draft.podsPerNode } = managedBy(managed)
   const cloud = hosted ? ({ provider: 'cloud', etcdMachines: 0 } as const) : {}
-  return { hosted, managed, podsPerNode, ...place, ...cloud }
+  return { hosted, managed, podsPerNode, ...regionAndZones, ...cloud }
 }
 
 function ControlPlane({ form: { draft, change } }: Props) {
-  const runner = draft.hosted ? managedOf(draft) : 'you'
+  const manager = draft.hosted ? managedOf(draft) : 'you'
   return (
     <Column title="Control plane and network">
       <div className="col-span-2">
         <RadioButtons
           label="Masters run by"
-          value={runner}
-          choices={runners}
-          onChange={(next) => change(runBy(next, draft))}
+          value={manager}
+          choices={managerChoices}
+          onChange={(next) => change(changesForManager(next, draft))}
         />
       </div>
       <NumberInput
@@ -180,8 +182,8 @@ const providerChoices: readonly { value: ProviderName; label: string }[] = [
 const expanders = expanderNames.map((value: ExpanderName) => ({ value, label: value }))
 
 function Provider({ form }: Props) {
-  const { draft, typed, faults, change, type } = form
-  const known = regions[managedOf(draft)]
+  const { draft, rawInput, errors, change, changeRawInput } = form
+  const providerRegions = regions[managedOf(draft)]
   const isCloud = draft.provider === 'cloud'
   return (
     <Column title="Provider">
@@ -200,9 +202,12 @@ function Provider({ form }: Props) {
           <RadioButtons
             label="Region"
             value={draft.region}
-            choices={known.map(({ name }) => ({ value: name, label: name }))}
+            choices={providerRegions.map(({ name }) => ({ value: name, label: name }))}
             onChange={(region) =>
-              change({ region, zones: known.find(({ name }) => name === region)?.zones ?? [] })
+              change({
+                region,
+                zones: providerRegions.find(({ name }) => name === region)?.zones ?? [],
+              })
             }
           />
         </div>
@@ -211,9 +216,9 @@ function Provider({ form }: Props) {
         <TextField
           label="Zones"
           hint="automatic"
-          value={typed.zones}
-          fault={faults.zones}
-          onChange={(zones) => type({ zones })}
+          value={rawInput.zones}
+          fault={errors.zones}
+          onChange={(zones) => changeRawInput({ zones })}
         />
       </div>
       {isCloud && (
@@ -230,9 +235,9 @@ function Provider({ form }: Props) {
             <TextField
               label="More node groups"
               hint="name=CPU,memory,max"
-              value={typed.groups}
-              fault={faults.groups}
-              onChange={(groups) => type({ groups })}
+              value={rawInput.groups}
+              fault={errors.groups}
+              onChange={(groups) => changeRawInput({ groups })}
             />
           </div>
         </>

@@ -7,26 +7,26 @@ import {
   validateSpecQuantity,
   validateZoneNames,
 } from '../session/spec-validation'
-import { zonesOf } from './explain'
+import { parseZones } from './explain'
 import { useSetup } from './setup-state'
 
 /** The raw contents of the form's list fields, which may be invalid. */
-interface Typed {
+interface RawInput {
   readonly zones: string
   readonly groups: string
 }
 
 /** The state of the New cluster form, and the functions that change it. */
-export interface Form {
+export interface SetupForm {
   readonly draft: ClusterSpec
-  readonly typed: Typed
-  readonly faults: { readonly [field in keyof Typed]: string | undefined }
+  readonly rawInput: RawInput
+  readonly errors: { readonly [field in keyof RawInput]: string | undefined }
   /** The ID of the preset that the draft equals. Undefined if it equals none. */
   readonly preset?: string
-  readonly faulty: boolean
+  readonly isInvalid: boolean
   change(changes: Partial<ClusterSpec>): void
-  type(changes: Partial<Typed>): void
-  choose(id: string): void
+  changeRawInput(changes: Partial<RawInput>): void
+  choosePreset(id: string): void
 }
 
 const quantities: readonly QuantityField[] = [
@@ -36,7 +36,7 @@ const quantities: readonly QuantityField[] = [
   'masterMemory',
 ]
 
-const typedOf = ({ zones, nodeGroups }: ClusterSpec): Typed => ({
+const rawInputOf = ({ zones, nodeGroups }: ClusterSpec): RawInput => ({
   zones: zones.join(', '),
   groups: nodeGroups.map(formatNodeGroup).join(' '),
 })
@@ -45,35 +45,35 @@ const typedOf = ({ zones, nodeGroups }: ClusterSpec): Typed => ({
  * Holds the draft spec of a new cluster. It starts from the requested preset, or else from the
  * current spec.
  */
-export function useDraft(present: ClusterSpec): Form {
-  const [start] = useState(() => presetSpec(useSetup.getState().preset, present.seed) ?? present)
+export function useDraft(current: ClusterSpec): SetupForm {
+  const [start] = useState(() => presetSpec(useSetup.getState().preset, current.seed) ?? current)
   const [spec, setSpec] = useState(start)
-  const [typed, setTyped] = useState(() => typedOf(start))
+  const [rawInput, setRawInput] = useState(() => rawInputOf(start))
   useEffect(() => () => useSetup.setState({ preset: undefined }), [])
-  const zones = zonesOf(typed.zones)
-  const groups = parseNodeGroups(typed.groups)
-  const isWrong = typeof groups === 'string'
-  const draft = { ...spec, zones, nodeGroups: isWrong ? [] : groups }
-  const faults = { zones: validateZoneNames(zones), groups: isWrong ? groups : undefined }
+  const zones = parseZones(rawInput.zones)
+  const groups = parseNodeGroups(rawInput.groups)
+  const areGroupsInvalid = typeof groups === 'string'
+  const draft = { ...spec, zones, nodeGroups: areGroupsInvalid ? [] : groups }
+  const errors = { zones: validateZoneNames(zones), groups: areGroupsInvalid ? groups : undefined }
   const hasBadQuantity = quantities.some((field) => validateSpecQuantity(field, draft[field]))
-  const begin = (next: ClusterSpec) => {
+  const resetTo = (next: ClusterSpec) => {
     setSpec(next)
-    setTyped(typedOf(next))
+    setRawInput(rawInputOf(next))
   }
   return {
     draft,
-    typed,
-    faults,
+    rawInput,
+    errors,
     preset: presets.find((one) => isSame(specOf(one, draft.seed), draft))?.id,
-    faulty: hasBadQuantity || faults.zones !== undefined || isWrong,
+    isInvalid: hasBadQuantity || errors.zones !== undefined || areGroupsInvalid,
     change: (changes) => {
       setSpec((old) => ({ ...old, ...changes }))
-      if (changes.zones) setTyped((old) => ({ ...old, zones: changes.zones?.join(', ') ?? '' }))
+      if (changes.zones) setRawInput((old) => ({ ...old, zones: changes.zones?.join(', ') ?? '' }))
     },
-    type: (changes) => setTyped((old) => ({ ...old, ...changes })),
-    choose: (id) => {
+    changeRawInput: (changes) => setRawInput((old) => ({ ...old, ...changes })),
+    choosePreset: (id) => {
       const next = presetSpec(id, draft.seed)
-      if (next) begin(next)
+      if (next) resetTo(next)
     },
   }
 }

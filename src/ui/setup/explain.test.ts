@@ -36,8 +36,8 @@ describe('the number of masters', () => {
     [3, /needs two of them.*loss of one\./],
     [4, /needs three.*loss of one, the same as with three masters/],
     [7, /needs four.*loss of three\./],
-  ])('is explained for %d masters', (masters, says) => {
-    expect(explainMasters(masters)).toMatch(says)
+  ])('is explained for %d masters', (masters, pattern) => {
+    expect(explainMasters(masters)).toMatch(pattern)
   })
 })
 
@@ -45,6 +45,6 @@ it.each([
   [1, /one machine of its own\. If it fails/],
   [2, /two machines of its own\. If either fails/],
   [5, /five machines of its own and survives the loss of two\./],
-])('explains etcd on %d machines', (etcdMachines, says) => {
-  expect(explainQuorum({ ...defaultSpec, etcdMachines })).toMatch(says)
+])('explains etcd on %d machines', (etcdMachines, pattern) => {
+  expect(explainQuorum({ ...defaultSpec, etcdMachines })).toMatch(pattern)
 })

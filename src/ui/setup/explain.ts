@@ -3,7 +3,7 @@ import { type ClusterSpec, managedOf } from '../../lab/spec'
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven']
 
-function capital(text: string): string {
+function capitalize(text: string): string {
   return `${text.charAt(0).toUpperCase()}${text.slice(1)}`
 }
 
@@ -12,13 +12,13 @@ export function explainMasters(masters: number): string {
   const quorum = Math.floor(masters / 2) + 1
   const survives = masters - quorum
   const count = NUMBERS[masters] ?? String(masters)
-  const head = `${capital(count)} master${masters === 1 ? '' : 's'}`
+  const head = `${capitalize(count)} master${masters === 1 ? '' : 's'}`
   if (masters === 1)
     return `${head}. Every write needs it, so if it fails, the control plane stops.`
   if (masters === 2)
     return `${head}. Every write needs both (the quorum), so if either fails, the control plane stops.`
-  const odd = masters % 2 === 0 ? `, the same as with ${NUMBERS[masters - 1]} masters` : ''
-  return `${head}. A write needs ${NUMBERS[quorum]} of them (the quorum), so etcd survives the loss of ${NUMBERS[survives]}${odd}.`
+  const comparison = masters % 2 === 0 ? `, the same as with ${NUMBERS[masters - 1]} masters` : ''
+  return `${head}. A write needs ${NUMBERS[quorum]} of them (the quorum), so etcd survives the loss of ${NUMBERS[survives]}${comparison}.`
 }
 
 /**
@@ -37,7 +37,7 @@ const BOOT_SECONDS: readonly (readonly [workers: number, seconds: number])[] = [
 /** The engine's memory use per worker, without user pods. */
 const WORKER_KILOBYTES = 340
 /** The number of workers from which the explanation mentions memory use. */
-const MANY = 500
+const MEMORY_HINT_MIN_WORKERS = 500
 
 /** Explains the consequences of this many workers. Empty for an ordinary size. */
 function explainWorkers(workers: number): string {
@@ -47,7 +47,10 @@ function explainWorkers(workers: number): string {
   const seconds = bootSeconds(workers)
   const about = seconds < 2 ? 'about a second' : `about ${Math.round(seconds)} s`
   const gigabytes = (workers * WORKER_KILOBYTES) / 1e6
-  const memory = workers < MANY ? '' : ` They need about ${gigabytes.toFixed(1)} GB of memory.`
+  const memory =
+    workers < MEMORY_HINT_MIN_WORKERS
+      ? ''
+      : ` They need about ${gigabytes.toFixed(1)} GB of memory.`
   return `${workers} workers take ${about} to start.${memory}`
 }
 
@@ -55,8 +58,8 @@ function bootSeconds(workers: number): number {
   const above = BOOT_SECONDS.findIndex(([size]) => size >= workers)
   const [high, low] = [BOOT_SECONDS[above], BOOT_SECONDS[Math.max(0, above - 1)]]
   if (!high || !low || high === low) return high?.[1] ?? BOOT_SECONDS.at(-1)![1]
-  const part = (workers - low[0]) / (high[0] - low[0])
-  return low[1] + part * (high[1] - low[1])
+  const fraction = (workers - low[0]) / (high[0] - low[0])
+  return low[1] + fraction * (high[1] - low[1])
 }
 
 /**
@@ -66,10 +69,10 @@ function bootSeconds(workers: number): number {
 function explainZones(masters: number, zones: readonly string[]): string {
   if (zones.length < 2 || masters < 3) return ''
   const quorum = Math.floor(masters / 2) + 1
-  const most = Math.ceil(masters / zones.length)
-  if (masters - most >= quorum)
+  const largestZoneMasters = Math.ceil(masters / zones.length)
+  if (masters - largestZoneMasters >= quorum)
     return 'Any zone can fail. The remaining masters still have a quorum.'
-  return `Zone ${zones[0]} has ${NUMBERS[most]} of the ${NUMBERS[masters]} masters. If it fails, writes stop.`
+  return `Zone ${zones[0]} has ${NUMBERS[largestZoneMasters]} of the ${NUMBERS[masters]} masters. If it fails, writes stop.`
 }
 
 /**
@@ -77,7 +80,7 @@ function explainZones(masters: number, zones: readonly string[]): string {
  * responses arrive after etcd's one-second election timeout, and the cluster never starts.
  */
 export const latencyMaxMicros = 200_000
-const NOTICED_MICROS = 5000
+const NOTICEABLE_LATENCY_MICROS = 5000
 /**
  * The number of one-way network delays in a write, with one master and with more. A write goes
  * through the load balancer and back; with several masters also to the etcd leader, to a follower
@@ -87,7 +90,7 @@ const WRITE_CROSSINGS = { one: 4.4, more: 8 }
 
 /** Explains how long a write takes at this latency. Empty if the latency is too low to notice. */
 export function explainLatency(masters: number, latencyMicros: number): string {
-  if (latencyMicros < NOTICED_MICROS) return ''
+  if (latencyMicros < NOTICEABLE_LATENCY_MICROS) return ''
   const crossings = masters === 1 ? WRITE_CROSSINGS.one : WRITE_CROSSINGS.more
   const seconds = (latencyMicros * crossings) / 1_000_000
   return `With ${latencyMicros / 1000} ms between machines, a write takes about ${seconds.toFixed(1)} s.`
@@ -97,7 +100,7 @@ export function explainLatency(masters: number, latencyMicros: number): string {
  * Parses comma-separated zone names: `a, b` → `['a', 'b']`. An empty list gives the single zone
  * `a`.
  */
-export function zonesOf(text: string): readonly string[] {
+export function parseZones(text: string): readonly string[] {
   const names = text
     .split(',')
     .map((name) => name.trim())
@@ -112,8 +115,8 @@ export function zonesOf(text: string): readonly string[] {
 export function explainQuorum(spec: ClusterSpec): string {
   const { masters, etcdMachines, hosted } = spec
   if (hosted) {
-    const deeds = managedOf(spec) === 'plain' ? 'runs' : 'runs and repairs'
-    return `The provider ${deeds} the masters. kubectl sees only the workers.`
+    const verbs = managedOf(spec) === 'plain' ? 'runs' : 'runs and repairs'
+    return `The provider ${verbs} the masters. kubectl sees only the workers.`
   }
   if (etcdMachines === 0) return explainMasters(masters)
   const spare = etcdMachines - Math.floor(etcdMachines / 2) - 1
@@ -122,7 +125,7 @@ export function explainQuorum(spec: ClusterSpec): string {
   return `${head} and survives the loss of ${NUMBERS[spare]}. One running master is enough.`
 }
 
-const explainProvider = {
+const providerExplanations = {
   none: 'LoadBalancer Services stay pending.',
   metallb: 'MetalLB gives LoadBalancer Services an address from a pool.',
   cloud: 'The provider supplies machines and load balancers.',
@@ -131,7 +134,7 @@ const explainProvider = {
 /** Explains the rest of the spec: workers, zones, latency, provider and add-ons. */
 export function explainCluster(spec: ClusterSpec): string {
   const { masters, workers, ownWorkers, zones, latencyMicros, edgeLatencyMicros } = spec
-  const own = Math.min(ownWorkers, workers)
+  const ownWorkerCount = Math.min(ownWorkers, workers)
   const lines = [
     explainWorkers(workers),
     spec.hosted || spec.etcdMachines > 0 || edgeLatencyMicros > 0
@@ -139,9 +142,9 @@ export function explainCluster(spec: ClusterSpec): string {
       : explainZones(masters, zones),
     explainLatency(masters, latencyMicros),
     edgeLatencyMicros > 0 ? 'Workers that lose their connection keep running their pods.' : '',
-    explainProvider[spec.provider],
-    spec.provider === 'cloud' && own > 0
-      ? `It doesn't manage ${own === 1 ? 'your own worker' : `your ${own} own workers`}.`
+    providerExplanations[spec.provider],
+    spec.provider === 'cloud' && ownWorkerCount > 0
+      ? `It doesn't manage ${ownWorkerCount === 1 ? 'your own worker' : `your ${ownWorkerCount} own workers`}.`
       : '',
     spec.ingress ? '' : 'Without a controller, Ingresses and Gateways get no address.',
     spec.dualStack ? 'Nodes and pods have IPv6 addresses, too. Services get one on request.' : '',

@@ -7,7 +7,7 @@ import { millis, minutes, seconds } from '../../sim/time'
 import { type Scenario, scenario } from '../../testing/scenario/scenario'
 
 /** Boots a cluster from a preset and waits until its machines are Ready. */
-function started(id: string): Scenario {
+function bootPreset(id: string): Scenario {
   const preset = presets.find((one) => one.id === id)
   if (!preset) throw new Error(`no preset ${id}`)
   const c = scenario(specOf(preset, 1))
@@ -28,18 +28,18 @@ it.each([
   ['default', 1],
   ['four', 1],
   ['five', 2],
-])('%s: tolerates the loss of %i masters', (id, spare) => {
-  const c = started(id)
+])('%s: tolerates the loss of %i masters', (id, toleratedFailures) => {
+  const c = bootPreset(id)
   const masters = c.spec.masters
-  for (let n = 0; n < spare; n++) c.machine(`master-${masters - n}`).powerOff('abrupt')
+  for (let n = 0; n < toleratedFailures; n++) c.machine(`master-${masters - n}`).powerOff('abrupt')
   c.until('writes succeed', () => canWrite(c, 'within'), minutes(2))
-  c.machine(`master-${masters - spare}`).powerOff('abrupt')
+  c.machine(`master-${masters - toleratedFailures}`).powerOff('abrupt')
   c.advance(seconds(20))
   expect(canWrite(c, 'beyond')).toBe(false)
 })
 
 /** A check for the distinguishing feature of each remaining preset, by preset ID. */
-const special: { readonly [id: string]: (c: Scenario) => void } = {
+const featureChecks: { readonly [id: string]: (c: Scenario) => void } = {
   'external-etcd'(c) {
     for (const name of ['master-1', 'master-2']) c.machine(name).powerOff('abrupt')
     c.until('writes succeed', () => canWrite(c, 'within'), minutes(2))
@@ -77,8 +77,8 @@ const special: { readonly [id: string]: (c: Scenario) => void } = {
     expect(groups).toEqual(['workers 2', 'small 0', 'big 0'])
   },
   mixed(c) {
-    const foreign = c.list<Node>(NODES).filter(({ spec }) => !spec.providerID)
-    expect(foreign.map(({ metadata }) => metadata.name)).toEqual(['worker-4', 'worker-5'])
+    const withoutProviderId = c.list<Node>(NODES).filter(({ spec }) => !spec.providerID)
+    expect(withoutProviderId.map(({ metadata }) => metadata.name)).toEqual(['worker-4', 'worker-5'])
   },
   'bare-metal'(c) {
     expect(c.list(INGRESSCLASSES)).toEqual([])
@@ -114,12 +114,12 @@ const special: { readonly [id: string]: (c: Scenario) => void } = {
 
 const nodeNames = (c: Scenario) => c.list<Node>(NODES).map(({ metadata }) => metadata.name)
 
-it.each(Object.keys(special))('%s matches its description', (id) => {
-  special[id]?.(started(id))
+it.each(Object.keys(featureChecks))('%s matches its description', (id) => {
+  featureChecks[id]?.(bootPreset(id))
 })
 
 it('edge: a site that is cut off keeps its pods running', () => {
-  const c = started('edge')
+  const c = bootPreset('edge')
   const node = c.get<Node>(NODES, 'worker-2')
   expect(node?.metadata.labels?.['topology.kubernetes.io/zone']).toBe('site-2')
   c.apply(`apiVersion: v1

@@ -6,8 +6,8 @@ import { formatCount } from '../base/words'
 import { isSystemNamespace } from '../kinds/system-namespaces'
 import { type Session, useSession } from '../session/session'
 import { useUi } from '../session/ui-state'
-import { Details } from './details'
-import { type Form, useDraft } from './draft'
+import { ClusterDetails } from './details'
+import { type SetupForm, useDraft } from './draft'
 import { explainCluster, explainQuorum } from './explain'
 import { PresetCards } from './preset-cards'
 
@@ -16,11 +16,11 @@ export function SetUpDialog({ onNewCluster }: { onNewCluster(spec: ClusterSpec):
   const session = useSession()
   const openDialog = useUi((state) => state.openDialog)
   const form = useDraft(session.spec)
-  const { draft, faulty } = form
+  const { draft, isInvalid } = form
   const [isDetailed, setDetailed] = useState(false)
   const submit = (event: FormEvent) => {
     event.preventDefault()
-    if (faulty) return
+    if (isInvalid) return
     openDialog(undefined)
     onNewCluster(draft)
   }
@@ -33,14 +33,14 @@ export function SetUpDialog({ onNewCluster }: { onNewCluster(spec: ClusterSpec):
       <form onSubmit={submit} data-testid="set-up" className="flex flex-col gap-3">
         <div className="min-[700px]:min-h-[390px]">
           {isDetailed ? (
-            <Details form={form} />
+            <ClusterDetails form={form} />
           ) : (
-            <PresetCards chosen={form.preset} onChoose={form.choose} />
+            <PresetCards chosen={form.preset} onChoose={form.choosePreset} />
           )}
         </div>
         <Sizes form={form} />
         <div className="flex flex-wrap items-center justify-end gap-x-3 gap-y-2 border-t border-line pt-3">
-          <p className="mr-auto text-[13px] text-muted">{lossOf(session)}</p>
+          <p className="mr-auto text-[13px] text-muted">{describeLoss(session)}</p>
           <button
             type="button"
             className="btn h-9 px-4"
@@ -48,7 +48,7 @@ export function SetUpDialog({ onNewCluster }: { onNewCluster(spec: ClusterSpec):
           >
             {isDetailed ? 'Presets' : 'More…'}
           </button>
-          <button type="submit" className="btn btn-primary h-9 px-4" disabled={faulty}>
+          <button type="submit" className="btn btn-primary h-9 px-4" disabled={isInvalid}>
             Start cluster
           </button>
         </div>
@@ -58,14 +58,14 @@ export function SetUpDialog({ onNewCluster }: { onNewCluster(spec: ClusterSpec):
 }
 
 /** Returns the sentence that warns what is lost with the current cluster. */
-function lossOf({ cluster }: Session): string {
+function describeLoss({ cluster }: Session): string {
   const pods = cluster.pods.all().filter((pod) => !isSystemNamespace(pod.metadata.namespace))
   const yours = pods.length === 0 ? '' : ` and deletes your ${formatCount(pods.length, 'pod')}`
   return `This replaces your current cluster${yours}. Your manifests are kept.`
 }
 
 /** The inputs for the number of masters and workers, and the explanation of the whole spec. */
-function Sizes({ form: { draft, change } }: { readonly form: Form }) {
+function Sizes({ form: { draft, change } }: { readonly form: SetupForm }) {
   return (
     <div className="grid items-center gap-x-4 gap-y-3 min-[700px]:grid-cols-[140px_140px_1fr]">
       <NumberInput

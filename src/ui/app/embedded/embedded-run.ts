@@ -1,7 +1,7 @@
 import { defaultSpec } from '../../../lab/spec'
 import { pageStore } from '../../base/stores'
 import { isRunLink } from '../../runs/link'
-import { beginningFrom } from '../../runs/run-files'
+import { runStartFrom } from '../../runs/run-files'
 import { useArrangement } from '../../session/arrangement-state'
 import type { RunStart } from '../../session/runs/tab-run'
 import { parseRunLink } from '../share/run-link'
@@ -30,7 +30,7 @@ export async function embeddedRunStart(): Promise<RunStart> {
     selection: _,
     texts: __,
     ...next
-  } = await beginningFrom(parsed.run)
+  } = await runStartFrom(parsed.run)
   useEmbedded.setState({ note })
   if (arrangement) useArrangement.getState().set(arrangement)
   return next

@@ -5,7 +5,7 @@ import { defaultSpec } from '../../../lab/spec'
 import { startProgram } from '../../commands/kubectl'
 import { examples } from '../../editor/examples'
 import { LINK_MAX } from '../../runs/link'
-import { beginningFrom } from '../../runs/run-files'
+import { runStartFrom } from '../../runs/run-files'
 import type { RunStart } from '../../session/runs/tab-run'
 import type { Session as PageSession } from '../../session/session'
 import { parseRunLink, runLink } from './run-link'
@@ -54,7 +54,7 @@ describe('a shared link', () => {
 
       const parsed = await parseRunLink(hash)
       if (!parsed.ok) expect.fail(parsed.error)
-      const reopened = await startSession(await beginningFrom(parsed.run))
+      const reopened = await startSession(await runStartFrom(parsed.run))
       expect(reopened.cluster.objects()).toEqual(original.cluster.objects())
       original.close()
       reopened.close()

@@ -1,5 +1,5 @@
 import { type ParsedRun, parseRun, type RunFile, serializeRun } from '../../../lab/run-file'
-import { hashOf, textOfHash } from '../../runs/link'
+import { decodeRunHash, encodeRunHash } from '../../runs/link'
 import { runFileOf } from '../../runs/run-files'
 import { ENGINE_VERSION } from '../../session/runs/tab-run'
 import type { Session } from '../../session/session'
@@ -10,9 +10,9 @@ export async function runLink(
   note: string,
 ): Promise<{ readonly file: RunFile; readonly hash: string }> {
   const file = runFileOf(await lab.run(), note)
-  return { file, hash: await hashOf(serializeRun(file)) }
+  return { file, hash: await encodeRunHash(serializeRun(file)) }
 }
 
 export async function parseRunLink(hash: string): Promise<ParsedRun> {
-  return parseRun((await textOfHash(hash)) ?? '', ENGINE_VERSION)
+  return parseRun((await decodeRunHash(hash)) ?? '', ENGINE_VERSION)
 }

@@ -4,7 +4,7 @@ import { copyText } from '../../base/clipboard'
 import { DialogFrame } from '../../base/dialog-frame'
 import { TextField } from '../../base/fields'
 import { LINK_MAX } from '../../runs/link'
-import { download } from '../../runs/run-files'
+import { downloadRun } from '../../runs/run-files'
 import { useSession } from '../../session/session'
 import { useUi } from '../../session/ui-state'
 import { LoopbackWarning } from './loopback-warning'
@@ -21,7 +21,7 @@ export function ShareDialog() {
   const share = async (form: 'link' | 'frame') => {
     const { file, hash } = await runLink(session, note)
     if (hash.length > LINK_MAX) {
-      download(file)
+      downloadRun(file)
       close()
       notify('This run is too long for a link, so it was saved as a file. Share the file instead.')
       return

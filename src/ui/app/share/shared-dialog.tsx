@@ -4,8 +4,8 @@ import { DialogFrame } from '../../base/dialog-frame'
 import { clockText } from '../../base/time'
 import { formatCount } from '../../base/words'
 import { isRunLink } from '../../runs/link'
-import { beginningFrom } from '../../runs/run-files'
-import { sharedPage } from '../../runs/shared-page'
+import { runStartFrom } from '../../runs/run-files'
+import { parseSharedPage } from '../../runs/shared-page'
 import { ENGINE_VERSION, type RunStart } from '../../session/runs/tab-run'
 import { useTour } from '../../tour/tour-state'
 import { parseRunLink } from './run-link'
@@ -49,9 +49,9 @@ export function SharedDialog({ onSwitchRun }: { onSwitchRun(next: RunStart): voi
       </DialogFrame>
     )
   }
-  const { note } = sharedPage(shared)
+  const { note } = parseSharedPage(shared)
   const open = async () => {
-    const next = await beginningFrom(shared)
+    const next = await runStartFrom(shared)
     close()
     onSwitchRun(next)
   }

@@ -47,8 +47,8 @@ export function ChangeRow({ change }: { readonly change: Change }) {
 function YamlChange({ change: { title, before, after } }: { readonly change: Change }) {
   const lines = useMemo(() => {
     const old = before && fieldsOf(before)
-    const now = after && fieldsOf(after)
-    return lineDiff(yamlOf(old), yamlOf(old && now ? alignKeys(old, now) : now))
+    const current = after && fieldsOf(after)
+    return lineDiff(yamlOf(old), yamlOf(old && current ? alignKeys(old, current) : current))
   }, [before, after])
   return <DiffView lines={lines} label={`Changes to ${title}`} />
 }
@@ -59,8 +59,8 @@ function YamlChange({ change: { title, before, after } }: { readonly change: Cha
  */
 function fieldsOf(object: KubeObject): object {
   const { status } = object as { status?: unknown }
-  const written = withoutServerFields(object)
-  return status === undefined ? written : { ...written, status }
+  const manifest = withoutServerFields(object)
+  return status === undefined ? manifest : { ...manifest, status }
 }
 
 function yamlOf(value: unknown): string {

@@ -36,32 +36,32 @@ const node = (status: string) =>
 
 const moment = (parts: Partial<Moment>): Moment => ({
   time: 0,
-  own: [],
+  userObjects: [],
   pods: [],
   nodes: [],
   ...parts,
 })
 
-const told = (before: Partial<Moment>, after: Partial<Moment>) => {
-  const { own, others } = changesBetween(moment(before), moment(after))
-  return [own, others].map((changes) =>
+const describeChanges = (before: Partial<Moment>, after: Partial<Moment>) => {
+  const { userObjects, podsAndNodes } = changesBetween(moment(before), moment(after))
+  return [userObjects, podsAndNodes].map((changes) =>
     changes.map(({ title, verb, words }) => `${title} ${verb}: ${words.join(', ')}`),
   )
 }
 
 it("describes changes to the user's objects by field name", () => {
-  const before = { own: [web(3, 'nginx:1.27'), settings] }
-  expect(told(before, { own: [web(6, 'nginx:1.28')] })[0]).toEqual([
+  const before = { userObjects: [web(3, 'nginx:1.27'), settings] }
+  expect(describeChanges(before, { userObjects: [web(6, 'nginx:1.28')] })[0]).toEqual([
     'Deployment web changed: replicas 3 → 6, image nginx:1.27 → nginx:1.28',
     'ConfigMap a in shop gone: ',
   ])
-  expect(told(before, before)).toEqual([[], []])
+  expect(describeChanges(before, before)).toEqual([[], []])
 })
 
 it('describes status changes of pods and nodes, leaving out system pods', () => {
   const before = { nodes: [node('True')], pods: [pod('db-0', '1'), pod('x', '2', 'kube-system')] }
   const after = { nodes: [node('False')], pods: [pod('db-0', '3'), pod('web', '4')] }
-  expect(told(before, after)[1]).toEqual([
+  expect(describeChanges(before, after)[1]).toEqual([
     'Node worker-1 changed: Ready → NotReady',
     'Pod db-0 changed: replaced by a new one',
     'Pod web added: Pending',
@@ -69,6 +69,9 @@ it('describes status changes of pods and nodes, leaving out system pods', () => 
 })
 
 it('lists a pod that the user created only once', () => {
-  const lone = pod('lone', '1')
-  expect(told({}, { own: [lone], pods: [lone] })).toEqual([['Pod lone added: '], []])
+  const barePod = pod('lone', '1')
+  expect(describeChanges({}, { userObjects: [barePod], pods: [barePod] })).toEqual([
+    ['Pod lone added: '],
+    [],
+  ])
 })

@@ -12,7 +12,7 @@ export interface Moment {
   /** The virtual time, in microseconds. */
   readonly time: number
   /** The objects that the user created, as manifests. */
-  readonly own: readonly KubeObject[]
+  readonly userObjects: readonly KubeObject[]
   readonly pods: readonly KubeObject[]
   readonly nodes: readonly KubeObject[]
 }
@@ -29,55 +29,63 @@ export interface Change {
 
 export interface Changes {
   /** Changes to the objects that the user created. */
-  readonly own: readonly Change[]
+  readonly userObjects: readonly Change[]
   /** Changes to nodes, and to pods that aren't already listed as the user's objects. */
-  readonly others: readonly Change[]
+  readonly podsAndNodes: readonly Change[]
 }
 
 /** Returns the differences between two moments. Pods in system namespaces are ignored. */
 export function changesBetween(before: Moment, after: Moment): Changes {
-  const own = paired(before.own, after.own, manifestWords)
-  const told = new Set(own.map(({ title }) => title))
-  const stands = (moment: Moment) => {
+  const userObjects = diffObjects(before.userObjects, after.userObjects, describeManifestChange)
+  const listedTitles = new Set(userObjects.map(({ title }) => title))
+  const statusReaderFor = (moment: Moment) => {
     const nodeReady = Object.fromEntries(
       moment.nodes.map((node) => [node.metadata.name, readyStatusOf(node as Node)]),
     )
-    const around = { now: 0, epochMs: 0, pods: [], owned: [], endpoints: [], nodeReady }
-    return (object: KubeObject) => statusOf(object, around).word
+    const context = { now: 0, epochMs: 0, pods: [], owned: [], endpoints: [], nodeReady }
+    return (object: KubeObject) => statusOf(object, context).word
   }
-  const stood = stands(before)
-  const stand = stands(after)
-  const wordsOf = (old: KubeObject | undefined, now: KubeObject | undefined) => {
-    if (!old || !now) return old ? [] : [stand(now!)]
-    const isAnother = old.metadata.uid !== now.metadata.uid
-    const words = stood(old) === stand(now) ? [] : [`${stood(old)} → ${stand(now)}`]
-    return isAnother ? ['replaced by a new one', ...words] : words
+  const statusBefore = statusReaderFor(before)
+  const statusAfter = statusReaderFor(after)
+  const describeStatusChange = (old: KubeObject | undefined, now: KubeObject | undefined) => {
+    if (!old || !now) return old ? [] : [statusAfter(now!)]
+    const isReplaced = old.metadata.uid !== now.metadata.uid
+    const words =
+      statusBefore(old) === statusAfter(now) ? [] : [`${statusBefore(old)} → ${statusAfter(now)}`]
+    return isReplaced ? ['replaced by a new one', ...words] : words
   }
-  const running = ({ pods, nodes }: Moment) => [
+  const runningObjects = ({ pods, nodes }: Moment) => [
     ...nodes,
     ...pods.filter(({ metadata }) => !isSystemNamespace(metadata.namespace)),
   ]
-  const others = paired(running(before), running(after), wordsOf)
-  return { own, others: others.filter(({ title }) => !told.has(title)) }
+  const podsAndNodes = diffObjects(
+    runningObjects(before),
+    runningObjects(after),
+    describeStatusChange,
+  )
+  return { userObjects, podsAndNodes: podsAndNodes.filter(({ title }) => !listedTitles.has(title)) }
 }
 
-type Words = (before: KubeObject | undefined, after: KubeObject | undefined) => readonly string[]
+type DescribeChange = (
+  before: KubeObject | undefined,
+  after: KubeObject | undefined,
+) => readonly string[]
 
 /**
  * Pairs objects by API group, kind, namespace and name, and returns a change for each object that
  * was added or deleted, or that differs. `describe` returns an empty list for an unchanged object.
  */
-function paired(
+function diffObjects(
   before: readonly KubeObject[],
   after: readonly KubeObject[],
-  wordsOf: Words,
+  describe: DescribeChange,
 ): readonly Change[] {
   const old = new Map(before.map((object) => [identity(object), object]))
   const now = new Map(after.map((object) => [identity(object), object]))
   return [...new Set([...old.keys(), ...now.keys()])].flatMap((id) => {
     const from = old.get(id)
     const to = now.get(id)
-    const words = wordsOf(from, to)
+    const words = describe(from, to)
     if (from && to && words.length === 0) return []
     const verb = !from ? 'added' : to ? 'changed' : 'gone'
     return { title: titleOf((to ?? from)!), verb, words, before: from, after: to }
@@ -92,16 +100,16 @@ function identity(object: KubeObject): string {
 function titleOf(object: KubeObject): string {
   const { kind, metadata } = object
   const { name, namespace = 'default' } = metadata
-  const shown = kind === 'Pod' ? podName(object as Pod) : name
-  return `${kind} ${shown}${namespace === 'default' ? '' : ` in ${namespace}`}`
+  const displayName = kind === 'Pod' ? podName(object as Pod) : name
+  return `${kind} ${displayName}${namespace === 'default' ? '' : ` in ${namespace}`}`
 }
 
-const WORDS_MAX = 4
+const DETAILS_MAX = 4
 
-function manifestWords(before: KubeObject | undefined, after: KubeObject | undefined) {
+function describeManifestChange(before: KubeObject | undefined, after: KubeObject | undefined) {
   if (!before || !after) return []
   const changes = fieldChanges(withoutServerFields(before), withoutServerFields(after))
-  const words = changes.slice(0, WORDS_MAX).map((change) => inWords(change, changes))
+  const words = changes.slice(0, DETAILS_MAX).map((change) => formatFieldChange(change, changes))
   const more = changes.length - words.length
   return more > 0 ? [...words, `${more} more`] : words
 }
@@ -110,9 +118,9 @@ function manifestWords(before: KubeObject | undefined, after: KubeObject | undef
  * Formats a field change. Uses the field's name alone, or its full path if another changed field
  * has the same name.
  */
-function inWords({ path, from, to }: FieldChange, all: readonly FieldChange[]): string {
+function formatFieldChange({ path, from, to }: FieldChange, all: readonly FieldChange[]): string {
   const nameOf = (one: FieldChange['path']) => one.findLast((part) => typeof part === 'string')
   const name = nameOf(path)
-  const isAlone = all.filter((other) => nameOf(other.path) === name).length === 1
-  return `${isAlone ? name : pathText(path)} ${from} → ${to}`
+  const isUnique = all.filter((other) => nameOf(other.path) === name).length === 1
+  return `${isUnique ? name : pathText(path)} ${from} → ${to}`
 }

@@ -13,16 +13,16 @@ export default function CompareDialog() {
   const present = useVisit((state) => state.present)
   const [compared, setCompared] = useState<Compared>()
   useEffect(() => {
-    let isWanted = true
+    let isCurrent = true
     if (present) {
       const show = ([before, after]: readonly [Moment, Moment]) => {
-        if (isWanted) setCompared({ before, after, ...changesBetween(before, after) })
+        if (isCurrent) setCompared({ before, after, ...changesBetween(before, after) })
       }
       // Errors are ignored: if a cluster ends in the meantime, the dialog closes with it.
       Promise.all([momentOf(session), momentOf(present)]).then(show, () => undefined)
     }
     return () => {
-      isWanted = false
+      isCurrent = false
     }
   }, [session, present])
   if (!present) return null
@@ -45,25 +45,25 @@ interface Compared extends Changes {
 }
 
 async function momentOf({ engine: { lab } }: Session): Promise<Moment> {
-  const [{ objects: own }, pods, nodes] = await Promise.all([
+  const [{ objects: userObjects }, pods, nodes] = await Promise.all([
     lab.run(Number.POSITIVE_INFINITY),
     lab.objects(['Pod']),
     lab.objects(['Node']),
   ])
   const { time } = await lab.state()
-  return { time, own, pods, nodes }
+  return { time, userObjects, pods, nodes }
 }
 
-function Comparison({ before, after, own, others }: Compared) {
-  const isSame = own.length + others.length === 0
+function Comparison({ before, after, userObjects, podsAndNodes }: Compared) {
+  const isSame = userObjects.length + podsAndNodes.length === 0
   return (
     <>
       <p className="text-muted">
         What changed from {clockText(before.time, 0)} to the present, {clockText(after.time, 0)}.
       </p>
       {isSame && <p>No objects, pods or nodes changed.</p>}
-      <ChangeList title="Your objects" changes={own} />
-      <ChangeList title="Pods and nodes" changes={others} />
+      <ChangeList title="Your objects" changes={userObjects} />
+      <ChangeList title="Pods and nodes" changes={podsAndNodes} />
     </>
   )
 }
