@@ -18,7 +18,7 @@ const ROW_HEIGHT = 32
 export function ClusterTree({ branches }: { readonly branches: readonly Branch[] }) {
   const expanded = useTree((state) => state.expanded)
   const expand = useTree((state) => state.expand)
-  const byId = useMemo(() => indexOf(branches), [branches])
+  const byId = useMemo(() => indexById(branches), [branches])
   const selection = useUi((state) => state.selection)
   const select = useUi((state) => state.select)
   const selected = useMemo(() => {
@@ -55,19 +55,19 @@ export function ClusterTree({ branches }: { readonly branches: readonly Branch[]
   )
 }
 
-function indexOf(branches: readonly Branch[], into = new Map<string, Branch>()) {
+function indexById(branches: readonly Branch[], into = new Map<string, Branch>()) {
   for (const branch of branches) {
     into.set(branch.id, branch)
-    indexOf(branch.children, into)
+    indexById(branch.children, into)
   }
   return into
 }
 
 function renderBranch(branch: Branch) {
   const { id, title, detail, marks = [], size, subject, children } = branch
-  const words = [title, ...marks.map((mark) => mark.word), detail].filter(Boolean).join(', ')
+  const textValue = [title, ...marks.map((mark) => mark.word), detail].filter(Boolean).join(', ')
   return (
-    <TreeItem id={id} textValue={words} hasChildItems={size > 0} className="tables-row">
+    <TreeItem id={id} textValue={textValue} hasChildItems={size > 0} className="tables-row">
       <TreeItemContent>
         {({ level, hasChildItems, isExpanded }) => (
           <div className="flex w-full min-w-0 items-center gap-2" style={indent(level)}>
@@ -101,7 +101,7 @@ function renderBranch(branch: Branch) {
           </div>
         )}
       </TreeItemContent>
-      <Collection items={children.length > 0 || size === 0 ? children : closed(id)}>
+      <Collection items={children.length > 0 || size === 0 ? children : placeholderChildren(id)}>
         {renderBranch}
       </Collection>
     </TreeItem>
@@ -112,7 +112,7 @@ function renderBranch(branch: Branch) {
  * Returns a hidden placeholder child for a collapsed branch, because React Aria expands an item by
  * keyboard only if it has children.
  */
-function closed(id: string): readonly Branch[] {
+function placeholderChildren(id: string): readonly Branch[] {
   return [{ id: `${id}>closed`, title: 'Closed', size: 0, children: [] }]
 }
 

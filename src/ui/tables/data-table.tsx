@@ -16,14 +16,14 @@ import { TableLayout, Virtualizer } from 'react-aria-components/Virtualizer'
 import { MarkChip } from '../marks/mark'
 import { sameSubject, useUi } from '../session/ui-state'
 import { openContextMenu, openMenuAt } from './open-menu'
-import { columns, type Row as RowData, sorted, type TableName } from './rows'
+import { columns, type Row as RowData, sortRows, type TableName } from './rows'
 
 /**
  * The number of rows passed to the table at first, and added each time the user scrolls to the end.
  */
-const PART_ROWS = 300
+const PAGE_ROWS = 300
 
-const FIRST: { readonly [table in TableName]: SortDescriptor } = {
+const DEFAULT_SORT: { readonly [table in TableName]: SortDescriptor } = {
   machines: { column: 'name', direction: 'ascending' },
   pods: { column: 'name', direction: 'ascending' },
   services: { column: 'name', direction: 'ascending' },
@@ -31,7 +31,7 @@ const FIRST: { readonly [table in TableName]: SortDescriptor } = {
   events: { column: 'time', direction: 'descending' },
 }
 
-const EMPTY: { readonly [table in TableName]: string } = {
+const EMPTY_TEXT: { readonly [table in TableName]: string } = {
   machines: 'No machines match the filter.',
   pods: 'No pods. Apply an example to create some.',
   services: 'No Services. A Service gives pods one stable name and address.',
@@ -47,19 +47,20 @@ interface Props {
 
 /** A table of one kind of item. Column headers sort it; Enter opens a row's menu. */
 export function DataTable({ table, label, rows }: Props) {
-  const [sort, setSort] = useState(FIRST[table])
-  const [most, setMost] = useState(PART_ROWS)
+  const [sort, setSort] = useState(DEFAULT_SORT[table])
+  const [rowLimit, setRowLimit] = useState(PAGE_ROWS)
   const ordered = useMemo(() => {
     const column = columns[table].findIndex(({ id }) => id === sort.column)
-    return sorted(rows, column, sort.direction === 'descending')
+    return sortRows(rows, column, sort.direction === 'descending')
   }, [rows, sort, table])
-  const shown = useMemo(() => ordered.slice(0, most), [ordered, most])
-  const byId = useMemo(() => new Map(shown.map((row) => [row.id, row])), [shown])
+  const loadedRows = useMemo(() => ordered.slice(0, rowLimit), [ordered, rowLimit])
+  const byId = useMemo(() => new Map(loadedRows.map((row) => [row.id, row])), [loadedRows])
   const selection = useUi((state) => state.selection)
   const select = useUi((state) => state.select)
   const selected = useMemo(
-    () => (selection ? shown.find(({ subject }) => sameSubject(subject, selection)) : undefined),
-    [shown, selection],
+    () =>
+      selection ? loadedRows.find(({ subject }) => sameSubject(subject, selection)) : undefined,
+    [loadedRows, selection],
   )
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: only delegates for its interactive rows
@@ -109,13 +110,15 @@ export function DataTable({ table, label, rows }: Props) {
             </Column>
           </TableHeader>
           <TableBody
-            renderEmptyState={() => <p className="p-6 text-center text-muted">{EMPTY[table]}</p>}
+            renderEmptyState={() => (
+              <p className="p-6 text-center text-muted">{EMPTY_TEXT[table]}</p>
+            )}
           >
-            <Collection items={shown}>{renderRow}</Collection>
+            <Collection items={loadedRows}>{renderRow}</Collection>
             <TableLoadMoreItem
               isLoading={false}
               onLoadMore={() => {
-                if (most < rows.length) setMost(most + PART_ROWS)
+                if (rowLimit < rows.length) setRowLimit(rowLimit + PAGE_ROWS)
               }}
             />
           </TableBody>

@@ -6,7 +6,7 @@ import type { ContainerView } from '../kinds/pod/container-view'
 import type { PodView } from '../kinds/pod/state'
 import { type Mark, podMarks } from '../marks/mark'
 
-const CONTAINER_SIGNS: { readonly [state in ContainerView['state']]: Mark['sign'] } = {
+const CONTAINER_ICONS: { readonly [state in ContainerView['state']]: Mark['sign'] } = {
   waiting: 'arc',
   'backing-off': 'loop',
   running: 'dot',
@@ -16,7 +16,7 @@ const CONTAINER_SIGNS: { readonly [state in ContainerView['state']]: Mark['sign'
 }
 
 export function containerMark({ state, tone, word }: ContainerView): Mark {
-  return { sign: CONTAINER_SIGNS[state], tone, word }
+  return { sign: CONTAINER_ICONS[state], tone, word }
 }
 
 export function podMark({ state, word }: PodView): Mark {
@@ -64,8 +64,12 @@ export function componentMark(view: ComponentView): Mark {
 export function etcdMark(role: string, term: number): Mark {
   if (role === 'leader') return { sign: 'crown', tone: 'amber', word: `leader, term ${term}` }
   if (role === 'down') return { sign: 'cross', tone: 'red', word: 'down' }
-  const looking = role === 'candidate' || role === 'pre-candidate'
-  return { sign: looking ? 'hourglass' : 'dot', tone: looking ? 'amber' : 'blue', word: role }
+  const isCampaigning = role === 'candidate' || role === 'pre-candidate'
+  return {
+    sign: isCampaigning ? 'hourglass' : 'dot',
+    tone: isCampaigning ? 'amber' : 'blue',
+    word: role,
+  }
 }
 
 export const ROLES: { readonly [role in MachineState['role']]: string } = {

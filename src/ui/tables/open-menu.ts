@@ -5,11 +5,11 @@ import { type Subject, useUi } from '../session/ui-state'
 export function openMenuAt(
   subject: Subject | undefined,
   element: Element | null,
-  at?: { readonly x: number; readonly y: number },
+  point?: { readonly x: number; readonly y: number },
 ): void {
   if (!subject || !(element instanceof HTMLElement)) return
   const box = element.getBoundingClientRect()
-  const { x, y } = at ?? { x: box.left + 24, y: box.bottom }
+  const { x, y } = point ?? { x: box.left + 24, y: box.bottom }
   useUi.getState().openMenu({ subject, x, y, opener: element })
 }
 
@@ -25,6 +25,6 @@ export function openContextMenu(
   const subject = row && subjectOf(row.dataset.key ?? '')
   if (!row || !subject) return
   event.preventDefault()
-  const byKey = event.clientX === 0 && event.clientY === 0
-  openMenuAt(subject, row, byKey ? undefined : { x: event.clientX, y: event.clientY })
+  const isFromKeyboard = event.clientX === 0 && event.clientY === 0
+  openMenuAt(subject, row, isFromKeyboard ? undefined : { x: event.clientX, y: event.clientY })
 }

@@ -98,7 +98,7 @@ export const columns: { readonly [table in TableName]: readonly Column[] } = {
 }
 
 /** The settings that decide which objects the tree and the tables show. */
-export interface Choice {
+export interface TableOptions {
   readonly filter: FilterValues
   readonly showSystem: boolean
   /** Whether the masters are run by a provider and hidden from the user. */
@@ -106,27 +106,27 @@ export interface Choice {
 }
 
 /** Builds the unsorted rows of a table from the current API objects and lab state. */
-export function rowsOf(session: Session, table: TableName, choice: Choice): readonly Row[] {
+export function rowsOf(session: Session, table: TableName, options: TableOptions): readonly Row[] {
   switch (table) {
     case 'machines':
-      return machineRows(session, choice)
+      return machineRows(session, options)
     case 'pods':
-      return podRows(session, choice)
+      return podRows(session, options)
     case 'services':
-      return serviceRows(session, choice)
+      return serviceRows(session, options)
     case 'workloads':
-      return workloadRows(session, choice)
+      return workloadRows(session, options)
     case 'events':
-      return eventRows(session, choice)
+      return eventRows(session, options)
   }
 }
 
 /** Whether an object is shown, given its namespace and the setting for system objects. */
-export function isShown({ metadata }: KubeObject, { showSystem }: Choice): boolean {
+export function isShown({ metadata }: KubeObject, { showSystem }: TableOptions): boolean {
   return showSystem || !isSystemNamespace(metadata.namespace)
 }
 
-function machineRows(session: Session, { filter, areMastersHidden }: Choice): readonly Row[] {
+function machineRows(session: Session, { filter, areMastersHidden }: TableOptions): readonly Row[] {
   const lab = session.lab.get()
   if (!lab) return []
   const podsByNode = viewsOf(session).podsByNode.get()
@@ -140,10 +140,11 @@ function machineRows(session: Session, { filter, areMastersHidden }: Choice): re
       const node = session.cluster.nodes.get(machine.id)
       const view = machineView(machine, node, lab.machines)
       const pods = podsByNode.get(machine.id) ?? []
-      const room = capacityOf(node, pods)
+      const capacity = capacityOf(node, pods)
       const member = etcd.get(machine.id)
-      const says = nodeMark(view)
-      const used = (part: string, whole: string) => (node ? { text: `${part} of ${whole}` } : {})
+      const readyMark = nodeMark(view)
+      const usageCell = (requested: string, total: string) =>
+        node ? { text: `${requested} of ${total}` } : {}
       return {
         id: machine.id,
         subject: { kind: 'machine', key: machine.id },
@@ -151,13 +152,16 @@ function machineRows(session: Session, { filter, areMastersHidden }: Choice): re
           { text: machine.id },
           { text: ROLES[machine.role] },
           { mark: powerMark(view) },
-          says ? { mark: says } : { text: '–' },
+          readyMark ? { mark: readyMark } : { text: '–' },
           member ? { mark: etcdMark(member.role, member.term) } : { text: '–' },
           node ? { text: String(pods.length), sort: pods.length } : { text: '–', sort: -1 },
-          { ...used(cpuText(room.cpuMilli), cpuText(room.cpuMilliTotal)), sort: room.cpuMilli },
           {
-            ...used(memoryText(room.memoryBytes), memoryText(room.memoryBytesTotal)),
-            sort: room.memoryBytes,
+            ...usageCell(cpuText(capacity.cpuMilli), cpuText(capacity.cpuMilliTotal)),
+            sort: capacity.cpuMilli,
+          },
+          {
+            ...usageCell(memoryText(capacity.memoryBytes), memoryText(capacity.memoryBytesTotal)),
+            sort: capacity.memoryBytes,
           },
           { text: machine.zone ?? '–' },
         ],
@@ -170,31 +174,31 @@ function machineRows(session: Session, { filter, areMastersHidden }: Choice): re
  * lives as long as its object. React Aria re-renders a row whenever its identity changes, so an
  * unchanged object must keep its row.
  */
-const rowsByObject = new WeakMap<KubeObject, { readonly from: unknown; readonly row: Row }>()
+const rowCache = new WeakMap<KubeObject, { readonly from: unknown; readonly row: Row }>()
 
 /**
  * Returns the object's cached row if it was built from the same `from` value, or else builds a new
  * row.
  */
-function keep(object: KubeObject, from: unknown, make: () => Row): Row {
-  const kept = rowsByObject.get(object)
-  if (kept && kept.from === from) return kept.row
-  const row = make()
-  rowsByObject.set(object, { from, row })
+function cachedRow(object: KubeObject, from: unknown, build: () => Row): Row {
+  const cached = rowCache.get(object)
+  if (cached && cached.from === from) return cached.row
+  const row = build()
+  rowCache.set(object, { from, row })
   return row
 }
 
-function podRows(session: Session, choice: Choice): readonly Row[] {
-  const matches = podMatcher(choice.filter)
+function podRows(session: Session, options: TableOptions): readonly Row[] {
+  const matches = podMatcher(options.filter)
   const nodeReady = viewsOf(session).nodeReady.get()
   const rows: Row[] = []
   for (const pod of session.cluster.pods.all()) {
-    if (!isShown(pod, choice)) continue
+    if (!isShown(pod, options)) continue
     const ready = nodeReady[pod.spec?.nodeName ?? '']
     const view = podView(pod, { nodeReady: ready })
     if (!matches(pod, view)) continue
     rows.push(
-      keep(pod, ready, () => {
+      cachedRow(pod, ready, () => {
         const containers = readyContainers(pod)
         return {
           id: keyOf(pod),
@@ -207,7 +211,7 @@ function podRows(session: Session, choice: Choice): readonly Row[] {
             { text: String(view.restarts), sort: view.restarts },
             { text: pod.spec?.nodeName || 'none' },
             { text: podIp(pod) || '–' },
-            created(session, pod),
+            createdCell(session, pod),
           ],
         }
       }),
@@ -216,27 +220,27 @@ function podRows(session: Session, choice: Choice): readonly Row[] {
   return rows
 }
 
-function created(session: Session, { metadata }: KubeObject): Cell {
+function createdCell(session: Session, { metadata }: KubeObject): Cell {
   const micros = microsOf(metadata.creationTimestamp, session.lab.get()?.epochMs ?? 0)
   return micros === undefined
     ? { text: '–', sort: -1 }
     : { text: clockText(micros, 0), sort: micros }
 }
 
-function serviceRows(session: Session, choice: Choice): readonly Row[] {
-  const matches = objectMatcher(choice.filter)
+function serviceRows(session: Session, options: TableOptions): readonly Row[] {
+  const matches = objectMatcher(options.filter)
   const endpoints = viewsOf(session).endpoints.get()
   return session.cluster.services
     .all()
-    .filter((service) => isShown(service, choice) && matches(service, 'Service'))
+    .filter((service) => isShown(service, options) && matches(service, 'Service'))
     .map((service) => {
       const key = keyOf(service)
-      const reached = endpoints.get(key) ?? []
-      const ready = reached.filter((endpoint) => endpoint.ready).length
+      const serviceEndpoints = endpoints.get(key) ?? []
+      const ready = serviceEndpoints.filter((endpoint) => endpoint.ready).length
       const mark: Mark =
         ready > 0
-          ? { sign: 'check', tone: 'green', word: endpointsText(reached) }
-          : { sign: 'alert', tone: 'amber', word: endpointsText(reached) }
+          ? { sign: 'check', tone: 'green', word: endpointsText(serviceEndpoints) }
+          : { sign: 'alert', tone: 'amber', word: endpointsText(serviceEndpoints) }
       return {
         id: key,
         subject: { kind: 'service', key },
@@ -252,10 +256,10 @@ function serviceRows(session: Session, choice: Choice): readonly Row[] {
     })
 }
 
-function workloadRows(session: Session, choice: Choice): readonly Row[] {
-  const matches = objectMatcher(choice.filter)
+function workloadRows(session: Session, options: TableOptions): readonly Row[] {
+  const matches = objectMatcher(options.filter)
   return workloadsOf(session)
-    .filter(({ object, kind }) => isShown(object, choice) && matches(object, kind))
+    .filter(({ object, kind }) => isShown(object, options) && matches(object, kind))
     .map(({ object, kind, mark, images }) => ({
       id: `${kind} ${keyOf(object)}`,
       subject: subjectOf(object),
@@ -265,7 +269,7 @@ function workloadRows(session: Session, choice: Choice): readonly Row[] {
         { text: object.metadata.namespace },
         { mark },
         { text: images.join(', ') },
-        created(session, object),
+        createdCell(session, object),
       ],
     }))
 }
@@ -278,7 +282,7 @@ const TONES: { readonly [tone in CaptionTone]: Mark } = {
   leader: { sign: 'crown', tone: 'amber', word: 'Leader' },
 }
 
-function eventRows(session: Session, { filter, showSystem }: Choice): readonly Row[] {
+function eventRows(session: Session, { filter, showSystem }: TableOptions): readonly Row[] {
   const text = filter.text.trim().toLowerCase()
   const namespaces = new Set(filter.namespaces)
   const rows: Row[] = []
@@ -304,7 +308,11 @@ function eventRows(session: Session, { filter, showSystem }: Choice): readonly R
 }
 
 /** Returns a copy of the rows, stably sorted by a column. */
-export function sorted(rows: readonly Row[], column: number, descending: boolean): readonly Row[] {
+export function sortRows(
+  rows: readonly Row[],
+  column: number,
+  descending: boolean,
+): readonly Row[] {
   const sign = descending ? -1 : 1
   const value = (row: Row) => {
     const cell = row.cells[column]

@@ -24,13 +24,13 @@ interface TreeState {
   expand(ids: Iterable<string>): void
 }
 
-const OPEN = ['control-plane', 'workers', 'namespaces', 'services', 'namespace:default']
+const DEFAULT_EXPANDED = ['control-plane', 'workers', 'namespaces', 'services', 'namespace:default']
 
 /**
  * The tree's expansion state. It is reset with the session, because branch IDs name a cluster's
  * objects.
  */
 export const useTree = sessionStore<TreeState>((set) => ({
-  expanded: new Set(OPEN),
+  expanded: new Set(DEFAULT_EXPANDED),
   expand: (ids) => set({ expanded: new Set(ids) }),
 }))

@@ -10,7 +10,7 @@ import { useFilter } from '../session/filter-state'
 import { type Session, useSession } from '../session/session'
 import { ClusterTree } from './cluster-tree'
 import { DataTable } from './data-table'
-import { type Choice, rowsOf, type TableName } from './rows'
+import { rowsOf, type TableName, type TableOptions } from './rows'
 import { type TablesTab, useTables, useTree } from './tables-state'
 import { treeOf } from './tree-model'
 import { useThrottledVersion } from './use-throttled'
@@ -59,27 +59,27 @@ export default function TablesView() {
 function TreePanel() {
   const session = useSession()
   const expanded = useTree((state) => state.expanded)
-  const choice = useChoice()
-  const count = useThrottledVersion(useMemo(() => treeSources(session), [session]))
+  const options = useTableOptions()
+  const version = useThrottledVersion(useMemo(() => treeSources(session), [session]))
   // biome-ignore lint/correctness/useExhaustiveDependencies: `version` signals changed sources
   const branches = useMemo(
-    () => treeOf(session, choice, expanded),
-    [session, choice, expanded, count],
+    () => treeOf(session, options, expanded),
+    [session, options, expanded, version],
   )
   return <ClusterTree branches={branches} />
 }
 
 function TablePanel({ table }: { readonly table: TableName }) {
   const session = useSession()
-  const choice = useChoice()
-  const count = useThrottledVersion(useMemo(() => tableSources(session, table), [session, table]))
+  const options = useTableOptions()
+  const version = useThrottledVersion(useMemo(() => tableSources(session, table), [session, table]))
   // biome-ignore lint/correctness/useExhaustiveDependencies: `version` signals changed sources
-  const rows = useMemo(() => rowsOf(session, table, choice), [session, table, choice, count])
+  const rows = useMemo(() => rowsOf(session, table, options), [session, table, options, version])
   const title = TABS.find(({ id }) => id === table)?.title ?? ''
   return <DataTable table={table} label={title} rows={rows} />
 }
 
-function useChoice(): Choice {
+function useTableOptions(): TableOptions {
   const filter = useFilter()
   const showSystem = useView(({ showSystem }) => showSystem)
   const areMastersHidden = useMastersHidden(useSession())

@@ -6,7 +6,7 @@ import type { MachineState } from '../../lab/state'
 import { emptyFilter } from '../session/filter-state'
 import type { Session } from '../session/session'
 import { ObjectTable } from '../session/table'
-import { type Choice, type Row, rowsOf, sorted } from './rows'
+import { type Row, rowsOf, sortRows, type TableOptions } from './rows'
 import { type Branch, treeOf } from './tree-model'
 
 const pod = (name: string, restartCount: number, controlled = true): Pod => ({
@@ -48,10 +48,10 @@ const machine = (id: string, role: MachineState['role'], zone: string): MachineS
 })
 
 function table(...objects: readonly KubeObject[]): ObjectTable {
-  const made = new ObjectTable(() => {})
-  for (const object of objects) made.put(object)
-  made.flush()
-  return made
+  const objectTable = new ObjectTable(() => {})
+  for (const object of objects) objectTable.put(object)
+  objectTable.flush()
+  return objectTable
 }
 
 const deployment = {
@@ -103,7 +103,7 @@ function sessionOf(pods: readonly Pod[]): Session {
   } as unknown as Session
 }
 
-const choice: Choice = { filter: emptyFilter, showSystem: false, areMastersHidden: false }
+const options: TableOptions = { filter: emptyFilter, showSystem: false, areMastersHidden: false }
 const lines = (branches: readonly Branch[], depth = 0): string[] =>
   branches.flatMap(({ title, marks = [], children }) => [
     `${'  '.repeat(depth)}${[title, ...marks.map((mark) => mark.word)].join(' ')}`,
@@ -114,7 +114,7 @@ describe('treeOf', () => {
   const session = sessionOf([pod('lone', 0, false), pod('web-1-a', 0)])
 
   it('builds only expanded branches', () => {
-    expect(lines(treeOf(session, choice, new Set()))).toEqual([
+    expect(lines(treeOf(session, options, new Set()))).toEqual([
       'Control plane',
       'Workers by zone',
       'Namespaces',
@@ -127,7 +127,7 @@ describe('treeOf', () => {
     const found = lines(
       treeOf(
         session,
-        choice,
+        options,
         new Set([...open, 'Deployment default/web', 'worker-1>pod:default/lone']),
       ),
     )
@@ -153,12 +153,12 @@ describe('treeOf', () => {
     const all = Array.from({ length: 450 }, (_, index) => pod(`web-1-${index}`, 0))
     const open = ['namespaces', 'namespace:default', 'Deployment default/web']
     const many = sessionOf(all)
-    const parts = ['    web all 2 available, up to date', '      1 to 200', '      201 to 400']
-    expect(lines(treeOf(many, choice, new Set(open))).slice(4, 8)).toEqual([
-      ...parts,
+    const pages = ['    web all 2 available, up to date', '      1 to 200', '      201 to 400']
+    expect(lines(treeOf(many, options, new Set(open))).slice(4, 8)).toEqual([
+      ...pages,
       '      401 to 450',
     ])
-    const opened = treeOf(many, choice, new Set([...open, 'Deployment default/web>400']))
+    const opened = treeOf(many, options, new Set([...open, 'Deployment default/web>400']))
     expect(lines(opened)).toHaveLength(9 + 50)
   })
 
@@ -166,7 +166,7 @@ describe('treeOf', () => {
     const filter = { ...emptyFilter, text: 'lone' }
     const found = treeOf(
       session,
-      { ...choice, filter },
+      { ...options, filter },
       new Set(['namespaces', 'namespace:default']),
     )
     expect(lines(found).slice(3, 5)).toEqual(['  default', '    lone Ready'])
@@ -175,12 +175,12 @@ describe('treeOf', () => {
 
 it('hides masters that the provider runs', () => {
   const session = { ...sessionOf([]), spec: { ...defaultSpec, hosted: true } } as Session
-  const behind = { ...choice, areMastersHidden: true }
-  const [plane] = treeOf(session, behind, new Set(['control-plane']))
+  const mastersHidden = { ...options, areMastersHidden: true }
+  const [plane] = treeOf(session, mastersHidden, new Set(['control-plane']))
   expect(plane).toMatchObject({ detail: 'run by the provider', children: [] })
-  const machines = rowsOf(session, 'machines', behind).map(({ id }) => id)
+  const machines = rowsOf(session, 'machines', mastersHidden).map(({ id }) => id)
   expect(machines).toEqual(['worker-1', 'worker-2'])
-  expect(rowsOf(session, 'machines', choice)).toHaveLength(3)
+  expect(rowsOf(session, 'machines', options)).toHaveLength(3)
 })
 
 describe('rows', () => {
@@ -188,8 +188,8 @@ describe('rows', () => {
 
   it('keep their identity while their object is unchanged', () => {
     const session = sessionOf([pod('b', 2), pod('a', 10)])
-    const [first] = rowsOf(session, 'pods', choice)
-    expect(rowsOf(session, 'pods', choice)[0]).toBe(first)
+    const [first] = rowsOf(session, 'pods', options)
+    expect(rowsOf(session, 'pods', options)[0]).toBe(first)
   })
 
   it.each([
@@ -198,6 +198,6 @@ describe('rows', () => {
     [4, false, ['b', 'c', 'a']],
   ])('sort by column %i, descending %s, numbers as numbers', (column, descending, order) => {
     const session = sessionOf([pod('b', 2), pod('c', 9), pod('a', 10)])
-    expect(names(sorted(rowsOf(session, 'pods', choice), column, descending))).toEqual(order)
+    expect(names(sortRows(rowsOf(session, 'pods', options), column, descending))).toEqual(order)
   })
 })

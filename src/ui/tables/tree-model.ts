@@ -26,7 +26,7 @@ import {
   powerMark,
   ROLES,
 } from './marks-of'
-import { type Choice, isShown } from './rows'
+import { isShown, type TableOptions } from './rows'
 import { workloadsOf } from './workloads'
 
 /** One row of the tree, with its children. */
@@ -43,72 +43,78 @@ export interface Branch {
   readonly children: readonly Branch[]
 }
 
-type Grow = () => readonly Branch[]
+type BuildChildren = () => readonly Branch[]
 
 /**
  * Builds the children of expanded branches only, so that a collapsed tree is cheap for a cluster of
  * any size.
  */
-class Gardener {
+class TreeBuilder {
   readonly #expanded: ReadonlySet<string>
 
   constructor(expanded: ReadonlySet<string>) {
     this.#expanded = expanded
   }
 
-  branch(line: Omit<Branch, 'children'>, grow: Grow = () => []): Branch {
-    const open = line.size > 0 && this.#expanded.has(line.id)
-    return { ...line, children: open ? grow() : [] }
+  branch(row: Omit<Branch, 'children'>, buildChildren: BuildChildren = () => []): Branch {
+    const open = row.size > 0 && this.#expanded.has(row.id)
+    return { ...row, children: open ? buildChildren() : [] }
   }
 
   /**
    * Builds the rows of a list, split into collapsible pages if it is long. Every row has a
    * rendering cost, even off screen.
    */
-  inParts<T>(id: string, all: readonly T[], grow: (one: T) => Branch): readonly Branch[] {
-    if (all.length <= PART) return all.map(grow)
-    return Array.from({ length: Math.ceil(all.length / PART) }, (_, index) => {
-      const from = index * PART
-      const part = all.slice(from, from + PART)
-      const title = `${from + 1} to ${from + part.length}`
-      return this.branch({ id: `${id}>${from}`, title, size: part.length }, () => part.map(grow))
+  paginate<T>(id: string, all: readonly T[], buildRow: (one: T) => Branch): readonly Branch[] {
+    if (all.length <= PAGE_SIZE) return all.map(buildRow)
+    return Array.from({ length: Math.ceil(all.length / PAGE_SIZE) }, (_, index) => {
+      const from = index * PAGE_SIZE
+      const page = all.slice(from, from + PAGE_SIZE)
+      const title = `${from + 1} to ${from + page.length}`
+      return this.branch({ id: `${id}>${from}`, title, size: page.length }, () =>
+        page.map(buildRow),
+      )
     })
   }
 }
 
-const PART = 200
+const PAGE_SIZE = 200
 
 /**
  * Builds the tree's top-level branches: control plane, workers by zone, namespaces and Services.
  */
 export function treeOf(
   session: Session,
-  choice: Choice,
+  options: TableOptions,
   expanded: ReadonlySet<string>,
 ): readonly Branch[] {
-  const tree = new Gardener(expanded)
+  const tree = new TreeBuilder(expanded)
   return [
-    controlPlane(session, choice, tree),
-    workers(session, choice, tree),
-    namespaces(session, choice, tree),
-    services(session, choice, tree),
+    controlPlane(session, options, tree),
+    workers(session, options, tree),
+    namespaces(session, options, tree),
+    services(session, options, tree),
   ]
 }
 
-function controlPlane(session: Session, { areMastersHidden }: Choice, tree: Gardener): Branch {
+function controlPlane(
+  session: Session,
+  { areMastersHidden }: TableOptions,
+  tree: TreeBuilder,
+): Branch {
   const all = (session.lab.get()?.machines ?? []).filter((m) => m.role !== 'worker')
   const machines = areMastersHidden ? all.filter((m) => m.role !== 'master') : all
   const masters = machines.filter((m) => m.role === 'master').length
-  const members = etcdApart(session)
-  const apart = members > 0 ? `, ${quorumText(members, 'etcd member')}` : ''
+  const members = externalEtcdCount(session)
+  const etcdSuffix = members > 0 ? `, ${quorumText(members, 'etcd member')}` : ''
   return tree.branch(
     {
       id: 'control-plane',
       title: 'Control plane',
       detail: areMastersHidden
         ? `run by ${managerName(managedOf(session.spec))}`
-        : apart
-          ? `${formatCount(masters, 'master')}${apart}`
+        : etcdSuffix
+          ? `${formatCount(masters, 'master')}${etcdSuffix}`
           : quorumText(masters),
       size: machines.length,
     },
@@ -117,16 +123,16 @@ function controlPlane(session: Session, { areMastersHidden }: Choice, tree: Gard
 }
 
 /** Returns the number of external etcd machines; 0 if etcd runs on the masters. */
-function etcdApart({ lab }: Session): number {
+function externalEtcdCount({ lab }: Session): number {
   return lab.get()?.machines.filter(({ role }) => role === 'etcd').length ?? 0
 }
 
-function master(session: Session, machine: MachineState, tree: Gardener): Branch {
+function master(session: Session, machine: MachineState, tree: TreeBuilder): Branch {
   const lab = session.lab.get()!
   const view = machineView(machine, session.cluster.nodes.get(machine.id), lab.machines)
   const member = lab.etcd.find((m) => m.machine === machine.id)
-  const says = nodeMark(view)
-  const marks = [powerMark(view), ...(says ? [says] : [])]
+  const readyMark = nodeMark(view)
+  const marks = [powerMark(view), ...(readyMark ? [readyMark] : [])]
   if (member) marks.push({ ...etcdMark(member.role, member.term) })
   return tree.branch(
     {
@@ -135,7 +141,7 @@ function master(session: Session, machine: MachineState, tree: Gardener): Branch
       detail: view.disagreement?.sentence ?? ROLES[machine.role],
       marks,
       subject: { kind: 'machine', key: machine.id },
-      size: machine.role === 'master' ? (etcdApart(session) > 0 ? 3 : 4) : 0,
+      size: machine.role === 'master' ? (externalEtcdCount(session) > 0 ? 3 : 4) : 0,
     },
     () => components(session, machine),
   )
@@ -148,7 +154,7 @@ function components(session: Session, machine: MachineState): readonly Branch[] 
     acting: viewsOf(session).acting.get(),
   }
   const views = componentViews(machine, pods, leaders)
-  return localComponents(views, etcdApart(session) === 0).map((view) => {
+  return localComponents(views, externalEtcdCount(session) === 0).map((view) => {
     const pod = pods[view.name]
     return {
       id: `component:${machine.id}/${view.name}`,
@@ -164,76 +170,76 @@ function components(session: Session, machine: MachineState): readonly Branch[] 
   })
 }
 
-function workers(session: Session, choice: Choice, tree: Gardener): Branch {
+function workers(session: Session, options: TableOptions, tree: TreeBuilder): Branch {
   const machines = (session.lab.get()?.machines ?? []).filter((m) => m.role === 'worker')
   const zones = [...new Set(machines.map((m) => m.zone ?? ''))].sort()
-  const branch = (machine: MachineState) => worker(session, choice, { machine, tree })
+  const branch = (machine: MachineState) => worker(session, options, { machine, tree })
   if (zones.length < 2) {
-    const line = { id: 'workers', title: 'Workers', size: machines.length }
-    return tree.branch(line, () => tree.inParts('workers', machines, branch))
+    const row = { id: 'workers', title: 'Workers', size: machines.length }
+    return tree.branch(row, () => tree.paginate('workers', machines, branch))
   }
   return tree.branch({ id: 'workers', title: 'Workers by zone', size: zones.length }, () =>
     zones.map((zone) => {
-      const inside = machines.filter((m) => (m.zone ?? '') === zone)
+      const zoneMachines = machines.filter((m) => (m.zone ?? '') === zone)
       const title = zone === '' ? 'No zone' : `Zone ${zone}`
-      const detail = formatCount(inside.length, 'worker')
-      return tree.branch({ id: `zone:${zone}`, title, detail, size: inside.length }, () =>
-        tree.inParts(`zone:${zone}`, inside, branch),
+      const detail = formatCount(zoneMachines.length, 'worker')
+      return tree.branch({ id: `zone:${zone}`, title, detail, size: zoneMachines.length }, () =>
+        tree.paginate(`zone:${zone}`, zoneMachines, branch),
       )
     }),
   )
 }
 
-interface WorkerParts {
+interface WorkerContext {
   readonly machine: MachineState
-  readonly tree: Gardener
+  readonly tree: TreeBuilder
 }
 
-function worker(session: Session, choice: Choice, { machine, tree }: WorkerParts): Branch {
+function worker(session: Session, options: TableOptions, { machine, tree }: WorkerContext): Branch {
   const machines = session.lab.get()?.machines ?? []
   const view = machineView(machine, session.cluster.nodes.get(machine.id), machines)
-  const says = nodeMark(view)
-  const pods = shownPods(session, choice, viewsOf(session).podsByNode.get().get(machine.id) ?? [])
+  const readyMark = nodeMark(view)
+  const pods = shownPods(session, options, viewsOf(session).podsByNode.get().get(machine.id) ?? [])
   return tree.branch(
     {
       id: `machine:${machine.id}`,
       title: machine.id,
       detail: view.disagreement?.sentence ?? formatCount(pods.length, 'pod'),
-      marks: [powerMark(view), ...(says ? [says] : [])],
+      marks: [powerMark(view), ...(readyMark ? [readyMark] : [])],
       subject: { kind: 'machine', key: machine.id },
       size: pods.length,
     },
-    () => pods.map((pod) => podBranch(session, { pod, tree, under: machine.id })),
+    () => pods.map((pod) => podBranch(session, { pod, tree, parentId: machine.id })),
   )
 }
 
-function shownPods(session: Session, choice: Choice, pods: readonly Pod[]): readonly Pod[] {
-  const matches = podMatcher(choice.filter)
+function shownPods(session: Session, options: TableOptions, pods: readonly Pod[]): readonly Pod[] {
+  const matches = podMatcher(options.filter)
   const nodeReady = viewsOf(session).nodeReady.get()
   return pods.filter((pod) => {
-    if (!isShown(pod, choice)) return false
+    if (!isShown(pod, options)) return false
     return matches(pod, podView(pod, { nodeReady: nodeReady[pod.spec?.nodeName ?? ''] }))
   })
 }
 
-interface PodParts {
+interface PodContext {
   readonly pod: Pod
-  readonly tree: Gardener
+  readonly tree: TreeBuilder
   /**
    * The parent's ID, which prefixes the row's ID, because a pod appears in several places in the
    * tree.
    */
-  readonly under: string
+  readonly parentId: string
 }
 
-function podBranch(session: Session, { pod, tree, under }: PodParts): Branch {
+function podBranch(session: Session, { pod, tree, parentId }: PodContext): Branch {
   const key = keyOf(pod)
   const nodeReady = viewsOf(session).nodeReady.get()[pod.spec?.nodeName ?? '']
   const view = podView(pod, { nodeReady })
   const { containers = [], initContainers = [], ephemeralContainers = [] } = pod.spec ?? {}
   return tree.branch(
     {
-      id: `${under}>pod:${key}`,
+      id: `${parentId}>pod:${key}`,
       title: pod.metadata.name,
       detail: pod.spec?.nodeName ? `on ${pod.spec.nodeName}` : view.sentence,
       marks: [podMark(view)],
@@ -242,7 +248,7 @@ function podBranch(session: Session, { pod, tree, under }: PodParts): Branch {
     },
     () =>
       containerViews(pod).map((one) => ({
-        id: `${under}>pod:${key}>${one.container.name}`,
+        id: `${parentId}>pod:${key}>${one.container.name}`,
         title: one.container.name,
         detail: `${one.container.image}, ${formatCount(one.restarts, 'restart')}`,
         marks: [containerMark(one)],
@@ -253,16 +259,16 @@ function podBranch(session: Session, { pod, tree, under }: PodParts): Branch {
   )
 }
 
-function namespaces(session: Session, choice: Choice, tree: Gardener): Branch {
-  const wanted = new Set(choice.filter.namespaces)
+function namespaces(session: Session, options: TableOptions, tree: TreeBuilder): Branch {
+  const filterNamespaces = new Set(options.filter.namespaces)
   const shown = session.cluster.namespaces
     .all()
     .map(({ metadata }) => metadata.name)
-    .filter((name) => choice.showSystem || !isSystemNamespace(name))
-    .filter((name) => wanted.size === 0 || wanted.has(name))
+    .filter((name) => options.showSystem || !isSystemNamespace(name))
+    .filter((name) => filterNamespaces.size === 0 || filterNamespaces.has(name))
   return tree.branch({ id: 'namespaces', title: 'Namespaces', size: shown.length }, () => {
-    const groups = groupPods(session, choice)
-    return shown.map((name) => namespaceBranch(session, choice, { name, groups, tree }))
+    const groups = groupPods(session, options)
+    return shown.map((name) => namespaceBranch(session, options, { name, groups, tree }))
   })
 }
 
@@ -270,9 +276,9 @@ function namespaces(session: Session, choice: Choice, tree: Gardener): Branch {
  * Groups the shown pods by their top-level workload, as `kind namespace/name`. Bare and static pods
  * are grouped by namespace.
  */
-function groupPods(session: Session, choice: Choice): ReadonlyMap<string, readonly Pod[]> {
+function groupPods(session: Session, options: TableOptions): ReadonlyMap<string, readonly Pod[]> {
   const groups = new Map<string, Pod[]>()
-  for (const pod of shownPods(session, choice, session.cluster.pods.all())) {
+  for (const pod of shownPods(session, options, session.cluster.pods.all())) {
     const id = topOwner(session, pod)
     const group = groups.get(id)
     if (group) group.push(pod)
@@ -294,15 +300,19 @@ function topOwner({ cluster }: Session, pod: Pod): string {
   return owner && owner.kind !== 'Node' ? `${owner.kind} ${namespace}/${owner.name}` : namespace
 }
 
-interface NamespaceParts {
+interface NamespaceContext {
   readonly name: string
   readonly groups: ReadonlyMap<string, readonly Pod[]>
-  readonly tree: Gardener
+  readonly tree: TreeBuilder
 }
 
-function namespaceBranch(session: Session, choice: Choice, parts: NamespaceParts): Branch {
-  const { name, groups, tree } = parts
-  const matches = objectMatcher(choice.filter)
+function namespaceBranch(
+  session: Session,
+  options: TableOptions,
+  context: NamespaceContext,
+): Branch {
+  const { name, groups, tree } = context
+  const matches = objectMatcher(options.filter)
   const isInside = ({ metadata }: KubeObject) => metadata.namespace === name
   const owners = workloadsOf(session).filter(
     ({ object, kind }) => isInside(object) && matches(object, kind),
@@ -323,27 +333,27 @@ function namespaceBranch(session: Session, choice: Choice, parts: NamespaceParts
           subject: subjectOf(object),
           size: pods.length,
         },
-        () => tree.inParts(id, pods, (pod) => podBranch(session, { pod, tree, under: id })),
+        () => tree.paginate(id, pods, (pod) => podBranch(session, { pod, tree, parentId: id })),
       )
     }),
-    ...bare.map((pod) => podBranch(session, { pod, tree, under: `namespace:${name}` })),
+    ...bare.map((pod) => podBranch(session, { pod, tree, parentId: `namespace:${name}` })),
   ])
 }
 
-function services(session: Session, choice: Choice, tree: Gardener): Branch {
-  const matches = objectMatcher(choice.filter)
+function services(session: Session, options: TableOptions, tree: TreeBuilder): Branch {
+  const matches = objectMatcher(options.filter)
   const shown = session.cluster.services
     .all()
-    .filter((service) => isShown(service, choice) && matches(service, 'Service'))
+    .filter((service) => isShown(service, options) && matches(service, 'Service'))
   const endpoints = viewsOf(session).endpoints.get()
   return tree.branch({ id: 'services', title: 'Services', size: shown.length }, () =>
-    tree.inParts('services', shown, (service) => {
+    tree.paginate('services', shown, (service) => {
       const key = keyOf(service)
-      const reached = endpoints.get(key) ?? []
-      const ready = reached.some((endpoint) => endpoint.ready)
+      const serviceEndpoints = endpoints.get(key) ?? []
+      const ready = serviceEndpoints.some((endpoint) => endpoint.ready)
       const mark: Mark = ready
-        ? { sign: 'check', tone: 'green', word: endpointsText(reached) }
-        : { sign: 'alert', tone: 'amber', word: endpointsText(reached) }
+        ? { sign: 'check', tone: 'green', word: endpointsText(serviceEndpoints) }
+        : { sign: 'alert', tone: 'amber', word: endpointsText(serviceEndpoints) }
       return tree.branch(
         {
           id: `service:${key}`,
@@ -351,10 +361,10 @@ function services(session: Session, choice: Choice, tree: Gardener): Branch {
           detail: `${service.metadata.namespace}, ${portsText(service) || 'no ports'}`,
           marks: [mark],
           subject: { kind: 'service', key },
-          size: reached.length,
+          size: serviceEndpoints.length,
         },
         () =>
-          reached.map(({ pod, address, node, ready: isReady }) => ({
+          serviceEndpoints.map(({ pod, address, node, ready: isReady }) => ({
             id: `service:${key}>${pod || address}`,
             title: pod ? (pod.split('/')[1] ?? pod) : address,
             detail: node ? `${address} on ${node}` : address,

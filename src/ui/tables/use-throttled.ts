@@ -9,21 +9,21 @@ const PERIOD_MS = 250
  * a second.
  */
 export function useThrottledVersion(sources: readonly Source[]): number {
-  const [count, setCount] = useState(0)
+  const [version, setVersion] = useState(0)
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
   useEffect(() => {
-    const later = () => {
+    const scheduleUpdate = () => {
       timer.current ??= setTimeout(() => {
         timer.current = undefined
-        setCount((old) => old + 1)
+        setVersion((old) => old + 1)
       }, PERIOD_MS)
     }
-    const ends = sources.map((source) => source.subscribe(later))
+    const unsubscribers = sources.map((source) => source.subscribe(scheduleUpdate))
     return () => {
-      for (const end of ends) end()
+      for (const unsubscribe of unsubscribers) unsubscribe()
       clearTimeout(timer.current)
       timer.current = undefined
     }
   }, [sources])
-  return count
+  return version
 }

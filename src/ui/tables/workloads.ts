@@ -35,7 +35,7 @@ export function workloadsOf({ cluster, lab }: Session): readonly Workload[] {
     }))
 }
 
-const SIGNS: { readonly [tone in Tone]: Mark['sign'] } = {
+const ICONS: { readonly [tone in Tone]: Mark['sign'] } = {
   green: 'check',
   blue: 'dot',
   amber: 'alert',
@@ -45,5 +45,5 @@ const SIGNS: { readonly [tone in Tone]: Mark['sign'] } = {
 
 function markOf(object: KubeObject, epochMs: number): Mark {
   const { tone, word, brief } = statusWithoutRelated(object, epochMs)
-  return { sign: SIGNS[tone], tone, word: brief ?? word }
+  return { sign: ICONS[tone], tone, word: brief ?? word }
 }
