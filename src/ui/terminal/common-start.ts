@@ -1,9 +1,9 @@
 /** Returns the longest common prefix of the strings. */
-export function commonStart(words: readonly string[]): string {
-  const [first = ''] = words
+export function longestCommonPrefix(strings: readonly string[]): string {
+  const [first = ''] = strings
   let length = first.length
-  for (const word of words) {
-    while (!word.startsWith(first.slice(0, length))) length--
+  for (const string of strings) {
+    while (!string.startsWith(first.slice(0, length))) length--
   }
   return first.slice(0, length)
 }

@@ -1,31 +1,31 @@
 // @vitest-environment jsdom
 import { Terminal } from '@xterm/xterm'
 import { expect, it } from 'vitest'
-import { makeHarmless } from './harmless'
+import { blockUnsafeSequences } from './harmless'
 
 /**
  * Writes a string to a restricted terminal. Returns its side effects and the first line on the
  * screen.
  */
-async function printed(text: string) {
+async function print(text: string) {
   const terminal = new Terminal({ cols: 40, rows: 4, allowProposedApi: true })
-  makeHarmless(terminal)
-  const deeds: string[] = []
-  terminal.onTitleChange((title) => deeds.push(`title ${title}`))
-  terminal.onData((typed) => deeds.push(`typed ${JSON.stringify(typed)}`))
-  terminal.onBinary((typed) => deeds.push(`typed ${JSON.stringify(typed)}`))
-  terminal.onResize(() => deeds.push('resized'))
+  blockUnsafeSequences(terminal)
+  const effects: string[] = []
+  terminal.onTitleChange((title) => effects.push(`title ${title}`))
+  terminal.onData((typed) => effects.push(`typed ${JSON.stringify(typed)}`))
+  terminal.onBinary((typed) => effects.push(`typed ${JSON.stringify(typed)}`))
+  terminal.onResize(() => effects.push('resized'))
   await new Promise<void>((resolve) => terminal.write(text, resolve))
   const { mouseTrackingMode, bracketedPasteMode, sendFocusMode } = terminal.modes
   if (mouseTrackingMode !== 'none' || bracketedPasteMode || sendFocusMode)
-    deeds.push('input mode changed')
+    effects.push('input mode changed')
   const first = terminal.buffer.active.getLine(0)
   // A hyperlink is detectable only through xterm's private link ID on its cells.
   const cell = first?.getCell(0) as unknown as { extended?: { urlId: number } } | undefined
-  if (cell?.extended?.urlId) deeds.push('link')
-  const shown = first?.translateToString(true)
+  if (cell?.extended?.urlId) effects.push('link')
+  const firstLine = first?.translateToString(true)
   terminal.dispose()
-  return { deeds, shown }
+  return { deeds: effects, shown: firstLine }
 }
 
 it.each([
@@ -39,11 +39,11 @@ it.each([
   ['CPU time', [...'LMSTIZ'].map((final) => `\x1b[2147483647${final}`).join('')],
   ['memory use', 'x\x1b[2147483647b\b'],
 ])('output cannot affect %s', async (_, text) => {
-  expect(await printed(`${text}ok`)).toEqual({ deeds: [], shown: 'ok' })
+  expect(await print(`${text}ok`)).toEqual({ deeds: [], shown: 'ok' })
 })
 
 it('output can still move the cursor, scroll and set text colors', async () => {
-  expect(await printed('one\r\n\x1b[1S\x1b[1;1H\x1b[32mtwo\x1b[2b')).toEqual({
+  expect(await print('one\r\n\x1b[1S\x1b[1;1H\x1b[32mtwo\x1b[2b')).toEqual({
     deeds: [],
     shown: 'twooo',
   })

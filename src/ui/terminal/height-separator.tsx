@@ -4,9 +4,9 @@ import { type KeyboardEvent, type PointerEvent, useRef } from 'react'
 const HEIGHT_MIN = 96
 const STEP = 16
 /** The pixels of the window's height that the terminal must leave for the stage and the bars. */
-const PAGE_LEFT = 320
+const RESERVED_HEIGHT = 320
 
-const heightMax = () => Math.max(HEIGHT_MIN, window.innerHeight - PAGE_LEFT)
+const heightMax = () => Math.max(HEIGHT_MIN, window.innerHeight - RESERVED_HEIGHT)
 
 interface Props {
   /** The terminal's height in pixels. Undefined until the user has resized it. */
@@ -17,18 +17,19 @@ interface Props {
 /** The terminal's top edge, which resizes it by dragging or with the arrow keys. */
 export function HeightSeparator({ height, onResize }: Props) {
   const drag = useRef<{ readonly y: number; readonly height: number }>(undefined)
-  const seen = (element: Element) => element.parentElement?.getBoundingClientRect().height ?? 0
+  const renderedHeight = (element: Element) =>
+    element.parentElement?.getBoundingClientRect().height ?? 0
   const resize = (next: number) =>
     onResize(Math.round(Math.max(HEIGHT_MIN, Math.min(next, heightMax()))))
   const onPointerDown = (event: PointerEvent<HTMLElement>) => {
     event.currentTarget.setPointerCapture(event.pointerId)
-    drag.current = { y: event.clientY, height: seen(event.currentTarget) }
+    drag.current = { y: event.clientY, height: renderedHeight(event.currentTarget) }
   }
   const onPointerMove = (event: PointerEvent<HTMLElement>) => {
     const from = drag.current
     if (from) resize(from.height + from.y - event.clientY)
   }
-  const drop = () => {
+  const endDrag = () => {
     drag.current = undefined
   }
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
@@ -36,7 +37,7 @@ export function HeightSeparator({ height, onResize }: Props) {
     if (step === 0) return
     event.preventDefault()
     event.stopPropagation()
-    resize(seen(event.currentTarget) + step)
+    resize(renderedHeight(event.currentTarget) + step)
   }
   return (
     // biome-ignore lint/a11y/useSemanticElements: an hr can't be a movable separator
@@ -51,8 +52,8 @@ export function HeightSeparator({ height, onResize }: Props) {
       className="shell-separator"
       onPointerDown={onPointerDown}
       onPointerMove={onPointerMove}
-      onPointerUp={drop}
-      onPointerCancel={drop}
+      onPointerUp={endDrag}
+      onPointerCancel={endDrag}
       onKeyDown={onKeyDown}
     />
   )

@@ -1,4 +1,4 @@
-import { commonStart } from './common-start'
+import { longestCommonPrefix } from './common-start'
 import { pastedLines } from './pasted-lines'
 
 /** The part of the terminal that the line editor draws on. */
@@ -30,11 +30,11 @@ export interface EditorHost {
   interrupt(): void
   /** Signals the end of input: Ctrl+D on an empty line. */
   end(): void
-  complete(line: string, at: number): Promise<Completion>
+  complete(line: string, cursor: number): Promise<Completion>
 }
 
-const control = '\x1b'
-const keyNames: { readonly [typed: string]: string } = {
+const ESC = '\x1b'
+const keyNames: { readonly [input: string]: string } = {
   '\x01': 'home',
   '\x02': 'left',
   '\x03': 'interrupt',
@@ -55,24 +55,24 @@ const keyNames: { readonly [typed: string]: string } = {
   '\x17': 'kill-word',
   '\x19': 'yank',
   '\x7f': 'back',
-  [`${control}[A`]: 'previous',
-  [`${control}[B`]: 'next',
-  [`${control}[C`]: 'right',
-  [`${control}[D`]: 'left',
-  [`${control}OA`]: 'previous',
-  [`${control}OB`]: 'next',
-  [`${control}OC`]: 'right',
-  [`${control}OD`]: 'left',
-  [`${control}[H`]: 'home',
-  [`${control}[F`]: 'end',
-  [`${control}OH`]: 'home',
-  [`${control}OF`]: 'end',
-  [`${control}[3~`]: 'delete',
-  [`${control}[1;5C`]: 'word-right',
-  [`${control}[1;5D`]: 'word-left',
-  [`${control}f`]: 'word-right',
-  [`${control}b`]: 'word-left',
-  [`${control}.`]: 'last-word',
+  [`${ESC}[A`]: 'previous',
+  [`${ESC}[B`]: 'next',
+  [`${ESC}[C`]: 'right',
+  [`${ESC}[D`]: 'left',
+  [`${ESC}OA`]: 'previous',
+  [`${ESC}OB`]: 'next',
+  [`${ESC}OC`]: 'right',
+  [`${ESC}OD`]: 'left',
+  [`${ESC}[H`]: 'home',
+  [`${ESC}[F`]: 'end',
+  [`${ESC}OH`]: 'home',
+  [`${ESC}OF`]: 'end',
+  [`${ESC}[3~`]: 'delete',
+  [`${ESC}[1;5C`]: 'word-right',
+  [`${ESC}[1;5D`]: 'word-left',
+  [`${ESC}f`]: 'word-right',
+  [`${ESC}b`]: 'word-left',
+  [`${ESC}.`]: 'last-word',
 }
 
 /**
@@ -83,16 +83,16 @@ export class LineEditor {
   readonly #screen: EditorScreen
   readonly #host: EditorHost
   #text = ''
-  #at = 0
+  #cursor = 0
   /** The screen column at which the line starts. Undefined while the line isn't drawn. */
-  #start: number | undefined
-  #killed = ''
+  #startColumn: number | undefined
+  #killBuffer = ''
   /** How many entries back in the history the line is; 0 is the new line. */
-  #back = 0
+  #historyOffset = 0
   #draft = ''
   /** The query of the reverse history search (Ctrl+R). Undefined outside a search. */
   #search: string | undefined
-  #hasAsked = false
+  #listsOnNextTab = false
 
   constructor(screen: EditorScreen, host: EditorHost) {
     this.#screen = screen
@@ -106,27 +106,27 @@ export class LineEditor {
   /**
    * Whether the line is on the screen. If so, its position is known and it can be edited at once.
    */
-  get isPlaced(): boolean {
-    return this.#start !== undefined
+  get isDrawn(): boolean {
+    return this.#startColumn !== undefined
   }
 
   /** Handles one key or a pasted string. */
-  type(typed: string): void {
-    const name = keyNames[typed]
-    if (this.#search !== undefined && this.#searchKey(typed, name)) return
-    if (name !== 'complete') this.#hasAsked = false
-    if (name) this.#do(name)
-    else if (typed.startsWith(control)) return
-    else if (typed.length > 1) this.#paste(typed)
-    else this.#insert(typed)
+  handleInput(input: string): void {
+    const name = keyNames[input]
+    if (this.#search !== undefined && this.#handleSearchKey(input, name)) return
+    if (name !== 'complete') this.#listsOnNextTab = false
+    if (name) this.#runKeyAction(name)
+    else if (input.startsWith(ESC)) return
+    else if (input.length > 1) this.#paste(input)
+    else this.#insert(input)
   }
 
   /** Erases the line from the screen to make room for a program's output. `show` draws it again. */
   hide(): void {
-    if (this.#start === undefined) return
-    this.#toStart()
-    this.#screen.write(`${control}[J`)
-    this.#start = undefined
+    if (this.#startColumn === undefined) return
+    this.#moveToStart()
+    this.#screen.write(`${ESC}[J`)
+    this.#startColumn = undefined
   }
 
   show(): void {
@@ -135,50 +135,50 @@ export class LineEditor {
   }
 
   /** Discards the line without touching the screen. Call it only while the line is hidden. */
-  drop(): void {
-    this.#forget()
+  discard(): void {
+    this.#reset()
   }
 
   /** Replaces the line, as if the user had typed the new one. */
-  put(text: string): void {
+  setText(text: string): void {
     this.#replace(text)
   }
 
-  #do(name: string): void {
+  #runKeyAction(name: string): void {
     const { length } = this.#text
     if (name === 'submit') this.#submit()
     else if (name === 'interrupt') this.#interrupt()
     else if (name === 'end-of-input' && this.#text === '') this.#host.end()
-    else if (name === 'end-of-input') this.#cut(this.#at, this.#at + 1)
-    else if (name === 'back') this.#cut(this.#at - 1, this.#at)
-    else if (name === 'delete') this.#cut(this.#at, this.#at + 1)
-    else if (name === 'left') this.#move(this.#at - 1)
-    else if (name === 'right') this.#move(this.#at + 1)
+    else if (name === 'end-of-input') this.#cut(this.#cursor, this.#cursor + 1)
+    else if (name === 'back') this.#cut(this.#cursor - 1, this.#cursor)
+    else if (name === 'delete') this.#cut(this.#cursor, this.#cursor + 1)
+    else if (name === 'left') this.#move(this.#cursor - 1)
+    else if (name === 'right') this.#move(this.#cursor + 1)
     else if (name === 'home') this.#move(0)
     else if (name === 'end') this.#move(length)
     else if (name === 'word-left') this.#move(this.#wordBefore())
     else if (name === 'word-right') this.#move(this.#wordAfter())
-    else if (name === 'kill-after') this.#kill(this.#at, length)
-    else if (name === 'kill-before') this.#kill(0, this.#at)
-    else if (name === 'kill-word') this.#kill(this.#spaceBefore(), this.#at)
-    else if (name === 'yank') this.#insert(this.#killed)
+    else if (name === 'kill-after') this.#kill(this.#cursor, length)
+    else if (name === 'kill-before') this.#kill(0, this.#cursor)
+    else if (name === 'kill-word') this.#kill(this.#spaceBefore(), this.#cursor)
+    else if (name === 'yank') this.#insert(this.#killBuffer)
     else if (name === 'previous') this.#recall(1)
     else if (name === 'next') this.#recall(-1)
     else if (name === 'last-word') this.#insert(this.#host.history.at(-1)?.split(' ').at(-1) ?? '')
     else if (name === 'clear') this.#clear()
-    else if (name === 'search') this.#beginSearch()
+    else if (name === 'search') this.#startSearch()
     else if (name === 'complete') void this.#complete()
   }
 
   #insert(text: string): void {
-    if (this.#goesOn(text)) {
+    if (this.#canAppend(text)) {
       this.#screen.write(text)
       this.#text += text
-      this.#at = this.#drawn = this.#text.length
+      this.#cursor = this.#drawnCursor = this.#text.length
       return
     }
-    this.#text = this.#text.slice(0, this.#at) + text + this.#text.slice(this.#at)
-    this.#at += text.length
+    this.#text = this.#text.slice(0, this.#cursor) + text + this.#text.slice(this.#cursor)
+    this.#cursor += text.length
     this.#draw()
   }
 
@@ -186,10 +186,10 @@ export class LineEditor {
    * Whether the text can be appended without a redraw: the cursor is at the end and the line stays
    * in its row. Screen readers then don't read the line again.
    */
-  #goesOn(text: string): boolean {
-    if (this.#start === undefined || this.#at < this.#text.length) return false
+  #canAppend(text: string): boolean {
+    if (this.#startColumn === undefined || this.#cursor < this.#text.length) return false
     const { columns } = this.#screen
-    const end = this.#start + this.#text.length
+    const end = this.#startColumn + this.#text.length
     return Math.floor(end / columns) === Math.floor((end + text.length) / columns)
   }
 
@@ -208,47 +208,47 @@ export class LineEditor {
   #cut(from: number, to: number): void {
     if (from < 0 || from >= this.#text.length) return
     this.#text = this.#text.slice(0, from) + this.#text.slice(to)
-    this.#at = from
+    this.#cursor = from
     this.#draw()
   }
 
   #kill(from: number, to: number): void {
     if (from === to) return
-    this.#killed = this.#text.slice(from, to)
+    this.#killBuffer = this.#text.slice(from, to)
     this.#cut(from, to)
   }
 
-  #move(at: number): void {
-    this.#at = Math.min(Math.max(at, 0), this.#text.length)
+  #move(cursor: number): void {
+    this.#cursor = Math.min(Math.max(cursor, 0), this.#text.length)
     this.#draw()
   }
 
   #replace(text: string): void {
     this.#text = text
-    this.#at = text.length
+    this.#cursor = text.length
     this.#draw()
   }
 
   #wordBefore(): number {
-    return this.#at - (/\w*\W*$/.exec(this.#text.slice(0, this.#at))?.[0].length ?? 0)
+    return this.#cursor - (/\w*\W*$/.exec(this.#text.slice(0, this.#cursor))?.[0].length ?? 0)
   }
 
   #wordAfter(): number {
-    return this.#at + (/^\W*\w*/.exec(this.#text.slice(this.#at))?.[0].length ?? 0)
+    return this.#cursor + (/^\W*\w*/.exec(this.#text.slice(this.#cursor))?.[0].length ?? 0)
   }
 
   #spaceBefore(): number {
-    return this.#at - (/\S*\s*$/.exec(this.#text.slice(0, this.#at))?.[0].length ?? 0)
+    return this.#cursor - (/\S*\s*$/.exec(this.#text.slice(0, this.#cursor))?.[0].length ?? 0)
   }
 
   #submit(): void {
     const line = this.#text
-    this.#leave('')
+    this.#finishLine('')
     this.#host.submit(line)
   }
 
   #interrupt(): void {
-    this.#leave('^C')
+    this.#finishLine('^C')
     this.#host.interrupt()
   }
 
@@ -256,20 +256,20 @@ export class LineEditor {
    * Ends the line: leaves it on the screen followed by the suffix, or erases it if the remote side
    * will echo it.
    */
-  #leave(mark: string): void {
+  #finishLine(suffix: string): void {
     if (this.#host.isEchoed) this.hide()
     else {
       this.#move(this.#text.length)
-      this.#screen.write(`${mark}\r\n`)
+      this.#screen.write(`${suffix}\r\n`)
     }
-    this.#forget()
+    this.#reset()
   }
 
-  #forget(): void {
+  #reset(): void {
     this.#text = ''
-    this.#at = 0
-    this.#start = undefined
-    this.#back = 0
+    this.#cursor = 0
+    this.#startColumn = undefined
+    this.#historyOffset = 0
   }
 
   /**
@@ -278,20 +278,20 @@ export class LineEditor {
    */
   #clear(): void {
     this.hide()
-    this.#screen.write(`${control}[2J${control}[3J${control}[H`)
+    this.#screen.write(`${ESC}[2J${ESC}[3J${ESC}[H`)
     this.#host.submit('')
   }
 
   #recall(steps: number): void {
     const { history } = this.#host
-    const next = Math.min(Math.max(this.#back + steps, 0), history.length)
-    if (next === this.#back) return
-    if (this.#back === 0) this.#draft = this.#text
-    this.#back = next
+    const next = Math.min(Math.max(this.#historyOffset + steps, 0), history.length)
+    if (next === this.#historyOffset) return
+    if (this.#historyOffset === 0) this.#draft = this.#text
+    this.#historyOffset = next
     this.#replace(next === 0 ? this.#draft : (history[history.length - next] ?? ''))
   }
 
-  #beginSearch(): void {
+  #startSearch(): void {
     this.#draft = this.#text
     this.#search = ''
     this.#draw()
@@ -301,10 +301,10 @@ export class LineEditor {
    * Handles a key during a reverse history search, and returns whether it was consumed. Any other
    * key ends the search and is then handled as usual.
    */
-  #searchKey(typed: string, name: string | undefined): boolean {
+  #handleSearchKey(input: string, name: string | undefined): boolean {
     const search = this.#search as string
     if (name === 'back') this.#search = search.slice(0, -1)
-    else if (!name && typed.length === 1 && typed >= ' ') this.#search = search + typed
+    else if (!name && input.length === 1 && input >= ' ') this.#search = search + input
     else if (name !== 'search') {
       this.#search = undefined
       if (name === 'interrupt') {
@@ -312,42 +312,40 @@ export class LineEditor {
         return true
       }
       this.#draw()
-      return typed === control
+      return input === ESC
     }
-    const wanted = this.#search ?? ''
+    const query = this.#search ?? ''
     const { history } = this.#host
     const before = name === 'search' ? history.lastIndexOf(this.#text) : history.length
-    const found = history
-      .slice(0, before)
-      .findLast((line) => wanted !== '' && line.includes(wanted))
+    const found = history.slice(0, before).findLast((line) => query !== '' && line.includes(query))
     if (found !== undefined) this.#text = found
-    this.#at = this.#text.length
+    this.#cursor = this.#text.length
     this.#draw()
     return true
   }
 
   async #complete(): Promise<void> {
     const line = this.#text
-    const at = this.#at
-    const { from, words } = await this.#host.complete(line, at)
+    const cursor = this.#cursor
+    const { from, words } = await this.#host.complete(line, cursor)
     // Ignores the result if the user has typed in the meantime, or if there are no candidates.
-    if (line !== this.#text || at !== this.#at || words.length === 0) return
-    const typed = line.slice(from, at)
+    if (line !== this.#text || cursor !== this.#cursor || words.length === 0) return
+    const input = line.slice(from, cursor)
     const [only = ''] = words
-    const shared = words.length === 1 ? only : commonStart(words)
+    const commonPrefix = words.length === 1 ? only : longestCommonPrefix(words)
     const after = words.length === 1 && !/[/=]$/.test(only) ? ' ' : ''
-    if (shared.length > typed.length || after) {
-      this.#text = line.slice(0, from) + shared + after + line.slice(at)
-      this.#at = from + shared.length + after.length
+    if (commonPrefix.length > input.length || after) {
+      this.#text = line.slice(0, from) + commonPrefix + after + line.slice(cursor)
+      this.#cursor = from + commonPrefix.length + after.length
       this.#draw()
       return
     }
     // As in bash, the second Tab lists the candidates.
-    if (this.#hasAsked) this.#list(words)
-    this.#hasAsked = true
+    if (this.#listsOnNextTab) this.#listCandidates(words)
+    this.#listsOnNextTab = true
   }
 
-  #list(words: readonly string[]): void {
+  #listCandidates(words: readonly string[]): void {
     const width = Math.max(...words.map((word) => word.length)) + 2
     const perLine = Math.max(1, Math.floor(this.#screen.columns / width))
     const lines: string[] = []
@@ -363,47 +361,47 @@ export class LineEditor {
     const { text } = this
     this.#move(text.length)
     this.#screen.write(`\r\n${lines.join('\r\n')}\r\n`)
-    this.#forget()
+    this.#reset()
     // Submits an empty line so that the shell prints its prompt again.
     this.#host.submit('')
     this.#text = text
-    this.#at = text.length
+    this.#cursor = text.length
   }
 
   /**
    * Returns the text to display and the cursor's index in it: the line, or the search prompt with
    * its match.
    */
-  #shown(): readonly [text: string, cursor: number] {
-    if (this.#search === undefined) return [this.#text, this.#at]
+  #displayed(): readonly [text: string, cursor: number] {
+    if (this.#search === undefined) return [this.#text, this.#cursor]
     const text = `(reverse-i-search)\`${this.#search}': ${this.#text}`
     return [text, text.length]
   }
 
   /** The cursor's index in the displayed text when it was last drawn. */
-  #drawn = 0
+  #drawnCursor = 0
 
-  #toStart(): void {
+  #moveToStart(): void {
     const { columns } = this.#screen
-    const start = this.#start ?? 0
-    const up = Math.floor((start + this.#drawn) / columns)
-    const rows = up > 0 ? `${control}[${up}A` : ''
-    const right = start > 0 ? `${control}[${start}C` : ''
+    const start = this.#startColumn ?? 0
+    const up = Math.floor((start + this.#drawnCursor) / columns)
+    const rows = up > 0 ? `${ESC}[${up}A` : ''
+    const right = start > 0 ? `${ESC}[${start}C` : ''
     this.#screen.write(`${rows}\r${right}`)
   }
 
   #draw(): void {
     const { columns } = this.#screen
-    if (this.#start === undefined) this.#start = this.#screen.column
-    else this.#toStart()
-    const [text, cursor] = this.#shown()
-    const end = this.#start + text.length
+    if (this.#startColumn === undefined) this.#startColumn = this.#screen.column
+    else this.#moveToStart()
+    const [text, cursor] = this.#displayed()
+    const end = this.#startColumn + text.length
     // A terminal wraps a full row only when another character follows, so the wrap is forced.
     const wrap = end % columns === 0 && text !== '' ? '\r\n' : ''
-    const rows = Math.floor(end / columns) - Math.floor((this.#start + cursor) / columns)
-    const column = (this.#start + cursor) % columns
-    const back = `${rows > 0 ? `${control}[${rows}A` : ''}\r${column > 0 ? `${control}[${column}C` : ''}`
-    this.#screen.write(`${control}[J${text}${wrap}${back}`)
-    this.#drawn = cursor
+    const rows = Math.floor(end / columns) - Math.floor((this.#startColumn + cursor) / columns)
+    const column = (this.#startColumn + cursor) % columns
+    const back = `${rows > 0 ? `${ESC}[${rows}A` : ''}\r${column > 0 ? `${ESC}[${column}C` : ''}`
+    this.#screen.write(`${ESC}[J${text}${wrap}${back}`)
+    this.#drawnCursor = cursor
   }
 }

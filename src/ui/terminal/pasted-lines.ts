@@ -1,5 +1,5 @@
 const prompt = /^\s*(?:\$|❯|➜|[\w.-]+@[\w.-]+[^$#]*[$#])\s+/
-const quotes: readonly (readonly [RegExp, string])[] = [
+const typographyFixes: readonly (readonly [RegExp, string])[] = [
   [/[\u201c\u201d\u201e]/g, '"'],
   [/[\u2018\u2019\u201a]/g, "'"],
   [/[\u00a0\u202f\u2007]/g, ' '],
@@ -13,14 +13,19 @@ const quotes: readonly (readonly [RegExp, string])[] = [
  * should insert it but not run it.
  */
 export function pastedLines(text: string): readonly string[] {
-  const plain = quotes.reduce((line, [odd, usual]) => line.replace(odd, usual), text)
+  const plain = typographyFixes.reduce(
+    (line, [pattern, replacement]) => line.replace(pattern, replacement),
+    text,
+  )
   const lines = plain.replace(/\r\n?/g, '\n').replace(/\t/g, '  ').split('\n')
-  const isPrompted = lines.some((line) => prompt.test(line))
+  const hasPrompts = lines.some((line) => prompt.test(line))
   // If some lines have prompts, the lines without one are the commands' output and are dropped.
-  const hasAnswers = isPrompted && lines.length > 1
-  const meant = hasAnswers
+  const hasOutput = hasPrompts && lines.length > 1
+  const commands = hasOutput
     ? lines.filter((line) => prompt.test(line) || line.trim() === '' || /^\s*>\s/.test(line))
     : lines
   // Strips control characters, so that a paste can't contain hidden keystrokes.
-  return meant.map((line) => (isPrompted ? line.replace(prompt, '') : line).replace(/\p{Cc}/gu, ''))
+  return commands.map((line) =>
+    (hasPrompts ? line.replace(prompt, '') : line).replace(/\p{Cc}/gu, ''),
+  )
 }

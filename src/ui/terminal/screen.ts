@@ -1,6 +1,6 @@
 import { FitAddon } from '@xterm/addon-fit'
 import { type ITheme, Terminal } from '@xterm/xterm'
-import { makeHarmless } from './harmless'
+import { blockUnsafeSequences } from './harmless'
 import { SCROLLBACK_LINES } from './output-queue'
 
 /**
@@ -11,7 +11,7 @@ const ANNOUNCED_LENGTH_MAX = 4_000
 
 /** Opens an xterm terminal in the element, with unsafe escape sequences disabled. */
 export function openScreen(
-  box: HTMLElement,
+  container: HTMLElement,
   fontSize: number,
 ): { terminal: Terminal; fit: FitAddon } {
   const terminal = new Terminal({
@@ -23,14 +23,14 @@ export function openScreen(
     lineHeight: 1.1,
     scrollback: SCROLLBACK_LINES,
     screenReaderMode: true,
-    theme: themeOf(box),
+    theme: themeOf(container),
   })
   const fit = new FitAddon()
   terminal.loadAddon(fit)
-  makeHarmless(terminal)
-  terminal.open(box)
+  blockUnsafeSequences(terminal)
+  terminal.open(container)
   terminal.textarea?.setAttribute('aria-label', 'Type a command')
-  limitAnnouncements(box)
+  limitAnnouncements(container)
   return { terminal, fit }
 }
 
@@ -38,8 +38,8 @@ export function openScreen(
  * xterm limits its live region for screen readers by lines only. Output without line breaks would
  * put megabytes there, and the browser takes many seconds to lay them out.
  */
-function limitAnnouncements(box: HTMLElement): void {
-  const region = box.querySelector('[aria-live]')
+function limitAnnouncements(container: HTMLElement): void {
+  const region = container.querySelector('[aria-live]')
   if (!region) return
   const observer = new MutationObserver(() => {
     const text = region.textContent ?? ''
@@ -49,8 +49,8 @@ function limitAnnouncements(box: HTMLElement): void {
 }
 
 /** Returns an xterm theme built from the page's current CSS colors. */
-export function themeOf(box: HTMLElement): ITheme {
-  const style = getComputedStyle(box)
+export function themeOf(container: HTMLElement): ITheme {
+  const style = getComputedStyle(container)
   const color = (name: string) => style.getPropertyValue(`--${name}`).trim()
   const [red, green, yellow, blue] = [color('red'), color('green'), color('amber'), color('blue')]
   return {

@@ -34,21 +34,21 @@ async function afterOutput(shared: SharedFiles): Promise<readonly string[]> {
 
 it('copies files that commands write into tabs, but not files from before the first shell', async () => {
   files = [{ name: 'web.yaml', text: 'before a reload' }]
-  const here = session()
-  const shared = new SharedFiles(here)
+  const testSession = session()
+  const shared = new SharedFiles(testSession)
   await Promise.resolve()
   expect(await afterOutput(shared)).toEqual([])
   files = [...files, { name: 'tea.yaml', text: 'by a command' }]
   // Opening a second shell must not mark the new file as already synced.
-  new SharedFiles(here)
+  new SharedFiles(testSession)
   expect(await afterOutput(shared)).toEqual(['tea.yaml: by a command'])
 })
 
 it("doesn't overwrite a tab that was edited after its text was applied", async () => {
   files = []
-  const here = session()
-  const shared = new SharedFiles(here)
-  syncedTabContents(here).set('web.yaml', 'applied')
+  const testSession = session()
+  const shared = new SharedFiles(testSession)
+  syncedTabContents(testSession).set('web.yaml', 'applied')
   files = [{ name: 'web.yaml', text: 'applied' }]
   expect(await afterOutput(shared)).toEqual([])
 })

@@ -5,7 +5,7 @@ import { perSession } from '../session/per-session'
 import type { Session } from '../session/session'
 
 /** How long after a command's last output the files are checked for changes. */
-const settledMs = 300
+const debounceMs = 300
 
 /**
  * Syncs the editor's tabs with the files on the user's simulated computer. Tabs are written to
@@ -14,22 +14,22 @@ const settledMs = 300
 export class SharedFiles {
   readonly #session: Session
   /** The last contents that tab and file had in common, by file name. */
-  readonly #known: Map<string, string>
+  readonly #synced: Map<string, string>
   #timer: ReturnType<typeof setTimeout> | undefined
 
   constructor(session: Session) {
     this.#session = session
-    this.#known = syncedTabContents(session)
-    void begun(session)
+    this.#synced = syncedTabContents(session)
+    void markExistingFilesSynced(session)
   }
 
   /** Writes the changed tabs to their files. Undefined if there is nothing to write. */
-  send(): Promise<unknown> | undefined {
+  pushTabs(): Promise<unknown> | undefined {
     const changed = (editorTexts()?.all() ?? []).filter(
-      ({ name, text }) => text !== '' && this.#known.get(name) !== text,
+      ({ name, text }) => text !== '' && this.#synced.get(name) !== text,
     )
     if (changed.length === 0) return undefined
-    for (const { name, text } of changed) this.#known.set(name, text)
+    for (const { name, text } of changed) this.#synced.set(name, text)
     const writes = changed.map(
       ({ name, text }) => ({ type: 'writeFile', path: name, text }) as const,
     )
@@ -42,24 +42,24 @@ export class SharedFiles {
    */
   noteOutput(): void {
     clearTimeout(this.#timer)
-    this.#timer = setTimeout(() => void this.#fetch(), settledMs)
+    this.#timer = setTimeout(() => void this.#pullFiles(), debounceMs)
   }
 
   /**
    * Records that a program is saving the tab's text to its file, so that it needs no further sync.
    */
   noteSaved(name: string, text: string): void {
-    this.#known.set(name, text)
+    this.#synced.set(name, text)
   }
 
   close(): void {
     clearTimeout(this.#timer)
   }
 
-  async #fetch(): Promise<void> {
+  async #pullFiles(): Promise<void> {
     for (const { name, text } of await filesOf(this.#session)) {
-      if (text === undefined || this.#known.get(name) === text) continue
-      this.#known.set(name, text)
+      if (text === undefined || this.#synced.get(name) === text) continue
+      this.#synced.set(name, text)
       editorTexts()?.write(name, text)
     }
   }
@@ -69,10 +69,10 @@ export class SharedFiles {
  * Marks the files that exist before a session's first shell as synced, because they are older than
  * the tabs and must not overwrite them.
  */
-const begun = perSession(async (session) => {
-  const known = syncedTabContents(session)
+const markExistingFilesSynced = perSession(async (session) => {
+  const synced = syncedTabContents(session)
   for (const { name, text } of await filesOf(session)) {
-    if (text !== undefined && !known.has(name)) known.set(name, text)
+    if (text !== undefined && !synced.has(name)) synced.set(name, text)
   }
 })
 

@@ -7,7 +7,7 @@ import type { ShellContainer } from '../commands/shell-state'
 import type { Session } from '../session/session'
 import type { Completion } from './line-editor'
 
-interface Hearer {
+interface ShellCallbacks {
   write(bytes: Uint8Array): void
   /**
    * Called when the program switches between raw mode, which takes each key as typed, and line
@@ -18,7 +18,7 @@ interface Hearer {
   onEdit(edit: TextToEdit): void
   /** Called when the program stops waiting for that edit. */
   onEditOver(id: number): void
-  onEnd(why: string): void
+  onEnd(reason: string): void
 }
 
 /**
@@ -26,23 +26,23 @@ interface Hearer {
  */
 export function execLine({ pod, container }: ShellContainer): string {
   const { namespace, name } = splitKey(pod)
-  const where = namespace === 'default' ? '' : `-n ${namespace} `
-  return `kubectl exec -it ${where}${name} -c ${container} -- sh`
+  const namespaceFlag = namespace === 'default' ? '' : `-n ${namespace} `
+  return `kubectl exec -it ${namespaceFlag}${name} -c ${container} -- sh`
 }
 
-function requestFor(place: ShellContainer | undefined, shell: string): ApiRequest {
+function requestFor(target: ShellContainer | undefined, shell: string): ApiRequest {
   const query = { stdin: 'true', stdout: 'true', tty: 'true' }
-  if (!place) return { method: 'POST', path: shellPath, query: { ...query, shell } }
-  const { namespace, name } = splitKey(place.pod)
+  if (!target) return { method: 'POST', path: shellPath, query: { ...query, shell } }
+  const { namespace, name } = splitKey(target.pod)
   return {
     method: 'POST',
     path: `/api/v1/namespaces/${namespace}/pods/${name}/exec`,
-    query: { ...query, container: place.container },
+    query: { ...query, container: target.container },
     command: ['sh'],
   }
 }
 
-let opened = 0
+let shellCount = 0
 
 /**
  * A connection to a shell: in a container, as `kubectl exec -it` opens it, or on the user's
@@ -50,20 +50,22 @@ let opened = 0
  */
 export class ShellConnection {
   readonly #connection: Connection
-  readonly #hearer: Hearer
+  readonly #callbacks: ShellCallbacks
   readonly #encoder = new TextEncoder()
   readonly #session: Session
   /** Identifies the shell in completion requests to the engine. */
   readonly #shell: ShellContainer | { readonly shell: string }
 
-  constructor(session: Session, place: ShellContainer | undefined, hearer: Hearer) {
-    this.#hearer = hearer
+  constructor(session: Session, target: ShellContainer | undefined, callbacks: ShellCallbacks) {
+    this.#callbacks = callbacks
     this.#session = session
-    opened += 1
-    const shell = `shell-${opened}`
-    this.#shell = place ?? { shell }
-    const request = requestFor(place, shell)
-    this.#connection = session.engine.transport.connect(request, (frame) => this.#hear(frame))
+    shellCount += 1
+    const shell = `shell-${shellCount}`
+    this.#shell = target ?? { shell }
+    const request = requestFor(target, shell)
+    this.#connection = session.engine.transport.connect(request, (frame) =>
+      this.#handleFrame(frame),
+    )
   }
 
   /** Requests the completions for the end of the line from the shell. */
@@ -73,7 +75,7 @@ export class ShellConnection {
     return found?.kind === 'completion' ? found : { from: line.length, words: [] }
   }
 
-  type(text: string): void {
+  sendInput(text: string): void {
     const bytes = Array.from(this.#encoder.encode(text), (byte) => String.fromCharCode(byte))
     this.#connection.send({ type: 'bytes', channel: 0, bytes: bytes.join('') })
   }
@@ -82,7 +84,7 @@ export class ShellConnection {
    * Sends an edited text back to the waiting program. Undefined means that the user discarded the
    * edit.
    */
-  edited(id: number, text: string | undefined): void {
+  finishEdit(id: number, text: string | undefined): void {
     this.#connection.send({ type: 'edited', id, ...(text === undefined ? {} : { text }) })
   }
 
@@ -94,13 +96,13 @@ export class ShellConnection {
     this.#connection.send({ type: 'hangUp' })
   }
 
-  #hear(frame: ConnectionFrame): void {
-    if (frame.type === 'bytes') this.#hearer.write(toByteArray(frame.bytes))
-    else if (frame.type === 'mode') this.#hearer.onMode(frame.isRaw)
-    else if (frame.type === 'edit') this.#hearer.onEdit(frame.edit)
-    else if (frame.type === 'editOver') this.#hearer.onEditOver(frame.id)
+  #handleFrame(frame: ConnectionFrame): void {
+    if (frame.type === 'bytes') this.#callbacks.write(toByteArray(frame.bytes))
+    else if (frame.type === 'mode') this.#callbacks.onMode(frame.isRaw)
+    else if (frame.type === 'edit') this.#callbacks.onEdit(frame.edit)
+    else if (frame.type === 'editOver') this.#callbacks.onEditOver(frame.id)
     else if (frame.type === 'done') {
-      this.#hearer.onEnd(endText(frame.response.body as Status | string))
+      this.#callbacks.onEnd(endText(frame.response.body as Status | string))
     }
   }
 }

@@ -22,7 +22,7 @@ export class ShellView {
   readonly #output: OutputQueue
   readonly #connection: ShellConnection
   readonly #editor: LineEditor
-  readonly #box: HTMLElement
+  readonly #container: HTMLElement
   readonly #observers: { disconnect(): void }[]
   /**
    * Syncs the editor's tabs with the shell's files. Undefined for a shell in a container, which has
@@ -30,34 +30,34 @@ export class ShellView {
    */
   readonly #files: SharedFiles | undefined
   /** The cancel function of each edit that a program is waiting for, by edit ID. */
-  readonly #awaited = new Map<number, () => void>()
+  readonly #pendingEdits = new Map<number, () => void>()
   #isRaw = false
   /**
    * Input that arrived while output was still being drawn, when the line's position was unknown.
    */
-  #early: string[] = []
+  #pendingInput: string[] = []
   /** The line to put at the prompt once the screen is up to date. Undefined if there is none. */
-  #offered: string | undefined
+  #prefilledLine: string | undefined
 
   constructor(
     session: Session,
-    place: ShellContainer | undefined,
-    box: HTMLElement,
-    onEnd: (why: string) => void,
+    target: ShellContainer | undefined,
+    container: HTMLElement,
+    onEnd: (reason: string) => void,
   ) {
-    this.#box = box
-    this.#files = place ? undefined : new SharedFiles(session)
-    const fontSize = Number.parseFloat(getComputedStyle(box).fontSize)
-    const { terminal, fit } = openScreen(box, fontSize)
+    this.#container = container
+    this.#files = target ? undefined : new SharedFiles(session)
+    const fontSize = Number.parseFloat(getComputedStyle(container).fontSize)
+    const { terminal, fit } = openScreen(container, fontSize)
     this.#terminal = terminal
     this.#output = new OutputQueue(terminal, () => this.#resumeTyping())
-    this.#connection = new ShellConnection(session, place, {
+    this.#connection = new ShellConnection(session, target, {
       write: (bytes) => this.#print(bytes),
       onMode: (isRaw) => {
         this.#isRaw = isRaw
       },
       onEdit: (edit) => this.#edit(edit),
-      onEditOver: (id) => this.#takeBack(id),
+      onEditOver: (id) => this.#cancelEdit(id),
       onEnd,
     })
     this.#editor = new LineEditor(
@@ -71,28 +71,28 @@ export class ShellView {
         },
       },
       {
-        isEchoed: place !== undefined,
+        isEchoed: target !== undefined,
         get history() {
           return useShellHistory.getState().lines
         },
         submit: (line) => this.#submit(line),
-        interrupt: () => this.#connection.type(interrupt),
-        end: () => this.#connection.type('\x04'),
+        interrupt: () => this.#connection.sendInput(interrupt),
+        end: () => this.#connection.sendInput('\x04'),
         complete: (line, at) => this.#connection.complete(line.slice(0, at)),
       },
     )
-    terminal.onData((typed) => this.#take(typed))
+    terminal.onData((input) => this.#handleInput(input))
     terminal.onResize(({ cols, rows }) => this.#connection.resize(cols, rows))
     terminal.registerLinkProvider(podLinks(terminal, session))
     // Leaves Cmd+K to the page's command palette. The terminal handles all other keys.
-    terminal.attachCustomKeyEventHandler((event) => !isForThePage(event))
-    const resizing = new ResizeObserver(() => fit.fit())
-    resizing.observe(box)
-    const themes = new MutationObserver(() => {
-      terminal.options.theme = themeOf(box)
+    terminal.attachCustomKeyEventHandler((event) => !isPaletteShortcut(event))
+    const resizeObserver = new ResizeObserver(() => fit.fit())
+    resizeObserver.observe(container)
+    const themeObserver = new MutationObserver(() => {
+      terminal.options.theme = themeOf(container)
     })
-    themes.observe(document.documentElement, { attributeFilter: ['data-theme'] })
-    this.#observers = [resizing, themes]
+    themeObserver.observe(document.documentElement, { attributeFilter: ['data-theme'] })
+    this.#observers = [resizeObserver, themeObserver]
     this.#connection.resize(terminal.cols, terminal.rows)
   }
 
@@ -101,22 +101,22 @@ export class ShellView {
   }
 
   /** Puts a line at the prompt for the user to run. */
-  offer(line: string): void {
-    this.#offered = line
+  prefill(line: string): void {
+    this.#prefilledLine = line
     this.#output.write('')
   }
 
   close(): void {
     for (const observer of this.#observers) observer.disconnect()
-    for (const id of this.#awaited.keys()) this.#takeBack(id)
+    for (const id of this.#pendingEdits.keys()) this.#cancelEdit(id)
     this.#files?.close()
     this.#connection.close()
     this.#terminal.dispose()
-    this.#box.replaceChildren()
+    this.#container.replaceChildren()
   }
 
   /** Whether keys bypass the line editor, as raw-mode and full-screen programs need. */
-  get #wantsKeys(): boolean {
+  get #sendsRawKeys(): boolean {
     return this.#isRaw || this.#terminal.buffer.active.type === 'alternate'
   }
 
@@ -125,40 +125,41 @@ export class ShellView {
    * be read from an up-to-date screen.
    */
   get #canType(): boolean {
-    return this.#wantsKeys || this.#editor.isPlaced || this.#output.isDrained
+    return this.#sendsRawKeys || this.#editor.isDrawn || this.#output.isDrained
   }
 
-  #take(typed: string): void {
-    if (typed === interrupt) this.#output.discard()
-    if (this.#early.length === 0 && this.#canType) this.#type(typed)
-    else if (typed === interrupt) {
+  #handleInput(input: string): void {
+    if (input === interrupt) this.#output.discard()
+    if (this.#pendingInput.length === 0 && this.#canType) this.#dispatchInput(input)
+    else if (input === interrupt) {
       // Ctrl+C skips the queue, because a program that prints endlessly never lets the screen catch
       // up.
-      this.#early = []
-      this.#editor.drop()
+      this.#pendingInput = []
+      this.#editor.discard()
       this.#output.write('^C\r\n')
-      this.#connection.type(interrupt)
-    } else this.#early.push(typed)
+      this.#connection.sendInput(interrupt)
+    } else this.#pendingInput.push(input)
   }
 
-  #type(typed: string): void {
-    if (this.#wantsKeys) this.#connection.type(typed)
-    else this.#editor.type(typed)
+  #dispatchInput(input: string): void {
+    if (this.#sendsRawKeys) this.#connection.sendInput(input)
+    else this.#editor.handleInput(input)
   }
 
   /** Redraws the line below the output, and handles the keys that had to wait for the screen. */
   #resumeTyping(): void {
-    if (!this.#wantsKeys && !this.#editor.isPlaced) this.#editor.show()
-    const offered = this.#offered
-    this.#offered = undefined
-    if (offered !== undefined) this.#editor.put(offered)
-    while (this.#early.length > 0 && this.#canType) this.#type(this.#early.shift() as string)
+    if (!this.#sendsRawKeys && !this.#editor.isDrawn) this.#editor.show()
+    const prefilledLine = this.#prefilledLine
+    this.#prefilledLine = undefined
+    if (prefilledLine !== undefined) this.#editor.setText(prefilledLine)
+    while (this.#pendingInput.length > 0 && this.#canType)
+      this.#dispatchInput(this.#pendingInput.shift() as string)
   }
 
   #submit(line: string): void {
     useShellHistory.getState().add(line)
-    const run = () => this.#connection.type(`${line}\r`)
-    const sent = line.trim() === '' ? undefined : this.#files?.send()
+    const run = () => this.#connection.sendInput(`${line}\r`)
+    const sent = line.trim() === '' ? undefined : this.#files?.pushTabs()
     if (sent) sent.then(run, run)
     else run()
   }
@@ -167,19 +168,19 @@ export class ShellView {
   #edit({ id, path, shared, ...text }: TextToEdit): void {
     const name = shared ?? path.replace(/^\/tmp\//, '')
     const onEnd = (edited: string | undefined) => {
-      this.#awaited.delete(id)
+      this.#pendingEdits.delete(id)
       if (shared !== undefined && edited !== undefined) this.#files?.noteSaved(shared, edited)
-      this.#connection.edited(id, edited)
+      this.#connection.finishEdit(id, edited)
       this.focus()
     }
     // `onEnd` may be called at once, if the editor has no room for another tab.
-    const takeBack = editText({ ...text, name, isFile: shared !== undefined, onEnd })
-    this.#awaited.set(id, takeBack)
+    const cancel = editText({ ...text, name, isFile: shared !== undefined, onEnd })
+    this.#pendingEdits.set(id, cancel)
   }
 
-  #takeBack(id: number): void {
-    this.#awaited.get(id)?.()
-    this.#awaited.delete(id)
+  #cancelEdit(id: number): void {
+    this.#pendingEdits.get(id)?.()
+    this.#pendingEdits.delete(id)
   }
 
   #print(bytes: Uint8Array): void {
@@ -189,5 +190,5 @@ export class ShellView {
   }
 }
 
-const isForThePage = ({ ctrlKey, metaKey, key }: KeyboardEvent) =>
+const isPaletteShortcut = ({ ctrlKey, metaKey, key }: KeyboardEvent) =>
   (ctrlKey || metaKey) && key.toLowerCase() === 'k' && metaKey

@@ -23,7 +23,7 @@ const nameOf = ({ place }: ShellTab) =>
 export default function TerminalPanel() {
   const { tabs, current, isOpen, opener, add, hide } = useShell()
   const [height, setHeight] = useState<number>()
-  const leave = () => {
+  const hideAndRestoreFocus = () => {
     hide()
     if (opener instanceof HTMLElement) opener.focus()
   }
@@ -46,8 +46,8 @@ export default function TerminalPanel() {
         <IconButton icon={Plus} label="New shell" onClick={add} />
         <span className="ml-auto flex shrink-0 items-center gap-1.5">
           <PausedHint />
-          <OwnKubectl />
-          <IconButton icon={ChevronDown} label="Hide terminal" onClick={leave} />
+          <KubectlBridgeButton />
+          <IconButton icon={ChevronDown} label="Hide terminal" onClick={hideAndRestoreFocus} />
         </span>
       </div>
       {tabs.map((tab) => (
@@ -84,7 +84,7 @@ function Tab({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent: b
  * A button that copies the command which connects the user's real kubectl to this cluster. Shown
  * only if the page is served locally.
  */
-function OwnKubectl() {
+function KubectlBridgeButton() {
   const line = useKubectlBridge((state) => state.line)
   const notify = useUi((state) => state.notify)
   if (!line) return null
@@ -119,11 +119,11 @@ function Screen({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent
   const session = useSession()
   const box = useRef<HTMLDivElement>(null)
   const view = useRef<ShellView>(undefined)
-  const [end, setEnd] = useState<string>()
+  const [endMessage, setEndMessage] = useState<string>()
   const close = useShell((state) => state.close)
   useEffect(() => {
     if (!box.current) return undefined
-    const opened = new ShellView(session, tab.place, box.current, setEnd)
+    const opened = new ShellView(session, tab.place, box.current, setEndMessage)
     view.current = opened
     return () => opened.close()
   }, [session, tab.place])
@@ -139,13 +139,13 @@ function Screen({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent
       data-testid={isCurrent ? 'terminal-screen' : undefined}
     >
       <div ref={box} className="shell-screen min-h-0 flex-1 bg-stage font-mono text-[13px]" />
-      {end !== undefined && (
+      {endMessage !== undefined && (
         <p
           role="status"
           className="flex items-center gap-2 border-t border-line px-3 py-1.5 text-[13px] text-muted"
           data-testid="terminal-end"
         >
-          {end}
+          {endMessage}
           <button type="button" className="btn h-7" onClick={() => close(tab.id)}>
             Close tab
           </button>
