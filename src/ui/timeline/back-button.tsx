@@ -10,9 +10,9 @@ import { useTimeline } from './timeline-state'
  * The button that goes back in time: to the moment selected on the timeline, or else by 30 seconds.
  */
 export function BackButton({ session }: { readonly session: Session }) {
-  const chosen = useTimeline((state) => state.chosen)
+  const selectedTime = useTimeline((state) => state.selectedTime)
   const goBack = useVisit((state) => state.goBack)
-  const isPast = chosen !== undefined && chosen < (session.lab.get()?.time ?? 0)
+  const isPast = selectedTime !== undefined && selectedTime < (session.lab.get()?.time ?? 0)
   const tip = isPast
     ? 'See the cluster as it was then'
     : 'See the cluster as it was. Click the timeline to choose a moment'
@@ -22,11 +22,11 @@ export function BackButton({ session }: { readonly session: Session }) {
         type="button"
         className="btn h-7 shrink-0"
         data-testid="go-back"
-        onClick={() => (isPast ? goBack?.(chosen) : goBackStep(session))}
+        onClick={() => (isPast ? goBack?.(selectedTime) : goBackStep(session))}
       >
         <History size={14} aria-hidden />
         <span className="max-[719px]:sr-only">
-          {isPast ? `Go back to ${clockText(chosen, 0)}` : 'Go back 30 s'}
+          {isPast ? `Go back to ${clockText(selectedTime, 0)}` : 'Go back 30 s'}
         </span>
       </button>
     </Tip>

@@ -16,7 +16,7 @@ it('shows a finished drain for as long as its node is cordoned', async () => {
   const cordon = (unschedulable: boolean) =>
     act(async () => {
       nodes.put({ metadata: { name: 'worker-1' }, spec: { unschedulable } } as Node)
-      for (const tell of nodes.flush()) tell()
+      for (const notify of nodes.flush()) notify()
     })
   const counts = { total: 2, gone: 2, left: 0, ending: [], refused: [] }
   useDrains.setState({ drains: [{ id: 1, node: 'worker-1', phase: 'done', ...counts }] })

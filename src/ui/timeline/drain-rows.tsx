@@ -77,17 +77,17 @@ function DrainRow({ drain }: { readonly drain: Drain }) {
 
 function detailOf({ phase, refused, ending, left, error }: Drain): string {
   if (error) return error
-  const stay =
+  const daemonSetNote =
     left === 0
       ? ''
       : ` ${formatCount(left, 'DaemonSet pod')} ${pluralize(left, 'was')} left in place.`
-  if (phase === 'cancelled') return `The node is still cordoned.${stay}`
-  if (phase === 'done') return `No new pods start there until you uncordon it.${stay}`
+  if (phase === 'cancelled') return `The node is still cordoned.${daemonSetNote}`
+  if (phase === 'done') return `No new pods start there until you uncordon it.${daemonSetNote}`
   const [first] = refused
   if (first) {
     const more = refused.length > 1 ? ` ${refused.length - 1} more can't be evicted yet.` : ''
     return `${first.pod}: ${first.why} Retrying every 5 s.${more}`
   }
-  if (ending.length > 0) return `Stopping: ${ending.join(', ')}.${stay}`
-  return stay.trim()
+  if (ending.length > 0) return `Stopping: ${ending.join(', ')}.${daemonSetNote}`
+  return daemonSetNote.trim()
 }

@@ -13,8 +13,8 @@ import { formatCount, pluralize } from '../base/words'
 import type { ActivityItem } from '../kinds/activity/item'
 import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
-import { MARK_SIGNS, markKinds } from './mark-sign'
-import { isWanted, useTimeline } from './timeline-state'
+import { MARK_STYLES, markKinds } from './mark-sign'
+import { matchesFeedFilter, useTimeline } from './timeline-state'
 
 const TONES: { readonly [tone in ActivityItem['tone']]: string } = {
   plain: 'text-muted',
@@ -26,22 +26,22 @@ const TONES: { readonly [tone in ActivityItem['tone']]: string } = {
 const ROW_PX = 22
 const HEIGHT_PX = 168
 /** The number of rows rendered above and below the visible rows. */
-const SPARE = 8
+const OVERSCAN_ROWS = 8
 
 /** The searchable list of all activity. It follows the newest item until the user scrolls up. */
 export default function FeedDrawer({ lines }: { readonly lines: readonly ActivityItem[] }) {
   const text = useTimeline((state) => state.text)
   const kind = useTimeline((state) => state.kind)
   const deferred = useDeferredValue(text)
-  const shown = useMemo(
-    () => lines.filter((line) => isWanted(line, { text: deferred, kind })),
+  const matchingLines = useMemo(
+    () => lines.filter((line) => matchesFeedFilter(line, { text: deferred, kind })),
     [lines, deferred, kind],
   )
   const [follows, setFollows] = useState(true)
   return (
     <div className="border-b border-line" data-testid="feed">
-      <FeedBar count={shown.length} follows={follows} onFollow={() => setFollows(true)} />
-      <Rows lines={shown} follows={follows} onFollow={setFollows} />
+      <FeedBar count={matchingLines.length} follows={follows} onFollow={() => setFollows(true)} />
+      <Rows lines={matchingLines} follows={follows} onFollow={setFollows} />
     </div>
   )
 }
@@ -75,7 +75,7 @@ function FeedBar({ count, follows, onFollow }: FeedBarProps) {
         <option value="warning">Warnings</option>
         {markKinds.map((one) => (
           <option key={one} value={one}>
-            {pluralize(2, MARK_SIGNS[one].word)}
+            {pluralize(2, MARK_STYLES[one].label)}
           </option>
         ))}
       </select>
@@ -121,18 +121,18 @@ function Rows({ lines, follows, onFollow }: RowsProps) {
     const element = box.current
     if (element && follows) element.scrollTop = element.scrollHeight
   }, [lines, follows])
-  const aim = useRef(lines)
-  aim.current = lines
+  const latestLines = useRef(lines)
+  latestLines.current = lines
   useEffect(() => {
     // Scrolls to the latest of the highlighted lines, whose subject the inspector shows.
-    const index = aim.current.findIndex(({ id }) => id === highlight.at(-1))
+    const index = latestLines.current.findIndex(({ id }) => id === highlight.at(-1))
     if (index < 0 || !box.current) return
     onFollow(false)
     box.current.scrollTop = Math.max(0, index * ROW_PX - HEIGHT_PX / 2)
   }, [highlight, onFollow])
-  const first = Math.max(0, Math.floor(top / ROW_PX) - SPARE)
-  const last = Math.min(count, Math.ceil((top + HEIGHT_PX) / ROW_PX) + SPARE)
-  const pointed = useMemo(() => new Set(highlight), [highlight])
+  const first = Math.max(0, Math.floor(top / ROW_PX) - OVERSCAN_ROWS)
+  const last = Math.min(count, Math.ceil((top + HEIGHT_PX) / ROW_PX) + OVERSCAN_ROWS)
+  const highlightedIds = useMemo(() => new Set(highlight), [highlight])
   return (
     <div
       ref={box}
@@ -156,7 +156,7 @@ function Rows({ lines, follows, onFollow }: RowsProps) {
             key={line.id}
             line={line}
             at={(first + index) * ROW_PX}
-            pointed={pointed.has(line.id)}
+            isHighlighted={highlightedIds.has(line.id)}
           />
         ))}
       </div>
@@ -167,19 +167,19 @@ function Rows({ lines, follows, onFollow }: RowsProps) {
 interface RowProps {
   readonly line: ActivityItem
   readonly at: number
-  readonly pointed: boolean
+  readonly isHighlighted: boolean
 }
 
-const Row = memo(function Row({ line, at, pointed }: RowProps) {
+const Row = memo(function Row({ line, at, isHighlighted }: RowProps) {
   const select = useUi((state) => state.select)
-  const Icon = line.mark && MARK_SIGNS[line.mark].icon
+  const Icon = line.mark && MARK_STYLES[line.mark].icon
   const [subject] = line.subjects
   return (
     <div
-      className={`absolute inset-x-0 grid grid-cols-[92px_170px_minmax(120px,220px)_1fr] items-baseline gap-x-3 rounded px-1 whitespace-nowrap ${pointed ? 'bg-accent-soft' : ''}`}
+      className={`absolute inset-x-0 grid grid-cols-[92px_170px_minmax(120px,220px)_1fr] items-baseline gap-x-3 rounded px-1 whitespace-nowrap ${isHighlighted ? 'bg-accent-soft' : ''}`}
       style={{ top: at, height: ROW_PX, lineHeight: `${ROW_PX}px` }}
       data-testid="feed-line"
-      data-pointed={pointed}
+      data-pointed={isHighlighted}
       data-reason={line.reason}
     >
       <span className="font-mono text-xs text-muted tabular-nums">{clockText(line.time, 1)}</span>

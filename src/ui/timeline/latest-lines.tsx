@@ -9,7 +9,7 @@ import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
 
-const SENTENCES = 4
+const CAPTIONS_MAX = 4
 
 /**
  * Shows the latest captions on one line, newest first. Captions that don't fit completely are
@@ -17,18 +17,18 @@ const SENTENCES = 4
  */
 export function LatestLines({ session }: { readonly session: Session }) {
   const log = activityOf(session)
-  const stories = useSyncExternalStore(log.subscribe, log.captions)
+  const captions = useSyncExternalStore(log.subscribe, log.captions)
   const showSystem = useView(({ showSystem }) => showSystem)
   // Leaves out the user's own actions, which the notice beside this list shows with an Undo button.
   const latest = useMemo(
     () =>
-      stories
+      captions
         .filter(({ source, namespace }) => {
           return source === 'story' && (showSystem || !isSystemNamespace(namespace))
         })
-        .slice(-SENTENCES)
+        .slice(-CAPTIONS_MAX)
         .reverse(),
-    [stories, showSystem],
+    [captions, showSystem],
   )
   const now = useValue(session.lab)?.time ?? 0
   return (
@@ -39,7 +39,7 @@ export function LatestLines({ session }: { readonly session: Session }) {
       {latest.length === 0 && <li className="text-muted">Nothing new yet.</li>}
       {latest.map((one, index) => (
         <li key={one.id} className="flex max-w-full min-w-0">
-          <Line one={one} text={textAt(one, now)} isNewest={index === 0} />
+          <Line item={one} text={textAt(one, now)} isNewest={index === 0} />
         </li>
       ))}
     </ol>
@@ -47,35 +47,35 @@ export function LatestLines({ session }: { readonly session: Session }) {
 }
 
 interface LineProps {
-  readonly one: ActivityItem
+  readonly item: ActivityItem
   readonly text: string
   readonly isNewest: boolean
 }
 
-function Line({ one, text, isNewest }: LineProps) {
+function Line({ item, text, isNewest }: LineProps) {
   const select = useUi((state) => state.select)
-  const [subject] = one.subjects
-  const words = (
+  const [subject] = item.subjects
+  const content = (
     <>
       <b className="mr-1.5 font-mono text-xs font-semibold text-ink tabular-nums">
-        {clockText(one.time, 0)}
+        {clockText(item.time, 0)}
       </b>
       {text}
     </>
   )
-  const look = `min-w-0 truncate ${isNewest ? 'text-ink' : 'text-muted'}`
-  if (!subject) return <span className={look}>{words}</span>
+  const className = `min-w-0 truncate ${isNewest ? 'text-ink' : 'text-muted'}`
+  if (!subject) return <span className={className}>{content}</span>
   return (
     <button
       type="button"
-      className={`${look} rounded outline-offset-[-2px] hover:text-ink hover:underline`}
+      className={`${className} rounded outline-offset-[-2px] hover:text-ink hover:underline`}
       title={`${text} Click to inspect.`}
       // Not in the tab order, because hidden captions must not get the focus. Keyboard users have
       // the feed.
       tabIndex={-1}
       onClick={() => select(subject)}
     >
-      {words}
+      {content}
     </button>
   )
 }

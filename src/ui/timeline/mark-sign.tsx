@@ -2,19 +2,19 @@ import { Check, Crown, Hand, type LucideIcon, RefreshCw, X, Zap } from 'lucide-r
 import type { MarkKind } from '../kinds/activity/caption'
 
 /** The icon, color classes and label of each kind of timeline mark. */
-export const MARK_SIGNS: {
+export const MARK_STYLES: {
   readonly [kind in MarkKind]: {
     readonly icon: LucideIcon
     readonly tone: string
-    readonly word: string
+    readonly label: string
   }
 } = {
-  you: { icon: Hand, tone: 'bg-accent-soft text-accent', word: 'Your action' },
-  fault: { icon: Zap, tone: 'tone-red', word: 'Fault' },
-  failure: { icon: X, tone: 'tone-red', word: 'Failure' },
-  election: { icon: Crown, tone: 'tone-amber', word: 'Election' },
-  rollout: { icon: RefreshCw, tone: 'tone-blue', word: 'Rollout' },
-  recovery: { icon: Check, tone: 'tone-green', word: 'Recovery' },
+  you: { icon: Hand, tone: 'bg-accent-soft text-accent', label: 'Your action' },
+  fault: { icon: Zap, tone: 'tone-red', label: 'Fault' },
+  failure: { icon: X, tone: 'tone-red', label: 'Failure' },
+  election: { icon: Crown, tone: 'tone-amber', label: 'Election' },
+  rollout: { icon: RefreshCw, tone: 'tone-blue', label: 'Rollout' },
+  recovery: { icon: Check, tone: 'tone-green', label: 'Recovery' },
 }
 
-export const markKinds = Object.keys(MARK_SIGNS) as readonly MarkKind[]
+export const markKinds = Object.keys(MARK_STYLES) as readonly MarkKind[]

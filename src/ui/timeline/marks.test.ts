@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import { pluralize } from '../base/words'
 import type { MarkKind } from '../kinds/activity/caption'
 import type { ActivityItem } from '../kinds/activity/item'
-import { MARK_SIGNS, markKinds } from './mark-sign'
-import { marksOf, windowOf, zoomed } from './marks'
-import { isWanted } from './timeline-state'
+import { MARK_STYLES, markKinds } from './mark-sign'
+import { marksOf, windowOf, zoomRange } from './marks'
+import { matchesFeedFilter } from './timeline-state'
 
 const MINUTE = 60_000_000
 
@@ -56,11 +56,11 @@ describe('the visible time range', () => {
   })
 
   it('zooms around a moment, and never extends before time zero', () => {
-    expect(zoomed({ from: 100 * MINUTE, to: 200 * MINUTE }, 0.5, 0.5)).toEqual({
+    expect(zoomRange({ from: 100 * MINUTE, to: 200 * MINUTE }, 0.5, 0.5)).toEqual({
       from: 125 * MINUTE,
       to: 175 * MINUTE,
     })
-    expect(zoomed({ from: 0, to: MINUTE }, 2, 0.5)).toEqual({ from: 0, to: 2 * MINUTE })
+    expect(zoomRange({ from: 0, to: MINUTE }, 2, 0.5)).toEqual({ from: 0, to: 2 * MINUTE })
   })
 })
 
@@ -69,12 +69,12 @@ it.each([
   [{ text: 'db' }, false],
   [{ text: '', kind: 'warning' }, false],
   [{ text: '', kind: 'rollout' }, true],
-] as const)('filters the feed by %o', (sought, found) => {
+] as const)('filters the feed by %o', (filter, isMatch) => {
   const one = line(0, 'rollout', { text: 'scaled', about: 'Deployment web' })
-  expect(isWanted(one, { kind: undefined, ...sought })).toBe(found)
+  expect(matchesFeedFilter(one, { kind: undefined, ...filter })).toBe(isMatch)
 })
 
 it('has a plural label for each kind of mark', () => {
-  const words = markKinds.map((kind) => pluralize(2, MARK_SIGNS[kind].word))
-  expect(words.join()).toBe('Your actions,Faults,Failures,Elections,Rollouts,Recoveries')
+  const labels = markKinds.map((kind) => pluralize(2, MARK_STYLES[kind].label))
+  expect(labels.join()).toBe('Your actions,Faults,Failures,Elections,Rollouts,Recoveries')
 })

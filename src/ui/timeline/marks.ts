@@ -4,7 +4,7 @@ import type { MarkKind } from '../kinds/activity/caption'
 import type { ActivityItem } from '../kinds/activity/item'
 
 /** The range of virtual time that the timeline shows, in microseconds. */
-export interface Range {
+export interface TimeRange {
   readonly from: number
   readonly to: number
 }
@@ -12,7 +12,7 @@ export interface Range {
 /**
  * A mark on the timeline: one activity item, or several so close together that they share an icon.
  */
-export interface Mark {
+export interface TimelineMark {
   readonly id: string
   /** The mark's position: 0 at the timeline's left end, 1 at its right. */
   readonly at: number
@@ -28,7 +28,7 @@ export const SPAN_MIN = 10_000_000
 export const SPAN_MAX = 1440 * MINUTE
 const TITLES_MAX = 6
 
-interface View {
+interface RangeChoice {
   readonly span?: number
   readonly end?: number
 }
@@ -38,7 +38,7 @@ interface View {
  * up to a day. The range moves in steps so that marks seldom shift, and its last tenth stays free
  * for new marks.
  */
-export function windowOf(now: number, view: View = {}): Range {
+export function windowOf(now: number, view: RangeChoice = {}): TimeRange {
   if (view.span !== undefined && view.end !== undefined) {
     return { from: view.end - view.span, to: view.end }
   }
@@ -50,15 +50,15 @@ export function windowOf(now: number, view: View = {}): Range {
 }
 
 /** Scales the range's length by a factor. The moment at `anchor` (0 to 1) keeps its position. */
-export function zoomed({ from, to }: Range, factor: number, at: number): Range {
+export function zoomRange({ from, to }: TimeRange, factor: number, anchor: number): TimeRange {
   const span = Math.min(SPAN_MAX, Math.max(SPAN_MIN, (to - from) * factor))
-  const fixed = from + (to - from) * at
-  const start = Math.max(0, fixed - span * at)
+  const fixed = from + (to - from) * anchor
+  const start = Math.max(0, fixed - span * anchor)
   return { from: start, to: start + span }
 }
 
 /** The priority of each kind. A merged mark gets the icon of its highest-priority item. */
-const WEIGHT: { readonly [kind in MarkKind]: number } = {
+const PRIORITY: { readonly [kind in MarkKind]: number } = {
   fault: 6,
   failure: 5,
   election: 4,
@@ -73,9 +73,9 @@ const WEIGHT: { readonly [kind in MarkKind]: number } = {
  */
 export function marksOf(
   lines: readonly ActivityItem[],
-  { from, to }: Range,
+  { from, to }: TimeRange,
   gap: number,
-): readonly Mark[] {
+): readonly TimelineMark[] {
   const groups: { at: number; lines: ActivityItem[] }[] = []
   for (const line of lines) {
     if (!line.mark || line.time < from || line.time > to) continue
@@ -87,15 +87,15 @@ export function marksOf(
   return groups.map(({ at, lines }) => ({
     id: lines[0]!.id,
     at,
-    kind: heaviest(lines),
+    kind: topPriorityKind(lines),
     lines,
     title: titleOf(lines),
   }))
 }
 
-function heaviest(lines: readonly ActivityItem[]): MarkKind {
+function topPriorityKind(lines: readonly ActivityItem[]): MarkKind {
   const kinds = lines.flatMap(({ mark }) => mark ?? [])
-  return kinds.reduce((best, kind) => (WEIGHT[kind] > WEIGHT[best] ? kind : best))
+  return kinds.reduce((best, kind) => (PRIORITY[kind] > PRIORITY[best] ? kind : best))
 }
 
 function titleOf(lines: readonly ActivityItem[]): string {
@@ -105,6 +105,6 @@ function titleOf(lines: readonly ActivityItem[]): string {
 }
 
 /** Returns a time's position in the range: 0 at its left end, 1 at its right. */
-export function placeOf(time: number, { from, to }: Range): number {
+export function positionInRange(time: number, { from, to }: TimeRange): number {
   return (time - from) / (to - from)
 }

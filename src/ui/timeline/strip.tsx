@@ -8,8 +8,15 @@ import { useValue } from '../session/hooks'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
-import { MARK_SIGNS } from './mark-sign'
-import { type Mark, marksOf, placeOf, type Range, windowOf, zoomed } from './marks'
+import { MARK_STYLES } from './mark-sign'
+import {
+  marksOf,
+  positionInRange,
+  type TimelineMark,
+  type TimeRange,
+  windowOf,
+  zoomRange,
+} from './marks'
 import { useTimeline } from './timeline-state'
 
 /**
@@ -32,25 +39,25 @@ export function Strip({ session, lines }: { session: Session; lines: readonly Ac
   )
   return (
     <div className="flex min-w-0 flex-1 items-center gap-2">
-      <Edge time={from} />
+      <EdgeLabel time={from} />
       <div
         ref={box}
         className="relative h-7 min-w-0 flex-1 touch-none overflow-hidden rounded-lg border border-line bg-stage"
         data-testid="strip"
         {...drag}
       >
-        <Ahead session={session} range={range} />
-        <Now session={session} range={range} />
-        <Chosen session={session} range={range} />
+        <UpcomingTimers session={session} range={range} />
+        <NowMarker session={session} range={range} />
+        <SelectedTimeMarker session={session} range={range} />
         <Marks marks={marks} />
       </div>
-      <Edge time={to} />
+      <EdgeLabel time={to} />
       <RangeButtons range={range} />
     </div>
   )
 }
 
-function useRange(session: Session): Range {
+function useRange(session: Session): TimeRange {
   const span = useTimeline((state) => state.span)
   const end = useTimeline((state) => state.end)
   const source = useMemo(
@@ -76,7 +83,7 @@ function useWidth(box: React.RefObject<HTMLDivElement | null>): number {
  * Makes the mouse wheel zoom the timeline around the pointer. Horizontal scrolling, or Shift, pans
  * it.
  */
-function useWheel(box: React.RefObject<HTMLDivElement | null>, range: Range): void {
+function useWheel(box: React.RefObject<HTMLDivElement | null>, range: TimeRange): void {
   const latest = useRef(range)
   latest.current = range
   useEffect(() => {
@@ -87,9 +94,9 @@ function useWheel(box: React.RefObject<HTMLDivElement | null>, range: Range): vo
       const { from, to } = latest.current
       const sideways = event.shiftKey ? event.deltaY : event.deltaX
       if (Math.abs(sideways) > Math.abs(event.shiftKey ? 0 : event.deltaY)) {
-        look(moved(latest.current, (sideways / width) * (to - from)))
+        showRange(panRange(latest.current, (sideways / width) * (to - from)))
       } else {
-        look(zoomed(latest.current, 1.0015 ** event.deltaY, (event.clientX - left) / width))
+        showRange(zoomRange(latest.current, 1.0015 ** event.deltaY, (event.clientX - left) / width))
       }
     }
     element?.addEventListener('wheel', onWheel, { passive: false })
@@ -97,18 +104,18 @@ function useWheel(box: React.RefObject<HTMLDivElement | null>, range: Range): vo
   }, [box])
 }
 
-function look({ from, to }: Range): void {
-  useTimeline.getState().show({ span: to - from, end: to })
+function showRange({ from, to }: TimeRange): void {
+  useTimeline.getState().setRange({ span: to - from, end: to })
 }
 
-function moved({ from, to }: Range, by: number): Range {
+function panRange({ from, to }: TimeRange, by: number): TimeRange {
   const shift = Math.max(-from, by)
   return { from: from + shift, to: to + shift }
 }
 
 /** Returns the pointer handlers that pan the timeline on a drag, and select a moment on a click. */
-function useDrag(range: Range, width: number) {
-  const start = useRef<{ readonly x: number; readonly range: Range }>(undefined)
+function useDrag(range: TimeRange, width: number) {
+  const start = useRef<{ readonly x: number; readonly range: TimeRange }>(undefined)
   return {
     onPointerDown: (event: React.PointerEvent<HTMLDivElement>) => {
       if (event.target instanceof Element && event.target.closest('button')) return
@@ -116,23 +123,23 @@ function useDrag(range: Range, width: number) {
       event.currentTarget.setPointerCapture(event.pointerId)
     },
     onPointerMove: (event: React.PointerEvent<HTMLDivElement>) => {
-      const held = start.current
-      if (!held || Math.abs(event.clientX - held.x) < 3) return
-      const span = held.range.to - held.range.from
-      look(moved(held.range, ((held.x - event.clientX) / Math.max(1, width)) * span))
+      const drag = start.current
+      if (!drag || Math.abs(event.clientX - drag.x) < 3) return
+      const span = drag.range.to - drag.range.from
+      showRange(panRange(drag.range, ((drag.x - event.clientX) / Math.max(1, width)) * span))
     },
     onPointerUp: (event: React.PointerEvent<HTMLDivElement>) => {
-      const held = start.current
+      const drag = start.current
       start.current = undefined
-      if (!held || Math.abs(event.clientX - held.x) >= 3) return
+      if (!drag || Math.abs(event.clientX - drag.x) >= 3) return
       const { left, width } = event.currentTarget.getBoundingClientRect()
       const time = range.from + ((event.clientX - left) / width) * (range.to - range.from)
-      useTimeline.getState().choose(Math.round(time))
+      useTimeline.getState().selectTime(Math.round(time))
     },
   }
 }
 
-function Edge({ time }: { readonly time: number }) {
+function EdgeLabel({ time }: { readonly time: number }) {
   return (
     <span className="w-16 text-center font-mono text-xs text-muted tabular-nums" aria-hidden>
       {clockText(time, 0)}
@@ -140,13 +147,21 @@ function Edge({ time }: { readonly time: number }) {
   )
 }
 
-function RangeButtons({ range }: { readonly range: Range }) {
-  const show = useTimeline((state) => state.show)
+function RangeButtons({ range }: { readonly range: TimeRange }) {
+  const show = useTimeline((state) => state.setRange)
   const follows = useTimeline((state) => state.span === undefined && state.end === undefined)
   return (
     <fieldset className="flex shrink-0 gap-0.5" aria-label="Timeline range">
-      <RangeButton label="Zoom in" icon={ZoomIn} onPress={() => look(zoomed(range, 0.5, 1))} />
-      <RangeButton label="Zoom out" icon={ZoomOut} onPress={() => look(zoomed(range, 2, 1))} />
+      <RangeButton
+        label="Zoom in"
+        icon={ZoomIn}
+        onPress={() => showRange(zoomRange(range, 0.5, 1))}
+      />
+      <RangeButton
+        label="Zoom out"
+        icon={ZoomOut}
+        onPress={() => showRange(zoomRange(range, 2, 1))}
+      />
       <RangeButton
         label="Show all and follow the clock"
         icon={SkipForward}
@@ -181,9 +196,9 @@ function RangeButton({ label, icon: Icon, disabled = false, onPress }: RangeButt
 }
 
 /** The vertical line at the current virtual time. */
-function Now({ session, range }: { readonly session: Session; readonly range: Range }) {
+function NowMarker({ session, range }: { readonly session: Session; readonly range: TimeRange }) {
   const now = useValue(session.lab)?.time ?? 0
-  const at = placeOf(now, range)
+  const at = positionInRange(now, range)
   if (at < 0 || at > 1) return null
   return (
     <span
@@ -195,14 +210,20 @@ function Now({ session, range }: { readonly session: Session; readonly range: Ra
 }
 
 /** The dashed line at the past moment that the user has clicked. */
-function Chosen({ session, range }: { readonly session: Session; readonly range: Range }) {
-  const chosen = useTimeline((state) => state.chosen)
+function SelectedTimeMarker({
+  session,
+  range,
+}: {
+  readonly session: Session
+  readonly range: TimeRange
+}) {
+  const selectedTime = useTimeline((state) => state.selectedTime)
   const now = session.lab.get()?.time ?? 0
-  if (chosen === undefined || chosen >= now || chosen < range.from) return null
+  if (selectedTime === undefined || selectedTime >= now || selectedTime < range.from) return null
   return (
     <span
       className="pointer-events-none absolute inset-y-0 border-l-2 border-dashed border-accent"
-      style={{ left: `${placeOf(chosen, range) * 100}%` }}
+      style={{ left: `${positionInRange(selectedTime, range) * 100}%` }}
       aria-hidden
     />
   )
@@ -212,7 +233,13 @@ function Chosen({ session, range }: { readonly session: Session; readonly range:
  * A tick for each upcoming timer. Hidden from screen readers, since `NextTimer` describes the next
  * one.
  */
-function Ahead({ session, range }: { readonly session: Session; readonly range: Range }) {
+function UpcomingTimers({
+  session,
+  range,
+}: {
+  readonly session: Session
+  readonly range: TimeRange
+}) {
   const source = useMemo(() => {
     const timers = timersOf(session)
     return derive([timers], () => timers.get().slice(0, TIMERS_MAX))
@@ -226,7 +253,7 @@ function Ahead({ session, range }: { readonly session: Session; readonly range: 
           <span
             key={timer.id}
             className="absolute inset-y-1.5 w-0.5 rounded-full bg-line-strong"
-            style={{ left: `${placeOf(timer.endMicros, range) * 100}%` }}
+            style={{ left: `${positionInRange(timer.endMicros, range) * 100}%` }}
             title={`${clockText(timer.endMicros, 0)} ${timer.description}`}
           />
         ))}
@@ -238,12 +265,12 @@ function Ahead({ session, range }: { readonly session: Session; readonly range: 
  * The timeline's marks, with a roving tab index: Tab reaches one mark, and the arrow keys reach the
  * others.
  */
-function Marks({ marks }: { readonly marks: readonly Mark[] }) {
-  const [at, setAt] = useState('')
+function Marks({ marks }: { readonly marks: readonly TimelineMark[] }) {
+  const [focusedId, setFocusedId] = useState('')
   const group = useRef<HTMLDivElement>(null)
-  const home = marks.some(({ id }) => id === at) ? at : marks.at(-1)?.id
+  const tabStopId = marks.some(({ id }) => id === focusedId) ? focusedId : marks.at(-1)?.id
   const onKeyDown = (event: KeyboardEvent) => {
-    const index = marks.findIndex(({ id }) => id === home)
+    const index = marks.findIndex(({ id }) => id === tabStopId)
     const steps: { readonly [key: string]: number } = {
       ArrowLeft: index - 1,
       ArrowRight: index + 1,
@@ -254,7 +281,7 @@ function Marks({ marks }: { readonly marks: readonly Mark[] }) {
     if (!(event.key in steps) || !next) return
     event.preventDefault()
     event.stopPropagation()
-    setAt(next.id)
+    setFocusedId(next.id)
     group.current?.querySelector<HTMLElement>(`[data-mark="${CSS.escape(next.id)}"]`)?.focus()
   }
   return (
@@ -266,7 +293,12 @@ function Marks({ marks }: { readonly marks: readonly Mark[] }) {
       onKeyDown={onKeyDown}
     >
       {marks.map((mark) => (
-        <StripMark key={mark.id} mark={mark} reachable={mark.id === home} onReach={setAt} />
+        <StripMark
+          key={mark.id}
+          mark={mark}
+          isTabStop={mark.id === tabStopId}
+          onFocusMark={setFocusedId}
+        />
       ))}
     </div>
   )
@@ -275,40 +307,40 @@ function Marks({ marks }: { readonly marks: readonly Mark[] }) {
 /**
  * Highlights the mark's lines in the feed, and selects the subject of the latest line that has one.
  */
-function openMark({ lines }: Mark): void {
+function openMark({ lines }: TimelineMark): void {
   const subject = lines.findLast((line) => line.subjects.length > 0)?.subjects[0]
   useTimeline.getState().filter({ text: '', kind: undefined })
-  useTimeline.getState().point(lines.map(({ id }) => id))
+  useTimeline.getState().setHighlight(lines.map(({ id }) => id))
   useView.getState().set({ feedOpen: true })
   if (subject) useUi.getState().select(subject)
 }
 
 interface StripMarkProps {
-  readonly mark: Mark
-  readonly reachable: boolean
-  onReach(id: string): void
+  readonly mark: TimelineMark
+  readonly isTabStop: boolean
+  onFocusMark(id: string): void
 }
 
-const StripMark = memo(function StripMark({ mark, reachable, onReach }: StripMarkProps) {
-  const { icon: Icon, tone, word } = MARK_SIGNS[mark.kind]
+const StripMark = memo(function StripMark({ mark, isTabStop, onFocusMark }: StripMarkProps) {
+  const { icon: Icon, tone, label } = MARK_STYLES[mark.kind]
   const count = mark.lines.length
   // Shows `+N` rather than the total: the icon is that of one item, and a total would read as that
   // many of its kind.
   const others = count > 1 ? `+${count - 1}` : ''
-  const half = 12 + 4 * others.length
+  const halfWidth = 12 + 4 * others.length
   return (
     <button
       type="button"
-      tabIndex={reachable ? 0 : -1}
+      tabIndex={isTabStop ? 0 : -1}
       className={`absolute top-1/2 flex h-5 min-w-5 -translate-x-1/2 -translate-y-1/2 items-center justify-center gap-px rounded-full px-1 text-xs font-bold tabular-nums hover:ring-1 hover:ring-current ${tone}`}
-      style={{ left: `clamp(${half}px, ${mark.at * 100}%, 100% - ${half}px)` }}
+      style={{ left: `clamp(${halfWidth}px, ${mark.at * 100}%, 100% - ${halfWidth}px)` }}
       title={mark.title}
-      aria-label={`${count === 1 ? word : `${count} events`}: ${mark.title.replaceAll('\n', ' ')}`}
+      aria-label={`${count === 1 ? label : `${count} events`}: ${mark.title.replaceAll('\n', ' ')}`}
       data-testid="mark"
       data-kind={mark.kind}
       data-count={count}
       data-mark={mark.id}
-      onFocus={() => onReach(mark.id)}
+      onFocus={() => onFocusMark(mark.id)}
       onClick={() => openMark(mark)}
     >
       <Icon size={12} strokeWidth={2.5} aria-hidden />

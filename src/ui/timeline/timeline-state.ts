@@ -8,37 +8,38 @@ interface TimelineState {
   /** The virtual time at the timeline's right end. Undefined to follow the clock. */
   readonly end?: number
   /** The virtual time that the user has clicked on the timeline. Undefined if none. */
-  readonly chosen?: number | undefined
+  readonly selectedTime?: number | undefined
   /** The IDs of the feed's highlighted lines: those of the mark that the user has clicked. */
   readonly highlight: readonly string[]
   /** The feed's search text. */
   readonly text: string
   /** Limits the feed to one kind of mark, or to warnings. Undefined to show all lines. */
   readonly kind?: MarkKind | 'warning'
-  show(view: { readonly span?: number; readonly end?: number }): void
-  choose(time: number | undefined): void
-  point(ids: readonly string[]): void
+  setRange(view: { readonly span?: number; readonly end?: number }): void
+  selectTime(time: number | undefined): void
+  setHighlight(ids: readonly string[]): void
   filter(changes: Partial<Pick<TimelineState, 'text' | 'kind'>>): void
 }
 
 export const useTimeline = sessionStore<TimelineState>((set) => ({
   highlight: [],
   text: '',
-  show: ({ span, end }) => set({ span, end }),
-  choose: (chosen) => set({ chosen }),
-  point: (highlight) => set({ highlight }),
+  setRange: ({ span, end }) => set({ span, end }),
+  selectTime: (selectedTime) => set({ selectedTime }),
+  setHighlight: (highlight) => set({ highlight }),
   filter: (changes) => set(changes),
 }))
 
 /** Whether an activity item matches the feed's search text and kind filter. */
-export function isWanted(
+export function matchesFeedFilter(
   line: ActivityItem,
   { text, kind }: Pick<TimelineState, 'text' | 'kind'>,
 ): boolean {
   if (kind === 'warning' && line.tone !== 'bad' && line.tone !== 'warn') return false
   if (kind !== undefined && kind !== 'warning' && line.mark !== kind) return false
-  const words = text.trim().toLowerCase()
-  if (words === '') return true
-  const whole = `${line.reason} ${line.about} ${line.text} ${line.namespace ?? ''}`.toLowerCase()
-  return words.split(/\s+/).every((word) => whole.includes(word))
+  const query = text.trim().toLowerCase()
+  if (query === '') return true
+  const searchable =
+    `${line.reason} ${line.about} ${line.text} ${line.namespace ?? ''}`.toLowerCase()
+  return query.split(/\s+/).every((word) => searchable.includes(word))
 }

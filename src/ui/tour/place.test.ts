@@ -27,7 +27,7 @@ describe('placeCard', () => {
       { left: 0, top: 0, width: 1280, height: 720 },
       { left: 916, top: 516 },
     ],
-  ])('puts the card %s', (_, anchor, place) => {
-    expect(placeCard(anchor, card, page)).toEqual(place)
+  ])('puts the card %s', (_, anchor, position) => {
+    expect(placeCard(anchor, card, page)).toEqual(position)
   })
 })

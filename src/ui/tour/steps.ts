@@ -19,7 +19,7 @@ export interface TourStep {
 const STAGE = '.stage-panel'
 const POD = '[data-testid="pod"][data-namespace="default"]'
 const LEADER = '[data-testid="machine"][data-etcd-role="leader"]'
-const LOST_MASTER = '[data-testid="machine"][data-role="master"][data-power="off"]'
+const POWERED_OFF_MASTER = '[data-testid="machine"][data-role="master"][data-power="off"]'
 
 /** Closes the manifest editor and the inspector in a small window, where they cover the stage. */
 function uncoverStage(): void {
@@ -53,10 +53,10 @@ export const tourSteps: readonly TourStep[] = [
   {
     title: 'Break anything',
     text: 'This master leads etcd. Right-click it, or press Enter on it, and power it off.',
-    anchors: [LEADER, LOST_MASTER, STAGE],
+    anchors: [LEADER, POWERED_OFF_MASTER, STAGE],
     prepare: uncoverStage,
     done: {
-      when: LOST_MASTER,
+      when: POWERED_OFF_MASTER,
       text: 'As long as most masters run, they elect a new leader. It wears the crown. Click Undo to bring the old one back.',
     },
   },

@@ -1,7 +1,7 @@
 import { readSetting } from '../base/settings'
 import { savedStore } from '../base/stores'
 
-interface Kept {
+interface SavedTour {
   /**
    * Whether the user has finished or dismissed the tour. If so, it no longer opens automatically.
    */
@@ -10,7 +10,7 @@ interface Kept {
   readonly step: number
 }
 
-export interface TourState extends Kept {
+export interface TourState extends SavedTour {
   readonly open: boolean
   /** Whether the user opened the tour. Only then may it take the focus. */
   readonly asked: boolean
@@ -21,7 +21,7 @@ export interface TourState extends Kept {
   close(finished: boolean): void
 }
 
-const NEW: Kept = { seen: false, step: 0 }
+const FIRST_RUN: SavedTour = { seen: false, step: 0 }
 
 /**
  * The state of the first-run tour, which opens in a new browser until the user finishes or
@@ -30,10 +30,10 @@ const NEW: Kept = { seen: false, step: 0 }
 export const useTour = savedStore<TourState>(
   ({ seen, step }) => ({ tour: { seen, step } }),
   (set, get) => {
-    const kept = { ...NEW, ...readSetting<Partial<Kept>>('tour', NEW) }
+    const saved = { ...FIRST_RUN, ...readSetting<Partial<SavedTour>>('tour', FIRST_RUN) }
     return {
-      ...kept,
-      open: !kept.seen,
+      ...saved,
+      open: !saved.seen,
       asked: false,
       start: () => set({ open: true, asked: true }),
       goTo: (step) => set({ step }),

@@ -7,7 +7,7 @@ import { type TourStep, tourSteps } from './steps'
 import { useTour } from './tour-state'
 
 /** How often the anchor's position is polled, because panels move and machines appear. */
-const LOOK_MS = 200
+const POLL_INTERVAL_MS = 200
 
 /**
  * Shows the tour's card next to the current step's anchor. The card is not modal, so the page stays
@@ -15,8 +15,8 @@ const LOOK_MS = 200
  */
 export function Tour() {
   const open = useTour((state) => state.open)
-  const presents = usePresenter((state) => state.on)
-  return open && !presents ? <Card /> : null
+  const isPresenting = usePresenter((state) => state.on)
+  return open && !isPresenting ? <Card /> : null
 }
 
 function Card() {
@@ -26,18 +26,18 @@ function Card() {
   const last = index === tourSteps.length - 1
   const card = useRef<HTMLElement>(null)
   const heading = useRef<HTMLHeadingElement>(null)
-  const [moved, setMoved] = useState(asked)
+  const [takesFocus, setTakesFocus] = useState(asked)
   const id = useId()
   const opener = useRef(document.activeElement)
   useEffect(() => current.prepare?.(), [current])
   useEffect(() => {
-    if (moved) heading.current?.focus()
+    if (takesFocus) heading.current?.focus()
     else announce(`A tour in ${tourSteps.length} steps is at the end of this page.`)
-  }, [moved])
-  const { anchor, isDone } = useLook(current)
-  const place = usePlace(card, anchor, `${index} ${isDone}`)
+  }, [takesFocus])
+  const { anchor, isDone } = useStepStatus(current)
+  const position = useCardPosition(card, anchor, `${index} ${isDone}`)
   const go = (next: number) => {
-    setMoved(true)
+    setTakesFocus(true)
     goTo(next)
     heading.current?.focus()
   }
@@ -54,7 +54,7 @@ function Card() {
         aria-modal="false"
         aria-labelledby={id}
         className="tour-card"
-        style={place}
+        style={position}
         data-testid="tour"
         data-step={index + 1}
         onKeyDown={(event) => {
@@ -93,7 +93,7 @@ function Card() {
   )
 }
 
-interface Look {
+interface StepStatus {
   /**
    * The bounding box of the step's first matching anchor. Undefined if no anchor is on the page.
    */
@@ -101,28 +101,28 @@ interface Look {
   readonly isDone: boolean
 }
 
-function useLook({ anchors, done }: TourStep): Look {
-  const [seen, setSeen] = useState<Look>({ isDone: false })
+function useStepStatus({ anchors, done }: TourStep): StepStatus {
+  const [status, setStatus] = useState<StepStatus>({ isDone: false })
   useLayoutEffect(() => {
-    const look = () => {
+    const poll = () => {
       const element = anchors
         .map((selector) => document.querySelector(selector))
         .find((found) => found !== null)
       const anchor = element?.getBoundingClientRect()
       const isDone = done !== undefined && document.querySelector(done.when) !== null
-      setSeen((old) =>
+      setStatus((old) =>
         isDone === old.isDone && sameBox(anchor, old.anchor) ? old : { anchor, isDone },
       )
     }
-    look()
-    const timer = setInterval(look, LOOK_MS)
-    addEventListener('resize', look)
+    poll()
+    const timer = setInterval(poll, POLL_INTERVAL_MS)
+    addEventListener('resize', poll)
     return () => {
       clearInterval(timer)
-      removeEventListener('resize', look)
+      removeEventListener('resize', poll)
     }
   }, [anchors, done])
-  return seen
+  return status
 }
 
 function sameBox(a: Box | undefined, b: Box | undefined): boolean {
@@ -130,28 +130,28 @@ function sameBox(a: Box | undefined, b: Box | undefined): boolean {
   return a.left === b.left && a.top === b.top && a.width === b.width && a.height === b.height
 }
 
-function usePlace(
+function useCardPosition(
   card: React.RefObject<HTMLElement | null>,
   anchor: Box | undefined,
-  text: string,
+  contentKey: string,
 ): { readonly left: number; readonly top: number } {
-  const [place, setPlace] = useState({ left: 12, top: 56 })
+  const [position, setPosition] = useState({ left: 12, top: 56 })
   // biome-ignore lint/correctness/useExhaustiveDependencies: the card's size depends on its text
   useLayoutEffect(() => {
     const box = card.current?.getBoundingClientRect()
     if (!box || !anchor) return
-    setPlace(placeCard(anchor, box, { width: innerWidth, height: innerHeight }))
-  }, [card, anchor, text])
-  return place
+    setPosition(placeCard(anchor, box, { width: innerWidth, height: innerHeight }))
+  }, [card, anchor, contentKey])
+  return position
 }
 
-const RING = 3
+const RING_MARGIN = 3
 
 /** Returns the box of the highlight ring around the anchor, clipped to the window. */
 function ringStyle({ left, top, width, height }: Box) {
-  const x = Math.max(0, left - RING)
-  const y = Math.max(0, top - RING)
-  const right = Math.min(innerWidth, left + width + RING)
-  const bottom = Math.min(innerHeight, top + height + RING)
+  const x = Math.max(0, left - RING_MARGIN)
+  const y = Math.max(0, top - RING_MARGIN)
+  const right = Math.min(innerWidth, left + width + RING_MARGIN)
+  const bottom = Math.min(innerHeight, top + height + RING_MARGIN)
   return { left: x, top: y, width: right - x, height: bottom - y }
 }
