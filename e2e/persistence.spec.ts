@@ -97,7 +97,7 @@ async function killTabRepeatedly(
     const inertPage = await context.newPage()
     await inertPage.goto(INERT_PAGE)
     const [latest] = [...(await storedRuns(inertPage))].sort((a, b) => b.savedAtMs - a.savedAtMs)
-    expect(latest?.isWhole).toBe(true)
+    expect(latest?.isComplete).toBe(true)
     expect(latest?.notes).toEqual(expect.arrayContaining(notes))
     const localStorageJson = await inertPage.evaluate(() =>
       JSON.stringify(Object.values(localStorage)),

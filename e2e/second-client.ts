@@ -111,7 +111,7 @@ export async function installSecondClient(
 export interface StoredRun {
   readonly id: string
   /** Whether the stored pieces hold as many inputs as the run's record claims. */
-  readonly isWhole: boolean
+  readonly isComplete: boolean
   readonly savedAtMs: number
   /** The names of the ConfigMaps that `writeNote` created in the run. */
   readonly notes: readonly string[]
@@ -142,7 +142,7 @@ export function storedRuns(page: Page): Promise<readonly StoredRun[]> {
       const pieces = Array.from({ length: run.pieces }, (_, piece) => records.get(`${id}/${piece}`))
       const inputs = pieces.flatMap((piece) => piece ?? [])
       const notes = inputs.flatMap(({ request }) => request?.body?.metadata?.name ?? [])
-      return { id, isWhole: inputs.length === run.inputs, savedAtMs: run.savedAtMs, notes }
+      return { id, isComplete: inputs.length === run.inputs, savedAtMs: run.savedAtMs, notes }
     })
   })
 }

@@ -140,7 +140,7 @@ class RoundChecker {
    * and no two page loads took turns writing a run.
    */
   verify(runs: readonly StoredRun[], history: string): void {
-    const incomplete = runs.filter(({ isWhole }) => !isWhole)
+    const incomplete = runs.filter(({ isComplete }) => !isComplete)
     expect(incomplete, history).toEqual([])
     const notes = runs.flatMap((run) => run.notes)
     const lost = [...this.oldNotes].filter((note) => !notes.includes(note))
