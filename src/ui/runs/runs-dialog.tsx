@@ -7,7 +7,7 @@ import { useSession } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { readRunFile, saveRun } from './run-files'
 import { RunRow } from './run-row'
-import { useStoredRuns } from './use-kept-runs'
+import { useStoredRuns } from './use-stored-runs'
 
 interface Props {
   /** The ID of the run that is open in this tab. */
