@@ -1,4 +1,4 @@
-import { longestCommonPrefix } from './common-start'
+import { longestCommonPrefix } from './common-prefix'
 import { pastedLines } from './pasted-lines'
 
 /** The part of the terminal that the line editor draws on. */

@@ -1,7 +1,7 @@
 import { FitAddon } from '@xterm/addon-fit'
 import { type ITheme, Terminal } from '@xterm/xterm'
-import { blockUnsafeSequences } from './harmless'
 import { SCROLLBACK_LINES } from './output-queue'
+import { blockUnsafeSequences } from './unsafe-sequences'
 
 /**
  * The most characters kept in xterm's live region: about 20 long lines, as many as xterm announces

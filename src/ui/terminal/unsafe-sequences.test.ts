@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { Terminal } from '@xterm/xterm'
 import { expect, it } from 'vitest'
-import { blockUnsafeSequences } from './harmless'
+import { blockUnsafeSequences } from './unsafe-sequences'
 
 /**
  * Writes a string to a restricted terminal. Returns its side effects and the first line on the
