@@ -13,7 +13,7 @@ import { formatCount, pluralize } from '../base/words'
 import type { ActivityItem } from '../kinds/activity/item'
 import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
-import { MARK_STYLES, markKinds } from './mark-sign'
+import { MARK_STYLES, markKinds } from './mark-styles'
 import { matchesFeedFilter, useTimeline } from './timeline-state'
 
 const TONES: { readonly [tone in ActivityItem['tone']]: string } = {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { pluralize } from '../base/words'
 import type { MarkKind } from '../kinds/activity/caption'
 import type { ActivityItem } from '../kinds/activity/item'
-import { MARK_STYLES, markKinds } from './mark-sign'
+import { MARK_STYLES, markKinds } from './mark-styles'
 import { marksOf, windowOf, zoomRange } from './marks'
 import { matchesFeedFilter } from './timeline-state'
 

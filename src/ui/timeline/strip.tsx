@@ -8,7 +8,7 @@ import { useValue } from '../session/hooks'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
-import { MARK_STYLES } from './mark-sign'
+import { MARK_STYLES } from './mark-styles'
 import {
   marksOf,
   positionInRange,

@@ -2,7 +2,7 @@ import { ArrowLeft, ArrowRight, Check, X } from 'lucide-react'
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react'
 import { announce } from '../base/announce'
 import { usePresenter } from '../base/presenter-mode'
-import { type Box, placeCard } from './place'
+import { type Box, placeCard } from './place-card'
 import { type TourStep, tourSteps } from './steps'
 import { useTour } from './tour-state'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { placeCard } from './place'
+import { placeCard } from './place-card'
 
 const page = { width: 1280, height: 720 }
 const card = { width: 340, height: 180 }
