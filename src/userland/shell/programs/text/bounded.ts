@@ -1,8 +1,8 @@
 import type { Program } from '../../process'
 
 /**
- * A program that ends where JavaScript does: texts longer than it can hold, calls nested deeper than
- * its stack. For the process that is the end of its memory; for the cluster it must be nothing.
+ * Wraps a program so that a JavaScript `RangeError` (a string that is too long, or a stack
+ * overflow) ends the process with an out-of-memory message and does not affect the cluster.
  */
 function bounded(program: Program): Program {
   return function* run(process) {
@@ -16,6 +16,7 @@ function bounded(program: Program): Program {
   }
 }
 
+/** Applies `withOutOfMemoryGuard` to every program in a table. */
 export function allBounded<Name extends string>(
   programs: {
     readonly [name in Name]: Program

@@ -1,3 +1,4 @@
+// The `cat` command of GNU coreutils and busybox.
 import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import type { Process } from '../../process'
@@ -50,7 +51,10 @@ export function* cat(process: Process): Task<number> {
   return sources.hasFailed ? 1 : 0
 }
 
-/** `^X` and `M-x` for what is not printed; tabs stay. */
+/**
+ * Replaces non-printing bytes with `^X` and `M-x` notation, like `cat -v`. Tabs are left as they
+ * are.
+ */
 function visible(line: Bytes): Bytes {
   return line.replace(/[^\t\x20-\x7e]/g, (byte) => {
     const code = byte.charCodeAt(0)

@@ -1,3 +1,4 @@
+// Runs `sh -c` child processes for awk's pipes and `system`, like `popen(3)` and `system(3)`.
 import type { Task } from '../../../../sim/task'
 import { wait } from '../../../../sim/task'
 import { type SpawnError, startChild } from '../../child'
@@ -6,7 +7,10 @@ import { type Input, type Output, Pipe } from '../../streams'
 
 const shell = (command: string) => ['sh', '-c', command]
 
-/** A command of the shell whose output is read; `end` gives up reading and waits for its exit code. */
+/**
+ * Starts a shell command and returns its standard output as `input`. `end` closes the pipe and
+ * waits for the exit code.
+ */
 export function readFromShell(
   process: Process,
   command: string,
@@ -27,7 +31,10 @@ export function readFromShell(
   }
 }
 
-/** A command of the shell that reads what is written, until `end`. */
+/**
+ * Starts a shell command and returns its standard input as `output`. `end` closes the pipe and
+ * waits for the exit code.
+ */
 export function writeToShell(
   process: Process,
   command: string,

@@ -1,3 +1,4 @@
+// The `cmp` command of GNU diffutils and busybox.
 import { type Task, wait } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import { reportUsageError } from '../../options'
@@ -78,7 +79,9 @@ export function* cmp(process: Process): Task<number> {
 
 const octal = (byte: string) => byte.charCodeAt(0).toString(8).padStart(3)
 
-/** A stream byte by byte, from behind what is skipped. */
+/**
+ * Reads an input one byte at a time, after skipping `skip` bytes. `next` returns `''` at the end.
+ */
 class ByteReader {
   readonly #input: Input
   #part: Bytes = ''

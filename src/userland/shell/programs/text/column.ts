@@ -24,7 +24,9 @@ const rules = {
 }
 const tab = 8
 
-/** Lines side by side, or (`-t`) their fields one below the other. */
+/**
+ * util-linux's `column`: arranges lines in columns or, with `-t`, aligns their fields as a table.
+ */
 export const column = remembering(function* column(process, memory) {
   const options = yield* readFlags(process, rules)
   if (typeof options === 'number') return options

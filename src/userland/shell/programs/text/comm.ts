@@ -11,7 +11,10 @@ const rules = {
   usage: '[-123] FILE1 FILE2',
 }
 
-/** Lines of two sorted files: only in the first, only in the second, in both. */
+/**
+ * The `comm` command of GNU coreutils and busybox. Compares two sorted files and prints three
+ * columns: lines only in the first, only in the second, and in both.
+ */
 export function* comm(process: Process): Task<number> {
   const options = yield* readFlags(process, rules)
   if (typeof options === 'number') return options

@@ -1,3 +1,4 @@
+// The `cut` command of GNU coreutils and busybox.
 import type { Task } from '../../../../sim/task'
 import { type Bytes, bytesOf } from '../../../files/bytes'
 import { reportUsageError } from '../../options'
@@ -61,7 +62,10 @@ export function* cut(process: Process): Task<number> {
   return isFine ? 0 : 1
 }
 
-/** The characters that are kept; where some were left out between them stands the joint. */
+/**
+ * Returns the selected bytes of a line, with `outputDelimiter` between ranges that are not
+ * adjacent.
+ */
 function joined(line: readonly string[], isKept: (at: number) => boolean, joint: string): Bytes {
   let picked = ''
   for (const [i, byte] of line.entries()) {
@@ -79,6 +83,9 @@ interface Asked {
   readonly hasMark: boolean
 }
 
+/**
+ * Validates cut's list and delimiter. Returns the error message, or undefined if both are valid.
+ */
 function faultOf(list: string, { isFields, isGnu, mark, hasMark }: Asked): string | undefined {
   if (!isFields && hasMark) {
     const only = 'delimiter may be specified only when operating on fields'

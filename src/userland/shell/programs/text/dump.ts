@@ -1,20 +1,25 @@
+// Row splitting and byte formatting shared by `od`, `hexdump` and `xxd`.
 import { type Task, wait } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import type { Process } from '../../process'
 import type { Input } from '../../streams'
 
+/** Which bytes to dump: at most `length` bytes from offset `skip`, in rows of `width` bytes. */
 export interface Rows {
   readonly width: number
   readonly skip: number
   readonly length: number
-  /** Rows like the one before are shown too, not as `*`. */
+  /** Whether to print repeated rows in full (`-v`). Otherwise they collapse into one `*`. */
   readonly showsAll: boolean
 }
 
-/** No row is longer. */
+/** The maximum width of a row, in bytes. */
 const widthMax = 1 << 16
 
-/** Hands out an input in rows of so many bytes. Gives the place behind the last. */
+/**
+ * Splits an input into rows and prints each as `format` returns it. Returns the offset after the
+ * last row.
+ */
 export function* eachRow(
   process: Process,
   input: Input,
@@ -57,7 +62,7 @@ export function* eachRow(
   }
 }
 
-/** A number of some bytes, the lowest first. */
+/** Reads a little-endian unsigned integer of `size` bytes from a row. */
 export function numberAt(row: Bytes, at: number, size: number): bigint {
   let value = 0n
   for (let i = size - 1; i >= 0; i--) value = value * 256n + BigInt(row.charCodeAt(at + i) || 0)
@@ -77,7 +82,7 @@ const escapes: { readonly [byte: string]: string } = {
   '\r': '\\r',
 }
 
-/** A byte as `od -c` and `hexdump -c` show it. */
+/** Formats a byte as `od -c` and `hexdump -c` do: as an escape, as itself, or in octal. */
 export function characterOf(byte: string): string {
   const octal = byte.charCodeAt(0).toString(8).padStart(3, '0')
   return escapes[byte] ?? (/[\x20-\x7e]/.test(byte) ? byte : octal)

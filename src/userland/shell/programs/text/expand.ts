@@ -1,3 +1,4 @@
+// The `expand` and `unexpand` commands of GNU coreutils and busybox.
 import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import type { Process } from '../../process'
@@ -49,7 +50,7 @@ function withTabs(line: Bytes, stops: readonly number[], isAll: boolean): Bytes 
     }
     let end = column
     for (const byte of run) end = byte === '\t' ? nextStop(stops, end) : end + 1
-    // A single blank before a stop stays one.
+    // A single space before a tab stop is not converted to a tab.
     const isSingle = run === ' '
     for (
       let stop = nextStop(stops, column);
@@ -65,6 +66,7 @@ function withTabs(line: Bytes, stops: readonly number[], isAll: boolean): Bytes 
   return narrow
 }
 
+/** Parses the tab stops of `-t`. Returns undefined after printing an error. */
 function* stopsOf(process: Process, text = '8'): Task<readonly number[] | undefined> {
   const stops = text.split(/[, ]/).map(Number)
   if (stops.every((stop) => Number.isInteger(stop) && stop > 0)) return stops
@@ -75,7 +77,10 @@ function* stopsOf(process: Process, text = '8'): Task<readonly number[] | undefi
   return undefined
 }
 
-/** One number: stops at its multiples; several: just there, and then every blank. */
+/**
+ * Returns the first tab stop after `column`. A single number sets a stop at each of its multiples.
+ * A list sets only those stops, and a tab after the last is one space wide.
+ */
 function nextStop(stops: readonly number[], column: number): number {
   const [first = 8] = stops
   if (stops.length === 1) return column + first - (column % first)

@@ -4,11 +4,14 @@ import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 
 export interface Flags extends OptionRules {
-  /** What GNU's program knows beside that. */
+  /** The additional options that only the program's GNU variant accepts. */
   readonly gnu?: { readonly short?: string; readonly long?: { readonly [name: string]: string } }
 }
 
-/** As `readOptions`, by what the program knows in its style. A number is the exit code. */
+/**
+ * Like `parseOptions`, with the GNU-only options added if the process has the GNU style. Returns an
+ * exit code instead after printing the help text or a usage error.
+ */
 export function readFlags(
   process: Process,
   flags: Flags,

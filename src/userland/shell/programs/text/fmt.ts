@@ -11,7 +11,10 @@ const rules = {
   usage: '[-WIDTH] [OPTION]... [FILE]...',
 }
 
-/** Fills paragraphs anew: lines that follow each other with the same indentation. */
+/**
+ * GNU coreutils' `fmt`: refills paragraphs. A paragraph is a run of lines with the same
+ * indentation.
+ */
 export function* fmt(process: Process): Task<number> {
   const given = process.args.slice(1)
   const [, old] = /^-(\d+)$/.exec(given[0] ?? '') ?? []
@@ -43,7 +46,10 @@ export function* fmt(process: Process): Task<number> {
   return isFine ? 0 : 1
 }
 
-/** Words with the blanks behind them; the last of a line that ends a sentence gets two. */
+/**
+ * Splits a line into words, each with its trailing whitespace. A line's last word gets two spaces
+ * if it ends a sentence, and one otherwise.
+ */
 function wordsOf(line: Bytes, isUniform: boolean): Bytes[] {
   const words = line.match(/[^ \t]+[ \t]*/g) ?? []
   return words.map((word, i) => {
@@ -58,8 +64,9 @@ function wordsOf(line: Bytes, isUniform: boolean): Bytes[] {
 const square = (value: number) => value * value
 
 /**
- * Breaks where the sum of the lines' costs is least, as GNU weighs it: far from the goal, unlike the
- * next line, after a short last word or within a sentence is dear.
+ * Breaks a paragraph into lines at the lowest total cost, like GNU's `fmt_paragraph`. A line costs
+ * more the more its length differs from the goal and from the next line. `breakCost` adds the cost
+ * of each break.
  */
 function filled(words: readonly Bytes[], width: number, goal: number): string[] {
   const costs: number[] = new Array(words.length + 1).fill(0)
@@ -93,7 +100,11 @@ function filled(words: readonly Bytes[], width: number, goal: number): string[] 
   return lines
 }
 
-/** What it costs to begin a line with a word. */
+/**
+ * Returns the cost of starting a line with `words[at]`, like GNU's `base_cost`. Breaks after a
+ * sentence or punctuation are cheap, and breaks next to a sentence's first or last word are
+ * expensive.
+ */
 function breakCost(words: readonly Bytes[], at: number): number {
   let cost = square(70)
   if (at === 0) return cost

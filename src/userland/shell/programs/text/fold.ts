@@ -1,3 +1,4 @@
+// The `fold` command of GNU coreutils and busybox.
 import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import type { Process } from '../../process'
@@ -33,7 +34,10 @@ export function* fold(process: Process): Task<number> {
   return isFine ? 0 : 1
 }
 
-/** How much of a line takes so many columns: a tab goes on to the next multiple of eight. */
+/**
+ * Returns how many bytes of a line fit in `width` columns. A tab advances to the next multiple of
+ * 8.
+ */
 function fits(line: Bytes, width: number): number {
   let column = 0
   for (let i = 0; i < line.length; i++) {

@@ -4,17 +4,20 @@ import type { FileNode } from '../../../files/node'
 import type { Process } from '../../process'
 
 interface Look {
-  /** What became of the file, when something did. */
+  /** A message for standard error if the file was truncated, replaced, created or deleted. */
   readonly told?: string | undefined
-  /** What is new in it. */
+  /** The bytes that were added to the file since the last poll. */
   readonly bytes: Bytes
 }
 
-/** A file that `tail -f` looks at again and again. */
+/** A file that `tail -f` polls for new content. */
 export class FollowedFile {
   readonly name: string
   readonly #process: Process
-  /** `-F`: what has the name now; else what had it in the beginning. */
+  /**
+   * True for `-F`, which follows whichever file currently has the name. Otherwise tail keeps
+   * following the file that it first opened.
+   */
   readonly #isNamed: boolean
   #node: FileNode | undefined
   #seen: Bytes
@@ -28,7 +31,10 @@ export class FollowedFile {
     this.#seen = contentOf(this.#node)
   }
 
-  /** It is no regular file, and will not become one. */
+  /**
+   * Whether the file is a device such as /dev/null that is not followed by name. It never has new
+   * content.
+   */
   get isIdle(): boolean {
     return !this.#isNamed && this.#node?.type === 'device'
   }
@@ -39,7 +45,8 @@ export class FollowedFile {
     if (!found.ok && !this.#isNamed) return this.#grown()
     if (node === this.#node) return this.#grown()
     const content = contentOf(node)
-    // The first change to a file of the image makes a copy: that is still the same file.
+    // The first write to a file from the container image copies it. Treat the copy as the same
+    // file.
     const isSame = this.#node !== undefined && content.startsWith(this.#seen)
     if (!this.#isNamed && !isSame) return this.#grown()
     const was = this.#node

@@ -1,4 +1,6 @@
-/** A directive of C's `printf`, such as `%-5.2f`. */
+/**
+ * A conversion specification of C's `printf`, such as `%-5.2f`. `kind` is the conversion letter.
+ */
 export interface Directive {
   readonly flags: string
   readonly width: number
@@ -6,10 +8,10 @@ export interface Directive {
   readonly kind: string
 }
 
-/** No field is wider. */
+/** The maximum field width. Larger widths are clamped. */
 const widthMax = 1 << 20
 
-/** One number as C prints it. */
+/** Formats a number as C's `printf` does. */
 export function formatNumber(directive: Directive, value: number): string {
   const { flags, precision, kind } = directive
   const isNegative = value < 0 || Object.is(value, -0)
@@ -30,7 +32,7 @@ export function formatNumber(directive: Directive, value: number): string {
   return pad(front + (isZeroed ? digits.padStart(room, '0') : digits), directive)
 }
 
-/** Fills a text up with blanks to the directive's width. */
+/** Pads a string with spaces to the directive's width. */
 export function pad(text: string, { flags, width }: Directive): string {
   const wide = Math.min(width, widthMax)
   return flags.includes('-') ? text.padEnd(wide) : text.padStart(wide)
@@ -64,7 +66,10 @@ function cased(text: string, kind: string): string {
   return kind === kind.toUpperCase() ? text.toUpperCase() : text
 }
 
-/** `toFixed` gives up at 1e21; from there on all numbers are whole. */
+/**
+ * Formats `%f`. `toFixed` switches to exponential notation at 1e21, where every number is an
+ * integer.
+ */
 function fixed(value: number, precision: number): string {
   if (value < 1e21) return value.toFixed(precision)
   return BigInt(value).toString() + (precision > 0 ? `.${'0'.repeat(precision)}` : '')

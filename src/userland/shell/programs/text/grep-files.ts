@@ -2,14 +2,17 @@ import type { UserFiles } from '../../../files/file-system'
 import { Expression } from '../../../regex/expression'
 
 interface Chosen {
-  /** Whether links within folders are followed. */
+  /** Whether to follow symbolic links found inside directories (`-R`). */
   readonly follows: boolean
   readonly include: readonly Expression[]
   readonly exclude: readonly Expression[]
   readonly excludedFolders: readonly Expression[]
 }
 
-/** File after file in the folders that are named, and in theirs. */
+/**
+ * Yields the files that a recursive grep searches: the named files, and all files under the named
+ * directories.
+ */
 export function* filesBelow(
   files: UserFiles,
   names: readonly string[],
@@ -22,7 +25,7 @@ function* below(files: UserFiles, path: string, chosen: Chosen, depth: number): 
   const found = files.stat(path, depth === 0 || chosen.follows)
   const base = path.replace(/\/+$/, '').split('/').at(-1) ?? ''
   if (!found.ok || found.value.type !== 'folder') {
-    // What is no file is passed over, but for what was named.
+    // Skip anything but regular files, unless it was named on the command line.
     if (depth > 0 && !(found.ok && found.value.type === 'file')) return
     const isIncluded = chosen.include.length === 0 || fits(chosen.include, base)
     if (path === '-' || (isIncluded && !fits(chosen.exclude, base))) yield path
@@ -30,7 +33,7 @@ function* below(files: UserFiles, path: string, chosen: Chosen, depth: number): 
   }
   if (fits(chosen.excludedFolders, base) || depth > depthMax) return
   const listed = files.list(path)
-  // Who may not read a folder is told so when it is opened as a file.
+  // Yield an unreadable directory as a file, so that the caller reports the error when opening it.
   if (!listed.ok) yield path
   else {
     for (const name of listed.value) {
@@ -39,13 +42,13 @@ function* below(files: UserFiles, path: string, chosen: Chosen, depth: number): 
   }
 }
 
-/** Links may lead in a circle. */
+/** The maximum directory depth, because symbolic links can form a cycle. */
 const depthMax = 40
 
 const fits = (expressions: readonly Expression[], name: string) =>
   expressions.some((expression) => expression.test(name))
 
-/** `*.txt` as an expression for whole names. */
+/** Compiles globs such as `*.txt` to regular expressions that match a whole file name. */
 export function globs(patterns: readonly string[]): Expression[] {
   return patterns.map((pattern) => {
     const source = pattern.replace(/\[!|[.+(){}^$|\\]|\*|\?/g, (one) => {

@@ -4,24 +4,29 @@ import type { Expression } from '../../../regex/expression'
 import type { Process } from '../../process'
 import type { Lines } from './sources'
 
+/** How grep selects and prints the lines of one file. */
 export interface Look {
   readonly expressions: readonly Expression[]
   readonly isInverted: boolean
   readonly isCounted: boolean
   readonly isQuiet: boolean
-  /** Only the file's name: if a line matches, or if none does. */
+  /** Print only the file's name: if a line matches (`l`), or if no line does (`L`). */
   readonly named: 'l' | 'L' | undefined
   readonly isOnly: boolean
   readonly hasNumbers: boolean
   readonly hasPlaces: boolean
-  /** What has a zero byte is shown all the same. */
+  /** Whether to print matching lines even if the file contains a NUL byte (`-a`). */
   readonly isText: boolean
   readonly isColoured: boolean
   readonly most: number
+  /** The number of context lines to print before a match (`-B`). `after` is the same for `-A`. */
   readonly before: number
   readonly after: number
   readonly mark: string
-  /** Behind a file's name; missing: as usual. */
+  /**
+   * The terminator after a file name: NUL for `-Z`. Undefined means the default separator or
+   * newline.
+   */
   readonly nameEnd: string | undefined
   readonly title: string
   readonly isTitled: boolean
@@ -33,7 +38,10 @@ interface Kept {
   readonly place: number
 }
 
-/** Prints what there is to be printed of one file. Gives whether it was found in it. */
+/**
+ * Searches one file and prints the results. Returns whether a line matched or, for `-L`, whether
+ * none did.
+ */
 export function* grepLines(process: Process, lines: Lines, look: Look): Task<boolean> {
   const { expressions, isInverted, named } = look
   const isSilent = look.isQuiet || look.isCounted || named !== undefined
@@ -130,7 +138,7 @@ function* printLine(
 
 type Found = readonly [number, number]
 
-/** The leftmost part that one of the expressions matches, and of those the longest. */
+/** Returns the leftmost match of any of the expressions, and the longest if several start there. */
 function firstOf(expressions: readonly Expression[], line: Bytes, from: number): Found | undefined {
   let first: Found | undefined
   for (const expression of expressions) {

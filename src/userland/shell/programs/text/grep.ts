@@ -1,3 +1,4 @@
+// The `grep`, `egrep` and `fgrep` commands of GNU grep and busybox.
 import type { Task } from '../../../../sim/task'
 import { textOf } from '../../../files/bytes'
 import { errorText } from '../../../files/errno'
@@ -64,7 +65,7 @@ export const egrep = (process: Process) => search(process, 'E')
 export const fgrep = (process: Process) => search(process, 'F')
 
 function* search(process: Process, kind: string): Task<number> {
-  // `-3` is an old way to say `-C3`.
+  // `-3` is the legacy form of `-C3`.
   const args = process.args
     .slice(1)
     .map((word) => (/^-\d+$/.test(word) ? `-C${word.slice(1)}` : word))
@@ -99,7 +100,7 @@ function* search(process: Process, kind: string): Task<number> {
     excludedFolders: globs(options.values('exclude-dir')),
   }
   for (const name of isDeep ? filesBelow(process.files, begun, chosen) : begun) {
-    // Without a folder to begin in, GNU leaves out that it is this one.
+    // When searching the current directory by default, GNU grep omits the leading `./`.
     const shown = names.length === 0 && isGnu ? name.replace(/^\.\//, '') : name
     const input = openQuietly(process, name)
     if (typeof input === 'string') {
@@ -115,6 +116,7 @@ function* search(process: Process, kind: string): Task<number> {
   return hasFailed ? 2 : isFound ? 0 : 1
 }
 
+/** Converts grep's options to settings. Returns undefined after printing an error. */
 function* lookOf(
   process: Process,
   options: Options,
@@ -148,7 +150,11 @@ function* lookOf(
   }
 }
 
-/** The patterns, one a line; the first operand is taken where no option gives any. */
+/**
+ * Returns the patterns, one per line, from `-e` and `-f`, or else removes the first operand from
+ * `names` and uses that. Returns `'missing'` if there is none, and undefined after printing an
+ * error.
+ */
 function* patternsOf(
   process: Process,
   options: Options,
@@ -171,6 +177,7 @@ function* patternsOf(
   return names.shift()?.split('\n') ?? 'missing'
 }
 
+/** Compiles the patterns. Returns undefined after printing an error. */
 function* expressionsOf(
   process: Process,
   patterns: readonly string[],

@@ -1,3 +1,4 @@
+// The `gzip`, `gunzip` and `zcat` commands of GNU gzip and busybox.
 import { Gunzip, Gzip } from 'fflate'
 import { type Task, wait } from '../../../../sim/task'
 import { type Bytes, bytesOf, fromByteArray, toByteArray } from '../../../files/bytes'
@@ -45,7 +46,7 @@ function* pack(process: Process, usual: string): Task<number> {
   return code
 }
 
-/** GNU's programs are all `gzip` by their own account. */
+/** Prints an error message. GNU's `gunzip` and `zcat` also use the prefix `gzip:`. */
 function* tell(process: Process, text: string): Task<void> {
   if (process.style === 'gnu') yield* process.errors.write(bytesOf(`gzip: ${text}\n`))
   else yield* process.reportError(text)
@@ -60,9 +61,9 @@ function* openTold(process: Process, name: string): Task<Input | undefined> {
 
 interface Packing {
   readonly isUnpacking: boolean
-  /** Only to see whether it is sound. */
+  /** Whether to only check the data's integrity and discard the output (`-t`). */
   readonly isSilent?: boolean
-  /** It is `zcat`. */
+  /** Whether the program is `zcat`, for which busybox words one error differently. */
   readonly isShown?: boolean
   readonly options: Options
 }
@@ -76,7 +77,7 @@ function* toOutput(process: Process, name: string, packing: Packing): Task<numbe
   return yield* through(process, input, { name: name === '-' ? 'stdin' : name, write, packing })
 }
 
-/** Puts the other form of a file in its place. */
+/** Replaces a file with its compressed or decompressed version. Returns the exit code. */
 function* toFile(process: Process, name: string, packing: Packing): Task<number> {
   const { files, style } = process
   const { isUnpacking, options } = packing
@@ -114,7 +115,7 @@ function* toFile(process: Process, name: string, packing: Packing): Task<number>
     yield* tell(process, `${target}: ${errorText(opened.error)}`)
     return 1
   }
-  // biome-ignore lint/correctness/useYield: a file never has to wait
+  // biome-ignore lint/correctness/useYield: writing to a file never blocks
   const write = function* (bytes: Bytes): Task<void> {
     opened.value.write(bytes)
   }
@@ -130,7 +131,9 @@ interface Way {
   readonly packing: Packing
 }
 
-/** Reads, packs or unpacks, and writes, part by part. */
+/**
+ * Compresses or decompresses an input chunk by chunk and writes the result. Returns the exit code.
+ */
 function* through(process: Process, input: Input, { name, write, packing }: Way): Task<number> {
   const { isUnpacking, options } = packing
   const isGnu = process.style === 'gnu'
@@ -156,7 +159,7 @@ function* through(process: Process, input: Input, { name, write, packing }: Way)
     try {
       stream.push(toByteArray(part), part === '')
     } catch {
-      // The library tells only that the data is none.
+      // fflate throws on corrupt or truncated data. Report that in gzip's wording.
       if (isGnu) yield* process.errors.write('\n')
       const told =
         part === '' ? 'unexpected end of file' : 'invalid compressed data--format violated'

@@ -1,3 +1,4 @@
+// The `head` command of GNU coreutils and busybox.
 import type { Task } from '../../../../sim/task'
 import type { Process } from '../../process'
 import type { Input } from '../../streams'
@@ -44,7 +45,7 @@ export function* head(process: Process): Task<number> {
   return code
 }
 
-/** `-5` is an old way to say `-n 5`. */
+/** Rewrites a leading legacy count, such as `-5`, to `-n5`. */
 export function oldCount(args: readonly string[]): readonly string[] {
   const [, count, unit = 'n'] = /^-(\d+)([nc]?)$/.exec(args[0] ?? '') ?? []
   return count ? [`-${unit || 'n'}${count}`, ...args.slice(1)] : args
@@ -72,7 +73,9 @@ function* firstLines(
   }
 }
 
-/** Holds back so many at the end. */
+/**
+ * Prints everything except the last `count` lines or bytes, for a negative count such as `-n -5`.
+ */
 function* allButLast(
   process: Process,
   input: Input,

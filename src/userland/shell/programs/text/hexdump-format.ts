@@ -2,10 +2,13 @@ import type { Bytes } from '../../../files/bytes'
 import { characterOf, numberAt, visibleByte } from './dump'
 import { formatNumber, pad } from './format'
 
-/** The text of a format that is none. */
+/** Thrown for an invalid `hexdump -e` format. The message is the format string. */
 export class BadFormat extends Error {}
 
-/** `16/1 "%02x "`: so often, so many bytes, shown so. */
+/**
+ * A hexdump format unit, such as `16/1 "%02x "`: an iteration count, a byte count and a format
+ * string.
+ */
 interface Unit {
   readonly times: number
   readonly bytes: number
@@ -17,7 +20,7 @@ interface RowFormat {
   readonly print: (row: Bytes, at: number) => string
 }
 
-/** A row repeats nothing more often. */
+/** The upper limit for a format unit's iteration count and byte count. */
 const timesMax = 256
 
 const directives = /%([-+ #0]*)(\d*)(?:\.(\d+))?(_a[dox]|_[cpu]|[cdiouxX])|%%/g
@@ -29,7 +32,10 @@ const escapes: { readonly [letter: string]: string } = {
   0: '\0',
 }
 
-/** What `hexdump -e` makes of each row; a row is as long as the longest format needs. */
+/**
+ * Compiles the formats of `hexdump -e` to a row formatter. The row width is the most bytes that any
+ * one format consumes.
+ */
 export function rowFormat(formats: readonly string[]): RowFormat {
   const all = formats.map(unitsOf)
   const lengths = all.map((units) =>
@@ -67,7 +73,7 @@ function printed(units: readonly Unit[], row: Bytes, start: number): string {
   for (const { times, bytes, text: format } of units) {
     for (let i = 0; i < times; i++) {
       const isLast = i === times - 1 && times > 1
-      // The blank behind the last repetition is left out.
+      // hexdump omits trailing whitespace in a unit's last iteration.
       const shown = isLast ? format.replace(/\s+$/, '') : format
       text += shown.replace(directives, (all, flags, width, precision, kind) => {
         if (all === '%%') return '%'
@@ -78,7 +84,7 @@ function printed(units: readonly Unit[], row: Bytes, start: number): string {
           kind: kind.startsWith('_a') ? kind[2] : kind,
         }
         if (kind.startsWith('_a')) return formatNumber(directive, start + at)
-        // Where a short row ends, blanks fill the others' place.
+        // Past the end of a short last row, print spaces for the missing values.
         if (at >= row.length) return pad('', directive)
         const byte = row[at] ?? ''
         if (/[cpu]/.test(kind)) {

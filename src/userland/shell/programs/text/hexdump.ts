@@ -1,3 +1,4 @@
+// The `hexdump` command of util-linux and busybox.
 import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import type { Process } from '../../process'
@@ -15,7 +16,10 @@ const rules = {
 
 type Shown = (row: Bytes, at: number) => string
 
-/** Two bytes at a time: radix, digits, room. */
+/**
+ * The radix, digit count and column width of each two-byte display, by option letter. `''` is the
+ * default.
+ */
 const pairs: { readonly [letter: string]: readonly [number, number, number] } = {
   '': [16, 4, 5],
   x: [16, 4, 8],

@@ -38,7 +38,9 @@ import { xargs } from './xargs'
 import { xxd } from './xxd'
 import { yes } from './yes'
 
-/** Programs that read and write text, by the names that files give them. */
+/**
+ * The text-processing programs, by the name that an executable file uses to refer to its program.
+ */
 export const textPrograms = allBounded({
   awk,
   base64,

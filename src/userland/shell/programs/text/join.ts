@@ -13,7 +13,7 @@ const rules = {
 
 type Row = readonly Bytes[]
 
-/** Lines of two sorted files that have a field in common. */
+/** GNU coreutils' `join`: merges the lines of two sorted files that have the same join field. */
 export function* join(process: Process): Task<number> {
   const options = yield* readFlags(process, rules)
   if (typeof options === 'number') return options
@@ -106,7 +106,10 @@ export function* join(process: Process): Task<number> {
   return code
 }
 
-/** One of the files: the rows that have the same key, group after group. */
+/**
+ * One input file of `join`. Each call to `next` loads the next group of rows that have the same
+ * key.
+ */
 class Side {
   readonly #lines: Lines
   readonly #split: (line: Bytes) => Row
@@ -115,6 +118,9 @@ class Side {
   #count = 0
   group: Row[] = []
   key = ''
+  /**
+   * The first line that is out of order, with its line number. Undefined while the file is sorted.
+   */
   unsorted: { readonly at: number; readonly line: Bytes } | undefined
 
   constructor(lines: Lines, split: (line: Bytes) => Row, keyOf: (row: Row) => string) {

@@ -1,3 +1,4 @@
+// The `diff` command of GNU diffutils and busybox.
 import { changesBetween } from '../../../../../api/machinery/diff'
 import { type Task, wait } from '../../../../../sim/task'
 import { type Bytes, bytesOf } from '../../../../files/bytes'
@@ -54,7 +55,10 @@ export function* diff(process: Process): Task<number> {
   return yield* comparison.compare(first, second)
 }
 
-/** Two files or folders, as they were asked for. */
+/**
+ * Compares two files or directories and prints the differences. Its methods return diff's exit
+ * code: 0 if identical, 1 if different, 2 on error.
+ */
 class Comparison {
   readonly #process: Process
   readonly #options: Options
@@ -78,11 +82,11 @@ class Comparison {
       hasFailed = true
     }
     if (hasFailed) return 2
-    // Busybox does not even look at a file that is compared with itself.
+    // busybox does not read a file that is compared with itself.
     if (first === second && this.#process.style === 'busybox') return 0
     const folders = nodes.map((node) => node?.type === 'folder')
     if (folders[0] && folders[1]) return yield* this.#folders(first, second)
-    // Of a folder the file of the same name is meant.
+    // A file and a directory: compare the file with the one of the same name in the directory.
     const base = (name: string) => name.split('/').at(-1)
     const [left, right] = [
       folders[0] ? `${first}/${base(second)}` : first,
@@ -189,7 +193,10 @@ class Comparison {
     return bytesOf(`--- ${title(first, labels[0])}\n+++ ${title(second, labels[1])}\n`)
   }
 
-  /** What of a line counts. */
+  /**
+   * Returns a line's comparison key: the line without the differences that `-i`, `-w` and `-b`
+   * ignore.
+   */
   readonly #key = (line: Bytes): Bytes => {
     const options = this.#options
     let key = options.has('i') ? line.toLowerCase() : line
@@ -199,5 +206,5 @@ class Comparison {
   }
 }
 
-/** A zero byte within so many makes a file a binary one. */
+/** A file is binary if it has a NUL within this many bytes from its start. */
 const binaryPart = 32_768

@@ -1,7 +1,7 @@
 import type { Change } from '../../../../../api/machinery/diff'
 import type { Bytes } from '../../../../files/bytes'
 
-/** The lines of a file, each with its end; the last may lack it. */
+/** The lines of a file, each with its newline. The last line may have none. */
 export type FileLines = readonly Bytes[]
 
 const noEnd = '\\ No newline at end of file\n'
@@ -10,13 +10,16 @@ function marked(mark: string, line: Bytes | undefined): Bytes {
   return `${mark}${line}${line?.endsWith('\n') ? '' : `\n${noEnd}`}`
 }
 
-/** `3,5`, or `3` for a single line. */
+/** Formats a line range for diff's normal format: `3,5`, or `3` for a single line. */
 function span([from, to]: readonly [number, number]): string {
   if (to <= from) return String(from)
   return to - from === 1 ? String(to) : `${from + 1},${to}`
 }
 
-/** `2c2`, what went with `<`, what came with `>`. */
+/**
+ * diff's normal format: a header such as `2c2`, then removed lines after `<` and added lines after
+ * `>`.
+ */
 export function plain(a: FileLines, b: FileLines, changes: readonly Change[]): Bytes {
   return changes
     .map(({ first, second }) => {
@@ -29,7 +32,7 @@ export function plain(a: FileLines, b: FileLines, changes: readonly Change[]): B
     .join('')
 }
 
-/** Changes that are so near that the lines around them meet. */
+/** Groups changes into hunks. Two changes share a hunk if their context lines touch or overlap. */
 function hunks(changes: readonly Change[], around: number): Change[][] {
   const all: Change[][] = []
   for (const change of changes) {
@@ -40,7 +43,10 @@ function hunks(changes: readonly Change[], around: number): Change[][] {
   return all
 }
 
-/** With lines around the changes, `-` for what went and `+` for what came. */
+/**
+ * diff's unified format (`-u`): context lines, with `-` before removed lines and `+` before added
+ * lines.
+ */
 export function unified(
   a: FileLines,
   b: FileLines,
@@ -71,7 +77,9 @@ export function unified(
     .join('')
 }
 
-/** Two columns, with a mark between those that differ. */
+/**
+ * diff's side-by-side format (`-y`): two columns, with `<`, `>` or `|` between lines that differ.
+ */
 export function sideBySide(
   a: FileLines,
   b: FileLines,
@@ -104,7 +112,7 @@ export function sideBySide(
   return text
 }
 
-/** Tabs as far as they go, then blanks. */
+/** Returns the padding from column `from` to column `to`: as many tabs as fit, then spaces. */
 function tabs(from: number, to: number): string {
   let at = from
   let text = ''

@@ -1,3 +1,4 @@
+// jq's arithmetic and comparison operators, the `binop_*` functions upstream.
 import { compare, isArray, isObject, JqError, type Json, type JsonObject, shown } from './json'
 import { isSame } from './paths'
 import type { Operator } from './syntax'
@@ -70,7 +71,7 @@ function product(a: Json, b: Json): Json {
   return text.repeat(count)
 }
 
-/** Objects within objects are merged too. */
+/** Merges two objects recursively, as jq's `*` does. */
 function merged(a: JsonObject, b: JsonObject): JsonObject {
   const all = new Map(a)
   for (const [key, value] of b) {
