@@ -3,14 +3,14 @@ import { natives } from './natives'
 import { namesIn } from './patterns'
 import { BadFilter, type Node } from './syntax'
 
-/** What the machine does itself. */
+/** The jq builtins that the interpreter implements itself, as `name/arity`. */
 const own = new Set(
   'empty/0 path/1 getpath/1 range/2 input/0 debug/0 stderr/0 halt/0 halt_error/1 input_filename/0 input_line_number/0 now/0'.split(
     ' ',
   ),
 )
 
-/** Finds names that nobody has given: all of them are told at once. */
+/** Returns a compile error for each use of an undefined variable, function or label in a filter. */
 export function undefinedNames(node: Node, variables: Iterable<string>): BadFilter[] {
   const faults: BadFilter[] = []
   const todo: (readonly [Node, ReadonlySet<string>])[] = []

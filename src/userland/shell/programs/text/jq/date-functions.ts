@@ -6,13 +6,19 @@ import { isArray, JqError, type Json, shown } from './json'
 
 const day = 86_400
 
-/** Beyond some thousand years there are no dates. */
+/**
+ * Returns `time`, in seconds since the epoch. Throws if it is more than about 3,000 years from
+ * 1970.
+ */
 function checked(time: number): number {
   if (Math.abs(time) < 1e11) return time
   throw new JqError('error converting number of seconds since epoch to datetime')
 }
 
-/** Year, month from 0, day, hours, minutes, seconds, weekday, day of the year. */
+/**
+ * jq's `gmtime`: converts seconds since the epoch to a broken-down time, `[year, month (from 0),
+ * day, hours, minutes, seconds, weekday, day of the year (from 0)]`.
+ */
 export function brokenDown(input: Json): Json {
   if (typeof input !== 'number') throw new JqError('gmtime() requires numeric inputs')
   const part = (format: string) => {
@@ -53,7 +59,7 @@ export function dateText(input: Json, format: Json): Json {
 
 const months = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ')
 
-/** What each directive reads, and how far. */
+/** The regular expression that each `strptime` directive matches. */
 const readers: { readonly [kind: string]: string } = {
   Y: '\\d{4}',
   m: '\\d{1,2}',

@@ -3,7 +3,7 @@ import { decodeBase64, encodeBase64 } from '../../../../../api/machinery/base64'
 import { bytesOf, textOf } from '../../../../files/bytes'
 import { isArray, isObject, JqError, type Json, numberText, shown, written } from './json'
 
-/** What `@sh`, `@csv` and their like make of a value. */
+/** Applies a jq format such as `@sh` or `@csv` to a value, like upstream's `f_format`. */
 export function formatted(format: string, value: Json): string {
   const text = () => plainText(value)
   switch (format) {
@@ -51,6 +51,7 @@ const tabEscapes: { readonly [mark: string]: string } = {
   '\r': '\\r',
 }
 
+/** jq's `tostring`: a string stays as it is, and any other value becomes JSON. */
 export const plainText = (value: Json) => (typeof value === 'string' ? value : written(value))
 
 function shellQuoted(value: Json): string {

@@ -7,13 +7,15 @@ import type { Json } from './json'
 import { JsonReader } from './json-reader'
 
 interface Reading {
-  /** Lines as they are, not values. */
+  /** Whether each input line is a string and is not parsed as JSON (`--raw-input`). */
   readonly isRaw: boolean
-  /** All as one: a list of the values, or the text. */
+  /**
+   * Whether to read all input as one value (`--slurp`): an array, or a single string for raw input.
+   */
   readonly isWhole: boolean
 }
 
-/** The values of all files, one after the other. */
+/** Reads jq's input values from each file in turn, like upstream's `jq_util_input_next_input`. */
 export class JqInput {
   readonly #process: Process
   readonly #reading: Reading
@@ -22,7 +24,7 @@ export class JqInput {
   #lines: Lines | undefined
   #isEnded = false
   name = '<stdin>'
-  /** How many lines of the file have been read. */
+  /** The number of lines read from the current file. */
   line = 0
   hasFailed = false
 
@@ -32,7 +34,9 @@ export class JqInput {
     this.#rest = names.length > 0 ? names.toReversed() : ['-']
   }
 
-  /** Undefined: there are no more. Throws `BadJson`. */
+  /**
+   * Returns the next input value, or undefined at the end of the input. Throws `JsonParseError`.
+   */
   *next(): Task<Json | undefined> {
     const { isRaw, isWhole } = this.#reading
     if (!isWhole) return yield* isRaw ? this.#rawLine() : this.#value()
@@ -68,7 +72,7 @@ export class JqInput {
     return this.#reader.ready.shift()
   }
 
-  /** With its end, where it has one. */
+  /** Returns the next line with its newline, if it has one. Opens the next file when needed. */
   *#line(): Task<string | undefined> {
     for (;;) {
       const line = this.#lines && (yield* this.#lines.next())

@@ -1,3 +1,4 @@
+// The `jq` command, modeled on `main.c` of jq 1.7.1.
 import type { Task } from '../../../../../sim/task'
 import { bytesOf, textOf } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
@@ -16,7 +17,7 @@ import { parseFilter } from './parser'
 import { BadFilter, type Node } from './syntax'
 
 const version = 'jq-1.7.1'
-/** Exit codes as the manual lists them. */
+/** jq's exit codes, as listed in its manual. */
 const misuse = 2
 const notCompiled = 3
 const noResult = 4
@@ -65,7 +66,10 @@ function* fileText(process: Process, name: string): Task<string | undefined> {
   return undefined
 }
 
-/** The program; without one `.` is meant where jq is in a pipe, and help where it is not. */
+/**
+ * Returns the filter's source. Without a filter argument it is `.`, unless the output is a
+ * terminal, in which case jq prints its usage. Undefined after printing an error or the usage.
+ */
 function* sourceOf(process: Process, options: JqOptions): Task<string | undefined> {
   if (options.filterFile !== undefined) return yield* fileText(process, options.filterFile)
   if (options.filter !== undefined) return options.filter
@@ -74,6 +78,9 @@ function* sourceOf(process: Process, options: JqOptions): Task<string | undefine
   return undefined
 }
 
+/**
+ * Returns the filter's predefined variables, including `$ARGS`. Undefined after printing an error.
+ */
 function* namedValues(
   process: Process,
   options: JqOptions,
@@ -103,6 +110,7 @@ function* namedValues(
   return new Map([...named, ['ARGS', all]])
 }
 
+/** Parses and checks a filter. Returns undefined after printing the compile errors. */
 function* compiled(
   process: Process,
   source: string,
@@ -137,7 +145,7 @@ function* compiled(
   return undefined
 }
 
-/** One run over all of the input. */
+/** Runs a filter on every input value, prints the results and determines jq's exit code. */
 class Run {
   readonly #process: Process
   readonly #options: JqOptions

@@ -1,11 +1,13 @@
 import type { Json } from './json'
 
-/** A text that is no JSON; the message says where. */
+/**
+ * Thrown for invalid JSON input. The message is jq's, and includes the position of a syntax error.
+ */
 export class BadJson extends Error {}
 
 interface Open {
   readonly items: Json[] | Map<string, Json>
-  /** The key whose value is awaited. */
+  /** In an object, the key whose value has not been stored yet. */
   key: string | undefined
 }
 
@@ -17,13 +19,19 @@ const literals = new Map<string, Json>([
   ['nan', Number.NaN],
 ])
 
-/** Reads values from texts that arrive in parts, as jq's parser does, with its messages. */
+/**
+ * An incremental JSON parser with the error messages of jq's `jv_parse.c`. It accepts input in
+ * chunks.
+ */
 export class JsonReader {
-  /** Values that are complete. */
+  /** The complete top-level values that the caller has not taken yet. */
   readonly ready: Json[] = []
   readonly #open: Open[] = []
   #value: Json | undefined
-  /** What has begun and may go on in the next part: a word, or a string with its quote. */
+  /**
+   * The unfinished token, which may continue in the next chunk: a literal, or a string with its
+   * opening quote.
+   */
   #begun = ''
   #line = 1
   #column = 0
@@ -36,7 +44,7 @@ export class JsonReader {
     }
   }
 
-  /** There is nothing more. */
+  /** Marks the end of the input. Throws if a value is unfinished. */
   end(): void {
     if (this.#begun.startsWith('"')) this.#fail('Unfinished string', true)
     this.#word(true)
@@ -59,7 +67,10 @@ export class JsonReader {
     }
   }
 
-  /** Strings go on until a quote that has no backslash before it. */
+  /**
+   * Scans a string up to its first unescaped quote or the end of the chunk. Returns the next
+   * position.
+   */
   #string(text: string, from: number): number {
     const rest = /(?:[^"\\]|\\.)*/sy
     rest.lastIndex = this.#begun.endsWith('\\') && !isEven(this.#begun) ? from + 1 : from
@@ -89,7 +100,7 @@ export class JsonReader {
     try {
       return JSON.parse(`"${source}"`)
     } catch {
-      // All other escapes are known by now.
+      // Every other escape was validated above, so the error must be in a `\u` escape.
       return this.#fail('Invalid \\uXXXX escape')
     }
   }
@@ -112,7 +123,7 @@ export class JsonReader {
     return from + 1
   }
 
-  /** A word is over: a number or a name. */
+  /** Parses the pending token as a number or as a literal such as `true`. */
   #word(isEnd: boolean): void {
     const word = this.#begun
     if (word === '') return
@@ -132,7 +143,7 @@ export class JsonReader {
     this.#value = value
   }
 
-  /** A value that nothing is around is complete. */
+  /** Moves the pending value to `ready` if it is at the top level. */
   #emit(): void {
     if (this.#open.length > 0 || this.#value === undefined) return
     this.ready.push(this.#value)
@@ -196,9 +207,10 @@ export class JsonReader {
   }
 }
 
+/** Whether `text` ends with an even number of backslashes. */
 const isEven = (text: string) => (/\\*$/.exec(text)?.[0].length ?? 0) % 2 === 0
 
-/** A whole text as one value. */
+/** Parses a string that must contain exactly one JSON value. */
 export function parseJson(text: string): Json {
   const reader = new JsonReader()
   reader.push(text)

@@ -1,10 +1,14 @@
+// JSON values as jq represents, orders and prints them. Upstream, this is the `jv` type.
 import { formatNumber } from '../format'
 
-/** Objects keep their keys in order, also those that look like numbers. */
+/**
+ * A JSON object. It is a Map so that all keys keep their insertion order, including integer-like
+ * keys.
+ */
 export type JsonObject = ReadonlyMap<string, Json>
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject
 
-/** What a filter raises; `try` catches its value. */
+/** A runtime error in a jq filter. `try` catches it and passes `value` to the handler. */
 export class JqError extends Error {
   readonly value: Json
 
@@ -30,17 +34,20 @@ export function typeOf(value: Json): JsonType {
   return typeof value as Exclude<JsonType, 'null' | 'array'>
 }
 
-/** `false` and `null` are all that is not true. */
+/** jq's truthiness: every value except `false` and `null` is true. */
 export const isTrue = (value: Json) => value !== null && value !== false
 
-/** Deeper values are neither compared nor written. */
+/** Values nested deeper than this are not compared or printed. */
 const depthMax = 1_000
 
 const ranks = ['null', 'false', 'true', 'number', 'string', 'array', 'object']
 const rankOf = (value: Json) =>
   ranks.indexOf(typeof value === 'boolean' ? String(value) : typeOf(value))
 
-/** By code points, as UTF-8 sorts; JavaScript would go by its own units. */
+/**
+ * Compares strings by code point, which is UTF-8 byte order. JavaScript's `<` compares UTF-16 code
+ * units.
+ */
 function compareText(a: string, b: string): number {
   if (a === b) return 0
   for (let i = 0; i < Math.min(a.length, b.length); i++) {
@@ -54,7 +61,7 @@ function compareText(a: string, b: string): number {
 
 export const sortedKeys = (value: JsonObject) => [...value.keys()].sort(compareText)
 
-/** jq's order of all values. */
+/** Compares values in jq's sort order: null, false, true, numbers, strings, arrays, objects. */
 export function compare(a: Json, b: Json, depth = 0): number {
   const ranked = rankOf(a) - rankOf(b)
   if (ranked !== 0 || depth > depthMax) return ranked
@@ -104,7 +111,7 @@ export function quoted(text: string, isAscii = false): string {
 }
 
 export interface Layout {
-  /** What a level is moved in by; `''`: all on one line. */
+  /** The indentation for one nesting level. `''` prints the value on a single line. */
   readonly indent: string
   readonly isSorted?: boolean
   readonly isAscii?: boolean
@@ -113,7 +120,7 @@ export interface Layout {
 
 const compact: Layout = { indent: '' }
 
-/** Values as jq 1.7 paints them. */
+/** The ANSI colors of jq 1.7's output, by JSON type. */
 const colours = {
   null: '0;90',
   boolean: '0;39',
@@ -156,7 +163,7 @@ export function written(value: Json, layout: Layout = compact, depth = 0): strin
   return `${colour}${open}${line}${joined}${colour}${last}${colour}${close}${end}`
 }
 
-/** A value as messages show it: cut after a few bytes. */
+/** Describes a value for an error message: its type and its JSON, truncated to a few characters. */
 export function shown(value: Json): string {
   const text = written(value)
   return `${typeOf(value)} (${text.length > shownMax ? `${text.slice(0, shownMax - 3)}...` : text})`

@@ -1,7 +1,10 @@
 import { parseDefinitions } from './parser'
 import type { Definition } from './syntax'
 
-/** Functions that jq can say in its own words, as its manual describes them. */
+/**
+ * The builtins that are defined in jq itself, as its manual describes them. Upstream has them in
+ * `builtin.jq`.
+ */
 const source = `
 def _assign(paths; $value): reduce path(paths) as $path (.; setpath($path; $value));
 def _modify(paths; update):
@@ -146,7 +149,7 @@ function definitions(): ReadonlyMap<string, Definition> {
  */
 let builtIns: ReadonlyMap<string, Definition> | undefined
 
-/** Read when jq runs for the first time. */
+/** Looks up the builtins that are written in jq. Their source is parsed lazily, on first use. */
 export const library = {
   get(name: string): Definition | undefined {
     builtIns ??= definitions()

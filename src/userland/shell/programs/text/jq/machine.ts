@@ -21,20 +21,22 @@ import {
 } from './scope'
 import type { Node, Pattern } from './syntax'
 
+/** The interpreter charges CPU time and memory after this many steps. */
 const stepsMax = 1_024
+/** A filter fails with "too much recursion" once more steps than this are pending. */
 const pendingMax = 4_000_000
 
-/** What a filter asks of the program that runs it. */
+/** The process and the input stream that the jq interpreter works with. */
 export interface Surroundings {
   readonly process: Process
   readonly memory: Memory
-  /** The next value of the input; undefined: there is none. */
+  /** Returns the next input value, for `input`. Undefined at the end of the input. */
   readonly next: () => Task<Json | undefined>
   readonly name: () => Json
   readonly line: () => number
 }
 
-/** `halt` and `halt_error`. */
+/** Thrown by jq's `halt` and `halt_error` to end the program with an exit code. */
 export class Halt extends Error {
   readonly code: number
   readonly value: Json | undefined
@@ -47,24 +49,32 @@ export class Halt extends Error {
 }
 
 /**
- * Runs a filter. What is to be done lies on a list, the last first, so that filters nest as deep as
- * they like, every step can be the last for now, and an error or a `break` gives up what it must.
+ * Runs a jq filter. Pending steps are kept on an explicit stack, so that recursion does not use the
+ * JavaScript stack, the process can pause after any step, and an error or a `break` can discard the
+ * steps that it unwinds.
  */
 export class JqMachine {
   readonly #surroundings: Surroundings
   readonly #todo: (() => void)[] = []
+  /** The error handler of each entry in `#pending`, at the same index. */
   readonly #guards: (Guard | undefined)[] = []
-  /** What has to wait before the next step. */
+  /** I/O that the current step started. It must finish before the next step runs. */
   #waiting: Task<void> | undefined
   #made = 0
-  /** Since the last rest; what is made costs as much as it is long. */
+  /**
+   * Steps run since CPU time was last charged. Creating a value adds steps in proportion to its
+   * size.
+   */
   #steps = 0
 
   constructor(surroundings: Surroundings) {
     this.#surroundings = surroundings
   }
 
-  /** Hands over each result; the first error ends it. */
+  /**
+   * Runs a filter on one input and passes each result to `onResult`. Throws the first uncaught
+   * error.
+   */
   *results(
     node: Node,
     input: Json,
@@ -106,6 +116,7 @@ export class JqMachine {
     if (rest) yield* wait(rest)
   }
 
+  /** Adds CPU steps in proportion to a value's size, and returns the value. */
   #weighed(value: Json): Json {
     const size = isObject(value)
       ? value.size
@@ -121,27 +132,30 @@ export class JqMachine {
     this.#guards.push(guard)
   }
 
-  /** Gives up what came to be done since then. */
+  /** Discards the steps that were scheduled since the stack had the given depth. */
   #cut(mark: number): void {
     this.#todo.length = mark
     this.#guards.length = mark
   }
 
-  /** Evaluates as a step of its own, so that errors find the right guard. */
+  /**
+   * Schedules the evaluation of `node` as a separate step, so that its errors reach the right
+   * handler.
+   */
   #run(node: Node, place: Place, to: Sink): void {
     this.#do(place.guard, () => this.#evaluate(node, place, to))
   }
 
-  /** A step into a value; one with `?` may fail in silence. */
+  /** Schedules an index, slice or iteration step. With a `?` suffix, its errors are ignored. */
   #step(node: { readonly isQuiet?: boolean }, guard: Guard | undefined, act: () => void): void {
     this.#do(node.isQuiet ? { mark: this.#todo.length, handle: () => {} } : guard, act)
   }
 
   #evaluate(node: Node, place: Place, to: Sink): void {
     const { at, scope, guard } = place
-    /** What is made here was not found in the input. */
+    /** Emits a computed value, which has no path in the input. */
     const made = (value: Json) => to(at.path ? { value, path: 'none' } : { value })
-    /** The same place for a filter whose own paths do not matter. */
+    /** The same context without path tracking, for subexpressions whose paths do not matter. */
     const inner: Place = at.path ? { at: { value: at.value }, scope, guard } : place
     switch (node.is) {
       case 'identity':
@@ -265,7 +279,7 @@ export class JqMachine {
     throw new JqError(`$${name} is not defined`)
   }
 
-  /** A value behind a key, with its path where paths are asked for. */
+  /** Returns the value at `key`, and extends the path if paths are being tracked. */
   #reach(of: Point, key: Json, get: () => Json): Point {
     if (!of.path) return { value: get() }
     if (of.path === 'none') {
@@ -309,7 +323,7 @@ export class JqMachine {
         )
       }
     }
-    // The last part goes round slowest.
+    // In string interpolation, the last part is the outermost loop, as in jq.
     join(parts.length - 1, '')
   }
 
@@ -347,7 +361,10 @@ export class JqMachine {
     add(0, new Map())
   }
 
-  /** The left side's true values, or all of the right side's. */
+  /**
+   * Evaluates `left // right`: the truthy results of `left`, or all results of `right` if it has
+   * none.
+   */
   #else({ left, right }: Extract<Node, { is: 'else' }>, place: Place, to: Sink): void {
     let isFound = false
     this.#do(place.guard, () => {
@@ -363,7 +380,7 @@ export class JqMachine {
   #try({ body, handler }: Extract<Node, { is: 'try' }>, place: Place, to: Sink): void {
     const { at, scope, guard } = place
     const handle = (error: JqError) => {
-      // `error(break)` is how a label is left from within.
+      // `try` without `catch` discards the error.
       if (!handler) return
       this.#run(handler, { at: { value: error.value }, scope, guard }, to)
     }
@@ -401,7 +418,8 @@ export class JqMachine {
 
   #bind(node: Extract<Node, { is: 'bind' }>, value: Json, place: Place, to: Sink): void {
     const { at, scope, guard } = place
-    // With `?//` all patterns' names are there, and an error tries the next pattern.
+    // With `?//`, the variables of all patterns start as null, and an error moves on to the next
+    // pattern.
     const names = node.patterns.length > 1 ? node.patterns.flatMap(namesIn) : []
     let empty = scope
     for (const name of names) empty = { name, value: null, next: empty }

@@ -1,3 +1,4 @@
+// The jq builtins that are implemented in TypeScript. Upstream has them in `builtin.c`.
 import { bytesOf } from '../../../../files/bytes'
 import { splitText, sum } from './arithmetic'
 import { brokenDown, dateText, epochOf, needsNumber, parsedDate } from './date-functions'
@@ -80,7 +81,9 @@ function listOf(input: Json, what: string): readonly Json[] {
   throw new JqError(`${shown(input)} cannot be ${what}, as it is not an array`)
 }
 
-/** The items with what `f` said of each, in its order. */
+/**
+ * Pairs each item with its sort key, the result of `f` in `sort_by(f)`, and sorts the pairs by key.
+ */
 function ranked(input: Json, keys: Json = [], what = 'sorted'): { item: Json; key: Json }[] {
   const all = listOf(input, what).map((item, i) => ({
     item,
@@ -99,7 +102,10 @@ function grouped(input: Json, keys: Json = []): Json {
   return groups.map(({ items }) => items)
 }
 
-/** Of equal ones the first is the least and the last the greatest. */
+/**
+ * Returns the item with the largest key, or the smallest if `sign` is -1. Among ties, the maximum
+ * is the last item and the minimum is the first.
+ */
 function extreme(input: Json, keys: Json = input, sign: 1 | -1 = 1): Json {
   const items = listOf(input, 'iterated over')
   let best = 0
@@ -155,6 +161,10 @@ function transposed(input: Json): Json {
   )
 }
 
+/**
+ * Returns the events of jq's `tostream`: `[path, leaf]`, and `[path]` after a container's last
+ * element.
+ */
 function events(value: Json, path: readonly Json[] = []): Json[] {
   const keys = isArray(value) ? value.map((_, i) => i) : isObject(value) ? [...value.keys()] : []
   if (keys.length === 0) return [[path, value]]
@@ -188,6 +198,10 @@ function affix(name: string, test: (text: string, part: string) => boolean): Nat
   }
 }
 
+/**
+ * jq's `bsearch`: the index of `target` in a sorted array, or `-1 - insertionIndex` if it is
+ * absent.
+ */
 function search(input: Json, sought: Json = null): Json {
   const items = listOf(input, 'searched from')
   const at = items.findIndex((one) => compare(one, sought) >= 0)
@@ -274,7 +288,8 @@ const all: { readonly [name: string]: Native } = {
   },
   'delpaths/1': (input, paths = null) => {
     if (!isArray(paths)) throw new JqError('Paths must be specified as an array')
-    // The last ones first: what goes must not move what is still to go.
+    // Delete the last paths first, so that a deletion does not shift the indexes of the remaining
+    // paths.
     const last = [...paths].sort((a, b) => compare(b, a))
     return last.reduce<Json>((value, path) => {
       if (!isArray(path)) throw new JqError('Path must be specified as an array')
@@ -332,6 +347,7 @@ const pairs = {
   ldexp: (a: number, b: number) => a * 2 ** b,
 }
 
+/** The native builtins, by `name/arity`. */
 export const natives: ReadonlyMap<string, Native> = new Map([
   ...Object.entries(all),
   ...Object.entries(functions).map(([name, apply]): [string, Native] => {

@@ -1,7 +1,7 @@
 import type { Json } from './json'
 import { BadJson, parseJson } from './json-reader'
 
-/** What a command line of jq asks for. */
+/** jq's parsed command line. `flags` holds the long name of each boolean option that is set. */
 export interface JqOptions {
   readonly flags: ReadonlySet<string>
   readonly indent: string
@@ -10,7 +10,10 @@ export interface JqOptions {
   readonly files: readonly string[]
   readonly named: Map<string, Json>
   readonly positional: readonly Json[]
-  /** `--slurpfile` and `--rawfile`: a name, a file, and whether it is text. */
+  /**
+   * The variables to load from files, for `--slurpfile` and `--rawfile`. `isText` is true for
+   * `--rawfile`.
+   */
   readonly read: readonly {
     readonly name: string
     readonly file: string
@@ -46,7 +49,7 @@ const plain = new Set([
 const pairs = new Set(['arg', 'argjson', 'slurpfile', 'rawfile'])
 const indentMax = 7
 
-/** A text is what is wrong with the command line. */
+/** Parses jq's command line. Returns an error message instead if it is invalid. */
 export function readJqOptions(args: readonly string[]): JqOptions | string {
   const flags = new Set<string>()
   const named = new Map<string, Json>()
@@ -55,7 +58,9 @@ export function readJqOptions(args: readonly string[]): JqOptions | string {
   const read: JqOptions['read'][number][] = []
   let indent = '  '
   let filterFile: string | undefined
-  /** After `--args` and `--jsonargs` operands are values. */
+  /**
+   * How to interpret operands. After `--args` and `--jsonargs`, they are values and not file names.
+   */
   let kind: 'files' | 'args' | 'jsonargs' = 'files'
   let hasEnded = false
   const rest = args.toReversed()
