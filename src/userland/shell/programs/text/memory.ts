@@ -2,11 +2,15 @@ import { type Task, wait } from '../../../../sim/task'
 import { micros } from '../../../../sim/time'
 import type { Process, Program } from '../../process'
 
-/** What one value of a program takes beside its text. */
+/** The estimated overhead of one stored value, in addition to its string's bytes. */
 const valueBytes = 32
+/** Memory use is reported to the computer only after it has changed by this many bytes. */
 const toldBytes = 1 << 16
 
-/** What a program keeps: its computer is told of it, which may end the program. */
+/**
+ * Tracks the memory that a program retains and charges it to the process's computer, which can
+ * OOM-kill the program.
+ */
 export class Memory {
   readonly #process: Process
   #held = 0
@@ -16,12 +20,12 @@ export class Memory {
     this.#process = process
   }
 
-  /** One more text, or (by a negative number) one less. */
+  /** Records one more stored string of `bytes` bytes, or one fewer if `bytes` is negative. */
   *hold(bytes: number): Task<void> {
     this.#held += bytes + valueBytes * Math.sign(bytes)
     if (Math.abs(this.#held - this.#told) < toldBytes) return
     this.#tell()
-    // Here the kernel ends what has taken too much.
+    // Sleep briefly, so that an OOM kill can take effect here.
     yield* wait(this.#process.computer.sleep(micros(10)))
   }
 
@@ -36,7 +40,7 @@ export class Memory {
   }
 }
 
-/** A program that keeps much of what it reads until it ends. */
+/** Gives a program a `MemoryTracker`, and releases the charged memory when the program ends. */
 export function remembering(program: (process: Process, memory: Memory) => Task<number>): Program {
   return function* remember(process) {
     const memory = new Memory(process)

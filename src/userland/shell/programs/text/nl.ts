@@ -1,3 +1,4 @@
+// The `nl` command of GNU coreutils and busybox.
 import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import { BadExpression, Expression } from '../../../regex/expression'
@@ -67,7 +68,10 @@ export function* nl(process: Process): Task<number> {
   return isFine ? 0 : 1
 }
 
-/** Which lines have a number: all, those with text, none, or those that match `pEXPRESSION`. */
+/**
+ * Returns a predicate for the lines that `nl -b STYLE` numbers: all (`a`), non-empty (`t`), none
+ * (`n`) or matching (`pREGEX`). Undefined if the style is invalid.
+ */
 function countsBy(style: string): ((line: Bytes) => boolean) | undefined {
   if (style === 'a') return () => true
   if (style === 't') return (line) => line !== ''

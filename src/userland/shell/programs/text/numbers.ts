@@ -18,14 +18,20 @@ const factors: { readonly [unit: string]: number } = {
   GiB: 1 << 30,
 }
 
-/** `10`, `4k`, `1M`; undefined for what is no such number. */
+/**
+ * Parses a count with an optional unit, such as `10`, `4k` or `1M`. Returns undefined if it is
+ * invalid.
+ */
 export function sizeOf(text: string): number | undefined {
   const [, digits, unit = ''] = /^(\d+)([a-zA-Z]*)$/.exec(text) ?? []
   const factor = factors[unit]
   return digits === undefined || factor === undefined ? undefined : Number(digits) * factor
 }
 
-/** Tells that an option's value is no number; `what` is what GNU calls it. Gives the exit code. */
+/**
+ * Reports that an option's value is not a number, and returns the exit code. `description` names
+ * the value in GNU's message.
+ */
 export function* notNumber(process: Process, text: string, what: string): Task<number> {
   const isGnu = process.style === 'gnu'
   yield* process.reportError(isGnu ? `invalid ${what}: '${text}'` : `invalid number '${text}'`)

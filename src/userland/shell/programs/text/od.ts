@@ -1,3 +1,4 @@
+// The `od` command of GNU coreutils and busybox.
 import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import type { Options } from '../../getopt'
@@ -21,15 +22,16 @@ const rules = {
   usage: '[-abcdfhilovxs] [-t TYPE] [-A RADIX] [-N SIZE] [-j SKIP] [FILE]...',
 }
 
-/** How the bytes of a row are shown, so many at a time. */
+/** An output type of `od -t`, which prints each group of `size` bytes in `width` columns. */
 interface Kind {
   readonly letter: string
   readonly size: number
   readonly width: number
-  /** `z`: and as text at the end. */
+  /** Whether the type has the `z` suffix, which appends the row's printable characters. */
   readonly hasText: boolean
 }
 
+/** The `-t` type that each traditional single-letter option stands for. */
 const old: { readonly [letter: string]: string } = {
   a: 'a',
   b: 'o1',
@@ -110,7 +112,10 @@ function numberOf(text: string): number | undefined {
   return /^0x[\da-f]+$/i.test(text) ? Number(text) : sizeOf(text)
 }
 
-/** `x1`, `d4`, `c`, or several of them. */
+/**
+ * Parses an `od -t` string: one or more types such as `x1`, `d4` or `c`. Returns undefined if it is
+ * invalid.
+ */
 function kindsIn(text: string): Kind[] | undefined {
   const kinds: Kind[] = []
   let rest = text
@@ -143,7 +148,7 @@ function shown(
   { kinds, width }: { kinds: readonly Kind[]; width: number },
 ): string {
   const widest = Math.max(...kinds.map((one) => (width / one.size) * (one.width + 1)))
-  // Kinds below each other stand in line.
+  // Pad the values so that the rows of different types line up.
   const step = Math.floor(widest / (width / kind.size))
   let text = ''
   for (let at = 0; at < row.length; at += kind.size) text += valueAt(row, at, kind).padStart(step)

@@ -9,7 +9,7 @@ import { less, more } from './pager'
 
 const text = Array.from({ length: 9 }, (_, i) => `line ${i + 1}\n`).join('')
 
-/** What a terminal with five rows shows after each key. */
+/** Runs a pager on a five-row terminal. Returns the first screen and the screen after each key. */
 function screens(program: typeof less, keys: readonly string[]): string[] {
   const test = new TestComputer(
     { 'bin/pause': newProgram('pause'), text },
@@ -45,13 +45,13 @@ function screens(program: typeof less, keys: readonly string[]): string[] {
   return [
     first,
     ...keys.map((key) => {
-      for (const _ of typed.write(key)) expect.fail('it has room')
+      for (const _ of typed.write(key)) expect.fail('the pipe should not be full')
       return screen()
     }),
   ]
 }
 
-it('turns pages by keys', () => {
+it('less scrolls and searches in response to keys', () => {
   const shown = screens(less, [' ', 'G', 'k', '/', '2', '\n', 'g', 'q'])
   expect(
     shown.map((screen) => screen.match(/\/text|line \d|\(END\)|:$|end|found/g)?.join(' ')),
@@ -68,7 +68,7 @@ it('turns pages by keys', () => {
   ])
 })
 
-it('waits for a key after each screen', () => {
+it('more waits for a key after each screen', () => {
   const shown = screens(more, ['\n', ' '])
   expect(shown[0]).toBe('line 1\nline 2\nline 3\nline 4\n--More--')
   expect(shown[1]).toContain('line 5\n--More--')

@@ -14,7 +14,7 @@ const lessFlags: Flags = {
   usage: '[-EFIMmNSRh~] [FILE]...',
 }
 
-/** Text page by page; without a terminal it is copied. */
+/** The `less` pager. If its output is not a terminal, it copies its input like `cat`. */
 export const less = remembering(function* less(process, memory) {
   const options = yield* readFlags(process, lessFlags)
   if (typeof options === 'number') return options
@@ -39,7 +39,7 @@ export const less = remembering(function* less(process, memory) {
   return 0
 })
 
-/** Text screen by screen, each after a key; it ends with the text. */
+/** The `more` pager. It waits for a key after each screen, and exits at the end of the input. */
 export function* more(process: Process): Task<number> {
   const options = yield* readFlags(process, { short: 'dflpcsu', usage: '[FILE]...' })
   if (typeof options === 'number') return options
@@ -70,7 +70,10 @@ function* copy(process: Process, sources: Sources): Task<number> {
   return sources.hasFailed ? 1 : 0
 }
 
-/** One key, or the bytes that an arrow sends. */
+/**
+ * Reads one key press in raw mode: a single character, or an escape sequence such as an arrow
+ * key's.
+ */
 function* pressed({ terminal, keys }: Keyboard): Task<Bytes> {
   const wasRaw = terminal.isRaw
   terminal.isRaw = true
@@ -83,10 +86,13 @@ function* pressed({ terminal, keys }: Keyboard): Task<Bytes> {
 
 const keyMax = 8
 
-/** `q`, Ctrl+C, or nobody at the keys any more. */
+/** Whether a key quits the pager: `q`, Ctrl+C, or the end of the keyboard input. */
 const isLeaving = (key: Bytes) => ['q', 'Q', '\x03', ''].includes(key)
 
-/** How far a key goes: in lines, in pages, or to an end. */
+/**
+ * The unit and direction by which each key scrolls in `less`. `all` scrolls to the start or the
+ * end.
+ */
 const ways: { readonly [key: string]: readonly [by: 'line' | 'page' | 'half' | 'all', number] } = {
   ' ': ['page', 1],
   f: ['page', 1],
@@ -113,7 +119,7 @@ const ways: { readonly [key: string]: readonly [by: 'line' | 'page' | 'half' | '
   '\x1b[F': ['all', 1],
 }
 
-/** A text on the screen, and the keys that move it. */
+/** The interactive view of `less`: draws a page and handles scrolling and search keys. */
 class Pager {
   readonly #process: Process
   readonly #keyboard: Keyboard
@@ -169,7 +175,7 @@ class Pager {
     this.#top = Math.min(this.#last, Math.max(0, this.#top + way * steps[by]))
   }
 
-  /** Reads what to look for. Gives the next prompt. */
+  /** Reads a search pattern from the keyboard and searches for it. Returns the next prompt. */
   *#seek(mark: string): Task<string> {
     let source = ''
     yield* this.#process.print(`\r\x1b[K${mark}`)

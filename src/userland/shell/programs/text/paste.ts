@@ -1,3 +1,4 @@
+// The `paste` command of GNU coreutils and busybox.
 import type { Task } from '../../../../sim/task'
 import { bytesOf } from '../../../files/bytes'
 import type { Process } from '../../process'
@@ -21,7 +22,7 @@ export function* paste(process: Process): Task<number> {
   const files: Lines[] = []
   const input = new Lines(process, process.input)
   for (const name of options.operands.length > 0 ? options.operands : ['-']) {
-    // Several times the standard input: its lines are dealt out.
+    // All `-` operands share one reader, so they take lines from standard input in turn.
     const opened = name === '-' ? process.input : yield* openInput(process, name)
     if (!opened) return 1
     files.push(name === '-' ? input : new Lines(process, opened))

@@ -1,7 +1,10 @@
-/** From one number to another, both included. */
+/** An inclusive range of positions. */
 type Range = readonly [number, number]
 
-/** `1,3-5,7-`; a text is the part that makes no sense. */
+/**
+ * Parses a list of ranges such as `1,3-5,7-`, for `cut`. Returns the invalid part instead if there
+ * is one.
+ */
 export function rangesOf(text: string): readonly Range[] | string {
   const ranges: Range[] = []
   for (const part of text.split(/[, ]/)) {

@@ -9,10 +9,12 @@ import { root } from '../../../files/user'
 import { textPrograms } from '.'
 
 /**
- * What the real programs answer, line by line: `$` is said by busybox and GNU alike, `busybox$` and
- * `gnu$` by one of them; `!` stands before what goes to the errors, `[1]` is an exit code other than
- * 0, `¬` the missing end of a line. To add a line, write `$ COMMAND` and run the test with
- * KUBARIUM_RECORD=1 where both are installed (Debian's busybox, mawk, xxd and bsdextrautils; jq is 1.7).
+ * A transcript of the real programs' output. `$` introduces a command whose output is the same for
+ * busybox and GNU, and `busybox$` or `gnu$` one that applies to that variant only. `!` prefixes
+ * standard error, `[1]` is a nonzero exit code, and `¬` marks a missing final newline.
+ *
+ * To add a case, append `$ COMMAND` and run the test with KUBARIUM_RECORD=1 on a system that has
+ * both variants installed (Debian's busybox, mawk, xxd and bsdextrautils, and jq 1.7).
  */
 const transcript = join(import.meta.dirname, 'testdata/real-programs.txt')
 
@@ -50,7 +52,10 @@ interface Answer {
 type Style = 'busybox' | 'gnu'
 const styles: readonly Style[] = ['busybox', 'gnu']
 
-/** Words of a line, with quotes as the shell has them, and the file behind `<`. */
+/**
+ * Splits a command line into arguments by shell quoting rules. `input` is the content of the file
+ * after `<`.
+ */
 function wordsOf(line: string): { words: string[]; input: string } {
   const words = [...line.matchAll(/(?:[^\s'"$]|\$(?!')|'[^']*'|"[^"]*"|\$'[^']*')+/g)].map(
     ([word]) =>
@@ -100,7 +105,7 @@ function theirs(line: string, style: Style): string | undefined {
   }
   const { words, input } = wordsOf(line)
   const [name = '', ...args] = style === 'gnu' ? words : ['busybox', ...words]
-  // Debian's awk is mawk.
+  // Debian's default awk is mawk.
   const command = name === 'awk' ? 'mawk' : name
   const ran = spawnSync(command, args, {
     argv0: name,
@@ -110,9 +115,10 @@ function theirs(line: string, style: Style): string | undefined {
     timeout: 5_000,
     env: { PATH: process.env.PATH, LC_ALL: 'C' },
   })
-  // What busybox says to misuse is its C library's: musl's in containers, another one's here.
+  // Skip missing applets and usage errors. busybox's option errors come from its C library, which
+  // is musl in containers and a different library on Debian.
   if (/applet not found|multi-call binary/.test(ran.stderr)) return undefined
-  // In which order a folder's files come is up to the disk.
+  // The order of directory entries depends on the file system, so sort the output of `grep -r`.
   const isDeep = /^grep .*-\w*r/.test(line)
   const stdout = isDeep
     ? ran.stdout
@@ -144,7 +150,7 @@ if (process.env.KUBARIUM_RECORD) {
 
 const commands = [...new Set(entries.map(({ line }) => line.split(' ')[0] as string))]
 
-it.each(commands)('%s answers as the real one', (command) => {
+it.each(commands)('%s produces the same output as the real program', (command) => {
   const own = entries.filter(({ line }) => line.startsWith(`${command} `))
   const told = own.flatMap(({ styles, line, answer }) =>
     styles.map((style) => ({ expected: `${style}$ ${line}\n${answer}`, style, line })),

@@ -1,3 +1,4 @@
+// The `rev` command of util-linux and busybox.
 import type { Task } from '../../../../sim/task'
 import { bytesOf, textOf } from '../../../files/bytes'
 import type { Process } from '../../process'

@@ -12,7 +12,7 @@ import { Lexer, type Token } from './tokens'
 
 const comparisons = new Set(['==', '!=', '<', '<=', '>', '>='])
 const updates = new Set(['=', '|=', '+=', '-=', '*=', '/=', '%=', '//='])
-/** Deeper programs are not read. */
+/** The maximum nesting depth of a filter. Deeper filters are a compile error. */
 const depthMax = 200
 
 const value = (of: Json): Node => ({ is: 'value', value: of })
@@ -33,7 +33,10 @@ function variable({ text, line, column }: Token): Node {
   )
 }
 
-/** `?` silences the last step only: in `.a.b?` the first may still fail. */
+/**
+ * Applies the `?` suffix. It suppresses errors of the last access only: in `.a.b?`, `.a` can still
+ * fail.
+ */
 function quiet(node: Node): Node {
   const isStep = node.is === 'index' || node.is === 'slice' || node.is === 'each'
   return isStep ? { ...node, isQuiet: true } : { is: 'try', body: node, handler: undefined }
@@ -47,7 +50,9 @@ export function parseDefinitions(source: string): Definition[] {
   return new Parser(new Lexer(source).all()).definitions()
 }
 
-/** From a program's words to filters within filters. */
+/**
+ * A recursive descent parser from jq tokens to a syntax tree. Upstream's grammar is in `parser.y`.
+ */
 class Parser {
   readonly #tokens: readonly Token[]
   #at = 0
@@ -97,6 +102,10 @@ class Parser {
     return (is === 'mark' || is === 'keyword') && texts.includes(text)
   }
 
+  /**
+   * Consumes the current token if it is the punctuation or keyword `text`, and returns whether it
+   * did.
+   */
   #takes(text: string): boolean {
     if (!this.#sees(text)) return false
     this.#at++
@@ -128,7 +137,8 @@ class Parser {
     this.#expect(':')
     let body = this.#pipe()
     this.#expect(';')
-    // `$x` as a parameter: the filter `x`, and each of its values as `$x`.
+    // A `$x` parameter is shorthand for a filter parameter `x` and a body that starts with `x as $x
+    // |`.
     for (const token of values.reverse()) {
       const patterns: Pattern[] = [{ is: 'variable', name: token.text }]
       body = { is: 'bind', source: call(token.text, [], token), patterns, body }
@@ -136,7 +146,9 @@ class Parser {
     return { name, parameters, body }
   }
 
-  /** Filters one behind the other; what a `def` or a `label` holds for is all that follows. */
+  /**
+   * Parses filters joined by `|`. The scope of a `def` or a `label` is the rest of the pipeline.
+   */
   #pipe(): Node {
     const parts: Node[] = []
     do parts.push(this.#part())
@@ -233,7 +245,10 @@ class Parser {
     return left
   }
 
-  /** `TERM as PATTERN | …` takes all that follows. */
+  /**
+   * Parses a term, a negated term, or `TERM as PATTERN | BODY`, whose body is the rest of the
+   * pipeline.
+   */
   #bound(): Node {
     if (this.#takes('-')) return { is: 'minus', of: this.#postfix() }
     const term = this.#postfix()
@@ -274,7 +289,7 @@ class Parser {
     return { is: 'object', entries }
   }
 
-  /** Of an object: a name, a string, or a filter in parentheses. */
+  /** Parses an object key: a name, a string, or a filter in parentheses. */
   #key(): Node {
     const token = this.#next()
     if (token.is === 'name' || token.is === 'keyword') return value(token.text)
@@ -305,7 +320,7 @@ class Parser {
     }
   }
 
-  /** Behind `[`: `]`, `x]`, `x:y]`. */
+  /** Parses the rest of an iteration, index or slice after its `[`: `]`, `x]` or `x:y]`. */
   #bracket(of: Node): Node {
     if (this.#takes(']')) return { is: 'each', of }
     if (this.#takes(':')) {
@@ -421,7 +436,10 @@ class Parser {
     return { is: 'object', entries }
   }
 
-  /** Alternatives without commas: those part the entries. */
+  /**
+   * Parses the value of an object entry. It can contain pipes but not commas, which separate the
+   * entries.
+   */
   #objectValue(): Node {
     let left = this.#alternative()
     while (this.#takes('|')) left = { is: 'pipe', left, right: this.#alternative() }

@@ -1,8 +1,9 @@
+// Reads, sets and deletes parts of a JSON value by key or path. Upstream has this in `jv_aux.c`.
 import { isArray, isObject, JqError, type Json, type JsonObject, typeOf } from './json'
 
 const indexMax = 1 << 24
 
-/** What a key finds; what is not there is null. */
+/** Evaluates jq's `.[key]`. Returns null if the key or index does not exist. */
 export function getKey(value: Json, key: Json): Json {
   if (isObject(value) && typeof key === 'string') return value.get(key) ?? null
   if (isArray(value) && typeof key === 'number') {
@@ -20,7 +21,7 @@ export function getKey(value: Json, key: Json): Json {
 
 const keyText = (key: Json) => (typeof key === 'string' ? `string "${key}"` : typeOf(key))
 
-/** Where a list is part of another, or a text of another. */
+/** Returns every index at which `target` occurs as a contiguous subsequence of `value`. */
 export function indices(value: readonly Json[], sought: readonly Json[]): Json[] {
   const found: number[] = []
   for (let at = 0; sought.length > 0 && at + sought.length <= value.length; at++) {
@@ -49,7 +50,10 @@ export function isSame(a: Json, b: Json, depth = 0): boolean {
 
 const depthMax = 1_000
 
-/** The places that `{"start": …, "end": …}` means; missing ends are the value's own. */
+/**
+ * Resolves a slice key, `{"start": …, "end": …}`, to indexes. A missing bound defaults to the start
+ * or end of the value.
+ */
 function bounds(length: number, key: JsonObject): readonly [number, number] {
   const [start = null, end = null] = [key.get('start'), key.get('end')]
   for (const bound of [start, end]) {
@@ -70,7 +74,7 @@ function slice(value: readonly Json[] | string | null, key: JsonObject): Json {
   return characters.slice(...bounds(characters.length, key)).join('')
 }
 
-/** The same value with another one at a key. */
+/** Returns a copy of `value` with `newValue` at `key`. */
 export function setKey(value: Json, key: Json, put: Json): Json {
   if (typeof key === 'string' && (value === null || isObject(value))) {
     return new Map(value ?? []).set(key, put)

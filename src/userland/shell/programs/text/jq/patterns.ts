@@ -1,9 +1,10 @@
+// jq's destructuring patterns, as in `. as [$a, {b: $c}]`.
 import { isArray, JqError, type Json, typeOf } from './json'
 import { getKey } from './paths'
 import { find, type Scope } from './scope'
 import type { Node, Pattern } from './syntax'
 
-/** The names in a pattern, each with its `$`. */
+/** Returns the variables that a destructuring pattern binds, each with its `$`. */
 export function namesIn(pattern: Pattern): string[] {
   if (pattern.is === 'variable') return [`$${pattern.name}`]
   if (pattern.is === 'array') return pattern.items.flatMap(namesIn)
@@ -13,7 +14,7 @@ export function namesIn(pattern: Pattern): string[] {
   ])
 }
 
-/** What a scope is when a pattern has given its names to the parts of a value. */
+/** Destructures `value`, and returns `scope` extended with the pattern's variables. */
 export function bindings(
   pattern: Pattern,
   value: Json,
@@ -40,7 +41,7 @@ export function bindings(
   return own
 }
 
-/** A key in a pattern is nearly always a plain one. */
+/** Evaluates a key in an object pattern. Only constants and variables are supported. */
 function nameOf(key: Node, scope: Scope | undefined): Json {
   if (key.is === 'value') return key.value
   if (key.is === 'variable') return find(scope, `$${key.name}`)?.value ?? null

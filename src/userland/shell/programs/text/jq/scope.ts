@@ -1,7 +1,8 @@
+// The evaluation context of a jq filter: its input, its variables and its error handler.
 import type { JqError, Json } from './json'
 import type { Definition, Node } from './syntax'
 
-/** How a value was reached from the input; `none`: it was made. Undefined: nobody asks. */
+/** The path from the input to a value, as a linked list that starts at the last key. */
 interface Path {
   readonly before: Path | undefined
   readonly key: Json
@@ -9,10 +10,14 @@ interface Path {
 
 export interface Point {
   readonly value: Json
+  /**
+   * The value's path in the input, or `'none'` for a computed value. Undefined outside `path(f)`,
+   * where paths are not tracked.
+   */
   readonly path?: Path | 'none' | undefined
 }
 
-/** The input itself. */
+/** The empty path, which refers to the input itself. */
 export const start: Path = { before: undefined, key: null }
 
 export function keysOf(path: Path): Json[] {
@@ -21,26 +26,34 @@ export function keysOf(path: Path): Json[] {
   return keys.reverse()
 }
 
-/** Names that a filter can use where it stands. */
+/**
+ * A jq filter's lexical scope, as a linked list of bindings with the innermost first. `name` is
+ * `$name` for a variable, `name/arity` for a function and `*name` for a label.
+ */
 export interface Scope {
   readonly name: string
   readonly value?: Json
-  /** A function, and the names that its own body can use. */
+  /** A function's definition. Its body is evaluated in the scope that starts at this binding. */
   readonly definition?: Definition
-  /** An argument: a filter with the names of where it was written. */
+  /** A function argument, as a closure: the filter and the scope of the call site. */
   readonly argument?: { readonly node: Node; readonly scope: Scope | undefined }
-  /** A label: how much was to be done when it was set. */
+  /**
+   * For a label, the depth of the interpreter's stack when it was entered. `break` unwinds to it.
+   */
   readonly mark?: number
   readonly next: Scope | undefined
 }
 
-/** Who gets an error, and what is given up then. */
+/** A jq error handler, and the stack depth to unwind to before it is called. */
 export interface Guard {
   readonly mark: number
   readonly handle: (error: JqError) => void
 }
 
-/** Takes a result. It only lays down what is to be done with it: errors would hit the wrong guard. */
+/**
+ * Receives one result of a filter. It must schedule any work that can fail and not do it inline, or
+ * the error would reach the wrong handler.
+ */
 export type Sink = (point: Point) => void
 
 export interface Place {

@@ -1,6 +1,7 @@
+// The syntax tree of a jq filter.
 import type { Json } from './json'
 
-/** Where something stands in the program. */
+/** A position in a jq filter's source. */
 export interface Place {
   readonly line: number
   readonly column: number
@@ -12,13 +13,14 @@ export type Pattern =
   | {
       readonly is: 'object'
       readonly entries: readonly {
-        /** Bound to the value too, in `{$name}` and `{$name: …}`. */
+        /** The variable that is also bound to the entry's value, in `{$name}` and `{$name: …}`. */
         readonly variable?: string
         readonly key: Node
         readonly value?: Pattern
       }[]
     }
 
+/** A jq function definition, `def name(parameters): body;`. */
 export interface Definition {
   readonly name: string
   readonly parameters: readonly string[]
@@ -27,7 +29,10 @@ export interface Definition {
 
 export type Operator = '+' | '-' | '*' | '/' | '%' | '==' | '!=' | '<' | '<=' | '>' | '>='
 
-/** A filter: for an input it has no result, one or many. */
+/**
+ * A jq filter, which produces zero or more results for an input. `each` is `.[]`, `else` is `//`,
+ * `text` is an interpolated string, and `bind` is `source as $x | body`.
+ */
 export type Node =
   | { readonly is: 'identity' }
   | { readonly is: 'value'; readonly value: Json }
@@ -38,7 +43,7 @@ export type Node =
       readonly of: Node
       readonly from: Node
       readonly to: Node
-      /** Behind it stands `?`: what cannot be reached is passed over. */
+      /** Whether the access has a `?` suffix, which suppresses its errors. */
       readonly isQuiet?: boolean
     }
   | { readonly is: 'each'; readonly of: Node; readonly isQuiet?: boolean }
@@ -91,7 +96,7 @@ export type Node =
 
 export const identity: Node = { is: 'identity' }
 
-/** A program that makes no sense, and where. */
+/** A compile error in a jq filter, with its position. */
 export class BadFilter extends Error {
   readonly line: number
   readonly column: number

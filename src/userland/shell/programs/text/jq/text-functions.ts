@@ -1,8 +1,12 @@
+// jq's regular expression and code point builtins.
 import { bytesOf, textOf } from '../../../../files/bytes'
 import { BadExpression, Expression, type Match } from '../../../../regex/expression'
 import { isArray, JqError, type Json, type JsonObject, shown, typeOf } from './json'
 
-/** What `match` gives for each match, or `test` as a single answer. */
+/**
+ * Returns the match objects of jq's `match`, or a boolean if `isTest` is true, like upstream's
+ * `f_match`.
+ */
 export function matches(input: Json, pattern: Json, flags: Json, isTest: Json): Json {
   if (typeof input !== 'string') {
     throw new JqError(`${shown(input)} cannot be matched, as it is not a string`)
@@ -55,7 +59,7 @@ function expressionOf(source: string, flags: string): Expression {
   }
 }
 
-/** In characters, not bytes. */
+/** Returns the length of a UTF-8 byte string in code points. */
 const lengthOf = (bytes: string) => bytes.replace(/[\x80-\xbf]/g, '').length
 
 function described(bytes: string, match: Match, expression: Expression): JsonObject {
@@ -100,7 +104,10 @@ export function imploded(input: Json): Json {
     .join('')
 }
 
-/** A text with its matches replaced, by one of several texts each. */
+/**
+ * Applies the replacements that `sub` and `gsub` have collected. Each edit has one string per
+ * result of the replacement filter, and `which` selects among them.
+ */
 export function edited(input: Json, edits: Json = [], which: Json = 0): Json {
   const characters = [...(input as string)]
   let text = ''

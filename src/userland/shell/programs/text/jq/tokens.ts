@@ -13,9 +13,12 @@ export interface Token {
     | 'end'
   readonly text: string
   readonly line: number
-  /** Where it begins in its line. */
+  /** The column at which the token starts, counted from 0. */
   readonly column: number
-  /** Of a string: its texts, and between them the programs in `\(…)`. */
+  /**
+   * For a string token: its literal parts, and between them the tokens of each `\(…)`
+   * interpolation.
+   */
   readonly parts?: readonly (string | readonly Token[])[]
 }
 
@@ -39,12 +42,15 @@ const escapes: { readonly [letter: string]: string } = {
   '/': '/',
 }
 
-/** A program's words, strings with the programs in them. */
+/**
+ * Tokenizes a jq filter, including the filters in string interpolations. Upstream's lexer is
+ * `lexer.l`.
+ */
 export class Lexer {
   readonly #source: string
   #at: number
   #line = 1
-  /** Where the line begins. */
+  /** The offset in the source at which the current line starts. */
   #begin = 0
 
   constructor(source: string) {
@@ -68,7 +74,7 @@ export class Lexer {
 
   #until(close: string): Token[] {
     const tokens: Token[] = []
-    /** Brackets that are open. */
+    /** The closing brackets that are still expected, innermost last. */
     const open: string[] = []
     for (;;) {
       const blank = this.#take(/(?:\s|#[^\n]*)*/y) ?? ''

@@ -1,21 +1,28 @@
+// The parsed form of a sed script.
 import type { Expression } from '../../../../regex/expression'
 
 export type Address =
   | { readonly is: 'line'; readonly line: number }
   | { readonly is: 'last' }
-  /** Missing: the one that was used last. */
+  /**
+   * A `/regex/` address. An undefined `expression` is the empty regex, which reuses the last regex
+   * used.
+   */
   | { readonly is: 'match'; readonly expression: Expression | undefined }
-  /** `first~step`, and as the second address `~step`. */
+  /** A `first~step` address. As a second address, `~step` is stored with `first` set to -1. */
   | { readonly is: 'step'; readonly first: number; readonly step: number }
   | { readonly is: 'lines after'; readonly lines: number }
 
-/** What a replacement is put together from: a text, a group, or a change of case. */
+/**
+ * One piece of an `s` command's replacement: a literal string, a capture group number, or a case
+ * conversion.
+ */
 export type Piece = string | number | { readonly to: 'U' | 'L' | 'u' | 'l' | 'E' }
 
 export interface Substitution {
   readonly expression: Expression | undefined
   readonly pieces: readonly Piece[]
-  /** From which match on. */
+  /** The number of the first match to replace, counted from 1. */
   readonly number: number
   readonly isGlobal: boolean
   readonly isPrinted: boolean
@@ -27,11 +34,17 @@ export interface Command {
   readonly second: Address | undefined
   readonly isNegated: boolean
   readonly name: string
-  /** Text of `a`, `c`, `i`; file of `r`, `R`, `w`, `W`; label; number of `q`, `Q`, `l`. */
+  /**
+   * The command's argument: the text of `a`, `c` and `i`, the file of `r`, `R`, `w` and `W`, a
+   * label, or the number of `q`, `Q` and `l`.
+   */
   readonly text: string
   readonly substitution?: Substitution | undefined
-  /** What `y` puts in the place of each character. */
+  /** For the `y` command, the replacement of each character. */
   readonly map?: ReadonlyMap<string, string> | undefined
-  /** Where `{` goes when its address does not fit, and `b`, `t`, `T` go. */
+  /**
+   * The index of the command to jump to: for `b`, `t` and `T`, and for `{` when its address does
+   * not match.
+   */
   target: number
 }

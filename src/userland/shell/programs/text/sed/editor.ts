@@ -15,17 +15,26 @@ export interface Setting {
   readonly lineWidth: number
 }
 
-/** Where a cycle goes on: at a command, with the next line, with what is left of this one, nowhere. */
+/**
+ * Where execution continues: at a command index, in a new cycle with the next line (`cycle`), in a
+ * new cycle with the current pattern space (`restart`), or nowhere (`end`).
+ */
 type Next = number | 'cycle' | 'restart' | 'end'
 
-/** Runs a script over lines. Its two spaces, ranges and line number go on from file to file. */
+/**
+ * Runs a sed script on input lines, like `execute.c` in GNU sed. The pattern space, hold space,
+ * open ranges and line number carry over from one file to the next.
+ */
 export class Editor {
   readonly #process: Process
   readonly #commands: readonly Command[]
   readonly #setting: Setting
   readonly #files: WrittenFiles
   readonly #memory: Memory
-  /** For a command with two addresses: the line at which its range ends; 0: none is open. */
+  /**
+   * The line number at which each command's address range ends, by command index. 0 if the range is
+   * not open.
+   */
   readonly #ranges: number[]
   readonly #readFiles = new Map<string, Lines | undefined>()
   #input!: SedInput
@@ -36,8 +45,12 @@ export class Editor {
   #number = 0
   #hasReplaced = false
   #last: Expression | undefined
+  /**
+   * Output of `a`, `r` and `R`, which is written at the end of the cycle or when the next line is
+   * read.
+   */
   #queue: (() => Task<void>)[] = []
-  /** Undefined until `q` or `Q`. */
+  /** sed's exit code. Undefined until the script runs `q` or `Q`. */
   exitCode: number | undefined
 
   constructor(
@@ -126,7 +139,8 @@ export class Editor {
 
   *#nextLine(name: 'n' | 'N', at: number): Task<Next> {
     const isLast = yield* this.#input.isLast()
-    // Without a next line the script ends here; what is there is printed.
+    // At the end of the input, `n` and `N` end the script, and the pattern space is printed as
+    // usual.
     if (isLast) return this.#commands.length
     if (name === 'n' && !this.#setting.isQuiet) yield* this.#output.line(this.#pattern)
     yield* this.#flush()
@@ -198,7 +212,10 @@ export class Editor {
     return end < 0 ? this.#pattern : this.#pattern.slice(0, end)
   }
 
-  /** A space that doubles again and again ends where the memory does. */
+  /**
+   * Charges memory whenever the pattern and hold spaces double in size, and clears both at
+   * `spaceMax`.
+   */
   *#keepSmall(): Task<void> {
     const size = this.#pattern.length + this.#hold.length
     if (size < this.#held * 2 || size < spaceMin) return
@@ -222,7 +239,9 @@ export class Editor {
     if (substitution.file) yield* this.#files.find(substitution.file)?.line(changed) ?? nothing()
   }
 
-  /** All of a file, or its next line; one that is not there counts as empty. */
+  /**
+   * Writes a whole file (`r`) or its next line (`R`) to the output. A missing file counts as empty.
+   */
   *#insert(name: 'r' | 'R', path: string): Task<void> {
     const known = this.#readFiles.get(path)
     const opened = known ?? openQuietly(this.#process, path === '/dev/stdin' ? '-' : path)
@@ -251,7 +270,7 @@ export class Editor {
           ? yield* this.#fits(second)
           : this.#number >= end
       if (isOver) this.#ranges[at] = 0
-      // The line of the second address was passed while others were read.
+      // `n` or `N` can skip past the range's last line. The current line is then outside the range.
       return !(second.is === 'line' && this.#number > end)
     }
     const isFromStart = first.is === 'line' && first.line === 0 && this.#number === 1
@@ -285,14 +304,17 @@ export class Editor {
 }
 
 const stepsOfCommand = 4
-/** So many bytes (2 to this power) are looked through in the time of one step. */
+/** Scanning 2 to this power bytes of the pattern space costs one CPU step. */
 const bytesOfStep = 3
 const spaceMin = 1 << 16
 const spaceMax = 1 << 28
 
 function* nothing(): Task<void> {}
 
-/** The last line of a range that begins at a line, as far as that is known. */
+/**
+ * Returns the last line of a range that starts at line `start`. Infinity if the second address is a
+ * regex or `$`.
+ */
 function endOf(second: Address, begin: number): number {
   if (second.is === 'line') return second.line
   if (second.is === 'lines after') return begin + second.lines

@@ -7,8 +7,8 @@ const letters = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789'
 const lettersMin = 6
 
 /**
- * Puts a new file in the place of an old one, as `sed -i` does: written beside it, then renamed. A
- * file that is mounted by itself cannot be replaced so.
+ * Replaces a file as `sed -i` does: writes a temporary file in the same directory, then renames it.
+ * This fails for a file that is itself a mount point. Returns the exit code.
  */
 export function* replaceFile(
   process: Process,

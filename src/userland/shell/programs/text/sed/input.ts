@@ -4,19 +4,25 @@ import { errorText } from '../../../../files/errno'
 import type { Process } from '../../../process'
 import { Lines, openQuietly } from '../sources'
 
-/** The lines of all files, with a look at whether another one follows: `$` is the last. */
+/**
+ * Reads sed's input lines from each file in turn. It reads ahead on demand, to detect the last line
+ * for `$`.
+ */
 export class SedInput {
   readonly #process: Process
   readonly #rest: string[]
   readonly #mark: string
-  /** Each file has its own first and last line. */
+  /** Whether input ends at the end of each file (`-s`, `-i`), until the caller calls `nextFile`. */
   readonly #isSeparate: boolean
   #lines: Lines | undefined
   #ahead: { readonly line: Bytes; readonly isWhole: boolean } | undefined
-  /** The file that was begun when the line ahead was read. */
+  /**
+   * The name of the most recently opened file. Reading ahead can already have opened the next file.
+   */
   name = '-'
+  /** Whether the line that `next` last returned ended with the delimiter. */
   isWhole = true
-  /** The exit code of what could not be read. */
+  /** The exit code caused by unreadable input files, or 0. */
   code = 0
 
   constructor(
@@ -44,7 +50,10 @@ export class SedInput {
     return !this.#ahead
   }
 
-  /** Goes on to the next file, where each is edited by itself. */
+  /**
+   * Opens the next readable file, for `-s` and `-i`. Returns its name, or undefined if none is
+   * left.
+   */
   *nextFile(): Task<string | undefined> {
     this.#lines = undefined
     while (this.#rest.length > 0) {

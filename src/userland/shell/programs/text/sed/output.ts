@@ -4,11 +4,17 @@ import { errorText } from '../../../../files/errno'
 import type { OpenFile } from '../../../../files/open-file'
 import type { Process } from '../../../process'
 
-/** Where lines go: the standard output, a file, or the file that is being edited. */
+/**
+ * A destination for sed's lines: standard output, the file of a `w` command, or the file being
+ * edited in place.
+ */
 export class SedOutput {
   readonly #write: (bytes: Bytes) => Task<void>
   readonly #mark: string
-  /** The last line had no end: what follows gives it one. */
+  /**
+   * Whether the last line was written without a delimiter. Any further output adds the delimiter
+   * first.
+   */
   #owesEnd = false
 
   constructor(write: (bytes: Bytes) => Task<void>, mark: string) {
@@ -29,7 +35,7 @@ export class SedOutput {
   }
 }
 
-/** The files that `w` writes, emptied once at the beginning. */
+/** The files that sed's `w` commands write to. Each is truncated once, before the script runs. */
 export class WrittenFiles {
   readonly #process: Process
   readonly #files = new Map<string, SedOutput>()
@@ -38,7 +44,9 @@ export class WrittenFiles {
     this.#process = process
   }
 
-  /** False after a complaint. */
+  /**
+   * Opens and truncates a file, unless it is already open. Returns false after printing an error.
+   */
   *open(name: string, mark: string): Task<boolean> {
     if (this.#files.has(name)) return true
     const process = this.#process
@@ -66,13 +74,15 @@ export class WrittenFiles {
 }
 
 function writerOf(file: OpenFile): (bytes: Bytes) => Task<void> {
-  // biome-ignore lint/correctness/useYield: a file never has to wait
+  // biome-ignore lint/correctness/useYield: writing to a file never blocks
   return function* write(bytes) {
     file.write(bytes)
   }
 }
 
-/** A line with all that is not printed made visible, in rows of so many characters. */
+/**
+ * Formats a line for sed's `l` command: escapes non-printing bytes and wraps at `width` columns.
+ */
 export function visibleLine(line: Bytes, width: number): Bytes {
   const escapes: { readonly [byte: string]: string } = {
     '\\': '\\\\',
