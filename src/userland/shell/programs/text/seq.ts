@@ -1,3 +1,4 @@
+// The `seq` command of GNU coreutils and busybox.
 import { type Task, wait } from '../../../../sim/task'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
@@ -12,7 +13,7 @@ const rules = {
 
 export function* seq(process: Process): Task<number> {
   const args = process.args.slice(1)
-  // What looks like a negative number is no option.
+  // Insert `--` before the first number, so that a negative number is not parsed as an option.
   const firstNumber = args.findIndex((word, i) => {
     return /^-?[.\d]/.test(word) && !/^-[fs]$/.test(args[i - 1] ?? '')
   })
@@ -65,12 +66,15 @@ export function* seq(process: Process): Task<number> {
   return 0
 }
 
-/** Numbers are written in parts of so many bytes. */
+/** seq flushes its output once it has buffered more than this many bytes. */
 const partMax = 4_096
 
 const placesOf = (number: string) => /\.(\d*)/.exec(number)?.[1]?.length ?? 0
 
-/** What a format such as `node-%02g` makes of a number. */
+/**
+ * Compiles a `seq -f` format such as `node-%02g` to a formatter. Undefined unless the format has
+ * exactly one floating-point directive.
+ */
 function directiveIn(format: string): ((value: number) => string) | undefined {
   const found = /^((?:[^%]|%%)*)%([-+ #0]*)(\d*)(?:\.(\d*))?([efgEFG])((?:[^%]|%%)*)$/.exec(format)
   if (!found) return undefined

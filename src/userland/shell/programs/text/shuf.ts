@@ -1,3 +1,4 @@
+// The `shuf` command of GNU coreutils and busybox.
 import type { Task } from '../../../../sim/task'
 import { bytesOf } from '../../../files/bytes'
 import { reportUsageError } from '../../options'
@@ -47,7 +48,10 @@ export const shuf = remembering(function* shuf(process, memory) {
   if (!lines && range === undefined) return 1
   const from = Number(first)
   const length = lines?.length ?? Number(last) - from + 1
-  /** Which position holds another line than its own. */
+  /**
+   * The swaps of a sparse Fisher-Yates shuffle: the index of the line at each position that has
+   * changed.
+   */
   const moved = new Map<number, number>()
   const target = options.value('o')
   const output = target === undefined ? undefined : process.files.open(target, 'write')

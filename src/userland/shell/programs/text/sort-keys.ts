@@ -1,6 +1,6 @@
 import type { Bytes } from '../../../files/bytes'
 
-/** A part of the line and how it is compared: `-k2,3nr`. */
+/** A key of `sort -k`, such as `2,3nr`: a part of the line and the flags for comparing it. */
 export interface SortKey {
   readonly from: Place
   readonly to: Place | undefined
@@ -9,12 +9,15 @@ export interface SortKey {
 
 interface Place {
   readonly field: number
-  /** 0: the field's end. */
+  /**
+   * The character's position in the field, counted from 1. In an end position, 0 means the end of
+   * the field.
+   */
   readonly character: number
   readonly skipsBlanks: boolean
 }
 
-/** Undefined: that is no key. */
+/** Parses the value of `sort -k`. Returns undefined if it is invalid. */
 export function sortKey(text: string): SortKey | undefined {
   const found = /^(\d+)(?:\.(\d+))?([bdfgiMhnRrV]*)(?:,(\d+)(?:\.(\d+))?([bdfgiMhnRrV]*))?$/.exec(
     text,
@@ -33,7 +36,10 @@ export function sortKey(text: string): SortKey | undefined {
   }
 }
 
-/** The part of a line that a key means. Without a mark, a field begins with the blanks before it. */
+/**
+ * Returns the part of a line that a sort key selects. Without a separator, a field includes its
+ * leading blanks.
+ */
 export function partOf(line: Bytes, { from, to }: SortKey, mark: string | undefined): Bytes {
   const begin = placeIn(line, from, mark)
   const end = !to
@@ -71,7 +77,7 @@ export type Compare = (a: Bytes, b: Bytes) => number
 
 const byBytes: Compare = (a, b) => (a < b ? -1 : a > b ? 1 : 0)
 
-/** How parts of lines are compared by the flags of a key. */
+/** Returns the comparator for a sort key's flags, such as `n` or `r`. */
 export function comparison(flags: string): Compare {
   const compare = ordered(flags)
   return flags.includes('r') ? (a, b) => compare(b, a) : compare
@@ -112,7 +118,9 @@ function generalOf(text: Bytes): number {
 
 const units = ' KMGTPEZY'
 
-/** `2M` comes after `1000K`: the unit counts first. */
+/**
+ * Returns the sort value for `sort -h`. The unit outweighs the number, so `1M` sorts after `2000K`.
+ */
 function sizeOf(text: Bytes): number {
   const [, number = '', unit = ' '] = /^[ \t]*(-?\d*\.?\d*)([KkMGTPEZY]?)/.exec(text) ?? []
   const value = Number(number) || 0
@@ -121,7 +129,10 @@ function sizeOf(text: Bytes): number {
   return value * 1e6 ** rank
 }
 
-/** As Debian compares versions: runs of digits by number, `~` before everything, letters first. */
+/**
+ * Compares strings for `sort -V`, as Debian compares versions: digits numerically, `~` before
+ * everything, and letters before other characters.
+ */
 const byVersion: Compare = (a, b) => {
   let [i, j] = [0, 0]
   const weight = (byte: string | undefined) => {

@@ -1,3 +1,4 @@
+// The `sort` command of GNU coreutils and busybox.
 import { type Task, wait } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import { errorText } from '../../../files/errno'
@@ -97,10 +98,14 @@ function* readLines(
 
 interface Order {
   readonly byKeys: Compare
-  /** Lines whose keys are equal are told apart by all of their bytes. */
+  /**
+   * Compares by keys and then, unless `-s` or `-u` is set, breaks ties by comparing the whole
+   * lines.
+   */
   readonly whole: Compare
 }
 
+/** Builds the comparators from sort's options. Returns undefined after printing an error. */
 function* orderOf(process: Process, options: Options): Task<Order | undefined> {
   const isGnu = process.style === 'gnu'
   const mark = options.value('t')
@@ -159,7 +164,7 @@ function badKey(text: string): string {
   return `stray character in field spec: ${quoted}`
 }
 
-/** Lines with equal keys stay together. */
+/** Returns a comparator for `sort -R`: a random order in which identical lines stay together. */
 function shuffled(process: Process, lines: readonly Bytes[], byKeys: Compare): Compare {
   const places = new Map<Bytes, number>()
   for (const line of lines) {
@@ -168,7 +173,7 @@ function shuffled(process: Process, lines: readonly Bytes[], byKeys: Compare): C
   return (a, b) => (places.get(a) ?? 0) - (places.get(b) ?? 0) || byKeys(a, b)
 }
 
-/** Whether the file is sorted already. */
+/** Implements `sort -c`: checks whether the input is already sorted, and returns the exit code. */
 function* check(process: Process, options: Options, compare: Compare): Task<number> {
   const [name = '-', extra] = options.operands
   if (extra !== undefined && process.style === 'gnu') {

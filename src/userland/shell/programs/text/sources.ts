@@ -1,10 +1,14 @@
+// Opens and reads the file operands of the text programs.
 import { type Task, wait } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import { type Errno, errorText } from '../../../files/errno'
 import type { Process } from '../../process'
 import { fileStream, type Input } from '../../streams'
 
-/** How a program tells that it cannot read a file; `%` is its name. Missing: by its name alone. */
+/**
+ * How each variant of a program words a failure to open a file. `%` stands for the file name, and
+ * is the default.
+ */
 export type Wording = { readonly busybox?: string; readonly gnu?: string }
 
 export const cannotOpen: Wording = {
@@ -12,7 +16,7 @@ export const cannotOpen: Wording = {
   gnu: "cannot open '%' for reading",
 }
 
-/** What an operand names: `-` is the standard input. Undefined after a complaint. */
+/** Opens a file operand, or standard input for `-`. Returns undefined after printing an error. */
 export function* openInput(
   process: Process,
   name: string,
@@ -22,13 +26,14 @@ export function* openInput(
   if (typeof opened !== 'string') return opened
   const { style } = process
   const usual = wording[style] ?? '%'
-  // Busybox finds out when it reads, and has forgotten the name by then.
+  // busybox only detects a directory when it reads, and that message has no file name.
   const folder = wording.busybox && style === 'busybox' ? 'read error' : '%'
   const told = (opened === 'EISDIR' ? folder : usual).replace('%', () => name)
   yield* process.reportError(`${told}: ${errorText(opened)}`)
   return undefined
 }
 
+/** Like `openInput`, but returns the error code and prints nothing. */
 export function openQuietly(process: Process, name: string): Input | Errno {
   if (name === '-') return process.input
   const opened = process.files.open(name, 'read')
@@ -36,10 +41,10 @@ export function openQuietly(process: Process, name: string): Input | Errno {
   return fileStream(opened.value, (bytes) => process.busy(1 + (bytes >> bytesOfStep)))
 }
 
-/** So many bytes (2 to this power) are read or written in the time of one step. */
+/** Reading 2 to this power bytes costs one CPU step. */
 const bytesOfStep = 6
 
-/** What all operands name, as one stream. Those that cannot be read are told of and passed over. */
+/** Reads all file operands as one stream. A file that cannot be opened is reported and skipped. */
 export class Sources implements Input {
   readonly #process: Process
   readonly #rest: string[]
@@ -67,14 +72,17 @@ export class Sources implements Input {
   }
 }
 
-/** An input by its lines. Reading them takes time, so that who reads without end needs no care. */
+/**
+ * Reads an input line by line. Each line costs CPU time, so the caller can loop without calling
+ * `busy`.
+ */
 export class Lines {
   readonly #process: Process
   readonly #input: Input
   readonly #mark: string
   #buffer: Bytes = ''
   #at = 0
-  /** Whether the line that was last given had its end. */
+  /** Whether the line that `next` last returned ended with the delimiter. */
   isWhole = true
 
   constructor(process: Process, input: Input, mark = '\n') {
@@ -83,7 +91,7 @@ export class Lines {
     this.#mark = mark
   }
 
-  /** Without its end; undefined: there are no more. */
+  /** Returns the next line without its delimiter, or undefined at the end of the input. */
   *next(): Task<Bytes | undefined> {
     let line = ''
     let held = 0
@@ -102,7 +110,8 @@ export class Lines {
         this.isWhole = false
         break
       }
-      // A line without end fills the memory.
+      // Charge memory for the unfinished line, so that endless input without a delimiter is
+      // OOM-killed.
       if (line !== '') this.#process.computer.chargeMemory(line.length - held)
       held = line.length
     }
@@ -113,7 +122,9 @@ export class Lines {
   }
 }
 
-/** Hands over line after line of all that the operands name. Gives whether all could be read. */
+/**
+ * Calls `onLine` for each line of every file operand. Returns whether all files could be opened.
+ */
 export function* eachLine(
   process: Process,
   names: readonly string[],

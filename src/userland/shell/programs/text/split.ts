@@ -1,3 +1,4 @@
+// The `split` command of GNU coreutils and busybox.
 import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import { errorText } from '../../../files/errno'
@@ -74,7 +75,7 @@ export function* split(process: Process): Task<number> {
 
 const alphabet = 'abcdefghijklmnopqrstuvwxyz'
 
-/** `-100` is an old way to say `-l 100`. */
+/** Rewrites the legacy form `-100` to `-l100`. */
 function oldLines(args: readonly string[]): readonly string[] {
   return args.map((word) => (/^-\d+$/.test(word) ? `-l${word.slice(1)}` : word))
 }
@@ -87,7 +88,9 @@ interface Naming {
   readonly isVerbose: boolean
 }
 
-/** The files that are written, one after the other. */
+/**
+ * The output files of `split`, such as `xaa` and `xab`. Writes go to the file that was opened last.
+ */
 class Parts {
   readonly #process: Process
   readonly #naming: Naming
@@ -99,6 +102,7 @@ class Parts {
     this.#naming = naming
   }
 
+  /** Opens the next output file. Returns false after printing an error. */
   *begin(): Task<boolean> {
     const { prefix, letters, length, suffix, isVerbose } = this.#naming
     let rest = this.#count++

@@ -53,19 +53,19 @@ it.each([
   expect(run(line).stdout).toBe(stdout)
 })
 
-it('follows a file while it grows', () => {
+it('tail -f prints lines that are appended to a file', () => {
   const ran = run('tail -f a | grep --line-buffered w & sleep 3; echo two >> a; sleep 3; echo end')
   expect(ran.stdout).toBe('two\nend\n')
 })
 
-it('lets time pass for a script that never ends', () => {
+it('virtual time advances while a script loops forever', () => {
   expect(run("awk 'BEGIN{while (1) n++}' & sleep 5; kill $!; wait $!; echo $?").stdout).toBe(
     '143\n',
   )
   expect(run("echo x | sed ':a;ba' & sleep 5; kill $!; echo end").stdout).toBe('end\n')
 })
 
-it('keeps a container alive with next to nothing', () => {
+it('tail -f /dev/null keeps running until it is killed', () => {
   expect(run('tail -f /dev/null & sleep 9; kill $!; wait $!; echo $?').stdout).toBe('143\n')
 })
 
@@ -79,7 +79,7 @@ it.each([
   ['jq', '-n', '['.repeat(20_000)],
   ['jq', '-n', 'reduce range(100) as $i ("x"; . + .)'],
   ['jq', '-n', 'def f: f; f'],
-])('hurts only itself: %s %s', (...args) => {
+])('pathological input affects only its own process: %s %s', (...args) => {
   const files = { [`bin/${args[0]}`]: newProgram(`gnu/${args[0]}`), 'work/a': 'one\n' }
   const long = `${'a'.repeat(30_000)}b\n`
   const computer = new TestComputer({ ...files, 'work/long': long }, programs)

@@ -1,3 +1,4 @@
+// The `strings` command of GNU binutils and busybox.
 import type { Task } from '../../../../sim/task'
 import type { Process } from '../../process'
 import { readFlags } from './flags'

@@ -1,3 +1,4 @@
+// The `md5sum` and `sha*sum` commands of GNU coreutils and busybox.
 import { md5, sha1 } from '@noble/hashes/legacy.js'
 import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
@@ -88,7 +89,10 @@ interface Checked {
   readonly options: Options
 }
 
-/** Computes again what a list of sums says, and tells where they differ. */
+/**
+ * Implements `-c`: recomputes the checksums in a list, reports mismatches and returns the exit
+ * code.
+ */
 function* check(process: Process, lines: Lines, { kind, name, options }: Checked): Task<number> {
   const isGnu = process.style === 'gnu'
   const isSilent = options.has('s')
@@ -131,6 +135,10 @@ function* check(process: Process, lines: Lines, { kind, name, options }: Checked
   return unread + wrong > 0 || (failed > 0 && !isGnu) ? 1 : 0
 }
 
+/**
+ * Parses a line of a checksum list, in the default or the `--tag` format. Undefined if it is
+ * malformed.
+ */
 function listedIn(line: Bytes, kind: Kind): { sum: string; name: string } | undefined {
   const digits = digests[kind].outputLen * 2
   const [, sum = '', name = ''] = /^([\da-fA-F]+) [ *](.+)$/.exec(line) ?? []

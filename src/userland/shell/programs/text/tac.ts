@@ -4,13 +4,13 @@ import { Lines, openInput } from './sources'
 
 const rules = { short: 'brs:', usage: '[FILE]...' }
 
-/** The lines of each file from its last to its first. */
+/** The `tac` command of GNU coreutils and busybox: prints each file's lines in reverse order. */
 export const tac = remembering(function* tac(process, memory) {
   const options = yield* readFlags(process, rules)
   if (typeof options === 'number') return options
   let code = 0
   const names = options.operands.length > 0 ? options.operands : ['-']
-  // Busybox turns all files as one.
+  // busybox reverses all files as a single stream, so the last file comes first.
   for (const name of process.style === 'gnu' ? names : names.toReversed()) {
     const input = yield* openInput(process, name, { gnu: "failed to open '%' for reading" })
     if (!input) {

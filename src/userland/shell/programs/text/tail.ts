@@ -1,3 +1,4 @@
+// The `tail` command of GNU coreutils and busybox.
 import { type Task, wait } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import type { Bytes } from '../../../files/bytes'
@@ -33,7 +34,10 @@ const rules = {
 interface Part {
   readonly unit: 'n' | 'c'
   readonly count: number
-  /** `+5`: from there on, not so many at the end. */
+  /**
+   * True for a count such as `+5`, which starts at that line or byte and does not count from the
+   * end.
+   */
   readonly isFrom: boolean
   readonly mark: string
 }
@@ -69,7 +73,8 @@ export const tail = remembering(function* tail(process, memory) {
     yield* process.reportError(isGnu ? 'no files remaining' : 'no files')
   }
   if (!isFollowing || followed.length === 0) return code
-  // What will never grow needs no looking after: `tail -f /dev/null` keeps containers alive.
+  // Files that never grow need no polling. `tail -f /dev/null` is a common way to keep a container
+  // running.
   if (followed.every((file) => file.isIdle)) return keepRunning
   const pause = Number(options.value('s') ?? 1)
   if (!(pause >= 0))
@@ -88,7 +93,7 @@ export const tail = remembering(function* tail(process, memory) {
 const intervalMin = seconds(0.01)
 const intervalMax = seconds(86_400)
 
-/** `-5`, `+5`, `-5f`. */
+/** Rewrites a leading legacy count, such as `-5`, `+5` or `-5f`, to regular options. */
 function oldCount(args: readonly string[]): readonly string[] {
   const [, sign, count, unit, follow] = /^([-+])(\d+)([cln]?)(f?)$/.exec(args[0] ?? '') ?? []
   if (!count) return args
@@ -96,7 +101,9 @@ function oldCount(args: readonly string[]): readonly string[] {
   return [value, ...(follow ? ['-f'] : []), ...args.slice(1)]
 }
 
-/** `==> name <==` wherever the output goes over to another file. */
+/**
+ * Produces the `==> name <==` header that tail prints whenever its output switches to another file.
+ */
 class Titles {
   readonly #isShown: boolean
   #last: string | undefined
@@ -113,7 +120,7 @@ class Titles {
   }
 }
 
-/** Gives how much it had to keep. */
+/** Prints the selected part of an input. Returns the number of bytes that it had to buffer. */
 function* printEnd(process: Process, input: Input, part: Part): Task<number> {
   const { unit, count, isFrom, mark } = part
   if (unit === 'c') {

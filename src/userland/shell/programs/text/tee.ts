@@ -1,3 +1,4 @@
+// The `tee` command of GNU coreutils and busybox.
 import type { Task } from '../../../../sim/task'
 import { errorText } from '../../../files/errno'
 import type { OpenFile } from '../../../files/open-file'

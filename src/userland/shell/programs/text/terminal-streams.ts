@@ -7,7 +7,10 @@ export interface Keyboard {
   readonly keys: Input
 }
 
-/** Where keys come from, for who writes to the terminal itself and not into a pipe. */
+/**
+ * Returns the terminal and its key input if the process's output is that terminal. Undefined if the
+ * process has no terminal or its output is redirected.
+ */
 export function keyboardOf(process: Process): Keyboard | undefined {
   const { computer, terminal } = process
   if (!terminal) return undefined
@@ -15,6 +18,7 @@ export function keyboardOf(process: Process): Keyboard | undefined {
   for (let next = first; next?.terminal === terminal; next = computer.processes.find(next.parent)) {
     first = next
   }
-  // The terminal's first process has it on both sides; what others have may be a pipe.
+  // The terminal's first process reads from and writes to the terminal. Its descendants may have
+  // pipes instead.
   return first?.output === process.output ? { terminal, keys: first.input } : undefined
 }

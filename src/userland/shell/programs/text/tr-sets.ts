@@ -1,7 +1,7 @@
 import { bytesOf } from '../../../files/bytes'
 import { characterClasses } from '../../../regex/bracket'
 
-/** A set that makes no sense; its text is what is printed. */
+/** Thrown for an invalid `tr` set. The message is printed to the user. */
 export class BadSet extends Error {}
 
 const escapes: { readonly [letter: string]: string } = {
@@ -14,7 +14,10 @@ const escapes: { readonly [letter: string]: string } = {
   v: '\v',
 }
 
-/** The bytes that `tr` reads from `a-z\n[:digit:][x*3]`; `[x*]` fills up to `length`. */
+/**
+ * Expands a `tr` set such as `a-z\n[:digit:][x*3]` to its bytes. `[x*]` repeats until the set has
+ * `length` bytes.
+ */
 export function bytesIn(text: string, length: number): string[] {
   const found: string[] = []
   let rest = bytesOf(text)

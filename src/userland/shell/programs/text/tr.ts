@@ -1,3 +1,4 @@
+// The `tr` command of GNU coreutils and busybox.
 import { type Task, wait } from '../../../../sim/task'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'

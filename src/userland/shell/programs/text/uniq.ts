@@ -1,3 +1,4 @@
+// The `uniq` command of GNU coreutils and busybox.
 import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import { errorText } from '../../../files/errno'
@@ -70,7 +71,7 @@ export function* uniq(process: Process): Task<number> {
   for (let line = yield* lines.next(); line !== undefined; line = yield* lines.next()) {
     const next = keyOf(line)
     if (first !== undefined && next === key) {
-      // All of a kind are shown: the first as soon as there is a second.
+      // `-D` prints every duplicate. A group's first line is printed when its second line arrives.
       if (options.has('D')) yield* process.write((count === 1 ? first + mark : '') + line + mark)
       count++
       continue

@@ -1,3 +1,4 @@
+// The `wc` command of GNU coreutils and busybox.
 import type { Task } from '../../../../sim/task'
 import { type Bytes, textOf } from '../../../files/bytes'
 import type { Process } from '../../process'
@@ -11,7 +12,7 @@ const rules = {
   usage: '[-cmlwL] [FILE]...',
 }
 
-/** In the order in which they are printed, whatever was asked for first. */
+/** wc's counts, in the order in which they are printed regardless of the order of the options. */
 const kinds = ['l', 'w', 'm', 'c', 'L'] as const
 type Counts = { [kind in (typeof kinds)[number]]: number }
 

@@ -4,24 +4,28 @@ import type { Process } from '../../process'
 import type { Input } from '../../streams'
 import { Lines } from './sources'
 
+/** Thrown for an unclosed quote in xargs' input. The message is `single` or `double`. */
 export class UnmatchedQuote extends Error {}
 
 interface Word {
   readonly text: string
-  /** The last one of its line. */
+  /** Whether the item is the last one on its input line. */
   readonly isLast: boolean
 }
 
 interface Splitting {
-  /** Words end just there, and quotes mean nothing. */
+  /**
+   * The item delimiter of `-0` or `-d`, which disables quoting. If undefined, blanks and newlines
+   * separate items.
+   */
   readonly mark: string | undefined
-  /** A line is one word. */
+  /** Whether each input line is a single item, as for `-I`. */
   readonly isByLine: boolean
-  /** The word behind which nothing counts. */
+  /** The end-of-file string of `-E`. That item and the input after it are ignored. */
   readonly end: string | undefined
 }
 
-/** The words that `xargs` reads, one after the other. */
+/** Splits the input of `xargs` into items. */
 export class XargsWords {
   readonly #lines: Lines
   readonly #splitting: Splitting
@@ -32,7 +36,10 @@ export class XargsWords {
     this.#splitting = splitting
   }
 
-  /** The next one, which stays the next until it is skipped. */
+  /**
+   * Returns the next item without consuming it, or undefined at the end of the input. `advance`
+   * consumes it.
+   */
   *peek(): Task<Word | undefined> {
     const { mark, isByLine, end } = this.#splitting
     while (this.#ready.length === 0) {
@@ -42,7 +49,7 @@ export class XargsWords {
         this.#ready = [{ text: textOf(line), isLast: true }]
         break
       }
-      // A backslash at its end takes the next line along.
+      // A trailing backslash continues the line.
       while (/(?:^|[^\\])(?:\\\\)*\\$/.test(line)) {
         const more = yield* this.#lines.next()
         if (more === undefined) break

@@ -1,3 +1,4 @@
+// The `xargs` command of GNU findutils and busybox.
 import type { Task } from '../../../../sim/task'
 import { firstOf, wait } from '../../../../sim/task'
 import { startChild } from '../../child'
@@ -32,7 +33,7 @@ const flags: Flags = {
   usage: '[OPTIONS] [PROG ARGS]',
 }
 
-/** As long as a command may be. */
+/** The maximum length of a command line that xargs builds. */
 const charactersMax = 131_072
 
 export function* xargs(process: Process): Task<number> {
@@ -61,7 +62,7 @@ export function* xargs(process: Process): Task<number> {
     while (runner.isGoingOn) {
       const taken = yield* take(words, isByLine ? { ...limits, words: 1 } : limits, command)
       const isEmpty = taken.length === 0
-      // Without any words the command runs once, but for `-r` and `-I`.
+      // With empty input the command still runs once, unless `-r` or `-I` is set.
       if (isEmpty && (!isFirst || options.has('r') || isByLine)) break
       const own = isByLine
         ? command.map((word) => word.replaceAll(place, () => taken[0] as string))
@@ -88,6 +89,7 @@ interface Limits {
   readonly processes: number
 }
 
+/** Parses `-n`, `-L`, `-s` and `-P`. Returns an exit code instead after printing an error. */
 function* limitsOf(process: Process, options: Options): Task<Limits | number> {
   const found: { [name: string]: number } = {}
   for (const name of ['n', 'L', 's', 'P']) {
@@ -117,7 +119,7 @@ function* limitsOf(process: Process, options: Options): Task<Limits | number> {
   }
 }
 
-/** The words of the next command. */
+/** Reads as many items as the limits allow for the next command. */
 function* take(words: XargsWords, limits: Limits, command: readonly string[]): Task<string[]> {
   const taken: string[] = []
   let room = limits.characters - command.join(' ').length - 1
@@ -133,7 +135,7 @@ function* take(words: XargsWords, limits: Limits, command: readonly string[]): T
   return taken
 }
 
-/** Runs one command after the other, or several at once. */
+/** Runs xargs' commands, up to `-P` at a time, and determines xargs' exit code. */
 class Runner {
   readonly #process: Process
   readonly #most: number

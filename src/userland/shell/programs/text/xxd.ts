@@ -1,3 +1,4 @@
+// The `xxd` command of Vim and busybox.
 import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import { errorText } from '../../../files/errno'
@@ -71,7 +72,10 @@ function byteText(byte: string, options: Options): string {
   return options.has('u') ? text.toUpperCase() : text
 }
 
-/** The way back: from plain digits, or from rows with their places. */
+/**
+ * Implements `xxd -r`: converts a hex dump back to bytes, from plain digits or from rows with
+ * offsets.
+ */
 function bytesIn(text: string, isPlain: boolean): Bytes {
   const pairs = (digits: string) =>
     digits.replace(/([\da-f]{2})|./gis, (_, pair?: string) => {

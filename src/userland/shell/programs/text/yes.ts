@@ -1,7 +1,8 @@
+// The `yes` command of GNU coreutils and busybox.
 import { type Task, wait } from '../../../../sim/task'
 import type { Process } from '../../process'
 
-/** So many bytes are written at once. */
+/** yes writes at least this many bytes at a time. */
 const partMin = 4_096
 
 export function* yes(process: Process): Task<number> {

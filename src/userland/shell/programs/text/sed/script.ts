@@ -2,7 +2,10 @@ import { bytesOf } from '../../../../files/bytes'
 import { BadExpression, Expression } from '../../../../regex/expression'
 import type { Address, Command, Piece, Substitution } from './command'
 
-/** A script that makes no sense, as GNU and as busybox tell it; `at` counts its characters. */
+/**
+ * A syntax error in a sed script, in GNU's and busybox's wording. `offset` is its position in the
+ * script, or -1 for an undefined label.
+ */
 export class BadScript extends Error {
   readonly at: number
   readonly busybox: string
@@ -14,11 +17,11 @@ export class BadScript extends Error {
   }
 }
 
-/** Escapes that stand for one character wherever a script has text. */
+/** The escape sequences that stand for one character in regexes, replacements and `y` strings. */
 const escapes = { a: '\x07', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' } as const
 const plain: Readonly<Record<string, string>> = escapes
 
-/** Reads a script into its commands. */
+/** Parses a sed script into commands, like `compile.c` in GNU sed. Throws `SedSyntaxError`. */
 export class ScriptReader {
   readonly #source: string
   readonly #isExtended: boolean
@@ -65,7 +68,9 @@ export class ScriptReader {
     throw new BadScript(message, this.#at, busybox)
   }
 
-  /** What a pattern finds here, passed over. */
+  /**
+   * Consumes and returns the text that a sticky pattern matches at the current position, or `''`.
+   */
   #skip(pattern: RegExp): string {
     pattern.lastIndex = this.#at
     const [found = ''] = pattern.exec(this.#source) ?? []
@@ -128,7 +133,9 @@ export class ScriptReader {
     return { is: 'match', expression: this.#expression(source, flags) }
   }
 
-  /** Up to the next mark that has no backslash before it and (in an expression) no bracket around it. */
+  /**
+   * Reads up to the next delimiter that is not escaped or, in a regex, inside a bracket expression.
+   */
   #until(mark: string, isExpression: boolean, fault: string): string {
     let text = ''
     for (;;) {
@@ -140,7 +147,8 @@ export class ScriptReader {
       if (here === mark) return text
       if (here === '\\') {
         const next = this.#source[this.#at++] ?? ''
-        // With a backslash the mark is itself, not what it would mean in an expression.
+        // An escaped delimiter is a literal character, so keep the backslash if it is special in a
+        // regex.
         const isSpecial = isExpression && /[.*[\]^$]/.test(mark)
         text += next === mark ? (isSpecial ? `\\${mark}` : mark) : `\\${next}`
       } else if (here === '[' && isExpression) {
@@ -168,7 +176,10 @@ export class ScriptReader {
     }
   }
 
-  /** What belongs to a command behind its name. */
+  /**
+   * Parses the arguments after a command's name. Returns undefined for `#` and `}`, which add no
+   * command.
+   */
   #rest(command: Command): Command | undefined {
     const { name } = command
     switch (name) {
@@ -236,7 +247,10 @@ export class ScriptReader {
     this.#fail('extra characters after command')
   }
 
-  /** `a text` to the line's end, or `a\` and the lines below: those that end with `\` go on. */
+  /**
+   * Parses the text of `a`, `i` or `c`: the rest of the line, or the next line after `a\`. A
+   * trailing backslash continues the text on the following line.
+   */
   #text(): string {
     this.#skip(/[ \t]*/y)
     if (this.#at >= this.#source.length) this.#fail("expected \\ after `a', `c' or `i'")
@@ -312,6 +326,9 @@ export class ScriptReader {
   }
 }
 
+/**
+ * Splits the replacement of an `s` command into literals, group references and case conversions.
+ */
 export function piecesOf(replacement: string, isGnu: boolean): Piece[] {
   const pieces: Piece[] = []
   for (const [all, letter] of replacement.matchAll(/\\(.)|&|[^\\&]+/gsu)) {

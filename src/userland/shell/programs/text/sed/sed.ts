@@ -1,3 +1,4 @@
+// The `sed` command of GNU sed and busybox.
 import type { Task } from '../../../../../sim/task'
 import { type Bytes, textOf } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
@@ -77,7 +78,7 @@ export const sed = remembering(function* sed(process, memory) {
     if (!isInPlace) yield* editor.edit(input, all)
     else {
       let text = ''
-      // biome-ignore lint/correctness/useYield: memory never has to wait
+      // biome-ignore lint/correctness/useYield: appending to a string never blocks
       const keep = function* (bytes: Bytes): Task<void> {
         text += bytes
       }
@@ -91,7 +92,7 @@ export const sed = remembering(function* sed(process, memory) {
 
 interface Script {
   readonly text: string
-  /** Missing: it was given as `-e`. */
+  /** The `-f` file that the script was read from. Undefined for a script on the command line. */
   readonly file?: string
 }
 
@@ -104,7 +105,7 @@ function* scriptIn(process: Process, name: string): Task<string | undefined> {
   return undefined
 }
 
-/** A number is the exit code: the script makes no sense. */
+/** Parses the scripts into commands. Returns an exit code instead after printing a syntax error. */
 function* commandsOf(
   process: Process,
   scripts: readonly Script[],
@@ -118,12 +119,15 @@ function* commandsOf(
     if (!(error instanceof BadScript)) throw error
     const where = isGnu && error.at >= 0 ? placeIn(scripts, error.at) : ''
     yield* process.reportError(isGnu ? where + error.message : error.busybox)
-    // GNU finds a missing label when it has read all.
+    // GNU sed resolves labels after parsing, and exits with 4 if one is undefined.
     return isGnu && error.at < 0 ? 4 : 1
   }
 }
 
-/** Which script a character of them all belongs to, and where it is there. */
+/**
+ * Converts an offset in the joined scripts to GNU's error prefix, such as `-e expression #1, char
+ * 5: `.
+ */
 function placeIn(scripts: readonly Script[], at: number): string {
   let rest = at
   let number = 0

@@ -2,7 +2,7 @@ import type { Bytes } from '../../../../files/bytes'
 import type { Expression, Match } from '../../../../regex/expression'
 import type { Piece, Substitution } from './command'
 
-/** The text after `s`; undefined: there was nothing to replace. */
+/** Applies sed's `s` command to a string. Returns undefined if nothing was replaced. */
 export function substitute(
   text: Bytes,
   { pieces, number, isGlobal }: Pick<Substitution, 'pieces' | 'number' | 'isGlobal'>,
@@ -19,7 +19,7 @@ export function substitute(
     if (!match) break
     const [begin, end] = match as unknown as readonly [number, number]
     const isEmpty = begin === end
-    // Nothing is found once more where the last match ended.
+    // Skip an empty match at the position where the previous match ended.
     if (!(isEmpty && begin === lastEnd) && ++count >= number) {
       changed += text.slice(copied, begin) + replaced(text, pieces, match)
       copied = end
@@ -55,7 +55,7 @@ function replaced(text: Bytes, pieces: readonly Piece[], match: Match): Bytes {
   return result
 }
 
-/** Only ASCII: the text is bytes. */
+/** Converts the case of ASCII letters only, because the string holds bytes. */
 function inCase(part: Bytes, to: 'U' | 'L' | 'u' | 'l'): Bytes {
   return to.toUpperCase() === 'U'
     ? part.replace(/[a-z]+/g, (letters) => letters.toUpperCase())
