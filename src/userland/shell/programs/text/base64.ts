@@ -4,7 +4,7 @@ import type { Task } from '../../../../sim/task'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import type { Input } from '../../streams'
-import { readFlags } from './flags'
+import { parseProgramFlags } from './flags'
 import { notNumber, sizeOf } from './numbers'
 import { openInput } from './sources'
 
@@ -15,7 +15,7 @@ const rules = {
 }
 
 export function* base64(process: Process): Task<number> {
-  const options = yield* readFlags(process, rules)
+  const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
   const width = sizeOf(options.value('w') ?? '76')
   if (width === undefined) {

@@ -4,7 +4,7 @@ import type { Program } from '../../process'
  * Wraps a program so that a JavaScript `RangeError` (a string that is too long, or a stack
  * overflow) ends the process with an out-of-memory message and does not affect the cluster.
  */
-function bounded(program: Program): Program {
+function withOutOfMemoryGuard(program: Program): Program {
   return function* run(process) {
     try {
       return yield* program(process)
@@ -17,14 +17,14 @@ function bounded(program: Program): Program {
 }
 
 /** Applies `withOutOfMemoryGuard` to every program in a table. */
-export function allBounded<Name extends string>(
+export function withOutOfMemoryGuards<Name extends string>(
   programs: {
     readonly [name in Name]: Program
   },
 ): { readonly [name in Name]: Program } {
   const entries = Object.entries<Program>(programs).map(([name, program]) => [
     name,
-    bounded(program),
+    withOutOfMemoryGuard(program),
   ])
   return Object.fromEntries(entries)
 }

@@ -2,7 +2,7 @@
 import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import type { Process } from '../../process'
-import { readFlags } from './flags'
+import { parseProgramFlags } from './flags'
 import { Lines, Sources } from './sources'
 
 const rules = {
@@ -23,13 +23,13 @@ const rules = {
 }
 
 export function* cat(process: Process): Task<number> {
-  const options = yield* readFlags(process, rules)
+  const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
   const sources = new Sources(process, options.operands, { busybox: "can't open '%'" })
   const has = (names: string) => [...names].some((name) => options.has(name))
   if (options.entries.every(({ name }) => name === 'u')) {
-    for (let part = yield* sources.read(); part !== ''; part = yield* sources.read()) {
-      yield* process.write(part)
+    for (let chunk = yield* sources.read(); chunk !== ''; chunk = yield* sources.read()) {
+      yield* process.write(chunk)
     }
     return sources.hasFailed ? 1 : 0
   }
@@ -40,13 +40,13 @@ export function* cat(process: Process): Task<number> {
     const isEmpty = line === ''
     if (isEmpty && wasEmpty && options.has('s')) continue
     wasEmpty = isEmpty
-    let shown = has('vteA') ? visible(line) : line
-    if (has('tTA')) shown = shown.replaceAll('\t', '^I')
+    let text = has('vteA') ? showNonPrinting(line) : line
+    if (has('tTA')) text = text.replaceAll('\t', '^I')
     if (options.has('b') ? !isEmpty : options.has('n')) {
-      shown = `${String(++number).padStart(6)}\t${shown}`
+      text = `${String(++number).padStart(6)}\t${text}`
     }
     const end = has('eEA') ? '$\n' : '\n'
-    yield* process.write(shown + (lines.isWhole ? end : ''))
+    yield* process.write(text + (lines.isWhole ? end : ''))
   }
   return sources.hasFailed ? 1 : 0
 }
@@ -55,11 +55,11 @@ export function* cat(process: Process): Task<number> {
  * Replaces non-printing bytes with `^X` and `M-x` notation, like `cat -v`. Tabs are left as they
  * are.
  */
-function visible(line: Bytes): Bytes {
+function showNonPrinting(line: Bytes): Bytes {
   return line.replace(/[^\t\x20-\x7e]/g, (byte) => {
     const code = byte.charCodeAt(0)
     const low = code & 127
-    const shown = low < 32 ? `^${String.fromCharCode(low + 64)}` : low === 127 ? '^?' : undefined
-    return (code > 127 ? 'M-' : '') + (shown ?? String.fromCharCode(low))
+    const control = low < 32 ? `^${String.fromCharCode(low + 64)}` : low === 127 ? '^?' : undefined
+    return (code > 127 ? 'M-' : '') + (control ?? String.fromCharCode(low))
   })
 }

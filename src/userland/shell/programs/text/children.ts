@@ -5,7 +5,7 @@ import { type SpawnError, startChild } from '../../child'
 import type { Process } from '../../process'
 import { type Input, type Output, Pipe } from '../../streams'
 
-const shell = (command: string) => ['sh', '-c', command]
+const shellArgs = (command: string) => ['sh', '-c', command]
 
 /**
  * Starts a shell command and returns its standard output as `input`. `end` closes the pipe and
@@ -16,10 +16,10 @@ export function readFromShell(
   command: string,
 ): { input: Input; end: () => Task<number> } {
   const pipe = new Pipe()
-  const child = startChild(process, shell(command), { output: pipe })
+  const child = startChild(process, shellArgs(command), { output: pipe })
   if (!('exited' in child)) {
     pipe.close()
-    return { input: pipe, end: () => tell(process, child) }
+    return { input: pipe, end: () => reportSpawnError(process, child) }
   }
   child.exited.onDone(() => pipe.close())
   return {
@@ -40,10 +40,10 @@ export function writeToShell(
   command: string,
 ): { output: Output; end: () => Task<number> } {
   const pipe = new Pipe()
-  const child = startChild(process, shell(command), { input: pipe })
+  const child = startChild(process, shellArgs(command), { input: pipe })
   if (!('exited' in child)) {
     pipe.closeReadEnd()
-    return { output: pipe, end: () => tell(process, child) }
+    return { output: pipe, end: () => reportSpawnError(process, child) }
   }
   child.exited.onDone(() => pipe.closeReadEnd())
   return {
@@ -56,11 +56,11 @@ export function writeToShell(
 }
 
 export function* runInShell(process: Process, command: string): Task<number> {
-  const child = startChild(process, shell(command))
-  return 'exited' in child ? yield* wait(child.exited) : yield* tell(process, child)
+  const child = startChild(process, shellArgs(command))
+  return 'exited' in child ? yield* wait(child.exited) : yield* reportSpawnError(process, child)
 }
 
-function* tell(process: Process, { code, why }: SpawnError): Task<number> {
+function* reportSpawnError(process: Process, { code, why }: SpawnError): Task<number> {
   yield* process.errors.write(`sh: ${why}\n`)
   return code
 }

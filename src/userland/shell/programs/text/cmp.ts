@@ -4,7 +4,7 @@ import type { Bytes } from '../../../files/bytes'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import type { Input } from '../../streams'
-import { readFlags } from './flags'
+import { parseProgramFlags } from './flags'
 import { notNumber, sizeOf } from './numbers'
 import { openInput } from './sources'
 
@@ -26,7 +26,7 @@ const rules = {
 }
 
 export function* cmp(process: Process): Task<number> {
-  const options = yield* readFlags(process, rules)
+  const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
   const [first, second = '-', ...skips] = options.operands
   const isGnu = process.style === 'gnu'
@@ -48,31 +48,32 @@ export function* cmp(process: Process): Task<number> {
   let line = 1
   let code = 0
   for (let at = 1; at <= limit; at++) {
-    const one = yield* streams[0].next()
-    const other = yield* streams[1].next()
-    if (one === '' && other === '') return code
-    if (one === '' || other === '') {
+    const leftByte = yield* streams[0].next()
+    const rightByte = yield* streams[1].next()
+    if (leftByte === '' && rightByte === '') return code
+    if (leftByte === '' || rightByte === '') {
       const where = options.has('l') ? '' : at - 1 === 0 ? '' : `, in line ${line}`
       const after = at === 1 ? ' which is empty' : ` after byte ${at - 1}${where}`
-      const short = one === '' ? first : second
-      if (!options.has('s')) yield* process.reportError(`EOF on ${short}${isGnu ? after : ''}`)
+      const shorterFile = leftByte === '' ? first : second
+      if (!options.has('s'))
+        yield* process.reportError(`EOF on ${shorterFile}${isGnu ? after : ''}`)
       return 1
     }
-    if (one !== other) {
+    if (leftByte !== rightByte) {
       code = 1
       if (options.has('s')) return code
-      const shown = [octal(one), octal(other)]
+      const octals = [octal(leftByte), octal(rightByte)]
       if (!options.has('l')) {
-        const bytes = ` is ${shown[0]} ${one} ${shown[1]} ${other}`
+        const bytes = ` is ${octals[0]} ${leftByte} ${octals[1]} ${rightByte}`
         const tail = options.has('b') ? bytes : ''
         yield* process.print(`${first} ${second} differ: char ${at}, line ${line}${tail}\n`)
         return code
       }
-      yield* process.print(`${at} ${shown.join(' ')}\n`)
+      yield* process.print(`${at} ${octals.join(' ')}\n`)
     }
-    if (one === '\n') line++
-    const rest = process.busy()
-    if (rest) yield* wait(rest)
+    if (leftByte === '\n') line++
+    const pause = process.busy()
+    if (pause) yield* wait(pause)
   }
   return code
 }
@@ -84,7 +85,7 @@ const octal = (byte: string) => byte.charCodeAt(0).toString(8).padStart(3)
  */
 class ByteReader {
   readonly #input: Input
-  #part: Bytes = ''
+  #chunk: Bytes = ''
   #at: number
 
   constructor(input: Input, skip: number) {
@@ -93,11 +94,11 @@ class ByteReader {
   }
 
   *next(): Task<string> {
-    while (this.#at >= this.#part.length) {
-      this.#at -= this.#part.length
-      this.#part = yield* this.#input.read()
-      if (this.#part === '') return ''
+    while (this.#at >= this.#chunk.length) {
+      this.#at -= this.#chunk.length
+      this.#chunk = yield* this.#input.read()
+      if (this.#chunk === '') return ''
     }
-    return this.#part[this.#at++] as string
+    return this.#chunk[this.#at++] as string
   }
 }

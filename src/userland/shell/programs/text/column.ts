@@ -1,7 +1,7 @@
 import type { Task } from '../../../../sim/task'
 import { type Bytes, textOf } from '../../../files/bytes'
 import type { Process } from '../../process'
-import { readFlags } from './flags'
+import { parseProgramFlags } from './flags'
 import { remembering } from './memory'
 import { notNumber, sizeOf } from './numbers'
 import { eachLine } from './sources'
@@ -22,44 +22,44 @@ const rules = {
   },
   usage: '[options] [<file>...]',
 }
-const tab = 8
+const tabWidth = 8
 
 /**
  * util-linux's `column`: arranges lines in columns or, with `-t`, aligns their fields as a table.
  */
 export const column = remembering(function* column(process, memory) {
-  const options = yield* readFlags(process, rules)
+  const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
   const width = sizeOf(options.value('c') ?? String(process.terminal?.columns ?? 80))
   if (width === undefined) {
     return yield* notNumber(process, options.value('c') as string, 'columns argument')
   }
   const lines: Bytes[] = []
-  const isFine = yield* eachLine(process, options.operands, function* keep(line) {
+  const allOpened = yield* eachLine(process, options.operands, function* collect(line) {
     if (line.trim() !== '' || options.has('L')) lines.push(line)
     yield* memory.hold(line.length)
   })
-  if (!options.has('t')) yield* sideBySide(process, lines, { width, byRows: options.has('x') })
+  if (!options.has('t')) yield* printColumns(process, lines, { width, byRows: options.has('x') })
   else {
     const separator = options.value('s')
-    const most = Number(options.value('l') ?? 0) || Number.POSITIVE_INFINITY
-    const rows = lines.map((line) => fieldsOf(line, separator, most))
+    const fieldsMax = Number(options.value('l') ?? 0) || Number.POSITIVE_INFINITY
+    const rows = lines.map((line) => fieldsOf(line, separator, fieldsMax))
     const names = options.value('N')?.split(',')
     if (names && !options.has('d')) rows.unshift(names)
-    const right = new Set(
+    const rightAligned = new Set(
       (options.value('R') ?? '').split(',').map((one) => {
         return /^\d+$/.test(one) ? Number(one) - 1 : (names?.indexOf(one) ?? -1)
       }),
     )
-    yield* table(process, rows, { joint: options.value('o') ?? '  ', right })
+    yield* printTable(process, rows, { outputSeparator: options.value('o') ?? '  ', rightAligned })
   }
-  return isFine ? 0 : 1
+  return allOpened ? 0 : 1
 })
 
-function fieldsOf(line: Bytes, separator: string | undefined, most: number): Bytes[] {
+function fieldsOf(line: Bytes, separator: string | undefined, fieldsMax: number): Bytes[] {
   const fields: Bytes[] = []
   let rest = separator === undefined ? line.trim() : line
-  while (fields.length < most - 1) {
+  while (fields.length < fieldsMax - 1) {
     let end = 0
     while (end < rest.length && !(separator ?? ' \t').includes(rest.charAt(end))) end++
     if (end === rest.length) break
@@ -71,10 +71,10 @@ function fieldsOf(line: Bytes, separator: string | undefined, most: number): Byt
 
 const widthOf = (text: Bytes) => [...textOf(text)].length
 
-function* table(
+function* printTable(
   process: Process,
   rows: readonly (readonly Bytes[])[],
-  { joint, right }: { joint: string; right: ReadonlySet<number> },
+  { outputSeparator, rightAligned }: { outputSeparator: string; rightAligned: ReadonlySet<number> },
 ): Task<void> {
   const widths: number[] = []
   for (const row of rows) {
@@ -84,20 +84,20 @@ function* table(
     const cells = widths.map((width, i) => {
       const cell = row[i] ?? ''
       const gap = ' '.repeat(width - widthOf(cell))
-      if (right.has(i)) return gap + cell
+      if (rightAligned.has(i)) return gap + cell
       return i === widths.length - 1 ? cell : cell + gap
     })
-    yield* process.write(`${cells.join(joint)}\n`)
+    yield* process.write(`${cells.join(outputSeparator)}\n`)
   }
 }
 
-function* sideBySide(
+function* printColumns(
   process: Process,
   lines: readonly Bytes[],
   { width, byRows }: { width: number; byRows: boolean },
 ): Task<void> {
-  const widest = lines.reduce((most, line) => Math.max(most, widthOf(line)), 0)
-  const step = widest + tab - (widest % tab)
+  const widest = lines.reduce((max, line) => Math.max(max, widthOf(line)), 0)
+  const step = widest + tabWidth - (widest % tabWidth)
   const columns = Math.max(1, Math.floor(width / step))
   const height = Math.ceil(lines.length / columns)
   for (let row = 0; row < height; row++) {
@@ -107,7 +107,7 @@ function* sideBySide(
     const cells = indexes.filter((i) => i < lines.length).map((i) => lines[i] as Bytes)
     const padded = cells.map((cell, i) => {
       if (i === cells.length - 1) return cell
-      return cell + '\t'.repeat(Math.ceil((step - widthOf(cell)) / tab))
+      return cell + '\t'.repeat(Math.ceil((step - widthOf(cell)) / tabWidth))
     })
     yield* process.write(`${padded.join('')}\n`)
   }

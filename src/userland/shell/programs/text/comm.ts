@@ -2,7 +2,7 @@ import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
-import { readFlags } from './flags'
+import { parseProgramFlags } from './flags'
 import { Lines, openInput } from './sources'
 
 const rules = {
@@ -16,7 +16,7 @@ const rules = {
  * columns: lines only in the first, only in the second, and in both.
  */
 export function* comm(process: Process): Task<number> {
-  const options = yield* readFlags(process, rules)
+  const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
   const { operands } = options
   if (operands.length < 2) {
@@ -32,13 +32,13 @@ export function* comm(process: Process): Task<number> {
     files.push(new Lines(process, input))
   }
   const [first, second] = files as [Lines, Lines]
-  const mark = options.value('output-delimiter') ?? '\t'
+  const delimiter = options.value('output-delimiter') ?? '\t'
   const counts = [0, 0, 0]
   const write = function* (column: 1 | 2 | 3, line: Bytes): Task<void> {
     counts[column - 1] = (counts[column - 1] ?? 0) + 1
     if (options.has(String(column))) return
     const before = ['1', '2'].filter((other) => Number(other) < column && !options.has(other))
-    yield* process.write(`${mark.repeat(before.length)}${line}\n`)
+    yield* process.write(`${delimiter.repeat(before.length)}${line}\n`)
   }
   let isOrdered = true
   const next = function* (lines: Lines, last: Bytes, number: number): Task<Bytes | undefined> {
@@ -64,7 +64,7 @@ export function* comm(process: Process): Task<number> {
       right = yield* next(second, right, 2)
     }
   }
-  if (options.has('total')) yield* process.print(`${[...counts, 'total'].join(mark)}\n`)
+  if (options.has('total')) yield* process.print(`${[...counts, 'total'].join(delimiter)}\n`)
   if (!isOrdered) yield* process.reportError('input is not in sorted order')
   return isOrdered ? 0 : 1
 }

@@ -3,7 +3,7 @@ import type { Task } from '../../../../sim/task'
 import { type Bytes, bytesOf } from '../../../files/bytes'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
-import { readFlags } from './flags'
+import { parseProgramFlags } from './flags'
 import { isIn, rangesOf } from './ranges'
 import { eachLine } from './sources'
 
@@ -24,7 +24,7 @@ const rules = {
 }
 
 export function* cut(process: Process): Task<number> {
-  const options = yield* readFlags(process, rules)
+  const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
   const isGnu = process.style === 'gnu'
   const lists = options.entries.filter(({ name }) => /^[bcf]$/.test(name))
@@ -38,62 +38,74 @@ export function* cut(process: Process): Task<number> {
     return 1
   }
   const isFields = list.name === 'f'
-  const mark = bytesOf(options.value('d') ?? '\t')
-  const fault = faultOf(list.value ?? '', { isFields, isGnu, mark, hasMark: options.has('d') })
-  if (fault) {
-    if (isGnu) return yield* reportUsageError(process, rules, fault)
-    yield* process.reportError(fault)
+  const delimiter = bytesOf(options.value('d') ?? '\t')
+  const error = validateList(list.value ?? '', {
+    isFields,
+    isGnu,
+    mark: delimiter,
+    hasDelimiter: options.has('d'),
+  })
+  if (error) {
+    if (isGnu) return yield* reportUsageError(process, rules, error)
+    yield* process.reportError(error)
     return 1
   }
   const ranges = rangesOf(list.value ?? '')
   if (typeof ranges === 'string') return 1
-  const isKept = (number: number) => isIn(ranges, number) !== options.has('complement')
-  const joint = options.value('output-delimiter')
+  const isSelected = (number: number) => isIn(ranges, number) !== options.has('complement')
+  const outputDelimiter = options.value('output-delimiter')
   const pick = (line: Bytes): Bytes | undefined => {
-    if (!isFields) return joined([...line], isKept, joint ?? '')
-    if (!line.includes(mark)) return options.has('s') ? undefined : line
-    const fields = line.split(mark).filter((_, i) => isKept(i + 1))
-    return fields.join(bytesOf(joint ?? mark))
+    if (!isFields) return selectBytes([...line], isSelected, outputDelimiter ?? '')
+    if (!line.includes(delimiter)) return options.has('s') ? undefined : line
+    const fields = line.split(delimiter).filter((_, i) => isSelected(i + 1))
+    return fields.join(bytesOf(outputDelimiter ?? delimiter))
   }
-  const isFine = yield* eachLine(process, options.operands, function* write(line) {
+  const allOpened = yield* eachLine(process, options.operands, function* write(line) {
     const picked = pick(line)
     if (picked !== undefined) yield* process.write(`${picked}\n`)
   })
-  return isFine ? 0 : 1
+  return allOpened ? 0 : 1
 }
 
 /**
  * Returns the selected bytes of a line, with `outputDelimiter` between ranges that are not
  * adjacent.
  */
-function joined(line: readonly string[], isKept: (at: number) => boolean, joint: string): Bytes {
+function selectBytes(
+  line: readonly string[],
+  isSelected: (at: number) => boolean,
+  outputDelimiter: string,
+): Bytes {
   let picked = ''
   for (const [i, byte] of line.entries()) {
-    if (!isKept(i + 1)) continue
-    if (picked !== '' && !isKept(i)) picked += joint
+    if (!isSelected(i + 1)) continue
+    if (picked !== '' && !isSelected(i)) picked += outputDelimiter
     picked += byte
   }
   return picked
 }
 
-interface Asked {
+interface CutSettings {
   readonly isFields: boolean
   readonly isGnu: boolean
   readonly mark: Bytes
-  readonly hasMark: boolean
+  readonly hasDelimiter: boolean
 }
 
 /**
  * Validates cut's list and delimiter. Returns the error message, or undefined if both are valid.
  */
-function faultOf(list: string, { isFields, isGnu, mark, hasMark }: Asked): string | undefined {
-  if (!isFields && hasMark) {
+function validateList(
+  list: string,
+  { isFields, isGnu, mark: delimiter, hasDelimiter }: CutSettings,
+): string | undefined {
+  if (!isFields && hasDelimiter) {
     const only = 'delimiter may be specified only when operating on fields'
     return isGnu ? `an input ${only}` : `a ${only}`
   }
   const ranges = rangesOf(list)
   if (!isGnu) return typeof ranges === 'string' ? `invalid number '${ranges}'` : undefined
-  if (mark.length !== 1) return 'the delimiter must be a single character'
+  if (delimiter.length !== 1) return 'the delimiter must be a single character'
   if (typeof ranges === 'string') {
     const bad = ranges.replace(/^[\d-]+/, '')
     return `invalid ${isFields ? 'field value' : 'byte/character position'} '${bad}'`

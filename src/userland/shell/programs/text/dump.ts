@@ -5,7 +5,7 @@ import type { Process } from '../../process'
 import type { Input } from '../../streams'
 
 /** Which bytes to dump: at most `length` bytes from offset `skip`, in rows of `width` bytes. */
-export interface Rows {
+export interface DumpOptions {
   readonly width: number
   readonly skip: number
   readonly length: number
@@ -20,45 +20,45 @@ const widthMax = 1 << 16
  * Splits an input into rows and prints each as `format` returns it. Returns the offset after the
  * last row.
  */
-export function* eachRow(
+export function* dumpRows(
   process: Process,
   input: Input,
-  { width: asked, skip, length, showsAll }: Rows,
-  print: (row: Bytes, at: number) => string,
+  { width: requestedWidth, skip, length, showsAll }: DumpOptions,
+  format: (row: Bytes, at: number) => string,
 ): Task<number> {
-  const width = Math.min(Math.max(1, Math.floor(asked) || 1), widthMax)
+  const width = Math.min(Math.max(1, Math.floor(requestedWidth) || 1), widthMax)
   let at = 0
-  let held = ''
+  let buffer = ''
   let last: Bytes | undefined
   let isRepeated = false
   const end = skip + length
   for (;;) {
-    const part = at + held.length < end ? yield* input.read() : ''
-    held += part
+    const chunk = at + buffer.length < end ? yield* input.read() : ''
+    buffer += chunk
     if (at < skip) {
-      const passed = Math.min(skip - at, held.length)
-      at += passed
-      held = held.slice(passed)
+      const skipped = Math.min(skip - at, buffer.length)
+      at += skipped
+      buffer = buffer.slice(skipped)
     }
-    held = held.slice(0, Math.max(0, end - at))
+    buffer = buffer.slice(0, Math.max(0, end - at))
     let text = ''
-    while (held.length >= width || (part === '' && held !== '')) {
-      const row = held.slice(0, width)
+    while (buffer.length >= width || (chunk === '' && buffer !== '')) {
+      const row = buffer.slice(0, width)
       if (!showsAll && row === last && row.length === width) {
         if (!isRepeated) text += '*\n'
         isRepeated = true
       } else {
-        text += print(row, at)
+        text += format(row, at)
         isRepeated = false
       }
       last = row
       at += row.length
-      held = held.slice(width)
+      buffer = buffer.slice(width)
     }
     if (text !== '') yield* process.print(text)
-    const rest = process.busy(1 + (part.length >> 4))
-    if (rest) yield* wait(rest)
-    if (part === '') return at
+    const pause = process.busy(1 + (chunk.length >> 4))
+    if (pause) yield* wait(pause)
+    if (chunk === '') return at
   }
 }
 
@@ -83,7 +83,7 @@ const escapes: { readonly [byte: string]: string } = {
 }
 
 /** Formats a byte as `od -c` and `hexdump -c` do: as an escape, as itself, or in octal. */
-export function characterOf(byte: string): string {
+export function formatCharacter(byte: string): string {
   const octal = byte.charCodeAt(0).toString(8).padStart(3, '0')
   return escapes[byte] ?? (/[\x20-\x7e]/.test(byte) ? byte : octal)
 }

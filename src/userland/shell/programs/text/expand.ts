@@ -2,49 +2,51 @@
 import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import type { Process } from '../../process'
-import { readFlags } from './flags'
+import { parseProgramFlags } from './flags'
 import { eachLine } from './sources'
 
 const usage = '[-i] [-t N] [FILE]...'
 
 export function* expand(process: Process): Task<number> {
   const rules = { short: 'it:', long: { initial: 'i', tabs: 't' }, usage }
-  const options = yield* readFlags(process, rules)
+  const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
-  const stops = yield* stopsOf(process, options.value('t'))
+  const stops = yield* parseTabStops(process, options.value('t'))
   if (!stops) return 1
-  const isFine = yield* eachLine(process, options.operands, function* write(line, isWhole) {
-    let wide = ''
+  const allOpened = yield* eachLine(process, options.operands, function* write(line, isTerminated) {
+    let expanded = ''
     for (const byte of line) {
-      const isKept = options.has('i') && /[^ ]/.test(wide)
-      wide +=
-        byte === '\t' && !isKept ? ' '.repeat(nextStop(stops, wide.length) - wide.length) : byte
+      const keepsTab = options.has('i') && /[^ ]/.test(expanded)
+      expanded +=
+        byte === '\t' && !keepsTab
+          ? ' '.repeat(nextStop(stops, expanded.length) - expanded.length)
+          : byte
     }
-    yield* process.write(wide + (isWhole ? '\n' : ''))
+    yield* process.write(expanded + (isTerminated ? '\n' : ''))
   })
-  return isFine ? 0 : 1
+  return allOpened ? 0 : 1
 }
 
 export function* unexpand(process: Process): Task<number> {
   const rules = { short: 'aft:', long: { all: 'a', 'first-only': 'f', tabs: 't' }, usage }
-  const options = yield* readFlags(process, rules)
+  const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
-  const stops = yield* stopsOf(process, options.value('t'))
+  const stops = yield* parseTabStops(process, options.value('t'))
   if (!stops) return 1
   const isAll = !options.has('f') && (options.has('a') || options.has('t'))
-  const isFine = yield* eachLine(process, options.operands, function* write(line, isWhole) {
-    yield* process.write(withTabs(line, stops, isAll) + (isWhole ? '\n' : ''))
+  const allOpened = yield* eachLine(process, options.operands, function* write(line, isTerminated) {
+    yield* process.write(withTabs(line, stops, isAll) + (isTerminated ? '\n' : ''))
   })
-  return isFine ? 0 : 1
+  return allOpened ? 0 : 1
 }
 
 function withTabs(line: Bytes, stops: readonly number[], isAll: boolean): Bytes {
-  let narrow = ''
+  let result = ''
   let column = 0
   for (const [run] of line.matchAll(/[ \t]+|[^ \t]+/g)) {
     const isBlank = /^[ \t]/.test(run)
     if (!isBlank || (!isAll && column > 0)) {
-      narrow += run
+      result += run
       column += run.length
       continue
     }
@@ -57,23 +59,23 @@ function withTabs(line: Bytes, stops: readonly number[], isAll: boolean): Bytes 
       stop <= end && !isSingle;
       stop = nextStop(stops, column)
     ) {
-      narrow += '\t'
+      result += '\t'
       column = stop
     }
-    narrow += ' '.repeat(end - column)
+    result += ' '.repeat(end - column)
     column = end
   }
-  return narrow
+  return result
 }
 
 /** Parses the tab stops of `-t`. Returns undefined after printing an error. */
-function* stopsOf(process: Process, text = '8'): Task<readonly number[] | undefined> {
+function* parseTabStops(process: Process, text = '8'): Task<readonly number[] | undefined> {
   const stops = text.split(/[, ]/).map(Number)
   if (stops.every((stop) => Number.isInteger(stop) && stop > 0)) return stops
   const isGnu = process.style === 'gnu'
   const zero = isGnu && stops.includes(0) ? 'tab size cannot be 0' : undefined
-  const what = isGnu ? 'tab size contains invalid character(s):' : 'invalid number'
-  yield* process.reportError(zero ?? `${what} '${text}'`)
+  const message = isGnu ? 'tab size contains invalid character(s):' : 'invalid number'
+  yield* process.reportError(zero ?? `${message} '${text}'`)
   return undefined
 }
 

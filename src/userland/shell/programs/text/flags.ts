@@ -12,7 +12,7 @@ export interface Flags extends OptionRules {
  * Like `parseOptions`, with the GNU-only options added if the process has the GNU style. Returns an
  * exit code instead after printing the help text or a usage error.
  */
-export function readFlags(
+export function parseProgramFlags(
   process: Process,
   flags: Flags,
   args?: readonly string[],

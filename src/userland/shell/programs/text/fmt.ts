@@ -1,7 +1,7 @@
 import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import type { Process } from '../../process'
-import { readFlags } from './flags'
+import { parseProgramFlags } from './flags'
 import { notNumber, sizeOf } from './numbers'
 import { eachLine } from './sources'
 
@@ -16,10 +16,10 @@ const rules = {
  * indentation.
  */
 export function* fmt(process: Process): Task<number> {
-  const given = process.args.slice(1)
-  const [, old] = /^-(\d+)$/.exec(given[0] ?? '') ?? []
-  const args = old ? [`-w${old}`, ...given.slice(1)] : given
-  const options = yield* readFlags(process, rules, args)
+  const rawArgs = process.args.slice(1)
+  const [, legacyWidth] = /^-(\d+)$/.exec(rawArgs[0] ?? '') ?? []
+  const args = legacyWidth ? [`-w${legacyWidth}`, ...rawArgs.slice(1)] : rawArgs
+  const options = yield* parseProgramFlags(process, rules, args)
   if (typeof options === 'number') return options
   const text = options.value('w') ?? '75'
   const width = sizeOf(text)
@@ -29,21 +29,21 @@ export function* fmt(process: Process): Task<number> {
   let words: Bytes[] = []
   const flush = function* (): Task<void> {
     if (words.length === 0) return
-    for (const line of filled(words, width - indent.length, goal - indent.length)) {
+    for (const line of fillParagraph(words, width - indent.length, goal - indent.length)) {
       yield* process.write(`${indent}${line}\n`)
     }
     words = []
   }
-  const isFine = yield* eachLine(process, options.operands, function* take(line) {
+  const allOpened = yield* eachLine(process, options.operands, function* addLine(line) {
     const [before = ''] = /^[ \t]*/.exec(line) ?? []
-    const more = wordsOf(line.trim(), options.has('u'))
-    if (more.length === 0 || before !== indent || options.has('s')) yield* flush()
+    const lineWords = wordsOf(line.trim(), options.has('u'))
+    if (lineWords.length === 0 || before !== indent || options.has('s')) yield* flush()
     indent = before
-    if (more.length === 0) yield* process.write('\n')
-    words.push(...more)
+    if (lineWords.length === 0) yield* process.write('\n')
+    words.push(...lineWords)
   })
   yield* flush()
-  return isFine ? 0 : 1
+  return allOpened ? 0 : 1
 }
 
 /**
@@ -54,9 +54,9 @@ function wordsOf(line: Bytes, isUniform: boolean): Bytes[] {
   const words = line.match(/[^ \t]+[ \t]*/g) ?? []
   return words.map((word, i) => {
     const bare = word.trimEnd()
-    const ends = /[.?!]["')\]]*$/.test(bare)
+    const endsSentence = /[.?!]["')\]]*$/.test(bare)
     if (i === words.length - 1 || isUniform)
-      return bare + (ends && word !== `${bare} ` ? '  ' : ' ')
+      return bare + (endsSentence && word !== `${bare} ` ? '  ' : ' ')
     return word
   })
 }
@@ -68,7 +68,7 @@ const square = (value: number) => value * value
  * more the more its length differs from the goal and from the next line. `breakCost` adds the cost
  * of each break.
  */
-function filled(words: readonly Bytes[], width: number, goal: number): string[] {
+function fillParagraph(words: readonly Bytes[], width: number, goal: number): string[] {
   const costs: number[] = new Array(words.length + 1).fill(0)
   const ends: number[] = new Array(words.length + 1).fill(words.length)
   const lengths: number[] = new Array(words.length + 1).fill(0)

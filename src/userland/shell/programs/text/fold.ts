@@ -2,8 +2,8 @@
 import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import type { Process } from '../../process'
-import { readFlags } from './flags'
-import { oldCount } from './head'
+import { parseProgramFlags } from './flags'
+import { rewriteLegacyCount } from './head'
 import { notNumber, sizeOf } from './numbers'
 import { eachLine } from './sources'
 
@@ -14,31 +14,39 @@ const rules = {
 }
 
 export function* fold(process: Process): Task<number> {
-  const options = yield* readFlags(process, rules, oldCount(process.args.slice(1)))
+  const options = yield* parseProgramFlags(
+    process,
+    rules,
+    rewriteLegacyCount(process.args.slice(1)),
+  )
   if (typeof options === 'number') return options
   const text = options.value('w') ?? options.value('n') ?? '80'
   const width = sizeOf(text)
   if (!width) return yield* notNumber(process, text, 'number of columns')
-  const isFine = yield* eachLine(process, options.operands, function* cutUp(line, isWhole) {
-    let rest: Bytes = line
-    for (;;) {
-      const fitting = options.has('b') ? width : fits(rest, width)
-      if (fitting >= rest.length) break
-      const blank = options.has('s') ? rest.slice(0, fitting).search(/[ \t][^ \t]*$/) : -1
-      const end = blank < 0 ? Math.max(1, fitting) : blank + 1
-      yield* process.write(`${rest.slice(0, end)}\n`)
-      rest = rest.slice(end)
-    }
-    yield* process.write(rest + (isWhole ? '\n' : ''))
-  })
-  return isFine ? 0 : 1
+  const allOpened = yield* eachLine(
+    process,
+    options.operands,
+    function* foldLine(line, isTerminated) {
+      let rest: Bytes = line
+      for (;;) {
+        const fitting = options.has('b') ? width : fittingLength(rest, width)
+        if (fitting >= rest.length) break
+        const blank = options.has('s') ? rest.slice(0, fitting).search(/[ \t][^ \t]*$/) : -1
+        const end = blank < 0 ? Math.max(1, fitting) : blank + 1
+        yield* process.write(`${rest.slice(0, end)}\n`)
+        rest = rest.slice(end)
+      }
+      yield* process.write(rest + (isTerminated ? '\n' : ''))
+    },
+  )
+  return allOpened ? 0 : 1
 }
 
 /**
  * Returns how many bytes of a line fit in `width` columns. A tab advances to the next multiple of
  * 8.
  */
-function fits(line: Bytes, width: number): number {
+function fittingLength(line: Bytes, width: number): number {
   let column = 0
   for (let i = 0; i < line.length; i++) {
     const byte = line[i]

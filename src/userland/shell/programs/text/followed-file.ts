@@ -3,9 +3,9 @@ import { errorText } from '../../../files/errno'
 import type { FileNode } from '../../../files/node'
 import type { Process } from '../../process'
 
-interface Look {
+interface FileUpdate {
   /** A message for standard error if the file was truncated, replaced, created or deleted. */
-  readonly told?: string | undefined
+  readonly notice?: string | undefined
   /** The bytes that were added to the file since the last poll. */
   readonly bytes: Bytes
 }
@@ -18,14 +18,14 @@ export class FollowedFile {
    * True for `-F`, which follows whichever file currently has the name. Otherwise tail keeps
    * following the file that it first opened.
    */
-  readonly #isNamed: boolean
+  readonly #followsName: boolean
   #node: FileNode | undefined
   #seen: Bytes
 
-  constructor(process: Process, name: string, isNamed: boolean) {
+  constructor(process: Process, name: string, followsName: boolean) {
     this.name = name
     this.#process = process
-    this.#isNamed = isNamed
+    this.#followsName = followsName
     const found = process.files.stat(name)
     this.#node = found.ok ? found.value : undefined
     this.#seen = contentOf(this.#node)
@@ -36,43 +36,43 @@ export class FollowedFile {
    * content.
    */
   get isIdle(): boolean {
-    return !this.#isNamed && this.#node?.type === 'device'
+    return !this.#followsName && this.#node?.type === 'device'
   }
 
-  look(): Look {
+  poll(): FileUpdate {
     const found = this.#process.files.stat(this.name)
     const node = found.ok ? found.value : undefined
-    if (!found.ok && !this.#isNamed) return this.#grown()
-    if (node === this.#node) return this.#grown()
+    if (!found.ok && !this.#followsName) return this.#readNewContent()
+    if (node === this.#node) return this.#readNewContent()
     const content = contentOf(node)
     // The first write to a file from the container image copies it. Treat the copy as the same
     // file.
     const isSame = this.#node !== undefined && content.startsWith(this.#seen)
-    if (!this.#isNamed && !isSame) return this.#grown()
-    const was = this.#node
+    if (!this.#followsName && !isSame) return this.#readNewContent()
+    const previous = this.#node
     this.#node = node
-    if (isSame && node) return this.#grown()
+    if (isSame && node) return this.#readNewContent()
     this.#seen = ''
     const isGnu = this.#process.style === 'gnu'
     if (!found.ok) {
-      const what = isGnu
+      const event = isGnu
         ? `'${this.name}' has become inaccessible`
         : `${this.name} has been renamed or deleted`
-      return { told: `${what}: ${errorText(found.error)}`, bytes: '' }
+      return { notice: `${event}: ${errorText(found.error)}`, bytes: '' }
     }
-    const what = was ? 'been replaced' : 'appeared'
-    const told = isGnu
-      ? `'${this.name}' has ${what};  following new file`
-      : `${this.name} has ${what}; following end of new file`
-    return { told, bytes: this.#grown().bytes }
+    const event = previous ? 'been replaced' : 'appeared'
+    const notice = isGnu
+      ? `'${this.name}' has ${event};  following new file`
+      : `${this.name} has ${event}; following end of new file`
+    return { notice, bytes: this.#readNewContent().bytes }
   }
 
-  #grown(): Look {
+  #readNewContent(): FileUpdate {
     const content = contentOf(this.#node)
-    const isCut = content.length < this.#seen.length
-    const bytes = content.slice(isCut ? 0 : this.#seen.length)
+    const isTruncated = content.length < this.#seen.length
+    const bytes = content.slice(isTruncated ? 0 : this.#seen.length)
     this.#seen = content
-    return { told: isCut ? `${this.name}: file truncated` : undefined, bytes }
+    return { notice: isTruncated ? `${this.name}: file truncated` : undefined, bytes }
   }
 }
 

@@ -5,20 +5,20 @@ import type { Process } from '../../process'
 import type { Lines } from './sources'
 
 /** How grep selects and prints the lines of one file. */
-export interface Look {
+export interface GrepSettings {
   readonly expressions: readonly Expression[]
   readonly isInverted: boolean
-  readonly isCounted: boolean
+  readonly isCountOnly: boolean
   readonly isQuiet: boolean
   /** Print only the file's name: if a line matches (`l`), or if no line does (`L`). */
-  readonly named: 'l' | 'L' | undefined
-  readonly isOnly: boolean
-  readonly hasNumbers: boolean
-  readonly hasPlaces: boolean
+  readonly listMode: 'l' | 'L' | undefined
+  readonly isOnlyMatching: boolean
+  readonly hasLineNumbers: boolean
+  readonly hasByteOffsets: boolean
   /** Whether to print matching lines even if the file contains a NUL byte (`-a`). */
   readonly isText: boolean
   readonly isColoured: boolean
-  readonly most: number
+  readonly maxCount: number
   /** The number of context lines to print before a match (`-B`). `after` is the same for `-A`. */
   readonly before: number
   readonly after: number
@@ -27,12 +27,12 @@ export interface Look {
    * The terminator after a file name: NUL for `-Z`. Undefined means the default separator or
    * newline.
    */
-  readonly nameEnd: string | undefined
-  readonly title: string
-  readonly isTitled: boolean
+  readonly fileNameTerminator: string | undefined
+  readonly fileName: string
+  readonly hasFileName: boolean
 }
 
-interface Kept {
+interface NumberedLine {
   readonly line: Bytes
   readonly number: number
   readonly place: number
@@ -42,110 +42,125 @@ interface Kept {
  * Searches one file and prints the results. Returns whether a line matched or, for `-L`, whether
  * none did.
  */
-export function* grepLines(process: Process, lines: Lines, look: Look): Task<boolean> {
-  const { expressions, isInverted, named } = look
-  const isSilent = look.isQuiet || look.isCounted || named !== undefined
-  const before: Kept[] = []
+export function* grepLines(process: Process, lines: Lines, settings: GrepSettings): Task<boolean> {
+  const { expressions, isInverted, listMode } = settings
+  const isSilent = settings.isQuiet || settings.isCountOnly || listMode !== undefined
+  const before: NumberedLine[] = []
   let count = 0
   let number = 0
   let place = 0
   let after = 0
-  let lastShown = 0
+  let lastPrinted = 0
   let isBinary = false
-  const print = function* (kept: Kept, separator: ':' | '-'): Task<void> {
-    const hasGap = lastShown > 0 && kept.number > lastShown + 1
-    if (hasGap && (look.before > 0 || look.after > 0)) yield* process.write(`--${look.mark}`)
-    lastShown = kept.number
-    yield* printLine(process, kept, separator, look)
+  const print = function* (numbered: NumberedLine, separator: ':' | '-'): Task<void> {
+    const hasGap = lastPrinted > 0 && numbered.number > lastPrinted + 1
+    if (hasGap && (settings.before > 0 || settings.after > 0))
+      yield* process.write(`--${settings.mark}`)
+    lastPrinted = numbered.number
+    yield* printLine(process, numbered, separator, settings)
   }
   for (let line = yield* lines.next(); line !== undefined; line = yield* lines.next()) {
     number++
-    const kept = { line, number, place }
+    const numbered = { line, number, place }
     place += line.length + 1
     if (line.includes('\0')) isBinary = true
     const isMatch =
-      count < look.most && (firstOf(expressions, line, 0) !== undefined) !== isInverted
+      count < settings.maxCount && (firstMatch(expressions, line, 0) !== undefined) !== isInverted
     if (isMatch) {
       count++
-      if (look.isQuiet || named) break
-      if (!isSilent && isBinary && !look.isText) {
-        yield* process.print(`grep: ${look.title}: binary file matches\n`)
+      if (settings.isQuiet || listMode) break
+      if (!isSilent && isBinary && !settings.isText) {
+        yield* process.print(`grep: ${settings.fileName}: binary file matches\n`)
         return true
       }
       if (!isSilent) {
         for (const earlier of before.splice(0)) yield* print(earlier, '-')
-        yield* print(kept, ':')
+        yield* print(numbered, ':')
       }
-      after = look.after
+      after = settings.after
     } else if (after > 0 && !isSilent) {
       after--
-      yield* print(kept, '-')
-    } else if (look.before > 0) {
-      before.push(kept)
-      if (before.length > look.before) before.shift()
+      yield* print(numbered, '-')
+    } else if (settings.before > 0) {
+      before.push(numbered)
+      if (before.length > settings.before) before.shift()
     }
-    if (count >= look.most && after === 0) break
+    if (count >= settings.maxCount && after === 0) break
   }
-  const title = look.title + (look.nameEnd ?? '')
-  if (named && !look.isQuiet && count > 0 === (named === 'l')) {
-    yield* process.print(title + (look.nameEnd === undefined ? '\n' : ''))
+  const name = settings.fileName + (settings.fileNameTerminator ?? '')
+  if (listMode && !settings.isQuiet && count > 0 === (listMode === 'l')) {
+    yield* process.print(name + (settings.fileNameTerminator === undefined ? '\n' : ''))
   }
-  if (look.isCounted && !named && !look.isQuiet) {
-    yield* process.print(`${look.isTitled ? `${title}${look.nameEnd ?? ':'}` : ''}${count}\n`)
+  if (settings.isCountOnly && !listMode && !settings.isQuiet) {
+    yield* process.print(
+      `${settings.hasFileName ? `${name}${settings.fileNameTerminator ?? ':'}` : ''}${count}\n`,
+    )
   }
-  return named === 'L' ? count === 0 : count > 0
+  return listMode === 'L' ? count === 0 : count > 0
 }
 
 function* printLine(
   process: Process,
-  { line, number, place }: Kept,
+  { line, number, place }: NumberedLine,
   separator: ':' | '-',
-  look: Look,
+  settings: GrepSettings,
 ): Task<void> {
-  const paint = (text: string, colour: string) =>
-    look.isColoured && text !== '' ? `\x1b[${colour}m\x1b[K${text}\x1b[m\x1b[K` : text
-  const front = (at: number) => {
-    const mark = paint(separator, '36')
-    const title = look.isTitled ? paint(look.title, '35') + (look.nameEnd ?? mark) : ''
-    const lineNumber = look.hasNumbers ? paint(String(number), '32') + mark : ''
-    return title + lineNumber + (look.hasPlaces ? paint(String(at), '32') + mark : '')
+  const colorize = (text: string, colour: string) =>
+    settings.isColoured && text !== '' ? `\x1b[${colour}m\x1b[K${text}\x1b[m\x1b[K` : text
+  const prefix = (at: number) => {
+    const coloredSeparator = colorize(separator, '36')
+    const namePrefix = settings.hasFileName
+      ? colorize(settings.fileName, '35') + (settings.fileNameTerminator ?? coloredSeparator)
+      : ''
+    const lineNumber = settings.hasLineNumbers
+      ? colorize(String(number), '32') + coloredSeparator
+      : ''
+    return (
+      namePrefix +
+      lineNumber +
+      (settings.hasByteOffsets ? colorize(String(at), '32') + coloredSeparator : '')
+    )
   }
-  if (!look.isOnly && !(look.isColoured && separator === ':')) {
-    yield* process.print(front(place))
-    yield* process.write(line + look.mark)
+  if (!settings.isOnlyMatching && !(settings.isColoured && separator === ':')) {
+    yield* process.print(prefix(place))
+    yield* process.write(line + settings.mark)
     return
   }
-  if (separator === '-' || look.isInverted) return
+  if (separator === '-' || settings.isInverted) return
   let text = ''
   let at = 0
   while (at <= line.length) {
-    const found = firstOf(look.expressions, line, at)
+    const found = firstMatch(settings.expressions, line, at)
     if (!found) break
-    const [begin, end] = found
-    const match = line.slice(begin, end)
-    if (look.isOnly && match !== '') {
-      yield* process.print(front(place + begin))
-      yield* process.write(paint(match, '01;31') + look.mark)
+    const [start, end] = found
+    const match = line.slice(start, end)
+    if (settings.isOnlyMatching && match !== '') {
+      yield* process.print(prefix(place + start))
+      yield* process.write(colorize(match, '01;31') + settings.mark)
     }
-    if (!look.isOnly) text += line.slice(at, begin) + paint(match, '01;31')
-    if (end === begin && !look.isOnly) text += line.slice(end, end + 1)
-    at = end > begin ? end : end + 1
+    if (!settings.isOnlyMatching) text += line.slice(at, start) + colorize(match, '01;31')
+    if (end === start && !settings.isOnlyMatching) text += line.slice(end, end + 1)
+    at = end > start ? end : end + 1
   }
-  if (look.isOnly) return
-  yield* process.print(front(place))
-  yield* process.write(text + line.slice(at) + look.mark)
+  if (settings.isOnlyMatching) return
+  yield* process.print(prefix(place))
+  yield* process.write(text + line.slice(at) + settings.mark)
 }
 
-type Found = readonly [number, number]
+type MatchRange = readonly [number, number]
 
 /** Returns the leftmost match of any of the expressions, and the longest if several start there. */
-function firstOf(expressions: readonly Expression[], line: Bytes, from: number): Found | undefined {
-  let first: Found | undefined
+function firstMatch(
+  expressions: readonly Expression[],
+  line: Bytes,
+  from: number,
+): MatchRange | undefined {
+  let first: MatchRange | undefined
   for (const expression of expressions) {
     const found = expression.search(line, from)
     if (!found) continue
-    const [begin, end] = found as unknown as Found
-    if (!first || begin < first[0] || (begin === first[0] && end > first[1])) first = [begin, end]
+    const [start, end] = found as unknown as MatchRange
+    if (!first || start < first[0] || (start === first[0] && end > first[1])) first = [start, end]
   }
   return first
 }

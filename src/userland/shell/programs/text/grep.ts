@@ -6,9 +6,9 @@ import { BadExpression, Expression } from '../../../regex/expression'
 import type { Options } from '../../getopt'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
-import { type Flags, readFlags } from './flags'
-import { filesBelow, globs } from './grep-files'
-import { grepLines, type Look } from './grep-lines'
+import { type Flags, parseProgramFlags } from './flags'
+import { compileGlobs, filesToSearch } from './grep-files'
+import { type GrepSettings, grepLines } from './grep-lines'
 import { sizeOf } from './numbers'
 import { Lines, openQuietly } from './sources'
 
@@ -64,52 +64,57 @@ export const grep = (process: Process) => search(process, '')
 export const egrep = (process: Process) => search(process, 'E')
 export const fgrep = (process: Process) => search(process, 'F')
 
-function* search(process: Process, kind: string): Task<number> {
+function* search(process: Process, defaultSyntax: string): Task<number> {
   // `-3` is the legacy form of `-C3`.
   const args = process.args
     .slice(1)
     .map((word) => (/^-\d+$/.test(word) ? `-C${word.slice(1)}` : word))
-  const options = yield* readFlags(process, flags, args)
+  const options = yield* parseProgramFlags(process, flags, args)
   if (typeof options === 'number') return options
   const names = [...options.operands]
-  const patterns = yield* patternsOf(process, options, names)
+  const patterns = yield* readPatterns(process, options, names)
   if (!patterns) return 2
   if (patterns === 'missing') {
     const usage = 'Usage: grep [OPTION]... PATTERNS [FILE]...\n'
     if (process.style === 'gnu') yield* process.errors.write(usage)
     return yield* reportUsageError(process, flags)
   }
-  const expressions = yield* expressionsOf(process, patterns, options, kind)
-  const look = yield* lookOf(process, options)
-  if (!expressions || !look) return 2
-  const isDeep = options.has('r') || options.has('R')
+  const expressions = yield* compilePatterns(process, patterns, options, defaultSyntax)
+  const settings = yield* parseSettings(process, options)
+  if (!expressions || !settings) return 2
+  const isRecursive = options.has('r') || options.has('R')
   const isGnu = process.style === 'gnu'
-  const hasNames = options.has('H') || ((names.length > 1 || isDeep) && !options.has('h'))
-  const isTitled = hasNames && options.last('H', 'h') !== 'h'
+  const hasNames = options.has('H') || ((names.length > 1 || isRecursive) && !options.has('h'))
+  const hasFileName = hasNames && options.last('H', 'h') !== 'h'
   let isFound = false
   let hasFailed = false
-  const complain = function* (text: string): Task<void> {
+  const reportFailure = function* (text: string): Task<void> {
     hasFailed = true
     if (!options.has('s')) yield* process.reportError(text)
   }
-  const begun = names.length > 0 ? names : [isDeep ? '.' : '-']
-  const chosen = {
-    follows: options.has('R'),
-    include: globs(options.values('include')),
-    exclude: globs(options.values('exclude')),
-    excludedFolders: globs(options.values('exclude-dir')),
+  const roots = names.length > 0 ? names : [isRecursive ? '.' : '-']
+  const filter = {
+    followsSymlinks: options.has('R'),
+    include: compileGlobs(options.values('include')),
+    exclude: compileGlobs(options.values('exclude')),
+    excludedDirectories: compileGlobs(options.values('exclude-dir')),
   }
-  for (const name of isDeep ? filesBelow(process.files, begun, chosen) : begun) {
+  for (const name of isRecursive ? filesToSearch(process.files, roots, filter) : roots) {
     // When searching the current directory by default, GNU grep omits the leading `./`.
-    const shown = names.length === 0 && isGnu ? name.replace(/^\.\//, '') : name
+    const displayName = names.length === 0 && isGnu ? name.replace(/^\.\//, '') : name
     const input = openQuietly(process, name)
     if (typeof input === 'string') {
-      if (input !== 'EISDIR' || isGnu) yield* complain(`${shown}: ${errorText(input)}`)
+      if (input !== 'EISDIR' || isGnu) yield* reportFailure(`${displayName}: ${errorText(input)}`)
       continue
     }
-    const title = name === '-' ? (options.value('label') ?? '(standard input)') : shown
+    const fileName = name === '-' ? (options.value('label') ?? '(standard input)') : displayName
     const lines = new Lines(process, input, options.has('z') ? '\0' : '\n')
-    const matches = yield* grepLines(process, lines, { ...look, title, isTitled, expressions })
+    const matches = yield* grepLines(process, lines, {
+      ...settings,
+      fileName,
+      hasFileName,
+      expressions,
+    })
     if (matches) isFound = true
     if (matches && options.has('q')) return 0
   }
@@ -117,36 +122,37 @@ function* search(process: Process, kind: string): Task<number> {
 }
 
 /** Converts grep's options to settings. Returns undefined after printing an error. */
-function* lookOf(
+function* parseSettings(
   process: Process,
   options: Options,
-): Task<Omit<Look, 'title' | 'isTitled' | 'expressions'> | undefined> {
+): Task<Omit<GrepSettings, 'fileName' | 'hasFileName' | 'expressions'> | undefined> {
   const numbers: { [name: string]: number } = {}
   for (const name of ['A', 'B', 'C', 'm']) {
     const text = options.value(name)
     const number = text === undefined ? undefined : sizeOf(text)
     if (text !== undefined && number === undefined) {
-      const what = name === 'm' ? 'invalid max count' : `${text}: invalid context length argument`
-      yield* process.reportError(process.style === 'gnu' ? what : `invalid number '${text}'`)
+      const message =
+        name === 'm' ? 'invalid max count' : `${text}: invalid context length argument`
+      yield* process.reportError(process.style === 'gnu' ? message : `invalid number '${text}'`)
       return undefined
     }
     if (number !== undefined) numbers[name] = number
   }
   return {
     isInverted: options.has('v'),
-    isCounted: options.has('c'),
+    isCountOnly: options.has('c'),
     isQuiet: options.has('q'),
-    named: options.last('l', 'L') as 'l' | 'L' | undefined,
-    isOnly: options.has('o'),
-    hasNumbers: options.has('n'),
-    hasPlaces: options.has('b'),
+    listMode: options.last('l', 'L') as 'l' | 'L' | undefined,
+    isOnlyMatching: options.has('o'),
+    hasLineNumbers: options.has('n'),
+    hasByteOffsets: options.has('b'),
     isText: options.has('a') || process.style !== 'gnu' || options.has('z'),
     isColoured: (options.value('color') ?? options.value('colour')) === 'always',
-    most: numbers.m ?? Number.POSITIVE_INFINITY,
+    maxCount: numbers.m ?? Number.POSITIVE_INFINITY,
     before: numbers.B ?? numbers.C ?? 0,
     after: numbers.A ?? numbers.C ?? 0,
     mark: options.has('z') ? '\0' : '\n',
-    nameEnd: options.has('Z') ? '\0' : undefined,
+    fileNameTerminator: options.has('Z') ? '\0' : undefined,
   }
 }
 
@@ -155,7 +161,7 @@ function* lookOf(
  * `names` and uses that. Returns `'missing'` if there is none, and undefined after printing an
  * error.
  */
-function* patternsOf(
+function* readPatterns(
   process: Process,
   options: Options,
   names: string[],
@@ -178,13 +184,13 @@ function* patternsOf(
 }
 
 /** Compiles the patterns. Returns undefined after printing an error. */
-function* expressionsOf(
+function* compilePatterns(
   process: Process,
   patterns: readonly string[],
   options: Options,
-  usual: string,
+  defaultSyntax: string,
 ): Task<Expression[] | undefined> {
-  const letter = options.last('E', 'F', 'G', 'P') ?? usual
+  const letter = options.last('E', 'F', 'G', 'P') ?? defaultSyntax
   const kind = ({ E: 'extended', F: 'fixed', P: 'perl' } as const)[letter] ?? 'basic'
   const whole = options.has('x') ? 'line' : options.has('w') ? 'word' : undefined
   const expressions: Expression[] = []

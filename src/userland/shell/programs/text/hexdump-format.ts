@@ -1,15 +1,15 @@
 import type { Bytes } from '../../../files/bytes'
-import { characterOf, numberAt, visibleByte } from './dump'
+import { formatCharacter, numberAt, visibleByte } from './dump'
 import { formatNumber, pad } from './format'
 
 /** Thrown for an invalid `hexdump -e` format. The message is the format string. */
-export class BadFormat extends Error {}
+export class InvalidFormatError extends Error {}
 
 /**
  * A hexdump format unit, such as `16/1 "%02x "`: an iteration count, a byte count and a format
  * string.
  */
-interface Unit {
+interface FormatUnit {
   readonly times: number
   readonly bytes: number
   readonly text: string
@@ -36,46 +36,52 @@ const escapes: { readonly [letter: string]: string } = {
  * Compiles the formats of `hexdump -e` to a row formatter. The row width is the most bytes that any
  * one format consumes.
  */
-export function rowFormat(formats: readonly string[]): RowFormat {
-  const all = formats.map(unitsOf)
+export function compileRowFormat(formats: readonly string[]): RowFormat {
+  const all = formats.map(parseUnits)
   const lengths = all.map((units) =>
     units.reduce((sum, { times, bytes }) => sum + times * bytes, 0),
   )
   const width = Math.max(1, ...lengths)
-  return { width, print: (row, at) => all.map((units) => printed(units, row, at)).join('') }
+  return { width, print: (row, at) => all.map((units) => formatRow(units, row, at)).join('') }
 }
 
-function unitsOf(format: string): Unit[] {
-  const units: Unit[] = []
+function parseUnits(format: string): FormatUnit[] {
+  const units: FormatUnit[] = []
   let rest = format.trim()
   while (rest !== '') {
     const found = /^(?:(\d+)\/(\d+)?|\/(\d+)|(\d+))?\s*"((?:[^"\\]|\\.)*)"\s*/s.exec(rest)
-    if (!found) throw new BadFormat(format)
-    const [all, times, bytes, alone, count, text = ''] = found
-    const plain = text.replace(/\\(.)/gs, (_, letter: string) => escapes[letter] ?? letter)
-    const used = [...plain.matchAll(directives)].filter(
+    if (!found) throw new InvalidFormatError(format)
+    const [all, times, bytes, bytesOnly, count, text = ''] = found
+    const unescaped = text.replace(/\\(.)/gs, (_, letter: string) => escapes[letter] ?? letter)
+    const conversions = [...unescaped.matchAll(directives)].filter(
       ([, , , , kind]) => kind && !/^_a/.test(kind),
     )
-    const usual = used.reduce((sum, [, , , , kind]) => sum + (/[cpu]$/.test(kind ?? '') ? 1 : 4), 0)
+    const defaultBytes = conversions.reduce(
+      (sum, [, , , , kind]) => sum + (/[cpu]$/.test(kind ?? '') ? 1 : 4),
+      0,
+    )
     units.push({
       times: Math.min(Number(times ?? count ?? 1), timesMax),
-      bytes: used.length === 0 ? 0 : Math.min(Number(bytes ?? alone ?? usual), timesMax),
-      text: plain,
+      bytes:
+        conversions.length === 0
+          ? 0
+          : Math.min(Number(bytes ?? bytesOnly ?? defaultBytes), timesMax),
+      text: unescaped,
     })
     rest = rest.slice(all.length)
   }
   return units
 }
 
-function printed(units: readonly Unit[], row: Bytes, start: number): string {
+function formatRow(units: readonly FormatUnit[], row: Bytes, start: number): string {
   let text = ''
   let at = 0
   for (const { times, bytes, text: format } of units) {
     for (let i = 0; i < times; i++) {
       const isLast = i === times - 1 && times > 1
       // hexdump omits trailing whitespace in a unit's last iteration.
-      const shown = isLast ? format.replace(/\s+$/, '') : format
-      text += shown.replace(directives, (all, flags, width, precision, kind) => {
+      const template = isLast ? format.replace(/\s+$/, '') : format
+      text += template.replace(directives, (all, flags, width, precision, kind) => {
         if (all === '%%') return '%'
         const directive = {
           flags,
@@ -88,7 +94,7 @@ function printed(units: readonly Unit[], row: Bytes, start: number): string {
         if (at >= row.length) return pad('', directive)
         const byte = row[at] ?? ''
         if (/[cpu]/.test(kind)) {
-          return pad(kind === '_p' ? visibleByte(byte) : characterOf(byte), directive)
+          return pad(kind === '_p' ? visibleByte(byte) : formatCharacter(byte), directive)
         }
         const size = Math.min(bytes, 8)
         const value = numberAt(row, at, size)

@@ -2,9 +2,9 @@
 import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import type { Process } from '../../process'
-import { characterOf, eachRow, numberAt, visibleByte } from './dump'
-import { readFlags } from './flags'
-import { BadFormat, rowFormat } from './hexdump-format'
+import { dumpRows, formatCharacter, numberAt, visibleByte } from './dump'
+import { parseProgramFlags } from './flags'
+import { compileRowFormat, InvalidFormatError } from './hexdump-format'
 import { notNumber, sizeOf } from './numbers'
 import { Sources } from './sources'
 
@@ -14,13 +14,13 @@ const rules = {
   usage: '[-bcdoxCv] [-e FMT] [-n LEN] [-s OFS] [FILE]...',
 }
 
-type Shown = (row: Bytes, at: number) => string
+type RowFormatter = (row: Bytes, at: number) => string
 
 /**
  * The radix, digit count and column width of each two-byte display, by option letter. `''` is the
  * default.
  */
-const pairs: { readonly [letter: string]: readonly [number, number, number] } = {
+const twoByteFormats: { readonly [letter: string]: readonly [number, number, number] } = {
   '': [16, 4, 5],
   x: [16, 4, 8],
   d: [10, 5, 8],
@@ -28,7 +28,7 @@ const pairs: { readonly [letter: string]: readonly [number, number, number] } = 
 }
 
 export function* hexdump(process: Process): Task<number> {
-  const options = yield* readFlags(process, rules)
+  const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
   const numbers: number[] = []
   for (const name of ['s', 'n']) {
@@ -39,48 +39,48 @@ export function* hexdump(process: Process): Task<number> {
   }
   const [skip = 0, length = 0] = numbers
   const formats = options.values('e')
-  let shown: Shown
+  let formatRow: RowFormatter
   let width = 16
   try {
-    const own = formats.length > 0 ? rowFormat(formats) : undefined
-    width = own?.width ?? 16
-    shown = own?.print ?? usual(options.last('b', 'c', 'd', 'o', 'x', 'C') ?? '')
+    const custom = formats.length > 0 ? compileRowFormat(formats) : undefined
+    width = custom?.width ?? 16
+    formatRow = custom?.print ?? builtInFormat(options.last('b', 'c', 'd', 'o', 'x', 'C') ?? '')
   } catch (error) {
-    if (!(error instanceof BadFormat)) throw error
+    if (!(error instanceof InvalidFormatError)) throw error
     yield* process.reportError(`bad format {${error.message}}`)
     return 1
   }
   const sources = new Sources(process, options.operands)
   const rows = { width, skip, length, showsAll: options.has('v') }
-  const end = yield* eachRow(process, sources, rows, shown)
+  const end = yield* dumpRows(process, sources, rows, formatRow)
   if (formats.length === 0 && end > skip) {
     yield* process.print(`${end.toString(16).padStart(options.has('C') ? 8 : 7, '0')}\n`)
   }
   return sources.hasFailed ? 1 : 0
 }
 
-function usual(letter: string): Shown {
-  if (letter === 'C') return canonical
+function builtInFormat(letter: string): RowFormatter {
+  if (letter === 'C') return formatCanonicalRow
   const address = (at: number) => at.toString(16).padStart(7, '0')
   if (letter === 'b' || letter === 'c') {
     const cell = (byte: string) =>
-      letter === 'c' ? characterOf(byte) : byte.charCodeAt(0).toString(8).padStart(3, '0')
+      letter === 'c' ? formatCharacter(byte) : byte.charCodeAt(0).toString(8).padStart(3, '0')
     return (row, at) => {
       const cells = [...row].map((byte) => ` ${cell(byte).padStart(3)}`).join('')
       return `${address(at)}${cells.padEnd(64)}\n`
     }
   }
-  const [radix, digits, room] = pairs[letter] ?? [16, 4, 5]
+  const [radix, digits, columnWidth] = twoByteFormats[letter] ?? [16, 4, 5]
   return (row, at) => {
     let text = ''
     for (let i = 0; i < row.length; i += 2) {
-      text += numberAt(row, i, 2).toString(radix).padStart(digits, '0').padStart(room)
+      text += numberAt(row, i, 2).toString(radix).padStart(digits, '0').padStart(columnWidth)
     }
-    return `${address(at)}${text.padEnd(room * 8)}\n`
+    return `${address(at)}${text.padEnd(columnWidth * 8)}\n`
   }
 }
 
-function canonical(row: Bytes, at: number): string {
+function formatCanonicalRow(row: Bytes, at: number): string {
   const cells = [...row].map((byte, i) => {
     return (i === 8 ? '  ' : ' ') + byte.charCodeAt(0).toString(16).padStart(2, '0')
   })

@@ -1,6 +1,6 @@
 import { awk } from './awk/awk'
 import { base64 } from './base64'
-import { allBounded } from './bounded'
+import { withOutOfMemoryGuards } from './bounded'
 import { cat } from './cat'
 import { cmp } from './cmp'
 import { column } from './column'
@@ -41,7 +41,7 @@ import { yes } from './yes'
 /**
  * The text-processing programs, by the name that an executable file uses to refer to its program.
  */
-export const textPrograms = allBounded({
+export const textPrograms = withOutOfMemoryGuards({
   awk,
   base64,
   cat,

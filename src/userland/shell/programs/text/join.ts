@@ -2,7 +2,7 @@ import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
-import { readFlags } from './flags'
+import { parseProgramFlags } from './flags'
 import { Lines, openInput } from './sources'
 
 const rules = {
@@ -15,7 +15,7 @@ type Row = readonly Bytes[]
 
 /** GNU coreutils' `join`: merges the lines of two sorted files that have the same join field. */
 export function* join(process: Process): Task<number> {
-  const options = yield* readFlags(process, rules)
+  const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
   const [first, second, third] = options.operands
   if (second === undefined) {
@@ -28,20 +28,20 @@ export function* join(process: Process): Task<number> {
     (one) => one ?? options.value('j') ?? '1',
   )
   const unpaired = [...options.values('a'), ...options.values('v')]
-  const bad =
+  const invalidNumber =
     fields.find((field) => !/^[1-9]\d*$/.test(field)) ?? unpaired.find((n) => !/^[12]$/.test(n))
-  if (bad !== undefined) {
-    yield* process.reportError(`invalid field number: '${bad}'`)
+  if (invalidNumber !== undefined) {
+    yield* process.reportError(`invalid field number: '${invalidNumber}'`)
     return 1
   }
   const layout = options.value('o')?.split(/[, ]/)
-  const wrong = layout?.find((part) => !/^(0|[12]\.[1-9]\d*|auto)$/.test(part))
-  if (wrong !== undefined) {
-    const what = /^\d+\./.test(wrong) ? 'file number in field spec' : 'field specifier'
-    yield* process.reportError(`invalid ${what}: '${wrong}'`)
+  const invalidSpec = layout?.find((part) => !/^(0|[12]\.[1-9]\d*|auto)$/.test(part))
+  if (invalidSpec !== undefined) {
+    const what = /^\d+\./.test(invalidSpec) ? 'file number in field spec' : 'field specifier'
+    yield* process.reportError(`invalid ${what}: '${invalidSpec}'`)
     return 1
   }
-  const mark = options.value('t')
+  const separator = options.value('t')
   const empty = options.value('e') ?? ''
   const keys = fields.map((field) => Number(field) - 1) as [number, number]
   const keyOf = (row: Row, side: 0 | 1) => {
@@ -59,18 +59,18 @@ export function* join(process: Process): Task<number> {
             return rows[side - 1]?.[field - 1] || empty
           })
         : [key ?? '', ...rows.flatMap((row, side) => row?.filter((_, i) => i !== keys[side]) ?? [])]
-    yield* process.write(`${picked.join(mark ?? ' ')}\n`)
+    yield* process.write(`${picked.join(separator ?? ' ')}\n`)
   }
   const sides: Side[] = []
   for (const [i, name] of [first as string, second].entries()) {
     const input = yield* openInput(process, name)
     if (!input) return 1
     const split = (line: Bytes) =>
-      mark ? line.split(mark) : line.replace(/^[ \t]+/, '').split(/[ \t]+/)
+      separator ? line.split(separator) : line.replace(/^[ \t]+/, '').split(/[ \t]+/)
     sides.push(new Side(new Lines(process, input), split, (row) => keyOf(row, i as 0 | 1)))
   }
   const [left, right] = sides as [Side, Side]
-  const isShown = (side: string) => unpaired.includes(side)
+  const printsUnpaired = (side: string) => unpaired.includes(side)
   yield* left.next()
   yield* right.next()
   if (options.has('header')) {
@@ -87,10 +87,10 @@ export function* join(process: Process): Task<number> {
       yield* left.next()
       yield* right.next()
     } else if (isLeft) {
-      if (isShown('1')) for (const row of left.group) yield* print(row, undefined)
+      if (printsUnpaired('1')) for (const row of left.group) yield* print(row, undefined)
       yield* left.next()
     } else {
-      if (isShown('2')) for (const row of right.group) yield* print(undefined, row)
+      if (printsUnpaired('2')) for (const row of right.group) yield* print(undefined, row)
       yield* right.next()
     }
   }
@@ -114,7 +114,7 @@ class Side {
   readonly #lines: Lines
   readonly #split: (line: Bytes) => Row
   readonly #keyOf: (row: Row) => string
-  #ahead: Row | undefined
+  #lookahead: Row | undefined
   #count = 0
   group: Row[] = []
   key = ''
@@ -130,8 +130,8 @@ class Side {
   }
 
   *next(): Task<void> {
-    this.group = this.#ahead ? [this.#ahead] : []
-    this.#ahead = undefined
+    this.group = this.#lookahead ? [this.#lookahead] : []
+    this.#lookahead = undefined
     if (this.group[0]) this.key = this.#keyOf(this.group[0])
     for (;;) {
       const line = yield* this.#lines.next()
@@ -142,7 +142,7 @@ class Side {
       if (this.group.length === 0) this.key = key
       else if (key !== this.key) {
         if (key < this.key) this.unsorted ??= { at: this.#count, line }
-        this.#ahead = row
+        this.#lookahead = row
         return
       }
       this.group.push(row)

@@ -3,7 +3,7 @@ import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import { BadExpression, Expression } from '../../../regex/expression'
 import type { Process } from '../../process'
-import { readFlags } from './flags'
+import { parseProgramFlags } from './flags'
 import { notNumber, sizeOf } from './numbers'
 import { eachLine } from './sources'
 
@@ -24,7 +24,7 @@ const rules = {
 }
 
 export function* nl(process: Process): Task<number> {
-  const options = yield* readFlags(process, rules)
+  const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
   const numbers = { i: 1, v: 1, w: 6 }
   const what = {

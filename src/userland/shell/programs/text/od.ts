@@ -3,8 +3,8 @@ import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import type { Options } from '../../getopt'
 import type { Process } from '../../process'
-import { characterOf, eachRow, numberAt, visibleByte } from './dump'
-import { readFlags } from './flags'
+import { dumpRows, formatCharacter, numberAt, visibleByte } from './dump'
+import { parseProgramFlags } from './flags'
 import { formatNumber } from './format'
 import { notNumber, sizeOf } from './numbers'
 import { Sources } from './sources'
@@ -56,7 +56,7 @@ const radixes: { readonly [letter: string]: readonly [number, number] } = {
 }
 
 export function* od(process: Process): Task<number> {
-  const options = yield* readFlags(process, rules)
+  const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
   const kinds: Kind[] = []
   for (const { name, value } of options.entries) {
@@ -88,7 +88,7 @@ export function* od(process: Process): Task<number> {
   if (!isWhole) yield* process.reportError(`warning: invalid width ${asked}; using ${unit} instead`)
   const width = isWhole ? asked : unit
   const sources = new Sources(process, options.operands)
-  const end = yield* eachRow(process, sources, rowsOf(options, width), (row, at) => {
+  const end = yield* dumpRows(process, sources, rowsOf(options, width), (row, at) => {
     const rows = kinds.map((kind, i) => {
       const front = i === 0 ? address(at) : ' '.repeat(radix ? digits : 0)
       return `${front}${shown(row, kind, { kinds, width })}\n`
@@ -163,7 +163,7 @@ const names =
 
 function valueAt(row: Bytes, at: number, { letter, size }: Kind): string {
   const byte = row[at] as string
-  if (letter === 'c') return characterOf(byte)
+  if (letter === 'c') return formatCharacter(byte)
   if (letter === 'a') {
     const code = byte.charCodeAt(0) & 127
     return code === 127 ? 'del' : (names[code] ?? String.fromCharCode(code))

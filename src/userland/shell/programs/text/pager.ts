@@ -3,7 +3,7 @@ import type { Bytes } from '../../../files/bytes'
 import { textOf } from '../../../files/bytes'
 import { BadExpression, Expression } from '../../../regex/expression'
 import type { Process } from '../../process'
-import { type Flags, readFlags } from './flags'
+import { type Flags, parseProgramFlags } from './flags'
 import { remembering } from './memory'
 import { cannotOpen, Lines, Sources } from './sources'
 import { type Keyboard, keyboardOf } from './terminal-streams'
@@ -16,7 +16,7 @@ const lessFlags: Flags = {
 
 /** The `less` pager. If its output is not a terminal, it copies its input like `cat`. */
 export const less = remembering(function* less(process, memory) {
-  const options = yield* readFlags(process, lessFlags)
+  const options = yield* parseProgramFlags(process, lessFlags)
   if (typeof options === 'number') return options
   const sources = new Sources(process, options.operands, cannotOpen)
   const keyboard = keyboardOf(process)
@@ -41,7 +41,7 @@ export const less = remembering(function* less(process, memory) {
 
 /** The `more` pager. It waits for a key after each screen, and exits at the end of the input. */
 export function* more(process: Process): Task<number> {
-  const options = yield* readFlags(process, { short: 'dflpcsu', usage: '[FILE]...' })
+  const options = yield* parseProgramFlags(process, { short: 'dflpcsu', usage: '[FILE]...' })
   if (typeof options === 'number') return options
   const sources = new Sources(process, options.operands, cannotOpen)
   const keyboard = keyboardOf(process)

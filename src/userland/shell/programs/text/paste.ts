@@ -2,7 +2,7 @@
 import type { Task } from '../../../../sim/task'
 import { bytesOf } from '../../../files/bytes'
 import type { Process } from '../../process'
-import { readFlags } from './flags'
+import { parseProgramFlags } from './flags'
 import { Lines, openInput } from './sources'
 
 const rules = {
@@ -13,7 +13,7 @@ const rules = {
 const escapes: { readonly [letter: string]: string } = { n: '\n', t: '\t', '\\': '\\', '0': '' }
 
 export function* paste(process: Process): Task<number> {
-  const options = yield* readFlags(process, rules)
+  const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
   const marks = [...(options.value('d') ?? '\t').matchAll(/\\(.)|./gsu)].map(([one, letter]) =>
     letter === undefined ? bytesOf(one) : (escapes[letter] ?? letter),

@@ -2,11 +2,11 @@
 import type { Task } from '../../../../sim/task'
 import { bytesOf, textOf } from '../../../files/bytes'
 import type { Process } from '../../process'
-import { readFlags } from './flags'
+import { parseProgramFlags } from './flags'
 import { eachLine } from './sources'
 
 export function* rev(process: Process): Task<number> {
-  const options = yield* readFlags(process, { short: '', usage: '[FILE]...' })
+  const options = yield* parseProgramFlags(process, { short: '', usage: '[FILE]...' })
   if (typeof options === 'number') return options
   const isFine = yield* eachLine(process, options.operands, function* turn(line, isWhole) {
     const turned = bytesOf([...textOf(line)].reverse().join(''))

@@ -2,7 +2,7 @@
 import { type Task, wait } from '../../../../sim/task'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
-import { readFlags } from './flags'
+import { parseProgramFlags } from './flags'
 import { formatNumber } from './format'
 
 const rules = {
@@ -18,7 +18,7 @@ export function* seq(process: Process): Task<number> {
     return /^-?[.\d]/.test(word) && !/^-[fs]$/.test(args[i - 1] ?? '')
   })
   const words = firstNumber < 0 ? args : args.toSpliced(firstNumber, 0, '--')
-  const options = yield* readFlags(process, rules, words)
+  const options = yield* parseProgramFlags(process, rules, words)
   if (typeof options === 'number') return options
   const { operands } = options
   if (operands.length === 0) return yield* reportUsageError(process, rules, 'missing operand')

@@ -3,7 +3,7 @@ import type { Task } from '../../../../sim/task'
 import { bytesOf } from '../../../files/bytes'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
-import { readFlags } from './flags'
+import { parseProgramFlags } from './flags'
 import { type Memory, remembering } from './memory'
 import { notNumber, sizeOf } from './numbers'
 import { Lines, openInput } from './sources'
@@ -25,7 +25,7 @@ const rules = {
 }
 
 export const shuf = remembering(function* shuf(process, memory) {
-  const options = yield* readFlags(process, rules)
+  const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
   const text = options.value('n')
   const count = text === undefined ? Number.POSITIVE_INFINITY : sizeOf(text)

@@ -4,7 +4,7 @@ import type { Bytes } from '../../../files/bytes'
 import { errorText } from '../../../files/errno'
 import type { Options } from '../../getopt'
 import type { Process } from '../../process'
-import { readFlags } from './flags'
+import { parseProgramFlags } from './flags'
 import { type Memory, remembering } from './memory'
 import { type Compare, comparison, partOf, type SortKey, sortKey } from './sort-keys'
 import { Lines, openInput } from './sources'
@@ -39,7 +39,7 @@ const rules = {
 }
 
 export const sort = remembering(function* sort(process, memory) {
-  const options = yield* readFlags(process, rules)
+  const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
   const compare = yield* orderOf(process, options)
   if (!compare) return 2

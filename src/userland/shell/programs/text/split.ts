@@ -5,7 +5,7 @@ import { errorText } from '../../../files/errno'
 import type { OpenFile } from '../../../files/open-file'
 import type { Process } from '../../process'
 import { readAll } from '../../streams'
-import { readFlags } from './flags'
+import { parseProgramFlags } from './flags'
 import { notNumber, sizeOf } from './numbers'
 import { Lines, openInput } from './sources'
 
@@ -25,7 +25,7 @@ const rules = {
 }
 
 export function* split(process: Process): Task<number> {
-  const options = yield* readFlags(process, rules, oldLines(process.args.slice(1)))
+  const options = yield* parseProgramFlags(process, rules, oldLines(process.args.slice(1)))
   if (typeof options === 'number') return options
   const [name = '-', prefix = 'x'] = options.operands
   const unit = options.last('b', 'C', 'l', 'n') ?? 'l'

@@ -1,7 +1,7 @@
 // The `strings` command of GNU binutils and busybox.
 import type { Task } from '../../../../sim/task'
 import type { Process } from '../../process'
-import { readFlags } from './flags'
+import { parseProgramFlags } from './flags'
 import { notNumber, sizeOf } from './numbers'
 import { openInput } from './sources'
 
@@ -16,7 +16,7 @@ export function* strings(process: Process): Task<number> {
   const args = process.args
     .slice(1)
     .map((word) => (/^-\d+$/.test(word) ? `-n${word.slice(1)}` : word))
-  const options = yield* readFlags(process, rules, args)
+  const options = yield* parseProgramFlags(process, rules, args)
   if (typeof options === 'number') return options
   const least = sizeOf(options.value('n') ?? '4')
   if (!least) return yield* notNumber(process, options.value('n') as string, 'string length')

@@ -7,7 +7,7 @@ import { type Bytes, textOf, toByteArray } from '../../../files/bytes'
 import type { Options } from '../../getopt'
 import type { Process, Program } from '../../process'
 import type { Input } from '../../streams'
-import { type Flags, readFlags } from './flags'
+import { type Flags, parseProgramFlags } from './flags'
 import { Lines, openInput } from './sources'
 
 const flags: Flags = {
@@ -44,7 +44,7 @@ const cannotOpen = { busybox: "can't open '%'" }
 
 function sums(kind: Kind): Program {
   return function* sum(process) {
-    const options = yield* readFlags(process, flags)
+    const options = yield* parseProgramFlags(process, flags)
     if (typeof options === 'number') return options
     const names = options.operands.length > 0 ? options.operands : ['-']
     let code = 0

@@ -1,4 +1,4 @@
-import { readFlags } from './flags'
+import { parseProgramFlags } from './flags'
 import { remembering } from './memory'
 import { Lines, openInput } from './sources'
 
@@ -6,7 +6,7 @@ const rules = { short: 'brs:', usage: '[FILE]...' }
 
 /** The `tac` command of GNU coreutils and busybox: prints each file's lines in reverse order. */
 export const tac = remembering(function* tac(process, memory) {
-  const options = yield* readFlags(process, rules)
+  const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
   let code = 0
   const names = options.operands.length > 0 ? options.operands : ['-']

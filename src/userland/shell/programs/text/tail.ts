@@ -5,7 +5,7 @@ import type { Bytes } from '../../../files/bytes'
 import type { Options } from '../../getopt'
 import { keepRunning, type Process } from '../../process'
 import type { Input } from '../../streams'
-import { readFlags } from './flags'
+import { parseProgramFlags } from './flags'
 import { FollowedFile } from './followed-file'
 import { remembering } from './memory'
 import { notNumber, sizeOf } from './numbers'
@@ -43,7 +43,7 @@ interface Part {
 }
 
 export const tail = remembering(function* tail(process, memory) {
-  const options = yield* readFlags(process, rules, oldCount(process.args.slice(1)))
+  const options = yield* parseProgramFlags(process, rules, oldCount(process.args.slice(1)))
   if (typeof options === 'number') return options
   const unit = options.last('n', 'c') === 'c' ? 'c' : 'n'
   const text = options.value(unit) ?? '10'
@@ -83,8 +83,8 @@ export const tail = remembering(function* tail(process, memory) {
   for (;;) {
     yield* wait(process.computer.sleep(interval))
     for (const file of followed) {
-      const { told, bytes } = file.look()
-      if (told) yield* process.reportError(told)
+      const { notice, bytes } = file.poll()
+      if (notice) yield* process.reportError(notice)
       if (bytes !== '') yield* process.write(titles.before(file.name) + bytes)
     }
   }

@@ -3,7 +3,7 @@ import type { Task } from '../../../../sim/task'
 import { errorText } from '../../../files/errno'
 import type { OpenFile } from '../../../files/open-file'
 import type { Process } from '../../process'
-import { readFlags } from './flags'
+import { parseProgramFlags } from './flags'
 
 const rules = {
   short: 'ai',
@@ -12,7 +12,7 @@ const rules = {
 }
 
 export function* tee(process: Process): Task<number> {
-  const options = yield* readFlags(process, rules)
+  const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
   if (options.has('i')) process.handle('INT', 'ignore')
   const files: { readonly name: string; readonly file: OpenFile }[] = []

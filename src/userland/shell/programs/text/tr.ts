@@ -2,7 +2,7 @@
 import { type Task, wait } from '../../../../sim/task'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
-import { readFlags } from './flags'
+import { parseProgramFlags } from './flags'
 import { BadSet, bytesIn } from './tr-sets'
 
 const rules = {
@@ -15,7 +15,7 @@ const rules = {
 }
 
 export function* tr(process: Process): Task<number> {
-  const options = yield* readFlags(process, rules)
+  const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
   const { operands } = options
   const [first, second] = operands

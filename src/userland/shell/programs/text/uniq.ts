@@ -3,7 +3,7 @@ import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import { errorText } from '../../../files/errno'
 import type { Process } from '../../process'
-import { readFlags } from './flags'
+import { parseProgramFlags } from './flags'
 import { notNumber, sizeOf } from './numbers'
 import { Lines, openInput } from './sources'
 
@@ -27,7 +27,7 @@ const rules = {
 }
 
 export function* uniq(process: Process): Task<number> {
-  const options = yield* readFlags(process, rules)
+  const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
   const numbers: { [name: string]: number } = {}
   for (const name of ['f', 's', 'w']) {

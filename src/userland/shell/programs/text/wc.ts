@@ -3,7 +3,7 @@ import type { Task } from '../../../../sim/task'
 import { type Bytes, textOf } from '../../../files/bytes'
 import type { Process } from '../../process'
 import type { Input } from '../../streams'
-import { readFlags } from './flags'
+import { parseProgramFlags } from './flags'
 import { openInput } from './sources'
 
 const rules = {
@@ -17,7 +17,7 @@ const kinds = ['l', 'w', 'm', 'c', 'L'] as const
 type Counts = { [kind in (typeof kinds)[number]]: number }
 
 export function* wc(process: Process): Task<number> {
-  const options = yield* readFlags(process, rules)
+  const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
   const given = kinds.filter((kind) => options.has(kind))
   const shown = given.length > 0 ? given : (['l', 'w', 'c'] as const)

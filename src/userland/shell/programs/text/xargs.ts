@@ -7,7 +7,7 @@ import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import type { RunningProcess } from '../../running-process'
 import { noInput } from '../../streams'
-import { type Flags, readFlags } from './flags'
+import { type Flags, parseProgramFlags } from './flags'
 import { sizeOf } from './numbers'
 import { cannotOpen, openInput } from './sources'
 import { UnmatchedQuote, XargsWords } from './xargs-words'
@@ -37,7 +37,7 @@ const flags: Flags = {
 const charactersMax = 131_072
 
 export function* xargs(process: Process): Task<number> {
-  const options = yield* readFlags(process, flags)
+  const options = yield* parseProgramFlags(process, flags)
   if (typeof options === 'number') return options
   const limits = yield* limitsOf(process, options)
   if (typeof limits === 'number') return limits

@@ -5,8 +5,8 @@ import { errorText } from '../../../files/errno'
 import type { Options } from '../../getopt'
 import type { Process } from '../../process'
 import { readAll } from '../../streams'
-import { eachRow, visibleByte } from './dump'
-import { readFlags } from './flags'
+import { dumpRows, visibleByte } from './dump'
+import { parseProgramFlags } from './flags'
 import { openInput } from './sources'
 
 const rules = {
@@ -16,7 +16,7 @@ const rules = {
 
 export function* xxd(process: Process): Task<number> {
   const args = process.args.slice(1).map((word) => (word === '-ps' ? '-p' : word))
-  const options = yield* readFlags(process, rules, args)
+  const options = yield* parseProgramFlags(process, rules, args)
   if (typeof options === 'number') return options
   const [name = '-', target] = options.operands
   const input = yield* openInput(process, name)
@@ -46,7 +46,7 @@ export function* xxd(process: Process): Task<number> {
   const variable = name.replace(/^(?=\d)/, '__').replace(/[^A-Za-z0-9]/g, '_')
   if (isList && name !== '-') yield* process.print(`unsigned char ${variable}[] = {\n`)
   let count = 0
-  const end = yield* eachRow(process, input, rows, (row, at) => {
+  const end = yield* dumpRows(process, input, rows, (row, at) => {
     const bytes = [...row].map((byte) => byteText(byte, options))
     if (isPlain) return `${bytes.join('')}\n`
     const isFirst = count === 0

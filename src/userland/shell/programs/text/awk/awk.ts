@@ -6,7 +6,7 @@ import { BadExpression } from '../../../../regex/expression'
 import { reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
 import { readAll } from '../../../streams'
-import { readFlags } from '../flags'
+import { parseProgramFlags } from '../flags'
 import { remembering } from '../memory'
 import { openQuietly } from '../sources'
 import type { AwkBytecode } from './bytecode'
@@ -25,7 +25,7 @@ const flags = {
 }
 
 export const awk = remembering(function* awk(process, memory) {
-  const options = yield* readFlags(process, flags)
+  const options = yield* parseProgramFlags(process, flags)
   if (typeof options === 'number') return options
   const isBusybox = process.style === 'busybox'
   const operands = [...options.operands]

@@ -9,10 +9,10 @@ import type { Options } from '../../../getopt'
 import { reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
 import { readAll } from '../../../streams'
-import { type Flags, readFlags } from '../flags'
+import { type Flags, parseProgramFlags } from '../flags'
 import { notNumber, sizeOf } from '../numbers'
 import { openQuietly } from '../sources'
-import { plain, sideBySide, unified } from './formats'
+import { formatNormalDiff, formatSideBySideDiff, formatUnifiedDiff } from './formats'
 
 const flags: Flags = {
   short: 'abBdiL:NqrsS:tTU:wu',
@@ -35,7 +35,7 @@ const flags: Flags = {
 }
 
 export function* diff(process: Process): Task<number> {
-  const options = yield* readFlags(process, flags)
+  const options = yield* parseProgramFlags(process, flags)
   if (typeof options === 'number') return options
   const [first, second, extra] = options.operands
   if (first === undefined || second === undefined || extra !== undefined) {
@@ -62,12 +62,12 @@ export function* diff(process: Process): Task<number> {
 class Comparison {
   readonly #process: Process
   readonly #options: Options
-  readonly #around: number
+  readonly #contextLines: number
 
-  constructor(process: Process, options: Options, around: number) {
+  constructor(process: Process, options: Options, contextLines: number) {
     this.#process = process
     this.#options = options
-    this.#around = around
+    this.#contextLines = contextLines
   }
 
   *compare(first: string, second: string): Task<number> {
@@ -78,31 +78,34 @@ class Comparison {
       const found = name === '-' ? undefined : this.#process.files.stat(name)
       nodes.push(found?.ok ? found.value : undefined)
       if (!found || found.ok || this.#options.has('N')) continue
-      yield* this.#missing(name, errorText(found.error))
+      yield* this.#reportMissing(name, errorText(found.error))
       hasFailed = true
     }
     if (hasFailed) return 2
     // busybox does not read a file that is compared with itself.
     if (first === second && this.#process.style === 'busybox') return 0
-    const folders = nodes.map((node) => node?.type === 'folder')
-    if (folders[0] && folders[1]) return yield* this.#folders(first, second)
+    const areDirectories = nodes.map((node) => node?.type === 'folder')
+    if (areDirectories[0] && areDirectories[1])
+      return yield* this.#compareDirectories(first, second)
     // A file and a directory: compare the file with the one of the same name in the directory.
     const base = (name: string) => name.split('/').at(-1)
     const [left, right] = [
-      folders[0] ? `${first}/${base(second)}` : first,
-      folders[1] ? `${second}/${base(first)}` : second,
+      areDirectories[0] ? `${first}/${base(second)}` : first,
+      areDirectories[1] ? `${second}/${base(first)}` : second,
     ]
-    return folders[0] || folders[1]
+    return areDirectories[0] || areDirectories[1]
       ? yield* this.compare(left, right)
-      : yield* this.#files(left, right, false)
+      : yield* this.#compareFiles(left, right, false)
   }
 
-  *#missing(name: string, why: string): Task<void> {
+  *#reportMissing(name: string, reason: string): Task<void> {
     const isGnu = this.#process.style === 'gnu'
-    yield* this.#process.reportError(isGnu ? `${name}: ${why}` : `can't stat '${name}': ${why}`)
+    yield* this.#process.reportError(
+      isGnu ? `${name}: ${reason}` : `can't stat '${name}': ${reason}`,
+    )
   }
 
-  *#folders(first: string, second: string): Task<number> {
+  *#compareDirectories(first: string, second: string): Task<number> {
     const { files } = this.#process
     const [left, right] = [first, second].map((name) => {
       const listed = files.list(name)
@@ -117,39 +120,39 @@ class Comparison {
         continue
       }
       const paths = [`${first}/${name}`, `${second}/${name}`] as const
-      const areFolders = paths.map((path) => {
+      const areDirectories = paths.map((path) => {
         const found = files.stat(path)
         return found.ok && found.value.type === 'folder'
       })
-      let one = 0
-      if (areFolders[0] && areFolders[1]) {
-        if (this.#options.has('r')) one = yield* this.#folders(...paths)
+      let entryCode = 0
+      if (areDirectories[0] && areDirectories[1]) {
+        if (this.#options.has('r')) entryCode = yield* this.#compareDirectories(...paths)
         else yield* this.#process.print(`Common subdirectories: ${paths.join(' and ')}\n`)
-      } else one = yield* this.#files(...paths, true)
-      code = Math.max(code, one)
+      } else entryCode = yield* this.#compareFiles(...paths, true)
+      code = Math.max(code, entryCode)
     }
     return code
   }
 
-  *#files(first: string, second: string, isInFolder: boolean): Task<number> {
+  *#compareFiles(first: string, second: string, isInDirectory: boolean): Task<number> {
     const process = this.#process
     const options = this.#options
-    const texts: Bytes[] = []
+    const contents: Bytes[] = []
     for (const name of [first, second]) {
       const input = openQuietly(process, name)
-      if (typeof input !== 'string') texts.push(yield* readAll(input))
-      else if (options.has('N') && input === 'ENOENT') texts.push('')
+      if (typeof input !== 'string') contents.push(yield* readAll(input))
+      else if (options.has('N') && input === 'ENOENT') contents.push('')
       else {
         yield* process.reportError(`${name}: ${errorText(input)}`)
         return 2
       }
     }
-    const [a, b] = texts.map((text): Bytes[] => text.match(/[^\n]*\n|[^\n]+$/g) ?? []) as [
+    const [a, b] = contents.map((text): Bytes[] => text.match(/[^\n]*\n|[^\n]+$/g) ?? []) as [
       Bytes[],
       Bytes[],
     ]
-    const rest = process.busy(a.length + b.length)
-    if (rest) yield* wait(rest)
+    const pause = process.busy(a.length + b.length)
+    if (pause) yield* wait(pause)
     const changes = changesBetween(a.map(this.#key), b.map(this.#key)).filter(
       ({ first, second }) => {
         const lines = [...a.slice(...first), ...b.slice(...second)]
@@ -157,40 +160,44 @@ class Comparison {
       },
     )
     if (changes.length === 0) {
-      const isTold = options.has('s')
-      if (isTold) yield* process.print(`Files ${first} and ${second} are identical\n`)
+      const reportsIdentical = options.has('s')
+      if (reportsIdentical) yield* process.print(`Files ${first} and ${second} are identical\n`)
       return 0
     }
-    const isBinary = texts.some((text) => text.slice(0, binaryPart).includes('\0'))
+    const isBinary = contents.some((text) => text.slice(0, binaryCheckBytes).includes('\0'))
     if (options.has('q') || (isBinary && !options.has('a'))) {
       const kind = options.has('q') ? 'Files' : 'Binary files'
       yield* process.print(`${kind} ${first} and ${second} differ\n`)
       return 1
     }
     const isGnu = process.style === 'gnu'
-    if (isInFolder && isGnu) {
-      const words = process.args.slice(1).filter((word) => !options.operands.includes(word))
-      yield* process.print(`${['diff', ...words, first, second].join(' ')}\n`)
+    if (isInDirectory && isGnu) {
+      const flagArgs = process.args.slice(1).filter((word) => !options.operands.includes(word))
+      yield* process.print(`${['diff', ...flagArgs, first, second].join(' ')}\n`)
     }
     const isUnified = !isGnu || options.has('u') || options.has('U') || options.has('unified')
     if (options.has('y')) {
-      yield* process.write(sideBySide(a, b, changes, Number(options.value('W') ?? 130)))
+      yield* process.write(formatSideBySideDiff(a, b, changes, Number(options.value('W') ?? 130)))
     } else if (isUnified) {
-      yield* process.write(this.#titles(first, second) + unified(a, b, changes, this.#around))
-    } else yield* process.write(plain(a, b, changes))
+      yield* process.write(
+        this.#unifiedHeader(first, second) + formatUnifiedDiff(a, b, changes, this.#contextLines),
+      )
+    } else yield* process.write(formatNormalDiff(a, b, changes))
     return 1
   }
 
-  #titles(first: string, second: string): Bytes {
+  #unifiedHeader(first: string, second: string): Bytes {
     const labels = this.#options.values('L')
-    const title = (name: string, label: string | undefined) => {
+    const describeFile = (name: string, label: string | undefined) => {
       if (label !== undefined || this.#process.style !== 'gnu') return label ?? name
       const found = this.#process.files.stat(name)
       const now = this.#process.computer.now()
       const time = name === '-' ? now : found.ok ? found.value.modified : 0
       return `${name}\t${formatDate(time, '%Y-%m-%d %H:%M:%S.%N %z')}`
     }
-    return bytesOf(`--- ${title(first, labels[0])}\n+++ ${title(second, labels[1])}\n`)
+    return bytesOf(
+      `--- ${describeFile(first, labels[0])}\n+++ ${describeFile(second, labels[1])}\n`,
+    )
   }
 
   /**
@@ -207,4 +214,4 @@ class Comparison {
 }
 
 /** A file is binary if it has a NUL within this many bytes from its start. */
-const binaryPart = 32_768
+const binaryCheckBytes = 32_768

@@ -3,9 +3,9 @@ import { compare, isArray, isObject, JqError, type Json, type JsonObject, shown 
 import { isSame } from './paths'
 import type { Operator } from './syntax'
 
-const textMax = 1 << 28
+const stringLengthMax = 1 << 28
 
-export function arithmetic(operator: Operator, a: Json, b: Json): Json {
+export function applyOperator(operator: Operator, a: Json, b: Json): Json {
   switch (operator) {
     case '==':
       return compare(a, b) === 0
@@ -20,39 +20,39 @@ export function arithmetic(operator: Operator, a: Json, b: Json): Json {
     case '>=':
       return compare(a, b) >= 0
     case '+':
-      return sum(a, b)
+      return addValues(a, b)
     case '-':
       if (typeof a === 'number' && typeof b === 'number') return a - b
       if (isArray(a) && isArray(b)) return a.filter((one) => !b.some((other) => isSame(one, other)))
       return fail(a, b, 'subtracted')
     case '*':
-      return product(a, b)
+      return multiplyValues(a, b)
     case '/':
-      if (typeof a === 'string' && typeof b === 'string') return splitText(a, b)
+      if (typeof a === 'string' && typeof b === 'string') return splitString(a, b)
       if (typeof a !== 'number' || typeof b !== 'number') return fail(a, b, 'divided')
       return b === 0 ? fail(a, b, 'divided because the divisor is zero') : a / b
     case '%': {
-      const told = 'divided (remainder)'
-      if (typeof a !== 'number' || typeof b !== 'number') return fail(a, b, told)
-      const [whole, divisor] = [Math.trunc(a), Math.abs(Math.trunc(b))]
+      const operation = 'divided (remainder)'
+      if (typeof a !== 'number' || typeof b !== 'number') return fail(a, b, operation)
+      const [dividend, divisor] = [Math.trunc(a), Math.abs(Math.trunc(b))]
       if (Number.isNaN(a) || Number.isNaN(b)) return Number.NaN
       return divisor === 0
-        ? fail(a, b, `${told} because the divisor is zero`)
-        : (whole % divisor) + 0
+        ? fail(a, b, `${operation} because the divisor is zero`)
+        : (dividend % divisor) + 0
     }
   }
 }
 
-function fail(a: Json, b: Json, what: string): never {
-  throw new JqError(`${shown(a)} and ${shown(b)} cannot be ${what}`)
+function fail(a: Json, b: Json, operation: string): never {
+  throw new JqError(`${shown(a)} and ${shown(b)} cannot be ${operation}`)
 }
 
-export function sum(a: Json, b: Json): Json {
+export function addValues(a: Json, b: Json): Json {
   if (a === null) return b
   if (b === null) return a
   if (typeof a === 'number' && typeof b === 'number') return a + b
   if (typeof a === 'string' && typeof b === 'string') {
-    if (a.length + b.length > textMax) throw new JqError('String too long')
+    if (a.length + b.length > stringLengthMax) throw new JqError('String too long')
     return a + b
   }
   if (isArray(a) && isArray(b)) return [...a, ...b]
@@ -60,34 +60,34 @@ export function sum(a: Json, b: Json): Json {
   return fail(a, b, 'added')
 }
 
-function product(a: Json, b: Json): Json {
+function multiplyValues(a: Json, b: Json): Json {
   if (typeof a === 'number' && typeof b === 'number') return a * b
-  if (isObject(a) && isObject(b)) return merged(a, b)
+  if (isObject(a) && isObject(b)) return mergeDeep(a, b)
   const [text, times] = typeof a === 'string' ? [a, b] : [b, a]
   if (typeof text !== 'string' || typeof times !== 'number') return fail(a, b, 'multiplied')
   if (times < 0) return null
   const count = Math.floor(times)
-  if (text.length * count > textMax) throw new JqError('Repeat string result too long')
+  if (text.length * count > stringLengthMax) throw new JqError('Repeat string result too long')
   return text.repeat(count)
 }
 
 /** Merges two objects recursively, as jq's `*` does. */
-function merged(a: JsonObject, b: JsonObject): JsonObject {
+function mergeDeep(a: JsonObject, b: JsonObject): JsonObject {
   const all = new Map(a)
   for (const [key, value] of b) {
     const old = all.get(key)
     const areObjects = old !== undefined && isObject(old) && isObject(value)
-    all.set(key, areObjects ? merged(old, value) : value)
+    all.set(key, areObjects ? mergeDeep(old, value) : value)
   }
   return all
 }
 
-export function splitText(text: string, separator: string): Json {
+export function splitString(text: string, separator: string): Json {
   if (text === '') return []
   return separator === '' ? [...text] : text.split(separator)
 }
 
-export function negated(value: Json): Json {
+export function negate(value: Json): Json {
   if (typeof value === 'number') return -value
   throw new JqError(`${shown(value)} cannot be negated`)
 }

@@ -2,7 +2,7 @@ import type { Task } from '../../../../../sim/task'
 import { wait } from '../../../../../sim/task'
 import type { Process } from '../../../process'
 import type { Memory } from '../memory'
-import { arithmetic, negated } from './arithmetic'
+import { applyOperator, negate } from './arithmetic'
 import { formatted, plainText } from './formats'
 import { isArray, isObject, isTrue, JqError, type Json, shown, written } from './json'
 import { library } from './library'
@@ -205,13 +205,13 @@ export class JqMachine {
         this.#evaluate(node.right, inner, (right) =>
           this.#run(node.left, inner, (left) =>
             this.#do(guard, () =>
-              made(this.#weighed(arithmetic(node.operator, left.value, right.value))),
+              made(this.#weighed(applyOperator(node.operator, left.value, right.value))),
             ),
           ),
         )
         return
       case 'minus':
-        this.#evaluate(node.of, inner, ({ value }) => this.#do(guard, () => made(negated(value))))
+        this.#evaluate(node.of, inner, ({ value }) => this.#do(guard, () => made(negate(value))))
         return
       case 'and':
       case 'or':

@@ -1,6 +1,6 @@
 // The jq builtins that are implemented in TypeScript. Upstream has them in `builtin.c`.
 import { bytesOf } from '../../../../files/bytes'
-import { splitText, sum } from './arithmetic'
+import { addValues, splitString } from './arithmetic'
 import { brokenDown, dateText, epochOf, needsNumber, parsedDate } from './date-functions'
 import { formatted, plainText } from './formats'
 import {
@@ -139,7 +139,7 @@ function joined(input: Json, separator: Json = ''): Json {
   for (const [i, one] of items.entries()) {
     const plain =
       one === null ? '' : typeof one === 'number' || typeof one === 'boolean' ? written(one) : one
-    text = sum(i === 0 ? text : sum(text, separator), plain)
+    text = addValues(i === 0 ? text : addValues(text, separator), plain)
   }
   return text
 }
@@ -255,7 +255,7 @@ const all: { readonly [name: string]: Native } = {
   'rtrim/0': trimmed(/\s+$/),
   'split/1': (input, separator = null) => {
     if (typeof input === 'string' && typeof separator === 'string')
-      return splitText(input, separator)
+      return splitString(input, separator)
     throw new JqError('split input and separator must be strings')
   },
   'join/1': joined,

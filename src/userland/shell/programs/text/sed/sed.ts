@@ -5,7 +5,7 @@ import { errorText } from '../../../../files/errno'
 import { reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
 import { readAll } from '../../../streams'
-import { type Flags, readFlags } from '../flags'
+import { type Flags, parseProgramFlags } from '../flags'
 import { remembering } from '../memory'
 import { openQuietly } from '../sources'
 import type { Command } from './command'
@@ -31,7 +31,7 @@ const flags: Flags = {
 const lineWidth = 70
 
 export const sed = remembering(function* sed(process, memory) {
-  const options = yield* readFlags(process, flags)
+  const options = yield* parseProgramFlags(process, flags)
   if (typeof options === 'number') return options
   const names = [...options.operands]
   const scripts: Script[] = []
