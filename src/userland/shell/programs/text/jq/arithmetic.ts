@@ -1,5 +1,13 @@
 // jq's arithmetic and comparison operators, the `binop_*` functions upstream.
-import { compare, isArray, isObject, JqError, type Json, type JsonObject, shown } from './json'
+import {
+  compareJson,
+  describeValue,
+  isArray,
+  isObject,
+  JqError,
+  type Json,
+  type JsonObject,
+} from './json'
 import { isSame } from './paths'
 import type { Operator } from './syntax'
 
@@ -8,17 +16,17 @@ const stringLengthMax = 1 << 28
 export function applyOperator(operator: Operator, a: Json, b: Json): Json {
   switch (operator) {
     case '==':
-      return compare(a, b) === 0
+      return compareJson(a, b) === 0
     case '!=':
-      return compare(a, b) !== 0
+      return compareJson(a, b) !== 0
     case '<':
-      return compare(a, b) < 0
+      return compareJson(a, b) < 0
     case '<=':
-      return compare(a, b) <= 0
+      return compareJson(a, b) <= 0
     case '>':
-      return compare(a, b) > 0
+      return compareJson(a, b) > 0
     case '>=':
-      return compare(a, b) >= 0
+      return compareJson(a, b) >= 0
     case '+':
       return addValues(a, b)
     case '-':
@@ -44,7 +52,7 @@ export function applyOperator(operator: Operator, a: Json, b: Json): Json {
 }
 
 function fail(a: Json, b: Json, operation: string): never {
-  throw new JqError(`${shown(a)} and ${shown(b)} cannot be ${operation}`)
+  throw new JqError(`${describeValue(a)} and ${describeValue(b)} cannot be ${operation}`)
 }
 
 export function addValues(a: Json, b: Json): Json {
@@ -89,5 +97,5 @@ export function splitString(text: string, separator: string): Json {
 
 export function negate(value: Json): Json {
   if (typeof value === 'number') return -value
-  throw new JqError(`${shown(value)} cannot be negated`)
+  throw new JqError(`${describeValue(value)} cannot be negated`)
 }

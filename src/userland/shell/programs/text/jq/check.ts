@@ -4,69 +4,71 @@ import { namesIn } from './patterns'
 import { BadFilter, type Node } from './syntax'
 
 /** The jq builtins that the interpreter implements itself, as `name/arity`. */
-const own = new Set(
+const interpreterBuiltins = new Set(
   'empty/0 path/1 getpath/1 range/2 input/0 debug/0 stderr/0 halt/0 halt_error/1 input_filename/0 input_line_number/0 now/0'.split(
     ' ',
   ),
 )
 
 /** Returns a compile error for each use of an undefined variable, function or label in a filter. */
-export function undefinedNames(node: Node, variables: Iterable<string>): BadFilter[] {
-  const faults: BadFilter[] = []
-  const todo: (readonly [Node, ReadonlySet<string>])[] = []
-  const look = (part: Node, names: ReadonlySet<string>) => void todo.push([part, names])
+export function findUndefinedNames(node: Node, variables: Iterable<string>): BadFilter[] {
+  const errors: BadFilter[] = []
+  const stack: (readonly [Node, ReadonlySet<string>])[] = []
+  const enqueue = (part: Node, names: ReadonlySet<string>) => void stack.push([part, names])
   const examine = (part: Node, names: ReadonlySet<string>): void => {
-    const more = (...added: readonly string[]) => new Set([...names, ...added])
-    const need = (
+    const withNames = (...added: readonly string[]) => new Set([...names, ...added])
+    const requireName = (
       name: string,
-      told: string,
+      displayName: string,
       { line, column }: { line: number; column: number },
     ) => {
-      if (!names.has(name)) faults.push(new BadFilter(`${told} is not defined`, line, column))
+      if (!names.has(name))
+        errors.push(new BadFilter(`${displayName} is not defined`, line, column))
     }
     switch (part.is) {
       case 'variable':
-        need(`$${part.name}`, `$${part.name}`, part.token)
+        requireName(`$${part.name}`, `$${part.name}`, part.token)
         return
       case 'break':
-        need(`*${part.name}`, `$*label-${part.name}`, part.token)
+        requireName(`*${part.name}`, `$*label-${part.name}`, part.token)
         return
       case 'label':
-        look(part.body, more(`*${part.name}`))
+        enqueue(part.body, withNames(`*${part.name}`))
         return
       case 'define': {
         const { name, parameters, body } = part.definition
-        const itself = `${name}/${parameters.length}`
-        look(body, more(itself, ...parameters.map((one) => `${one}/0`)))
-        look(part.body, more(itself))
+        const signature = `${name}/${parameters.length}`
+        enqueue(body, withNames(signature, ...parameters.map((one) => `${one}/0`)))
+        enqueue(part.body, withNames(signature))
         return
       }
       case 'bind':
-        look(part.source, names)
-        look(part.body, more(...part.patterns.flatMap(namesIn)))
+        enqueue(part.source, names)
+        enqueue(part.body, withNames(...part.patterns.flatMap(namesIn)))
         return
       case 'reduce':
       case 'foreach': {
-        const inner = more(...namesIn(part.pattern))
-        look(part.source, names)
-        look(part.first, names)
-        look(part.update, inner)
-        look(part.extract, inner)
+        const inner = withNames(...namesIn(part.pattern))
+        enqueue(part.source, names)
+        enqueue(part.first, names)
+        enqueue(part.update, inner)
+        enqueue(part.extract, inner)
         return
       }
       case 'call': {
         const name = `${part.name}/${part.args.length}`
-        if (!own.has(name) && !natives.has(name) && !library.get(name)) need(name, name, part.token)
-        for (const arg of part.args) look(arg, names)
+        if (!interpreterBuiltins.has(name) && !natives.has(name) && !library.get(name))
+          requireName(name, name, part.token)
+        for (const arg of part.args) enqueue(arg, names)
         return
       }
       default:
-        for (const inner of childrenOf(part)) look(inner, names)
+        for (const inner of childrenOf(part)) enqueue(inner, names)
     }
   }
-  look(node, new Set(['$ENV', ...[...variables].map((name) => `$${name}`)]))
-  for (let next = todo.pop(); next; next = todo.pop()) examine(...next)
-  return faults
+  enqueue(node, new Set(['$ENV', ...[...variables].map((name) => `$${name}`)]))
+  for (let next = stack.pop(); next; next = stack.pop()) examine(...next)
+  return errors
 }
 
 function childrenOf(node: Node): readonly Node[] {

@@ -6,20 +6,20 @@ import { Lines, openQuietly } from '../sources'
 import type { Json } from './json'
 import { JsonReader } from './json-reader'
 
-interface Reading {
+interface InputMode {
   /** Whether each input line is a string and is not parsed as JSON (`--raw-input`). */
   readonly isRaw: boolean
   /**
    * Whether to read all input as one value (`--slurp`): an array, or a single string for raw input.
    */
-  readonly isWhole: boolean
+  readonly isSlurp: boolean
 }
 
 /** Reads jq's input values from each file in turn, like upstream's `jq_util_input_next_input`. */
 export class JqInput {
   readonly #process: Process
-  readonly #reading: Reading
-  readonly #rest: string[]
+  readonly #mode: InputMode
+  readonly #remainingFiles: string[]
   readonly #reader = new JsonReader()
   #lines: Lines | undefined
   #isEnded = false
@@ -28,41 +28,45 @@ export class JqInput {
   line = 0
   hasFailed = false
 
-  constructor(process: Process, names: readonly string[], reading: Reading) {
+  constructor(process: Process, names: readonly string[], mode: InputMode) {
     this.#process = process
-    this.#reading = reading
-    this.#rest = names.length > 0 ? names.toReversed() : ['-']
+    this.#mode = mode
+    this.#remainingFiles = names.length > 0 ? names.toReversed() : ['-']
   }
 
   /**
    * Returns the next input value, or undefined at the end of the input. Throws `JsonParseError`.
    */
   *next(): Task<Json | undefined> {
-    const { isRaw, isWhole } = this.#reading
-    if (!isWhole) return yield* isRaw ? this.#rawLine() : this.#value()
+    const { isRaw, isSlurp } = this.#mode
+    if (!isSlurp) return yield* isRaw ? this.#readRawLine() : this.#readValue()
     if (this.#isEnded) return undefined
     if (isRaw) {
       let text = ''
-      for (let line = yield* this.#line(); line !== undefined; line = yield* this.#line())
+      for (let line = yield* this.#readLine(); line !== undefined; line = yield* this.#readLine())
         text += line
       this.#isEnded = true
       return text
     }
     const all: Json[] = []
-    for (let value = yield* this.#value(); value !== undefined; value = yield* this.#value()) {
+    for (
+      let value = yield* this.#readValue();
+      value !== undefined;
+      value = yield* this.#readValue()
+    ) {
       all.push(value)
     }
     return all
   }
 
-  *#rawLine(): Task<Json | undefined> {
-    const line = yield* this.#line()
+  *#readRawLine(): Task<Json | undefined> {
+    const line = yield* this.#readLine()
     return line?.replace(/\n$/, '')
   }
 
-  *#value(): Task<Json | undefined> {
+  *#readValue(): Task<Json | undefined> {
     while (this.#reader.ready.length === 0 && !this.#isEnded) {
-      const line = yield* this.#line()
+      const line = yield* this.#readLine()
       if (line !== undefined) this.#reader.push(line)
       else {
         this.#isEnded = true
@@ -73,15 +77,15 @@ export class JqInput {
   }
 
   /** Returns the next line with its newline, if it has one. Opens the next file when needed. */
-  *#line(): Task<string | undefined> {
+  *#readLine(): Task<string | undefined> {
     for (;;) {
       const line = this.#lines && (yield* this.#lines.next())
       if (line !== undefined) {
-        const isWhole = this.#lines?.isWhole ?? false
-        if (isWhole) this.line++
-        return textOf(line) + (isWhole ? '\n' : '')
+        const isTerminated = this.#lines?.isWhole ?? false
+        if (isTerminated) this.line++
+        return textOf(line) + (isTerminated ? '\n' : '')
       }
-      const name = this.#rest.pop()
+      const name = this.#remainingFiles.pop()
       if (name === undefined) return undefined
       const input = openQuietly(this.#process, name)
       this.#lines = undefined

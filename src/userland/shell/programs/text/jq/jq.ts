@@ -7,27 +7,27 @@ import { readAll } from '../../../streams'
 import { type Memory, remembering } from '../memory'
 import { openQuietly } from '../sources'
 import { keyboardOf } from '../terminal-streams'
-import { undefinedNames } from './check'
+import { findUndefinedNames } from './check'
 import { JqInput } from './input'
-import { isTrue, JqError, type Json, written } from './json'
-import { BadJson, JsonReader } from './json-reader'
-import { Halt, JqMachine } from './machine'
-import { type JqOptions, readJqOptions } from './options'
+import { formatJson, isTrue, JqError, type Json } from './json'
+import { JsonParseError, JsonReader } from './json-reader'
+import { Halt, JqInterpreter } from './machine'
+import { type JqOptions, parseJqOptions } from './options'
 import { parseFilter } from './parser'
 import { BadFilter, type Node } from './syntax'
 
 const version = 'jq-1.7.1'
 /** jq's exit codes, as listed in its manual. */
-const misuse = 2
-const notCompiled = 3
-const noResult = 4
-const failed = 5
+const exitUsageError = 2
+const exitCompileError = 3
+const exitNoResult = 4
+const exitRuntimeError = 5
 
 export const jq = remembering(function* jq(process, memory) {
-  const options = readJqOptions(process.args.slice(1))
+  const options = parseJqOptions(process.args.slice(1))
   if (typeof options === 'string') {
-    yield* say(process, `jq: ${options}\n${hint}`)
-    return misuse
+    yield* writeError(process, `jq: ${options}\n${hint}`)
+    return exitUsageError
   }
   const { flags } = options
   if (flags.has('version')) {
@@ -38,13 +38,13 @@ export const jq = remembering(function* jq(process, memory) {
     yield* process.print(`jq - commandline JSON processor [version 1.7.1]\n\n${usage}`)
     return 0
   }
-  const source = yield* sourceOf(process, options)
-  if (source === undefined) return misuse
-  const named = yield* namedValues(process, options)
-  if (!named) return misuse
-  const node = yield* compiled(process, source, named)
-  if (!node) return notCompiled
-  return yield* new Run(process, options, memory).all(node, named)
+  const source = yield* readFilterSource(process, options)
+  if (source === undefined) return exitUsageError
+  const named = yield* loadVariables(process, options)
+  if (!named) return exitUsageError
+  const node = yield* compileFilter(process, source, named)
+  if (!node) return exitCompileError
+  return yield* new FilterRunner(process, options, memory).runAll(node, named)
 })
 
 const usage = `Usage:\tjq [options] <jq filter> [file...]
@@ -55,14 +55,14 @@ const hint = `Use jq --help for help with command-line options,
 or see the jq manpage, or online docs  at https://jqlang.github.io/jq
 `
 
-function* say(process: Process, text: string): Task<void> {
+function* writeError(process: Process, text: string): Task<void> {
   yield* process.errors.write(bytesOf(text))
 }
 
-function* fileText(process: Process, name: string): Task<string | undefined> {
+function* readFileText(process: Process, name: string): Task<string | undefined> {
   const input = openQuietly(process, name)
   if (typeof input !== 'string') return textOf(yield* readAll(input))
-  yield* say(process, `jq: Could not open ${name}: ${errorText(input)}\n`)
+  yield* writeError(process, `jq: Could not open ${name}: ${errorText(input)}\n`)
   return undefined
 }
 
@@ -70,24 +70,24 @@ function* fileText(process: Process, name: string): Task<string | undefined> {
  * Returns the filter's source. Without a filter argument it is `.`, unless the output is a
  * terminal, in which case jq prints its usage. Undefined after printing an error or the usage.
  */
-function* sourceOf(process: Process, options: JqOptions): Task<string | undefined> {
-  if (options.filterFile !== undefined) return yield* fileText(process, options.filterFile)
+function* readFilterSource(process: Process, options: JqOptions): Task<string | undefined> {
+  if (options.filterFile !== undefined) return yield* readFileText(process, options.filterFile)
   if (options.filter !== undefined) return options.filter
   if (!keyboardOf(process)) return '.'
-  yield* say(process, usage)
+  yield* writeError(process, usage)
   return undefined
 }
 
 /**
  * Returns the filter's predefined variables, including `$ARGS`. Undefined after printing an error.
  */
-function* namedValues(
+function* loadVariables(
   process: Process,
   options: JqOptions,
 ): Task<ReadonlyMap<string, Json> | undefined> {
   const { named } = options
-  for (const { name, file, isText } of options.read) {
-    const text = yield* fileText(process, file)
+  for (const { name, file, isText } of options.fileVariables) {
+    const text = yield* readFileText(process, file)
     if (text === undefined) return undefined
     const reader = new JsonReader()
     if (isText) named.set(name, text)
@@ -96,8 +96,11 @@ function* namedValues(
         reader.push(text)
         reader.end()
       } catch (error) {
-        if (!(error instanceof BadJson)) throw error
-        yield* say(process, `jq: Bad JSON in --slurpfile ${name} ${file}: ${error.message}\n`)
+        if (!(error instanceof JsonParseError)) throw error
+        yield* writeError(
+          process,
+          `jq: Bad JSON in --slurpfile ${name} ${file}: ${error.message}\n`,
+        )
         return undefined
       }
       named.set(name, reader.ready)
@@ -111,47 +114,50 @@ function* namedValues(
 }
 
 /** Parses and checks a filter. Returns undefined after printing the compile errors. */
-function* compiled(
+function* compileFilter(
   process: Process,
   source: string,
   named: ReadonlyMap<string, Json>,
 ): Task<Node | undefined> {
-  const faults: BadFilter[] = []
+  const errors: BadFilter[] = []
   let node: Node | undefined
   try {
     node = parseFilter(source)
-    faults.push(...undefinedNames(node, named.keys()))
+    errors.push(...findUndefinedNames(node, named.keys()))
   } catch (error) {
     if (!(error instanceof BadFilter)) throw error
-    faults.push(error)
+    errors.push(error)
   }
-  if (faults.length === 0) return node
+  if (errors.length === 0) return node
   let count = 0
-  for (const { message, line, column } of faults) {
+  for (const { message, line, column } of errors) {
     const text = source.split('\n')[line - 1] ?? ''
-    for (const [i, one] of message.split('\n').entries()) {
+    for (const [i, messageLine] of message.split('\n').entries()) {
       count++
       if (line === 0) {
-        yield* say(process, `jq: error: ${one}\n`)
+        yield* writeError(process, `jq: error: ${messageLine}\n`)
         continue
       }
-      const isSyntax = one.startsWith('syntax error')
-      const told = isSyntax ? `${one} (Unix shell quoting issues?)` : one
+      const isSyntax = messageLine.startsWith('syntax error')
+      const description = isSyntax ? `${messageLine} (Unix shell quoting issues?)` : messageLine
       const gap = ' '.repeat(i === 0 ? Math.max(0, column) : 0)
-      yield* say(process, `jq: error: ${told} at <top-level>, line ${line}:\n${text}${gap}\n`)
+      yield* writeError(
+        process,
+        `jq: error: ${description} at <top-level>, line ${line}:\n${text}${gap}\n`,
+      )
     }
   }
-  yield* say(process, `jq: ${count} compile error${count === 1 ? '' : 's'}\n`)
+  yield* writeError(process, `jq: ${count} compile error${count === 1 ? '' : 's'}\n`)
   return undefined
 }
 
 /** Runs a filter on every input value, prints the results and determines jq's exit code. */
-class Run {
+class FilterRunner {
   readonly #process: Process
   readonly #options: JqOptions
   readonly #input: JqInput
-  readonly #machine: JqMachine
-  #last: Json | undefined
+  readonly #interpreter: JqInterpreter
+  #lastResult: Json | undefined
 
   constructor(process: Process, options: JqOptions, memory: Memory) {
     const { flags } = options
@@ -159,9 +165,9 @@ class Run {
     this.#options = options
     this.#input = new JqInput(process, options.files, {
       isRaw: flags.has('raw-input'),
-      isWhole: flags.has('slurp'),
+      isSlurp: flags.has('slurp'),
     })
-    this.#machine = new JqMachine({
+    this.#interpreter = new JqInterpreter({
       process,
       memory,
       next: () => this.#input.next(),
@@ -170,51 +176,51 @@ class Run {
     })
   }
 
-  *all(node: Node, named: ReadonlyMap<string, Json>): Task<number> {
+  *runAll(node: Node, named: ReadonlyMap<string, Json>): Task<number> {
     const { flags } = this.#options
     let code = 0
     try {
-      if (flags.has('null-input')) code = yield* this.#one(node, null, named)
+      if (flags.has('null-input')) code = yield* this.#runOnValue(node, null, named)
       else {
         for (
           let value = yield* this.#input.next();
           value !== undefined;
           value = yield* this.#input.next()
         ) {
-          code = (yield* this.#one(node, value, named)) || code
+          code = (yield* this.#runOnValue(node, value, named)) || code
         }
       }
     } catch (error) {
-      if (error instanceof Halt) return yield* this.#halted(error)
-      if (!(error instanceof BadJson)) throw error
-      yield* say(this.#process, `jq: parse error: ${error.message}\n`)
-      return failed
+      if (error instanceof Halt) return yield* this.#handleHalt(error)
+      if (!(error instanceof JsonParseError)) throw error
+      yield* writeError(this.#process, `jq: parse error: ${error.message}\n`)
+      return exitRuntimeError
     }
-    if (code === 0 && this.#input.hasFailed) return misuse
+    if (code === 0 && this.#input.hasFailed) return exitUsageError
     if (code !== 0 || !flags.has('exit-status')) return code
-    if (this.#last === undefined) return noResult
-    return isTrue(this.#last) ? 0 : 1
+    if (this.#lastResult === undefined) return exitNoResult
+    return isTrue(this.#lastResult) ? 0 : 1
   }
 
-  *#one(node: Node, value: Json, named: ReadonlyMap<string, Json>): Task<number> {
+  *#runOnValue(node: Node, value: Json, named: ReadonlyMap<string, Json>): Task<number> {
     try {
-      yield* this.#machine.results(node, value, named, (result) => this.#print(result))
+      yield* this.#interpreter.results(node, value, named, (result) => this.#print(result))
       return 0
     } catch (error) {
       if (!(error instanceof JqError)) throw error
-      const where = this.#options.flags.has('null-input') ? '<unknown>' : this.#input.name
-      const place = where === '<unknown>' ? where : `${where}:${this.#input.line}`
+      const fileName = this.#options.flags.has('null-input') ? '<unknown>' : this.#input.name
+      const location = fileName === '<unknown>' ? fileName : `${fileName}:${this.#input.line}`
       const { value: thrown } = error
-      const told =
-        typeof thrown === 'string' ? `: ${thrown}` : ` (not a string): ${written(thrown)}`
-      yield* say(this.#process, `jq: error (at ${place})${told}\n`)
-      return failed
+      const detail =
+        typeof thrown === 'string' ? `: ${thrown}` : ` (not a string): ${formatJson(thrown)}`
+      yield* writeError(this.#process, `jq: error (at ${location})${detail}\n`)
+      return exitRuntimeError
     }
   }
 
   *#print(value: Json): Task<void> {
     const { flags, indent } = this.#options
-    this.#last = value
+    this.#lastResult = value
     const isJoined = flags.has('join-output')
     const isRaw = isJoined || flags.has('raw-output') || flags.has('raw-output0')
     const isAscii = flags.has('ascii-output')
@@ -224,14 +230,14 @@ class Run {
       isSorted: flags.has('sort-keys'),
       isColoured: flags.has('color-output'),
     }
-    const text = isRaw && typeof value === 'string' && !isAscii ? value : written(value, layout)
+    const text = isRaw && typeof value === 'string' && !isAscii ? value : formatJson(value, layout)
     const end = isJoined ? '' : flags.has('raw-output0') ? '\0' : '\n'
     yield* this.#process.print(`${flags.has('seq') ? '\x1e' : ''}${text}${end}`)
   }
 
-  *#halted({ code, value }: Halt): Task<number> {
+  *#handleHalt({ code, value }: Halt): Task<number> {
     if (value !== undefined) {
-      yield* say(this.#process, typeof value === 'string' ? value : `${written(value)}\n`)
+      yield* writeError(this.#process, typeof value === 'string' ? value : `${formatJson(value)}\n`)
     }
     return code
   }

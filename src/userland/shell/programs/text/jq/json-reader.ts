@@ -3,9 +3,9 @@ import type { Json } from './json'
 /**
  * Thrown for invalid JSON input. The message is jq's, and includes the position of a syntax error.
  */
-export class BadJson extends Error {}
+export class JsonParseError extends Error {}
 
-interface Open {
+interface OpenContainer {
   readonly items: Json[] | Map<string, Json>
   /** In an object, the key whose value has not been stored yet. */
   key: string | undefined
@@ -26,39 +26,39 @@ const literals = new Map<string, Json>([
 export class JsonReader {
   /** The complete top-level values that the caller has not taken yet. */
   readonly ready: Json[] = []
-  readonly #open: Open[] = []
+  readonly #open: OpenContainer[] = []
   #value: Json | undefined
   /**
    * The unfinished token, which may continue in the next chunk: a literal, or a string with its
    * opening quote.
    */
-  #begun = ''
+  #token = ''
   #line = 1
   #column = 0
 
   push(text: string): void {
     let at = 0
     while (at < text.length) {
-      if (this.#begun.startsWith('"')) at = this.#string(text, at)
-      else at = this.#plain(text, at)
+      if (this.#token.startsWith('"')) at = this.#scanString(text, at)
+      else at = this.#scanOutsideString(text, at)
     }
   }
 
   /** Marks the end of the input. Throws if a value is unfinished. */
   end(): void {
-    if (this.#begun.startsWith('"')) this.#fail('Unfinished string', true)
-    this.#word(true)
+    if (this.#token.startsWith('"')) this.#fail('Unfinished string', true)
+    this.#finishLiteral(true)
     if (this.#open.length > 0) this.#fail('Unfinished JSON term', true)
     this.#emit()
   }
 
-  #fail(what: string, isEnd = false): never {
-    throw new BadJson(
-      `${what} at ${isEnd ? 'EOF at ' : ''}line ${this.#line}, column ${this.#column}`,
+  #fail(message: string, isEnd = false): never {
+    throw new JsonParseError(
+      `${message} at ${isEnd ? 'EOF at ' : ''}line ${this.#line}, column ${this.#column}`,
     )
   }
 
-  #move(text: string): void {
+  #advancePosition(text: string): void {
     const end = text.lastIndexOf('\n')
     if (end < 0) this.#column += text.length
     else {
@@ -71,27 +71,28 @@ export class JsonReader {
    * Scans a string up to its first unescaped quote or the end of the chunk. Returns the next
    * position.
    */
-  #string(text: string, from: number): number {
-    const rest = /(?:[^"\\]|\\.)*/sy
-    rest.lastIndex = this.#begun.endsWith('\\') && !isEven(this.#begun) ? from + 1 : from
-    const found = rest.exec(text)?.[0] ?? ''
-    const end = rest.lastIndex || from
-    this.#begun += text.slice(from, Math.max(end, from + found.length))
-    this.#move(text.slice(from, end))
+  #scanString(text: string, from: number): number {
+    const bodyPattern = /(?:[^"\\]|\\.)*/sy
+    bodyPattern.lastIndex =
+      this.#token.endsWith('\\') && !hasEvenBackslashes(this.#token) ? from + 1 : from
+    const found = bodyPattern.exec(text)?.[0] ?? ''
+    const end = bodyPattern.lastIndex || from
+    this.#token += text.slice(from, Math.max(end, from + found.length))
+    this.#advancePosition(text.slice(from, end))
     if (end >= text.length) return text.length
     if (text[end] === '\\') {
-      this.#begun += '\\'
-      this.#move('\\')
+      this.#token += '\\'
+      this.#advancePosition('\\')
       return end + 1
     }
-    this.#move('"')
-    const source = this.#begun.slice(1)
-    this.#begun = ''
-    this.#take(this.#unescaped(source))
+    this.#advancePosition('"')
+    const source = this.#token.slice(1)
+    this.#token = ''
+    this.#setValue(this.#unescape(source))
     return end + 1
   }
 
-  #unescaped(source: string): string {
+  #unescape(source: string): string {
     if (/(?![\x7f-\x9f])\p{Cc}/u.test(source)) {
       this.#fail('Invalid string: control characters from U+0000 through U+001F must be escaped')
     }
@@ -105,40 +106,41 @@ export class JsonReader {
     }
   }
 
-  #plain(text: string, from: number): number {
+  #scanOutsideString(text: string, from: number): number {
     const word = /[^\s"[\]{}:,]+/y
     word.lastIndex = from
     const found = word.exec(text)?.[0]
     if (found) {
-      this.#begun += found
-      this.#move(found)
+      this.#token += found
+      this.#advancePosition(found)
       return from + found.length
     }
-    const mark = text[from] as string
-    this.#move(mark)
-    this.#word(false)
-    if (mark === '"') this.#begun = '"'
-    else if (/\s/.test(mark)) this.#emit()
-    else this.#mark(mark)
+    const character = text[from] as string
+    this.#advancePosition(character)
+    this.#finishLiteral(false)
+    if (character === '"') this.#token = '"'
+    else if (/\s/.test(character)) this.#emit()
+    else this.#handlePunctuation(character)
     return from + 1
   }
 
   /** Parses the pending token as a number or as a literal such as `true`. */
-  #word(isEnd: boolean): void {
-    const word = this.#begun
+  #finishLiteral(isEnd: boolean): void {
+    const word = this.#token
     if (word === '') return
-    this.#begun = ''
+    this.#token = ''
     const literal = literals.get(word === 'NaN' ? 'nan' : word)
-    if (literal !== undefined) this.#take(literal)
-    else if (/^[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?$/.test(word)) this.#take(Number(word))
-    else if (/^[-+]?Infinity$/i.test(word)) this.#take(word.startsWith('-') ? -Infinity : Infinity)
+    if (literal !== undefined) this.#setValue(literal)
+    else if (/^[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?$/.test(word)) this.#setValue(Number(word))
+    else if (/^[-+]?Infinity$/i.test(word))
+      this.#setValue(word.startsWith('-') ? -Infinity : Infinity)
     else {
       const isName = /^(?:t|f|nu)/.test(word)
       this.#fail(isName ? 'Invalid literal' : 'Invalid numeric literal', isEnd)
     }
   }
 
-  #take(value: Json): void {
+  #setValue(value: Json): void {
     if (this.#value !== undefined) this.#fail('Expected separator between values')
     this.#value = value
   }
@@ -150,16 +152,16 @@ export class JsonReader {
     this.#value = undefined
   }
 
-  #mark(mark: string): void {
+  #handlePunctuation(character: string): void {
     const open = this.#open.at(-1)
     const isInArray = Array.isArray(open?.items)
-    switch (mark) {
+    switch (character) {
       case '[':
       case '{':
         if (this.#value !== undefined && !open) this.#emit()
         if (this.#value !== undefined) this.#fail('Expected separator between values')
         if (this.#open.length >= depthMax) this.#fail('Exceeds depth limit for parsing')
-        this.#open.push({ items: mark === '[' ? [] : new Map(), key: undefined })
+        this.#open.push({ items: character === '[' ? [] : new Map(), key: undefined })
         break
       case ':':
         if (this.#value === undefined) this.#fail("Expected string key before ':'")
@@ -175,11 +177,11 @@ export class JsonReader {
         this.#add(open)
         break
       default:
-        this.#close(mark)
+        this.#close(character)
     }
   }
 
-  #add(open: Open): void {
+  #add(open: OpenContainer): void {
     const value = this.#value as Json
     this.#value = undefined
     if (Array.isArray(open.items)) open.items.push(value)
@@ -190,25 +192,25 @@ export class JsonReader {
     }
   }
 
-  #close(mark: string): void {
+  #close(character: string): void {
     const open = this.#open.at(-1)
     const isInArray = Array.isArray(open?.items)
-    if (!open || isInArray !== (mark === ']')) this.#fail(`Unmatched '${mark}'`)
+    if (!open || isInArray !== (character === ']')) this.#fail(`Unmatched '${character}'`)
     const { items } = open
     const size = Array.isArray(items) ? items.length : items.size
     if (this.#value !== undefined) this.#add(open)
-    else if (open.key !== undefined) this.#fail(`Unmatched '${mark}'`)
+    else if (open.key !== undefined) this.#fail(`Unmatched '${character}'`)
     else if (size > 0) {
       this.#fail(`Expected another ${isInArray ? 'array element' : 'key-value pair'}`)
     }
     this.#open.pop()
-    this.#take(items)
+    this.#setValue(items)
     this.#emit()
   }
 }
 
 /** Whether `text` ends with an even number of backslashes. */
-const isEven = (text: string) => (/\\*$/.exec(text)?.[0].length ?? 0) % 2 === 0
+const hasEvenBackslashes = (text: string) => (/\\*$/.exec(text)?.[0].length ?? 0) % 2 === 0
 
 /** Parses a string that must contain exactly one JSON value. */
 export function parseJson(text: string): Json {
@@ -216,7 +218,7 @@ export function parseJson(text: string): Json {
   reader.push(text)
   reader.end()
   const [value, other] = reader.ready
-  if (other !== undefined) throw new BadJson('Unexpected extra JSON values')
-  if (value === undefined) throw new BadJson('Expected JSON value')
+  if (other !== undefined) throw new JsonParseError('Unexpected extra JSON values')
+  if (value === undefined) throw new JsonParseError('Expected JSON value')
   return value
 }

@@ -48,29 +48,29 @@ const rankOf = (value: Json) =>
  * Compares strings by code point, which is UTF-8 byte order. JavaScript's `<` compares UTF-16 code
  * units.
  */
-function compareText(a: string, b: string): number {
+function compareStrings(a: string, b: string): number {
   if (a === b) return 0
   for (let i = 0; i < Math.min(a.length, b.length); i++) {
     if (a[i] === b[i]) continue
     const [one, other] = [a.charCodeAt(i), b.charCodeAt(i)]
-    const areHalves = one >= 0xd800 && other >= 0xd800 && one >= 0xe000 !== other >= 0xe000
-    return areHalves ? other - one : one - other
+    const isOneSurrogate = one >= 0xd800 && other >= 0xd800 && one >= 0xe000 !== other >= 0xe000
+    return isOneSurrogate ? other - one : one - other
   }
   return a.length - b.length
 }
 
-export const sortedKeys = (value: JsonObject) => [...value.keys()].sort(compareText)
+export const sortedKeys = (value: JsonObject) => [...value.keys()].sort(compareStrings)
 
 /** Compares values in jq's sort order: null, false, true, numbers, strings, arrays, objects. */
-export function compare(a: Json, b: Json, depth = 0): number {
-  const ranked = rankOf(a) - rankOf(b)
-  if (ranked !== 0 || depth > depthMax) return ranked
+export function compareJson(a: Json, b: Json, depth = 0): number {
+  const rankOrder = rankOf(a) - rankOf(b)
+  if (rankOrder !== 0 || depth > depthMax) return rankOrder
   if (typeof a === 'number') return Number.isNaN(a) || a < (b as number) ? -1 : a === b ? 0 : 1
-  if (typeof a === 'string') return compareText(a, b as string)
+  if (typeof a === 'string') return compareStrings(a, b as string)
   if (isArray(a)) {
     const other = b as readonly Json[]
     for (let i = 0; i < Math.min(a.length, other.length); i++) {
-      const order = compare(a[i] as Json, other[i] as Json, depth + 1)
+      const order = compareJson(a[i] as Json, other[i] as Json, depth + 1)
       if (order !== 0) return order
     }
     return a.length - other.length
@@ -78,16 +78,16 @@ export function compare(a: Json, b: Json, depth = 0): number {
   if (!isObject(a)) return 0
   const other = b as JsonObject
   const keys = sortedKeys(a)
-  const order = compare(keys, sortedKeys(other), depth + 1)
+  const order = compareJson(keys, sortedKeys(other), depth + 1)
   if (order !== 0) return order
   for (const key of keys) {
-    const value = compare(a.get(key) as Json, other.get(key) as Json, depth + 1)
+    const value = compareJson(a.get(key) as Json, other.get(key) as Json, depth + 1)
     if (value !== 0) return value
   }
   return 0
 }
 
-export function numberText(value: number): string {
+export function formatJsonNumber(value: number): string {
   if (Number.isNaN(value)) return 'null'
   if (!Number.isFinite(value))
     return value < 0 ? '-1.7976931348623157e+308' : '1.7976931348623157e+308'
@@ -101,7 +101,7 @@ export function numberText(value: number): string {
   return formatNumber({ flags: '', width: 0, precision: digits - 1, kind: 'e' }, value)
 }
 
-export function quoted(text: string, isAscii = false): string {
+export function quoteString(text: string, isAscii = false): string {
   const plain = JSON.stringify(text).replaceAll('\x7f', '\\u007f')
   if (!isAscii) return plain
   return plain.replace(
@@ -110,7 +110,7 @@ export function quoted(text: string, isAscii = false): string {
   )
 }
 
-export interface Layout {
+export interface JsonLayout {
   /** The indentation for one nesting level. `''` prints the value on a single line. */
   readonly indent: string
   readonly isSorted?: boolean
@@ -118,7 +118,7 @@ export interface Layout {
   readonly isColoured?: boolean
 }
 
-const compact: Layout = { indent: '' }
+const compact: JsonLayout = { indent: '' }
 
 /** The ANSI colors of jq 1.7's output, by JSON type. */
 const colours = {
@@ -131,7 +131,7 @@ const colours = {
   key: '1;34',
 }
 
-export function written(value: Json, layout: Layout = compact, depth = 0): string {
+export function formatJson(value: Json, layout: JsonLayout = compact, depth = 0): string {
   if (depth > depthMax) return '<skipped: too deep>'
   const kind = typeOf(value)
   const colour = layout.isColoured ? `\x1b[${colours[kind]}m` : ''
@@ -139,9 +139,9 @@ export function written(value: Json, layout: Layout = compact, depth = 0): strin
   if (!isArray(value) && !isObject(value)) {
     const isText = typeof value === 'string'
     const text = isText
-      ? quoted(value, layout.isAscii)
+      ? quoteString(value, layout.isAscii)
       : typeof value === 'number'
-        ? numberText(value)
+        ? formatJsonNumber(value)
         : String(value)
     return colour + text + end
   }
@@ -151,11 +151,11 @@ export function written(value: Json, layout: Layout = compact, depth = 0): strin
   const line = layout.indent === '' ? '' : `\n${layout.indent.repeat(depth + 1)}`
   const last = layout.indent === '' ? '' : `\n${layout.indent.repeat(depth)}`
   const items = isArray(value)
-    ? value.map((item) => written(item, layout, depth + 1))
+    ? value.map((item) => formatJson(item, layout, depth + 1))
     : (layout.isSorted ? sortedKeys(value) : [...value.keys()]).map((key) => {
-        const item = written(value.get(key) as Json, layout, depth + 1)
+        const item = formatJson(value.get(key) as Json, layout, depth + 1)
         const gap = layout.indent === '' ? '' : ' '
-        const name = quoted(key, layout.isAscii)
+        const name = quoteString(key, layout.isAscii)
         if (!layout.isColoured) return `${name}:${gap}${item}`
         return `${end}\x1b[${colours.key}m${name}${end}${colour}:${gap}${end}${item}`
       })
@@ -164,9 +164,9 @@ export function written(value: Json, layout: Layout = compact, depth = 0): strin
 }
 
 /** Describes a value for an error message: its type and its JSON, truncated to a few characters. */
-export function shown(value: Json): string {
-  const text = written(value)
-  return `${typeOf(value)} (${text.length > shownMax ? `${text.slice(0, shownMax - 3)}...` : text})`
+export function describeValue(value: Json): string {
+  const text = formatJson(value)
+  return `${typeOf(value)} (${text.length > describedLengthMax ? `${text.slice(0, describedLengthMax - 3)}...` : text})`
 }
 
-const shownMax = 14
+const describedLengthMax = 14

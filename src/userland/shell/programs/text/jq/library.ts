@@ -139,7 +139,7 @@ def abs: if type == "number" and . < 0 then -. else . end;
 def toarray: if type == "array" then . else [.] end;
 `
 
-function definitions(): ReadonlyMap<string, Definition> {
+function parseBuiltIns(): ReadonlyMap<string, Definition> {
   const all = parseDefinitions(source)
   return new Map(all.map((one) => [`${one.name}/${one.parameters.length}`, one]))
 }
@@ -152,11 +152,11 @@ let builtIns: ReadonlyMap<string, Definition> | undefined
 /** Looks up the builtins that are written in jq. Their source is parsed lazily, on first use. */
 export const library = {
   get(name: string): Definition | undefined {
-    builtIns ??= definitions()
+    builtIns ??= parseBuiltIns()
     return builtIns.get(name)
   },
   names(): readonly string[] {
-    builtIns ??= definitions()
+    builtIns ??= parseBuiltIns()
     return [...builtIns.keys()]
   },
 }

@@ -3,8 +3,8 @@ import { wait } from '../../../../../sim/task'
 import type { Process } from '../../../process'
 import type { Memory } from '../memory'
 import { applyOperator, negate } from './arithmetic'
-import { formatted, plainText } from './formats'
-import { isArray, isObject, isTrue, JqError, type Json, shown, written } from './json'
+import { applyFormat, toJqString } from './formats'
+import { describeValue, formatJson, isArray, isObject, isTrue, JqError, type Json } from './json'
 import { library } from './library'
 import { natives } from './natives'
 import { getKey } from './paths'
@@ -27,7 +27,7 @@ const stepsMax = 1_024
 const pendingMax = 4_000_000
 
 /** The process and the input stream that the jq interpreter works with. */
-export interface Surroundings {
+export interface JqInterpreterDeps {
   readonly process: Process
   readonly memory: Memory
   /** Returns the next input value, for `input`. Undefined at the end of the input. */
@@ -53,22 +53,22 @@ export class Halt extends Error {
  * JavaScript stack, the process can pause after any step, and an error or a `break` can discard the
  * steps that it unwinds.
  */
-export class JqMachine {
-  readonly #surroundings: Surroundings
-  readonly #todo: (() => void)[] = []
+export class JqInterpreter {
+  readonly #deps: JqInterpreterDeps
+  readonly #pending: (() => void)[] = []
   /** The error handler of each entry in `#pending`, at the same index. */
   readonly #guards: (Guard | undefined)[] = []
   /** I/O that the current step started. It must finish before the next step runs. */
-  #waiting: Task<void> | undefined
-  #made = 0
+  #pendingIo: Task<void> | undefined
+  #unchargedBytes = 0
   /**
    * Steps run since CPU time was last charged. Creating a value adds steps in proportion to its
    * size.
    */
   #steps = 0
 
-  constructor(surroundings: Surroundings) {
-    this.#surroundings = surroundings
+  constructor(deps: JqInterpreterDeps) {
+    this.#deps = deps
   }
 
   /**
@@ -79,45 +79,47 @@ export class JqMachine {
     node: Node,
     input: Json,
     variables: ReadonlyMap<string, Json>,
-    take: (value: Json) => Task<void>,
+    onResult: (value: Json) => Task<void>,
   ): Task<void> {
-    this.#todo.length = 0
+    this.#pending.length = 0
     this.#guards.length = 0
     let scope: Scope | undefined
     for (const [name, value] of variables) scope = { name: `$${name}`, value, next: scope }
     const results: Json[] = []
-    const place: Place = { at: { value: input }, scope, guard: undefined }
-    this.#do(undefined, () => this.#evaluate(node, place, ({ value }) => void results.push(value)))
+    const context: Place = { at: { value: input }, scope, guard: undefined }
+    this.#schedule(undefined, () =>
+      this.#evaluate(node, context, ({ value }) => void results.push(value)),
+    )
     this.#steps = 0
-    while (this.#todo.length > 0) {
+    while (this.#pending.length > 0) {
       const guard = this.#guards.pop()
-      const act = this.#todo.pop() as () => void
+      const step = this.#pending.pop() as () => void
       try {
-        act()
-        if (this.#waiting) yield* this.#waiting
+        step()
+        if (this.#pendingIo) yield* this.#pendingIo
       } catch (error) {
         if (!(error instanceof JqError) || !guard) throw error
-        this.#cut(guard.mark)
+        this.#unwind(guard.mark)
         guard.handle(error)
       }
-      this.#waiting = undefined
-      for (const result of results.splice(0)) yield* take(result)
-      if (++this.#steps >= stepsMax) yield* this.#rest()
+      this.#pendingIo = undefined
+      for (const result of results.splice(0)) yield* onResult(result)
+      if (++this.#steps >= stepsMax) yield* this.#chargeAndPause()
     }
   }
 
-  *#rest(): Task<void> {
-    const { process, memory } = this.#surroundings
-    if (this.#todo.length > pendingMax) throw new JqError('too much recursion')
-    if (this.#made > 0) yield* memory.hold(this.#made)
-    this.#made = 0
-    const rest = process.busy(this.#steps * 4)
+  *#chargeAndPause(): Task<void> {
+    const { process, memory } = this.#deps
+    if (this.#pending.length > pendingMax) throw new JqError('too much recursion')
+    if (this.#unchargedBytes > 0) yield* memory.hold(this.#unchargedBytes)
+    this.#unchargedBytes = 0
+    const pause = process.busy(this.#steps * 4)
     this.#steps = 0
-    if (rest) yield* wait(rest)
+    if (pause) yield* wait(pause)
   }
 
   /** Adds CPU steps in proportion to a value's size, and returns the value. */
-  #weighed(value: Json): Json {
+  #countSize(value: Json): Json {
     const size = isObject(value)
       ? value.size
       : isArray(value) || typeof value === 'string'
@@ -127,147 +129,157 @@ export class JqMachine {
     return value
   }
 
-  #do(guard: Guard | undefined, act: () => void): void {
-    this.#todo.push(act)
+  #schedule(guard: Guard | undefined, step: () => void): void {
+    this.#pending.push(step)
     this.#guards.push(guard)
   }
 
   /** Discards the steps that were scheduled since the stack had the given depth. */
-  #cut(mark: number): void {
-    this.#todo.length = mark
-    this.#guards.length = mark
+  #unwind(depth: number): void {
+    this.#pending.length = depth
+    this.#guards.length = depth
   }
 
   /**
    * Schedules the evaluation of `node` as a separate step, so that its errors reach the right
    * handler.
    */
-  #run(node: Node, place: Place, to: Sink): void {
-    this.#do(place.guard, () => this.#evaluate(node, place, to))
+  #scheduleNode(node: Node, context: Place, emit: Sink): void {
+    this.#schedule(context.guard, () => this.#evaluate(node, context, emit))
   }
 
   /** Schedules an index, slice or iteration step. With a `?` suffix, its errors are ignored. */
-  #step(node: { readonly isQuiet?: boolean }, guard: Guard | undefined, act: () => void): void {
-    this.#do(node.isQuiet ? { mark: this.#todo.length, handle: () => {} } : guard, act)
+  #scheduleAccess(
+    node: { readonly isQuiet?: boolean },
+    guard: Guard | undefined,
+    step: () => void,
+  ): void {
+    this.#schedule(node.isQuiet ? { mark: this.#pending.length, handle: () => {} } : guard, step)
   }
 
-  #evaluate(node: Node, place: Place, to: Sink): void {
-    const { at, scope, guard } = place
+  #evaluate(node: Node, context: Place, emit: Sink): void {
+    const { at, scope, guard } = context
     /** Emits a computed value, which has no path in the input. */
-    const made = (value: Json) => to(at.path ? { value, path: 'none' } : { value })
+    const emitValue = (value: Json) => emit(at.path ? { value, path: 'none' } : { value })
     /** The same context without path tracking, for subexpressions whose paths do not matter. */
-    const inner: Place = at.path ? { at: { value: at.value }, scope, guard } : place
+    const inner: Place = at.path ? { at: { value: at.value }, scope, guard } : context
     switch (node.is) {
       case 'identity':
-        to(at)
+        emit(at)
         return
       case 'value':
-        made(node.value)
+        emitValue(node.value)
         return
       case 'variable':
-        made(this.#variable(node.name, scope))
+        emitValue(this.#variable(node.name, scope))
         return
       case 'index':
         this.#evaluate(node.key, inner, (key) =>
-          this.#run(node.of, place, (of) =>
-            this.#step(node, guard, () =>
-              to(this.#reach(of, key.value, () => getKey(of.value, key.value))),
+          this.#scheduleNode(node.of, context, (of) =>
+            this.#scheduleAccess(node, guard, () =>
+              emit(this.#descend(of, key.value, () => getKey(of.value, key.value))),
             ),
           ),
         )
         return
       case 'slice':
         this.#evaluate(node.to, inner, (end) =>
-          this.#run(node.from, inner, (begin) => {
+          this.#scheduleNode(node.from, inner, (sliceStart) => {
             const key = new Map([
-              ['start', begin.value],
+              ['start', sliceStart.value],
               ['end', end.value],
             ])
-            this.#run(node.of, place, (of) =>
-              this.#step(node, guard, () => to(this.#reach(of, key, () => getKey(of.value, key)))),
+            this.#scheduleNode(node.of, context, (of) =>
+              this.#scheduleAccess(node, guard, () =>
+                emit(this.#descend(of, key, () => getKey(of.value, key))),
+              ),
             )
           }),
         )
         return
       case 'each':
-        this.#run(node.of, place, (of) => this.#step(node, guard, () => this.#each(of, guard, to)))
+        this.#scheduleNode(node.of, context, (of) =>
+          this.#scheduleAccess(node, guard, () => this.#each(of, guard, emit)),
+        )
         return
       case 'pipe':
-        this.#evaluate(node.left, place, (left) =>
-          this.#run(node.right, { at: left, scope, guard }, to),
+        this.#evaluate(node.left, context, (left) =>
+          this.#scheduleNode(node.right, { at: left, scope, guard }, emit),
         )
         return
       case 'comma':
-        this.#run(node.right, place, to)
-        this.#run(node.left, place, to)
+        this.#scheduleNode(node.right, context, emit)
+        this.#scheduleNode(node.left, context, emit)
         return
       case 'binary':
         this.#evaluate(node.right, inner, (right) =>
-          this.#run(node.left, inner, (left) =>
-            this.#do(guard, () =>
-              made(this.#weighed(applyOperator(node.operator, left.value, right.value))),
+          this.#scheduleNode(node.left, inner, (left) =>
+            this.#schedule(guard, () =>
+              emitValue(this.#countSize(applyOperator(node.operator, left.value, right.value))),
             ),
           ),
         )
         return
       case 'minus':
-        this.#evaluate(node.of, inner, ({ value }) => this.#do(guard, () => made(negate(value))))
+        this.#evaluate(node.of, inner, ({ value }) =>
+          this.#schedule(guard, () => emitValue(negate(value))),
+        )
         return
       case 'and':
       case 'or':
         this.#evaluate(node.left, inner, ({ value }) => {
-          if (isTrue(value) === (node.is === 'or')) made(node.is === 'or')
-          else this.#run(node.right, inner, (right) => made(isTrue(right.value)))
+          if (isTrue(value) === (node.is === 'or')) emitValue(node.is === 'or')
+          else this.#scheduleNode(node.right, inner, (right) => emitValue(isTrue(right.value)))
         })
         return
       case 'if':
         this.#evaluate(node.test, inner, ({ value }) =>
-          this.#run(isTrue(value) ? node.yes : node.no, place, to),
+          this.#scheduleNode(isTrue(value) ? node.yes : node.no, context, emit),
         )
         return
       case 'text':
-        this.#text(node.parts, node.format, inner, made)
+        this.#interpolate(node.parts, node.format, inner, emitValue)
         return
       case 'format':
-        made(formatted(node.format, at.value))
+        emitValue(applyFormat(node.format, at.value))
         return
       case 'array':
-        this.#array(node.items, inner, made)
+        this.#array(node.items, inner, emitValue)
         return
       case 'object':
-        this.#object(node.entries, inner, made)
+        this.#object(node.entries, inner, emitValue)
         return
       case 'else':
-        this.#else(node, place, to)
+        this.#alternative(node, context, emit)
         return
       case 'try':
-        this.#try(node, place, to)
+        this.#try(node, context, emit)
         return
       case 'reduce':
       case 'foreach':
-        this.#fold(node, place, to)
+        this.#fold(node, context, emit)
         return
       case 'bind':
         this.#evaluate(node.source, inner, ({ value }) =>
-          this.#do(guard, () => this.#bind(node, value, place, to)),
+          this.#schedule(guard, () => this.#bind(node, value, context, emit)),
         )
         return
       case 'label': {
-        const own: Scope = { name: `*${node.name}`, mark: this.#todo.length, next: scope }
-        this.#evaluate(node.body, { at, scope: own, guard }, to)
+        const labelScope: Scope = { name: `*${node.name}`, mark: this.#pending.length, next: scope }
+        this.#evaluate(node.body, { at, scope: labelScope, guard }, emit)
         return
       }
       case 'break':
-        this.#cut(find(scope, `*${node.name}`)?.mark ?? 0)
+        this.#unwind(find(scope, `*${node.name}`)?.mark ?? 0)
         return
       case 'define': {
         const { definition, body } = node
         const name = `${definition.name}/${definition.parameters.length}`
-        this.#evaluate(body, { at, scope: { name, definition, next: scope }, guard }, to)
+        this.#evaluate(body, { at, scope: { name, definition, next: scope }, guard }, emit)
         return
       }
       case 'call':
-        this.#call(node, place, to)
+        this.#call(node, context, emit)
         return
     }
   }
@@ -275,51 +287,53 @@ export class JqMachine {
   #variable(name: string, scope: Scope | undefined): Json {
     const found = find(scope, `$${name}`)
     if (found) return found.value as Json
-    if (name === 'ENV') return new Map(this.#surroundings.process.variables)
+    if (name === 'ENV') return new Map(this.#deps.process.variables)
     throw new JqError(`$${name} is not defined`)
   }
 
   /** Returns the value at `key`, and extends the path if paths are being tracked. */
-  #reach(of: Point, key: Json, get: () => Json): Point {
+  #descend(of: Point, key: Json, get: () => Json): Point {
     if (!of.path) return { value: get() }
     if (of.path === 'none') {
-      const what = `attempt to access element ${written(key)} of ${written(of.value)}`
+      const what = `attempt to access element ${formatJson(key)} of ${formatJson(of.value)}`
       throw new JqError(`Invalid path expression near ${what}`)
     }
     return { value: get(), path: { before: of.path, key } }
   }
 
-  #each(of: Point, guard: Guard | undefined, to: Sink): void {
+  #each(of: Point, guard: Guard | undefined, emit: Sink): void {
     const { value, path } = of
     if (path === 'none') {
-      throw new JqError(`Invalid path expression near attempt to iterate through ${written(value)}`)
+      throw new JqError(
+        `Invalid path expression near attempt to iterate through ${formatJson(value)}`,
+      )
     }
     if (!isArray(value) && !isObject(value))
-      throw new JqError(`Cannot iterate over ${shown(value)}`)
+      throw new JqError(`Cannot iterate over ${describeValue(value)}`)
     const keys = isObject(value) ? [...value.keys()] : undefined
     const count = keys ? keys.length : (value as readonly Json[]).length
-    const give = (i: number) => {
-      if (i + 1 < count) this.#do(guard, () => give(i + 1))
+    const emitFrom = (i: number) => {
+      if (i + 1 < count) this.#schedule(guard, () => emitFrom(i + 1))
       const key = keys ? (keys[i] as string) : i
-      to(this.#reach(of, key, () => getKey(value, key)))
+      emit(this.#descend(of, key, () => getKey(value, key)))
     }
-    if (count > 0) give(0)
+    if (count > 0) emitFrom(0)
   }
 
-  #text(
+  #interpolate(
     parts: readonly (string | Node)[],
     format: string,
-    place: Place,
-    made: (value: Json) => void,
+    context: Place,
+    emitValue: (value: Json) => void,
   ): void {
-    const { guard } = place
+    const { guard } = context
     const join = (i: number, rest: string) => {
       const part = parts[i]
-      if (part === undefined) made(rest)
+      if (part === undefined) emitValue(rest)
       else if (typeof part === 'string') join(i - 1, part + rest)
       else {
-        this.#evaluate(part, place, ({ value }) =>
-          this.#do(guard, () => join(i - 1, formatted(format, value) + rest)),
+        this.#evaluate(part, context, ({ value }) =>
+          this.#schedule(guard, () => join(i - 1, applyFormat(format, value) + rest)),
         )
       }
     }
@@ -327,13 +341,13 @@ export class JqMachine {
     join(parts.length - 1, '')
   }
 
-  #array(items: Node | undefined, place: Place, made: (value: Json) => void): void {
+  #array(items: Node | undefined, context: Place, emitValue: (value: Json) => void): void {
     const all: Json[] = []
-    this.#do(place.guard, () => made(all))
+    this.#schedule(context.guard, () => emitValue(all))
     if (!items) return
-    this.#do(place.guard, () =>
-      this.#evaluate(items, place, ({ value }) => {
-        this.#made += 8
+    this.#schedule(context.guard, () =>
+      this.#evaluate(items, context, ({ value }) => {
+        this.#unchargedBytes += 8
         all.push(value)
       }),
     )
@@ -341,19 +355,21 @@ export class JqMachine {
 
   #object(
     entries: readonly (readonly [Node, Node])[],
-    place: Place,
-    made: (value: Json) => void,
+    context: Place,
+    emitValue: (value: Json) => void,
   ): void {
-    const { guard } = place
+    const { guard } = context
     const add = (i: number, object: ReadonlyMap<string, Json>) => {
       const entry = entries[i]
-      if (!entry) return made(object)
-      this.#evaluate(entry[0], place, (key) =>
-        this.#do(guard, () => {
+      if (!entry) return emitValue(object)
+      this.#evaluate(entry[0], context, (key) =>
+        this.#schedule(guard, () => {
           if (typeof key.value !== 'string')
-            throw new JqError(`Cannot use ${shown(key.value)} as object key`)
-          this.#evaluate(entry[1], place, ({ value }) =>
-            this.#do(guard, () => add(i + 1, new Map(object).set(key.value as string, value))),
+            throw new JqError(`Cannot use ${describeValue(key.value)} as object key`)
+          this.#evaluate(entry[1], context, ({ value }) =>
+            this.#schedule(guard, () =>
+              add(i + 1, new Map(object).set(key.value as string, value)),
+            ),
           )
         }),
       )
@@ -365,167 +381,180 @@ export class JqMachine {
    * Evaluates `left // right`: the truthy results of `left`, or all results of `right` if it has
    * none.
    */
-  #else({ left, right }: Extract<Node, { is: 'else' }>, place: Place, to: Sink): void {
+  #alternative({ left, right }: Extract<Node, { is: 'else' }>, context: Place, emit: Sink): void {
     let isFound = false
-    this.#do(place.guard, () => {
-      if (!isFound) this.#evaluate(right, place, to)
+    this.#schedule(context.guard, () => {
+      if (!isFound) this.#evaluate(right, context, emit)
     })
-    this.#run(left, place, (point) => {
-      if (!isTrue(point.value)) return
+    this.#scheduleNode(left, context, (result) => {
+      if (!isTrue(result.value)) return
       isFound = true
-      to(point)
+      emit(result)
     })
   }
 
-  #try({ body, handler }: Extract<Node, { is: 'try' }>, place: Place, to: Sink): void {
-    const { at, scope, guard } = place
+  #try({ body, handler }: Extract<Node, { is: 'try' }>, context: Place, emit: Sink): void {
+    const { at, scope, guard } = context
     const handle = (error: JqError) => {
       // `try` without `catch` discards the error.
       if (!handler) return
-      this.#run(handler, { at: { value: error.value }, scope, guard }, to)
+      this.#scheduleNode(handler, { at: { value: error.value }, scope, guard }, emit)
     }
-    const own: Guard = { mark: this.#todo.length, handle }
-    this.#do(own, () => this.#evaluate(body, { at, scope, guard: own }, to))
+    const tryGuard: Guard = { mark: this.#pending.length, handle }
+    this.#schedule(tryGuard, () => this.#evaluate(body, { at, scope, guard: tryGuard }, emit))
   }
 
-  #fold(node: Extract<Node, { is: 'reduce' | 'foreach' }>, place: Place, to: Sink): void {
-    const { at, scope, guard } = place
+  #fold(node: Extract<Node, { is: 'reduce' | 'foreach' }>, context: Place, emit: Sink): void {
+    const { at, scope, guard } = context
     const { source, pattern, update, extract } = node
     const inner: Place = { at: { value: at.value }, scope, guard }
-    this.#evaluate(node.first, place, (first) => {
+    this.#evaluate(node.first, context, (first) => {
       let state: Point | undefined = first
-      if (node.is === 'reduce') this.#do(guard, () => to(state ?? { value: null }))
-      this.#do(guard, () =>
+      if (node.is === 'reduce') this.#schedule(guard, () => emit(state ?? { value: null }))
+      this.#schedule(guard, () =>
         this.#evaluate(source, inner, ({ value }) =>
-          this.#do(guard, () => {
-            const own = bindings(pattern, value, scope)
-            this.#do(guard, () => round(own))
+          this.#schedule(guard, () => {
+            const itemScope = bindings(pattern, value, scope)
+            this.#schedule(guard, () => applyUpdate(itemScope))
           }),
         ),
       )
-      const round = (own: Scope | undefined) => {
+      const applyUpdate = (itemScope: Scope | undefined) => {
         const before = state ?? { value: null }
         state = undefined
-        this.#evaluate(update, { at: before, scope: own, guard }, (point) => {
-          state = point
+        this.#evaluate(update, { at: before, scope: itemScope, guard }, (result) => {
+          state = result
           if (node.is === 'foreach') {
-            this.#run(extract, { at: point, scope: own, guard }, to)
+            this.#scheduleNode(extract, { at: result, scope: itemScope, guard }, emit)
           }
         })
       }
     })
   }
 
-  #bind(node: Extract<Node, { is: 'bind' }>, value: Json, place: Place, to: Sink): void {
-    const { at, scope, guard } = place
+  #bind(node: Extract<Node, { is: 'bind' }>, value: Json, context: Place, emit: Sink): void {
+    const { at, scope, guard } = context
     // With `?//`, the variables of all patterns start as null, and an error moves on to the next
     // pattern.
     const names = node.patterns.length > 1 ? node.patterns.flatMap(namesIn) : []
-    let empty = scope
-    for (const name of names) empty = { name, value: null, next: empty }
+    let nullScope = scope
+    for (const name of names) nullScope = { name, value: null, next: nullScope }
     const attempt = (i: number) => {
       const pattern = node.patterns[i] as Pattern
       const isLast = i === node.patterns.length - 1
-      const own: Guard | undefined = isLast
+      const attemptGuard: Guard | undefined = isLast
         ? guard
-        : { mark: this.#todo.length, handle: () => this.#do(guard, () => attempt(i + 1)) }
-      this.#do(own, () => {
-        this.#run(node.body, { at, scope: bindings(pattern, value, empty), guard: own }, to)
+        : { mark: this.#pending.length, handle: () => this.#schedule(guard, () => attempt(i + 1)) }
+      this.#schedule(attemptGuard, () => {
+        this.#scheduleNode(
+          node.body,
+          { at, scope: bindings(pattern, value, nullScope), guard: attemptGuard },
+          emit,
+        )
       })
     }
     attempt(0)
   }
 
-  #call(node: Extract<Node, { is: 'call' }>, place: Place, to: Sink): void {
-    const { at, scope, guard } = place
+  #call(node: Extract<Node, { is: 'call' }>, context: Place, emit: Sink): void {
+    const { at, scope, guard } = context
     const { name, args } = node
     const found = find(scope, `${name}/${args.length}`)
     if (found?.argument) {
       const { argument } = found
-      this.#do(guard, () => this.#evaluate(argument.node, { at, scope: argument.scope, guard }, to))
+      this.#schedule(guard, () =>
+        this.#evaluate(argument.node, { at, scope: argument.scope, guard }, emit),
+      )
       return
     }
     const definition = found?.definition ?? library.get(`${name}/${args.length}`)
     if (!definition) {
-      this.#native(node, place, to)
+      this.#native(node, context, emit)
       return
     }
-    let own: Scope | undefined = found
+    let bodyScope: Scope | undefined = found
     definition.parameters.forEach((parameter, i) => {
       const argument = { node: args[i] as Node, scope }
-      own = { name: `${parameter}/0`, argument, next: own }
+      bodyScope = { name: `${parameter}/0`, argument, next: bodyScope }
     })
-    this.#do(guard, () => this.#evaluate(definition.body, { at, scope: own, guard }, to))
+    this.#schedule(guard, () =>
+      this.#evaluate(definition.body, { at, scope: bodyScope, guard }, emit),
+    )
   }
 
-  #native(node: Extract<Node, { is: 'call' }>, place: Place, to: Sink): void {
-    const { at, guard } = place
+  #native(node: Extract<Node, { is: 'call' }>, context: Place, emit: Sink): void {
+    const { at, guard } = context
     const { name, args } = node
-    const made = (value: Json) => to(at.path ? { value, path: 'none' } : { value })
-    const inner: Place = at.path ? { ...place, at: { value: at.value } } : place
+    const emitValue = (value: Json) => emit(at.path ? { value, path: 'none' } : { value })
+    const inner: Place = at.path ? { ...context, at: { value: at.value } } : context
     const [first] = args
     switch (`${name}/${args.length}`) {
       case 'empty/0':
         return
       case 'path/1':
-        this.#evaluate(first as Node, { ...place, at: { value: at.value, path: start } }, (point) =>
-          this.#do(guard, () => {
-            if (point.path === 'none' || !point.path) {
-              throw new JqError(`Invalid path expression with result ${written(point.value)}`)
-            }
-            made(keysOf(point.path))
-          }),
+        this.#evaluate(
+          first as Node,
+          { ...context, at: { value: at.value, path: start } },
+          (result) =>
+            this.#schedule(guard, () => {
+              if (result.path === 'none' || !result.path) {
+                throw new JqError(`Invalid path expression with result ${formatJson(result.value)}`)
+              }
+              emitValue(keysOf(result.path))
+            }),
         )
         return
       case 'getpath/1':
         this.#evaluate(first as Node, inner, ({ value: path }) =>
-          this.#do(guard, () => {
+          this.#schedule(guard, () => {
             if (!isArray(path)) throw new JqError('Path must be specified as an array')
-            let point = at
+            let result = at
             for (const key of path) {
-              const { value } = point
-              point = this.#reach(point, key, () => (value === null ? null : getKey(value, key)))
+              const { value } = result
+              result = this.#descend(result, key, () =>
+                value === null ? null : getKey(value, key),
+              )
             }
-            to(point)
+            emit(result)
           }),
         )
         return
       case 'range/2':
         this.#evaluate(first as Node, inner, (from) =>
-          this.#run(args[1] as Node, inner, (end) =>
-            this.#do(guard, () => this.#range(from.value, end.value, guard, made)),
+          this.#scheduleNode(args[1] as Node, inner, (end) =>
+            this.#schedule(guard, () => this.#range(from.value, end.value, guard, emitValue)),
           ),
         )
         return
       case 'input/0':
-        this.#waiting = this.#input(guard, made)
+        this.#pendingIo = this.#input(guard, emitValue)
         return
       case 'debug/0':
       case 'stderr/0':
-        this.#waiting = this.#tell(name, at.value)
-        to(at)
+        this.#pendingIo = this.#writeToStderr(name, at.value)
+        emit(at)
         return
       case 'halt/0':
         throw new Halt(0)
       case 'halt_error/1':
         this.#evaluate(first as Node, inner, ({ value }) =>
-          this.#do(guard, () => {
+          this.#schedule(guard, () => {
             if (typeof value !== 'number') throw new JqError('halt_error/1: number required')
             throw new Halt(value, at.value)
           }),
         )
         return
       case 'input_filename/0':
-        made(this.#surroundings.name())
+        emitValue(this.#deps.name())
         return
       case 'input_line_number/0':
-        made(this.#surroundings.line())
+        emitValue(this.#deps.line())
         return
       case 'env/0':
-        made(this.#variable('ENV', undefined))
+        emitValue(this.#variable('ENV', undefined))
         return
       case 'now/0':
-        made(this.#surroundings.process.computer.now() / 1_000_000)
+        emitValue(this.#deps.process.computer.now() / 1_000_000)
         return
     }
     const native = natives.get(`${name}/${args.length}`)
@@ -534,35 +563,35 @@ export class JqMachine {
       const arg = args[i]
       if (arg)
         this.#evaluate(arg, inner, ({ value }) =>
-          this.#do(guard, () => gather(i - 1, [value, ...values])),
+          this.#schedule(guard, () => gather(i - 1, [value, ...values])),
         )
-      else made(this.#weighed(native(at.value, ...values)))
+      else emitValue(this.#countSize(native(at.value, ...values)))
     }
     gather(args.length - 1, [])
   }
 
-  #range(from: Json, end: Json, guard: Guard | undefined, made: (value: Json) => void): void {
+  #range(from: Json, end: Json, guard: Guard | undefined, emitValue: (value: Json) => void): void {
     if (typeof from !== 'number' || typeof end !== 'number') {
       throw new JqError('Range bounds must be numeric')
     }
-    const give = (at: number) => {
+    const emitFrom = (at: number) => {
       if (at >= end) return
-      this.#do(guard, () => give(at + 1))
-      made(at)
+      this.#schedule(guard, () => emitFrom(at + 1))
+      emitValue(at)
     }
-    give(from)
+    emitFrom(from)
   }
 
-  *#input(guard: Guard | undefined, made: (value: Json) => void): Task<void> {
-    const value = yield* this.#surroundings.next()
-    this.#do(guard, () => {
+  *#input(guard: Guard | undefined, emitValue: (value: Json) => void): Task<void> {
+    const value = yield* this.#deps.next()
+    this.#schedule(guard, () => {
       if (value === undefined) throw new JqError('break')
-      made(value)
+      emitValue(value)
     })
   }
 
-  *#tell(name: string, value: Json): Task<void> {
-    const text = name === 'debug' ? `${written(['DEBUG:', value])}\n` : plainText(value)
-    yield* this.#surroundings.process.errors.write(text)
+  *#writeToStderr(name: string, value: Json): Task<void> {
+    const text = name === 'debug' ? `${formatJson(['DEBUG:', value])}\n` : toJqString(value)
+    yield* this.#deps.process.errors.write(text)
   }
 }

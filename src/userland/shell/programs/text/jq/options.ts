@@ -1,5 +1,5 @@
 import type { Json } from './json'
-import { BadJson, parseJson } from './json-reader'
+import { JsonParseError, parseJson } from './json-reader'
 
 /** jq's parsed command line. `flags` holds the long name of each boolean option that is set. */
 export interface JqOptions {
@@ -14,14 +14,14 @@ export interface JqOptions {
    * The variables to load from files, for `--slurpfile` and `--rawfile`. `isText` is true for
    * `--rawfile`.
    */
-  readonly read: readonly {
+  readonly fileVariables: readonly {
     readonly name: string
     readonly file: string
     readonly isText: boolean
   }[]
 }
 
-const letters: { readonly [letter: string]: string } = {
+const longNames: { readonly [letter: string]: string } = {
   n: 'null-input',
   r: 'raw-output',
   j: 'join-output',
@@ -37,8 +37,8 @@ const letters: { readonly [letter: string]: string } = {
   V: 'version',
   f: 'from-file',
 }
-const plain = new Set([
-  ...Object.values(letters),
+const booleanOptions = new Set([
+  ...Object.values(longNames),
   'seq',
   'stream',
   'unbuffered',
@@ -46,86 +46,86 @@ const plain = new Set([
   'raw-output0',
   'build-configuration',
 ])
-const pairs = new Set(['arg', 'argjson', 'slurpfile', 'rawfile'])
+const twoArgumentOptions = new Set(['arg', 'argjson', 'slurpfile', 'rawfile'])
 const indentMax = 7
 
 /** Parses jq's command line. Returns an error message instead if it is invalid. */
-export function readJqOptions(args: readonly string[]): JqOptions | string {
+export function parseJqOptions(args: readonly string[]): JqOptions | string {
   const flags = new Set<string>()
   const named = new Map<string, Json>()
   const positional: Json[] = []
   const operands: string[] = []
-  const read: JqOptions['read'][number][] = []
+  const fileVariables: JqOptions['fileVariables'][number][] = []
   let indent = '  '
   let filterFile: string | undefined
   /**
    * How to interpret operands. After `--args` and `--jsonargs`, they are values and not file names.
    */
   let kind: 'files' | 'args' | 'jsonargs' = 'files'
-  let hasEnded = false
+  let isAfterOptions = false
   const rest = args.toReversed()
-  for (let word = rest.pop(); word !== undefined; word = rest.pop()) {
-    if (hasEnded || !/^-[A-Za-z-]/.test(word)) {
+  for (let arg = rest.pop(); arg !== undefined; arg = rest.pop()) {
+    if (isAfterOptions || !/^-[A-Za-z-]/.test(arg)) {
       const isFilter = operands.length === 0 && filterFile === undefined
-      if (kind === 'files' || isFilter) operands.push(word)
-      else if (kind === 'args') positional.push(word)
+      if (kind === 'files' || isFilter) operands.push(arg)
+      else if (kind === 'args') positional.push(arg)
       else {
-        const value = jsonOf(word)
+        const value = tryParseJson(arg)
         if (value === undefined) return 'invalid JSON text passed to --jsonargs'
         positional.push(value)
       }
       continue
     }
-    if (word === '--') {
-      hasEnded = true
+    if (arg === '--') {
+      isAfterOptions = true
       continue
     }
-    const name = word.replace(/^--/, '')
-    if (word.startsWith('--') && pairs.has(name)) {
+    const name = arg.replace(/^--/, '')
+    if (arg.startsWith('--') && twoArgumentOptions.has(name)) {
       const [variable, text] = [rest.pop(), rest.pop()]
       if (variable === undefined || text === undefined) {
-        const what = { arg: 'value', argjson: 'text' }[name] ?? 'filename'
-        return `--${name} takes two parameters (e.g. --${name} varname ${what})`
+        const placeholder = { arg: 'value', argjson: 'text' }[name] ?? 'filename'
+        return `--${name} takes two parameters (e.g. --${name} varname ${placeholder})`
       }
       if (name === 'arg') named.set(variable, text)
       else if (name === 'argjson') {
-        const value = jsonOf(text)
+        const value = tryParseJson(text)
         if (value === undefined) return 'invalid JSON text passed to --argjson'
         named.set(variable, value)
-      } else read.push({ name: variable, file: text, isText: name === 'rawfile' })
-    } else if (word === '--args' || word === '--jsonargs') kind = name as 'args'
-    else if (word === '--indent') {
+      } else fileVariables.push({ name: variable, file: text, isText: name === 'rawfile' })
+    } else if (arg === '--args' || arg === '--jsonargs') kind = name as 'args'
+    else if (arg === '--indent') {
       const count = rest.pop()
       if (count === undefined) return '--indent takes one parameter'
       const width = Number.parseInt(count, 10) || 0
       if (width < -1 || width > indentMax)
         return `--indent takes a number between -1 and ${indentMax}`
       indent = width < 0 ? '\t' : ' '.repeat(width)
-    } else if (word.startsWith('--')) {
-      if (!plain.has(name)) return `Unknown option ${word}`
+    } else if (arg.startsWith('--')) {
+      if (!booleanOptions.has(name)) return `Unknown option ${arg}`
       flags.add(name)
     } else {
-      for (const letter of word.slice(1)) {
-        const flag = letters[letter]
-        if (!flag) return `Unknown option ${word}`
+      for (const letter of arg.slice(1)) {
+        const flag = longNames[letter]
+        if (!flag) return `Unknown option ${arg}`
         flags.add(flag)
       }
     }
-    if (flags.has('from-file') && filterFile === undefined && /^-[^-]*f|^--from-file$/.test(word)) {
+    if (flags.has('from-file') && filterFile === undefined && /^-[^-]*f|^--from-file$/.test(arg)) {
       filterFile = rest.pop() ?? ''
     }
   }
   if (flags.has('tab')) indent = '\t'
   if (flags.has('compact-output')) indent = ''
   const filter = filterFile === undefined ? operands.shift() : undefined
-  return { flags, indent, filter, filterFile, files: operands, named, positional, read }
+  return { flags, indent, filter, filterFile, files: operands, named, positional, fileVariables }
 }
 
-function jsonOf(text: string): Json | undefined {
+function tryParseJson(text: string): Json | undefined {
   try {
     return parseJson(text)
   } catch (error) {
-    if (error instanceof BadJson) return undefined
+    if (error instanceof JsonParseError) return undefined
     throw error
   }
 }

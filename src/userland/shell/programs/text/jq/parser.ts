@@ -1,4 +1,4 @@
-import { type Json, shown } from './json'
+import { describeValue, type Json } from './json'
 import {
   BadFilter,
   type Definition,
@@ -423,7 +423,7 @@ class Parser {
       const key = isVariable ? value(this.#next().text) : this.#key()
       if (key.is === 'value' && typeof key.value !== 'string') {
         throw new BadFilter(
-          `Cannot use ${shown(key.value)} as object key`,
+          `Cannot use ${describeValue(key.value)} as object key`,
           token.line,
           token.column,
         )

@@ -1,7 +1,7 @@
 // jq's regular expression and code point builtins.
 import { bytesOf, textOf } from '../../../../files/bytes'
 import { BadExpression, Expression, type Match } from '../../../../regex/expression'
-import { isArray, JqError, type Json, type JsonObject, shown, typeOf } from './json'
+import { describeValue, isArray, JqError, type Json, type JsonObject, typeOf } from './json'
 
 /**
  * Returns the match objects of jq's `match`, or a boolean if `isTest` is true, like upstream's
@@ -9,17 +9,18 @@ import { isArray, JqError, type Json, type JsonObject, shown, typeOf } from './j
  */
 export function matches(input: Json, pattern: Json, flags: Json, isTest: Json): Json {
   if (typeof input !== 'string') {
-    throw new JqError(`${shown(input)} cannot be matched, as it is not a string`)
+    throw new JqError(`${describeValue(input)} cannot be matched, as it is not a string`)
   }
   const [source = null, more = null] = isArray(pattern) ? pattern : [pattern, flags]
   if (typeof source !== 'string') {
     throw new JqError(
       flags === null || isArray(pattern)
         ? `${typeOf(source)} not a string or array`
-        : `${shown(source)} cannot be matched, as it is not a string`,
+        : `${describeValue(source)} cannot be matched, as it is not a string`,
     )
   }
-  if (more !== null && typeof more !== 'string') throw new JqError(`${shown(more)} is not a string`)
+  if (more !== null && typeof more !== 'string')
+    throw new JqError(`${describeValue(more)} is not a string`)
   const wrong = more?.replace(/[gimnpslx]/g, '')
   if (wrong) throw new JqError(`${more} is not a valid modifier string`)
   const expression = expressionOf(source, more ?? '')
@@ -86,17 +87,19 @@ function described(bytes: string, match: Match, expression: Expression): JsonObj
 }
 
 export function exploded(input: Json): Json {
-  if (typeof input !== 'string') throw new JqError(`${shown(input)} cannot be exploded`)
+  if (typeof input !== 'string') throw new JqError(`${describeValue(input)} cannot be exploded`)
   return Array.from(input, (one) => one.codePointAt(0) as number)
 }
 
 export function imploded(input: Json): Json {
   if (!isArray(input))
-    throw new JqError(`${shown(input)} cannot be imploded, must be an array of codepoints`)
+    throw new JqError(`${describeValue(input)} cannot be imploded, must be an array of codepoints`)
   return input
     .map((code) => {
       if (typeof code !== 'number') {
-        throw new JqError(`${shown(code)} can't be imploded, unicode codepoint needs to be numeric`)
+        throw new JqError(
+          `${describeValue(code)} can't be imploded, unicode codepoint needs to be numeric`,
+        )
       }
       const isValid = code >= 0 && code <= 0x10ffff && !(code >= 0xd800 && code < 0xe000)
       return String.fromCodePoint(isValid ? Math.trunc(code) : 0xfffd)
@@ -116,7 +119,7 @@ export function edited(input: Json, edits: Json = [], which: Json = 0): Json {
     const put = (edit.get('put') as readonly Json[])[which as number]
     if (put === undefined) continue
     if (typeof put !== 'string')
-      throw new JqError(`${shown(text)} and ${shown(put)} cannot be added`)
+      throw new JqError(`${describeValue(text)} and ${describeValue(put)} cannot be added`)
     text += characters.slice(copied, edit.get('from') as number).join('') + put
     copied = edit.get('to') as number
   }
