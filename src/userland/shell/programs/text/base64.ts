@@ -5,7 +5,7 @@ import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import type { Input } from '../../streams'
 import { parseProgramFlags } from './flags'
-import { notNumber, sizeOf } from './numbers'
+import { parseSizeOption, reportInvalidNumber } from './numbers'
 import { openInput } from './sources'
 
 const rules = {
@@ -17,9 +17,9 @@ const rules = {
 export function* base64(process: Process): Task<number> {
   const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
-  const width = sizeOf(options.value('w') ?? '76')
+  const width = parseSizeOption(options.value('w') ?? '76')
   if (width === undefined) {
-    return yield* notNumber(process, options.value('w') as string, 'wrap size')
+    return yield* reportInvalidNumber(process, options.value('w') as string, 'wrap size')
   }
   const [name = '-', extra] = options.operands
   if (extra !== undefined)

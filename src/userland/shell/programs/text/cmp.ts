@@ -5,7 +5,7 @@ import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import type { Input } from '../../streams'
 import { parseProgramFlags } from './flags'
-import { notNumber, sizeOf } from './numbers'
+import { parseSizeOption, reportInvalidNumber } from './numbers'
 import { openInput } from './sources'
 
 const rules = {
@@ -36,14 +36,14 @@ export function* cmp(process: Process): Task<number> {
   if (!left) return 2
   const right = yield* openInput(process, second)
   if (!right) return 2
-  const limit = sizeOf(options.value('n') ?? String(Number.MAX_SAFE_INTEGER))
+  const limit = parseSizeOption(options.value('n') ?? String(Number.MAX_SAFE_INTEGER))
   if (limit === undefined) {
-    return yield* notNumber(process, options.value('n') as string, '--bytes value')
+    return yield* reportInvalidNumber(process, options.value('n') as string, '--bytes value')
   }
   const [skipLeft = '0', skipRight = skipLeft] = (options.value('i') ?? '').split(':')
   const streams = [
-    new ByteReader(left, sizeOf(skips[0] ?? skipLeft) ?? 0),
-    new ByteReader(right, sizeOf(skips[1] ?? skipRight) ?? 0),
+    new ByteReader(left, parseSizeOption(skips[0] ?? skipLeft) ?? 0),
+    new ByteReader(right, parseSizeOption(skips[1] ?? skipRight) ?? 0),
   ] as const
   let line = 1
   let code = 0

@@ -2,8 +2,8 @@ import type { Task } from '../../../../sim/task'
 import { type Bytes, textOf } from '../../../files/bytes'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
-import { remembering } from './memory'
-import { notNumber, sizeOf } from './numbers'
+import { withMemoryTracker } from './memory'
+import { parseSizeOption, reportInvalidNumber } from './numbers'
 import { eachLine } from './sources'
 
 const rules = {
@@ -27,17 +27,17 @@ const tabWidth = 8
 /**
  * util-linux's `column`: arranges lines in columns or, with `-t`, aligns their fields as a table.
  */
-export const column = remembering(function* column(process, memory) {
+export const column = withMemoryTracker(function* column(process, memory) {
   const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
-  const width = sizeOf(options.value('c') ?? String(process.terminal?.columns ?? 80))
+  const width = parseSizeOption(options.value('c') ?? String(process.terminal?.columns ?? 80))
   if (width === undefined) {
-    return yield* notNumber(process, options.value('c') as string, 'columns argument')
+    return yield* reportInvalidNumber(process, options.value('c') as string, 'columns argument')
   }
   const lines: Bytes[] = []
   const allOpened = yield* eachLine(process, options.operands, function* collect(line) {
     if (line.trim() !== '' || options.has('L')) lines.push(line)
-    yield* memory.hold(line.length)
+    yield* memory.charge(line.length)
   })
   if (!options.has('t')) yield* printColumns(process, lines, { width, byRows: options.has('x') })
   else {

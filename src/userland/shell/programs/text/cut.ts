@@ -4,7 +4,7 @@ import { type Bytes, bytesOf } from '../../../files/bytes'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
-import { isIn, rangesOf } from './ranges'
+import { isInRanges, parseRanges } from './ranges'
 import { eachLine } from './sources'
 
 const rules = {
@@ -50,9 +50,9 @@ export function* cut(process: Process): Task<number> {
     yield* process.reportError(error)
     return 1
   }
-  const ranges = rangesOf(list.value ?? '')
+  const ranges = parseRanges(list.value ?? '')
   if (typeof ranges === 'string') return 1
-  const isSelected = (number: number) => isIn(ranges, number) !== options.has('complement')
+  const isSelected = (number: number) => isInRanges(ranges, number) !== options.has('complement')
   const outputDelimiter = options.value('output-delimiter')
   const pick = (line: Bytes): Bytes | undefined => {
     if (!isFields) return selectBytes([...line], isSelected, outputDelimiter ?? '')
@@ -103,7 +103,7 @@ function validateList(
     const only = 'delimiter may be specified only when operating on fields'
     return isGnu ? `an input ${only}` : `a ${only}`
   }
-  const ranges = rangesOf(list)
+  const ranges = parseRanges(list)
   if (!isGnu) return typeof ranges === 'string' ? `invalid number '${ranges}'` : undefined
   if (delimiter.length !== 1) return 'the delimiter must be a single character'
   if (typeof ranges === 'string') {

@@ -2,7 +2,7 @@ import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
-import { notNumber, sizeOf } from './numbers'
+import { parseSizeOption, reportInvalidNumber } from './numbers'
 import { eachLine } from './sources'
 
 const rules = {
@@ -22,8 +22,8 @@ export function* fmt(process: Process): Task<number> {
   const options = yield* parseProgramFlags(process, rules, args)
   if (typeof options === 'number') return options
   const text = options.value('w') ?? '75'
-  const width = sizeOf(text)
-  if (width === undefined) return yield* notNumber(process, text, 'width')
+  const width = parseSizeOption(text)
+  if (width === undefined) return yield* reportInvalidNumber(process, text, 'width')
   const goal = Number(options.value('g') ?? Math.floor((width * 93) / 100))
   let indent = ''
   let words: Bytes[] = []

@@ -4,7 +4,7 @@ import type { Bytes } from '../../../files/bytes'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
 import { rewriteLegacyCount } from './head'
-import { notNumber, sizeOf } from './numbers'
+import { parseSizeOption, reportInvalidNumber } from './numbers'
 import { eachLine } from './sources'
 
 const rules = {
@@ -21,8 +21,8 @@ export function* fold(process: Process): Task<number> {
   )
   if (typeof options === 'number') return options
   const text = options.value('w') ?? options.value('n') ?? '80'
-  const width = sizeOf(text)
-  if (!width) return yield* notNumber(process, text, 'number of columns')
+  const width = parseSizeOption(text)
+  if (!width) return yield* reportInvalidNumber(process, text, 'number of columns')
   const allOpened = yield* eachLine(
     process,
     options.operands,

@@ -9,7 +9,7 @@ import type { Process } from '../../process'
 import { type Flags, parseProgramFlags } from './flags'
 import { compileGlobs, filesToSearch } from './grep-files'
 import { type GrepSettings, grepLines } from './grep-lines'
-import { sizeOf } from './numbers'
+import { parseSizeOption } from './numbers'
 import { Lines, openQuietly } from './sources'
 
 const flags: Flags = {
@@ -129,7 +129,7 @@ function* parseSettings(
   const numbers: { [name: string]: number } = {}
   for (const name of ['A', 'B', 'C', 'm']) {
     const text = options.value(name)
-    const number = text === undefined ? undefined : sizeOf(text)
+    const number = text === undefined ? undefined : parseSizeOption(text)
     if (text !== undefined && number === undefined) {
       const message =
         name === 'm' ? 'invalid max count' : `${text}: invalid context length argument`

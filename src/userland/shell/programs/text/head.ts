@@ -3,7 +3,7 @@ import type { Task } from '../../../../sim/task'
 import type { Process } from '../../process'
 import type { Input } from '../../streams'
 import { parseProgramFlags } from './flags'
-import { notNumber, sizeOf } from './numbers'
+import { parseSizeOption, reportInvalidNumber } from './numbers'
 import { Lines, openInput } from './sources'
 
 const rules = {
@@ -21,9 +21,13 @@ export function* head(process: Process): Task<number> {
   if (typeof options === 'number') return options
   const unit = options.last('n', 'c') ?? 'n'
   const text = options.value(unit) ?? '10'
-  const count = sizeOf(text.replace(/^[-+]/, ''))
+  const count = parseSizeOption(text.replace(/^[-+]/, ''))
   if (count === undefined) {
-    return yield* notNumber(process, text, `number of ${unit === 'c' ? 'bytes' : 'lines'}`)
+    return yield* reportInvalidNumber(
+      process,
+      text,
+      `number of ${unit === 'c' ? 'bytes' : 'lines'}`,
+    )
   }
   const names = options.operands.length > 0 ? options.operands : ['-']
   const hasHeaders = options.has('v') || (names.length > 1 && !options.has('q'))

@@ -5,7 +5,7 @@ import type { Process } from '../../process'
 import { dumpRows, formatCharacter, numberAt, visibleByte } from './dump'
 import { parseProgramFlags } from './flags'
 import { compileRowFormat, InvalidFormatError } from './hexdump-format'
-import { notNumber, sizeOf } from './numbers'
+import { parseSizeOption, reportInvalidNumber } from './numbers'
 import { Sources } from './sources'
 
 const rules = {
@@ -33,8 +33,10 @@ export function* hexdump(process: Process): Task<number> {
   const numbers: number[] = []
   for (const name of ['s', 'n']) {
     const text = options.value(name)
-    const number = text === undefined ? undefined : /^0x/.test(text) ? Number(text) : sizeOf(text)
-    if (text !== undefined && number === undefined) return yield* notNumber(process, text, 'length')
+    const number =
+      text === undefined ? undefined : /^0x/.test(text) ? Number(text) : parseSizeOption(text)
+    if (text !== undefined && number === undefined)
+      return yield* reportInvalidNumber(process, text, 'length')
     numbers.push(number ?? (name === 's' ? 0 : Number.POSITIVE_INFINITY))
   }
   const [skip = 0, length = 0] = numbers

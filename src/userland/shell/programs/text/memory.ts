@@ -5,45 +5,47 @@ import type { Process, Program } from '../../process'
 /** The estimated overhead of one stored value, in addition to its string's bytes. */
 const valueBytes = 32
 /** Memory use is reported to the computer only after it has changed by this many bytes. */
-const toldBytes = 1 << 16
+const reportThresholdBytes = 1 << 16
 
 /**
  * Tracks the memory that a program retains and charges it to the process's computer, which can
  * OOM-kill the program.
  */
-export class Memory {
+export class MemoryTracker {
   readonly #process: Process
-  #held = 0
-  #told = 0
+  #usedBytes = 0
+  #reportedBytes = 0
 
   constructor(process: Process) {
     this.#process = process
   }
 
   /** Records one more stored string of `bytes` bytes, or one fewer if `bytes` is negative. */
-  *hold(bytes: number): Task<void> {
-    this.#held += bytes + valueBytes * Math.sign(bytes)
-    if (Math.abs(this.#held - this.#told) < toldBytes) return
-    this.#tell()
+  *charge(bytes: number): Task<void> {
+    this.#usedBytes += bytes + valueBytes * Math.sign(bytes)
+    if (Math.abs(this.#usedBytes - this.#reportedBytes) < reportThresholdBytes) return
+    this.#report()
     // Sleep briefly, so that an OOM kill can take effect here.
     yield* wait(this.#process.computer.sleep(micros(10)))
   }
 
-  #tell(): void {
-    this.#process.computer.chargeMemory(this.#held - this.#told)
-    this.#told = this.#held
+  #report(): void {
+    this.#process.computer.chargeMemory(this.#usedBytes - this.#reportedBytes)
+    this.#reportedBytes = this.#usedBytes
   }
 
   release(): void {
-    this.#held = 0
-    if (this.#told !== 0) this.#tell()
+    this.#usedBytes = 0
+    if (this.#reportedBytes !== 0) this.#report()
   }
 }
 
 /** Gives a program a `MemoryTracker`, and releases the charged memory when the program ends. */
-export function remembering(program: (process: Process, memory: Memory) => Task<number>): Program {
-  return function* remember(process) {
-    const memory = new Memory(process)
+export function withMemoryTracker(
+  program: (process: Process, memory: MemoryTracker) => Task<number>,
+): Program {
+  return function* runTracked(process) {
+    const memory = new MemoryTracker(process)
     try {
       return yield* program(process, memory)
     } finally {

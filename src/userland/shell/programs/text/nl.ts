@@ -4,7 +4,7 @@ import type { Bytes } from '../../../files/bytes'
 import { BadExpression, Expression } from '../../../regex/expression'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
-import { notNumber, sizeOf } from './numbers'
+import { parseSizeOption, reportInvalidNumber } from './numbers'
 import { eachLine } from './sources'
 
 const rules = {
@@ -27,7 +27,7 @@ export function* nl(process: Process): Task<number> {
   const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
   const numbers = { i: 1, v: 1, w: 6 }
-  const what = {
+  const descriptions = {
     i: 'line number increment',
     v: 'starting line number',
     w: 'line number field width',
@@ -35,44 +35,44 @@ export function* nl(process: Process): Task<number> {
   for (const name of ['i', 'v', 'w'] as const) {
     const text = options.value(name)
     if (text === undefined) continue
-    const number = sizeOf(text.replace(/^-/, ''))
-    if (number === undefined) return yield* notNumber(process, text, what[name])
+    const number = parseSizeOption(text.replace(/^-/, ''))
+    if (number === undefined) return yield* reportInvalidNumber(process, text, descriptions[name])
     numbers[name] = text.startsWith('-') ? -number : number
   }
   let number = numbers.v
   const style = options.value('b') ?? 't'
   const format = options.value('n') ?? 'rn'
   const separator = options.value('s') ?? '\t'
-  const counts = countsBy(style)
-  if (!counts) {
+  const isNumbered = parseNumberingStyle(style)
+  if (!isNumbered) {
     yield* process.reportError(`invalid body numbering style: '${style}'`)
     return 1
   }
-  const isFine = yield* eachLine(process, options.operands, function* write(line) {
-    if (!counts(line)) {
+  const allOpened = yield* eachLine(process, options.operands, function* write(line) {
+    if (!isNumbered(line)) {
       yield* process.write(`${' '.repeat(numbers.w + separator.length)}${line}\n`)
       return
     }
     const text = String(number)
     const zeros = text.replace('-', '').padStart(numbers.w - (number < 0 ? 1 : 0), '0')
-    const shown =
+    const label =
       format === 'ln'
         ? text.padEnd(numbers.w)
         : format === 'rz'
           ? (number < 0 ? '-' : '') + zeros
           : text.padStart(numbers.w)
-    yield* process.print(shown + separator)
+    yield* process.print(label + separator)
     yield* process.write(`${line}\n`)
     number += numbers.i
   })
-  return isFine ? 0 : 1
+  return allOpened ? 0 : 1
 }
 
 /**
  * Returns a predicate for the lines that `nl -b STYLE` numbers: all (`a`), non-empty (`t`), none
  * (`n`) or matching (`pREGEX`). Undefined if the style is invalid.
  */
-function countsBy(style: string): ((line: Bytes) => boolean) | undefined {
+function parseNumberingStyle(style: string): ((line: Bytes) => boolean) | undefined {
   if (style === 'a') return () => true
   if (style === 't') return (line) => line !== ''
   if (style === 'n') return () => false

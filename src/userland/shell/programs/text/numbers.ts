@@ -22,7 +22,7 @@ const factors: { readonly [unit: string]: number } = {
  * Parses a count with an optional unit, such as `10`, `4k` or `1M`. Returns undefined if it is
  * invalid.
  */
-export function sizeOf(text: string): number | undefined {
+export function parseSizeOption(text: string): number | undefined {
   const [, digits, unit = ''] = /^(\d+)([a-zA-Z]*)$/.exec(text) ?? []
   const factor = factors[unit]
   return digits === undefined || factor === undefined ? undefined : Number(digits) * factor
@@ -32,8 +32,14 @@ export function sizeOf(text: string): number | undefined {
  * Reports that an option's value is not a number, and returns the exit code. `description` names
  * the value in GNU's message.
  */
-export function* notNumber(process: Process, text: string, what: string): Task<number> {
+export function* reportInvalidNumber(
+  process: Process,
+  text: string,
+  description: string,
+): Task<number> {
   const isGnu = process.style === 'gnu'
-  yield* process.reportError(isGnu ? `invalid ${what}: '${text}'` : `invalid number '${text}'`)
+  yield* process.reportError(
+    isGnu ? `invalid ${description}: '${text}'` : `invalid number '${text}'`,
+  )
   return 1
 }

@@ -6,7 +6,7 @@ import type { Process } from '../../process'
 import { dumpRows, formatCharacter, numberAt, visibleByte } from './dump'
 import { parseProgramFlags } from './flags'
 import { formatNumber } from './format'
-import { notNumber, sizeOf } from './numbers'
+import { parseSizeOption, reportInvalidNumber } from './numbers'
 import { Sources } from './sources'
 
 const rules = {
@@ -23,7 +23,7 @@ const rules = {
 }
 
 /** An output type of `od -t`, which prints each group of `size` bytes in `width` columns. */
-interface Kind {
+interface OutputType {
   readonly letter: string
   readonly size: number
   readonly width: number
@@ -32,7 +32,7 @@ interface Kind {
 }
 
 /** The `-t` type that each traditional single-letter option stands for. */
-const old: { readonly [letter: string]: string } = {
+const traditionalTypes: { readonly [letter: string]: string } = {
   a: 'a',
   b: 'o1',
   c: 'c',
@@ -58,40 +58,41 @@ const radixes: { readonly [letter: string]: readonly [number, number] } = {
 export function* od(process: Process): Task<number> {
   const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
-  const kinds: Kind[] = []
+  const types: OutputType[] = []
   for (const { name, value } of options.entries) {
-    const text = name === 't' ? (value as string) : old[name]
+    const text = name === 't' ? (value as string) : traditionalTypes[name]
     if (text === undefined) continue
-    const read = kindsIn(text)
-    if (!read) {
+    const parsed = parseTypes(text)
+    if (!parsed) {
       yield* process.reportError(`invalid type string '${text}'`)
       return 1
     }
-    kinds.push(...read)
+    types.push(...parsed)
   }
-  if (kinds.length === 0) kinds.push(...(kindsIn('o2') ?? []))
-  for (const [name, what] of [
+  if (types.length === 0) types.push(...(parseTypes('o2') ?? []))
+  for (const [name, description] of [
     ['j', 'skip'],
     ['N', 'read'],
     ['w', 'width'],
   ] as const) {
     const text = options.value(name)
     if (text && numberOf(text) === undefined) {
-      return yield* notNumber(process, text, `-${name} argument (${what})`)
+      return yield* reportInvalidNumber(process, text, `-${name} argument (${description})`)
     }
   }
   const [radix, digits] = radixes[options.value('A') ?? 'o'] ?? [0, 0]
   const address = (at: number) => (radix ? at.toString(radix).padStart(digits, '0') : '')
-  const asked = options.has('w') ? (numberOf(options.value('w') ?? '32') ?? 32) : 16
-  const unit = Math.max(...kinds.map(({ size }) => size))
-  const isWhole = asked > 0 && asked % unit === 0
-  if (!isWhole) yield* process.reportError(`warning: invalid width ${asked}; using ${unit} instead`)
-  const width = isWhole ? asked : unit
+  const requestedWidth = options.has('w') ? (numberOf(options.value('w') ?? '32') ?? 32) : 16
+  const unit = Math.max(...types.map(({ size }) => size))
+  const isValidWidth = requestedWidth > 0 && requestedWidth % unit === 0
+  if (!isValidWidth)
+    yield* process.reportError(`warning: invalid width ${requestedWidth}; using ${unit} instead`)
+  const width = isValidWidth ? requestedWidth : unit
   const sources = new Sources(process, options.operands)
-  const end = yield* dumpRows(process, sources, rowsOf(options, width), (row, at) => {
-    const rows = kinds.map((kind, i) => {
-      const front = i === 0 ? address(at) : ' '.repeat(radix ? digits : 0)
-      return `${front}${shown(row, kind, { kinds, width })}\n`
+  const end = yield* dumpRows(process, sources, dumpOptionsOf(options, width), (row, at) => {
+    const rows = types.map((type, i) => {
+      const prefix = i === 0 ? address(at) : ' '.repeat(radix ? digits : 0)
+      return `${prefix}${formatRow(row, type, { types, width })}\n`
     })
     return rows.join('')
   })
@@ -99,7 +100,7 @@ export function* od(process: Process): Task<number> {
   return sources.hasFailed ? 1 : 0
 }
 
-function rowsOf(options: Options, width: number) {
+function dumpOptionsOf(options: Options, width: number) {
   return {
     width,
     skip: numberOf(options.value('j') ?? '0') ?? 0,
@@ -109,28 +110,34 @@ function rowsOf(options: Options, width: number) {
 }
 
 function numberOf(text: string): number | undefined {
-  return /^0x[\da-f]+$/i.test(text) ? Number(text) : sizeOf(text)
+  return /^0x[\da-f]+$/i.test(text) ? Number(text) : parseSizeOption(text)
 }
 
 /**
  * Parses an `od -t` string: one or more types such as `x1`, `d4` or `c`. Returns undefined if it is
  * invalid.
  */
-function kindsIn(text: string): Kind[] | undefined {
-  const kinds: Kind[] = []
+function parseTypes(text: string): OutputType[] | undefined {
+  const types: OutputType[] = []
   let rest = text
   while (rest !== '') {
     const found = /^(?:([ac])|([doux])(\d+|[CSIL])?|(f)(\d+|[FD])?)(z?)/.exec(rest)
     if (!found) return undefined
-    const [all, plain, whole, wholeSize, , broken, text] = found
-    const letter = plain ?? whole ?? 'f'
-    const given = wholeSize ?? broken
-    const size = plain ? 1 : given ? (sizes[given] ?? Number(given)) : whole ? 4 : 8
+    const [all, characterLetter, integerLetter, integerSize, , floatSize, text] = found
+    const letter = characterLetter ?? integerLetter ?? 'f'
+    const sizeText = integerSize ?? floatSize
+    const size = characterLetter
+      ? 1
+      : sizeText
+        ? (sizes[sizeText] ?? Number(sizeText))
+        : integerLetter
+          ? 4
+          : 8
     if (![1, 2, 4, 8].includes(size) || (letter === 'f' && size < 4)) return undefined
-    kinds.push({ letter, size, width: widthOf(letter, size), hasText: text === 'z' })
+    types.push({ letter, size, width: widthOf(letter, size), hasText: text === 'z' })
     rest = rest.slice(all.length)
   }
-  return kinds
+  return types
 }
 
 function widthOf(letter: string, size: number): number {
@@ -142,41 +149,42 @@ function widthOf(letter: string, size: number): number {
 
 const radixOf = (letter: string) => (letter === 'o' ? 8 : letter === 'x' ? 16 : 10)
 
-function shown(
+function formatRow(
   row: Bytes,
-  kind: Kind,
-  { kinds, width }: { kinds: readonly Kind[]; width: number },
+  type: OutputType,
+  { types, width }: { types: readonly OutputType[]; width: number },
 ): string {
-  const widest = Math.max(...kinds.map((one) => (width / one.size) * (one.width + 1)))
+  const widest = Math.max(...types.map((one) => (width / one.size) * (one.width + 1)))
   // Pad the values so that the rows of different types line up.
-  const step = Math.floor(widest / (width / kind.size))
+  const step = Math.floor(widest / (width / type.size))
   let text = ''
-  for (let at = 0; at < row.length; at += kind.size) text += valueAt(row, at, kind).padStart(step)
-  if (!kind.hasText) return text
-  return `${text.padEnd(step * (width / kind.size))}  >${[...row].map(visibleByte).join('')}<`
+  for (let at = 0; at < row.length; at += type.size)
+    text += formatValueAt(row, at, type).padStart(step)
+  if (!type.hasText) return text
+  return `${text.padEnd(step * (width / type.size))}  >${[...row].map(visibleByte).join('')}<`
 }
 
-const names =
+const controlNames =
   'nul soh stx etx eot enq ack bel bs ht nl vt ff cr so si dle dc1 dc2 dc3 dc4 nak syn etb can em sub esc fs gs rs us sp'.split(
     ' ',
   )
 
-function valueAt(row: Bytes, at: number, { letter, size }: Kind): string {
+function formatValueAt(row: Bytes, at: number, { letter, size }: OutputType): string {
   const byte = row[at] as string
   if (letter === 'c') return formatCharacter(byte)
   if (letter === 'a') {
     const code = byte.charCodeAt(0) & 127
-    return code === 127 ? 'del' : (names[code] ?? String.fromCharCode(code))
+    return code === 127 ? 'del' : (controlNames[code] ?? String.fromCharCode(code))
   }
   const value = numberAt(row, at, size)
-  if (letter === 'f') return float(value, size)
+  if (letter === 'f') return formatFloat(value, size)
   if (letter === 'd') return BigInt.asIntN(size * 8, value).toString()
   const radix = radixOf(letter)
   const text = value.toString(radix)
   return letter === 'u' ? text : text.padStart(widthOf(letter, size), '0')
 }
 
-function float(bits: bigint, size: number): string {
+function formatFloat(bits: bigint, size: number): string {
   const view = new DataView(new ArrayBuffer(8))
   if (size === 4) view.setUint32(0, Number(bits))
   else view.setBigUint64(0, bits)

@@ -21,40 +21,40 @@ function screens(program: typeof less, keys: readonly string[]): string[] {
     },
   )
   const { processes, files } = test.computer
-  const typed = new Pipe()
-  let shown = ''
+  const keyboard = new Pipe()
+  let output = ''
   const process = processes.start({
     program,
     args: ['pager', '/text'],
     variables: new Map(),
     files: files.for(root),
-    input: typed,
+    input: keyboard,
     output: outputTo((bytes) => {
-      shown += bytes
+      output += bytes
     }),
     errors: outputTo(() => {}),
     terminal: { columns: 80, rows: 5, foreground: 1, isRaw: false },
   })
   const screen = () => {
     test.run(['pause'])
-    const last = shown.split('\x1b[J').at(-1) as string
-    shown = ''
+    const last = output.split('\x1b[J').at(-1) as string
+    output = ''
     return process?.exited.done ? 'end' : last
   }
   const first = screen()
   return [
     first,
     ...keys.map((key) => {
-      for (const _ of typed.write(key)) expect.fail('the pipe should not be full')
+      for (const _ of keyboard.write(key)) expect.fail('the pipe should not be full')
       return screen()
     }),
   ]
 }
 
 it('less scrolls and searches in response to keys', () => {
-  const shown = screens(less, [' ', 'G', 'k', '/', '2', '\n', 'g', 'q'])
+  const output = screens(less, [' ', 'G', 'k', '/', '2', '\n', 'g', 'q'])
   expect(
-    shown.map((screen) => screen.match(/\/text|line \d|\(END\)|:$|end|found/g)?.join(' ')),
+    output.map((screen) => screen.match(/\/text|line \d|\(END\)|:$|end|found/g)?.join(' ')),
   ).toEqual([
     'line 1 line 2 line 3 line 4 /text',
     'line 5 line 6 line 7 line 8 :',
@@ -69,8 +69,8 @@ it('less scrolls and searches in response to keys', () => {
 })
 
 it('more waits for a key after each screen', () => {
-  const shown = screens(more, ['\n', ' '])
-  expect(shown[0]).toBe('line 1\nline 2\nline 3\nline 4\n--More--')
-  expect(shown[1]).toContain('line 5\n--More--')
-  expect(shown[2]).toBe('end')
+  const output = screens(more, ['\n', ' '])
+  expect(output[0]).toBe('line 1\nline 2\nline 3\nline 4\n--More--')
+  expect(output[1]).toContain('line 5\n--More--')
+  expect(output[2]).toBe('end')
 })

@@ -4,7 +4,7 @@ import { textOf } from '../../../files/bytes'
 import { BadExpression, Expression } from '../../../regex/expression'
 import type { Process } from '../../process'
 import { type Flags, parseProgramFlags } from './flags'
-import { remembering } from './memory'
+import { withMemoryTracker } from './memory'
 import { cannotOpen, Lines, Sources } from './sources'
 import { type Keyboard, keyboardOf } from './terminal-streams'
 
@@ -15,7 +15,7 @@ const lessFlags: Flags = {
 }
 
 /** The `less` pager. If its output is not a terminal, it copies its input like `cat`. */
-export const less = remembering(function* less(process, memory) {
+export const less = withMemoryTracker(function* less(process, memory) {
   const options = yield* parseProgramFlags(process, lessFlags)
   if (typeof options === 'number') return options
   const sources = new Sources(process, options.operands, cannotOpen)
@@ -26,7 +26,7 @@ export const less = remembering(function* less(process, memory) {
   for (let line = yield* reader.next(); line !== undefined; line = yield* reader.next()) {
     const number = options.has('N') ? `${String(lines.length + 1).padStart(7)} ` : ''
     lines.push(number + line)
-    yield* memory.hold(line.length)
+    yield* memory.charge(line.length)
   }
   if (sources.hasFailed && lines.length === 0) return 1
   const isShort = lines.length < keyboard.terminal.rows
@@ -35,7 +35,7 @@ export const less = remembering(function* less(process, memory) {
     return 0
   }
   const [name = ''] = options.operands
-  yield* new Pager(process, keyboard, lines).turn(name === '-' ? '' : name)
+  yield* new Pager(process, keyboard, lines).run(name === '-' ? '' : name)
   return 0
 })
 
@@ -48,24 +48,24 @@ export function* more(process: Process): Task<number> {
   if (!keyboard) return yield* copy(process, sources)
   const { terminal } = keyboard
   const lines = new Lines(process, sources)
-  let room = terminal.rows - 1
+  let rowsLeft = terminal.rows - 1
   for (let line = yield* lines.next(); line !== undefined; line = yield* lines.next()) {
-    if (room === 0) {
+    if (rowsLeft === 0) {
       yield* process.print('--More--')
-      const key = yield* pressed(keyboard)
+      const key = yield* readKey(keyboard)
       yield* process.print('\r\x1b[K')
-      if (isLeaving(key)) return 0
-      room = key === '\r' || key === '\n' ? 1 : terminal.rows - 1
+      if (isQuitKey(key)) return 0
+      rowsLeft = key === '\r' || key === '\n' ? 1 : terminal.rows - 1
     }
     yield* process.write(`${line}\n`)
-    room--
+    rowsLeft--
   }
   return sources.hasFailed ? 1 : 0
 }
 
 function* copy(process: Process, sources: Sources): Task<number> {
-  for (let part = yield* sources.read(); part !== ''; part = yield* sources.read()) {
-    yield* process.write(part)
+  for (let chunk = yield* sources.read(); chunk !== ''; chunk = yield* sources.read()) {
+    yield* process.write(chunk)
   }
   return sources.hasFailed ? 1 : 0
 }
@@ -74,7 +74,7 @@ function* copy(process: Process, sources: Sources): Task<number> {
  * Reads one key press in raw mode: a single character, or an escape sequence such as an arrow
  * key's.
  */
-function* pressed({ terminal, keys }: Keyboard): Task<Bytes> {
+function* readKey({ terminal, keys }: Keyboard): Task<Bytes> {
   const wasRaw = terminal.isRaw
   terminal.isRaw = true
   try {
@@ -87,13 +87,15 @@ function* pressed({ terminal, keys }: Keyboard): Task<Bytes> {
 const keyMax = 8
 
 /** Whether a key quits the pager: `q`, Ctrl+C, or the end of the keyboard input. */
-const isLeaving = (key: Bytes) => ['q', 'Q', '\x03', ''].includes(key)
+const isQuitKey = (key: Bytes) => ['q', 'Q', '\x03', ''].includes(key)
 
 /**
  * The unit and direction by which each key scrolls in `less`. `all` scrolls to the start or the
  * end.
  */
-const ways: { readonly [key: string]: readonly [by: 'line' | 'page' | 'half' | 'all', number] } = {
+const scrollKeys: {
+  readonly [key: string]: readonly [by: 'line' | 'page' | 'half' | 'all', number]
+} = {
   ' ': ['page', 1],
   f: ['page', 1],
   '\x06': ['page', 1],
@@ -125,7 +127,7 @@ class Pager {
   readonly #keyboard: Keyboard
   readonly #lines: readonly Bytes[]
   #top = 0
-  #sought: Expression | undefined
+  #searchPattern: Expression | undefined
 
   constructor(process: Process, keyboard: Keyboard, lines: readonly Bytes[]) {
     this.#process = process
@@ -137,20 +139,20 @@ class Pager {
     return Math.max(1, this.#keyboard.terminal.rows - 1)
   }
 
-  get #last(): number {
+  get #topMax(): number {
     return Math.max(0, this.#lines.length - this.#height)
   }
 
-  *turn(name: string): Task<void> {
+  *run(name: string): Task<void> {
     let prompt = name
     for (;;) {
       yield* this.#draw(prompt)
-      const key = yield* pressed(this.#keyboard)
+      const key = yield* readKey(this.#keyboard)
       prompt = ''
-      if (isLeaving(key)) break
-      if (key === '/' || key === '?') prompt = yield* this.#seek(key)
+      if (isQuitKey(key)) break
+      if (key === '/' || key === '?') prompt = yield* this.#promptSearch(key)
       else if (key === 'n' || key === 'N') prompt = this.#find(key === 'n' ? 1 : -1)
-      else this.#move(key)
+      else this.#scroll(key)
     }
     yield* this.#process.print('\r\x1b[K')
   }
@@ -158,48 +160,50 @@ class Pager {
   *#draw(prompt: string): Task<void> {
     const page = this.#lines.slice(this.#top, this.#top + this.#height)
     const empty = '~\n'.repeat(this.#height - page.length)
-    const usual = this.#top >= this.#last ? '(END)' : ':'
+    const defaultPrompt = this.#top >= this.#topMax ? '(END)' : ':'
     yield* this.#process.print('\x1b[H\x1b[J')
     yield* this.#process.write(page.map((line) => `${line}\n`).join(''))
-    yield* this.#process.print(`${empty}${prompt === '' ? usual : `\x1b[7m${prompt}\x1b[m`}`)
+    yield* this.#process.print(
+      `${empty}${prompt === '' ? defaultPrompt : `\x1b[7m${prompt}\x1b[m`}`,
+    )
   }
 
-  #move(key: string): void {
-    const [by, way] = ways[key] ?? ['line', 0]
+  #scroll(key: string): void {
+    const [by, direction] = scrollKeys[key] ?? ['line', 0]
     const steps = {
       line: 1,
       page: this.#height,
       half: Math.ceil(this.#height / 2),
       all: this.#lines.length,
     }
-    this.#top = Math.min(this.#last, Math.max(0, this.#top + way * steps[by]))
+    this.#top = Math.min(this.#topMax, Math.max(0, this.#top + direction * steps[by]))
   }
 
   /** Reads a search pattern from the keyboard and searches for it. Returns the next prompt. */
-  *#seek(mark: string): Task<string> {
+  *#promptSearch(searchKey: string): Task<string> {
     let source = ''
-    yield* this.#process.print(`\r\x1b[K${mark}`)
+    yield* this.#process.print(`\r\x1b[K${searchKey}`)
     for (;;) {
-      const key = textOf(yield* pressed(this.#keyboard))
+      const key = textOf(yield* readKey(this.#keyboard))
       if (key === '' || key === '\x1b') return ''
       if (/[\r\n]/.test(key)) break
       source = key === '\x7f' || key === '\b' ? source.slice(0, -1) : source + key
-      yield* this.#process.print(`\r\x1b[K${mark}${source}`)
+      yield* this.#process.print(`\r\x1b[K${searchKey}${source}`)
     }
     try {
-      if (source !== '') this.#sought = new Expression(source, { kind: 'extended' })
+      if (source !== '') this.#searchPattern = new Expression(source, { kind: 'extended' })
     } catch (error) {
       if (!(error instanceof BadExpression)) throw error
       return 'Invalid pattern'
     }
-    return this.#find(mark === '/' ? 1 : -1)
+    return this.#find(searchKey === '/' ? 1 : -1)
   }
 
-  #find(way: 1 | -1): string {
-    const sought = this.#sought
-    if (!sought) return 'No previous regular expression'
-    for (let at = this.#top + way; at >= 0 && at < this.#lines.length; at += way) {
-      if (!sought.test(this.#lines[at] as Bytes)) continue
+  #find(direction: 1 | -1): string {
+    const pattern = this.#searchPattern
+    if (!pattern) return 'No previous regular expression'
+    for (let at = this.#top + direction; at >= 0 && at < this.#lines.length; at += direction) {
+      if (!pattern.test(this.#lines[at] as Bytes)) continue
       this.#top = at
       return ''
     }

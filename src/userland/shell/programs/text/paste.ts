@@ -15,10 +15,11 @@ const escapes: { readonly [letter: string]: string } = { n: '\n', t: '\t', '\\':
 export function* paste(process: Process): Task<number> {
   const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
-  const marks = [...(options.value('d') ?? '\t').matchAll(/\\(.)|./gsu)].map(([one, letter]) =>
-    letter === undefined ? bytesOf(one) : (escapes[letter] ?? letter),
+  const delimiters = [...(options.value('d') ?? '\t').matchAll(/\\(.)|./gsu)].map(
+    ([one, letter]) => (letter === undefined ? bytesOf(one) : (escapes[letter] ?? letter)),
   )
-  const markAt = (i: number) => (marks.length > 0 ? (marks[i % marks.length] as string) : '')
+  const delimiterAt = (i: number) =>
+    delimiters.length > 0 ? (delimiters[i % delimiters.length] as string) : ''
   const files: Lines[] = []
   const input = new Lines(process, process.input)
   for (const name of options.operands.length > 0 ? options.operands : ['-']) {
@@ -31,7 +32,7 @@ export function* paste(process: Process): Task<number> {
     for (const lines of files) {
       let count = 0
       for (let line = yield* lines.next(); line !== undefined; line = yield* lines.next()) {
-        yield* process.write((count > 0 ? markAt(count - 1) : '') + line)
+        yield* process.write((count > 0 ? delimiterAt(count - 1) : '') + line)
         count++
       }
       yield* process.write('\n')
@@ -44,7 +45,7 @@ export function* paste(process: Process): Task<number> {
     for (const [i, lines] of files.entries()) {
       const line = yield* lines.next()
       if (line !== undefined) isEnd = false
-      row += (i > 0 ? markAt(i - 1) : '') + (line ?? '')
+      row += (i > 0 ? delimiterAt(i - 1) : '') + (line ?? '')
     }
     if (isEnd) return 0
     yield* process.write(`${row}\n`)

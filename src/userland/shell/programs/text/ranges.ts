@@ -5,7 +5,7 @@ type Range = readonly [number, number]
  * Parses a list of ranges such as `1,3-5,7-`, for `cut`. Returns the invalid part instead if there
  * is one.
  */
-export function rangesOf(text: string): readonly Range[] | string {
+export function parseRanges(text: string): readonly Range[] | string {
   const ranges: Range[] = []
   for (const part of text.split(/[, ]/)) {
     const [all, first = '', dash, last = ''] = /^(\d*)(-?)(\d*)$/.exec(part) ?? []
@@ -16,6 +16,6 @@ export function rangesOf(text: string): readonly Range[] | string {
   return ranges
 }
 
-export function isIn(ranges: readonly Range[], number: number): boolean {
+export function isInRanges(ranges: readonly Range[], number: number): boolean {
   return ranges.some(([first, last]) => number >= first && number <= last)
 }

@@ -43,7 +43,7 @@ const files: { readonly [path: string]: string } = {
   right: '1 x\n3 y\n4 z\n',
 }
 
-interface Answer {
+interface CommandResult {
   readonly stdout: string
   readonly stderr: string
   readonly code: number | null | undefined
@@ -56,7 +56,7 @@ const styles: readonly Style[] = ['busybox', 'gnu']
  * Splits a command line into arguments by shell quoting rules. `input` is the content of the file
  * after `<`.
  */
-function wordsOf(line: string): { words: string[]; input: string } {
+function parseCommandLine(line: string): { words: string[]; input: string } {
   const words = [...line.matchAll(/(?:[^\s'"$]|\$(?!')|'[^']*'|"[^"]*"|\$'[^']*')+/g)].map(
     ([word]) =>
       word.replace(/\$'([^']*)'|'([^']*)'|"([^"]*)"/g, (_, escaped, single, double) =>
@@ -72,13 +72,13 @@ function wordsOf(line: string): { words: string[]; input: string } {
   return { words: from < 0 ? words : words.toSpliced(from, 2), input }
 }
 
-function written({ stdout, stderr, code }: Answer): string {
-  const shown = (text: string, mark: string) =>
+function formatResult({ stdout, stderr, code }: CommandResult): string {
+  const formatStream = (text: string, prefix: string) =>
     text
       .replace(/[^\n]+$/, '$&¬\n')
       .replace(/(?![\n\t])\p{Cc}/gu, (byte) => `\\x${byte.charCodeAt(0).toString(16)}`)
-      .replace(/^(?=.)/gm, mark)
-  return shown(stdout, '') + shown(stderr, '! ') + (code ? `[${code}]\n` : '')
+      .replace(/^(?=.)/gm, prefix)
+  return formatStream(stdout, '') + formatStream(stderr, '! ') + (code ? `[${code}]\n` : '')
 }
 
 function computerOf(style: Style): TestComputer {
@@ -86,30 +86,32 @@ function computerOf(style: Style): TestComputer {
     `bin/${name}`,
     newProgram(style === 'gnu' ? `gnu/${name}` : name),
   ])
-  const here = Object.entries(files).map(([name, text]) => [`work/${name}`, text])
-  return new TestComputer(Object.fromEntries([...bin, ...here]), textPrograms)
+  const workFiles = Object.entries(files).map(([name, text]) => [`work/${name}`, text])
+  return new TestComputer(Object.fromEntries([...bin, ...workFiles]), textPrograms)
 }
 
-function ours(computer: TestComputer, line: string): string {
-  const own = computer.computer.files.for(root)
-  for (const [name, text] of Object.entries(files)) own.write(`/work/${name}`, text)
-  const { words, input } = wordsOf(line)
-  return written(computer.run(words, { input, directory: '/work', variables: { LC_ALL: 'C' } }))
+function runSimulated(computer: TestComputer, line: string): string {
+  const rootFiles = computer.computer.files.for(root)
+  for (const [name, text] of Object.entries(files)) rootFiles.write(`/work/${name}`, text)
+  const { words, input } = parseCommandLine(line)
+  return formatResult(
+    computer.run(words, { input, directory: '/work', variables: { LC_ALL: 'C' } }),
+  )
 }
 
-function theirs(line: string, style: Style): string | undefined {
-  const folder = mkdtempSync(join(tmpdir(), 'real-'))
+function runReal(line: string, style: Style): string | undefined {
+  const directory = mkdtempSync(join(tmpdir(), 'real-'))
   for (const [name, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true })
-    writeFileSync(join(folder, name), text)
+    mkdirSync(dirname(join(directory, name)), { recursive: true })
+    writeFileSync(join(directory, name), text)
   }
-  const { words, input } = wordsOf(line)
+  const { words, input } = parseCommandLine(line)
   const [name = '', ...args] = style === 'gnu' ? words : ['busybox', ...words]
   // Debian's default awk is mawk.
   const command = name === 'awk' ? 'mawk' : name
-  const ran = spawnSync(command, args, {
+  const result = spawnSync(command, args, {
     argv0: name,
-    cwd: folder,
+    cwd: directory,
     input,
     encoding: 'utf8',
     timeout: 5_000,
@@ -117,31 +119,33 @@ function theirs(line: string, style: Style): string | undefined {
   })
   // Skip missing applets and usage errors. busybox's option errors come from its C library, which
   // is musl in containers and a different library on Debian.
-  if (/applet not found|multi-call binary/.test(ran.stderr)) return undefined
+  if (/applet not found|multi-call binary/.test(result.stderr)) return undefined
   // The order of directory entries depends on the file system, so sort the output of `grep -r`.
-  const isDeep = /^grep .*-\w*r/.test(line)
-  const stdout = isDeep
-    ? ran.stdout
+  const isRecursive = /^grep .*-\w*r/.test(line)
+  const stdout = isRecursive
+    ? result.stdout
         .split(/(?<=\n)/)
         .sort()
         .join('')
-    : ran.stdout
-  return written({ stdout, stderr: ran.stderr, code: ran.status })
+    : result.stdout
+  return formatResult({ stdout, stderr: result.stderr, code: result.status })
 }
 
 const entries = readFileSync(transcript, 'utf8')
   .split(/^(?=(?:busybox|gnu)?\$ )/m)
   .map((entry) => {
-    const [, only = '', line = '', answer = ''] = /^(\w*)\$ ([^\n]*)\n(.*)$/s.exec(entry) ?? []
-    return { styles: styles.filter((style) => !only || style === only), line, answer }
+    const [, only = '', line = '', output = ''] = /^(\w*)\$ ([^\n]*)\n(.*)$/s.exec(entry) ?? []
+    return { styles: styles.filter((style) => !only || style === only), line, answer: output }
   })
 
 if (process.env.KUBARIUM_RECORD) {
   const lines = [...new Set(entries.map(({ line }) => line))]
   const text = lines.map((line) => {
-    const known = entries.filter((entry) => entry.line === line).flatMap((entry) => entry.styles)
-    const answers = known.map((style) => ({ style, answer: theirs(line, style) }))
-    const [first, second] = answers.filter(({ answer }) => answer !== undefined)
+    const recordedStyles = entries
+      .filter((entry) => entry.line === line)
+      .flatMap((entry) => entry.styles)
+    const outputs = recordedStyles.map((style) => ({ style, answer: runReal(line, style) }))
+    const [first, second] = outputs.filter(({ answer: output }) => output !== undefined)
     if (first && first.answer === second?.answer) return `$ ${line}\n${first.answer}`
     return [first, second].map((one) => one && `${one.style}$ ${line}\n${one.answer}`).join('')
   })
@@ -152,12 +156,12 @@ const commands = [...new Set(entries.map(({ line }) => line.split(' ')[0] as str
 
 it.each(commands)('%s produces the same output as the real program', (command) => {
   const own = entries.filter(({ line }) => line.startsWith(`${command} `))
-  const told = own.flatMap(({ styles, line, answer }) =>
-    styles.map((style) => ({ expected: `${style}$ ${line}\n${answer}`, style, line })),
+  const cases = own.flatMap(({ styles, line, answer: output }) =>
+    styles.map((style) => ({ expected: `${style}$ ${line}\n${output}`, style, line })),
   )
   const computers = { busybox: computerOf('busybox'), gnu: computerOf('gnu') }
-  const answered = told.map(({ style, line }) => {
-    return `${style}$ ${line}\n${ours(computers[style], line)}`
+  const actual = cases.map(({ style, line }) => {
+    return `${style}$ ${line}\n${runSimulated(computers[style], line)}`
   })
-  expect(answered.join('')).toBe(told.map(({ expected }) => expected).join(''))
+  expect(actual.join('')).toBe(cases.map(({ expected }) => expected).join(''))
 })

@@ -8,9 +8,13 @@ import { eachLine } from './sources'
 export function* rev(process: Process): Task<number> {
   const options = yield* parseProgramFlags(process, { short: '', usage: '[FILE]...' })
   if (typeof options === 'number') return options
-  const isFine = yield* eachLine(process, options.operands, function* turn(line, isWhole) {
-    const turned = bytesOf([...textOf(line)].reverse().join(''))
-    yield* process.write(turned + (isWhole ? '\n' : ''))
-  })
-  return isFine ? 0 : 1
+  const allOpened = yield* eachLine(
+    process,
+    options.operands,
+    function* reverseLine(line, isTerminated) {
+      const reversed = bytesOf([...textOf(line)].reverse().join(''))
+      yield* process.write(reversed + (isTerminated ? '\n' : ''))
+    },
+  )
+  return allOpened ? 0 : 1
 }

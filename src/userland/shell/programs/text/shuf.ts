@@ -4,8 +4,8 @@ import { bytesOf } from '../../../files/bytes'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
-import { type Memory, remembering } from './memory'
-import { notNumber, sizeOf } from './numbers'
+import { type MemoryTracker, withMemoryTracker } from './memory'
+import { parseSizeOption, reportInvalidNumber } from './numbers'
 import { Lines, openInput } from './sources'
 
 const rules = {
@@ -24,16 +24,16 @@ const rules = {
   usage: '[-n NUM] [-o FILE] [-z] [FILE | -e [ARG...] | -i L-H]',
 }
 
-export const shuf = remembering(function* shuf(process, memory) {
+export const shuf = withMemoryTracker(function* shuf(process, memory) {
   const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
   const text = options.value('n')
-  const count = text === undefined ? Number.POSITIVE_INFINITY : sizeOf(text)
-  if (count === undefined) return yield* notNumber(process, text as string, 'line count')
+  const count = text === undefined ? Number.POSITIVE_INFINITY : parseSizeOption(text)
+  if (count === undefined) return yield* reportInvalidNumber(process, text as string, 'line count')
   const range = options.value('i')
   const [, first, last] = /^(\d+)-(\d+)$/.exec(range ?? '') ?? []
   if (range !== undefined && (first === undefined || Number(last) < Number(first) - 1)) {
-    return yield* notNumber(process, range, 'input range')
+    return yield* reportInvalidNumber(process, range, 'input range')
   }
   const [name = '-', second] = options.operands
   const extra = range === undefined ? second : options.operands[0]
@@ -60,7 +60,7 @@ export const shuf = remembering(function* shuf(process, memory) {
     const picked = moved.get(other) ?? other
     if (!options.has('r')) {
       moved.set(other, moved.get(i) ?? i)
-      yield* memory.hold(1)
+      yield* memory.charge(1)
     }
     const line = (lines ? lines[picked] : String(from + picked)) + mark
     if (output?.ok) output.value.write(line)
@@ -73,7 +73,7 @@ const random = (process: Process, bound: number) => process.computer.random(boun
 
 function* linesOf(
   process: Process,
-  memory: Memory,
+  memory: MemoryTracker,
   { name, mark }: { name: string; mark: string },
 ): Task<string[] | undefined> {
   const input = yield* openInput(process, name)
@@ -82,7 +82,7 @@ function* linesOf(
   const lines: string[] = []
   for (let line = yield* reader.next(); line !== undefined; line = yield* reader.next()) {
     lines.push(line)
-    yield* memory.hold(line.length)
+    yield* memory.charge(line.length)
   }
   return lines
 }

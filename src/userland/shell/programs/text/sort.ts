@@ -5,7 +5,7 @@ import { errorText } from '../../../files/errno'
 import type { Options } from '../../getopt'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
-import { type Memory, remembering } from './memory'
+import { type MemoryTracker, withMemoryTracker } from './memory'
 import { type Compare, comparison, partOf, type SortKey, sortKey } from './sort-keys'
 import { Lines, openInput } from './sources'
 
@@ -38,7 +38,7 @@ const rules = {
   usageExitCodes: { gnu: 2, busybox: 2 },
 }
 
-export const sort = remembering(function* sort(process, memory) {
+export const sort = withMemoryTracker(function* sort(process, memory) {
   const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
   const compare = yield* orderOf(process, options)
@@ -79,7 +79,7 @@ const partMax = 8_192
 
 function* readLines(
   process: Process,
-  memory: Memory,
+  memory: MemoryTracker,
   names: readonly string[],
   mark: string,
 ): Task<Bytes[] | undefined> {
@@ -90,7 +90,7 @@ function* readLines(
     const reader = new Lines(process, input, mark)
     for (let line = yield* reader.next(); line !== undefined; line = yield* reader.next()) {
       lines.push(line)
-      yield* memory.hold(line.length)
+      yield* memory.charge(line.length)
     }
   }
   return lines

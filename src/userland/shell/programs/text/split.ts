@@ -6,7 +6,7 @@ import type { OpenFile } from '../../../files/open-file'
 import type { Process } from '../../process'
 import { readAll } from '../../streams'
 import { parseProgramFlags } from './flags'
-import { notNumber, sizeOf } from './numbers'
+import { parseSizeOption, reportInvalidNumber } from './numbers'
 import { Lines, openInput } from './sources'
 
 const rules = {
@@ -31,10 +31,10 @@ export function* split(process: Process): Task<number> {
   const unit = options.last('b', 'C', 'l', 'n') ?? 'l'
   const text = options.value(unit) ?? '1000'
   const isByLines = unit === 'n' && text.startsWith('l/')
-  const size = sizeOf(isByLines ? text.slice(2) : text)
+  const size = parseSizeOption(isByLines ? text.slice(2) : text)
   if (!size) {
     const what = { l: 'lines', n: 'chunks' }[unit] ?? 'bytes'
-    return yield* notNumber(process, text, `number of ${what}`)
+    return yield* reportInvalidNumber(process, text, `number of ${what}`)
   }
   const input = yield* openInput(process, name, { gnu: "cannot open '%' for reading" })
   if (!input) return 1

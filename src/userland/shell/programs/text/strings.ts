@@ -2,7 +2,7 @@
 import type { Task } from '../../../../sim/task'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
-import { notNumber, sizeOf } from './numbers'
+import { parseSizeOption, reportInvalidNumber } from './numbers'
 import { openInput } from './sources'
 
 const rules = {
@@ -18,8 +18,9 @@ export function* strings(process: Process): Task<number> {
     .map((word) => (/^-\d+$/.test(word) ? `-n${word.slice(1)}` : word))
   const options = yield* parseProgramFlags(process, rules, args)
   if (typeof options === 'number') return options
-  const least = sizeOf(options.value('n') ?? '4')
-  if (!least) return yield* notNumber(process, options.value('n') as string, 'string length')
+  const least = parseSizeOption(options.value('n') ?? '4')
+  if (!least)
+    return yield* reportInvalidNumber(process, options.value('n') as string, 'string length')
   const radix = radixes[options.value('t') ?? (options.has('o') ? 'o' : '')]
   let code = 0
   for (const name of options.operands.length > 0 ? options.operands : ['-']) {

@@ -1,11 +1,11 @@
 import { parseProgramFlags } from './flags'
-import { remembering } from './memory'
+import { withMemoryTracker } from './memory'
 import { Lines, openInput } from './sources'
 
 const rules = { short: 'brs:', usage: '[FILE]...' }
 
 /** The `tac` command of GNU coreutils and busybox: prints each file's lines in reverse order. */
-export const tac = remembering(function* tac(process, memory) {
+export const tac = withMemoryTracker(function* tac(process, memory) {
   const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
   let code = 0
@@ -21,7 +21,7 @@ export const tac = remembering(function* tac(process, memory) {
     const all: string[] = []
     for (let line = yield* lines.next(); line !== undefined; line = yield* lines.next()) {
       all.push(lines.isWhole ? `${line}\n` : line)
-      yield* memory.hold(line.length)
+      yield* memory.charge(line.length)
     }
     while (all.length > 0) yield* process.write(all.pop() as string)
   }

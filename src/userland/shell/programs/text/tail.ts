@@ -7,8 +7,8 @@ import { keepRunning, type Process } from '../../process'
 import type { Input } from '../../streams'
 import { parseProgramFlags } from './flags'
 import { FollowedFile } from './followed-file'
-import { remembering } from './memory'
-import { notNumber, sizeOf } from './numbers'
+import { withMemoryTracker } from './memory'
+import { parseSizeOption, reportInvalidNumber } from './numbers'
 import { cannotOpen, Lines, openInput } from './sources'
 
 const rules = {
@@ -42,14 +42,18 @@ interface Part {
   readonly mark: string
 }
 
-export const tail = remembering(function* tail(process, memory) {
+export const tail = withMemoryTracker(function* tail(process, memory) {
   const options = yield* parseProgramFlags(process, rules, oldCount(process.args.slice(1)))
   if (typeof options === 'number') return options
   const unit = options.last('n', 'c') === 'c' ? 'c' : 'n'
   const text = options.value(unit) ?? '10'
-  const count = sizeOf(text.replace(/^[-+]/, ''))
+  const count = parseSizeOption(text.replace(/^[-+]/, ''))
   if (count === undefined) {
-    return yield* notNumber(process, text, `number of ${unit === 'c' ? 'bytes' : 'lines'}`)
+    return yield* reportInvalidNumber(
+      process,
+      text,
+      `number of ${unit === 'c' ? 'bytes' : 'lines'}`,
+    )
   }
   const mark = options.has('z') ? '\0' : '\n'
   const part: Part = { unit, count, isFrom: text.startsWith('+'), mark }
@@ -64,7 +68,7 @@ export const tail = remembering(function* tail(process, memory) {
     if (!input) code = 1
     else {
       yield* process.print(titles.before(name))
-      yield* memory.hold(yield* printEnd(process, input, part))
+      yield* memory.charge(yield* printEnd(process, input, part))
     }
     if (name !== '-' && (input || isNamed)) followed.push(new FollowedFile(process, name, isNamed))
   }
@@ -78,7 +82,7 @@ export const tail = remembering(function* tail(process, memory) {
   if (followed.every((file) => file.isIdle)) return keepRunning
   const pause = Number(options.value('s') ?? 1)
   if (!(pause >= 0))
-    return yield* notNumber(process, options.value('s') as string, 'number of seconds')
+    return yield* reportInvalidNumber(process, options.value('s') as string, 'number of seconds')
   const interval = Math.min(Math.max(seconds(pause), intervalMin), intervalMax)
   for (;;) {
     yield* wait(process.computer.sleep(interval))

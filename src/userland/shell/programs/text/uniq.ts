@@ -4,7 +4,7 @@ import type { Bytes } from '../../../files/bytes'
 import { errorText } from '../../../files/errno'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
-import { notNumber, sizeOf } from './numbers'
+import { parseSizeOption, reportInvalidNumber } from './numbers'
 import { Lines, openInput } from './sources'
 
 const rules = {
@@ -32,11 +32,11 @@ export function* uniq(process: Process): Task<number> {
   const numbers: { [name: string]: number } = {}
   for (const name of ['f', 's', 'w']) {
     const text = options.value(name)
-    const number = text === undefined ? undefined : sizeOf(text)
+    const number = text === undefined ? undefined : parseSizeOption(text)
     if (text !== undefined && number === undefined) {
       const what =
         name === 'w' ? 'bytes to compare' : name === 's' ? 'bytes to skip' : 'fields to skip'
-      return yield* notNumber(process, text, `number of ${what}`)
+      return yield* reportInvalidNumber(process, text, `number of ${what}`)
     }
     if (number !== undefined) numbers[name] = number
   }

@@ -8,7 +8,7 @@ import type { Process } from '../../process'
 import type { RunningProcess } from '../../running-process'
 import { noInput } from '../../streams'
 import { type Flags, parseProgramFlags } from './flags'
-import { sizeOf } from './numbers'
+import { parseSizeOption } from './numbers'
 import { cannotOpen, openInput } from './sources'
 import { UnmatchedQuote, XargsWords } from './xargs-words'
 
@@ -95,7 +95,7 @@ function* limitsOf(process: Process, options: Options): Task<Limits | number> {
   for (const name of ['n', 'L', 's', 'P']) {
     const text = options.value(name)
     if (text === undefined) continue
-    const number = sizeOf(text)
+    const number = parseSizeOption(text)
     if (number === undefined || (number === 0 && name !== 'P')) {
       const isGnu = process.style === 'gnu'
       const small = isGnu

@@ -7,7 +7,7 @@ import { reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
 import { readAll } from '../../../streams'
 import { parseProgramFlags } from '../flags'
-import { remembering } from '../memory'
+import { withMemoryTracker } from '../memory'
 import { openQuietly } from '../sources'
 import type { AwkBytecode } from './bytecode'
 import { AwkCompiler } from './compiler'
@@ -24,7 +24,7 @@ const flags = {
   usageExitCodes: { gnu: 2 },
 }
 
-export const awk = remembering(function* awk(process, memory) {
+export const awk = withMemoryTracker(function* awk(process, memory) {
   const options = yield* parseProgramFlags(process, flags)
   if (typeof options === 'number') return options
   const isBusybox = process.style === 'busybox'

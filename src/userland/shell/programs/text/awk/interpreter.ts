@@ -5,7 +5,7 @@ import { Expression } from '../../../../regex/expression'
 import { formatDate } from '../../../dates'
 import type { Process } from '../../../process'
 import { runInShell } from '../children'
-import type { Memory } from '../memory'
+import type { MemoryTracker } from '../memory'
 import { AwkRandom, callNumericBuiltin, patternOf, replaceMatches, substr } from './builtins'
 import type { AwkBytecode, CompiledRoutine, Instruction, Slot } from './bytecode'
 import { splitFields } from './fields'
@@ -48,7 +48,7 @@ const instructionsMax = 4_096
 /** Runs the bytecode of an awk program. */
 export class AwkInterpreter {
   readonly #process: Process
-  readonly #memory: Memory
+  readonly #memory: MemoryTracker
   readonly #code: AwkBytecode
   readonly #variables: AwkVariables
   readonly #input: MainInput
@@ -72,7 +72,7 @@ export class AwkInterpreter {
   constructor(
     process: Process,
     code: AwkBytecode,
-    deps: { variables: AwkVariables; memory: Memory },
+    deps: { variables: AwkVariables; memory: MemoryTracker },
   ) {
     this.#process = process
     this.#code = code
@@ -212,7 +212,7 @@ export class AwkInterpreter {
   *#chargeMemory(): Task<void> {
     const bytes = this.#unchargedBytes
     this.#unchargedBytes = 0
-    yield* this.#memory.hold(bytes)
+    yield* this.#memory.charge(bytes)
   }
 
   #call({ name, parameters }: CompiledRoutine, count: number, returnAddress: number): void {

@@ -10,7 +10,7 @@ import { reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
 import { readAll } from '../../../streams'
 import { type Flags, parseProgramFlags } from '../flags'
-import { notNumber, sizeOf } from '../numbers'
+import { parseSizeOption, reportInvalidNumber } from '../numbers'
 import { openQuietly } from '../sources'
 import { formatNormalDiff, formatSideBySideDiff, formatUnifiedDiff } from './formats'
 
@@ -48,8 +48,8 @@ export function* diff(process: Process): Task<number> {
     return yield* reportUsageError(process, flags)
   }
   const text = options.value('U') ?? options.value('unified')
-  if (text !== undefined && sizeOf(text) === undefined) {
-    return (yield* notNumber(process, text, 'context length')) + 1
+  if (text !== undefined && parseSizeOption(text) === undefined) {
+    return (yield* reportInvalidNumber(process, text, 'context length')) + 1
   }
   const comparison = new Comparison(process, options, text === undefined ? 3 : Number(text))
   return yield* comparison.compare(first, second)

@@ -8,7 +8,7 @@ import {
   type Json,
   type JsonObject,
 } from './json'
-import { isSame } from './paths'
+import { isJsonEqual } from './paths'
 import type { Operator } from './syntax'
 
 const stringLengthMax = 1 << 28
@@ -31,7 +31,8 @@ export function applyOperator(operator: Operator, a: Json, b: Json): Json {
       return addValues(a, b)
     case '-':
       if (typeof a === 'number' && typeof b === 'number') return a - b
-      if (isArray(a) && isArray(b)) return a.filter((one) => !b.some((other) => isSame(one, other)))
+      if (isArray(a) && isArray(b))
+        return a.filter((one) => !b.some((other) => isJsonEqual(one, other)))
       return fail(a, b, 'subtracted')
     case '*':
       return multiplyValues(a, b)

@@ -1,7 +1,7 @@
 import { library } from './library'
 import { natives } from './natives'
-import { namesIn } from './patterns'
-import { BadFilter, type Node } from './syntax'
+import { patternVariables } from './patterns'
+import { JqCompileError, type Node } from './syntax'
 
 /** The jq builtins that the interpreter implements itself, as `name/arity`. */
 const interpreterBuiltins = new Set(
@@ -11,8 +11,8 @@ const interpreterBuiltins = new Set(
 )
 
 /** Returns a compile error for each use of an undefined variable, function or label in a filter. */
-export function findUndefinedNames(node: Node, variables: Iterable<string>): BadFilter[] {
-  const errors: BadFilter[] = []
+export function findUndefinedNames(node: Node, variables: Iterable<string>): JqCompileError[] {
+  const errors: JqCompileError[] = []
   const stack: (readonly [Node, ReadonlySet<string>])[] = []
   const enqueue = (part: Node, names: ReadonlySet<string>) => void stack.push([part, names])
   const examine = (part: Node, names: ReadonlySet<string>): void => {
@@ -23,7 +23,7 @@ export function findUndefinedNames(node: Node, variables: Iterable<string>): Bad
       { line, column }: { line: number; column: number },
     ) => {
       if (!names.has(name))
-        errors.push(new BadFilter(`${displayName} is not defined`, line, column))
+        errors.push(new JqCompileError(`${displayName} is not defined`, line, column))
     }
     switch (part.is) {
       case 'variable':
@@ -44,11 +44,11 @@ export function findUndefinedNames(node: Node, variables: Iterable<string>): Bad
       }
       case 'bind':
         enqueue(part.source, names)
-        enqueue(part.body, withNames(...part.patterns.flatMap(namesIn)))
+        enqueue(part.body, withNames(...part.patterns.flatMap(patternVariables)))
         return
       case 'reduce':
       case 'foreach': {
-        const inner = withNames(...namesIn(part.pattern))
+        const inner = withNames(...patternVariables(part.pattern))
         enqueue(part.source, names)
         enqueue(part.first, names)
         enqueue(part.update, inner)

@@ -4,7 +4,7 @@ import { bytesOf, textOf } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
 import type { Process } from '../../../process'
 import { readAll } from '../../../streams'
-import { type Memory, remembering } from '../memory'
+import { type MemoryTracker, withMemoryTracker } from '../memory'
 import { openQuietly } from '../sources'
 import { keyboardOf } from '../terminal-streams'
 import { findUndefinedNames } from './check'
@@ -14,7 +14,7 @@ import { JsonParseError, JsonReader } from './json-reader'
 import { Halt, JqInterpreter } from './machine'
 import { type JqOptions, parseJqOptions } from './options'
 import { parseFilter } from './parser'
-import { BadFilter, type Node } from './syntax'
+import { JqCompileError, type Node } from './syntax'
 
 const version = 'jq-1.7.1'
 /** jq's exit codes, as listed in its manual. */
@@ -23,7 +23,7 @@ const exitCompileError = 3
 const exitNoResult = 4
 const exitRuntimeError = 5
 
-export const jq = remembering(function* jq(process, memory) {
+export const jq = withMemoryTracker(function* jq(process, memory) {
   const options = parseJqOptions(process.args.slice(1))
   if (typeof options === 'string') {
     yield* writeError(process, `jq: ${options}\n${hint}`)
@@ -119,13 +119,13 @@ function* compileFilter(
   source: string,
   named: ReadonlyMap<string, Json>,
 ): Task<Node | undefined> {
-  const errors: BadFilter[] = []
+  const errors: JqCompileError[] = []
   let node: Node | undefined
   try {
     node = parseFilter(source)
     errors.push(...findUndefinedNames(node, named.keys()))
   } catch (error) {
-    if (!(error instanceof BadFilter)) throw error
+    if (!(error instanceof JqCompileError)) throw error
     errors.push(error)
   }
   if (errors.length === 0) return node
@@ -159,7 +159,7 @@ class FilterRunner {
   readonly #interpreter: JqInterpreter
   #lastResult: Json | undefined
 
-  constructor(process: Process, options: JqOptions, memory: Memory) {
+  constructor(process: Process, options: JqOptions, memory: MemoryTracker) {
     const { flags } = options
     this.#process = process
     this.#options = options

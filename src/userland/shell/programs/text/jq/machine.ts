@@ -1,23 +1,23 @@
 import type { Task } from '../../../../../sim/task'
 import { wait } from '../../../../../sim/task'
 import type { Process } from '../../../process'
-import type { Memory } from '../memory'
+import type { MemoryTracker } from '../memory'
 import { applyOperator, negate } from './arithmetic'
 import { applyFormat, toJqString } from './formats'
 import { describeValue, formatJson, isArray, isObject, isTrue, JqError, type Json } from './json'
 import { library } from './library'
 import { natives } from './natives'
 import { getKey } from './paths'
-import { bindings, namesIn } from './patterns'
+import { bindPattern, patternVariables } from './patterns'
 import {
-  find,
+  type EvalContext,
+  findBinding,
   type Guard,
   keysOf,
-  type Place,
-  type Point,
+  rootPath,
   type Scope,
   type Sink,
-  start,
+  type TrackedValue,
 } from './scope'
 import type { Node, Pattern } from './syntax'
 
@@ -29,7 +29,7 @@ const pendingMax = 4_000_000
 /** The process and the input stream that the jq interpreter works with. */
 export interface JqInterpreterDeps {
   readonly process: Process
-  readonly memory: Memory
+  readonly memory: MemoryTracker
   /** Returns the next input value, for `input`. Undefined at the end of the input. */
   readonly next: () => Task<Json | undefined>
   readonly name: () => Json
@@ -86,7 +86,7 @@ export class JqInterpreter {
     let scope: Scope | undefined
     for (const [name, value] of variables) scope = { name: `$${name}`, value, next: scope }
     const results: Json[] = []
-    const context: Place = { at: { value: input }, scope, guard: undefined }
+    const context: EvalContext = { at: { value: input }, scope, guard: undefined }
     this.#schedule(undefined, () =>
       this.#evaluate(node, context, ({ value }) => void results.push(value)),
     )
@@ -111,7 +111,7 @@ export class JqInterpreter {
   *#chargeAndPause(): Task<void> {
     const { process, memory } = this.#deps
     if (this.#pending.length > pendingMax) throw new JqError('too much recursion')
-    if (this.#unchargedBytes > 0) yield* memory.hold(this.#unchargedBytes)
+    if (this.#unchargedBytes > 0) yield* memory.charge(this.#unchargedBytes)
     this.#unchargedBytes = 0
     const pause = process.busy(this.#steps * 4)
     this.#steps = 0
@@ -144,7 +144,7 @@ export class JqInterpreter {
    * Schedules the evaluation of `node` as a separate step, so that its errors reach the right
    * handler.
    */
-  #scheduleNode(node: Node, context: Place, emit: Sink): void {
+  #scheduleNode(node: Node, context: EvalContext, emit: Sink): void {
     this.#schedule(context.guard, () => this.#evaluate(node, context, emit))
   }
 
@@ -157,12 +157,12 @@ export class JqInterpreter {
     this.#schedule(node.isQuiet ? { mark: this.#pending.length, handle: () => {} } : guard, step)
   }
 
-  #evaluate(node: Node, context: Place, emit: Sink): void {
+  #evaluate(node: Node, context: EvalContext, emit: Sink): void {
     const { at, scope, guard } = context
     /** Emits a computed value, which has no path in the input. */
     const emitValue = (value: Json) => emit(at.path ? { value, path: 'none' } : { value })
     /** The same context without path tracking, for subexpressions whose paths do not matter. */
-    const inner: Place = at.path ? { at: { value: at.value }, scope, guard } : context
+    const inner: EvalContext = at.path ? { at: { value: at.value }, scope, guard } : context
     switch (node.is) {
       case 'identity':
         emit(at)
@@ -270,7 +270,7 @@ export class JqInterpreter {
         return
       }
       case 'break':
-        this.#unwind(find(scope, `*${node.name}`)?.mark ?? 0)
+        this.#unwind(findBinding(scope, `*${node.name}`)?.mark ?? 0)
         return
       case 'define': {
         const { definition, body } = node
@@ -285,14 +285,14 @@ export class JqInterpreter {
   }
 
   #variable(name: string, scope: Scope | undefined): Json {
-    const found = find(scope, `$${name}`)
+    const found = findBinding(scope, `$${name}`)
     if (found) return found.value as Json
     if (name === 'ENV') return new Map(this.#deps.process.variables)
     throw new JqError(`$${name} is not defined`)
   }
 
   /** Returns the value at `key`, and extends the path if paths are being tracked. */
-  #descend(of: Point, key: Json, get: () => Json): Point {
+  #descend(of: TrackedValue, key: Json, get: () => Json): TrackedValue {
     if (!of.path) return { value: get() }
     if (of.path === 'none') {
       const what = `attempt to access element ${formatJson(key)} of ${formatJson(of.value)}`
@@ -301,7 +301,7 @@ export class JqInterpreter {
     return { value: get(), path: { before: of.path, key } }
   }
 
-  #each(of: Point, guard: Guard | undefined, emit: Sink): void {
+  #each(of: TrackedValue, guard: Guard | undefined, emit: Sink): void {
     const { value, path } = of
     if (path === 'none') {
       throw new JqError(
@@ -323,7 +323,7 @@ export class JqInterpreter {
   #interpolate(
     parts: readonly (string | Node)[],
     format: string,
-    context: Place,
+    context: EvalContext,
     emitValue: (value: Json) => void,
   ): void {
     const { guard } = context
@@ -341,7 +341,7 @@ export class JqInterpreter {
     join(parts.length - 1, '')
   }
 
-  #array(items: Node | undefined, context: Place, emitValue: (value: Json) => void): void {
+  #array(items: Node | undefined, context: EvalContext, emitValue: (value: Json) => void): void {
     const all: Json[] = []
     this.#schedule(context.guard, () => emitValue(all))
     if (!items) return
@@ -355,7 +355,7 @@ export class JqInterpreter {
 
   #object(
     entries: readonly (readonly [Node, Node])[],
-    context: Place,
+    context: EvalContext,
     emitValue: (value: Json) => void,
   ): void {
     const { guard } = context
@@ -381,7 +381,11 @@ export class JqInterpreter {
    * Evaluates `left // right`: the truthy results of `left`, or all results of `right` if it has
    * none.
    */
-  #alternative({ left, right }: Extract<Node, { is: 'else' }>, context: Place, emit: Sink): void {
+  #alternative(
+    { left, right }: Extract<Node, { is: 'else' }>,
+    context: EvalContext,
+    emit: Sink,
+  ): void {
     let isFound = false
     this.#schedule(context.guard, () => {
       if (!isFound) this.#evaluate(right, context, emit)
@@ -393,7 +397,7 @@ export class JqInterpreter {
     })
   }
 
-  #try({ body, handler }: Extract<Node, { is: 'try' }>, context: Place, emit: Sink): void {
+  #try({ body, handler }: Extract<Node, { is: 'try' }>, context: EvalContext, emit: Sink): void {
     const { at, scope, guard } = context
     const handle = (error: JqError) => {
       // `try` without `catch` discards the error.
@@ -404,17 +408,17 @@ export class JqInterpreter {
     this.#schedule(tryGuard, () => this.#evaluate(body, { at, scope, guard: tryGuard }, emit))
   }
 
-  #fold(node: Extract<Node, { is: 'reduce' | 'foreach' }>, context: Place, emit: Sink): void {
+  #fold(node: Extract<Node, { is: 'reduce' | 'foreach' }>, context: EvalContext, emit: Sink): void {
     const { at, scope, guard } = context
     const { source, pattern, update, extract } = node
-    const inner: Place = { at: { value: at.value }, scope, guard }
+    const inner: EvalContext = { at: { value: at.value }, scope, guard }
     this.#evaluate(node.first, context, (first) => {
-      let state: Point | undefined = first
+      let state: TrackedValue | undefined = first
       if (node.is === 'reduce') this.#schedule(guard, () => emit(state ?? { value: null }))
       this.#schedule(guard, () =>
         this.#evaluate(source, inner, ({ value }) =>
           this.#schedule(guard, () => {
-            const itemScope = bindings(pattern, value, scope)
+            const itemScope = bindPattern(pattern, value, scope)
             this.#schedule(guard, () => applyUpdate(itemScope))
           }),
         ),
@@ -432,11 +436,11 @@ export class JqInterpreter {
     })
   }
 
-  #bind(node: Extract<Node, { is: 'bind' }>, value: Json, context: Place, emit: Sink): void {
+  #bind(node: Extract<Node, { is: 'bind' }>, value: Json, context: EvalContext, emit: Sink): void {
     const { at, scope, guard } = context
     // With `?//`, the variables of all patterns start as null, and an error moves on to the next
     // pattern.
-    const names = node.patterns.length > 1 ? node.patterns.flatMap(namesIn) : []
+    const names = node.patterns.length > 1 ? node.patterns.flatMap(patternVariables) : []
     let nullScope = scope
     for (const name of names) nullScope = { name, value: null, next: nullScope }
     const attempt = (i: number) => {
@@ -448,7 +452,7 @@ export class JqInterpreter {
       this.#schedule(attemptGuard, () => {
         this.#scheduleNode(
           node.body,
-          { at, scope: bindings(pattern, value, nullScope), guard: attemptGuard },
+          { at, scope: bindPattern(pattern, value, nullScope), guard: attemptGuard },
           emit,
         )
       })
@@ -456,10 +460,10 @@ export class JqInterpreter {
     attempt(0)
   }
 
-  #call(node: Extract<Node, { is: 'call' }>, context: Place, emit: Sink): void {
+  #call(node: Extract<Node, { is: 'call' }>, context: EvalContext, emit: Sink): void {
     const { at, scope, guard } = context
     const { name, args } = node
-    const found = find(scope, `${name}/${args.length}`)
+    const found = findBinding(scope, `${name}/${args.length}`)
     if (found?.argument) {
       const { argument } = found
       this.#schedule(guard, () =>
@@ -482,11 +486,11 @@ export class JqInterpreter {
     )
   }
 
-  #native(node: Extract<Node, { is: 'call' }>, context: Place, emit: Sink): void {
+  #native(node: Extract<Node, { is: 'call' }>, context: EvalContext, emit: Sink): void {
     const { at, guard } = context
     const { name, args } = node
     const emitValue = (value: Json) => emit(at.path ? { value, path: 'none' } : { value })
-    const inner: Place = at.path ? { ...context, at: { value: at.value } } : context
+    const inner: EvalContext = at.path ? { ...context, at: { value: at.value } } : context
     const [first] = args
     switch (`${name}/${args.length}`) {
       case 'empty/0':
@@ -494,7 +498,7 @@ export class JqInterpreter {
       case 'path/1':
         this.#evaluate(
           first as Node,
-          { ...context, at: { value: at.value, path: start } },
+          { ...context, at: { value: at.value, path: rootPath } },
           (result) =>
             this.#schedule(guard, () => {
               if (result.path === 'none' || !result.path) {

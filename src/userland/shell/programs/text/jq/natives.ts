@@ -16,8 +16,8 @@ import {
 } from './json'
 import { JsonParseError, parseJson } from './json-reader'
 import { library } from './library'
-import { deletePath, indices, isSame, setPath } from './paths'
-import { edited, exploded, imploded, matches } from './text-functions'
+import { deletePath, indices, isJsonEqual, setPath } from './paths'
+import { applyReplacements, explode, implode, matchRegex } from './text-functions'
 
 type Native = (input: Json, ...args: readonly Json[]) => Json
 
@@ -54,7 +54,7 @@ function contains(input: Json, part: Json = null): boolean {
     )
   }
   if (typeof input === 'string' && typeof part === 'string') return input.includes(part)
-  if (typeOf(input) === typeOf(part)) return isSame(input, part)
+  if (typeOf(input) === typeOf(part)) return isJsonEqual(input, part)
   throw new JqError(
     `${describeValue(input)} and ${describeValue(part)} cannot have their containment checked`,
   )
@@ -245,8 +245,8 @@ const all: { readonly [name: string]: Native } = {
   'error/0': (input) => {
     throw new JqError(input)
   },
-  'explode/0': exploded,
-  'implode/0': imploded,
+  'explode/0': explode,
+  'implode/0': implode,
   'ascii_downcase/0': caseNative(
     (text) => text.replace(/[A-Z]+/g, (part) => part.toLowerCase()),
     'explode',
@@ -275,8 +275,8 @@ const all: { readonly [name: string]: Native } = {
   },
   'join/1': joinItems,
   '_match/3': (input, pattern = null, flags = null, isTest = null) =>
-    matches(input, pattern, flags, isTest),
-  '_edited/2': edited,
+    matchRegex(input, pattern, flags, isTest),
+  '_edited/2': applyReplacements,
   'reverse/0': (input) => {
     if (typeof input === 'string') return [...input].reverse().join('')
     if (input === null) return []

@@ -1,14 +1,14 @@
 import { describeValue, type Json } from './json'
 import {
-  BadFilter,
   type Definition,
+  type FilterPosition,
   identity,
+  JqCompileError,
   type Node,
   type Operator,
   type Pattern,
-  type Place,
 } from './syntax'
-import { Lexer, type Token } from './tokens'
+import { JqLexer, type Token } from './tokens'
 
 const comparisons = new Set(['==', '!=', '<', '<=', '>', '>='])
 const updates = new Set(['=', '|=', '+=', '-=', '*=', '/=', '%=', '//='])
@@ -16,7 +16,7 @@ const updates = new Set(['=', '|=', '+=', '-=', '*=', '/=', '%=', '//='])
 const depthMax = 200
 
 const value = (of: Json): Node => ({ is: 'value', value: of })
-const call = (name: string, args: readonly Node[], token: Place): Node => ({
+const call = (name: string, args: readonly Node[], token: FilterPosition): Node => ({
   is: 'call',
   name,
   args,
@@ -37,17 +37,17 @@ function variable({ text, line, column }: Token): Node {
  * Applies the `?` suffix. It suppresses errors of the last access only: in `.a.b?`, `.a` can still
  * fail.
  */
-function quiet(node: Node): Node {
+function makeOptional(node: Node): Node {
   const isStep = node.is === 'index' || node.is === 'slice' || node.is === 'each'
   return isStep ? { ...node, isQuiet: true } : { is: 'try', body: node, handler: undefined }
 }
 
 export function parseFilter(source: string): Node {
-  return new Parser(new Lexer(source).all()).whole()
+  return new Parser(new JqLexer(source).tokenize()).parseProgram()
 }
 
 export function parseDefinitions(source: string): Definition[] {
-  return new Parser(new Lexer(source).all()).definitions()
+  return new Parser(new JqLexer(source).tokenize()).definitions()
 }
 
 /**
@@ -63,27 +63,27 @@ class Parser {
     this.#depth = depth
   }
 
-  whole(isInner = false): Node {
-    const { is, text } = this.#here
-    if (is === 'end') throw new BadFilter('Top-level program not given (try ".")', 0, 0)
+  parseProgram(isInner = false): Node {
+    const { is, text } = this.#current
+    if (is === 'end') throw new JqCompileError('Top-level program not given (try ".")', 0, 0)
     if (is === 'mark' && !/^[-.([{]|^\.\.$/.test(text)) this.#fail(', expecting end of file')
     const node = this.#pipe()
-    if (this.#here.is !== 'end') this.#fail(isInner ? '' : ', expecting end of file')
+    if (this.#current.is !== 'end') this.#fail(isInner ? '' : ', expecting end of file')
     return node
   }
 
   definitions(): Definition[] {
     const all: Definition[] = []
-    while (this.#takes('def')) all.push(this.#definition())
+    while (this.#accept('def')) all.push(this.#definition())
     return all
   }
 
-  get #here(): Token {
+  get #current(): Token {
     return this.#tokens[this.#at] as Token
   }
 
   #fail(expected = ''): never {
-    const { is, text, line, column } = this.#here
+    const { is, text, line, column } = this.#current
     const names = {
       field: 'FIELD',
       name: 'IDENT',
@@ -93,12 +93,12 @@ class Parser {
       string: 'QQSTRING_START',
     }
     const isPlain = is === 'mark' || is === 'end' || is === 'keyword'
-    const what = !isPlain ? names[is] : text.length === 1 ? `'${text}'` : text
-    throw new BadFilter(`syntax error, unexpected ${what}${expected}`, line, column)
+    const tokenName = !isPlain ? names[is] : text.length === 1 ? `'${text}'` : text
+    throw new JqCompileError(`syntax error, unexpected ${tokenName}${expected}`, line, column)
   }
 
-  #sees(...texts: readonly string[]): boolean {
-    const { is, text } = this.#here
+  #isAt(...texts: readonly string[]): boolean {
+    const { is, text } = this.#current
     return (is === 'mark' || is === 'keyword') && texts.includes(text)
   }
 
@@ -106,14 +106,14 @@ class Parser {
    * Consumes the current token if it is the punctuation or keyword `text`, and returns whether it
    * did.
    */
-  #takes(text: string): boolean {
-    if (!this.#sees(text)) return false
+  #accept(text: string): boolean {
+    if (!this.#isAt(text)) return false
     this.#at++
     return true
   }
 
   #expect(text: string): void {
-    if (!this.#takes(text)) this.#fail()
+    if (!this.#accept(text)) this.#fail()
   }
 
   #next(): Token {
@@ -125,13 +125,13 @@ class Parser {
     if (is !== 'name' && is !== 'keyword') this.#fail()
     const parameters: string[] = []
     const values: Token[] = []
-    if (this.#takes('(')) {
+    if (this.#accept('(')) {
       do {
         const token = this.#next()
         parameters.push(token.text)
         if (token.is === 'variable') values.push(token)
         else if (token.is !== 'name' && token.is !== 'keyword') this.#fail()
-      } while (this.#takes(';'))
+      } while (this.#accept(';'))
       this.#expect(')')
     }
     this.#expect(':')
@@ -151,19 +151,19 @@ class Parser {
    */
   #pipe(): Node {
     const parts: Node[] = []
-    do parts.push(this.#part())
-    while (this.#takes('|'))
+    do parts.push(this.#pipeStage())
+    while (this.#accept('|'))
     return parts.reduceRight((right, left) => ({ is: 'pipe', left, right }))
   }
 
-  #part(): Node {
-    const token = this.#here
-    if (this.#takes('def')) {
+  #pipeStage(): Node {
+    const token = this.#current
+    if (this.#accept('def')) {
       const definition = this.#definition()
-      const isLast = this.#here.is === 'end'
+      const isLast = this.#current.is === 'end'
       return { is: 'define', definition, body: isLast ? identity : this.#pipe() }
     }
-    if (!this.#takes('label')) return this.#comma()
+    if (!this.#accept('label')) return this.#comma()
     const { is, text } = this.#next()
     if (is !== 'variable') this.#fail()
     this.#expect('|')
@@ -172,22 +172,23 @@ class Parser {
 
   #comma(): Node {
     let left = this.#alternative()
-    while (this.#takes(',')) left = { is: 'comma', left, right: this.#alternative() }
+    while (this.#accept(',')) left = { is: 'comma', left, right: this.#alternative() }
     return left
   }
 
   #alternative(): Node {
-    if (++this.#depth > depthMax) throw new BadFilter('too many nested filters', this.#here.line, 0)
+    if (++this.#depth > depthMax)
+      throw new JqCompileError('too many nested filters', this.#current.line, 0)
     const parts: Node[] = []
     do parts.push(this.#update())
-    while (this.#takes('//'))
+    while (this.#accept('//'))
     this.#depth--
     return parts.reduceRight((right, left) => ({ is: 'else', left, right }))
   }
 
   #update(): Node {
     const left = this.#or()
-    const token = this.#here
+    const token = this.#current
     const { is, text } = token
     if (is !== 'mark' || !updates.has(text)) return left
     this.#at++
@@ -207,29 +208,29 @@ class Parser {
 
   #or(): Node {
     let left = this.#and()
-    while (this.#takes('or')) left = { is: 'or', left, right: this.#and() }
+    while (this.#accept('or')) left = { is: 'or', left, right: this.#and() }
     return left
   }
 
   #and(): Node {
     let left = this.#comparison()
-    while (this.#takes('and')) left = { is: 'and', left, right: this.#comparison() }
+    while (this.#accept('and')) left = { is: 'and', left, right: this.#comparison() }
     return left
   }
 
   #comparison(): Node {
     const left = this.#sum()
-    const { is, text } = this.#here
+    const { is, text } = this.#current
     if (is !== 'mark' || !comparisons.has(text)) return left
     this.#at++
     const right = this.#sum()
-    if (this.#here.is === 'mark' && comparisons.has(this.#here.text)) this.#fail()
+    if (this.#current.is === 'mark' && comparisons.has(this.#current.text)) this.#fail()
     return { is: 'binary', operator: text as Operator, left, right }
   }
 
   #sum(): Node {
     let left = this.#product()
-    while (this.#sees('+', '-')) {
+    while (this.#isAt('+', '-')) {
       const operator = this.#next().text as Operator
       left = { is: 'binary', operator, left, right: this.#product() }
     }
@@ -237,10 +238,10 @@ class Parser {
   }
 
   #product(): Node {
-    let left = this.#bound()
-    while (this.#sees('*', '/', '%')) {
+    let left = this.#binding()
+    while (this.#isAt('*', '/', '%')) {
       const operator = this.#next().text as Operator
-      left = { is: 'binary', operator, left, right: this.#bound() }
+      left = { is: 'binary', operator, left, right: this.#binding() }
     }
     return left
   }
@@ -249,42 +250,42 @@ class Parser {
    * Parses a term, a negated term, or `TERM as PATTERN | BODY`, whose body is the rest of the
    * pipeline.
    */
-  #bound(): Node {
-    if (this.#takes('-')) return { is: 'minus', of: this.#postfix() }
+  #binding(): Node {
+    if (this.#accept('-')) return { is: 'minus', of: this.#postfix() }
     const term = this.#postfix()
-    if (!this.#takes('as')) return term
+    if (!this.#accept('as')) return term
     const patterns = [this.#pattern()]
-    while (this.#takes('?//')) patterns.push(this.#pattern())
+    while (this.#accept('?//')) patterns.push(this.#pattern())
     this.#expect('|')
     return { is: 'bind', source: term, patterns, body: this.#pipe() }
   }
 
   #pattern(): Pattern {
-    const { is, text } = this.#here
+    const { is, text } = this.#current
     if (is === 'variable') {
       this.#at++
       return { is: 'variable', name: text }
     }
-    if (this.#takes('[')) {
+    if (this.#accept('[')) {
       const items: Pattern[] = []
       do items.push(this.#pattern())
-      while (this.#takes(','))
+      while (this.#accept(','))
       this.#expect(']')
       return { is: 'array', items }
     }
-    if (!this.#takes('{')) this.#fail(", expecting BINDING or '[' or '{'")
+    if (!this.#accept('{')) this.#fail(", expecting BINDING or '[' or '{'")
     const entries: Extract<Pattern, { is: 'object' }>['entries'][number][] = []
     do {
-      const variable = this.#here.is === 'variable' ? this.#next().text : undefined
+      const variable = this.#current.is === 'variable' ? this.#next().text : undefined
       const key = variable === undefined ? this.#key() : value(variable)
-      const inner = this.#takes(':') ? this.#pattern() : undefined
+      const inner = this.#accept(':') ? this.#pattern() : undefined
       if (!inner && variable === undefined) this.#fail()
       entries.push({
         key,
         ...(variable === undefined ? {} : { variable }),
         ...(inner && { value: inner }),
       })
-    } while (this.#takes(','))
+    } while (this.#accept(','))
     this.#expect('}')
     return { is: 'object', entries }
   }
@@ -293,9 +294,9 @@ class Parser {
   #key(): Node {
     const token = this.#next()
     if (token.is === 'name' || token.is === 'keyword') return value(token.text)
-    if (token.is === 'string') return this.#text(token, 'text')
-    if (token.is === 'format' && this.#here.is === 'string')
-      return this.#text(this.#next(), token.text)
+    if (token.is === 'string') return this.#string(token, 'text')
+    if (token.is === 'format' && this.#current.is === 'string')
+      return this.#string(this.#next(), token.text)
     this.#at--
     this.#expect('(')
     const key = this.#pipe()
@@ -306,41 +307,41 @@ class Parser {
   #postfix(): Node {
     let node = this.#term()
     for (;;) {
-      const { is, text } = this.#here
+      const { is, text } = this.#current
       if (is === 'field') {
         this.#at++
         node = { is: 'index', of: node, key: value(text) }
-      } else if (this.#takes('?')) node = quiet(node)
-      else if (this.#takes('[')) node = this.#bracket(node)
-      else if (this.#sees('.') && this.#tokens[this.#at + 1]?.is === 'string') {
+      } else if (this.#accept('?')) node = makeOptional(node)
+      else if (this.#accept('[')) node = this.#bracket(node)
+      else if (this.#isAt('.') && this.#tokens[this.#at + 1]?.is === 'string') {
         this.#at++
-        node = { is: 'index', of: node, key: this.#text(this.#next(), 'text') }
-      } else if (this.#sees('.') && this.#tokens[this.#at + 1]?.text === '[') this.#at++
+        node = { is: 'index', of: node, key: this.#string(this.#next(), 'text') }
+      } else if (this.#isAt('.') && this.#tokens[this.#at + 1]?.text === '[') this.#at++
       else return node
     }
   }
 
   /** Parses the rest of an iteration, index or slice after its `[`: `]`, `x]` or `x:y]`. */
   #bracket(of: Node): Node {
-    if (this.#takes(']')) return { is: 'each', of }
-    if (this.#takes(':')) {
+    if (this.#accept(']')) return { is: 'each', of }
+    if (this.#accept(':')) {
       const to = this.#pipe()
       this.#expect(']')
       return { is: 'slice', of, from: value(null), to }
     }
     const key = this.#pipe()
-    if (!this.#takes(':')) {
+    if (!this.#accept(':')) {
       this.#expect(']')
       return { is: 'index', of, key }
     }
-    const to = this.#sees(']') ? value(null) : this.#pipe()
+    const to = this.#isAt(']') ? value(null) : this.#pipe()
     this.#expect(']')
     return { is: 'slice', of, from: key, to }
   }
 
-  #text({ parts = [] }: Token, format: string): Node {
+  #string({ parts = [] }: Token, format: string): Node {
     const all = parts.map((part) =>
-      typeof part === 'string' ? part : new Parser(part, this.#depth).whole(true),
+      typeof part === 'string' ? part : new Parser(part, this.#depth).parseProgram(true),
     )
     const [only = ''] = all
     if (all.length === 1 && typeof only === 'string') return value(only)
@@ -354,9 +355,9 @@ class Parser {
       case 'number':
         return value(Number(text))
       case 'string':
-        return this.#text(token, 'text')
+        return this.#string(token, 'text')
       case 'format':
-        if (this.#here.is === 'string') return this.#text(this.#next(), text)
+        if (this.#current.is === 'string') return this.#string(this.#next(), text)
         return { is: 'format', format: text }
       case 'field':
         return { is: 'index', of: identity, key: value(text) }
@@ -367,7 +368,7 @@ class Parser {
       case 'keyword':
         return this.#keyword(token)
       default:
-        return this.#mark(token)
+        return this.#punctuationTerm(token)
     }
   }
 
@@ -379,9 +380,9 @@ class Parser {
       return { is: 'break', name, body: identity, token }
     }
     const args: Node[] = []
-    if (this.#takes('(')) {
+    if (this.#accept('(')) {
       do args.push(this.#pipe())
-      while (this.#takes(';'))
+      while (this.#accept(';'))
       this.#expect(')')
     }
     if (args.length === 0 && ['null', 'true', 'false'].includes(text)) {
@@ -390,21 +391,21 @@ class Parser {
     return call(text, args, token)
   }
 
-  #mark({ text }: Token): Node {
+  #punctuationTerm({ text }: Token): Node {
     if (text === '.') {
-      if (this.#here.is === 'string') {
-        return { is: 'index', of: identity, key: this.#text(this.#next(), 'text') }
+      if (this.#current.is === 'string') {
+        return { is: 'index', of: identity, key: this.#string(this.#next(), 'text') }
       }
       return identity
     }
-    if (text === '..') return call('recurse', [], this.#here)
+    if (text === '..') return call('recurse', [], this.#current)
     if (text === '(') {
       const node = this.#pipe()
       this.#expect(')')
       return node
     }
     if (text === '[') {
-      if (this.#takes(']')) return { is: 'array', items: undefined }
+      if (this.#accept(']')) return { is: 'array', items: undefined }
       const items = this.#pipe()
       this.#expect(']')
       return { is: 'array', items }
@@ -416,21 +417,21 @@ class Parser {
 
   #object(): Node {
     const entries: (readonly [Node, Node])[] = []
-    while (!this.#takes('}')) {
+    while (!this.#accept('}')) {
       if (entries.length > 0) this.#expect(',')
-      const token = this.#here
+      const token = this.#current
       const isVariable = token.is === 'variable'
       const key = isVariable ? value(this.#next().text) : this.#key()
       if (key.is === 'value' && typeof key.value !== 'string') {
-        throw new BadFilter(
+        throw new JqCompileError(
           `Cannot use ${describeValue(key.value)} as object key`,
           token.line,
           token.column,
         )
       }
-      if (this.#takes(':')) entries.push([key, this.#objectValue()])
+      if (this.#accept(':')) entries.push([key, this.#objectValue()])
       else if (isVariable) entries.push([key, variable(token)])
-      else if (this.#sees(',', '}')) entries.push([key, { is: 'index', of: identity, key }])
+      else if (this.#isAt(',', '}')) entries.push([key, { is: 'index', of: identity, key }])
       else this.#fail()
     }
     return { is: 'object', entries }
@@ -442,7 +443,7 @@ class Parser {
    */
   #objectValue(): Node {
     let left = this.#alternative()
-    while (this.#takes('|')) left = { is: 'pipe', left, right: this.#alternative() }
+    while (this.#accept('|')) left = { is: 'pipe', left, right: this.#alternative() }
     return left
   }
 
@@ -451,7 +452,7 @@ class Parser {
     if (text === 'if') return this.#if(line)
     if (text === 'try') {
       const body = this.#postfix()
-      return { is: 'try', body, handler: this.#takes('catch') ? this.#postfix() : undefined }
+      return { is: 'try', body, handler: this.#accept('catch') ? this.#postfix() : undefined }
     }
     if (text === 'reduce' || text === 'foreach') {
       const source = this.#postfix()
@@ -461,7 +462,7 @@ class Parser {
       const first = this.#pipe()
       this.#expect(';')
       const update = this.#pipe()
-      const extract = text === 'foreach' && this.#takes(';') ? this.#pipe() : identity
+      const extract = text === 'foreach' && this.#accept(';') ? this.#pipe() : identity
       this.#expect(')')
       return { is: text, source, pattern, first, update, extract }
     }
@@ -477,12 +478,12 @@ class Parser {
     const test = this.#pipe()
     this.#expect('then')
     const yes = this.#pipe()
-    if (this.#takes('elif')) return { is: 'if', test, yes, no: this.#if(line) }
-    const no = this.#takes('else') ? this.#pipe() : identity
-    if (this.#here.is === 'end') {
-      const { text, column } = this.#here
+    if (this.#accept('elif')) return { is: 'if', test, yes, no: this.#if(line) }
+    const no = this.#accept('else') ? this.#pipe() : identity
+    if (this.#current.is === 'end') {
+      const { text, column } = this.#current
       const hint = 'syntax error, unexpected '
-      throw new BadFilter(`${hint}${text}\nPossibly unterminated 'if' statement`, line, column)
+      throw new JqCompileError(`${hint}${text}\nPossibly unterminated 'if' statement`, line, column)
     }
     this.#expect('end')
     return { is: 'if', test, yes, no }

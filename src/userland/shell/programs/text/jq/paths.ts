@@ -16,34 +16,34 @@ export function getKey(value: Json, key: Json): Json {
   if (value === null && (typeof key === 'string' || typeof key === 'number' || key === null))
     return null
   if (isArray(value) && isArray(key)) return indices(value, key)
-  throw new JqError(`Cannot index ${typeOf(value)} with ${keyText(key)}`)
+  throw new JqError(`Cannot index ${typeOf(value)} with ${describeKey(key)}`)
 }
 
-const keyText = (key: Json) => (typeof key === 'string' ? `string "${key}"` : typeOf(key))
+const describeKey = (key: Json) => (typeof key === 'string' ? `string "${key}"` : typeOf(key))
 
 /** Returns every index at which `target` occurs as a contiguous subsequence of `value`. */
-export function indices(value: readonly Json[], sought: readonly Json[]): Json[] {
+export function indices(value: readonly Json[], target: readonly Json[]): Json[] {
   const found: number[] = []
-  for (let at = 0; sought.length > 0 && at + sought.length <= value.length; at++) {
-    if (sought.every((one, i) => isSame(one, value[at + i] as Json))) found.push(at)
+  for (let at = 0; target.length > 0 && at + target.length <= value.length; at++) {
+    if (target.every((one, i) => isJsonEqual(one, value[at + i] as Json))) found.push(at)
   }
   return found
 }
 
-export function isSame(a: Json, b: Json, depth = 0): boolean {
+export function isJsonEqual(a: Json, b: Json, depth = 0): boolean {
   if (a === b) return true
   if (depth > depthMax) return false
   if (isArray(a)) {
     return (
       isArray(b) &&
       a.length === b.length &&
-      a.every((one, i) => isSame(one, b[i] as Json, depth + 1))
+      a.every((one, i) => isJsonEqual(one, b[i] as Json, depth + 1))
     )
   }
   if (!isObject(a) || !isObject(b) || a.size !== b.size) return false
   for (const [key, one] of a) {
     const other = b.get(key)
-    if (other === undefined || !isSame(one, other, depth + 1)) return false
+    if (other === undefined || !isJsonEqual(one, other, depth + 1)) return false
   }
   return true
 }
@@ -61,9 +61,9 @@ function bounds(length: number, key: JsonObject): readonly [number, number] {
       throw new JqError('Start and end indices of an array slice must be numbers')
     }
   }
-  const place = (bound: number) => Math.min(length, Math.max(0, bound < 0 ? bound + length : bound))
-  const from = start === null ? 0 : Math.floor(place(start as number))
-  const to = end === null ? length : Math.ceil(place(end as number))
+  const clamp = (bound: number) => Math.min(length, Math.max(0, bound < 0 ? bound + length : bound))
+  const from = start === null ? 0 : Math.floor(clamp(start as number))
+  const to = end === null ? length : Math.ceil(clamp(end as number))
   return [from, Math.max(from, to)]
 }
 
@@ -75,9 +75,9 @@ function slice(value: readonly Json[] | string | null, key: JsonObject): Json {
 }
 
 /** Returns a copy of `value` with `newValue` at `key`. */
-export function setKey(value: Json, key: Json, put: Json): Json {
+export function setKey(value: Json, key: Json, newValue: Json): Json {
   if (typeof key === 'string' && (value === null || isObject(value))) {
-    return new Map(value ?? []).set(key, put)
+    return new Map(value ?? []).set(key, newValue)
   }
   if (typeof key === 'number' && (value === null || isArray(value))) {
     const items = [...(value ?? [])]
@@ -85,22 +85,27 @@ export function setKey(value: Json, key: Json, put: Json): Json {
     if (at < 0) throw new JqError('Out of bounds negative array index')
     if (at > indexMax) throw new JqError('Array index too large')
     while (items.length < at) items.push(null)
-    items[at] = put
+    items[at] = newValue
     return items
   }
   if (isObject(key) && (value === null || isArray(value))) {
-    if (!isArray(put)) throw new JqError('A slice of an array can only be assigned another array')
+    if (!isArray(newValue))
+      throw new JqError('A slice of an array can only be assigned another array')
     const items = value ?? []
     const [from, to] = bounds(items.length, key)
-    return [...items.slice(0, from), ...put, ...items.slice(to)]
+    return [...items.slice(0, from), ...newValue, ...items.slice(to)]
   }
-  throw new JqError(`Cannot index ${typeOf(value)} with ${keyText(key)}`)
+  throw new JqError(`Cannot index ${typeOf(value)} with ${describeKey(key)}`)
 }
 
-export function setPath(value: Json, path: readonly Json[], put: Json): Json {
+export function setPath(value: Json, path: readonly Json[], newValue: Json): Json {
   const [key, ...rest] = path
-  if (key === undefined) return put
-  return setKey(value, key, rest.length === 0 ? put : setPath(getKey(value, key), rest, put))
+  if (key === undefined) return newValue
+  return setKey(
+    value,
+    key,
+    rest.length === 0 ? newValue : setPath(getKey(value, key), rest, newValue),
+  )
 }
 
 export function deletePath(value: Json, path: readonly Json[]): Json {
@@ -111,9 +116,9 @@ export function deletePath(value: Json, path: readonly Json[]): Json {
     return inner === null ? value : setKey(value, key, deletePath(inner, rest))
   }
   if (isObject(value) && typeof key === 'string') {
-    const kept = new Map(value)
-    kept.delete(key)
-    return kept
+    const copy = new Map(value)
+    copy.delete(key)
+    return copy
   }
   if (isArray(value) && typeof key === 'number') {
     const at = key < 0 ? key + value.length : key
@@ -123,13 +128,13 @@ export function deletePath(value: Json, path: readonly Json[]): Json {
     const [from, to] = bounds(value.length, key)
     return [...value.slice(0, from), ...value.slice(to)]
   }
-  const what = isObject(value) ? 'object' : isArray(value) ? 'array' : undefined
-  const told = what
-    ? `field at ${what} index of ${what === 'array' ? 'array' : 'object'}`
+  const containerType = isObject(value) ? 'object' : isArray(value) ? 'array' : undefined
+  const description = containerType
+    ? `field at ${containerType} index of ${containerType === 'array' ? 'array' : 'object'}`
     : 'fields from'
   throw new JqError(
-    what
-      ? `Cannot delete ${told}`
+    containerType
+      ? `Cannot delete ${description}`
       : `Cannot delete field at ${typeOf(key)} index of ${typeOf(value)}`,
   )
 }

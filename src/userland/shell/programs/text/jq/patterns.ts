@@ -1,49 +1,50 @@
 // jq's destructuring patterns, as in `. as [$a, {b: $c}]`.
 import { isArray, JqError, type Json, typeOf } from './json'
 import { getKey } from './paths'
-import { find, type Scope } from './scope'
+import { findBinding, type Scope } from './scope'
 import type { Node, Pattern } from './syntax'
 
 /** Returns the variables that a destructuring pattern binds, each with its `$`. */
-export function namesIn(pattern: Pattern): string[] {
+export function patternVariables(pattern: Pattern): string[] {
   if (pattern.is === 'variable') return [`$${pattern.name}`]
-  if (pattern.is === 'array') return pattern.items.flatMap(namesIn)
+  if (pattern.is === 'array') return pattern.items.flatMap(patternVariables)
   return pattern.entries.flatMap(({ variable, value }) => [
     ...(variable === undefined ? [] : [`$${variable}`]),
-    ...(value ? namesIn(value) : []),
+    ...(value ? patternVariables(value) : []),
   ])
 }
 
 /** Destructures `value`, and returns `scope` extended with the pattern's variables. */
-export function bindings(
+export function bindPattern(
   pattern: Pattern,
   value: Json,
   scope: Scope | undefined,
 ): Scope | undefined {
   if (pattern.is === 'variable') return { name: `$${pattern.name}`, value, next: scope }
-  let own = scope
+  let extended = scope
   if (pattern.is === 'array') {
     if (value !== null && !isArray(value)) {
       throw new JqError(`Cannot index ${typeOf(value)} with number`)
     }
-    for (const [i, item] of pattern.items.entries()) own = bindings(item, getKey(value, i), own)
-    return own
+    for (const [i, item] of pattern.items.entries())
+      extended = bindPattern(item, getKey(value, i), extended)
+    return extended
   }
   for (const { variable, key, value: part } of pattern.entries) {
-    const name = nameOf(key, own)
+    const name = evaluateKey(key, extended)
     if (typeof name !== 'string') {
       throw new JqError(`Cannot index ${typeOf(value)} with ${typeOf(name)}`)
     }
     const found = getKey(value, name)
-    if (variable !== undefined) own = { name: `$${variable}`, value: found, next: own }
-    if (part) own = bindings(part, found, own)
+    if (variable !== undefined) extended = { name: `$${variable}`, value: found, next: extended }
+    if (part) extended = bindPattern(part, found, extended)
   }
-  return own
+  return extended
 }
 
 /** Evaluates a key in an object pattern. Only constants and variables are supported. */
-function nameOf(key: Node, scope: Scope | undefined): Json {
+function evaluateKey(key: Node, scope: Scope | undefined): Json {
   if (key.is === 'value') return key.value
-  if (key.is === 'variable') return find(scope, `$${key.name}`)?.value ?? null
+  if (key.is === 'variable') return findBinding(scope, `$${key.name}`)?.value ?? null
   throw new JqError('Object keys must be strings')
 }

@@ -8,7 +8,7 @@ interface Path {
   readonly key: Json
 }
 
-export interface Point {
+export interface TrackedValue {
   readonly value: Json
   /**
    * The value's path in the input, or `'none'` for a computed value. Undefined outside `path(f)`,
@@ -18,7 +18,7 @@ export interface Point {
 }
 
 /** The empty path, which refers to the input itself. */
-export const start: Path = { before: undefined, key: null }
+export const rootPath: Path = { before: undefined, key: null }
 
 export function keysOf(path: Path): Json[] {
   const keys: Json[] = []
@@ -54,15 +54,15 @@ export interface Guard {
  * Receives one result of a filter. It must schedule any work that can fail and not do it inline, or
  * the error would reach the wrong handler.
  */
-export type Sink = (point: Point) => void
+export type Sink = (result: TrackedValue) => void
 
-export interface Place {
-  readonly at: Point
+export interface EvalContext {
+  readonly at: TrackedValue
   readonly scope: Scope | undefined
   readonly guard: Guard | undefined
 }
 
-export function find(scope: Scope | undefined, name: string): Scope | undefined {
+export function findBinding(scope: Scope | undefined, name: string): Scope | undefined {
   let at = scope
   while (at && at.name !== name) at = at.next
   return at

@@ -2,7 +2,7 @@
 import type { Json } from './json'
 
 /** A position in a jq filter's source. */
-export interface Place {
+export interface FilterPosition {
   readonly line: number
   readonly column: number
 }
@@ -36,7 +36,7 @@ export type Operator = '+' | '-' | '*' | '/' | '%' | '==' | '!=' | '<' | '<=' | 
 export type Node =
   | { readonly is: 'identity' }
   | { readonly is: 'value'; readonly value: Json }
-  | { readonly is: 'variable'; readonly name: string; readonly token: Place }
+  | { readonly is: 'variable'; readonly name: string; readonly token: FilterPosition }
   | { readonly is: 'index'; readonly of: Node; readonly key: Node; readonly isQuiet?: boolean }
   | {
       readonly is: 'slice'
@@ -84,20 +84,20 @@ export type Node =
       readonly is: 'label' | 'break'
       readonly name: string
       readonly body: Node
-      readonly token: Place
+      readonly token: FilterPosition
     }
   | { readonly is: 'define'; readonly definition: Definition; readonly body: Node }
   | {
       readonly is: 'call'
       readonly name: string
       readonly args: readonly Node[]
-      readonly token: Place
+      readonly token: FilterPosition
     }
 
 export const identity: Node = { is: 'identity' }
 
 /** A compile error in a jq filter, with its position. */
-export class BadFilter extends Error {
+export class JqCompileError extends Error {
   readonly line: number
   readonly column: number
 

@@ -7,11 +7,11 @@ import { describeValue, isArray, JqError, type Json, type JsonObject, typeOf } f
  * Returns the match objects of jq's `match`, or a boolean if `isTest` is true, like upstream's
  * `f_match`.
  */
-export function matches(input: Json, pattern: Json, flags: Json, isTest: Json): Json {
+export function matchRegex(input: Json, pattern: Json, flags: Json, isTest: Json): Json {
   if (typeof input !== 'string') {
     throw new JqError(`${describeValue(input)} cannot be matched, as it is not a string`)
   }
-  const [source = null, more = null] = isArray(pattern) ? pattern : [pattern, flags]
+  const [source = null, modifiers = null] = isArray(pattern) ? pattern : [pattern, flags]
   if (typeof source !== 'string') {
     throw new JqError(
       flags === null || isArray(pattern)
@@ -19,11 +19,11 @@ export function matches(input: Json, pattern: Json, flags: Json, isTest: Json): 
         : `${describeValue(source)} cannot be matched, as it is not a string`,
     )
   }
-  if (more !== null && typeof more !== 'string')
-    throw new JqError(`${describeValue(more)} is not a string`)
-  const wrong = more?.replace(/[gimnpslx]/g, '')
-  if (wrong) throw new JqError(`${more} is not a valid modifier string`)
-  const expression = expressionOf(source, more ?? '')
+  if (modifiers !== null && typeof modifiers !== 'string')
+    throw new JqError(`${describeValue(modifiers)} is not a string`)
+  const invalidModifiers = modifiers?.replace(/[gimnpslx]/g, '')
+  if (invalidModifiers) throw new JqError(`${modifiers} is not a valid modifier string`)
+  const expression = compileRegex(source, modifiers ?? '')
   const bytes = bytesOf(input)
   if (isTest === true) return expression.test(bytes)
   const found: Json[] = []
@@ -31,10 +31,10 @@ export function matches(input: Json, pattern: Json, flags: Json, isTest: Json): 
   while (at <= bytes.length) {
     const match = expression.search(bytes, at)
     if (!match) break
-    found.push(described(bytes, match, expression))
-    if (!more?.includes('g')) break
-    const [begin, end] = match as unknown as readonly [number, number]
-    at = end > begin ? end : end + widthAt(bytes, end)
+    found.push(toMatchObject(bytes, match, expression))
+    if (!modifiers?.includes('g')) break
+    const [start, end] = match as unknown as readonly [number, number]
+    at = end > start ? end : end + widthAt(bytes, end)
   }
   return found
 }
@@ -42,11 +42,11 @@ export function matches(input: Json, pattern: Json, flags: Json, isTest: Json): 
 const widthAt = (bytes: string, at: number) =>
   /^[\xc0-\xff]?[\x80-\xbf]*/.exec(bytes.slice(at, at + 4))?.[0].length || 1
 
-function expressionOf(source: string, flags: string): Expression {
-  const plain = flags.includes('x') ? `(?x)${source}` : source
+function compileRegex(source: string, flags: string): Expression {
+  const fullSource = flags.includes('x') ? `(?x)${source}` : source
   try {
     const ignoreCase = flags.includes('i')
-    return new Expression(plain, {
+    return new Expression(fullSource, {
       kind: 'perl',
       ignoreCase,
       isMultiline: true,
@@ -54,44 +54,44 @@ function expressionOf(source: string, flags: string): Expression {
     })
   } catch (error) {
     if (!(error instanceof BadExpression)) throw error
-    const isOpen = error.message === 'missing closing parenthesis'
-    const what = isOpen ? 'end pattern with unmatched parenthesis' : error.message
-    throw new JqError(`Regex failure: ${what}`)
+    const isUnclosed = error.message === 'missing closing parenthesis'
+    const message = isUnclosed ? 'end pattern with unmatched parenthesis' : error.message
+    throw new JqError(`Regex failure: ${message}`)
   }
 }
 
 /** Returns the length of a UTF-8 byte string in code points. */
 const lengthOf = (bytes: string) => bytes.replace(/[\x80-\xbf]/g, '').length
 
-function described(bytes: string, match: Match, expression: Expression): JsonObject {
-  const part = (number: number): [string, Json][] => {
-    const [begin = -1, end = -1] = match.slice(number * 2)
-    const isIn = begin >= 0 && end >= 0
-    const text = bytes.slice(begin, end)
-    if (!isIn)
+function toMatchObject(bytes: string, match: Match, expression: Expression): JsonObject {
+  const groupEntries = (number: number): [string, Json][] => {
+    const [start = -1, end = -1] = match.slice(number * 2)
+    const isMatched = start >= 0 && end >= 0
+    const text = bytes.slice(start, end)
+    if (!isMatched)
       return [
         ['offset', -1],
         ['string', null],
         ['length', 0],
       ]
     return [
-      ['offset', lengthOf(bytes.slice(0, begin))],
+      ['offset', lengthOf(bytes.slice(0, start))],
       ['length', lengthOf(text)],
       ['string', textOf(text)],
     ]
   }
   const captures = Array.from({ length: expression.groups }, (_, i): Json => {
-    return new Map([...part(i + 1), ['name', expression.names.get(i + 1) ?? null]])
+    return new Map([...groupEntries(i + 1), ['name', expression.names.get(i + 1) ?? null]])
   })
-  return new Map<string, Json>([...part(0), ['captures', captures]])
+  return new Map<string, Json>([...groupEntries(0), ['captures', captures]])
 }
 
-export function exploded(input: Json): Json {
+export function explode(input: Json): Json {
   if (typeof input !== 'string') throw new JqError(`${describeValue(input)} cannot be exploded`)
   return Array.from(input, (one) => one.codePointAt(0) as number)
 }
 
-export function imploded(input: Json): Json {
+export function implode(input: Json): Json {
   if (!isArray(input))
     throw new JqError(`${describeValue(input)} cannot be imploded, must be an array of codepoints`)
   return input
@@ -111,16 +111,16 @@ export function imploded(input: Json): Json {
  * Applies the replacements that `sub` and `gsub` have collected. Each edit has one string per
  * result of the replacement filter, and `which` selects among them.
  */
-export function edited(input: Json, edits: Json = [], which: Json = 0): Json {
+export function applyReplacements(input: Json, edits: Json = [], which: Json = 0): Json {
   const characters = [...(input as string)]
   let text = ''
   let copied = 0
   for (const edit of edits as readonly JsonObject[]) {
-    const put = (edit.get('put') as readonly Json[])[which as number]
-    if (put === undefined) continue
-    if (typeof put !== 'string')
-      throw new JqError(`${describeValue(text)} and ${describeValue(put)} cannot be added`)
-    text += characters.slice(copied, edit.get('from') as number).join('') + put
+    const replacement = (edit.get('put') as readonly Json[])[which as number]
+    if (replacement === undefined) continue
+    if (typeof replacement !== 'string')
+      throw new JqError(`${describeValue(text)} and ${describeValue(replacement)} cannot be added`)
+    text += characters.slice(copied, edit.get('from') as number).join('') + replacement
     copied = edit.get('to') as number
   }
   return text + characters.slice(copied).join('')

@@ -1,4 +1,4 @@
-import { BadFilter } from './syntax'
+import { JqCompileError } from './syntax'
 
 export interface Token {
   readonly is:
@@ -27,8 +27,8 @@ const keywords = new Set(
     ' ',
   ),
 )
-const pairs: { readonly [open: string]: string } = { '(': ')', '[': ']', '{': '}' }
-const marks = /\?\/\/=?|\/\/=|[-+*/%|!=<>]=|\/\/|\.\.|[-+*/%=<>.,:;|?()[\]{}$]/y
+const closingBrackets: { readonly [open: string]: string } = { '(': ')', '[': ']', '{': '}' }
+const punctuation = /\?\/\/=?|\/\/=|[-+*/%|!=<>]=|\/\/|\.\.|[-+*/%=<>.,:;|?()[\]{}$]/y
 const name = /(?:[A-Za-z_]\w*::)*[A-Za-z_]\w*/y
 const number = /(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?/y
 const escapes: { readonly [letter: string]: string } = {
@@ -46,50 +46,50 @@ const escapes: { readonly [letter: string]: string } = {
  * Tokenizes a jq filter, including the filters in string interpolations. Upstream's lexer is
  * `lexer.l`.
  */
-export class Lexer {
+export class JqLexer {
   readonly #source: string
   #at: number
   #line = 1
   /** The offset in the source at which the current line starts. */
-  #begin = 0
+  #lineStart = 0
 
   constructor(source: string) {
     this.#source = source
     this.#at = 0
   }
 
-  all(): Token[] {
-    const tokens = this.#until('')
+  tokenize(): Token[] {
+    const tokens = this.#scanUntil('')
     const { column = 0 } = tokens.at(-1) ?? {}
     tokens.push({ is: 'end', text: 'end of file', line: this.#line, column })
     return tokens
   }
 
-  #take(pattern: RegExp): string | undefined {
+  #consume(pattern: RegExp): string | undefined {
     pattern.lastIndex = this.#at
     const [found] = pattern.exec(this.#source) ?? []
     this.#at += found?.length ?? 0
     return found
   }
 
-  #until(close: string): Token[] {
+  #scanUntil(close: string): Token[] {
     const tokens: Token[] = []
     /** The closing brackets that are still expected, innermost last. */
     const open: string[] = []
     for (;;) {
-      const blank = this.#take(/(?:\s|#[^\n]*)*/y) ?? ''
-      if (blank.includes('\n')) {
-        this.#line += blank.split('\n').length - 1
-        this.#begin = this.#at - blank.length + blank.lastIndexOf('\n') + 1
+      const whitespace = this.#consume(/(?:\s|#[^\n]*)*/y) ?? ''
+      if (whitespace.includes('\n')) {
+        this.#line += whitespace.split('\n').length - 1
+        this.#lineStart = this.#at - whitespace.length + whitespace.lastIndexOf('\n') + 1
       }
-      const here = this.#source[this.#at]
-      if (here === undefined) {
+      const character = this.#source[this.#at]
+      if (character === undefined) {
         if (close === '') return tokens
-        throw new BadFilter(unfinished, this.#line, 1)
+        throw new JqCompileError(unterminatedString, this.#line, 1)
       }
-      if (here === close && open.length === 0) return tokens
-      const token = this.#token(here)
-      const closing = token.is === 'mark' ? pairs[token.text] : undefined
+      if (character === close && open.length === 0) return tokens
+      const token = this.#token(character)
+      const closing = token.is === 'mark' ? closingBrackets[token.text] : undefined
       if (closing) open.push(closing)
       else if (token.is === 'mark' && ')]}'.includes(token.text) && open.pop() !== token.text) {
         tokens.push({ ...token, text: 'INVALID_CHARACTER' })
@@ -99,21 +99,21 @@ export class Lexer {
     }
   }
 
-  #token(here: string): Token {
+  #token(character: string): Token {
     const line = this.#line
-    const column = this.#at - this.#begin
-    if (here === '"') return { ...this.#string(), line, column }
-    const format = this.#take(/@\w+/y)
+    const column = this.#at - this.#lineStart
+    if (character === '"') return { ...this.#string(), line, column }
+    const format = this.#consume(/@\w+/y)
     if (format) return { is: 'format', text: format.slice(1), line, column }
-    const field = this.#take(/\.[A-Za-z_]\w*/y)
+    const field = this.#consume(/\.[A-Za-z_]\w*/y)
     if (field) return { is: 'field', text: field.slice(1), line, column }
-    const digits = this.#take(number)
+    const digits = this.#consume(number)
     if (digits) return { is: 'number', text: digits, line, column }
-    const variable = this.#take(/\$\s*(?:[A-Za-z_]\w*::)*[A-Za-z_]\w*/y)
+    const variable = this.#consume(/\$\s*(?:[A-Za-z_]\w*::)*[A-Za-z_]\w*/y)
     if (variable) return { is: 'variable', text: variable.slice(1).trim(), line, column }
-    const word = this.#take(name)
+    const word = this.#consume(name)
     if (word) return { is: keywords.has(word) ? 'keyword' : 'name', text: word, line, column }
-    const mark = this.#take(marks)
+    const mark = this.#consume(punctuation)
     if (mark) return { is: 'mark', text: mark, line, column }
     this.#at++
     return { is: 'mark', text: 'INVALID_CHARACTER', line, column }
@@ -124,25 +124,25 @@ export class Lexer {
     let text = ''
     this.#at++
     for (;;) {
-      text += this.#take(/[^"\\]*/y)
-      const here = this.#source[this.#at++]
-      if (here === undefined) throw new BadFilter(unfinished, this.#line, 1)
-      if (here === '"') break
+      text += this.#consume(/[^"\\]*/y)
+      const character = this.#source[this.#at++]
+      if (character === undefined) throw new JqCompileError(unterminatedString, this.#line, 1)
+      if (character === '"') break
       const letter = this.#source[this.#at++] ?? ''
       if (letter === '(') {
-        const inner = this.#until(')')
+        const inner = this.#scanUntil(')')
         this.#at++
         inner.push({ is: 'end', text: "')'", line: this.#line, column: 0 })
         parts.push(text, inner)
         text = ''
       } else if (letter === 'u') {
-        const code = this.#take(/[\da-fA-F]{4}/y)
-        if (!code) throw new BadFilter('Invalid escape', this.#line, 0)
+        const code = this.#consume(/[\da-fA-F]{4}/y)
+        if (!code) throw new JqCompileError('Invalid escape', this.#line, 0)
         text += String.fromCharCode(Number.parseInt(code, 16))
       } else {
-        const plain = escapes[letter]
-        if (plain === undefined) throw new BadFilter('Invalid escape', this.#line, 0)
-        text += plain
+        const escaped = escapes[letter]
+        if (escaped === undefined) throw new JqCompileError('Invalid escape', this.#line, 0)
+        text += escaped
       }
     }
     parts.push(text)
@@ -151,5 +151,5 @@ export class Lexer {
   }
 }
 
-const unfinished =
+const unterminatedString =
   'syntax error, unexpected end of file, expecting QQSTRING_TEXT or QQSTRING_INTERP_START or QQSTRING_END'

@@ -17,11 +17,11 @@ export type Address =
  * One piece of an `s` command's replacement: a literal string, a capture group number, or a case
  * conversion.
  */
-export type Piece = string | number | { readonly to: 'U' | 'L' | 'u' | 'l' | 'E' }
+export type ReplacementPiece = string | number | { readonly to: 'U' | 'L' | 'u' | 'l' | 'E' }
 
 export interface Substitution {
   readonly expression: Expression | undefined
-  readonly pieces: readonly Piece[]
+  readonly pieces: readonly ReplacementPiece[]
   /** The number of the first match to replace, counted from 1. */
   readonly number: number
   readonly isGlobal: boolean

@@ -3,8 +3,8 @@ import type { Bytes } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
 import type { Process } from '../../../process'
 
-const letters = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789'
-const lettersMin = 6
+const nameCharacters = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789'
+const randomNameLength = 6
 
 /**
  * Replaces a file as `sed -i` does: writes a temporary file in the same directory, then renames it.
@@ -20,28 +20,28 @@ export function* replaceFile(
   const isGnu = style === 'gnu'
   const found = files.stat(name)
   const random = Array.from(
-    { length: lettersMin },
-    () => letters[process.computer.random(letters.length)],
+    { length: randomNameLength },
+    () => nameCharacters[process.computer.random(nameCharacters.length)],
   )
-  const folder = name.includes('/') ? name.slice(0, name.lastIndexOf('/') + 1) : './'
-  const beside = isGnu ? `${folder}sed${random.join('')}` : `${name}${random.join('')}`
-  const written = files.write(beside, text, found.ok ? found.value.mode : undefined)
+  const directory = name.includes('/') ? name.slice(0, name.lastIndexOf('/') + 1) : './'
+  const tempPath = isGnu ? `${directory}sed${random.join('')}` : `${name}${random.join('')}`
+  const written = files.write(tempPath, text, found.ok ? found.value.mode : undefined)
   if (!written.ok) {
-    const what = isGnu
-      ? `couldn't open temporary file ${beside}`
-      : `can't create temp file '${beside}'`
-    yield* process.reportError(`${what}: ${errorText(written.error)}`)
+    const message = isGnu
+      ? `couldn't open temporary file ${tempPath}`
+      : `can't create temp file '${tempPath}'`
+    yield* process.reportError(`${message}: ${errorText(written.error)}`)
     return isGnu ? 4 : 1
   }
-  if (found.ok) files.changeOwner(beside, found.value.uid, found.value.gid)
+  if (found.ok) files.changeOwner(tempPath, found.value.uid, found.value.gid)
   if (suffix !== '') {
-    const kept = suffix.includes('*') ? suffix.replaceAll('*', name) : name + suffix
-    files.rename(name, kept)
+    const backupPath = suffix.includes('*') ? suffix.replaceAll('*', name) : name + suffix
+    files.rename(name, backupPath)
   }
-  const moved = files.rename(beside, name)
+  const moved = files.rename(tempPath, name)
   if (moved.ok) return 0
-  files.remove(beside)
-  const what = isGnu ? `cannot rename ${beside}` : `can't move '${beside}' to '${name}'`
-  yield* process.reportError(`${what}: ${errorText(moved.error)}`)
+  files.remove(tempPath)
+  const message = isGnu ? `cannot rename ${tempPath}` : `can't move '${tempPath}' to '${name}'`
+  yield* process.reportError(`${message}: ${errorText(moved.error)}`)
   return isGnu ? 4 : 1
 }

@@ -10,33 +10,33 @@ import type { Process } from '../../../process'
  */
 export class SedOutput {
   readonly #write: (bytes: Bytes) => Task<void>
-  readonly #mark: string
+  readonly #delimiter: string
   /**
    * Whether the last line was written without a delimiter. Any further output adds the delimiter
    * first.
    */
-  #owesEnd = false
+  #isDelimiterPending = false
 
-  constructor(write: (bytes: Bytes) => Task<void>, mark: string) {
+  constructor(write: (bytes: Bytes) => Task<void>, delimiter: string) {
     this.#write = write
-    this.#mark = mark
+    this.#delimiter = delimiter
   }
 
-  *line(line: Bytes, isWhole = true): Task<void> {
-    yield* this.text(line + (isWhole ? this.#mark : ''))
-    this.#owesEnd = !isWhole
+  *line(line: Bytes, isTerminated = true): Task<void> {
+    yield* this.text(line + (isTerminated ? this.#delimiter : ''))
+    this.#isDelimiterPending = !isTerminated
   }
 
-  *text(text: Bytes): Task<void> {
-    if (text === '') return
-    const end = this.#owesEnd ? this.#mark : ''
-    this.#owesEnd = false
-    yield* this.#write(end + text)
+  *text(bytes: Bytes): Task<void> {
+    if (bytes === '') return
+    const end = this.#isDelimiterPending ? this.#delimiter : ''
+    this.#isDelimiterPending = false
+    yield* this.#write(end + bytes)
   }
 }
 
 /** The files that sed's `w` commands write to. Each is truncated once, before the script runs. */
-export class WrittenFiles {
+export class SedOutputFiles {
   readonly #process: Process
   readonly #files = new Map<string, SedOutput>()
 
@@ -47,7 +47,7 @@ export class WrittenFiles {
   /**
    * Opens and truncates a file, unless it is already open. Returns false after printing an error.
    */
-  *open(name: string, mark: string): Task<boolean> {
+  *open(name: string, delimiter: string): Task<boolean> {
     if (this.#files.has(name)) return true
     const process = this.#process
     if (name === '/dev/stdout' || name === '/dev/stderr') {
@@ -55,16 +55,17 @@ export class WrittenFiles {
       const write = function* (bytes: Bytes): Task<void> {
         yield* stream.write(bytes)
       }
-      this.#files.set(name, new SedOutput(write, mark))
+      this.#files.set(name, new SedOutput(write, delimiter))
       return true
     }
     const opened = process.files.open(name, 'write')
     if (!opened.ok) {
-      const what = process.style === 'gnu' ? `couldn't open file ${name}` : `can't open '${name}'`
-      yield* process.reportError(`${what}: ${errorText(opened.error)}`)
+      const message =
+        process.style === 'gnu' ? `couldn't open file ${name}` : `can't open '${name}'`
+      yield* process.reportError(`${message}: ${errorText(opened.error)}`)
       return false
     }
-    this.#files.set(name, new SedOutput(writerOf(opened.value), mark))
+    this.#files.set(name, new SedOutput(writerOf(opened.value), delimiter))
     return true
   }
 
@@ -83,7 +84,7 @@ function writerOf(file: OpenFile): (bytes: Bytes) => Task<void> {
 /**
  * Formats a line for sed's `l` command: escapes non-printing bytes and wraps at `width` columns.
  */
-export function visibleLine(line: Bytes, width: number): Bytes {
+export function formatEscapedLine(line: Bytes, width: number): Bytes {
   const escapes: { readonly [byte: string]: string } = {
     '\\': '\\\\',
     '\x07': '\\a',
@@ -98,13 +99,13 @@ export function visibleLine(line: Bytes, width: number): Bytes {
   let column = 0
   for (const byte of line) {
     const octal = () => `\\${byte.charCodeAt(0).toString(8).padStart(3, '0')}`
-    const shown = escapes[byte] ?? (/[\x20-\x7e]/.test(byte) ? byte : octal())
-    if (width > 1 && column + shown.length > width - 1) {
+    const escaped = escapes[byte] ?? (/[\x20-\x7e]/.test(byte) ? byte : octal())
+    if (width > 1 && column + escaped.length > width - 1) {
       text += '\\\n'
       column = 0
     }
-    text += shown
-    column += shown.length
+    text += escaped
+    column += escaped.length
   }
   return bytesOf(`${text}$\n`)
 }

@@ -1,6 +1,6 @@
 import { bytesOf } from '../../../../files/bytes'
 import { BadExpression, Expression } from '../../../../regex/expression'
-import type { Address, Command, Piece, Substitution } from './command'
+import type { Address, Command, ReplacementPiece, Substitution } from './command'
 
 /**
  * A syntax error in a sed script, in GNU's and busybox's wording. `offset` is its position in the
@@ -329,8 +329,8 @@ export class ScriptReader {
 /**
  * Splits the replacement of an `s` command into literals, group references and case conversions.
  */
-export function piecesOf(replacement: string, isGnu: boolean): Piece[] {
-  const pieces: Piece[] = []
+export function piecesOf(replacement: string, isGnu: boolean): ReplacementPiece[] {
+  const pieces: ReplacementPiece[] = []
   for (const [all, letter] of replacement.matchAll(/\\(.)|&|[^\\&]+/gsu)) {
     if (letter === undefined) pieces.push(all === '&' ? 0 : bytesOf(all))
     else if (/\d/.test(letter)) pieces.push(Number(letter))

@@ -6,13 +6,13 @@ import { reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
 import { readAll } from '../../../streams'
 import { type Flags, parseProgramFlags } from '../flags'
-import { remembering } from '../memory'
+import { withMemoryTracker } from '../memory'
 import { openQuietly } from '../sources'
 import type { Command } from './command'
-import { Editor } from './editor'
+import { SedInterpreter } from './editor'
 import { replaceFile } from './in-place'
 import { SedInput } from './input'
-import { SedOutput, WrittenFiles } from './output'
+import { SedOutput, SedOutputFiles } from './output'
 import { BadScript, ScriptReader } from './script'
 
 const flags: Flags = {
@@ -30,7 +30,7 @@ const flags: Flags = {
 }
 const lineWidth = 70
 
-export const sed = remembering(function* sed(process, memory) {
+export const sed = withMemoryTracker(function* sed(process, memory) {
   const options = yield* parseProgramFlags(process, flags)
   if (typeof options === 'number') return options
   const names = [...options.operands]
@@ -54,7 +54,7 @@ export const sed = remembering(function* sed(process, memory) {
   const commands = yield* commandsOf(process, scripts, options.has('r') || options.has('E'))
   if (typeof commands === 'number') return commands
   const mark = options.has('z') ? '\0' : '\n'
-  const files = new WrittenFiles(process)
+  const files = new SedOutputFiles(process)
   for (const { name, text, substitution } of commands) {
     const file = name === 'w' || name === 'W' ? text : substitution?.file
     if (file !== undefined && !(yield* files.open(file, mark))) return 4
@@ -62,7 +62,7 @@ export const sed = remembering(function* sed(process, memory) {
   const isQuiet = options.has('n') || (scripts[0]?.text ?? '').startsWith('#n\n')
   const width = Number(options.value('l') ?? lineWidth)
   const setting = { isQuiet, mark, lineWidth: width }
-  const editor = new Editor(process, commands, { setting, files, memory })
+  const editor = new SedInterpreter(process, commands, { settings: setting, files, memory })
   const isInPlace = options.has('i')
   const input = new SedInput(process, names.length > 0 ? names : ['-'], {
     mark,

@@ -1,6 +1,6 @@
 import type { Bytes } from '../../../../files/bytes'
 import type { Expression, Match } from '../../../../regex/expression'
-import type { Piece, Substitution } from './command'
+import type { ReplacementPiece, Substitution } from './command'
 
 /** Applies sed's `s` command to a string. Returns undefined if nothing was replaced. */
 export function substitute(
@@ -32,7 +32,7 @@ export function substitute(
   return isChanged ? changed + text.slice(copied) : undefined
 }
 
-function replaced(text: Bytes, pieces: readonly Piece[], match: Match): Bytes {
+function replaced(text: Bytes, pieces: readonly ReplacementPiece[], match: Match): Bytes {
   let result = ''
   let lasting: 'U' | 'L' | undefined
   let once: 'u' | 'l' | undefined
