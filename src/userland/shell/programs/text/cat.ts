@@ -3,7 +3,7 @@ import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
-import { Lines, Sources } from './sources'
+import { ConcatenatedInput, LineReader } from './sources'
 
 const rules = {
   short: 'nbvteAu',
@@ -25,7 +25,7 @@ const rules = {
 export function* cat(process: Process): Task<number> {
   const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
-  const sources = new Sources(process, options.operands, { busybox: "can't open '%'" })
+  const sources = new ConcatenatedInput(process, options.operands, { busybox: "can't open '%'" })
   const has = (names: string) => [...names].some((name) => options.has(name))
   if (options.entries.every(({ name }) => name === 'u')) {
     for (let chunk = yield* sources.read(); chunk !== ''; chunk = yield* sources.read()) {
@@ -33,7 +33,7 @@ export function* cat(process: Process): Task<number> {
     }
     return sources.hasFailed ? 1 : 0
   }
-  const lines = new Lines(process, sources)
+  const lines = new LineReader(process, sources)
   let number = 0
   let wasEmpty = false
   for (let line = yield* lines.next(); line !== undefined; line = yield* lines.next()) {
@@ -46,7 +46,7 @@ export function* cat(process: Process): Task<number> {
       text = `${String(++number).padStart(6)}\t${text}`
     }
     const end = has('eEA') ? '$\n' : '\n'
-    yield* process.write(text + (lines.isWhole ? end : ''))
+    yield* process.write(text + (lines.isTerminated ? end : ''))
   }
   return sources.hasFailed ? 1 : 0
 }

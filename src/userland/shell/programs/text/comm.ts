@@ -3,7 +3,7 @@ import type { Bytes } from '../../../files/bytes'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
-import { Lines, openInput } from './sources'
+import { LineReader, openInput } from './sources'
 
 const rules = {
   short: '123z',
@@ -25,13 +25,13 @@ export function* comm(process: Process): Task<number> {
   }
   if (operands.length > 2)
     return yield* reportUsageError(process, rules, `extra operand '${operands[2]}'`)
-  const files: Lines[] = []
+  const files: LineReader[] = []
   for (const name of operands) {
     const input = yield* openInput(process, name)
     if (!input) return 1
-    files.push(new Lines(process, input))
+    files.push(new LineReader(process, input))
   }
-  const [first, second] = files as [Lines, Lines]
+  const [first, second] = files as [LineReader, LineReader]
   const delimiter = options.value('output-delimiter') ?? '\t'
   const counts = [0, 0, 0]
   const write = function* (column: 1 | 2 | 3, line: Bytes): Task<void> {
@@ -41,7 +41,7 @@ export function* comm(process: Process): Task<number> {
     yield* process.write(`${delimiter.repeat(before.length)}${line}\n`)
   }
   let isOrdered = true
-  const next = function* (lines: Lines, last: Bytes, number: number): Task<Bytes | undefined> {
+  const next = function* (lines: LineReader, last: Bytes, number: number): Task<Bytes | undefined> {
     const line = yield* lines.next()
     if (line !== undefined && line < last && isOrdered && !options.has('nocheck-order')) {
       isOrdered = false

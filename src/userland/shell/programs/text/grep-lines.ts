@@ -2,7 +2,7 @@ import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import type { Expression } from '../../../regex/expression'
 import type { Process } from '../../process'
-import type { Lines } from './sources'
+import type { LineReader } from './sources'
 
 /** How grep selects and prints the lines of one file. */
 export interface GrepSettings {
@@ -42,7 +42,11 @@ interface NumberedLine {
  * Searches one file and prints the results. Returns whether a line matched or, for `-L`, whether
  * none did.
  */
-export function* grepLines(process: Process, lines: Lines, settings: GrepSettings): Task<boolean> {
+export function* grepLines(
+  process: Process,
+  lines: LineReader,
+  settings: GrepSettings,
+): Task<boolean> {
   const { expressions, isInverted, listMode } = settings
   const isSilent = settings.isQuiet || settings.isCountOnly || listMode !== undefined
   const before: NumberedLine[] = []

@@ -10,7 +10,7 @@ import { type Flags, parseProgramFlags } from './flags'
 import { compileGlobs, filesToSearch } from './grep-files'
 import { type GrepSettings, grepLines } from './grep-lines'
 import { parseSizeOption } from './numbers'
-import { Lines, openQuietly } from './sources'
+import { LineReader, openQuietly } from './sources'
 
 const flags: Flags = {
   short: 'HhnlLoqvsrRiwxFEzA:B:C:m:e:f:c',
@@ -108,7 +108,7 @@ function* search(process: Process, defaultSyntax: string): Task<number> {
       continue
     }
     const fileName = name === '-' ? (options.value('label') ?? '(standard input)') : displayName
-    const lines = new Lines(process, input, options.has('z') ? '\0' : '\n')
+    const lines = new LineReader(process, input, options.has('z') ? '\0' : '\n')
     const matches = yield* grepLines(process, lines, {
       ...settings,
       fileName,
@@ -174,7 +174,7 @@ function* readPatterns(
       yield* process.reportError(`${isGnu ? name : `can't open '${name}'`}: ${errorText(input)}`)
       return undefined
     }
-    const lines = new Lines(process, input)
+    const lines = new LineReader(process, input)
     for (let line = yield* lines.next(); line !== undefined; line = yield* lines.next()) {
       patterns.push(textOf(line))
     }

@@ -4,7 +4,7 @@ import type { Process } from '../../process'
 import type { Input } from '../../streams'
 import { parseProgramFlags } from './flags'
 import { parseSizeOption, reportInvalidNumber } from './numbers'
-import { Lines, openInput } from './sources'
+import { LineReader, openInput } from './sources'
 
 const rules = {
   short: 'n:c:qvz',
@@ -50,7 +50,7 @@ export function* head(process: Process): Task<number> {
       yield* printAllButLast(process, input, { count, unit, mark: delimiter })
     else if (unit === 'c') yield* printFirstBytes(process, input, count)
     else
-      yield* printFirstLines(process, new Lines(process, input, delimiter), {
+      yield* printFirstLines(process, new LineReader(process, input, delimiter), {
         count,
         mark: delimiter,
       })
@@ -76,13 +76,13 @@ function* printFirstBytes(process: Process, input: Input, count: number): Task<v
 
 function* printFirstLines(
   process: Process,
-  lines: Lines,
+  lines: LineReader,
   { count, mark: delimiter }: { count: number; mark: string },
 ): Task<void> {
   for (let i = 0; i < count; i++) {
     const line = yield* lines.next()
     if (line === undefined) return
-    yield* process.write(line + (lines.isWhole ? delimiter : ''))
+    yield* process.write(line + (lines.isTerminated ? delimiter : ''))
   }
 }
 
@@ -104,10 +104,10 @@ function* printAllButLast(
     }
     return
   }
-  const lines = new Lines(process, input, delimiter)
+  const lines = new LineReader(process, input, delimiter)
   const pending: string[] = []
   for (let line = yield* lines.next(); line !== undefined; line = yield* lines.next()) {
-    pending.push(line + (lines.isWhole ? delimiter : ''))
+    pending.push(line + (lines.isTerminated ? delimiter : ''))
     if (pending.length > count) yield* process.write(pending.shift() as string)
   }
 }

@@ -6,7 +6,7 @@ import { dumpRows, formatCharacter, numberAt, visibleByte } from './dump'
 import { parseProgramFlags } from './flags'
 import { compileRowFormat, InvalidFormatError } from './hexdump-format'
 import { parseSizeOption, reportInvalidNumber } from './numbers'
-import { Sources } from './sources'
+import { ConcatenatedInput } from './sources'
 
 const rules = {
   short: 'bcdoxCve:n:s:',
@@ -52,7 +52,7 @@ export function* hexdump(process: Process): Task<number> {
     yield* process.reportError(`bad format {${error.message}}`)
     return 1
   }
-  const sources = new Sources(process, options.operands)
+  const sources = new ConcatenatedInput(process, options.operands)
   const rows = { width, skip, length, showsAll: options.has('v') }
   const end = yield* dumpRows(process, sources, rows, formatRow)
   if (formats.length === 0 && end > skip) {

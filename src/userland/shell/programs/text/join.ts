@@ -3,7 +3,7 @@ import type { Bytes } from '../../../files/bytes'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
-import { Lines, openInput } from './sources'
+import { LineReader, openInput } from './sources'
 
 const rules = {
   short: 'a:e:ij:o:t:v:1:2:z',
@@ -67,7 +67,7 @@ export function* join(process: Process): Task<number> {
     if (!input) return 1
     const split = (line: Bytes) =>
       separator ? line.split(separator) : line.replace(/^[ \t]+/, '').split(/[ \t]+/)
-    sides.push(new Side(new Lines(process, input), split, (row) => keyOf(row, i as 0 | 1)))
+    sides.push(new Side(new LineReader(process, input), split, (row) => keyOf(row, i as 0 | 1)))
   }
   const [left, right] = sides as [Side, Side]
   const printsUnpaired = (side: string) => unpaired.includes(side)
@@ -111,7 +111,7 @@ export function* join(process: Process): Task<number> {
  * key.
  */
 class Side {
-  readonly #lines: Lines
+  readonly #lines: LineReader
   readonly #split: (line: Bytes) => Row
   readonly #keyOf: (row: Row) => string
   #lookahead: Row | undefined
@@ -123,7 +123,7 @@ class Side {
    */
   unsorted: { readonly at: number; readonly line: Bytes } | undefined
 
-  constructor(lines: Lines, split: (line: Bytes) => Row, keyOf: (row: Row) => string) {
+  constructor(lines: LineReader, split: (line: Bytes) => Row, keyOf: (row: Row) => string) {
     this.#lines = lines
     this.#split = split
     this.#keyOf = keyOf

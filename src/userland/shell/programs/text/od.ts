@@ -7,7 +7,7 @@ import { dumpRows, formatCharacter, numberAt, visibleByte } from './dump'
 import { parseProgramFlags } from './flags'
 import { formatNumber } from './format'
 import { parseSizeOption, reportInvalidNumber } from './numbers'
-import { Sources } from './sources'
+import { ConcatenatedInput } from './sources'
 
 const rules = {
   short: 'A:j:N:S:t:vw::abcdfhilosxDOX',
@@ -88,7 +88,7 @@ export function* od(process: Process): Task<number> {
   if (!isValidWidth)
     yield* process.reportError(`warning: invalid width ${requestedWidth}; using ${unit} instead`)
   const width = isValidWidth ? requestedWidth : unit
-  const sources = new Sources(process, options.operands)
+  const sources = new ConcatenatedInput(process, options.operands)
   const end = yield* dumpRows(process, sources, dumpOptionsOf(options, width), (row, at) => {
     const rows = types.map((type, i) => {
       const prefix = i === 0 ? address(at) : ' '.repeat(radix ? digits : 0)

@@ -5,7 +5,7 @@ import { BadExpression, Expression } from '../../../regex/expression'
 import type { Process } from '../../process'
 import { type Flags, parseProgramFlags } from './flags'
 import { withMemoryTracker } from './memory'
-import { cannotOpen, Lines, Sources } from './sources'
+import { ConcatenatedInput, cannotOpen, LineReader } from './sources'
 import { type Keyboard, keyboardOf } from './terminal-streams'
 
 const lessFlags: Flags = {
@@ -18,10 +18,10 @@ const lessFlags: Flags = {
 export const less = withMemoryTracker(function* less(process, memory) {
   const options = yield* parseProgramFlags(process, lessFlags)
   if (typeof options === 'number') return options
-  const sources = new Sources(process, options.operands, cannotOpen)
+  const sources = new ConcatenatedInput(process, options.operands, cannotOpen)
   const keyboard = keyboardOf(process)
   if (!keyboard) return yield* copy(process, sources)
-  const reader = new Lines(process, sources)
+  const reader = new LineReader(process, sources)
   const lines: Bytes[] = []
   for (let line = yield* reader.next(); line !== undefined; line = yield* reader.next()) {
     const number = options.has('N') ? `${String(lines.length + 1).padStart(7)} ` : ''
@@ -43,11 +43,11 @@ export const less = withMemoryTracker(function* less(process, memory) {
 export function* more(process: Process): Task<number> {
   const options = yield* parseProgramFlags(process, { short: 'dflpcsu', usage: '[FILE]...' })
   if (typeof options === 'number') return options
-  const sources = new Sources(process, options.operands, cannotOpen)
+  const sources = new ConcatenatedInput(process, options.operands, cannotOpen)
   const keyboard = keyboardOf(process)
   if (!keyboard) return yield* copy(process, sources)
   const { terminal } = keyboard
-  const lines = new Lines(process, sources)
+  const lines = new LineReader(process, sources)
   let rowsLeft = terminal.rows - 1
   for (let line = yield* lines.next(); line !== undefined; line = yield* lines.next()) {
     if (rowsLeft === 0) {
@@ -63,7 +63,7 @@ export function* more(process: Process): Task<number> {
   return sources.hasFailed ? 1 : 0
 }
 
-function* copy(process: Process, sources: Sources): Task<number> {
+function* copy(process: Process, sources: ConcatenatedInput): Task<number> {
   for (let chunk = yield* sources.read(); chunk !== ''; chunk = yield* sources.read()) {
     yield* process.write(chunk)
   }

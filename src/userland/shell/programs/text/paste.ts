@@ -3,7 +3,7 @@ import type { Task } from '../../../../sim/task'
 import { bytesOf } from '../../../files/bytes'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
-import { Lines, openInput } from './sources'
+import { LineReader, openInput } from './sources'
 
 const rules = {
   short: 'd:s',
@@ -20,13 +20,13 @@ export function* paste(process: Process): Task<number> {
   )
   const delimiterAt = (i: number) =>
     delimiters.length > 0 ? (delimiters[i % delimiters.length] as string) : ''
-  const files: Lines[] = []
-  const input = new Lines(process, process.input)
+  const files: LineReader[] = []
+  const input = new LineReader(process, process.input)
   for (const name of options.operands.length > 0 ? options.operands : ['-']) {
     // All `-` operands share one reader, so they take lines from standard input in turn.
     const opened = name === '-' ? process.input : yield* openInput(process, name)
     if (!opened) return 1
-    files.push(name === '-' ? input : new Lines(process, opened))
+    files.push(name === '-' ? input : new LineReader(process, opened))
   }
   if (options.has('s')) {
     for (const lines of files) {

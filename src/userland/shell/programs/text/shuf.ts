@@ -6,7 +6,7 @@ import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
 import { type MemoryTracker, withMemoryTracker } from './memory'
 import { parseSizeOption, reportInvalidNumber } from './numbers'
-import { Lines, openInput } from './sources'
+import { LineReader, openInput } from './sources'
 
 const rules = {
   short: 'ei:n:o:z',
@@ -37,14 +37,14 @@ export const shuf = withMemoryTracker(function* shuf(process, memory) {
   }
   const [name = '-', second] = options.operands
   const extra = range === undefined ? second : options.operands[0]
-  const isGiven = options.has('e')
-  if (extra !== undefined && !isGiven) {
+  const isEcho = options.has('e')
+  if (extra !== undefined && !isEcho) {
     return yield* reportUsageError(process, rules, `extra operand '${extra}'`)
   }
-  const mark = options.has('z') ? '\0' : '\n'
+  const delimiter = options.has('z') ? '\0' : '\n'
   let lines: string[] | undefined
-  if (isGiven) lines = options.operands.map(bytesOf)
-  else if (range === undefined) lines = yield* linesOf(process, memory, { name, mark })
+  if (isEcho) lines = options.operands.map(bytesOf)
+  else if (range === undefined) lines = yield* readLines(process, memory, { name, mark: delimiter })
   if (!lines && range === undefined) return 1
   const from = Number(first)
   const length = lines?.length ?? Number(last) - from + 1
@@ -62,7 +62,7 @@ export const shuf = withMemoryTracker(function* shuf(process, memory) {
       moved.set(other, moved.get(i) ?? i)
       yield* memory.charge(1)
     }
-    const line = (lines ? lines[picked] : String(from + picked)) + mark
+    const line = (lines ? lines[picked] : String(from + picked)) + delimiter
     if (output?.ok) output.value.write(line)
     else yield* process.write(line)
   }
@@ -71,14 +71,14 @@ export const shuf = withMemoryTracker(function* shuf(process, memory) {
 
 const random = (process: Process, bound: number) => process.computer.random(bound)
 
-function* linesOf(
+function* readLines(
   process: Process,
   memory: MemoryTracker,
-  { name, mark }: { name: string; mark: string },
+  { name, mark: delimiter }: { name: string; mark: string },
 ): Task<string[] | undefined> {
   const input = yield* openInput(process, name)
   if (!input) return undefined
-  const reader = new Lines(process, input, mark)
+  const reader = new LineReader(process, input, delimiter)
   const lines: string[] = []
   for (let line = yield* reader.next(); line !== undefined; line = yield* reader.next()) {
     lines.push(line)

@@ -2,12 +2,12 @@ import type { Bytes } from '../../../files/bytes'
 
 /** A key of `sort -k`, such as `2,3nr`: a part of the line and the flags for comparing it. */
 export interface SortKey {
-  readonly from: Place
-  readonly to: Place | undefined
+  readonly from: KeyPosition
+  readonly to: KeyPosition | undefined
   readonly flags: string
 }
 
-interface Place {
+interface KeyPosition {
   readonly field: number
   /**
    * The character's position in the field, counted from 1. In an end position, 0 means the end of
@@ -18,20 +18,20 @@ interface Place {
 }
 
 /** Parses the value of `sort -k`. Returns undefined if it is invalid. */
-export function sortKey(text: string): SortKey | undefined {
+export function parseSortKey(text: string): SortKey | undefined {
   const found = /^(\d+)(?:\.(\d+))?([bdfgiMhnRrV]*)(?:,(\d+)(?:\.(\d+))?([bdfgiMhnRrV]*))?$/.exec(
     text,
   )
   if (!found || Number(found[1]) === 0 || found[4] === '0') return undefined
   const [, field, character = '1', flags = '', toField, toCharacter = '0', toFlags = ''] = found
-  const place = (at: string, of: string, own: string) => ({
+  const toPosition = (at: string, of: string, positionFlags: string) => ({
     field: Number(at),
     character: Number(of),
-    skipsBlanks: own.includes('b'),
+    skipsBlanks: positionFlags.includes('b'),
   })
   return {
-    from: place(field as string, character, flags),
-    to: toField === undefined ? undefined : place(toField, toCharacter, toFlags),
+    from: toPosition(field as string, character, flags),
+    to: toField === undefined ? undefined : toPosition(toField, toCharacter, toFlags),
     flags: flags + toFlags,
   }
 }
@@ -40,28 +40,32 @@ export function sortKey(text: string): SortKey | undefined {
  * Returns the part of a line that a sort key selects. Without a separator, a field includes its
  * leading blanks.
  */
-export function partOf(line: Bytes, { from, to }: SortKey, mark: string | undefined): Bytes {
-  const begin = placeIn(line, from, mark)
+export function extractKey(
+  line: Bytes,
+  { from, to }: SortKey,
+  separator: string | undefined,
+): Bytes {
+  const start = offsetOf(line, from, separator)
   const end = !to
     ? line.length
     : to.character === 0
-      ? endOf(line, to.field, mark)
-      : placeIn(line, { ...to, character: to.character + 1 }, mark)
-  return line.slice(begin, Math.max(begin, end))
+      ? fieldEnd(line, to.field, separator)
+      : offsetOf(line, { ...to, character: to.character + 1 }, separator)
+  return line.slice(start, Math.max(start, end))
 }
 
-function placeIn(line: Bytes, place: Place, mark: string | undefined): number {
-  let at = place.field === 1 ? 0 : endOf(line, place.field - 1, mark)
-  if (mark !== undefined && place.field > 1) at++
-  if (place.skipsBlanks) while (line[at] === ' ' || line[at] === '\t') at++
-  return Math.min(line.length, at + place.character - 1)
+function offsetOf(line: Bytes, position: KeyPosition, separator: string | undefined): number {
+  let at = position.field === 1 ? 0 : fieldEnd(line, position.field - 1, separator)
+  if (separator !== undefined && position.field > 1) at++
+  if (position.skipsBlanks) while (line[at] === ' ' || line[at] === '\t') at++
+  return Math.min(line.length, at + position.character - 1)
 }
 
-function endOf(line: Bytes, field: number, mark: string | undefined): number {
+function fieldEnd(line: Bytes, field: number, separator: string | undefined): number {
   let at = 0
   for (let i = 1; ; i++) {
-    if (mark !== undefined) {
-      const end = line.indexOf(mark, at)
+    if (separator !== undefined) {
+      const end = line.indexOf(separator, at)
       if (end < 0) return line.length
       if (i === field) return end
       at = end + 1
@@ -78,12 +82,12 @@ export type Compare = (a: Bytes, b: Bytes) => number
 const byBytes: Compare = (a, b) => (a < b ? -1 : a > b ? 1 : 0)
 
 /** Returns the comparator for a sort key's flags, such as `n` or `r`. */
-export function comparison(flags: string): Compare {
-  const compare = ordered(flags)
+export function comparatorFor(flags: string): Compare {
+  const compare = ascendingComparator(flags)
   return flags.includes('r') ? (a, b) => compare(b, a) : compare
 }
 
-function ordered(flags: string): Compare {
+function ascendingComparator(flags: string): Compare {
   const numeric = (valueIn: (text: Bytes) => number): Compare => {
     return (a, b) => {
       const [one, other] = [valueIn(a), valueIn(b)]
@@ -91,18 +95,18 @@ function ordered(flags: string): Compare {
     }
   }
   if (flags.includes('n')) return numeric(numberOf)
-  if (flags.includes('g')) return numeric((text) => generalOf(text))
-  if (flags.includes('h')) return numeric(sizeOf)
+  if (flags.includes('g')) return numeric((text) => generalNumberOf(text))
+  if (flags.includes('h')) return numeric(humanSizeOf)
   if (flags.includes('M'))
     return numeric((text) => months.indexOf(text.trim().slice(0, 3).toUpperCase()))
   if (flags.includes('V')) return byVersion
   if (!/[fdi]/.test(flags)) return byBytes
-  const plain = (text: Bytes) => {
+  const normalize = (text: Bytes) => {
     const folded = flags.includes('f') ? text.toUpperCase() : text
-    const worded = flags.includes('d') ? folded.replace(/[^A-Za-z0-9 \t]/g, '') : folded
-    return flags.includes('i') ? worded.replace(/[^\x20-\x7e]/g, '') : worded
+    const filtered = flags.includes('d') ? folded.replace(/[^A-Za-z0-9 \t]/g, '') : folded
+    return flags.includes('i') ? filtered.replace(/[^\x20-\x7e]/g, '') : filtered
   }
-  return (a, b) => byBytes(plain(a), plain(b))
+  return (a, b) => byBytes(normalize(a), normalize(b))
 }
 
 const months = 'JAN FEB MAR APR MAY JUN JUL AUG SEP OCT NOV DEC'.split(' ')
@@ -111,7 +115,7 @@ function numberOf(text: Bytes): number {
   return Number(/^[ \t]*(-?\d*\.?\d*)/.exec(text)?.[1]) || 0
 }
 
-function generalOf(text: Bytes): number {
+function generalNumberOf(text: Bytes): number {
   const value = Number.parseFloat(text)
   return Number.isNaN(value) ? Number.NEGATIVE_INFINITY : value
 }
@@ -121,7 +125,7 @@ const units = ' KMGTPEZY'
 /**
  * Returns the sort value for `sort -h`. The unit outweighs the number, so `1M` sorts after `2000K`.
  */
-function sizeOf(text: Bytes): number {
+function humanSizeOf(text: Bytes): number {
   const [, number = '', unit = ' '] = /^[ \t]*(-?\d*\.?\d*)([KkMGTPEZY]?)/.exec(text) ?? []
   const value = Number(number) || 0
   if (value === 0) return 0

@@ -9,9 +9,9 @@ import { fileStream, type Input } from '../../streams'
  * How each variant of a program words a failure to open a file. `%` stands for the file name, and
  * is the default.
  */
-export type Wording = { readonly busybox?: string; readonly gnu?: string }
+export type OpenErrorFormat = { readonly busybox?: string; readonly gnu?: string }
 
-export const cannotOpen: Wording = {
+export const cannotOpen: OpenErrorFormat = {
   busybox: "can't open '%'",
   gnu: "cannot open '%' for reading",
 }
@@ -20,16 +20,16 @@ export const cannotOpen: Wording = {
 export function* openInput(
   process: Process,
   name: string,
-  wording: Wording = {},
+  errorFormat: OpenErrorFormat = {},
 ): Task<Input | undefined> {
   const opened = openQuietly(process, name)
   if (typeof opened !== 'string') return opened
   const { style } = process
-  const usual = wording[style] ?? '%'
+  const fileFormat = errorFormat[style] ?? '%'
   // busybox only detects a directory when it reads, and that message has no file name.
-  const folder = wording.busybox && style === 'busybox' ? 'read error' : '%'
-  const told = (opened === 'EISDIR' ? folder : usual).replace('%', () => name)
-  yield* process.reportError(`${told}: ${errorText(opened)}`)
+  const directoryFormat = errorFormat.busybox && style === 'busybox' ? 'read error' : '%'
+  const message = (opened === 'EISDIR' ? directoryFormat : fileFormat).replace('%', () => name)
+  yield* process.reportError(`${message}: ${errorText(opened)}`)
   return undefined
 }
 
@@ -38,35 +38,35 @@ export function openQuietly(process: Process, name: string): Input | Errno {
   if (name === '-') return process.input
   const opened = process.files.open(name, 'read')
   if (!opened.ok) return opened.error
-  return fileStream(opened.value, (bytes) => process.busy(1 + (bytes >> bytesOfStep)))
+  return fileStream(opened.value, (bytes) => process.busy(1 + (bytes >> bytesPerStepLog2)))
 }
 
 /** Reading 2 to this power bytes costs one CPU step. */
-const bytesOfStep = 6
+const bytesPerStepLog2 = 6
 
 /** Reads all file operands as one stream. A file that cannot be opened is reported and skipped. */
-export class Sources implements Input {
+export class ConcatenatedInput implements Input {
   readonly #process: Process
-  readonly #rest: string[]
-  readonly #wording: Wording
+  readonly #remainingFiles: string[]
+  readonly #errorFormat: OpenErrorFormat
   #input: Input | undefined
   hasFailed = false
 
-  constructor(process: Process, names: readonly string[], wording: Wording = {}) {
+  constructor(process: Process, names: readonly string[], errorFormat: OpenErrorFormat = {}) {
     this.#process = process
-    this.#rest = names.length > 0 ? names.toReversed() : ['-']
-    this.#wording = wording
+    this.#remainingFiles = names.length > 0 ? names.toReversed() : ['-']
+    this.#errorFormat = errorFormat
   }
 
   *read(max?: number): Task<Bytes> {
     for (;;) {
       if (this.#input) {
-        const part = yield* this.#input.read(max)
-        if (part !== '') return part
+        const chunk = yield* this.#input.read(max)
+        if (chunk !== '') return chunk
       }
-      const name = this.#rest.pop()
+      const name = this.#remainingFiles.pop()
       if (name === undefined) return ''
-      this.#input = yield* openInput(this.#process, name, this.#wording)
+      this.#input = yield* openInput(this.#process, name, this.#errorFormat)
       if (!this.#input) this.hasFailed = true
     }
   }
@@ -76,49 +76,49 @@ export class Sources implements Input {
  * Reads an input line by line. Each line costs CPU time, so the caller can loop without calling
  * `busy`.
  */
-export class Lines {
+export class LineReader {
   readonly #process: Process
   readonly #input: Input
-  readonly #mark: string
+  readonly #delimiter: string
   #buffer: Bytes = ''
   #at = 0
   /** Whether the line that `next` last returned ended with the delimiter. */
-  isWhole = true
+  isTerminated = true
 
-  constructor(process: Process, input: Input, mark = '\n') {
+  constructor(process: Process, input: Input, delimiter = '\n') {
     this.#process = process
     this.#input = input
-    this.#mark = mark
+    this.#delimiter = delimiter
   }
 
   /** Returns the next line without its delimiter, or undefined at the end of the input. */
   *next(): Task<Bytes | undefined> {
     let line = ''
-    let held = 0
+    let chargedBytes = 0
     for (;;) {
-      const end = this.#buffer.indexOf(this.#mark, this.#at)
+      const end = this.#buffer.indexOf(this.#delimiter, this.#at)
       if (end >= 0) {
         line += this.#buffer.slice(this.#at, end)
         this.#at = end + 1
-        this.isWhole = true
+        this.isTerminated = true
         break
       }
       line += this.#buffer.slice(this.#at)
       this.#at = 0
       this.#buffer = yield* this.#input.read()
       if (this.#buffer === '') {
-        this.isWhole = false
+        this.isTerminated = false
         break
       }
       // Charge memory for the unfinished line, so that endless input without a delimiter is
       // OOM-killed.
-      if (line !== '') this.#process.computer.chargeMemory(line.length - held)
-      held = line.length
+      if (line !== '') this.#process.computer.chargeMemory(line.length - chargedBytes)
+      chargedBytes = line.length
     }
-    if (held > 0) this.#process.computer.chargeMemory(-held)
-    const rest = this.#process.busy(1 + (line.length >> bytesOfStep))
-    if (rest) yield* wait(rest)
-    return line === '' && !this.isWhole ? undefined : line
+    if (chargedBytes > 0) this.#process.computer.chargeMemory(-chargedBytes)
+    const pause = this.#process.busy(1 + (line.length >> bytesPerStepLog2))
+    if (pause) yield* wait(pause)
+    return line === '' && !this.isTerminated ? undefined : line
   }
 }
 
@@ -128,20 +128,20 @@ export class Lines {
 export function* eachLine(
   process: Process,
   names: readonly string[],
-  take: (line: Bytes, isWhole: boolean) => Task<void>,
+  onLine: (line: Bytes, isTerminated: boolean) => Task<void>,
 ): Task<boolean> {
-  let isFine = true
+  let allOpened = true
   for (const name of names.length > 0 ? names : ['-']) {
     const input = yield* openInput(process, name)
-    if (!input) isFine = false
-    const lines = input && new Lines(process, input)
+    if (!input) allOpened = false
+    const lines = input && new LineReader(process, input)
     for (let line = yield* nextOf(lines); line !== undefined; line = yield* nextOf(lines)) {
-      yield* take(line, lines?.isWhole ?? true)
+      yield* onLine(line, lines?.isTerminated ?? true)
     }
   }
-  return isFine
+  return allOpened
 }
 
-function* nextOf(lines: Lines | undefined): Task<Bytes | undefined> {
+function* nextOf(lines: LineReader | undefined): Task<Bytes | undefined> {
   return lines && (yield* lines.next())
 }

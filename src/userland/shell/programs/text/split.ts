@@ -7,7 +7,7 @@ import type { Process } from '../../process'
 import { readAll } from '../../streams'
 import { parseProgramFlags } from './flags'
 import { parseSizeOption, reportInvalidNumber } from './numbers'
-import { Lines, openInput } from './sources'
+import { LineReader, openInput } from './sources'
 
 const rules = {
   short: 'a:b:C:dl:n:x',
@@ -25,7 +25,11 @@ const rules = {
 }
 
 export function* split(process: Process): Task<number> {
-  const options = yield* parseProgramFlags(process, rules, oldLines(process.args.slice(1)))
+  const options = yield* parseProgramFlags(
+    process,
+    rules,
+    rewriteLegacyLines(process.args.slice(1)),
+  )
   if (typeof options === 'number') return options
   const [name = '-', prefix = 'x'] = options.operands
   const unit = options.last('b', 'C', 'l', 'n') ?? 'l'
@@ -33,12 +37,12 @@ export function* split(process: Process): Task<number> {
   const isByLines = unit === 'n' && text.startsWith('l/')
   const size = parseSizeOption(isByLines ? text.slice(2) : text)
   if (!size) {
-    const what = { l: 'lines', n: 'chunks' }[unit] ?? 'bytes'
-    return yield* reportInvalidNumber(process, text, `number of ${what}`)
+    const unitName = { l: 'lines', n: 'chunks' }[unit] ?? 'bytes'
+    return yield* reportInvalidNumber(process, text, `number of ${unitName}`)
   }
   const input = yield* openInput(process, name, { gnu: "cannot open '%' for reading" })
   if (!input) return 1
-  const parts = new Parts(process, {
+  const outputs = new OutputFiles(process, {
     prefix,
     letters: options.has('d') ? '0123456789' : options.has('x') ? '0123456789abcdef' : alphabet,
     length: Number(options.value('a') ?? 2),
@@ -52,22 +56,22 @@ export function* split(process: Process): Task<number> {
     for (let part = 1; unit === 'n' ? part <= size : at < all.length; part++) {
       let end = unit === 'n' && part === size ? all.length : Math.min(all.length, part * step)
       if (isByLines && end < all.length) end = Math.max(at, all.indexOf('\n', end - 1) + 1)
-      if (!(yield* parts.begin())) return 1
-      parts.write(all.slice(at, end))
+      if (!(yield* outputs.openNext())) return 1
+      outputs.write(all.slice(at, end))
       at = end
     }
     return 0
   }
-  const lines = new Lines(process, input)
+  const lines = new LineReader(process, input)
   let filled = size
   for (let line = yield* lines.next(); line !== undefined; line = yield* lines.next()) {
-    const whole = line + (lines.isWhole ? '\n' : '')
-    const weight = unit === 'l' ? 1 : whole.length
+    const fullLine = line + (lines.isTerminated ? '\n' : '')
+    const weight = unit === 'l' ? 1 : fullLine.length
     if (filled + weight > size) {
-      if (!(yield* parts.begin())) return 1
+      if (!(yield* outputs.openNext())) return 1
       filled = 0
     }
-    parts.write(whole)
+    outputs.write(fullLine)
     filled += weight
   }
   return 0
@@ -76,7 +80,7 @@ export function* split(process: Process): Task<number> {
 const alphabet = 'abcdefghijklmnopqrstuvwxyz'
 
 /** Rewrites the legacy form `-100` to `-l100`. */
-function oldLines(args: readonly string[]): readonly string[] {
+function rewriteLegacyLines(args: readonly string[]): readonly string[] {
   return args.map((word) => (/^-\d+$/.test(word) ? `-l${word.slice(1)}` : word))
 }
 
@@ -91,7 +95,7 @@ interface Naming {
 /**
  * The output files of `split`, such as `xaa` and `xab`. Writes go to the file that was opened last.
  */
-class Parts {
+class OutputFiles {
   readonly #process: Process
   readonly #naming: Naming
   #count = 0
@@ -103,19 +107,19 @@ class Parts {
   }
 
   /** Opens the next output file. Returns false after printing an error. */
-  *begin(): Task<boolean> {
+  *openNext(): Task<boolean> {
     const { prefix, letters, length, suffix, isVerbose } = this.#naming
     let rest = this.#count++
-    let mark = ''
+    let counter = ''
     for (let i = 0; i < length; i++) {
-      mark = letters[rest % letters.length] + mark
+      counter = letters[rest % letters.length] + counter
       rest = Math.floor(rest / letters.length)
     }
     if (rest > 0) {
       yield* this.#process.reportError('output file suffixes exhausted')
       return false
     }
-    const name = prefix + mark + suffix
+    const name = prefix + counter + suffix
     const opened = this.#process.files.open(name, 'write')
     if (!opened.ok) {
       yield* this.#process.reportError(`${name}: ${errorText(opened.error)}`)

@@ -7,7 +7,7 @@ import type { Program } from '../../process'
 import { shellPrograms } from '../shell'
 import { textPrograms } from '.'
 
-const empty = newDevice({ read: () => '', write: () => {} })
+const nullDevice = newDevice({ read: () => '', write: () => {} })
 
 const programs: { readonly [name: string]: Program } = {
   ...shellPrograms,
@@ -21,7 +21,7 @@ const programs: { readonly [name: string]: Program } = {
 function run(line: string) {
   const files = Object.keys(programs).map((name) => [`bin/${name}`, newProgram(`gnu/${name}`)])
   const computer = new TestComputer(
-    { ...Object.fromEntries(files), 'work/a': 'one\n', 'dev/null': empty },
+    { ...Object.fromEntries(files), 'work/a': 'one\n', 'dev/null': nullDevice },
     programs,
   )
   return computer.run(['sh', '-c', line], { directory: '/work', timeout: seconds(60) })
@@ -54,8 +54,10 @@ it.each([
 })
 
 it('tail -f prints lines that are appended to a file', () => {
-  const ran = run('tail -f a | grep --line-buffered w & sleep 3; echo two >> a; sleep 3; echo end')
-  expect(ran.stdout).toBe('two\nend\n')
+  const result = run(
+    'tail -f a | grep --line-buffered w & sleep 3; echo two >> a; sleep 3; echo end',
+  )
+  expect(result.stdout).toBe('two\nend\n')
 })
 
 it('virtual time advances while a script loops forever', () => {

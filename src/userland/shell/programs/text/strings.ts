@@ -18,8 +18,8 @@ export function* strings(process: Process): Task<number> {
     .map((word) => (/^-\d+$/.test(word) ? `-n${word.slice(1)}` : word))
   const options = yield* parseProgramFlags(process, rules, args)
   if (typeof options === 'number') return options
-  const least = parseSizeOption(options.value('n') ?? '4')
-  if (!least)
+  const lengthMin = parseSizeOption(options.value('n') ?? '4')
+  if (!lengthMin)
     return yield* reportInvalidNumber(process, options.value('n') as string, 'string length')
   const radix = radixes[options.value('t') ?? (options.has('o') ? 'o' : '')]
   let code = 0
@@ -29,18 +29,18 @@ export function* strings(process: Process): Task<number> {
       code = 1
       continue
     }
-    const title = options.has('f') ? `${name === '-' ? '{standard input}' : name}: ` : ''
+    const namePrefix = options.has('f') ? `${name === '-' ? '{standard input}' : name}: ` : ''
     let run = ''
     let at = 0
     const flush = function* (): Task<void> {
-      if (run.length >= least) {
-        const place = radix ? `${(at - run.length).toString(radix).padStart(7)} ` : ''
-        yield* process.write(`${title}${place}${run}\n`)
+      if (run.length >= lengthMin) {
+        const offset = radix ? `${(at - run.length).toString(radix).padStart(7)} ` : ''
+        yield* process.write(`${namePrefix}${offset}${run}\n`)
       }
       run = ''
     }
-    for (let part = yield* input.read(); part !== ''; part = yield* input.read()) {
-      for (const [piece] of part.matchAll(/[\t\x20-\x7e]+|[^\t\x20-\x7e]+/g)) {
+    for (let chunk = yield* input.read(); chunk !== ''; chunk = yield* input.read()) {
+      for (const [piece] of chunk.matchAll(/[\t\x20-\x7e]+|[^\t\x20-\x7e]+/g)) {
         if (/^[\t\x20-\x7e]/.test(piece)) run += piece
         else yield* flush()
         at += piece.length

@@ -8,7 +8,7 @@ import type { Options } from '../../getopt'
 import type { Process, Program } from '../../process'
 import type { Input } from '../../streams'
 import { type Flags, parseProgramFlags } from './flags'
-import { Lines, openInput } from './sources'
+import { LineReader, openInput } from './sources'
 
 const flags: Flags = {
   short: 'csw',
@@ -38,11 +38,11 @@ const digests = {
   SHA384: sha384,
   SHA512: sha512,
 }
-type Kind = keyof typeof digests
+type Algorithm = keyof typeof digests
 
 const cannotOpen = { busybox: "can't open '%'" }
 
-function sums(kind: Kind): Program {
+function checksumProgram(kind: Algorithm): Program {
   return function* sum(process) {
     const options = yield* parseProgramFlags(process, flags)
     if (typeof options === 'number') return options
@@ -54,10 +54,10 @@ function sums(kind: Kind): Program {
       else if (options.has('c')) {
         code = Math.max(
           code,
-          yield* check(process, new Lines(process, input), { kind, name, options }),
+          yield* verifyChecksums(process, new LineReader(process, input), { kind, name, options }),
         )
       } else {
-        const sum = yield* sumOf(process, kind, input)
+        const sum = yield* computeChecksum(process, kind, input)
         const line = `${sum} ${options.has('b') ? '*' : ' '}${name}`
         yield* process.print(`${options.has('tag') ? `${kind} (${name}) = ${sum}` : line}\n`)
       }
@@ -66,25 +66,25 @@ function sums(kind: Kind): Program {
   }
 }
 
-export const md5sum = sums('MD5')
-export const sha1sum = sums('SHA1')
-export const sha224sum = sums('SHA224')
-export const sha256sum = sums('SHA256')
-export const sha384sum = sums('SHA384')
-export const sha512sum = sums('SHA512')
+export const md5sum = checksumProgram('MD5')
+export const sha1sum = checksumProgram('SHA1')
+export const sha224sum = checksumProgram('SHA224')
+export const sha256sum = checksumProgram('SHA256')
+export const sha384sum = checksumProgram('SHA384')
+export const sha512sum = checksumProgram('SHA512')
 
-function* sumOf(process: Process, kind: Kind, input: Input): Task<string> {
+function* computeChecksum(process: Process, kind: Algorithm, input: Input): Task<string> {
   const digest = digests[kind].create()
-  for (let part = yield* input.read(); part !== ''; part = yield* input.read()) {
-    digest.update(toByteArray(part))
-    const rest = process.busy(1 + (part.length >> 4))
-    if (rest) yield* wait(rest)
+  for (let chunk = yield* input.read(); chunk !== ''; chunk = yield* input.read()) {
+    digest.update(toByteArray(chunk))
+    const pause = process.busy(1 + (chunk.length >> 4))
+    if (pause) yield* wait(pause)
   }
   return bytesToHex(digest.digest())
 }
 
-interface Checked {
-  readonly kind: Kind
+interface CheckContext {
+  readonly kind: Algorithm
   readonly name: string
   readonly options: Options
 }
@@ -93,38 +93,44 @@ interface Checked {
  * Implements `-c`: recomputes the checksums in a list, reports mismatches and returns the exit
  * code.
  */
-function* check(process: Process, lines: Lines, { kind, name, options }: Checked): Task<number> {
+function* verifyChecksums(
+  process: Process,
+  lines: LineReader,
+  { kind, name, options }: CheckContext,
+): Task<number> {
   const isGnu = process.style === 'gnu'
   const isSilent = options.has('s')
   const counts = { all: 0, bad: 0, unread: 0, wrong: 0 }
   for (let line = yield* lines.next(); line !== undefined; line = yield* lines.next()) {
     counts.all++
-    const listed = listedIn(line, kind)
+    const listed = parseChecksumLine(line, kind)
     if (!listed) {
       counts.bad++
-      const told = `${name}: ${counts.all}: improperly formatted ${kind} checksum line`
-      if (options.has('w')) yield* process.reportError(isGnu ? told : 'invalid format')
+      const message = `${name}: ${counts.all}: improperly formatted ${kind} checksum line`
+      if (options.has('w')) yield* process.reportError(isGnu ? message : 'invalid format')
       continue
     }
     const input = yield* openInput(process, listed.name, cannotOpen)
-    const isSame = input !== undefined && (yield* sumOf(process, kind, input)) === listed.sum
+    const isSame =
+      input !== undefined && (yield* computeChecksum(process, kind, input)) === listed.sum
     if (!input) counts.unread++
     else if (!isSame) counts.wrong++
     const verdict = isSame ? 'OK' : input || !isGnu ? 'FAILED' : 'FAILED open or read'
-    const isShown = !isSilent && !(isSame && options.has('quiet'))
-    if (isShown) yield* process.print(`${listed.name}: ${verdict}\n`)
+    const shouldPrint = !isSilent && !(isSame && options.has('quiet'))
+    if (shouldPrint) yield* process.print(`${listed.name}: ${verdict}\n`)
   }
   const { all, bad, unread, wrong } = counts
   if (all === bad && (isGnu || all === 0)) {
-    const of = name === '-' ? "'standard input'" : name
-    const gnu = `${of}: no properly formatted checksum lines found`
+    const displayName = name === '-' ? "'standard input'" : name
+    const gnu = `${displayName}: no properly formatted checksum lines found`
     yield* process.reportError(isGnu ? gnu : `${name}: no checksum lines found`)
     return 1
   }
   const failed = bad + unread + wrong
   if (!isSilent && isGnu) {
-    const warn = function* (count: number, one: string, more: string): Task<void> {
-      if (count > 0) yield* process.reportError(`WARNING: ${count} ${count === 1 ? one : more}`)
+    const warn = function* (count: number, singular: string, plural: string): Task<void> {
+      if (count > 0)
+        yield* process.reportError(`WARNING: ${count} ${count === 1 ? singular : plural}`)
     }
     yield* warn(bad, 'line is improperly formatted', 'lines are improperly formatted')
     yield* warn(unread, 'listed file could not be read', 'listed files could not be read')
@@ -139,10 +145,14 @@ function* check(process: Process, lines: Lines, { kind, name, options }: Checked
  * Parses a line of a checksum list, in the default or the `--tag` format. Undefined if it is
  * malformed.
  */
-function listedIn(line: Bytes, kind: Kind): { sum: string; name: string } | undefined {
+function parseChecksumLine(
+  line: Bytes,
+  kind: Algorithm,
+): { sum: string; name: string } | undefined {
   const digits = digests[kind].outputLen * 2
   const [, sum = '', name = ''] = /^([\da-fA-F]+) [ *](.+)$/.exec(line) ?? []
   if (sum.length === digits) return { sum: sum.toLowerCase(), name: textOf(name) }
-  const [, of, tagged = '', other = ''] = /^(\w+) \((.+)\) = ([\da-f]+)$/.exec(line) ?? []
-  return of === kind ? { sum: other, name: textOf(tagged) } : undefined
+  const [, algorithm, taggedName = '', taggedSum = ''] =
+    /^(\w+) \((.+)\) = ([\da-f]+)$/.exec(line) ?? []
+  return algorithm === kind ? { sum: taggedSum, name: textOf(taggedName) } : undefined
 }

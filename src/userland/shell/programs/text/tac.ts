@@ -1,6 +1,6 @@
 import { parseProgramFlags } from './flags'
 import { withMemoryTracker } from './memory'
-import { Lines, openInput } from './sources'
+import { LineReader, openInput } from './sources'
 
 const rules = { short: 'brs:', usage: '[FILE]...' }
 
@@ -17,10 +17,10 @@ export const tac = withMemoryTracker(function* tac(process, memory) {
       code = 1
       continue
     }
-    const lines = new Lines(process, input)
+    const lines = new LineReader(process, input)
     const all: string[] = []
     for (let line = yield* lines.next(); line !== undefined; line = yield* lines.next()) {
-      all.push(lines.isWhole ? `${line}\n` : line)
+      all.push(lines.isTerminated ? `${line}\n` : line)
       yield* memory.charge(line.length)
     }
     while (all.length > 0) yield* process.write(all.pop() as string)

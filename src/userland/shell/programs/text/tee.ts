@@ -25,14 +25,14 @@ export function* tee(process: Process): Task<number> {
       code = 1
     }
   }
-  for (let part = yield* process.input.read(); part !== ''; part = yield* process.input.read()) {
+  for (let chunk = yield* process.input.read(); chunk !== ''; chunk = yield* process.input.read()) {
     for (const { name, file } of files) {
-      const written = file.write(part)
+      const written = file.write(chunk)
       if (written.ok) continue
       yield* process.reportError(`${name}: ${errorText(written.error)}`)
       code = 1
     }
-    yield* process.write(part)
+    yield* process.write(chunk)
   }
   return code
 }

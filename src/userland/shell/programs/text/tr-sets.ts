@@ -2,7 +2,7 @@ import { bytesOf } from '../../../files/bytes'
 import { characterClasses } from '../../../regex/bracket'
 
 /** Thrown for an invalid `tr` set. The message is printed to the user. */
-export class BadSet extends Error {}
+export class InvalidSetError extends Error {}
 
 const escapes: { readonly [letter: string]: string } = {
   a: '\x07',
@@ -18,28 +18,29 @@ const escapes: { readonly [letter: string]: string } = {
  * Expands a `tr` set such as `a-z\n[:digit:][x*3]` to its bytes. `[x*]` repeats until the set has
  * `length` bytes.
  */
-export function bytesIn(text: string, length: number): string[] {
+export function expandSet(text: string, length: number): string[] {
   const found: string[] = []
   let rest = bytesOf(text)
   let filling: { at: number; byte: string } | undefined
   while (rest !== '') {
     const [all = '', name] = /^\[:([a-z]+):\]/.exec(rest) ?? []
     if (name) {
-      const holds = characterClasses.get(name)
-      if (!holds) throw new BadSet(`invalid character class '${name}'`)
-      for (let code = 0; code < 128; code++) if (holds(code)) found.push(String.fromCharCode(code))
+      const isInClass = characterClasses.get(name)
+      if (!isInClass) throw new InvalidSetError(`invalid character class '${name}'`)
+      for (let code = 0; code < 128; code++)
+        if (isInClass(code)) found.push(String.fromCharCode(code))
       rest = rest.slice(all.length)
       continue
     }
-    const [same = '', equal] = /^\[=(.)=\]/s.exec(rest) ?? []
+    const [equivalence = '', equal] = /^\[=(.)=\]/s.exec(rest) ?? []
     if (equal) {
       found.push(equal)
-      rest = rest.slice(same.length)
+      rest = rest.slice(equivalence.length)
       continue
     }
-    const [repeated = '', one = '', times = ''] = /^\[(\\?.)\*(\d*)\]/s.exec(rest) ?? []
+    const [repeated = '', repeatedText = '', times = ''] = /^\[(\\?.)\*(\d*)\]/s.exec(rest) ?? []
     if (repeated) {
-      const { byte } = readByte(one)
+      const { byte } = readByte(repeatedText)
       if (Number(times) === 0) filling = { at: found.length, byte }
       const count = Number.parseInt(times || '0', times.startsWith('0') ? 8 : 10)
       for (let i = 0; i < Math.min(count, repeatsMax); i++) found.push(byte)
@@ -56,7 +57,9 @@ export function bytesIn(text: string, length: number): string[] {
     const [from, to] = [first.byte.charCodeAt(0), last.byte.charCodeAt(0)]
     if (to < from) {
       const range = `${first.byte}-${last.byte}`
-      throw new BadSet(`range-endpoints of '${range}' are in reverse collating sequence order`)
+      throw new InvalidSetError(
+        `range-endpoints of '${range}' are in reverse collating sequence order`,
+      )
     }
     for (let code = from; code <= to; code++) found.push(String.fromCharCode(code))
     rest = rest.slice(1 + last.width)

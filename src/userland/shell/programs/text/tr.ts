@@ -3,7 +3,7 @@ import { type Task, wait } from '../../../../sim/task'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
-import { BadSet, bytesIn } from './tr-sets'
+import { expandSet, InvalidSetError } from './tr-sets'
 
 const rules = {
   short: '+cCds',
@@ -20,19 +20,19 @@ export function* tr(process: Process): Task<number> {
   const { operands } = options
   const [first, second] = operands
   const [isDeleting, isSqueezing] = [options.has('d'), options.has('s')]
-  const wanted = isDeleting === isSqueezing ? 2 : 1
+  const operandsMin = isDeleting === isSqueezing ? 2 : 1
   if (first === undefined) return yield* reportUsageError(process, rules, 'missing operand')
   if (process.style === 'gnu') {
-    if (second === undefined && wanted === 2) {
-      const why = isDeleting ? 'both deleting and squeezing repeats' : 'translating'
+    if (second === undefined && operandsMin === 2) {
+      const operation = isDeleting ? 'both deleting and squeezing repeats' : 'translating'
       yield* process.reportError(`missing operand after '${first}'`)
-      yield* process.errors.write(`Two strings must be given when ${why}.\n`)
+      yield* process.errors.write(`Two strings must be given when ${operation}.\n`)
       return yield* reportUsageError(process, rules)
     }
-    const most = isDeleting && !isSqueezing ? 1 : 2
-    if (operands.length > most) {
-      yield* process.reportError(`extra operand '${operands[most]}'`)
-      if (most === 1 && operands.length === 2) {
+    const operandsMax = isDeleting && !isSqueezing ? 1 : 2
+    if (operands.length > operandsMax) {
+      yield* process.reportError(`extra operand '${operands[operandsMax]}'`)
+      if (operandsMax === 1 && operands.length === 2) {
         yield* process.errors.write(
           'Only one string may be given when deleting without squeezing repeats.\n',
         )
@@ -44,11 +44,11 @@ export function* tr(process: Process): Task<number> {
   let to: string[]
   try {
     const isNegated = options.has('c') || options.has('C')
-    const named = bytesIn(first, 0)
-    from = isNegated ? allBytes.filter((byte) => !named.includes(byte)) : named
-    to = second === undefined ? [] : bytesIn(second, from.length)
+    const listed = expandSet(first, 0)
+    from = isNegated ? allBytes.filter((byte) => !listed.includes(byte)) : listed
+    to = second === undefined ? [] : expandSet(second, from.length)
   } catch (error) {
-    if (!(error instanceof BadSet)) throw error
+    if (!(error instanceof InvalidSetError)) throw error
     yield* process.reportError(error.message)
     return 1
   }
@@ -66,9 +66,9 @@ export function* tr(process: Process): Task<number> {
   const deleted = new Set(isDeleting ? from : [])
   const squeezed = new Set(isSqueezing ? (second === undefined ? from : to) : [])
   let last = ''
-  for (let part = yield* process.input.read(); part !== ''; part = yield* process.input.read()) {
+  for (let chunk = yield* process.input.read(); chunk !== ''; chunk = yield* process.input.read()) {
     let changed = ''
-    for (const byte of part) {
+    for (const byte of chunk) {
       if (deleted.has(byte)) continue
       const next = map.get(byte) ?? byte
       if (next === last && squeezed.has(next)) continue
@@ -76,8 +76,8 @@ export function* tr(process: Process): Task<number> {
       last = next
     }
     yield* process.write(changed)
-    const rest = process.busy(1 + (part.length >> 6))
-    if (rest) yield* wait(rest)
+    const pause = process.busy(1 + (chunk.length >> 6))
+    if (pause) yield* wait(pause)
   }
   return 0
 }

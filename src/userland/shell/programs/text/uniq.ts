@@ -5,7 +5,7 @@ import { errorText } from '../../../files/errno'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
 import { parseSizeOption, reportInvalidNumber } from './numbers'
-import { Lines, openInput } from './sources'
+import { LineReader, openInput } from './sources'
 
 const rules = {
   short: 'cduizf:s:w:',
@@ -34,9 +34,9 @@ export function* uniq(process: Process): Task<number> {
     const text = options.value(name)
     const number = text === undefined ? undefined : parseSizeOption(text)
     if (text !== undefined && number === undefined) {
-      const what =
+      const description =
         name === 'w' ? 'bytes to compare' : name === 's' ? 'bytes to skip' : 'fields to skip'
-      return yield* reportInvalidNumber(process, text, `number of ${what}`)
+      return yield* reportInvalidNumber(process, text, `number of ${description}`)
     }
     if (number !== undefined) numbers[name] = number
   }
@@ -48,7 +48,7 @@ export function* uniq(process: Process): Task<number> {
     yield* process.reportError(`${target}: ${errorText(output.error)}`)
     return 1
   }
-  const mark = options.has('z') ? '\0' : '\n'
+  const delimiter = options.has('z') ? '\0' : '\n'
   const keyOf = (line: Bytes) => {
     let rest = line
     for (let skipped = 0; skipped < (numbers.f ?? 0) && rest !== ''; skipped++) {
@@ -60,11 +60,11 @@ export function* uniq(process: Process): Task<number> {
   const write = function* (line: Bytes, count: number): Task<void> {
     if (options.has('d') && count < 2) return
     if (options.has('u') && count > 1) return
-    const text = `${options.has('c') ? `${String(count).padStart(7)} ` : ''}${line}${mark}`
+    const text = `${options.has('c') ? `${String(count).padStart(7)} ` : ''}${line}${delimiter}`
     if (output) output.value.write(text)
     else yield* process.write(text)
   }
-  const lines = new Lines(process, input, mark)
+  const lines = new LineReader(process, input, delimiter)
   let first: Bytes | undefined
   let key = ''
   let count = 0
@@ -72,7 +72,8 @@ export function* uniq(process: Process): Task<number> {
     const next = keyOf(line)
     if (first !== undefined && next === key) {
       // `-D` prints every duplicate. A group's first line is printed when its second line arrives.
-      if (options.has('D')) yield* process.write((count === 1 ? first + mark : '') + line + mark)
+      if (options.has('D'))
+        yield* process.write((count === 1 ? first + delimiter : '') + line + delimiter)
       count++
       continue
     }

@@ -19,30 +19,30 @@ type Counts = { [kind in (typeof kinds)[number]]: number }
 export function* wc(process: Process): Task<number> {
   const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
-  const given = kinds.filter((kind) => options.has(kind))
-  const shown = given.length > 0 ? given : (['l', 'w', 'c'] as const)
+  const requested = kinds.filter((kind) => options.has(kind))
+  const columns = requested.length > 0 ? requested : (['l', 'w', 'c'] as const)
   const names = options.operands
   const rows: { counts: Counts; name: string }[] = []
   const total: Counts = { l: 0, w: 0, m: 0, c: 0, L: 0 }
   let code = 0
-  let isSized = names.length > 0
+  let isSizeKnown = names.length > 0
   for (const name of names.length > 0 ? names : ['-']) {
-    const isFolder = process.files.stat(name).ok && !process.files.read(name).ok
+    const isDirectory = process.files.stat(name).ok && !process.files.read(name).ok
     const input = yield* openInput(process, name)
     if (!input) code = 1
-    if (!input && !isFolder) continue
-    if (name === '-' || isFolder) isSized = false
+    if (!input && !isDirectory) continue
+    if (name === '-' || isDirectory) isSizeKnown = false
     const counts = input ? yield* count(input) : { l: 0, w: 0, m: 0, c: 0, L: 0 }
     rows.push({ counts, name: names.length > 0 ? name : '' })
     for (const kind of kinds) total[kind] += counts[kind]
     total.L = Math.max(total.L - counts.L, counts.L)
   }
   if (names.length > 1) rows.push({ counts: total, name: 'total' })
-  const isLonely = names.length < 2 && shown.length === 1
-  const usual = process.style === 'busybox' ? 9 : isSized ? String(total.c).length : 7
-  const width = isLonely ? 1 : usual
+  const isSingleCount = names.length < 2 && columns.length === 1
+  const defaultWidth = process.style === 'busybox' ? 9 : isSizeKnown ? String(total.c).length : 7
+  const width = isSingleCount ? 1 : defaultWidth
   for (const { counts, name } of rows) {
-    const cells = shown.map((kind) => String(counts[kind]).padStart(width))
+    const cells = columns.map((kind) => String(counts[kind]).padStart(width))
     yield* process.print(`${[...cells, ...(name ? [name] : [])].join(' ')}\n`)
   }
   return code
@@ -52,14 +52,14 @@ function* count(input: Input): Task<Counts> {
   const counts: Counts = { l: 0, w: 0, m: 0, c: 0, L: 0 }
   let isInWord = false
   let column = 0
-  for (let part: Bytes = yield* input.read(); part !== ''; part = yield* input.read()) {
-    counts.c += part.length
-    counts.m += part.replace(/[\x80-\xbf]/g, '').length
-    const words = part.match(/[^\s\xa0]+/g)?.length ?? 0
-    const isJoined = isInWord && !/^\s/.test(part)
-    counts.w += words - (isJoined ? 1 : 0)
-    isInWord = !/\s$/.test(part)
-    const lines = part.split('\n')
+  for (let chunk: Bytes = yield* input.read(); chunk !== ''; chunk = yield* input.read()) {
+    counts.c += chunk.length
+    counts.m += chunk.replace(/[\x80-\xbf]/g, '').length
+    const words = chunk.match(/[^\s\xa0]+/g)?.length ?? 0
+    const continuesWord = isInWord && !/^\s/.test(chunk)
+    counts.w += words - (continuesWord ? 1 : 0)
+    isInWord = !/\s$/.test(chunk)
+    const lines = chunk.split('\n')
     counts.l += lines.length - 1
     for (const [i, line] of lines.entries()) {
       column = (i === 0 ? column : 0) + textOf(line).length

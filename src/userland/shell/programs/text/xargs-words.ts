@@ -2,18 +2,18 @@ import type { Task } from '../../../../sim/task'
 import { type Bytes, textOf } from '../../../files/bytes'
 import type { Process } from '../../process'
 import type { Input } from '../../streams'
-import { Lines } from './sources'
+import { LineReader } from './sources'
 
 /** Thrown for an unclosed quote in xargs' input. The message is `single` or `double`. */
 export class UnmatchedQuote extends Error {}
 
-interface Word {
+interface Item {
   readonly text: string
   /** Whether the item is the last one on its input line. */
   readonly isLast: boolean
 }
 
-interface Splitting {
+interface SplitOptions {
   /**
    * The item delimiter of `-0` or `-d`, which disables quoting. If undefined, blanks and newlines
    * separate items.
@@ -26,40 +26,40 @@ interface Splitting {
 }
 
 /** Splits the input of `xargs` into items. */
-export class XargsWords {
-  readonly #lines: Lines
-  readonly #splitting: Splitting
-  #ready: Word[] = []
+export class XargsItemReader {
+  readonly #lines: LineReader
+  readonly #options: SplitOptions
+  #ready: Item[] = []
 
-  constructor(process: Process, input: Input, splitting: Splitting) {
-    this.#lines = new Lines(process, input, splitting.mark)
-    this.#splitting = splitting
+  constructor(process: Process, input: Input, options: SplitOptions) {
+    this.#lines = new LineReader(process, input, options.mark)
+    this.#options = options
   }
 
   /**
    * Returns the next item without consuming it, or undefined at the end of the input. `advance`
    * consumes it.
    */
-  *peek(): Task<Word | undefined> {
-    const { mark, isByLine, end } = this.#splitting
+  *peek(): Task<Item | undefined> {
+    const { mark: delimiter, isByLine, end } = this.#options
     while (this.#ready.length === 0) {
       let line = yield* this.#lines.next()
       if (line === undefined) return undefined
-      if (mark !== undefined) {
+      if (delimiter !== undefined) {
         this.#ready = [{ text: textOf(line), isLast: true }]
         break
       }
       // A trailing backslash continues the line.
       while (/(?:^|[^\\])(?:\\\\)*\\$/.test(line)) {
-        const more = yield* this.#lines.next()
-        if (more === undefined) break
-        line += `\n${more}`
+        const nextLine = yield* this.#lines.next()
+        if (nextLine === undefined) break
+        line += `\n${nextLine}`
       }
-      const words = wordsOf(isByLine ? line.replace(/^[ \t]+/, '') : line, isByLine)
-      this.#ready = words.map((text, i) => ({ text, isLast: i === words.length - 1 }))
+      const items = splitItems(isByLine ? line.replace(/^[ \t]+/, '') : line, isByLine)
+      this.#ready = items.map((text, i) => ({ text, isLast: i === items.length - 1 }))
     }
-    const [word] = this.#ready
-    return word?.text === end ? undefined : word
+    const [item] = this.#ready
+    return item?.text === end ? undefined : item
   }
 
   advance(): void {
@@ -67,20 +67,20 @@ export class XargsWords {
   }
 }
 
-function wordsOf(line: Bytes, isByLine: boolean): string[] {
-  const words: string[] = []
-  let word: string | undefined
+function splitItems(line: Bytes, isByLine: boolean): string[] {
+  const items: string[] = []
+  let item: string | undefined
   for (const [piece, plain, quoted, escaped] of line.matchAll(pieces)) {
     if (piece === '"' || piece === "'") {
       throw new UnmatchedQuote(piece === '"' ? 'double' : 'single')
     }
     if (/^[ \t]+$/.test(piece) && !isByLine) {
-      if (word !== undefined) words.push(word)
-      word = undefined
-    } else word = (word ?? '') + (quoted?.slice(1, -1) ?? escaped ?? plain ?? piece)
+      if (item !== undefined) items.push(item)
+      item = undefined
+    } else item = (item ?? '') + (quoted?.slice(1, -1) ?? escaped ?? plain ?? piece)
   }
-  if (word !== undefined) words.push(word)
-  return words.map(textOf)
+  if (item !== undefined) items.push(item)
+  return items.map(textOf)
 }
 
 const pieces = /([^ \t\\'"]+)|('[^'\n]*'|"[^"\n]*")|\\(.)|[ \t]+|['"\\]/gs

@@ -10,7 +10,7 @@ import { noInput } from '../../streams'
 import { type Flags, parseProgramFlags } from './flags'
 import { parseSizeOption } from './numbers'
 import { cannotOpen, openInput } from './sources'
-import { UnmatchedQuote, XargsWords } from './xargs-words'
+import { UnmatchedQuote, XargsItemReader } from './xargs-words'
 
 const flags: Flags = {
   short: '+a:e::i::n:prs:tx0E:I:P:',
@@ -39,47 +39,47 @@ const charactersMax = 131_072
 export function* xargs(process: Process): Task<number> {
   const options = yield* parseProgramFlags(process, flags)
   if (typeof options === 'number') return options
-  const limits = yield* limitsOf(process, options)
+  const limits = yield* parseLimits(process, options)
   if (typeof limits === 'number') return limits
   const name = options.value('a') ?? '-'
   const input = yield* openInput(process, name, cannotOpen)
   if (!input) return 1
   const isByLine = options.has('I') || options.has('i')
-  const mark = options.has('0') || options.value('d') === '' ? '\0' : options.value('d')
-  const words = new XargsWords(process, input, {
-    mark: mark?.replace(
+  const delimiter = options.has('0') || options.value('d') === '' ? '\0' : options.value('d')
+  const words = new XargsItemReader(process, input, {
+    mark: delimiter?.replace(
       /^\\([nt0])$/,
       (_, letter: string) => ({ n: '\n', t: '\t' })[letter] ?? '\0',
     ),
     isByLine,
     end: options.value('E') ?? (options.value('e') || undefined),
   })
-  const place = options.value('I') ?? (options.value('i') || '{}')
+  const placeholder = options.value('I') ?? (options.value('i') || '{}')
   const command = options.operands.length > 0 ? options.operands : ['echo']
-  const runner = new Runner(process, limits.processes, options.has('t') || options.has('p'))
+  const runner = new CommandRunner(process, limits.processes, options.has('t') || options.has('p'))
   try {
     let isFirst = true
-    while (runner.isGoingOn) {
-      const taken = yield* take(words, isByLine ? { ...limits, words: 1 } : limits, command)
+    while (runner.shouldContinue) {
+      const taken = yield* takeItems(words, isByLine ? { ...limits, words: 1 } : limits, command)
       const isEmpty = taken.length === 0
       // With empty input the command still runs once, unless `-r` or `-I` is set.
       if (isEmpty && (!isFirst || options.has('r') || isByLine)) break
-      const own = isByLine
-        ? command.map((word) => word.replaceAll(place, () => taken[0] as string))
+      const commandLine = isByLine
+        ? command.map((word) => word.replaceAll(placeholder, () => taken[0] as string))
         : [...command, ...taken]
-      yield* runner.run(own)
+      yield* runner.run(commandLine)
       if (isEmpty) break
       isFirst = false
     }
   } catch (error) {
     if (!(error instanceof UnmatchedQuote)) throw error
-    const rest = '; by default quotes are special to xargs unless you use the -0 option'
+    const hint = '; by default quotes are special to xargs unless you use the -0 option'
     const isGnu = process.style === 'gnu'
-    yield* process.reportError(`unmatched ${error.message} quote${isGnu ? rest : ''}`)
-    yield* runner.end()
+    yield* process.reportError(`unmatched ${error.message} quote${isGnu ? hint : ''}`)
+    yield* runner.waitForAll()
     return 1
   }
-  return yield* runner.end()
+  return yield* runner.waitForAll()
 }
 
 interface Limits {
@@ -90,7 +90,7 @@ interface Limits {
 }
 
 /** Parses `-n`, `-L`, `-s` and `-P`. Returns an exit code instead after printing an error. */
-function* limitsOf(process: Process, options: Options): Task<Limits | number> {
+function* parseLimits(process: Process, options: Options): Task<Limits | number> {
   const found: { [name: string]: number } = {}
   for (const name of ['n', 'L', 's', 'P']) {
     const text = options.value(name)
@@ -98,15 +98,15 @@ function* limitsOf(process: Process, options: Options): Task<Limits | number> {
     const number = parseSizeOption(text)
     if (number === undefined || (number === 0 && name !== 'P')) {
       const isGnu = process.style === 'gnu'
-      const small = isGnu
+      const tooSmall = isGnu
         ? `value 0 for -${name} option should be >= 1`
         : 'number 0 is not in 1..2147483647 range'
       const invalid = isGnu
         ? `invalid number "${text}" for -${name} option`
         : `invalid number '${text}'`
-      const told = number === 0 ? small : invalid
-      if (isGnu) return yield* reportUsageError(process, flags, told)
-      yield* process.reportError(told)
+      const message = number === 0 ? tooSmall : invalid
+      if (isGnu) return yield* reportUsageError(process, flags, message)
+      yield* process.reportError(message)
       return 1
     }
     found[name] = number
@@ -120,63 +120,67 @@ function* limitsOf(process: Process, options: Options): Task<Limits | number> {
 }
 
 /** Reads as many items as the limits allow for the next command. */
-function* take(words: XargsWords, limits: Limits, command: readonly string[]): Task<string[]> {
+function* takeItems(
+  words: XargsItemReader,
+  limits: Limits,
+  command: readonly string[],
+): Task<string[]> {
   const taken: string[] = []
-  let room = limits.characters - command.join(' ').length - 1
+  let charactersLeft = limits.characters - command.join(' ').length - 1
   let lines = 0
   while (taken.length < limits.words && lines < limits.lines) {
     const word = yield* words.peek()
-    if (!word || (word.text.length + 1 > room && taken.length > 0)) break
+    if (!word || (word.text.length + 1 > charactersLeft && taken.length > 0)) break
     words.advance()
     taken.push(word.text)
-    room -= word.text.length + 1
+    charactersLeft -= word.text.length + 1
     if (word.isLast) lines++
   }
   return taken
 }
 
 /** Runs xargs' commands, up to `-P` at a time, and determines xargs' exit code. */
-class Runner {
+class CommandRunner {
   readonly #process: Process
-  readonly #most: number
-  readonly #isLoud: boolean
+  readonly #processesMax: number
+  readonly #isVerbose: boolean
   #running: { readonly child: RunningProcess; readonly name: string }[] = []
   #code = 0
-  isGoingOn = true
+  shouldContinue = true
 
-  constructor(process: Process, most: number, isLoud: boolean) {
+  constructor(process: Process, processesMax: number, isVerbose: boolean) {
     this.#process = process
-    this.#most = most
-    this.#isLoud = isLoud
+    this.#processesMax = processesMax
+    this.#isVerbose = isVerbose
   }
 
   *run(command: readonly string[]): Task<void> {
-    if (this.#isLoud) yield* this.#process.errors.write(`${command.join(' ')}\n`)
+    if (this.#isVerbose) yield* this.#process.errors.write(`${command.join(' ')}\n`)
     const child = startChild(this.#process, command, { input: noInput })
     const name = command[0] as string
     if (!('exited' in child)) {
       yield* this.#process.reportError(`${name}: ${child.why}`)
       this.#code = child.code
-      this.isGoingOn = false
+      this.shouldContinue = false
       return
     }
     this.#running.push({ child, name })
-    while (this.#running.length >= this.#most) yield* this.#await()
+    while (this.#running.length >= this.#processesMax) yield* this.#waitForAny()
   }
 
-  *end(): Task<number> {
-    while (this.#running.length > 0) yield* this.#await()
+  *waitForAll(): Task<number> {
+    while (this.#running.length > 0) yield* this.#waitForAny()
     return this.#code
   }
 
-  *#await(): Task<void> {
+  *#waitForAny(): Task<void> {
     yield* wait(firstOf(...this.#running.map(({ child }) => child.exited)))
     const ended = this.#running.filter(({ child }) => child.exited.done)
     this.#running = this.#running.filter(({ child }) => !child.exited.done)
-    for (const { child, name } of ended) yield* this.#note(child.exited.value as number, name)
+    for (const { child, name } of ended) yield* this.#recordExit(child.exited.value as number, name)
   }
 
-  *#note(code: number, name: string): Task<void> {
+  *#recordExit(code: number, name: string): Task<void> {
     const isGnu = this.#process.style === 'gnu'
     if (code === 255) {
       yield* this.#process.reportError(`${name}: exited with status 255; aborting`)
@@ -184,8 +188,8 @@ class Runner {
       const signal = `terminated by signal ${code - 128}`
       yield* this.#process.reportError(isGnu ? `${name}: ${signal}` : `'${name}' ${signal}`)
     }
-    if (code === 0 || !this.isGoingOn) return
+    if (code === 0 || !this.shouldContinue) return
     this.#code = code === 255 ? 124 : code > 128 ? 125 : 123
-    if (code > 128) this.isGoingOn = false
+    if (code > 128) this.shouldContinue = false
   }
 }

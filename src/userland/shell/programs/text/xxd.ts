@@ -22,7 +22,7 @@ export function* xxd(process: Process): Task<number> {
   const input = yield* openInput(process, name)
   if (!input) return process.style === 'gnu' ? 2 : 1
   if (options.has('r')) {
-    const bytes = bytesIn(yield* readAll(input), options.has('p'))
+    const bytes = parseHexDump(yield* readAll(input), options.has('p'))
     if (target === undefined) yield* process.write(bytes)
     else {
       const written = process.files.write(target, bytes)
@@ -33,10 +33,10 @@ export function* xxd(process: Process): Task<number> {
     }
     return 0
   }
-  const number = (letter: string, usual: number) =>
-    Math.max(0, Number(options.value(letter) ?? usual) || 0)
-  const [isPlain, isList, isBits] = ['p', 'i', 'b'].map((letter) => options.has(letter))
-  const width = number('c', isPlain ? 30 : isList ? 12 : isBits ? 6 : 16) || 1 << 16
+  const number = (letter: string, defaultValue: number) =>
+    Math.max(0, Number(options.value(letter) ?? defaultValue) || 0)
+  const [isPlain, isCInclude, isBits] = ['p', 'i', 'b'].map((letter) => options.has(letter))
+  const width = number('c', isPlain ? 30 : isCInclude ? 12 : isBits ? 6 : 16) || 1 << 16
   const rows = {
     width,
     skip: number('s', 0),
@@ -44,28 +44,28 @@ export function* xxd(process: Process): Task<number> {
     showsAll: true,
   }
   const variable = name.replace(/^(?=\d)/, '__').replace(/[^A-Za-z0-9]/g, '_')
-  if (isList && name !== '-') yield* process.print(`unsigned char ${variable}[] = {\n`)
+  if (isCInclude && name !== '-') yield* process.print(`unsigned char ${variable}[] = {\n`)
   let count = 0
   const end = yield* dumpRows(process, input, rows, (row, at) => {
-    const bytes = [...row].map((byte) => byteText(byte, options))
+    const bytes = [...row].map((byte) => formatByte(byte, options))
     if (isPlain) return `${bytes.join('')}\n`
     const isFirst = count === 0
     count += row.length
-    if (isList) return `${isFirst ? '' : ',\n'}  ${bytes.map((byte) => `0x${byte}`).join(', ')}`
+    if (isCInclude) return `${isFirst ? '' : ',\n'}  ${bytes.map((byte) => `0x${byte}`).join(', ')}`
     const group = number('g', isBits ? 1 : 2) || width
     const text = bytes.map((byte, i) => (i > 0 && i % group === 0 ? ` ${byte}` : byte)).join('')
-    const room = width * (isBits ? 8 : 2) + Math.ceil(width / group) - 1
-    const place = (at + number('o', 0)).toString(16).padStart(8, '0')
-    return `${place}: ${text.padEnd(room)}  ${[...row].map(visibleByte).join('')}\n`
+    const hexWidth = width * (isBits ? 8 : 2) + Math.ceil(width / group) - 1
+    const offset = (at + number('o', 0)).toString(16).padStart(8, '0')
+    return `${offset}: ${text.padEnd(hexWidth)}  ${[...row].map(visibleByte).join('')}\n`
   })
-  if (!isList) return 0
+  if (!isCInclude) return 0
   if (count > 0) yield* process.print(process.style === 'gnu' ? '\n' : ',\n')
   const length = end - rows.skip
   if (name !== '-') yield* process.print(`};\nunsigned int ${variable}_len = ${length};\n`)
   return 0
 }
 
-function byteText(byte: string, options: Options): string {
+function formatByte(byte: string, options: Options): string {
   const code = byte.charCodeAt(0)
   if (options.has('b')) return code.toString(2).padStart(8, '0')
   const text = code.toString(16).padStart(2, '0')
@@ -76,20 +76,20 @@ function byteText(byte: string, options: Options): string {
  * Implements `xxd -r`: converts a hex dump back to bytes, from plain digits or from rows with
  * offsets.
  */
-function bytesIn(text: string, isPlain: boolean): Bytes {
-  const pairs = (digits: string) =>
+function parseHexDump(text: string, isPlain: boolean): Bytes {
+  const decodeHex = (digits: string) =>
     digits.replace(/([\da-f]{2})|./gis, (_, pair?: string) => {
       return pair ? String.fromCharCode(Number.parseInt(pair, 16)) : ''
     })
-  if (isPlain) return pairs(text.replace(/\s/g, ''))
+  if (isPlain) return decodeHex(text.replace(/\s/g, ''))
   let bytes = ''
   for (const line of text.split('\n')) {
-    const [, place = '', digits = ''] = /^([\da-f]+):? ((?:[\da-f]+ ?)*)/i.exec(line) ?? []
-    if (place === '') continue
-    const at = Math.min(Number.parseInt(place, 16), placesMax)
-    bytes = bytes.slice(0, at).padEnd(at, '\0') + pairs(digits.replace(/ /g, ''))
+    const [, offset = '', digits = ''] = /^([\da-f]+):? ((?:[\da-f]+ ?)*)/i.exec(line) ?? []
+    if (offset === '') continue
+    const at = Math.min(Number.parseInt(offset, 16), offsetMax)
+    bytes = bytes.slice(0, at).padEnd(at, '\0') + decodeHex(digits.replace(/ /g, ''))
   }
   return bytes
 }
 
-const placesMax = 1 << 24
+const offsetMax = 1 << 24

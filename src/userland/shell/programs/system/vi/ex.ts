@@ -3,7 +3,7 @@ import { bytesOf, textOf } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
 import type { UserFiles } from '../../../../files/file-system'
 import { Expression } from '../../../../regex/expression'
-import { piecesOf } from '../../text/sed/script'
+import { parseReplacement } from '../../text/sed/script'
 import { substitute as substituteIn } from '../../text/sed/substitute'
 import type { TextBuffer } from './text-buffer'
 
@@ -98,7 +98,7 @@ function substitute(session: ViSession, command: string): void {
   }
   text.saveUndoPoint()
   const substitution = {
-    pieces: piecesOf(replacement, true),
+    pieces: parseReplacement(replacement, true),
     number: 1,
     isGlobal: flags.includes('g'),
   }

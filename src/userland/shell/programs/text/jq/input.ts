@@ -2,7 +2,7 @@ import type { Task } from '../../../../../sim/task'
 import { textOf } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
 import type { Process } from '../../../process'
-import { Lines, openQuietly } from '../sources'
+import { LineReader, openQuietly } from '../sources'
 import type { Json } from './json'
 import { JsonReader } from './json-reader'
 
@@ -21,7 +21,7 @@ export class JqInput {
   readonly #mode: InputMode
   readonly #remainingFiles: string[]
   readonly #reader = new JsonReader()
-  #lines: Lines | undefined
+  #lines: LineReader | undefined
   #isEnded = false
   name = '<stdin>'
   /** The number of lines read from the current file. */
@@ -81,7 +81,7 @@ export class JqInput {
     for (;;) {
       const line = this.#lines && (yield* this.#lines.next())
       if (line !== undefined) {
-        const isTerminated = this.#lines?.isWhole ?? false
+        const isTerminated = this.#lines?.isTerminated ?? false
         if (isTerminated) this.line++
         return textOf(line) + (isTerminated ? '\n' : '')
       }
@@ -97,7 +97,7 @@ export class JqInput {
       }
       this.name = name === '-' ? '<stdin>' : name
       this.line = 0
-      this.#lines = new Lines(this.#process, input)
+      this.#lines = new LineReader(this.#process, input)
     }
   }
 }

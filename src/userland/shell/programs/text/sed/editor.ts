@@ -3,7 +3,7 @@ import { type Bytes, bytesOf, textOf } from '../../../../files/bytes'
 import type { Expression } from '../../../../regex/expression'
 import type { Process } from '../../../process'
 import type { MemoryTracker } from '../memory'
-import { Lines, openQuietly } from '../sources'
+import { LineReader, openQuietly } from '../sources'
 import type { Address, Command, Substitution } from './command'
 import type { SedInput } from './input'
 import { formatEscapedLine, type SedOutput, type SedOutputFiles } from './output'
@@ -36,7 +36,7 @@ export class SedInterpreter {
    * not open.
    */
   readonly #rangeEnds: number[]
-  readonly #readFiles = new Map<string, Lines | undefined>()
+  readonly #readFiles = new Map<string, LineReader | undefined>()
   #input!: SedInput
   #output!: SedOutput
   #patternSpace: Bytes = ''
@@ -252,13 +252,13 @@ export class SedInterpreter {
     const existing = this.#readFiles.get(path)
     const opened = existing ?? openQuietly(this.#process, path === '/dev/stdin' ? '-' : path)
     if (typeof opened === 'string') return
-    if (name === 'r' && this.#process.style === 'gnu' && !(opened instanceof Lines)) {
+    if (name === 'r' && this.#process.style === 'gnu' && !(opened instanceof LineReader)) {
       for (let chunk = yield* opened.read(); chunk !== ''; chunk = yield* opened.read()) {
         yield* this.#output.text(chunk)
       }
       return
     }
-    const lines = opened instanceof Lines ? opened : new Lines(this.#process, opened)
+    const lines = opened instanceof LineReader ? opened : new LineReader(this.#process, opened)
     if (name === 'R') this.#readFiles.set(path, lines)
     for (let line = yield* lines.next(); line !== undefined; line = yield* lines.next()) {
       yield* this.#output.line(line)

@@ -2,7 +2,7 @@ import type { Task } from '../../../../../sim/task'
 import type { Bytes } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
 import type { Process } from '../../../process'
-import { Lines, openQuietly } from '../sources'
+import { LineReader, openQuietly } from '../sources'
 
 /**
  * Reads sed's input lines from each file in turn. It reads ahead on demand, to detect the last line
@@ -14,7 +14,7 @@ export class SedInput {
   readonly #delimiter: string
   /** Whether input ends at the end of each file (`-s`, `-i`), until the caller calls `nextFile`. */
   readonly #isSeparate: boolean
-  #lines: Lines | undefined
+  #lines: LineReader | undefined
   #lookahead: { readonly line: Bytes; readonly isTerminated: boolean } | undefined
   /**
    * The name of the most recently opened file. Reading ahead can already have opened the next file.
@@ -66,7 +66,7 @@ export class SedInput {
     while (!this.#lookahead) {
       const line = this.#lines && (yield* this.#lines.next())
       if (line !== undefined) {
-        this.#lookahead = { line, isTerminated: this.#lines?.isWhole ?? true }
+        this.#lookahead = { line, isTerminated: this.#lines?.isTerminated ?? true }
         return
       }
       if (this.#isSeparate || this.#remainingFiles.length === 0) return
@@ -80,7 +80,7 @@ export class SedInput {
     const input = openQuietly(process, name)
     if (typeof input !== 'string') {
       this.name = name
-      this.#lines = new Lines(process, input, this.#delimiter)
+      this.#lines = new LineReader(process, input, this.#delimiter)
       return true
     }
     this.#lines = undefined

@@ -6,29 +6,29 @@ import type { Address, Command, ReplacementPiece, Substitution } from './command
  * A syntax error in a sed script, in GNU's and busybox's wording. `offset` is its position in the
  * script, or -1 for an undefined label.
  */
-export class BadScript extends Error {
-  readonly at: number
-  readonly busybox: string
+export class SedSyntaxError extends Error {
+  readonly offset: number
+  readonly busyboxMessage: string
 
-  constructor(message: string, at: number, busybox = message) {
+  constructor(message: string, offset: number, busyboxMessage = message) {
     super(message)
-    this.at = at
-    this.busybox = busybox
+    this.offset = offset
+    this.busyboxMessage = busyboxMessage
   }
 }
 
 /** The escape sequences that stand for one character in regexes, replacements and `y` strings. */
 const escapes = { a: '\x07', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' } as const
-const plain: Readonly<Record<string, string>> = escapes
+const escapesByLetter: Readonly<Record<string, string>> = escapes
 
 /** Parses a sed script into commands, like `compile.c` in GNU sed. Throws `SedSyntaxError`. */
-export class ScriptReader {
+export class SedParser {
   readonly #source: string
   readonly #isExtended: boolean
   readonly #isGnu: boolean
   #at = 0
   readonly #commands: Command[] = []
-  readonly #open: Command[] = []
+  readonly #openBlocks: Command[] = []
 
   constructor(source: string, { isExtended, isGnu }: { isExtended: boolean; isGnu: boolean }) {
     this.#source = source
@@ -36,14 +36,14 @@ export class ScriptReader {
     this.#isGnu = isGnu
   }
 
-  read(): Command[] {
+  parse(): Command[] {
     for (;;) {
-      this.#skip(/[\s;]*/y)
+      this.#consume(/[\s;]*/y)
       if (this.#at >= this.#source.length) break
       this.#command()
     }
-    if (this.#open.length > 0 && this.#isGnu) throw new BadScript("unmatched `{'", 0)
-    for (const command of this.#open) command.target = this.#commands.length
+    if (this.#openBlocks.length > 0 && this.#isGnu) throw new SedSyntaxError("unmatched `{'", 0)
+    for (const command of this.#openBlocks) command.target = this.#commands.length
     this.#resolveLabels()
     return this.#commands
   }
@@ -58,20 +58,20 @@ export class ScriptReader {
       const target = command.text === '' ? this.#commands.length : labels.get(command.text)
       if (target === undefined) {
         const text = "can't find label for jump to"
-        throw new BadScript(`${text} \`${command.text}'`, -1, `${text} '${command.text}'`)
+        throw new SedSyntaxError(`${text} \`${command.text}'`, -1, `${text} '${command.text}'`)
       }
       command.target = target
     }
   }
 
-  #fail(message: string, busybox?: string): never {
-    throw new BadScript(message, this.#at, busybox)
+  #fail(message: string, busyboxMessage?: string): never {
+    throw new SedSyntaxError(message, this.#at, busyboxMessage)
   }
 
   /**
    * Consumes and returns the text that a sticky pattern matches at the current position, or `''`.
    */
-  #skip(pattern: RegExp): string {
+  #consume(pattern: RegExp): string {
     pattern.lastIndex = this.#at
     const [found = ''] = pattern.exec(this.#source) ?? []
     this.#at += found.length
@@ -83,11 +83,11 @@ export class ScriptReader {
     if (first?.is === 'lines after' || (first?.is === 'step' && first.first < 0)) {
       this.#fail('invalid usage of +N or ~N as first address', 'unsupported command +')
     }
-    this.#skip(/[ \t]*/y)
+    this.#consume(/[ \t]*/y)
     let second: Address | undefined
     if (first && this.#source[this.#at] === ',') {
       this.#at++
-      this.#skip(/[ \t]*/y)
+      this.#consume(/[ \t]*/y)
       second = this.#address()
       if (!second) {
         if (this.#at < this.#source.length) this.#at++
@@ -98,66 +98,69 @@ export class ScriptReader {
       this.#at++
       this.#fail('invalid usage of line address 0')
     }
-    this.#skip(/[ \t]*/y)
-    const isNegated = this.#skip(/(?:![ \t]*)*/y) !== ''
+    this.#consume(/[ \t]*/y)
+    const isNegated = this.#consume(/(?:![ \t]*)*/y) !== ''
     const name = this.#source[this.#at++]
     if (name === undefined) this.#fail('missing command')
-    const command = this.#rest({ first, second, isNegated, name, text: '', target: 0 })
+    const command = this.#arguments({ first, second, isNegated, name, text: '', target: 0 })
     if (command) this.#commands.push(command)
   }
 
   #address(): Address | undefined {
-    const number = this.#skip(/\d+/y)
+    const number = this.#consume(/\d+/y)
     if (number !== '') {
-      const step = this.#isGnu ? this.#skip(/[ \t]*~[ \t]*\d*/y) : ''
+      const step = this.#isGnu ? this.#consume(/[ \t]*~[ \t]*\d*/y) : ''
       if (step === '') return { is: 'line', line: Number(number) }
       return { is: 'step', first: Number(number), step: Number(step.replace(/\D/g, '')) }
     }
-    const [here, next] = [this.#source[this.#at], this.#source[this.#at + 1] ?? '']
-    if (here === '$') {
+    const [character, next] = [this.#source[this.#at], this.#source[this.#at + 1] ?? '']
+    if (character === '$') {
       this.#at++
       return { is: 'last' }
     }
-    if ((here === '+' || (here === '~' && this.#isGnu)) && /\d/.test(next)) {
+    if ((character === '+' || (character === '~' && this.#isGnu)) && /\d/.test(next)) {
       this.#at++
-      const count = Number(this.#skip(/\d+/y))
-      return here === '+'
+      const count = Number(this.#consume(/\d+/y))
+      return character === '+'
         ? { is: 'lines after', lines: count }
         : { is: 'step', first: -1, step: count }
     }
-    if (here !== '/' && here !== '\\') return undefined
-    this.#at += here === '\\' ? 2 : 1
-    const mark = here === '\\' ? next : '/'
-    const source = this.#until(mark, true, 'unterminated address regex')
-    const flags = this.#isGnu ? this.#skip(/[IM]*/y) : ''
+    if (character !== '/' && character !== '\\') return undefined
+    this.#at += character === '\\' ? 2 : 1
+    const delimiter = character === '\\' ? next : '/'
+    const source = this.#readUntil(delimiter, true, 'unterminated address regex')
+    const flags = this.#isGnu ? this.#consume(/[IM]*/y) : ''
     return { is: 'match', expression: this.#expression(source, flags) }
   }
 
   /**
    * Reads up to the next delimiter that is not escaped or, in a regex, inside a bracket expression.
    */
-  #until(mark: string, isExpression: boolean, fault: string): string {
+  #readUntil(delimiter: string, isExpression: boolean, errorMessage: string): string {
     let text = ''
     for (;;) {
-      const here = this.#source[this.#at]
-      if (here === undefined || (here === '\n' && isExpression && mark !== '\n' && !this.#isGnu)) {
-        this.#fail(fault, `unmatched '${mark}'`)
+      const character = this.#source[this.#at]
+      if (
+        character === undefined ||
+        (character === '\n' && isExpression && delimiter !== '\n' && !this.#isGnu)
+      ) {
+        this.#fail(errorMessage, `unmatched '${delimiter}'`)
       }
       this.#at++
-      if (here === mark) return text
-      if (here === '\\') {
+      if (character === delimiter) return text
+      if (character === '\\') {
         const next = this.#source[this.#at++] ?? ''
         // An escaped delimiter is a literal character, so keep the backslash if it is special in a
         // regex.
-        const isSpecial = isExpression && /[.*[\]^$]/.test(mark)
-        text += next === mark ? (isSpecial ? `\\${mark}` : mark) : `\\${next}`
-      } else if (here === '[' && isExpression) {
+        const isSpecial = isExpression && /[.*[\]^$]/.test(delimiter)
+        text += next === delimiter ? (isSpecial ? `\\${delimiter}` : delimiter) : `\\${next}`
+      } else if (character === '[' && isExpression) {
         const rest = this.#source.slice(this.#at - 1)
         const [bracket] = /^\[\^?\]?(?:\[[.:=].*?[.:=]\]|[^\]])*\]/.exec(rest) ?? []
         if (!bracket) this.#at = this.#source.length
-        text += bracket ?? here
+        text += bracket ?? character
         this.#at += (bracket?.length ?? 1) - 1
-      } else text += here
+      } else text += character
     }
   }
 
@@ -180,31 +183,31 @@ export class ScriptReader {
    * Parses the arguments after a command's name. Returns undefined for `#` and `}`, which add no
    * command.
    */
-  #rest(command: Command): Command | undefined {
+  #arguments(command: Command): Command | undefined {
     const { name } = command
     switch (name) {
       case '#':
-        this.#skip(/.*/y)
+        this.#consume(/.*/y)
         return undefined
       case '{':
-        this.#open.push(command)
+        this.#openBlocks.push(command)
         return command
       case '}': {
-        const begin = this.#open.pop()
-        if (!begin && this.#isGnu) this.#fail("unexpected `}'")
-        if (begin) begin.target = this.#commands.length
-        this.#end()
+        const block = this.#openBlocks.pop()
+        if (!block && this.#isGnu) this.#fail("unexpected `}'")
+        if (block) block.target = this.#commands.length
+        this.#endOfCommand()
         return undefined
       }
       case ':': {
-        const text = this.#skip(/[ \t]*[^\s;]*/y).trim()
+        const text = this.#consume(/[ \t]*[^\s;]*/y).trim()
         if (text === '') this.#fail('":" lacks a label')
         return { ...command, text }
       }
       case 'b':
       case 't':
       case 'T':
-        return { ...command, text: this.#skip(/[ \t]*[^\s;}]*/y).trim() }
+        return { ...command, text: this.#consume(/[ \t]*[^\s;}]*/y).trim() }
       case 'a':
       case 'i':
       case 'c':
@@ -213,35 +216,35 @@ export class ScriptReader {
       case 'R':
       case 'w':
       case 'W': {
-        const text = this.#skip(/[ \t]*.*/y).trim()
+        const text = this.#consume(/[ \t]*.*/y).trim()
         if (text === '') this.#fail('missing filename in r/R/w/W commands', 'empty filename')
         return { ...command, text }
       }
       case 's':
         return { ...command, substitution: this.#substitution() }
       case 'y':
-        return { ...command, map: this.#map() }
+        return { ...command, map: this.#transliteration() }
       case 'q':
       case 'Q':
       case 'l':
       case 'L': {
         if (name === 'Q' && !this.#isGnu) break
-        const text = this.#isGnu ? this.#skip(/[ \t]*\d*/y).trim() : ''
-        this.#end()
+        const text = this.#isGnu ? this.#consume(/[ \t]*\d*/y).trim() : ''
+        this.#endOfCommand()
         return { ...command, text }
       }
       default:
         if (!/[=dDgGhHnNpPx]/.test(name) && !(this.#isGnu && /[Fz]/.test(name))) break
-        this.#end()
+        this.#endOfCommand()
         return command
     }
     return this.#fail(`unknown command: \`${name}'`, `unsupported command ${name}`)
   }
 
-  #end(): void {
-    this.#skip(/[ \t]*/y)
-    const here = this.#source[this.#at]
-    if (here === undefined || /[\n;}#]/.test(here)) return
+  #endOfCommand(): void {
+    this.#consume(/[ \t]*/y)
+    const character = this.#source[this.#at]
+    if (character === undefined || /[\n;}#]/.test(character)) return
     if (!this.#isGnu) return
     this.#at++
     this.#fail('extra characters after command')
@@ -252,53 +255,53 @@ export class ScriptReader {
    * trailing backslash continues the text on the following line.
    */
   #text(): string {
-    this.#skip(/[ \t]*/y)
+    this.#consume(/[ \t]*/y)
     if (this.#at >= this.#source.length) this.#fail("expected \\ after `a', `c' or `i'")
-    const isBelow = this.#skip(/\\[ \t]*\n/y) !== ''
-    if (!isBelow) this.#skip(/\\[ \t]*/y)
-    const text = this.#skip(/(?:[^\\\n]|\\.)*/sy)
+    const startsOnNextLine = this.#consume(/\\[ \t]*\n/y) !== ''
+    if (!startsOnNextLine) this.#consume(/\\[ \t]*/y)
+    const text = this.#consume(/(?:[^\\\n]|\\.)*/sy)
     return `${text.replace(/\\(.)/gs, '$1')}\n`
   }
 
   #substitution(): Substitution {
-    const mark = this.#source[this.#at++] ?? ''
-    const fault = "unterminated `s' command"
-    const source = this.#until(mark, true, fault)
-    const replacement = this.#until(mark, false, fault)
+    const delimiter = this.#source[this.#at++] ?? ''
+    const errorMessage = "unterminated `s' command"
+    const source = this.#readUntil(delimiter, true, errorMessage)
+    const replacement = this.#readUntil(delimiter, false, errorMessage)
     let number = 0
     let flags = ''
     let file: string | undefined
     for (;;) {
-      const digits = this.#skip(/\d+/y)
+      const digits = this.#consume(/\d+/y)
       if (digits !== '') {
         number = Number(digits)
         if (number === 0 && this.#isGnu) this.#fail("number option to `s' command may not be zero")
         continue
       }
-      const flag = this.#skip(/[gpiImMew]/y)
+      const flag = this.#consume(/[gpiImMew]/y)
       if (flag === '') break
       if (/[gp]/.test(flag) && flags.includes(flag) && this.#isGnu) {
         this.#fail(`multiple \`${flag}' options to \`s' command`)
       }
       flags += flag
       if (flag === 'w') {
-        file = this.#skip(/.*/y).trim()
+        file = this.#consume(/.*/y).trim()
         if (file === '') this.#fail('missing filename in r/R/w/W commands', 'empty filename')
       }
     }
-    this.#skip(/[ \t]*/y)
-    const here = this.#source[this.#at]
-    if (here !== undefined && !/[\n;}#]/.test(here)) {
+    this.#consume(/[ \t]*/y)
+    const character = this.#source[this.#at]
+    if (character !== undefined && !/[\n;}#]/.test(character)) {
       this.#at++
       this.#fail("unknown option to `s'", 'bad option in substitution expression')
     }
     const expression = this.#expression(source, flags)
-    const pieces = piecesOf(replacement, this.#isGnu)
-    const wrong = pieces.find(
+    const pieces = parseReplacement(replacement, this.#isGnu)
+    const invalidReference = pieces.find(
       (piece) => typeof piece === 'number' && piece > (expression?.groups ?? 9),
     )
-    if (wrong !== undefined && this.#isGnu) {
-      this.#fail(`invalid reference \\${wrong} on \`s' command's RHS`)
+    if (invalidReference !== undefined && this.#isGnu) {
+      this.#fail(`invalid reference \\${invalidReference} on \`s' command's RHS`)
     }
     const isGlobal = flags.includes('g')
     return {
@@ -311,17 +314,19 @@ export class ScriptReader {
     }
   }
 
-  #map(): ReadonlyMap<string, string> {
-    const mark = this.#source[this.#at++] ?? ''
-    const fault = "unterminated `y' command"
-    const [from, to] = [this.#until(mark, false, fault), this.#until(mark, false, fault)].map(
-      (set) =>
-        [...set.matchAll(/\\(.)|./gsu)].map(([all, letter]) =>
-          letter === undefined ? all : (plain[letter] ?? letter),
-        ),
+  #transliteration(): ReadonlyMap<string, string> {
+    const delimiter = this.#source[this.#at++] ?? ''
+    const errorMessage = "unterminated `y' command"
+    const [from, to] = [
+      this.#readUntil(delimiter, false, errorMessage),
+      this.#readUntil(delimiter, false, errorMessage),
+    ].map((set) =>
+      [...set.matchAll(/\\(.)|./gsu)].map(([all, letter]) =>
+        letter === undefined ? all : (escapesByLetter[letter] ?? letter),
+      ),
     ) as [string[], string[]]
     if (from.length !== to.length) this.#fail("strings for `y' command are different lengths")
-    this.#end()
+    this.#endOfCommand()
     return new Map(from.map((one, i) => [one, to[i] as string]))
   }
 }
@@ -329,13 +334,13 @@ export class ScriptReader {
 /**
  * Splits the replacement of an `s` command into literals, group references and case conversions.
  */
-export function piecesOf(replacement: string, isGnu: boolean): ReplacementPiece[] {
+export function parseReplacement(replacement: string, isGnu: boolean): ReplacementPiece[] {
   const pieces: ReplacementPiece[] = []
   for (const [all, letter] of replacement.matchAll(/\\(.)|&|[^\\&]+/gsu)) {
     if (letter === undefined) pieces.push(all === '&' ? 0 : bytesOf(all))
     else if (/\d/.test(letter)) pieces.push(Number(letter))
     else if (isGnu && /[ULulE]/.test(letter)) pieces.push({ to: letter as 'U' })
-    else pieces.push(bytesOf(plain[letter] ?? letter))
+    else pieces.push(bytesOf(escapesByLetter[letter] ?? letter))
   }
   return pieces
 }

@@ -13,7 +13,7 @@ import { SedInterpreter } from './editor'
 import { replaceFile } from './in-place'
 import { SedInput } from './input'
 import { SedOutput, SedOutputFiles } from './output'
-import { BadScript, ScriptReader } from './script'
+import { SedParser, SedSyntaxError } from './script'
 
 const flags: Flags = {
   short: 'ne:f:rEi::',
@@ -38,7 +38,7 @@ export const sed = withMemoryTracker(function* sed(process, memory) {
   for (const { name, value = '' } of options.entries) {
     if (name === 'e') scripts.push({ text: value })
     if (name !== 'f') continue
-    const text = yield* scriptIn(process, value)
+    const text = yield* readScriptFile(process, value)
     if (text === undefined) return process.style === 'gnu' ? 4 : 1
     scripts.push({ text: text.replace(/\n$/, ''), file: value })
   }
@@ -51,43 +51,43 @@ export const sed = withMemoryTracker(function* sed(process, memory) {
     }
     scripts.push({ text })
   }
-  const commands = yield* commandsOf(process, scripts, options.has('r') || options.has('E'))
+  const commands = yield* parseScripts(process, scripts, options.has('r') || options.has('E'))
   if (typeof commands === 'number') return commands
-  const mark = options.has('z') ? '\0' : '\n'
+  const delimiter = options.has('z') ? '\0' : '\n'
   const files = new SedOutputFiles(process)
   for (const { name, text, substitution } of commands) {
     const file = name === 'w' || name === 'W' ? text : substitution?.file
-    if (file !== undefined && !(yield* files.open(file, mark))) return 4
+    if (file !== undefined && !(yield* files.open(file, delimiter))) return 4
   }
   const isQuiet = options.has('n') || (scripts[0]?.text ?? '').startsWith('#n\n')
   const width = Number(options.value('l') ?? lineWidth)
-  const setting = { isQuiet, mark, lineWidth: width }
-  const editor = new SedInterpreter(process, commands, { settings: setting, files, memory })
+  const settings = { isQuiet, mark: delimiter, lineWidth: width }
+  const interpreter = new SedInterpreter(process, commands, { settings, files, memory })
   const isInPlace = options.has('i')
   const input = new SedInput(process, names.length > 0 ? names : ['-'], {
-    mark,
+    mark: delimiter,
     isSeparate: isInPlace || options.has('s'),
   })
   if (!isInPlace && !options.has('s')) {
-    yield* editor.edit(input, new SedOutput((bytes) => process.write(bytes), mark))
-    return editor.exitCode ?? input.code
+    yield* interpreter.edit(input, new SedOutput((bytes) => process.write(bytes), delimiter))
+    return interpreter.exitCode ?? input.code
   }
   let code = 0
-  const all = new SedOutput((bytes) => process.write(bytes), mark)
+  const standardOutput = new SedOutput((bytes) => process.write(bytes), delimiter)
   for (let name = yield* input.nextFile(); name !== undefined; name = yield* input.nextFile()) {
-    if (!isInPlace) yield* editor.edit(input, all)
+    if (!isInPlace) yield* interpreter.edit(input, standardOutput)
     else {
       let text = ''
       // biome-ignore lint/correctness/useYield: appending to a string never blocks
-      const keep = function* (bytes: Bytes): Task<void> {
+      const append = function* (bytes: Bytes): Task<void> {
         text += bytes
       }
-      yield* editor.edit(input, new SedOutput(keep, mark))
+      yield* interpreter.edit(input, new SedOutput(append, delimiter))
       code ||= yield* replaceFile(process, name, text, options.value('i') ?? '')
     }
-    if (editor.exitCode !== undefined) break
+    if (interpreter.exitCode !== undefined) break
   }
-  return code || (editor.exitCode ?? input.code)
+  return code || (interpreter.exitCode ?? input.code)
 })
 
 interface Script {
@@ -96,17 +96,17 @@ interface Script {
   readonly file?: string
 }
 
-function* scriptIn(process: Process, name: string): Task<string | undefined> {
+function* readScriptFile(process: Process, name: string): Task<string | undefined> {
   const input = openQuietly(process, name)
   if (typeof input !== 'string') return textOf(yield* readAll(input))
   const isGnu = process.style === 'gnu'
-  const what = isGnu ? `couldn't open file ${name}` : name
-  yield* process.reportError(`${what}: ${errorText(input)}`)
+  const message = isGnu ? `couldn't open file ${name}` : name
+  yield* process.reportError(`${message}: ${errorText(input)}`)
   return undefined
 }
 
 /** Parses the scripts into commands. Returns an exit code instead after printing a syntax error. */
-function* commandsOf(
+function* parseScripts(
   process: Process,
   scripts: readonly Script[],
   isExtended: boolean,
@@ -114,13 +114,13 @@ function* commandsOf(
   const isGnu = process.style === 'gnu'
   const source = scripts.map(({ text }) => text).join('\n')
   try {
-    return new ScriptReader(source, { isExtended, isGnu }).read()
+    return new SedParser(source, { isExtended, isGnu }).parse()
   } catch (error) {
-    if (!(error instanceof BadScript)) throw error
-    const where = isGnu && error.at >= 0 ? placeIn(scripts, error.at) : ''
-    yield* process.reportError(isGnu ? where + error.message : error.busybox)
+    if (!(error instanceof SedSyntaxError)) throw error
+    const location = isGnu && error.offset >= 0 ? describeLocation(scripts, error.offset) : ''
+    yield* process.reportError(isGnu ? location + error.message : error.busyboxMessage)
     // GNU sed resolves labels after parsing, and exits with 4 if one is undefined.
-    return isGnu && error.at < 0 ? 4 : 1
+    return isGnu && error.offset < 0 ? 4 : 1
   }
 }
 
@@ -128,7 +128,7 @@ function* commandsOf(
  * Converts an offset in the joined scripts to GNU's error prefix, such as `-e expression #1, char
  * 5: `.
  */
-function placeIn(scripts: readonly Script[], at: number): string {
+function describeLocation(scripts: readonly Script[], at: number): string {
   let rest = at
   let number = 0
   for (const { text, file } of scripts) {

@@ -17,11 +17,11 @@ export function substitute(
   while (from <= text.length) {
     const match = expression.search(text, from)
     if (!match) break
-    const [begin, end] = match as unknown as readonly [number, number]
-    const isEmpty = begin === end
+    const [start, end] = match as unknown as readonly [number, number]
+    const isEmpty = start === end
     // Skip an empty match at the position where the previous match ended.
-    if (!(isEmpty && begin === lastEnd) && ++count >= number) {
-      changed += text.slice(copied, begin) + replaced(text, pieces, match)
+    if (!(isEmpty && start === lastEnd) && ++count >= number) {
+      changed += text.slice(copied, start) + expandReplacement(text, pieces, match)
       copied = end
       isChanged = true
       if (!isGlobal) break
@@ -32,23 +32,23 @@ export function substitute(
   return isChanged ? changed + text.slice(copied) : undefined
 }
 
-function replaced(text: Bytes, pieces: readonly ReplacementPiece[], match: Match): Bytes {
+function expandReplacement(text: Bytes, pieces: readonly ReplacementPiece[], match: Match): Bytes {
   let result = ''
-  let lasting: 'U' | 'L' | undefined
-  let once: 'u' | 'l' | undefined
+  let caseMode: 'U' | 'L' | undefined
+  let nextCharacterCase: 'u' | 'l' | undefined
   for (const piece of pieces) {
     if (typeof piece === 'object') {
-      if (piece.to === 'u' || piece.to === 'l') once = piece.to
-      else lasting = piece.to === 'E' ? undefined : piece.to
+      if (piece.to === 'u' || piece.to === 'l') nextCharacterCase = piece.to
+      else caseMode = piece.to === 'E' ? undefined : piece.to
       continue
     }
-    const begin = typeof piece === 'number' ? (match[piece * 2] ?? -1) : 0
+    const start = typeof piece === 'number' ? (match[piece * 2] ?? -1) : 0
     let part =
-      typeof piece === 'string' ? piece : begin < 0 ? '' : text.slice(begin, match[piece * 2 + 1])
-    if (lasting) part = inCase(part, lasting)
-    if (once && part !== '') {
-      part = inCase(part.slice(0, 1), once) + part.slice(1)
-      once = undefined
+      typeof piece === 'string' ? piece : start < 0 ? '' : text.slice(start, match[piece * 2 + 1])
+    if (caseMode) part = convertCase(part, caseMode)
+    if (nextCharacterCase && part !== '') {
+      part = convertCase(part.slice(0, 1), nextCharacterCase) + part.slice(1)
+      nextCharacterCase = undefined
     }
     result += part
   }
@@ -56,7 +56,7 @@ function replaced(text: Bytes, pieces: readonly ReplacementPiece[], match: Match
 }
 
 /** Converts the case of ASCII letters only, because the string holds bytes. */
-function inCase(part: Bytes, to: 'U' | 'L' | 'u' | 'l'): Bytes {
+function convertCase(part: Bytes, to: 'U' | 'L' | 'u' | 'l'): Bytes {
   return to.toUpperCase() === 'U'
     ? part.replace(/[a-z]+/g, (letters) => letters.toUpperCase())
     : part.replace(/[A-Z]+/g, (letters) => letters.toLowerCase())
