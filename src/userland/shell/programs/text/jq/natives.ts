@@ -17,7 +17,7 @@ import {
 import { JsonParseError, parseJson } from './json-reader'
 import { library } from './library'
 import { deletePath, indices, isJsonEqual, setPath } from './paths'
-import { applyReplacements, explode, implode, matchRegex } from './text-functions'
+import { applyReplacements, explode, implode, matchRegex } from './string-functions'
 
 type Native = (input: Json, ...args: readonly Json[]) => Json
 

@@ -1,4 +1,5 @@
 import { describeValue, type Json } from './json'
+import { JqLexer, type Token } from './lexer'
 import {
   type Definition,
   type FilterPosition,
@@ -8,7 +9,6 @@ import {
   type Operator,
   type Pattern,
 } from './syntax'
-import { JqLexer, type Token } from './tokens'
 
 const comparisons = new Set(['==', '!=', '<', '<=', '>', '>='])
 const updates = new Set(['=', '|=', '+=', '-=', '*=', '/=', '%=', '//='])
