@@ -3,7 +3,7 @@ import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
-import { ConcatenatedInput, LineReader } from './sources'
+import { ConcatenatedInput, LineReader } from './inputs'
 
 const rules = {
   short: 'nbvteAu',

@@ -5,8 +5,8 @@ import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import type { Input } from '../../streams'
 import { parseProgramFlags } from './flags'
+import { openInput } from './inputs'
 import { parseSizeOption, reportInvalidNumber } from './numbers'
-import { openInput } from './sources'
 
 const rules = {
   short: 'lsn:',

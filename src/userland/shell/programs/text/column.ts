@@ -2,9 +2,9 @@ import type { Task } from '../../../../sim/task'
 import { type Bytes, textOf } from '../../../files/bytes'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
+import { eachLine } from './inputs'
 import { withMemoryTracker } from './memory'
 import { parseSizeOption, reportInvalidNumber } from './numbers'
-import { eachLine } from './sources'
 
 const rules = {
   short: 'tc:s:o:xN:R:l:nLJd',

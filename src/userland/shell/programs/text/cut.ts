@@ -4,8 +4,8 @@ import { type Bytes, bytesOf } from '../../../files/bytes'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
+import { eachLine } from './inputs'
 import { isInRanges, parseRanges } from './ranges'
-import { eachLine } from './sources'
 
 const rules = {
   short: 'b:c:f:d:snO:',

@@ -3,7 +3,7 @@ import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
-import { eachLine } from './sources'
+import { eachLine } from './inputs'
 
 const usage = '[-i] [-t N] [FILE]...'
 

@@ -2,8 +2,8 @@ import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
+import { eachLine } from './inputs'
 import { parseSizeOption, reportInvalidNumber } from './numbers'
-import { eachLine } from './sources'
 
 const rules = {
   short: 'w:g:sut:c',

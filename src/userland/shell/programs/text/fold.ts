@@ -4,8 +4,8 @@ import type { Bytes } from '../../../files/bytes'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
 import { rewriteLegacyCount } from './head'
+import { eachLine } from './inputs'
 import { parseSizeOption, reportInvalidNumber } from './numbers'
-import { eachLine } from './sources'
 
 const rules = {
   short: 'bsw:',

@@ -2,7 +2,7 @@ import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import type { Expression } from '../../../regex/expression'
 import type { Process } from '../../process'
-import type { LineReader } from './sources'
+import type { LineReader } from './inputs'
 
 /** How grep selects and prints the lines of one file. */
 export interface GrepSettings {

@@ -9,8 +9,8 @@ import type { Process } from '../../process'
 import { type Flags, parseProgramFlags } from './flags'
 import { compileGlobs, filesToSearch } from './grep-files'
 import { type GrepSettings, grepLines } from './grep-lines'
+import { LineReader, openQuietly } from './inputs'
 import { parseSizeOption } from './numbers'
-import { LineReader, openQuietly } from './sources'
 
 const flags: Flags = {
   short: 'HhnlLoqvsrRiwxFEzA:B:C:m:e:f:c',

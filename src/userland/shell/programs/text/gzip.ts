@@ -7,7 +7,7 @@ import type { Options } from '../../getopt'
 import type { Process } from '../../process'
 import type { Input } from '../../streams'
 import { type Flags, parseProgramFlags } from './flags'
-import { openQuietly } from './sources'
+import { openQuietly } from './inputs'
 
 const flags: Flags = {
   short: 'cfkdtqv123456789n',

@@ -3,8 +3,8 @@ import type { Task } from '../../../../sim/task'
 import type { Process } from '../../process'
 import type { Input } from '../../streams'
 import { parseProgramFlags } from './flags'
+import { LineReader, openInput } from './inputs'
 import { parseSizeOption, reportInvalidNumber } from './numbers'
-import { LineReader, openInput } from './sources'
 
 const rules = {
   short: 'n:c:qvz',

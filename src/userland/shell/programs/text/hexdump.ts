@@ -5,8 +5,8 @@ import type { Process } from '../../process'
 import { dumpRows, formatCharacter, numberAt, visibleByte } from './dump'
 import { parseProgramFlags } from './flags'
 import { compileRowFormat, InvalidFormatError } from './hexdump-format'
+import { ConcatenatedInput } from './inputs'
 import { parseSizeOption, reportInvalidNumber } from './numbers'
-import { ConcatenatedInput } from './sources'
 
 const rules = {
   short: 'bcdoxCve:n:s:',

@@ -3,7 +3,7 @@ import type { Bytes } from '../../../files/bytes'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
-import { LineReader, openInput } from './sources'
+import { LineReader, openInput } from './inputs'
 
 const rules = {
   short: 'a:e:ij:o:t:v:1:2:z',

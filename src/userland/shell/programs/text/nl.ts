@@ -4,8 +4,8 @@ import type { Bytes } from '../../../files/bytes'
 import { BadExpression, Expression } from '../../../regex/expression'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
+import { eachLine } from './inputs'
 import { parseSizeOption, reportInvalidNumber } from './numbers'
-import { eachLine } from './sources'
 
 const rules = {
   short: 'b:i:s:v:w:p',

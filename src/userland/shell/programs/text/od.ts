@@ -6,8 +6,8 @@ import type { Process } from '../../process'
 import { dumpRows, formatCharacter, numberAt, visibleByte } from './dump'
 import { parseProgramFlags } from './flags'
 import { formatNumber } from './format'
+import { ConcatenatedInput } from './inputs'
 import { parseSizeOption, reportInvalidNumber } from './numbers'
-import { ConcatenatedInput } from './sources'
 
 const rules = {
   short: 'A:j:N:S:t:vw::abcdfhilosxDOX',

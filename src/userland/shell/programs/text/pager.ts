@@ -4,8 +4,8 @@ import { textOf } from '../../../files/bytes'
 import { BadExpression, Expression } from '../../../regex/expression'
 import type { Process } from '../../process'
 import { type Flags, parseProgramFlags } from './flags'
+import { ConcatenatedInput, cannotOpen, LineReader } from './inputs'
 import { withMemoryTracker } from './memory'
-import { ConcatenatedInput, cannotOpen, LineReader } from './sources'
 import { type Keyboard, keyboardOf } from './terminal-streams'
 
 const lessFlags: Flags = {

@@ -3,7 +3,7 @@ import type { Task } from '../../../../sim/task'
 import { bytesOf } from '../../../files/bytes'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
-import { LineReader, openInput } from './sources'
+import { LineReader, openInput } from './inputs'
 
 const rules = {
   short: 'd:s',

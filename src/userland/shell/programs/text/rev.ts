@@ -3,7 +3,7 @@ import type { Task } from '../../../../sim/task'
 import { bytesOf, textOf } from '../../../files/bytes'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
-import { eachLine } from './sources'
+import { eachLine } from './inputs'
 
 export function* rev(process: Process): Task<number> {
   const options = yield* parseProgramFlags(process, { short: '', usage: '[FILE]...' })

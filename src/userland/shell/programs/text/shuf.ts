@@ -4,9 +4,9 @@ import { bytesOf } from '../../../files/bytes'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
+import { LineReader, openInput } from './inputs'
 import { type MemoryTracker, withMemoryTracker } from './memory'
 import { parseSizeOption, reportInvalidNumber } from './numbers'
-import { LineReader, openInput } from './sources'
 
 const rules = {
   short: 'ei:n:o:z',

@@ -5,9 +5,9 @@ import { errorText } from '../../../files/errno'
 import type { Options } from '../../getopt'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
+import { LineReader, openInput } from './inputs'
 import { type MemoryTracker, withMemoryTracker } from './memory'
 import { type Compare, comparatorFor, extractKey, parseSortKey, type SortKey } from './sort-keys'
-import { LineReader, openInput } from './sources'
 
 const rules = {
   short: 'nrugMcszbdfiho:k:t:T:S:V',

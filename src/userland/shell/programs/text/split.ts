@@ -6,8 +6,8 @@ import type { OpenFile } from '../../../files/open-file'
 import type { Process } from '../../process'
 import { readAll } from '../../streams'
 import { parseProgramFlags } from './flags'
+import { LineReader, openInput } from './inputs'
 import { parseSizeOption, reportInvalidNumber } from './numbers'
-import { LineReader, openInput } from './sources'
 
 const rules = {
   short: 'a:b:C:dl:n:x',

@@ -2,8 +2,8 @@
 import type { Task } from '../../../../sim/task'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
+import { openInput } from './inputs'
 import { parseSizeOption, reportInvalidNumber } from './numbers'
-import { openInput } from './sources'
 
 const rules = {
   short: 'afn:ot:',

@@ -1,6 +1,6 @@
 import { parseProgramFlags } from './flags'
+import { LineReader, openInput } from './inputs'
 import { withMemoryTracker } from './memory'
-import { LineReader, openInput } from './sources'
 
 const rules = { short: 'brs:', usage: '[FILE]...' }
 

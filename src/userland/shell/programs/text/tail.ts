@@ -7,9 +7,9 @@ import { keepRunning, type Process } from '../../process'
 import type { Input } from '../../streams'
 import { parseProgramFlags } from './flags'
 import { FollowedFile } from './followed-file'
+import { cannotOpen, LineReader, openInput } from './inputs'
 import { withMemoryTracker } from './memory'
 import { parseSizeOption, reportInvalidNumber } from './numbers'
-import { cannotOpen, LineReader, openInput } from './sources'
 
 const rules = {
   short: 'n:c:fFqvs:',

@@ -4,8 +4,8 @@ import type { Bytes } from '../../../files/bytes'
 import { errorText } from '../../../files/errno'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
+import { LineReader, openInput } from './inputs'
 import { parseSizeOption, reportInvalidNumber } from './numbers'
-import { LineReader, openInput } from './sources'
 
 const rules = {
   short: 'cduizf:s:w:',

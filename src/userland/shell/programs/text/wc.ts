@@ -4,7 +4,7 @@ import { type Bytes, textOf } from '../../../files/bytes'
 import type { Process } from '../../process'
 import type { Input } from '../../streams'
 import { parseProgramFlags } from './flags'
-import { openInput } from './sources'
+import { openInput } from './inputs'
 
 const rules = {
   short: 'lwmcL',

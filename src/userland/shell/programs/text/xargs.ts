@@ -8,9 +8,9 @@ import type { Process } from '../../process'
 import type { RunningProcess } from '../../running-process'
 import { noInput } from '../../streams'
 import { type Flags, parseProgramFlags } from './flags'
+import { cannotOpen, openInput } from './inputs'
 import { parseSizeOption } from './numbers'
-import { cannotOpen, openInput } from './sources'
-import { UnmatchedQuote, XargsItemReader } from './xargs-words'
+import { UnmatchedQuote, XargsItemReader } from './xargs-items'
 
 const flags: Flags = {
   short: '+a:e::i::n:prs:tx0E:I:P:',

@@ -7,7 +7,7 @@ import type { Process } from '../../process'
 import { readAll } from '../../streams'
 import { dumpRows, visibleByte } from './dump'
 import { parseProgramFlags } from './flags'
-import { openInput } from './sources'
+import { openInput } from './inputs'
 
 const rules = {
   short: 'pric:g:l:n:s:o:',

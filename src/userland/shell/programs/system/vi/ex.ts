@@ -3,7 +3,7 @@ import { bytesOf, textOf } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
 import type { UserFiles } from '../../../../files/file-system'
 import { Expression } from '../../../../regex/expression'
-import { parseReplacement } from '../../text/sed/script'
+import { parseReplacement } from '../../text/sed/parser'
 import { substitute as substituteIn } from '../../text/sed/substitute'
 import type { TextBuffer } from './text-buffer'
 

@@ -10,8 +10,8 @@ import { reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
 import { readAll } from '../../../streams'
 import { type Flags, parseProgramFlags } from '../flags'
+import { openQuietly } from '../inputs'
 import { parseSizeOption, reportInvalidNumber } from '../numbers'
-import { openQuietly } from '../sources'
 import { formatNormalDiff, formatSideBySideDiff, formatUnifiedDiff } from './formats'
 
 const flags: Flags = {

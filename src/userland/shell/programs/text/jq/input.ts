@@ -2,7 +2,7 @@ import type { Task } from '../../../../../sim/task'
 import { textOf } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
 import type { Process } from '../../../process'
-import { LineReader, openQuietly } from '../sources'
+import { LineReader, openQuietly } from '../inputs'
 import type { Json } from './json'
 import { JsonReader } from './json-reader'
 

@@ -2,7 +2,7 @@ import type { Task } from '../../../../../sim/task'
 import type { Bytes } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
 import type { Process } from '../../../process'
-import { LineReader, openQuietly } from '../sources'
+import { LineReader, openQuietly } from '../inputs'
 
 /**
  * Reads sed's input lines from each file in turn. It reads ahead on demand, to detect the last line

@@ -6,14 +6,14 @@ import { reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
 import { readAll } from '../../../streams'
 import { type Flags, parseProgramFlags } from '../flags'
+import { openQuietly } from '../inputs'
 import { withMemoryTracker } from '../memory'
-import { openQuietly } from '../sources'
 import type { Command } from './command'
 import { replaceFile } from './in-place'
 import { SedInput } from './input'
 import { SedInterpreter } from './interpreter'
 import { SedOutput, SedOutputFiles } from './output'
-import { SedParser, SedSyntaxError } from './script'
+import { SedParser, SedSyntaxError } from './parser'
 
 const flags: Flags = {
   short: 'ne:f:rEi::',

@@ -8,7 +8,7 @@ import type { Options } from '../../getopt'
 import type { Process, Program } from '../../process'
 import type { Input } from '../../streams'
 import { type Flags, parseProgramFlags } from './flags'
-import { LineReader, openInput } from './sources'
+import { LineReader, openInput } from './inputs'
 
 const flags: Flags = {
   short: 'csw',
