@@ -12,7 +12,7 @@ export interface Slot {
 /**
  * A branch to the instruction at index `to`. `go if` and `go unless` pop their condition. `each`
  * pushes the next key of a for-in loop, or jumps if there is none. `go unless read` jumps if the
- * last `getline`, `sub` or `gsub` produced no string.
+ * last `getline` read no record, or the last `sub` or `gsub` replaced nothing.
  */
 export interface Jump {
   readonly do: 'go' | 'go if' | 'go unless' | 'each' | 'go unless read'
