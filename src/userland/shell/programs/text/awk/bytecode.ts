@@ -44,6 +44,7 @@ export type Instruction =
       readonly target: 'variable' | 'element' | 'field'
       readonly slot: Slot | undefined
       readonly by: 1 | -1
+      /** Whether the operator is postfix, as in `x++`, which yields the value before the change. */
       readonly isAfter: boolean
     }
   | { readonly do: 'binary'; readonly operator: AwkBinaryOperator }
