@@ -52,8 +52,12 @@ export type Instruction =
   | { readonly do: 'match'; readonly isNegated: boolean }
   | Jump
   | { readonly do: 'walk' }
-  | { readonly do: 'delete'; readonly isWhole: boolean }
-  | { readonly do: 'getline'; readonly from: 'main' | 'file' | 'command'; readonly isKept: boolean }
+  | { readonly do: 'delete'; readonly isWholeArray: boolean }
+  | {
+      readonly do: 'getline'
+      readonly from: 'main' | 'file' | 'command'
+      readonly hasTarget: boolean
+    }
   /**
    * `read` pushes the string that the last `getline`, `sub` or `gsub` produced, and `status` pushes
    * that call's return value.
@@ -75,7 +79,7 @@ export interface CompiledRoutine {
   readonly name: string
   readonly parameters: readonly string[]
   /** The index of the function's first instruction. Set when its body is compiled. */
-  at: number
+  entryPoint: number
 }
 
 /**

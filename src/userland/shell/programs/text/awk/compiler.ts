@@ -85,7 +85,7 @@ export class AwkCompiler {
     this.#lastLine = lastLine
     for (const name of specialVariables) this.#slot(name)
     for (const { name, parameters } of program.routines) {
-      this.#routines.set(name, { name, parameters, at: 0 })
+      this.#routines.set(name, { name, parameters, entryPoint: 0 })
     }
   }
 
@@ -95,7 +95,7 @@ export class AwkCompiler {
     for (const routine of routines) {
       this.#routine = routine
       const compiled = this.#routines.get(routine.name) as CompiledRoutine
-      compiled.at = this.#instructions.length
+      compiled.entryPoint = this.#instructions.length
       this.#statement(routine.body)
       this.#emit({ do: 'push', value: undefined })
       this.#emit({ do: 'return' })
@@ -247,7 +247,7 @@ export class AwkCompiler {
       case 'delete':
         this.#emit({ do: 'array', slot: this.#slot(statement.array) })
         if (statement.keys) this.#keys(statement.keys)
-        this.#emit({ do: 'delete', isWhole: !statement.keys })
+        this.#emit({ do: 'delete', isWholeArray: !statement.keys })
         break
       case 'exit':
       case 'return':
@@ -501,7 +501,7 @@ export class AwkCompiler {
 
   #getline({ from, source, target }: Extract<Expr, { is: 'getline' }>): void {
     if (source) this.#expression(source)
-    this.#emit({ do: 'getline', from, isKept: target !== undefined })
+    this.#emit({ do: 'getline', from, hasTarget: target !== undefined })
     if (target) {
       const skipStore = this.#emitJump('go unless read')
       this.#pushLValueOperands(target)

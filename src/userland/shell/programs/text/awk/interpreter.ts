@@ -28,7 +28,7 @@ import type { AwkVariables } from './variables'
 /** The state of a `for (key in array)` loop: a snapshot of the keys and the next index. */
 interface KeyIterator {
   readonly keys: readonly string[]
-  at: number
+  index: number
 }
 
 type StackValue = Scalar | AwkArray | Expression | KeyIterator
@@ -171,13 +171,13 @@ export class AwkInterpreter {
           break
         case 'each': {
           const iterator = this.#stack.at(-1) as KeyIterator
-          if (iterator.at >= iterator.keys.length) pc = instruction.to
-          else this.#stack.push(new StrNum(iterator.keys[iterator.at++] as string))
+          if (iterator.index >= iterator.keys.length) pc = instruction.to
+          else this.#stack.push(new StrNum(iterator.keys[iterator.index++] as string))
           break
         }
         case 'call':
           this.#call(instruction.routine, instruction.count, pc)
-          pc = instruction.routine.at
+          pc = instruction.routine.entryPoint
           break
         case 'return':
           pc = this.#frames.pop()?.returnAddress ?? pc
@@ -301,10 +301,10 @@ export class AwkInterpreter {
         break
       }
       case 'walk':
-        stack.push({ keys: [...(this.#pop() as AwkArray).keys()], at: 0 })
+        stack.push({ keys: [...(this.#pop() as AwkArray).keys()], index: 0 })
         break
       case 'delete': {
-        const key = instruction.isWhole ? undefined : this.#popText()
+        const key = instruction.isWholeArray ? undefined : this.#popText()
         const array = this.#pop() as AwkArray
         if (key === undefined) array.clear()
         else array.delete(key)
@@ -428,7 +428,7 @@ export class AwkInterpreter {
     return awkSprintf(format, values, { numberFormat: this.#variables.text('CONVFMT'), isStrict })
   }
 
-  *#getline({ from, isKept }: Extract<Instruction, { do: 'getline' }>): Task<void> {
+  *#getline({ from, hasTarget }: Extract<Instruction, { do: 'getline' }>): Task<void> {
     let line: Bytes | undefined
     if (from === 'main') line = yield* this.#input.next()
     else {
@@ -445,7 +445,7 @@ export class AwkInterpreter {
     this.#status = line === undefined ? 0 : 1
     if (line === undefined) return
     this.#producedString = new StrNum(line)
-    if (!isKept) this.#variables.fields.set(line)
+    if (!hasTarget) this.#variables.fields.set(line)
   }
 
   *#builtin(name: string, count: number): Task<void> {
