@@ -16,7 +16,7 @@ it.each([
   ['::', ['http://192.0.2.7:4173', 'http://[2001:db8::7]:4173', 'http://198.51.100.7:4173']],
   ['198.51.100.7', ['http://198.51.100.7:4173']],
   ['127.0.0.1', []],
-])('lists the URLs that reach a server on %s', (address, urls) => {
+])('lists the URLs at which other computers reach a server bound to %s', (address, urls) => {
   expect(networkUrls({ address, family: '', port: 4173 }, interfaces)).toEqual(urls)
 })
 

@@ -1,4 +1,5 @@
-// `kubarium --host ADDRESS`: the built page for other computers, without the API and the door.
+// `kubarium --host ADDRESS`: serves the built page to other computers, without the API or the
+// kubectl bridge.
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import os from 'node:os'
@@ -8,7 +9,7 @@ import { pageFiles } from './page-files'
 
 type Interfaces = ReturnType<typeof os.networkInterfaces>
 
-/** The URLs at which other computers reach a server that is bound to this address. */
+/** Returns the URLs at which other computers can reach a server bound to this address. */
 export function networkUrls({ address, port }: AddressInfo, interfaces: Interfaces): string[] {
   const isBound = (own: os.NetworkInterfaceInfo) =>
     address === '::' || address === own.address || (address === '0.0.0.0' && own.family === 'IPv4')
@@ -21,7 +22,7 @@ export function networkUrls({ address, port }: AddressInfo, interfaces: Interfac
   )
 }
 
-/** Serves the page, prints the URLs to hand out, and returns the one to open on this computer. */
+/** Serves the page, prints the URLs to hand out, and returns the URL to open on this computer. */
 export async function serveClassroom(dist: string, host: string, port: number): Promise<string> {
   if (!/^[\w.:%[\]-]+$/.test(host) || /^[^:]*:\d*$|\]:/.test(host)) {
     throw new UsageError(`--host must be an address or a name, such as 0.0.0.0, not "${host}"`)

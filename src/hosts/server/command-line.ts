@@ -1,11 +1,12 @@
+// Flag parsing and error types for the `kubarium` command.
 import { type ParseArgsConfig, parseArgs } from 'node:util'
 
-/** What was typed cannot be done: it is said with the usage, and the command ends with 2. */
+/** The command line is invalid. The command prints the message and the usage, and exits with 2. */
 export class UsageError extends Error {
   override readonly name = 'UsageError'
 }
 
-/** The command line was right, but the command failed. It prints the message and exits with 1. */
+/** The command line was valid, but the command failed. It prints the message and exits with 1. */
 export class CommandError extends Error {
   override readonly name = 'CommandError'
 }
@@ -14,7 +15,7 @@ export interface Options {
   readonly [name: string]: string | boolean | undefined
 }
 
-/** The flags of a command; anything else that was typed is refused. */
+/** Parses a command's flags. Throws a `UsageError` for an unknown flag or a positional argument. */
 export function readOptions(
   args: readonly string[],
   options: NonNullable<ParseArgsConfig['options']>,
@@ -22,7 +23,8 @@ export function readOptions(
   try {
     return parseArgs({ args: [...args], options }).values as Options
   } catch (error) {
-    // Node goes on with advice about arguments that begin with a dash: none of ours do.
+    // Keep only the first sentence of Node's message. The rest is advice about arguments that start
+    // with a dash, which doesn't apply here.
     throw new UsageError((error as Error).message.split('. ')[0])
   }
 }

@@ -3,8 +3,9 @@ import path from 'node:path'
 import { type Descriptions, setDescriptionsLoader } from '../../api/machinery/descriptions'
 
 /**
- * Lets `kubectl explain` describe fields: from the file beside the built command, or the one that was
- * made for a program that runs from its sources.
+ * Registers a lazy loader for the field descriptions that `kubectl explain` prints. The loader
+ * reads `descriptions.json` next to the built command, or the file in `KUBARIUM_DESCRIPTIONS` when
+ * the program runs from source.
  */
 export function readDescriptions(): void {
   const file =

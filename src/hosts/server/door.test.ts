@@ -11,7 +11,7 @@ import { RequestHandler } from '../engine/request-handler'
 import { Session } from '../engine/session'
 import { createPlayground } from './playground'
 
-/** Has an index.html, as the built page does. */
+/** The repository root stands in for the built page, because it also has an index.html. */
 const root = path.resolve(import.meta.dirname, '../../..')
 
 let server: Server
@@ -31,7 +31,7 @@ afterAll(() => {
   server.close()
 })
 
-/** A tab with the cluster, as the page opens the door. */
+/** Connects to the kubectl bridge as a browser tab does, and serves the test's cluster over it. */
 function tab(): Promise<{ socket: WebSocket; greeting: unknown }> {
   const socket = new WebSocket(url.replace('http', 'ws') + kubectlBridgePath)
   const host = { transport: session.transport, lab: session }
@@ -50,7 +50,7 @@ const ask = async (route: string) => {
   return { status: response.status, body: await response.text() }
 }
 
-it('leads kubectl into the one tab that is open', async () => {
+it("forwards kubectl's requests only while exactly one tab is open", async () => {
   expect(await ask('/api/v1/nodes')).toMatchObject({
     status: 503,
     body: expect.stringMatching(/No tab is open/),
@@ -86,7 +86,7 @@ it.each(['hello', '', 'null', '{"type":"events"}', '{"type":"changed"}'])(
   },
 )
 
-it('announces the door in the page, and sets no cookie that other ports would see', async () => {
+it('announces the kubectl bridge in the page, and sets no cookie that other ports would receive', async () => {
   const response = await fetch(`${url}/?embed`)
   expect(await response.text()).toContain(`<meta name="${kubectlBridgeMetaName}"`)
   expect(response.headers.get('set-cookie')).toBeNull()

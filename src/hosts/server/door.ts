@@ -7,30 +7,41 @@ import type { FromEngine } from '../engine/protocol'
 import type { ServedCluster } from './http-api'
 import { rejectionReason } from './loopback'
 
-/** Answers of whole clusters pass. */
+/**
+ * The size limit for a message from a tab. One response can list the objects of a large cluster.
+ */
 const messageBytesMax = 256 * 1024 * 1024
 
-/** The close code of RFC 6455, section 7.4.1. */
+/** The WebSocket close code for an invalid payload (RFC 6455, section 7.4.1). */
 const invalidPayload = 1007
 
-/** The clusters in tabs that were opened from here. */
+/**
+ * The server's end of the kubectl bridge. Each tab opened from this server connects over a
+ * WebSocket, so that a real kubectl's requests can be forwarded to the cluster in that tab.
+ */
 export class Door {
   readonly #clusters = new Set<ServedCluster>()
   readonly #sockets = new WebSocketServer({ noServer: true, maxPayload: messageBytesMax })
   readonly #greeting: () => string
 
-  /** `greeting` is asked for when a page comes: by then it is known where this listens. */
+  /**
+   * `getExportLine` returns the shell command that sets `KUBECONFIG`. It is called when a tab
+   * connects, because the server's port is not known until it listens.
+   */
   constructor(greeting: () => string) {
     this.#greeting = greeting
   }
 
-  /** Upgrades a page's request to a WebSocket. */
+  /**
+   * Upgrades a tab's request to a WebSocket. Destroys the socket if the request is from another
+   * site.
+   */
   accept(request: IncomingMessage, socket: Duplex, head: Buffer): void {
     if (rejectionReason(request)) socket.destroy()
     else this.#sockets.handleUpgrade(request, socket, head, (page) => this.#let(page))
   }
 
-  /** The one cluster that can be meant, or why there is none. */
+  /** The cluster of the only connected tab, or an error message if there are no tabs or several. */
   get cluster(): ServedCluster | string {
     const [only, ...others] = this.#clusters
     if (!only) return 'No tab is open with a cluster: open or reload the playground in your browser'

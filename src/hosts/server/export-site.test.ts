@@ -28,7 +28,7 @@ beforeEach(() => {
 
 afterEach(() => fs.rmSync(root, { recursive: true }))
 
-it('creates the directory, with what GitHub Pages needs', () => {
+it('creates the directory, with the .nojekyll file for GitHub Pages', () => {
   expect(exportTo('site/a b')).toBe(2)
   expect(read('site/a b/index.html')).toBe('page 1')
   expect(read('site/a b/assets/1.js')).toBe('script 1')
@@ -46,7 +46,7 @@ it('updates an earlier export, and deletes nothing', () => {
   expect(read('site/CNAME')).toBe('class.example')
 })
 
-it("writes nothing over the user's own page", () => {
+it("doesn't overwrite the user's own page", () => {
   write('site/index.html', 'mine')
   expect(() => exportTo('site')).toThrow(/these files are yours.*: index\.html\. Move them away/)
   expect(fs.readdirSync(at('site'))).toEqual(['index.html'])
@@ -61,7 +61,7 @@ it('keeps an exported file that the user has edited', () => {
   expect(read('site/index.html')).toBe('edited')
 })
 
-it('explains a directory that it cannot use', () => {
+it("explains why it can't export to a directory", () => {
   write('notes.txt', 'mine')
   expect(() => exportTo('notes.txt')).toThrow('a file is in the place of a directory')
   expect(() => exportTo('dist/site')).toThrow('the next build or update erases it')

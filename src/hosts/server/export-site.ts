@@ -4,9 +4,15 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { CommandError, UsageError } from './command-line'
 
-/** Lists what an export wrote, in the format of `sha256sum`. The next export may replace those. */
+/**
+ * The file that lists the exported files, in `sha256sum` format. The next export may overwrite a
+ * file whose checksum is listed.
+ */
 const checksumsFile = '.kubarium-export'
-/** Written last, so that a site that is served meanwhile never names a missing file. */
+/**
+ * The entry files are written last, so that a site that is served during the export never
+ * references a missing file.
+ */
 const entryFiles = ['index.html', 'offline.js']
 
 type Site = ReadonlyMap<string, Buffer>
@@ -14,7 +20,7 @@ type Site = ReadonlyMap<string, Buffer>
 const checksumLine = (name: string, content: Buffer) =>
   `${createHash('sha256').update(content).digest('hex')}  ${name}`
 
-/** `cwd` is the directory where the user typed the command. */
+/** Runs `kubarium export`. `cwd` is the directory in which the user ran the command. */
 export function exportCommand(args: readonly string[], dist: string, cwd: string): void {
   const [given] = args
   if (!given || given.startsWith('-') || args.length > 1) {
@@ -26,7 +32,10 @@ export function exportCommand(args: readonly string[], dist: string, cwd: string
   console.log('  Upload them to any static host, at any path.')
 }
 
-/** Returns the number of files. Writes nothing if that would overwrite a file of the user's. */
+/**
+ * Copies the built page to `directory` and returns the number of files. Throws without writing
+ * anything if that would overwrite a file that the user created or edited.
+ */
 export function exportSite(dist: string, directory: string): number {
   if (`${directory}${path.sep}`.startsWith(`${dist}${path.sep}`)) {
     throw new CommandError(`cannot export to ${directory}: the next build or update erases it`)
@@ -77,7 +86,7 @@ function writeSite(site: Site, directory: string): void {
     fs.mkdirSync(path.dirname(file), { recursive: true })
     fs.writeFileSync(file, content)
   }
-  // GitHub Pages then publishes the files as they are, without running Jekyll on them.
+  // `.nojekyll` makes GitHub Pages publish the files as they are, without running Jekyll.
   fs.appendFileSync(path.join(directory, '.nojekyll'), '')
   const lines = [...site].map(([name, content]) => `${checksumLine(name, content)}\n`)
   fs.writeFileSync(path.join(directory, checksumsFile), lines.join(''))

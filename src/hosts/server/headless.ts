@@ -22,7 +22,7 @@ import { exportLine, writeKubeconfig } from './kubeconfig'
 import { listen } from './listen'
 import { presetList } from './serve-help'
 
-/** Virtual time that a boot takes. */
+/** The approximate virtual time that a cluster takes to boot, in milliseconds. */
 const bootMs = 8_000
 
 function speedOf(text: string): number | 'max' {
@@ -79,7 +79,10 @@ function groupsOf(text: string): ClusterSpec['nodeGroups'] {
 
 const latencyMaxMs = 1_000
 
-/** Of milliseconds, which may have a fraction: half of one is usual. */
+/**
+ * Parses a flag's value in milliseconds and returns microseconds. Fractions such as 0.5 are
+ * allowed.
+ */
 function microsOf(name: string, text: string): number {
   if (!/^\d+(\.\d+)?$/.test(text) || Number(text) > latencyMaxMs) {
     const wanted = `milliseconds from 0 to ${latencyMaxMs}, such as 0.5`
@@ -88,7 +91,9 @@ function microsOf(name: string, text: string): number {
   return Math.round(Number(text) * 1_000)
 }
 
-/** What each flag changes in the preset; those that come later win. */
+/**
+ * Maps each flag to the spec fields that it overrides in the preset. Later entries take precedence.
+ */
 const changes: { readonly [flag: string]: (text: string) => Partial<ClusterSpec> } = {
   masters: (text) => ({ masters: wholeNumber('masters', text, 1, mastersMax) }),
   workers: (text) => ({ workers: wholeNumber('workers', text, 0, workersMax) }),
@@ -119,20 +124,27 @@ function specOf(options: Options): ClusterSpec {
     return value === undefined || value === false ? [] : [change(String(value))]
   })
   const spec = Object.assign({ ...defaultSpec, ...newClusterDefaults, ...preset.spec }, ...given)
-  // The boot runs ahead of the wall clock by about this much; afterwards the two agree.
+  // The boot runs at full speed, so the cluster's clock starts `bootMs` in the past. It then
+  // matches the wall clock once the cluster is up.
   const parsed = parseSpec({ ...spec, epochMs: Date.now() - bootMs })
   if (!parsed.ok) throw new UsageError(parsed.error.replace(/^spec\./, '--'))
   return parsed.spec
 }
 
-/** Ends the command before the boot, not after it, where the port cannot be had. */
+/**
+ * Exits if the port is unavailable, so that the user doesn't wait for the boot only to get an
+ * error.
+ */
 async function tryPort(port: number): Promise<void> {
   const server = createServer()
   await listen(server, port)
   await new Promise((resolve) => server.close(resolve))
 }
 
-/** A cluster without a page: the Kubernetes API and the lab channel over HTTP on loopback. */
+/**
+ * Runs `kubarium serve`: a cluster without the page, with the Kubernetes API and the lab channel
+ * served over HTTP on loopback.
+ */
 export async function headless(args: readonly string[]): Promise<void> {
   const options = readOptions(args, optionsOfServe)
   const port = portOf(String(options.port))
@@ -151,14 +163,17 @@ export async function headless(args: readonly string[]): Promise<void> {
   })
   const booted = await session.booted
   const url = await listen(createHttpApi(session), port)
-  const state = booted ? 'is up' : 'has not become ready'
+  const state = booted ? 'is up' : 'is not ready'
   const machines = `${counted(spec.masters, 'master')}, ${counted(spec.workers, 'worker')}`
   console.log(`Kubarium ${state}: ${machines}, ${url}`)
   console.log(`  ${kubectlHint(url)}`)
   console.log(`  curl ${url}/lab/v1/state`)
 }
 
-/** How kubectl finds the cluster: by a file of its own, or by a flag where none can be written. */
+/**
+ * Writes a kubeconfig and returns the shell commands that use it. Falls back to `--server` if the
+ * file can't be written.
+ */
 function kubectlHint(url: string): string {
   try {
     const file = writeKubeconfig(url)

@@ -7,29 +7,29 @@ import { createHttpApi } from './http-api'
 import { bodyBytesMax } from './http-request'
 import { rejectionReason } from './loopback'
 
-describe('strangers', () => {
+describe('the Host and Origin checks', () => {
   const here = '127.0.0.1:8001'
   it.each<[string, { readonly [header: string]: string }, boolean]>([
     ['curl', { host: here }, true],
-    ['kubectl by name', { host: 'localhost:8001' }, true],
-    ['in capitals', { host: 'LOCALHOST:8001' }, true],
+    ['kubectl with localhost', { host: 'localhost:8001' }, true],
+    ['an uppercase Host', { host: 'LOCALHOST:8001' }, true],
     ['IPv6', { host: '[::1]:8001' }, true],
     ['no port', { host: 'localhost' }, true],
-    ['its own page', { host: here, origin: `http://${here}` }, true],
-    ['its own script', { host: here, 'sec-fetch-site': 'same-origin' }, true],
+    ['a same-origin page', { host: here, origin: `http://${here}` }, true],
+    ['a same-origin script', { host: here, 'sec-fetch-site': 'same-origin' }, true],
     ['the address bar', { host: here, 'sec-fetch-site': 'none' }, true],
     [
-      'a link elsewhere',
+      'a link on another site',
       { host: here, 'sec-fetch-site': 'cross-site', 'sec-fetch-mode': 'navigate' },
       true,
     ],
     ['no Host', {}, false],
-    ['a rebound name', { host: 'evil.example:8001' }, false],
-    ['a name that begins alike', { host: '127.0.0.1.evil.example' }, false],
-    ['a name that ends alike', { host: 'evil-localhost' }, false],
+    ['DNS rebinding', { host: 'evil.example:8001' }, false],
+    ['a Host with a loopback prefix', { host: '127.0.0.1.evil.example' }, false],
+    ['a Host with a loopback suffix', { host: 'evil-localhost' }, false],
     ['user info', { host: 'localhost@evil.example' }, false],
     ['another machine', { host: '192.168.0.7:8001' }, false],
-    ['another page', { host: here, origin: 'https://evil.example' }, false],
+    ['another origin', { host: here, origin: 'https://evil.example' }, false],
     ['another port', { host: here, origin: 'http://127.0.0.1:3000' }, false],
     [
       "Go's WebSocket client",
@@ -44,11 +44,11 @@ describe('strangers', () => {
     ['a sandboxed page', { host: here, origin: 'null' }, false],
     ['an extension', { host: here, origin: `chrome-extension://${here}` }, false],
     [
-      'an image of another page',
+      'an image on another site',
       { host: here, 'sec-fetch-site': 'cross-site', 'sec-fetch-mode': 'no-cors' },
       false,
     ],
-    ['a script of another port', { host: here, 'sec-fetch-site': 'same-site' }, false],
+    ['a script on another port', { host: here, 'sec-fetch-site': 'same-site' }, false],
   ])('%s', (_, headers, isWelcome) => {
     expect(rejectionReason({ headers, method: 'GET' }) === undefined).toBe(isWelcome)
   })
@@ -83,7 +83,9 @@ afterAll(async () => {
   await new Promise((resolve) => server.close(resolve))
 })
 
-/** As sent, byte by byte: no client library puts the path or the headers right. */
+/**
+ * Sends a request exactly as specified, with no client library to normalize the path or headers.
+ */
 function ask(options: RequestOptions, body?: string): Promise<Answer> {
   return new Promise((resolve, reject) => {
     const sent = request({ host: '127.0.0.1', port, ...options }, (response) => {
@@ -117,7 +119,7 @@ const post = (path: string) => ({ method: 'POST', path, headers: json })
 const huge = 'x'.repeat(4 * bodyBytesMax)
 
 describe('HTTP API', () => {
-  it('warns in any script', async () => {
+  it('sends warnings that contain non-ASCII characters', async () => {
     const body = JSON.stringify({ metadata: { name: 'odd' }, größe日本: 1 })
     const { status, headers } = await ask(post(maps), body)
     expect(status).toBe(201)
@@ -127,78 +129,96 @@ describe('HTTP API', () => {
 
   it.each<[string, RequestOptions, string | undefined, number, RegExp]>([
     ['serves the API', { path: '/api/v1/nodes' }, undefined, 200, /"kind":"NodeList"/],
-    ['says how it is', { path: '/readyz' }, undefined, 200, /^ok$/],
-    ['creates', post(maps), map('made'), 201, /"name":"made"/],
-    ['refuses what is there', post(maps), map('made'), 409, /"reason":"AlreadyExists"/],
+    ['serves /readyz', { path: '/readyz' }, undefined, 200, /^ok$/],
+    ['creates an object', post(maps), map('made'), 201, /"name":"made"/],
+    ['rejects a duplicate object', post(maps), map('made'), 409, /"reason":"AlreadyExists"/],
     [
-      'refuses what etcd does not take',
+      'rejects an object too large for etcd',
       post(pods),
       pod(1.6),
       500,
       /"etcdserver: request is too large"/,
     ],
     [
-      'refuses what its client does not send',
+      'rejects an object too large for the etcd client',
       post(pods),
       pod(2.1),
       500,
       /code = ResourceExhausted/,
     ],
-    ['gives the head alone', { method: 'HEAD', path: '/api/v1/nodes' }, undefined, 200, /^$/],
-    ['reads an encoded path', { path: `${maps}/m%61de` }, undefined, 200, /"name":"made"/],
-    ['reads an encoded colon', { path: `${maps}/a%3Ab` }, undefined, 404, /\\"a:b\\" not found/],
-    ['decodes once', { path: `${maps}/m%2561de` }, undefined, 404, /\\"m%61de\\" not found/],
-    ['refuses a malformed path', { path: `${maps}/%zz` }, undefined, 400, /path is malformed/],
-    ['does not take a path for a host', { path: '//evil/version' }, undefined, 404, /"NotFound"/],
-    ['refuses another Host', { headers: { host: 'evil.example' } }, undefined, 403, /"Forbidden"/],
+    ['sends no body for HEAD', { method: 'HEAD', path: '/api/v1/nodes' }, undefined, 200, /^$/],
+    ['decodes a percent-encoded path', { path: `${maps}/m%61de` }, undefined, 200, /"name":"made"/],
     [
-      'refuses another Origin',
+      'decodes a percent-encoded colon',
+      { path: `${maps}/a%3Ab` },
+      undefined,
+      404,
+      /\\"a:b\\" not found/,
+    ],
+    [
+      'decodes the path only once',
+      { path: `${maps}/m%2561de` },
+      undefined,
+      404,
+      /\\"m%61de\\" not found/,
+    ],
+    ['rejects a malformed path', { path: `${maps}/%zz` }, undefined, 400, /path is malformed/],
+    ['does not parse //name as a host', { path: '//evil/version' }, undefined, 404, /"NotFound"/],
+    ['rejects another Host', { headers: { host: 'evil.example' } }, undefined, 403, /"Forbidden"/],
+    [
+      'rejects another Origin',
       { ...post(commands), headers: { origin: 'http://evil.example' } },
       '{"type":"step"}',
       403,
       /"Forbidden"/,
     ],
-    ['refuses a method', { method: 'OPTIONS', path: maps }, undefined, 405, /OPTIONS is not/],
-    ['refuses 3 MiB and more', post(maps), huge, 413, /RequestEntityTooLarge/],
-    ['refuses 3 MiB of commands', post(commands), huge, 413, /RequestEntityTooLarge/],
-    ['refuses what is no JSON', post(maps), '{"kind":', 400, /"BadRequest"/],
     [
-      'refuses what is no protobuf',
+      'rejects an unsupported method',
+      { method: 'OPTIONS', path: maps },
+      undefined,
+      405,
+      /OPTIONS is not/,
+    ],
+    ['rejects a body over 3 MiB', post(maps), huge, 413, /RequestEntityTooLarge/],
+    ['rejects lab commands over 3 MiB', post(commands), huge, 413, /RequestEntityTooLarge/],
+    ['rejects invalid JSON', post(maps), '{"kind":', 400, /"BadRequest"/],
+    [
+      'rejects invalid protobuf',
       { ...post(maps), headers: { 'content-type': 'application/vnd.kubernetes.protobuf' } },
       'x',
       400,
       /must be of type ConfigMap\): provided data does not appear to be a protobuf message.* \(78\)/,
     ],
     [
-      'wants to know the encoding',
+      'rejects an unknown Content-Type',
       { ...post(maps), headers: { 'content-type': 'text/plain' } },
       map('unknown'),
       415,
       /unknown format - accepted media types include: application\/json, application\/yaml, /,
     ],
     [
-      'reads YAML, and 1.1 of it',
+      'parses a YAML 1.1 body',
       { ...post(maps), headers: { 'content-type': 'application/yaml;charset=utf-8' } },
       'kind: ConfigMap\nmetadata: {name: of-yaml}\ndata:\n  a: 2001-01-01\n  b: "no"\n',
       201,
       /"data":\{"a":"2001-01-01","b":"no"\}/,
     ],
     [
-      'answers YAML',
+      'responds in YAML',
       { path: `${maps}/of-yaml`, headers: { accept: 'application/yaml' } },
       undefined,
       200,
       /^apiVersion: v1\ndata:\n {2}a: "?2001-01-01"?\n {2}b: "no"\nkind: ConfigMap\n/,
     ],
     [
-      'indents for people',
+      'pretty-prints JSON for curl',
       { path: `${maps}/of-yaml`, headers: { 'user-agent': 'curl/8' } },
       undefined,
       200,
       /^\{\n {2}"kind": "ConfigMap",\n/,
     ],
     [
-      'has the schema in protobuf',
+      'serves OpenAPI v2 in protobuf',
       {
         path: '/openapi/v2',
         headers: { accept: 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf' },
@@ -208,21 +228,21 @@ describe('HTTP API', () => {
       /^\n.2\.0/,
     ],
     [
-      'has the schema of version 3 in JSON only',
+      'serves OpenAPI v3 only in JSON',
       { path: '/openapi/v3/api/v1', headers: { accept: 'application/protobuf' } },
       undefined,
       406,
       /^$/,
     ],
     [
-      'has no other types',
+      'rejects an unsupported Accept type',
       { path: maps, headers: { accept: 'text/html' } },
       undefined,
       406,
       /406: Not Acceptable\\n\\nAvailable representations: application\/json, .*;stream=watch"/,
     ],
     [
-      'has no tables in protobuf',
+      'does not serve tables in protobuf',
       {
         path: maps,
         headers: {
@@ -233,53 +253,95 @@ describe('HTTP API', () => {
       406,
       /"only the following media types are accepted: application\/json, application\/yaml, /,
     ],
-    ['tells the state', { path: '/lab/v1/state' }, undefined, 200, /"machines":\[\{"id":/],
-    ['saves the run', { path: '/lab/v1/run' }, undefined, 200, /^\{\n {2}"kubarium": "run",/],
-    ['tells the trace', { path: '/lab/v1/trace?from=0&limit=2' }, undefined, 200, /^\[\{.*\}\]\n$/],
-    ['wants whole numbers', { path: '/lab/v1/trace?limit=-1' }, undefined, 400, /whole numbers/],
-    ['knows the lab’s paths', { path: '/lab/v1/nothing' }, undefined, 404, /it has GET/],
-    ['does one command', post(commands), '{"type":"step"}', 200, /^\{"ok":true,"time":\d+\}\n$/],
-    ['does several', post(commands), '[{"type":"step"},{"type":"step"}]', 200, /^\[\{.*\}\]\n$/],
-    ['does none', post(commands), '[]', 200, /^\[\]\n$/],
-    ['wants JSON', post(commands), 'step', 400, /the body is not JSON/],
-    ['wants a command', post(commands), '{"type":"explode"}', 400, /unknown command type/],
+    ['returns the lab state', { path: '/lab/v1/state' }, undefined, 200, /"machines":\[\{"id":/],
     [
-      'tells what could not be done',
+      'returns the run file',
+      { path: '/lab/v1/run' },
+      undefined,
+      200,
+      /^\{\n {2}"kubarium": "run",/,
+    ],
+    [
+      'returns the trace',
+      { path: '/lab/v1/trace?from=0&limit=2' },
+      undefined,
+      200,
+      /^\[\{.*\}\]\n$/,
+    ],
+    [
+      'rejects a negative trace limit',
+      { path: '/lab/v1/trace?limit=-1' },
+      undefined,
+      400,
+      /whole numbers/,
+    ],
+    ['lists the lab routes in a 404', { path: '/lab/v1/nothing' }, undefined, 404, /it has GET/],
+    ['runs one command', post(commands), '{"type":"step"}', 200, /^\{"ok":true,"time":\d+\}\n$/],
+    [
+      'runs several commands',
+      post(commands),
+      '[{"type":"step"},{"type":"step"}]',
+      200,
+      /^\[\{.*\}\]\n$/,
+    ],
+    ['accepts an empty list of commands', post(commands), '[]', 200, /^\[\]\n$/],
+    ['rejects commands that are not JSON', post(commands), 'step', 400, /the body is not JSON/],
+    [
+      'rejects an unknown command',
+      post(commands),
+      '{"type":"explode"}',
+      400,
+      /unknown command type/,
+    ],
+    [
+      'reports a failed command',
       post(commands),
       '{"type":"powerOn","machine":"worker-9"}',
       422,
       /there is no machine .*worker-9/,
     ],
     [
-      'looks into a machine',
+      'inspects a machine',
       { path: `${inspect}?kind=machine&machine=master-1` },
       undefined,
       200,
       /"votedFor":"master-1"/,
     ],
     [
-      'looks into no machine',
+      'returns 404 when inspecting an unknown machine',
       { path: `${inspect}?kind=machine&machine=x` },
       undefined,
       404,
       /there is no machine .*x/,
     ],
     [
-      'looks into no pod',
+      'returns 404 when inspecting an unknown pod',
       { path: `${inspect}?kind=pod&name=x` },
       undefined,
       404,
       /no pod .*default\/x/,
     ],
     [
-      'wants to know what to inspect',
+      'rejects an unknown kind of inspection',
       { path: `${inspect}?kind=moon` },
       undefined,
       400,
       /say what to inspect/,
     ],
-    ['cancels what does not run', post('/lab/v1/cancel'), undefined, 200, /^\{\}\n$/],
-    ['waits for a write', post(commands), '{"type":"step","to":"apiWrite"}', 200, /^\{"ok":true/],
+    [
+      'accepts a cancel when no command is running',
+      post('/lab/v1/cancel'),
+      undefined,
+      200,
+      /^\{\}\n$/,
+    ],
+    [
+      'steps to the next API write',
+      post(commands),
+      '{"type":"step","to":"apiWrite"}',
+      200,
+      /^\{"ok":true/,
+    ],
   ])('%s', async (_, options, body, status, text) => {
     const answer = await ask(options, body)
     expect(answer.text).toMatch(text)
@@ -295,7 +357,7 @@ describe('HTTP API', () => {
     ['PATCH', 'application/merge-patch+json', `{"data":${deep('[', ']')}}`],
     ['PATCH', 'application/json-patch+json', deep('[', ']')],
     ['DELETE', 'application/json', deep('[', ']')],
-  ])('refuses what is nested without end: %s of %s', async (method, type, body) => {
+  ])('rejects a body that is nested too deeply: %s of %s', async (method, type, body) => {
     const path = method === 'POST' ? maps : `${maps}/made`
     const headers = { 'content-type': type, 'content-length': body.length }
     const answer = await ask({ method, path, headers }, body)
@@ -303,7 +365,7 @@ describe('HTTP API', () => {
     expect(answer.status).toBe(400)
   })
 
-  it('streams a watch, one line an event, and stops when the client leaves', async () => {
+  it('streams a watch as one event per line, and stops when the client disconnects', async () => {
     const lines: string[] = []
     for (const path of [`${maps}?watch=1`, '/api/v1/watch/namespaces/default/configmaps']) {
       const line = await new Promise<string>((resolve, reject) => {
@@ -329,7 +391,7 @@ describe('HTTP API', () => {
     }
   })
 
-  it('streams a log that is followed, as text', async () => {
+  it('streams a followed log as plain text', async () => {
     const container = {
       name: 'c',
       image: 'busybox',
@@ -357,15 +419,15 @@ describe('HTTP API', () => {
   })
 
   it.each([
-    ['a kind that is none', '/api/v1/namespaces/default/nothing?watch=1', 404],
-    ['a version that is none', `${maps}?watch=1&resourceVersion=x`, 400],
-    ['a health check', '/healthz?watch=1', 200],
+    ['an unknown resource', '/api/v1/namespaces/default/nothing?watch=1', 404],
+    ['an invalid resourceVersion', `${maps}?watch=1&resourceVersion=x`, 400],
+    ['the path /healthz', '/healthz?watch=1', 200],
     ['watch=False', `${maps}?watch=False`, 200],
-  ])('answers a watch of %s at once', async (_, path, status) => {
+  ])('responds immediately to a watch request with %s', async (_, path, status) => {
     expect((await ask({ path })).status).toBe(status)
   })
 
-  it('advances by what it is asked, wherever the clock stands', async () => {
+  it('advances by exactly the requested duration, from any virtual time', async () => {
     const paused = '[{"type":"speed","speed":0},{"type":"advance","by":"30s"}]'
     const [before, after] = JSON.parse((await ask(post(commands), paused)).text)
     expect(after.time - before.time).toBe(30_000_000)

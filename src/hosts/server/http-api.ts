@@ -18,10 +18,15 @@ import { sandbox } from './sandbox'
 import { sendStream } from './stream'
 import { handleUpgrade } from './upgrade'
 
-/** A cluster as programs outside of it see it: one of this process, or one in a tab. */
+/**
+ * A cluster that is served to external clients. It runs either in this process or in a browser tab.
+ */
 export type ServedCluster = LabChannel & { readonly transport: Transport }
 
-/** Status 0: the cluster gave no answer. */
+/**
+ * Sends the cluster's response to the client. Status 0 means that the cluster didn't respond, and
+ * is sent as 504.
+ */
 function answer(response: ServerResponse, request: ApiRequest, api: ApiResponse): void {
   if (api.status !== 0) {
     sendAnswer(response, request, api)
@@ -55,7 +60,10 @@ async function handle(
   } else answer(response, api, await session.transport.send(api))
 }
 
-/** Answers one request for a cluster, whatever is wrong with it. */
+/**
+ * Handles one HTTP request for a cluster. Never throws: an error becomes a `Status` response, or
+ * closes the connection if the headers are already sent.
+ */
 export function answerFor(
   session: ServedCluster,
   request: IncomingMessage,
@@ -72,7 +80,7 @@ function sendError(response: ServerResponse, error: unknown): void {
     response.destroy()
     return
   }
-  // The headers of a pod's response may be what failed.
+  // Drop the headers set so far, because an invalid header from a pod may have caused the error.
   for (const name of response.getHeaderNames()) response.removeHeader(name)
   sandbox(response)
   if (error instanceof BodyTooLarge) {
@@ -86,7 +94,10 @@ function sendError(response: ServerResponse, error: unknown): void {
   }
 }
 
-/** The cluster's Kubernetes API and its lab channel over plain HTTP, for loopback only. */
+/**
+ * Creates a plain HTTP server for the cluster's Kubernetes API and lab channel. It accepts only
+ * requests addressed to loopback.
+ */
 export function createHttpApi(session: ServedCluster): Server {
   const server = createServer((request, response) => answerFor(session, request, response))
   server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) =>

@@ -1,15 +1,16 @@
+// Converts a Node HTTP request into an `ApiRequest` for the simulated API server.
 import type { IncomingMessage } from 'node:http'
 import { requestInfo } from '../../api/machinery/request-info'
 import type { ApiRequest } from '../../client/request'
 import { decodedBody } from './request-body'
 
-/** The API server's own limit for a request body. */
+/** kube-apiserver's size limit for a request body. */
 export const bodyBytesMax = 3 * 1024 * 1024
 
 const methods = new Set(['GET', 'POST', 'PUT', 'PATCH', 'DELETE'])
 
 export class BodyTooLarge extends Error {
-  override readonly name = 'BodyTooLarge'
+  override readonly name = 'BodyTooLargeError'
 }
 
 export async function readBody(request: IncomingMessage): Promise<Buffer> {
@@ -24,10 +25,13 @@ export async function readBody(request: IncomingMessage): Promise<Buffer> {
 }
 
 export class MalformedPath extends Error {
-  override readonly name = 'MalformedPath'
+  override readonly name = 'MalformedPathError'
 }
 
-/** The address asked for. Two slashes at its start do not name another host. */
+/**
+ * Parses the request's URL. A leading `//` is part of the path, and doesn't introduce a host.
+ * Throws `MalformedPathError` if the URL or its percent-encoding is invalid.
+ */
 export function urlOf(request: IncomingMessage): URL {
   const target = request.url ?? '/'
   try {
@@ -53,7 +57,10 @@ function impersonation(request: IncomingMessage): ApiRequest['impersonate'] {
   return { user, groups }
 }
 
-/** The request as a value; `undefined` for a method that no API server knows. */
+/**
+ * Converts an HTTP request to an `ApiRequest`. Returns undefined if the API doesn't support the
+ * method.
+ */
 export function toApiRequest(
   request: IncomingMessage,
   url: URL,
@@ -83,7 +90,10 @@ export function toApiRequest(
   }
 }
 
-/** Streams instead of one answer: `?watch=1` of a collection, `/watch/` paths, a log followed. */
+/**
+ * Whether the response is a stream: a watch (`?watch=1` on a collection, or a `/watch/` path) or a
+ * followed pod log.
+ */
 export function isStream({ method, path, query = {} }: ApiRequest): boolean {
   const { verb, resource, subresource } = requestInfo(method, path, query)
   if (verb === 'watch') return true

@@ -8,7 +8,7 @@ import { exportLine, writeKubeconfig } from './kubeconfig'
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'kubeconfig-'))
 afterEach(() => fs.rmSync(folder, { recursive: true, force: true }))
 
-it('writes a configuration that clients read and others do not', () => {
+it("writes a kubeconfig that clients can load and other users can't read", () => {
   const file = writeKubeconfig('http://127.0.0.1:8001', folder)
   fs.chmodSync(file, 0o666)
   expect(writeKubeconfig('http://127.0.0.1:8001', folder)).toBe(file)
@@ -23,6 +23,6 @@ it.each([
   ['/home/a/.cache/kubarium/x', 'linux', 'export KUBECONFIG=/home/a/.cache/kubarium/x'],
   ["/home/a b/it's", 'darwin', "export KUBECONFIG='/home/a b/it'\\''s'"],
   ['C:\\a b\\x', 'win32', "$env:KUBECONFIG = 'C:\\a b\\x'"],
-])('says how a terminal uses %s', (file, platform, line) => {
+])('returns the shell command that sets KUBECONFIG to %s', (file, platform, line) => {
   expect(exportLine(file, platform)).toBe(line)
 })

@@ -2,7 +2,9 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 
-/** For kubectl, in the format that it reads: JSON is YAML. */
+/**
+ * Formats a kubeconfig for one server as JSON, which kubectl accepts because JSON is valid YAML.
+ */
 function kubeconfigOf(server: string): string {
   const name = 'kubarium'
   const config = {
@@ -17,9 +19,9 @@ function kubeconfigOf(server: string): string {
 }
 
 /**
- * Writes a configuration for one cluster, readable by its owner only, and gives its path. The same
- * port has the same path, so that a terminal need not be told again. What the user's own
- * configuration says stays as it is.
+ * Writes a kubeconfig for one cluster, readable only by its owner, and returns its path. The path
+ * depends only on the port, so `KUBECONFIG` stays valid when the server restarts. The user's own
+ * kubeconfig is not modified.
  */
 export function writeKubeconfig(
   server: string,
@@ -28,14 +30,17 @@ export function writeKubeconfig(
   const own = path.join(folder, 'kubarium')
   const file = path.join(own, `kubeconfig-${new URL(server).port}`)
   fs.mkdirSync(own, { recursive: true, mode: 0o700 })
-  // Put there whole: neither a link nor an older file's mode decides who may read it.
+  // Write a new file and rename it, so that a symlink or an older file's mode can't make the
+  // kubeconfig readable by other users.
   const fresh = `${file}.${process.pid}`
   fs.writeFileSync(fresh, kubeconfigOf(server), { mode: 0o600, flag: 'wx' })
   fs.renameSync(fresh, file)
   return file
 }
 
-/** The line that makes a terminal use it. */
+/**
+ * Returns the shell command that sets `KUBECONFIG` to this file, in PowerShell syntax on Windows.
+ */
 export function exportLine(file: string, platform: string = process.platform): string {
   if (platform === 'win32') return `$env:KUBECONFIG = '${file}'`
   const isPlain = /^[\w@%+=:,./-]+$/.test(file)

@@ -8,7 +8,10 @@ import { sendJson, sendStatus, sendText } from './respond'
 const traceLimitDefault = 1_000
 const traceLimitMax = 65_536
 
-/** A query's whole number, or `undefined` when it is none. */
+/**
+ * Parses a query parameter as a non-negative integer. Returns `fallback` if the parameter is
+ * absent, and undefined if it is invalid.
+ */
 function wholeNumber(text: string | null, fallback: number): number | undefined {
   if (text === null) return fallback
   return /^\d{1,15}$/.test(text) ? Number(text) : undefined
@@ -32,7 +35,10 @@ async function command(session: LabChannel, body: string, response: ServerRespon
   sendJson(response, refused ? 422 : 200, Array.isArray(value) ? results : results[0])
 }
 
-/** A line at a shell: its answer alone, without the time that it took. */
+/**
+ * Handles `POST /lab/v1/terminal`: types a line at a shell and responds with the line's result,
+ * without the virtual time that other command results include.
+ */
 async function type(session: LabChannel, body: string, response: ServerResponse): Promise<void> {
   const value = readJson(body)
   const parsed =
@@ -48,6 +54,7 @@ async function type(session: LabChannel, body: string, response: ServerResponse)
   else sendStatus(response, 422, 'Invalid', result?.error ?? 'no answer')
 }
 
+/** Returns the parsed value, or the error if the body is not valid JSON. */
 function readJson(body: string): unknown {
   try {
     return JSON.parse(body)
@@ -56,7 +63,10 @@ function readJson(body: string): unknown {
   }
 }
 
-/** What to look into, as a query tells it; `undefined` when it does not. */
+/**
+ * Parses the machine or pod to inspect from the query. Returns undefined if the query names
+ * neither.
+ */
 function inspectRequest(
   query: URLSearchParams,
 ): Extract<InspectRequest, { kind: 'machine' | 'pod' }> | undefined {
@@ -85,7 +95,7 @@ async function inspect(session: LabChannel, url: URL, response: ServerResponse):
 const routes =
   'GET /lab/v1/state, GET /lab/v1/run, POST /lab/v1/commands, POST /lab/v1/terminal, POST /lab/v1/cancel, GET /lab/v1/trace, GET /lab/v1/inspect'
 
-/** The lab channel's paths under `/lab/v1/`. */
+/** Routes a request under `/lab/v1/` to the lab channel. */
 export async function handleLab(
   session: LabChannel,
   method: string,

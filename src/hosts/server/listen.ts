@@ -4,13 +4,13 @@ import { type AddressInfo, isIPv6 } from 'node:net'
 const notOwnAddress = "it isn't an address of this computer: --host 0.0.0.0 listens on all of them"
 const advice: { readonly [code: string]: string } = {
   EADDRINUSE: 'something else uses this port: choose another with --port, or any with --port 0',
-  EACCES: 'this port may not be used: choose one above 1023 with --port',
+  EACCES: 'permission denied: choose a port above 1023 with --port',
   EADDRNOTAVAIL: notOwnAddress,
   EAI_AGAIN: notOwnAddress,
   ENOTFOUND: notOwnAddress,
 }
 
-/** Go's `net.JoinHostPort`. */
+/** Formats `host:port`, with brackets around an IPv6 address, like Go's `net.JoinHostPort`. */
 export function joinHostPort(host: string, port: number): string {
   return isIPv6(host) ? `[${host}]:${port}` : `${host}:${port}`
 }

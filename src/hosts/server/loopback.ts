@@ -1,11 +1,17 @@
+// Keeps other websites from using the local API, through cross-site requests or DNS rebinding.
 import type { IncomingMessage } from 'node:http'
 
 const loopbackNames = new Set(['127.0.0.1', 'localhost', '[::1]'])
 
-/** What Go's own WebSocket client calls its page, whoever runs it: it has none. */
+/**
+ * The placeholder Origin that Go WebSocket clients send, on any host, because they have no page.
+ */
 const goOrigin = 'http://localhost'
 
-/** No page can change what its browser calls itself when it opens a WebSocket. */
+/**
+ * Whether the request is a WebSocket handshake from a client other than a browser. A page can't
+ * override its browser's User-Agent when it opens a WebSocket.
+ */
 function isProgram({ headers }: Pick<IncomingMessage, 'headers'>): boolean {
   const isSocket = headers.upgrade?.toLowerCase() === 'websocket'
   return isSocket && !/^mozilla\//i.test(headers['user-agent'] ?? '')
@@ -17,9 +23,10 @@ function hostOf(authority: string): string {
 }
 
 /**
- * Why a request is refused, if it is. A page from elsewhere reaches a loopback port either with its
- * own Origin or, by rebinding its name, with its own Host: both must be this machine's. Images and
- * scripts come without an Origin, but today's browsers say where from; a link may be followed.
+ * Returns why a request must be rejected, or undefined if it is allowed. A page from another site
+ * reaches a loopback port either with its own Origin or, through DNS rebinding, with its own Host,
+ * so both headers must name this computer. Requests for images and scripts have no Origin, but
+ * current browsers send `Sec-Fetch-Site`. Following a link from another site is allowed.
  */
 export function rejectionReason(
   request: Pick<IncomingMessage, 'headers' | 'method'>,

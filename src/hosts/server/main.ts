@@ -1,11 +1,11 @@
 #!/usr/bin/env node
-// The command `kubarium`; `npm start` and `npm run serve` run it on a clone.
+// The entry point of the `kubarium` command. In a clone, `npm start` and `npm run serve` run it.
 import fs from 'node:fs'
 import path from 'node:path'
 import { CommandError, UsageError } from './command-line'
 import { serveHelp } from './serve-help'
 
-/** The folder of this package, wherever this file was built into. */
+/** Finds the package's root directory, from the source tree or from the built command. */
 function packageRoot(): string {
   let folder = import.meta.dirname
   while (!fs.existsSync(path.join(folder, 'package.json'))) folder = path.dirname(folder)
@@ -14,7 +14,7 @@ function packageRoot(): string {
 
 const root = packageRoot()
 
-/** How the commands are called where this was started from. */
+/** Whether an npm script in a clone started the command. The usage then shows the npm commands. */
 const isClone = ['start', 'serve', 'replay', 'export'].includes(
   process.env.npm_lifecycle_event ?? '',
 )
@@ -23,25 +23,25 @@ const [play, serve, again, exportTo] = isClone
   : ['kubarium', 'kubarium serve', 'kubarium replay', 'kubarium export']
 
 const usage = `usage: ${play} [--port 4173] [--open]
-         the playground, in a browser
+         serve the playground for a browser on this computer
        ${play} --host ADDRESS [--port 4173] [--open]
-         the page alone, for a classroom network; 0.0.0.0 is every address of this computer
+         serve only the page, to a classroom network; 0.0.0.0 listens on all addresses
        ${exportTo} DIR
-         the page as a static site, for any web host
+         write the page as a static site, for any web host
        ${serve} [--port 8001] [--preset NAME] [--masters N] [--workers N] …
-         a cluster without a page, for kubectl; ${serve} --help has all flags
+         run a cluster without the page, for kubectl; ${serve} --help lists all flags
        ${again} FILE
-         a saved run once more, and whether the same happened
+         replay a saved run, and check that its trace is the same
        --help, --version`
 
-/** The directory of the built page. */
+/** Returns the directory of the built page. Throws a `CommandError` if the page is missing. */
 function builtPage(): string {
   const dist = path.join(root, 'dist')
   if (fs.existsSync(path.join(dist, 'index.html'))) return dist
   throw new CommandError(`the page is missing from ${dist}: reinstall, or on a clone run npm start`)
 }
 
-/** A safety net for a running server: an exception in one connection must not end the others. */
+/** Keeps a running server alive, so that an exception in one connection doesn't end the others. */
 function logUncaughtExceptions(): void {
   process.on('uncaughtException', (error) => console.error('Unexpected error:', error))
 }
@@ -57,7 +57,7 @@ async function main(args: readonly string[]): Promise<void> {
     logUncaughtExceptions()
   } else if (args[0] === 'replay') await (await import('./replay')).replay(args.slice(1))
   else if (args[0] === 'export') {
-    // npm runs a script in the package's root.
+    // npm runs scripts in the package root, and passes the user's directory in `INIT_CWD`.
     const cwd = (isClone && process.env.INIT_CWD) || process.cwd()
     const { exportCommand } = await import('./export-site')
     exportCommand(args.slice(1), builtPage(), cwd)
@@ -68,7 +68,10 @@ async function main(args: readonly string[]): Promise<void> {
   }
 }
 
-/** A terminated npx does not tell what it runs, which would live on and keep its port. */
+/**
+ * Exits when the parent process does. A terminated npx doesn't signal its child, which would keep
+ * running and hold its port.
+ */
 function endWithNpx(): void {
   const starter = process.ppid
   setInterval(() => process.ppid === starter || process.exit(0), 500).unref()

@@ -34,7 +34,7 @@ async function get(target: string, options: RequestOptions = {}) {
   return { status: response.statusCode, body: await text(response) }
 }
 
-it('follows a directory that is rebuilt while it is served', async () => {
+it('serves the new files after the directory is rebuilt', async () => {
   expect(await get('/assets/a.js')).toEqual({ status: 200, body: '0123456789' })
   fs.rmSync(inDist(''), { recursive: true })
   expect(await get('/assets/a.js')).toEqual({ status: 404, body: 'not found' })

@@ -13,7 +13,7 @@ export function pageFiles(directory: string): RequestListener {
         response.destroy()
         return
       }
-      // These describe the file that couldn't be sent.
+      // Drop the headers set so far, which describe the file that couldn't be sent.
       for (const name of response.getHeaderNames()) response.removeHeader(name)
       const { status = 500, headers } = error ?? {}
       response.writeHead(status, { 'content-type': 'text/plain', ...headers })

@@ -14,7 +14,7 @@ import { pageFiles } from './page-files'
 import { sendStatus, sendText } from './respond'
 import { handleUpgrade } from './upgrade'
 
-/** Serves the built page in `dist` and prints its address. */
+/** Runs `kubarium` without a subcommand: serves the built page in `dist` and prints its URL. */
 export async function playground(args: readonly string[], dist: string): Promise<void> {
   const { host, ...options } = readOptions(args, {
     host: { type: 'string' },
@@ -35,12 +35,15 @@ async function serveLocally(dist: string, port: number): Promise<string> {
     port,
   )
   line = lineFor(url)
-  console.log(`Kubarium plays at ${url}`)
+  console.log(`Kubarium is running at ${url}`)
   if (line) console.log(`  for your own kubectl: ${line}`)
   return url
 }
 
-/** The page, and the API of the cluster in its tab. `greeting` returns the door's first message. */
+/**
+ * Creates a server for the page, and for the API of the cluster in the page's tab. `getExportLine`
+ * returns the shell command that the kubectl bridge sends to each new tab.
+ */
 export function createPlayground(dist: string, greeting: () => string): Server {
   const files = pageFiles(dist)
   const server = createServer((request, response) => {
@@ -64,7 +67,10 @@ export function createPlayground(dist: string, greeting: () => string): Server {
 const isForPage = ({ method, url = '/' }: IncomingMessage) =>
   method === 'GET' && /^\/(index\.html)?(\?|$)/.test(url)
 
-/** Sends the page with the element that announces the door. A static host sends it without. */
+/**
+ * Sends index.html with a `<meta>` element that announces the kubectl bridge. A static host serves
+ * the page without that element.
+ */
 async function sendPage(dist: string, response: ServerResponse): Promise<void> {
   const page = await fs.readFile(path.join(dist, 'index.html'), 'utf8')
   const marked = page.replace(
@@ -74,11 +80,17 @@ async function sendPage(dist: string, response: ServerResponse): Promise<void> {
   sendText(response, 'text/html; charset=utf-8', marked)
 }
 
-/** What no file of the page is called. */
+/**
+ * Whether a URL belongs to the Kubernetes API or the lab channel. No file of the page has such a
+ * path.
+ */
 const isForCluster = (url = '/') =>
   /^\/(api|apis|openapi|version|healthz|livez|readyz|metrics|lab)(\/|\?|$)/.test(url)
 
-/** How a terminal is told of the cluster; empty where no file can be written. */
+/**
+ * Writes a kubeconfig and returns the shell command that selects it, or `''` if the file can't be
+ * written.
+ */
 function lineFor(url: string): string {
   try {
     return exportLine(writeKubeconfig(url))
@@ -95,6 +107,6 @@ const openers: { readonly [platform: string]: readonly [string, ...string[]] } =
 function openBrowser(url: string): void {
   const [command, ...words] = openers[process.platform] ?? ['xdg-open']
   const opener = spawn(command, [...words, url], { stdio: 'ignore', detached: true })
-  opener.on('error', () => console.error(`no browser could be opened: open ${url} yourself`))
+  opener.on('error', () => console.error(`cannot start a browser: open ${url} yourself`))
   opener.unref()
 }

@@ -5,7 +5,10 @@ import { Session } from '../engine/session'
 import { UsageError } from './command-line'
 import { readDescriptions } from './descriptions'
 
-/** `engine`: see `parseRun`. */
+/**
+ * Reads and validates a run file. If `engine` is set and the run is from another engine version,
+ * inputs that this version can't replay are tolerated (see `parseRun`).
+ */
 export function readRun(file: string, engine?: string): RunFile {
   let content: string
   try {
@@ -20,8 +23,9 @@ export function readRun(file: string, engine?: string): RunFile {
 }
 
 /**
- * Plays a saved run again at full speed. Exits with 1 if its own engine gives another trace, or if another
- * engine can't restore all of it.
+ * Runs `kubarium replay`: replays a saved run at full speed. Exits with 1 if the run is from this
+ * engine version and its trace hash differs, or if it is from another version and can't be fully
+ * restored.
  */
 export async function replay(args: readonly string[]): Promise<void> {
   const [file, ...more] = args
@@ -50,16 +54,18 @@ export async function replay(args: readonly string[]): Promise<void> {
   const took = ((performance.now() - started) / 1000).toFixed(1)
   console.log(`${inputs.length} inputs, ${time / 1e6} s of virtual time, replayed in ${took} s`)
   const isSame = traceHash === run.traceHash
-  const cause = report ? 'another version made this run' : 'the file was changed, or this is a bug'
+  const cause = report
+    ? 'another version recorded this run'
+    : 'the file was changed, or this is a bug'
   console.log(
     isSame
       ? `trace ${traceHash}, as recorded`
-      : `trace ${traceHash}, recorded was ${run.traceHash}: ${cause}`,
+      : `trace ${traceHash}, but the file records ${run.traceHash}: ${cause}`,
   )
   const problems = isSame ? [] : (report?.problems ?? [])
   for (const { what, why, mayBeOld } of problems) {
     const kind = mayBeOld ? 'failed, perhaps in the original too' : 'not restored'
-    // The file's text must not reach the terminal as control characters.
+    // Strip control characters, because this text comes from the run file.
     console.log(`${kind}: ${what}: ${why}`.replace(/\p{Cc}+/gu, ' '))
   }
   const isLossless = report !== undefined && problems.every(({ mayBeOld }) => mayBeOld)

@@ -7,8 +7,8 @@ import { readProtobuf, type VersionedKind } from '../../api/protobuf/envelope'
 import type { ApiRequest } from '../../client/request'
 
 /**
- * JSON stays text, which the API server reads itself; YAML and protobuf become the object they stand
- * for. What cannot be read is told as `bodyFault`.
+ * Decodes a request body. JSON stays a string, which the API server parses itself, while YAML and
+ * protobuf are decoded to objects. A decoding error is returned in `bodyFault`.
  */
 export function decodedBody(
   request: Pick<ApiRequest, 'method' | 'path' | 'contentType'>,
@@ -34,12 +34,15 @@ export function decodedBody(
   return read.ok ? { body: read.object } : fault(read.error, read.kind)
 }
 
-/** Only a configuration to apply may be YAML. */
+/** Returns the format of a PATCH body. Only a server-side apply patch may be YAML. */
 function patchFormat(contentType: string | undefined): 'json' | 'yaml' {
   return contentType?.startsWith('application/apply-patch+yaml') ? 'yaml' : 'json'
 }
 
-/** The kind that the address takes: protobuf may leave it out. */
+/**
+ * Returns the kind that the request's path expects, because a protobuf body may omit its kind.
+ * Undefined if the resource is unknown.
+ */
 function expectedKind({
   method,
   path,

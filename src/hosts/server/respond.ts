@@ -1,3 +1,4 @@
+// Serializes responses for HTTP clients, like `responsewriters` in k8s.io/apiserver.
 import type { ServerResponse } from 'node:http'
 import { endpointKindOf } from '../../api/machinery/discovery'
 import {
@@ -33,7 +34,10 @@ export function sendStatus(
   sendJson(response, code, { ...status, message, reason, code })
 }
 
-/** Answers in the form that the request accepts; failures are never turned into tables. */
+/**
+ * Sends an API response in the format negotiated from the Accept header. Errors are never converted
+ * to tables.
+ */
 export function sendAnswer(response: ServerResponse, request: ApiRequest, api: ApiResponse): void {
   const { status, headers = {} } = api
   for (const [name, value] of Object.entries(headers)) forwardHeader(response, name, value)
@@ -64,7 +68,7 @@ type Plain = { readonly [key: string]: unknown }
  */
 const openApiProtobufCache = new WeakMap<Plain, Uint8Array>()
 
-/** The schema: of version 2 kubectl wants protobuf, of version 3 there is JSON only. */
+/** Sends an OpenAPI document. kubectl requests v2 as protobuf, while v3 is served only as JSON. */
 function sendOpenApi(response: ServerResponse, { path, accept }: ApiRequest, body: Plain): void {
   const types = path === '/openapi/v2' ? [mediaTypes.json, ...openApiTypes] : [mediaTypes.json]
   const wanted = preferredType(accept, types)
@@ -84,7 +88,9 @@ interface Encoded {
   readonly content: string | Uint8Array
 }
 
-/** What has no protobuf form goes out as JSON. */
+/**
+ * Encodes a body in the negotiated format. Falls back to JSON if the body has no protobuf encoding.
+ */
 function encoded(
   body: unknown,
   { format, isPretty }: NegotiatedFormat,
@@ -98,7 +104,10 @@ function encoded(
 
 const browsers = /^(?:curl|Wget|Mozilla\/5\.0)/
 
-/** Whether somebody will read the answer: indented then. */
+/**
+ * Whether to indent JSON, like kube-apiserver's `isPrettyPrint`. The `pretty` parameter decides if
+ * it is set. Otherwise browsers, curl and wget get indented output.
+ */
 function isForPeople({ query = {}, userAgent = '' }: ApiRequest): boolean {
   if (query.pretty) return /^(?:1|t|true)$/i.test(query.pretty)
   return browsers.test(userAgent)
@@ -113,7 +122,10 @@ interface TypedList {
   readonly items?: unknown
 }
 
-/** As the real server writes lists of one kind: the items do not repeat apiVersion and kind. */
+/**
+ * Removes `apiVersion` and `kind` from the items of a typed list, as kube-apiserver does. Any other
+ * body is returned unchanged.
+ */
 export function written(body: unknown): unknown {
   if (typeof body !== 'object' || body === null) return body
   const { kind, items } = body as TypedList
@@ -136,6 +148,6 @@ function send(
   response.statusCode = answer.status
   if (!response.hasHeader('content-type')) response.setHeader('content-type', answer.type)
   if (answer.type !== 'text/plain') response.setHeader('cache-control', 'no-cache, private')
-  // As bytes: beside a text, Node would write the headers in its encoding too.
+  // Send a Buffer. With a string body, Node would also write the headers in the body's encoding.
   response.end(Buffer.from(answer.content))
 }

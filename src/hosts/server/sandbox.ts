@@ -1,5 +1,5 @@
 // The API shares its origin with the playground, and its proxy routes return whatever a pod sends.
-// These rules keep a pod from a shared link away from the user's stored runs and manifests.
+// These headers keep a pod from a shared link from reading the user's stored runs and manifests.
 import type { ServerResponse } from 'node:http'
 
 /** Gives the response an opaque origin in a browser, with scripts and forms disabled. */
@@ -8,7 +8,7 @@ export function sandbox(response: ServerResponse): void {
   response.setHeader('x-content-type-options', 'nosniff')
 }
 
-/** Headers that change a browser's state for the whole origin, in spite of the sandbox. */
+/** Headers that change a browser's state for the whole origin, even on a sandboxed response. */
 const originHeaders: ReadonlySet<string> = new Set([
   'alt-svc',
   'clear-site-data',
@@ -19,14 +19,16 @@ const originHeaders: ReadonlySet<string> = new Set([
   'strict-transport-security',
 ])
 
-/** Adds a header of the cluster's response, without weakening the sandbox. */
+/** Copies a header from the cluster's response, unless it would weaken the sandbox. */
 export function forwardHeader(response: ServerResponse, name: string, value: string): void {
   const key = name.toLowerCase()
   const isBrowser = /^mozilla\//i.test(response.req.headers['user-agent'] ?? '')
   if (key === 'x-content-type-options' || (isBrowser && originHeaders.has(key))) return
-  // Node writes a header byte by byte, and a warning may quote any text.
+  // Node writes header values as Latin-1, and a warning can contain any character, so pass the
+  // UTF-8 bytes.
   const bytes = Buffer.from(value).toString('latin1')
-  // A browser enforces every policy that it receives.
+  // Append the policy instead of replacing the sandbox. A browser enforces every policy that it
+  // receives.
   if (key === 'content-security-policy') response.appendHeader(name, bytes)
   else response.setHeader(name, bytes)
 }

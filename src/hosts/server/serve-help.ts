@@ -2,23 +2,23 @@ import { presets } from '../../lab/presets'
 import { expanderNames, managedNames, mastersMax, providerNames, workersMax } from '../../lab/spec'
 
 const flags: readonly (readonly [flag: string, about: string])[] = [
-  ['--port N', 'port on 127.0.0.1; default 8001, 0 takes any free one'],
-  ['--preset NAME', 'a cluster from the list below; other flags change it'],
+  ['--port N', 'port on 127.0.0.1; default 8001; 0 picks a free port'],
+  ['--preset NAME', 'a preset from the list below; other flags override it'],
   ['--masters N', `1 to ${mastersMax}`],
   ['--workers N', `0 to ${workersMax}`],
-  ['--etcd N', 'machines that run only etcd; default 0, which puts it on the masters'],
+  ['--etcd N', 'machines that run only etcd; default 0, which runs etcd on the masters'],
   ['--hosted', 'a provider runs the masters, which are not Nodes'],
-  ['--managed P', `the same, modeled on ${managedNames.slice(1).join(', ')}`],
-  ['--bare-metal', 'no ingress controller and no GatewayClass at first'],
+  ['--managed P', `like --hosted, modeled on ${managedNames.slice(1).join(', ')}`],
+  ['--bare-metal', 'start without an ingress controller or a GatewayClass'],
   ['--provider P', `source of load balancer addresses: ${providerNames.join(', ')}`],
   ['--region NAME', 'region of the provider'],
-  ['--zones A,B', 'zones, which machines are assigned to in turn'],
+  ['--zones A,B', 'zones; machines are assigned to them round-robin'],
   ['--own-workers N', 'in a cloud: how many of the workers are your own machines'],
-  ['--node-groups G', 'more worker sizes: "big=16,64Gi,3 small=2,4Gi,5"'],
+  ['--node-groups G', 'additional worker sizes: "big=16,64Gi,3 small=2,4Gi,5"'],
   ['--expander E', `autoscaler expander: ${expanderNames.join(', ')}`],
   ['--latency MS', 'latency between two machines, one way, in milliseconds; default 0.5'],
   ['--edge-latency MS', 'extra latency to and from workers, one way'],
-  ['--dual-stack', 'IPv6 addresses beside IPv4 for nodes, pods and Services'],
+  ['--dual-stack', 'IPv4 and IPv6 addresses for nodes, pods and Services'],
   ['--seed N', 'seed of all random choices; default 1'],
   ['--speed X', 'virtual seconds per second, or max; default 1'],
 ]
@@ -26,15 +26,15 @@ const flags: readonly (readonly [flag: string, about: string])[] = [
 const flagWidth = 20
 const nameWidth = 16
 
-/** A line for each. */
+/** Formats the presets for the help text, one per line. */
 export const presetList = (): string =>
   presets.map(({ id, about }) => `  ${id.padEnd(nameWidth)}${about}`).join('\n')
 
-/** All that `serve` can be told, for a person at a terminal. */
+/** Returns the text of `kubarium serve --help`. */
 export function serveHelp(command: string): string {
   const told = flags.map(([flag, about]) => `  ${flag.padEnd(flagWidth)}${about}`)
   return `usage: ${command} [flags]
-a cluster without a page, for kubectl
+run a cluster without the page, for kubectl
 
 ${told.join('\n')}
 

@@ -4,7 +4,10 @@ import { writeWatchFrame } from '../../api/protobuf/envelope'
 import type { ApiRequest, ApiResponse, WatchEvent } from '../../client/request'
 import type { Transport } from '../../client/transport'
 
-/** A client that lets this much of its watch wait unread is cut off; it may begin again. */
+/**
+ * A client is disconnected once more than this many bytes are waiting to be sent to it. It can then
+ * start a new watch.
+ */
 const unreadBytesMax = 64 * 1024 * 1024
 
 interface Form {
@@ -12,18 +15,18 @@ interface Form {
   write(event: WatchEvent): string | Uint8Array
 }
 
-/** One JSON text a line. */
+/** Encodes watch events as JSON, one per line. */
 const json: Form = {
   type: mediaTypes.json,
   write: (event) => `${JSON.stringify(event)}\n`,
 }
 
-/** Frames with their length in front. */
+/** Encodes watch events as length-prefixed protobuf frames. */
 const protobuf: Form = {
   type: `${mediaTypes.protobuf};stream=watch`,
   write(event) {
     const frame = writeWatchFrame(event)
-    if (!frame) throw new Error('an object of a watch has no protobuf form')
+    if (!frame) throw new Error('the object of a watch event has no protobuf encoding')
     return frame
   },
 }
@@ -33,7 +36,10 @@ function formOf({ path, accept }: ApiRequest): Form {
   return negotiate(accept)?.format === 'protobuf' ? protobuf : json
 }
 
-/** A watch's events, or a log's text as it comes. `refuse` gets what the server has against it. */
+/**
+ * Streams a watch's events or a followed log to the client, like kube-apiserver's `WatchServer`.
+ * `reject` receives the error response if the stream fails to open.
+ */
 export function sendStream(
   transport: Transport,
   request: ApiRequest,

@@ -1,4 +1,4 @@
-// What a pod sends must not reach the playground's origin, and what a client sends must not end the
+// A pod's response must not run in the playground's origin, and a client's input must not crash the
 // server. Vitest fails the run on any uncaught exception or unhandled rejection.
 import { once } from 'node:events'
 import { type IncomingMessage, request, type Server } from 'node:http'
@@ -94,7 +94,7 @@ describe('the sandbox', () => {
     expect(headers).not.toHaveProperty('set-cookie')
   })
 
-  it("leaves the pod's cookies to curl", async () => {
+  it("passes the pod's cookies on to curl", async () => {
     const { headers } = await get(`${pod}/proxy/headers`, 'curl/8')
     expect(headers['set-cookie']).toEqual(['a=b; Path=/'])
   })
@@ -121,7 +121,7 @@ const spdyPortForward = head(
 
 const uint32 = (value: number) => Buffer.from(value.toString(16).padStart(8, '0'), 'hex')
 
-/** SPDY's SYN_STREAM frame, with a block of headers that is already compressed. */
+/** Builds a SPDY SYN_STREAM frame from an already compressed header block. */
 const synStream = (block: Buffer) =>
   Buffer.concat([uint32(0x80_03_00_01), uint32(10 + block.length), Buffer.alloc(10, 1), block])
 
@@ -137,7 +137,9 @@ const portHeader = (value: string) =>
     Buffer.from(value),
   ])
 
-/** Resolves to the socket, and to the first bytes of the response. */
+/**
+ * Writes raw bytes to a new connection. Resolves to the socket and the first chunk of the response.
+ */
 async function send(bytes: string): Promise<{ socket: Socket; response: string }> {
   const socket = connect(port, '127.0.0.1')
   socket.write(bytes)
@@ -151,7 +153,7 @@ describe('the server survives', () => {
     expect((await get('/readyz')).statusCode).toBe(200)
   })
 
-  it('a WebSocket to the door of a server that has none', async () => {
+  it('a WebSocket to the kubectl bridge of a server that has no bridge', async () => {
     const { socket, response } = await send(webSocket('/door'))
     socket.resetAndDestroy()
     expect(response).toMatch(/^HTTP\/1.1 404/)
@@ -172,9 +174,9 @@ describe('the server survives', () => {
 
   it.each([
     ['not compressed', Buffer.from('hello')],
-    ['cut off', compress(portHeader('80').subarray(0, 14))],
+    ['truncated', compress(portHeader('80').subarray(0, 14))],
     ['enormous', compress(Buffer.alloc(8 * 1024 * 1024))],
-    ['without a port', compress(portHeader('http'))],
+    ['missing a valid port', compress(portHeader('http'))],
   ])('SPDY headers that are %s', async (_, block) => {
     const { socket, response } = await send(spdyPortForward)
     expect(response).toMatch(/^HTTP\/1.1 101/)

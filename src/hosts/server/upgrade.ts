@@ -39,7 +39,7 @@ const webSockets = new WebSocketServer({
   handleProtocols: (offered) => protocols.find((one) => offered.has(one)) ?? false,
 })
 
-/** Connects a client to a program in a pod: exec, attach and port-forward. */
+/** Handles an HTTP upgrade to WebSocket or SPDY, for a pod's exec, attach, port-forward or log. */
 export function handleUpgrade(server: Server, transport: Transport, upgrade: Upgrade): void {
   const { request, socket } = upgrade
   socket.on('error', () => socket.destroy())
@@ -54,7 +54,7 @@ export function handleUpgrade(server: Server, transport: Transport, upgrade: Upg
     if (asked && protocol === 'websocket') overWebSocket(transport, asked, upgrade)
     else if (asked?.method === 'POST' && protocol === 'spdy/3.1')
       overSpdy(transport, asked, upgrade)
-    // A server may ignore any other upgrade.
+    // HTTP lets a server ignore an upgrade, so handle any other upgrade as an ordinary request.
     else server.emit('request', request, responseOn(upgrade))
   } catch (error) {
     rejectUpgrade(upgrade, (error as Error).message)
@@ -70,7 +70,10 @@ function rejectUpgrade(upgrade: Upgrade, message: string): void {
   }
 }
 
-/** Undefined when it leads to no program, and to no log. */
+/**
+ * Converts an upgrade request to an `ApiRequest`. Returns undefined unless it is for a pod's
+ * `exec`, `attach`, `portforward` or `log` subresource.
+ */
 function connectRequest(request: IncomingMessage): ApiRequest | undefined {
   const url = urlOf(request)
   const { resource, subresource } = requestInfo('POST', url.pathname)
@@ -81,7 +84,10 @@ function connectRequest(request: IncomingMessage): ApiRequest | undefined {
   return { ...asked, method: 'POST', command: url.searchParams.getAll('command') }
 }
 
-/** Plain HTTP on a connection that stays what it was, for one answer. */
+/**
+ * Creates a plain HTTP response on a socket that won't be upgraded. The socket closes after the
+ * response.
+ */
 function responseOn({ request, socket }: Upgrade): ServerResponse {
   const response = new ServerResponse(request)
   sandbox(response)
@@ -101,7 +107,10 @@ function refuse(upgrade: Upgrade, asked: ApiRequest, answer: ApiResponse): void 
   sendStatus(response, 504, 'Timeout', message)
 }
 
-/** `accept` is called when the cluster has let the client in. */
+/**
+ * Opens a connection to the cluster. If the cluster accepts it, `accept` completes the upgrade and
+ * returns the handler for later frames. Otherwise the client gets the cluster's error.
+ */
 function dial(
   transport: Transport,
   asked: ApiRequest,
@@ -125,11 +134,15 @@ function overWebSocket(transport: Transport, asked: ApiRequest, upgrade: Upgrade
   const { request, socket, head } = upgrade
   const offered = request.headers['sec-websocket-protocol'] ?? ''
   if (offered.startsWith('SPDY/')) {
-    // SPDY on a WebSocket: kubectl goes on without the latter.
+    // SPDY tunneled over WebSocket is not supported. After this error, kubectl falls back to plain
+    // SPDY.
     sendStatus(responseOn(upgrade), 400, 'BadRequest', `unknown subprotocol "${offered}"`)
     return
   }
-  /** Undefined when the handshake is not right: the client has been told. */
+  /**
+   * Completes the WebSocket handshake. Returns undefined if it is invalid, in which case `ws` has
+   * already sent an error.
+   */
   const accept = (): WebSocket | undefined => {
     let accepted: WebSocket | undefined
     webSockets.handleUpgrade(request, socket, head, (webSocket) => {

@@ -1,4 +1,4 @@
-/** What is used here of the package `ws`. */
+/** Typings for the parts of the `ws` package that Kubarium uses. */
 declare module 'ws' {
   import type { EventEmitter } from 'node:events'
   import type { IncomingMessage } from 'node:http'
@@ -11,9 +11,9 @@ declare module 'ws' {
 
   export class WebSocket extends EventEmitter {
     constructor(address: string, protocol?: string, options?: ClientOptions)
-    /** The one that was agreed on, or `''`. */
+    /** The negotiated subprotocol, or `''` if there is none. */
     readonly protocol: string
-    /** Bytes that wait to be sent. */
+    /** The number of bytes queued for sending. */
     readonly bufferedAmount: number
     send(data: Buffer | string): void
     close(code?: number, reason?: string): void
@@ -27,7 +27,7 @@ declare module 'ws' {
     constructor(options: {
       readonly noServer: true
       readonly maxPayload?: number
-      /** Chooses a subprotocol; false: none. */
+      /** Chooses one of the offered subprotocols, or returns false for none. */
       readonly handleProtocols?: (offered: Set<string>) => string | false
     })
     handleUpgrade(

@@ -3,7 +3,10 @@ import type { ApiRequest, ApiResponse } from '../../../client/request'
 import type { Transport } from '../../../client/transport'
 import { isStream } from '../http-request'
 
-/** A container's log as messages; the connection ends with it. `refuse`: before there is one. */
+/**
+ * Sends a container's log as WebSocket messages, and closes the socket when the log ends. `accept`
+ * completes the handshake. `reject` is called instead if the request fails before the handshake.
+ */
 export async function readLog(
   transport: Transport,
   asked: ApiRequest,

@@ -1,15 +1,22 @@
+// The server side of exec, attach and port-forward over SPDY. The client side is client-go's
+// `remotecommand` and `portforward` packages.
 import type { Connection, ConnectionFrame } from '../../../client/connection'
 import type { SpdyStream } from '../spdy/connection'
 import { isPort } from './ports'
 import { endText, resizeIn } from './status-text'
 
-/** One kind of client, on the streams that it opens. */
+/**
+ * Translates between the SPDY streams of one exec, attach or port-forward and the connection to the
+ * cluster.
+ */
 export interface SpdyClient {
+  /** Handles a stream that the client has opened. */
   take(stream: SpdyStream): void
+  /** Handles a frame from the cluster. */
   hear(frame: ConnectionFrame): void
 }
 
-/** A stream to the client, which may open it later than there is something to say. */
+/** An output stream to the client. Writes are buffered until the client opens the stream. */
 class Outlet {
   #stream: SpdyStream | undefined
   #early: Buffer[] = []
@@ -37,13 +44,19 @@ class Outlet {
 }
 
 const protocol = 'v4.channel.k8s.io'
-/** What the API server adds only where it translates from WebSocket. */
+/**
+ * The prefix that kube-apiserver adds to an error only when it translates from WebSocket. SPDY
+ * clients get the message without it.
+ */
 const translated = /"message":"Internal error occurred: /
 
-/** exec and attach as `kubectl` speaks them up to v1.30, or where it finds no WebSocket. */
+/**
+ * Serves exec and attach over SPDY, which kubectl uses up to v1.30 and as its fallback if the
+ * WebSocket upgrade fails.
+ */
 export function programOverSpdy(
   connection: Connection,
-  /** What it is going to listen to: `stdout`, `stderr`. */
+  /** The output streams that the client will open: `stdout`, `stderr` or both. */
   outputs: readonly string[],
   close: () => void,
 ): SpdyClient {
@@ -89,7 +102,10 @@ interface Forwarded {
   error?: SpdyStream
 }
 
-/** Each connection has two streams with one number: for its bytes, and for what goes wrong. */
+/**
+ * Serves port-forward over SPDY. Each forwarded connection has a data stream and an error stream,
+ * which share a request ID.
+ */
 export function portsOverSpdy(connection: Connection, close: () => void): SpdyClient {
   const numbers = new Map<string, number>()
   const forwarded: Forwarded[] = []

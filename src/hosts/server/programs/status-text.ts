@@ -1,7 +1,10 @@
 import type { Status } from '../../../api/generated/meta-v1'
 import type { ApiResponse } from '../../../client/request'
 
-/** How a program ended, as the error channel tells it: older protocols have a text, and none for success. */
+/**
+ * Formats a program's exit status for the error channel. Protocols v4 and v5 send the `Status` as
+ * JSON. Older protocols send only the error message, and nothing on success.
+ */
 export function endText({ body }: ApiResponse, protocol: string): string {
   const status = body as Status
   if (/^v[45]\./.test(protocol)) return JSON.stringify(status)
@@ -13,10 +16,13 @@ interface Size {
   readonly Height?: unknown
 }
 
-/** The type of both fields in client-go's `TerminalSize`. */
+/** Whether a value fits a `uint16`, the type of both fields of client-go's `TerminalSize`. */
 const isUint16 = (value: unknown) => typeof value === 'number' && value === (value & 0xff_ff)
 
-/** `{"Width":80,"Height":24}`; undefined for anything else. */
+/**
+ * Parses a terminal resize message, such as `{"Width":80,"Height":24}`. Returns undefined if it is
+ * malformed.
+ */
 export function resizeIn(bytes: Buffer) {
   try {
     const { Width: columns, Height: rows } = JSON.parse(bytes.toString('utf8')) as Size

@@ -1,14 +1,19 @@
+// The server side of exec, attach and port-forward over WebSocket: Kubernetes' `channel.k8s.io`
+// subprotocols.
 import type { WebSocket } from 'ws'
 import type { Connection, ConnectionFrame } from '../../../client/connection'
 import { endText, resizeIn } from './status-text'
 
-/** A client that lets this much wait unread is cut off. */
+/** A client is disconnected once more than this many bytes are waiting to be sent to it. */
 const unreadBytesMax = 64 * 1024 * 1024
 
-/** Each message begins with its channel. */
+/** The channel numbers of exec and attach. The first byte of each message is its channel. */
 const channels = { input: 0, error: 3, resize: 4, close: 255 } as const
 
-/** exec and attach as `kubectl` v1.31 and newer speaks them, and other clients. */
+/**
+ * Serves exec and attach over a WebSocket, as used by kubectl v1.31 and later, and by other
+ * clients. Returns the handler for frames from the cluster.
+ */
 export function speakWithProgram(
   socket: WebSocket,
   connection: Connection,
@@ -35,7 +40,8 @@ export function speakWithProgram(
     if (frame.type === 'bytes') send(frame.channel, Buffer.from(frame.bytes, 'latin1'))
     if (frame.type !== 'done') return
     if (frame.response.status === 0) {
-      // As when the server at the other end is gone: no farewell.
+      // The cluster didn't respond, so drop the socket without a close frame, as a crashed server
+      // would.
       socket.terminate()
       return
     }
@@ -46,8 +52,9 @@ export function speakWithProgram(
 }
 
 /**
- * A port-forward of clients without SPDY: two channels for each port, for its bytes and for what
- * went wrong, both of which begin with the port's number.
+ * Serves port-forward for clients that don't use SPDY. Each port has a data channel and an error
+ * channel, and the first message on each is the port number. Returns the handler for frames from
+ * the cluster.
  */
 export function forwardPorts(
   socket: WebSocket,

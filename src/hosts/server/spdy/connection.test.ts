@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { SpdyConnection } from './connection'
 
-/** What kubectl v1.36 sends for one connection of a port-forward. */
+/** The bytes that kubectl v1.36 sends for one forwarded connection. */
 const recorded = Buffer.from(
   [
     '80030001000000430000000100000000000078f9e3c6a7c26260606006a7b392a2d4c45c6851c29a5a54945f0429',
@@ -15,7 +15,7 @@ const recorded = Buffer.from(
 const cuts = [recorded.length, 1, 7, 64]
 
 describe('SPDY', () => {
-  it.each(cuts)("reads a client's streams from pieces of %i bytes", async (size) => {
+  it.each(cuts)("parses a client's streams from chunks of %i bytes", async (size) => {
     const heard: string[] = []
     const sent: Buffer[] = []
     const spdy = new SpdyConnection(
@@ -44,11 +44,11 @@ describe('SPDY', () => {
     )
     const text = heard.flatMap((line) => (line.startsWith('data: ') ? line.slice(6) : []))
     expect(text.join('')).toBe('GET / HTTP/1.1\r\nHost: a\r\n\r\n')
-    // Two replies, then the ping.
+    // The server sends two SYN_REPLY frames (type 2), then echoes the PING (type 6).
     expect(sent.map((bytes) => bytes.readUInt32BE(0) & 0xff_ff)).toEqual([2, 2, 6])
   })
 
-  it('ends with who speaks something else', async () => {
+  it('rejects input that is not SPDY', async () => {
     const spdy = new SpdyConnection(
       () => {},
       () => {},

@@ -1,23 +1,30 @@
 import { firstNone, HeaderReader, type Headers, laterNone } from './headers'
 
+/** The control frame types: SYN_STREAM, SYN_REPLY, RST_STREAM and PING. */
 const types = { open: 1, reply: 2, reset: 3, ping: 6 } as const
+/** The first word of a control frame without its type: the control bit and version 3. */
 const control = 0x80_03_00_00
 const fin = 1
-/** Nobody who speaks with a program sends more in one frame. */
+/** The size limit for a frame, far above what exec, attach and port-forward clients send. */
 const frameMax = 16 * 1024 * 1024
 
 /** A stream that the client has opened. */
 export interface SpdyStream {
   readonly headers: Headers
-  /** To be set as soon as the stream is there. */
+  /**
+   * Called with each chunk from the client. Set it synchronously in `onStream`, or data is lost.
+   */
   onBytes: (bytes: Buffer) => void
-  /** The client says no more on it. */
+  /** Called when the client half-closes or resets the stream. */
   onEnd: () => void
   write(bytes: Buffer): void
   end(): void
 }
 
-/** A server's side of SPDY/3.1, as far as `kubectl` speaks it: no flow control, no push. */
+/**
+ * The server side of SPDY/3.1, limited to what kubectl uses: no flow control and no server push.
+ * Kubernetes uses moby/spdystream for this.
+ */
 export class SpdyConnection {
   readonly #send: (bytes: Buffer) => void
   readonly #onStream: (stream: SpdyStream) => void
@@ -32,7 +39,7 @@ export class SpdyConnection {
     this.#onStream = onStream
   }
 
-  /** Rejects when the client speaks something else. */
+  /** Processes bytes from the client. Rejects if they are not valid SPDY. */
   async receive(bytes: Buffer): Promise<void> {
     this.#bytes = Buffer.concat([this.#bytes, bytes])
     if (this.#isReading) return
@@ -104,6 +111,10 @@ export class SpdyConnection {
   }
 }
 
+/**
+ * Builds the 8-byte frame header. `firstWord` is the stream ID of a data frame, or the version and
+ * type of a control frame.
+ */
 function headOf(first: number, flags: number, length: number): Buffer {
   const head = Buffer.alloc(8)
   head.writeUInt32BE(first)

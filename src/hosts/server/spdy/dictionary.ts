@@ -1,7 +1,6 @@
-/**
- * What both ends of SPDY/3 know before they speak: its draft's section 2.6.10.1. First words with
- * their length in front, then text.
- */
+// The preset zlib dictionary for SPDY/3 header compression (section 2.6.10.1 of the draft). It
+// consists of length-prefixed words, followed by plain text.
+
 const words = [
   'options,head,post,put,delete,trace,accept,accept-charset,accept-encoding,accept-language',
   'accept-ranges,age,allow,authorization,cache-control,connection,content-base',

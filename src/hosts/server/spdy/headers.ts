@@ -3,19 +3,28 @@ import { dictionary } from './dictionary'
 
 export type Headers = ReadonlyMap<string, string>
 
-/** A block of kubectl's has some 100 bytes. The limit stops a small block that inflates to gigabytes. */
+/**
+ * The size limit for a decompressed header block, against decompression bombs. kubectl's blocks
+ * have about 100 bytes.
+ */
 const blockBytesMax = 1024 * 1024
 
-/** Blocks of headers, packed one after the other as one long text. */
+/**
+ * Decompresses the header blocks of one SPDY connection, which together form a single zlib stream.
+ */
 export class HeaderReader {
   readonly #inflate = createInflate({ dictionary, finishFlush: constants.Z_SYNC_FLUSH })
 
   constructor() {
-    // `read` reports an error of its block. Any later error must not be an unhandled event.
+    // `read` reports errors in its own block. This listener keeps a later error from being an
+    // unhandled event.
     this.#inflate.on('error', () => {})
   }
 
-  /** Rejects if the block is malformed. To be called again once the last call has settled. */
+  /**
+   * Decompresses and parses one header block, and rejects if it is malformed. Calls must not
+   * overlap.
+   */
   async read(block: Buffer): Promise<Headers> {
     const inflate = this.#inflate
     let bytes = Buffer.alloc(0)
@@ -42,7 +51,7 @@ export class HeaderReader {
   }
 }
 
-/** Their number, then each name and value with its length. */
+/** Parses a header block: the number of headers, then each name and value with a length prefix. */
 function headersIn(bytes: Buffer): Headers {
   const headers = new Map<string, string>()
   let at = 4
@@ -56,11 +65,11 @@ function headersIn(bytes: Buffer): Headers {
   return headers
 }
 
-/** No headers, stored and not packed, and an empty block: Go's reader waits for one. */
+/**
+ * A header block with no headers, as a stored (uncompressed) deflate block. An empty deflate block
+ * follows, because Go's reader waits for it.
+ */
 const none = Buffer.from([0, 4, 0, 0xfb, 0xff, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff])
 
-/** The first one begins the text. */ export const firstNone = Buffer.concat([
-  Buffer.from([0x78, 0x01]),
-  none,
-])
+export const firstNone = Buffer.concat([Buffer.from([0x78, 0x01]), none])
 export const laterNone = none
