@@ -1,6 +1,9 @@
 import type { Page } from '@playwright/test'
 
-/** Deletes pods one after another; their ReplicaSets replace them. Answers the way to stop. */
+/**
+ * Deletes pods at a fixed rate, so that their ReplicaSets keep replacing them. Returns a function
+ * that stops the churn and resolves to the pod watch events per second.
+ */
 export async function startChurn(
   page: Page,
   deletesPerSecond: number,

@@ -1,6 +1,9 @@
 import type { Page } from '@playwright/test'
 
-/** Wall milliseconds between frames. */
+/**
+ * Statistics of the intervals between animation frames, in wall-clock milliseconds. `frames` is the
+ * number of intervals.
+ */
 export interface FrameTimes {
   readonly median: number
   readonly p95: number
@@ -10,15 +13,15 @@ export interface FrameTimes {
 
 export interface Hands {
   readonly milliseconds: number
-  /** How the view is moved: both by turns, or one. */
+  /** Whether to pan, to zoom, or to alternate between the two every second. */
   readonly how: 'pan' | 'zoom' | 'both'
-  /** Zoomed to about this much more than the whole stage before it begins. */
+  /** How many steps to zoom in from the whole stage before the measurement starts. */
   readonly zoomSteps?: number
 }
 
 /**
- * Moves the view in every frame, as a hand on a mouse would, and measures from frame to frame.
- * Panning goes back and forth, so does zooming: it ends about where it began.
+ * Moves the view on every frame with synthetic mouse events, and measures the frame times. Panning
+ * and zooming both oscillate, so the view ends about where it started.
  */
 export async function moveView(page: Page, hands: Hands): Promise<FrameTimes> {
   await page.keyboard.press('0')
@@ -27,6 +30,7 @@ export async function moveView(page: Page, hands: Hands): Promise<FrameTimes> {
   return page.evaluate(inPage, hands)
 }
 
+/** The part of `moveView` that runs in the browser. */
 async function inPage({ milliseconds, how }: Hands): Promise<FrameTimes> {
   const pane = document.querySelector('.react-flow__pane')!
   const box = pane.getBoundingClientRect()

@@ -1,3 +1,4 @@
+// The benchmark groups of `npm run bench:page`.
 import fs from 'node:fs'
 import path from 'node:path'
 import { gzipSync } from 'node:zlib'
@@ -36,7 +37,10 @@ function framesOf(name: string, { median, p95, longestTask }: FrameTimes): Measu
   ]
 }
 
-/** Bytes before the first paint, and how soon the default cluster can be used. */
+/**
+ * Measures the gzipped JavaScript needed for the first paint, and the time until the default
+ * cluster is interactive.
+ */
 async function load({ browser, origin, dist }: Place): Promise<Measurement[]> {
   const html = fs.readFileSync(path.join(dist, 'index.html'), 'utf8')
   const files = [...html.matchAll(/(?:src|href)="\.?\/?(assets\/[^"]+\.js)"/g)].map(([, f]) => f!)
@@ -59,14 +63,17 @@ async function load({ browser, origin, dist }: Place): Promise<Measurement[]> {
   ]
 }
 
-/** How soon a cluster that has run for an hour can be used again. */
+/**
+ * Measures the time until the page is interactive after a reload, for a cluster that has run for an
+ * hour.
+ */
 async function reload(place: Place): Promise<Measurement[]> {
   const results: Measurement[] = []
   for (const endsWithPage of [false, true]) {
     const page = await openPage({ ...place, endsWithPage })
     await deploy(page, 'web', 30)
     await page.evaluate(() => window.benchCommand([{ type: 'advance', by: '1h' }]))
-    // What is kept is at most a second behind.
+    // Wait for the run to be saved. The stored copy lags by at most a second.
     await page.waitForTimeout(1500)
     await page.reload()
     await page.waitForFunction(() => window.benchInteractive !== undefined)
@@ -79,7 +86,7 @@ async function reload(place: Place): Promise<Measurement[]> {
 }
 
 const MOVE_MS = 6000
-/** Of a pod's deletion and its successor's start about four changes are seen. */
+/** The churn rate. Each deletion and replacement of a pod produces about four watch events. */
 const DELETES_PER_SECOND = 13
 const ZOOM_TO_CARDS = 4
 const ZOOM_TO_DETAIL = 7
@@ -90,7 +97,7 @@ const LEVELS = [
   ['detail', ZOOM_TO_DETAIL],
 ] as const
 
-/** Panning and zooming at every level while pods are replaced. */
+/** Measures panning and zooming at every zoom level on 30 nodes, while pods are being replaced. */
 async function thirtyNodes(place: Place): Promise<Measurement[]> {
   const page = await openPage({ ...place, spec: { workers: 30 }, settings: { editorOpen: false } })
   await fill(page, 6, 100)
@@ -105,7 +112,7 @@ async function thirtyNodes(place: Place): Promise<Measurement[]> {
     }
   }
   results.push(figure(`${name}-longest-task-since-load`, await longestTask(page, loaded), 'ms'))
-  // Last: recording costs time.
+  // Measure CPU time last, because tracing slows the page down.
   const work = await mostWorkInTask(place.browser, page, () => throughLevels(page))
   results.push(figure(`${name}-most-work-in-a-task`, work, 'ms of CPU'))
   results.push(figure(`${name}-pod-changes`, await stop(), '1/s'))
@@ -120,7 +127,10 @@ async function throughLevels(page: Page): Promise<void> {
   }
 }
 
-/** Between the levels and at rest too. */
+/**
+ * Returns the duration of the page's longest task after `since`, including while it was idle or
+ * changing zoom levels.
+ */
 function longestTask(page: Page, since: number): Promise<number> {
   return page.evaluate((from) => {
     const tasks = window.benchLongTasks.filter(({ start }) => start >= from)
@@ -128,7 +138,10 @@ function longestTask(page: Page, since: number): Promise<number> {
   }, since)
 }
 
-/** The overview of a cluster as large as one page should show. */
+/**
+ * Measures the overview of 500 nodes and 10,000 pods, the largest cluster that the page is meant to
+ * show.
+ */
 async function fiveHundredNodes(place: Place): Promise<Measurement[]> {
   const page = await openPage({ ...place, spec: { workers: 500 }, settings: { editorOpen: false } })
   const began = performance.now()
@@ -143,7 +156,10 @@ async function fiveHundredNodes(place: Place): Promise<Measurement[]> {
   ]
 }
 
-/** What the page itself holds, its document included, the engine's worker not. */
+/**
+ * Measures the page's heap, including the DOM but not the engine's worker, before and after an hour
+ * of virtual time.
+ */
 async function heap({ browser, origin }: Place): Promise<Measurement[]> {
   const page = await openPage({ browser, origin, settings: { editorOpen: true } })
   await page.waitForSelector('[data-testid="editor"][data-state="ready"]')
@@ -178,7 +194,7 @@ async function heapMegabytes(page: Page): Promise<number> {
   return (usedSize + embedderHeapUsedSize + backingStorageSize) / 1e6
 }
 
-/** What somebody waits for who types. */
+/** Measures the latencies that a user notices when typing in the terminal. */
 async function terminal({ browser, origin }: Place): Promise<Measurement[]> {
   const times = await typeAtTerminal(browser, origin)
   const spread = (name: string, values: readonly number[]) => {

@@ -1,3 +1,5 @@
+// Opens the built page with hooks that let a benchmark send API requests and lab commands to its
+// engine.
 import type { Browser, Page } from '@playwright/test'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { CommandResult, LabCommand } from '../../lab/commands'
@@ -7,15 +9,21 @@ declare global {
   interface Window {
     benchSend(request: ApiRequest): Promise<ApiResponse>
     benchCommand(commands: readonly LabCommand[]): Promise<readonly CommandResult[]>
-    /** Watch events that came from the engine, by kind of object. */
+    /** The number of watch events received from the engine, by object kind. */
     benchEvents: { [kind: string]: number }
     benchLongTasks: { readonly start: number; readonly duration: number }[]
-    /** When the default cluster could be used: milliseconds after the page's start, and its code's. */
+    /**
+     * When the default cluster became interactive, in milliseconds since navigation (`total`) and
+     * since the page's scripts finished loading (`afterLoad`).
+     */
     benchInteractive?: { readonly total: number; readonly afterLoad: number }
   }
 }
 
-/** Runs in the page before anything else: gets hold of the engine's worker, as a second client. */
+/**
+ * Runs in the page before its scripts. Stores the settings, and intercepts the engine's worker so
+ * that the benchmark can act as a second client.
+ */
 function prepare({ spec, settings, endsWithPage = false }: Preparation): void {
   if (spec) localStorage.setItem('kubarium.spec', JSON.stringify(spec))
   for (const [name, value] of Object.entries(settings)) {
@@ -84,14 +92,15 @@ function prepare({ spec, settings, endsWithPage = false }: Preparation): void {
       window.benchInteractive = { total, afterLoad: total - loaded }
     } else if (performance.now() < INTERACTIVE_WITHIN_MS) requestAnimationFrame(look)
   }
-  // Looking costs time in every frame, and only the default cluster is timed.
+  // Polling costs time on every frame, so poll only for the default cluster, whose startup is
+  // measured.
   if (!spec) requestAnimationFrame(look)
 }
 
 interface Preparation {
   readonly spec?: Partial<ClusterSpec>
   readonly settings: { readonly [name: string]: unknown }
-  /** As in a browser in which no engine outlives its page. */
+  /** Removes `SharedWorker`, as in a browser where the engine can't outlive its page. */
   readonly endsWithPage?: boolean
 }
 
@@ -100,14 +109,17 @@ export interface OpenOptions extends Partial<Preparation> {
   readonly origin: string
 }
 
-/** Opens the page with a cluster of this make and waits until its API answers. */
+/**
+ * Opens the page with this cluster spec and these settings, and waits until the cluster's API
+ * responds.
+ */
 export async function openPage({ browser, origin, ...prepared }: OpenOptions): Promise<Page> {
   const page = await browser.newPage({
     viewport: { width: 1280, height: 720 },
     serviceWorkers: 'block',
   })
   page.on('pageerror', (error) => console.error(`page: ${error.message}`))
-  // The compiler names inner functions with this, which the page has not.
+  // tsx wraps inner functions in a `__name` helper, which doesn't exist in the page.
   await page.addInitScript('globalThis.__name = (what) => what')
   await page.addInitScript(prepare, {
     ...prepared,
@@ -153,7 +165,10 @@ export function deploy(page: Page, name: string, replicas: number): Promise<void
   return post(page, '/apis/apps/v1/namespaces/default/deployments', deployment(name, replicas))
 }
 
-/** Makes Deployments with so many pods each and lets time run until the cluster has settled. */
+/**
+ * Creates `apps` Deployments of `replicas` pods each, and advances virtual time until the cluster
+ * has settled.
+ */
 export async function fill(page: Page, apps: number, replicas: number): Promise<void> {
   for (let app = 1; app <= apps; app += 1) {
     const name = `app-${app}`

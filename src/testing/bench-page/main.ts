@@ -1,5 +1,5 @@
-// npm run bench:page: one JSON line per figure of the built page in Chromium. Names as arguments
-// run only those groups; `--dist FOLDER` measures another build.
+// `npm run bench:page`: benchmarks the built page in Chromium, and prints one JSON line per
+// measurement. Arguments select groups by name, and `--dist DIR` measures another build.
 import os from 'node:os'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
@@ -27,7 +27,9 @@ async function run(): Promise<void> {
   const wanted = positionals.length === 0 ? Object.keys(groups) : positionals
   const unknown = wanted.filter((name) => !Object.hasOwn(groups, name))
   if (unknown.length > 0) {
-    console.error(`no group ${unknown.join(', ')}: there are ${Object.keys(groups).join(', ')}`)
+    console.error(
+      `unknown group ${unknown.join(', ')}: the groups are ${Object.keys(groups).join(', ')}`,
+    )
     process.exit(2)
   }
   const dist = values.dist ?? path.resolve(import.meta.dirname, '../../../dist')
@@ -37,8 +39,9 @@ async function run(): Promise<void> {
       executablePath: process.env.KUBARIUM_CHROMIUM,
       args: quiet,
     })
-    // What measures must not take the page's time. Only root can raise its priority again, which
-    // the next group's browser inherits.
+    // Lower this process's priority, so that it doesn't take CPU time from the page. Only root can
+    // restore the priority afterwards, which is necessary because the next group's browser inherits
+    // it.
     if (process.getuid?.() === 0) os.setPriority(os.constants.priority.PRIORITY_LOW)
     const stolen = watchStolen()
     try {

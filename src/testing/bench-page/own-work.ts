@@ -4,21 +4,28 @@ interface TraceEvent {
   readonly name: string
   readonly pid: number
   readonly tid: number
-  /** Processor time in microseconds; complete events of a thread have it. */
+  /** The thread's CPU time for this event, in microseconds. Only complete events have it. */
   readonly tdur?: number
   readonly args?: { readonly name?: string }
 }
 
-/** Processor time while `act` ran, in milliseconds: what other programs of the machine took is no part. */
+/**
+ * The CPU time used while an action ran, in milliseconds. Unlike wall time, it excludes other
+ * programs on the computer.
+ */
 export interface OwnWork {
-  /** The page's longest task. */
+  /** The CPU time of the longest task on the page's main thread. */
   readonly longest: number
+  /** The total CPU time of the page's main thread. */
   readonly page: number
-  /** The engine's and the editor's. */
+  /**
+   * The total CPU time of the dedicated workers, such as the editor's. An engine in a shared worker
+   * is not counted.
+   */
   readonly workers: number
 }
 
-/** The most processor time one task of the page took while `act` ran, in milliseconds. */
+/** Returns the CPU time of the page's longest task while `action` ran, in milliseconds. */
 export async function mostWorkInTask(
   browser: Browser,
   page: Page,
@@ -27,7 +34,7 @@ export async function mostWorkInTask(
   return (await ownWork(browser, page, act)).longest
 }
 
-/** Source: Chromium's trace, whose RunTask events carry the thread's own time. */
+/** Measures CPU time during `action`, from the `RunTask` events of a Chromium trace. */
 export async function ownWork(
   browser: Browser,
   page: Page,
@@ -45,7 +52,7 @@ export async function ownWork(
       .filter(inThread(threadsNamed(traceEvents, thread)))
       .map(({ tdur = 0 }) => tdur / 1000)
   const own = workOf(/^CrRendererMain$/)
-  if (own.length === 0) throw new Error('the trace names no task of the page')
+  if (own.length === 0) throw new Error('the trace has no task on the main thread of the page')
   const sum = (all: readonly number[]) => all.reduce((total, one) => total + one, 0)
   return {
     longest: own.reduce((most, one) => Math.max(most, one), 0),
@@ -56,7 +63,10 @@ export async function ownWork(
 
 const threadOf = ({ pid, tid }: TraceEvent) => `${pid}:${tid}`
 
-/** Of every page's process; all but one are idle. */
+/**
+ * Returns the threads whose name matches, as `pid:tid`. They come from every renderer process, but
+ * only the page's own process is busy.
+ */
 function threadsNamed(events: readonly TraceEvent[], wanted: RegExp): ReadonlySet<string> {
   const names = events.filter(({ name }) => name === 'thread_name')
   return new Set(names.filter(({ args }) => wanted.test(args?.name ?? '')).map(threadOf))

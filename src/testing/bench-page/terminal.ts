@@ -2,20 +2,27 @@ import type { Browser, Page } from '@playwright/test'
 import { openPage } from './lab-page'
 import { type OwnWork, ownWork } from './own-work'
 
-/** Wall milliseconds; what is listed has a median and a 95th percentile. */
+/**
+ * The terminal's latencies, in wall-clock milliseconds. Arrays are reported as a median and a 95th
+ * percentile.
+ */
 export interface TerminalTimes {
-  /** From the key that opens the terminal to its prompt. */
+  /** The time from the key that opens the terminal until the prompt appears. */
   readonly open: number
-  /** From a key to the frame that shows it. */
+  /** The time from each keystroke until the terminal echoes it. */
   readonly keys: readonly number[]
-  /** From Enter to the answer of the first command. */
+  /** The time from Enter until the output of the first command appears. */
   readonly first: number
+  /** The time from Enter until the output appears, for each later command. */
   readonly later: readonly number[]
-  /** Between frames while 10,000 lines are printed. */
+  /** The frame times while 10,000 lines are printed. */
   readonly printing: readonly number[]
-  /** Between frames while somebody scrolls through them. */
+  /** The frame times while scrolling through the 10,000 printed lines. */
   readonly scrolling: readonly number[]
-  /** Processor time for each key, for each command, and while the lines are printed. */
+  /**
+   * The total CPU time for typing a line. The next two fields cover running the commands and
+   * printing the lines.
+   */
   readonly keyWork: OwnWork
   readonly commandWork: OwnWork
   readonly printingWork: OwnWork
@@ -23,10 +30,10 @@ export interface TerminalTimes {
 
 declare global {
   interface Window {
-    /** When a key was last pressed. */
+    /** The time of the last keystroke, from `performance.now()`. */
     benchPressed: number
     benchEchoes: number[]
-    /** Resolves with the time from that key until the terminal shows a text. */
+    /** Waits until the terminal shows `text`, and resolves to the time since the last keystroke. */
     benchShown(text: string): Promise<number>
     benchFrames(until: Promise<unknown>): Promise<number[]>
   }
@@ -37,7 +44,10 @@ const laterCommands = 12
 const lines = 10_000
 const scrollMs = 3000
 
-/** Types at the page's terminal as a person does, at 1x, and measures what the person waits for. */
+/**
+ * Types in the page's terminal as a user would, with the simulation at 1x speed, and measures the
+ * latencies.
+ */
 export async function typeAtTerminal(browser: Browser, origin: string): Promise<TerminalTimes> {
   const page = await openPage({ browser, origin })
   await page.waitForSelector('[data-testid="editor"][data-state="ready"]')
@@ -63,7 +73,7 @@ export async function typeAtTerminal(browser: Browser, origin: string): Promise<
   await page.keyboard.press('Enter')
   const printing = await printed
   const scrolling = await page.evaluate(scroll, scrollMs)
-  // Last: recording costs time.
+  // Measure CPU time last, because tracing slows the page down.
   const work = (act: () => Promise<unknown>) =>
     ownWork(browser, page, async () => {
       await act()
@@ -80,6 +90,10 @@ export async function typeAtTerminal(browser: Browser, origin: string): Promise<
   return { open, keys, first, later, printing, scrolling, keyWork, commandWork, printingWork }
 }
 
+/**
+ * Runs a command and returns the time until it has finished. `mark` must be unique, because it
+ * identifies the end of the output.
+ */
 async function timeOf(page: Page, command: string, mark: number): Promise<number> {
   await page.keyboard.type(`${command}; echo =$((${mark} + 7000))`)
   const shown = page.evaluate((text) => window.benchShown(text), `=${mark + 7000}`)
@@ -108,7 +122,7 @@ function prepare(): void {
   window.benchShown = (text) =>
     new Promise((resolve) => {
       const look = () => {
-        // The terminal writes spaces that do not break.
+        // xterm.js renders spaces as non-breaking spaces.
         if (shown()?.textContent?.replaceAll('\u00a0', ' ').includes(text)) {
           resolve(performance.now() - window.benchPressed)
         } else requestAnimationFrame(look)
@@ -131,7 +145,7 @@ function prepare(): void {
   }
 }
 
-/** A hand on the wheel: up through all that was printed, and down again. */
+/** Scrolls up through the output and back down with wheel events, and returns the frame times. */
 function scroll(milliseconds: number): Promise<number[]> {
   const target = document.querySelector('[data-testid="terminal-screen"] .xterm-rows')!
   const began = performance.now()

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { build } from 'esbuild'
 
-/** Bundles a module of the repository for plain Node; gives the file's path. */
+/** Bundles a module of the repository for plain Node, and returns the path of the bundle. */
 export async function bundled(entry: string, name: string): Promise<string> {
   const root = repositoryRoot()
   const outfile = path.join(root, '.cache', name)
@@ -13,7 +13,7 @@ export async function bundled(entry: string, name: string): Promise<string> {
     format: 'esm',
     platform: 'node',
     external: ['esbuild'],
-    // Packages for Node may be CommonJS inside and ask for its modules.
+    // Bundled CommonJS packages call `require` for Node's built-in modules, so define it.
     banner: {
       js: "import { createRequire as requireFrom } from 'node:module'\nconst require = requireFrom(import.meta.url)",
     },

@@ -1,7 +1,10 @@
 import { readFileSync } from 'node:fs'
 import type { Measurement } from './measurement'
 
-/** Hundredths of a second that other guests of the same computer took from this one, of /proc/stat. */
+/**
+ * Reads the total CPU steal time from /proc/stat, in hundredths of a second. Undefined if that file
+ * can't be read.
+ */
 function stolenSoFar(): number | undefined {
   try {
     return Number(readFileSync('/proc/stat', 'utf8').split('\n')[0]?.split(/\s+/)[8])
@@ -11,8 +14,9 @@ function stolenSoFar(): number | undefined {
 }
 
 /**
- * What others took while something was measured, in per cent of one core: nothing is as fast, nor as
- * even, as it could be when this is above a few. No figure where the system does not tell.
+ * Starts measuring CPU steal: the time that the hypervisor gives to other virtual machines. The
+ * returned function reports it as a percentage of one core, or returns nothing if the system
+ * doesn't expose it. Above a few percent, benchmarks are slower and noisier.
  */
 export function watchStolen(): () => Measurement[] {
   const [before, began] = [stolenSoFar(), performance.now()]

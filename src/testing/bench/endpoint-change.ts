@@ -10,21 +10,21 @@ const endpointsPerService = 10
 const few = 10
 const many = 10_000
 const rounds = 15
-/** The first ones only warm the code up. */
+/** The number of initial rounds that only warm up the JIT compiler, and are not counted. */
 const warmRounds = 5
-/** From a change until every kube-proxy has it. */
+/** Enough virtual time for an endpoint change to reach every kube-proxy. */
 const changeTime = seconds(2)
 const gate = 'example.com/switch'
 const pods = '/api/v1/namespaces/default/pods'
 
 /**
- * Processor time until all nodes know that a pod of a Service has become ready, or is no longer: where
- * there are few Services, and where there are very many with endpoints of their own.
+ * Measures the CPU time to propagate a change in a pod's readiness to all nodes. Compares a cluster
+ * with 10 Services against a cluster with 10,000, each with its own endpoints.
  */
 export function endpointChange(): Measurement[] {
   const clusters = [few, many].map((services) => new CrowdedCluster(services))
   const costs = clusters.map(() => 0)
-  // By turns, so that the same neighbors on the computer meet both.
+  // Alternate between the clusters, so that other load on the computer affects both equally.
   for (let round = 0; round < rounds; round++) {
     for (const [i, cluster] of clusters.entries()) {
       const cost = cluster.costOfChange(round % 2 === 1) / (rounds - warmRounds)
@@ -45,14 +45,18 @@ export function endpointChange(): Measurement[] {
   ]
 }
 
-/** Nodes that know so many Services, a few of which have a pod whose readiness can be switched. */
+/**
+ * A cluster with the given number of Services. Ten of them have a pod whose readiness gate the
+ * benchmark toggles.
+ */
 class CrowdedCluster {
   readonly #cluster = createCluster({ ...defaultSpec, masters: 1, workers: 0 })
 
   constructor(services: number) {
     this.#untilReady()
     this.#create('/api/v1/namespaces', { metadata: { name: 'crowd' } })
-    // Before there are workers: each of them would be told of every single one.
+    // Create the Services before the workers exist, or each worker would get a watch event for
+    // every Service.
     for (let n = few; n < services; n++) {
       this.#create('/api/v1/namespaces/crowd/services', serviceOf(n))
       this.#create('/apis/discovery.k8s.io/v1/namespaces/crowd/endpointslices', sliceOf(n))
@@ -78,7 +82,10 @@ class CrowdedCluster {
     this.#advance(minutes(1))
   }
 
-  /** Milliseconds for each, beyond what the same time costs when nothing changes. */
+  /**
+   * Sets the readiness of the pods, and returns the CPU milliseconds per pod above the cost of
+   * idling for the same time.
+   */
   costOfChange(isReady: boolean): number {
     const idle = this.#costOf(changeTime)
     const condition = { type: gate, status: isReady ? 'True' : 'False' }
@@ -115,7 +122,8 @@ class CrowdedCluster {
   #untilReady(): void {
     const deadline = this.#cluster.sim.now + minutes(10)
     while (!this.#cluster.ready()) {
-      if (this.#cluster.sim.now > deadline) throw new Error('the cluster did not get there in time')
+      if (this.#cluster.sim.now > deadline)
+        throw new Error('timed out waiting for the cluster to become ready')
       this.#advance(seconds(1))
     }
   }

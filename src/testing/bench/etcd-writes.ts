@@ -8,8 +8,8 @@ const writersPerMember = 100
 const keysPerWriter = 20
 
 /**
- * Committed writes per second of wall time through three members, each with a write-ahead log, its
- * store and one watcher of all keys. `now` tells the wall time in milliseconds.
+ * Measures committed writes per wall-clock second on three etcd members, each with a write-ahead
+ * log, a store and one watcher of all keys. `now` returns the wall time in milliseconds.
  */
 export function etcdWritesPerSecond(now: () => number, writes = 60_000): Measurement {
   const cluster = new EtcdCluster({ seed: 1 })
@@ -47,7 +47,10 @@ export function etcdWritesPerSecond(now: () => number, writes = 60_000): Measure
   return { name: 'etcd-writes-per-second', value: Math.round(total / elapsed), unit: 'writes/s' }
 }
 
-/** Guarded updates, as an API server writes: the version read last must still be there. */
+/**
+ * Writes like the API server's `GuaranteedUpdate`: each transaction succeeds only if the key's mod
+ * revision hasn't changed.
+ */
 function* write(client: EtcdClient, keys: readonly string[], count: number): Task<number> {
   const versions = keys.map(() => 0)
   for (let i = 0; i < count; i++) {
@@ -64,7 +67,10 @@ function* write(client: EtcdClient, keys: readonly string[], count: number): Tas
   return count
 }
 
-/** Milliseconds of wall time that one virtual second of an idle three-member cluster costs. */
+/**
+ * Measures the wall-clock milliseconds that an idle three-member etcd cluster costs per virtual
+ * second.
+ */
 export function etcdIdleCost(now: () => number, virtualSeconds = 600): Measurement {
   const cluster = new EtcdCluster({ seed: 1 })
   cluster.until(() => cluster.leader !== undefined, seconds(5))

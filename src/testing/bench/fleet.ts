@@ -1,7 +1,10 @@
-/** An image both clusters run: nothing but a process that stays. */
+/**
+ * The image that both Kubarium and webernetes run in the benchmarks: a long-running process that
+ * stays idle.
+ */
 export const fleetImage = { name: 'nginx', tag: '1.27' }
 
-/** One Deployment of that many pods. */
+/** Returns the benchmarks' workload: one Deployment with this many replicas. */
 export function fleet(pods: number): readonly object[] {
   const labels = { app: 'fleet' }
   return [

@@ -8,7 +8,10 @@ import { costOf, type Measurement, repeated } from './measurement'
 const PODS = 30
 const path = '/apis/apps/v1/namespaces/default/deployments'
 
-/** Ten faults, one every five minutes; what goes off comes back in between. */
+/**
+ * Ten fault and recovery commands, one every five minutes. A machine that is powered off or
+ * disconnected is restored by the next command.
+ */
 const faults: readonly (readonly LabCommand[])[] = [
   [{ type: 'powerOff', machine: 'worker-1' }],
   [{ type: 'powerOn', machine: 'worker-1' }],
@@ -22,7 +25,10 @@ const faults: readonly (readonly LabCommand[])[] = [
   [{ type: 'restart', machine: 'worker-3' }],
 ]
 
-/** What a reload costs after an hour of an ordinary lesson: all of it is lived through again. */
+/**
+ * Measures the replay of a typical one-hour lesson, which is the cost of reloading the page with a
+ * new engine.
+ */
 export function lessonReplay(): Promise<Measurement[]> {
   return repeated('lesson-hour-replay', () =>
     costOf(() => {

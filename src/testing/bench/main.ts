@@ -1,4 +1,5 @@
-// npm run bench: one JSON line per figure. Names of groups as arguments run only those.
+// `npm run bench`: benchmarks the engine in Node, and prints one JSON line per measurement.
+// Arguments select groups by name.
 import { spawnSync } from 'node:child_process'
 import { bundled } from './bundle'
 import { watchStolen } from './cpu-steal'
@@ -23,12 +24,14 @@ const groups: { readonly [name: string]: () => Measurement[] | Promise<Measureme
   heap: () => heapPerPod(),
   rival: () => rivalFleet(300, 10),
 }
-/** The same work on both sides: how many times more the rival takes. */
+/**
+ * The benchmark that runs on both Kubarium and webernetes. The ratio of their times is printed too.
+ */
 const rivalry = '300-pods-10-nodes'
 
 /**
- * Each group in a process of its own, so that no one finds code that another has warmed up; both
- * sides as one bundle in plain Node, as a page would load them.
+ * Runs each group in its own process, so that no group benefits from code that another has warmed
+ * up. Kubarium and webernetes each run as one bundle in plain Node, as a page would load them.
  */
 async function run(): Promise<void> {
   const [mode, ...rest] = process.argv.slice(2)
@@ -39,7 +42,9 @@ async function run(): Promise<void> {
   const wanted = mode === undefined ? Object.keys(groups) : [mode, ...rest]
   const unknown = wanted.filter((name) => !Object.hasOwn(groups, name))
   if (unknown.length > 0) {
-    console.error(`no group ${unknown.join(', ')}: there are ${Object.keys(groups).join(', ')}`)
+    console.error(
+      `unknown group ${unknown.join(', ')}: the groups are ${Object.keys(groups).join(', ')}`,
+    )
     process.exit(2)
   }
   const script = await bundled('src/testing/bench/main.ts', 'bench.mjs')
@@ -67,7 +72,7 @@ function measuredApart(script: string, group: string): Measurement[] {
     stdio: ['ignore', 'pipe', 'inherit'],
     encoding: 'utf8',
   })
-  if (child.status !== 0) throw new Error(`${group} ended with ${child.status ?? child.signal}`)
+  if (child.status !== 0) throw new Error(`${group} exited with ${child.status ?? child.signal}`)
   const lines = child.stdout.split('\n').filter((line) => line.startsWith('{'))
   return lines.map((line) => JSON.parse(line) as Measurement)
 }

@@ -1,21 +1,27 @@
-/** One figure of `npm run bench`, printed as a line of JSON. */
+/** One benchmark result, printed as a line of JSON. */
 export interface Measurement {
   readonly name: string
   readonly value: number
   readonly unit: string
 }
 
-/** What one run of a piece of work cost, in milliseconds. */
+/** The wall time and CPU time of one benchmark iteration, in milliseconds. */
 export interface Cost {
   readonly wall: number
   readonly cpu: number
 }
 
-/** After the cold run at least so many, and for at least so long; the median of the later half counts. */
+/**
+ * Warm runs repeat at least `warmRunsMin` times and for at least `warmMs`. The median of the second
+ * half is reported.
+ */
 const warmRunsMin = 5
 const warmMs = 6_000
 
-/** Wall and CPU time of some work, compilation and collection in other threads included. */
+/**
+ * Measures the wall and CPU time of `work`. CPU time includes JIT compilation and garbage
+ * collection on other threads.
+ */
 export async function costOf(work: () => void | Promise<void>): Promise<Cost> {
   const cpu = process.cpuUsage()
   const began = performance.now()
@@ -29,8 +35,9 @@ const median = (values: readonly number[]): number =>
   [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0
 
 /**
- * The same work several times in one process: `-cold-…` is the first run of a fresh process, most
- * of it compilation; `-wall` and `-cpu` are what a run costs once the code is compiled.
+ * Runs a benchmark several times in one process. The `-cold-…` results are from the first run,
+ * which is mostly JIT compilation. `-wall` and `-cpu` are the cost of a run once the code is
+ * compiled.
  */
 export async function repeated(
   name: string,

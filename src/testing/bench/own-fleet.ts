@@ -1,3 +1,4 @@
+// Benchmarks of a whole cluster: boot time, pod startup, idle speed and memory per pod.
 import type { Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
 import { resourcePath } from '../../api/object'
@@ -23,12 +24,15 @@ function bootedCluster(workers: number): Cluster {
 function runUntil(cluster: Cluster, reached: () => boolean, within = patience): void {
   const deadline = cluster.sim.now + within
   while (!reached()) {
-    if (cluster.sim.now > deadline) throw new Error('the cluster did not get there in time')
+    if (cluster.sim.now > deadline) throw new Error('timed out waiting for the cluster')
     cluster.sim.runUntil(cluster.sim.now + step)
   }
 }
 
-/** From apply until a client's watch has seen every pod Ready, three Raft masters included. */
+/**
+ * Measures the time from creating a Deployment until a watch has seen every pod Ready, on a cluster
+ * with three masters that replicate through Raft.
+ */
 export function ownFleet(pods: number, workers: number): Promise<Measurement[]> {
   return repeated(`${pods}-pods-${workers}-nodes`, () => {
     const cluster = bootedCluster(workers)
@@ -44,7 +48,7 @@ export function ownFleet(pods: number, workers: number): Promise<Measurement[]> 
   })
 }
 
-/** Names of the pods that a client has seen Ready so far. */
+/** Watches pods, and returns a live set of the names of those that have been Ready. */
 function watchReadyPods(cluster: Cluster): ReadonlySet<string> {
   const ready = new Set<string>()
   cluster.sim.runReadOnly(() => {
@@ -67,8 +71,9 @@ function watchReadyPods(cluster: Cluster): ReadonlySet<string> {
 }
 
 /**
- * How many times faster than real time the default cluster idles: soon after its start, and `-warm` once
- * its code is compiled, as in a lesson that has run for a while.
+ * Measures how many times faster than real time the idle default cluster runs. `idle-speed` is from
+ * shortly after boot, and `idle-speed-warm` from after JIT compilation, as in a lesson that has run
+ * for a while.
  */
 export function idleSpeed(): Measurement[] {
   const cluster = bootedCluster(3)
@@ -87,14 +92,17 @@ function speedOver(cluster: Cluster, virtualSeconds: number): number {
   return Math.round((virtualSeconds * 1_000) / (performance.now() - began))
 }
 
-/** Wall time from nothing to 3 + 3 Ready. */
+/** Measures the wall time until a new cluster of three masters and three workers is ready. */
 export function bootTime(): Measurement[] {
   const began = performance.now()
   bootedCluster(3)
   return [{ name: 'boot-default', value: Math.round(performance.now() - began), unit: 'ms' }]
 }
 
-/** Processor time from nothing to so many workers Ready, in a fresh process. */
+/**
+ * Measures the CPU and wall time until a new cluster with this many workers is ready, in a fresh
+ * process.
+ */
 export async function largeBoot(workers: number): Promise<Measurement[]> {
   const { wall, cpu } = await costOf(() => void bootedCluster(workers))
   const name = `boot-${workers}`
@@ -105,8 +113,8 @@ export async function largeBoot(workers: number): Promise<Measurement[]> {
 }
 
 /**
- * What a running pod keeps of the host's memory, everywhere in the cluster, after a collection: the
- * difference that so many pods make, in a process that may collect when it is told.
+ * Measures the heap that each running pod retains across all components: the growth after garbage
+ * collection, divided by the number of pods. Requires `--expose-gc`.
  */
 export function heapPerPod(pods = 15_000, workers = 150): Measurement[] {
   const cluster = bootedCluster(workers)
@@ -125,7 +133,7 @@ export function heapPerPod(pods = 15_000, workers = 150): Measurement[] {
 
 function heapUsed(): number {
   const { gc } = globalThis as { gc?: () => void }
-  if (!gc) throw new Error('node runs without --expose-gc')
+  if (!gc) throw new Error('run node with --expose-gc')
   gc()
   return process.memoryUsage().heapUsed
 }

@@ -3,7 +3,7 @@ import { bundled } from './bundle'
 import { fleet, fleetImage } from './fleet'
 import { costOf, type Measurement, repeated } from './measurement'
 
-/** What this benchmark uses of `@ngrok/webernetes`. */
+/** The part of the `@ngrok/webernetes` API that this benchmark uses. */
 interface RivalCluster {
   registerImage(image: unknown): void
   init(): Promise<void>
@@ -28,13 +28,18 @@ interface Rival {
 
 const patienceMs = 180_000
 
-/** Its modules name each other without extensions: bundled first, plain Node can load it. */
+/**
+ * Bundles webernetes before importing it, because plain Node can't resolve its imports, which have
+ * no file extensions.
+ */
 async function loadRival(): Promise<Rival> {
   const outfile = await bundled('node_modules/@ngrok/webernetes/dist/index.js', 'rival.mjs')
   return (await import(pathToFileURL(outfile).href)) as Rival
 }
 
-/** The same fleet on `@ngrok/webernetes`: from apply until every pod is Ready. */
+/**
+ * Runs the fleet benchmark on `@ngrok/webernetes`: the time from apply until every pod is Ready.
+ */
 export async function rivalFleet(pods: number, nodes: number): Promise<Measurement[]> {
   const { Cluster, BaseImage } = await loadRival()
   class Sleeper extends BaseImage {
@@ -58,7 +63,10 @@ export async function rivalFleet(pods: number, nodes: number): Promise<Measureme
 function allReady(cluster: RivalCluster, pods: number): Promise<void> {
   const ready = new Set<string>()
   return new Promise<void>((resolve, reject) => {
-    const late = setTimeout(() => reject(new Error(`${ready.size} Ready in time`)), patienceMs)
+    const late = setTimeout(
+      () => reject(new Error(`${ready.size} pods were Ready at the timeout`)),
+      patienceMs,
+    )
     cluster.informer('pods', (_type, pod) => {
       const isReady = pod.status?.conditions?.some((c) => c.type === 'Ready' && c.status === 'True')
       const name = pod.metadata?.name ?? ''
