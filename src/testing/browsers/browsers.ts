@@ -1,27 +1,33 @@
 import fs from 'node:fs'
 import path from 'node:path'
 
-/** Where a browser shows a page. */
+/** The settings for launching a browser on one page. */
 interface Place {
   readonly url: string
-  /** An empty folder. */
+  /** An empty directory for the browser's profile. */
   readonly profile: string
-  /** For browsers that take the address from a driver. */
+  /** The port for the WebDriver server, if the browser is controlled through WebDriver. */
   readonly port: number
 }
 
 export interface BrowserKind {
   readonly name: string
-  /** Names its program where it isn't on the path. */
+  /** The environment variable that overrides the path of the browser's executable. */
   readonly setting: string
   readonly programs: readonly string[]
-  /** Of Debian. */
+  /** The Debian packages that provide the browser, separated by spaces. */
   readonly packages: string
+  /**
+   * Whether the executable is a WebDriver server, which gets the URL over HTTP instead of as an
+   * argument.
+   */
   readonly isDriven?: boolean
   command(program: string, place: Place): readonly string[]
 }
 
-/** They stay off the network: nothing is looked up or reported when they start. */
+/**
+ * These flags keep Chromium off the network: it resolves no names and sends no reports at startup.
+ */
 const chromiumWords = [
   '--headless',
   '--disable-gpu',
@@ -76,7 +82,10 @@ export const browsers: readonly BrowserKind[] = [
   },
 ]
 
-/** Its path: from its setting, or on the path. */
+/**
+ * Finds the browser's executable, from its environment variable or else on `PATH`. Undefined if it
+ * is not installed.
+ */
 export function programOf({ setting, programs }: BrowserKind): string | undefined {
   const folders = (process.env.PATH ?? '').split(path.delimiter)
   const named = process.env[setting]

@@ -1,5 +1,6 @@
-// npm run browsers: random runs, recorded in Node, are lived through again by the page's own engine in
-// each browser, go on there, and then in Node again. The traces must be the same.
+// `npm run browsers`: checks determinism across JavaScript engines. Each browser replays random
+// runs recorded in Node, using the page's built engine, and extends them with more actions. Node
+// then replays the extended runs. All trace hashes must match.
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import type { Run } from '../../lab/run'
@@ -10,8 +11,8 @@ import { openRelay } from './relay'
 import type { Answer } from './task'
 
 const usage = `usage: npm run browsers -- [--journals N] [--seed FIRST] [--browser NAME …]
-  ${browsers.map(({ name }) => name).join(', ')}: all that are found, with 20 journals each, unless given`
-/** Deeds that come in while a browser plays the run. */
+  ${browsers.map(({ name }) => name).join(', ')}: by default, every installed browser, with 20 journals each`
+/** The number of random actions that a browser adds to each run after replaying it. */
 const DEEDS = 4
 const LONGEST_MS = 120_000
 const TOLD_EVERY = 25
@@ -42,7 +43,10 @@ function optionsOf(args: string[]): Options | undefined {
   }
 }
 
-/** The same for every browser. */
+/**
+ * Caches the runs recorded in Node by seed, so that every browser replays the same runs. Holds one
+ * entry per requested journal.
+ */
 const recorded = new Map<number, Promise<Run>>()
 
 function journal(seed: number): Promise<Run> {
@@ -51,15 +55,20 @@ function journal(seed: number): Promise<Run> {
   return known
 }
 
-/** Why a run is not the same in the browser, or undefined. */
+/**
+ * Describes how the browser's run diverged from Node's. Returns undefined if the trace hashes match
+ * in both directions.
+ */
 async function faultOf(run: Run, answer: Answer): Promise<string | undefined> {
   if ('error' in answer) return answer.error
-  if (answer.traceHash !== run.traceHash) return 'what Node recorded went another way'
+  if (answer.traceHash !== run.traceHash) return 'the run recorded in Node diverged in the browser'
   const again = await replay(answer.run)
-  return again === answer.run.traceHash ? undefined : 'what it recorded goes another way in Node'
+  return again === answer.run.traceHash
+    ? undefined
+    : 'the run recorded in the browser diverged in Node'
 }
 
-/** Plays the journals in one browser; answers how many came out the same. */
+/** Replays the journals in one browser, and returns how many matched. */
 async function playIn(kind: BrowserKind, program: string, options: Options): Promise<number> {
   const relay = await openRelay(path.resolve(import.meta.dirname, '../../../dist'))
   const browser = await openBrowser(kind, program, relay.url)
@@ -69,7 +78,7 @@ async function playIn(kind: BrowserKind, program: string, options: Options): Pro
       const run = await journal(seed)
       const isWatched = seed % 4 < 2
       const late = new Promise<Answer>((resolve) => {
-        setTimeout(() => resolve({ error: 'no answer' }), LONGEST_MS).unref()
+        setTimeout(() => resolve({ error: 'timed out' }), LONGEST_MS).unref()
       })
       const played = relay.play({ seed, run, isWatched, deeds: DEEDS })
       const fault = await faultOf(run, await Promise.race([played, late, browser.ended]))
@@ -96,13 +105,13 @@ async function main(options: Options): Promise<boolean> {
     const program = programOf(kind)
     if (program === undefined) {
       const { name, packages, setting } = kind
-      console.log(`skip ${name}: not found. apt-get install ${packages}, or name it in ${setting}`)
+      console.log(`skip ${name}: not found. apt-get install ${packages}, or set ${setting}`)
       continue
     }
     const began = performance.now()
     const same = await playIn(kind, program, options)
     const took = Math.round((performance.now() - began) / 1000)
-    console.log(`${kind.name}: ${same} of ${options.journals} journals are the same, in ${took} s`)
+    console.log(`${kind.name}: ${same} of ${options.journals} journals match, in ${took} s`)
     played++
     isSame &&= same === options.journals
   }

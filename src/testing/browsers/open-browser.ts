@@ -8,12 +8,12 @@ import type { BrowserKind } from './browsers'
 const DRIVER_WITHIN_MS = 30_000
 
 export interface OpenBrowser {
-  /** Rejects when the browser could not start, or ends by itself. */
+  /** Rejects when the browser fails to start, or exits. */
   readonly ended: Promise<never>
   close(): void
 }
 
-/** Shows a page in a browser that knows nothing yet. */
+/** Opens a URL in a browser with a fresh profile. */
 export async function openBrowser(
   kind: BrowserKind,
   program: string,
@@ -22,13 +22,14 @@ export async function openBrowser(
   const profile = fs.mkdtempSync(path.join(os.tmpdir(), 'kubarium-browser-'))
   const port = await freePort()
   const [command = '', ...words] = kind.command(program, { url, profile, port })
-  // In a group of its own: a browser is many processes, which end together.
+  // Start the browser in its own process group, so that all of its processes can be killed
+  // together.
   const child = spawn(command, words, { stdio: 'ignore', detached: true })
   const end = () => {
     try {
       process.kill(-(child.pid ?? Number.NaN))
     } catch {
-      // It has ended already.
+      // The browser has already exited.
     }
   }
   process.on('exit', end)
@@ -37,7 +38,7 @@ export async function openBrowser(
     child.on('exit', () => {
       process.off('exit', end)
       fs.rmSync(profile, { recursive: true, force: true, maxRetries: 5, retryDelay: 100 })
-      reject(new Error('the browser has ended'))
+      reject(new Error('the browser exited'))
     })
     if (kind.isDriven) tellDriver(`http://127.0.0.1:${port}`, url).catch(reject)
   })
@@ -45,7 +46,7 @@ export async function openBrowser(
   return { ended, close: end }
 }
 
-/** Opens the page by WebDriver, as soon as the driver listens. */
+/** Waits for the WebDriver server to listen, then opens the URL through it. */
 async function tellDriver(driver: string, url: string): Promise<void> {
   const ask = async (path: string, body: object) => {
     const answer = await fetch(`${driver}${path}`, { method: 'POST', body: JSON.stringify(body) })
@@ -55,7 +56,7 @@ async function tellDriver(driver: string, url: string): Promise<void> {
   }
   const deadline = performance.now() + DRIVER_WITHIN_MS
   while (!(await fetch(`${driver}/status`).catch(() => undefined))) {
-    if (performance.now() > deadline) throw new Error('the driver does not answer')
+    if (performance.now() > deadline) throw new Error('timed out waiting for the WebDriver server')
     await new Promise((resolve) => setTimeout(resolve, 100))
   }
   const { sessionId } = await ask('/session', { capabilities: {} })

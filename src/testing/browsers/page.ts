@@ -1,4 +1,5 @@
-// What `npm run browsers` opens in each browser: plays what it is given with the page's own engine.
+// The script that `npm run browsers` loads in each browser. It fetches tasks from the relay, runs
+// them on the page's built engine, and posts the results.
 import { type EngineClient, startEngine } from '../../hosts/engine/client'
 import { randomStream } from '../../sim/random'
 import { openSession } from '../../ui/session/session'
@@ -14,7 +15,7 @@ async function play(engine: EngineClient, { seed, run, deeds: inputCount }: Task
   }
 }
 
-/** Answers with what the worker said when it failed, too. */
+/** Runs a task on a new engine. If the engine's worker fails, resolves to its error. */
 function perform(task: Task): Promise<Answer> {
   const { spec } = task.run
   const engine = startEngine(spec, { speed: 0, past: task.run })

@@ -6,7 +6,10 @@ import { text } from 'node:stream/consumers'
 import { build } from 'esbuild'
 import type { Answer, Task } from './task'
 
-/** Hands tasks to the browser that asks for them, on a free loopback port. */
+/**
+ * An HTTP server on a free loopback port, which a browser long-polls for tasks and posts its
+ * results to.
+ */
 export interface Relay {
   readonly url: string
   play(task: Task): Promise<Answer>
@@ -16,7 +19,10 @@ export interface Relay {
 const html =
   '<!doctype html><title>Journals</title><script type="module" src="/assets/journals.js"></script>'
 
-/** The page of this folder, which starts the engine by the name that it has in the sources. */
+/**
+ * Bundles `page.ts`. The bundle refers to the engine's worker by its source name,
+ * `engine.worker.ts`, so the relay serves the built worker under that name.
+ */
 async function pageCode(): Promise<string> {
   const bundle = await build({
     entryPoints: [path.join(import.meta.dirname, 'page.ts')],

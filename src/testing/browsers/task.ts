@@ -1,15 +1,15 @@
 import type { Run } from '../../lab/run'
 
-/** For a browser: to live through a run again, and to go on from there. */
+/** A task for a browser: replay a run, then extend it with random actions. */
 export interface Task {
   readonly seed: number
   readonly run: Run
-  /** The page's stores follow the cluster. */
+  /** Whether the page's stores watch the cluster during the run. */
   readonly isWatched: boolean
-  /** So many random ones come after it. */
+  /** The number of random actions to perform after the replay. */
   readonly deeds: number
 }
 
 export type Answer =
-  /** `traceHash`: of the run as it was given; `run`: with what was added. */
+  /** `traceHash` is the hash after the replay, and `run` is the run with the added actions. */
   { readonly traceHash: string; readonly run: Run } | { readonly error: string }
