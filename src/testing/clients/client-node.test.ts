@@ -27,7 +27,10 @@ at('http://127.0.0.1')
 
 type Method = (parameters: Plain, options?: unknown) => Promise<k8s.KubernetesObject>
 
-/** `PolicyV1Api` for `policy/v1`: as the package's generator names them. */
+/**
+ * Returns the generated API client for a sample's group and version, such as `PolicyV1Api` for
+ * `policy/v1`.
+ */
 function apiOf({ apiVersion }: Sample): { readonly [method: string]: Method } {
   const { group, version } = splitVersion(apiVersion)
   const words = (group || 'core').replace(/\.k8s\.io$/, '').split('.')
@@ -38,7 +41,10 @@ function apiOf({ apiVersion }: Sample): { readonly [method: string]: Method } {
   return config.makeApiClient(api) as unknown as { readonly [method: string]: Method }
 }
 
-/** Its own methods for a kind: `call('replace', 'Status')` is `replaceNamespacedPodStatus`. */
+/**
+ * Returns a function that calls the generated methods of a sample's kind. For a Pod,
+ * `call('replace', 'Status')` calls `replaceNamespacedPodStatus`.
+ */
 function callerOf(sample: Sample) {
   const api = apiOf(sample)
   const isNamespaced = resourceOf(sample).namespaced
@@ -54,6 +60,10 @@ function methodOf(sample: Sample, verb: string, subresource = ''): string {
   return `${verb}${namespaced ? 'Namespaced' : ''}${sample.kind}${subresource}`
 }
 
+/**
+ * Reads, changes and replaces an object or a subresource. Retries on a conflict, for up to ten
+ * attempts.
+ */
 async function changed(
   call: ReturnType<typeof callerOf>,
   subresource: string,
@@ -90,7 +100,7 @@ const patches = [
 ] as const
 
 describe('@kubernetes/client-node', () => {
-  it.concurrent.for(samples)('does everything with %s', async ([, sample], { expect }) => {
+  it.concurrent.for(samples)('performs every operation on %s', async ([, sample], { expect }) => {
     const call = callerOf(sample)
     const collection = collectionOf(sample)
     const fieldSelector = `metadata.name=${sample.metadata.name}`
@@ -102,7 +112,7 @@ describe('@kubernetes/client-node', () => {
     const [type, object] = await firstEvent(collection, fieldSelector)
     expect([type, object]).toMatchObject(['ADDED', { kind: sample.kind, metadata: { uid } }])
 
-    // All that the package read goes back, and comes again.
+    // Every field that the client read must survive a round trip through PUT.
     let content: Plain = {}
     const put = await changed(call, '', (old) => {
       const { metadata, status: _, ...rest } = old as k8s.KubernetesObject & Plain

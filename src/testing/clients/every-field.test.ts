@@ -8,12 +8,13 @@ const kinds = definitionNames()
   .flatMap((name) => definition(name)?.['x-kubernetes-group-version-kind'] ?? [])
   .filter(({ group, version, kind }) => structOfKind(group, version, kind) !== undefined)
 
-it('every field of every kind comes out of protobuf as it went in, and of JSON', () => {
+it('every field of every kind survives a round trip through protobuf and through JSON', () => {
   expect(kinds.length).toBeGreaterThan(130)
   for (const { group, version, kind } of kinds) {
     const object = everyField({ apiVersion: group ? `${group}/${version}` : version, kind })
     const bytes = writeProtobuf(object)
-    // Kinds that come from definitions have no messages: their clients speak JSON.
+    // Gateway API kinds are custom resources upstream, so they have no protobuf messages and
+    // clients use JSON.
     if (group.endsWith('.networking.k8s.io')) expect(bytes).toBeUndefined()
     else expect(readProtobuf(bytes as Uint8Array)).toEqual({ ok: true, object })
     const body = JSON.stringify(object)

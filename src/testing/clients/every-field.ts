@@ -1,12 +1,15 @@
 import { structOfKind, type TypeNode } from '../../api/machinery/schema'
 
-/** A value of a type with every field in it, as JSON; types that contain themselves stop there. */
+/**
+ * Builds a JSON value of a type with every field set. `ancestors` holds the enclosing struct types,
+ * so that a recursive type stops at its first repetition.
+ */
 function fullValue(type: TypeNode, name: string, around: readonly string[]): unknown {
   switch (type.kind) {
     case 'struct': {
       if (around.includes(type.name)) return undefined
       const inside = [...around, type.name]
-      // An object in another one does not say its kind, in protobuf.
+      // In protobuf, a nested object has no `apiVersion` or `kind`.
       const isObject = type.fields.has('metadata') || type.name.endsWith('Options')
       const own = [...type.fields.values()].filter(({ name }) => !(isObject && heads.has(name)))
       const fields = own.map((field) => {
@@ -30,7 +33,7 @@ function fullValue(type: TypeNode, name: string, around: readonly string[]): unk
   }
 }
 
-/** Types of CustomResourceDefinitions whose form OpenAPI does not tell. */
+/** Sample values for the CustomResourceDefinition types whose shape OpenAPI doesn't describe. */
 const formless: { readonly [type: string]: unknown } = {
   'v1.CustomResourceSubresourceStatus': {},
   'v1.JSONSchemaPropsOrBool': true,
@@ -40,7 +43,10 @@ const formless: { readonly [type: string]: unknown } = {
 
 const heads: ReadonlySet<string> = new Set(['apiVersion', 'kind'])
 
-/** Each differs from its type's zero, and where it can from one field to the next. */
+/**
+ * Builds a sample of each scalar type from a field's name. No sample is its type's zero value, and
+ * samples differ between fields where possible.
+ */
 const scalars = {
   string: (name: string): string => `${name.toLowerCase()}-text`,
   bytes: (name: string): string => btoa(name),
@@ -61,7 +67,10 @@ interface Kind {
   readonly kind: string
 }
 
-/** An object that has a value in every field of its kind. Few of them are valid. */
+/**
+ * Builds an object with a value in every field of its kind. Most such objects don't pass
+ * validation.
+ */
 export function everyField({ apiVersion, kind }: Kind): Kind & { readonly [key: string]: unknown } {
   const [version = '', group = ''] = apiVersion.split('/').reverse()
   const type = structOfKind(group, version, kind)

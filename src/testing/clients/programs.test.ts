@@ -36,7 +36,7 @@ function collected() {
 it.each([
   ['echo out', 'out\n', { status: 'Success' }],
   ['exit 3', '', { reason: 'NonZeroExitCode' }],
-])('runs `%s` for @kubernetes/client-node', async (line, text, status) => {
+])('execs `%s` for @kubernetes/client-node', async (line, text, status) => {
   const output = collected()
   const errors = collected()
   const command = ['sh', '-c', line]
@@ -48,14 +48,14 @@ it.each([
   expect(output.text).toBe(text)
 })
 
-it('refuses a container that there is not', async () => {
+it("rejects exec in a container that doesn't exist", async () => {
   const exec = new k8s.Exec(config)
   const { stream } = collected()
   const wrong = exec.exec('default', 'web', 'none', 'ls', stream, stream, null, false)
   await expect(wrong).rejects.toMatchObject({ message: expect.stringContaining('400') })
 })
 
-it('carries a port to @kubernetes/client-node', async () => {
+it('forwards a port for @kubernetes/client-node', async () => {
   const output = collected()
   const input = new PassThrough()
   const forward = new k8s.PortForward(config)
@@ -64,7 +64,7 @@ it('carries a port to @kubernetes/client-node', async () => {
   await expect.poll(() => output.text).toMatch(/^HTTP\/1.1 200 OK\r\n/)
 })
 
-it('gives a log on a WebSocket, and refuses what is none', async () => {
+it('streams a log over a WebSocket, and rejects an invalid handshake', async () => {
   const path = `127.0.0.1:${cluster.port}/api/v1/namespaces/default/pods/web`
   const messages: string[] = []
   const socket = new WebSocket(`ws://${path}/log`, 'binary.k8s.io')

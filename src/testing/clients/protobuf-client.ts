@@ -9,7 +9,7 @@ export interface Call {
   readonly method: string
   readonly path: string
   readonly body?: Uint8Array | string
-  /** Protobuf unless given, as of `accept`. */
+  /** The Content-Type of the body. Defaults to protobuf, as does `accept`. */
   readonly type?: string
   readonly accept?: string
 }
@@ -21,7 +21,9 @@ export interface Answer {
 
 export const protobuf = (object: Plain): Uint8Array => writeProtobuf(object) as Uint8Array
 
-/** Speaks as a program in Go does: objects in protobuf, both ways. */
+/**
+ * An API client that sends and receives protobuf, as Kubernetes' own components do with client-go.
+ */
 export class ProtobufClient {
   readonly #port: number
 
@@ -56,7 +58,9 @@ export class ProtobufClient {
     })
   }
 
-  /** Reads, changes and writes an object: again when somebody else was faster. */
+  /**
+   * Reads, changes and writes an object. Retries on a conflict, like client-go's `RetryOnConflict`.
+   */
   async update(path: string, change: (object: Plain) => Plain): Promise<Answer> {
     for (let tries = 1; ; tries++) {
       const { object } = await this.send({ method: 'GET', path })
@@ -65,7 +69,10 @@ export class ProtobufClient {
     }
   }
 
-  /** The first event of a watch: its length in four bytes, then type and object. */
+  /**
+   * Returns the first event of a watch. Each frame is a four-byte length, followed by the event's
+   * type and object.
+   */
   firstEvent(path: string): Promise<{ readonly type: string; readonly object: Plain }> {
     return new Promise((resolve, reject) => {
       this.#open({ method: 'GET', path, accept: `${PROTOBUF};stream=watch` }, (response) => {
@@ -89,7 +96,7 @@ export class ProtobufClient {
   }
 }
 
-/** JSON says `null` for what protobuf leaves out. */
+/** Removes null fields, because JSON has `null` where protobuf omits the field. */
 function withoutNulls(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withoutNulls)
   if (typeof value !== 'object' || value === null) return value

@@ -1,3 +1,4 @@
+// Tests of the subresources and reviews that perform an action, called with protobuf bodies.
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { ProtobufClient, protobuf } from './protobuf-client'
 import type { Plain } from './samples'
@@ -31,7 +32,7 @@ beforeAll(async () => {
 
 afterAll(() => cluster.close())
 
-it('asks for tokens, and who has one', async () => {
+it('requests a token and reviews it', async () => {
   const kind = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest' }
   const path = `${core}/serviceaccounts/default/token`
   const given = await send('POST', path, { ...kind, spec: { expirationSeconds: 3600 } })
@@ -43,7 +44,7 @@ it('asks for tokens, and who has one', async () => {
   expect(known).toMatchObject({ status: 201, object: { status: { user: { username } } } })
 })
 
-it('changes what a pod may take, and what looks into it', async () => {
+it('resizes a pod and adds an ephemeral container', async () => {
   const spec = { containers: [{ ...container, resources: { requests: { cpu: '20m' } } }] }
   const change = async (part: string, more: object) => {
     for (;;) {
@@ -62,7 +63,7 @@ it('changes what a pod may take, and what looks into it', async () => {
   expect(looked).toMatchObject({ status: 200, object: { spec: { ephemeralContainers } } })
 })
 
-it('binds, evicts and deletes', async () => {
+it('binds, evicts and deletes pods', async () => {
   await send('POST', `${core}/pods`, pod('two', { schedulerName: 'nobody' }))
   const target = { apiVersion: 'v1', kind: 'Node', name: 'worker-1' }
   const binding = { apiVersion: 'v1', kind: 'Binding', metadata: { name: 'two' }, target }

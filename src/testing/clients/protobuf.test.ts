@@ -27,8 +27,8 @@ beforeAll(async () => {
 
 afterAll(() => cluster.close())
 
-it('has a sample of every kind that can be created and kept', () => {
-  // Real clusters have the Gateway API as custom resources, which are JSON only.
+it('has a sample of every kind that can be created and stored', () => {
+  // In real clusters the Gateway API kinds are custom resources, which support only JSON.
   const groups = API_GROUPS.filter(({ name }) => name !== gatewayGroup)
   const kept = groups.flatMap(({ name, versions }) =>
     versions.flatMap(({ version, resources }) =>
@@ -40,7 +40,7 @@ it('has a sample of every kind that can be created and kept', () => {
   expect(samples.map(([name]) => name).sort()).toEqual(kept.sort())
 })
 
-/** What the server makes up anew each time, and when. */
+/** Fields that the server generates for each request: IDs, timestamps and allocated addresses. */
 const madeUp = new Set([
   'uid',
   'creationTimestamp',
@@ -57,7 +57,7 @@ function masked(value: unknown): unknown {
   return Object.fromEntries(entries.map(([key, item]) => [key, masked(item)]))
 }
 
-/** With quantities and times as Go has them. */
+/** Normalizes an object's quantities and times, as decoding into Go types does. */
 function typed(object: Sample): Plain {
   const decoded = decodeBody({
     body: object,
@@ -67,7 +67,7 @@ function typed(object: Sample): Plain {
   return (decoded.ok ? decoded.object : object) as Plain
 }
 
-/** One request, once with its body and answer in JSON and once in protobuf: the same comes back. */
+/** Sends a request once in JSON and once in protobuf, and expects the same response. */
 async function sameBothWays(method: string, path: string, object?: Plain): Promise<Answer> {
   const text = await client.send({
     method,
@@ -88,7 +88,10 @@ async function sameBothWays(method: string, path: string, object?: Plain): Promi
   return binary
 }
 
-/** The same address in JSON and in protobuf, at one moment: controllers may write in between. */
+/**
+ * Reads a path in JSON and in protobuf, and expects the same object. Retries if a controller wrote
+ * between the two reads.
+ */
 async function readBothWays(path: string): Promise<Plain> {
   const versionsOf = (object: Plain) =>
     ((object.items ?? [object]) as Plain[]).map(
@@ -106,8 +109,8 @@ async function readBothWays(path: string): Promise<Plain> {
   }
 }
 
-describe('a client that speaks protobuf', () => {
-  it.concurrent.for(samples)('does everything with %s', async ([, sample], { expect }) => {
+describe('a protobuf client', () => {
+  it.concurrent.for(samples)('performs every operation on %s', async ([, sample], { expect }) => {
     const collection = collectionOf(sample)
     const path = `${collection}/${sample.metadata.name}`
     const { object } = await sameBothWays('POST', `${collection}?dryRun=All`, sample)
@@ -171,20 +174,20 @@ describe('a client that speaks protobuf', () => {
     await expect.poll(isGone, { timeout: 20_000 }).toBe(404)
   })
 
-  it('is understood in every field: what is wrong with them is the same as in JSON', async () => {
+  it('gets the same validation result as in JSON for objects with every field set', async () => {
     for (const [, sample] of samples) {
       const object = { ...everyField(sample), metadata: sample.metadata }
       await sameBothWays('POST', `${collectionOf(sample)}?dryRun=All`, object)
     }
   })
 
-  it('gets failures in protobuf too', async () => {
+  it('receives errors in protobuf too', async () => {
     const path = '/api/v1/namespaces/default/pods/x'
     const missing = await client.send({ method: 'GET', path })
     expect(missing).toMatchObject({ status: 404, object: { kind: 'Status', reason: 'NotFound' } })
   })
 
-  it('asks for metadata alone', async () => {
+  it('can request only metadata', async () => {
     const accept = `${PROTOBUF};as=PartialObjectMetadataList;g=meta.k8s.io;v=v1`
     const { object } = await client.send({ method: 'GET', path: '/api/v1/namespaces', accept })
     expect(object).toMatchObject({
@@ -195,7 +198,7 @@ describe('a client that speaks protobuf', () => {
     })
   })
 
-  it('asks whether it may, without saying of which kind the question is', async () => {
+  it('can create a SelfSubjectAccessReview', async () => {
     const path = '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews'
     const spec = { resourceAttributes: { verb: 'get', resource: 'pods' } }
     const kind = { apiVersion: 'authorization.k8s.io/v1', kind: 'SelfSubjectAccessReview' }

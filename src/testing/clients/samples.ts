@@ -13,7 +13,7 @@ export interface Sample extends Plain {
 
 const file = path.join(import.meta.dirname, 'testdata/every-kind.yaml')
 
-/** A small valid object of every kind that is stored, by `apps/v1 Deployment`. */
+/** A small valid object of every stored kind, paired with a name such as `apps/v1 Deployment`. */
 export const samples = [parseAllDocuments(readFileSync(file, 'utf8'))].flat().map((document) => {
   const object = document.toJS() as Sample
   const name = object.metadata?.name ?? 'sample'
@@ -26,7 +26,7 @@ export function splitVersion(apiVersion: string): { readonly group: string; vers
   return { group, version }
 }
 
-/** What discovery says of a kind that is served. */
+/** Returns the discovery entry of a sample's kind. Throws if the kind is not served. */
 export function resourceOf({ apiVersion, kind }: Sample): ApiResource {
   const { group, version } = splitVersion(apiVersion)
   const versions = API_GROUPS.find(({ name }) => name === group)?.versions
@@ -36,7 +36,10 @@ export function resourceOf({ apiVersion, kind }: Sample): ApiResource {
   return resource
 }
 
-/** Where objects of this kind are made, in the namespace `default` if they have one. */
+/**
+ * Returns the collection path of a sample's kind, in the `default` namespace if the kind is
+ * namespaced.
+ */
 export function collectionOf(sample: Sample): string {
   const { namespaced, name } = resourceOf(sample)
   const { apiVersion } = sample

@@ -10,7 +10,7 @@ export interface ServedCluster {
   close(): Promise<void>
 }
 
-/** One master behind real HTTP, on a free port of this machine's loopback. */
+/** Boots a cluster with one master, and serves it over real HTTP on a free loopback port. */
 export async function serveCluster({ workers = 0 } = {}): Promise<ServedCluster> {
   const spec = { ...defaultSpec, masters: 1, workers }
   const onFailure = (message: string) => {
