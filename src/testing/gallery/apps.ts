@@ -30,7 +30,9 @@ export const apps: Promises = {
 
   'mongo-express'(me) {
     me.served('mongo-express')
-    me.until('it listens', () => me.log(me.pods('mongo-express')[0]!).includes('server listening'))
+    me.until('mongo-express listens', () =>
+      me.log(me.pods('mongo-express')[0]!).includes('server listening'),
+    )
     const page = () => me.page('http://mongo-express.default:8081/')
     expect(page()).toContain('admin</a></li>')
     const login = 'mongosh -u admin -p change-me --quiet shop --eval'

@@ -13,7 +13,7 @@ export const configuration: Promises = {
     const before = new Set(me.log(pod!).trim().split('\n'))
     expect(before).toEqual(new Set(['painting blue and large']))
     me.c.perform({ type: 'crashContainer', pod: nameOf(pod!) })
-    me.until('it is started again', () => restarts(me.pods('painter')[0]) === 1)
+    me.until('the container restarts', () => restarts(me.pods('painter')[0]) === 1)
     me.wait(seconds(1))
     expect(me.log(pod!)).toBe('painting green and large\n')
   },
@@ -24,7 +24,7 @@ export const configuration: Promises = {
     expect(me.print(pod!, `PGPASSWORD=not-so-secret ${select}`)).toBe('42\n')
     await me.change(/ {10}env:\n[\s\S]*?key: password\n/, '')
     const fresh = () => me.pods('postgres').find((one) => nameOf(one) !== nameOf(pod!))
-    me.until('the new one has ended', () => lastEnd(fresh()) !== undefined)
+    me.until('the container of the new pod exits', () => lastEnd(fresh()) !== undefined)
     expect(lastEnd(fresh())?.exitCode).toBe(1)
     expect(me.log(fresh()!, '', { previous: 'true' })).toContain(
       'Error: Database is uninitialized and superuser password is not specified.',
@@ -38,7 +38,10 @@ export const configuration: Promises = {
 
   async 'missing-config'(me) {
     const reason = () => waiting(me.pods('waiting')[0])
-    me.until('it cannot start', () => reason()?.reason === 'CreateContainerConfigError')
+    me.until(
+      'the container fails to start',
+      () => reason()?.reason === 'CreateContainerConfigError',
+    )
     expect(reason()?.message).toBe('configmap "absent" not found')
     await me.change(/^# ?/gm, '')
     const [pod] = me.ready('waiting')
@@ -53,29 +56,36 @@ export const configuration: Promises = {
   },
   async 'config-update'(me) {
     const said = () => me.log('moody').trim().split('\n').at(-1)
-    me.until('it speaks', () => said() === 'folder: calm, subPath: calm, variable: calm')
+    me.until(
+      'the pod logs the initial values',
+      () => said() === 'folder: calm, subPath: calm, variable: calm',
+    )
     await me.change('mood: calm', 'mood: busy')
     const after = 'folder: busy, subPath: calm, variable: calm'
-    me.until('the folder follows', () => said() === after, seconds(100))
+    me.until('the mounted directory is updated', () => said() === after, seconds(100))
     me.wait(minutes(2))
     expect(said()).toBe(after)
   },
 
   projected(me) {
-    me.until('it has ended', () => me.pod('collector')?.status.phase === 'Succeeded')
+    me.until('the pod succeeds', () => me.pod('collector')?.status.phase === 'Succeeded')
     expect(me.log('collector')).toBe(
       '/all/color:green\n/all/key:open-sesame\n/all/name:collector\n',
     )
   },
 
   async 'labels-file'(me) {
-    me.until('it speaks', () => me.log('labeled') === 'team="red"\n')
+    me.until('the pod logs the initial values', () => me.log('labeled') === 'team="red"\n')
     await me.change('team: red', 'team: blue')
-    me.until('the file follows', () => me.log('labeled').endsWith('team="blue"\n'), seconds(100))
+    me.until(
+      'the labels file is updated',
+      () => me.log('labeled').endsWith('team="blue"\n'),
+      seconds(100),
+    )
   },
 
   'dependent-variables'(me) {
-    me.until('it has ended', () => me.pod('caller')?.status.phase === 'Succeeded')
+    me.until('the pod succeeds', () => me.pod('caller')?.status.phase === 'Succeeded')
     expect(me.log('caller')).toBe('http://shop.example.com:8080/\nport $(PORT)\n')
   },
 }

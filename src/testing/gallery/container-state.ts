@@ -2,7 +2,7 @@ import type { ContainerState, Pod } from '../../api/generated/core-v1'
 
 const first = (pod: Pod | undefined) => pod?.status.containerStatuses?.[0]
 
-/** How a pod's first container ended before its present run. */
+/** Returns the last termination state of a pod's first container. Undefined if it has none. */
 export const lastEnd = (pod: Pod | undefined): ContainerState['terminated'] =>
   first(pod)?.lastState?.terminated
 

@@ -24,7 +24,7 @@ export const firstSteps: Promises = {
     const [pod] = me.ready('alone')
     expect(me.page(`http://${pod?.status.podIP}/`)).toContain('Welcome to nginx!')
     me.delete(pod!)
-    me.until('it is gone', () => me.pod('alone') === undefined)
+    me.until('the pod is deleted', () => me.pod('alone') === undefined)
     me.wait(minutes(2))
     expect(me.pods('alone')).toEqual([])
     expect(me.fetch(`http://${pod?.status.podIP}/`).status).toBe(0)
@@ -39,7 +39,11 @@ export const firstSteps: Promises = {
     expect(me.print('pair', 'wget -qO- localhost', 'companion')).toContain('Welcome to nginx!')
     expect(me.log('pair', 'companion')).toBe('still here\n')
     me.c.perform({ type: 'crashContainer', pod: 'pair', container: 'companion' })
-    me.until('it is not ready with one alone', () => !isReady(me.pod('pair')!), seconds(20))
+    me.until(
+      'the pod is not ready while a container is down',
+      () => !isReady(me.pod('pair')!),
+      seconds(20),
+    )
   },
 
   init(me) {
@@ -67,7 +71,7 @@ export const firstSteps: Promises = {
   },
 
   once(me) {
-    me.until('it has ended', () => me.pod('greeting')?.status.phase === 'Succeeded')
+    me.until('the pod succeeds', () => me.pod('greeting')?.status.phase === 'Succeeded')
     expect(me.log('greeting')).toContain('Hello from Docker!')
     me.wait(minutes(2))
     expect(me.row(PODS, 'greeting')).toMatchObject({ STATUS: 'Completed', RESTARTS: '0' })
@@ -85,7 +89,7 @@ export const firstSteps: Promises = {
       return all().length === 0 || me.c.view(NAMESPACES).get('team-a') !== undefined
     })
     expect(me.row(NAMESPACES, 'team-a').STATUS).toBe('Terminating')
-    me.until('it is gone', () => me.c.get(NAMESPACES, 'team-a') === undefined)
+    me.until('the namespace is deleted', () => me.c.get(NAMESPACES, 'team-a') === undefined)
     held()
     expect(all()).toEqual([])
   },

@@ -26,8 +26,8 @@ const promises: Promises = {
   ...apps,
 }
 
-describe('the examples', () => {
-  it('all have their promises here', () => {
+describe("the editor's examples", () => {
+  it('each have a check', () => {
     expect(Object.keys(promises).sort()).toEqual(examples.map(({ id }) => id).sort())
   })
 

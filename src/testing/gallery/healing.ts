@@ -7,9 +7,11 @@ import { lastEnd, restarts, waiting } from './container-state'
 import { type Learner, nameOf } from './learner'
 import type { Promises } from './promise'
 
-/** Until the only pod of an app has ended and waits for its next start. */
+/**
+ * Waits until the container of an app's only pod has a last termination state, and returns the pod.
+ */
 function untilEnded(me: Learner, app: string): Pod {
-  me.until('it has ended', () => lastEnd(me.pods(app)[0]) !== undefined)
+  me.until('the container exits', () => lastEnd(me.pods(app)[0]) !== undefined)
   return me.pods(app)[0]!
 }
 
@@ -18,7 +20,7 @@ export const healing: Promises = {
     const before = me.ready('steady', 3).map(nameOf)
     me.delete(before[0]!)
     const isNew = (pod: Pod) => !before.includes(nameOf(pod))
-    me.until('there is a new one', () => me.pods('steady').some(isNew), seconds(1))
+    me.until('a replacement pod exists', () => me.pods('steady').some(isNew), seconds(1))
     const fresh = nameOf(me.pods('steady').find(isNew)!)
     expect(me.told('steady-')).toContain(`SuccessfulCreate: Created pod: ${fresh}`)
     expect(me.ready('steady', 3).map(nameOf)).toContain(fresh)
@@ -27,20 +29,24 @@ export const healing: Promises = {
   eviction(me) {
     const lost = nodeOf(me.ready('nimble', 3)[0]!)
     me.c.machine(lost).powerOff('abrupt')
-    me.until('it is NotReady', () => !isReady(me.node(lost)), minutes(2))
+    me.until('the node is NotReady', () => !isReady(me.node(lost)), minutes(2))
     const began = me.c.now
-    me.until('its pod is replaced', () => me.pods('nimble').length === 4, minutes(1))
+    me.until(
+      'the pod of the lost node is replaced',
+      () => me.pods('nimble').length === 4,
+      minutes(1),
+    )
     const waited = (me.c.now - began) / seconds(1)
     expect(waited).toBeGreaterThanOrEqual(10)
     expect(waited).toBeLessThan(12)
     const elsewhere = () => availablePods(me.c, 'nimble').filter((pod) => nodeOf(pod) !== lost)
-    me.until('three run elsewhere', () => elsewhere().length === 3, seconds(30))
+    me.until('three pods run on other nodes', () => elsewhere().length === 3, seconds(30))
   },
 
   crash(me) {
     const starts: number[] = []
     me.until(
-      'it was started nine times',
+      'the container has started nine times',
       () => {
         const began = me.pods('crash')[0]?.status.containerStatuses?.[0]?.state?.running?.startedAt
         const at = Date.parse(began ?? '') / 1000
@@ -49,7 +55,7 @@ export const healing: Promises = {
       },
       minutes(40),
     )
-    // It runs for 5 s each time, and the first restart waits for nothing.
+    // The container runs for 5 s each time, and its first restart has no back-off.
     const waits = starts.slice(2).map((start, n) => start - starts[n + 1]! - 5)
     for (const [n, least] of [10, 20, 40, 80, 160, 300, 300].entries()) {
       expect(waits[n]).toBeGreaterThanOrEqual(least - 1)
@@ -65,7 +71,7 @@ export const healing: Promises = {
   async 'no-image'(me) {
     const reason = () => waiting(me.pods('typo')[0])?.reason
     me.until('the pull fails', () => reason() === 'ErrImagePull')
-    me.until('it backs off', () => reason() === 'ImagePullBackOff')
+    me.until('the pull backs off', () => reason() === 'ImagePullBackOff')
     const events = me.told('typo-')
     expect(events).toMatch(/Failed: Failed to pull image "nginx:no-such-tag": .*not found/)
     expect(events).toContain('BackOff: Back-off pulling image "nginx:no-such-tag"')
@@ -86,7 +92,7 @@ export const healing: Promises = {
     const pod = untilEnded(me, 'greedy')
     expect(lastEnd(pod)).toMatchObject({ reason: 'OOMKilled', exitCode: 137 })
     expect(me.log(pod, '', { previous: 'true' })).toContain('dispatching hogs: 0 cpu, 0 io, 1 vm')
-    me.until('it is killed again', () => restarts(me.pod(nameOf(pod))) >= 2)
+    me.until('the container is killed again', () => restarts(me.pod(nameOf(pod))) >= 2)
     expect(lastEnd(me.pod(nameOf(pod)))).toMatchObject({ reason: 'OOMKilled', exitCode: 137 })
   },
 
@@ -95,23 +101,27 @@ export const healing: Promises = {
     const address = me.pod(victim!)?.status.podIP
     me.delete(victim!)
     const began = me.c.now
-    me.until('it has left', () => !me.endpoints('polite').includes(victim!), seconds(1))
+    me.until(
+      'the pod leaves the endpoints',
+      () => !me.endpoints('polite').includes(victim!),
+      seconds(1),
+    )
     me.wait(seconds(1))
     while (me.c.now - began < seconds(14)) {
       const answered = [...me.c.responsesByPod('http://polite.default/', 5).keys()]
       expect(answered).not.toContain(`default/${victim}`)
-      // Whoever is connected to it is still served.
+      // The terminating pod still serves requests that are sent directly to its IP.
       expect(me.page(`http://${address}/`, other)).toContain('Welcome to nginx!')
       me.wait(seconds(2))
     }
-    me.until('it is gone', () => me.pod(victim!) === undefined, seconds(4))
+    me.until('the pod is deleted', () => me.pod(victim!) === undefined, seconds(4))
   },
 
   deaf(me) {
-    me.until('it runs', () => me.pod('deaf')?.status.phase === 'Running')
+    me.until('the pod runs', () => me.pod('deaf')?.status.phase === 'Running')
     me.delete('deaf')
     me.wait(seconds(19))
     expect(me.print('deaf', 'cat /proc/1/cmdline')).toContain('sleep')
-    me.until('it is gone', () => me.pod('deaf') === undefined, seconds(3))
+    me.until('the pod is deleted', () => me.pod('deaf') === undefined, seconds(3))
   },
 }

@@ -11,20 +11,25 @@ import { parseManifest } from '../../ui/commands/manifest/parse-manifest'
 import { availablePods, endpointsOf, nodeOf, podsOf } from '../scenario/queries'
 import { type Scenario, scenario } from '../scenario/scenario'
 
-/** Until every proxy has the rules of a Service that has its endpoints. */
+/**
+ * Enough virtual time for every kube-proxy to program its rules after a Service's endpoints change.
+ */
 const rulesMicros = seconds(2)
 const commandMax = minutes(1)
 const table = 'application/json;as=Table;v=v1;g=meta.k8s.io'
 const drainRetryMicros = seconds(5)
 
-/** What a program that was run in a container has written, and its exit code. */
+/** The stdout, stderr and exit code of a command that ran in a container. */
 export interface Ran {
   readonly output: string
   readonly errors: string
   readonly code: number
 }
 
-/** Somebody at a cluster of their own who applies an example and does what its text says. */
+/**
+ * A simulated user with a cluster of their own, for tests that apply an example and follow its
+ * instructions.
+ */
 export class Learner {
   readonly c: Scenario
   #yaml = ''
@@ -34,7 +39,10 @@ export class Learner {
     this.c.boot()
   }
 
-  /** The editor's Apply. Answers what was refused, in the server's words. */
+  /**
+   * Applies a manifest, as the editor's Apply button does. Returns the error messages, or an empty
+   * list on success.
+   */
   async apply(yaml = this.#yaml): Promise<readonly string[]> {
     this.#yaml = yaml
     const { errors: faults } = parseManifest(this.#yaml)
@@ -49,12 +57,15 @@ export class Learner {
     return errors.split('\n').filter((line) => line !== '' && !line.startsWith('Warning: '))
   }
 
-  /** Changes the text in the editor and applies it. The words to change must be there. */
+  /**
+   * Replaces text in the current manifest and applies it. Fails if `from` doesn't match, or if the
+   * manifest is rejected.
+   */
   async change(from: string | RegExp, to: string): Promise<void> {
     const changed = this.#yaml.replace(from, to)
-    this.c.expect(`there is a text to change: ${from}`, changed !== this.#yaml)
+    this.c.expect(`the manifest contains the text to replace: ${from}`, changed !== this.#yaml)
     const refused = await this.apply(changed)
-    if (refused.length > 0) this.c.fail(`refused: ${refused.join('; ')}`)
+    if (refused.length > 0) this.c.fail(`the manifest was rejected: ${refused.join('; ')}`)
   }
 
   until(what: string, holds: () => boolean, within?: Micros): void {
@@ -65,27 +76,33 @@ export class Learner {
     this.c.advance(duration)
   }
 
-  /** Until so many pods with this `app` label are ready. Gives them by name. */
+  /**
+   * Waits until exactly `count` pods with this `app` label are ready, and returns them sorted by
+   * name.
+   */
   ready(app: string, count = 1, within?: Micros): readonly Pod[] {
     const available = () => availablePods(this.c, app)
     this.until(`${count} pods of ${app} are ready`, () => available().length === count, within)
     return available().toSorted((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1))
   }
 
-  /** Until a Service leads to so many pods from everywhere. Gives their names. */
+  /**
+   * Waits until a Service has `count` endpoints and every node routes to them. Returns the pods'
+   * names.
+   */
   served(service: string, count = 1): readonly string[] {
     const names = () => endpointsOf(this.c, service)
-    this.until(`${service} leads to ${count} pods`, () => names().length === count)
+    this.until(`${service} has ${count} endpoints`, () => names().length === count)
     this.wait(rulesMicros)
     return names()
   }
 
-  /** Names of the pods that a Service leads to now. */
+  /** Returns the names of the pods that are currently a Service's endpoints. */
   endpoints(service: string): readonly string[] {
     return endpointsOf(this.c, service)
   }
 
-  /** One line of `kubectl get`, by column. */
+  /** Returns an object's row in `kubectl get`, keyed by the uppercase column name. */
   row(ref: ResourceRef, name: string): { readonly [column: string]: string } {
     const { body } = this.c.sendRaw({ method: 'GET', path: pathOf(ref, name), accept: table })
     const { columnDefinitions, rows } = body as Table
@@ -99,7 +116,7 @@ export class Learner {
     return this.c.view(PODS).get(keyOf(PODS, name))
   }
 
-  /** Every pod of an `app`, finished ones included. */
+  /** Returns every pod with this `app` label, including finished pods. */
   pods(app: string): readonly Pod[] {
     return podsOf(this.c, app)
   }
@@ -120,14 +137,17 @@ export class Learner {
     this.c.delete(PODS, keyOf(PODS, pod))
   }
 
-  /** `kubectl delete`: what the object owns goes after it. */
+  /**
+   * Deletes an object like `kubectl delete`: its dependents are garbage-collected in the
+   * background.
+   */
   remove(ref: ResourceRef, name: string): void {
     const body = { propagationPolicy: 'Background' }
     const { status } = this.c.sendRaw({ method: 'DELETE', path: pathOf(ref, name), body })
     this.c.expect(`${ref.resource} ${name} is deleted`, status === 200)
   }
 
-  /** `kubectl logs`. */
+  /** Returns a container's log, like `kubectl logs`, or `''` if the request fails. */
   log(pod: Pod | string, container = '', more: { readonly previous?: string } = {}): string {
     const { status, body } = this.c.sendRaw({
       method: 'GET',
@@ -137,32 +157,35 @@ export class Learner {
     return status === 200 ? String(body) : ''
   }
 
-  /** Events about objects whose name begins so. */
+  /** Returns the Events of the objects whose name starts with `prefix`. */
   events(name: string): readonly Event[] {
     const { all } = this.c.view(EVENTS)
     return all.filter(({ involvedObject }) => involvedObject.name?.startsWith(name))
   }
 
-  /** `REASON: MESSAGE` of each, one to a line. */
+  /**
+   * Formats the Events of the objects whose name starts with `prefix` as `REASON: MESSAGE`, one per
+   * line.
+   */
   told(name: string): string {
     return this.events(name)
       .map(({ reason, message }) => `${reason}: ${message}`)
       .join('\n')
   }
 
-  /** One GET. `from` is `outside` or a pod's name. */
+  /** Sends one GET request. `from` is `outside`, or the name of the client pod. */
   fetch(url: string, from = 'outside'): TrafficResponse {
     return this.c.request(from === 'outside' ? from : `pod/default/${from}`, url)
   }
 
-  /** The text of a page that must answer with 200. */
+  /** Fetches a URL and returns the body. Fails unless the status is 200. */
   page(url: string, from = 'outside'): string {
     const { status, body, error = '' } = this.fetch(url, from)
-    this.c.expect(`${url} answers ${status} ${error}`, status === 200)
+    this.c.expect(`${url} responds with ${status} ${error}`, status === 200)
     return body
   }
 
-  /** `kubectl exec POD -c CONTAINER -- sh -c LINE`. */
+  /** Runs a shell line in a container, like `kubectl exec POD -c CONTAINER -- sh -c LINE`. */
   shell(pod: Pod | string, line: string, container = ''): Ran {
     return this.exec(pod, ['sh', '-c', line], container)
   }
@@ -174,7 +197,7 @@ export class Learner {
     return { output, errors, code: exitCode(end.body as Status) }
   }
 
-  /** A program in a pod, or on the user's own computer. */
+  /** Runs a command in a pod or on the user's workstation, and waits until it exits. */
   #run(request: ApiRequest & { readonly command: readonly string[] }) {
     const written = ['', '', '']
     let end: ApiResponse | undefined
@@ -183,19 +206,22 @@ export class Learner {
       else if (frame.type === 'done') end = frame.response
     }
     this.c.inject<Connection>('client.exec', () => this.c.cluster.connect(request, hear))
-    this.until(`${request.command.join(' ')} has ended`, () => end !== undefined, commandMax)
+    this.until(`${request.command.join(' ')} exits`, () => end !== undefined, commandMax)
     const [, output = '', errors = ''] = written
     return { output, errors, end: end as ApiResponse }
   }
 
-  /** What a command prints that must succeed. */
+  /** Runs a shell line in a container and returns its stdout. Fails unless it exits with 0. */
   print(pod: Pod | string, line: string, container = ''): string {
     const { output, errors, code } = this.shell(pod, line, container)
-    this.c.expect(`${line} ends with ${code}: ${errors}`, code === 0)
+    this.c.expect(`${line} exits with ${code}: ${errors}`, code === 0)
     return output
   }
 
-  /** Asks for the eviction of a pod. Answers why a budget refuses it. */
+  /**
+   * Requests a pod's eviction. Returns the error message, such as a disruption budget's, or
+   * undefined on success.
+   */
   evict(pod: Pod): string | undefined {
     const { name, namespace } = pod.metadata
     const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace } }
@@ -203,23 +229,26 @@ export class Learner {
     return answer.status === 201 ? undefined : (answer.body as Status).message
   }
 
-  /** `kubectl drain`: no new pods for the node, and those of an `app` go as their budget allows. */
+  /**
+   * Drains a node like `kubectl drain`: cordons it, then evicts the pods with this `app` label as
+   * their disruption budget allows.
+   */
   drain(node: string, app: string): void {
     this.c.patch(NODES, node, { spec: { unschedulable: true } })
     for (const pod of this.pods(app).filter((one) => nodeOf(one) === node)) {
-      this.until(`${nameOf(pod)} may go`, () => {
+      this.until(`${nameOf(pod)} can be evicted`, () => {
         const isRefused = this.evict(pod) !== undefined
         if (isRefused) this.wait(drainRetryMicros)
         return !isRefused
       })
-      this.until(`${nameOf(pod)} is gone`, () => this.pod(nameOf(pod)) === undefined)
+      this.until(`${nameOf(pod)} is deleted`, () => this.pod(nameOf(pod)) === undefined)
     }
   }
 }
 
 export const nameOf = ({ metadata }: KubeObject): string => metadata.name ?? ''
 
-/** Names without a namespace are in `default`. */
+/** Returns an object's key. A namespaced object's name without a namespace refers to `default`. */
 function keyOf({ namespaced }: ResourceRef, object: KubeObject | string): string {
   if (typeof object !== 'string') return `${object.metadata.namespace}/${nameOf(object)}`
   return namespaced && !object.includes('/') ? `default/${object}` : object

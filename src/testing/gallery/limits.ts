@@ -44,7 +44,7 @@ export const limits: Promises = {
   },
 
   'run-as-user'(me) {
-    me.until('it has ended', () => me.pod('guest')?.status.phase === 'Succeeded')
+    me.until('the pod succeeds', () => me.pod('guest')?.status.phase === 'Succeeded')
     const [who, , note] = me.log('guest').split('\n')
     expect(who).toMatch(/^uid=1000 gid=3000 groups=/)
     expect(note).toMatch(/^-rw-r--r-- +1 1000 +2000 .* note$/)
@@ -52,10 +52,16 @@ export const limits: Promises = {
 
   async 'non-root'(me) {
     const reason = () => waiting(me.pods('strict')[0])
-    me.until('it is refused', () => reason()?.reason === 'CreateContainerConfigError')
+    me.until(
+      'the kubelet rejects the container',
+      () => reason()?.reason === 'CreateContainerConfigError',
+    )
     expect(reason()?.message).toMatch(/^container has runAsNonRoot and image will run as root/)
     await me.change('image: nginx:1.27', 'image: nginxinc/nginx-unprivileged:1.27')
-    me.until('the new one is there', () => me.pods('strict').length === 1 && reason() === undefined)
+    me.until(
+      'the new pod replaces the old pod',
+      () => me.pods('strict').length === 1 && reason() === undefined,
+    )
     const [pod] = me.ready('strict')
     expect(me.print(pod!, 'id -u')).toBe('101\n')
     expect(me.page(`http://${pod?.status.podIP}:8080/`)).toContain('Welcome to nginx!')
@@ -70,7 +76,7 @@ export const limits: Promises = {
     })
     await me.change(/ {10}volumeMounts:\n[\s\S]*$/, '')
     const fresh = () => me.pods('sealed').find((one) => nameOf(one) !== nameOf(pod!))
-    me.until('the new one has ended', () => lastEnd(fresh()) !== undefined)
+    me.until('the container of the new pod exits', () => lastEnd(fresh()) !== undefined)
     expect(me.log(fresh()!, '', { previous: 'true' })).toContain(
       'mkdir() "/var/cache/nginx/client_temp" failed (30: Read-only file system)',
     )

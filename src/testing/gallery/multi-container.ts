@@ -23,7 +23,7 @@ export const multiContainer: Promises = {
   },
 
   'wait-for-service'(me) {
-    me.until('it waits', () => me.pods('patron').length === 1)
+    me.until('the pod exists', () => me.pods('patron').length === 1)
     const name = me.pods('patron')[0]!.metadata.name
     me.until('MySQL is up', () => {
       const isUp = me.endpoints('orders').length === 1
@@ -36,7 +36,7 @@ export const multiContainer: Promises = {
   },
 
   'job-sidecar'(me) {
-    me.until('it is complete', () => me.row(JOBS, 'visit').STATUS === 'Complete')
+    me.until('the Job is complete', () => me.row(JOBS, 'visit').STATUS === 'Complete')
     const [pod] = me.pods('visit')
     expect(me.log(pod!, 'visitor')).toContain('Welcome to nginx!')
     const [server] = pod!.status.initContainerStatuses!

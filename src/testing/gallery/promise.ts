@@ -1,8 +1,9 @@
 import type { Learner } from './learner'
 
 /**
- * What the text of each example promises, by its id: brought about as a reader would, then looked for
- * in what is answered, printed, written and reported. The example is applied already.
+ * The checks of the editor's examples, by example ID. Each check starts with the example applied,
+ * follows its instructions as a reader would, and verifies the responses, logs, files and Events
+ * that the example describes.
  */
 export interface Promises {
   readonly [id: string]: (me: Learner) => Promise<void> | void

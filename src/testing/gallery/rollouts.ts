@@ -8,21 +8,27 @@ import type { Promises } from './promise'
 
 const deploymentOf = (me: Learner, name: string) => me.get(DEPLOYMENTS, name)
 
-/** The time since which a pod is ready is kept in whole seconds. */
+/**
+ * The example's `minReadySeconds` less one, because the time at which a pod became ready is stored
+ * in whole seconds.
+ */
 const minReady = seconds(14)
 
-/** Which nginx each pod of an app says it is. */
+/** Returns the output of `nginx -v` in each pod of an app. */
 const versions = (me: Learner, app: string) =>
   me.ready(app, me.pods(app).length).map((pod) => me.exec(pod, ['nginx', '-v']).errors)
 
 export const rollouts: Promises = {
   async rollout(me) {
     me.served('shop', 6)
-    const held = me.c.always('five are available', () => availablePods(me.c, 'shop').length >= 5)
+    const held = me.c.always(
+      'five pods are available',
+      () => availablePods(me.c, 'shop').length >= 5,
+    )
     await me.change('nginx:1.27', 'nginx:1.28')
-    me.until('it is rolled out', () => isRolledOut(deploymentOf(me, 'shop')))
+    me.until('the rollout is complete', () => isRolledOut(deploymentOf(me, 'shop')))
     held()
-    me.until('the old ones are gone', () => me.pods('shop').length === 6)
+    me.until('the old pods are deleted', () => me.pods('shop').length === 6)
     for (const version of versions(me, 'shop'))
       expect(version).toMatch(/^nginx version: nginx\/1\.28\./)
   },
@@ -31,36 +37,42 @@ export const rollouts: Promises = {
     const old = me.served('careful', 3)
     await me.change('nginx:1.27', 'nginx:no-such-tag')
     const conditions = () => deploymentOf(me, 'careful').status.conditions ?? []
-    me.until('it is given up', () => {
+    me.until('the progress deadline is exceeded', () => {
       return conditions().some(({ reason }) => reason === 'ProgressDeadlineExceeded')
     })
     expect([...me.c.responsesByPod('http://careful.default/', 30).keys()].sort()).toEqual(
       old.map((name) => `default/${name}`).toSorted(),
     )
     await me.change('nginx:no-such-tag', 'nginx:1.27')
-    me.until('it is back', () => isRolledOut(deploymentOf(me, 'careful')))
+    me.until('the rollback is complete', () => isRolledOut(deploymentOf(me, 'careful')))
     expect(me.ready('careful', 3).map(nameOf)).toEqual(old.toSorted())
   },
 
   async recreate(me) {
     me.ready('single', 3)
-    const held = me.c.always('old and new never run together', () => {
+    const held = me.c.always('old and new pods never run together', () => {
       const live = me.pods('single').filter(({ status }) => status.phase !== 'Succeeded')
       return new Set(live.map(imageOf)).size <= 1
     })
     await me.change('nginx:1.27', 'nginx:1.28')
-    me.until('none runs', () => !me.pods('single').some(({ status }) => status.phase === 'Running'))
+    me.until(
+      'no pod is running',
+      () => !me.pods('single').some(({ status }) => status.phase === 'Running'),
+    )
     me.ready('single', 3)
     held()
     for (const version of versions(me, 'single')) expect(version).toContain('nginx/1.28.')
   },
 
   async 'min-ready'(me) {
-    me.until('they count', () => deploymentOf(me, 'patient').status.availableReplicas === 3)
+    me.until(
+      'three replicas are available',
+      () => deploymentOf(me, 'patient').status.availableReplicas === 3,
+    )
     await me.change('nginx:1.27', 'nginx:1.28')
     const since = new Map<string, Micros>()
     const left = new Set<string>()
-    me.until('it is rolled out', () => {
+    me.until('the rollout is complete', () => {
       for (const pod of me.pods('patient')) {
         const name = nameOf(pod)
         const isNew = imageOf(pod) === 'nginx:1.28'
@@ -68,7 +80,7 @@ export const rollouts: Promises = {
         if (isNew || !pod.metadata.deletionTimestamp || left.has(name)) continue
         left.add(name)
         const long = [...since.values()].filter((at) => me.c.now - at >= minReady)
-        expect(long.length, `${name} went too early`).toBeGreaterThanOrEqual(left.size)
+        expect(long.length, `${name} was deleted too early`).toBeGreaterThanOrEqual(left.size)
       }
       return isRolledOut(deploymentOf(me, 'patient'))
     })

@@ -9,14 +9,17 @@ import type { Promises } from './promise'
 
 const workers = ['worker-1', 'worker-2', 'worker-3']
 
-/** Why the scheduler has found no node, as the pod itself says. */
+/**
+ * Returns the scheduler's message from a pod's `Unschedulable` condition. Undefined if the pod has
+ * no such condition.
+ */
 const unschedulable = ({ status }: Pod) =>
   status.conditions?.find(({ reason }) => reason === 'Unschedulable')?.message
 
-/** Until one pod of an app waits for a node. Gives the scheduler's words. */
+/** Waits until exactly one pod of an app is unschedulable, and returns the scheduler's message. */
 function refusal(me: Learner, app: string): string {
   const waiting = () => me.pods(app).flatMap((pod) => unschedulable(pod) ?? [])
-  me.until(`one pod of ${app} waits`, () => waiting().length === 1)
+  me.until(`one pod of ${app} is unschedulable`, () => waiting().length === 1)
   return waiting()[0]!
 }
 
@@ -103,7 +106,7 @@ export const scheduling: Promises = {
       },
     ])
     await me.change(/ {2}schedulingGates:\n.*\n/, '')
-    me.until('it runs', () => isReady(me.pod('gated')!))
+    me.until('the pod is ready', () => isReady(me.pod('gated')!))
     expect(me.page(`http://${me.pod('gated')?.status.podIP}/`)).toContain('Welcome to nginx!')
   },
 }

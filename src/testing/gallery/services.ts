@@ -46,7 +46,7 @@ export const services: Promises = {
 
   'not-ready'(me) {
     const running = () => me.pods('shy').filter(({ status }) => status.phase === 'Running')
-    me.until('both run', () => running().length === 2)
+    me.until('both pods run', () => running().length === 2)
     me.wait(minutes(1))
     expect(running().filter(isReady)).toEqual([])
     expect(me.told('shy-')).toContain(
@@ -57,7 +57,7 @@ export const services: Promises = {
   },
 
   liveness(me) {
-    me.until('it answers', () => me.pods('ailing')[0]?.status.phase === 'Running')
+    me.until('the pod runs', () => me.pods('ailing')[0]?.status.phase === 'Running')
     const [pod] = me.pods('ailing')
     const check = `http://${pod?.status.podIP}:8080/healthz`
     me.wait(seconds(8))
@@ -65,7 +65,7 @@ export const services: Promises = {
     me.wait(seconds(3))
     expect(me.fetch(check)).toMatchObject({ status: 500, body: expect.stringMatching(/^error: 1/) })
     expect(restarts(me.pods('ailing')[0])).toBe(0)
-    me.until('it is started again', () => restarts(me.pods('ailing')[0]) === 1, seconds(45))
+    me.until('the container restarts', () => restarts(me.pods('ailing')[0]) === 1, seconds(45))
     const about = me.events(nameOf(pod!))
     const failed = about.find(({ reason }) => reason === 'Unhealthy')
     expect(failed).toMatchObject({
@@ -100,11 +100,11 @@ export const services: Promises = {
     }
   },
   'exec-probe'(me) {
-    me.until('it runs', () => me.pod('forgetful')?.status.phase === 'Running')
+    me.until('the pod runs', () => me.pod('forgetful')?.status.phase === 'Running')
     me.wait(seconds(28))
     expect(me.shell('forgetful', 'cat /tmp/healthy').code).toBe(0)
     expect(me.told('forgetful')).not.toContain('Unhealthy')
-    me.until('it is started again', () => restarts(me.pod('forgetful')) === 1, seconds(30))
+    me.until('the container restarts', () => restarts(me.pod('forgetful')) === 1, seconds(30))
     const [failed] = me.events('forgetful').filter(({ reason }) => reason === 'Unhealthy')
     expect(failed).toMatchObject({
       count: 3,

@@ -21,36 +21,33 @@ export const workloads: Promises = {
   },
 
   'stateful-set'(me) {
-    const held = me.c.always('each starts after the one before is ready', () => {
+    const held = me.c.always('each pod starts after its predecessor is ready', () => {
       return [1, 2].every((n) => !me.pod(`db-${n}`) || isReady(me.pod(`db-${n - 1}`)!))
     })
     expect(me.ready('db', 3).map(nameOf)).toEqual(['db-0', 'db-1', 'db-2'])
     held()
     const before = me.pod('db-1')?.metadata.uid
     me.delete('db-1')
-    me.until(
-      'there is a new one',
-      () => ![before, undefined].includes(me.pod('db-1')?.metadata.uid),
-    )
+    me.until('db-1 is recreated', () => ![before, undefined].includes(me.pod('db-1')?.metadata.uid))
     expect(me.ready('db', 3).map(nameOf)).toEqual(['db-0', 'db-1', 'db-2'])
     me.served('db', 3)
     expect(me.print('db-0', 'redis-cli -h db-1.db ping')).toBe('PONG\n')
   },
 
   job(me) {
-    const held = me.c.always('no more than two run', () => {
+    const held = me.c.always('at most two pods run', () => {
       return me.pods('count').filter((pod) => phaseOf(pod) === 'Running').length <= 2
     })
-    me.until('it is complete', () => me.row(JOBS, 'count').COMPLETIONS === '6/6')
+    me.until('the Job is complete', () => me.row(JOBS, 'count').COMPLETIONS === '6/6')
     held()
     me.wait(minutes(5))
     expect(me.pods('count').map((pod) => me.log(pod))).toEqual(Array(6).fill('counting\ndone\n'))
     me.remove(JOBS, 'count')
-    me.until('its pods go with it', () => me.pods('count').length === 0)
+    me.until('the pods of the Job are deleted', () => me.pods('count').length === 0)
   },
 
   'failing-job'(me) {
-    me.until('it gives up', () => me.row(JOBS, 'hopeless').STATUS === 'Failed', minutes(10))
+    me.until('the Job fails', () => me.row(JOBS, 'hopeless').STATUS === 'Failed', minutes(10))
     expect(me.get(JOBS, 'hopeless').status.conditions).toContainEqual(
       expect.objectContaining({
         type: 'Failed',
@@ -62,7 +59,7 @@ export const workloads: Promises = {
   },
 
   'indexed-job'(me) {
-    me.until('it is complete', () => me.get(JOBS, 'parts').status.succeeded === 4)
+    me.until('the Job is complete', () => me.get(JOBS, 'parts').status.succeeded === 4)
     const said = me.pods('parts').map((pod) => {
       const number = pod.metadata.annotations?.[index]
       expect(nameOf(pod)).toMatch(new RegExp(`^parts-${number}-`))
@@ -87,11 +84,15 @@ export const workloads: Promises = {
   pdb(me) {
     me.served('guarded', 6)
     me.until(
-      'one may go',
+      'one disruption is allowed',
       () => me.row(PODDISRUPTIONBUDGETS, 'guarded')['ALLOWED DISRUPTIONS'] === '1',
     )
-    const held = me.c.always('five are available', () => availablePods(me.c, 'guarded').length >= 5)
-    // Name servers take room on some workers: one of three has two of the six at least.
+    const held = me.c.always(
+      'five pods are available',
+      () => availablePods(me.c, 'guarded').length >= 5,
+    )
+    // CoreDNS pods use some workers' capacity, so the spread may be uneven. At least one of the
+    // three workers has two or more of the six pods.
     const on = (node: string) => me.pods('guarded').filter((pod) => nodeOf(pod) === node)
     const node = ['worker-1', 'worker-2', 'worker-3'].find((name) => on(name).length > 1) ?? ''
     const [one, two] = on(node)
@@ -101,12 +102,12 @@ export const workloads: Promises = {
     me.ready('guarded', 6, seconds(30))
     held()
     expect(me.nodes('guarded')).not.toContain(node)
-    // Until every node's rules know who is gone.
+    // Wait until every kube-proxy has removed the evicted pods from its rules.
     me.wait(seconds(3))
     me.page('http://guarded.default/')
   },
   pi(me) {
-    me.until('it is complete', () => me.row(JOBS, 'pi').STATUS === 'Complete')
+    me.until('the Job is complete', () => me.row(JOBS, 'pi').STATUS === 'Complete')
     const digits = me.log(me.pods('pi')[0]!)
     expect(digits).toMatch(/^3\.14159265358979323846\d+\n$/)
     expect(digits.trim()).toHaveLength(2001)
@@ -116,15 +117,15 @@ export const workloads: Promises = {
   'job-deadline'(me) {
     const job = () => me.c.get(JOBS, 'default/endless')
     const began = me.c.now
-    me.until('it has failed', () => me.row(JOBS, 'endless').STATUS === 'Failed', minutes(1))
+    me.until('the Job fails', () => me.row(JOBS, 'endless').STATUS === 'Failed', minutes(1))
     expect((me.c.now - began) / seconds(1)).toBeCloseTo(21, -1)
     expect(job()?.status.conditions).toContainEqual(
       expect.objectContaining({ type: 'Failed', reason: 'DeadlineExceeded' }),
     )
     me.wait(seconds(25))
     expect(job()).toBeDefined()
-    me.until('it is deleted', () => job() === undefined, seconds(10))
-    me.until('its pods too', () => me.pods('endless').length === 0, seconds(10))
+    me.until('the Job is deleted', () => job() === undefined, seconds(10))
+    me.until('the pods of the Job are deleted', () => me.pods('endless').length === 0, seconds(10))
   },
 
   'cron-forbid'(me) {
@@ -181,7 +182,7 @@ export const workloads: Promises = {
     expect(images()).toEqual(['nginx:1.27', 'nginx:1.27', 'nginx:1.28'])
     await me.change('partition: 2', 'partition: 0')
     me.until(
-      'the first is updated',
+      'shard-0 is updated',
       () => imageOf(me.pod('shard-0') ?? me.pod('shard-1')!) === 'nginx:1.28',
     )
     expect(images()).toEqual(Array(3).fill('nginx:1.28'))
