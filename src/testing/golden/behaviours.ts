@@ -9,7 +9,10 @@ import type { Score } from './score'
 interface Step {
   readonly waitMs?: number
   readonly settle?: boolean
-  /** Path of a list of pods: something is done to the first of them by name. */
+  /**
+   * The path of a pod list, whose first pod by name is deleted. `patchOne` and `evictOne` choose
+   * their pod in the same way.
+   */
   readonly deleteOne?: string
   readonly patchOne?: string
   readonly evictOne?: string
@@ -53,7 +56,10 @@ function everything(c: Scenario, namespace: string): Behaviour['objects'] {
   )
 }
 
-/** Workloads on four workers: what is there in the end, and what the controllers said. */
+/**
+ * Replays recorded workloads on four workers, and compares the final objects and the controllers'
+ * Events with the recording.
+ */
 export function replayBehaviours(directory: string, score: Score): void {
   for (const behaviour of readRecording<readonly Behaviour[]>(directory, 'behaviours.json') ?? []) {
     const { name, namespace, steps } = behaviour
@@ -67,10 +73,13 @@ export function replayBehaviours(directory: string, score: Score): void {
   }
 }
 
-/** Servers that exist: the recorded nodes ran every image, whatever its name, and for ever. */
+/**
+ * Long-running images that Kubarium knows. They replace the recorded images, because the recorded
+ * nodes ran any image indefinitely, whatever its name.
+ */
 const servers = ['1.25', '1.26', '1.27', '1.28', '1.29'].map((tag) => `nginx:${tag}`)
 
-/** Each recorded image gets a server of its own. */
+/** Replaces each distinct image in the recorded steps with one of `serverImages`, round-robin. */
 function withImages(steps: readonly Step[]): readonly Step[] {
   const names = new Map<string, string>()
   const text = JSON.stringify(steps).replace(/"image":"([^"]*)"/g, (_, name: string) => {
@@ -119,7 +128,10 @@ function perform(c: Scenario, namespace: string, step: Step): void {
 const quiet = seconds(3)
 const settleMax = minutes(1)
 
-/** Until nothing in the namespace was written for a while. */
+/**
+ * Advances virtual time until no object in the namespace has changed for `quietPeriod`, or until
+ * the timeout.
+ */
 function settle(c: Scenario, namespace: string): void {
   const end = c.now + settleMax
   let [before, since] = ['', c.now]
@@ -163,7 +175,7 @@ interface Condition {
   readonly reason?: string
 }
 
-/** What of an object must come out the same. */
+/** Extracts the fields of an object that must match the recording. */
 function outcome(object: Behaviour['objects'][number], namespace: string): unknown {
   const { kind, metadata, spec, status, endpoints, ports, revision } = object as {
     kind: string
@@ -200,7 +212,10 @@ function outcome(object: Behaviour['objects'][number], namespace: string): unkno
   }
 }
 
-/** The kubelet's, the scheduler's, ours; and how many steps a rollout took in a given second. */
+/**
+ * Event reasons that are not compared: those of the kubelet, the scheduler and Kubarium itself, and
+ * the scaling steps of a rollout, whose number depends on timing.
+ */
 const chatter = new Set(
   'Pulling Pulled Created Started Killing BackOff Scheduled ScalingReplicaSet NodeNotReady Simulated'.split(
     ' ',

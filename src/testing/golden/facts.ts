@@ -1,3 +1,4 @@
+// The golden suites that need no workload: discovery documents, and the fields of every kind.
 import { decodeBody } from '../../api/machinery/decode'
 import { readProtobuf, writeProtobuf } from '../../api/protobuf/envelope'
 import { ask, clusterWith } from './http'
@@ -7,7 +8,10 @@ import type { Score } from './score'
 
 const aggregated = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
 
-/** Discovery documents by path; `aggregated:` before it asks for the aggregated form. */
+/**
+ * Compares the discovery documents with the recording, which is keyed by path. The prefix
+ * `aggregated:` requests aggregated discovery.
+ */
 export function replayDiscovery(directory: string, score: Score): void {
   const documents = readRecording<{ [path: string]: unknown }>(directory, 'discovery.json')
   if (!documents) return
@@ -27,7 +31,10 @@ interface Body {
   readonly kind: string
 }
 
-/** Objects with every field of their kind: strict decoding must know all, protobuf lose nothing. */
+/**
+ * Checks recorded objects that have every field of their kind set. Strict decoding must accept
+ * every field, and a protobuf round trip must lose none.
+ */
 export function replayFields(directory: string, score: Score): void {
   for (const body of readLines<Body>(directory, 'every-field.jsonl')) {
     const { apiVersion, kind } = body
@@ -38,7 +45,7 @@ export function replayFields(directory: string, score: Score): void {
     const [version = '', group = ''] = apiVersion.split('/').reverse()
     const decoded = decodeBody({ body, group, version, kind, fieldValidation: 'Strict' })
     const problem = decoded.ok ? '' : (decoded.status.message ?? '')
-    // Options and lists of a version that are no resource of their own.
+    // Skip the options and list types that are not resources of their own.
     if (/no kind/.test(problem)) continue
     score.count('fields known', problem === '', () => `${apiVersion} ${kind}: ${problem}`)
   }

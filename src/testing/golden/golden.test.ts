@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest'
 import { replay } from './replay'
 import { Score } from './score'
 
-describe('recorded answers (A16)', () => {
-  it('are given again: defaults, errors, tables, placements, points, rollouts, discovery', () => {
+describe('responses recorded from a real control plane (A16)', () => {
+  it('are reproduced: defaults, errors, tables, placements, node scores, rollouts, discovery', () => {
     const score = replay(path.join(import.meta.dirname, 'testdata'))
     expect(score.failures).toEqual([])
     const figures = Object.keys(score.percents).map((figure) => figure.split(' ')[0])
@@ -18,16 +18,16 @@ describe('recorded answers (A16)', () => {
   })
 })
 
-describe('a score', () => {
+describe('Score', () => {
   const score = new Score()
   for (let i = 0; i < 8; i++) score.count('create object', i !== 3, () => `number ${i}`)
 
-  it('names what was answered differently', () => {
+  it('lists the responses that differ', () => {
     expect(score.failures).toEqual(['create object: number 3'])
     expect(score.percents).toEqual({ 'create object': 87.5 })
   })
 
-  it('has fallen where a figure is below its floor or is not there any more', () => {
+  it('reports a metric that is below its floor or missing', () => {
     expect(score.fallenBelow(87.5)).toEqual([])
     expect(score.fallenBelow(88)).toEqual(['create object: 87.5 is below 88 %'])
     expect(score.fallenBelow({ 'create error': 1 })).toEqual(['create error: nothing is below 1 %'])

@@ -6,7 +6,7 @@ import { type Scenario, scenario } from '../scenario/scenario'
 
 export interface HttpRequest {
   readonly method: string
-  /** With its query. */
+  /** The request path, including the query string. */
   readonly path: string
   readonly contentType?: string
   readonly headers?: { readonly [name: string]: string }
@@ -18,7 +18,9 @@ export interface HttpResponse {
   readonly body: unknown
 }
 
-/** The request that our HTTP server makes of these bytes. */
+/**
+ * Converts a recorded request to the `ApiRequest` that Kubarium's HTTP server would build from it.
+ */
 export function apiRequest({ method, path, contentType, headers, body }: HttpRequest): ApiRequest {
   const given: IncomingHttpHeaders = { accept: 'application/json', ...headers }
   if (contentType) given['content-type'] = contentType
@@ -28,7 +30,7 @@ export function apiRequest({ method, path, contentType, headers, body }: HttpReq
   return toApiRequest(message, urlOf(message), Buffer.from(text)) as ApiRequest
 }
 
-/** One request as if over HTTP, in virtual time. */
+/** Sends a request in virtual time, and returns the response as an HTTP client would receive it. */
 export function ask(c: Scenario, request: HttpRequest): HttpResponse {
   const { status, body } = c.sendRaw(apiRequest(request))
   return {
@@ -41,11 +43,14 @@ export function create(c: Scenario, path: string, body: unknown): HttpResponse {
   return ask(c, { method: 'POST', path, contentType: 'application/json', body })
 }
 
-/** A cluster whose API answers, with a namespace that pods can be made in. */
+/**
+ * Boots a cluster and creates the namespaces. Returns once the API is ready and each namespace has
+ * the default ServiceAccount that pods need.
+ */
 export function clusterWith(workers: number, namespaces: readonly string[]): Scenario {
   const c = scenario({ masters: 1, workers, hosted: true })
   c.boot()
-  c.until('the API answers', () => ask(c, { method: 'GET', path: '/readyz' }).status === 200)
+  c.until('the API is ready', () => ask(c, { method: 'GET', path: '/readyz' }).status === 200)
   for (const name of namespaces) {
     create(c, '/api/v1/namespaces', { apiVersion: 'v1', kind: 'Namespace', metadata: { name } })
     const path = `/api/v1/namespaces/${name}/serviceaccounts/default`

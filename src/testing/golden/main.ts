@@ -1,3 +1,5 @@
+// `npm run golden`: replays recordings of a real control plane, and prints the percentage of
+// matches for each metric.
 import fs from 'node:fs'
 import { parseArgs } from 'node:util'
 import { replay, suites } from './replay'
@@ -6,7 +8,10 @@ import type { Floors } from './score'
 const usage = `usage: npm run golden -- DIR [--only ${Object.keys(suites).join(',')}]
        [--at-least PERCENT|FLOORS.json] [--raise] [--failures N]`
 
-/** A percentage for every figure, or a file with one for each; of it only what the suites count. */
+/**
+ * Parses `--at-least`: either one percentage for all metrics, or a JSON file with a floor for each.
+ * Keeps only the floors of the selected suites.
+ */
 function readFloors(text: string, only: readonly string[]): Floors {
   if (/^\d+(\.\d+)?$/.test(text)) return Number(text)
   const floors = JSON.parse(fs.readFileSync(text, 'utf8')) as { [figure: string]: number }
@@ -14,10 +19,10 @@ function readFloors(text: string, only: readonly string[]): Floors {
   return Object.fromEntries(counted)
 }
 
-/** Writes down what is better than the floors; never what is worse. */
+/** Writes the scores that exceed their floors to the floors file. Never lowers a floor. */
 function raise(file: string, percents: { readonly [figure: string]: number }): void {
   const floors = readFloors(file, Object.keys(suites))
-  if (typeof floors === 'number') throw new Error('--raise wants the floors in a file')
+  if (typeof floors === 'number') throw new Error('--raise requires --at-least to be a file')
   const raised: { [figure: string]: number } = { ...floors }
   for (const [figure, percent] of Object.entries(percents)) {
     raised[figure] = Math.max(percent, raised[figure] ?? 0)
@@ -36,11 +41,11 @@ function main(): number {
     },
   })
   const [directory, ...others] = positionals
-  if (directory === undefined || others.length > 0) throw new Error('name one directory')
-  if (!fs.existsSync(directory)) throw new Error(`there is no ${directory}`)
+  if (directory === undefined || others.length > 0) throw new Error('expected one directory')
+  if (!fs.existsSync(directory)) throw new Error(`no such directory: ${directory}`)
   const only = values.only.split(',')
   const unknown = only.filter((name) => !Object.hasOwn(suites, name))
-  if (unknown.length > 0) throw new Error(`no suite "${unknown.join(', ')}"`)
+  if (unknown.length > 0) throw new Error(`unknown suite "${unknown.join(', ')}"`)
   const floors = readFloors(values['at-least'], only)
   const score = replay(directory, only)
   const lines = score.lines()

@@ -1,6 +1,9 @@
 import { isDeepStrictEqual } from 'node:util'
 
-/** What two honest servers may answer differently: identities, clocks, and who they are. */
+/**
+ * Fields that differ between two correct servers: generated IDs, timestamps and the server's own
+ * identity.
+ */
 const volatileFields = new Set(
   [
     'uid resourceVersion creationTimestamp deletionTimestamp managedFields selfLink',
@@ -15,7 +18,10 @@ const volatileFields = new Set(
 const allocatedFields = new Set(['clusterIP', 'clusterIPs', 'nodePort', 'healthCheckNodePort'])
 const hashLabels = new Set(['pod-template-hash', 'controller-revision-hash'])
 const unorderedLists = new Set(['items', 'conditions', 'causes', 'resourceRules'])
-/** Asked for by name in recordings, therefore to be answered. */
+/**
+ * Matches the cluster IPs and node ports that recorded requests set explicitly. These must be
+ * returned as requested, so they are not masked.
+ */
 const askedFor = /None|10\.96\.77|^31234$/
 
 const patterns: readonly (readonly [RegExp, string])[] = [
@@ -36,7 +42,10 @@ export function maskText(text: string): string {
 
 const byText = (a: unknown, b: unknown) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1)
 
-/** The value without what may differ, and without an order where none is promised. */
+/**
+ * Masks the parts of a value that may differ between servers, and sorts the lists whose order is
+ * not guaranteed.
+ */
 export function mask(value: unknown, field = ''): unknown {
   if (typeof value === 'string') return maskText(value)
   if (typeof value !== 'object' || value === null) return value
@@ -54,9 +63,10 @@ export function mask(value: unknown, field = ''): unknown {
   return masked
 }
 
-/** Where two values differ, one line each. */
+/** Lists the differences between two values, one line per field path. */
 export function differences(want: unknown, got: unknown, at = ''): string[] {
-  // What is given out may be anything, one of those that other recordings ask for too.
+  // An allocated IP or port may have any value, even a value that another recording requests
+  // explicitly.
   if (isDeepStrictEqual(want, got) || (want === '<given>' && got !== undefined)) return []
   const areObjects = want && got && typeof want === 'object' && typeof got === 'object'
   if (areObjects && Array.isArray(want) === Array.isArray(got)) {

@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
 
-/** The text of a recording, packed or not; `undefined` where the directory has none of that name. */
+/** Reads a recording, plain or gzipped. Returns undefined if the directory has no such file. */
 function textOf(directory: string, name: string): string | undefined {
   const plain = path.join(directory, name)
   if (fs.existsSync(plain)) return fs.readFileSync(plain, 'utf8')
@@ -11,13 +11,15 @@ function textOf(directory: string, name: string): string | undefined {
     : undefined
 }
 
-/** A recording of one JSON text. */
+/**
+ * Parses a recording that is a single JSON document. Returns undefined if the file doesn't exist.
+ */
 export function readRecording<T>(directory: string, name: string): T | undefined {
   const text = textOf(directory, name)
   return text === undefined ? undefined : (JSON.parse(text) as T)
 }
 
-/** A recording of one JSON text a line. */
+/** Parses a recording in JSON Lines format. Returns an empty list if the file doesn't exist. */
 export function readLines<T>(directory: string, name: string): readonly T[] {
   const lines = textOf(directory, name)?.trim().split('\n') ?? []
   return lines.map((line) => JSON.parse(line) as T)

@@ -5,7 +5,10 @@ import { replayScheduling } from './scheduling'
 import { Score } from './score'
 import { replaySequences } from './sequences'
 
-/** Each replays its own file of the directory, and nothing where there is none. */
+/**
+ * The golden suites by name. Each replays its own file in the directory, and does nothing if that
+ * file is missing.
+ */
 export const suites: { readonly [suite: string]: (directory: string, score: Score) => void } = {
   create: (directory, score) => replayRequests(directory, 'create', score),
   mutate: (directory, score) => replayRequests(directory, 'mutate', score),
@@ -16,7 +19,10 @@ export const suites: { readonly [suite: string]: (directory: string, score: Scor
   fields: replayFields,
 }
 
-/** What a real control plane answered, asked again of clusters of ours, in virtual time. */
+/**
+ * Replays the requests recorded from a real control plane against simulated clusters, in virtual
+ * time, and scores the responses.
+ */
 export function replay(directory: string, only: readonly string[] = Object.keys(suites)): Score {
   const score = new Score()
   for (const suite of only) suites[suite]?.(directory, score)

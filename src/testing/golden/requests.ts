@@ -11,7 +11,10 @@ interface Recorded {
   readonly response: { readonly message?: string }
 }
 
-/** Creates, each by itself, that leave nothing behind: defaults where accepted, errors where not. */
+/**
+ * Replays independent create requests as dry runs. Compares the defaulted object if a request is
+ * accepted, and the error if it is rejected.
+ */
 export function replayRequests(directory: string, suite: string, score: Score): void {
   const all = readLines<Recorded>(directory, `${suite}.jsonl`)
   if (all.length === 0) return

@@ -44,7 +44,10 @@ interface Placing {
 const namespace = 'placing'
 const core = `/api/v1/namespaces/${namespace}`
 
-/** Pods one after the other on nodes that no machine stands behind. */
+/**
+ * Replays recorded scheduling cases. Each creates pods one at a time, on Node objects that have no
+ * machine behind them.
+ */
 export function replayScheduling(directory: string, score: Score): void {
   for (const placing of readRecording<readonly Placing[]>(directory, 'scheduling.json') ?? []) {
     const c = clusterWith(0, [namespace])
@@ -81,8 +84,9 @@ function addNode(c: Scenario, node: RecordedNode): void {
 }
 
 /**
- * One pod. Where several nodes were rated best any of them is right; the pod then goes to where it
- * really went, so that one toss of a coin does not change the rest.
+ * Creates one pod and checks its placement. If several nodes tie for the best score, any of them is
+ * correct. The pod is then recreated on the recorded node, so that a random tie-break doesn't
+ * affect later pods.
  */
 function place(c: Scenario, { name, scores, observed }: Placing, pod: Pod, score: Score): void {
   const path = `${core}/pods`
@@ -107,7 +111,10 @@ function place(c: Scenario, { name, scores, observed }: Placing, pod: Pod, score
   c.advance(seconds(1))
 }
 
-/** DynamicResources has nothing to say where nothing is claimed. */
+/**
+ * The plugin whose score is not compared, because DynamicResources has no effect on pods without
+ * resource claims.
+ */
 const silent = 'DynamicResources'
 
 function comparePoints(c: Scenario, want: PointsByNode, what: string, score: Score): void {

@@ -3,15 +3,15 @@ interface Tally {
   total: number
 }
 
-/** Least percentages by figure, or one for all. */
+/** The minimum percentage for each metric, or one minimum for all. */
 export type Floors = number | { readonly [figure: string]: number }
 
-/** Counts, by figure (`create object`), how often the answers were those of the recording. */
+/** Counts how many responses matched the recording, per metric (such as `create object`). */
 export class Score {
   readonly failures: string[] = []
   readonly #tallies = new Map<string, Tally>()
 
-  /** `why` is asked only where the answer is another. */
+  /** Records one comparison. `describeMismatch` is called only if the comparison failed. */
   count(figure: string, isSame: boolean, why: () => string): void {
     const tally = this.#tallies.get(figure) ?? { passed: 0, total: 0 }
     this.#tallies.set(figure, tally)
@@ -20,7 +20,7 @@ export class Score {
     else this.failures.push(`${figure}: ${why()}`)
   }
 
-  /** Rounded down, so that 100 means all. */
+  /** The percentage of matches for each metric, rounded down so that 100 means that all matched. */
   get percents(): { readonly [figure: string]: number } {
     const entries = [...this.#tallies].map(([figure, { passed, total }]) => [
       figure,
@@ -37,7 +37,10 @@ export class Score {
     )
   }
 
-  /** What has fallen below its floor; a figure that is no longer there has. */
+  /**
+   * Returns a message for each metric that is below its floor. A metric that has a floor but no
+   * results counts as below it.
+   */
   fallenBelow(floors: Floors): string[] {
     const { percents } = this
     const named =

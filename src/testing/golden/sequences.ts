@@ -10,13 +10,15 @@ import type { Score } from './score'
 interface Exchange {
   readonly request: HttpRequest
   readonly response: HttpResponse
-  /** The real server itself answers this differently from run to run. */
+  /**
+   * Whether the real server's own response varies between runs. Such a response is not compared.
+   */
   readonly unstable?: boolean
 }
 
 interface Watched {
   readonly watch: string
-  /** What is sent while the watch is open. */
+  /** The requests that are sent while the watch is open. */
   readonly during?: readonly Exchange[]
   readonly status: number
   readonly events: readonly WatchEvent<{ metadata?: { annotations?: unknown } }>[]
@@ -36,7 +38,10 @@ interface Table {
 
 const age = /\b(\d+[smhdy])+\b|<unknown>/g
 
-/** Of a table its columns and cells, without ages; anything else masked. */
+/**
+ * Normalizes a response body for comparison. A Table is reduced to its columns and cells, with ages
+ * masked. Any other body is masked as usual.
+ */
 function comparable(body: unknown): unknown {
   if ((body as Table | null)?.kind !== 'Table') return mask(body)
   const { columnDefinitions, rows } = body as Table
@@ -48,7 +53,10 @@ function comparable(body: unknown): unknown {
   }
 }
 
-/** Requests in an order, each of which meets what those before it left. */
+/**
+ * Replays sequences of requests, in which each request depends on the state that the earlier
+ * requests left.
+ */
 export function replaySequences(directory: string, score: Score): void {
   for (const sequence of readRecording<readonly Sequence[]>(directory, 'sequences.json') ?? []) {
     const c = clusterWith(0, [sequence.namespace])

@@ -1,17 +1,21 @@
+// A linearizability checker that follows Porcupine's `checkSingle` (anishathalye/porcupine).
 import type { Model, Operation } from './model'
 
 export interface Verdict {
-  /** `unknown`: the time budget was used up first. */
+  /** The result of the check. `unknown` means that the time budget ran out. */
   readonly result: 'linearizable' | 'not linearizable' | 'unknown'
-  /** The part that decided: its name, and the first operation that no order could reach. */
+  /**
+   * The name of the partition that failed or timed out, and the first operation that no order could
+   * linearize. Undefined if the history is linearizable.
+   */
   readonly where?: string
 }
 
-/** One end of an operation in the list of all calls and returns, in the order of time. */
+/** A call or a return, as a node in the time-ordered linked list of all calls and returns. */
 interface Entry<I, O> {
   readonly id: number
   readonly operation: Operation<I, O>
-  /** Of a call: its return. */
+  /** For a call, the matching return. Undefined for a return. */
   match: Entry<I, O> | undefined
   previous: Entry<I, O>
   next: Entry<I, O> | undefined
@@ -20,9 +24,9 @@ interface Entry<I, O> {
 const clockEvery = 1 << 12
 
 /**
- * Is there an order of the operations, consistent with their times, that the model could have
- * done? Wing and Gong's search with Lowe's memory of what was tried ("Testing for linearizability",
- * 2017), on each partition by itself. `budgetMs` is wall time for the whole history.
+ * Checks whether the operations have an order that is consistent with their times and legal for the
+ * model. Runs Wing and Gong's search with Lowe's memoization ("Testing for linearizability", 2017)
+ * on each partition separately. `budgetMs` is the wall time allowed for the whole history.
  */
 export function checkHistory<S, I, O>(
   model: Model<S, I, O>,
@@ -89,7 +93,7 @@ class Search<S, I, O> {
     return 'linearizable'
   }
 
-  /** The operation that had to have happened, but could not, in the longest order found. */
+  /** Describes the operation that could not be linearized at the end of the longest order found. */
   farthest(): string {
     return this.#stuckAt ? JSON.stringify(this.#stuckAt) : ''
   }
@@ -100,7 +104,10 @@ class Search<S, I, O> {
     this.#hash ^= Math.imul(id + 1, 0x9e3779b1) ^ (Math.imul(id + 7, 0x85ebca6b) << 3)
   }
 
-  /** Remembers the configuration of those linearized, this one included, and the state. */
+  /**
+   * Whether linearizing operation `id` leads to a new combination of linearized operations and
+   * state. Marks that combination as visited.
+   */
   #isNew(id: number, state: S): boolean {
     this.#toggle(id)
     const key = this.#model.keyOf(state)
@@ -126,7 +133,10 @@ function sameBits(a: Uint32Array, b: Uint32Array): boolean {
   return true
 }
 
-/** A list of all ends; of ends at the same time calls go first. */
+/**
+ * Builds the linked list of all calls and returns in time order, and returns its sentinel head. At
+ * equal times, calls come before returns.
+ */
 function listOf<I, O>(history: readonly Operation<I, O>[]): Entry<I, O> {
   const ends = history.flatMap((operation, id) => [
     { time: operation.call, isCall: true, id, operation },
@@ -150,7 +160,7 @@ function compareTimes(a: number, b: number): number {
   return a === b ? 0 : a < b ? -1 : 1
 }
 
-/** Takes a call and its return out of the list. */
+/** Unlinks a call and its return from the list. */
 function lift<I, O>(call: Entry<I, O>): void {
   for (const entry of [call, call.match as Entry<I, O>]) {
     entry.previous.next = entry.next
@@ -158,7 +168,7 @@ function lift<I, O>(call: Entry<I, O>): void {
   }
 }
 
-/** Puts them back: the reverse of `lift`, in reverse order. */
+/** Relinks a call and its return, undoing `lift` in reverse order. */
 function unlift<I, O>(call: Entry<I, O>): void {
   for (const entry of [call.match as Entry<I, O>, call]) {
     entry.previous.next = entry

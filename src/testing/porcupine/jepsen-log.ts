@@ -3,16 +3,17 @@ import type { RegisterInput, RegisterOperation, RegisterOutput, RegisterValue } 
 const line = /^INFO\s+jepsen\.util - (\d+)\s+:(invoke|ok|fail|info)\s+:(read|write|cas)\s+(.+)$/
 
 /**
- * The history of one register in Jepsen's log of its etcd test. A line is `INFO jepsen.util -
- * PROCESS :invoke|:ok|:fail|:info :read|:write|:cas VALUE`; other lines are passed over. A write or
- * compare-and-swap that ends with `:info` timed out; a read or write that failed did nothing.
+ * Parses the history of one register from the log of Jepsen's etcd test, like `parseJepsenLog` in
+ * Porcupine's tests. Each line is `INFO jepsen.util - PROCESS :invoke|:ok|:fail|:info
+ * :read|:write|:cas VALUE`, and other lines are skipped. A write or compare-and-swap that ends in
+ * `:info` timed out. A failed read or write had no effect.
  */
 export function parseJepsenLog(text: string): RegisterOperation[] {
   const operations: RegisterOperation[] = []
   const open = new Map<string, { input: RegisterInput; call: number }>()
   const finish = (process: string, end: number, output: RegisterOutput) => {
     const begun = open.get(process)
-    if (!begun) throw new Error(`line ${end}: process ${process} has called nothing`)
+    if (!begun) throw new Error(`line ${end}: process ${process} has no pending call`)
     open.delete(process)
     if (begun.input.type === 'read' && output.type !== 'ok') return
     const known = output.type !== 'unknown'

@@ -7,13 +7,20 @@ import { registers } from './register'
 interface Judgement {
   readonly file: string
   readonly result: Verdict['result']
-  /** `undefined`: EXPECTED.tsv does not tell. */
+  /** The verdict in EXPECTED.tsv. Undefined if that file has no entry for this log. */
   readonly expected: Verdict['result'] | undefined
+  /**
+   * Whether the verdict is the expected one. If none is expected, any verdict but `unknown` is
+   * correct.
+   */
   readonly right: boolean
   readonly ms: number
 }
 
-/** Judges every `*.log` of a directory against its EXPECTED.tsv (number of the file, verdict). */
+/**
+ * Checks every `*.log` in a directory, and compares each verdict with EXPECTED.tsv, whose rows hold
+ * a log's number and its verdict.
+ */
 export function judgeDirectory(directory: string, budgetMs: number): Judgement[] {
   const expected = readExpected(path.join(directory, 'EXPECTED.tsv'))
   return fs

@@ -1,3 +1,5 @@
+// `npm run porcupine`: checks a directory of Jepsen etcd histories for linearizability, and
+// compares the verdicts with the expected ones.
 import fs from 'node:fs'
 import { judgeDirectory } from './judge'
 
@@ -15,7 +17,7 @@ function main([directory]: readonly string[]): number {
   }
   const wrong = judgements.filter(({ right }) => !right).length
   console.log(
-    `${judgements.length - wrong} right, ${wrong} wrong of ${judgements.length} histories`,
+    `${judgements.length - wrong} correct, ${wrong} incorrect of ${judgements.length} histories`,
   )
   return judgements.length > 0 && wrong === 0 ? 0 : 1
 }

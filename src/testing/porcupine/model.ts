@@ -1,19 +1,30 @@
-/** One operation of a history: called, and answered at a later time or, with `Infinity`, never. */
+/**
+ * One operation of a history, from its call to its response. `end` is `Infinity` if no response
+ * arrived.
+ */
 export interface Operation<I, O> {
-  /** Times need only be ordered; equal times count as concurrent. */
+  /** The time of the call. Only the order of times matters, and equal times count as concurrent. */
   readonly call: number
   readonly end: number
   readonly input: I
   readonly output: O
 }
 
-/** A sequential object. States must be immutable. */
+/**
+ * The sequential specification of an object, like Porcupine's `Model`. States must be immutable.
+ */
 export interface Model<S, I, O> {
   readonly initial: S
-  /** The state after the operation, or `undefined` when it could not have given this output. */
+  /**
+   * Returns the state after the operation, or undefined if the operation can't produce this output
+   * from this state.
+   */
   step(state: S, input: I, output: O): S | undefined
-  /** Equal for equal states. */
+  /** Returns a key that identifies a state, so that equal states have equal keys. */
   keyOf(state: S): string | number
-  /** Parts that are linearizable on their own if and only if the whole is (Herlihy and Wing 3.3). */
+  /**
+   * Splits a history into partitions, such that the history is linearizable if and only if each
+   * partition is (Herlihy and Wing, 3.3).
+   */
   partition?(history: readonly Operation<I, O>[]): ReadonlyMap<string, readonly Operation<I, O>[]>
 }

@@ -5,7 +5,10 @@ import { parseJepsenLog } from './jepsen-log'
 import { judgeDirectory } from './judge'
 import { type RegisterOperation, registers } from './register'
 
-/** `0-10 w1` written as [call, end, what, value, key]. */
+/**
+ * Builds a history from rows of `[call, end, type, value, key]`. The type is `r` for a read, `w`
+ * for a write, or `w?` for a write whose response was lost.
+ */
 function history(
   ...rows: readonly (readonly [number, number, 'r' | 'w' | 'w?', number | null, string?])[]
 ): RegisterOperation[] {
@@ -23,41 +26,41 @@ function history(
 
 describe('the linearizability checker', () => {
   it.each([
-    ['nothing', history(), 'linearizable'],
+    ['an empty history', history(), 'linearizable'],
     ['a read of what was written', history([0, 1, 'w', 1], [2, 3, 'r', 1]), 'linearizable'],
     ['a stale read', history([0, 1, 'w', 1], [2, 3, 'r', null]), 'not linearizable'],
     ['a read during the write', history([0, 9, 'w', 1], [2, 3, 'r', null]), 'linearizable'],
     [
-      'reads that go back',
+      'reads that go back in time',
       history([0, 9, 'w', 1], [1, 2, 'r', 1], [3, 4, 'r', null]),
       'not linearizable',
     ],
     [
-      'a lost answer whose write shows late',
+      'an unacknowledged write that takes effect late',
       history([0, 0, 'w?', 1], [2, 3, 'r', null], [4, 5, 'r', 1]),
       'linearizable',
     ],
     [
-      'a lost answer whose write shows twice',
+      'an unacknowledged write that takes effect twice',
       history([0, 0, 'w?', 1], [1, 2, 'r', 1], [3, 4, 'w', 2], [5, 6, 'r', 1]),
       'not linearizable',
     ],
     [
-      'keys by themselves',
+      'independent keys',
       history([0, 1, 'w', 1, 'x'], [2, 3, 'r', null, 'y'], [4, 5, 'r', 1, 'x']),
       'linearizable',
     ],
-  ])('judges %s', (_, operations, result) => {
+  ])('returns the correct verdict for %s', (_, operations, result) => {
     expect(checkHistory(registers, operations, 1000).result).toBe(result)
   })
 
-  it('gives up when its time is over', () => {
+  it('returns unknown when the time budget runs out', () => {
     const writes = Array.from({ length: 40 }, (_, i) => [0, 0, 'w?', i] as const)
     const impossible = history(...writes, [1, 2, 'r', 99])
     expect(checkHistory(registers, impossible, 50).result).toBe('unknown')
   })
 
-  it('reads a log with a time-out and an open call', () => {
+  it('parses a log with a timeout and an unfinished call', () => {
     const log = [
       'INFO  jepsen.util - 0\t:invoke\t:write\t4',
       'INFO  jepsen.util - 1\t:invoke\t:cas\t[4 2]',
@@ -81,7 +84,7 @@ describe('the linearizability checker', () => {
     ])
   })
 
-  it('judges the histories of a directory against their verdicts', () => {
+  it('checks a directory of histories against their expected verdicts', () => {
     const judgements = judgeDirectory(path.join(import.meta.dirname, 'testdata'), 20_000)
     expect(judgements.map(({ file, result, right }) => [file, result, right])).toEqual([
       ['etcd_000.log', 'linearizable', true],

@@ -1,6 +1,6 @@
 import type { Model, Operation } from './model'
 
-/** A value of a register; `null` is none. */
+/** A register's value. `null` means that the register is empty. */
 export type RegisterValue = string | number | null
 
 export type RegisterInput =
@@ -13,16 +13,19 @@ export type RegisterInput =
       readonly value: RegisterValue
     }
 
-/** `unknown`: no answer came; the operation may have been done, once, at any time, or never. */
+/**
+ * The outcome of a register operation. `unknown` means that no response arrived, so the operation
+ * may have taken effect once, at any later time, or never.
+ */
 export type RegisterOutput =
   | { readonly type: 'ok'; readonly value?: RegisterValue }
-  /** A compare-and-swap that found another value. */
+  /** A compare-and-swap that failed because the register held another value. */
   | { readonly type: 'refused' }
   | { readonly type: 'unknown' }
 
 export type RegisterOperation = Operation<RegisterInput, RegisterOutput>
 
-/** Registers that are read, written and compared-and-swapped, one for each key. */
+/** The model of one register per key, with read, write and compare-and-swap. */
 export const registers: Model<RegisterValue, RegisterInput, RegisterOutput> = {
   initial: null,
   step(state, input, output) {
