@@ -7,7 +7,10 @@ const TYPES: Readonly<Record<string, ConfChangeType>> = {
   u: 'ConfChangeUpdateNode',
 }
 
-/** Parses `v1 l2 r3 u4`, or returns the complaint about what is not of that form. */
+/**
+ * Parses configuration changes such as `v1 l2 r3 u4`, like raftpb's `ConfChangesFromString`.
+ * Returns an error message if the input is malformed.
+ */
 export function parseConfChanges(text: string): readonly ConfChangeSingle[] | string {
   const changes: ConfChangeSingle[] = []
   const trimmed = text.trim()

@@ -10,7 +10,10 @@ import { parseConfChanges } from './conf-changes'
 import type { Directive } from './datadriven'
 import { describeProgress } from './progress-map'
 
-/** Runs one confchange file: every command works on the configuration the last one left. */
+/**
+ * Runs one confchange file, like etcd-io/raft's `TestConfChangeDataDriven`. Each command starts
+ * from the configuration that the previous command left.
+ */
 export class ConfChangeRun {
   #base: ChangeBase = {
     config: EMPTY_CONFIG,

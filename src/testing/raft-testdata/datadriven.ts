@@ -1,4 +1,4 @@
-/** `key`, `key=value` or `key=(a, b)`. */
+/** An argument of a directive: `key`, `key=value` or `key=(a, b)`. */
 export interface DirectiveArg {
   readonly key: string
   readonly values: readonly string[]
@@ -9,9 +9,9 @@ export interface Command {
   readonly args: readonly DirectiveArg[]
 }
 
-/** One command of a data-driven file with its input and the output it must produce. */
+/** One command of a data-driven file, with its input and expected output. */
 export interface Directive extends Command {
-  /** 1-based line of the command. */
+  /** The line number of the command, starting at 1. */
   readonly line: number
   readonly input: string
   readonly expected: string
@@ -20,9 +20,10 @@ export interface Directive extends Command {
 const SEPARATOR = '----'
 
 /**
- * Parses the format of cockroachdb/datadriven: comments, a command line (continued by a trailing
- * backslash), input up to `----`, expected output up to a blank line, or, when a second `----`
- * follows, up to two such lines. Throws on a line that is not a command.
+ * Parses a file in the format of cockroachdb/datadriven. A directive is a command line (continued
+ * by a trailing backslash), its input up to `----`, and its expected output up to a blank line. If
+ * the output starts with a second `----`, it extends to the next pair of `----` lines instead.
+ * Skips comments, and throws on a malformed command.
  */
 export function parseDirectives(text: string): Directive[] {
   const lines = text.split('\n').map((line) => (line.endsWith('\r') ? line.slice(0, -1) : line))
@@ -86,7 +87,7 @@ function takeExpected(lines: readonly string[], cursor: Cursor): string[] {
   return expected
 }
 
-/** Parses a command line; undefined if it is blank. */
+/** Parses a command line. Returns undefined if the line is blank. */
 export function parseCommand(line: string): Command | undefined {
   const tokens: DirectiveArg[] = []
   let rest = line.trim()

@@ -23,7 +23,10 @@ function dataSize(entry: Entry): number {
   return size
 }
 
-/** Size of an entry in etcd's protobuf encoding, so that byte limits cut where etcd's do. */
+/**
+ * Returns the size of an entry in etcd's protobuf encoding, so that byte limits take effect at the
+ * same entries as in etcd.
+ */
 export const encodedSize: EntrySize = (entry) => {
   const header = field(0) + field(entry.term) + field(entry.index)
   const data = dataSize(entry)

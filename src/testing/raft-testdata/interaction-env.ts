@@ -17,7 +17,10 @@ export interface Recipient {
   readonly drop: boolean
 }
 
-/** A group of members and the messages between them, driven by commands; errors are strings. */
+/**
+ * A Raft group and its in-flight messages, driven by test commands: etcd-io/raft's
+ * `rafttest.InteractionEnv`. Methods return errors as strings, and undefined on success.
+ */
 export class InteractionEnv {
   readonly output = new Output()
   readonly members: Member[] = []
@@ -153,7 +156,10 @@ export class InteractionEnv {
     this.#messages.push(...responses)
   }
 
-  /** Delivers or drops messages of `type` (undefined: all); returns how many. */
+  /**
+   * Delivers or drops the recipients' messages of `type`, or of every type if it is undefined.
+   * Returns the number of messages.
+   */
   deliver(type: string | undefined, recipients: readonly Recipient[]): number {
     let count = 0
     for (const { id, drop } of recipients) {
@@ -169,7 +175,10 @@ export class InteractionEnv {
     return count
   }
 
-  /** Handles readies, messages and storage threads of the members until nothing is left to do. */
+  /**
+   * Processes the members' `Ready`s, messages and storage threads until no work is left. Empty
+   * `ids` means all members.
+   */
   stabilize(ids: readonly number[]): string | undefined {
     const members = ids.length === 0 ? [...this.members] : ids.map((id) => this.member(id))
     for (;;) {
@@ -217,7 +226,10 @@ export class InteractionEnv {
   }
 }
 
-/** Messages to oneself and from storage threads are never dropped. */
+/**
+ * Whether a message is to be delivered to, or dropped for, member `id`. A member's messages to
+ * itself, including those from its storage threads, are never dropped.
+ */
 function isFor(m: Message, id: number, type: string | undefined, drop: boolean): boolean {
   if (m.to !== id || (type !== undefined && m.type !== type)) return false
   const local = m.from === m.to || m.from === LOCAL_APPEND_THREAD || m.from === LOCAL_APPLY_THREAD

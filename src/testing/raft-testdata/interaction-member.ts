@@ -12,7 +12,7 @@ import {
 import { encodedSize } from './encoded-size'
 import type { Output } from './output'
 
-/** The latest applied state is the snapshot one gets, however the log was compacted. */
+/** A storage whose snapshot is always the latest applied state, regardless of log compaction. */
 class HistoryStorage extends MemoryStorage {
   readonly history: Snapshot[]
 
@@ -28,7 +28,10 @@ class HistoryStorage extends MemoryStorage {
 
 export type MemberOptions = Partial<Omit<Config, 'id' | 'storage' | 'random' | 'logger'>>
 
-/** A raft member with its storage and a state machine that appends commands to a string. */
+/**
+ * A Raft member with its storage and a state machine that appends each command to a string:
+ * etcd-io/raft's `rafttest.Node`.
+ */
 export class Member {
   readonly id: number
   readonly config: Config
@@ -60,7 +63,10 @@ export class Member {
     this.node = new RawNode(this.config)
   }
 
-  /** Writes to storage in the order etcd's harness does; returns a complaint if it cannot. */
+  /**
+   * Writes to storage in the same order as etcd's test harness. Returns an error message, or
+   * undefined on success.
+   */
   append(
     hardState: HardState | undefined,
     entries: readonly Entry[],

@@ -4,10 +4,14 @@ import { type Command, type Directive, type DirectiveArg, parseCommand } from '.
 import { InteractionEnv, type Recipient } from './interaction-env'
 import type { MemberOptions } from './interaction-member'
 
+/** An error message, or undefined on success. */
 type Failure = string | undefined
 type Handler = (env: InteractionEnv, args: readonly DirectiveArg[]) => Failure
 
-/** Runs one interaction file: a command's output is what it printed, else its error, else `ok`. */
+/**
+ * Runs one interaction file, like `InteractionEnv.Handle` in etcd-io/raft. A directive's output is
+ * what it printed, followed by its error, or `ok` if there is neither.
+ */
 export class InteractionRun {
   readonly #env = new InteractionEnv()
 
@@ -23,7 +27,7 @@ export class InteractionRun {
     return output.text === '' ? 'ok' : output.text
   }
 
-  /** Further commands may follow as input, one per line. */
+  /** Runs a directive's command, and then any further commands in its input, one per line. */
   #runAll(d: Directive): Failure {
     const failure = run(this.#env, d)
     if (failure !== undefined) return failure
@@ -126,7 +130,10 @@ function nodeIds(args: readonly DirectiveArg[]): number[] {
   return args.filter((arg) => arg.values.length === 0).map((arg) => intOf(arg.key))
 }
 
-/** Each node's output is indented under a headline if there are several. */
+/**
+ * Runs `work` for each node in the arguments. With several nodes, each node's output is indented
+ * under a heading.
+ */
 function forEachNode(
   env: InteractionEnv,
   args: readonly DirectiveArg[],

@@ -3,8 +3,8 @@ import { type FileReport, replayDirectory, type Section } from './replay'
 const SECTIONS: readonly Section[] = ['quorum', 'confchange', 'interaction']
 
 /**
- * Replays a directory of etcd-io/raft's data-driven files: `main.ts DIR [--verbose]`. Exit code 1 if
- * any directive's output differs, or if there is nothing to replay.
+ * Replays a directory of etcd-io/raft's data-driven files: `main.ts DIR [--verbose]`. Returns exit
+ * code 1 if any directive's output differs, or if there is nothing to replay.
  */
 function main(args: readonly string[]): number {
   const verbose = args.includes('--verbose')
@@ -18,7 +18,7 @@ function main(args: readonly string[]): number {
   console.log('')
   for (const section of SECTIONS) printSection(section, reports)
   const failed = reports.some((report) => report.passed < report.total || report.total === 0)
-  if (reports.length === 0) console.error(`no .txt files below ${directory}`)
+  if (reports.length === 0) console.error(`no .txt files under ${directory}`)
   return failed || reports.length === 0 ? 1 : 0
 }
 

@@ -3,7 +3,10 @@ import type { Logger } from '../../control-plane/raft/index'
 const LEVELS: readonly string[] = ['DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL', 'NONE']
 const NONE = LEVELS.indexOf('NONE')
 
-/** Collects what an interaction command prints, log lines of all members included. */
+/**
+ * Collects the output of an interaction command, including the log lines of all members:
+ * etcd-io/raft's `rafttest.RedirectLogger`.
+ */
 export class Output implements Logger {
   level = 0
   #text = ''
@@ -12,7 +15,7 @@ export class Output implements Logger {
     return this.#text
   }
 
-  /** At level NONE everything but errors is suppressed. */
+  /** Whether the log level is NONE, which suppresses all output except a command's error. */
   get quiet(): boolean {
     return this.level === NONE
   }
@@ -25,7 +28,7 @@ export class Output implements Logger {
     if (!this.quiet) this.#text += text
   }
 
-  /** Sets the level by name; returns a complaint if there is none of that name. */
+  /** Sets the log level by name. Returns an error message if the name is unknown. */
   setLevel(name: string): string | undefined {
     const level = LEVELS.indexOf(name.toUpperCase())
     if (level < 0) return `log levels must be either of [${LEVELS.join(' ')}]`
@@ -33,7 +36,7 @@ export class Output implements Logger {
     return undefined
   }
 
-  /** Indents by two spaces what `body` prints. */
+  /** Runs `body`, and indents its output by two spaces. */
   indented<T>(body: () => T): T {
     const outer = this.#text
     this.#text = ''

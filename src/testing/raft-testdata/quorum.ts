@@ -22,11 +22,17 @@ interface QuorumInput {
   readonly ids: readonly number[]
   readonly otherIds: readonly number[]
   readonly joint: boolean
-  /** Commit indexes, or votes as 1 (no) and 2 (yes); 0 is a placeholder. */
+  /**
+   * Each voter's acknowledged index, or its vote as 1 (no) or 2 (yes). 0 stands for the placeholder
+   * `_`.
+   */
   readonly values: readonly number[]
 }
 
-/** Answers the `committed` and `vote` commands of the quorum files, with their self-checks. */
+/**
+ * Runs the `committed` and `vote` commands of the quorum files, with the cross-checks of
+ * `TestDataDriven` in etcd-io/raft's `quorum` package.
+ */
 export function handleQuorum(d: Directive): string {
   const input = readInput(d)
   const incoming = new Set(input.ids)
@@ -64,7 +70,7 @@ function readInput(d: Directive): QuorumInput {
   return { ids, otherIds, joint, values }
 }
 
-/** Values belong to the ids in order of first mention. */
+/** Assigns the input's values to the voter IDs, in the order in which the IDs first appear. */
 function ackedOf(input: QuorumInput): AckedMap {
   const acked = new AckedMap()
   const order = [...new Set([...input.ids, ...input.otherIds])]
@@ -129,7 +135,10 @@ function formatIndex(index: number): string {
   return index === Number.POSITIVE_INFINITY ? '∞' : String(index)
 }
 
-/** A bar per member: as long as there are members behind it. */
+/**
+ * Draws a bar for each voter, whose length is the number of voters with a lower index, like
+ * etcd-io/raft's `MajorityConfig.Describe`.
+ */
 function describeAcked(config: MajorityConfig, acked: AckedMap): string {
   if (config.size === 0) return '<empty majority quorum>'
   const rows = [...config].map((id) => ({ id, index: acked.get(id) }))

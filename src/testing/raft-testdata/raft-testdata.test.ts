@@ -13,7 +13,7 @@ describe('the data-driven files', () => {
 })
 
 describe('the data-driven format', () => {
-  it('reads comments, arguments, input, and both kinds of expected output', () => {
+  it('parses comments, arguments, input and both forms of expected output', () => {
     const text = [
       '# comment',
       'first 1 list=(2, 3) flag=true \\',
@@ -53,7 +53,7 @@ describe('the data-driven format', () => {
     ])
   })
 
-  it('refuses a line that is no command', () => {
+  it('rejects a line that is not a command', () => {
     expect(() => parseDirectives('=broken')).toThrow('cannot parse directive =broken')
   })
 })

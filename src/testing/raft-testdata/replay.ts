@@ -15,7 +15,7 @@ interface Mismatch {
 }
 
 export interface FileReport {
-  /** Path below the replayed directory. */
+  /** The file's path, relative to the replayed directory. */
   readonly file: string
   readonly section: Section
   readonly total: number
@@ -23,7 +23,7 @@ export interface FileReport {
   readonly mismatches: readonly Mismatch[]
 }
 
-/** Replays every `.txt` file below `directory`, sorted by path. */
+/** Replays every `.txt` file under `directory`, in order of path. */
 export function replayDirectory(directory: string): FileReport[] {
   return readdirSync(directory, { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.txt'))
@@ -50,7 +50,7 @@ function replayFile(directory: string, path: string): FileReport {
   }
 }
 
-/** The commands tell the kind of file, wherever it lies. */
+/** Infers a file's section from its first command, so that the file's location doesn't matter. */
 function sectionOf(directives: readonly Directive[]): Section {
   const name = directives[0]?.name
   if (name === 'committed' || name === 'vote') return 'quorum'
@@ -64,7 +64,10 @@ function handlerOf(section: Section): (d: Directive) => string {
   return (d) => run.handle(d)
 }
 
-/** A crash of the core is output like any other, so that the report shows where it happened. */
+/**
+ * Turns an exception in the Raft code into output, so that the report shows which directive caused
+ * it.
+ */
 function attempt(handle: (d: Directive) => string, d: Directive): string {
   try {
     return handle(d)
