@@ -2,13 +2,21 @@ import type { NetworkInterfaceInfo } from 'node:os'
 import { expect, it } from 'vitest'
 import { networkUrls, serveClassroom } from './classroom'
 
-const own = (address: string, more: object = {}) =>
-  ({ address, family: address.includes(':') ? 'IPv6' : 'IPv4', ...more }) as NetworkInterfaceInfo
+const interfaceInfo = (address: string, overrides: object = {}) =>
+  ({
+    address,
+    family: address.includes(':') ? 'IPv6' : 'IPv4',
+    ...overrides,
+  }) as NetworkInterfaceInfo
 
 const interfaces = {
-  lo: [own('127.0.0.1', { internal: true }), own('::1', { internal: true })],
-  wlan0: [own('192.0.2.7'), own('2001:db8::7', { scopeid: 0 }), own('fe80::7', { scopeid: 2 })],
-  eth0: [own('198.51.100.7')],
+  lo: [interfaceInfo('127.0.0.1', { internal: true }), interfaceInfo('::1', { internal: true })],
+  wlan0: [
+    interfaceInfo('192.0.2.7'),
+    interfaceInfo('2001:db8::7', { scopeid: 0 }),
+    interfaceInfo('fe80::7', { scopeid: 2 }),
+  ],
+  eth0: [interfaceInfo('198.51.100.7')],
 }
 
 it.each([

@@ -11,14 +11,16 @@ type Interfaces = ReturnType<typeof os.networkInterfaces>
 
 /** Returns the URLs at which other computers can reach a server bound to this address. */
 export function networkUrls({ address, port }: AddressInfo, interfaces: Interfaces): string[] {
-  const isBound = (own: os.NetworkInterfaceInfo) =>
-    address === '::' || address === own.address || (address === '0.0.0.0' && own.family === 'IPv4')
+  const isBound = (info: os.NetworkInterfaceInfo) =>
+    address === '::' ||
+    address === info.address ||
+    (address === '0.0.0.0' && info.family === 'IPv4')
   return (
     Object.values(interfaces)
       .flatMap((addresses) => addresses ?? [])
       // A link-local IPv6 address needs a zone, which browsers don't accept in a URL.
-      .filter((own) => isBound(own) && !own.internal && !own.scopeid)
-      .map((own) => `http://${joinHostPort(own.address, port)}`)
+      .filter((info) => isBound(info) && !info.internal && !info.scopeid)
+      .map((info) => `http://${joinHostPort(info.address, port)}`)
   )
 }
 

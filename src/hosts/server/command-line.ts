@@ -11,17 +11,17 @@ export class CommandError extends Error {
   override readonly name = 'CommandError'
 }
 
-export interface Options {
+export interface FlagValues {
   readonly [name: string]: string | boolean | undefined
 }
 
 /** Parses a command's flags. Throws a `UsageError` for an unknown flag or a positional argument. */
-export function readOptions(
+export function parseFlags(
   args: readonly string[],
   options: NonNullable<ParseArgsConfig['options']>,
-): Options {
+): FlagValues {
   try {
-    return parseArgs({ args: [...args], options }).values as Options
+    return parseArgs({ args: [...args], options }).values as FlagValues
   } catch (error) {
     // Keep only the first sentence of Node's message. The rest is advice about arguments that start
     // with a dash, which doesn't apply here.
@@ -29,12 +29,12 @@ export function readOptions(
   }
 }
 
-export function wholeNumber(name: string, text: string, low: number, high: number): number {
+export function parseIntegerFlag(name: string, text: string, min: number, max: number): number {
   const value = Number(text)
-  if (!/^\d+$/.test(text) || value < low || value > high) {
-    throw new UsageError(`--${name} must be a whole number from ${low} to ${high}, not "${text}"`)
+  if (!/^\d+$/.test(text) || value < min || value > max) {
+    throw new UsageError(`--${name} must be a whole number from ${min} to ${max}, not "${text}"`)
   }
   return value
 }
 
-export const portOf = (text: string): number => wholeNumber('port', text, 0, 65_535)
+export const parsePortFlag = (text: string): number => parseIntegerFlag('port', text, 0, 65_535)

@@ -7,7 +7,7 @@ import { type Descriptions, setDescriptionsLoader } from '../../api/machinery/de
  * reads `descriptions.json` next to the built command, or the file in `KUBARIUM_DESCRIPTIONS` when
  * the program runs from source.
  */
-export function readDescriptions(): void {
+export function registerDescriptionsLoader(): void {
   const file =
     process.env.KUBARIUM_DESCRIPTIONS ?? path.join(import.meta.dirname, 'descriptions.json')
   setDescriptionsLoader(() =>

@@ -32,7 +32,7 @@ afterAll(() => {
 })
 
 /** Connects to the kubectl bridge as a browser tab does, and serves the test's cluster over it. */
-function tab(): Promise<{ socket: WebSocket; greeting: unknown }> {
+function openTab(): Promise<{ socket: WebSocket; greeting: unknown }> {
   const socket = new WebSocket(url.replace('http', 'ws') + kubectlBridgePath)
   const host = { transport: session.transport, lab: session }
   const handler = new RequestHandler(host, (message) => socket.send(JSON.stringify(message)))
@@ -45,44 +45,44 @@ function tab(): Promise<{ socket: WebSocket; greeting: unknown }> {
   })
 }
 
-const ask = async (route: string) => {
+const get = async (route: string) => {
   const response = await fetch(url + route)
   return { status: response.status, body: await response.text() }
 }
 
 it("forwards kubectl's requests only while exactly one tab is open", async () => {
-  expect(await ask('/api/v1/nodes')).toMatchObject({
+  expect(await get('/api/v1/nodes')).toMatchObject({
     status: 503,
     body: expect.stringMatching(/No tab is open/),
   })
-  const { socket, greeting } = await tab()
+  const { socket, greeting } = await openTab()
   expect(greeting).toEqual({ type: 'door', line: 'export KUBECONFIG=here' })
-  expect(await ask('/api/v1/nodes')).toMatchObject({
+  expect(await get('/api/v1/nodes')).toMatchObject({
     status: 200,
     body: expect.stringMatching(/"master-1"/),
   })
-  expect((await ask('/lab/v1/state')).status).toBe(200)
-  const other = await tab()
-  expect(await ask('/api/v1/nodes')).toMatchObject({
+  expect((await get('/lab/v1/state')).status).toBe(200)
+  const other = await openTab()
+  expect(await get('/api/v1/nodes')).toMatchObject({
     status: 503,
     body: expect.stringMatching(/2 tabs are open/),
   })
   other.socket.close()
   socket.close()
   await new Promise((resolve) => setTimeout(resolve, 100))
-  expect((await ask('/api/v1/nodes')).status).toBe(503)
+  expect((await get('/api/v1/nodes')).status).toBe(503)
 })
 
 it.each(['hello', '', 'null', '{"type":"events"}', '{"type":"changed"}'])(
   'closes the socket that sends %j, and keeps serving',
   async (message) => {
-    const bad = await tab()
+    const bad = await openTab()
     bad.socket.send(message)
     expect((await once(bad.socket, 'close'))[0]).toBe(1007)
-    const { socket } = await tab()
-    expect((await ask('/api/v1/nodes')).status).toBe(200)
+    const { socket } = await openTab()
+    expect((await get('/api/v1/nodes')).status).toBe(200)
     socket.close()
-    await expect.poll(async () => (await ask('/api/v1/nodes')).status).toBe(503)
+    await expect.poll(async () => (await get('/api/v1/nodes')).status).toBe(503)
   },
 )
 

@@ -13,23 +13,23 @@ import { rejectionReason } from './loopback'
 const messageBytesMax = 256 * 1024 * 1024
 
 /** The WebSocket close code for an invalid payload (RFC 6455, section 7.4.1). */
-const invalidPayload = 1007
+const invalidPayloadCode = 1007
 
 /**
  * The server's end of the kubectl bridge. Each tab opened from this server connects over a
  * WebSocket, so that a real kubectl's requests can be forwarded to the cluster in that tab.
  */
-export class Door {
+export class KubectlBridge {
   readonly #clusters = new Set<ServedCluster>()
   readonly #sockets = new WebSocketServer({ noServer: true, maxPayload: messageBytesMax })
-  readonly #greeting: () => string
+  readonly #getExportLine: () => string
 
   /**
    * `getExportLine` returns the shell command that sets `KUBECONFIG`. It is called when a tab
    * connects, because the server's port is not known until it listens.
    */
-  constructor(greeting: () => string) {
-    this.#greeting = greeting
+  constructor(getExportLine: () => string) {
+    this.#getExportLine = getExportLine
   }
 
   /**
@@ -38,7 +38,7 @@ export class Door {
    */
   accept(request: IncomingMessage, socket: Duplex, head: Buffer): void {
     if (rejectionReason(request)) socket.destroy()
-    else this.#sockets.handleUpgrade(request, socket, head, (page) => this.#let(page))
+    else this.#sockets.handleUpgrade(request, socket, head, (page) => this.#addTab(page))
   }
 
   /** The cluster of the only connected tab, or an error message if there are no tabs or several. */
@@ -49,7 +49,7 @@ export class Door {
     return `${others.length + 1} tabs are open with a cluster each: close all but the one you mean`
   }
 
-  #let(page: WebSocket): void {
+  #addTab(page: WebSocket): void {
     const link = new EngineLink({
       post: (message) => page.send(JSON.stringify(message)),
       close: () => page.close(),
@@ -61,7 +61,7 @@ export class Door {
         link.receive(JSON.parse(data.toString()) as FromEngine)
       } catch {
         this.#clusters.delete(cluster)
-        page.close(invalidPayload, 'not a message of a Kubarium page')
+        page.close(invalidPayloadCode, 'not a message of a Kubarium page')
       }
     })
     page.on('error', () => page.terminate())
@@ -69,7 +69,7 @@ export class Door {
       this.#clusters.delete(cluster)
       link.fail('the tab with the cluster was closed')
     })
-    const greeting: KubectlBridgeGreeting = { type: 'door', line: this.#greeting() }
+    const greeting: KubectlBridgeGreeting = { type: 'door', line: this.#getExportLine() }
     page.send(JSON.stringify(greeting))
   }
 }

@@ -6,17 +6,17 @@ import { CommandError, UsageError } from './command-line'
 import { exportCommand, exportSite } from './export-site'
 
 let root: string
-const at = (name: string) => path.join(root, name)
-const read = (name: string) => fs.readFileSync(at(name), 'utf8')
-const exportTo = (name: string) => exportSite(at('dist'), at(name))
+const inRoot = (name: string) => path.join(root, name)
+const read = (name: string) => fs.readFileSync(inRoot(name), 'utf8')
+const exportTo = (name: string) => exportSite(inRoot('dist'), inRoot(name))
 
 function write(name: string, content: string): void {
-  fs.mkdirSync(path.dirname(at(name)), { recursive: true })
-  fs.writeFileSync(at(name), content)
+  fs.mkdirSync(path.dirname(inRoot(name)), { recursive: true })
+  fs.writeFileSync(inRoot(name), content)
 }
 
 function build(version: string): void {
-  fs.rmSync(at('dist'), { recursive: true, force: true })
+  fs.rmSync(inRoot('dist'), { recursive: true, force: true })
   write('dist/index.html', `page ${version}`)
   write(`dist/assets/${version}.js`, `script ${version}`)
 }
@@ -42,14 +42,14 @@ it('updates an earlier export, and deletes nothing', () => {
   build('2')
   exportTo('site')
   expect(read('site/index.html')).toBe('page 2')
-  expect(fs.readdirSync(at('site/assets')).sort()).toEqual(['1.js', '2.js', 'lesson.pdf'])
+  expect(fs.readdirSync(inRoot('site/assets')).sort()).toEqual(['1.js', '2.js', 'lesson.pdf'])
   expect(read('site/CNAME')).toBe('class.example')
 })
 
 it("doesn't overwrite the user's own page", () => {
   write('site/index.html', 'mine')
   expect(() => exportTo('site')).toThrow(/these files are yours.*: index\.html\. Move them away/)
-  expect(fs.readdirSync(at('site'))).toEqual(['index.html'])
+  expect(fs.readdirSync(inRoot('site'))).toEqual(['index.html'])
   expect(read('site/index.html')).toBe('mine')
 })
 
@@ -68,5 +68,5 @@ it("explains why it can't export to a directory", () => {
 })
 
 it.each([[[]], [['']], [['a', 'b']], [['--force']]])('rejects the arguments %j', (args) => {
-  expect(() => exportCommand(args, at('dist'), root)).toThrow(UsageError)
+  expect(() => exportCommand(args, inRoot('dist'), root)).toThrow(UsageError)
 })

@@ -22,11 +22,11 @@ const checksumLine = (name: string, content: Buffer) =>
 
 /** Runs `kubarium export`. `cwd` is the directory in which the user ran the command. */
 export function exportCommand(args: readonly string[], dist: string, cwd: string): void {
-  const [given] = args
-  if (!given || given.startsWith('-') || args.length > 1) {
+  const [target] = args
+  if (!target || target.startsWith('-') || args.length > 1) {
     throw new UsageError('export takes one directory, and no flags')
   }
-  const directory = path.resolve(cwd, given)
+  const directory = path.resolve(cwd, target)
   const count = exportSite(dist, directory)
   console.log(`Exported ${count} files to ${directory}`)
   console.log('  Upload them to any static host, at any path.')
@@ -53,8 +53,9 @@ export function exportSite(dist: string, directory: string): number {
     return site.size
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
-    const why = code === 'ENOTDIR' ? `a file is in the place of a directory (${message})` : message
-    throw new CommandError(`cannot export to ${directory}: ${why}`)
+    const reason =
+      code === 'ENOTDIR' ? `a file is in the place of a directory (${message})` : message
+    throw new CommandError(`cannot export to ${directory}: ${reason}`)
   }
 }
 
@@ -74,8 +75,8 @@ function findConflicts(site: Site, directory: string): string[] {
     const file = path.join(directory, name)
     const stats = fs.lstatSync(file, { throwIfNoEntry: false })
     if (!stats?.isFile()) return stats === undefined
-    const present = fs.readFileSync(file)
-    return present.equals(content) || exported.includes(checksumLine(name, present))
+    const existing = fs.readFileSync(file)
+    return existing.equals(content) || exported.includes(checksumLine(name, existing))
   }
   return [...site].filter(([name, content]) => !isReplaceable(name, content)).map(([name]) => name)
 }

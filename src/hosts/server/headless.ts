@@ -15,8 +15,14 @@ import {
   workersMax,
 } from '../../lab/spec'
 import { Session } from '../engine/session'
-import { type Options, portOf, readOptions, UsageError, wholeNumber } from './command-line'
-import { readDescriptions } from './descriptions'
+import {
+  type FlagValues,
+  parseFlags,
+  parseIntegerFlag,
+  parsePortFlag,
+  UsageError,
+} from './command-line'
+import { registerDescriptionsLoader } from './descriptions'
 import { createHttpApi } from './http-api'
 import { exportLine, writeKubeconfig } from './kubeconfig'
 import { listen } from './listen'
@@ -25,7 +31,7 @@ import { presetList } from './serve-help'
 /** The approximate virtual time that a cluster takes to boot, in milliseconds. */
 const bootMs = 8_000
 
-function speedOf(text: string): number | 'max' {
+function parseSpeed(text: string): number | 'max' {
   if (text === 'max') return text
   const value = Number(text)
   if (text === '' || !(value >= 0 && value <= speedMax)) {
@@ -34,22 +40,22 @@ function speedOf(text: string): number | 'max' {
   return value
 }
 
-const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`
+const formatCount = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`
 
-const oneOf = <T extends string>(name: string, known: readonly T[], text: string): T => {
-  const found = known.find((one) => one === text)
+const parseChoice = <T extends string>(name: string, choices: readonly T[], text: string): T => {
+  const found = choices.find((one) => one === text)
   if (found) return found
-  const all = `${known.slice(0, -1).join(', ')} or ${known.at(-1)}`
-  throw new UsageError(`--${name} must be ${all}, not "${text}"`)
+  const choiceList = `${choices.slice(0, -1).join(', ')} or ${choices.at(-1)}`
+  throw new UsageError(`--${name} must be ${choiceList}, not "${text}"`)
 }
 
-function presetOf(name: string): Preset {
+function findPreset(name: string): Preset {
   const found = presets.find(({ id }) => id === name)
   if (found) return found
   throw new UsageError(`Unknown preset "${name}". Choose one of these:\n${presetList()}\n`)
 }
 
-const optionsOfServe = {
+const serveFlags = {
   port: { type: 'string', default: '8001' },
   preset: { type: 'string' },
   masters: { type: 'string' },
@@ -71,7 +77,7 @@ const optionsOfServe = {
   speed: { type: 'string', default: '1' },
 } as const
 
-function groupsOf(text: string): ClusterSpec['nodeGroups'] {
+function parseNodeGroupsFlag(text: string): ClusterSpec['nodeGroups'] {
   const groups = parseNodeGroups(text)
   if (typeof groups !== 'string') return groups
   throw new UsageError(`--node-groups: ${groups}`)
@@ -83,10 +89,10 @@ const latencyMaxMs = 1_000
  * Parses a flag's value in milliseconds and returns microseconds. Fractions such as 0.5 are
  * allowed.
  */
-function microsOf(name: string, text: string): number {
+function parseLatencyMicros(name: string, text: string): number {
   if (!/^\d+(\.\d+)?$/.test(text) || Number(text) > latencyMaxMs) {
-    const wanted = `milliseconds from 0 to ${latencyMaxMs}, such as 0.5`
-    throw new UsageError(`--${name} must be ${wanted}, not "${text}"`)
+    const expected = `milliseconds from 0 to ${latencyMaxMs}, such as 0.5`
+    throw new UsageError(`--${name} must be ${expected}, not "${text}"`)
   }
   return Math.round(Number(text) * 1_000)
 }
@@ -94,36 +100,39 @@ function microsOf(name: string, text: string): number {
 /**
  * Maps each flag to the spec fields that it overrides in the preset. Later entries take precedence.
  */
-const changes: { readonly [flag: string]: (text: string) => Partial<ClusterSpec> } = {
-  masters: (text) => ({ masters: wholeNumber('masters', text, 1, mastersMax) }),
-  workers: (text) => ({ workers: wholeNumber('workers', text, 0, workersMax) }),
-  etcd: (text) => ({ etcdMachines: wholeNumber('etcd', text, 0, mastersMax) }),
+const flagOverrides: { readonly [flag: string]: (text: string) => Partial<ClusterSpec> } = {
+  masters: (text) => ({ masters: parseIntegerFlag('masters', text, 1, mastersMax) }),
+  workers: (text) => ({ workers: parseIntegerFlag('workers', text, 0, workersMax) }),
+  etcd: (text) => ({ etcdMachines: parseIntegerFlag('etcd', text, 0, mastersMax) }),
   hosted: () => ({ hosted: true, provider: 'cloud' }),
-  managed: (text) => managedBy(oneOf('managed', managedNames, text)),
+  managed: (text) => managedBy(parseChoice('managed', managedNames, text)),
   'bare-metal': () => ({ ingress: false }),
-  provider: (text) => ({ provider: oneOf('provider', providerNames, text) }),
+  provider: (text) => ({ provider: parseChoice('provider', providerNames, text) }),
   region: (text) => {
-    const known = Object.values(regions).flat()
-    const zones = known.find(({ name }) => name === text)?.zones
+    const allRegions = Object.values(regions).flat()
+    const zones = allRegions.find(({ name }) => name === text)?.zones
     return { region: text, ...(zones ? { zones } : {}) }
   },
   zones: (text) => ({ zones: text.split(',').filter((zone) => zone !== '') }),
-  'own-workers': (text) => ({ ownWorkers: wholeNumber('own-workers', text, 0, workersMax) }),
-  'node-groups': (text) => ({ nodeGroups: groupsOf(text) }),
-  expander: (text) => ({ expander: oneOf('expander', expanderNames, text) }),
-  latency: (text) => ({ latencyMicros: Math.max(1, microsOf('latency', text)) }),
-  'edge-latency': (text) => ({ edgeLatencyMicros: microsOf('edge-latency', text) }),
+  'own-workers': (text) => ({ ownWorkers: parseIntegerFlag('own-workers', text, 0, workersMax) }),
+  'node-groups': (text) => ({ nodeGroups: parseNodeGroupsFlag(text) }),
+  expander: (text) => ({ expander: parseChoice('expander', expanderNames, text) }),
+  latency: (text) => ({ latencyMicros: Math.max(1, parseLatencyMicros('latency', text)) }),
+  'edge-latency': (text) => ({ edgeLatencyMicros: parseLatencyMicros('edge-latency', text) }),
   'dual-stack': () => ({ dualStack: true }),
-  seed: (text) => ({ seed: wholeNumber('seed', text, 0, Number.MAX_SAFE_INTEGER) }),
+  seed: (text) => ({ seed: parseIntegerFlag('seed', text, 0, Number.MAX_SAFE_INTEGER) }),
 }
 
-function specOf(options: Options): ClusterSpec {
-  const preset = presetOf(String(options.preset ?? 'default'))
-  const given = Object.entries(changes).flatMap(([flag, change]) => {
+function specFromFlags(options: FlagValues): ClusterSpec {
+  const preset = findPreset(String(options.preset ?? 'default'))
+  const overrides = Object.entries(flagOverrides).flatMap(([flag, override]) => {
     const value = options[flag]
-    return value === undefined || value === false ? [] : [change(String(value))]
+    return value === undefined || value === false ? [] : [override(String(value))]
   })
-  const spec = Object.assign({ ...defaultSpec, ...newClusterDefaults, ...preset.spec }, ...given)
+  const spec = Object.assign(
+    { ...defaultSpec, ...newClusterDefaults, ...preset.spec },
+    ...overrides,
+  )
   // The boot runs at full speed, so the cluster's clock starts `bootMs` in the past. It then
   // matches the wall clock once the cluster is up.
   const parsed = parseSpec({ ...spec, epochMs: Date.now() - bootMs })
@@ -135,7 +144,7 @@ function specOf(options: Options): ClusterSpec {
  * Exits if the port is unavailable, so that the user doesn't wait for the boot only to get an
  * error.
  */
-async function tryPort(port: number): Promise<void> {
+async function checkPortAvailable(port: number): Promise<void> {
   const server = createServer()
   await listen(server, port)
   await new Promise((resolve) => server.close(resolve))
@@ -145,13 +154,13 @@ async function tryPort(port: number): Promise<void> {
  * Runs `kubarium serve`: a cluster without the page, with the Kubernetes API and the lab channel
  * served over HTTP on loopback.
  */
-export async function headless(args: readonly string[]): Promise<void> {
-  const options = readOptions(args, optionsOfServe)
-  const port = portOf(String(options.port))
-  const spec = specOf(options)
-  const speed = speedOf(String(options.speed))
-  await tryPort(port)
-  readDescriptions()
+export async function serveHeadless(args: readonly string[]): Promise<void> {
+  const options = parseFlags(args, serveFlags)
+  const port = parsePortFlag(String(options.port))
+  const spec = specFromFlags(options)
+  const speed = parseSpeed(String(options.speed))
+  await checkPortAvailable(port)
+  registerDescriptionsLoader()
   const session = new Session({
     spec,
     speed,
@@ -164,7 +173,7 @@ export async function headless(args: readonly string[]): Promise<void> {
   const booted = await session.booted
   const url = await listen(createHttpApi(session), port)
   const state = booted ? 'is up' : 'is not ready'
-  const machines = `${counted(spec.masters, 'master')}, ${counted(spec.workers, 'worker')}`
+  const machines = `${formatCount(spec.masters, 'master')}, ${formatCount(spec.workers, 'worker')}`
   console.log(`Kubarium ${state}: ${machines}, ${url}`)
   console.log(`  ${kubectlHint(url)}`)
   console.log(`  curl ${url}/lab/v1/state`)

@@ -49,12 +49,12 @@ describe('the Host and Origin checks', () => {
       false,
     ],
     ['a script on another port', { host: here, 'sec-fetch-site': 'same-site' }, false],
-  ])('%s', (_, headers, isWelcome) => {
-    expect(rejectionReason({ headers, method: 'GET' }) === undefined).toBe(isWelcome)
+  ])('%s', (_, headers, isAllowed) => {
+    expect(rejectionReason({ headers, method: 'GET' }) === undefined).toBe(isAllowed)
   })
 })
 
-interface Answer {
+interface RawResponse {
   readonly status: number
   readonly text: string
   readonly headers: IncomingMessage['headers']
@@ -86,7 +86,7 @@ afterAll(async () => {
 /**
  * Sends a request exactly as specified, with no client library to normalize the path or headers.
  */
-function ask(options: RequestOptions, body?: string): Promise<Answer> {
+function send(options: RequestOptions, body?: string): Promise<RawResponse> {
   return new Promise((resolve, reject) => {
     const sent = request({ host: '127.0.0.1', port, ...options }, (response) => {
       let text = ''
@@ -103,9 +103,9 @@ function ask(options: RequestOptions, body?: string): Promise<Answer> {
   })
 }
 
-const map = (name: string) =>
+const configMap = (name: string) =>
   JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data: { a: 'b' } })
-const maps = '/api/v1/namespaces/default/configmaps'
+const configMaps = '/api/v1/namespaces/default/configmaps'
 const pods = '/api/v1/namespaces/default/pods'
 const pod = (mebibytes: number) => {
   const args = ['x'.repeat(mebibytes * 1_048_576)]
@@ -121,7 +121,7 @@ const huge = 'x'.repeat(4 * bodyBytesMax)
 describe('HTTP API', () => {
   it('sends warnings that contain non-ASCII characters', async () => {
     const body = JSON.stringify({ metadata: { name: 'odd' }, größe日本: 1 })
-    const { status, headers } = await ask(post(maps), body)
+    const { status, headers } = await send(post(configMaps), body)
     expect(status).toBe(201)
     const warning = Buffer.from(String(headers.warning), 'latin1').toString()
     expect(warning).toBe('299 - "unknown field \\"größe日本\\""')
@@ -130,8 +130,14 @@ describe('HTTP API', () => {
   it.each<[string, RequestOptions, string | undefined, number, RegExp]>([
     ['serves the API', { path: '/api/v1/nodes' }, undefined, 200, /"kind":"NodeList"/],
     ['serves /readyz', { path: '/readyz' }, undefined, 200, /^ok$/],
-    ['creates an object', post(maps), map('made'), 201, /"name":"made"/],
-    ['rejects a duplicate object', post(maps), map('made'), 409, /"reason":"AlreadyExists"/],
+    ['creates an object', post(configMaps), configMap('made'), 201, /"name":"made"/],
+    [
+      'rejects a duplicate object',
+      post(configMaps),
+      configMap('made'),
+      409,
+      /"reason":"AlreadyExists"/,
+    ],
     [
       'rejects an object too large for etcd',
       post(pods),
@@ -147,22 +153,34 @@ describe('HTTP API', () => {
       /code = ResourceExhausted/,
     ],
     ['sends no body for HEAD', { method: 'HEAD', path: '/api/v1/nodes' }, undefined, 200, /^$/],
-    ['decodes a percent-encoded path', { path: `${maps}/m%61de` }, undefined, 200, /"name":"made"/],
+    [
+      'decodes a percent-encoded path',
+      { path: `${configMaps}/m%61de` },
+      undefined,
+      200,
+      /"name":"made"/,
+    ],
     [
       'decodes a percent-encoded colon',
-      { path: `${maps}/a%3Ab` },
+      { path: `${configMaps}/a%3Ab` },
       undefined,
       404,
       /\\"a:b\\" not found/,
     ],
     [
       'decodes the path only once',
-      { path: `${maps}/m%2561de` },
+      { path: `${configMaps}/m%2561de` },
       undefined,
       404,
       /\\"m%61de\\" not found/,
     ],
-    ['rejects a malformed path', { path: `${maps}/%zz` }, undefined, 400, /path is malformed/],
+    [
+      'rejects a malformed path',
+      { path: `${configMaps}/%zz` },
+      undefined,
+      400,
+      /path is malformed/,
+    ],
     ['does not parse //name as a host', { path: '//evil/version' }, undefined, 404, /"NotFound"/],
     ['rejects another Host', { headers: { host: 'evil.example' } }, undefined, 403, /"Forbidden"/],
     [
@@ -174,45 +192,45 @@ describe('HTTP API', () => {
     ],
     [
       'rejects an unsupported method',
-      { method: 'OPTIONS', path: maps },
+      { method: 'OPTIONS', path: configMaps },
       undefined,
       405,
       /OPTIONS is not/,
     ],
-    ['rejects a body over 3 MiB', post(maps), huge, 413, /RequestEntityTooLarge/],
+    ['rejects a body over 3 MiB', post(configMaps), huge, 413, /RequestEntityTooLarge/],
     ['rejects lab commands over 3 MiB', post(commands), huge, 413, /RequestEntityTooLarge/],
-    ['rejects invalid JSON', post(maps), '{"kind":', 400, /"BadRequest"/],
+    ['rejects invalid JSON', post(configMaps), '{"kind":', 400, /"BadRequest"/],
     [
       'rejects invalid protobuf',
-      { ...post(maps), headers: { 'content-type': 'application/vnd.kubernetes.protobuf' } },
+      { ...post(configMaps), headers: { 'content-type': 'application/vnd.kubernetes.protobuf' } },
       'x',
       400,
       /must be of type ConfigMap\): provided data does not appear to be a protobuf message.* \(78\)/,
     ],
     [
       'rejects an unknown Content-Type',
-      { ...post(maps), headers: { 'content-type': 'text/plain' } },
-      map('unknown'),
+      { ...post(configMaps), headers: { 'content-type': 'text/plain' } },
+      configMap('unknown'),
       415,
       /unknown format - accepted media types include: application\/json, application\/yaml, /,
     ],
     [
       'parses a YAML 1.1 body',
-      { ...post(maps), headers: { 'content-type': 'application/yaml;charset=utf-8' } },
+      { ...post(configMaps), headers: { 'content-type': 'application/yaml;charset=utf-8' } },
       'kind: ConfigMap\nmetadata: {name: of-yaml}\ndata:\n  a: 2001-01-01\n  b: "no"\n',
       201,
       /"data":\{"a":"2001-01-01","b":"no"\}/,
     ],
     [
       'responds in YAML',
-      { path: `${maps}/of-yaml`, headers: { accept: 'application/yaml' } },
+      { path: `${configMaps}/of-yaml`, headers: { accept: 'application/yaml' } },
       undefined,
       200,
       /^apiVersion: v1\ndata:\n {2}a: "?2001-01-01"?\n {2}b: "no"\nkind: ConfigMap\n/,
     ],
     [
       'pretty-prints JSON for curl',
-      { path: `${maps}/of-yaml`, headers: { 'user-agent': 'curl/8' } },
+      { path: `${configMaps}/of-yaml`, headers: { 'user-agent': 'curl/8' } },
       undefined,
       200,
       /^\{\n {2}"kind": "ConfigMap",\n/,
@@ -236,7 +254,7 @@ describe('HTTP API', () => {
     ],
     [
       'rejects an unsupported Accept type',
-      { path: maps, headers: { accept: 'text/html' } },
+      { path: configMaps, headers: { accept: 'text/html' } },
       undefined,
       406,
       /406: Not Acceptable\\n\\nAvailable representations: application\/json, .*;stream=watch"/,
@@ -244,7 +262,7 @@ describe('HTTP API', () => {
     [
       'does not serve tables in protobuf',
       {
-        path: maps,
+        path: configMaps,
         headers: {
           accept: 'application/vnd.kubernetes.protobuf;as=Table;g=meta.k8s.io;v=v1',
         },
@@ -343,31 +361,36 @@ describe('HTTP API', () => {
       /^\{"ok":true/,
     ],
   ])('%s', async (_, options, body, status, text) => {
-    const answer = await ask(options, body)
-    expect(answer.text).toMatch(text)
-    expect(answer.status).toBe(status)
+    const response = await send(options, body)
+    expect(response.text).toMatch(text)
+    expect(response.status).toBe(status)
   })
 
-  const deep = (open: string, close = '') => `${open.repeat(100_000)}${close.repeat(100_000)}`
+  const deeplyNested = (open: string, close = '') =>
+    `${open.repeat(100_000)}${close.repeat(100_000)}`
   it.each<[string, string, string]>([
-    ['POST', 'application/json', deep('[', ']')],
-    ['POST', 'application/json', `{"kind":"ConfigMap","apiVersion":"v1","data":${deep('{"a":')}`],
-    ['POST', 'application/yaml', deep('{a: ')],
-    ['POST', 'application/yaml', deep('- ')],
-    ['PATCH', 'application/merge-patch+json', `{"data":${deep('[', ']')}}`],
-    ['PATCH', 'application/json-patch+json', deep('[', ']')],
-    ['DELETE', 'application/json', deep('[', ']')],
+    ['POST', 'application/json', deeplyNested('[', ']')],
+    [
+      'POST',
+      'application/json',
+      `{"kind":"ConfigMap","apiVersion":"v1","data":${deeplyNested('{"a":')}`,
+    ],
+    ['POST', 'application/yaml', deeplyNested('{a: ')],
+    ['POST', 'application/yaml', deeplyNested('- ')],
+    ['PATCH', 'application/merge-patch+json', `{"data":${deeplyNested('[', ']')}}`],
+    ['PATCH', 'application/json-patch+json', deeplyNested('[', ']')],
+    ['DELETE', 'application/json', deeplyNested('[', ']')],
   ])('rejects a body that is nested too deeply: %s of %s', async (method, type, body) => {
-    const path = method === 'POST' ? maps : `${maps}/made`
+    const path = method === 'POST' ? configMaps : `${configMaps}/made`
     const headers = { 'content-type': type, 'content-length': body.length }
-    const answer = await ask({ method, path, headers }, body)
-    expect(answer.text).toMatch(/exceeded max depth|"reason":"BadRequest"/)
-    expect(answer.status).toBe(400)
+    const response = await send({ method, path, headers }, body)
+    expect(response.text).toMatch(/exceeded max depth|"reason":"BadRequest"/)
+    expect(response.status).toBe(400)
   })
 
   it('streams a watch as one event per line, and stops when the client disconnects', async () => {
     const lines: string[] = []
-    for (const path of [`${maps}?watch=1`, '/api/v1/watch/namespaces/default/configmaps']) {
+    for (const path of [`${configMaps}?watch=1`, '/api/v1/watch/namespaces/default/configmaps']) {
       const line = await new Promise<string>((resolve, reject) => {
         const sent = request({ host: '127.0.0.1', port, path }, (response) => {
           expect(response.headers['content-type']).toBe('application/json')
@@ -399,9 +422,11 @@ describe('HTTP API', () => {
     }
     const pod = { kind: 'Pod', metadata: { name: 'talker' }, spec: { containers: [container] } }
     const path = '/api/v1/namespaces/default/pods'
-    expect((await ask(post(path), JSON.stringify(pod))).status).toBe(201)
+    expect((await send(post(path), JSON.stringify(pod))).status).toBe(201)
     const log = `${path}/talker/log`
-    await expect.poll(async () => (await ask({ path: log })).text, { timeout: 5000 }).toBe('said\n')
+    await expect
+      .poll(async () => (await send({ path: log })).text, { timeout: 5000 })
+      .toBe('said\n')
     const followed = await new Promise<string>((resolve, reject) => {
       const sent = request({ host: '127.0.0.1', port, path: `${log}?follow=true` }, (response) => {
         response.setEncoding('utf8')
@@ -414,25 +439,25 @@ describe('HTTP API', () => {
       sent.end()
     })
     expect(followed).toBe('200 text/plain said\n')
-    const refused = await ask({ path: `${log}?follow=true&container=x` })
-    expect(refused).toMatchObject({ status: 400, text: expect.stringMatching(/x is not valid/) })
+    const rejected = await send({ path: `${log}?follow=true&container=x` })
+    expect(rejected).toMatchObject({ status: 400, text: expect.stringMatching(/x is not valid/) })
   })
 
   it.each([
     ['an unknown resource', '/api/v1/namespaces/default/nothing?watch=1', 404],
-    ['an invalid resourceVersion', `${maps}?watch=1&resourceVersion=x`, 400],
+    ['an invalid resourceVersion', `${configMaps}?watch=1&resourceVersion=x`, 400],
     ['the path /healthz', '/healthz?watch=1', 200],
-    ['watch=False', `${maps}?watch=False`, 200],
+    ['watch=False', `${configMaps}?watch=False`, 200],
   ])('responds immediately to a watch request with %s', async (_, path, status) => {
-    expect((await ask({ path })).status).toBe(status)
+    expect((await send({ path })).status).toBe(status)
   })
 
   it('advances by exactly the requested duration, from any virtual time', async () => {
     const paused = '[{"type":"speed","speed":0},{"type":"advance","by":"30s"}]'
-    const [before, after] = JSON.parse((await ask(post(commands), paused)).text)
+    const [before, after] = JSON.parse((await send(post(commands), paused)).text)
     expect(after.time - before.time).toBe(30_000_000)
-    const state = JSON.parse((await ask({ path: '/lab/v1/state' })).text)
+    const state = JSON.parse((await send({ path: '/lab/v1/state' })).text)
     expect(state).toMatchObject({ time: after.time, speed: 0, activity: 'paused' })
-    await ask(post(commands), '{"type":"speed","speed":60}')
+    await send(post(commands), '{"type":"speed","speed":60}')
   })
 })

@@ -4,17 +4,17 @@ import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { Transport } from '../../client/transport'
 import type { LabChannel } from '../../lab/lab'
 import {
-  BodyTooLarge,
+  BodyTooLargeError,
   isStream,
-  MalformedPath,
+  MalformedPathError,
+  parseRequestUrl,
   readBody,
   toApiRequest,
-  urlOf,
 } from './http-request'
 import { handleLab } from './lab-routes'
 import { rejectionReason } from './loopback'
-import { sendAnswer, sendStatus } from './respond'
-import { sandbox } from './sandbox'
+import { sendApiResponse, sendStatus } from './respond'
+import { applySandbox } from './sandbox'
 import { sendStream } from './stream'
 import { handleUpgrade } from './upgrade'
 
@@ -27,9 +27,9 @@ export type ServedCluster = LabChannel & { readonly transport: Transport }
  * Sends the cluster's response to the client. Status 0 means that the cluster didn't respond, and
  * is sent as 504.
  */
-function answer(response: ServerResponse, request: ApiRequest, api: ApiResponse): void {
+function respond(response: ServerResponse, request: ApiRequest, api: ApiResponse): void {
   if (api.status !== 0) {
-    sendAnswer(response, request, api)
+    sendApiResponse(response, request, api)
     return
   }
   const { message = 'no answer' } = api.body as { message?: string }
@@ -37,40 +37,42 @@ function answer(response: ServerResponse, request: ApiRequest, api: ApiResponse)
 }
 
 async function handle(
-  session: ServedCluster,
+  cluster: ServedCluster,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  const stranger = rejectionReason(request)
-  if (stranger) {
-    sendStatus(response, 403, 'Forbidden', stranger)
+  const rejection = rejectionReason(request)
+  if (rejection) {
+    sendStatus(response, 403, 'Forbidden', rejection)
     return
   }
-  const url = urlOf(request)
+  const url = parseRequestUrl(request)
   const body = await readBody(request)
   if (url.pathname.startsWith('/lab/')) {
-    await handleLab(session, request.method ?? 'GET', url, body.toString('utf8'), response)
+    await handleLab(cluster, request.method ?? 'GET', url, body.toString('utf8'), response)
     return
   }
-  const api = toApiRequest(request, url, body)
-  if (!api) {
+  const apiRequest = toApiRequest(request, url, body)
+  if (!apiRequest) {
     sendStatus(response, 405, 'MethodNotAllowed', `${request.method} is not a method of this API`)
-  } else if (isStream(api)) {
-    sendStream(session.transport, api, response, (refusal) => answer(response, api, refusal))
-  } else answer(response, api, await session.transport.send(api))
+  } else if (isStream(apiRequest)) {
+    sendStream(cluster.transport, apiRequest, response, (errorResponse) =>
+      respond(response, apiRequest, errorResponse),
+    )
+  } else respond(response, apiRequest, await cluster.transport.send(apiRequest))
 }
 
 /**
  * Handles one HTTP request for a cluster. Never throws: an error becomes a `Status` response, or
  * closes the connection if the headers are already sent.
  */
-export function answerFor(
-  session: ServedCluster,
+export function handleClusterRequest(
+  cluster: ServedCluster,
   request: IncomingMessage,
   response: ServerResponse,
 ): void {
-  sandbox(response)
-  handle(session, request, response)
+  applySandbox(response)
+  handle(cluster, request, response)
     .catch((error: unknown) => sendError(response, error))
     .catch(() => response.destroy())
 }
@@ -82,11 +84,11 @@ function sendError(response: ServerResponse, error: unknown): void {
   }
   // Drop the headers set so far, because an invalid header from a pod may have caused the error.
   for (const name of response.getHeaderNames()) response.removeHeader(name)
-  sandbox(response)
-  if (error instanceof BodyTooLarge) {
+  applySandbox(response)
+  if (error instanceof BodyTooLargeError) {
     const text = `Request entity too large: ${error.message}`
     sendStatus(response, 413, 'RequestEntityTooLarge', text)
-  } else if (error instanceof MalformedPath) {
+  } else if (error instanceof MalformedPathError) {
     sendStatus(response, 400, 'BadRequest', error.message)
   } else {
     const text = error instanceof Error ? error.message : String(error)
@@ -98,10 +100,12 @@ function sendError(response: ServerResponse, error: unknown): void {
  * Creates a plain HTTP server for the cluster's Kubernetes API and lab channel. It accepts only
  * requests addressed to loopback.
  */
-export function createHttpApi(session: ServedCluster): Server {
-  const server = createServer((request, response) => answerFor(session, request, response))
+export function createHttpApi(cluster: ServedCluster): Server {
+  const server = createServer((request, response) =>
+    handleClusterRequest(cluster, request, response),
+  )
   server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) =>
-    handleUpgrade(server, session.transport, { request, socket, head }),
+    handleUpgrade(server, cluster.transport, { request, socket, head }),
   )
   return server
 }

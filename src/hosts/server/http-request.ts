@@ -2,14 +2,14 @@
 import type { IncomingMessage } from 'node:http'
 import { requestInfo } from '../../api/machinery/request-info'
 import type { ApiRequest } from '../../client/request'
-import { decodedBody } from './request-body'
+import { decodeRequestBody } from './request-body'
 
 /** kube-apiserver's size limit for a request body. */
 export const bodyBytesMax = 3 * 1024 * 1024
 
 const methods = new Set(['GET', 'POST', 'PUT', 'PATCH', 'DELETE'])
 
-export class BodyTooLarge extends Error {
+export class BodyTooLargeError extends Error {
   override readonly name = 'BodyTooLargeError'
 }
 
@@ -18,13 +18,13 @@ export async function readBody(request: IncomingMessage): Promise<Buffer> {
   let bytes = 0
   for await (const part of request) {
     bytes += (part as Buffer).length
-    if (bytes > bodyBytesMax) throw new BodyTooLarge(`limit is ${bodyBytesMax}`)
+    if (bytes > bodyBytesMax) throw new BodyTooLargeError(`limit is ${bodyBytesMax}`)
     parts.push(part as Buffer)
   }
   return Buffer.concat(parts)
 }
 
-export class MalformedPath extends Error {
+export class MalformedPathError extends Error {
   override readonly name = 'MalformedPathError'
 }
 
@@ -32,22 +32,22 @@ export class MalformedPath extends Error {
  * Parses the request's URL. A leading `//` is part of the path, and doesn't introduce a host.
  * Throws `MalformedPathError` if the URL or its percent-encoding is invalid.
  */
-export function urlOf(request: IncomingMessage): URL {
+export function parseRequestUrl(request: IncomingMessage): URL {
   const target = request.url ?? '/'
   try {
     const url = new URL(target.startsWith('/') ? `http://localhost${target}` : target)
     decodeURIComponent(url.pathname)
     return url
   } catch (error) {
-    throw new MalformedPath(`the request's path is malformed: ${(error as Error).message}`)
+    throw new MalformedPathError(`the request's path is malformed: ${(error as Error).message}`)
   }
 }
 
-const first = (value: string | string[] | undefined): string | undefined =>
+const firstValue = (value: string | string[] | undefined): string | undefined =>
   Array.isArray(value) ? value[0] : value
 
 function impersonation(request: IncomingMessage): ApiRequest['impersonate'] {
-  const user = first(request.headers['impersonate-user'])
+  const user = firstValue(request.headers['impersonate-user'])
   if (!user) return undefined
   const groups: string[] = []
   for (let i = 0; i < request.rawHeaders.length; i += 2) {
@@ -67,9 +67,9 @@ export function toApiRequest(
   bytes: Buffer,
 ): ApiRequest | undefined {
   const isProxied = requestInfo('GET', url.pathname).subresource === 'proxy'
-  const { method: given = '' } = request
-  const method = given === 'HEAD' && !isProxied ? 'GET' : given
-  if (!methods.has(method) && !(isProxied && (given === 'HEAD' || given === 'OPTIONS'))) {
+  const { method: httpMethod = '' } = request
+  const method = httpMethod === 'HEAD' && !isProxied ? 'GET' : httpMethod
+  if (!methods.has(method) && !(isProxied && (httpMethod === 'HEAD' || httpMethod === 'OPTIONS'))) {
     return undefined
   }
   const query: { [name: string]: string } = Object.create(null)
@@ -77,14 +77,14 @@ export function toApiRequest(
   const head = {
     method: method as ApiRequest['method'],
     path: url.pathname,
-    contentType: first(request.headers['content-type']),
+    contentType: firstValue(request.headers['content-type']),
   }
   return {
     ...head,
-    ...(isProxied ? { body: bytes.toString('latin1') } : decodedBody(head, bytes)),
+    ...(isProxied ? { body: bytes.toString('latin1') } : decodeRequestBody(head, bytes)),
     query,
-    accept: first(request.headers.accept),
-    userAgent: first(request.headers['user-agent']),
+    accept: firstValue(request.headers.accept),
+    userAgent: firstValue(request.headers['user-agent']),
     impersonate: impersonation(request),
     token: /^Bearer +(\S+)$/i.exec(request.headers.authorization ?? '')?.[1],
   }

@@ -5,13 +5,13 @@ import { KubeConfig } from '@kubernetes/client-node'
 import { afterEach, expect, it } from 'vitest'
 import { exportLine, writeKubeconfig } from './kubeconfig'
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'kubeconfig-'))
-afterEach(() => fs.rmSync(folder, { recursive: true, force: true }))
+const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'kubeconfig-'))
+afterEach(() => fs.rmSync(directory, { recursive: true, force: true }))
 
 it("writes a kubeconfig that clients can load and other users can't read", () => {
-  const file = writeKubeconfig('http://127.0.0.1:8001', folder)
+  const file = writeKubeconfig('http://127.0.0.1:8001', directory)
   fs.chmodSync(file, 0o666)
-  expect(writeKubeconfig('http://127.0.0.1:8001', folder)).toBe(file)
+  expect(writeKubeconfig('http://127.0.0.1:8001', directory)).toBe(file)
   expect(fs.statSync(file).mode & 0o777).toBe(0o600)
   expect(fs.readdirSync(path.dirname(file))).toEqual([path.basename(file)])
   const config = new KubeConfig()

@@ -5,7 +5,7 @@ import path from 'node:path'
 /**
  * Formats a kubeconfig for one server as JSON, which kubectl accepts because JSON is valid YAML.
  */
-function kubeconfigOf(server: string): string {
+function formatKubeconfig(server: string): string {
   const name = 'kubarium'
   const config = {
     apiVersion: 'v1',
@@ -25,16 +25,16 @@ function kubeconfigOf(server: string): string {
  */
 export function writeKubeconfig(
   server: string,
-  folder: string = process.env.XDG_CACHE_HOME || path.join(os.homedir(), '.cache'),
+  cacheDirectory: string = process.env.XDG_CACHE_HOME || path.join(os.homedir(), '.cache'),
 ): string {
-  const own = path.join(folder, 'kubarium')
-  const file = path.join(own, `kubeconfig-${new URL(server).port}`)
-  fs.mkdirSync(own, { recursive: true, mode: 0o700 })
+  const directory = path.join(cacheDirectory, 'kubarium')
+  const file = path.join(directory, `kubeconfig-${new URL(server).port}`)
+  fs.mkdirSync(directory, { recursive: true, mode: 0o700 })
   // Write a new file and rename it, so that a symlink or an older file's mode can't make the
   // kubeconfig readable by other users.
-  const fresh = `${file}.${process.pid}`
-  fs.writeFileSync(fresh, kubeconfigOf(server), { mode: 0o600, flag: 'wx' })
-  fs.renameSync(fresh, file)
+  const temporaryFile = `${file}.${process.pid}`
+  fs.writeFileSync(temporaryFile, formatKubeconfig(server), { mode: 0o600, flag: 'wx' })
+  fs.renameSync(temporaryFile, file)
   return file
 }
 
@@ -43,6 +43,6 @@ export function writeKubeconfig(
  */
 export function exportLine(file: string, platform: string = process.platform): string {
   if (platform === 'win32') return `$env:KUBECONFIG = '${file}'`
-  const isPlain = /^[\w@%+=:,./-]+$/.test(file)
-  return `export KUBECONFIG=${isPlain ? file : `'${file.replaceAll("'", "'\\''")}'`}`
+  const isShellSafe = /^[\w@%+=:,./-]+$/.test(file)
+  return `export KUBECONFIG=${isShellSafe ? file : `'${file.replaceAll("'", "'\\''")}'`}`
 }

@@ -12,12 +12,16 @@ const traceLimitMax = 65_536
  * Parses a query parameter as a non-negative integer. Returns `fallback` if the parameter is
  * absent, and undefined if it is invalid.
  */
-function wholeNumber(text: string | null, fallback: number): number | undefined {
+function parseIntegerParam(text: string | null, fallback: number): number | undefined {
   if (text === null) return fallback
   return /^\d{1,15}$/.test(text) ? Number(text) : undefined
 }
 
-async function command(session: LabChannel, body: string, response: ServerResponse): Promise<void> {
+async function handleCommands(
+  lab: LabChannel,
+  body: string,
+  response: ServerResponse,
+): Promise<void> {
   let value: unknown
   try {
     value = JSON.parse(body)
@@ -30,17 +34,21 @@ async function command(session: LabChannel, body: string, response: ServerRespon
     sendStatus(response, 400, 'BadRequest', parsed.error)
     return
   }
-  const results = await session.command(parsed.commands)
-  const refused = results.some((result) => !result.ok)
-  sendJson(response, refused ? 422 : 200, Array.isArray(value) ? results : results[0])
+  const results = await lab.command(parsed.commands)
+  const hasFailure = results.some((result) => !result.ok)
+  sendJson(response, hasFailure ? 422 : 200, Array.isArray(value) ? results : results[0])
 }
 
 /**
  * Handles `POST /lab/v1/terminal`: types a line at a shell and responds with the line's result,
  * without the virtual time that other command results include.
  */
-async function type(session: LabChannel, body: string, response: ServerResponse): Promise<void> {
-  const value = readJson(body)
+async function handleTerminal(
+  lab: LabChannel,
+  body: string,
+  response: ServerResponse,
+): Promise<void> {
+  const value = tryParseJson(body)
   const parsed =
     value instanceof Error
       ? ({ ok: false, error: `the body is not JSON: ${value.message}` } as const)
@@ -49,13 +57,13 @@ async function type(session: LabChannel, body: string, response: ServerResponse)
     sendStatus(response, 400, 'BadRequest', parsed.error)
     return
   }
-  const [result] = await session.command(parsed.commands)
+  const [result] = await lab.command(parsed.commands)
   if (result?.ok) sendJson(response, 200, result.typed)
   else sendStatus(response, 422, 'Invalid', result?.error ?? 'no answer')
 }
 
 /** Returns the parsed value, or the error if the body is not valid JSON. */
-function readJson(body: string): unknown {
+function tryParseJson(body: string): unknown {
   try {
     return JSON.parse(body)
   } catch (error) {
@@ -67,7 +75,7 @@ function readJson(body: string): unknown {
  * Parses the machine or pod to inspect from the query. Returns undefined if the query names
  * neither.
  */
-function inspectRequest(
+function parseInspectRequest(
   query: URLSearchParams,
 ): Extract<InspectRequest, { kind: 'machine' | 'pod' }> | undefined {
   const [kind, machine, name] = ['kind', 'machine', 'name'].map((field) => query.get(field))
@@ -76,19 +84,19 @@ function inspectRequest(
   return { kind, namespace: query.get('namespace') || 'default', name }
 }
 
-async function inspect(session: LabChannel, url: URL, response: ServerResponse): Promise<void> {
-  const request = inspectRequest(url.searchParams)
+async function handleInspect(lab: LabChannel, url: URL, response: ServerResponse): Promise<void> {
+  const request = parseInspectRequest(url.searchParams)
   if (!request) {
-    const ways = '"kind=machine&machine=…" or "kind=pod&namespace=…&name=…"'
-    sendStatus(response, 400, 'BadRequest', `say what to inspect: ${ways}`)
+    const validQueries = '"kind=machine&machine=…" or "kind=pod&namespace=…&name=…"'
+    sendStatus(response, 400, 'BadRequest', `say what to inspect: ${validQueries}`)
     return
   }
-  const inspection = await session.inspect(request)
+  const inspection = await lab.inspect(request)
   if (inspection) sendJson(response, 200, inspection)
   else {
-    const what =
+    const target =
       request.kind === 'machine' ? request.machine : `${request.namespace}/${request.name}`
-    sendStatus(response, 404, 'NotFound', `there is no ${request.kind} "${what}" on any machine`)
+    sendStatus(response, 404, 'NotFound', `there is no ${request.kind} "${target}" on any machine`)
   }
 }
 
@@ -97,31 +105,31 @@ const routes =
 
 /** Routes a request under `/lab/v1/` to the lab channel. */
 export async function handleLab(
-  session: LabChannel,
+  lab: LabChannel,
   method: string,
   url: URL,
   body: string,
   response: ServerResponse,
 ): Promise<void> {
   const route = `${method} ${url.pathname}`
-  if (route === 'GET /lab/v1/state') sendJson(response, 200, await session.state())
+  if (route === 'GET /lab/v1/state') sendJson(response, 200, await lab.state())
   else if (route === 'GET /lab/v1/run') {
     const engine = process.env.KUBARIUM_ENGINE ?? 'unknown'
-    sendText(response, 'application/json', serializeRun({ ...(await session.run()), engine }))
-  } else if (route === 'POST /lab/v1/commands') await command(session, body, response)
-  else if (route === 'POST /lab/v1/terminal') await type(session, body, response)
-  else if (route === 'GET /lab/v1/inspect') await inspect(session, url, response)
+    sendText(response, 'application/json', serializeRun({ ...(await lab.run()), engine }))
+  } else if (route === 'POST /lab/v1/commands') await handleCommands(lab, body, response)
+  else if (route === 'POST /lab/v1/terminal') await handleTerminal(lab, body, response)
+  else if (route === 'GET /lab/v1/inspect') await handleInspect(lab, url, response)
   else if (route === 'POST /lab/v1/cancel') {
-    session.cancel()
+    lab.cancel()
     sendJson(response, 200, {})
   } else if (route === 'GET /lab/v1/trace') {
-    const from = wholeNumber(url.searchParams.get('from'), 0)
-    const limit = wholeNumber(url.searchParams.get('limit'), traceLimitDefault)
+    const from = parseIntegerParam(url.searchParams.get('from'), 0)
+    const limit = parseIntegerParam(url.searchParams.get('limit'), traceLimitDefault)
     if (from === undefined || limit === undefined) {
       sendStatus(response, 400, 'BadRequest', '"from" and "limit" must be whole numbers')
       return
     }
-    sendJson(response, 200, await session.trace(from, Math.min(limit, traceLimitMax)))
+    sendJson(response, 200, await lab.trace(from, Math.min(limit, traceLimitMax)))
   } else {
     sendStatus(response, 404, 'NotFound', `no "${route}" in the lab channel: it has ${routes}`)
   }

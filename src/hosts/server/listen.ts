@@ -2,7 +2,7 @@ import type { Server } from 'node:http'
 import { type AddressInfo, isIPv6 } from 'node:net'
 
 const notOwnAddress = "it isn't an address of this computer: --host 0.0.0.0 listens on all of them"
-const advice: { readonly [code: string]: string } = {
+const adviceByCode: { readonly [code: string]: string } = {
   EADDRINUSE: 'something else uses this port: choose another with --port, or any with --port 0',
   EACCES: 'permission denied: choose a port above 1023 with --port',
   EADDRNOTAVAIL: notOwnAddress,
@@ -23,8 +23,8 @@ export function listen(server: Server, port: number, host = '127.0.0.1'): Promis
         console.error(`cannot accept a connection: ${error.message}`)
         return
       }
-      const why = advice[error.code ?? ''] ?? error.message
-      console.error(`cannot listen on ${joinHostPort(host, port)}: ${why}`)
+      const reason = adviceByCode[error.code ?? ''] ?? error.message
+      console.error(`cannot listen on ${joinHostPort(host, port)}: ${reason}`)
       process.exit(1)
     })
     server.listen(port, host, () => {

@@ -12,7 +12,7 @@ const goOrigin = 'http://localhost'
  * Whether the request is a WebSocket handshake from a client other than a browser. A page can't
  * override its browser's User-Agent when it opens a WebSocket.
  */
-function isProgram({ headers }: Pick<IncomingMessage, 'headers'>): boolean {
+function isNonBrowserWebSocket({ headers }: Pick<IncomingMessage, 'headers'>): boolean {
   const isSocket = headers.upgrade?.toLowerCase() === 'websocket'
   return isSocket && !/^mozilla\//i.test(headers['user-agent'] ?? '')
 }
@@ -41,8 +41,8 @@ export function rejectionReason(
     return `A page of another site may not use this cluster (Sec-Fetch-Site: ${site})`
   }
   if (origin === undefined) return undefined
-  if (origin === goOrigin && isProgram(request)) return undefined
-  const from = /^https?:\/\/(.+)$/.exec(origin)?.[1]
-  if (from === host) return undefined
+  if (origin === goOrigin && isNonBrowserWebSocket(request)) return undefined
+  const originHost = /^https?:\/\/(.+)$/.exec(origin)?.[1]
+  if (originHost === host) return undefined
   return `Origin "${origin}" may not use this cluster`
 }

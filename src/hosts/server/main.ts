@@ -7,9 +7,9 @@ import { serveHelp } from './serve-help'
 
 /** Finds the package's root directory, from the source tree or from the built command. */
 function packageRoot(): string {
-  let folder = import.meta.dirname
-  while (!fs.existsSync(path.join(folder, 'package.json'))) folder = path.dirname(folder)
-  return folder
+  let directory = import.meta.dirname
+  while (!fs.existsSync(path.join(directory, 'package.json'))) directory = path.dirname(directory)
+  return directory
 }
 
 const root = packageRoot()
@@ -18,24 +18,24 @@ const root = packageRoot()
 const isClone = ['start', 'serve', 'replay', 'export'].includes(
   process.env.npm_lifecycle_event ?? '',
 )
-const [play, serve, again, exportTo] = isClone
+const [startCommand, serveCommand, replayCommand, exportCommandName] = isClone
   ? ['npm start --', 'npm run serve --', 'npm run replay --', 'npm run export --']
   : ['kubarium', 'kubarium serve', 'kubarium replay', 'kubarium export']
 
-const usage = `usage: ${play} [--port 4173] [--open]
+const usage = `usage: ${startCommand} [--port 4173] [--open]
          serve the playground for a browser on this computer
-       ${play} --host ADDRESS [--port 4173] [--open]
+       ${startCommand} --host ADDRESS [--port 4173] [--open]
          serve only the page, to a classroom network; 0.0.0.0 listens on all addresses
-       ${exportTo} DIR
+       ${exportCommandName} DIR
          write the page as a static site, for any web host
-       ${serve} [--port 8001] [--preset NAME] [--masters N] [--workers N] …
-         run a cluster without the page, for kubectl; ${serve} --help lists all flags
-       ${again} FILE
+       ${serveCommand} [--port 8001] [--preset NAME] [--masters N] [--workers N] …
+         run a cluster without the page, for kubectl; ${serveCommand} --help lists all flags
+       ${replayCommand} FILE
          replay a saved run, and check that its trace is the same
        --help, --version`
 
 /** Returns the directory of the built page. Throws a `CommandError` if the page is missing. */
-function builtPage(): string {
+function builtPageDirectory(): string {
   const dist = path.join(root, 'dist')
   if (fs.existsSync(path.join(dist, 'index.html'))) return dist
   throw new CommandError(`the page is missing from ${dist}: reinstall, or on a clone run npm start`)
@@ -48,22 +48,22 @@ function logUncaughtExceptions(): void {
 
 async function main(args: readonly string[]): Promise<void> {
   const wantsHelp = args.includes('--help') || args.includes('-h')
-  if (wantsHelp) console.log(args[0] === 'serve' ? serveHelp(serve) : usage)
+  if (wantsHelp) console.log(args[0] === 'serve' ? serveHelp(serveCommand) : usage)
   else if (args.includes('--version')) {
     const { version } = JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8'))
     console.log(version)
   } else if (args[0] === 'serve') {
-    await (await import('./headless')).headless(args.slice(1))
+    await (await import('./headless')).serveHeadless(args.slice(1))
     logUncaughtExceptions()
   } else if (args[0] === 'replay') await (await import('./replay')).replay(args.slice(1))
   else if (args[0] === 'export') {
     // npm runs scripts in the package root, and passes the user's directory in `INIT_CWD`.
     const cwd = (isClone && process.env.INIT_CWD) || process.cwd()
     const { exportCommand } = await import('./export-site')
-    exportCommand(args.slice(1), builtPage(), cwd)
+    exportCommand(args.slice(1), builtPageDirectory(), cwd)
   } else if (args[0] && !args[0].startsWith('-')) throw new UsageError(`no command "${args[0]}"`)
   else {
-    await (await import('./playground')).playground(args, builtPage())
+    await (await import('./playground')).servePlayground(args, builtPageDirectory())
     logUncaughtExceptions()
   }
 }
@@ -72,13 +72,13 @@ async function main(args: readonly string[]): Promise<void> {
  * Exits when the parent process does. A terminated npx doesn't signal its child, which would keep
  * running and hold its port.
  */
-function endWithNpx(): void {
-  const starter = process.ppid
-  setInterval(() => process.ppid === starter || process.exit(0), 500).unref()
+function exitWithNpx(): void {
+  const parentPid = process.ppid
+  setInterval(() => process.ppid === parentPid || process.exit(0), 500).unref()
 }
 
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => process.exit(0))
-if (process.env.npm_lifecycle_event === 'npx') endWithNpx()
+if (process.env.npm_lifecycle_event === 'npx') exitWithNpx()
 try {
   await main(process.argv.slice(2))
 } catch (error) {

@@ -5,9 +5,9 @@ import type { Socket } from 'node:net'
 import path from 'node:path'
 import { kubectlBridgeMetaName, kubectlBridgePath } from '../../lab/kubectl-bridge'
 import { serveClassroom } from './classroom'
-import { portOf, readOptions } from './command-line'
-import { Door } from './door'
-import { answerFor } from './http-api'
+import { parseFlags, parsePortFlag } from './command-line'
+import { KubectlBridge } from './door'
+import { handleClusterRequest } from './http-api'
 import { exportLine, writeKubeconfig } from './kubeconfig'
 import { listen } from './listen'
 import { pageFiles } from './page-files'
@@ -15,13 +15,13 @@ import { sendStatus, sendText } from './respond'
 import { handleUpgrade } from './upgrade'
 
 /** Runs `kubarium` without a subcommand: serves the built page in `dist` and prints its URL. */
-export async function playground(args: readonly string[], dist: string): Promise<void> {
-  const { host, ...options } = readOptions(args, {
+export async function servePlayground(args: readonly string[], dist: string): Promise<void> {
+  const { host, ...options } = parseFlags(args, {
     host: { type: 'string' },
     port: { type: 'string', default: '4173' },
     open: { type: 'boolean', default: false },
   })
-  const port = portOf(String(options.port))
+  const port = parsePortFlag(String(options.port))
   const url = await (typeof host === 'string'
     ? serveClassroom(dist, host, port)
     : serveLocally(dist, port))
@@ -34,7 +34,7 @@ async function serveLocally(dist: string, port: number): Promise<string> {
     createPlayground(dist, () => line),
     port,
   )
-  line = lineFor(url)
+  line = tryExportLine(url)
   console.log(`Kubarium is running at ${url}`)
   if (line) console.log(`  for your own kubectl: ${line}`)
   return url
@@ -44,20 +44,20 @@ async function serveLocally(dist: string, port: number): Promise<string> {
  * Creates a server for the page, and for the API of the cluster in the page's tab. `getExportLine`
  * returns the shell command that the kubectl bridge sends to each new tab.
  */
-export function createPlayground(dist: string, greeting: () => string): Server {
+export function createPlayground(dist: string, getExportLine: () => string): Server {
   const files = pageFiles(dist)
   const server = createServer((request, response) => {
     if (isForCluster(request.url)) {
-      const { cluster } = door
-      if (typeof cluster !== 'string') answerFor(cluster, request, response)
+      const { cluster } = bridge
+      if (typeof cluster !== 'string') handleClusterRequest(cluster, request, response)
       else sendStatus(response, 503, 'ServiceUnavailable', cluster)
     } else if (isForPage(request)) sendPage(dist, response).catch(() => files(request, response))
     else files(request, response)
   })
-  const door = new Door(greeting)
+  const bridge = new KubectlBridge(getExportLine)
   server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) => {
-    const { cluster } = door
-    if (request.url === kubectlBridgePath) door.accept(request, socket, head)
+    const { cluster } = bridge
+    if (request.url === kubectlBridgePath) bridge.accept(request, socket, head)
     else if (typeof cluster === 'string') socket.destroy()
     else handleUpgrade(server, cluster.transport, { request, socket, head })
   })
@@ -73,11 +73,11 @@ const isForPage = ({ method, url = '/' }: IncomingMessage) =>
  */
 async function sendPage(dist: string, response: ServerResponse): Promise<void> {
   const page = await fs.readFile(path.join(dist, 'index.html'), 'utf8')
-  const marked = page.replace(
+  const markedPage = page.replace(
     '</head>',
     `<meta name="${kubectlBridgeMetaName}" content="true"></head>`,
   )
-  sendText(response, 'text/html; charset=utf-8', marked)
+  sendText(response, 'text/html; charset=utf-8', markedPage)
 }
 
 /**
@@ -91,7 +91,7 @@ const isForCluster = (url = '/') =>
  * Writes a kubeconfig and returns the shell command that selects it, or `''` if the file can't be
  * written.
  */
-function lineFor(url: string): string {
+function tryExportLine(url: string): string {
   try {
     return exportLine(writeKubeconfig(url))
   } catch {
@@ -105,8 +105,8 @@ const openers: { readonly [platform: string]: readonly [string, ...string[]] } =
 }
 
 function openBrowser(url: string): void {
-  const [command, ...words] = openers[process.platform] ?? ['xdg-open']
-  const opener = spawn(command, [...words, url], { stdio: 'ignore', detached: true })
+  const [command, ...args] = openers[process.platform] ?? ['xdg-open']
+  const opener = spawn(command, [...args, url], { stdio: 'ignore', detached: true })
   opener.on('error', () => console.error(`cannot start a browser: open ${url} yourself`))
   opener.unref()
 }

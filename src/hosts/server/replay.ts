@@ -3,7 +3,7 @@ import type { RunHistory } from '../../lab/run'
 import { parseRun, type RunFile } from '../../lab/run-file'
 import { Session } from '../engine/session'
 import { UsageError } from './command-line'
-import { readDescriptions } from './descriptions'
+import { registerDescriptionsLoader } from './descriptions'
 
 /**
  * Reads and validates a run file. If `engine` is set and the run is from another engine version,
@@ -28,14 +28,14 @@ export function readRun(file: string, engine?: string): RunFile {
  * restored.
  */
 export async function replay(args: readonly string[]): Promise<void> {
-  const [file, ...more] = args
-  if (file === undefined || more.length > 0) throw new UsageError('replay takes one file')
+  const [file, ...extraArgs] = args
+  if (file === undefined || extraArgs.length > 0) throw new UsageError('replay takes one file')
   const engine = process.env.KUBARIUM_ENGINE ?? 'unknown'
   const run = readRun(file, engine)
   const { inputs, objects, state } = run
   const restore = run.engine === engine ? undefined : { objects, state, mentions: '' }
   const past: RunHistory = { inputs, time: run.time, restore }
-  readDescriptions()
+  registerDescriptionsLoader()
   const started = performance.now()
   const session = new Session({
     spec: run.spec,
@@ -51,8 +51,10 @@ export async function replay(args: readonly string[]): Promise<void> {
   const { traceHash, time } = await session.run()
   const report = await session.restoreReport()
   session.close()
-  const took = ((performance.now() - started) / 1000).toFixed(1)
-  console.log(`${inputs.length} inputs, ${time / 1e6} s of virtual time, replayed in ${took} s`)
+  const elapsedSeconds = ((performance.now() - started) / 1000).toFixed(1)
+  console.log(
+    `${inputs.length} inputs, ${time / 1e6} s of virtual time, replayed in ${elapsedSeconds} s`,
+  )
   const isSame = traceHash === run.traceHash
   const cause = report
     ? 'another version recorded this run'

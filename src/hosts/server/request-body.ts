@@ -10,7 +10,7 @@ import type { ApiRequest } from '../../client/request'
  * Decodes a request body. JSON stays a string, which the API server parses itself, while YAML and
  * protobuf are decoded to objects. A decoding error is returned in `bodyFault`.
  */
-export function decodedBody(
+export function decodeRequestBody(
   request: Pick<ApiRequest, 'method' | 'path' | 'contentType'>,
   bytes: Buffer,
 ): Pick<ApiRequest, 'body' | 'bodyFault'> {
@@ -20,18 +20,18 @@ export function decodedBody(
   if (bytes.length === 0 && (format === 'json' || !needsBody)) return {}
   if (format === 'json') return { body: bytes.toString('utf8') }
   const expected = expectedKind(request)
-  const fault = (error: string, found?: VersionedKind) => {
+  const decodeFailure = (error: string, found?: VersionedKind) => {
     const body = bytes.toString('latin1')
     return { bodyFault: decodeErrorMessage({ expected: expected?.kind ?? '', error, found, body }) }
   }
   if (format === 'yaml') {
     const parsed = parseYaml(bytes.toString('utf8'))
     if (parsed.ok) return { body: parsed.value }
-    if (method !== 'PATCH') return fault(parsed.error)
+    if (method !== 'PATCH') return decodeFailure(parsed.error)
     return { bodyFault: `error decoding YAML: ${parsed.error}` }
   }
-  const read = readProtobuf(bytes, expected)
-  return read.ok ? { body: read.object } : fault(read.error, read.kind)
+  const decoded = readProtobuf(bytes, expected)
+  return decoded.ok ? { body: decoded.object } : decodeFailure(decoded.error, decoded.kind)
 }
 
 /** Returns the format of a PATCH body. Only a server-side apply patch may be YAML. */
@@ -51,6 +51,9 @@ function expectedKind({
   const { group, version, resource, subresource } = requestInfo(method, path)
   const found = findResource(group, version, resource, subresource)
   if (!found) return undefined
-  const [ofGroup, ofVersion] = [found.group ?? group, found.version ?? version]
-  return { apiVersion: ofGroup === '' ? ofVersion : `${ofGroup}/${ofVersion}`, kind: found.kind }
+  const [kindGroup, kindVersion] = [found.group ?? group, found.version ?? version]
+  return {
+    apiVersion: kindGroup === '' ? kindVersion : `${kindGroup}/${kindVersion}`,
+    kind: found.kind,
+  }
 }

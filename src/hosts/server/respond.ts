@@ -16,7 +16,7 @@ import type { ApiRequest, ApiResponse } from '../../client/request'
 import { forwardHeader } from './sandbox'
 
 export function sendJson(response: ServerResponse, status: number, body: unknown): void {
-  const text = jsonText(body, false)
+  const text = formatJson(body, false)
   send(response, { status, type: mediaTypes.json, content: text })
 }
 
@@ -38,44 +38,55 @@ export function sendStatus(
  * Sends an API response in the format negotiated from the Accept header. Errors are never converted
  * to tables.
  */
-export function sendAnswer(response: ServerResponse, request: ApiRequest, api: ApiResponse): void {
-  const { status, headers = {} } = api
+export function sendApiResponse(
+  response: ServerResponse,
+  request: ApiRequest,
+  apiResponse: ApiResponse,
+): void {
+  const { status, headers = {} } = apiResponse
   for (const [name, value] of Object.entries(headers)) forwardHeader(response, name, value)
-  if (typeof api.body === 'string') {
+  if (typeof apiResponse.body === 'string') {
     const { resource, subresource } = requestInfo('GET', request.path)
     const isBytes = subresource === 'proxy' && resource !== 'nodes'
-    const content = isBytes ? Buffer.from(api.body, 'latin1') : api.body
+    const content = isBytes ? Buffer.from(apiResponse.body, 'latin1') : apiResponse.body
     send(response, { status, type: 'text/plain', content })
     return
   }
   if (status === 200 && request.path.startsWith('/openapi/')) {
-    sendOpenApi(response, request, api.body as Plain)
+    sendOpenApi(response, request, apiResponse.body as JsonObject)
     return
   }
   const endpoint = endpointKindOf(requestInfo(request.method, request.path, request.query))
-  const wanted = negotiate(request.accept, status < 400 ? endpoint : 'plain') ?? { format: 'json' }
-  const { format, content } = encoded(api.body, wanted, isForPeople(request))
-  const given = headers['Content-Type']
-  if (given) response.setHeader('content-type', given.replace(mediaTypes.json, mediaTypes[format]))
+  const negotiated = negotiate(request.accept, status < 400 ? endpoint : 'plain') ?? {
+    format: 'json',
+  }
+  const { format, content } = encodeBody(apiResponse.body, negotiated, isPrettyPrint(request))
+  const contentType = headers['Content-Type']
+  if (contentType)
+    response.setHeader('content-type', contentType.replace(mediaTypes.json, mediaTypes[format]))
   send(response, { status, type: mediaTypes[format], content })
 }
 
-type Plain = { readonly [key: string]: unknown }
+type JsonObject = { readonly [key: string]: unknown }
 
 /**
  * Caches the protobuf encoding of the OpenAPI v2 document, keyed weakly by the document. Without
  * this cache, each such request from a real kubectl blocks the server for 240 ms of CPU time.
  */
-const openApiProtobufCache = new WeakMap<Plain, Uint8Array>()
+const openApiProtobufCache = new WeakMap<JsonObject, Uint8Array>()
 
 /** Sends an OpenAPI document. kubectl requests v2 as protobuf, while v3 is served only as JSON. */
-function sendOpenApi(response: ServerResponse, { path, accept }: ApiRequest, body: Plain): void {
+function sendOpenApi(
+  response: ServerResponse,
+  { path, accept }: ApiRequest,
+  body: JsonObject,
+): void {
   const types = path === '/openapi/v2' ? [mediaTypes.json, ...openApiTypes] : [mediaTypes.json]
-  const wanted = preferredType(accept, types)
-  if (wanted === undefined) {
+  const mediaType = preferredType(accept, types)
+  if (mediaType === undefined) {
     response.statusCode = 406
     response.end()
-  } else if (wanted === mediaTypes.json) sendJson(response, 200, body)
+  } else if (mediaType === mediaTypes.json) sendJson(response, 200, body)
   else {
     const content = openApiProtobufCache.get(body) ?? writeOpenApi(body)
     openApiProtobufCache.set(body, content)
@@ -83,7 +94,7 @@ function sendOpenApi(response: ServerResponse, { path, accept }: ApiRequest, bod
   }
 }
 
-interface Encoded {
+interface EncodedBody {
   readonly format: Format
   readonly content: string | Uint8Array
 }
@@ -91,30 +102,30 @@ interface Encoded {
 /**
  * Encodes a body in the negotiated format. Falls back to JSON if the body has no protobuf encoding.
  */
-function encoded(
+function encodeBody(
   body: unknown,
   { format, isPretty }: NegotiatedFormat,
-  forPeople: boolean,
-): Encoded {
-  const binary = format === 'protobuf' ? writeProtobuf(body as Plain) : undefined
+  prettyByDefault: boolean,
+): EncodedBody {
+  const binary = format === 'protobuf' ? writeProtobuf(body as JsonObject) : undefined
   if (binary) return { format, content: binary }
-  if (format === 'yaml') return { format, content: toYaml(written(body)) }
-  return { format: 'json', content: jsonText(body, isPretty === true || forPeople) }
+  if (format === 'yaml') return { format, content: toYaml(stripItemTypeMeta(body)) }
+  return { format: 'json', content: formatJson(body, isPretty === true || prettyByDefault) }
 }
 
-const browsers = /^(?:curl|Wget|Mozilla\/5\.0)/
+const interactiveUserAgents = /^(?:curl|Wget|Mozilla\/5\.0)/
 
 /**
  * Whether to indent JSON, like kube-apiserver's `isPrettyPrint`. The `pretty` parameter decides if
  * it is set. Otherwise browsers, curl and wget get indented output.
  */
-function isForPeople({ query = {}, userAgent = '' }: ApiRequest): boolean {
+function isPrettyPrint({ query = {}, userAgent = '' }: ApiRequest): boolean {
   if (query.pretty) return /^(?:1|t|true)$/i.test(query.pretty)
-  return browsers.test(userAgent)
+  return interactiveUserAgents.test(userAgent)
 }
 
-function jsonText(body: unknown, isPretty: boolean): string {
-  return `${JSON.stringify(written(body), undefined, isPretty ? 2 : undefined)}\n`
+function formatJson(body: unknown, isPretty: boolean): string {
+  return `${JSON.stringify(stripItemTypeMeta(body), undefined, isPretty ? 2 : undefined)}\n`
 }
 
 interface TypedList {
@@ -126,28 +137,28 @@ interface TypedList {
  * Removes `apiVersion` and `kind` from the items of a typed list, as kube-apiserver does. Any other
  * body is returned unchanged.
  */
-export function written(body: unknown): unknown {
+export function stripItemTypeMeta(body: unknown): unknown {
   if (typeof body !== 'object' || body === null) return body
   const { kind, items } = body as TypedList
-  const typed = typeof kind === 'string' && kind.endsWith('List') && Array.isArray(items)
-  if (!typed || kind === 'PartialObjectMetadataList') return body
-  const bare = items.map(
+  const isTypedList = typeof kind === 'string' && kind.endsWith('List') && Array.isArray(items)
+  if (!isTypedList || kind === 'PartialObjectMetadataList') return body
+  const strippedItems = items.map(
     ({ apiVersion: _, kind: __, ...item }: TypedList & { apiVersion?: unknown }) => item,
   )
-  return { ...body, items: bare }
+  return { ...body, items: strippedItems }
 }
 
 function send(
   response: ServerResponse,
-  answer: {
+  reply: {
     readonly status: number
     readonly type: string
     readonly content: string | Uint8Array
   },
 ): void {
-  response.statusCode = answer.status
-  if (!response.hasHeader('content-type')) response.setHeader('content-type', answer.type)
-  if (answer.type !== 'text/plain') response.setHeader('cache-control', 'no-cache, private')
+  response.statusCode = reply.status
+  if (!response.hasHeader('content-type')) response.setHeader('content-type', reply.type)
+  if (reply.type !== 'text/plain') response.setHeader('cache-control', 'no-cache, private')
   // Send a Buffer. With a string body, Node would also write the headers in the body's encoding.
-  response.end(Buffer.from(answer.content))
+  response.end(Buffer.from(reply.content))
 }

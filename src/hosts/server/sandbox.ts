@@ -3,7 +3,7 @@
 import type { ServerResponse } from 'node:http'
 
 /** Gives the response an opaque origin in a browser, with scripts and forms disabled. */
-export function sandbox(response: ServerResponse): void {
+export function applySandbox(response: ServerResponse): void {
   response.setHeader('content-security-policy', 'sandbox')
   response.setHeader('x-content-type-options', 'nosniff')
 }

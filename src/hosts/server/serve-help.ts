@@ -32,11 +32,11 @@ export const presetList = (): string =>
 
 /** Returns the text of `kubarium serve --help`. */
 export function serveHelp(command: string): string {
-  const told = flags.map(([flag, about]) => `  ${flag.padEnd(flagWidth)}${about}`)
+  const flagLines = flags.map(([flag, about]) => `  ${flag.padEnd(flagWidth)}${about}`)
   return `usage: ${command} [flags]
 run a cluster without the page, for kubectl
 
-${told.join('\n')}
+${flagLines.join('\n')}
 
 presets:
 ${presetList()}`

@@ -10,30 +10,30 @@ import type { Transport } from '../../client/transport'
  */
 const unreadBytesMax = 64 * 1024 * 1024
 
-interface Form {
+interface StreamEncoder {
   readonly type: string
-  write(event: WatchEvent): string | Uint8Array
+  encode(event: WatchEvent): string | Uint8Array
 }
 
 /** Encodes watch events as JSON, one per line. */
-const json: Form = {
+const jsonEncoder: StreamEncoder = {
   type: mediaTypes.json,
-  write: (event) => `${JSON.stringify(event)}\n`,
+  encode: (event) => `${JSON.stringify(event)}\n`,
 }
 
 /** Encodes watch events as length-prefixed protobuf frames. */
-const protobuf: Form = {
+const protobufEncoder: StreamEncoder = {
   type: `${mediaTypes.protobuf};stream=watch`,
-  write(event) {
+  encode(event) {
     const frame = writeWatchFrame(event)
     if (!frame) throw new Error('the object of a watch event has no protobuf encoding')
     return frame
   },
 }
 
-function formOf({ path, accept }: ApiRequest): Form {
-  if (path.endsWith('/log')) return { ...json, type: 'text/plain' }
-  return negotiate(accept)?.format === 'protobuf' ? protobuf : json
+function encoderFor({ path, accept }: ApiRequest): StreamEncoder {
+  if (path.endsWith('/log')) return { ...jsonEncoder, type: 'text/plain' }
+  return negotiate(accept)?.format === 'protobuf' ? protobufEncoder : jsonEncoder
 }
 
 /**
@@ -44,12 +44,12 @@ export function sendStream(
   transport: Transport,
   request: ApiRequest,
   response: ServerResponse,
-  refuse: (answer: ApiResponse) => void,
+  reject: (errorResponse: ApiResponse) => void,
 ): void {
-  const form = formOf(request)
+  const encoder = encoderFor(request)
   const open = () => {
     if (response.headersSent) return
-    response.writeHead(200, { 'content-type': form.type })
+    response.writeHead(200, { 'content-type': encoder.type })
     response.flushHeaders()
   }
   const write = (content: string | Uint8Array) => {
@@ -59,13 +59,13 @@ export function sendStream(
   }
   const handle = transport.watch(request, {
     onOpen: open,
-    onEvent: (event) => write(form.write(event)),
+    onEvent: (event) => write(encoder.encode(event)),
     onText: write,
     onClose: (end) => {
       if (response.headersSent || end.status === 200) {
         open()
         response.end()
-      } else refuse(end)
+      } else reject(end)
     },
   })
   response.on('close', () => handle.close())

@@ -100,11 +100,11 @@ describe('the sandbox', () => {
   })
 })
 
-const head = (line: string, ...headers: readonly string[]) =>
+const requestHead = (line: string, ...headers: readonly string[]) =>
   [`${line} HTTP/1.1`, 'Host: 127.0.0.1', ...headers, '', ''].join('\r\n')
 
 const webSocket = (path: string) =>
-  head(
+  requestHead(
     `GET ${path}`,
     'Connection: Upgrade',
     'Upgrade: websocket',
@@ -112,7 +112,7 @@ const webSocket = (path: string) =>
     `Sec-WebSocket-Key: ${Buffer.alloc(16).toString('base64')}`,
   )
 
-const spdyPortForward = head(
+const spdyPortForward = requestHead(
   `POST ${pod}/portforward`,
   'Connection: Upgrade',
   'Upgrade: SPDY/3.1',
@@ -161,7 +161,7 @@ describe('the server survives', () => {
 
   it('an upgrade that is pipelined behind a watch', async () => {
     const socket = connect(port, '127.0.0.1')
-    socket.end(head(`GET ${namespace}/pods?watch=1`) + webSocket('/%'))
+    socket.end(requestHead(`GET ${namespace}/pods?watch=1`) + webSocket('/%'))
     await once(socket.resume(), 'close')
     expect((await get('/readyz')).statusCode).toBe(200)
   })

@@ -5,19 +5,19 @@ import { isTrue, requestInfo } from '../../api/machinery/request-info'
 import type { Connection, ConnectionFrame } from '../../client/connection'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { Transport } from '../../client/transport'
-import { bodyBytesMax, toApiRequest, urlOf } from './http-request'
+import { bodyBytesMax, parseRequestUrl, toApiRequest } from './http-request'
 import { rejectionReason } from './loopback'
-import { readLog } from './programs/log-socket'
+import { logOverWebSocket } from './programs/log-socket'
 import { isPort } from './programs/ports'
-import { portsOverSpdy, programOverSpdy, type SpdyClient } from './programs/spdy'
-import { forwardPorts, speakWithProgram } from './programs/web-socket'
-import { sendAnswer, sendStatus } from './respond'
-import { sandbox } from './sandbox'
+import { execOverSpdy, portForwardOverSpdy, type SpdyHandler } from './programs/spdy'
+import { execOverWebSocket, portForwardOverWebSocket } from './programs/web-socket'
+import { sendApiResponse, sendStatus } from './respond'
+import { applySandbox } from './sandbox'
 import { SpdyConnection, type SpdyStream } from './spdy/connection'
 
-const spdyPorts = 'portforward.k8s.io'
-const spdyProgram = 'v4.channel.k8s.io'
-const protocols = [
+const spdyPortForwardProtocol = 'portforward.k8s.io'
+const spdyExecProtocol = 'v4.channel.k8s.io'
+const webSocketProtocols = [
   ...['v5', 'v4', 'v3', 'v2'].map((version) => `${version}.channel.k8s.io`),
   'channel.k8s.io',
   'base64.channel.k8s.io',
@@ -25,7 +25,7 @@ const protocols = [
   'base64.binary.k8s.io',
 ]
 
-type Hear = (frame: ConnectionFrame) => void
+type FrameHandler = (frame: ConnectionFrame) => void
 
 interface Upgrade {
   readonly request: IncomingMessage
@@ -36,7 +36,7 @@ interface Upgrade {
 const webSockets = new WebSocketServer({
   noServer: true,
   maxPayload: bodyBytesMax,
-  handleProtocols: (offered) => protocols.find((one) => offered.has(one)) ?? false,
+  handleProtocols: (offered) => webSocketProtocols.find((one) => offered.has(one)) ?? false,
 })
 
 /** Handles an HTTP upgrade to WebSocket or SPDY, for a pod's exec, attach, port-forward or log. */
@@ -44,18 +44,18 @@ export function handleUpgrade(server: Server, transport: Transport, upgrade: Upg
   const { request, socket } = upgrade
   socket.on('error', () => socket.destroy())
   try {
-    const stranger = rejectionReason(request)
-    if (stranger) {
-      sendStatus(responseOn(upgrade), 403, 'Forbidden', stranger)
+    const rejection = rejectionReason(request)
+    if (rejection) {
+      sendStatus(createPlainResponse(upgrade), 403, 'Forbidden', rejection)
       return
     }
-    const asked = connectRequest(request)
+    const apiRequest = toConnectRequest(request)
     const protocol = request.headers.upgrade?.toLowerCase()
-    if (asked && protocol === 'websocket') overWebSocket(transport, asked, upgrade)
-    else if (asked?.method === 'POST' && protocol === 'spdy/3.1')
-      overSpdy(transport, asked, upgrade)
+    if (apiRequest && protocol === 'websocket') upgradeToWebSocket(transport, apiRequest, upgrade)
+    else if (apiRequest?.method === 'POST' && protocol === 'spdy/3.1')
+      upgradeToSpdy(transport, apiRequest, upgrade)
     // HTTP lets a server ignore an upgrade, so handle any other upgrade as an ordinary request.
-    else server.emit('request', request, responseOn(upgrade))
+    else server.emit('request', request, createPlainResponse(upgrade))
   } catch (error) {
     rejectUpgrade(upgrade, (error as Error).message)
   }
@@ -63,7 +63,7 @@ export function handleUpgrade(server: Server, transport: Transport, upgrade: Upg
 
 function rejectUpgrade(upgrade: Upgrade, message: string): void {
   try {
-    sendStatus(responseOn(upgrade), 400, 'BadRequest', message)
+    sendStatus(createPlainResponse(upgrade), 400, 'BadRequest', message)
   } catch {
     // The client pipelined this request, and the socket still belongs to an earlier response.
     upgrade.socket.destroy()
@@ -74,36 +74,40 @@ function rejectUpgrade(upgrade: Upgrade, message: string): void {
  * Converts an upgrade request to an `ApiRequest`. Returns undefined unless it is for a pod's
  * `exec`, `attach`, `portforward` or `log` subresource.
  */
-function connectRequest(request: IncomingMessage): ApiRequest | undefined {
-  const url = urlOf(request)
+function toConnectRequest(request: IncomingMessage): ApiRequest | undefined {
+  const url = parseRequestUrl(request)
   const { resource, subresource } = requestInfo('POST', url.pathname)
-  const goesOn = ['exec', 'attach', 'portforward', 'log'].includes(subresource)
-  if (resource !== 'pods' || !goesOn) return undefined
-  const asked = toApiRequest(request, url, Buffer.alloc(0))
-  if (!asked || subresource === 'log') return asked
-  return { ...asked, method: 'POST', command: url.searchParams.getAll('command') }
+  const isUpgradable = ['exec', 'attach', 'portforward', 'log'].includes(subresource)
+  if (resource !== 'pods' || !isUpgradable) return undefined
+  const apiRequest = toApiRequest(request, url, Buffer.alloc(0))
+  if (!apiRequest || subresource === 'log') return apiRequest
+  return { ...apiRequest, method: 'POST', command: url.searchParams.getAll('command') }
 }
 
 /**
  * Creates a plain HTTP response on a socket that won't be upgraded. The socket closes after the
  * response.
  */
-function responseOn({ request, socket }: Upgrade): ServerResponse {
+function createPlainResponse({ request, socket }: Upgrade): ServerResponse {
   const response = new ServerResponse(request)
-  sandbox(response)
+  applySandbox(response)
   response.shouldKeepAlive = false
   response.assignSocket(socket)
   response.on('finish', () => socket.end())
   return response
 }
 
-function refuse(upgrade: Upgrade, asked: ApiRequest, answer: ApiResponse): void {
-  const response = responseOn(upgrade)
-  if (answer.status !== 0) {
-    sendAnswer(response, asked, answer)
+function sendClusterError(
+  upgrade: Upgrade,
+  apiRequest: ApiRequest,
+  apiResponse: ApiResponse,
+): void {
+  const response = createPlainResponse(upgrade)
+  if (apiResponse.status !== 0) {
+    sendApiResponse(response, apiRequest, apiResponse)
     return
   }
-  const { message = 'no answer' } = answer.body as { message?: string }
+  const { message = 'no answer' } = apiResponse.body as { message?: string }
   sendStatus(response, 504, 'Timeout', message)
 }
 
@@ -113,16 +117,16 @@ function refuse(upgrade: Upgrade, asked: ApiRequest, answer: ApiResponse): void 
  */
 function dial(
   transport: Transport,
-  asked: ApiRequest,
+  apiRequest: ApiRequest,
   upgrade: Upgrade,
-  accept: (connection: Connection) => Hear,
+  accept: (connection: Connection) => FrameHandler,
 ): void {
-  let hear: Hear | undefined
-  const connection = transport.connect(asked, (frame) => {
+  let onFrame: FrameHandler | undefined
+  const connection = transport.connect(apiRequest, (frame) => {
     try {
-      if (hear) hear(frame)
-      else if (frame.type === 'open') hear = accept(connection)
-      else if (frame.type === 'done') refuse(upgrade, asked, frame.response)
+      if (onFrame) onFrame(frame)
+      else if (frame.type === 'open') onFrame = accept(connection)
+      else if (frame.type === 'done') sendClusterError(upgrade, apiRequest, frame.response)
     } catch {
       upgrade.socket.destroy()
     }
@@ -130,13 +134,13 @@ function dial(
   upgrade.socket.on('close', () => connection.send({ type: 'hangUp' }))
 }
 
-function overWebSocket(transport: Transport, asked: ApiRequest, upgrade: Upgrade): void {
+function upgradeToWebSocket(transport: Transport, apiRequest: ApiRequest, upgrade: Upgrade): void {
   const { request, socket, head } = upgrade
   const offered = request.headers['sec-websocket-protocol'] ?? ''
   if (offered.startsWith('SPDY/')) {
     // SPDY tunneled over WebSocket is not supported. After this error, kubectl falls back to plain
     // SPDY.
-    sendStatus(responseOn(upgrade), 400, 'BadRequest', `unknown subprotocol "${offered}"`)
+    sendStatus(createPlainResponse(upgrade), 400, 'BadRequest', `unknown subprotocol "${offered}"`)
     return
   }
   /**
@@ -150,25 +154,27 @@ function overWebSocket(transport: Transport, asked: ApiRequest, upgrade: Upgrade
     })
     return accepted
   }
-  if (asked.method === 'GET') {
-    const log = readLog(transport, asked, accept, (answer) => refuse(upgrade, asked, answer))
+  if (apiRequest.method === 'GET') {
+    const log = logOverWebSocket(transport, apiRequest, accept, (apiResponse) =>
+      sendClusterError(upgrade, apiRequest, apiResponse),
+    )
     log.catch(() => socket.destroy())
     return
   }
-  const ports = isForward(asked) ? portsIn(request) : []
-  dial(transport, asked, upgrade, (connection) => {
+  const ports = isPortForward(apiRequest) ? parsePorts(request) : []
+  dial(transport, apiRequest, upgrade, (connection) => {
     const webSocket = accept()
     if (!webSocket) return () => {}
-    return isForward(asked)
-      ? forwardPorts(webSocket, connection, ports)
-      : speakWithProgram(webSocket, connection)
+    return isPortForward(apiRequest)
+      ? portForwardOverWebSocket(webSocket, connection, ports)
+      : execOverWebSocket(webSocket, connection)
   })
 }
 
-const isForward = ({ path }: ApiRequest): boolean => path.endsWith('/portforward')
+const isPortForward = ({ path }: ApiRequest): boolean => path.endsWith('/portforward')
 
-function portsIn(request: IncomingMessage): number[] {
-  const ports = urlOf(request)
+function parsePorts(request: IncomingMessage): number[] {
+  const ports = parseRequestUrl(request)
     .searchParams.getAll('ports')
     .flatMap((list) => list.split(','))
   const invalid = ports.find((port) => !isPort(port))
@@ -176,31 +182,31 @@ function portsIn(request: IncomingMessage): number[] {
   return ports.map(Number)
 }
 
-function overSpdy(transport: Transport, asked: ApiRequest, upgrade: Upgrade): void {
+function upgradeToSpdy(transport: Transport, apiRequest: ApiRequest, upgrade: Upgrade): void {
   const { request, socket, head } = upgrade
-  const protocol = isForward(asked) ? spdyPorts : spdyProgram
+  const protocol = isPortForward(apiRequest) ? spdyPortForwardProtocol : spdyExecProtocol
   const offered = String(request.headers['x-stream-protocol-version'] ?? '').split(/, */)
   if (!offered.includes(protocol)) {
-    const why = `unable to upgrade: unable to negotiate protocol: client supports [${offered.join(' ')}], server accepts [${protocol}]`
-    sendStatus(responseOn(upgrade), 403, 'Forbidden', why)
+    const message = `unable to upgrade: unable to negotiate protocol: client supports [${offered.join(' ')}], server accepts [${protocol}]`
+    sendStatus(createPlainResponse(upgrade), 403, 'Forbidden', message)
     return
   }
-  dial(transport, asked, upgrade, (connection) => {
-    const { query = {} } = asked
+  dial(transport, apiRequest, upgrade, (connection) => {
+    const { query = {} } = apiRequest
     const outputs = ['stdout', 'stderr'].filter((name) => isTrue(query[name]))
     const close = () => socket.end()
-    const client: SpdyClient = isForward(asked)
-      ? portsOverSpdy(connection, close)
-      : programOverSpdy(connection, outputs, close)
+    const handler: SpdyHandler = isPortForward(apiRequest)
+      ? portForwardOverSpdy(connection, close)
+      : execOverSpdy(connection, outputs, close)
     socket.write(
       `HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: SPDY/3.1\r\nX-Stream-Protocol-Version: ${protocol}\r\n\r\n`,
     )
-    const take = (stream: SpdyStream) => client.take(stream)
-    const spdy = new SpdyConnection((bytes) => socket.write(bytes), take)
+    const onStream = (stream: SpdyStream) => handler.onStream(stream)
+    const spdy = new SpdyConnection((bytes) => socket.write(bytes), onStream)
     const receive = (bytes: Buffer) => void spdy.receive(bytes).catch(() => socket.destroy())
     if (head.length > 0) receive(head)
     socket.on('data', receive)
     socket.on('close', () => spdy.close())
-    return (frame) => client.hear(frame)
+    return (frame) => handler.onFrame(frame)
   })
 }

@@ -34,7 +34,7 @@ declare module 'ws' {
       request: IncomingMessage,
       socket: Duplex,
       head: Buffer,
-      take: (socket: WebSocket) => void,
+      callback: (socket: WebSocket) => void,
     ): void
   }
 }

@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http'
 import type { ApiRequest } from '../../client/request'
-import { toApiRequest, urlOf } from '../../hosts/server/http-request'
-import { written } from '../../hosts/server/respond'
+import { parseRequestUrl, toApiRequest } from '../../hosts/server/http-request'
+import { stripItemTypeMeta } from '../../hosts/server/respond'
 import { type Scenario, scenario } from '../scenario/scenario'
 
 export interface HttpRequest {
@@ -27,7 +27,7 @@ export function apiRequest({ method, path, contentType, headers, body }: HttpReq
   const rawHeaders = Object.entries(given).flatMap(([name, value]) => [name, String(value)])
   const message = { method, url: path, headers: given, rawHeaders } as unknown as IncomingMessage
   const text = body === undefined || typeof body === 'string' ? (body ?? '') : JSON.stringify(body)
-  return toApiRequest(message, urlOf(message), Buffer.from(text)) as ApiRequest
+  return toApiRequest(message, parseRequestUrl(message), Buffer.from(text)) as ApiRequest
 }
 
 /** Sends a request in virtual time, and returns the response as an HTTP client would receive it. */
@@ -35,7 +35,7 @@ export function ask(c: Scenario, request: HttpRequest): HttpResponse {
   const { status, body } = c.sendRaw(apiRequest(request))
   return {
     status,
-    body: typeof body === 'string' ? body : JSON.parse(JSON.stringify(written(body))),
+    body: typeof body === 'string' ? body : JSON.parse(JSON.stringify(stripItemTypeMeta(body))),
   }
 }
 

@@ -2,13 +2,13 @@
 // their output. `--workers N` sets the number of workers (default 1), and a line such as `@5s`
 // advances virtual time.
 import { parseGoDuration } from '../../api/machinery/go-duration'
-import { readDescriptions } from '../../hosts/server/descriptions'
+import { registerDescriptionsLoader } from '../../hosts/server/descriptions'
 import { scenario } from '../scenario/scenario'
 import { workstationAt } from './workstation'
 
 const args = process.argv.slice(2)
 const workers = args[0] === '--workers' ? Number(args.splice(0, 2)[1]) : 1
-readDescriptions()
+registerDescriptionsLoader()
 const lab = scenario({ workers })
 lab.boot()
 const { type } = workstationAt(lab)

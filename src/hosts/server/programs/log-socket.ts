@@ -7,11 +7,11 @@ import { isStream } from '../http-request'
  * Sends a container's log as WebSocket messages, and closes the socket when the log ends. `accept`
  * completes the handshake. `reject` is called instead if the request fails before the handshake.
  */
-export async function readLog(
+export async function logOverWebSocket(
   transport: Transport,
-  asked: ApiRequest,
+  request: ApiRequest,
   accept: () => WebSocket | undefined,
-  refuse: (answer: ApiResponse) => void,
+  reject: (response: ApiResponse) => void,
 ): Promise<void> {
   let socket: WebSocket | undefined
   const write = (text: string) => {
@@ -20,18 +20,18 @@ export async function readLog(
     if (!socket || bytes.length === 0) return
     socket.send(socket.protocol.startsWith('base64.') ? bytes.toString('base64') : bytes)
   }
-  const end = (answer: ApiResponse) => {
-    if (answer.status === 200) write('')
+  const end = (response: ApiResponse) => {
+    if (response.status === 200) write('')
     if (socket) socket.close(1000)
-    else if (answer.status !== 200) refuse(answer)
+    else if (response.status !== 200) reject(response)
   }
-  if (!isStream(asked)) {
-    const answer = await transport.send<string>(asked)
-    if (answer.status === 200) write(String(answer.body))
-    end(answer)
+  if (!isStream(request)) {
+    const response = await transport.send<string>(request)
+    if (response.status === 200) write(String(response.body))
+    end(response)
     return
   }
-  const log = transport.watch(asked, {
+  const log = transport.watch(request, {
     onOpen: () => {
       write('')
       socket?.on('close', () => log.close())

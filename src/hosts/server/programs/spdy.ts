@@ -3,38 +3,38 @@
 import type { Connection, ConnectionFrame } from '../../../client/connection'
 import type { SpdyStream } from '../spdy/connection'
 import { isPort } from './ports'
-import { endText, resizeIn } from './status-text'
+import { formatExitStatus, parseResize } from './status-text'
 
 /**
  * Translates between the SPDY streams of one exec, attach or port-forward and the connection to the
  * cluster.
  */
-export interface SpdyClient {
+export interface SpdyHandler {
   /** Handles a stream that the client has opened. */
-  take(stream: SpdyStream): void
+  onStream(stream: SpdyStream): void
   /** Handles a frame from the cluster. */
-  hear(frame: ConnectionFrame): void
+  onFrame(frame: ConnectionFrame): void
 }
 
 /** An output stream to the client. Writes are buffered until the client opens the stream. */
-class Outlet {
+class OutputStream {
   #stream: SpdyStream | undefined
-  #early: Buffer[] = []
+  #pending: Buffer[] = []
   #hasEnded = false
 
-  get isOver(): boolean {
+  get isFinished(): boolean {
     return this.#stream !== undefined && this.#hasEnded
   }
 
   open(stream: SpdyStream): void {
     this.#stream = stream
-    for (const bytes of this.#early.splice(0)) stream.write(bytes)
+    for (const bytes of this.#pending.splice(0)) stream.write(bytes)
     if (this.#hasEnded) stream.end()
   }
 
   write(bytes: Buffer): void {
     if (this.#stream) this.#stream.write(bytes)
-    else this.#early.push(bytes)
+    else this.#pending.push(bytes)
   }
 
   end(): void {
@@ -48,56 +48,59 @@ const protocol = 'v4.channel.k8s.io'
  * The prefix that kube-apiserver adds to an error only when it translates from WebSocket. SPDY
  * clients get the message without it.
  */
-const translated = /"message":"Internal error occurred: /
+const webSocketErrorPrefix = /"message":"Internal error occurred: /
 
 /**
  * Serves exec and attach over SPDY, which kubectl uses up to v1.30 and as its fallback if the
  * WebSocket upgrade fails.
  */
-export function programOverSpdy(
+export function execOverSpdy(
   connection: Connection,
   /** The output streams that the client will open: `stdout`, `stderr` or both. */
   outputs: readonly string[],
   close: () => void,
-): SpdyClient {
-  const outlets = new Map(['error', ...outputs].map((type) => [type, new Outlet()]))
-  const closeWhenOver = () => {
-    if ([...outlets.values()].every(({ isOver }) => isOver)) close()
+): SpdyHandler {
+  const outputStreams = new Map(['error', ...outputs].map((type) => [type, new OutputStream()]))
+  const closeIfFinished = () => {
+    if ([...outputStreams.values()].every(({ isFinished }) => isFinished)) close()
   }
   return {
-    take(stream) {
+    onStream(stream) {
       const type = stream.headers.get('streamtype') ?? ''
-      outlets.get(type)?.open(stream)
+      outputStreams.get(type)?.open(stream)
       if (type === 'stdin') {
         stream.onBytes = (bytes) =>
           connection.send({ type: 'bytes', channel: 0, bytes: bytes.toString('latin1') })
         stream.onEnd = () => connection.send({ type: 'end', channel: 0 })
       } else if (type === 'resize') {
         stream.onBytes = (bytes) => {
-          const resize = resizeIn(bytes)
+          const resize = parseResize(bytes)
           if (resize) connection.send(resize)
         }
-      } else closeWhenOver()
+      } else closeIfFinished()
     },
-    hear(frame) {
+    onFrame(frame) {
       if (frame.type === 'bytes') {
         const type = frame.channel === 1 ? 'stdout' : 'stderr'
-        outlets.get(type)?.write(Buffer.from(frame.bytes, 'latin1'))
+        outputStreams.get(type)?.write(Buffer.from(frame.bytes, 'latin1'))
       }
       if (frame.type !== 'done') return
       if (frame.response.status === 0) {
         close()
         return
       }
-      const text = endText(frame.response, protocol).replace(translated, '"message":"')
-      outlets.get('error')?.write(Buffer.from(text))
-      for (const outlet of outlets.values()) outlet.end()
-      closeWhenOver()
+      const text = formatExitStatus(frame.response, protocol).replace(
+        webSocketErrorPrefix,
+        '"message":"',
+      )
+      outputStreams.get('error')?.write(Buffer.from(text))
+      for (const outputStream of outputStreams.values()) outputStream.end()
+      closeIfFinished()
     },
   }
 }
 
-interface Forwarded {
+interface StreamPair {
   data?: SpdyStream
   error?: SpdyStream
 }
@@ -106,19 +109,19 @@ interface Forwarded {
  * Serves port-forward over SPDY. Each forwarded connection has a data stream and an error stream,
  * which share a request ID.
  */
-export function portsOverSpdy(connection: Connection, close: () => void): SpdyClient {
-  const numbers = new Map<string, number>()
-  const forwarded: Forwarded[] = []
-  const channelOf = (request: string) => {
-    const known = numbers.get(request) ?? forwarded.push({}) - 1
-    numbers.set(request, known)
-    return known
+export function portForwardOverSpdy(connection: Connection, close: () => void): SpdyHandler {
+  const channelsByRequestId = new Map<string, number>()
+  const streamPairs: StreamPair[] = []
+  const channelOf = (requestId: string) => {
+    const channel = channelsByRequestId.get(requestId) ?? streamPairs.push({}) - 1
+    channelsByRequestId.set(requestId, channel)
+    return channel
   }
   return {
-    take(stream) {
+    onStream(stream) {
       const { headers } = stream
       const channel = channelOf(headers.get('requestid') ?? '')
-      const streams = forwarded[channel] as Forwarded
+      const streams = streamPairs[channel] as StreamPair
       if (headers.get('streamtype') === 'error') {
         streams.error = stream
         return
@@ -131,16 +134,16 @@ export function portsOverSpdy(connection: Connection, close: () => void): SpdyCl
         connection.send({ type: 'bytes', channel, bytes: bytes.toString('latin1') })
       stream.onEnd = () => connection.send({ type: 'end', channel })
     },
-    hear(frame) {
+    onFrame(frame) {
       if (frame.type === 'done') close()
       if (frame.type !== 'bytes' && frame.type !== 'end') return
-      const { data, error } = forwarded[frame.channel] ?? {}
+      const { data, error } = streamPairs[frame.channel] ?? {}
       if (frame.type === 'bytes') data?.write(Buffer.from(frame.bytes, 'latin1'))
       else {
         if (frame.error) error?.write(Buffer.from(frame.error))
         error?.end()
         data?.end()
-        forwarded[frame.channel] = {}
+        streamPairs[frame.channel] = {}
       }
     },
   }

@@ -5,13 +5,13 @@ import type { ApiResponse } from '../../../client/request'
  * Formats a program's exit status for the error channel. Protocols v4 and v5 send the `Status` as
  * JSON. Older protocols send only the error message, and nothing on success.
  */
-export function endText({ body }: ApiResponse, protocol: string): string {
+export function formatExitStatus({ body }: ApiResponse, protocol: string): string {
   const status = body as Status
   if (/^v[45]\./.test(protocol)) return JSON.stringify(status)
   return status.status === 'Success' ? '' : (status.message ?? '')
 }
 
-interface Size {
+interface TerminalSize {
   readonly Width?: unknown
   readonly Height?: unknown
 }
@@ -23,9 +23,9 @@ const isUint16 = (value: unknown) => typeof value === 'number' && value === (val
  * Parses a terminal resize message, such as `{"Width":80,"Height":24}`. Returns undefined if it is
  * malformed.
  */
-export function resizeIn(bytes: Buffer) {
+export function parseResize(bytes: Buffer) {
   try {
-    const { Width: columns, Height: rows } = JSON.parse(bytes.toString('utf8')) as Size
+    const { Width: columns, Height: rows } = JSON.parse(bytes.toString('utf8')) as TerminalSize
     const isSize = isUint16(columns) && isUint16(rows)
     return isSize ? ({ type: 'resize', columns, rows } as ResizeInput) : undefined
   } catch {

@@ -2,7 +2,7 @@
 // subprotocols.
 import type { WebSocket } from 'ws'
 import type { Connection, ConnectionFrame } from '../../../client/connection'
-import { endText, resizeIn } from './status-text'
+import { formatExitStatus, parseResize } from './status-text'
 
 /** A client is disconnected once more than this many bytes are waiting to be sent to it. */
 const unreadBytesMax = 64 * 1024 * 1024
@@ -14,7 +14,7 @@ const channels = { input: 0, error: 3, resize: 4, close: 255 } as const
  * Serves exec and attach over a WebSocket, as used by kubectl v1.31 and later, and by other
  * clients. Returns the handler for frames from the cluster.
  */
-export function speakWithProgram(
+export function execOverWebSocket(
   socket: WebSocket,
   connection: Connection,
 ): (frame: ConnectionFrame) => void {
@@ -28,7 +28,7 @@ export function speakWithProgram(
   socket.on('message', (data) => {
     const bytes = isBase64 ? Buffer.from(data.toString('latin1', 1), 'base64') : data.subarray(1)
     const channel = isBase64 ? Number(data.toString('latin1', 0, 1)) : data[0]
-    const resize = channel === channels.resize ? resizeIn(bytes) : undefined
+    const resize = channel === channels.resize ? parseResize(bytes) : undefined
     if (resize) connection.send(resize)
     else if (channel === channels.close) connection.send({ type: 'end', channel: bytes[0] ?? 0 })
     else if (channel === channels.input && bytes.length > 0) {
@@ -45,7 +45,7 @@ export function speakWithProgram(
       socket.terminate()
       return
     }
-    const text = endText(frame.response, protocol)
+    const text = formatExitStatus(frame.response, protocol)
     if (text !== '') send(channels.error, Buffer.from(text))
     socket.close(1000)
   }
@@ -56,7 +56,7 @@ export function speakWithProgram(
  * channel, and the first message on each is the port number. Returns the handler for frames from
  * the cluster.
  */
-export function forwardPorts(
+export function portForwardOverWebSocket(
   socket: WebSocket,
   connection: Connection,
   ports: readonly number[],
@@ -64,9 +64,9 @@ export function forwardPorts(
   const send = (channel: number, bytes: Buffer) =>
     socket.send(Buffer.concat([Buffer.from([channel]), bytes]))
   for (const [position, port] of ports.entries()) {
-    const number = Buffer.from([port & 255, port >> 8])
-    send(position * 2, number)
-    send(position * 2 + 1, number)
+    const portBytes = Buffer.from([port & 255, port >> 8])
+    send(position * 2, portBytes)
+    send(position * 2 + 1, portBytes)
     connection.send({ type: 'dial', channel: position, port })
   }
   socket.on('message', (data) => {

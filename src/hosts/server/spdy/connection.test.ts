@@ -12,28 +12,28 @@ const recorded = Buffer.from(
   'hex',
 )
 
-const cuts = [recorded.length, 1, 7, 64]
+const chunkSizes = [recorded.length, 1, 7, 64]
 
 describe('SPDY', () => {
-  it.each(cuts)("parses a client's streams from chunks of %i bytes", async (size) => {
-    const heard: string[] = []
+  it.each(chunkSizes)("parses a client's streams from chunks of %i bytes", async (size) => {
+    const received: string[] = []
     const sent: Buffer[] = []
     const spdy = new SpdyConnection(
       (bytes) => sent.push(bytes),
       (stream) => {
         const type = stream.headers.get('streamtype')
-        heard.push([...stream.headers].flat().join(' '))
-        stream.onBytes = (bytes) => heard.push(`${type}: ${bytes}`)
-        stream.onEnd = () => heard.push(`${type} ends`)
+        received.push([...stream.headers].flat().join(' '))
+        stream.onBytes = (bytes) => received.push(`${type}: ${bytes}`)
+        stream.onEnd = () => received.push(`${type} ends`)
       },
     )
-    const pieces: Promise<void>[] = []
+    const pending: Promise<void>[] = []
     for (let at = 0; at < recorded.length; at += size) {
-      pieces.push(spdy.receive(recorded.subarray(at, at + size)))
+      pending.push(spdy.receive(recorded.subarray(at, at + size)))
     }
-    await Promise.all(pieces)
+    await Promise.all(pending)
     spdy.close()
-    const requests = heard.filter((line) => !line.startsWith('data: ')).join('\n')
+    const requests = received.filter((line) => !line.startsWith('data: ')).join('\n')
     expect(requests).toBe(
       [
         'streamtype error port 80 requestid 0',
@@ -42,7 +42,7 @@ describe('SPDY', () => {
         'data ends',
       ].join('\n'),
     )
-    const text = heard.flatMap((line) => (line.startsWith('data: ') ? line.slice(6) : []))
+    const text = received.flatMap((line) => (line.startsWith('data: ') ? line.slice(6) : []))
     expect(text.join('')).toBe('GET / HTTP/1.1\r\nHost: a\r\n\r\n')
     // The server sends two SYN_REPLY frames (type 2), then echoes the PING (type 6).
     expect(sent.map((bytes) => bytes.readUInt32BE(0) & 0xff_ff)).toEqual([2, 2, 6])

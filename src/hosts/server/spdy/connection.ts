@@ -1,12 +1,12 @@
-import { firstNone, HeaderReader, type Headers, laterNone } from './headers'
+import { firstNone, HeaderReader, type Headers, laterEmptyHeaders } from './headers'
 
 /** The control frame types: SYN_STREAM, SYN_REPLY, RST_STREAM and PING. */
-const types = { open: 1, reply: 2, reset: 3, ping: 6 } as const
+const frameTypes = { open: 1, reply: 2, reset: 3, ping: 6 } as const
 /** The first word of a control frame without its type: the control bit and version 3. */
-const control = 0x80_03_00_00
-const fin = 1
+const controlFrameBase = 0x80_03_00_00
+const finFlag = 1
 /** The size limit for a frame, far above what exec, attach and port-forward clients send. */
-const frameMax = 16 * 1024 * 1024
+const frameBytesMax = 16 * 1024 * 1024
 
 /** A stream that the client has opened. */
 export interface SpdyStream {
@@ -29,8 +29,8 @@ export class SpdyConnection {
   readonly #send: (bytes: Buffer) => void
   readonly #onStream: (stream: SpdyStream) => void
   readonly #streams = new Map<number, SpdyStream>()
-  readonly #headers = new HeaderReader()
-  #bytes = Buffer.alloc(0)
+  readonly #headerReader = new HeaderReader()
+  #buffer = Buffer.alloc(0)
   #isReading = false
   #hasReplied = false
 
@@ -41,43 +41,43 @@ export class SpdyConnection {
 
   /** Processes bytes from the client. Rejects if they are not valid SPDY. */
   async receive(bytes: Buffer): Promise<void> {
-    this.#bytes = Buffer.concat([this.#bytes, bytes])
+    this.#buffer = Buffer.concat([this.#buffer, bytes])
     if (this.#isReading) return
     this.#isReading = true
-    while (this.#bytes.length >= 8) {
-      const end = 8 + (this.#bytes.readUInt32BE(4) & 0xff_ff_ff)
-      if (end > frameMax) throw new Error(`a frame of ${end} bytes is too long`)
-      if (this.#bytes.length < end) break
-      const frame = this.#bytes.subarray(0, end)
-      this.#bytes = this.#bytes.subarray(end)
-      await this.#take(frame)
+    while (this.#buffer.length >= 8) {
+      const end = 8 + (this.#buffer.readUInt32BE(4) & 0xff_ff_ff)
+      if (end > frameBytesMax) throw new Error(`a frame of ${end} bytes is too long`)
+      if (this.#buffer.length < end) break
+      const frame = this.#buffer.subarray(0, end)
+      this.#buffer = this.#buffer.subarray(end)
+      await this.#handleFrame(frame)
     }
     this.#isReading = false
   }
 
   close(): void {
-    this.#headers.close()
+    this.#headerReader.close()
   }
 
-  async #take(frame: Buffer): Promise<void> {
-    const head = frame.readUInt32BE(0)
-    const isLast = ((frame[4] ?? 0) & fin) !== 0
-    if (head < 0x80_00_00_00) {
-      const stream = this.#streams.get(head)
+  async #handleFrame(frame: Buffer): Promise<void> {
+    const firstWord = frame.readUInt32BE(0)
+    const isLast = ((frame[4] ?? 0) & finFlag) !== 0
+    if (firstWord < 0x80_00_00_00) {
+      const stream = this.#streams.get(firstWord)
       if (frame.length > 8) stream?.onBytes(frame.subarray(8))
       if (isLast) stream?.onEnd()
       return
     }
-    const type = head - control
-    if (type === types.ping) this.#send(frame)
-    if (type !== types.open && type !== types.reset) return
+    const type = firstWord - controlFrameBase
+    if (type === frameTypes.ping) this.#send(frame)
+    if (type !== frameTypes.open && type !== frameTypes.reset) return
     const id = frame.readUInt32BE(8)
-    if (type === types.reset) {
+    if (type === frameTypes.reset) {
       this.#streams.get(id)?.onEnd()
       this.#streams.delete(id)
       return
     }
-    const stream = this.#newStream(id, await this.#headers.read(frame.subarray(18)))
+    const stream = this.#newStream(id, await this.#headerReader.read(frame.subarray(18)))
     this.#streams.set(id, stream)
     this.#reply(id)
     this.#onStream(stream)
@@ -87,7 +87,7 @@ export class SpdyConnection {
   #newStream(id: number, headers: Headers): SpdyStream {
     let isOpen = true
     const write = (bytes: Buffer, flags: number) => {
-      if (isOpen) this.#send(Buffer.concat([headOf(id, flags, bytes.length), bytes]))
+      if (isOpen) this.#send(Buffer.concat([frameHeader(id, flags, bytes.length), bytes]))
     }
     return {
       headers,
@@ -95,19 +95,19 @@ export class SpdyConnection {
       onEnd: () => {},
       write: (bytes) => write(bytes, 0),
       end: () => {
-        write(Buffer.alloc(0), fin)
+        write(Buffer.alloc(0), finFlag)
         isOpen = false
       },
     }
   }
 
   #reply(id: number): void {
-    const headers = this.#hasReplied ? laterNone : firstNone
+    const headers = this.#hasReplied ? laterEmptyHeaders : firstNone
     this.#hasReplied = true
-    const stream = Buffer.alloc(4)
-    stream.writeUInt32BE(id)
-    const head = headOf(control + types.reply, 0, 4 + headers.length)
-    this.#send(Buffer.concat([head, stream, headers]))
+    const streamId = Buffer.alloc(4)
+    streamId.writeUInt32BE(id)
+    const header = frameHeader(controlFrameBase + frameTypes.reply, 0, 4 + headers.length)
+    this.#send(Buffer.concat([header, streamId, headers]))
   }
 }
 
@@ -115,9 +115,9 @@ export class SpdyConnection {
  * Builds the 8-byte frame header. `firstWord` is the stream ID of a data frame, or the version and
  * type of a control frame.
  */
-function headOf(first: number, flags: number, length: number): Buffer {
+function frameHeader(firstWord: number, flags: number, length: number): Buffer {
   const head = Buffer.alloc(8)
-  head.writeUInt32BE(first)
+  head.writeUInt32BE(firstWord)
   head.writeUInt32BE(flags * 0x1_00_00_00 + length, 4)
   return head
 }

@@ -43,7 +43,7 @@ export class HeaderReader {
         else resolve()
       })
     })
-    return headersIn(bytes)
+    return parseHeaders(bytes)
   }
 
   close(): void {
@@ -52,16 +52,16 @@ export class HeaderReader {
 }
 
 /** Parses a header block: the number of headers, then each name and value with a length prefix. */
-function headersIn(bytes: Buffer): Headers {
+function parseHeaders(bytes: Buffer): Headers {
   const headers = new Map<string, string>()
-  let at = 4
-  const next = () => {
-    const end = at + 4 + bytes.readUInt32BE(at)
-    const text = bytes.toString('latin1', at + 4, end)
-    at = end
+  let offset = 4
+  const nextString = () => {
+    const end = offset + 4 + bytes.readUInt32BE(offset)
+    const text = bytes.toString('latin1', offset + 4, end)
+    offset = end
     return text
   }
-  while (at < bytes.length) headers.set(next().toLowerCase(), next())
+  while (offset < bytes.length) headers.set(nextString().toLowerCase(), nextString())
   return headers
 }
 
@@ -69,7 +69,7 @@ function headersIn(bytes: Buffer): Headers {
  * A header block with no headers, as a stored (uncompressed) deflate block. An empty deflate block
  * follows, because Go's reader waits for it.
  */
-const none = Buffer.from([0, 4, 0, 0xfb, 0xff, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff])
+const emptyBlock = Buffer.from([0, 4, 0, 0xfb, 0xff, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff])
 
-export const firstNone = Buffer.concat([Buffer.from([0x78, 0x01]), none])
-export const laterNone = none
+export const firstNone = Buffer.concat([Buffer.from([0x78, 0x01]), emptyBlock])
+export const laterEmptyHeaders = emptyBlock
