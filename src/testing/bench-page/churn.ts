@@ -17,27 +17,27 @@ export async function startChurn(
     }
     let names = await list()
     let next = 0
-    const take = () => {
+    const nextName = () => {
       const name = names[(next * 7919) % names.length]
       next += 1
       if (next >= names.length) {
         next = 0
-        void list().then((now) => {
-          names = now
+        void list().then((currentNames) => {
+          names = currentNames
         })
       }
       return name
     }
-    const began = performance.now()
-    const before = window.benchEvents.Pod ?? 0
+    const startTime = performance.now()
+    const eventsBefore = window.benchEvents.Pod ?? 0
     const timer = setInterval(() => {
-      void window.benchSend({ method: 'DELETE', path: `${path}/${take()}` })
+      void window.benchSend({ method: 'DELETE', path: `${path}/${nextName()}` })
     }, 1000 / perSecond)
     Object.assign(window, {
       benchStopChurn: () => {
         clearInterval(timer)
-        const seconds = (performance.now() - began) / 1000
-        return ((window.benchEvents.Pod ?? 0) - before) / seconds
+        const seconds = (performance.now() - startTime) / 1000
+        return ((window.benchEvents.Pod ?? 0) - eventsBefore) / seconds
       },
     })
   }, deletesPerSecond)

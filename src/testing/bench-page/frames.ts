@@ -11,7 +11,7 @@ export interface FrameTimes {
   readonly frames: number
 }
 
-export interface Hands {
+export interface Gesture {
   readonly milliseconds: number
   /** Whether to pan, to zoom, or to alternate between the two every second. */
   readonly how: 'pan' | 'zoom' | 'both'
@@ -23,20 +23,20 @@ export interface Hands {
  * Moves the view on every frame with synthetic mouse events, and measures the frame times. Panning
  * and zooming both oscillate, so the view ends about where it started.
  */
-export async function moveView(page: Page, hands: Hands): Promise<FrameTimes> {
+export async function moveView(page: Page, gesture: Gesture): Promise<FrameTimes> {
   await page.keyboard.press('0')
-  for (let step = 0; step < (hands.zoomSteps ?? 0); step += 1) await page.keyboard.press('+')
+  for (let step = 0; step < (gesture.zoomSteps ?? 0); step += 1) await page.keyboard.press('+')
   await page.waitForTimeout(600)
-  return page.evaluate(inPage, hands)
+  return page.evaluate(moveViewInPage, gesture)
 }
 
 /** The part of `moveView` that runs in the browser. */
-async function inPage({ milliseconds, how }: Hands): Promise<FrameTimes> {
+async function moveViewInPage({ milliseconds, how }: Gesture): Promise<FrameTimes> {
   const pane = document.querySelector('.react-flow__pane')!
   const box = pane.getBoundingClientRect()
-  const centre = { x: box.left + box.width / 2, y: box.top + box.height / 2 }
-  const began = performance.now()
-  const mouse = (type: string, x: number, y: number, target: EventTarget) =>
+  const center = { x: box.left + box.width / 2, y: box.top + box.height / 2 }
+  const startTime = performance.now()
+  const dispatchMouse = (type: string, x: number, y: number, target: EventTarget) =>
     target.dispatchEvent(
       new MouseEvent(type, {
         clientX: x,
@@ -47,46 +47,46 @@ async function inPage({ milliseconds, how }: Hands): Promise<FrameTimes> {
       }),
     )
   const times: number[] = []
-  let before = began
+  let previousFrame = startTime
   let dragging = false
   await new Promise<void>((resolve) => {
     const frame = (now: number) => {
-      const since = now - began
-      if (since > 100) times.push(now - before)
-      before = now
-      const turn = how === 'both' ? Math.floor(since / 1000) % 2 : how === 'pan' ? 0 : 1
-      if (turn === 0) {
-        const x = centre.x + Math.sin(since / 300) * 180
-        const y = centre.y + Math.cos(since / 430) * 90
-        if (!dragging) mouse('mousedown', x, y, pane)
-        else mouse('mousemove', x, y, window)
+      const elapsed = now - startTime
+      if (elapsed > 100) times.push(now - previousFrame)
+      previousFrame = now
+      const phase = how === 'both' ? Math.floor(elapsed / 1000) % 2 : how === 'pan' ? 0 : 1
+      if (phase === 0) {
+        const x = center.x + Math.sin(elapsed / 300) * 180
+        const y = center.y + Math.cos(elapsed / 430) * 90
+        if (!dragging) dispatchMouse('mousedown', x, y, pane)
+        else dispatchMouse('mousemove', x, y, window)
         dragging = true
       } else {
-        if (dragging) mouse('mouseup', centre.x, centre.y, window)
+        if (dragging) dispatchMouse('mouseup', center.x, center.y, window)
         dragging = false
-        const deltaY = Math.sin((since / 1000) * Math.PI * 2) * 30
+        const deltaY = Math.sin((elapsed / 1000) * Math.PI * 2) * 30
         pane.dispatchEvent(
           new WheelEvent('wheel', {
             deltaY,
-            clientX: centre.x,
-            clientY: centre.y,
+            clientX: center.x,
+            clientY: center.y,
             bubbles: true,
             cancelable: true,
           }),
         )
       }
-      if (since < milliseconds) requestAnimationFrame(frame)
+      if (elapsed < milliseconds) requestAnimationFrame(frame)
       else resolve()
     }
     requestAnimationFrame(frame)
   })
-  if (dragging) mouse('mouseup', centre.x, centre.y, window)
+  if (dragging) dispatchMouse('mouseup', center.x, center.y, window)
   const sorted = [...times].sort((a, b) => a - b)
-  const at = (part: number) => sorted[Math.floor((sorted.length - 1) * part)] ?? 0
-  const tasks = window.benchLongTasks.filter(({ start }) => start >= began)
+  const percentile = (fraction: number) => sorted[Math.floor((sorted.length - 1) * fraction)] ?? 0
+  const tasks = window.benchLongTasks.filter(({ start }) => start >= startTime)
   return {
-    median: at(0.5),
-    p95: at(0.95),
+    median: percentile(0.5),
+    p95: percentile(0.95),
     longestTask: Math.max(0, ...tasks.map(({ duration }) => duration)),
     frames: times.length,
   }

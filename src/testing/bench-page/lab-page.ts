@@ -24,14 +24,14 @@ declare global {
  * Runs in the page before its scripts. Stores the settings, and intercepts the engine's worker so
  * that the benchmark can act as a second client.
  */
-function prepare({ spec, settings, endsWithPage = false }: Preparation): void {
+function installHooks({ spec, settings, disableSharedWorker = false }: PageSetup): void {
   if (spec) localStorage.setItem('kubarium.spec', JSON.stringify(spec))
   for (const [name, value] of Object.entries(settings)) {
     localStorage.setItem(`kubarium.${name}`, JSON.stringify(value))
   }
   let engine: Worker | MessagePort | undefined
-  let last = 1_000_000_000
-  const waiting = new Map<number, (answer: unknown) => void>()
+  let lastId = 1_000_000_000
+  const pendingCalls = new Map<number, (response: unknown) => void>()
   window.benchEvents = {}
   const onMessage = (event: Event) => {
     const { data } = event as MessageEvent
@@ -43,13 +43,13 @@ function prepare({ spec, settings, endsWithPage = false }: Preparation): void {
         }
       }
     }
-    const done = waiting.get(data.id)
+    const done = pendingCalls.get(data.id)
     if (!done) return
-    waiting.delete(data.id)
+    pendingCalls.delete(data.id)
     done(data.type === 'answer' ? data.response : data.results)
   }
-  const Native = window.Worker
-  window.Worker = class extends Native {
+  const NativeWorker = window.Worker
+  window.Worker = class extends NativeWorker {
     constructor(url: string | URL, options?: WorkerOptions) {
       super(url, options)
       if (!String(url).includes('engine')) return
@@ -57,23 +57,23 @@ function prepare({ spec, settings, endsWithPage = false }: Preparation): void {
       this.addEventListener('message', onMessage)
     }
   }
-  const Lasting = window.SharedWorker
-  window.SharedWorker = class extends Lasting {
+  const NativeSharedWorker = window.SharedWorker
+  window.SharedWorker = class extends NativeSharedWorker {
     constructor(url: string | URL, options?: string | WorkerOptions) {
       super(url, options)
       engine = this.port
       this.port.addEventListener('message', onMessage)
     }
   }
-  if (endsWithPage) Reflect.deleteProperty(window, 'SharedWorker')
-  const ask = <T>(message: object): Promise<T> =>
+  if (disableSharedWorker) Reflect.deleteProperty(window, 'SharedWorker')
+  const callEngine = <T>(message: object): Promise<T> =>
     new Promise((resolve) => {
-      last += 1
-      waiting.set(last, resolve as (answer: unknown) => void)
-      engine?.postMessage({ ...message, id: last })
+      lastId += 1
+      pendingCalls.set(lastId, resolve as (response: unknown) => void)
+      engine?.postMessage({ ...message, id: lastId })
     })
-  window.benchSend = (request) => ask({ type: 'send', request })
-  window.benchCommand = (commands) => ask({ type: 'command', commands })
+  window.benchSend = (request) => callEngine({ type: 'send', request })
+  window.benchCommand = (commands) => callEngine({ type: 'command', commands })
   window.benchLongTasks = []
   new PerformanceObserver((list) => {
     for (const { startTime: start, duration } of list.getEntries()) {
@@ -81,7 +81,7 @@ function prepare({ spec, settings, endsWithPage = false }: Preparation): void {
     }
   }).observe({ entryTypes: ['longtask'] })
   const INTERACTIVE_WITHIN_MS = 30_000
-  const look = () => {
+  const pollInteractive = () => {
     const ready = document.querySelectorAll('[data-testid="machine"][data-ready="True"]')
     const apply = document.querySelector<HTMLButtonElement>('[data-testid="apply"]')
     if (ready.length >= 6 && apply && !apply.disabled) {
@@ -90,21 +90,21 @@ function prepare({ spec, settings, endsWithPage = false }: Preparation): void {
       const needed = files.filter(({ name }) => /\/(page|parts)-[^/]+\.js$/.test(name))
       const loaded = Math.max(...needed.map(({ responseEnd }) => responseEnd))
       window.benchInteractive = { total, afterLoad: total - loaded }
-    } else if (performance.now() < INTERACTIVE_WITHIN_MS) requestAnimationFrame(look)
+    } else if (performance.now() < INTERACTIVE_WITHIN_MS) requestAnimationFrame(pollInteractive)
   }
   // Polling costs time on every frame, so poll only for the default cluster, whose startup is
   // measured.
-  if (!spec) requestAnimationFrame(look)
+  if (!spec) requestAnimationFrame(pollInteractive)
 }
 
-interface Preparation {
+interface PageSetup {
   readonly spec?: Partial<ClusterSpec>
   readonly settings: { readonly [name: string]: unknown }
   /** Removes `SharedWorker`, as in a browser where the engine can't outlive its page. */
-  readonly endsWithPage?: boolean
+  readonly disableSharedWorker?: boolean
 }
 
-export interface OpenOptions extends Partial<Preparation> {
+export interface OpenPageOptions extends Partial<PageSetup> {
   readonly browser: Browser
   readonly origin: string
 }
@@ -113,7 +113,7 @@ export interface OpenOptions extends Partial<Preparation> {
  * Opens the page with this cluster spec and these settings, and waits until the cluster's API
  * responds.
  */
-export async function openPage({ browser, origin, ...prepared }: OpenOptions): Promise<Page> {
+export async function openPage({ browser, origin, ...setup }: OpenPageOptions): Promise<Page> {
   const page = await browser.newPage({
     viewport: { width: 1280, height: 720 },
     serviceWorkers: 'block',
@@ -121,9 +121,9 @@ export async function openPage({ browser, origin, ...prepared }: OpenOptions): P
   page.on('pageerror', (error) => console.error(`page: ${error.message}`))
   // tsx wraps inner functions in a `__name` helper, which doesn't exist in the page.
   await page.addInitScript('globalThis.__name = (what) => what')
-  await page.addInitScript(prepare, {
-    ...prepared,
-    settings: { tour: { seen: true, step: 0 }, ...prepared.settings },
+  await page.addInitScript(installHooks, {
+    ...setup,
+    settings: { tour: { seen: true, step: 0 }, ...setup.settings },
   })
   await page.goto(origin)
   await page.waitForSelector('[data-testid="api"][data-state="answering"]', { timeout: 120_000 })
@@ -169,7 +169,7 @@ export function deploy(page: Page, name: string, replicas: number): Promise<void
  * Creates `apps` Deployments of `replicas` pods each, and advances virtual time until the cluster
  * has settled.
  */
-export async function fill(page: Page, apps: number, replicas: number): Promise<void> {
+export async function fillCluster(page: Page, apps: number, replicas: number): Promise<void> {
   for (let app = 1; app <= apps; app += 1) {
     const name = `app-${app}`
     await deploy(page, name, replicas)
@@ -189,11 +189,11 @@ export async function fill(page: Page, apps: number, replicas: number): Promise<
 }
 
 async function post(page: Page, path: string, body: object): Promise<void> {
-  const answer = await page.evaluate((request) => window.benchSend(request), {
+  const response = await page.evaluate((request) => window.benchSend(request), {
     method: 'POST' as const,
     path,
     body,
   })
-  if (answer.status !== 201)
-    throw new Error(`${path}: ${answer.status} ${JSON.stringify(answer.body)}`)
+  if (response.status !== 201)
+    throw new Error(`${path}: ${response.status} ${JSON.stringify(response.body)}`)
 }

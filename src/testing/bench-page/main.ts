@@ -4,11 +4,11 @@ import os from 'node:os'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { chromium } from '@playwright/test'
-import { watchStolen } from '../bench/cpu-steal'
+import { watchCpuSteal } from '../bench/cpu-steal'
 import { groups } from './groups'
-import { serveFolder } from './serve-folder'
+import { serveDirectory } from './serve-folder'
 
-const quiet = [
+const chromiumFlags = [
   '--no-sandbox',
   '--disable-gpu',
   '--disable-quic',
@@ -24,8 +24,8 @@ async function run(): Promise<void> {
     options: { dist: { type: 'string' } },
     allowPositionals: true,
   })
-  const wanted = positionals.length === 0 ? Object.keys(groups) : positionals
-  const unknown = wanted.filter((name) => !Object.hasOwn(groups, name))
+  const requested = positionals.length === 0 ? Object.keys(groups) : positionals
+  const unknown = requested.filter((name) => !Object.hasOwn(groups, name))
   if (unknown.length > 0) {
     console.error(
       `unknown group ${unknown.join(', ')}: the groups are ${Object.keys(groups).join(', ')}`,
@@ -33,22 +33,22 @@ async function run(): Promise<void> {
     process.exit(2)
   }
   const dist = values.dist ?? path.resolve(import.meta.dirname, '../../../dist')
-  const server = await serveFolder(dist)
-  for (const name of wanted) {
+  const server = await serveDirectory(dist)
+  for (const name of requested) {
     const browser = await chromium.launch({
       executablePath: process.env.KUBARIUM_CHROMIUM,
-      args: quiet,
+      args: chromiumFlags,
     })
     // Lower this process's priority, so that it doesn't take CPU time from the page. Only root can
     // restore the priority afterwards, which is necessary because the next group's browser inherits
     // it.
     if (process.getuid?.() === 0) os.setPriority(os.constants.priority.PRIORITY_LOW)
-    const stolen = watchStolen()
+    const measureSteal = watchCpuSteal()
     try {
-      for (const figure of await groups[name]!({ browser, dist, origin: server.origin })) {
-        console.log(JSON.stringify(figure))
+      for (const measurement of await groups[name]!({ browser, dist, origin: server.origin })) {
+        console.log(JSON.stringify(measurement))
       }
-      for (const { value, unit } of stolen()) {
+      for (const { value, unit } of measureSteal()) {
         console.log(JSON.stringify({ name: `${name}-stolen-by-others`, value, unit }))
       }
     } finally {

@@ -13,7 +13,7 @@ interface TraceEvent {
  * The CPU time used while an action ran, in milliseconds. Unlike wall time, it excludes other
  * programs on the computer.
  */
-export interface OwnWork {
+export interface CpuTime {
   /** The CPU time of the longest task on the page's main thread. */
   readonly longest: number
   /** The total CPU time of the page's main thread. */
@@ -26,38 +26,39 @@ export interface OwnWork {
 }
 
 /** Returns the CPU time of the page's longest task while `action` ran, in milliseconds. */
-export async function mostWorkInTask(
+export async function longestTaskCpuTime(
   browser: Browser,
   page: Page,
-  act: () => Promise<void>,
+  action: () => Promise<void>,
 ): Promise<number> {
-  return (await ownWork(browser, page, act)).longest
+  return (await measureCpuTime(browser, page, action)).longest
 }
 
 /** Measures CPU time during `action`, from the `RunTask` events of a Chromium trace. */
-export async function ownWork(
+export async function measureCpuTime(
   browser: Browser,
   page: Page,
-  act: () => Promise<void>,
-): Promise<OwnWork> {
+  action: () => Promise<void>,
+): Promise<CpuTime> {
   await browser.startTracing(page, {
     categories: ['__metadata', 'disabled-by-default-devtools.timeline'],
   })
-  await act()
+  await action()
   const trace = await browser.stopTracing()
   const { traceEvents } = JSON.parse(trace.toString()) as { traceEvents: TraceEvent[] }
-  const workOf = (thread: RegExp) =>
+  const taskTimesOf = (thread: RegExp) =>
     traceEvents
       .filter(({ name }) => name === 'RunTask')
       .filter(inThread(threadsNamed(traceEvents, thread)))
       .map(({ tdur = 0 }) => tdur / 1000)
-  const own = workOf(/^CrRendererMain$/)
-  if (own.length === 0) throw new Error('the trace has no task on the main thread of the page')
+  const mainThreadTasks = taskTimesOf(/^CrRendererMain$/)
+  if (mainThreadTasks.length === 0)
+    throw new Error('the trace has no task on the main thread of the page')
   const sum = (all: readonly number[]) => all.reduce((total, one) => total + one, 0)
   return {
-    longest: own.reduce((most, one) => Math.max(most, one), 0),
-    page: sum(own),
-    workers: sum(workOf(/^DedicatedWorker/)),
+    longest: mainThreadTasks.reduce((most, one) => Math.max(most, one), 0),
+    page: sum(mainThreadTasks),
+    workers: sum(taskTimesOf(/^DedicatedWorker/)),
   }
 }
 
@@ -67,9 +68,9 @@ const threadOf = ({ pid, tid }: TraceEvent) => `${pid}:${tid}`
  * Returns the threads whose name matches, as `pid:tid`. They come from every renderer process, but
  * only the page's own process is busy.
  */
-function threadsNamed(events: readonly TraceEvent[], wanted: RegExp): ReadonlySet<string> {
+function threadsNamed(events: readonly TraceEvent[], pattern: RegExp): ReadonlySet<string> {
   const names = events.filter(({ name }) => name === 'thread_name')
-  return new Set(names.filter(({ args }) => wanted.test(args?.name ?? '')).map(threadOf))
+  return new Set(names.filter(({ args }) => pattern.test(args?.name ?? '')).map(threadOf))
 }
 
 function inThread(threads: ReadonlySet<string>): (event: TraceEvent) => boolean {

@@ -2,8 +2,10 @@ import { createServer } from 'node:http'
 import { pageFiles } from '../../hosts/server/page-files'
 
 /** Serves a built page on a free loopback port. */
-export function serveFolder(folder: string): Promise<{ readonly origin: string; close(): void }> {
-  const server = createServer(pageFiles(folder))
+export function serveDirectory(
+  directory: string,
+): Promise<{ readonly origin: string; close(): void }> {
+  const server = createServer(pageFiles(directory))
   return new Promise((resolve, reject) => {
     server.on('error', reject)
     server.listen(0, '127.0.0.1', () => {

@@ -1,6 +1,6 @@
 import type { Browser, Page } from '@playwright/test'
 import { openPage } from './lab-page'
-import { type OwnWork, ownWork } from './own-work'
+import { type CpuTime, measureCpuTime } from './own-work'
 
 /**
  * The terminal's latencies, in wall-clock milliseconds. Arrays are reported as a median and a 95th
@@ -23,9 +23,9 @@ export interface TerminalTimes {
    * The total CPU time for typing a line. The next two fields cover running the commands and
    * printing the lines.
    */
-  readonly keyWork: OwnWork
-  readonly commandWork: OwnWork
-  readonly printingWork: OwnWork
+  readonly keyWork: CpuTime
+  readonly commandWork: CpuTime
+  readonly printingWork: CpuTime
 }
 
 declare global {
@@ -39,7 +39,7 @@ declare global {
   }
 }
 
-const letters = 'kubectl get pods --all-namespaces --output wide'
+const typedLine = 'kubectl get pods --all-namespaces --output wide'
 const laterCommands = 12
 const lines = 10_000
 const scrollMs = 3000
@@ -51,18 +51,18 @@ const scrollMs = 3000
 export async function typeAtTerminal(browser: Browser, origin: string): Promise<TerminalTimes> {
   const page = await openPage({ browser, origin })
   await page.waitForSelector('[data-testid="editor"][data-state="ready"]')
-  await page.evaluate(prepare)
+  await page.evaluate(installHooks)
   await page.keyboard.press('Backquote')
   const open = await page.evaluate(() => window.benchShown('$ '))
-  const first = await timeOf(page, 'kubectl get nodes', 1)
+  const first = await timeCommand(page, 'kubectl get nodes', 1)
   const later: number[] = []
   for (let count = 0; count < laterCommands; count += 1) {
-    later.push(await timeOf(page, 'kubectl get pods -A', count + 2))
+    later.push(await timeCommand(page, 'kubectl get pods -A', count + 2))
   }
   await page.evaluate(() => {
     window.benchEchoes = []
   })
-  await page.keyboard.type(letters, { delay: 70 })
+  await page.keyboard.type(typedLine, { delay: 70 })
   const keys = await page.evaluate(() => window.benchEchoes)
   await page.keyboard.press('Control+U')
   await page.keyboard.type(`seq ${lines}; echo =$((${lines} * 3))`)
@@ -74,18 +74,18 @@ export async function typeAtTerminal(browser: Browser, origin: string): Promise<
   const printing = await printed
   const scrolling = await page.evaluate(scroll, scrollMs)
   // Measure CPU time last, because tracing slows the page down.
-  const work = (act: () => Promise<unknown>) =>
-    ownWork(browser, page, async () => {
-      await act()
+  const measure = (action: () => Promise<unknown>) =>
+    measureCpuTime(browser, page, async () => {
+      await action()
     })
-  const keyWork = await work(() => page.keyboard.type(letters, { delay: 20 }))
+  const keyWork = await measure(() => page.keyboard.type(typedLine, { delay: 20 }))
   await page.keyboard.press('Control+U')
-  const commandWork = await work(async () => {
+  const commandWork = await measure(async () => {
     for (let count = 0; count < laterCommands; count += 1) {
-      await timeOf(page, 'kubectl get pods -A', count + 100)
+      await timeCommand(page, 'kubectl get pods -A', count + 100)
     }
   })
-  const printingWork = await work(() => timeOf(page, `seq ${lines}`, 99))
+  const printingWork = await measure(() => timeCommand(page, `seq ${lines}`, 99))
   await page.close()
   return { open, keys, first, later, printing, scrolling, keyWork, commandWork, printingWork }
 }
@@ -94,15 +94,15 @@ export async function typeAtTerminal(browser: Browser, origin: string): Promise<
  * Runs a command and returns the time until it has finished. `mark` must be unique, because it
  * identifies the end of the output.
  */
-async function timeOf(page: Page, command: string, mark: number): Promise<number> {
+async function timeCommand(page: Page, command: string, mark: number): Promise<number> {
   await page.keyboard.type(`${command}; echo =$((${mark} + 7000))`)
-  const shown = page.evaluate((text) => window.benchShown(text), `=${mark + 7000}`)
+  const elapsed = page.evaluate((text) => window.benchShown(text), `=${mark + 7000}`)
   await page.keyboard.press('Enter')
-  return shown
+  return elapsed
 }
 
-function prepare(): void {
-  const shown = () => document.querySelector('[data-testid="terminal-screen"] .xterm-rows')
+function installHooks(): void {
+  const screenRows = () => document.querySelector('[data-testid="terminal-screen"] .xterm-rows')
   window.benchPressed = 0
   window.benchEchoes = []
   let isEchoed = true
@@ -115,32 +115,32 @@ function prepare(): void {
     { capture: true },
   )
   new MutationObserver((changes) => {
-    if (isEchoed || !changes.some(({ target }) => shown()?.contains(target))) return
+    if (isEchoed || !changes.some(({ target }) => screenRows()?.contains(target))) return
     isEchoed = true
     window.benchEchoes.push(performance.now() - window.benchPressed)
   }).observe(document.body, { childList: true, characterData: true, subtree: true })
   window.benchShown = (text) =>
     new Promise((resolve) => {
-      const look = () => {
+      const poll = () => {
         // xterm.js renders spaces as non-breaking spaces.
-        if (shown()?.textContent?.replaceAll('\u00a0', ' ').includes(text)) {
+        if (screenRows()?.textContent?.replaceAll('\u00a0', ' ').includes(text)) {
           resolve(performance.now() - window.benchPressed)
-        } else requestAnimationFrame(look)
+        } else requestAnimationFrame(poll)
       }
-      look()
+      poll()
     })
   window.benchFrames = async (until) => {
     const times: number[] = []
-    let isOver = false
-    let before = performance.now()
+    let isFinished = false
+    let previousFrame = performance.now()
     const frame = (now: number) => {
-      times.push(now - before)
-      before = now
-      if (!isOver) requestAnimationFrame(frame)
+      times.push(now - previousFrame)
+      previousFrame = now
+      if (!isFinished) requestAnimationFrame(frame)
     }
     requestAnimationFrame(frame)
     await until
-    isOver = true
+    isFinished = true
     return times
   }
 }
@@ -148,16 +148,16 @@ function prepare(): void {
 /** Scrolls up through the output and back down with wheel events, and returns the frame times. */
 function scroll(milliseconds: number): Promise<number[]> {
   const target = document.querySelector('[data-testid="terminal-screen"] .xterm-rows')!
-  const began = performance.now()
-  const over = new Promise<void>((resolve) => {
-    const turn = () => {
-      const since = performance.now() - began
-      const deltaY = since < milliseconds / 2 ? -400 : 400
+  const startTime = performance.now()
+  const finished = new Promise<void>((resolve) => {
+    const turnWheel = () => {
+      const elapsed = performance.now() - startTime
+      const deltaY = elapsed < milliseconds / 2 ? -400 : 400
       target.dispatchEvent(new WheelEvent('wheel', { deltaY, bubbles: true, cancelable: true }))
-      if (since < milliseconds) requestAnimationFrame(turn)
+      if (elapsed < milliseconds) requestAnimationFrame(turnWheel)
       else resolve()
     }
-    requestAnimationFrame(turn)
+    requestAnimationFrame(turnWheel)
   })
-  return window.benchFrames(over)
+  return window.benchFrames(finished)
 }

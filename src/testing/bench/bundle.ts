@@ -3,7 +3,7 @@ import path from 'node:path'
 import { build } from 'esbuild'
 
 /** Bundles a module of the repository for plain Node, and returns the path of the bundle. */
-export async function bundled(entry: string, name: string): Promise<string> {
+export async function bundleForNode(entry: string, name: string): Promise<string> {
   const root = repositoryRoot()
   const outfile = path.join(root, '.cache', name)
   await build({

@@ -5,7 +5,7 @@ import type { Measurement } from './measurement'
  * Reads the total CPU steal time from /proc/stat, in hundredths of a second. Undefined if that file
  * can't be read.
  */
-function stolenSoFar(): number | undefined {
+function readStealTicks(): number | undefined {
   try {
     return Number(readFileSync('/proc/stat', 'utf8').split('\n')[0]?.split(/\s+/)[8])
   } catch {
@@ -18,12 +18,12 @@ function stolenSoFar(): number | undefined {
  * returned function reports it as a percentage of one core, or returns nothing if the system
  * doesn't expose it. Above a few percent, benchmarks are slower and noisier.
  */
-export function watchStolen(): () => Measurement[] {
-  const [before, began] = [stolenSoFar(), performance.now()]
+export function watchCpuSteal(): () => Measurement[] {
+  const [before, startTime] = [readStealTicks(), performance.now()]
   return () => {
-    const after = stolenSoFar()
+    const after = readStealTicks()
     if (before === undefined || after === undefined) return []
-    const value = Math.round((1000 * (after - before)) / (performance.now() - began))
+    const value = Math.round((1000 * (after - before)) / (performance.now() - startTime))
     return [{ name: 'stolen-by-others', value, unit: '%' }]
   }
 }

@@ -7,14 +7,14 @@ import type { Measurement } from './measurement'
 
 const workers = 100
 const endpointsPerService = 10
-const few = 10
-const many = 10_000
+const fewServices = 10
+const manyServices = 10_000
 const rounds = 15
 /** The number of initial rounds that only warm up the JIT compiler, and are not counted. */
-const warmRounds = 5
+const warmupRounds = 5
 /** Enough virtual time for an endpoint change to reach every kube-proxy. */
-const changeTime = seconds(2)
-const gate = 'example.com/switch'
+const propagationTime = seconds(2)
+const readinessGate = 'example.com/switch'
 const pods = '/api/v1/namespaces/default/pods'
 
 /**
@@ -22,26 +22,26 @@ const pods = '/api/v1/namespaces/default/pods'
  * with 10 Services against a cluster with 10,000, each with its own endpoints.
  */
 export function endpointChange(): Measurement[] {
-  const clusters = [few, many].map((services) => new CrowdedCluster(services))
+  const clusters = [fewServices, manyServices].map((services) => new CrowdedCluster(services))
   const costs = clusters.map(() => 0)
   // Alternate between the clusters, so that other load on the computer affects both equally.
   for (let round = 0; round < rounds; round++) {
     for (const [i, cluster] of clusters.entries()) {
-      const cost = cluster.costOfChange(round % 2 === 1) / (rounds - warmRounds)
-      if (round >= warmRounds) costs[i] = (costs[i] ?? 0) + cost
+      const cost = cluster.costOfChange(round % 2 === 1) / (rounds - warmupRounds)
+      if (round >= warmupRounds) costs[i] = (costs[i] ?? 0) + cost
     }
   }
-  const [usual = 0, crowded = 0] = costs
-  const rounded = (value: number) => Math.round(value * 100) / 100
-  const figure = (services: number, value: number): Measurement => ({
+  const [baseline = 0, crowded = 0] = costs
+  const roundToHundredths = (value: number) => Math.round(value * 100) / 100
+  const measurement = (services: number, value: number): Measurement => ({
     name: `endpoint-change-${services}-services`,
-    value: rounded(value),
+    value: roundToHundredths(value),
     unit: 'ms',
   })
   return [
-    figure(few, usual),
-    figure(many, crowded),
-    { name: 'endpoint-change-ratio', value: rounded(crowded / usual), unit: 'x' },
+    measurement(fewServices, baseline),
+    measurement(manyServices, crowded),
+    { name: 'endpoint-change-ratio', value: roundToHundredths(crowded / baseline), unit: 'x' },
   ]
 }
 
@@ -53,11 +53,11 @@ class CrowdedCluster {
   readonly #cluster = createCluster({ ...defaultSpec, masters: 1, workers: 0 })
 
   constructor(services: number) {
-    this.#untilReady()
+    this.#waitUntilReady()
     this.#create('/api/v1/namespaces', { metadata: { name: 'crowd' } })
     // Create the Services before the workers exist, or each worker would get a watch event for
     // every Service.
-    for (let n = few; n < services; n++) {
+    for (let n = fewServices; n < services; n++) {
       this.#create('/api/v1/namespaces/crowd/services', serviceOf(n))
       this.#create('/apis/discovery.k8s.io/v1/namespaces/crowd/endpointslices', sliceOf(n))
       if (n % 500 === 0) this.#advance(seconds(1))
@@ -66,8 +66,8 @@ class CrowdedCluster {
     this.#cluster.sim.inject('bench.workers', () => {
       for (let n = 0; n < workers; n++) this.#cluster.perform({ type: 'addWorker' })
     })
-    this.#untilReady()
-    for (let n = 0; n < few; n++) {
+    this.#waitUntilReady()
+    for (let n = 0; n < fewServices; n++) {
       const { metadata, spec } = serviceOf(n)
       const selector = { app: metadata.name }
       this.#create('/api/v1/namespaces/default/services', { metadata, spec: { ...spec, selector } })
@@ -75,7 +75,7 @@ class CrowdedCluster {
         metadata: { ...metadata, labels: selector },
         spec: {
           containers: [{ name: 'c', image: 'nginx:1.27' }],
-          readinessGates: [{ conditionType: gate }],
+          readinessGates: [{ conditionType: readinessGate }],
         },
       })
     }
@@ -87,9 +87,9 @@ class CrowdedCluster {
    * idling for the same time.
    */
   costOfChange(isReady: boolean): number {
-    const idle = this.#costOf(changeTime)
-    const condition = { type: gate, status: isReady ? 'True' : 'False' }
-    for (let n = 0; n < few; n++) {
+    const idle = this.#costOf(propagationTime)
+    const condition = { type: readinessGate, status: isReady ? 'True' : 'False' }
+    for (let n = 0; n < fewServices; n++) {
       this.#send({
         method: 'PATCH',
         path: `${pods}/${nameOf(n)}/status`,
@@ -97,7 +97,7 @@ class CrowdedCluster {
         contentType: 'application/strategic-merge-patch+json',
       })
     }
-    return (this.#costOf(changeTime) - idle) / few
+    return (this.#costOf(propagationTime) - idle) / fewServices
   }
 
   #costOf(time: number): number {
@@ -119,7 +119,7 @@ class CrowdedCluster {
     })
   }
 
-  #untilReady(): void {
+  #waitUntilReady(): void {
     const deadline = this.#cluster.sim.now + minutes(10)
     while (!this.#cluster.ready()) {
       if (this.#cluster.sim.now > deadline)

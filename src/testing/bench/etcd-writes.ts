@@ -52,17 +52,17 @@ export function etcdWritesPerSecond(now: () => number, writes = 60_000): Measure
  * revision hasn't changed.
  */
 function* write(client: EtcdClient, keys: readonly string[], count: number): Task<number> {
-  const versions = keys.map(() => 0)
+  const revisions = keys.map(() => 0)
   for (let i = 0; i < count; i++) {
-    const at = i % keys.length
-    const key = keys[at] as string
+    const keyIndex = i % keys.length
+    const key = keys[keyIndex] as string
     const result = yield* client.txn({
-      compare: [{ key, target: 'mod', result: '=', value: versions[at] }],
+      compare: [{ key, target: 'mod', result: '=', value: revisions[keyIndex] }],
       success: [{ type: 'put', request: { key, value: { spec: i } } }],
       failure: [{ type: 'range', request: { key } }],
     })
     if (!result.ok || !result.value.succeeded) throw new Error(`write ${i} of ${key} failed`)
-    versions[at] = result.value.header.revision
+    revisions[keyIndex] = result.value.header.revision
   }
   return count
 }

@@ -3,7 +3,7 @@ import type { LabCommand } from '../../lab/commands'
 import { defaultSpec } from '../../lab/spec'
 import { minutes, seconds } from '../../sim/time'
 import { fleet } from './fleet'
-import { costOf, type Measurement, repeated } from './measurement'
+import { type Measurement, measureCost, measureRepeatedly } from './measurement'
 
 const PODS = 30
 const path = '/apis/apps/v1/namespaces/default/deployments'
@@ -30,8 +30,8 @@ const faults: readonly (readonly LabCommand[])[] = [
  * new engine.
  */
 export function lessonReplay(): Promise<Measurement[]> {
-  return repeated('lesson-hour-replay', () =>
-    costOf(() => {
+  return measureRepeatedly('lesson-hour-replay', () =>
+    measureCost(() => {
       const cluster = createCluster(defaultSpec)
       const { sim } = cluster
       sim.runUntil(seconds(30))

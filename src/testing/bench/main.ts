@@ -1,14 +1,14 @@
 // `npm run bench`: benchmarks the engine in Node, and prints one JSON line per measurement.
 // Arguments select groups by name.
 import { spawnSync } from 'node:child_process'
-import { bundled } from './bundle'
-import { watchStolen } from './cpu-steal'
+import { bundleForNode } from './bundle'
+import { watchCpuSteal } from './cpu-steal'
 import { endpointChange } from './endpoint-change'
 import { etcdIdleCost, etcdWritesPerSecond } from './etcd-writes'
 import { lessonReplay } from './lesson'
 import type { Measurement } from './measurement'
-import { bootTime, heapPerPod, idleSpeed, largeBoot, ownFleet } from './own-fleet'
-import { rivalFleet } from './webernetes'
+import { bootTime, heapPerPod, idleSpeed, kubariumFleet, largeBoot } from './own-fleet'
+import { webernetesFleet } from './webernetes'
 
 const now = () => performance.now()
 const groups: { readonly [name: string]: () => Measurement[] | Promise<Measurement[]> } = {
@@ -19,15 +19,15 @@ const groups: { readonly [name: string]: () => Measurement[] | Promise<Measureme
   idle: idleSpeed,
   lesson: lessonReplay,
   etcd: () => [etcdWritesPerSecond(now), etcdIdleCost(now)],
-  'fleet-300': () => ownFleet(300, 10),
-  'fleet-1000': () => ownFleet(1_000, 100),
+  'fleet-300': () => kubariumFleet(300, 10),
+  'fleet-1000': () => kubariumFleet(1_000, 100),
   heap: () => heapPerPod(),
-  rival: () => rivalFleet(300, 10),
+  rival: () => webernetesFleet(300, 10),
 }
 /**
  * The benchmark that runs on both Kubarium and webernetes. The ratio of their times is printed too.
  */
-const rivalry = '300-pods-10-nodes'
+const comparedBenchmark = '300-pods-10-nodes'
 
 /**
  * Runs each group in its own process, so that no group benefits from code that another has warmed
@@ -36,38 +36,39 @@ const rivalry = '300-pods-10-nodes'
 async function run(): Promise<void> {
   const [mode, ...rest] = process.argv.slice(2)
   if (mode === '--here') {
-    for (const name of rest) for (const figure of (await groups[name]?.()) ?? []) print(figure)
+    for (const name of rest)
+      for (const measurement of (await groups[name]?.()) ?? []) print(measurement)
     process.exit(0)
   }
-  const wanted = mode === undefined ? Object.keys(groups) : [mode, ...rest]
-  const unknown = wanted.filter((name) => !Object.hasOwn(groups, name))
+  const requested = mode === undefined ? Object.keys(groups) : [mode, ...rest]
+  const unknown = requested.filter((name) => !Object.hasOwn(groups, name))
   if (unknown.length > 0) {
     console.error(
       `unknown group ${unknown.join(', ')}: the groups are ${Object.keys(groups).join(', ')}`,
     )
     process.exit(2)
   }
-  const script = await bundled('src/testing/bench/main.ts', 'bench.mjs')
+  const script = await bundleForNode('src/testing/bench/main.ts', 'bench.mjs')
   const values = new Map<string, number>()
-  const stolen = watchStolen()
-  for (const group of wanted) {
-    for (const figure of measuredApart(script, group)) {
-      values.set(figure.name, figure.value)
-      print(figure)
+  const measureSteal = watchCpuSteal()
+  for (const group of requested) {
+    for (const measurement of measureInChildProcess(script, group)) {
+      values.set(measurement.name, measurement.value)
+      print(measurement)
     }
   }
-  for (const what of ['cold-wall', 'cold-cpu', 'wall', 'cpu']) {
-    const own = values.get(`${rivalry}-${what}`)
-    const rival = values.get(`rival-${rivalry}-${what}`)
-    if (!own || !rival) continue
-    const value = Math.round((rival / own) * 10) / 10
-    print({ name: `rival-${what}-over-own-${what}`, value, unit: 'x' })
+  for (const metric of ['cold-wall', 'cold-cpu', 'wall', 'cpu']) {
+    const kubarium = values.get(`${comparedBenchmark}-${metric}`)
+    const rival = values.get(`rival-${comparedBenchmark}-${metric}`)
+    if (!kubarium || !rival) continue
+    const value = Math.round((rival / kubarium) * 10) / 10
+    print({ name: `rival-${metric}-over-own-${metric}`, value, unit: 'x' })
   }
-  for (const figure of stolen()) print(figure)
+  for (const measurement of measureSteal()) print(measurement)
   process.exit(0)
 }
 
-function measuredApart(script: string, group: string): Measurement[] {
+function measureInChildProcess(script: string, group: string): Measurement[] {
   const child = spawnSync(process.execPath, ['--expose-gc', script, '--here', group], {
     stdio: ['ignore', 'pipe', 'inherit'],
     encoding: 'utf8',
@@ -77,8 +78,8 @@ function measuredApart(script: string, group: string): Measurement[] {
   return lines.map((line) => JSON.parse(line) as Measurement)
 }
 
-function print(figure: Measurement): void {
-  console.log(JSON.stringify(figure))
+function print(measurement: Measurement): void {
+  console.log(JSON.stringify(measurement))
 }
 
 void run()

@@ -22,11 +22,11 @@ const warmMs = 6_000
  * Measures the wall and CPU time of `work`. CPU time includes JIT compilation and garbage
  * collection on other threads.
  */
-export async function costOf(work: () => void | Promise<void>): Promise<Cost> {
+export async function measureCost(work: () => void | Promise<void>): Promise<Cost> {
   const cpu = process.cpuUsage()
-  const began = performance.now()
+  const startTime = performance.now()
   await work()
-  const wall = performance.now() - began
+  const wall = performance.now() - startTime
   const used = process.cpuUsage(cpu)
   return { wall, cpu: (used.user + used.system) / 1_000 }
 }
@@ -39,24 +39,24 @@ const median = (values: readonly number[]): number =>
  * which is mostly JIT compilation. `-wall` and `-cpu` are the cost of a run once the code is
  * compiled.
  */
-export async function repeated(
+export async function measureRepeatedly(
   name: string,
   run: () => Promise<Cost> | Cost,
 ): Promise<Measurement[]> {
   const cold = await run()
   const warm: Cost[] = []
-  const began = performance.now()
-  while (warm.length < warmRunsMin || performance.now() - began < warmMs) warm.push(await run())
-  const last = warm.slice(Math.floor(warm.length / 2))
-  const figure = (suffix: string, value: number): Measurement => ({
+  const startTime = performance.now()
+  while (warm.length < warmRunsMin || performance.now() - startTime < warmMs) warm.push(await run())
+  const secondHalf = warm.slice(Math.floor(warm.length / 2))
+  const measurement = (suffix: string, value: number): Measurement => ({
     name: `${name}-${suffix}`,
     value: Math.round(value),
     unit: 'ms',
   })
   return [
-    figure('cold-wall', cold.wall),
-    figure('cold-cpu', cold.cpu),
-    figure('wall', median(last.map(({ wall }) => wall))),
-    figure('cpu', median(last.map(({ cpu }) => cpu))),
+    measurement('cold-wall', cold.wall),
+    measurement('cold-cpu', cold.cpu),
+    measurement('wall', median(secondHalf.map(({ wall }) => wall))),
+    measurement('cpu', median(secondHalf.map(({ cpu }) => cpu))),
   ]
 }

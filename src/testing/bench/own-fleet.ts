@@ -9,21 +9,21 @@ import { createCluster } from '../../cluster/create-cluster'
 import { defaultSpec } from '../../lab/spec'
 import { minutes, seconds } from '../../sim/time'
 import { fleet } from './fleet'
-import { costOf, type Measurement, repeated } from './measurement'
+import { type Measurement, measureCost, measureRepeatedly } from './measurement'
 
-const patience = minutes(10)
+const defaultTimeout = minutes(10)
 const step = seconds(1)
 const deploymentsPath = '/apis/apps/v1/namespaces/default/deployments'
 
-function bootedCluster(workers: number): Cluster {
+function bootCluster(workers: number): Cluster {
   const cluster = createCluster({ ...defaultSpec, workers })
   runUntil(cluster, () => cluster.ready())
   return cluster
 }
 
-function runUntil(cluster: Cluster, reached: () => boolean, within = patience): void {
-  const deadline = cluster.sim.now + within
-  while (!reached()) {
+function runUntil(cluster: Cluster, isDone: () => boolean, timeout = defaultTimeout): void {
+  const deadline = cluster.sim.now + timeout
+  while (!isDone()) {
     if (cluster.sim.now > deadline) throw new Error('timed out waiting for the cluster')
     cluster.sim.runUntil(cluster.sim.now + step)
   }
@@ -33,11 +33,11 @@ function runUntil(cluster: Cluster, reached: () => boolean, within = patience): 
  * Measures the time from creating a Deployment until a watch has seen every pod Ready, on a cluster
  * with three masters that replicate through Raft.
  */
-export function ownFleet(pods: number, workers: number): Promise<Measurement[]> {
-  return repeated(`${pods}-pods-${workers}-nodes`, () => {
-    const cluster = bootedCluster(workers)
+export function kubariumFleet(pods: number, workers: number): Promise<Measurement[]> {
+  return measureRepeatedly(`${pods}-pods-${workers}-nodes`, () => {
+    const cluster = bootCluster(workers)
     const ready = watchReadyPods(cluster)
-    return costOf(() => {
+    return measureCost(() => {
       cluster.sim.inject('bench.apply', () => {
         for (const body of fleet(pods)) {
           cluster.outside.send({ method: 'POST', path: deploymentsPath, body })
@@ -76,27 +76,27 @@ function watchReadyPods(cluster: Cluster): ReadonlySet<string> {
  * for a while.
  */
 export function idleSpeed(): Measurement[] {
-  const cluster = bootedCluster(3)
+  const cluster = bootCluster(3)
   cluster.sim.runUntil(cluster.sim.now + minutes(2))
-  const speeds = Array.from({ length: 9 }, () => speedOver(cluster, 1_200))
-  const later = speeds.slice(4).sort((a, b) => a - b)
+  const speeds = Array.from({ length: 9 }, () => measureSpeed(cluster, 1_200))
+  const warmSpeeds = speeds.slice(4).sort((a, b) => a - b)
   return [
     { name: 'idle-speed', value: speeds[0] ?? 0, unit: 'x' },
-    { name: 'idle-speed-warm', value: later[later.length >> 1] ?? 0, unit: 'x' },
+    { name: 'idle-speed-warm', value: warmSpeeds[warmSpeeds.length >> 1] ?? 0, unit: 'x' },
   ]
 }
 
-function speedOver(cluster: Cluster, virtualSeconds: number): number {
-  const began = performance.now()
+function measureSpeed(cluster: Cluster, virtualSeconds: number): number {
+  const startTime = performance.now()
   cluster.sim.runUntil(cluster.sim.now + seconds(virtualSeconds))
-  return Math.round((virtualSeconds * 1_000) / (performance.now() - began))
+  return Math.round((virtualSeconds * 1_000) / (performance.now() - startTime))
 }
 
 /** Measures the wall time until a new cluster of three masters and three workers is ready. */
 export function bootTime(): Measurement[] {
-  const began = performance.now()
-  bootedCluster(3)
-  return [{ name: 'boot-default', value: Math.round(performance.now() - began), unit: 'ms' }]
+  const startTime = performance.now()
+  bootCluster(3)
+  return [{ name: 'boot-default', value: Math.round(performance.now() - startTime), unit: 'ms' }]
 }
 
 /**
@@ -104,7 +104,7 @@ export function bootTime(): Measurement[] {
  * process.
  */
 export async function largeBoot(workers: number): Promise<Measurement[]> {
-  const { wall, cpu } = await costOf(() => void bootedCluster(workers))
+  const { wall, cpu } = await measureCost(() => void bootCluster(workers))
   const name = `boot-${workers}`
   return [
     { name, value: Math.round(cpu), unit: 'ms' },
@@ -117,7 +117,7 @@ export async function largeBoot(workers: number): Promise<Measurement[]> {
  * collection, divided by the number of pods. Requires `--expose-gc`.
  */
 export function heapPerPod(pods = 15_000, workers = 150): Measurement[] {
-  const cluster = bootedCluster(workers)
+  const cluster = bootCluster(workers)
   const before = heapUsed()
   const ready = watchReadyPods(cluster)
   cluster.sim.inject('bench.apply', () => {
