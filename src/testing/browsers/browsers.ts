@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 
 /** The settings for launching a browser on one page. */
-interface Place {
+interface LaunchOptions {
   readonly url: string
   /** An empty directory for the browser's profile. */
   readonly profile: string
@@ -13,22 +13,22 @@ interface Place {
 export interface BrowserKind {
   readonly name: string
   /** The environment variable that overrides the path of the browser's executable. */
-  readonly setting: string
-  readonly programs: readonly string[]
+  readonly envVariable: string
+  readonly executables: readonly string[]
   /** The Debian packages that provide the browser, separated by spaces. */
   readonly packages: string
   /**
    * Whether the executable is a WebDriver server, which gets the URL over HTTP instead of as an
    * argument.
    */
-  readonly isDriven?: boolean
-  command(program: string, place: Place): readonly string[]
+  readonly usesWebDriver?: boolean
+  command(executable: string, options: LaunchOptions): readonly string[]
 }
 
 /**
  * These flags keep Chromium off the network: it resolves no names and sends no reports at startup.
  */
-const chromiumWords = [
+const chromiumFlags = [
   '--headless',
   '--disable-gpu',
   '--disable-quic',
@@ -49,36 +49,41 @@ const firefoxSettings = {
 export const browsers: readonly BrowserKind[] = [
   {
     name: 'chromium',
-    setting: 'KUBARIUM_CHROMIUM',
-    programs: ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'],
+    envVariable: 'KUBARIUM_CHROMIUM',
+    executables: ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'],
     packages: 'chromium',
-    command: (program, { url, profile }) => [
-      program,
-      ...chromiumWords,
+    command: (executable, { url, profile }) => [
+      executable,
+      ...chromiumFlags,
       `--user-data-dir=${profile}`,
       url,
     ],
   },
   {
     name: 'firefox',
-    setting: 'KUBARIUM_FIREFOX',
-    programs: ['firefox-esr', 'firefox'],
+    envVariable: 'KUBARIUM_FIREFOX',
+    executables: ['firefox-esr', 'firefox'],
     packages: 'firefox-esr',
-    command(program, { url, profile }) {
+    command(executable, { url, profile }) {
       const lines = Object.entries(firefoxSettings).map(
         ([name, value]) => `user_pref(${JSON.stringify(name)}, ${JSON.stringify(value)});\n`,
       )
       fs.writeFileSync(path.join(profile, 'user.js'), lines.join(''))
-      return [program, '--headless', '--no-remote', '--profile', profile, url]
+      return [executable, '--headless', '--no-remote', '--profile', profile, url]
     },
   },
   {
     name: 'webkit',
-    setting: 'KUBARIUM_WEBKIT',
-    programs: ['WebKitWebDriver'],
+    envVariable: 'KUBARIUM_WEBKIT',
+    executables: ['WebKitWebDriver'],
     packages: 'webkit2gtk-driver xvfb xauth',
-    isDriven: true,
-    command: (program, { port }) => ['xvfb-run', '--auto-servernum', program, `--port=${port}`],
+    usesWebDriver: true,
+    command: (executable, { port }) => [
+      'xvfb-run',
+      '--auto-servernum',
+      executable,
+      `--port=${port}`,
+    ],
   },
 ]
 
@@ -86,9 +91,11 @@ export const browsers: readonly BrowserKind[] = [
  * Finds the browser's executable, from its environment variable or else on `PATH`. Undefined if it
  * is not installed.
  */
-export function programOf({ setting, programs }: BrowserKind): string | undefined {
-  const folders = (process.env.PATH ?? '').split(path.delimiter)
-  const named = process.env[setting]
-  const files = programs.flatMap((name) => folders.map((folder) => path.join(folder, name)))
-  return (named ? [named] : files).find((file) => fs.existsSync(file))
+export function findExecutable({ envVariable, executables }: BrowserKind): string | undefined {
+  const directories = (process.env.PATH ?? '').split(path.delimiter)
+  const configuredPath = process.env[envVariable]
+  const files = executables.flatMap((name) =>
+    directories.map((directory) => path.join(directory, name)),
+  )
+  return (configuredPath ? [configuredPath] : files).find((file) => fs.existsSync(file))
 }

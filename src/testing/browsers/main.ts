@@ -5,17 +5,17 @@ import path from 'node:path'
 import { parseArgs } from 'node:util'
 import type { Run } from '../../lab/run'
 import { record, replay } from '../journals/journal'
-import { type BrowserKind, browsers, programOf } from './browsers'
+import { type BrowserKind, browsers, findExecutable } from './browsers'
 import { openBrowser } from './open-browser'
 import { openRelay } from './relay'
-import type { Answer } from './task'
+import type { ReplayResult } from './task'
 
 const usage = `usage: npm run browsers -- [--journals N] [--seed FIRST] [--browser NAME …]
   ${browsers.map(({ name }) => name).join(', ')}: by default, every installed browser, with 20 journals each`
 /** The number of random actions that a browser adds to each run after replaying it. */
-const DEEDS = 4
-const LONGEST_MS = 120_000
-const TOLD_EVERY = 25
+const EXTRA_ACTIONS = 4
+const JOURNAL_TIMEOUT_MS = 120_000
+const PROGRESS_INTERVAL = 25
 
 interface Options {
   readonly journals: number
@@ -23,7 +23,7 @@ interface Options {
   readonly kinds: readonly BrowserKind[]
 }
 
-function optionsOf(args: string[]): Options | undefined {
+function parseOptions(args: string[]): Options | undefined {
   try {
     const { values } = parseArgs({
       args,
@@ -35,9 +35,9 @@ function optionsOf(args: string[]): Options | undefined {
     })
     const [journals, seed] = [Number(values.journals), Number(values.seed)]
     const kinds = browsers.filter(({ name }) => values.browser.includes(name))
-    const isKnown = kinds.length === new Set(values.browser).size
-    const isWhole = Number.isInteger(journals) && journals > 0 && Number.isInteger(seed)
-    return isKnown && isWhole ? { journals, seed, kinds } : undefined
+    const areBrowsersKnown = kinds.length === new Set(values.browser).size
+    const areNumbersValid = Number.isInteger(journals) && journals > 0 && Number.isInteger(seed)
+    return areBrowsersKnown && areNumbersValid ? { journals, seed, kinds } : undefined
   } catch {
     return undefined
   }
@@ -47,46 +47,54 @@ function optionsOf(args: string[]): Options | undefined {
  * Caches the runs recorded in Node by seed, so that every browser replays the same runs. Holds one
  * entry per requested journal.
  */
-const recorded = new Map<number, Promise<Run>>()
+const runCache = new Map<number, Promise<Run>>()
 
-function journal(seed: number): Promise<Run> {
-  const known = recorded.get(seed) ?? record(seed)
-  recorded.set(seed, known)
-  return known
+function recordedRun(seed: number): Promise<Run> {
+  const run = runCache.get(seed) ?? record(seed)
+  runCache.set(seed, run)
+  return run
 }
 
 /**
  * Describes how the browser's run diverged from Node's. Returns undefined if the trace hashes match
  * in both directions.
  */
-async function faultOf(run: Run, answer: Answer): Promise<string | undefined> {
-  if ('error' in answer) return answer.error
-  if (answer.traceHash !== run.traceHash) return 'the run recorded in Node diverged in the browser'
-  const again = await replay(answer.run)
-  return again === answer.run.traceHash
+async function findMismatch(run: Run, result: ReplayResult): Promise<string | undefined> {
+  if ('error' in result) return result.error
+  if (result.traceHash !== run.traceHash) return 'the run recorded in Node diverged in the browser'
+  const nodeTraceHash = await replay(result.run)
+  return nodeTraceHash === result.run.traceHash
     ? undefined
     : 'the run recorded in the browser diverged in Node'
 }
 
 /** Replays the journals in one browser, and returns how many matched. */
-async function playIn(kind: BrowserKind, program: string, options: Options): Promise<number> {
+async function replayInBrowser(
+  kind: BrowserKind,
+  executable: string,
+  options: Options,
+): Promise<number> {
   const relay = await openRelay(path.resolve(import.meta.dirname, '../../../dist'))
-  const browser = await openBrowser(kind, program, relay.url)
-  let same = 0
+  const browser = await openBrowser(kind, executable, relay.url)
+  let matched = 0
   try {
     for (let seed = options.seed; seed < options.seed + options.journals; seed++) {
-      const run = await journal(seed)
+      const run = await recordedRun(seed)
       const isWatched = seed % 4 < 2
-      const late = new Promise<Answer>((resolve) => {
-        setTimeout(() => resolve({ error: 'timed out' }), LONGEST_MS).unref()
+      const timeout = new Promise<ReplayResult>((resolve) => {
+        setTimeout(() => resolve({ error: 'timed out' }), JOURNAL_TIMEOUT_MS).unref()
       })
-      const played = relay.play({ seed, run, isWatched, deeds: DEEDS })
-      const fault = await faultOf(run, await Promise.race([played, late, browser.ended]))
+      const result = relay.play({ seed, run, isWatched, actionCount: EXTRA_ACTIONS })
+      const mismatch = await findMismatch(
+        run,
+        await Promise.race([result, timeout, browser.exited]),
+      )
       const done = seed - options.seed + 1
-      if (done % TOLD_EVERY === 0) console.log(`     ${kind.name}: ${done} of ${options.journals}`)
-      if (fault === undefined) same++
+      if (done % PROGRESS_INTERVAL === 0)
+        console.log(`     ${kind.name}: ${done} of ${options.journals}`)
+      if (mismatch === undefined) matched++
       else {
-        console.log(`FAIL ${kind.name}, seed ${seed}: ${fault}`)
+        console.log(`FAIL ${kind.name}, seed ${seed}: ${mismatch}`)
         console.log(`     npm run browsers -- --browser ${kind.name} --seed ${seed} --journals 1`)
       }
     }
@@ -95,31 +103,33 @@ async function playIn(kind: BrowserKind, program: string, options: Options): Pro
   }
   browser.close()
   relay.close()
-  return same
+  return matched
 }
 
 async function main(options: Options): Promise<boolean> {
-  let played = 0
-  let isSame = true
+  let browsersTested = 0
+  let allMatched = true
   for (const kind of options.kinds) {
-    const program = programOf(kind)
-    if (program === undefined) {
-      const { name, packages, setting } = kind
-      console.log(`skip ${name}: not found. apt-get install ${packages}, or set ${setting}`)
+    const executable = findExecutable(kind)
+    if (executable === undefined) {
+      const { name, packages, envVariable } = kind
+      console.log(`skip ${name}: not found. apt-get install ${packages}, or set ${envVariable}`)
       continue
     }
-    const began = performance.now()
-    const same = await playIn(kind, program, options)
-    const took = Math.round((performance.now() - began) / 1000)
-    console.log(`${kind.name}: ${same} of ${options.journals} journals match, in ${took} s`)
-    played++
-    isSame &&= same === options.journals
+    const startTime = performance.now()
+    const matched = await replayInBrowser(kind, executable, options)
+    const elapsedSeconds = Math.round((performance.now() - startTime) / 1000)
+    console.log(
+      `${kind.name}: ${matched} of ${options.journals} journals match, in ${elapsedSeconds} s`,
+    )
+    browsersTested++
+    allMatched &&= matched === options.journals
   }
-  return isSame && played > 0
+  return allMatched && browsersTested > 0
 }
 
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => process.exit(1))
-const options = optionsOf(process.argv.slice(2))
+const options = parseOptions(process.argv.slice(2))
 if (!options) {
   console.error(usage)
   process.exit(2)

@@ -4,9 +4,12 @@ import { type EngineClient, startEngine } from '../../hosts/engine/client'
 import { randomStream } from '../../sim/random'
 import { openSession } from '../../ui/session/session'
 import { sendRandomInputs } from '../journals/send-inputs'
-import type { Answer, Task } from './task'
+import type { ReplayResult, ReplayTask } from './task'
 
-async function play(engine: EngineClient, { seed, run, deeds: inputCount }: Task): Promise<Answer> {
+async function play(
+  engine: EngineClient,
+  { seed, run, actionCount: inputCount }: ReplayTask,
+): Promise<ReplayResult> {
   const { masters } = run.spec
   const { traceHash } = await engine.lab.run()
   return {
@@ -16,21 +19,21 @@ async function play(engine: EngineClient, { seed, run, deeds: inputCount }: Task
 }
 
 /** Runs a task on a new engine. If the engine's worker fails, resolves to its error. */
-function perform(task: Task): Promise<Answer> {
+function runTask(task: ReplayTask): Promise<ReplayResult> {
   const { spec } = task.run
   const engine = startEngine(spec, { speed: 0, past: task.run })
   const page = task.isWatched ? openSession(engine, spec) : engine
-  const failure = new Promise<Answer>((resolve) => {
+  const failure = new Promise<ReplayResult>((resolve) => {
     engine.onFailure((error) => resolve({ error }))
   })
-  const played = play(engine, task).catch((error) => ({ error: String(error) }))
-  return Promise.race([failure, played]).finally(() => page.close())
+  const result = play(engine, task).catch((error) => ({ error: String(error) }))
+  return Promise.race([failure, result]).finally(() => page.close())
 }
 
 async function serve(): Promise<void> {
   for (;;) {
-    const task = (await (await fetch('/task')).json()) as Task
-    const body = JSON.stringify(await perform(task))
+    const task = (await (await fetch('/task')).json()) as ReplayTask
+    const body = JSON.stringify(await runTask(task))
     await fetch('/answer', { method: 'POST', body })
   }
 }

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
 import { build } from 'esbuild'
-import type { Answer, Task } from './task'
+import type { ReplayResult, ReplayTask } from './task'
 
 /**
  * An HTTP server on a free loopback port, which a browser long-polls for tasks and posts its
@@ -12,7 +12,7 @@ import type { Answer, Task } from './task'
  */
 export interface Relay {
   readonly url: string
-  play(task: Task): Promise<Answer>
+  play(task: ReplayTask): Promise<ReplayResult>
   close(): void
 }
 
@@ -23,7 +23,7 @@ const html =
  * Bundles `page.ts`. The bundle refers to the engine's worker by its source name,
  * `engine.worker.ts`, so the relay serves the built worker under that name.
  */
-async function pageCode(): Promise<string> {
+async function bundlePage(): Promise<string> {
   const bundle = await build({
     entryPoints: [path.join(import.meta.dirname, 'page.ts')],
     bundle: true,
@@ -33,7 +33,7 @@ async function pageCode(): Promise<string> {
   return bundle.outputFiles[0]?.text ?? ''
 }
 
-function builtEngine(dist: string): string {
+function readBuiltEngine(dist: string): string {
   const assets = path.join(dist, 'assets')
   const name = fs.readdirSync(assets).find((file) => /^engine\.worker-.*\.js$/.test(file))
   return fs.readFileSync(path.join(assets, name ?? 'engine.worker.js'), 'utf8')
@@ -42,33 +42,37 @@ function builtEngine(dist: string): string {
 export async function openRelay(dist: string): Promise<Relay> {
   const files: { readonly [url: string]: readonly [type: string, content: string] } = {
     '/': ['text/html', html],
-    '/assets/journals.js': ['text/javascript', await pageCode()],
-    '/assets/engine.worker.ts': ['text/javascript', builtEngine(dist)],
+    '/assets/journals.js': ['text/javascript', await bundlePage()],
+    '/assets/engine.worker.ts': ['text/javascript', readBuiltEngine(dist)],
   }
-  const waiting: { task?: Task; browser?: ServerResponse; done?(answer: Answer): void } = {}
-  const handOver = () => {
+  const waiting: {
+    task?: ReplayTask
+    browser?: ServerResponse
+    done?(result: ReplayResult): void
+  } = {}
+  const dispatch = () => {
     const { task, browser } = waiting
     if (!task || !browser) return
     waiting.task = undefined
     waiting.browser = undefined
     browser.end(JSON.stringify(task))
   }
-  const answers: { readonly [url: string]: RequestListener } = {
+  const routes: { readonly [url: string]: RequestListener } = {
     '/task': (_, response) => {
       waiting.browser = response
-      handOver()
+      dispatch()
     },
     '/answer': async (request, response) => {
-      const answer = JSON.parse(await text(request)) as Answer
+      const result = JSON.parse(await text(request)) as ReplayResult
       response.end()
-      waiting.done?.(answer)
+      waiting.done?.(result)
     },
   }
   const server = createServer((request, response) => {
     const url = request.url ?? ''
     const [type, content] = files[url] ?? []
     if (type) response.setHeader('content-type', type).end(content)
-    else if (answers[url]) answers[url](request, response)
+    else if (routes[url]) routes[url](request, response)
     else response.writeHead(404).end()
   })
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
@@ -77,7 +81,7 @@ export async function openRelay(dist: string): Promise<Relay> {
     play: (task) =>
       new Promise((resolve) => {
         Object.assign(waiting, { task, done: resolve })
-        handOver()
+        dispatch()
       }),
     close() {
       server.close()

@@ -1,15 +1,15 @@
 import type { Run } from '../../lab/run'
 
 /** A task for a browser: replay a run, then extend it with random actions. */
-export interface Task {
+export interface ReplayTask {
   readonly seed: number
   readonly run: Run
   /** Whether the page's stores watch the cluster during the run. */
   readonly isWatched: boolean
   /** The number of random actions to perform after the replay. */
-  readonly deeds: number
+  readonly actionCount: number
 }
 
-export type Answer =
+export type ReplayResult =
   /** `traceHash` is the hash after the replay, and `run` is the run with the added actions. */
   { readonly traceHash: string; readonly run: Run } | { readonly error: string }
