@@ -3,29 +3,29 @@ import { afterAll, beforeAll, describe, it } from 'vitest'
 import {
   collectionOf,
   hasSubresource,
-  type Plain,
+  type JsonObject,
   resourceOf,
   type Sample,
   samples,
   splitVersion,
 } from './samples'
-import { type ServedCluster, serveCluster } from './served-cluster'
+import { type ServedTestCluster, serveCluster } from './served-cluster'
 
-let cluster: ServedCluster
+let cluster: ServedTestCluster
 const config = new k8s.KubeConfig()
-const at = (server: string) =>
+const useServer = (server: string) =>
   config.loadFromClusterAndUser({ name: 'c', server, skipTLSVerify: true }, { name: 'u' })
 
 beforeAll(async () => {
   cluster = await serveCluster()
-  at(`http://127.0.0.1:${cluster.port}`)
+  useServer(`http://127.0.0.1:${cluster.port}`)
 })
 
 afterAll(() => cluster.close())
 
-at('http://127.0.0.1')
+useServer('http://127.0.0.1')
 
-type Method = (parameters: Plain, options?: unknown) => Promise<k8s.KubernetesObject>
+type Method = (parameters: JsonObject, options?: unknown) => Promise<k8s.KubernetesObject>
 
 /**
  * Returns the generated API client for a sample's group and version, such as `PolicyV1Api` for
@@ -33,8 +33,8 @@ type Method = (parameters: Plain, options?: unknown) => Promise<k8s.KubernetesOb
  */
 function apiOf({ apiVersion }: Sample): { readonly [method: string]: Method } {
   const { group, version } = splitVersion(apiVersion)
-  const words = (group || 'core').replace(/\.k8s\.io$/, '').split('.')
-  const name = [...words, version, 'api'].map((word) => word[0]?.toUpperCase() + word.slice(1))
+  const groupParts = (group || 'core').replace(/\.k8s\.io$/, '').split('.')
+  const name = [...groupParts, version, 'api'].map((word) => word[0]?.toUpperCase() + word.slice(1))
   const exported = k8s as unknown as { [name: string]: k8s.ApiConstructor<k8s.ApiType> }
   const api = exported[name.join('')]
   if (api === undefined) throw new Error(`no ${name.join('')}`)
@@ -49,13 +49,13 @@ function callerOf(sample: Sample) {
   const api = apiOf(sample)
   const isNamespaced = resourceOf(sample).namespaced
   const names = { name: sample.metadata.name, ...(isNamespaced && { namespace: 'default' }) }
-  return (verb: string, subresource = '', more: Plain = {}, options?: unknown) => {
-    const method = api[methodOf(sample, verb, subresource)] as Method
-    return method.call(api, { ...names, ...more }, options)
+  return (verb: string, subresource = '', extraParameters: JsonObject = {}, options?: unknown) => {
+    const method = api[methodName(sample, verb, subresource)] as Method
+    return method.call(api, { ...names, ...extraParameters }, options)
   }
 }
 
-function methodOf(sample: Sample, verb: string, subresource = ''): string {
+function methodName(sample: Sample, verb: string, subresource = ''): string {
   const { namespaced } = resourceOf(sample)
   return `${verb}${namespaced ? 'Namespaced' : ''}${sample.kind}${subresource}`
 }
@@ -64,29 +64,29 @@ function methodOf(sample: Sample, verb: string, subresource = ''): string {
  * Reads, changes and replaces an object or a subresource. Retries on a conflict, for up to ten
  * attempts.
  */
-async function changed(
+async function updateWithRetry(
   call: ReturnType<typeof callerOf>,
   subresource: string,
   change: (old: k8s.KubernetesObject) => object,
 ): Promise<k8s.KubernetesObject> {
-  for (let tries = 1; ; tries++) {
+  for (let attempt = 1; ; attempt++) {
     const body = change(await call('read', subresource))
     try {
       return await call('replace', subresource, { body })
     } catch (error) {
-      if ((error as k8s.ApiException<unknown>).code !== 409 || tries === 10) throw error
+      if ((error as k8s.ApiException<unknown>).code !== 409 || attempt === 10) throw error
     }
   }
 }
 
-function firstEvent(path: string, fieldSelector: string): Promise<readonly [string, Plain]> {
+function firstEvent(path: string, fieldSelector: string): Promise<readonly [string, JsonObject]> {
   return new Promise((resolve, reject) => {
-    const watched = new k8s.Watch(config).watch(
+    const watching = new k8s.Watch(config).watch(
       path,
       { fieldSelector },
       (type, object) => {
         resolve([type, object])
-        void watched.then((controller) => controller.abort())
+        void watching.then((controller) => controller.abort())
       },
       (error) => reject(error),
     )
@@ -113,9 +113,9 @@ describe('@kubernetes/client-node', () => {
     expect([type, object]).toMatchObject(['ADDED', { kind: sample.kind, metadata: { uid } }])
 
     // Every field that the client read must survive a round trip through PUT.
-    let content: Plain = {}
-    const put = await changed(call, '', (old) => {
-      const { metadata, status: _, ...rest } = old as k8s.KubernetesObject & Plain
+    let content: JsonObject = {}
+    const put = await updateWithRetry(call, '', (old) => {
+      const { metadata, status: _, ...rest } = old as k8s.KubernetesObject & JsonObject
       content = rest
       return { ...old, metadata: { ...metadata, labels: { by: 'put' } } }
     })
@@ -125,29 +125,32 @@ describe('@kubernetes/client-node', () => {
       const patched = await call('patch', '', { body }, options)
       expect(patched.metadata?.labels, patchType).toMatchObject({ by: 'patch' })
     }
-    const applying = k8s.setHeaderOptions('Content-Type', k8s.PatchStrategy.ServerSideApply)
-    const named = { body: sample, fieldManager: 'test', force: true }
-    expect((await call('patch', '', named, applying)).metadata?.uid).toBe(uid)
+    const applyOptions = k8s.setHeaderOptions('Content-Type', k8s.PatchStrategy.ServerSideApply)
+    const applyParameters = { body: sample, fieldManager: 'test', force: true }
+    expect((await call('patch', '', applyParameters, applyOptions)).metadata?.uid).toBe(uid)
     if (hasSubresource(sample, 'status')) {
-      const written = await changed(call, 'Status', (old) => old)
+      const written = await updateWithRetry(call, 'Status', (old) => old)
       expect(written.metadata?.uid).toBe(uid)
     }
     if (hasSubresource(sample, 'scale')) {
-      const scaled = await changed(call, 'Scale', (old) => ({ ...old, spec: { replicas: 0 } }))
+      const scaled = await updateWithRetry(call, 'Scale', (old) => ({
+        ...old,
+        spec: { replicas: 0 },
+      }))
       expect(scaled).toMatchObject({ kind: 'Scale', metadata: { uid } })
     }
 
-    const isGone = () =>
+    const isDeleted = () =>
       call('read').then(
         () => false,
         (error: k8s.ApiException<unknown>) => error.code === 404,
       )
     const body = { gracePeriodSeconds: 0, propagationPolicy: 'Background' }
     await call('delete', '', { body })
-    await expect.poll(isGone, { timeout: 20_000 }).toBe(true)
+    await expect.poll(isDeleted, { timeout: 20_000 }).toBe(true)
     if (!resourceOf(sample).verbs.includes('deletecollection')) return
     await call('create', '', { body: sample })
     await call('deleteCollection', '', { body, fieldSelector })
-    await expect.poll(isGone, { timeout: 20_000 }).toBe(true)
+    await expect.poll(isDeleted, { timeout: 20_000 }).toBe(true)
   })
 })

@@ -4,44 +4,46 @@ import { structOfKind, type TypeNode } from '../../api/machinery/schema'
  * Builds a JSON value of a type with every field set. `ancestors` holds the enclosing struct types,
  * so that a recursive type stops at its first repetition.
  */
-function fullValue(type: TypeNode, name: string, around: readonly string[]): unknown {
+function fullValue(type: TypeNode, name: string, ancestors: readonly string[]): unknown {
   switch (type.kind) {
     case 'struct': {
-      if (around.includes(type.name)) return undefined
-      const inside = [...around, type.name]
+      if (ancestors.includes(type.name)) return undefined
+      const nestedAncestors = [...ancestors, type.name]
       // In protobuf, a nested object has no `apiVersion` or `kind`.
       const isObject = type.fields.has('metadata') || type.name.endsWith('Options')
-      const own = [...type.fields.values()].filter(({ name }) => !(isObject && heads.has(name)))
-      const fields = own.map((field) => {
-        const value = field.enum?.[0] ?? fullValue(field.type, field.name, inside)
+      const includedFields = [...type.fields.values()].filter(
+        ({ name }) => !(isObject && typeMetaFields.has(name)),
+      )
+      const fields = includedFields.map((field) => {
+        const value = field.enum?.[0] ?? fullValue(field.type, field.name, nestedAncestors)
         return [field.name, value] as const
       })
       return Object.fromEntries(fields.filter(([, value]) => value !== undefined))
     }
     case 'list': {
-      const item = fullValue(type.items, name, around)
+      const item = fullValue(type.items, name, ancestors)
       return item === undefined ? undefined : [item]
     }
     case 'map': {
-      const value = fullValue(type.values, name, around)
+      const value = fullValue(type.values, name, ancestors)
       return value === undefined ? undefined : { [`${name}-key`]: value }
     }
     case 'raw':
-      return formless[type.goName] ?? scalars.raw(name)
+      return schemalessSamples[type.goName] ?? scalars.raw(name)
     default:
       return scalars[type.kind](name)
   }
 }
 
 /** Sample values for the CustomResourceDefinition types whose shape OpenAPI doesn't describe. */
-const formless: { readonly [type: string]: unknown } = {
+const schemalessSamples: { readonly [type: string]: unknown } = {
   'v1.CustomResourceSubresourceStatus': {},
   'v1.JSONSchemaPropsOrBool': true,
   'v1.JSONSchemaPropsOrArray': [{ type: 'string' }],
   'v1.JSONSchemaPropsOrStringArray': ['a'],
 }
 
-const heads: ReadonlySet<string> = new Set(['apiVersion', 'kind'])
+const typeMetaFields: ReadonlySet<string> = new Set(['apiVersion', 'kind'])
 
 /**
  * Builds a sample of each scalar type from a field's name. No sample is its type's zero value, and
@@ -62,7 +64,7 @@ const scalars = {
   raw: (name: string): unknown => ({ [name]: [1, null, { deep: 'é' }] }),
 }
 
-interface Kind {
+interface TypeMeta {
   readonly apiVersion: string
   readonly kind: string
 }
@@ -71,7 +73,10 @@ interface Kind {
  * Builds an object with a value in every field of its kind. Most such objects don't pass
  * validation.
  */
-export function everyField({ apiVersion, kind }: Kind): Kind & { readonly [key: string]: unknown } {
+export function everyField({
+  apiVersion,
+  kind,
+}: TypeMeta): TypeMeta & { readonly [key: string]: unknown } {
   const [version = '', group = ''] = apiVersion.split('/').reverse()
   const type = structOfKind(group, version, kind)
   if (type === undefined) throw new Error(`no schema of ${apiVersion} ${kind}`)

@@ -3,9 +3,9 @@ import { PassThrough } from 'node:stream'
 import * as k8s from '@kubernetes/client-node'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { WebSocket } from 'ws'
-import { type ServedCluster, serveCluster } from './served-cluster'
+import { type ServedTestCluster, serveCluster } from './served-cluster'
 
-let cluster: ServedCluster
+let cluster: ServedTestCluster
 const config = new k8s.KubeConfig()
 
 beforeAll(async () => {
@@ -24,21 +24,21 @@ beforeAll(async () => {
 
 afterAll(() => cluster.close())
 
-function collected() {
+function captureOutput() {
   const stream = new PassThrough()
-  const said = { stream, text: '' }
+  const captured = { stream, text: '' }
   stream.on('data', (bytes) => {
-    said.text += bytes
+    captured.text += bytes
   })
-  return said
+  return captured
 }
 
 it.each([
   ['echo out', 'out\n', { status: 'Success' }],
   ['exit 3', '', { reason: 'NonZeroExitCode' }],
 ])('execs `%s` for @kubernetes/client-node', async (line, text, status) => {
-  const output = collected()
-  const errors = collected()
+  const output = captureOutput()
+  const errors = captureOutput()
   const command = ['sh', '-c', line]
   const ended = new Promise<k8s.V1Status>((resolve) => {
     const exec = new k8s.Exec(config)
@@ -50,13 +50,13 @@ it.each([
 
 it("rejects exec in a container that doesn't exist", async () => {
   const exec = new k8s.Exec(config)
-  const { stream } = collected()
-  const wrong = exec.exec('default', 'web', 'none', 'ls', stream, stream, null, false)
-  await expect(wrong).rejects.toMatchObject({ message: expect.stringContaining('400') })
+  const { stream } = captureOutput()
+  const attempt = exec.exec('default', 'web', 'none', 'ls', stream, stream, null, false)
+  await expect(attempt).rejects.toMatchObject({ message: expect.stringContaining('400') })
 })
 
 it('forwards a port for @kubernetes/client-node', async () => {
-  const output = collected()
+  const output = captureOutput()
   const input = new PassThrough()
   const forward = new k8s.PortForward(config)
   await forward.portForward('default', 'web', [80], output.stream, null, input)

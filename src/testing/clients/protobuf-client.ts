@@ -1,11 +1,11 @@
 import { type IncomingMessage, request } from 'node:http'
 import { readProtobuf, writeProtobuf } from '../../api/protobuf/envelope'
 import { WireReader } from '../../api/protobuf/reader'
-import type { Plain } from './samples'
+import type { JsonObject } from './samples'
 
 export const PROTOBUF = 'application/vnd.kubernetes.protobuf'
 
-export interface Call {
+export interface ClientCall {
   readonly method: string
   readonly path: string
   readonly body?: Uint8Array | string
@@ -14,12 +14,13 @@ export interface Call {
   readonly accept?: string
 }
 
-export interface Answer {
+export interface DecodedResponse {
   readonly status: number
-  readonly object: Plain
+  readonly object: JsonObject
 }
 
-export const protobuf = (object: Plain): Uint8Array => writeProtobuf(object) as Uint8Array
+export const encodeProtobuf = (object: JsonObject): Uint8Array =>
+  writeProtobuf(object) as Uint8Array
 
 /**
  * An API client that sends and receives protobuf, as Kubernetes' own components do with client-go.
@@ -31,14 +32,14 @@ export class ProtobufClient {
     this.#port = port
   }
 
-  #open(call: Call, onResponse: (response: IncomingMessage) => void): void {
+  #open(call: ClientCall, onResponse: (response: IncomingMessage) => void): void {
     const { method, path, body = '', type = PROTOBUF, accept = PROTOBUF } = call
     const length = Buffer.byteLength(body)
     const headers = { accept, 'content-type': type, 'content-length': length }
     request({ host: '127.0.0.1', port: this.#port, method, path, headers }, onResponse).end(body)
   }
 
-  send(call: Call): Promise<Answer> {
+  send(call: ClientCall): Promise<DecodedResponse> {
     return new Promise((resolve, reject) => {
       this.#open(call, (response) => {
         const parts: Buffer[] = []
@@ -47,12 +48,12 @@ export class ProtobufClient {
           const bytes = Buffer.concat(parts)
           const status = response.statusCode ?? 0
           if (response.headers['content-type'] !== PROTOBUF) {
-            resolve({ status, object: withoutNulls(JSON.parse(bytes.toString())) as Plain })
+            resolve({ status, object: withoutNulls(JSON.parse(bytes.toString())) as JsonObject })
             return
           }
-          const read = readProtobuf(bytes)
-          if (read.ok) resolve({ status, object: read.object })
-          else reject(new Error(read.error))
+          const decoded = readProtobuf(bytes)
+          if (decoded.ok) resolve({ status, object: decoded.object })
+          else reject(new Error(decoded.error))
         })
       })
     })
@@ -61,11 +62,15 @@ export class ProtobufClient {
   /**
    * Reads, changes and writes an object. Retries on a conflict, like client-go's `RetryOnConflict`.
    */
-  async update(path: string, change: (object: Plain) => Plain): Promise<Answer> {
-    for (let tries = 1; ; tries++) {
+  async update(path: string, change: (object: JsonObject) => JsonObject): Promise<DecodedResponse> {
+    for (let attempt = 1; ; attempt++) {
       const { object } = await this.send({ method: 'GET', path })
-      const changed = await this.send({ method: 'PUT', path, body: protobuf(change(object)) })
-      if (changed.status !== 409 || tries === 10) return changed
+      const response = await this.send({
+        method: 'PUT',
+        path,
+        body: encodeProtobuf(change(object)),
+      })
+      if (response.status !== 409 || attempt === 10) return response
     }
   }
 
@@ -73,7 +78,7 @@ export class ProtobufClient {
    * Returns the first event of a watch. Each frame is a four-byte length, followed by the event's
    * type and object.
    */
-  firstEvent(path: string): Promise<{ readonly type: string; readonly object: Plain }> {
+  firstEvent(path: string): Promise<{ readonly type: string; readonly object: JsonObject }> {
     return new Promise((resolve, reject) => {
       this.#open({ method: 'GET', path, accept: `${PROTOBUF};stream=watch` }, (response) => {
         let bytes = Buffer.alloc(0)
@@ -87,9 +92,9 @@ export class ProtobufClient {
           reader.varint()
           reader.enter()
           reader.varint()
-          const read = readProtobuf(reader.bytes())
-          if (read.ok) resolve({ type, object: read.object })
-          else reject(new Error(read.error))
+          const decoded = readProtobuf(reader.bytes())
+          if (decoded.ok) resolve({ type, object: decoded.object })
+          else reject(new Error(decoded.error))
         })
       })
     })

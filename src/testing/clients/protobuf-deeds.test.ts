@@ -1,22 +1,22 @@
 // Tests of the subresources and reviews that perform an action, called with protobuf bodies.
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
-import { ProtobufClient, protobuf } from './protobuf-client'
-import type { Plain } from './samples'
-import { type ServedCluster, serveCluster } from './served-cluster'
+import { encodeProtobuf, ProtobufClient } from './protobuf-client'
+import type { JsonObject } from './samples'
+import { type ServedTestCluster, serveCluster } from './served-cluster'
 
 const core = '/api/v1/namespaces/default'
-let cluster: ServedCluster
+let cluster: ServedTestCluster
 let client: ProtobufClient
 
 const send = (method: string, path: string, object?: object) =>
-  client.send({ method, path, ...(object ? { body: protobuf(object as Plain) } : {}) })
+  client.send({ method, path, ...(object ? { body: encodeProtobuf(object as JsonObject) } : {}) })
 
 const container = { name: 'c', image: 'busybox', command: ['sleep', '9999'] }
-const pod = (name: string, more: object = {}) => ({
+const pod = (name: string, extraSpec: object = {}) => ({
   apiVersion: 'v1',
   kind: 'Pod',
   metadata: { name },
-  spec: { containers: [{ ...container, resources: { requests: { cpu: '10m' } } }], ...more },
+  spec: { containers: [{ ...container, resources: { requests: { cpu: '10m' } } }], ...extraSpec },
 })
 
 beforeAll(async () => {
@@ -35,32 +35,32 @@ afterAll(() => cluster.close())
 it('requests a token and reviews it', async () => {
   const kind = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest' }
   const path = `${core}/serviceaccounts/default/token`
-  const given = await send('POST', path, { ...kind, spec: { expirationSeconds: 3600 } })
-  expect(given).toMatchObject({ status: 201, object: { status: { token: expect.any(String) } } })
-  const { token } = (given.object as unknown as { status: { token: string } }).status
+  const issued = await send('POST', path, { ...kind, spec: { expirationSeconds: 3600 } })
+  expect(issued).toMatchObject({ status: 201, object: { status: { token: expect.any(String) } } })
+  const { token } = (issued.object as unknown as { status: { token: string } }).status
   const review = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenReview', spec: { token } }
-  const known = await send('POST', '/apis/authentication.k8s.io/v1/tokenreviews', review)
+  const reviewed = await send('POST', '/apis/authentication.k8s.io/v1/tokenreviews', review)
   const username = 'system:serviceaccount:default:default'
-  expect(known).toMatchObject({ status: 201, object: { status: { user: { username } } } })
+  expect(reviewed).toMatchObject({ status: 201, object: { status: { user: { username } } } })
 })
 
 it('resizes a pod and adds an ephemeral container', async () => {
   const spec = { containers: [{ ...container, resources: { requests: { cpu: '20m' } } }] }
-  const change = async (part: string, more: object) => {
+  const updateSubresource = async (subresource: string, extraSpec: object) => {
     for (;;) {
       const { object } = await send('GET', `${core}/pods/it`)
-      const changed = { ...object, spec: { ...(object.spec as object), ...more } }
-      const answer = await send('PUT', `${core}/pods/it/${part}`, changed)
-      if (answer.status !== 409) return answer
+      const changed = { ...object, spec: { ...(object.spec as object), ...extraSpec } }
+      const response = await send('PUT', `${core}/pods/it/${subresource}`, changed)
+      if (response.status !== 409) return response
     }
   }
   const { object } = await send('GET', `${core}/pods/it`)
-  const [own] = (object.spec as unknown as { containers: object[] }).containers
-  const resized = { containers: [{ ...own, resources: spec.containers[0]?.resources }] }
-  expect(await change('resize', resized)).toMatchObject({ status: 200 })
+  const [current] = (object.spec as unknown as { containers: object[] }).containers
+  const resized = { containers: [{ ...current, resources: spec.containers[0]?.resources }] }
+  expect(await updateSubresource('resize', resized)).toMatchObject({ status: 200 })
   const ephemeralContainers = [{ name: 'debug', image: 'busybox', command: ['sleep', '9'] }]
-  const looked = await change('ephemeralcontainers', { ephemeralContainers })
-  expect(looked).toMatchObject({ status: 200, object: { spec: { ephemeralContainers } } })
+  const debugged = await updateSubresource('ephemeralcontainers', { ephemeralContainers })
+  expect(debugged).toMatchObject({ status: 200, object: { spec: { ephemeralContainers } } })
 })
 
 it('binds, evicts and deletes pods', async () => {

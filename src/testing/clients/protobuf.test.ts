@@ -4,20 +4,20 @@ import { gatewayGroup } from '../../api/gateway-group'
 import { decodeBody } from '../../api/machinery/decode'
 import { API_GROUPS } from '../../api/machinery/discovery'
 import { everyField } from './every-field'
-import { type Answer, PROTOBUF, ProtobufClient, protobuf } from './protobuf-client'
+import { type DecodedResponse, encodeProtobuf, PROTOBUF, ProtobufClient } from './protobuf-client'
 import {
   collectionOf,
   hasSubresource,
-  type Plain,
+  type JsonObject,
   resourceOf,
   type Sample,
   samples,
   splitVersion,
 } from './samples'
-import { type ServedCluster, serveCluster } from './served-cluster'
+import { type ServedTestCluster, serveCluster } from './served-cluster'
 
 const json = 'application/json'
-let cluster: ServedCluster
+let cluster: ServedTestCluster
 let client: ProtobufClient
 
 beforeAll(async () => {
@@ -30,18 +30,18 @@ afterAll(() => cluster.close())
 it('has a sample of every kind that can be created and stored', () => {
   // In real clusters the Gateway API kinds are custom resources, which support only JSON.
   const groups = API_GROUPS.filter(({ name }) => name !== gatewayGroup)
-  const kept = groups.flatMap(({ name, versions }) =>
+  const storedKinds = groups.flatMap(({ name, versions }) =>
     versions.flatMap(({ version, resources }) =>
       resources
         .filter(({ verbs }) => verbs.includes('create') && verbs.includes('get'))
         .map(({ kind }) => `${name === '' ? version : `${name}/${version}`} ${kind}`),
     ),
   )
-  expect(samples.map(([name]) => name).sort()).toEqual(kept.sort())
+  expect(samples.map(([name]) => name).sort()).toEqual(storedKinds.sort())
 })
 
 /** Fields that the server generates for each request: IDs, timestamps and allocated addresses. */
-const madeUp = new Set([
+const generatedFields = new Set([
   'uid',
   'creationTimestamp',
   'lastPhaseTransitionTime',
@@ -50,25 +50,29 @@ const madeUp = new Set([
   'clusterIPs',
 ])
 
-function masked(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(masked)
+function omitGeneratedFields(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(omitGeneratedFields)
   if (typeof value !== 'object' || value === null) return value
-  const entries = Object.entries(value).filter(([key]) => !madeUp.has(key))
-  return Object.fromEntries(entries.map(([key, item]) => [key, masked(item)]))
+  const entries = Object.entries(value).filter(([key]) => !generatedFields.has(key))
+  return Object.fromEntries(entries.map(([key, item]) => [key, omitGeneratedFields(item)]))
 }
 
 /** Normalizes an object's quantities and times, as decoding into Go types does. */
-function typed(object: Sample): Plain {
+function normalize(object: Sample): JsonObject {
   const decoded = decodeBody({
     body: object,
     ...splitVersion(object.apiVersion),
     kind: object.kind,
   })
-  return (decoded.ok ? decoded.object : object) as Plain
+  return (decoded.ok ? decoded.object : object) as JsonObject
 }
 
 /** Sends a request once in JSON and once in protobuf, and expects the same response. */
-async function sameBothWays(method: string, path: string, object?: Plain): Promise<Answer> {
+async function sendInBothFormats(
+  method: string,
+  path: string,
+  object?: JsonObject,
+): Promise<DecodedResponse> {
   const text = await client.send({
     method,
     path,
@@ -79,11 +83,11 @@ async function sameBothWays(method: string, path: string, object?: Plain): Promi
   const binary = await client.send({
     method,
     path,
-    ...(object && { body: protobuf(typed(object as Sample)) }),
+    ...(object && { body: encodeProtobuf(normalize(object as Sample)) }),
   })
-  expect({ ...binary, object: masked(binary.object) }).toEqual({
+  expect({ ...binary, object: omitGeneratedFields(binary.object) }).toEqual({
     ...text,
-    object: masked(text.object),
+    object: omitGeneratedFields(text.object),
   })
   return binary
 }
@@ -92,17 +96,17 @@ async function sameBothWays(method: string, path: string, object?: Plain): Promi
  * Reads a path in JSON and in protobuf, and expects the same object. Retries if a controller wrote
  * between the two reads.
  */
-async function readBothWays(path: string): Promise<Plain> {
-  const versionsOf = (object: Plain) =>
-    ((object.items ?? [object]) as Plain[]).map(
-      ({ metadata }) => (metadata as Plain).resourceVersion,
+async function readInBothFormats(path: string): Promise<JsonObject> {
+  const versionsOf = (object: JsonObject) =>
+    ((object.items ?? [object]) as JsonObject[]).map(
+      ({ metadata }) => (metadata as JsonObject).resourceVersion,
     )
-  for (let tries = 1; ; tries++) {
+  for (let attempt = 1; ; attempt++) {
     const binary = await client.send({ method: 'GET', path })
     const text = await client.send({ method: 'GET', path, accept: json })
     expect(binary.status).toBe(200)
-    const isOneMoment = `${versionsOf(binary.object)}` === `${versionsOf(text.object)}`
-    if (!isOneMoment && tries < 50) continue
+    const isSameVersion = `${versionsOf(binary.object)}` === `${versionsOf(text.object)}`
+    if (!isSameVersion && attempt < 50) continue
     const metadata = binary.object.items ? {} : binary.object.metadata
     expect({ ...binary.object, metadata }).toEqual({ ...text.object, metadata })
     return binary.object
@@ -113,22 +117,22 @@ describe('a protobuf client', () => {
   it.concurrent.for(samples)('performs every operation on %s', async ([, sample], { expect }) => {
     const collection = collectionOf(sample)
     const path = `${collection}/${sample.metadata.name}`
-    const { object } = await sameBothWays('POST', `${collection}?dryRun=All`, sample)
+    const { object } = await sendInBothFormats('POST', `${collection}?dryRun=All`, sample)
     expect(object).toMatchObject({ kind: sample.kind })
-    const body = protobuf(object)
+    const body = encodeProtobuf(object)
     expect(await client.send({ method: 'POST', path: collection, body })).toMatchObject({
       status: 201,
     })
-    await readBothWays(path)
-    const only = `fieldSelector=metadata.name%3D${sample.metadata.name}`
-    expect((await readBothWays(`${collection}?${only}`)).items).toHaveLength(1)
-    const event = await client.firstEvent(`${collection}?watch=1&${only}`)
+    await readInBothFormats(path)
+    const selector = `fieldSelector=metadata.name%3D${sample.metadata.name}`
+    expect((await readInBothFormats(`${collection}?${selector}`)).items).toHaveLength(1)
+    const event = await client.firstEvent(`${collection}?watch=1&${selector}`)
     expect(event).toMatchObject({ type: 'ADDED', object: { kind: sample.kind } })
 
-    const labelled = await client.update(path, (old) => {
-      return { ...old, metadata: { ...(old.metadata as Plain), labels: { by: 'put' } } }
+    const labeled = await client.update(path, (old) => {
+      return { ...old, metadata: { ...(old.metadata as JsonObject), labels: { by: 'put' } } }
     })
-    expect(labelled).toMatchObject({ status: 200, object: { metadata: { labels: { by: 'put' } } } })
+    expect(labeled).toMatchObject({ status: 200, object: { metadata: { labels: { by: 'put' } } } })
     for (const type of ['merge-patch', 'strategic-merge-patch', 'json-patch']) {
       const patch =
         type === 'json-patch'
@@ -149,7 +153,7 @@ describe('a protobuf client', () => {
       object: { metadata: { name: expect.any(String) } },
     })
     if (hasSubresource(sample, 'status')) {
-      await readBothWays(`${path}/status`)
+      await readInBothFormats(`${path}/status`)
       const written = await client.update(`${path}/status`, (old) => old)
       expect(written).toMatchObject({ status: 200, object: { kind: sample.kind } })
     }
@@ -161,23 +165,23 @@ describe('a protobuf client', () => {
     }
 
     const options = { apiVersion: 'v1', kind: 'DeleteOptions', propagationPolicy: 'Background' }
-    const remove = { method: 'DELETE', body: protobuf({ ...options, gracePeriodSeconds: 0 }) }
-    const isGone = async () => (await client.send({ method: 'GET', path })).status
+    const remove = { method: 'DELETE', body: encodeProtobuf({ ...options, gracePeriodSeconds: 0 }) }
+    const statusOfGet = async () => (await client.send({ method: 'GET', path })).status
     expect(await client.send({ ...remove, path })).toMatchObject({ status: 200 })
-    await expect.poll(isGone, { timeout: 20_000 }).toBe(404)
+    await expect.poll(statusOfGet, { timeout: 20_000 }).toBe(404)
     if (!resourceOf(sample).verbs.includes('deletecollection')) return
     expect(await client.send({ method: 'POST', path: collection, body })).toMatchObject({
       status: 201,
     })
-    const removed = await client.send({ ...remove, path: `${collection}?${only}` })
+    const removed = await client.send({ ...remove, path: `${collection}?${selector}` })
     expect(removed).toMatchObject({ status: 200 })
-    await expect.poll(isGone, { timeout: 20_000 }).toBe(404)
+    await expect.poll(statusOfGet, { timeout: 20_000 }).toBe(404)
   })
 
   it('gets the same validation result as in JSON for objects with every field set', async () => {
     for (const [, sample] of samples) {
       const object = { ...everyField(sample), metadata: sample.metadata }
-      await sameBothWays('POST', `${collectionOf(sample)}?dryRun=All`, object)
+      await sendInBothFormats('POST', `${collectionOf(sample)}?dryRun=All`, object)
     }
   })
 
@@ -202,7 +206,11 @@ describe('a protobuf client', () => {
     const path = '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews'
     const spec = { resourceAttributes: { verb: 'get', resource: 'pods' } }
     const kind = { apiVersion: 'authorization.k8s.io/v1', kind: 'SelfSubjectAccessReview' }
-    const answer = await client.send({ method: 'POST', path, body: protobuf({ ...kind, spec }) })
-    expect(answer).toMatchObject({ status: 201, object: { spec, status: { allowed: true } } })
+    const response = await client.send({
+      method: 'POST',
+      path,
+      body: encodeProtobuf({ ...kind, spec }),
+    })
+    expect(response).toMatchObject({ status: 201, object: { spec, status: { allowed: true } } })
   })
 })

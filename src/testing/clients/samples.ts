@@ -3,12 +3,12 @@ import path from 'node:path'
 import { parseAllDocuments } from 'yaml'
 import { API_GROUPS, type ApiResource } from '../../api/machinery/discovery'
 
-export type Plain = { readonly [key: string]: unknown }
+export type JsonObject = { readonly [key: string]: unknown }
 
-export interface Sample extends Plain {
+export interface Sample extends JsonObject {
   readonly apiVersion: string
   readonly kind: string
-  readonly metadata: Plain & { readonly name: string }
+  readonly metadata: JsonObject & { readonly name: string }
 }
 
 const file = path.join(import.meta.dirname, 'testdata/every-kind.yaml')

@@ -4,14 +4,14 @@ import { Session } from '../../hosts/engine/session'
 import { createHttpApi } from '../../hosts/server/http-api'
 import { defaultSpec } from '../../lab/spec'
 
-export interface ServedCluster {
+export interface ServedTestCluster {
   readonly port: number
   readonly session: Session
   close(): Promise<void>
 }
 
 /** Boots a cluster with one master, and serves it over real HTTP on a free loopback port. */
-export async function serveCluster({ workers = 0 } = {}): Promise<ServedCluster> {
+export async function serveCluster({ workers = 0 } = {}): Promise<ServedTestCluster> {
   const spec = { ...defaultSpec, masters: 1, workers }
   const onFailure = (message: string) => {
     throw new Error(message)

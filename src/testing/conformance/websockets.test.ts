@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { WebSocket } from 'ws'
-import { type ServedCluster, serveCluster } from '../clients/served-cluster'
+import { type ServedTestCluster, serveCluster } from '../clients/served-cluster'
 import { busybox } from './suite'
 
-let cluster: ServedCluster
+let cluster: ServedTestCluster
 let pods: string
 
 beforeAll(async () => {
