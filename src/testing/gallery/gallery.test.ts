@@ -7,13 +7,13 @@ import { healing } from './healing'
 import { Learner } from './learner'
 import { limits } from './limits'
 import { multiContainer } from './multi-container'
-import type { Promises } from './promise'
+import type { ExampleChecks } from './promise'
 import { rollouts } from './rollouts'
 import { scheduling } from './scheduling'
 import { services } from './services'
 import { workloads } from './workloads'
 
-const promises: Promises = {
+const checks: ExampleChecks = {
   ...firstSteps,
   ...healing,
   ...rollouts,
@@ -28,12 +28,12 @@ const promises: Promises = {
 
 describe("the editor's examples", () => {
   it('each have a check', () => {
-    expect(Object.keys(promises).sort()).toEqual(examples.map(({ id }) => id).sort())
+    expect(Object.keys(checks).sort()).toEqual(examples.map(({ id }) => id).sort())
   })
 
   it.each(examples)('$id: $title', async ({ id, yaml }) => {
-    const me = new Learner()
-    expect(await me.apply(yaml)).toEqual([])
-    await promises[id]!(me)
+    const learner = new Learner()
+    expect(await learner.apply(yaml)).toEqual([])
+    await checks[id]!(learner)
   })
 })

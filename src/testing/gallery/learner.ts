@@ -14,13 +14,13 @@ import { type Scenario, scenario } from '../scenario/scenario'
 /**
  * Enough virtual time for every kube-proxy to program its rules after a Service's endpoints change.
  */
-const rulesMicros = seconds(2)
-const commandMax = minutes(1)
-const table = 'application/json;as=Table;v=v1;g=meta.k8s.io'
+const proxySyncMicros = seconds(2)
+const commandTimeout = minutes(1)
+const tableMediaType = 'application/json;as=Table;v=v1;g=meta.k8s.io'
 const drainRetryMicros = seconds(5)
 
 /** The stdout, stderr and exit code of a command that ran in a container. */
-export interface Ran {
+export interface CommandOutput {
   readonly output: string
   readonly errors: string
   readonly code: number
@@ -31,12 +31,12 @@ export interface Ran {
  * instructions.
  */
 export class Learner {
-  readonly c: Scenario
+  readonly scenario: Scenario
   #yaml = ''
 
   constructor(options: Parameters<typeof scenario>[0] = {}) {
-    this.c = scenario({ seed: 11, masters: 1, ...options })
-    this.c.boot()
+    this.scenario = scenario({ seed: 11, masters: 1, ...options })
+    this.scenario.boot()
   }
 
   /**
@@ -45,8 +45,8 @@ export class Learner {
    */
   async apply(yaml = this.#yaml): Promise<readonly string[]> {
     this.#yaml = yaml
-    const { errors: faults } = parseManifest(this.#yaml)
-    if (faults.length > 0) return faults.map(({ message }) => message)
+    const { errors: parseErrors } = parseManifest(this.#yaml)
+    if (parseErrors.length > 0) return parseErrors.map(({ message }) => message)
     const files = { 'example.yaml': yaml }
     const { errors } = this.#run({
       method: 'POST',
@@ -61,28 +61,31 @@ export class Learner {
    * Replaces text in the current manifest and applies it. Fails if `from` doesn't match, or if the
    * manifest is rejected.
    */
-  async change(from: string | RegExp, to: string): Promise<void> {
+  async editManifest(from: string | RegExp, to: string): Promise<void> {
     const changed = this.#yaml.replace(from, to)
-    this.c.expect(`the manifest contains the text to replace: ${from}`, changed !== this.#yaml)
-    const refused = await this.apply(changed)
-    if (refused.length > 0) this.c.fail(`the manifest was rejected: ${refused.join('; ')}`)
+    this.scenario.expect(
+      `the manifest contains the text to replace: ${from}`,
+      changed !== this.#yaml,
+    )
+    const errors = await this.apply(changed)
+    if (errors.length > 0) this.scenario.fail(`the manifest was rejected: ${errors.join('; ')}`)
   }
 
-  until(what: string, holds: () => boolean, within?: Micros): void {
-    this.c.until(what, holds, within)
+  until(description: string, condition: () => boolean, timeout?: Micros): void {
+    this.scenario.until(description, condition, timeout)
   }
 
   wait(duration: Micros): void {
-    this.c.advance(duration)
+    this.scenario.advance(duration)
   }
 
   /**
    * Waits until exactly `count` pods with this `app` label are ready, and returns them sorted by
    * name.
    */
-  ready(app: string, count = 1, within?: Micros): readonly Pod[] {
-    const available = () => availablePods(this.c, app)
-    this.until(`${count} pods of ${app} are ready`, () => available().length === count, within)
+  waitForReady(app: string, count = 1, timeout?: Micros): readonly Pod[] {
+    const available = () => availablePods(this.scenario, app)
+    this.until(`${count} pods of ${app} are ready`, () => available().length === count, timeout)
     return available().toSorted((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1))
   }
 
@@ -90,21 +93,25 @@ export class Learner {
    * Waits until a Service has `count` endpoints and every node routes to them. Returns the pods'
    * names.
    */
-  served(service: string, count = 1): readonly string[] {
-    const names = () => endpointsOf(this.c, service)
+  waitForEndpoints(service: string, count = 1): readonly string[] {
+    const names = () => endpointsOf(this.scenario, service)
     this.until(`${service} has ${count} endpoints`, () => names().length === count)
-    this.wait(rulesMicros)
+    this.wait(proxySyncMicros)
     return names()
   }
 
   /** Returns the names of the pods that are currently a Service's endpoints. */
   endpoints(service: string): readonly string[] {
-    return endpointsOf(this.c, service)
+    return endpointsOf(this.scenario, service)
   }
 
   /** Returns an object's row in `kubectl get`, keyed by the uppercase column name. */
   row(ref: ResourceRef, name: string): { readonly [column: string]: string } {
-    const { body } = this.c.sendRaw({ method: 'GET', path: pathOf(ref, name), accept: table })
+    const { body } = this.scenario.sendRaw({
+      method: 'GET',
+      path: pathOf(ref, name),
+      accept: tableMediaType,
+    })
     const { columnDefinitions, rows } = body as Table
     const cells = rows[0]?.cells ?? []
     return Object.fromEntries(
@@ -113,12 +120,12 @@ export class Learner {
   }
 
   pod(name: string): Pod | undefined {
-    return this.c.view(PODS).get(keyOf(PODS, name))
+    return this.scenario.view(PODS).get(keyOf(PODS, name))
   }
 
   /** Returns every pod with this `app` label, including finished pods. */
   pods(app: string): readonly Pod[] {
-    return podsOf(this.c, app)
+    return podsOf(this.scenario, app)
   }
 
   nodes(app: string): readonly string[] {
@@ -126,71 +133,74 @@ export class Learner {
   }
 
   node(name: string): Node {
-    return this.c.view(NODES).get(name) as Node
+    return this.scenario.view(NODES).get(name) as Node
   }
 
   get<T extends KubeObject>(ref: ResourceRef<T>, name: string): T {
-    return this.c.get(ref, keyOf(ref, name)) ?? this.c.fail(`there is no ${ref.kind} ${name}`)
+    return (
+      this.scenario.get(ref, keyOf(ref, name)) ??
+      this.scenario.fail(`there is no ${ref.kind} ${name}`)
+    )
   }
 
-  delete(pod: Pod | string): void {
-    this.c.delete(PODS, keyOf(PODS, pod))
+  deletePod(pod: Pod | string): void {
+    this.scenario.delete(PODS, keyOf(PODS, pod))
   }
 
   /**
    * Deletes an object like `kubectl delete`: its dependents are garbage-collected in the
    * background.
    */
-  remove(ref: ResourceRef, name: string): void {
+  deleteObject(ref: ResourceRef, name: string): void {
     const body = { propagationPolicy: 'Background' }
-    const { status } = this.c.sendRaw({ method: 'DELETE', path: pathOf(ref, name), body })
-    this.c.expect(`${ref.resource} ${name} is deleted`, status === 200)
+    const { status } = this.scenario.sendRaw({ method: 'DELETE', path: pathOf(ref, name), body })
+    this.scenario.expect(`${ref.resource} ${name} is deleted`, status === 200)
   }
 
   /** Returns a container's log, like `kubectl logs`, or `''` if the request fails. */
-  log(pod: Pod | string, container = '', more: { readonly previous?: string } = {}): string {
-    const { status, body } = this.c.sendRaw({
+  log(pod: Pod | string, container = '', extraQuery: { readonly previous?: string } = {}): string {
+    const { status, body } = this.scenario.sendRaw({
       method: 'GET',
       path: `${pathOf(PODS, pod)}/log`,
-      query: { ...(container === '' ? {} : { container }), ...more },
+      query: { ...(container === '' ? {} : { container }), ...extraQuery },
     })
     return status === 200 ? String(body) : ''
   }
 
   /** Returns the Events of the objects whose name starts with `prefix`. */
-  events(name: string): readonly Event[] {
-    const { all } = this.c.view(EVENTS)
-    return all.filter(({ involvedObject }) => involvedObject.name?.startsWith(name))
+  events(prefix: string): readonly Event[] {
+    const { all } = this.scenario.view(EVENTS)
+    return all.filter(({ involvedObject }) => involvedObject.name?.startsWith(prefix))
   }
 
   /**
    * Formats the Events of the objects whose name starts with `prefix` as `REASON: MESSAGE`, one per
    * line.
    */
-  told(name: string): string {
-    return this.events(name)
+  eventLog(prefix: string): string {
+    return this.events(prefix)
       .map(({ reason, message }) => `${reason}: ${message}`)
       .join('\n')
   }
 
   /** Sends one GET request. `from` is `outside`, or the name of the client pod. */
   fetch(url: string, from = 'outside'): TrafficResponse {
-    return this.c.request(from === 'outside' ? from : `pod/default/${from}`, url)
+    return this.scenario.request(from === 'outside' ? from : `pod/default/${from}`, url)
   }
 
   /** Fetches a URL and returns the body. Fails unless the status is 200. */
-  page(url: string, from = 'outside'): string {
+  fetchBody(url: string, from = 'outside'): string {
     const { status, body, error = '' } = this.fetch(url, from)
-    this.c.expect(`${url} responds with ${status} ${error}`, status === 200)
+    this.scenario.expect(`${url} responds with ${status} ${error}`, status === 200)
     return body
   }
 
   /** Runs a shell line in a container, like `kubectl exec POD -c CONTAINER -- sh -c LINE`. */
-  shell(pod: Pod | string, line: string, container = ''): Ran {
+  shell(pod: Pod | string, line: string, container = ''): CommandOutput {
     return this.exec(pod, ['sh', '-c', line], container)
   }
 
-  exec(pod: Pod | string, command: readonly string[], container = ''): Ran {
+  exec(pod: Pod | string, command: readonly string[], container = ''): CommandOutput {
     const query = { stdout: 'true', stderr: 'true', ...(container === '' ? {} : { container }) }
     const path = `${pathOf(PODS, pod)}/exec`
     const { output, errors, end } = this.#run({ method: 'POST', path, query, command })
@@ -199,22 +209,24 @@ export class Learner {
 
   /** Runs a command in a pod or on the user's workstation, and waits until it exits. */
   #run(request: ApiRequest & { readonly command: readonly string[] }) {
-    const written = ['', '', '']
+    const channels = ['', '', '']
     let end: ApiResponse | undefined
-    const hear = (frame: ConnectionFrame) => {
-      if (frame.type === 'bytes') written[frame.channel] += frame.bytes
+    const onFrame = (frame: ConnectionFrame) => {
+      if (frame.type === 'bytes') channels[frame.channel] += frame.bytes
       else if (frame.type === 'done') end = frame.response
     }
-    this.c.inject<Connection>('client.exec', () => this.c.cluster.connect(request, hear))
-    this.until(`${request.command.join(' ')} exits`, () => end !== undefined, commandMax)
-    const [, output = '', errors = ''] = written
+    this.scenario.inject<Connection>('client.exec', () =>
+      this.scenario.cluster.connect(request, onFrame),
+    )
+    this.until(`${request.command.join(' ')} exits`, () => end !== undefined, commandTimeout)
+    const [, output = '', errors = ''] = channels
     return { output, errors, end: end as ApiResponse }
   }
 
   /** Runs a shell line in a container and returns its stdout. Fails unless it exits with 0. */
-  print(pod: Pod | string, line: string, container = ''): string {
+  outputOf(pod: Pod | string, line: string, container = ''): string {
     const { output, errors, code } = this.shell(pod, line, container)
-    this.c.expect(`${line} exits with ${code}: ${errors}`, code === 0)
+    this.scenario.expect(`${line} exits with ${code}: ${errors}`, code === 0)
     return output
   }
 
@@ -225,8 +237,12 @@ export class Learner {
   evict(pod: Pod): string | undefined {
     const { name, namespace } = pod.metadata
     const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace } }
-    const answer = this.c.sendRaw({ method: 'POST', path: `${pathOf(PODS, pod)}/eviction`, body })
-    return answer.status === 201 ? undefined : (answer.body as Status).message
+    const response = this.scenario.sendRaw({
+      method: 'POST',
+      path: `${pathOf(PODS, pod)}/eviction`,
+      body,
+    })
+    return response.status === 201 ? undefined : (response.body as Status).message
   }
 
   /**
@@ -234,12 +250,12 @@ export class Learner {
    * their disruption budget allows.
    */
   drain(node: string, app: string): void {
-    this.c.patch(NODES, node, { spec: { unschedulable: true } })
+    this.scenario.patch(NODES, node, { spec: { unschedulable: true } })
     for (const pod of this.pods(app).filter((one) => nodeOf(one) === node)) {
       this.until(`${nameOf(pod)} can be evicted`, () => {
-        const isRefused = this.evict(pod) !== undefined
-        if (isRefused) this.wait(drainRetryMicros)
-        return !isRefused
+        const isBlocked = this.evict(pod) !== undefined
+        if (isBlocked) this.wait(drainRetryMicros)
+        return !isBlocked
       })
       this.until(`${nameOf(pod)} is deleted`, () => this.pod(nameOf(pod)) === undefined)
     }

@@ -5,6 +5,6 @@ import type { Learner } from './learner'
  * follows its instructions as a reader would, and verifies the responses, logs, files and Events
  * that the example describes.
  */
-export interface Promises {
-  readonly [id: string]: (me: Learner) => Promise<void> | void
+export interface ExampleChecks {
+  readonly [id: string]: (learner: Learner) => Promise<void> | void
 }
