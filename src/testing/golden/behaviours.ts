@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { millis, minutes, seconds } from '../../sim/time'
 import type { Scenario } from '../scenario/scenario'
-import { ask, clusterWith, create, itemsAt, type Listed } from './http'
+import { bootGoldenCluster, createObject, type ListedObject, listItems, sendRequest } from './http'
 import { maskText } from './mask'
 import { readRecording } from './recording'
 import type { Score } from './score'
@@ -33,11 +33,11 @@ interface Behaviour {
   readonly name: string
   readonly namespace: string
   readonly steps: readonly Step[]
-  readonly objects: readonly (Listed & { readonly kind: string })[]
+  readonly objects: readonly (ListedObject & { readonly kind: string })[]
   readonly events: readonly RecordedEvent[]
 }
 
-const listed: { readonly [group: string]: string } = {
+const resourcesByGroup: { readonly [group: string]: string } = {
   'api/v1':
     'pods services endpoints serviceaccounts configmaps resourcequotas replicationcontrollers',
   'apis/apps/v1': 'deployments replicasets statefulsets daemonsets controllerrevisions',
@@ -47,11 +47,11 @@ const listed: { readonly [group: string]: string } = {
   'apis/autoscaling/v2': 'horizontalpodautoscalers',
 }
 
-function everything(c: Scenario, namespace: string): Behaviour['objects'] {
-  return Object.entries(listed).flatMap(([group, resources]) =>
+function listAllObjects(cluster: Scenario, namespace: string): Behaviour['objects'] {
+  return Object.entries(resourcesByGroup).flatMap(([group, resources]) =>
     resources.split(' ').flatMap((kind) => {
       const path = `/${group}/namespaces/${namespace}/${kind}`
-      return itemsAt(c, path).map((object) => ({ ...object, kind }))
+      return listItems(cluster, path).map((object) => ({ ...object, kind }))
     }),
   )
 }
@@ -63,13 +63,15 @@ function everything(c: Scenario, namespace: string): Behaviour['objects'] {
 export function replayBehaviours(directory: string, score: Score): void {
   for (const behaviour of readRecording<readonly Behaviour[]>(directory, 'behaviours.json') ?? []) {
     const { name, namespace, steps } = behaviour
-    const c = clusterWith(4, [namespace])
-    for (const step of withImages(steps)) perform(c, namespace, step)
-    const [want, got] = [behaviour.objects, everything(c, namespace)].map((objects) =>
-      objects.map((object) => JSON.stringify(outcome(object, namespace))).sort(),
+    const cluster = bootGoldenCluster(4, [namespace])
+    for (const step of substituteImages(steps)) performStep(cluster, namespace, step)
+    const [want, got] = [behaviour.objects, listAllObjects(cluster, namespace)].map((objects) =>
+      objects.map((object) => JSON.stringify(comparedFields(object, namespace))).sort(),
     ) as [string[], string[]]
-    score.count('behaviours final', isDeepStrictEqual(want, got), () => missing(name, want, got))
-    compareEvents(c, behaviour, score)
+    score.count('behaviours final', isDeepStrictEqual(want, got), () =>
+      describeDifference(name, want, got),
+    )
+    compareEvents(cluster, behaviour, score)
   }
 }
 
@@ -77,30 +79,30 @@ export function replayBehaviours(directory: string, score: Score): void {
  * Long-running images that Kubarium knows. They replace the recorded images, because the recorded
  * nodes ran any image indefinitely, whatever its name.
  */
-const servers = ['1.25', '1.26', '1.27', '1.28', '1.29'].map((tag) => `nginx:${tag}`)
+const serverImages = ['1.25', '1.26', '1.27', '1.28', '1.29'].map((tag) => `nginx:${tag}`)
 
 /** Replaces each distinct image in the recorded steps with one of `serverImages`, round-robin. */
-function withImages(steps: readonly Step[]): readonly Step[] {
+function substituteImages(steps: readonly Step[]): readonly Step[] {
   const names = new Map<string, string>()
   const text = JSON.stringify(steps).replace(/"image":"([^"]*)"/g, (_, name: string) => {
-    if (!names.has(name)) names.set(name, servers[names.size % servers.length] as string)
+    if (!names.has(name)) names.set(name, serverImages[names.size % serverImages.length] as string)
     return `"image":"${names.get(name)}"`
   })
   return JSON.parse(text) as readonly Step[]
 }
 
-function missing(name: string, want: readonly string[], got: readonly string[]): string {
-  const [less, more] = [
+function describeDifference(name: string, want: readonly string[], got: readonly string[]): string {
+  const [missingItems, unexpectedItems] = [
     want.filter((text) => !got.includes(text)),
     got.filter((text) => !want.includes(text)),
   ]
-  return `${name}: want ${less.slice(0, 4).join(' ')}, got ${more.slice(0, 4).join(' ')}`
+  return `${name}: want ${missingItems.slice(0, 4).join(' ')}, got ${unexpectedItems.slice(0, 4).join(' ')}`
 }
 
-function perform(c: Scenario, namespace: string, step: Step): void {
-  if (step.waitMs) c.advance(millis(step.waitMs))
-  else if (step.settle) settle(c, namespace)
-  const inPlace = <T>(value: T): T =>
+function performStep(cluster: Scenario, namespace: string, step: Step): void {
+  if (step.waitMs) cluster.advance(millis(step.waitMs))
+  else if (step.settle) settle(cluster, namespace)
+  const substituteNames = <T>(value: T): T =>
     JSON.parse(
       JSON.stringify(value ?? null)
         .replaceAll('NS', namespace)
@@ -108,43 +110,49 @@ function perform(c: Scenario, namespace: string, step: Step): void {
     )
   const pods = step.deleteOne ?? step.patchOne ?? step.evictOne
   if (pods !== undefined) {
-    const name = itemsAt(c, inPlace(pods))
+    const name = listItems(cluster, substituteNames(pods))
       .map(({ metadata }) => metadata.name)
       .sort()[0]
     const path = `/api/v1/namespaces/${namespace}/pods/${name}`
     const contentType = 'application/merge-patch+json'
-    if (step.deleteOne) ask(c, { method: 'DELETE', path })
-    else if (step.patchOne) ask(c, { method: 'PATCH', path, contentType, body: step.body })
+    if (step.deleteOne) sendRequest(cluster, { method: 'DELETE', path })
+    else if (step.patchOne)
+      sendRequest(cluster, { method: 'PATCH', path, contentType, body: step.body })
     else {
       const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name } }
-      create(c, `${path}/eviction`, eviction)
+      createObject(cluster, `${path}/eviction`, eviction)
     }
   } else if (step.method && step.path) {
     const { method, path, type: contentType, body } = step
-    ask(c, { method, path: inPlace(path), contentType, body: body && inPlace(body) })
+    sendRequest(cluster, {
+      method,
+      path: substituteNames(path),
+      contentType,
+      body: body && substituteNames(body),
+    })
   }
 }
 
-const quiet = seconds(3)
-const settleMax = minutes(1)
+const quietPeriod = seconds(3)
+const settleTimeout = minutes(1)
 
 /**
  * Advances virtual time until no object in the namespace has changed for `quietPeriod`, or until
  * the timeout.
  */
-function settle(c: Scenario, namespace: string): void {
-  const end = c.now + settleMax
-  let [before, since] = ['', c.now]
-  while (c.now < end && c.now - since < quiet) {
-    const versions = everything(c, namespace)
+function settle(cluster: Scenario, namespace: string): void {
+  const deadline = cluster.now + settleTimeout
+  let [lastVersions, lastChange] = ['', cluster.now]
+  while (cluster.now < deadline && cluster.now - lastChange < quietPeriod) {
+    const versions = listAllObjects(cluster, namespace)
       .map(({ metadata }) => metadata.resourceVersion)
       .join()
-    if (versions !== before) [before, since] = [versions, c.now]
-    c.advance(millis(700))
+    if (versions !== lastVersions) [lastVersions, lastChange] = [versions, cluster.now]
+    cluster.advance(millis(700))
   }
 }
 
-const counts = [
+const comparedStatusFields = [
   'replicas',
   'readyReplicas',
   'updatedReplicas',
@@ -176,7 +184,7 @@ interface Condition {
 }
 
 /** Extracts the fields of an object that must match the recording. */
-function outcome(object: Behaviour['objects'][number], namespace: string): unknown {
+function comparedFields(object: Behaviour['objects'][number], namespace: string): unknown {
   const { kind, metadata, spec, status, endpoints, ports, revision } = object as {
     kind: string
     metadata: {
@@ -191,20 +199,20 @@ function outcome(object: Behaviour['objects'][number], namespace: string): unkno
     ports?: unknown
     revision?: number
   }
-  const named = (text: string) => maskText(text.replaceAll(namespace, 'NS'))
+  const maskName = (text: string) => maskText(text.replaceAll(namespace, 'NS'))
   const conditions = status?.conditions ?? []
   const owners = metadata.ownerReferences ?? []
   return {
     kind,
-    name: named(metadata.name),
+    name: maskName(metadata.name),
     replicas: spec?.replicas,
     isDeleted: !!metadata.deletionTimestamp,
-    owners: owners.map((owner) => [owner.kind, named(owner.name), owner.controller ?? false]),
+    owners: owners.map((owner) => [owner.kind, maskName(owner.name), owner.controller ?? false]),
     revision: metadata.annotations?.['deployment.kubernetes.io/revision'] ?? revision,
     ports: kind === 'endpointslices' ? ports : undefined,
     ready: endpoints?.filter((endpoint) => endpoint.conditions?.ready).length,
     phase: kind === 'pods' ? status?.phase : undefined,
-    status: counts.map((field) => status?.[field] ?? null),
+    status: comparedStatusFields.map((field) => status?.[field] ?? null),
     conditions:
       kind === 'pods'
         ? conditions.some(({ type, status: value }) => type === 'Ready' && value === 'True')
@@ -216,14 +224,18 @@ function outcome(object: Behaviour['objects'][number], namespace: string): unkno
  * Event reasons that are not compared: those of the kubelet, the scheduler and Kubarium itself, and
  * the scaling steps of a rollout, whose number depends on timing.
  */
-const chatter = new Set(
+const ignoredReasons = new Set(
   'Pulling Pulled Created Started Killing BackOff Scheduled ScalingReplicaSet NodeNotReady Simulated'.split(
     ' ',
   ),
 )
 
-function compareEvents(c: Scenario, { name, namespace, events }: Behaviour, score: Score): void {
-  const own = itemsAt(c, `/api/v1/namespaces/${namespace}/events`)
+function compareEvents(
+  cluster: Scenario,
+  { name, namespace, events }: Behaviour,
+  score: Score,
+): void {
+  const actualEvents = listItems(cluster, `/api/v1/namespaces/${namespace}/events`)
     .toSorted((a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion))
     .map((event) => {
       const { involvedObject, ...rest } = event as unknown as RecordedEvent & {
@@ -231,21 +243,27 @@ function compareEvents(c: Scenario, { name, namespace, events }: Behaviour, scor
       }
       return { ...rest, kind: involvedObject.kind }
     })
-  const text = ({ kind, type, reason, message = '' }: RecordedEvent) =>
+  const formatEvent = ({ kind, type, reason, message = '' }: RecordedEvent) =>
     `${kind} ${type} ${reason}: ${maskText(message.replaceAll(namespace, 'NS'))}`
       .replace(/(hollow|worker|node)-\d+/g, 'NODE')
       .replace(/s-\d\b/g, 's-N')
-  const said = (list: readonly RecordedEvent[]) =>
-    [...new Set(list.filter(({ reason }) => !chatter.has(reason)).map(text))].sort()
-  const [want, got] = [said(events), said(own)]
-  score.count('behaviours messages', isDeepStrictEqual(want, got), () => missing(name, want, got))
-  const steps = (list: readonly RecordedEvent[]) =>
+  const distinctMessages = (list: readonly RecordedEvent[]) =>
+    [...new Set(list.filter(({ reason }) => !ignoredReasons.has(reason)).map(formatEvent))].sort()
+  const [want, got] = [distinctMessages(events), distinctMessages(actualEvents)]
+  score.count('behaviours messages', isDeepStrictEqual(want, got), () =>
+    describeDifference(name, want, got),
+  )
+  const firstScalingSteps = (list: readonly RecordedEvent[]) =>
     list
       .filter(({ reason }) => reason === 'ScalingReplicaSet')
-      .map(text)
+      .map(formatEvent)
       .slice(0, 3)
-  const [first, firstOwn] = [steps(events), steps(own)]
-  if (first.length === 0) return
-  const isSame = isDeepStrictEqual(first, firstOwn)
-  score.count('behaviours rollout steps', isSame, () => `${name}: want ${first}, got ${firstOwn}`)
+  const [wantSteps, gotSteps] = [firstScalingSteps(events), firstScalingSteps(actualEvents)]
+  if (wantSteps.length === 0) return
+  const isSame = isDeepStrictEqual(wantSteps, gotSteps)
+  score.count(
+    'behaviours rollout steps',
+    isSame,
+    () => `${name}: want ${wantSteps}, got ${gotSteps}`,
+  )
 }

@@ -1,12 +1,12 @@
 // The golden suites that need no workload: discovery documents, and the fields of every kind.
 import { decodeBody } from '../../api/machinery/decode'
 import { readProtobuf, writeProtobuf } from '../../api/protobuf/envelope'
-import { ask, clusterWith } from './http'
+import { bootGoldenCluster, sendRequest } from './http'
 import { differences, mask } from './mask'
-import { readLines, readRecording } from './recording'
+import { readJsonLines, readRecording } from './recording'
 import type { Score } from './score'
 
-const aggregated = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
+const aggregatedMediaType = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
 
 /**
  * Compares the discovery documents with the recording, which is keyed by path. The prefix
@@ -15,13 +15,16 @@ const aggregated = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDisco
 export function replayDiscovery(directory: string, score: Score): void {
   const documents = readRecording<{ [path: string]: unknown }>(directory, 'discovery.json')
   if (!documents) return
-  const c = clusterWith(0, [])
+  const cluster = bootGoldenCluster(0, [])
   for (const [name, want] of Object.entries(documents)) {
     const [path, headers] = name.startsWith('aggregated:')
-      ? [name.slice('aggregated:'.length), { accept: aggregated }]
+      ? [name.slice('aggregated:'.length), { accept: aggregatedMediaType }]
       : [name, undefined]
-    const wrong = differences(mask(want), mask(ask(c, { method: 'GET', path, headers }).body))
-    score.count('discovery', wrong.length === 0, () => `${name}: ${wrong.slice(0, 4)}`)
+    const diffs = differences(
+      mask(want),
+      mask(sendRequest(cluster, { method: 'GET', path, headers }).body),
+    )
+    score.count('discovery', diffs.length === 0, () => `${name}: ${diffs.slice(0, 4)}`)
   }
 }
 
@@ -36,11 +39,11 @@ interface Body {
  * every field, and a protobuf round trip must lose none.
  */
 export function replayFields(directory: string, score: Score): void {
-  for (const body of readLines<Body>(directory, 'every-field.jsonl')) {
+  for (const body of readJsonLines<Body>(directory, 'every-field.jsonl')) {
     const { apiVersion, kind } = body
     if (apiVersion === undefined) continue
-    const read = readProtobuf(writeProtobuf(body) ?? new Uint8Array())
-    const lost = read.ok ? differences(body, read.object) : [read.error]
+    const roundTrip = readProtobuf(writeProtobuf(body) ?? new Uint8Array())
+    const lost = roundTrip.ok ? differences(body, roundTrip.object) : [roundTrip.error]
     score.count('fields kept', lost.length === 0, () => `${apiVersion} ${kind}: ${lost}`)
     const [version = '', group = ''] = apiVersion.split('/').reverse()
     const decoded = decodeBody({ body, group, version, kind, fieldValidation: 'Strict' })

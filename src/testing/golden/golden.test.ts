@@ -1,14 +1,14 @@
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { replay } from './replay'
+import { replayGolden } from './replay'
 import { Score } from './score'
 
 describe('responses recorded from a real control plane (A16)', () => {
   it('are reproduced: defaults, errors, tables, placements, node scores, rollouts, discovery', () => {
-    const score = replay(path.join(import.meta.dirname, 'testdata'))
+    const score = replayGolden(path.join(import.meta.dirname, 'testdata'))
     expect(score.failures).toEqual([])
-    const figures = Object.keys(score.percents).map((figure) => figure.split(' ')[0])
-    expect([...new Set(figures)]).toEqual([
+    const metrics = Object.keys(score.percents).map((metric) => metric.split(' ')[0])
+    expect([...new Set(metrics)]).toEqual([
       'create',
       'sequences',
       'scheduling',
@@ -28,8 +28,8 @@ describe('Score', () => {
   })
 
   it('reports a metric that is below its floor or missing', () => {
-    expect(score.fallenBelow(87.5)).toEqual([])
-    expect(score.fallenBelow(88)).toEqual(['create object: 87.5 is below 88 %'])
-    expect(score.fallenBelow({ 'create error': 1 })).toEqual(['create error: nothing is below 1 %'])
+    expect(score.belowFloors(87.5)).toEqual([])
+    expect(score.belowFloors(88)).toEqual(['create object: 87.5 is below 88 %'])
+    expect(score.belowFloors({ 'create error': 1 })).toEqual(['create error: nothing is below 1 %'])
   })
 })

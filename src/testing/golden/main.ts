@@ -2,7 +2,7 @@
 // matches for each metric.
 import fs from 'node:fs'
 import { parseArgs } from 'node:util'
-import { replay, suites } from './replay'
+import { replayGolden, suites } from './replay'
 import type { Floors } from './score'
 
 const usage = `usage: npm run golden -- DIR [--only ${Object.keys(suites).join(',')}]
@@ -14,18 +14,18 @@ const usage = `usage: npm run golden -- DIR [--only ${Object.keys(suites).join('
  */
 function readFloors(text: string, only: readonly string[]): Floors {
   if (/^\d+(\.\d+)?$/.test(text)) return Number(text)
-  const floors = JSON.parse(fs.readFileSync(text, 'utf8')) as { [figure: string]: number }
-  const counted = Object.entries(floors).filter(([figure]) => only.includes(figure.split(' ')[0]!))
-  return Object.fromEntries(counted)
+  const floors = JSON.parse(fs.readFileSync(text, 'utf8')) as { [metric: string]: number }
+  const selected = Object.entries(floors).filter(([metric]) => only.includes(metric.split(' ')[0]!))
+  return Object.fromEntries(selected)
 }
 
 /** Writes the scores that exceed their floors to the floors file. Never lowers a floor. */
-function raise(file: string, percents: { readonly [figure: string]: number }): void {
+function raiseFloors(file: string, percents: { readonly [metric: string]: number }): void {
   const floors = readFloors(file, Object.keys(suites))
   if (typeof floors === 'number') throw new Error('--raise requires --at-least to be a file')
-  const raised: { [figure: string]: number } = { ...floors }
-  for (const [figure, percent] of Object.entries(percents)) {
-    raised[figure] = Math.max(percent, raised[figure] ?? 0)
+  const raised: { [metric: string]: number } = { ...floors }
+  for (const [metric, percent] of Object.entries(percents)) {
+    raised[metric] = Math.max(percent, raised[metric] ?? 0)
   }
   fs.writeFileSync(file, `${JSON.stringify(raised, null, 2)}\n`)
 }
@@ -47,14 +47,14 @@ function main(): number {
   const unknown = only.filter((name) => !Object.hasOwn(suites, name))
   if (unknown.length > 0) throw new Error(`unknown suite "${unknown.join(', ')}"`)
   const floors = readFloors(values['at-least'], only)
-  const score = replay(directory, only)
+  const score = replayGolden(directory, only)
   const lines = score.lines()
   if (lines.length === 0) throw new Error(`no recording in ${directory}`)
   console.log([...score.failures.slice(0, Number(values.failures)), ...lines].join('\n'))
-  if (values.raise) raise(values['at-least'], score.percents)
-  const fallen = score.fallenBelow(floors)
-  for (const line of fallen) console.error(`FAIL ${line}`)
-  return fallen.length === 0 ? 0 : 1
+  if (values.raise) raiseFloors(values['at-least'], score.percents)
+  const regressions = score.belowFloors(floors)
+  for (const line of regressions) console.error(`FAIL ${line}`)
+  return regressions.length === 0 ? 0 : 1
 }
 
 try {

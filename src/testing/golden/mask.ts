@@ -22,7 +22,7 @@ const unorderedLists = new Set(['items', 'conditions', 'causes', 'resourceRules'
  * Matches the cluster IPs and node ports that recorded requests set explicitly. These must be
  * returned as requested, so they are not masked.
  */
-const askedFor = /None|10\.96\.77|^31234$/
+const explicitlyRequested = /None|10\.96\.77|^31234$/
 
 const patterns: readonly (readonly [RegExp, string])[] = [
   [/-[bcdfghjklmnpqrstvwxz2456789]{5,10}(?=$|[-"' ,.:)])/g, '-*'],
@@ -37,10 +37,13 @@ const patterns: readonly (readonly [RegExp, string])[] = [
 ]
 
 export function maskText(text: string): string {
-  return patterns.reduce((masked, [pattern, word]) => masked.replace(pattern, word), text)
+  return patterns.reduce(
+    (masked, [pattern, placeholder]) => masked.replace(pattern, placeholder),
+    text,
+  )
 }
 
-const byText = (a: unknown, b: unknown) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1)
+const compareByJson = (a: unknown, b: unknown) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1)
 
 /**
  * Masks the parts of a value that may differ between servers, and sorts the lists whose order is
@@ -51,12 +54,13 @@ export function mask(value: unknown, field = ''): unknown {
   if (typeof value !== 'object' || value === null) return value
   if (Array.isArray(value)) {
     const list = value.map((item) => mask(item, field))
-    return unorderedLists.has(field) ? list.sort(byText) : list
+    return unorderedLists.has(field) ? list.sort(compareByJson) : list
   }
   const masked: { [name: string]: unknown } = {}
   for (const [name, item] of Object.entries(value)) {
     if (item === undefined || volatileFields.has(name)) continue
-    if (allocatedFields.has(name) && !askedFor.test(JSON.stringify(item))) masked[name] = '<given>'
+    if (allocatedFields.has(name) && !explicitlyRequested.test(JSON.stringify(item)))
+      masked[name] = '<given>'
     else if (hashLabels.has(name)) masked[name] = '<hash>'
     else masked[maskText(name)] = mask(item, name)
   }
@@ -64,7 +68,7 @@ export function mask(value: unknown, field = ''): unknown {
 }
 
 /** Lists the differences between two values, one line per field path. */
-export function differences(want: unknown, got: unknown, at = ''): string[] {
+export function differences(want: unknown, got: unknown, path = ''): string[] {
   // An allocated IP or port may have any value, even a value that another recording requests
   // explicitly.
   if (isDeepStrictEqual(want, got) || (want === '<given>' && got !== undefined)) return []
@@ -73,9 +77,9 @@ export function differences(want: unknown, got: unknown, at = ''): string[] {
     const [a, b] = [want, got] as { [name: string]: unknown }[] as [object, object]
     const names = new Set([...Object.keys(a), ...Object.keys(b)])
     return [...names].flatMap((name) =>
-      differences(a[name as keyof typeof a], b[name as keyof typeof b], `${at}.${name}`),
+      differences(a[name as keyof typeof a], b[name as keyof typeof b], `${path}.${name}`),
     )
   }
-  const short = (value: unknown) => String(JSON.stringify(value)).slice(0, 200)
-  return [`${at || '.'}: want ${short(want)}, got ${short(got)}`]
+  const abbreviate = (value: unknown) => String(JSON.stringify(value)).slice(0, 200)
+  return [`${path || '.'}: want ${abbreviate(want)}, got ${abbreviate(got)}`]
 }

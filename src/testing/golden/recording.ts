@@ -3,7 +3,7 @@ import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
 
 /** Reads a recording, plain or gzipped. Returns undefined if the directory has no such file. */
-function textOf(directory: string, name: string): string | undefined {
+function readText(directory: string, name: string): string | undefined {
   const plain = path.join(directory, name)
   if (fs.existsSync(plain)) return fs.readFileSync(plain, 'utf8')
   return fs.existsSync(`${plain}.gz`)
@@ -15,12 +15,12 @@ function textOf(directory: string, name: string): string | undefined {
  * Parses a recording that is a single JSON document. Returns undefined if the file doesn't exist.
  */
 export function readRecording<T>(directory: string, name: string): T | undefined {
-  const text = textOf(directory, name)
+  const text = readText(directory, name)
   return text === undefined ? undefined : (JSON.parse(text) as T)
 }
 
 /** Parses a recording in JSON Lines format. Returns an empty list if the file doesn't exist. */
-export function readLines<T>(directory: string, name: string): readonly T[] {
-  const lines = textOf(directory, name)?.trim().split('\n') ?? []
+export function readJsonLines<T>(directory: string, name: string): readonly T[] {
+  const lines = readText(directory, name)?.trim().split('\n') ?? []
   return lines.map((line) => JSON.parse(line) as T)
 }

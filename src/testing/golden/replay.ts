@@ -23,7 +23,10 @@ export const suites: { readonly [suite: string]: (directory: string, score: Scor
  * Replays the requests recorded from a real control plane against simulated clusters, in virtual
  * time, and scores the responses.
  */
-export function replay(directory: string, only: readonly string[] = Object.keys(suites)): Score {
+export function replayGolden(
+  directory: string,
+  only: readonly string[] = Object.keys(suites),
+): Score {
   const score = new Score()
   for (const suite of only) suites[suite]?.(directory, score)
   return score

@@ -1,9 +1,9 @@
-import { clusterWith, create } from './http'
+import { bootGoldenCluster, createObject } from './http'
 import { differences, mask } from './mask'
-import { readLines, readRecording } from './recording'
+import { readJsonLines, readRecording } from './recording'
 import type { Score } from './score'
 
-interface Recorded {
+interface RecordedCreate {
   readonly id: string
   readonly path: string
   readonly request: unknown
@@ -16,20 +16,20 @@ interface Recorded {
  * accepted, and the error if it is rejected.
  */
 export function replayRequests(directory: string, suite: string, score: Score): void {
-  const all = readLines<Recorded>(directory, `${suite}.jsonl`)
-  if (all.length === 0) return
-  const c = clusterWith(1, readRecording<string[]>(directory, 'namespaces.json') ?? [])
-  for (const { id, path, request, status, response } of all) {
+  const recordings = readJsonLines<RecordedCreate>(directory, `${suite}.jsonl`)
+  if (recordings.length === 0) return
+  const cluster = bootGoldenCluster(1, readRecording<string[]>(directory, 'namespaces.json') ?? [])
+  for (const { id, path, request, status, response } of recordings) {
     const query = 'dryRun=All&fieldValidation=Strict&fieldManager=golden'
-    const got = create(c, `${path}?${query}`, request)
-    const isAlike = got.status === status
+    const got = createObject(cluster, `${path}?${query}`, request)
+    const isSameStatus = got.status === status
     const { message } = got.body as { message?: string }
-    const refusal = `want ${status} ${response.message ?? ''}, got ${got.status} ${message ?? ''}`
-    score.count(`${suite} status`, isAlike, () => `${path} ${id}: ${refusal}`)
-    if (!isAlike) continue
-    const [want, have] = [mask(response), mask(got.body)]
-    const figure = `${suite} ${status < 300 ? 'object' : 'error'}`
-    const wrong = differences(want, have)
-    score.count(figure, wrong.length === 0, () => `${path} ${id}: ${wrong.slice(0, 6).join('; ')}`)
+    const mismatch = `want ${status} ${response.message ?? ''}, got ${got.status} ${message ?? ''}`
+    score.count(`${suite} status`, isSameStatus, () => `${path} ${id}: ${mismatch}`)
+    if (!isSameStatus) continue
+    const [want, actual] = [mask(response), mask(got.body)]
+    const metric = `${suite} ${status < 300 ? 'object' : 'error'}`
+    const diffs = differences(want, actual)
+    score.count(metric, diffs.length === 0, () => `${path} ${id}: ${diffs.slice(0, 6).join('; ')}`)
   }
 }

@@ -1,7 +1,7 @@
 import type { Node, Pod, Taint } from '../../api/generated/core-v1'
 import { seconds } from '../../sim/time'
 import type { Scenario } from '../scenario/scenario'
-import { ask, clusterWith, create, itemsAt } from './http'
+import { bootGoldenCluster, createObject, listItems, sendRequest } from './http'
 import { differences, maskText } from './mask'
 import { readRecording } from './recording'
 import type { Score } from './score'
@@ -27,14 +27,14 @@ interface RecordedPod {
   }
 }
 
-type PointsByNode = { readonly [node: string]: { readonly [plugin: string]: number } }
+type ScoresByNode = { readonly [node: string]: { readonly [plugin: string]: number } }
 
-interface Placing {
+interface SchedulingCase {
   readonly name: string
   readonly nodes: readonly RecordedNode[]
   readonly before: readonly { readonly kind: string; readonly [field: string]: unknown }[]
   readonly podsInOrder: readonly Pod[]
-  readonly scores?: { readonly [pod: string]: PointsByNode }
+  readonly scores?: { readonly [pod: string]: ScoresByNode }
   readonly observed: {
     readonly pods: readonly RecordedPod[]
     readonly events: readonly { object: string; reason: string; message: string }[]
@@ -49,33 +49,34 @@ const core = `/api/v1/namespaces/${namespace}`
  * machine behind them.
  */
 export function replayScheduling(directory: string, score: Score): void {
-  for (const placing of readRecording<readonly Placing[]>(directory, 'scheduling.json') ?? []) {
-    const c = clusterWith(0, [namespace])
-    for (const object of placing.before) {
+  for (const testCase of readRecording<readonly SchedulingCase[]>(directory, 'scheduling.json') ??
+    []) {
+    const cluster = bootGoldenCluster(0, [namespace])
+    for (const object of testCase.before) {
       const isClass = object.kind === 'PriorityClass'
       const path = isClass
         ? '/apis/scheduling.k8s.io/v1/priorityclasses'
         : `${core}/persistentvolumeclaims`
-      create(c, path, object)
+      createObject(cluster, path, object)
     }
-    for (const node of placing.nodes) addNode(c, node)
-    c.advance(seconds(1))
-    for (const pod of placing.podsInOrder) place(c, placing, pod, score)
-    c.advance(seconds(4))
-    judge(c, placing, score)
+    for (const node of testCase.nodes) addNode(cluster, node)
+    cluster.advance(seconds(1))
+    for (const pod of testCase.podsInOrder) schedulePod(cluster, testCase, pod, score)
+    cluster.advance(seconds(4))
+    compareFinalState(cluster, testCase, score)
   }
 }
 
-function addNode(c: Scenario, node: RecordedNode): void {
+function addNode(cluster: Scenario, node: RecordedNode): void {
   const { name, labels, taints, unschedulable, allocatable, images } = node
-  create(c, '/api/v1/nodes', {
+  createObject(cluster, '/api/v1/nodes', {
     apiVersion: 'v1',
     kind: 'Node',
     metadata: { name, labels },
     spec: { taints, unschedulable },
   })
   const ready = { type: 'Ready', status: node.notReady ? 'False' : 'True', reason: 'Recorded' }
-  ask(c, {
+  sendRequest(cluster, {
     method: 'PATCH',
     path: `/api/v1/nodes/${name}/status`,
     contentType: 'application/strategic-merge-patch+json',
@@ -88,81 +89,91 @@ function addNode(c: Scenario, node: RecordedNode): void {
  * correct. The pod is then recreated on the recorded node, so that a random tie-break doesn't
  * affect later pods.
  */
-function place(c: Scenario, { name, scores, observed }: Placing, pod: Pod, score: Score): void {
+function schedulePod(
+  cluster: Scenario,
+  { name, scores, observed }: SchedulingCase,
+  pod: Pod,
+  score: Score,
+): void {
   const path = `${core}/pods`
-  create(c, path, pod)
-  c.advance(seconds(1))
+  createObject(cluster, path, pod)
+  cluster.advance(seconds(1))
   const want = observed.pods.find((one) => one.name === pod.metadata.name)
   if (!want) return
-  const what = `${name} ${want.name}`
+  const label = `${name} ${want.name}`
   const points = scores?.[want.name] ?? {}
   const totals = Object.entries(points).map(([node, { total = 0 }]) => ({ node, total }))
   const best = Math.max(...totals.map(({ total }) => total))
   const tied = totals.filter(({ total }) => total === best).map(({ node }) => node)
-  const right = want.nodeName !== null && tied.length > 1 ? tied : [want.nodeName]
-  const { body } = ask(c, { method: 'GET', path: `${path}/${want.name}` })
+  const acceptableNodes = want.nodeName !== null && tied.length > 1 ? tied : [want.nodeName]
+  const { body } = sendRequest(cluster, { method: 'GET', path: `${path}/${want.name}` })
   const node = (body as Pod).spec?.nodeName ?? null
-  const isRight = right.includes(node)
-  score.count('scheduling placement', isRight, () => `${what}: want ${right}, got ${node}`)
-  comparePoints(c, points, what, score)
+  const isAcceptable = acceptableNodes.includes(node)
+  score.count(
+    'scheduling placement',
+    isAcceptable,
+    () => `${label}: want ${acceptableNodes}, got ${node}`,
+  )
+  compareScores(cluster, points, label, score)
   if (node === want.nodeName || want.nodeName === null) return
-  ask(c, { method: 'DELETE', path: `${path}/${want.name}?gracePeriodSeconds=0` })
-  create(c, path, { ...pod, spec: { ...pod.spec, nodeName: want.nodeName } })
-  c.advance(seconds(1))
+  sendRequest(cluster, { method: 'DELETE', path: `${path}/${want.name}?gracePeriodSeconds=0` })
+  createObject(cluster, path, { ...pod, spec: { ...pod.spec, nodeName: want.nodeName } })
+  cluster.advance(seconds(1))
 }
 
 /**
  * The plugin whose score is not compared, because DynamicResources has no effect on pods without
  * resource claims.
  */
-const silent = 'DynamicResources'
+const ignoredPlugin = 'DynamicResources'
 
-function comparePoints(c: Scenario, want: PointsByNode, what: string, score: Score): void {
-  const name = what.split(' ').at(-1) as string
-  const inspection = c.cluster.inspect({ kind: 'pod', namespace, name })
-  const rated = inspection?.kind === 'pod' ? (inspection.decision?.scores ?? []) : []
+function compareScores(cluster: Scenario, want: ScoresByNode, label: string, score: Score): void {
+  const name = label.split(' ').at(-1) as string
+  const inspection = cluster.cluster.inspect({ kind: 'pod', namespace, name })
+  const nodeScores = inspection?.kind === 'pod' ? (inspection.decision?.scores ?? []) : []
   for (const [node, { total, ...points }] of Object.entries(want)) {
-    const got = rated.find((one) => one.node === node)
-    const { [silent]: _, ...spoken } = points
-    const wrong = differences({ total, ...spoken }, { total: got?.total, ...got?.points })
-    score.count('scheduling points', wrong.length === 0, () => `${what} on ${node}: ${wrong}`)
+    const got = nodeScores.find((one) => one.node === node)
+    const { [ignoredPlugin]: _, ...comparedPoints } = points
+    const diffs = differences({ total, ...comparedPoints }, { total: got?.total, ...got?.points })
+    score.count('scheduling points', diffs.length === 0, () => `${label} on ${node}: ${diffs}`)
   }
 }
 
 const eventText = (message: string) => maskText(message.replace(/by pod \S+/, 'by pod *'))
 
-function judge(c: Scenario, placing: Placing, score: Score): void {
-  const pods = itemsAt(c, `${core}/pods`) as unknown as readonly Pod[]
-  for (const want of placing.observed.pods) {
+function compareFinalState(cluster: Scenario, testCase: SchedulingCase, score: Score): void {
+  const pods = listItems(cluster, `${core}/pods`) as unknown as readonly Pod[]
+  for (const want of testCase.observed.pods) {
     const got = pods.find(({ metadata }) => metadata.name === want.name)
-    const what = `${placing.name} ${want.name}`
+    const label = `${testCase.name} ${want.name}`
     const isNominated = !!got?.status.nominatedNodeName
     if (want.nominatedNodeName || isNominated) {
       const isSame = isNominated === !!want.nominatedNodeName
-      score.count('scheduling nomination', isSame, () => `${what}: nominated is ${isNominated}`)
+      score.count('scheduling nomination', isSame, () => `${label}: nominated is ${isNominated}`)
     }
     if (want.condition?.status !== 'False') continue
     const condition = got?.status.conditions?.find(({ type }) => type === 'PodScheduled')
-    const [wanted, given] = [want.condition, condition].map(
+    const [expected, actual] = [want.condition, condition].map(
       (one) => `${one?.status} ${one?.reason}: ${maskText(one?.message ?? '')}`,
     )
     score.count(
       'scheduling reason',
-      wanted === given,
-      () => `${what}: want ${wanted}, got ${given}`,
+      expected === actual,
+      () => `${label}: want ${expected}, got ${actual}`,
     )
   }
-  const events = itemsAt(c, `${core}/events`) as unknown as readonly {
+  const events = listItems(cluster, `${core}/events`) as unknown as readonly {
     reason: string
     message: string
     involvedObject: { name: string }
   }[]
-  for (const want of placing.observed.events) {
+  for (const want of testCase.observed.events) {
     if (want.reason !== 'FailedScheduling' && want.reason !== 'Preempted') continue
-    const own = events.filter((event) => event.involvedObject.name === want.object)
-    const texts = own.map(({ reason, message }) => `${reason}: ${eventText(message)}`)
+    const podEvents = events.filter((event) => event.involvedObject.name === want.object)
+    const texts = podEvents.map(({ reason, message }) => `${reason}: ${eventText(message)}`)
     const text = `${want.reason}: ${eventText(want.message)}`
-    const why = () => `${placing.name} ${want.object}: want ${text}, got ${texts.join(' | ')}`
-    score.count('scheduling event', texts.includes(text), why)
+    const describeMismatch = () =>
+      `${testCase.name} ${want.object}: want ${text}, got ${texts.join(' | ')}`
+    score.count('scheduling event', texts.includes(text), describeMismatch)
   }
 }

@@ -1,7 +1,7 @@
 // A linearizability checker that follows Porcupine's `checkSingle` (anishathalye/porcupine).
 import type { Model, Operation } from './model'
 
-export interface Verdict {
+export interface LinearizabilityVerdict {
   /** The result of the check. `unknown` means that the time budget ran out. */
   readonly result: 'linearizable' | 'not linearizable' | 'unknown'
   /**
@@ -21,7 +21,7 @@ interface Entry<I, O> {
   next: Entry<I, O> | undefined
 }
 
-const clockEvery = 1 << 12
+const deadlineCheckInterval = 1 << 12
 
 /**
  * Checks whether the operations have an order that is consistent with their times and legal for the
@@ -32,15 +32,15 @@ export function checkHistory<S, I, O>(
   model: Model<S, I, O>,
   history: readonly Operation<I, O>[],
   budgetMs: number,
-): Verdict {
+): LinearizabilityVerdict {
   const deadline = performance.now() + budgetMs
   const parts = model.partition?.(history) ?? new Map([['', history]])
-  let verdict: Verdict = { result: 'linearizable' }
+  let verdict: LinearizabilityVerdict = { result: 'linearizable' }
   for (const [name, part] of parts) {
     const search = new Search(model, part)
     const result = search.run(deadline)
     if (result === 'linearizable') continue
-    verdict = { result, where: `${name} ${search.farthest()}`.trim() }
+    verdict = { result, where: `${name} ${search.describeStuckOperation()}`.trim() }
     if (result === 'not linearizable') return verdict
   }
   return verdict
@@ -51,26 +51,26 @@ class Search<S, I, O> {
   readonly #head: Entry<I, O>
   readonly #linearized: Uint32Array
   #hash = 0
-  readonly #tried = new Map<string | number, Map<number, Uint32Array[]>>()
-  #reached = 0
+  readonly #visited = new Map<string | number, Map<number, Uint32Array[]>>()
+  #maxDepth = 0
   #stuckAt: Operation<I, O> | undefined
 
   constructor(model: Model<S, I, O>, history: readonly Operation<I, O>[]) {
     this.#model = model
-    this.#head = listOf(history)
+    this.#head = buildEntryList(history)
     this.#linearized = new Uint32Array((history.length + 31) >> 5)
   }
 
-  run(deadline: number): Verdict['result'] {
+  run(deadline: number): LinearizabilityVerdict['result'] {
     const stack: { entry: Entry<I, O>; state: S }[] = []
     let state = this.#model.initial
     let entry = this.#head.next
     for (let steps = 1; this.#head.next; steps++) {
-      if (steps % clockEvery === 0 && performance.now() > deadline) return 'unknown'
+      if (steps % deadlineCheckInterval === 0 && performance.now() > deadline) return 'unknown'
       if (entry?.match) {
         const { input, output } = entry.operation
         const next = this.#model.step(state, input, output)
-        if (next !== undefined && this.#isNew(entry.id, next)) {
+        if (next !== undefined && this.#markVisited(entry.id, next)) {
           stack.push({ entry, state })
           state = next
           this.#toggle(entry.id)
@@ -79,8 +79,8 @@ class Search<S, I, O> {
         } else entry = entry.next
         continue
       }
-      if (stack.length >= this.#reached) {
-        this.#reached = stack.length
+      if (stack.length >= this.#maxDepth) {
+        this.#maxDepth = stack.length
         this.#stuckAt = entry?.operation
       }
       const last = stack.pop()
@@ -94,7 +94,7 @@ class Search<S, I, O> {
   }
 
   /** Describes the operation that could not be linearized at the end of the longest order found. */
-  farthest(): string {
+  describeStuckOperation(): string {
     return this.#stuckAt ? JSON.stringify(this.#stuckAt) : ''
   }
 
@@ -108,23 +108,23 @@ class Search<S, I, O> {
    * Whether linearizing operation `id` leads to a new combination of linearized operations and
    * state. Marks that combination as visited.
    */
-  #isNew(id: number, state: S): boolean {
+  #markVisited(id: number, state: S): boolean {
     this.#toggle(id)
     const key = this.#model.keyOf(state)
-    let byHash = this.#tried.get(key)
+    let byHash = this.#visited.get(key)
     if (!byHash) {
       byHash = new Map()
-      this.#tried.set(key, byHash)
+      this.#visited.set(key, byHash)
     }
-    const known = byHash.get(this.#hash)
-    const fresh = !known?.some((bits) => sameBits(bits, this.#linearized))
-    if (fresh) {
+    const bucket = byHash.get(this.#hash)
+    const isNew = !bucket?.some((bits) => sameBits(bits, this.#linearized))
+    if (isNew) {
       const bits = this.#linearized.slice()
-      if (known) known.push(bits)
+      if (bucket) bucket.push(bits)
       else byHash.set(this.#hash, [bits])
     }
     this.#toggle(id)
-    return fresh
+    return isNew
   }
 }
 
@@ -137,16 +137,16 @@ function sameBits(a: Uint32Array, b: Uint32Array): boolean {
  * Builds the linked list of all calls and returns in time order, and returns its sentinel head. At
  * equal times, calls come before returns.
  */
-function listOf<I, O>(history: readonly Operation<I, O>[]): Entry<I, O> {
-  const ends = history.flatMap((operation, id) => [
+function buildEntryList<I, O>(history: readonly Operation<I, O>[]): Entry<I, O> {
+  const events = history.flatMap((operation, id) => [
     { time: operation.call, isCall: true, id, operation },
     { time: operation.end, isCall: false, id, operation },
   ])
-  ends.sort((a, b) => compareTimes(a.time, b.time) || Number(b.isCall) - Number(a.isCall))
+  events.sort((a, b) => compareTimes(a.time, b.time) || Number(b.isCall) - Number(a.isCall))
   const head = { id: -1, next: undefined } as unknown as Entry<I, O>
   const calls = new Map<number, Entry<I, O>>()
   let last = head
-  for (const { id, operation, isCall } of ends) {
+  for (const { id, operation, isCall } of events) {
     const entry: Entry<I, O> = { id, operation, match: undefined, previous: last, next: undefined }
     last.next = entry
     last = entry

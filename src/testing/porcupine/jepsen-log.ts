@@ -1,6 +1,7 @@
 import type { RegisterInput, RegisterOperation, RegisterOutput, RegisterValue } from './register'
 
-const line = /^INFO\s+jepsen\.util - (\d+)\s+:(invoke|ok|fail|info)\s+:(read|write|cas)\s+(.+)$/
+const linePattern =
+  /^INFO\s+jepsen\.util - (\d+)\s+:(invoke|ok|fail|info)\s+:(read|write|cas)\s+(.+)$/
 
 /**
  * Parses the history of one register from the log of Jepsen's etcd test, like `parseJepsenLog` in
@@ -10,49 +11,53 @@ const line = /^INFO\s+jepsen\.util - (\d+)\s+:(invoke|ok|fail|info)\s+:(read|wri
  */
 export function parseJepsenLog(text: string): RegisterOperation[] {
   const operations: RegisterOperation[] = []
-  const open = new Map<string, { input: RegisterInput; call: number }>()
+  const pendingCalls = new Map<string, { input: RegisterInput; call: number }>()
   const finish = (process: string, end: number, output: RegisterOutput) => {
-    const begun = open.get(process)
-    if (!begun) throw new Error(`line ${end}: process ${process} has no pending call`)
-    open.delete(process)
-    if (begun.input.type === 'read' && output.type !== 'ok') return
-    const known = output.type !== 'unknown'
-    operations.push({ ...begun, end: known ? end : Number.POSITIVE_INFINITY, output })
+    const pending = pendingCalls.get(process)
+    if (!pending) throw new Error(`line ${end}: process ${process} has no pending call`)
+    pendingCalls.delete(process)
+    if (pending.input.type === 'read' && output.type !== 'ok') return
+    const isOutcomeKnown = output.type !== 'unknown'
+    operations.push({ ...pending, end: isOutcomeKnown ? end : Number.POSITIVE_INFINITY, output })
   }
   for (const [index, row] of text.split('\n').entries()) {
-    const match = line.exec(row.trim())
+    const match = linePattern.exec(row.trim())
     if (!match) continue
-    const [, process, type, what, value] = match as unknown as [
+    const [, process, type, operationType, value] = match as unknown as [
       string,
       string,
       string,
       string,
       string,
     ]
-    const number = index + 1
-    if (type === 'invoke') open.set(process, { input: inputOf(what, value), call: number })
+    const lineNumber = index + 1
+    if (type === 'invoke')
+      pendingCalls.set(process, { input: parseInput(operationType, value), call: lineNumber })
     else if (type === 'ok') {
-      const read = what === 'read' ? { value: registerValue(value) } : {}
-      finish(process, number, { type: 'ok', ...read })
-    } else if (type === 'info') finish(process, number, { type: 'unknown' })
-    else if (what === 'cas') finish(process, number, { type: 'refused' })
-    else open.delete(process)
+      const read = operationType === 'read' ? { value: parseRegisterValue(value) } : {}
+      finish(process, lineNumber, { type: 'ok', ...read })
+    } else if (type === 'info') finish(process, lineNumber, { type: 'unknown' })
+    else if (operationType === 'cas') finish(process, lineNumber, { type: 'refused' })
+    else pendingCalls.delete(process)
   }
-  for (const process of [...open.keys()]) {
+  for (const process of [...pendingCalls.keys()]) {
     finish(process, Number.POSITIVE_INFINITY, { type: 'unknown' })
   }
   return operations
 }
 
-function inputOf(what: string, value: string): RegisterInput {
-  if (what === 'read') return { key: '', type: 'read' }
-  if (what === 'write') return { key: '', type: 'write', value: registerValue(value) }
+function parseInput(operationType: string, value: string): RegisterInput {
+  if (operationType === 'read') return { key: '', type: 'read' }
+  if (operationType === 'write') return { key: '', type: 'write', value: parseRegisterValue(value) }
   const pair = /^\[(\S+)\s+(\S+)\]$/.exec(value)
   if (!pair) throw new Error(`not a pair: ${value}`)
-  const [expected, next] = [registerValue(pair[1] as string), registerValue(pair[2] as string)]
+  const [expected, next] = [
+    parseRegisterValue(pair[1] as string),
+    parseRegisterValue(pair[2] as string),
+  ]
   return { key: '', type: 'cas', expected, value: next }
 }
 
-function registerValue(text: string): RegisterValue {
+function parseRegisterValue(text: string): RegisterValue {
   return text === 'nil' ? null : Number(text)
 }

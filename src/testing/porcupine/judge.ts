@@ -1,14 +1,14 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { checkHistory, type Verdict } from './check'
+import { checkHistory, type LinearizabilityVerdict } from './check'
 import { parseJepsenLog } from './jepsen-log'
 import { registers } from './register'
 
-interface Judgement {
+interface LogResult {
   readonly file: string
-  readonly result: Verdict['result']
+  readonly result: LinearizabilityVerdict['result']
   /** The verdict in EXPECTED.tsv. Undefined if that file has no entry for this log. */
-  readonly expected: Verdict['result'] | undefined
+  readonly expected: LinearizabilityVerdict['result'] | undefined
   /**
    * Whether the verdict is the expected one. If none is expected, any verdict but `unknown` is
    * correct.
@@ -21,7 +21,7 @@ interface Judgement {
  * Checks every `*.log` in a directory, and compares each verdict with EXPECTED.tsv, whose rows hold
  * a log's number and its verdict.
  */
-export function judgeDirectory(directory: string, budgetMs: number): Judgement[] {
+export function checkDirectory(directory: string, budgetMs: number): LogResult[] {
   const expected = readExpected(path.join(directory, 'EXPECTED.tsv'))
   return fs
     .readdirSync(directory)
@@ -29,17 +29,17 @@ export function judgeDirectory(directory: string, budgetMs: number): Judgement[]
     .sort()
     .map((file) => {
       const history = parseJepsenLog(fs.readFileSync(path.join(directory, file), 'utf8'))
-      const began = performance.now()
+      const startTime = performance.now()
       const { result } = checkHistory(registers, history, budgetMs)
-      const ms = Math.round(performance.now() - began)
-      const known = expected.get(Number(/(\d+)\D*$/.exec(file)?.[1] ?? Number.NaN))
-      const right = known === undefined ? result !== 'unknown' : known === result
-      return { file, result, expected: known, right, ms }
+      const ms = Math.round(performance.now() - startTime)
+      const expectedResult = expected.get(Number(/(\d+)\D*$/.exec(file)?.[1] ?? Number.NaN))
+      const right = expectedResult === undefined ? result !== 'unknown' : expectedResult === result
+      return { file, result, expected: expectedResult, right, ms }
     })
 }
 
-function readExpected(file: string): ReadonlyMap<number, Verdict['result']> {
-  const verdicts = new Map<number, Verdict['result']>()
+function readExpected(file: string): ReadonlyMap<number, LinearizabilityVerdict['result']> {
+  const verdicts = new Map<number, LinearizabilityVerdict['result']>()
   if (!fs.existsSync(file)) return verdicts
   for (const row of fs.readFileSync(file, 'utf8').split('\n')) {
     const [number, verdict] = row.trim().split(/\s+/)

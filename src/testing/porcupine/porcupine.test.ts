@@ -2,7 +2,7 @@ import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { checkHistory } from './check'
 import { parseJepsenLog } from './jepsen-log'
-import { judgeDirectory } from './judge'
+import { checkDirectory } from './judge'
 import { type RegisterOperation, registers } from './register'
 
 /**
@@ -12,14 +12,14 @@ import { type RegisterOperation, registers } from './register'
 function history(
   ...rows: readonly (readonly [number, number, 'r' | 'w' | 'w?', number | null, string?])[]
 ): RegisterOperation[] {
-  return rows.map(([call, end, what, value, key = 'x']) =>
-    what === 'r'
+  return rows.map(([call, end, operationType, value, key = 'x']) =>
+    operationType === 'r'
       ? { call, end, input: { key, type: 'read' }, output: { type: 'ok', value } }
       : {
           call,
-          end: what === 'w?' ? Number.POSITIVE_INFINITY : end,
+          end: operationType === 'w?' ? Number.POSITIVE_INFINITY : end,
           input: { key, type: 'write', value },
-          output: { type: what === 'w?' ? 'unknown' : 'ok' },
+          output: { type: operationType === 'w?' ? 'unknown' : 'ok' },
         },
   )
 }
@@ -85,8 +85,8 @@ describe('the linearizability checker', () => {
   })
 
   it('checks a directory of histories against their expected verdicts', () => {
-    const judgements = judgeDirectory(path.join(import.meta.dirname, 'testdata'), 20_000)
-    expect(judgements.map(({ file, result, right }) => [file, result, right])).toEqual([
+    const results = checkDirectory(path.join(import.meta.dirname, 'testdata'), 20_000)
+    expect(results.map(({ file, result, right }) => [file, result, right])).toEqual([
       ['etcd_000.log', 'linearizable', true],
       ['etcd_001.log', 'not linearizable', true],
       ['etcd_002.log', 'not linearizable', true],
