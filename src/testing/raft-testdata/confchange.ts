@@ -23,22 +23,24 @@ export class ConfChangeRun {
     lastIndex: 0,
   }
 
-  handle(d: Directive): string {
-    const output = this.#apply(d)
+  handle(directive: Directive): string {
+    const output = this.#apply(directive)
     this.#base = { ...this.#base, lastIndex: this.#base.lastIndex + 1 }
     return output
   }
 
-  #apply(d: Directive): string {
-    const changes = parseConfChanges(d.input)
+  #apply(directive: Directive): string {
+    const changes = parseConfChanges(directive.input)
     if (typeof changes === 'string') return changes
     let outcome: ChangeOutcome
-    if (d.name === 'simple') {
+    if (directive.name === 'simple') {
       outcome = simpleChange(this.#base, changes)
-    } else if (d.name === 'enter-joint') {
-      const autoLeave = d.args.some((arg) => arg.key === 'autoleave' && arg.values[0] === 'true')
+    } else if (directive.name === 'enter-joint') {
+      const autoLeave = directive.args.some(
+        (arg) => arg.key === 'autoleave' && arg.values[0] === 'true',
+      )
       outcome = enterJoint(this.#base, autoLeave, changes)
-    } else if (d.name !== 'leave-joint') {
+    } else if (directive.name !== 'leave-joint') {
       return 'unknown command'
     } else if (changes.length > 0) {
       return 'this command takes no input\n'

@@ -6,7 +6,7 @@ function varintSize(value: number): number {
   return size
 }
 
-const field = (value: number): number => 1 + varintSize(value)
+const varintFieldSize = (value: number): number => 1 + varintSize(value)
 
 const encoder = new TextEncoder()
 
@@ -14,10 +14,11 @@ function dataSize(entry: Entry): number {
   if (entry.data === undefined) return 0
   const change = confChangeOf(entry)
   if (change === undefined) return encoder.encode(String(entry.data)).length
-  if (entry.type === 'confChange') return field(1) + field(asV2(change).changes[0]?.nodeId ?? 0)
-  let size = field(0)
+  if (entry.type === 'confChange')
+    return varintFieldSize(1) + varintFieldSize(asV2(change).changes[0]?.nodeId ?? 0)
+  let size = varintFieldSize(0)
   for (const { nodeId } of asV2(change).changes) {
-    const inner = field(0) + field(nodeId)
+    const inner = varintFieldSize(0) + varintFieldSize(nodeId)
     size += 1 + varintSize(inner) + inner
   }
   return size
@@ -28,7 +29,7 @@ function dataSize(entry: Entry): number {
  * same entries as in etcd.
  */
 export const encodedSize: EntrySize = (entry) => {
-  const header = field(0) + field(entry.term) + field(entry.index)
+  const header = varintFieldSize(0) + varintFieldSize(entry.term) + varintFieldSize(entry.index)
   const data = dataSize(entry)
   return entry.data === undefined ? header : header + 1 + varintSize(data) + data
 }

@@ -107,8 +107,8 @@ export class InteractionEnv {
     const rd = member.node.ready()
     this.output.write(describeReady(rd))
     if (!member.async) {
-      const failed = member.append(rd.hardState, rd.entries, rd.snapshot)
-      if (failed !== undefined) return failed
+      const error = member.append(rd.hardState, rd.entries, rd.snapshot)
+      if (error !== undefined) return error
       member.apply(rd.committedEntries)
     }
     for (const m of rd.messages) {
@@ -130,8 +130,8 @@ export class InteractionEnv {
     this.output.write(`Processing:\n${describeMessage({ ...m, responses: undefined })}\n`)
     const { term, vote, commit } = m
     const hardState = term + vote + commit === 0 ? undefined : { term, vote, commit }
-    const failed = member.append(hardState, m.entries, m.snapshot)
-    if (failed !== undefined) return failed
+    const error = member.append(hardState, m.entries, m.snapshot)
+    if (error !== undefined) return error
     this.#respond(m)
     return undefined
   }
@@ -163,13 +163,13 @@ export class InteractionEnv {
   deliver(type: string | undefined, recipients: readonly Recipient[]): number {
     let count = 0
     for (const { id, drop } of recipients) {
-      const taken = this.#messages.filter((m) => isFor(m, id, type, drop))
-      this.#messages = this.#messages.filter((m) => !isFor(m, id, type, drop))
-      count += taken.length
-      for (const m of taken) {
+      const matching = this.#messages.filter((m) => matchesRecipient(m, id, type, drop))
+      this.#messages = this.#messages.filter((m) => !matchesRecipient(m, id, type, drop))
+      count += matching.length
+      for (const m of matching) {
         this.output.write(`${drop ? 'dropped: ' : ''}${describeMessage(m)}\n`)
-        const refused = drop ? undefined : this.member(id).node.step(m)
-        if (refused !== undefined) this.output.write(`${refused}\n`)
+        const error = drop ? undefined : this.member(id).node.step(m)
+        if (error !== undefined) this.output.write(`${error}\n`)
       }
     }
     return count
@@ -187,40 +187,40 @@ export class InteractionEnv {
         if (!node.hasReady()) continue
         busy = true
         this.output.write(`> ${id} handling Ready\n`)
-        const failed = this.output.indented(() => this.processReady(id))
-        if (failed !== undefined) return failed
+        const error = this.output.indented(() => this.processReady(id))
+        if (error !== undefined) return error
       }
       for (const { id } of members) {
-        if (!this.#messages.some((m) => isFor(m, id, undefined, false))) continue
+        if (!this.#messages.some((m) => matchesRecipient(m, id, undefined, false))) continue
         busy = true
         this.output.write(`> ${id} receiving messages\n`)
         this.output.indented(() => this.deliver(undefined, [{ id, drop: false }]))
       }
       for (const member of members) {
         if (member.appendWork.length > 0) busy = true
-        const failed = this.#drain(member, 'append')
-        if (failed !== undefined) return failed
+        const error = this.#drain(member, 'append')
+        if (error !== undefined) return error
       }
       for (const member of members) {
         if (member.applyWork.length > 0) busy = true
-        const failed = this.#drain(member, 'apply')
-        if (failed !== undefined) return failed
+        const error = this.#drain(member, 'apply')
+        if (error !== undefined) return error
       }
       if (!busy) return undefined
     }
   }
 
   #drain(member: Member, thread: 'append' | 'apply'): string | undefined {
-    const waiting = (): number =>
+    const pendingCount = (): number =>
       thread === 'append' ? member.appendWork.length : member.applyWork.length
-    if (waiting() > 0) this.output.write(`> ${member.id} processing ${thread} thread\n`)
-    while (waiting() > 0) {
-      const failed = this.output.indented(() =>
+    if (pendingCount() > 0) this.output.write(`> ${member.id} processing ${thread} thread\n`)
+    while (pendingCount() > 0) {
+      const error = this.output.indented(() =>
         thread === 'append'
           ? this.processAppendThread(member.id)
           : this.processApplyThread(member.id),
       )
-      if (failed !== undefined) return failed
+      if (error !== undefined) return error
     }
     return undefined
   }
@@ -230,7 +230,12 @@ export class InteractionEnv {
  * Whether a message is to be delivered to, or dropped for, member `id`. A member's messages to
  * itself, including those from its storage threads, are never dropped.
  */
-function isFor(m: Message, id: number, type: string | undefined, drop: boolean): boolean {
+function matchesRecipient(
+  m: Message,
+  id: number,
+  type: string | undefined,
+  drop: boolean,
+): boolean {
   if (m.to !== id || (type !== undefined && m.type !== type)) return false
   const local = m.from === m.to || m.from === LOCAL_APPEND_THREAD || m.from === LOCAL_APPLY_THREAD
   return !drop || !local

@@ -15,11 +15,13 @@ type Handler = (env: InteractionEnv, args: readonly DirectiveArg[]) => Failure
 export class InteractionRun {
   readonly #env = new InteractionEnv()
 
-  handle(d: Directive): string {
+  handle(directive: Directive): string {
     const { output } = this.#env
     output.reset()
     const failure =
-      d.name === 'propose-conf-change' ? proposeConfChange(this.#env, d) : this.#runAll(d)
+      directive.name === 'propose-conf-change'
+        ? proposeConfChange(this.#env, directive)
+        : this.#runAll(directive)
     if (failure !== undefined) {
       if (output.quiet) return failure
       output.write(failure)
@@ -28,15 +30,15 @@ export class InteractionRun {
   }
 
   /** Runs a directive's command, and then any further commands in its input, one per line. */
-  #runAll(d: Directive): Failure {
-    const failure = run(this.#env, d)
+  #runAll(directive: Directive): Failure {
+    const failure = run(this.#env, directive)
     if (failure !== undefined) return failure
-    for (const line of d.input === '' ? [] : d.input.split('\n')) {
+    for (const line of directive.input === '' ? [] : directive.input.split('\n')) {
       const command = parseCommand(line)
-      const failed = command === undefined ? 'unknown command' : run(this.#env, command)
-      if (failed === undefined) continue
-      if (this.#env.output.quiet) return failed
-      this.#env.output.write(failed)
+      const inputFailure = command === undefined ? 'unknown command' : run(this.#env, command)
+      if (inputFailure === undefined) continue
+      if (this.#env.output.quiet) return inputFailure
+      this.#env.output.write(inputFailure)
     }
     return undefined
   }
@@ -113,21 +115,21 @@ const HANDLERS: Readonly<Record<string, Handler>> = {
   },
 }
 
-function intOf(text: string | undefined): number {
+function parseUint(text: string | undefined): number {
   if (text === undefined || !/^\d+$/.test(text)) throw new Error(`not a number: ${text}`)
   return Number(text)
 }
 
 function intAt(args: readonly DirectiveArg[], position: number): number {
-  return intOf(args[position]?.key)
+  return parseUint(args[position]?.key)
 }
 
 function namedInt(args: readonly DirectiveArg[], key: string): number {
-  return intOf(args.find((arg) => arg.key === key)?.values[0])
+  return parseUint(args.find((arg) => arg.key === key)?.values[0])
 }
 
 function nodeIds(args: readonly DirectiveArg[]): number[] {
-  return args.filter((arg) => arg.values.length === 0).map((arg) => intOf(arg.key))
+  return args.filter((arg) => arg.values.length === 0).map((arg) => parseUint(arg.key))
 }
 
 /**
@@ -137,12 +139,12 @@ function nodeIds(args: readonly DirectiveArg[]): number[] {
 function forEachNode(
   env: InteractionEnv,
   args: readonly DirectiveArg[],
-  headline: string,
+  heading: string,
   work: (id: number) => Failure,
 ): Failure {
   const ids = nodeIds(args)
   for (const id of ids) {
-    if (ids.length > 1) env.output.write(`> ${id} ${headline}\n`)
+    if (ids.length > 1) env.output.write(`> ${id} ${heading}\n`)
     const failure = ids.length > 1 ? env.output.indented(() => work(id)) : work(id)
     if (failure !== undefined) return failure
   }
@@ -173,8 +175,8 @@ function deliverMessages(env: InteractionEnv, args: readonly DirectiveArg[]): Fa
   for (const { key, values } of args) {
     if (key === 'type') type = values[0]
     if (key !== 'drop') continue
-    for (const id of values.map(intOf)) {
-      if (recipients.some((known) => known.id === id)) {
+    for (const id of values.map(parseUint)) {
+      if (recipients.some((recipient) => recipient.id === id)) {
         throw new Error(`can't both deliver and drop msgs to ${id}`)
       }
       recipients.push({ id, drop: true })
@@ -194,9 +196,9 @@ function addNodes(env: InteractionEnv, args: readonly DirectiveArg[]): Failure {
   let data: string | undefined
   for (const { key, values } of args.slice(1)) {
     for (const value of values) {
-      if (key === 'voters') voters.push(intOf(value))
-      else if (key === 'learners') learners.push(intOf(value))
-      else if (key === 'index') index = intOf(value)
+      if (key === 'voters') voters.push(parseUint(value))
+      else if (key === 'learners') learners.push(parseUint(value))
+      else if (key === 'index') index = parseUint(value)
       else if (key === 'content') data = value
       else if (key === 'read-only') {
         if (value !== 'safe' && value !== 'lease-based') {
@@ -216,10 +218,10 @@ function addNodes(env: InteractionEnv, args: readonly DirectiveArg[]): Failure {
 function setOption(options: MutableOptions, key: string, value: string): void {
   switch (key) {
     case 'inflight':
-      options.maxInflightMsgs = intOf(value)
+      options.maxInflightMsgs = parseUint(value)
       return
     case 'max-committed-size-per-ready':
-      options.maxCommittedSizePerReady = intOf(value)
+      options.maxCommittedSizePerReady = parseUint(value)
       return
     case 'async-storage-writes':
       options.asyncStorageWrites = value === 'true'
@@ -247,10 +249,10 @@ const TRANSITIONS: Readonly<Record<string, ConfChangeTransition>> = {
   explicit: 'ConfChangeTransitionJointExplicit',
 }
 
-function proposeConfChange(env: InteractionEnv, d: Directive): Failure {
+function proposeConfChange(env: InteractionEnv, directive: Directive): Failure {
   let v1 = false
   let transition: ConfChangeTransition = 'ConfChangeTransitionAuto'
-  for (const { key, values } of d.args.slice(1)) {
+  for (const { key, values } of directive.args.slice(1)) {
     for (const value of values) {
       if (key === 'v1') {
         v1 = value === 'true'
@@ -263,9 +265,9 @@ function proposeConfChange(env: InteractionEnv, d: Directive): Failure {
       }
     }
   }
-  const changes = parseConfChanges(d.input)
+  const changes = parseConfChanges(directive.input)
   if (typeof changes === 'string') return changes
-  const id = intAt(d.args, 0)
+  const id = intAt(directive.args, 0)
   if (!v1) return env.proposeConfChange(id, { transition, changes })
   const [only] = changes
   if (changes.length > 1 || transition !== 'ConfChangeTransitionAuto' || only === undefined) {

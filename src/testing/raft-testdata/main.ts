@@ -25,10 +25,10 @@ function main(args: readonly string[]): number {
 function printFile(report: FileReport, verbose: boolean): void {
   const verdict = report.passed === report.total ? 'ok  ' : 'FAIL'
   console.log(`${verdict} ${report.passed}/${report.total} ${report.file}`)
-  for (const m of verbose ? report.mismatches : report.mismatches.slice(0, 1)) {
-    console.log(`     line ${m.line}: ${m.command}`)
-    console.log(indent('expected', m.expected))
-    console.log(indent('actual', m.actual))
+  for (const mismatch of verbose ? report.mismatches : report.mismatches.slice(0, 1)) {
+    console.log(`     line ${mismatch.line}: ${mismatch.command}`)
+    console.log(indent('expected', mismatch.expected))
+    console.log(indent('actual', mismatch.actual))
   }
 }
 
@@ -38,11 +38,11 @@ function indent(title: string, text: string): string {
 }
 
 function printSection(section: Section, reports: readonly FileReport[]): void {
-  const own = reports.filter((report) => report.section === section)
-  const total = own.reduce((sum, report) => sum + report.total, 0)
-  const passed = own.reduce((sum, report) => sum + report.passed, 0)
-  const files = own.filter((report) => report.passed === report.total).length
-  console.log(`${section}: ${passed}/${total} directives, ${files}/${own.length} files`)
+  const sectionReports = reports.filter((report) => report.section === section)
+  const total = sectionReports.reduce((sum, report) => sum + report.total, 0)
+  const passed = sectionReports.reduce((sum, report) => sum + report.passed, 0)
+  const files = sectionReports.filter((report) => report.passed === report.total).length
+  console.log(`${section}: ${passed}/${total} directives, ${files}/${sectionReports.length} files`)
 }
 
 process.exitCode = main(process.argv.slice(2))

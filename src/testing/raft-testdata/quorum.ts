@@ -33,8 +33,8 @@ interface QuorumInput {
  * Runs the `committed` and `vote` commands of the quorum files, with the cross-checks of
  * `TestDataDriven` in etcd-io/raft's `quorum` package.
  */
-export function handleQuorum(d: Directive): string {
-  const input = readInput(d)
+export function handleQuorum(directive: Directive): string {
+  const input = parseInput(directive)
   const incoming = new Set(input.ids)
   const outgoing = new Set(input.otherIds)
   const voters = jointIds({ incoming, outgoing })
@@ -43,17 +43,17 @@ export function handleQuorum(d: Directive): string {
     return `error: mismatched input (explicit or _) for voters map[${ids}]: [${input.values.join(' ')}]`
   }
   const acked = ackedOf(input)
-  if (d.name === 'vote') return voteOutput(input.joint, { incoming, outgoing }, acked)
-  if (d.name !== 'committed') throw new Error(`unknown command: ${d.name}`)
+  if (directive.name === 'vote') return voteOutput(input.joint, { incoming, outgoing }, acked)
+  if (directive.name !== 'committed') throw new Error(`unknown command: ${directive.name}`)
   return input.joint ? jointOutput({ incoming, outgoing }, acked) : majorityOutput(incoming, acked)
 }
 
-function readInput(d: Directive): QuorumInput {
+function parseInput(directive: Directive): QuorumInput {
   const ids: number[] = []
   const otherIds: number[] = []
   const values: number[] = []
   let joint = false
-  for (const { key, values: texts } of d.args) {
+  for (const { key, values: texts } of directive.args) {
     for (const text of texts) {
       if (key === 'cfg') ids.push(Number(text))
       else if (key === 'cfgj') {
@@ -65,7 +65,7 @@ function readInput(d: Directive): QuorumInput {
     }
   }
   if (values.some((value) => !Number.isInteger(value) || value < 0)) {
-    throw new Error(`bad value in ${d.name}`)
+    throw new Error(`bad value in ${directive.name}`)
   }
   return { ids, otherIds, joint, values }
 }
@@ -84,8 +84,8 @@ function ackedOf(input: QuorumInput): AckedMap {
 function majorityOutput(config: MajorityConfig, acked: AckedMap): string {
   const index = majorityCommittedIndex(config, acked)
   let text = describeAcked(config, acked)
-  const check = (got: number, how: string): void => {
-    if (got !== index) text += `${formatIndex(got)} <-- ${how}\n`
+  const check = (got: number, method: string): void => {
+    if (got !== index) text += `${formatIndex(got)} <-- ${method}\n`
   }
   check(committedBySorting(config, acked), 'via alternative computation')
   check(
@@ -94,9 +94,9 @@ function majorityOutput(config: MajorityConfig, acked: AckedMap): string {
   )
   check(jointCommittedIndex({ incoming: config, outgoing: config }, acked), 'via self-joint quorum')
   for (const id of config) {
-    const own = acked.get(id) ?? 0
-    if (index <= own || own === 0) continue
-    for (const lower of [own - 1, 0]) {
+    const ackedIndex = acked.get(id) ?? 0
+    if (index <= ackedIndex || ackedIndex === 0) continue
+    for (const lower of [ackedIndex - 1, 0]) {
       const overlaid = new AckedMap(acked)
       overlaid.set(id, lower)
       check(majorityCommittedIndex(config, overlaid), `overlaying ${id}->${lower}`)

@@ -36,10 +36,15 @@ function replayFile(directory: string, path: string): FileReport {
   const section = sectionOf(directives)
   const handle = handlerOf(section)
   const mismatches: Mismatch[] = []
-  for (const d of directives) {
-    const actual = withNewline(attempt(handle, d))
-    if (actual === d.expected) continue
-    mismatches.push({ line: d.line, command: d.name, expected: d.expected, actual })
+  for (const directive of directives) {
+    const actual = withNewline(runCatching(handle, directive))
+    if (actual === directive.expected) continue
+    mismatches.push({
+      line: directive.line,
+      command: directive.name,
+      expected: directive.expected,
+      actual,
+    })
   }
   return {
     file: relative(directory, path),
@@ -58,19 +63,19 @@ function sectionOf(directives: readonly Directive[]): Section {
   return name !== undefined && changes.includes(name) ? 'confchange' : 'interaction'
 }
 
-function handlerOf(section: Section): (d: Directive) => string {
+function handlerOf(section: Section): (directive: Directive) => string {
   if (section === 'quorum') return handleQuorum
   const run = section === 'confchange' ? new ConfChangeRun() : new InteractionRun()
-  return (d) => run.handle(d)
+  return (directive) => run.handle(directive)
 }
 
 /**
  * Turns an exception in the Raft code into output, so that the report shows which directive caused
  * it.
  */
-function attempt(handle: (d: Directive) => string, d: Directive): string {
+function runCatching(handle: (directive: Directive) => string, directive: Directive): string {
   try {
-    return handle(d)
+    return handle(directive)
   } catch (error) {
     return `panic: ${error instanceof Error ? error.message : String(error)}`
   }
