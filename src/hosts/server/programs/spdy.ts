@@ -2,8 +2,8 @@
 // `remotecommand` and `portforward` packages.
 import type { Connection, ConnectionFrame } from '../../../client/connection'
 import type { SpdyStream } from '../spdy/connection'
+import { formatExitStatus, parseResize } from './channel-messages'
 import { isPort } from './ports'
-import { formatExitStatus, parseResize } from './status-text'
 
 /**
  * Translates between the SPDY streams of one exec, attach or port-forward and the connection to the

@@ -2,7 +2,7 @@
 // subprotocols.
 import type { WebSocket } from 'ws'
 import type { Connection, ConnectionFrame } from '../../../client/connection'
-import { formatExitStatus, parseResize } from './status-text'
+import { formatExitStatus, parseResize } from './channel-messages'
 
 /** A client is disconnected once more than this many bytes are waiting to be sent to it. */
 const unreadBytesMax = 64 * 1024 * 1024
