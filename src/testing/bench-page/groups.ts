@@ -5,9 +5,9 @@ import { gzipSync } from 'node:zlib'
 import type { Browser, Page } from '@playwright/test'
 import type { Measurement } from '../bench/measurement'
 import { startChurn } from './churn'
+import { type CpuTime, longestTaskCpuTime } from './cpu-time'
 import { type FrameTimes, moveView } from './frames'
-import { deploy, fillCluster, openPage } from './lab-page'
-import { type CpuTime, longestTaskCpuTime } from './own-work'
+import { deploy, fillCluster, openPage } from './open-page'
 import { typeAtTerminal } from './terminal'
 
 interface BenchContext {

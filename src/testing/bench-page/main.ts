@@ -6,7 +6,7 @@ import { parseArgs } from 'node:util'
 import { chromium } from '@playwright/test'
 import { watchCpuSteal } from '../bench/cpu-steal'
 import { groups } from './groups'
-import { serveDirectory } from './serve-folder'
+import { serveDirectory } from './serve-directory'
 
 const chromiumFlags = [
   '--no-sandbox',

@@ -1,6 +1,6 @@
 import type { Browser, Page } from '@playwright/test'
-import { openPage } from './lab-page'
-import { type CpuTime, measureCpuTime } from './own-work'
+import { type CpuTime, measureCpuTime } from './cpu-time'
+import { openPage } from './open-page'
 
 /**
  * The terminal's latencies, in wall-clock milliseconds. Arrays are reported as a median and a 95th

@@ -2,12 +2,12 @@
 // Arguments select groups by name.
 import { spawnSync } from 'node:child_process'
 import { bundleForNode } from './bundle'
+import { bootTime, heapPerPod, idleSpeed, kubariumFleet, largeBoot } from './cluster-benchmarks'
 import { watchCpuSteal } from './cpu-steal'
 import { endpointChange } from './endpoint-change'
 import { etcdIdleCost, etcdWritesPerSecond } from './etcd-writes'
 import { lessonReplay } from './lesson'
 import type { Measurement } from './measurement'
-import { bootTime, heapPerPod, idleSpeed, kubariumFleet, largeBoot } from './own-fleet'
 import { webernetesFleet } from './webernetes'
 
 const now = () => performance.now()
