@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import { seconds } from '../../sim/time'
-import type { ExampleChecks } from './promise'
+import type { ExampleChecks } from './example-checks'
 
 export const apps: ExampleChecks = {
   wordpress(learner) {

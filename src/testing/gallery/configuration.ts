@@ -2,8 +2,8 @@ import { expect } from 'vitest'
 import { minutes, seconds } from '../../sim/time'
 import { nodeOf } from '../scenario/queries'
 import { lastTermination, restartCount, waitingState } from './container-state'
+import type { ExampleChecks } from './example-checks'
 import { nameOf } from './learner'
-import type { ExampleChecks } from './promise'
 
 export const configuration: ExampleChecks = {
   async 'config-map'(learner) {

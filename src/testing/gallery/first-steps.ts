@@ -2,8 +2,8 @@ import { expect } from 'vitest'
 import { isReady } from '../../api/machinery/conditions'
 import { NAMESPACES, PODS } from '../../api/resources'
 import { minutes, seconds } from '../../sim/time'
+import type { ExampleChecks } from './example-checks'
 import { nameOf } from './learner'
-import type { ExampleChecks } from './promise'
 
 export const firstSteps: ExampleChecks = {
   web(learner) {

@@ -4,8 +4,8 @@ import { isReady } from '../../api/machinery/conditions'
 import { minutes, seconds } from '../../sim/time'
 import { availablePods, nodeOf } from '../scenario/queries'
 import { lastTermination, restartCount, waitingState } from './container-state'
+import type { ExampleChecks } from './example-checks'
 import { type Learner, nameOf } from './learner'
-import type { ExampleChecks } from './promise'
 
 /**
  * Waits until the container of an app's only pod has a last termination state, and returns the pod.

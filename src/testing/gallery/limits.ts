@@ -2,8 +2,8 @@ import { expect } from 'vitest'
 import { DEPLOYMENTS, HORIZONTALPODAUTOSCALERS, RESOURCEQUOTAS } from '../../api/resources'
 import { minutes, seconds } from '../../sim/time'
 import { lastTermination, waitingState } from './container-state'
+import type { ExampleChecks } from './example-checks'
 import { nameOf } from './learner'
-import type { ExampleChecks } from './promise'
 
 export const limits: ExampleChecks = {
   quota(learner) {

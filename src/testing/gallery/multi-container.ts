@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import { JOBS, PODS } from '../../api/resources'
 import { seconds } from '../../sim/time'
-import type { ExampleChecks } from './promise'
+import type { ExampleChecks } from './example-checks'
 
 export const multiContainer: ExampleChecks = {
   'shared-files'(learner) {

@@ -3,8 +3,8 @@ import { isReady } from '../../api/machinery/conditions'
 import { DEPLOYMENTS } from '../../api/resources'
 import { type Micros, seconds } from '../../sim/time'
 import { availablePods, imageOf, isRolledOut } from '../scenario/queries'
+import type { ExampleChecks } from './example-checks'
 import { type Learner, nameOf } from './learner'
-import type { ExampleChecks } from './promise'
 
 const deploymentOf = (learner: Learner, name: string) => learner.get(DEPLOYMENTS, name)
 

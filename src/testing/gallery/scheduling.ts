@@ -4,8 +4,8 @@ import { isReady } from '../../api/machinery/conditions'
 import { minutes, seconds } from '../../sim/time'
 import { capacityOf } from '../../ui/kinds/machine/capacity'
 import { nodeOf } from '../scenario/queries'
+import type { ExampleChecks } from './example-checks'
 import type { Learner } from './learner'
-import type { ExampleChecks } from './promise'
 
 const workers = ['worker-1', 'worker-2', 'worker-3']
 

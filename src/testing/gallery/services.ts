@@ -4,8 +4,8 @@ import { isReady } from '../../api/machinery/conditions'
 import { NODES, SERVICES } from '../../api/resources'
 import { minutes, seconds } from '../../sim/time'
 import { restartCount } from './container-state'
+import type { ExampleChecks } from './example-checks'
 import { nameOf } from './learner'
-import type { ExampleChecks } from './promise'
 
 export const services: ExampleChecks = {
   'node-port'(learner) {
