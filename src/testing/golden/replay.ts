@@ -1,5 +1,5 @@
 import { replayBehaviours } from './behaviours'
-import { replayDiscovery, replayFields } from './facts'
+import { replayDiscovery, replayFields } from './discovery-and-fields'
 import { replayRequests } from './requests'
 import { replayScheduling } from './scheduling'
 import { Score } from './score'

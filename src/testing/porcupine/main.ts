@@ -1,7 +1,7 @@
 // `npm run porcupine`: checks a directory of Jepsen etcd histories for linearizability, and
 // compares the verdicts with the expected ones.
 import fs from 'node:fs'
-import { checkDirectory } from './judge'
+import { checkDirectory } from './check-directory'
 
 const budgetMs = 60_000
 

@@ -1,8 +1,8 @@
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { checkHistory } from './check'
+import { checkDirectory } from './check-directory'
 import { parseJepsenLog } from './jepsen-log'
-import { checkDirectory } from './judge'
 import { type RegisterOperation, registers } from './register'
 
 /**
