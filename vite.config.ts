@@ -26,7 +26,8 @@ export default defineConfig({
     format: 'es',
     plugins: () => [descriptionsAddress(), ...notices.forWorkers()],
   },
-  // What only workers import: a cold start would find it late and reload the page.
+  // Pre-bundle the dependencies that only workers import. Otherwise the dev server discovers them
+  // late on a cold start, and reloads the page.
   optimizeDeps: {
     include: [
       'monaco-yaml/yaml.worker',
@@ -38,7 +39,8 @@ export default defineConfig({
   },
   build: { target: 'es2023', chunkSizeWarningLimit: 6000 },
   test: {
-    // Without isolation, files share their modules: loading those takes longer than most tests.
+    // Most projects disable isolation so that test files share their modules, which take longer to
+    // load than most tests take to run.
     projects: [
       {
         name: 'engine',
@@ -57,10 +59,12 @@ export default defineConfig({
     ].map((test) => ({ extends: true, test })),
     environment: 'node',
     testTimeout: 60_000,
-    // A hook that boots a Session also compiles the extras, unless they are cached.
+    // A hook that boots a Session also compiles `cluster/extras`, unless it is cached, so hooks
+    // need a long timeout.
     hookTimeout: 60_000,
     maxWorkers: capWorkers(availableCpus()),
-    // Nearly all of a short test's time is the compilation of files that have not changed.
+    // Cache compiled modules on disk, because a short test spends nearly all its time compiling
+    // unchanged files.
     experimental: { fsModuleCache: true, fsModuleCachePath: '.cache/vitest' },
   },
 })

@@ -1,4 +1,4 @@
-// Measures the built page in Chromium: npm run bench:page [-- GROUP …]
+// Benchmarks the built page in Chromium: `npm run bench:page [-- GROUP …]`.
 import { ensureBuilt } from './build.mjs'
 import { ensureChromium, ensureDependencies, runTypeScript } from './setup.mjs'
 

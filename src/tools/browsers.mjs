@@ -1,4 +1,5 @@
-// Compares runs in Node and in browsers: npm run browsers [-- --journals N --browser NAME]
+// Checks that runs replay identically in Node and in browsers: `npm run browsers [-- --journals N
+// --browser NAME]`.
 import { ensureBuilt } from './build.mjs'
 import { ensureDependencies, runTypeScript } from './setup.mjs'
 

@@ -1,4 +1,5 @@
-// Builds what is missing or older than what it is made of: the page into dist/, the command into bin/.
+// Builds the page into dist/ and the command into bin/, if they are missing or older than their
+// sources.
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
@@ -17,7 +18,7 @@ function newest(file) {
   return Math.max(0, ...fs.readdirSync(file).map((name) => newest(path.join(file, name))))
 }
 
-/** `what`: `page` or `command`. */
+/** Builds `target`, which is `page` or `command`, unless it is up to date. */
 export function ensureBuilt(what = 'page') {
   const { made, words } = builds[what]
   const built = fs.statSync(path.join(root, made), { throwIfNoEntry: false })

@@ -1,4 +1,5 @@
-// Builds the command `kubarium` into files that need no other package.
+// The Vite configuration that bundles the `kubarium` command, so that it has no runtime
+// dependencies.
 import { defineConfig } from 'vite'
 import { packages as descriptionPackages } from './descriptions.mjs'
 import { descriptionsBeside } from './descriptions-plugin.ts'

@@ -1,5 +1,5 @@
-// Gives what is built the descriptions of Kubernetes' fields as a file of their own, which nothing
-// loads before it is needed: `import address from 'virtual:kubernetes-descriptions'`.
+// Vite plugins that emit the descriptions of Kubernetes' fields as a separate file, which is loaded
+// lazily. The page gets the file's URL with `import url from 'virtual:kubernetes-descriptions'`.
 import fs from 'node:fs'
 import type { Plugin } from 'vite'
 import { descriptionsFile } from './descriptions.mjs'
@@ -7,6 +7,10 @@ import { descriptionsFile } from './descriptions.mjs'
 const module = 'virtual:kubernetes-descriptions'
 const devPath = '@kubernetes-descriptions.json'
 
+/**
+ * Resolves the virtual module to the URL of the descriptions, in the dev server and in the built
+ * page.
+ */
 export function descriptionsAddress(): Plugin {
   let base = '/'
   let isBuild = false
@@ -33,7 +37,10 @@ export function descriptionsAddress(): Plugin {
   }
 }
 
-/** Puts them beside the command that is built, under the name by which it looks for them. */
+/**
+ * Emits the descriptions next to the built command as `descriptions.json`, where the command looks
+ * them up.
+ */
 export function descriptionsBeside(): Plugin {
   return {
     name: 'kubernetes-descriptions-beside',

@@ -1,4 +1,4 @@
-/** The packages that the texts are read from. */
+/** The npm packages whose typings the descriptions are extracted from. */
 export const packages: readonly string[]
 export function descriptionsOf(typing: string): {
   readonly [type: string]: { readonly [field: string]: string }

@@ -1,6 +1,7 @@
-// What Kubernetes' API says of its types and fields, read from the typings of published packages while
-// things are built: none of these texts are kept here. kubernetes-types has the lines as they were
-// written, and @kubernetes/client-node (both Apache-2.0) is newer, but leaves out structs.
+// Extracts the descriptions of Kubernetes' types and fields from the typings of two npm packages
+// (both Apache-2.0) at build time, so that the repository doesn't contain them. kubernetes-types
+// keeps the original line breaks. @kubernetes/client-node is newer, but omits the descriptions of
+// fields that are structs.
 import fs from 'node:fs'
 import path from 'node:path'
 import { root } from './setup.mjs'
@@ -8,14 +9,16 @@ import { root } from './setup.mjs'
 export const packages = ['kubernetes-types', '@kubernetes/client-node']
 
 const aggregator = 'io.k8s.kube-aggregator.pkg.apis.apiregistration.v1.'
-/** Served beside those of `schema.json`. */
+/** The APIService types, which are served in addition to the types in `schema.json`. */
 const aggregated = ['', 'List', 'Spec', 'Status', 'Condition'].map((end) => `APIService${end}`)
 
-/** A type, or a documented field of the one before. */
+/** Matches the declaration of a type or of a field, with its doc comment if it has one. */
 const declared =
   /(?:\/\*\*((?:(?!\*\/)[\s\S])*)\*\/\s*)?(?:export (?:declare )?(?:class|interface|type) (\w+)|\n\s+(?:readonly )?'?([\w$-]+)'?\??:)/g
 
-/** `{ Type: { '': 'of the type', field: 'of the field' } }` of one typing. */
+/**
+ * Parses one typings file into `{ Type: { '': 'type description', field: 'field description' } }`.
+ */
 export function descriptionsOf(typing) {
   const types = {}
   let texts = {}
@@ -25,7 +28,7 @@ export function descriptionsOf(typing) {
       types[type] ??= texts
     }
     const text = plainText(comment)
-    // The generator puts a line before names that are words of the language.
+    // The OpenAPI generator prefixes field names that are reserved words with an underscore.
     if (text !== '') texts[type ? '' : field.replace(/^_/, '')] ??= text
   }
   return types
@@ -38,11 +41,18 @@ const plainText = (comment) =>
     .join('\n')
     .trim()
 
-/** One of the typings writes all lines of a text into one: two spaces were an empty line. */
+/**
+ * Restores the paragraphs and removes the escapes in a description from @kubernetes/client-node,
+ * which joins all lines. Two spaces mark a blank line.
+ */
 const unfolded = (text) => text?.replace(/\\(.)/g, '$1').replace(/(\S) {2}(?=\S)/g, '$1\n\n')
 
 const words = (text) => text.replace(/\s+/g, ' ')
 
+/**
+ * Prefers the newer description, unless it is missing or differs from the older one only in
+ * whitespace.
+ */
 function chosen(lines, newer) {
   const text = unfolded(newer)
   return lines !== undefined && (text === undefined || words(lines) === words(text)) ? lines : text
@@ -52,7 +62,10 @@ function readTypes(file) {
   return fs.existsSync(file) ? descriptionsOf(fs.readFileSync(file, 'utf8')) : {}
 }
 
-/** Texts by definition and field; the empty field is the type itself. */
+/**
+ * Returns the descriptions by definition name and field. The key `''` holds the description of the
+ * type itself.
+ */
 function allDescriptions() {
   const [typesFolder, clientFolder] = packages.map((name) => path.join(root, 'node_modules', name))
   const schema = fs.readFileSync(path.join(root, 'src/api/data/schema.json'), 'utf8')
@@ -68,7 +81,8 @@ function allDescriptions() {
     const { properties = {} } = definitions[name] ?? {}
     const texts = {}
     for (const field of new Set(['', ...Object.keys(older), ...Object.keys(newer)])) {
-      // Of a field that refers to a type, the newer one only repeats what the type says.
+      // For a field that refers to a type, @kubernetes/client-node only repeats that type's
+      // description.
       const text = chosen(older[field], properties[field]?.$ref ? undefined : newer[field])
       if (text) texts[field] = text
     }
@@ -77,7 +91,11 @@ function allDescriptions() {
   return result
 }
 
-/** `io.k8s.api.core.v1.PodSpec` is `V1PodSpec`, or `CoreV1Event` where two groups have the name. */
+/**
+ * Reads a type's descriptions from @kubernetes/client-node, which names
+ * `io.k8s.api.core.v1.PodSpec` `V1PodSpec`. If two groups share a type name, the group is a prefix,
+ * as in `CoreV1Event`.
+ */
 function newerTexts(folder, [group, version, type]) {
   const upper = (word) => word.charAt(0).toUpperCase() + word.slice(1)
   const name = `${upper(version)}${type}`
@@ -88,7 +106,10 @@ function newerTexts(folder, [group, version, type]) {
   return {}
 }
 
-/** The file with all descriptions as JSON; it is made once for each version of the packages. */
+/**
+ * Returns the path of a JSON file with all descriptions. The file is generated once for each
+ * combination of package versions.
+ */
 export function descriptionsFile() {
   const versions = packages.map((name) => {
     const file = path.join(root, 'node_modules', name, 'package.json')

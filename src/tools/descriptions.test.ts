@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { descriptionsOf } from './descriptions.mjs'
 
-it('reads what typings say of their types and fields', () => {
+it('extracts the descriptions of types and fields from typings', () => {
   const typing = `/**
  * A generator's own words.
  */

@@ -15,16 +15,16 @@ const files = [...fs.readdirSync(root), ...['.ci', 'docs', 'e2e', 'src'].flatMap
 const docs = files.filter((file) => file.startsWith('docs/'))
 const pages = ['README.md', ...docs, ...files.filter((file) => file.endsWith('/SPEC.md'))]
 
-/** What the page is made of. */
+/** The source files of the UI, without tests. */
 const sources = files.filter((file) => /^src\/ui\/.*(?<!\.test)\.tsx?$/.test(file))
 
-/** All that `pattern` finds, each with the page that has it. */
+/** Returns the first capture group of every match in the docs, with the page that contains it. */
 const found = (pattern: RegExp) =>
   pages.flatMap((page) =>
     [...read(page).matchAll(pattern)].map(([, text = '']) => ({ page, text })),
   )
 
-/** The cells of the table below a heading, without the code marks around them. */
+/** Returns the cells of the table under a heading, without backticks. */
 function rowsOf(page: string, heading = ''): readonly (readonly string[])[] {
   const after = heading ? read(page).split(`\n## ${heading}\n`)[1] : read(page)
   return (after?.split('\n## ')[0] ?? '')
@@ -43,7 +43,7 @@ describe('the docs agree with the code', () => {
   const rules = forbidden.filter(({ name }) => name.endsWith('-imports'))
   const ofPage = ({ comment }: { comment: string }) => comment.startsWith('src/ui/')
 
-  it('on who may import whom', () => {
+  it('on the import table', () => {
     const told = rowsOf('docs/architecture.md', 'The import table')
     const known = rules
       .filter((rule) => !ofPage(rule))
@@ -54,7 +54,7 @@ describe('the docs agree with the code', () => {
     ])
   })
 
-  it("on the page's floors", () => {
+  it("on the UI's layers", () => {
     const floors = rowsOf('docs/architecture.md', 'The page').map(([rooms = '']) => rooms)
     const told = floors.flatMap((rooms, floor) => {
       const below = floors.slice(floor + 1)
@@ -76,7 +76,7 @@ describe('the docs agree with the code', () => {
     }
   })
 
-  it('on every setting that browsers keep', () => {
+  it('on every setting stored in the browser', () => {
     const rows = rowsOf('docs/stored-formats.md', 'In the browser')
     const names = sources
       .flatMap((file) => [
@@ -94,7 +94,7 @@ describe('the docs agree with the code', () => {
     expect(keys.filter((key) => !isTold(key))).toEqual([])
   })
 
-  it("on the page's keys", () => {
+  it("on the page's keyboard shortcuts", () => {
     const code = /`` (.+?) ``|`([^`]+)`/g
     const told = [...read('docs/using.md').matchAll(code)].map(([, quoted, key]) => quoted ?? key)
     const keys = sources.flatMap((file) =>
@@ -104,7 +104,7 @@ describe('the docs agree with the code', () => {
     expect(keys.filter((key) => !told.includes(key))).toEqual([])
   })
 
-  it('on the commands of npm', () => {
+  it('on the npm scripts', () => {
     const { scripts } = JSON.parse(read('package.json')) as { scripts: { [name: string]: string } }
     const named = found(/npm run ([\w:-]+)/g)
     expect(named.length).toBeGreaterThan(10)
@@ -117,7 +117,7 @@ describe('the docs agree with the code', () => {
     for (const line of lines) expect(line).toContain('--allow-git=all')
   })
 
-  it('on where links lead, and the README names every page', () => {
+  it('on link targets, and the README links to every page', () => {
     const anchor = (heading: string) =>
       heading
         .toLowerCase()
@@ -138,8 +138,11 @@ describe('the docs agree with the code', () => {
     expect(docs.filter((page) => !linked.includes(page))).toEqual([])
   })
 
-  it('on the files that they name', () => {
-    /** NAME, GROUP and `*` stand for anything, `{a,b}` for either; folders end in a slash. */
+  it('on the file names that they mention', () => {
+    /**
+     * Whether a path in the docs exists. NAME, GROUP and `*` are wildcards, `{a,b}` matches either
+     * alternative, and a directory ends in a slash.
+     */
     const isThere = (name: string) => {
       const pattern = name
         .replace(/\/$/, '')

@@ -1,4 +1,5 @@
-// A name for the engine of these sources: runs saved with one are replayed exactly by the same alone.
+// Computes the engine version: a hash of the deterministic sources and of the versions of their
+// dependencies. Only an engine with the same version replays a saved run exactly.
 import { createHash } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
@@ -19,7 +20,10 @@ function* sources(folder) {
 
 export function engineVersion() {
   const hash = createHash('sha256')
-  /** Those that the engine imports, and those whose texts `kubectl explain` prints. */
+  /**
+   * The packages that the engine imports, and the packages whose descriptions `kubectl explain`
+   * prints.
+   */
   const packages = new Set(described)
   for (const name of deterministicDirectories.toSorted()) {
     for (const file of sources(path.join(root, 'src', name))) {

@@ -1,15 +1,22 @@
-// Writes src/api/generated/time-zones.ts from compiled files of the tz database (public domain).
+// Generates src/api/generated/time-zones.ts from the compiled files of the tz database (public
+// domain).
 // Usage: node src/tools/generate-time-zones.mjs [/usr/share/zoneinfo]
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 
 const root = process.argv[2] ?? '/usr/share/zoneinfo'
-/** Clocks of the simulated clusters show a time after the first; after the second rules are enough. */
+/**
+ * The period for which transitions are listed. Simulated clocks start after `since`, and after
+ * `until` each zone's rule is sufficient.
+ */
 const since = Date.UTC(2025, 0, 1) / 1000
 const until = Date.UTC(2050, 0, 1) / 1000
 const halfHour = 1800
 
-/** The second part of a TZif file (RFC 8536): changes of the offset, and the rule after the last. */
+/**
+ * Parses the version 2 data of a TZif file (RFC 8536): the offset transitions, and the rule that
+ * applies after the last transition. Returns undefined for any other file.
+ */
 function readZone(file) {
   const data = readFileSync(file)
   if (data.toString('latin1', 0, 4) !== 'TZif') return undefined
@@ -30,7 +37,10 @@ function readZone(file) {
   return { rule, changes, first: offsets[0] }
 }
 
-/** Changes that no rule foretells, such as those by the moon: `first,second time+step+step…`. */
+/**
+ * Encodes a zone's transitions if its rule doesn't predict them, as with transitions that follow
+ * the lunar calendar: `first,second time+step+step…`. Returns `''` if the rule is sufficient.
+ */
 function irregular({ rule, changes, first }) {
   const isChange = ({ at, offset }, i) =>
     at >= since && at < until && offset !== (changes[i - 1]?.offset ?? first)
@@ -47,7 +57,7 @@ function irregular({ rule, changes, first }) {
   return `${pair.join(',')} ${steps.map((step) => step.toString(36)).join('+')}`
 }
 
-/** Whether the change is in a month that the rule names and in the week that it names. */
+/** Whether a transition falls in a month and week that the POSIX TZ rule specifies. */
 function fits(rule, at) {
   return rule
     .split(',')

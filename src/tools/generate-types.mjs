@@ -1,6 +1,7 @@
-// Writes src/api/generated/*.ts, the TypeScript shapes of the built-in kinds, from
-// src/api/data/schema.json (facts of Kubernetes v1.36, Apache-2.0). Run it after the schema changes.
-// Usage: node src/tools/generate-types.mjs [FOLDER]
+// Generates src/api/generated/*.ts, the TypeScript types of the built-in kinds, from
+// src/api/data/schema.json (derived from Kubernetes v1.36, Apache-2.0). Run it after the schema
+// changes.
+// Usage: node src/tools/generate-types.mjs [DIR]
 import fs from 'node:fs'
 import path from 'node:path'
 
@@ -45,7 +46,10 @@ function typeOf(schema, imports, home) {
   return schema.type === 'string' || schema.type === 'boolean' ? schema.type : 'unknown'
 }
 
-/** What a server always fills in is required here, so that readers need no guard for it. */
+/**
+ * Whether a property is required in the generated type. Fields that the API server always sets
+ * count as required, so that callers need no undefined check.
+ */
 function isRequired(name, property, definition) {
   if (definition.required?.includes(property)) return true
   if (name === 'ObjectMeta') return property === 'name'
@@ -55,7 +59,7 @@ function isRequired(name, property, definition) {
 
 const byFile = new Map()
 for (const [id, definition] of Object.entries(definitions)) {
-  // The older version has the same shapes.
+  // Scalars are inlined, and the Gateway API's v1beta1 types are the same as its v1 types.
   if (scalars[id] || id.startsWith('io.k8s.networking.gateway.v1beta1.')) continue
   const [pkg, name] = split(id)
   const file = fileOf(pkg)

@@ -8,7 +8,7 @@ const kept = path.resolve(import.meta.dirname, '../api/generated')
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'kubarium-types-'))
 afterEach(() => fs.rmSync(folder, { recursive: true }))
 
-it('writes the types that are in the repository, and leaves what others generated', () => {
+it('reproduces the committed types, and keeps the files of other generators', () => {
   fs.cpSync(kept, folder, { recursive: true })
   fs.appendFileSync(path.join(folder, 'core-v1.ts'), 'old')
   execFileSync(process.execPath, [path.join(import.meta.dirname, 'generate-types.mjs'), folder])

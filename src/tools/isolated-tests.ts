@@ -1,10 +1,13 @@
 import fs from 'node:fs'
 import path from 'node:path'
 
-/** Signs of state that would leak into the next test file: jsdom, Vitest's mocks, zustand stores. */
+/**
+ * Matches test code with state that would leak into the next test file: jsdom, Vitest's mocks and
+ * zustand stores.
+ */
 const globalState = /@vitest-environment|\bvi\.|\b[gs]etState\(/
 
-/** The test files of the page that need modules and globals of their own. */
+/** Returns the UI test files that must run in isolation, with their own modules and globals. */
 export function isolatedPageTests(): string[] {
   const ui = path.join(import.meta.dirname, '../ui')
   return fs

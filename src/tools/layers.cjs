@@ -162,7 +162,10 @@ const uiLayers = [
 const components = Object.keys(table)
 const testFile = '\\.test\\.tsx?$'
 
-/** Expands an entry in the row of `component` to a path below `src`. Throws if it points up. */
+/**
+ * Expands an entry in the row of `component` to a path below `src`. Throws if the entry doesn't
+ * name a lower row.
+ */
 function resolveEntry(component, entry) {
   const [name, ...modules] = entry.split('/')
   const below = components.slice(components.indexOf(component) + 1)

@@ -1,11 +1,15 @@
-// The licenses of the packages that are built in, written beside what was built.
+// A Vite plugin that writes the licenses of the bundled packages to `licenses.txt` in the build
+// output.
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Plugin } from 'vite'
 
 const licenseFile = /^(licen[cs]e|copying|notice|ofl|thirdparty)/i
 
-/** The folder of the package that a built-in file comes from. */
+/**
+ * Returns the directory of the npm package that contains a bundled file. Undefined if the file is
+ * not in `node_modules`.
+ */
 function packageOf(file: string): string | undefined {
   return /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file.replaceAll('\\', '/'))?.[0]
 }
@@ -22,8 +26,9 @@ function noticeOf(folder: string): string {
 }
 
 /**
- * One plugin for a build and its workers: each has modules of its own. `sources`: packages that are
- * not built in, but whose texts are.
+ * Creates the plugin for a build. Workers are bundled separately, so add `forWorkers()` to their
+ * plugins to collect their packages too. `extraPackages` are not bundled as code, but text from
+ * them is included in the build.
  */
 export function licenses(
   ...sources: readonly string[]

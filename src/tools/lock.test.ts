@@ -12,7 +12,7 @@ const lock = JSON.parse(
   readFileSync(new URL('../../package-lock.json', import.meta.url), 'utf8'),
 ) as { packages: { readonly [folder: string]: Locked } }
 
-/** Whether `name` can be found from `folder`, as Node looks it up. */
+/** Whether the lock file has a package `name` that Node would resolve from `directory`. */
 function isLocked(name: string, folder: string): boolean {
   if (lock.packages[`${folder && `${folder}/`}node_modules/${name}`]) return true
   return (
@@ -21,15 +21,15 @@ function isLocked(name: string, folder: string): boolean {
   )
 }
 
-it('locks what every platform needs, or npm ci refuses', () => {
+it('locks the dependencies of every platform, which npm ci requires', () => {
   const missing = Object.entries(lock.packages).flatMap(([folder, one]) =>
     Object.keys({ ...one.dependencies, ...one.devDependencies, ...one.optionalDependencies })
       .filter((name) => !isLocked(name, folder))
       .map((name) => `${folder} needs ${name}`),
   )
-  expect(missing, 'npm install --package-lock-only mends it').toEqual([])
+  expect(missing, 'npm install --package-lock-only fixes this').toEqual([])
 })
 
-it('names no registry, so that each user has their own', () => {
+it("has no registry URLs, so that each user's own registry is used", () => {
   expect(Object.keys(lock.packages).filter((name) => lock.packages[name]?.resolved)).toEqual([])
 })

@@ -1,4 +1,5 @@
-// The service worker that keeps the built page in the browser: it has to know all that was built.
+// A Vite plugin that builds the service worker for offline use, and injects the page's HTML and the
+// list of built files into it.
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Plugin } from 'vite'
@@ -22,7 +23,8 @@ export function offline(): Plugin {
       order: 'post',
       handler(_options, bundle) {
         const { [fileName]: worker, 'index.html': page, ...others } = bundle
-        if (worker?.type !== 'chunk' || page?.type !== 'asset') this.error('no page was built')
+        if (worker?.type !== 'chunk' || page?.type !== 'asset')
+          this.error('the bundle has no index.html or no service worker')
         const built = { page: String(page.source), files: [...Object.keys(others), ...publicFiles] }
         worker.code = worker.code.replace(/\bBUILT\b/, () => JSON.stringify(built))
       },

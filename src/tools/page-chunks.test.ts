@@ -3,7 +3,7 @@ import { assignChunks } from './page-chunks'
 
 const file = (name: string) => `/home/src/ui/${name}`
 
-test('a module travels with the first that needs it', () => {
+test('assigns a module to the first chunk that imports it', () => {
   const imports: { readonly [id: string]: readonly string[] } = {
     [file('main.ts')]: ['settings'],
     [file('app/page.tsx')]: ['settings', 'react'],

@@ -1,14 +1,17 @@
-// Which files the page is built into: few, and each only what is needed at that moment.
+// A Vite plugin that splits the page into a few chunks, one for each phase of loading.
 import path from 'node:path'
 import type { Plugin } from 'vite'
 
-/** A module goes to the first chunk whose roots reach it by static imports; others are automatic. */
+/**
+ * The root modules of each chunk. A module goes into the first chunk whose roots reach it through
+ * static imports. The bundler places all other modules.
+ */
 const chunks: { readonly [name: string]: readonly string[] } = {
-  /** Starts the cluster in its worker. */
+  /** The entry chunk, which starts the cluster in its worker. */
   start: ['src/ui/main.ts'],
-  /** The first paint. */
+  /** The code needed for the first paint. */
   page: ['src/ui/app/page.tsx'],
-  /** What fills it a moment later. */
+  /** The panels that load just after the first paint. */
   parts: [
     'src/ui/stage/machines-stage.tsx',
     'src/ui/timeline/timeline.tsx',
@@ -19,7 +22,7 @@ const chunks: { readonly [name: string]: readonly string[] } = {
 
 type StaticImports = (id: string) => readonly string[]
 
-/** The chunk of each module that one of `chunks` reaches. */
+/** Maps each module that the roots in `chunks` reach to the name of its chunk. */
 export function assignChunks(root: string, importsOf: StaticImports): ReadonlyMap<string, string> {
   const chunkOf = new Map<string, string>()
   for (const [name, roots] of Object.entries(chunks)) {
@@ -33,7 +36,10 @@ export function assignChunks(root: string, importsOf: StaticImports): ReadonlyMa
   return chunkOf
 }
 
-/** Splits the page into `chunks`, and lets the browser fetch the first paint beside the start. */
+/**
+ * Splits the page into `chunks`, and adds preload links so that the browser fetches the `page`
+ * chunk in parallel with the `start` chunk.
+ */
 export function pageChunks(): Plugin {
   let root = ''
   let base = '/'
@@ -47,7 +53,8 @@ export function pageChunks(): Plugin {
     name: 'page-chunks',
     apply: 'build',
     config: () => {
-      // It takes a module for needed at once that `chunks` puts among what comes later.
+      // This check gives false warnings: it assumes that a module loads eagerly, although `chunks`
+      // puts it in a later chunk.
       const checks = { ineffectiveDynamicImport: false }
       return { build: { rolldownOptions: { checks, output: { codeSplitting: { groups } } } } }
     },

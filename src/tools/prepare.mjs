@@ -1,5 +1,6 @@
-// npm's `prepare`: builds what the package holds when it is packed, published or installed from Git.
-// After `npm ci` and `npm install` on a clone nothing is built: `npm start` does what it needs.
+// npm's `prepare` script. Builds the page and the command when the package is packed, published or
+// installed from Git. It builds nothing after `npm ci` or `npm install` in a clone, where `npm
+// start` builds on demand.
 import fs from 'node:fs'
 import { ensureBuilt } from './build.mjs'
 import { ensureDependencies, root } from './setup.mjs'

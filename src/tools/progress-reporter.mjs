@@ -5,7 +5,7 @@ export default class ProgressReporter {
   /** Whether each finished item passed, by ID. A retry replaces the earlier result. */
   #results = new Map()
 
-  // Vitest
+  // Vitest's reporter hooks.
   onTestRunStart(files) {
     this.#total = files.length
     this.#unit = 'files'
@@ -15,7 +15,7 @@ export default class ProgressReporter {
     this.#record(file.id, file.ok())
   }
 
-  // Playwright
+  // Playwright's reporter hooks.
   onBegin(_config, suite) {
     this.#total = suite.allTests().length
     this.#unit = 'journeys'
@@ -26,6 +26,7 @@ export default class ProgressReporter {
   }
 
   /**
+   * Records one result, and sends the progress line to test.mjs.
    * @param {string} id
    * @param {boolean} ok
    */

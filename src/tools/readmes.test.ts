@@ -9,7 +9,7 @@ const topDirectories = fs
   .map((entry) => `src/${entry.name}`)
 
 it.each(topDirectories)(
-  '%s has a README with files to read first, and its imports',
+  '%s has a README that names the files to read first and the allowed imports',
   (directory) => {
     const text = fs.readFileSync(path.join(root, directory, 'README.md'), 'utf8')
     expect(text).toMatch(/^Start with `/m)

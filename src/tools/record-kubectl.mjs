@@ -1,22 +1,26 @@
-// Writes src/cli/kubectl/interface/data/commands.json: texts and flags of a real kubectl's `--help`.
+// Generates src/cli/kubectl/interface/data/commands.json from the descriptions and flags in a real
+// kubectl's `--help`.
 // Usage: node src/tools/record-kubectl.mjs PATH_TO_KUBECTL
 import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 
 const program = process.argv[2]
-if (!program) throw new Error('say where kubectl is: node src/tools/record-kubectl.mjs PATH')
+if (!program) throw new Error('usage: node src/tools/record-kubectl.mjs PATH')
 
-/** Lists whose values are not parted at commas; help does not tell them from the others. */
+/**
+ * The list flags whose values are not split at commas (pflag's `StringArray`). The help output
+ * doesn't distinguish them from other list flags.
+ */
 const arrays = new Set(
   `annotation annotations appendarg as-group as-user-extra audience allowlist-entry env exec-env for
   from-literal group option prependarg prune-allowlist resource-name rule serviceaccount user`.split(
     /\s+/,
   ),
 )
-/** What a flag without a value means, where it may stand so. */
+/** The value of each flag that may be used without a value (pflag's `NoOptDefVal`). */
 const bare = { cascade: 'background', 'dry-run': 'unchanged', validate: 'strict' }
 
-/** Not shown in help, and still typed by many. */
+/** The `--record` flag, which is hidden from the help output but still widely used. */
 const recordFlag = {
   name: 'record',
   kind: 'bool',
@@ -25,7 +29,7 @@ const recordFlag = {
   deprecated: '--record will be removed in the future',
 }
 
-/** Others that help does not show. */
+/** Other flags that are hidden from the help output, by command. */
 const hidden = {
   autoscale: [
     {
@@ -53,7 +57,7 @@ function takesRecord(words) {
   }
 }
 
-/** The text under a heading, up to the next one. */
+/** Returns the text under a heading, up to the next heading. Undefined if the heading is absent. */
 function sectionOf(text, heading) {
   const start = text.indexOf(`\n${heading}:\n`)
   if (start < 0) return undefined
@@ -66,7 +70,7 @@ const groupHeading = /^(?:[A-Z][\w() ]*Commands(?: \(\w+\))?):$/
 
 const groups = {}
 
-/** `[name, short]` of each command that a help lists. */
+/** Returns the name and short description of each subcommand that a help text lists. */
 function listedIn(text) {
   const found = []
   let isListing = false
@@ -112,7 +116,10 @@ function flagsIn(text = '') {
 const commands = {}
 const known = {}
 
-/** Most flags stand in many commands: each is kept once, and named. */
+/**
+ * Stores a flag's definition once and returns its key, because most flags appear in many commands.
+ * Different flags with the same name get a numeric suffix.
+ */
 function nameOf(flag) {
   for (let n = 1; ; n++) {
     const name = n === 1 ? flag.name : `${flag.name} ${n}`

@@ -1,4 +1,5 @@
-// Sets up, then runs one of the project's TypeScript programs: run.mjs src/testing/swarm/main.ts --seeds 20
+// Installs the dependencies if needed, then runs one of the project's TypeScript programs.
+// Example: run.mjs src/testing/swarm/main.ts --seeds 20
 import { descriptionsFile } from './descriptions.mjs'
 import { engineVersion } from './engine-version.mjs'
 import { ensureDependencies, runTypeScript } from './setup.mjs'

@@ -1,4 +1,5 @@
-// The page also runs over plain HTTP, where browsers hide these APIs.
+// The page also runs over plain HTTP, where browsers don't expose the APIs that need a secure
+// context.
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
@@ -9,7 +10,10 @@ const sources = fs
   .map((name) => `ui/${name.replaceAll('\\', '/')}`)
   .filter((file) => /(?<!\.test|-fixture)\.tsx?$/.test(file))
 
-/** An API may be used anywhere with `?.`, and otherwise only in the file that has its fallback. */
+/**
+ * A secure-context API may be used anywhere with `?.`, and otherwise only in the file that has its
+ * fallback.
+ */
 it.each([
   ['navigator.clipboard.', ['ui/base/clipboard.ts']],
   ['navigator.locks.', []],

@@ -1,17 +1,18 @@
-// What every command needs first: the dependencies of package-lock.json and, for tests, a Chromium.
+// Setup shared by the npm scripts: installs the dependencies in package-lock.json and, for tests,
+// Chromium.
 import { execFileSync, spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 
 export const root = path.resolve(import.meta.dirname, '../..')
-/** Looked up before any long set-up, during which it may end. */
+/** The parent's process ID, read at startup because the parent may exit during a long setup. */
 const starter = process.ppid
 
 const lockedPackages = (file) =>
   fs.existsSync(file) ? JSON.parse(fs.readFileSync(file, 'utf8')).packages : {}
 
-/** Whether npm's own record of what it installed agrees with the lock file. */
+/** Whether npm's record of the installed packages matches the lock file. */
 function isInstalled() {
   const installed = lockedPackages(path.join(root, 'node_modules/.package-lock.json'))
   return Object.entries(lockedPackages(path.join(root, 'package-lock.json'))).every(
@@ -20,7 +21,10 @@ function isInstalled() {
   )
 }
 
-/** Installs the locked dependencies, those for development too, unless they are there already. */
+/**
+ * Installs the locked dependencies, including the development dependencies, unless they are already
+ * installed.
+ */
 export function ensureDependencies() {
   if (isInstalled()) return
   console.error('Installing dependencies (once) …')
@@ -37,7 +41,10 @@ export function ensureDependencies() {
   )
 }
 
-/** Debian's packages. Journeys take a quarter less time in the headless shell, which has no browser UI. */
+/**
+ * Debian's Chromium packages, in order of preference. Journeys take a quarter less time in the
+ * headless shell, which has no browser UI.
+ */
 const chromiumPackages = ['chromium-headless-shell', 'chromium']
 const chromiumNames = [
   ...chromiumPackages,
@@ -52,12 +59,16 @@ function onPath(name) {
   return folders.map((folder) => path.join(folder, name)).find((file) => fs.existsSync(file))
 }
 
-/** A Chromium's path: KUBARIUM_CHROMIUM, the system's, Debian's package when root, Playwright's. */
+/**
+ * Finds or installs Chromium, and returns its path. Tries `KUBARIUM_CHROMIUM`, an installed
+ * browser, and then Debian's package if running as root. Otherwise installs Playwright's own
+ * Chromium and returns undefined.
+ */
 export function ensureChromium() {
   const named = process.env.KUBARIUM_CHROMIUM
   if (named) {
     if (!fs.existsSync(named))
-      throw new Error(`KUBARIUM_CHROMIUM names ${named}, which is not there`)
+      throw new Error(`KUBARIUM_CHROMIUM is set to ${named}, which does not exist`)
     return named
   }
   const found = chromiumNames.map(onPath).find(Boolean)
@@ -82,8 +93,8 @@ export function ensureChromium() {
 }
 
 /**
- * Runs a TypeScript program of ours in this process, so that whoever ends the command ends the
- * program; a child would live on and keep its port.
+ * Runs one of the project's TypeScript programs in this process, so that killing the command also
+ * kills the program. A child process would keep running and hold its port.
  */
 export async function runTypeScript(entry, args) {
   endWithNpm()
@@ -94,7 +105,10 @@ export async function runTypeScript(entry, args) {
   await import(pathToFileURL(file).href)
 }
 
-/** A terminated npm does not tell its scripts: without this a server would outlive its command. */
+/**
+ * Terminates this process when npm exits. A terminated npm doesn't signal its scripts, so a server
+ * would outlive the command.
+ */
 export function endWithNpm() {
   if (process.env.npm_lifecycle_event === undefined) return
   setInterval(() => process.ppid === starter || process.kill(process.pid, 'SIGTERM'), 500).unref()

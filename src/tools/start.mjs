@@ -1,4 +1,5 @@
-// Builds what is not up to date, then runs the command `kubarium`: start.mjs [serve | replay | export] [--port N …]
+// Rebuilds whatever is out of date, then runs the `kubarium` command.
+// Usage: start.mjs [serve | replay | export] [--port N …]
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { ensureBuilt } from './build.mjs'

@@ -1,12 +1,21 @@
 import fs from 'node:fs'
 import os from 'node:os'
 
-/** More workers gain little: the longest test file sets the total time. */
+/**
+ * The maximum number of test workers. More gain little, because the longest test file determines
+ * the total time.
+ */
 const WORKERS_MAX = 8
-/** A Vitest worker with whole clusters, or a Chromium with the page, with room to spare. */
+/**
+ * The memory budget per test worker, with headroom: a Vitest worker running whole clusters, or a
+ * Chromium running the page.
+ */
 const WORKER_MEMORY_BYTES = 1.5 * 2 ** 30
 
-/** The CPUs that this process may use. Node 20 ignores a container's quota (`docker run --cpus`). */
+/**
+ * Returns the number of CPUs that this process may use. Reads the cgroup quota (`docker run
+ * --cpus`), which Node 20 ignores.
+ */
 export function availableCpus(): number {
   const file = '/sys/fs/cgroup/cpu.max'
   const [quota, period] = fs.existsSync(file) ? fs.readFileSync(file, 'utf8').split(' ') : []
@@ -14,7 +23,7 @@ export function availableCpus(): number {
   return Math.min(os.availableParallelism(), limit)
 }
 
-/** Caps a number of test workers to what fits in memory. */
+/** Caps a number of test workers to `WORKERS_MAX` and to what fits in memory. */
 export function capWorkers(wanted: number): number {
   const memoryBytes = Math.min(os.totalmem(), process.constrainedMemory() || os.totalmem())
   return Math.max(1, Math.min(wanted, WORKERS_MAX, Math.floor(memoryBytes / WORKER_MEMORY_BYTES)))

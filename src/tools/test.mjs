@@ -17,7 +17,10 @@ const tiers = {
   slow: { steps: ['unit', 'e2e'], ...tierProjects.slow },
   all: { steps: [...staticChecks, 'unit', 'e2e'], vitest: [], playwright: [] },
 }
-/** Without any such flag, Vitest and Playwright run every project. */
+/**
+ * Returns the flags that select test projects. Without such flags, Vitest and Playwright run every
+ * project.
+ */
 const projectFlags = (projects) => projects.map((name) => `--project=${name}`)
 
 const cache = path.join(root, '.cache')
@@ -166,11 +169,11 @@ const steps = {
     )
   },
   e2e: (tier) => playwright('e2e', 'e2e/playwright.config.ts', tier.playwright),
-  // In no tier: it runs only by name.
+  // The `pictures` step is in no tier, so it runs only if it is named.
   pictures: () => playwright('pictures', 'e2e/pictures.config.ts', []),
 }
 
-/** Single-threaded steps that start at once, in parallel with the steps before them. */
+/** Single-threaded steps that start immediately, in parallel with the steps before them. */
 const backgroundSteps = ['layers', 'dead-code']
 
 /** @returns {{ tier: typeof tiers.all, names: string[] }} Exits with 2 on a bad argument. */
@@ -179,7 +182,7 @@ function parseArguments(args) {
   const unknown = args.filter((arg) => !flags.includes(arg) && !Object.hasOwn(steps, arg))
   if (unknown.length > 0) {
     const known = `the steps are ${Object.keys(steps).join(', ')}; the tiers, ${flags.join(', ')}`
-    console.error(`no step or tier "${unknown.join(', ')}": ${known}`)
+    console.error(`unknown step or tier "${unknown.join(', ')}": ${known}`)
     process.exit(2)
   }
   const named = Object.keys(steps).filter((name) => args.includes(name))
@@ -244,5 +247,5 @@ if (tier === tiers.quick) {
   console.log('"npm run test:slow" runs those, and "npm run test:all" runs everything.')
 }
 console.log(`${passed} passed, ${failed} failed`)
-// Not process.exit(), which drops output that a pipe has not read yet.
+// Avoid `process.exit()`, which drops output that a pipe has not read yet.
 process.exitCode = failed === 0 && passed > 0 ? 0 : 1

@@ -1,4 +1,4 @@
-// Which tests `npm test` runs (the quick tier), and which `npm run test:slow` does.
+// Assigns tests to the quick tier (`npm test`) and the slow tier (`npm run test:slow`).
 
 /** The unit test files of the slow tier. Every other unit test file is in the quick tier. */
 export const slowTestFiles = [

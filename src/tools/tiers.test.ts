@@ -8,7 +8,9 @@ import { slowTestFiles, tierProjects } from './tiers.mjs'
 const root = path.resolve(import.meta.dirname, '../..')
 const relative = (file: string): string => path.relative(root, file).replaceAll('\\', '/')
 
-/** The files below a directory that are named like tests, whether or not a runner finds them. */
+/**
+ * Lists the files under a directory that are named like tests, whether or not a runner finds them.
+ */
 const testFilesIn = (directory: string): string[] =>
   fs
     .readdirSync(path.join(root, directory), { recursive: true, encoding: 'utf8' })
@@ -20,7 +22,7 @@ function readJsonOutput<T>(program: string, ...args: string[]): T {
   const output = execFileSync(process.execPath, [path.join('node_modules', program), ...args], {
     cwd: root,
     encoding: 'utf8',
-    // Some journeys exist only if rounds are requested.
+    // Some journeys are defined only if these variables request rounds.
     env: { ...process.env, KUBARIUM_ROUNDS: '1', KUBARIUM_FIRST: '1' },
   })
   return JSON.parse(output) as T
@@ -37,7 +39,7 @@ const specsOf = ({ specs, suites = [] }: JSONReportSuite): JSONReportSpec[] => [
 ]
 
 describe('the test tiers', () => {
-  it('have every unit test file exactly once, and the slow tier has the listed ones', () => {
+  it('contain every unit test file exactly once, with the listed files in the slow tier', () => {
     type Listing = { file: string; projectName: string }[]
     const listed = readJsonOutput<Listing>('vitest/vitest.mjs', 'list', '--filesOnly', '--json')
     const actual = listed.flatMap(({ file, projectName }) =>
@@ -51,7 +53,7 @@ describe('the test tiers', () => {
     expect(actual.sort()).toEqual(expected.sort())
   })
 
-  it('have every journey of every e2e file exactly once, and the quick tier has @smoke', () => {
+  it('contain every journey of every e2e file exactly once, with @smoke in the quick tier', () => {
     const report = readJsonOutput<JSONReport>(
       '@playwright/test/cli.js',
       'test',
